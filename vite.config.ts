@@ -8,6 +8,7 @@ import { defineConfig } from 'vitest/config';
 import { headingIds } from './src/app/build/heading-ids';
 import { lessonIndex } from './src/app/build/lesson-index';
 import { licences } from './src/app/build/licences';
+import { liveProofs } from './src/app/build/live-proofs';
 import { prerender } from './src/app/build/prerender';
 import { proseOnly } from './src/app/build/prose-only';
 import { serviceWorker } from './src/app/build/service-worker';
@@ -19,6 +20,7 @@ export default defineConfig(({ mode }) => ({
   resolve: { alias: [{ find: /^#\//, replacement: fileURLToPath(new URL('./src/', import.meta.url)) }] },
   plugins: [
     lessonIndex(),
+    liveProofs(),
     trustStamp(),
     // MDX must come before React, or React sees a language it does not know.
     {
@@ -33,6 +35,18 @@ export default defineConfig(({ mode }) => ({
   // Workers fetch the protocol of the run they are asked for, which only modules can.
   worker: { format: 'es' },
   server: { port: 5173 },
+  // Unbundled, a lesson asks for some 700 files. `e2e/writing.spec.ts` tries this mode, which Vite calls experimental.
+  ...(mode === 'development' && {
+    experimental: { bundledDev: true },
+    build: {
+      rolldownOptions: {
+        // Lazy bundling can't load a lesson, which is a virtual module.
+        experimental: { devMode: { lazy: false } },
+        // React's hot updates must be set up before the first component.
+        output: { strictExecutionOrder: true },
+      },
+    },
+  }),
   test: {
     environment: 'node',
     // A machine that does other things at the same time is slow, not wrong.

@@ -178,8 +178,6 @@ test('a place in the address is asked for, and comes by itself', async ({ page }
 
 test('figures that cannot come are tried again, and the text stands meanwhile', async ({ page, watch }) => {
   watch.allow(/request failed|Failed to (load|fetch)|error loading/i, 'the network is away on purpose');
-  // Nobody keeps them for later: else they would come without the network.
-  await page.addInitScript(() => Object.defineProperty(navigator, 'serviceWorker', { value: undefined }));
   await page.goto('learn/neither/');
   await started(page);
   await page.route('**/assets/*', (request) => request.abort());

@@ -3,9 +3,6 @@ import { expect, type Page, test } from './fixtures';
 import { pointer } from './hands';
 import { button, lessonFigure, ready, result, time, watchClipboard } from './steps';
 
-// The blog is made up by the test, which a service worker would not hear of.
-test.use({ serviceWorkers: 'block' });
-
 /** A page of the same server that holds nothing but a frame: what a blog would write. */
 async function framed(page: Page, address: string) {
   await page.route('**/blog.html', (route) =>

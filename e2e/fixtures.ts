@@ -62,6 +62,10 @@ export const test = base.extend<Fixtures>({
     async ({ context, baseURL }, use) => {
       const watch = watching(new URL(baseURL ?? 'http://127.0.0.1').origin);
       watch.add(context);
+      // Else every test would download the whole course beside its own work. Tests of that use `own-server.ts`.
+      await context.addInitScript(() =>
+        Object.defineProperty(navigator, 'serviceWorker', { value: undefined }),
+      );
       await use(watch);
       expect(watch.problems, 'the page logged, threw or was refused something').toEqual([]);
     },

@@ -86,10 +86,9 @@ for (const theme of themes) {
     await choose(page, theme);
     const locked = ['stale', 'strongest', 'points', 'nowhere', 'partition', 'filled', 'logs', 'elected'];
     const all = [...locked, 'tuned'];
-    for (const id of all) {
-      await question(page, id).scrollIntoViewIfNeeded();
-      await axe(`${id}, ${theme}`, `[data-question=${id}]`);
-    }
+    for (const id of all) await question(page, id).scrollIntoViewIfNeeded();
+    // All at once: for each look, axe reads the whole gallery first.
+    await axe(`questions, ${theme}`, '[data-question]');
     await question(page, 'stale').getByLabel('4, read').check();
     await question(page, 'strongest').getByLabel('Linearizable').check();
     await question(page, 'points').getByLabel('There is no such placement').check();
@@ -103,12 +102,11 @@ for (const theme of themes) {
     for (const id of locked) {
       await question(page, id).getByRole('button', { name: 'Certain' }).click();
       await expect(question(page, id)).toHaveAttribute('data-state', id === 'nowhere' ? 'right' : 'wrong');
-      await axe(`${id}, answered, ${theme}`, `[data-question=${id}]`);
     }
     const tuned = question(page, 'tuned');
     await tuned.getByRole('button', { name: /^Run it/ }).click();
     await expect(tuned.getByText('Wanted: Bob reads 1. Not so')).toBeVisible();
-    await axe(`tuned, not yet, ${theme}`, '[data-question=tuned]');
+    await axe(`answered, and one not yet, ${theme}`, '[data-question]');
     await tuned.getByRole('button', { name: /^Show me/ }).click();
     await expect(tuned).toHaveAttribute('data-state', 'wrong');
     await axe(`tuned, shown, ${theme}`, '[data-question=tuned]');

@@ -2,9 +2,9 @@
 // The size budget, measured in a real browser against the built pages: what a lesson makes a reader download
 // before they touch anything, and what the first touch adds. Bytes are counted after gzip, in thousands, as the server
 // sends them.
-// Leaves out: what the service worker fetches afterwards, which costs nobody their first view.
+// What the service worker fetches afterwards costs nobody their first view, and has a budget of its own.
 
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { chromium } from '@playwright/test';
@@ -44,6 +44,17 @@ export function judge(/** @type {Fetched[]} */ fetched) {
   }));
 }
 
+/**
+ * The whole course is kept offline without asking, so it has to stay small: 1,400 kB, and 15 kB more for each lesson.
+ * @param {number[]} bytes of each file that is kept
+ * @param {number} lessons
+ */
+export function judgeOffline(bytes, lessons) {
+  const kB = bytes.reduce((sum, one) => sum + one, 0) / 1000;
+  const limit = 1400 + 15 * lessons;
+  return { name: 'offline copy', kB, limit, ok: kB > 0 && kB <= limit };
+}
+
 /** Every page of the build that teaches, and the home page. Routes end with a slash. */
 function routes(/** @type {string} */ dist) {
   const learn = join(dist, 'learn');
@@ -59,8 +70,19 @@ async function measure() {
   const server = await serve({ root: dist, port: 0 });
   const browser = await chromium.launch({ executablePath: (await ensureBrowser('chromium')).path });
   let [passed, failed] = [0, 0];
-  try {
-    for (const route of routes(dist)) {
+  const tell = (
+    /** @type {string} */ route,
+    /** @type {ReturnType<typeof judgeOffline>} */ { name, kB, limit, ok },
+  ) => {
+    console.log(`${ok ? 'ok ' : 'NOT'} /${route} ${name}: ${kB.toFixed(1)} of ${limit} kB`);
+    ok ? passed++ : failed++;
+  };
+  const pages = routes(dist);
+  const kept = [...readFileSync(join(dist, 'sw.js'), 'utf8').matchAll(/url:"([^"]+)"/g)];
+  const bytes = kept.map(([, path = '']) => encode(join(dist, path)).body.length);
+  tell('', judgeOffline(bytes, pages.length - 1));
+  const visit = async () => {
+    for (let route = pages.shift(); route !== undefined; route = pages.shift()) {
       // On a phone bytes cost most. `early.spec.ts` asks wide windows whether they wait as well.
       const context = await browser.newContext({
         serviceWorkers: 'block',
@@ -101,12 +123,13 @@ async function measure() {
           touched: !untouched.has(url),
         };
       });
-      for (const { name, kB, limit, ok } of judge(fetched)) {
-        console.log(`${ok ? 'ok ' : 'NOT'} /${route} ${name}: ${kB.toFixed(1)} of ${limit} kB`);
-        ok ? passed++ : failed++;
-      }
+      for (const verdict of judge(fetched)) tell(route, verdict);
       await context.close();
     }
+  };
+  try {
+    // A visit mostly waits for the network to be quiet.
+    await Promise.all([visit(), visit()]);
   } finally {
     await browser.close();
     await server.close();

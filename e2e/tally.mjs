@@ -36,7 +36,7 @@ export function fromVitest(report, status) {
 /**
  * @param {{ stats: { expected: number, unexpected: number, flaky: number, skipped: number }, errors?: unknown[],
  *   suites: Suite[] }} report
- * @typedef {{ title?: string, tests: { projectName: string, status?: string }[] }} Spec
+ * @typedef {{ title?: string, tests: { projectName: string, status?: string, results?: { duration: number }[] }[] }} Spec
  * @typedef {{ specs?: Spec[], suites?: Suite[] }} Suite
  * @param {number} status
  * @param {string[]} browsers each must have run at least one test
@@ -56,6 +56,20 @@ export function fromPlaywright(report, status, browsers) {
     missing.length ? `nothing ran in ${missing.join(' and ')}` : '',
   ];
   return distrust({ passed: expected + flaky, failed, detail: detail.filter(Boolean).join('; ') }, status);
+}
+
+/** How long the browsers took over each lesson, by the titles that `lessons.spec.ts` gives its tests. */
+export function secondsByLesson(/** @type {{ suites: Suite[] }} */ report) {
+  /** @type {Record<string, number>} */
+  const seconds = {};
+  for (const { title = '', tests } of report.suites.flatMap(specsOf)) {
+    const lesson = /^lesson ([\w-]+):/.exec(title)?.[1];
+    if (!lesson) continue;
+    for (const { duration } of tests.flatMap(({ results = [] }) => results)) {
+      seconds[lesson] = (seconds[lesson] ?? 0) + duration / 1000;
+    }
+  }
+  return seconds;
 }
 
 /** @returns {Spec[]} */

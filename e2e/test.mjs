@@ -3,12 +3,23 @@
 // A stage that could not run, or found nothing to run, or skipped something, counts as failed; the run goes on,
 // so that one reading tells everything. `npm test -- unit e2e` runs a part.
 // What each stage printed is shown when it fails, and kept in .cache/test/ either way.
+
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ensureBrowser } from './browsers.mjs';
-import { fromPlaywright, fromProofs, fromSize, fromTrust, fromVitest, onlyStatus } from './tally.mjs';
+import { costLines } from './costs.mjs';
+import {
+  fromPlaywright,
+  fromProofs,
+  fromSize,
+  fromTrust,
+  fromVitest,
+  onlyStatus,
+  secondsByLesson,
+} from './tally.mjs';
 
 /**
  * @typedef {import('./tally.mjs').Tally} Tally
@@ -52,8 +63,14 @@ function node(file, args = [], { env = {}, timeout = 10 * minutes } = {}) {
     });
     child.on('error', (error) => resolve({ status: 1, stdout, output: `${output}${error.message}\n` }));
     child.on('close', (code, signal) => {
-      const ended = signal ? `ended by ${signal} (it may take ${timeout / minutes} minutes)\n` : '';
-      resolve({ status: code ?? 1, stdout, output: output + ended });
+      const ended = signal ? `It was ended by ${signal}.\n` : '';
+      // Some tools catch the signal and end by themselves.
+      const late = `It ran out of time: it may take ${timeout / minutes} minutes.\n`;
+      resolve({
+        status: child.killed ? 1 : (code ?? 1),
+        stdout,
+        output: output + (child.killed ? late : ended),
+      });
     });
   });
 }
@@ -94,6 +111,20 @@ function vitest(/** @type {string} */ name, /** @type {string[]} */ ...args) {
   };
 }
 
+/** A command of the lab in one process for each core, and the lists that they print as one. */
+async function onAllCores(/** @type {string} */ command, /** @type {(run: Run) => void} */ log) {
+  const length = Math.min(availableParallelism(), 16);
+  const args = ['src/cli/main.ts', command, '--json', '--of', `${length}`, '--part'];
+  const runs = await Promise.all(Array.from({ length }, (_, i) => node(tools.tsx, [...args, `${i + 1}`])));
+  const status = Math.max(...runs.map((run) => run.status));
+  log({ status, stdout: '', output: runs.map((run) => run.output).join('\n') });
+  if (runs.some((run) => !run.stdout)) throw new Error(`lab ${command} gave no answer`);
+  return { status, entries: runs.flatMap((run) => JSON.parse(run.stdout)) };
+}
+
+/** @type {{ proofs: Parameters<typeof costLines>[0], browsers: Record<string, number> }} */
+const costs = { proofs: [], browsers: {} };
+
 /**
  * What this run has found out and the pages say of themselves, by the variable that tells the build where it is: the
  * verdicts on all lessons, and what storms came to.
@@ -129,12 +160,13 @@ const stages = [
   {
     name: 'proofs',
     title: 'lesson proofs',
+    alone: true,
     async run(log) {
-      const run = await node(tools.tsx, ['src/cli/main.ts', 'prove', '--json']);
-      log(run);
-      const tally = fromProofs(JSON.parse(run.stdout), run.status);
+      const { entries, status } = await onAllCores('prove', log);
+      const tally = fromProofs(entries, status);
+      costs.proofs = entries;
       found.FAULTLINE_PROOFS = join(reports, 'proofs.json');
-      writeFileSync(found.FAULTLINE_PROOFS, run.stdout);
+      writeFileSync(found.FAULTLINE_PROOFS, JSON.stringify(entries));
       return tally;
     },
   },
@@ -149,14 +181,7 @@ const stages = [
     title: 'storms over every scenario',
     alone: true,
     async run(log) {
-      // One process has one core.
-      const parts = ['1', '2'];
-      const args = ['src/cli/main.ts', 'trust', '--json', '--of', `${parts.length}`, '--part'];
-      const runs = await Promise.all(parts.map((part) => node(tools.tsx, [...args, part])));
-      const status = Math.max(...runs.map((run) => run.status));
-      log({ status, stdout: '', output: runs.map((run) => run.output).join('\n') });
-      if (runs.some((run) => !run.stdout)) throw new Error('a scenario could not be tried');
-      const scenarios = runs.flatMap((run) => JSON.parse(run.stdout));
+      const { entries: scenarios, status } = await onAllCores('trust', log);
       const tally = fromTrust(scenarios, status);
       found.FAULTLINE_TRUST = join(reports, 'trust.json');
       writeFileSync(found.FAULTLINE_TRUST, JSON.stringify({ commit: commit(), scenarios }));
@@ -201,6 +226,7 @@ const stages = [
         { env: { ...env, PLAYWRIGHT_JSON_OUTPUT_FILE: written.file }, timeout: 30 * minutes },
       );
       log(run);
+      costs.browsers = secondsByLesson(written.read());
       return fromPlaywright(written.read(), run.status, ['chromium', 'firefox']);
     },
   },
@@ -274,5 +300,6 @@ async function passAll(/** @type {Stage[]} */ waiting) {
 }
 
 await passAll(chosen(process.argv.slice(2)));
+for (const line of costLines(costs.proofs, costs.browsers)) console.log(line);
 process.exitCode = total.failed ? 1 : 0;
 console.log(`${total.passed} passed, ${total.failed} failed`);

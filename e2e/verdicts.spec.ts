@@ -48,7 +48,8 @@ test('a run is judged while it grows, and says who is to blame', async ({ page, 
   await toTheEnd(figure, pointer(page));
   await expect(verdict(page, 'linearizable')).toHaveText('linearizable: violated');
   await judged(page);
-  const [worker, ...more] = await workersOf(page);
+  // The lab has other workers, which look for settings that change nothing.
+  const [worker, ...more] = (await workersOf(page)).filter((url) => url.includes('judge-worker'));
   expect(more).toEqual([]);
   expect(worker).toMatch(/^http.*\/some\/deep\/base\/assets\//);
   await expect(part(page, 'narration')).toContainText('Linearizable: violated.');

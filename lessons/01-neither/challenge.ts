@@ -1,11 +1,9 @@
 /** The outcome table, filled by the learner's own runs. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'outcome-table',
-  title: 'What the browser saw, and what was charged',
+export default challenge('outcome-table', 'What the browser saw, and what was charged', {
   goal: 'Each run you make fills one cell of this table. Fill them all. One cell can’t be filled: find it, and press “Never?”.',
   hints: [
     'Drag a message off its link to lose it. Press it to duplicate it. Look behind More settings for an empty account.',
@@ -35,4 +33,4 @@ export default {
     { variant: world.slowReply, why: 'It fills one cell. Seven others are left.' },
     { variant: world.crashAfterWrite, why: 'It fills a cell that a lost receipt fills as well.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,13 +1,12 @@
 /** The timed worlds the lesson speaks of, each the scenario and one thing more. */
 
-import { crash, drop, duplicate, message, ms, onItsWay } from '#/author';
+import { crash, duplicate, lose, message, ms, onItsWay } from '#/author';
 import type { ScriptItem, World } from '#/scenarios';
 
 const halfway = 25 * ms;
 const request = (nth = 1) => message('browser', 'payment', 'charge', nth);
-const loseRequest = (nth = 1): ScriptItem => onItsWay(drop(request(nth)), halfway);
-const loseReceipt = (nth = 1): ScriptItem =>
-  onItsWay(drop(message('payment', 'browser', 'receipt', nth)), halfway);
+const loseRequest = (nth = 1): ScriptItem => lose(request(nth), halfway);
+const loseReceipt = (nth = 1): ScriptItem => lose(message('payment', 'browser', 'receipt', nth), halfway);
 const copyRequest: ScriptItem = onItsWay(duplicate(request()), halfway);
 const crashes = (afterEffect: number): ScriptItem => ({
   at: 5 * ms,

@@ -1,11 +1,9 @@
 /** Two things are wrong at once: the kitchen forgets, and the app has no patience. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'twenty-for-twenty',
-  title: 'Twenty orders, twenty pizzas',
+export default challenge('twenty-for-twenty', 'Twenty orders, twenty pizzas', {
   goal: 'The app has become impatient: it repeats an order after 60 ms. Sam bakes 40 pizzas. Get it down to exactly one per customer, with at most 50 orders sent. Leave the bad link as it is.',
   hints: [
     'Two things are wrong. One makes too many pizzas, the other sends too many messages.',
@@ -34,4 +32,4 @@ export default {
     { variant: world.forgetful, why: 'The app is patient, but Sam still bakes 29 pizzas.' },
     { variant: world.nothingLost, why: 'You have repaired the link. Real links don’t have that slider.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,6 +1,4 @@
-/** The worlds the lesson speaks of, each the scenario and one thing more. */
-
-import { drop, message, ms, onItsWay } from '#/author';
+import { lose, message, ms } from '#/author';
 import type { ScriptItem, World } from '#/scenarios';
 
 /** Three messages in ten get lost, the app repeats until it is confirmed, and Sam remembers nothing. */
@@ -27,7 +25,7 @@ export const twoThousand: World = { params: { orders: 2000, everyUs: 8_000 } };
 /** One customer and a good link. */
 export const oneOrder: World = { knobs: { lost: 0 }, params: { orders: 1 } };
 const loseConfirmation = (nth: number): ScriptItem =>
-  onItsWay(drop(message('kitchen', 'app', 'confirmation', nth)), 25 * ms);
+  lose(message('kitchen', 'app', 'confirmation', nth), 25 * ms);
 export const oneConfirmationLost: World = { ...oneOrder, script: [loseConfirmation(1)] };
 export const twoConfirmationsLost: World = {
   ...oneOrder,
@@ -35,5 +33,5 @@ export const twoConfirmationsLost: World = {
 };
 export const orderLost: World = {
   ...oneOrder,
-  script: [onItsWay(drop(message('app', 'kitchen', 'order')), 25 * ms)],
+  script: [lose(message('app', 'kitchen', 'order'), 25 * ms)],
 };

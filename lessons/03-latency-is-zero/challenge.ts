@@ -1,12 +1,9 @@
 /** The whole menu in Sydney, almost as fast as light allows. */
 
-import { numbers } from '#/author';
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge, numbers } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'quarter-second',
-  title: 'Load the menu in a quarter of a second',
+export default challenge('quarter-second', 'Load the menu in a quarter of a second', {
   goal: 'Nora stays in Sydney, and she wants to see all 12 dishes. Show them to her within 250 ms.',
   hints: [
     'One trip to London and back takes 170 ms. How many can you afford?',
@@ -23,4 +20,4 @@ export default {
     { variant: world.halfTheMenu, why: 'Half of the menu takes half of the time, which is still over 1 s.' },
     { variant: world.nextDoor, why: 'That is fast, but Nora isn’t in Sydney any more.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,14 +1,9 @@
-/** The prediction and the questions. The runs are the answer key. */
-
-import { numbers } from '#/author';
-import type { Authored, Question } from '#/scenarios';
+import { ask, numbers, option } from '#/author';
 import * as world from './worlds';
 
 const waits = (ms: number) => numbers({ ms });
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'The menu in Sydney', world.sydney, {
   question:
     'Next door to the server, the menu took 61 ms. A signal needs 85 ms from Sydney to London. How long does the menu take in Sydney?',
   hints: [
@@ -16,38 +11,25 @@ export const bet = {
     'The phone asks for the next dish only when it has the one before.',
     'Each dish takes 85 ms there, 5 ms of work, and 85 ms back. There are 12 dishes.',
   ],
-  variant: world.sydney,
   reason: 'Requests that wait for each other add up their round trips.',
   options: [
-    {
-      id: 'same',
-      text: '0.06 s, as before. The server does the same work.',
-      asserts: waits(61),
-      misconception: 'M26',
-      because: 'The server does the same work, but now each request and each answer travels for 85 ms.',
-      elsewhere: { world: world.nextDoor, differs: 'Nora is 10 km from the server' },
-    },
-    {
-      id: 'once',
-      text: '0.23 s: the work, and one trip there and back.',
-      asserts: waits(230),
-      misconception: 'M27',
-      because: 'The phone makes that trip for every dish, so it makes it 12 times.',
-      elsewhere: { world: world.oneRequest, differs: 'the phone asks for everything in one request' },
-    },
-    {
-      id: 'each',
-      text: '2.1 s: one trip there and back for each dish.',
-      asserts: waits(2100),
-      because: 'Each of the 12 dishes takes 175 ms, and each waits for the one before.',
-    },
+    option('same', '0.06 s, as before. The server does the same work.', waits(61))
+      .because(
+        'The server does the same work, but now each request and each answer travels for 85 ms.',
+        'M26',
+      )
+      .rightIf('Nora is 10 km from the server', world.nextDoor),
+    option('once', '0.23 s: the work, and one trip there and back.', waits(230))
+      .because('The phone makes that trip for every dish, so it makes it 12 times.', 'M27')
+      .rightIf('the phone asks for everything in one request', world.oneRequest),
+    option('each', '2.1 s: one trip there and back for each dish.', waits(2100)).because(
+      'Each of the 12 dishes takes 175 ms, and each waits for the one before.',
+    ),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'fast-server-next-door',
-    kind: 'predict',
+  ask.predict('fast-server-next-door', 'A faster server next door', world.fastServerNextDoor, {
     question:
       'Nora is back in London, next door to the server. There, the menu takes 61 ms. You make the server 10 times faster. How long does the menu take now?',
     hints: [
@@ -55,34 +37,27 @@ export default [
       'Over 10 km, a message takes 0.05 ms.',
       'The server works 12 times 0.5 ms now. The way adds about 1 ms in all.',
     ],
-    variant: world.fastServerNextDoor,
     reason: 'First find out what takes the time. Then make that part faster.',
     options: [
-      {
-        id: 'seven',
-        text: '7 ms',
-        asserts: waits(7),
-        because: 'Next door, almost all of the time is work, and the work is now 10 times faster.',
-      },
-      {
-        id: 'hardly',
-        text: 'About 60 ms. A faster server hardly helps.',
-        asserts: numbers({ ms: { atLeast: 55, atMost: 65 } }),
-        because: 'That was so in Sydney, where almost all of the time was travel. Next door it is work.',
-        elsewhere: { world: world.nextDoor, differs: 'the server stays as it is' },
-      },
+      option('seven', '7 ms', waits(7)).because(
+        'Next door, almost all of the time is work, and the work is now 10 times faster.',
+      ),
+      option(
+        'hardly',
+        'About 60 ms. A faster server hardly helps.',
+        numbers({ ms: { atLeast: 55, atMost: 65 } }),
+      )
+        .because('That was so in Sydney, where almost all of the time was travel. Next door it is work.')
+        .rightIf('the server stays as it is', world.nextDoor),
     ],
-  },
-  {
-    id: 'two-dishes',
-    kind: 'order',
+  }),
+  ask.order('two-dishes', 'Two dishes, one by one', world.twoDishes, {
     question: 'Nora’s phone loads two dishes, one by one. Put the events in order.',
     hints: [
       'What does the phone wait for before it asks again?',
       'The second request leaves when the first answer has arrived.',
       'Ask, receive, answer, arrive. Then the same again.',
     ],
-    variant: world.twoDishes,
     reason: 'The second request can’t leave before the first answer has arrived. That is what makes it slow.',
     events: [
       { id: 'ask-1', text: 'The phone asks for dish 1', when: { type: 'sent', kind: 'request', nth: 1 } },
@@ -91,10 +66,8 @@ export default [
       { id: 'ask-2', text: 'The phone asks for dish 2', when: { type: 'sent', kind: 'request', nth: 2 } },
       { id: 'send-2', text: 'The server sends dish 2', when: { type: 'sent', kind: 'answer', nth: 2 } },
     ],
-  },
-  {
-    id: 'one-second',
-    kind: 'tune',
+  }),
+  ask.tune('one-second', 'A menu in one second', world.sydney, {
     question:
       'Nora is in Sydney, and her phone has to ask one by one. She waits for at most one second. How many dishes can the menu have?',
     hints: [
@@ -102,7 +75,6 @@ export default [
       'Each dish takes 175 ms, and they add up.',
       'Divide 1,000 ms by 175 ms.',
     ],
-    variant: world.sydney,
     knobs: ['dishes'],
     goal: numbers({ ms: { atMost: 1000 }, dishes: { atLeast: 5 } }),
     says: ['Nora waits at most 1 s', 'the menu has as many dishes as possible'],
@@ -112,5 +84,5 @@ export default [
       { knobs: { dishes: 4 }, because: 'Four dishes take 700 ms. There is time for one more.' },
     ],
     reason: 'Far from the server, you can afford only a few round trips. Count them.',
-  },
-] satisfies Authored<Question>[];
+  }),
+];

@@ -1,12 +1,9 @@
 /** Sharp pictures on the same link, and a pizza that isn't burnt. */
 
-import { numbers } from '#/author';
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge, numbers } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'save-the-pizza',
-  title: 'Save the pizza, and keep the sharp pictures',
+export default challenge('save-the-pizza', 'Save the pizza, and keep the sharp pictures', {
   goal: 'Sam doesn’t want to give up his 150 kB pictures, and he can’t get a faster link. Let him see the finished pizza before it burns.',
   hints: [
     'Sam needs the newest picture. Does he need all the others?',
@@ -31,4 +28,4 @@ export default {
     { variant: world.small, why: 'The pizza is saved, but the pictures aren’t sharp.' },
     { variant: world.linkDoubled, why: 'The pizza is saved, but Sam can’t get a faster link.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,12 +1,9 @@
 /** The learner changes sides: three orders, three attacks, three switches. */
 
-import { numbers } from '#/author';
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge, numbers } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'change-sides',
-  title: 'Now protect Nora from your router',
+export default challenge('change-sides', 'Now protect Nora from your router', {
   goal: 'Nora orders three times, one pizza each. Your router reads her first order, flips a bit of the second, and poses as the shop for the third. Make all three attacks fail.',
   hints: [
     'Each switch stops one attack.',
@@ -30,4 +27,4 @@ export default {
     },
     { variant: world.threeOrders('seal', 'certificate'), why: 'Your router reads the card number.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,11 +1,9 @@
 /** Caching less costs look-ups; overlapping costs nothing but rent. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'no-wrong-order',
-  title: 'Move without losing an order',
+export default challenge('no-wrong-order', 'Move without losing an order', {
   goal: 'Move the kitchen so that no order goes to the hairdresser. The address book can answer at most 10 times.',
   hints: [
     'Phones that forget an address sooner make fewer mistakes, but they ask the address book more often.',
@@ -31,4 +29,4 @@ export default {
     { variant: world.openTooShort, why: 'Ivy’s phone has the old address for 29 s after the move.' },
     { variant: {}, why: 'The kitchen has to move.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,15 +1,10 @@
-/** The prediction and the questions. The runs are the answer key. */
-
-import { numbers } from '#/author';
-import type { Authored, Question } from '#/scenarios';
+import { ask, numbers, option } from '#/author';
 import * as world from './worlds';
 
 const wrong = (range: { is?: number; atLeast?: number; atMost?: number }) => ({ number: 'wrong', ...range });
 const last = (range: { is?: number; atLeast?: number; atMost?: number }) => ({ number: 'last', ...range });
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'Orders after the kitchen moves', world.moved, {
   question:
     'Sam’s kitchen moves, and the address book has the new address at once. Each phone keeps an address for 30 s after looking it up. For how long do orders go to the old place?',
   hints: [
@@ -17,39 +12,25 @@ export const bet = {
     'A phone that knows an address doesn’t ask again before its 30 s are over.',
     'Ivy’s phone looked the address up one second before the move.',
   ],
-  variant: world.moved,
   reason: 'A phone that has just looked up the address keeps the old one for almost 30 s.',
   options: [
-    {
-      id: 'not-at-all',
-      text: 'Not at all: the address book is right.',
-      asserts: [wrong({ is: 0 })],
-      misconception: 'M24',
-      because:
+    option('not-at-all', 'Not at all: the address book is right.', [wrong({ is: 0 })])
+      .because(
         'The book is right, but the phones don’t look at it. They use the address that they have kept.',
-      elsewhere: { world: world.keptNothing, differs: 'phones look up the address for every order' },
-    },
-    {
-      id: 'thirty',
-      text: 'For up to 30 s',
-      asserts: [wrong({ atLeast: 1 }), last({ atMost: 30 })],
-      because: 'Each phone goes to the old place until its 30 s are over. Then it asks the book again.',
-    },
-    {
-      id: 'for-ever',
-      text: 'Until somebody restarts the phones',
-      asserts: [last({ atLeast: 31 })],
-      misconception: 'M32',
-      because: 'These phones forget an address after 30 s, and then they look it up again.',
-      elsewhere: { world: world.keptForEver, differs: 'phones never forget an address' },
-    },
+        'M24',
+      )
+      .rightIf('phones look up the address for every order', world.keptNothing),
+    option('thirty', 'For up to 30 s', [wrong({ atLeast: 1 }), last({ atMost: 30 })]).because(
+      'Each phone goes to the old place until its 30 s are over. Then it asks the book again.',
+    ),
+    option('for-ever', 'Until somebody restarts the phones', [last({ atLeast: 31 })])
+      .because('These phones forget an address after 30 s, and then they look it up again.', 'M32')
+      .rightIf('phones never forget an address', world.keptForEver),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'looks-again',
-    kind: 'predict',
+  ask.predict('looks-again', 'A new look-up after an error', world.asksAgain, {
     question:
       'Now a phone that hears “no pizza here” forgets the address, and looks it up for its next order. Three phones order every 2 s. How many orders go to the hairdresser?',
     hints: [
@@ -57,36 +38,20 @@ export default [
       'It has to send at least one order to the old place.',
       'Count one wrong order for each phone.',
     ],
-    variant: world.asksAgain,
     reason: 'A failed call is a good reason to look up the address again. It still costs you that call.',
     options: [
-      {
-        id: 'none',
-        text: 'None',
-        asserts: [wrong({ is: 0 })],
-        misconception: 'M24',
-        because: 'A phone learns that the address is wrong only by trying it.',
-        elsewhere: { world: world.openLongEnough, differs: 'the old kitchen stays open for 30 s' },
-      },
-      {
-        id: 'three',
-        text: '3, one per phone',
-        asserts: [wrong({ is: 3 })],
-        because:
-          'Each phone sends one order to the old place, hears “no pizza here”, and asks the address book.',
-      },
-      {
-        id: 'thirty-two',
-        text: '32, as before',
-        asserts: [wrong({ is: 32 })],
-        because: 'A phone no longer waits until its 30 s are over.',
-        elsewhere: { world: world.moved, differs: 'phones ignore the answer' },
-      },
+      option('none', 'None', [wrong({ is: 0 })])
+        .because('A phone learns that the address is wrong only by trying it.', 'M24')
+        .rightIf('the old kitchen stays open for 30 s', world.openLongEnough),
+      option('three', '3, one per phone', [wrong({ is: 3 })]).because(
+        'Each phone sends one order to the old place, hears “no pizza here”, and asks the address book.',
+      ),
+      option('thirty-two', '32, as before', [wrong({ is: 32 })])
+        .because('A phone no longer waits until its 30 s are over.')
+        .rightIf('phones ignore the answer', world.moved),
     ],
-  },
-  {
-    id: 'book-down',
-    kind: 'predict',
+  }),
+  ask.predict('book-down', 'The address book is down', world.bookDownNothingKept, {
     question:
       'The kitchen stays where it is. Phones keep no address: they ask the address book for every order. The address book is down for 10 s. What happens to the 15 orders in that time?',
     hints: [
@@ -94,28 +59,17 @@ export default [
       'What does a phone need before it can send an order?',
       'It needs an address, and it hasn’t kept one.',
     ],
-    variant: world.bookDownNothingKept,
     reason: 'If you ask for the address each time, you depend on the address book each time.',
     options: [
-      {
-        id: 'fine',
-        text: 'Sam bakes them all: his kitchen is open.',
-        asserts: numbers({ pizzas: 76 }),
-        because: 'No order reaches the kitchen, because the phones don’t know where to send it.',
-        elsewhere: { world: world.bookDownKept, differs: 'phones keep an address for 30 s' },
-      },
-      {
-        id: 'none',
-        text: 'Sam gets none of them.',
-        asserts: numbers({ pizzas: 61 }),
-        because:
-          'Without an address, a phone can’t send its order. So a kept address also has its good side.',
-      },
+      option('fine', 'Sam bakes them all: his kitchen is open.', numbers({ pizzas: 76 }))
+        .because('No order reaches the kitchen, because the phones don’t know where to send it.')
+        .rightIf('phones keep an address for 30 s', world.bookDownKept),
+      option('none', 'Sam gets none of them.', numbers({ pizzas: 61 })).because(
+        'Without an address, a phone can’t send its order. So a kept address also has its good side.',
+      ),
     ],
-  },
-  {
-    id: 'twenty-seconds',
-    kind: 'tune',
+  }),
+  ask.tune('twenty-seconds', 'How long to keep an address', world.openTooShort, {
     question:
       'Sam’s landlord lets him keep the old kitchen open for only 20 s after the move. How long should phones keep an address, so that no order goes wrong and they need at most 9 look-ups?',
     hints: [
@@ -123,7 +77,6 @@ export default [
       'It must forget that address before the old kitchen closes.',
       'Don’t go much lower than that, or the phones ask too often.',
     ],
-    variant: world.openTooShort,
     knobs: ['address-kept'],
     goal: [wrong({ is: 0 }), { number: 'lookUps', atMost: 9 }],
     says: ['no order goes wrong', 'the phones need at most 9 look-ups'],
@@ -136,5 +89,5 @@ export default [
       { knobs: { 'address-kept': 10 }, because: 'No order goes wrong, but the phones need 14 look-ups.' },
     ],
     reason: 'The old place has to stay open at least as long as phones keep an address.',
-  },
-] satisfies Authored<Question>[];
+  }),
+];

@@ -1,12 +1,9 @@
 /** Three deployments and one second in which both names are read. */
 
-import { numbers } from '#/author';
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge, numbers } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'one-second',
-  title: 'Rename the field in one second',
+export default challenge('one-second', 'Rename the field in one second', {
   goal: 'This time the kitchen may read both names for 1 s at most. Move all three sides to the new name, and let no pizza lose its address.',
   hints: [
     'While the kitchen reads both names, either name is fine. What must happen in that second?',
@@ -24,4 +21,4 @@ export default {
     { variant: world.bothTooLate, why: 'The apps write the new name 1 s before the kitchen can read it.' },
     { variant: world.atOnce, why: 'One order was on its way, written the old way.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,14 +1,9 @@
-/** The prediction and the questions. The runs are the answer key. */
-
-import { numbers } from '#/author';
-import type { Authored, Question } from '#/scenarios';
+import { ask, maybe, numbers, option } from '#/author';
 import * as world from './worlds';
 
 const lost = (is: number) => numbers({ lost: is });
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'All teams deploy at once', world.atOnce, {
   question:
     'The next Friday, both teams sit in one room and count down. The phone app, the web shop and the kitchen all deploy in the same instant. How many pizzas have no address?',
   hints: [
@@ -16,39 +11,25 @@ export const bet = {
     'The phone app sends an order every 250 ms, and an order takes 300 ms to arrive.',
     'An order that left before the instant arrives after it. Which name does it use?',
   ],
-  variant: world.atOnce,
   reason:
     'You can deploy everything at once, but you can’t change the messages that are already on their way.',
   options: [
-    {
-      id: 'none',
-      text: 'None. Old and new never meet.',
-      asserts: lost(0),
-      misconception: 'M24',
-      because: 'They do meet: one order left before the instant, and arrived after it.',
-      elsewhere: { world: world.atOnceWithBoth, differs: 'the kitchen reads both names for 1 s' },
-    },
-    {
-      id: 'one',
-      text: 'One.',
-      asserts: lost(1),
-      because: 'One order from the phone app was on its way. It used the old name.',
-    },
-    {
-      id: 'as-before',
-      text: 'About 30, as before.',
-      asserts: numbers({ lost: { atLeast: 20 } }),
-      because:
+    option('none', 'None. Old and new never meet.', lost(0))
+      .because('They do meet: one order left before the instant, and arrived after it.', 'M24')
+      .rightIf('the kitchen reads both names for 1 s', world.atOnceWithBoth),
+    option('one', 'One.', lost(1)).because(
+      'One order from the phone app was on its way. It used the old name.',
+    ),
+    option('as-before', 'About 30, as before.', numbers({ lost: { atLeast: 20 } }))
+      .because(
         'The 33 pizzas came from the 4 s between the two deployments. Now there is no time between them.',
-      elsewhere: { world: world.kitchenFirst, differs: 'the apps deploy 4 s after the kitchen' },
-    },
+      )
+      .rightIf('the apps deploy 4 s after the kitchen', world.kitchenFirst),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'dropped-too-soon',
-    kind: 'predict',
+  ask.predict('dropped-too-soon', 'Dropping the old name', world.droppedTooSoon, {
     question:
       'The kitchen deploys at 2 s and reads both names for 4 s. The apps deploy at 6 s, in the instant in which the kitchen drops the old name. How many pizzas have no address?',
     hints: [
@@ -56,35 +37,18 @@ export default [
       'Look for an order that leaves before 6 s and arrives after 6 s.',
       'The phone app’s order of 5.75 s arrives at 6.05 s.',
     ],
-    variant: world.droppedTooSoon,
     reason: 'Drop the old name when the last old message has arrived, not when the last sender has changed.',
     options: [
-      {
-        id: 'none',
-        text: 'None. No app writes the old name after 6 s.',
-        asserts: lost(0),
-        misconception: 'M24',
-        because: 'That is true, but an order that was written before 6 s arrives after 6 s.',
-        elsewhere: { world: world.expanded, differs: 'the kitchen reads both names for 5 s' },
-      },
-      {
-        id: 'one',
-        text: 'One.',
-        asserts: lost(1),
-        because: 'The last old order from the phone app arrives 50 ms too late.',
-      },
-      {
-        id: 'all',
-        text: 'All orders from 2 s to 6 s.',
-        asserts: numbers({ lost: { atLeast: 20 } }),
-        because: 'In those 4 s the kitchen reads both names, so the old one is fine.',
-        elsewhere: { world: world.kitchenFirst, differs: 'the kitchen reads only the new name' },
-      },
+      option('none', 'None. No app writes the old name after 6 s.', lost(0))
+        .because('That is true, but an order that was written before 6 s arrives after 6 s.', 'M24')
+        .rightIf('the kitchen reads both names for 5 s', world.expanded),
+      option('one', 'One.', lost(1)).because('The last old order from the phone app arrives 50 ms too late.'),
+      option('all', 'All orders from 2 s to 6 s.', numbers({ lost: { atLeast: 20 } }))
+        .because('In those 4 s the kitchen reads both names, so the old one is fine.')
+        .rightIf('the kitchen reads only the new name', world.kitchenFirst),
     ],
-  },
-  {
-    id: 'what-the-app-team-sees',
-    kind: 'diagnose',
+  }),
+  ask.diagnose('what-the-app-team-sees', 'What an empty error log can hide', world.expanded, {
     question:
       'You are on the phone app’s team. You deployed at 6 s. Every order was confirmed, and your error log is empty. What may have happened?',
     hints: [
@@ -92,41 +56,27 @@ export default [
       'Does the kitchen confirm an order that has no address?',
       'Every order gets the same confirmation at the same time, whatever the kitchen found in it.',
     ],
-    variant: world.expanded,
     reason:
       'A confirmation says that the kitchen took the order. It doesn’t say that the kitchen understood it. Count the pizzas without an address instead.',
     node: 'phone',
     worlds: [
-      {
-        id: 'fine',
-        text: 'Every pizza has an address.',
-        world: world.expanded,
-        because: 'The kitchen reads both names for long enough.',
-      },
-      {
-        id: 'kitchen-first',
-        text: 'The kitchen deployed 4 s before you, and 33 pizzas have no address.',
-        world: world.kitchenFirst,
-        because: 'The kitchen confirmed those orders too.',
-        misconception: 'M66',
-      },
-      {
-        id: 'one',
-        text: 'The kitchen dropped the old name a moment too soon.',
-        world: world.droppedTooSoon,
-        because: 'One pizza has no address, and its order was confirmed.',
-      },
-      {
-        id: 'apps-first',
-        text: 'You deployed at 2 s, not at 6 s.',
-        world: world.appsFirst,
-        because: 'You would know that.',
-      },
+      maybe('fine', 'Every pizza has an address.', world.expanded).because(
+        'The kitchen reads both names for long enough.',
+      ),
+      maybe(
+        'kitchen-first',
+        'The kitchen deployed 4 s before you, and 33 pizzas have no address.',
+        world.kitchenFirst,
+      ).because('The kitchen confirmed those orders too.', 'M66'),
+      maybe('one', 'The kitchen dropped the old name a moment too soon.', world.droppedTooSoon).because(
+        'One pizza has no address, and its order was confirmed.',
+      ),
+      maybe('apps-first', 'You deployed at 2 s, not at 6 s.', world.appsFirst).because(
+        'You would know that.',
+      ),
     ],
-  },
-  {
-    id: 'a-late-partner',
-    kind: 'tune',
+  }),
+  ask.tune('a-late-partner', 'A partner who deploys late', world.partnerLate, {
     question:
       'The web shop belongs to another company. It deploys at 8 s, two seconds after the phone app. Let every pizza have an address, and let the kitchen read both names for at most 2.5 s. When should the kitchen deploy, and how long should it read both names?',
     hints: [
@@ -134,7 +84,6 @@ export default [
       'The first new order arrives soon after 6 s. The last old order arrives soon after 8 s.',
       'Let the kitchen deploy at 6 s.',
     ],
-    variant: world.partnerLate,
     knobs: ['kitchen-deploys', 'reads-both'],
     goal: numbers({ lost: 0, both: { atMost: 2.5 } }),
     says: ['every pizza has an address', 'the kitchen reads both names for at most 2.5 s'],
@@ -154,5 +103,5 @@ export default [
       },
     ],
     reason: 'The slowest side decides how long you have to read both names.',
-  },
-] satisfies Authored<Question>[];
+  }),
+];

@@ -1,6 +1,6 @@
 /** Two teams rename a field on a Friday: the kitchen's at 2 s, the apps' four seconds later. */
 
-import { second } from '#/author';
+import { range, second } from '#/author';
 import pizzaRenamed from '#/protocols/orders/scenarios/pizza-renamed';
 import type { Authored, Scenario } from '#/scenarios';
 
@@ -11,7 +11,7 @@ type Knob = Authored<Scenario>['knobs'][number];
 /** In seconds. What is deployed late still has a second in which to show what it costs. */
 const deploys = (label: string, at: number): Partial<Knob> => ({
   label,
-  kind: { unit: 's', min: 1, max: 9, step: 0.25 },
+  kind: range(1, 9, 0.25, 's'),
   default: at,
 });
 

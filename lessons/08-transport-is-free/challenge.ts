@@ -1,11 +1,9 @@
 /** Being told is cheap, and not enough when a change gets lost. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'cheap-and-sure',
-  title: 'Get the pizza while it’s hot',
+export default challenge('cheap-and-sure', 'Get the pizza while it’s hot', {
   goal: 'The tracker tells Nora’s phone about each change, but the last message gets lost. Let her know within 5 s that the pizza is at the door, for at most $10 per million customers.',
   hints: [
     'If the phone only gets told, nothing ever replaces a lost message.',
@@ -32,4 +30,4 @@ export default {
     },
     { variant: world.asksRarelyLastLost, why: 'It’s cheap, but the pizza waits at the door for 12 s.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,14 +1,9 @@
-/** The prediction and the questions. The runs are the answer key. */
-
-import { numbers } from '#/author';
-import type { Authored, Question } from '#/scenarios';
+import { ask, maybe, numbers, option } from '#/author';
 import * as world from './worlds';
 
 const news = (is: number) => numbers({ news: is });
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'Sixty answers in a minute', world.asksEverySecond, {
   question:
     'Nora’s phone asks 60 times in a minute, and gets 60 answers. How many of them tell her something new?',
   hints: [
@@ -16,39 +11,25 @@ export const bet = {
     'An answer is new only if the courier has reported something since the last one.',
     'In this minute, the courier reports three times.',
   ],
-  variant: world.asksEverySecond,
   reason: 'You can ask as often as you like. There is only as much news as there are changes.',
   options: [
-    {
-      id: 'all',
-      text: 'All 60',
-      asserts: news(60),
-      misconception: 'M34',
-      because: 'The courier reported three times. The other 57 answers repeated what the phone already knew.',
-      elsewhere: { world: world.reportsEverySecond, differs: 'the courier reports every second' },
-    },
-    {
-      id: 'three',
-      text: 'Three or so',
-      asserts: news(3),
-      because:
-        'The pizza was on its way, then nearby, then at the door. The other 57 answers said “not yet”.',
-    },
-    {
-      id: 'last',
-      text: 'Only the one that says “at the door”',
-      asserts: news(1),
-      misconception: 'M35',
-      because: 'The courier also reported that the pizza was on its way, and that it was nearby.',
-      elsewhere: { world: world.reportsArrivalOnly, differs: 'the courier reports only the arrival' },
-    },
+    option('all', 'All 60', news(60))
+      .because(
+        'The courier reported three times. The other 57 answers repeated what the phone already knew.',
+        'M34',
+      )
+      .rightIf('the courier reports every second', world.reportsEverySecond),
+    option('three', 'Three or so', news(3)).because(
+      'The pizza was on its way, then nearby, then at the door. The other 57 answers said “not yet”.',
+    ),
+    option('last', 'Only the one that says “at the door”', news(1))
+      .because('The courier also reported that the pizza was on its way, and that it was nearby.', 'M35')
+      .rightIf('the courier reports only the arrival', world.reportsArrivalOnly),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'ask-less',
-    kind: 'predict',
+  ask.predict('ask-less', 'Asking every ten seconds', world.asksEvery(10), {
     question:
       'Nora’s phone now asks every 10 s instead of every second. The bill falls from $108 to $10.80. What does Nora notice?',
     hints: [
@@ -56,34 +37,22 @@ export default [
       'The phone learns of a change only when it asks the next time.',
       'The courier leaves the shop at 11.2 s. The phone asks at 10 s, and then at 20 s.',
     ],
-    variant: world.asksEvery(10),
     reason: 'If you ask less often, you pay less and know later.',
     options: [
-      {
-        id: 'nothing',
-        text: 'Nothing. She knows as soon as before.',
-        asserts: numbers({ late: { atMost: 1 } }),
-        because: 'A change that happens right after an answer waits for the next question, up to 10 s.',
-        elsewhere: { world: world.told, differs: 'the tracker tells the phone about each change' },
-      },
-      {
-        id: 'late',
-        text: 'She sees all three changes, some of them many seconds late.',
-        asserts: numbers({ news: 3, late: { atLeast: 5 } }),
-        because: 'The courier left at 11.2 s. The phone asked at 20 s, and heard it almost 9 s late.',
-      },
-      {
-        id: 'missed',
-        text: 'She never hears that the pizza is on its way.',
-        asserts: news(2),
-        because: 'The phone asks at 20 s, before the next change. So it sees each of the three.',
-        elsewhere: { world: world.asksEvery(30), differs: 'the phone asks every 30 s' },
-      },
+      option('nothing', 'Nothing. She knows as soon as before.', numbers({ late: { atMost: 1 } }))
+        .because('A change that happens right after an answer waits for the next question, up to 10 s.')
+        .rightIf('the tracker tells the phone about each change', world.told),
+      option(
+        'late',
+        'She sees all three changes, some of them many seconds late.',
+        numbers({ news: 3, late: { atLeast: 5 } }),
+      ).because('The courier left at 11.2 s. The phone asked at 20 s, and heard it almost 9 s late.'),
+      option('missed', 'She never hears that the pizza is on its way.', news(2))
+        .because('The phone asks at 20 s, before the next change. So it sees each of the three.')
+        .rightIf('the phone asks every 30 s', world.asksEvery(30)),
     ],
-  },
-  {
-    id: 'silence',
-    kind: 'diagnose',
+  }),
+  ask.diagnose('silence', 'Half a minute without an update', world.changeLost, {
     question:
       'You are Nora’s phone. You never ask, you only get told. The last you heard was “nearby”, half a minute ago. What may have happened?',
     hints: [
@@ -91,39 +60,24 @@ export default [
       'What would the phone hear if the tracker were down?',
       'In three of these cases, the phone hears exactly two messages.',
     ],
-    variant: world.changeLost,
     reason: 'If you only get told, “nothing new” and “the message got lost” look the same.',
     node: 'phone',
     worlds: [
-      {
-        id: 'under-way',
-        text: 'The courier is still looking for the house.',
-        world: world.stillUnderWay,
-        because: 'There is nothing new, so the tracker says nothing.',
-      },
-      {
-        id: 'lost',
-        text: 'The pizza is at the door, and the message about it got lost.',
-        world: world.changeLost,
-        because: 'The tracker has sent the change. The phone can’t know that.',
-      },
-      {
-        id: 'crashed',
-        text: 'The tracker has crashed.',
-        world: world.trackerCrashed,
-        because: 'The courier’s report reaches nobody, and the phone hears nothing.',
-      },
-      {
-        id: 'delivered',
-        text: 'The pizza is at the door, and the message about it arrived.',
-        world: world.told,
-        because: 'Then the phone would have heard “at the door”.',
-      },
+      maybe('under-way', 'The courier is still looking for the house.', world.stillUnderWay).because(
+        'There is nothing new, so the tracker says nothing.',
+      ),
+      maybe('lost', 'The pizza is at the door, and the message about it got lost.', world.changeLost).because(
+        'The tracker has sent the change. The phone can’t know that.',
+      ),
+      maybe('crashed', 'The tracker has crashed.', world.trackerCrashed).because(
+        'The courier’s report reaches nobody, and the phone hears nothing.',
+      ),
+      maybe('delivered', 'The pizza is at the door, and the message about it arrived.', world.told).because(
+        'Then the phone would have heard “at the door”.',
+      ),
     ],
-  },
-  {
-    id: 'how-often',
-    kind: 'tune',
+  }),
+  ask.tune('how-often', 'How often to ask', world.asksEverySecond, {
     question:
       'The phone can only ask, and each answer has 20 kB. How often should it ask, so that Nora knows within 5 s and the bill stays below $30?',
     hints: [
@@ -131,7 +85,6 @@ export default [
       'A change can wait for as long as the phone pauses between two questions.',
       'Asking every second costs $108. Asking every 4 s costs a quarter of that.',
     ],
-    variant: world.asksEverySecond,
     knobs: ['ask-every'],
     goal: [
       { property: 'news is shown within 5 s', holds: true },
@@ -144,5 +97,5 @@ export default [
       { knobs: { 'ask-every': 10 }, because: 'That costs only $10.80, but a change can wait for 10 s.' },
     ],
     reason: 'Ask as rarely as you can bear to be late.',
-  },
-] satisfies Authored<Question>[];
+  }),
+];

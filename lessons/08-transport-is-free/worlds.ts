@@ -1,11 +1,10 @@
 /** The worlds that the lesson speaks of: how Nora's phone learns where her pizza is, and what the courier reports. */
 
-import { crash, drop, message, ms, onItsWay, second } from '#/author';
+import { crash, lose, message, ms, second } from '#/author';
 import type { ScriptItem, World } from '#/scenarios';
 import { report } from './scenario';
 
-const loseChange = (nth: number): ScriptItem =>
-  onItsWay(drop(message('tracker', 'phone', 'change', nth)), 25 * ms);
+const loseChange = (nth: number): ScriptItem => lose(message('tracker', 'phone', 'change', nth), 25 * ms);
 /** The third one, which says that the pizza is at the door. */
 const lastLost = [loseChange(3)];
 

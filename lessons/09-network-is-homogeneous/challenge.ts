@@ -1,11 +1,9 @@
 /** An app that measures its link can be fooled too: silence has more than one cause. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'fool-it',
-  title: 'Fool an app that measures',
+export default challenge('fool-it', 'Fool an app that measures', {
   goal: 'Each app now measures its own link, and there are no false alarms. You are the network. Cause exactly one false alarm, and let the office still notice the crash within 50 ms.',
   hints: [
     'An alarm is false if the pizza was baked. So the order has to arrive.',
@@ -29,4 +27,4 @@ export default {
       why: 'The office notices soon, but the other three report one failure after another.',
     },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,20 +1,12 @@
-/** What the lesson's prose says of the lab, for the prover to decide. */
-
-import { numbers } from '#/author';
-import type { Authored, Claim } from '#/scenarios';
+import { claim, numbers } from '#/author';
 import * as world from './worlds';
 
 export default [
-  {
-    id: 'half-a-second',
-    kind: 'run',
+  claim.run('half-a-second', world.halfASecond, {
     text: 'With 500 ms for all, there are 9 false alarms, and the office notices the crash after 500 ms.',
-    variant: world.halfASecond,
     checks: numbers({ alarms: 9, noticed: 500 }),
-  },
-  {
-    id: 'false-until',
-    kind: 'threshold',
+  }),
+  claim.threshold('false-until', {
     text: 'With one timeout for all apps, false alarms stop only if it is longer than 600 ms.',
     knob: 'timeout',
     from: 10,
@@ -22,10 +14,8 @@ export default [
     step: 10,
     check: { number: 'alarms', is: 0 },
     rows: [{ label: 'One timeout for all', variant: {}, holdsFrom: 610 }],
-  },
-  {
-    id: 'late-from',
-    kind: 'threshold',
+  }),
+  claim.threshold('late-from', {
     text: 'From 60 ms on, the office notices the crash too late.',
     knob: 'timeout',
     from: 10,
@@ -33,19 +23,13 @@ export default [
     step: 10,
     check: { property: 'a crash is noticed within 50 ms', holds: false },
     rows: [{ label: 'One timeout for all', variant: {}, holdsFrom: 60 }],
-  },
-  {
-    id: 'measured',
-    kind: 'run',
+  }),
+  claim.run('measured', world.measured, {
     text: 'If each app measures its link, there is no false alarm, and the office notices the crash after 14 ms.',
-    variant: world.measured,
     checks: numbers({ alarms: 0, noticed: 14 }),
-  },
-  {
-    id: 'fooled',
-    kind: 'run',
+  }),
+  claim.run('fooled', world.confirmationLost, {
     text: 'If one confirmation gets lost, an app that measures its link reports a failure too.',
-    variant: world.confirmationLost,
     checks: numbers({ alarms: 1 }),
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

@@ -1,11 +1,9 @@
 /** A replica that answers alone may be right by luck. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'lucky',
-  title: 'Get away with it',
+export default challenge('lucky', 'Get away with it', {
   goal: 'Bob asks B for money while B is cut off. Make a run in which Alice and Bob still get an answer each, and no more than 100 is paid out.',
   hints: [
     'B has to answer alone. What would it need to know to answer correctly?',
@@ -32,4 +30,4 @@ export default {
     { variant: world.byMajority, why: 'The account is right, but Bob gets an error.' },
     { variant: world.uncut, why: 'The network was never cut.' },
   ],
-} satisfies Authored<Challenge>;
+});

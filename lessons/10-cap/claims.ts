@@ -1,5 +1,4 @@
-/** What the lesson's prose says of the lab, for the prover and the judges to decide. */
-
+import { claim } from '#/author';
 import type { Authored, Claim } from '#/scenarios';
 import * as world from './worlds';
 import { asked, look, take } from './worlds';
@@ -27,11 +26,8 @@ const family = (
 const twice = { alice: [take], bob: [take] };
 
 export default [
-  {
-    id: 'paid-twice',
-    kind: 'run',
+  claim.run('paid-twice', world.anyReplica, {
     text: 'If any replica may approve, a cut of 1 s is enough to pay out 120 of 100.',
-    variant: world.anyReplica,
     checks: [
       { operation: 'alice-withdraws', saw: true },
       { operation: 'bob-withdraws', saw: true },
@@ -39,40 +35,31 @@ export default [
       { property: 'nobody overdraws', holds: false },
       { property: 'linearizable', holds: false },
     ],
-  },
-  {
-    id: 'majority-is-linearizable',
-    kind: 'run',
+  }),
+  claim.run('majority-is-linearizable', world.byMajority, {
     text: 'If a majority must approve, Alice gets 60, Bob gets an error, and the account stays correct.',
-    variant: world.byMajority,
     checks: [
       { operation: 'alice-withdraws', saw: true },
       { operation: 'bob-withdraws', ended: 'unknown' },
       { number: 'paid', is: 60 },
       { property: 'linearizable', holds: true },
     ],
-  },
-  {
-    id: 'cannot-know',
-    kind: 'indistinguishable',
+  }),
+  claim.indistinguishable('cannot-know', {
     text: 'During the cut, B can’t tell whether Alice has taken out 60: both runs look the same to it.',
     node: 'B',
     left: world.neverRepaired,
     right: world.neverRepairedBobAlone,
     differ: { number: 'paid', is: 120 },
-  },
-  {
-    id: 'not-both',
-    kind: 'matrix',
+  }),
+  claim.matrix('not-both', {
     text: 'We tried five policies with B cut off. None of them answers every request and is always consistent.',
     properties: ['every operation answered', 'linearizable'],
     rows: family,
     haveAll: [],
     bounds: { cut: world.border },
-  },
-  {
-    id: 'whole-network',
-    kind: 'matrix',
+  }),
+  claim.matrix('whole-network', {
     text: 'Without a cut, a majority answers both withdrawals and is always consistent.',
     properties: ['every operation answered', 'linearizable'],
     rows: [
@@ -80,5 +67,5 @@ export default [
       { label: 'Any replica', variant: asked('available', twice), holds: [true, false] },
     ],
     haveAll: ['A majority'],
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

@@ -1,6 +1,22 @@
 /** One account, kept by three replicas, and a person at either end who wants 60 of its 100. */
 
-import { cut, lasting, link, mend, ms, second, steady, ways } from '#/author';
+import {
+  choice,
+  cut,
+  lasting,
+  latency,
+  lengthOf,
+  link,
+  mend,
+  ms,
+  param,
+  range,
+  second,
+  slider,
+  startOf,
+  steady,
+  ways,
+} from '#/author';
 import { bank } from '#/protocols/register/usual';
 import type { Authored, Scenario } from '#/scenarios';
 import { border, take } from './worlds';
@@ -41,50 +57,24 @@ export default {
   press: [],
   until: { type: 'completed', nth: 2 },
   knobs: [
-    {
-      id: 'cut',
-      label: 'Network cut',
+    slider('cut', 'Network cut', lengthOf('cut'), range(0, 2, 0.1, 's'), {
       help: 'How long B can’t reach A and C.',
-      bind: { scripted: 'cut', moves: 'length', scale: 1_000_000 },
-      kind: { unit: 's', min: 0, max: 2, step: 0.1 },
       default: 0,
-    },
-    {
-      id: 'latency',
-      label: 'Replica delay',
+    }),
+    slider('latency', 'Replica delay', latency([...border, ...ways('A', 'C')]), range(5, 200, 5, 'ms'), {
       help: 'How long a message between two replicas takes.',
-      bind: { latency: 'constant', links: [...border, ...ways('A', 'C')], scale: 1000 },
-      kind: { unit: 'ms', min: 5, max: 200, step: 5 },
       default: 50,
-    },
-    {
-      id: 'policy',
-      label: 'Who approves a withdrawal?',
-      bind: { param: 'policy' },
-      kind: [
-        { value: 'leader', label: 'Only A' },
-        { value: 'majority', label: 'A majority' },
-        { value: 'available', label: 'Any replica' },
-      ],
+    }),
+    choice('policy', 'Who approves a withdrawal?', param('policy'), {
+      of: { leader: 'Only A', majority: 'A majority', available: 'Any replica' },
       default: 'available',
-    },
-    {
-      id: 'cut-start',
-      label: 'Cut starts at',
-      bind: { scripted: 'cut', moves: 'start', scale: 1000 },
-      kind: { unit: 'ms', min: 0, max: 300, step: 5 },
-      default: 15,
-      more: true,
-    },
-    {
-      id: 'patience',
-      label: 'Replica timeout',
+    }),
+    slider('cut-start', 'Cut starts at', startOf('cut'), range(0, 300, 5, 'ms'), { default: 15, more: true }),
+    slider('patience', 'Replica timeout', param('giveUpUs'), range(20, 1000, 20, 'ms'), {
       help: 'How long a replica waits for a majority. It waits twice as long for A.',
-      bind: { param: 'giveUpUs', scale: 1000 },
-      kind: { unit: 'ms', min: 20, max: 1000, step: 20 },
       default: 220,
       more: true,
-    },
+    }),
   ],
   actions: [
     { id: 'cut', label: 'Cut B off', command: cut(border), undo: 'mend' },

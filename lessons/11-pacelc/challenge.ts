@@ -1,12 +1,9 @@
 /** Fresh by luck, until a link gets slow. */
 
-import { numbers } from '#/author';
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge, numbers } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'luck',
-  title: 'Show an old price after “saved”',
+export default challenge('luck', 'Show an old price after “saved”', {
   goal: 'Leo’s change must wait for at least two copies. Make a customer see the old price after it is saved.',
   hints: [
     'Which copy does Leo not wait for?',
@@ -24,4 +21,4 @@ export default {
     { variant: world.slowly(2, 2), why: 'New York asks Dublin, which has the new price.' },
     { variant: world.slowly(3, 1), why: 'Leo waits until New York has the new price, too.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,6 +1,6 @@
 /** A chain of pizza shops keeps its price in three cities. Latencies are constant, so that every moment can be foreseen. */
 
-import { cut, invoke, link, mend, ms, second, steady, ways } from '#/author';
+import { cut, invoke, latency, link, mend, ms, param, range, second, slider, steady, ways } from '#/author';
 import { price } from '#/protocols/register/usual';
 import type { Authored, Scenario } from '#/scenarios';
 import { START } from './worlds';
@@ -45,30 +45,18 @@ export default {
   front: ['save', 'look', 'link'],
   press: [],
   knobs: [
-    {
-      id: 'save',
-      label: 'Copies to save',
+    slider('save', 'Copies to save', param('writeCopies'), range(1, 3, 1), {
       help: 'How many copies must have the new price before Leo hears “saved”.',
-      bind: { param: 'writeCopies' },
-      kind: { unit: '', min: 1, max: 3, step: 1 },
       default: 1,
-    },
-    {
-      id: 'look',
-      label: 'Copies to read',
+    }),
+    slider('look', 'Copies to read', param('readCopies'), range(1, 3, 1), {
       help: 'When a customer looks at the price, the nearest server asks this many copies. The latest price counts.',
-      bind: { param: 'readCopies' },
-      kind: { unit: '', min: 1, max: 3, step: 1 },
       default: 1,
-    },
-    {
-      id: 'link',
-      label: 'Singapore–NY',
+    }),
+    slider('link', 'Singapore–NY', latency(ways('singapore', 'york')), range(110, 500, 10, 'ms'), {
       help: 'How long a message between Singapore and New York takes.',
-      bind: { latency: 'constant', links: ways('singapore', 'york'), scale: 1000 },
-      kind: { unit: 'ms', min: 110, max: 500, step: 10 },
       default: 110,
-    },
+    }),
   ],
   actions: [
     { id: 'ann', label: 'Ann looks again', command: invoke('ann', 'read') },

@@ -1,11 +1,9 @@
 /** An old value that is allowed. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'old-but-allowed',
-  title: 'An old value that is allowed',
+export default challenge('old-but-allowed', 'An old value that is allowed', {
   goal: 'Let Bob start his read after Alice has started her write. He must read 0, and the run must still be linearizable.',
   hints: [
     'Look at the two bars. When may Bob’s read come before Alice’s write?',
@@ -26,4 +24,4 @@ export default {
     { variant: world.beforeTheWrite, why: 'Bob starts before Alice does.' },
     { variant: world.afterTheUpdate, why: 'B already has the update, so Bob reads 1.' },
   ],
-} satisfies Authored<Challenge>;
+});

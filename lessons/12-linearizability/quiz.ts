@@ -1,11 +1,7 @@
-/** The prediction and the questions. Runs and judges are the answer key. */
-
-import type { Authored, Question } from '#/scenarios';
+import { ask, option } from '#/author';
 import * as world from './worlds';
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'A read from B’s own copy', world.ownCopy, {
   question:
     'At 30 ms, Alice hears that 1 is written. At 40 ms, Bob asks B, which answers from its own copy. What does Bob read?',
   hints: [
@@ -13,38 +9,24 @@ export const bet = {
     'A answers Alice first. Its update to B takes 80 ms.',
     'The update leaves A at 20 ms and arrives at 100 ms. Bob’s read reaches B at 50 ms.',
   ],
-  variant: world.ownCopy,
   reason: 'A read is stale if it returns an old value after a newer write has ended.',
   options: [
-    {
-      id: 'new',
-      text: '1. The write is done.',
-      asserts: [{ operation: 'bob-reads', saw: 1 }],
-      misconception: 'M24',
-      because: 'The write is done at A. The update hasn’t reached B yet.',
-      elsewhere: { world: world.throughA, differs: 'B asks A before it answers' },
-    },
-    {
-      id: 'old',
-      text: '0. B doesn’t have the update yet.',
-      asserts: [{ operation: 'bob-reads', saw: 0 }],
-      because: 'B answers from its own copy, and the update is still on its way.',
-    },
-    {
-      id: 'refused',
-      text: 'An error. B knows that its copy is old.',
-      asserts: [{ operation: 'bob-reads', ended: 'failed' }],
-      misconception: 'M24',
-      because: 'B can’t know that. It has never heard of the write.',
-      elsewhere: { world: world.cutOff, differs: 'B must ask A, and the link between them is cut' },
-    },
+    option('new', 'He reads 1. The write is done.', [{ operation: 'bob-reads', saw: 1 }])
+      .because('The write is done at A. The update hasn’t reached B yet.', 'M24')
+      .rightIf('B asks A before it answers', world.throughA),
+    option('old', 'He reads 0. B doesn’t have the update yet.', [{ operation: 'bob-reads', saw: 0 }]).because(
+      'B answers from its own copy, and the update is still on its way.',
+    ),
+    option('refused', 'An error. B knows that its copy is old.', [
+      { operation: 'bob-reads', ended: 'failed' },
+    ])
+      .because('B can’t know that. It has never heard of the write.', 'M24')
+      .rightIf('B must ask A, and the link between them is cut', world.cutOff),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'fit',
-    kind: 'linearization-points',
+  ask.linearizationPoints('fit', 'A moment for each operation', {
     question:
       'The value is 0 at first. Choose a moment for each operation, so that a single copy would have given the same answers.',
     hints: [
@@ -60,10 +42,8 @@ export default [
       { order: [1, 3, 4, 2], because: 'In this order, Bob reads 2 before anybody has written it.' },
       { order: [1, 2, 3, 4], because: 'In this order, Carol reads 1 although the value is already 2.' },
     ],
-  },
-  {
-    id: 'none',
-    kind: 'linearization-points',
+  }),
+  ask.linearizationPoints('none', 'One read after another', {
     question:
       'Now Bob’s read ends before Carol’s read starts. Can you still choose a moment for each operation?',
     hints: [
@@ -78,10 +58,8 @@ export default [
       { order: [1, 3, 4, 2], because: 'In this order, Bob reads 2 before anybody has written it.' },
       { order: [1, 2, 3, 4], because: 'In this order, Carol reads 1 after 2 was written.' },
     ],
-  },
-  {
-    id: 'behind',
-    kind: 'stale-reads',
+  }),
+  ask.staleReads('behind', 'Finding stale reads', {
     question:
       'Which of these reads are stale? A read is stale if a newer write had ended before the read started.',
     hints: [
@@ -100,10 +78,8 @@ export default [
       },
       { read: 7, because: 'It started at 60, before the write of 3 ended at 64. So it may return 2.' },
     ],
-  },
-  {
-    id: 'no-answer',
-    kind: 'linearization-points',
+  }),
+  ask.linearizationPoints('no-answer', 'A write without an answer', {
     question:
       'Alice wrote 1 and never got an answer. Two reads return 0, and a later read returns 1. Can you choose a moment for each operation?',
     hints: [
@@ -122,5 +98,5 @@ export default [
         misconception: 'M1',
       },
     ],
-  },
-] satisfies Authored<Question>[];
+  }),
+];

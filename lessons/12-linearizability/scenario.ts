@@ -1,6 +1,21 @@
 /** A register with two replicas: Alice writes at A, and Bob reads at B. Latencies are constant, so that every moment can be foreseen. */
 
-import { cut, invoke, link, mend, ms, second, steady, ways } from '#/author';
+import {
+  choice,
+  cut,
+  invoke,
+  latency,
+  link,
+  mend,
+  ms,
+  param,
+  range,
+  second,
+  slider,
+  startOf,
+  steady,
+  ways,
+} from '#/author';
 import { register } from '#/protocols/register/usual';
 import type { Authored, Scenario } from '#/scenarios';
 
@@ -34,33 +49,19 @@ export default {
   press: [],
   until: { type: 'completed', nth: 2 },
   knobs: [
-    {
-      id: 'bob-start',
-      label: 'Bob reads at',
+    slider('bob-start', 'Bob reads at', startOf('bob-reads'), range(0, 150, 5, 'ms'), {
       help: 'When Bob starts his read. Alice starts her write at 10 ms.',
-      bind: { scripted: 'bob-reads', moves: 'start', scale: 1000 },
-      kind: { unit: 'ms', min: 0, max: 150, step: 5 },
       default: 40,
-    },
-    {
-      id: 'latency',
-      label: 'Update delay',
+    }),
+    slider('latency', 'Update delay', latency(between), range(5, 200, 5, 'ms'), {
       help: 'How long a message between A and B takes.',
-      bind: { latency: 'constant', links: between, scale: 1000 },
-      kind: { unit: 'ms', min: 5, max: 200, step: 5 },
       default: 80,
-    },
-    {
-      id: 'reads',
-      label: 'Who answers Bob?',
+    }),
+    choice('reads', 'Who answers Bob?', param('policy'), {
+      of: { available: 'B itself', leader: 'B asks A' },
       help: 'B from its own copy, or A, which has every write.',
-      bind: { param: 'policy' },
-      kind: [
-        { value: 'available', label: 'B itself' },
-        { value: 'leader', label: 'B asks A' },
-      ],
       default: 'available',
-    },
+    }),
   ],
   actions: [
     { id: 'read-b', label: 'Bob reads', command: invoke('bob', 'read') },

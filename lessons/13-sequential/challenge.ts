@@ -1,11 +1,9 @@
 /** Ann can win in Lisbon, if her buzz is there in time. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'ann-wins',
-  title: 'Let Ann win in Lisbon',
+export default challenge('ann-wins', 'Let Ann win in Lisbon', {
   goal: 'Lisbon sets the order, and Ben wins on both screens. Now make both screens show Ann first, while Lisbon still sets the order.',
   hints: [
     'What decides who gets number 1?',
@@ -27,4 +25,4 @@ export default {
     { variant: world.oslo, why: 'Ann is first, but now Oslo sets the order.' },
     { variant: world.nobodyLater, why: 'Ann is first, but nobody sets the order.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,11 +1,7 @@
-/** The prediction and the questions. Runs and judges are the answer key. */
-
-import type { Authored, Question } from '#/scenarios';
+import { ask, option } from '#/author';
 import * as world from './worlds';
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'One server sets the order', world.lisbon, {
   question:
     'Now a server in Lisbon gives every buzz its number, and both screens follow the numbers. Ann presses first, and Ben 10 ms later. Who is first on the screens?',
   hints: [
@@ -13,39 +9,32 @@ export const bet = {
     'Ann’s buzz needs 30 ms to Lisbon.',
     'Ben is in Lisbon. He presses after 10 ms, and gets his number at once.',
   ],
-  variant: world.lisbon,
   reason:
     'The numbers follow the order in which the buzzes reach Lisbon, not the order in which people press.',
   options: [
-    {
-      id: 'ann',
-      text: 'Ann, on both screens. She pressed first.',
-      asserts: [world.first('Oslo', 'Ann'), world.first('Lisbon', 'Ann')],
-      misconception: 'M24',
-      because: 'Lisbon can’t know that. When Ben presses, Ann’s buzz is still on its way.',
-      elsewhere: { world: world.oslo, differs: 'the server that gives the numbers is in Oslo' },
-    },
-    {
-      id: 'own',
-      text: 'On each screen, the player who is there',
-      asserts: [world.first('Oslo', 'Ann'), world.first('Lisbon', 'Ben')],
-      misconception: 'M39',
-      because: 'Oslo doesn’t show Ann’s name until it has her number. By then it knows that Ben is number 1.',
-      elsewhere: { world: world.nobody, differs: 'nobody sets the order' },
-    },
-    {
-      id: 'ben',
-      text: 'Ben, on both screens',
-      asserts: [world.first('Oslo', 'Ben'), world.first('Lisbon', 'Ben')],
-      because: 'His buzz is in Lisbon first, so he gets number 1. Ann’s buzz needs 30 ms to get there.',
-    },
+    option('ann', 'Ann, on both screens. She pressed first.', [
+      world.first('Oslo', 'Ann'),
+      world.first('Lisbon', 'Ann'),
+    ])
+      .because('Lisbon can’t know that. When Ben presses, Ann’s buzz is still on its way.', 'M24')
+      .rightIf('the server that gives the numbers is in Oslo', world.oslo),
+    option('own', 'On each screen, the player who is there', [
+      world.first('Oslo', 'Ann'),
+      world.first('Lisbon', 'Ben'),
+    ])
+      .because(
+        'Oslo doesn’t show Ann’s name until it has her number. By then it knows that Ben is number 1.',
+        'M39',
+      )
+      .rightIf('nobody sets the order', world.nobody),
+    option('ben', 'Ben, on both screens', [world.first('Oslo', 'Ben'), world.first('Lisbon', 'Ben')]).because(
+      'His buzz is in Lisbon first, so he gets number 1. Ann’s buzz needs 30 ms to get there.',
+    ),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'late',
-    kind: 'strongest-model',
+  ask.strongestModel('late', 'A screen that is late', {
     question:
       'Ben has buzzed, and Lisbon’s screen shows him. Oslo’s screen shows nobody for a while, and then Ben. What is the strongest promise that this run keeps?',
     hints: [
@@ -67,10 +56,8 @@ export default [
         because: 'One order fits: Oslo sees nobody, Ben buzzes, and then both screens show Ben.',
       },
     ],
-  },
-  {
-    id: 'two-orders',
-    kind: 'strongest-model',
+  }),
+  ask.strongestModel('two-orders', 'Two screens, two orders', {
     question:
       'Oslo’s screen shows Ann and then Ben. Lisbon’s screen shows Ben and then Ann. What is the strongest promise that this run keeps?',
     hints: [
@@ -89,10 +76,8 @@ export default [
         misconception: 'M39',
       },
     ],
-  },
-  {
-    id: 'near',
-    kind: 'predict',
+  }),
+  ask.predict('near', 'Two buzzes on a fast network', world.nobodyNear, {
     question:
       'Nobody sets the order, and a message takes only 5 ms. Ben presses 10 ms after Ann. Who is first on the screens?',
     hints: [
@@ -100,41 +85,33 @@ export default [
       'It needs 5 ms to Lisbon, and Ben waits for 10 ms.',
       'Lisbon’s screen shows Ann before Ben has pressed.',
     ],
-    variant: world.nobodyNear,
     reason:
       'Two changes can only be seen in different orders if both are made before either has reached the other side.',
     options: [
-      {
-        id: 'ann',
-        text: 'Ann, on both screens',
-        asserts: [world.first('Oslo', 'Ann'), world.first('Lisbon', 'Ann')],
-        because: 'Her name is on Lisbon’s screen before Ben presses.',
-      },
-      {
-        id: 'own',
-        text: 'On each screen, the player who is there',
-        asserts: [world.first('Oslo', 'Ann'), world.first('Lisbon', 'Ben')],
-        misconception: 'M39',
-        because: 'Ann’s buzz is in Lisbon after 5 ms, before Ben presses.',
-        elsewhere: { world: world.nobody, differs: 'a message takes 30 ms' },
-      },
+      option('ann', 'Ann, on both screens', [
+        world.first('Oslo', 'Ann'),
+        world.first('Lisbon', 'Ann'),
+      ]).because('Her name is on Lisbon’s screen before Ben presses.'),
+      option('own', 'On each screen, the player who is there', [
+        world.first('Oslo', 'Ann'),
+        world.first('Lisbon', 'Ben'),
+      ])
+        .because('Ann’s buzz is in Lisbon after 5 ms, before Ben presses.', 'M39')
+        .rightIf('a message takes 30 ms', world.nobody),
     ],
-  },
-  {
-    id: 'order',
-    kind: 'order',
+  }),
+  ask.order('order', 'How a buzz gets its number', world.lisbon, {
     question: 'Lisbon sets the order. Ann presses first, and Ben 10 ms later. Put the events in order.',
     hints: [
       'Nobody sees a name before it has a number.',
       'Ben’s number is there at once. Oslo hears of it 30 ms later.',
       'Ann’s own name comes up in Oslo last.',
     ],
-    variant: world.lisbon,
     reason: 'Oslo shows Ben before Ann, because it follows Lisbon’s numbers.',
     events: [
       { id: 'ben', text: 'Lisbon shows Ben', when: { type: 'persisted', node: 'Lisbon', nth: 1 } },
       { id: 'ann', text: 'Lisbon shows Ann', when: { type: 'persisted', node: 'Lisbon', nth: 2 } },
       { id: 'oslo', text: 'Oslo shows Ann', when: { type: 'persisted', node: 'Oslo', nth: 2 } },
     ],
-  },
-] satisfies Authored<Question>[];
+  }),
+];

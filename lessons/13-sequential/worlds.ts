@@ -1,5 +1,3 @@
-/** The worlds the lesson speaks of, each the scenario and one thing more, and the histories that it draws. */
-
 import type { Authored, Check, Question, World } from '#/scenarios';
 
 type Subject = Extract<Authored<Question>, { kind: 'strongest-model' }>['subject'];

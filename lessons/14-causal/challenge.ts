@@ -1,12 +1,9 @@
 /** The question is only 2 s late, and Bob has to be quick. */
 
-import { numbers } from '#/author';
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge, numbers } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'quick-bob',
-  title: 'A quick answer does harm',
+export default challenge('quick-bob', 'A quick answer does harm', {
   goal: 'Now Ann’s messages to Cem take only 2 s, and the table is safe. Make Cem delete it anyway. Leave Ann to Cem at 2 s.',
   hints: [
     'Cem deletes the table 1 s after he has seen “Yes.”, unless the question is there by then.',
@@ -24,4 +21,4 @@ export default {
     { variant: world.quickBobHeld, why: 'Bob is quick, but his answer waits for the question.' },
     { variant: world.atOnce, why: 'The table is gone, but Ann’s messages take 5 s.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,6 +1,6 @@
 /** The worlds the lesson speaks of, each the scenario and one thing more, and the history that it draws. */
 
-import { delay, drop, message, ms, onItsWay, pause, second } from '#/author';
+import { delay, lose, message, ms, onItsWay, pause, second } from '#/author';
 import type { Authored, Check, Question, ScriptItem, World } from '#/scenarios';
 
 type Script = ScriptItem;
@@ -40,7 +40,7 @@ export const questionToCemDelayed: World = { ...notDelayed, script: [delayed('An
 export const questionToBobDelayed: World = { ...notDelayed, script: [delayed('Ann', 'Bob')] };
 export const answerDelayed: World = { ...notDelayed, script: [delayed('Bob', 'Cem')] };
 
-const lost: Script = onItsWay(drop(message('Ann', 'Cem', 'post')), 50 * ms);
+const lost: Script = lose(message('Ann', 'Cem', 'post'), 50 * ms);
 export const lostAndHeld: World = { ...held, script: [lost] };
 export const lostAndAtOnce: World = { script: [lost] };
 

@@ -1,11 +1,9 @@
 /** The same rule, and the other item is lost. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'no-ham',
-  title: 'Lose the ham instead',
+export default challenge('no-ham', 'Lose the ham instead', {
   goal: 'Keep the cheese, and make the ham disappear from both lists.',
   hints: [
     'The phones keep the latest list. Whose list must be the latest?',
@@ -22,4 +20,4 @@ export default {
     { variant: world.samWaits, why: 'Sam has seen the cheese, so nothing is lost.' },
     { variant: world.samFirstJoined, why: 'The phones join the two lists, so nothing is lost.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,37 +1,26 @@
-/** What the lesson's prose says of the lab, for the prover to decide. */
-
-import type { Authored, Claim } from '#/scenarios';
+import { claim } from '#/author';
 import * as world from './worlds';
 
 const agree = { property: 'replicas agree', holds: true } as const;
 
 export default [
-  {
-    id: 'saved-and-gone',
-    kind: 'run',
+  claim.run('saved-and-gone', world.offline, {
     text: 'Kim’s phone said that the cheese was saved. In the end both lists agree, and it is gone.',
-    variant: world.offline,
     checks: [{ operation: 'kim-adds', saw: 'flour, cheese' }, agree, { number: 'gone', is: 1 }],
-  },
-  {
-    id: 'agrees-in-every-order',
-    kind: 'always',
+  }),
+  claim.always('agrees-in-every-order', {
     text: 'If every message arrives, both lists are the same in the end, in whatever order things happen.',
     property: 'replicas agree',
     holds: true,
-  },
-  {
-    id: 'joined-loses-nothing',
-    kind: 'sweep',
+  }),
+  claim.sweep('joined-loses-nothing', {
     text: 'If the phones join the lists, nothing is lost, however long Kim’s phone is offline.',
     knobs: { merge: ['siblings'], offline: [0, 1, 2, 4, 6, 8], sam: [0.5, 1, 3, 6] },
     checks: [agree, { number: 'gone', is: 0 }],
-  },
-  {
-    id: 'agree-after-a-retry',
-    kind: 'sweep',
+  }),
+  claim.sweep('agree-after-a-retry', {
     text: 'The lists agree again, however long Kim’s phone is offline.',
     knobs: { offline: [0, 1, 2, 3, 4, 5, 6, 7, 8], retry: [0.2, 1, 2] },
     checks: [agree],
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

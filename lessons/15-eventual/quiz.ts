@@ -1,12 +1,7 @@
-/** The prediction and the questions. The runs are the answer key. */
-
-import { numbers } from '#/author';
-import type { Authored, Question } from '#/scenarios';
+import { ask, maybe, numbers, option } from '#/author';
 import * as world from './worlds';
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'The latest list wins', world.offline, {
   question:
     'Kim adds cheese. Later Sam adds ham. Then Kim’s phone is online again. If the lists differ, the phones keep the list that was changed last. What do the lists say in the end?',
   hints: [
@@ -14,38 +9,24 @@ export const bet = {
     'The phones compare whole lists, not single items.',
     'Sam changed his list last. It says flour and ham.',
   ],
-  variant: world.offline,
   reason: 'Copies that agree can still have lost something.',
   options: [
-    {
-      id: 'all',
-      text: 'Flour, cheese, ham. Kim’s cheese was saved.',
-      asserts: [{ outcome: 'K flour, cheese, ham, S flour, cheese, ham' }],
-      misconception: 'M42',
-      because: 'It was saved on Kim’s phone. Then Sam’s list replaced her whole list.',
-      elsewhere: { world: world.brieflyOffline, differs: 'Kim’s phone is offline for only 1 s' },
-    },
-    {
-      id: 'apart',
-      text: 'Kim’s list and Sam’s list still differ.',
-      asserts: [{ property: 'replicas agree', holds: false }],
-      misconception: 'M43',
-      because: 'The phones send their lists again until they arrive. Nobody has to repair anything.',
-      elsewhere: { world: world.neverBack, differs: 'her phone goes offline again at once, and stays so' },
-    },
-    {
-      id: 'lost',
-      text: 'Flour, ham. The cheese is gone.',
-      asserts: [{ outcome: 'K flour, ham, S flour, ham' }],
-      because: 'Sam’s list is the latest, and there is no cheese on it.',
-    },
+    option('all', 'Flour, cheese, ham. Kim’s cheese was saved.', [
+      { outcome: 'K flour, cheese, ham, S flour, cheese, ham' },
+    ])
+      .because('It was saved on Kim’s phone. Then Sam’s list replaced her whole list.', 'M42')
+      .rightIf('Kim’s phone is offline for only 1 s', world.brieflyOffline),
+    option('apart', 'Kim’s list and Sam’s list still differ.', [{ property: 'replicas agree', holds: false }])
+      .because('The phones send their lists again until they arrive. Nobody has to repair anything.', 'M43')
+      .rightIf('her phone goes offline again at once, and stays so', world.neverBack),
+    option('lost', 'Flour, ham. The cheese is gone.', [{ outcome: 'K flour, ham, S flour, ham' }]).because(
+      'Sam’s list is the latest, and there is no cheese on it.',
+    ),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'sam-first',
-    kind: 'predict',
+  ask.predict('sam-first', 'Sam edits first', world.samFirst, {
     question:
       'Kim’s phone is offline from 0.5 s to 4.5 s. This time Sam adds ham first, at 0.5 s, and Kim adds cheese at 1 s. The phones keep the latest list. What is missing in the end?',
     hints: [
@@ -53,75 +34,45 @@ export default [
       'Sam’s list can’t reach Kim before she adds the cheese.',
       'Kim’s list is the latest, and it says flour and cheese.',
     ],
-    variant: world.samFirst,
     reason: '“Latest list wins” looks only at the time. It doesn’t look at what is on the lists.',
     options: [
-      {
-        id: 'cheese',
-        text: 'The cheese. Kim was the one who was offline.',
-        asserts: [{ outcome: 'K flour, ham, S flour, ham' }],
-        because: 'It doesn’t matter who was offline. The latest list wins, and that is Kim’s.',
-        elsewhere: { world: world.offline, differs: 'Sam adds the ham at 3 s' },
-      },
-      {
-        id: 'ham',
-        text: 'The ham',
-        asserts: [{ outcome: 'K flour, cheese, S flour, cheese' }],
-        because: 'Kim changed her list last, so it replaces Sam’s list.',
-      },
-      {
-        id: 'nothing',
-        text: 'Nothing',
-        asserts: numbers({ gone: 0 }),
-        misconception: 'M42',
-        because: 'The phones keep one of the two lists, and neither has all the items.',
-        elsewhere: { world: world.samFirstJoined, differs: 'the phones join the lists' },
-      },
+      option('cheese', 'The cheese. Kim was the one who was offline.', [
+        { outcome: 'K flour, ham, S flour, ham' },
+      ])
+        .because('It doesn’t matter who was offline. The latest list wins, and that is Kim’s.')
+        .rightIf('Sam adds the ham at 3 s', world.offline),
+      option('ham', 'The ham', [{ outcome: 'K flour, cheese, S flour, cheese' }]).because(
+        'Kim changed her list last, so it replaces Sam’s list.',
+      ),
+      option('nothing', 'Nothing', numbers({ gone: 0 }))
+        .because('The phones keep one of the two lists, and neither has all the items.', 'M42')
+        .rightIf('the phones join the lists', world.samFirstJoined),
     ],
-  },
-  {
-    id: 'what-sam-knows',
-    kind: 'diagnose',
+  }),
+  ask.diagnose('what-sam-knows', 'What Sam’s list can hide', world.offline, {
     question: 'You are Sam. You added ham, and your phone showed “flour, ham”. What may have happened?',
     hints: [
       'Look only at what Sam sees.',
       'Can he see a change that hasn’t reached his phone?',
       'If Kim’s list had arrived first, the cheese would be on his list too.',
     ],
-    variant: world.offline,
     reason: 'A copy can’t show what it doesn’t know. It looks complete, even if something is missing.',
     node: 'sam',
     worlds: [
-      {
-        id: 'alone',
-        text: 'Kim added nothing.',
-        world: world.samAlone,
-        because: 'Then your list is complete.',
-      },
-      {
-        id: 'offline',
-        text: 'Kim added cheese, and her phone is offline.',
-        world: world.offline,
-        because: 'Her list hasn’t reached your phone.',
-      },
-      {
-        id: 'joined',
-        text: 'Kim added cheese, and the phones will join the lists later.',
-        world: world.joined,
-        because: 'That happens later. At this moment you see the same.',
-      },
-      {
-        id: 'online',
-        text: 'Kim added cheese, and her phone was online.',
-        world: world.onlyJustOffline,
-        because: 'Then the cheese would have been on your list.',
-        misconception: 'M24',
-      },
+      maybe('alone', 'Kim added nothing.', world.samAlone).because('Then your list is complete.'),
+      maybe('offline', 'Kim added cheese, and her phone is offline.', world.offline).because(
+        'Her list hasn’t reached your phone.',
+      ),
+      maybe('joined', 'Kim added cheese, and the phones will join the lists later.', world.joined).because(
+        'That happens later. At this moment you see the same.',
+      ),
+      maybe('online', 'Kim added cheese, and her phone was online.', world.onlyJustOffline).because(
+        'Then the cheese would have been on your list.',
+        'M24',
+      ),
     ],
-  },
-  {
-    id: 'how-long',
-    kind: 'tune',
+  }),
+  ask.tune('how-long', 'How long Kim may be offline', world.offline, {
     question:
       'Sam adds ham at 3 s, and the phones keep the latest list. How long may Kim’s phone be offline, so that nothing gets lost? It must still be offline when she adds the cheese, at 1 s.',
     hints: [
@@ -129,7 +80,6 @@ export default [
       'After 0.5 s, Kim’s phone goes offline. It sends its list again every second.',
       'If her phone is online again at 1.5 s, the next try at 2 s gets through.',
     ],
-    variant: world.offline,
     knobs: ['offline'],
     goal: [
       { number: 'gone', is: 0 },
@@ -142,5 +92,5 @@ export default [
       { knobs: { offline: 3 }, because: 'Sam adds the ham before he sees the cheese.' },
     ],
     reason: 'A change is in danger until every other copy has it.',
-  },
-] satisfies Authored<Question>[];
+  }),
+];

@@ -1,6 +1,20 @@
 /** Kim and Sam run a pizza shop, and share a shopping list on two phones. One of the phones is in the cellar. */
 
-import { cut, lasting, link, mend, ms, second, steady } from '#/author';
+import {
+  choice,
+  cut,
+  lasting,
+  lengthOf,
+  link,
+  mend,
+  ms,
+  param,
+  range,
+  second,
+  slider,
+  startOf,
+  steady,
+} from '#/author';
 import { shoppingList } from '#/protocols/register/usual';
 import type { Authored, Scenario } from '#/scenarios';
 import { add, between } from './worlds';
@@ -33,41 +47,23 @@ export default {
   front: ['offline', 'sam', 'merge'],
   press: [],
   knobs: [
-    {
-      id: 'offline',
-      label: 'Kim offline',
+    slider('offline', 'Kim offline', lengthOf('offline'), range(0, 8, 0.5, 's'), {
       help: 'How long Kim’s phone has no connection, from 0.5 s on.',
-      bind: { scripted: 'offline', moves: 'length', scale: 1_000_000 },
-      kind: { unit: 's', min: 0, max: 8, step: 0.5 },
       default: 4,
-    },
-    {
-      id: 'sam',
-      label: 'Sam adds at',
+    }),
+    slider('sam', 'Sam adds at', startOf('sam-adds'), range(0.5, 8, 0.5, 's'), {
       help: 'When Sam adds ham. Kim adds cheese at 1 s.',
-      bind: { scripted: 'sam-adds', moves: 'start', scale: 1_000_000 },
-      kind: { unit: 's', min: 0.5, max: 8, step: 0.5 },
       default: 3,
-    },
-    {
-      id: 'merge',
-      label: 'If two lists differ',
-      bind: { param: 'merge' },
-      kind: [
-        { value: 'last writer wins', label: 'Latest list wins' },
-        { value: 'siblings', label: 'Join them' },
-      ],
+    }),
+    choice('merge', 'If two lists differ', param('merge'), {
+      of: { 'last writer wins': 'Latest list wins', siblings: 'Join them' },
       default: 'last writer wins',
-    },
-    {
-      id: 'retry',
-      label: 'Retry every',
+    }),
+    slider('retry', 'Retry every', param('resendUs'), range(0.2, 2, 0.2, 's'), {
       help: 'How long a phone waits before it sends its list again.',
-      bind: { param: 'resendUs', scale: 1_000_000 },
-      kind: { unit: 's', min: 0.2, max: 2, step: 0.2 },
       default: 1,
       more: true,
-    },
+    }),
   ],
   actions: [
     { id: 'cut', label: 'Disconnect Kim', command: cut(between), undo: 'mend' },

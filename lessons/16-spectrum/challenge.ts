@@ -1,11 +1,9 @@
 /** Which promise allows which surprise: a table that the learner's own runs fill. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'surprises',
-  title: 'Which promise allows which surprise?',
+export default challenge('surprises', 'Which promise allows which surprise?', {
   goal: 'Each run fills the cells of all surprises that happen in it. Six cells can be filled. Six can’t: find them, and press “Never?”.',
   hints: [
     'Play one run with each promise. Then look at what is still empty.',
@@ -32,4 +30,4 @@ export default {
     { variant: world.noneFast, why: 'If all messages are fast, every answer comes after its question.' },
     { variant: world.oneOrderLater, why: 'When Cem looks, everything has arrived.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,12 +1,8 @@
-/** What the lesson's prose says of the lab, for the prover and the judges to decide. */
-
-import type { Authored, Claim } from '#/scenarios';
+import { claim } from '#/author';
 import * as world from './worlds';
 
 export default [
-  {
-    id: 'steps',
-    kind: 'matrix',
+  claim.matrix('steps', {
     text: 'Each step down allows one more surprise, in all possible runs of this small chat.',
     properties: [...world.PROMISES],
     rows: [
@@ -16,44 +12,32 @@ export default [
       { label: 'No promise', variant: { params: { order: 'as it arrives' } }, holds: [false, false, false] },
     ],
     haveAll: ['One copy'],
-  },
-  {
-    id: 'one-copy',
-    kind: 'run',
+  }),
+  claim.run('one-copy', world.oneCopy, {
     text: 'With one copy, Cem waits for 180 ms, and the run is linearizable.',
-    variant: world.oneCopy,
     checks: [
       { number: 'surprises', is: 0 },
       { number: 'waited', is: 180 },
       { property: 'linearizable', holds: true },
     ],
-  },
-  {
-    id: 'one-order',
-    kind: 'run',
+  }),
+  claim.run('one-order', world.oneOrder, {
     text: 'With one order, Cem sees an old chat at once. The run is sequentially consistent, but not linearizable.',
-    variant: world.oneOrder,
     checks: [
       { number: 'waited', is: 0 },
       { property: 'linearizable', holds: false },
       { property: 'sequential', holds: true },
     ],
-  },
-  {
-    id: 'causes-first',
-    kind: 'run',
+  }),
+  claim.run('causes-first', world.causesFirst, {
     text: 'If only causes come first, no single order fits what everybody saw.',
-    variant: world.causesFirst,
     checks: [
       { property: 'sequential', holds: false },
       { property: 'no answer comes alone', holds: true },
     ],
-  },
-  {
-    id: 'luck',
-    kind: 'run',
+  }),
+  claim.run('luck', world.noneFast, {
     text: 'With fast messages, nobody sees an answer alone, although nothing is promised.',
-    variant: world.noneFast,
     checks: [{ property: 'no answer comes alone', holds: true }],
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

@@ -1,13 +1,9 @@
-/** The prediction and the questions. Runs and judges are the answer key. */
-
-import type { Authored, Question } from '#/scenarios';
+import { ask, option } from '#/author';
 import * as world from './worlds';
 
 const [old, orders, alone] = world.PROMISES;
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'From one order to causes first', world.causesFirst, {
   question:
     'You go one step down, from “One order” to “Causes first”. Which surprise can happen now that couldn’t happen before?',
   hints: [
@@ -15,44 +11,28 @@ export const bet = {
     'Nobody gives out numbers any more. But an answer still waits for its question.',
     '“Pizza?” and “Sushi?” are no answers to each other.',
   ],
-  variant: world.causesFirst,
   reason: '“Causes first” orders only messages that depend on each other.',
   options: [
-    {
-      id: 'alone',
-      text: 'Somebody sees “OK.” without the message that it answers.',
-      asserts: [{ property: alone, holds: false }],
-      misconception: 'M44',
-      because: 'That is the one surprise that this promise rules out.',
-      elsewhere: { world: world.none, differs: 'the servers promise nothing' },
-    },
-    {
-      id: 'old',
-      text: 'None. Somebody may see an old chat, but that was possible before.',
-      asserts: [
-        { property: old, holds: false },
-        { property: orders, holds: true },
-      ],
-      misconception: 'M41',
-      because: 'Ann’s and Bob’s servers don’t agree on which idea came first.',
-      elsewhere: { world: world.oneOrder, differs: 'one server still gives out the order' },
-    },
-    {
-      id: 'orders',
-      text: 'Two people see the messages in different orders.',
-      asserts: [
-        { property: orders, holds: false },
-        { property: alone, holds: true },
-      ],
-      because: 'Ann sees “Pizza?” first, and Bob sees “Sushi?” first.',
-    },
+    option('alone', 'Somebody sees “OK.” without the message that it answers.', [
+      { property: alone, holds: false },
+    ])
+      .because('That is the one surprise that this promise rules out.', 'M44')
+      .rightIf('the servers promise nothing', world.none),
+    option('old', 'None. Somebody may see an old chat, but that was possible before.', [
+      { property: old, holds: false },
+      { property: orders, holds: true },
+    ])
+      .because('Ann’s and Bob’s servers don’t agree on which idea came first.', 'M41')
+      .rightIf('one server still gives out the order', world.oneOrder),
+    option('orders', 'Two people see the messages in different orders.', [
+      { property: orders, holds: false },
+      { property: alone, holds: true },
+    ]).because('Ann sees “Pizza?” first, and Bob sees “Sushi?” first.'),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'old-note',
-    kind: 'strongest-model',
+  ask.strongestModel('old-note', 'A note that is still empty', {
     question:
       'Ann, Bob and Cem also share a note with one line of text. Ann writes “Pizza?”, and Bob reads it. Then Cem reads the note, and it is still empty. What is the strongest promise that this run keeps?',
     hints: [
@@ -68,10 +48,8 @@ export default [
       { model: 'sequential', because: 'One order fits: Cem reads, Ann writes, Bob reads.' },
       { model: 'causal', because: 'That is true, but the run keeps a stronger promise, too.' },
     ],
-  },
-  {
-    id: 'answer-first',
-    kind: 'strongest-model',
+  }),
+  ask.strongestModel('answer-first', 'An answer before its question', {
     question:
       'The next day, Ann writes “Pizza?” on the note. Bob reads it, and replaces it with “OK.” Cem reads “OK.”, and a little later he reads “Pizza?”. What is the strongest promise that this run keeps?',
     hints: [
@@ -94,10 +72,8 @@ export default [
         misconception: 'M41',
       },
     ],
-  },
-  {
-    id: 'weakest',
-    kind: 'tune',
+  }),
+  ask.tune('weakest', 'A promise for your chat', world.none, {
     question:
       'You build a chat. Nobody may see an answer without its question. And nobody may wait, neither to write nor to look at the chat. Which promise do you choose?',
     hints: [
@@ -105,7 +81,6 @@ export default [
       'With “Causes first” and with “None”. Which of them keeps answers after their questions?',
       'Choose “Causes first”.',
     ],
-    variant: world.none,
     knobs: ['promise'],
     goal: [
       { property: alone, holds: true },
@@ -122,5 +97,5 @@ export default [
       },
     ],
     reason: '“Causes first” is about the strongest promise for which nobody has to wait.',
-  },
-] satisfies Authored<Question>[];
+  }),
+];

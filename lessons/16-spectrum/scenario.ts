@@ -1,6 +1,6 @@
 /** Three people plan their dinner in one chat, each at a server of their own. How much the servers promise is one setting. */
 
-import { link, ms, second, steady } from '#/author';
+import { choice, latency, link, ms, param, range, second, slider, startOf, steady } from '#/author';
 import { chat } from '#/protocols/posts/usual';
 import type { Authored, Scenario } from '#/scenarios';
 
@@ -45,35 +45,24 @@ export default {
   front: ['promise', 'bob-to-cem', 'cem-looks'],
   press: [],
   knobs: [
-    {
-      id: 'promise',
-      label: 'Promise',
+    choice('promise', 'Promise', param('order'), {
+      of: {
+        'one copy': 'One copy',
+        'by the first': 'One order',
+        'causes first': 'Causes first',
+        'as it arrives': 'None',
+      },
       help: 'What the servers promise about the chat. Each promise is weaker than the one before.',
-      bind: { param: 'order' },
-      kind: [
-        { value: 'one copy', label: 'One copy' },
-        { value: 'by the first', label: 'One order' },
-        { value: 'causes first', label: 'Causes first' },
-        { value: 'as it arrives', label: 'None' },
-      ],
       default: 'one copy',
-    },
-    {
-      id: 'bob-to-cem',
-      label: 'Bob to Cem',
+    }),
+    slider('bob-to-cem', 'Bob to Cem', latency([{ from: 'Bob', to: 'Cem' }]), range(10, 300, 10, 'ms'), {
       help: 'How long a message from Bob’s server to Cem’s server takes. All others take 30 ms.',
-      bind: { latency: 'constant', links: [{ from: 'Bob', to: 'Cem' }], scale: 1000 },
-      kind: { unit: 'ms', min: 10, max: 300, step: 10 },
       default: 150,
-    },
-    {
-      id: 'cem-looks',
-      label: 'Cem looks at',
+    }),
+    slider('cem-looks', 'Cem looks at', startOf('cem-looks'), range(10, 300, 10, 'ms'), {
       help: 'When Cem looks at the chat.',
-      bind: { scripted: 'cem-looks', moves: 'start', scale: 1000 },
-      kind: { unit: 'ms', min: 10, max: 300, step: 10 },
       default: 160,
-    },
+    }),
   ],
   actions: [],
   moments: {

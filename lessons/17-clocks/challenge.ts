@@ -1,11 +1,9 @@
 /** Two clocks that are a little wrong, in opposite directions, are far apart. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'lost-to-a-clock',
-  title: 'Lose a write that came 200 ms later',
+export default challenge('lost-to-a-clock', 'Lose a write that came 200 ms later', {
   goal: 'Ann now waits 200 ms before she turns the lamp off. Make her “off” disappear. No clock may be wrong by more than 120 ms.',
   hints: [
     'One clock that is 120 ms wrong isn’t enough. You have two.',
@@ -36,4 +34,4 @@ export default {
     { variant: { knobs: { 'b-clock': -250, gap: 200 } }, why: 'B’s clock is wrong by more than 120 ms.' },
     { variant: world.pulledApart, why: 'The two writes are only 60 ms apart.' },
   ],
-} satisfies Authored<Challenge>;
+});

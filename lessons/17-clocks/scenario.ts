@@ -3,7 +3,7 @@
  * calls few, so that every moment can be foreseen. Ann's calls go to A and to B in turn, as through a load balancer.
  */
 
-import { link, ms, second, steady, ways } from '#/author';
+import { clockOf, latency, link, ms, range, second, slider, steady, ways } from '#/author';
 import { clockStore } from '#/protocols/time/usual';
 import type { Authored, Scenario } from '#/scenarios';
 
@@ -45,39 +45,26 @@ export default {
   press: [],
   until: { type: 'completed', op: 'bob-looks' },
   knobs: [
-    {
-      id: 'b-clock',
-      label: 'B’s clock',
+    slider('b-clock', 'B’s clock', clockOf('B'), wrong, {
       help: 'How far it is off. Below zero it is slow, above zero it is fast.',
-      bind: { clock: 'offset', node: 'B', scale: 1000 },
-      kind: wrong,
       default: 0,
-    },
-    {
-      id: 'a-clock',
-      label: 'A’s clock',
+    }),
+    slider('a-clock', 'A’s clock', clockOf('A'), wrong, {
       help: 'How far it is off. Below zero it is slow, above zero it is fast.',
-      bind: { clock: 'offset', node: 'A', scale: 1000 },
-      kind: wrong,
       default: 0,
-    },
-    {
-      id: 'gap',
-      label: 'Time between',
-      help: 'How long after “on” Ann turns the lamp off.',
-      bind: { scripted: 'ann-turns-it-off', moves: 'start', scale: 1000, fromUs: ON },
-      kind: { unit: 'ms', min: 50, max: 300, step: 10 },
-      default: 60,
-    },
-    {
-      id: 'news',
-      label: 'Replication delay',
+    }),
+    slider(
+      'gap',
+      'Time between',
+      { scripted: 'ann-turns-it-off', moves: 'start', fromUs: ON },
+      range(50, 300, 10, 'ms'),
+      { help: 'How long after “on” Ann turns the lamp off.', default: 60 },
+    ),
+    slider('news', 'Replication delay', latency(ways('A', 'B')), range(5, 400, 5, 'ms'), {
       help: 'How long an update takes from one replica to the other.',
-      bind: { latency: 'constant', links: ways('A', 'B'), scale: 1000 },
-      kind: { unit: 'ms', min: 5, max: 400, step: 5 },
       default: 40,
       more: true,
-    },
+    }),
   ],
   actions: [
     { id: 'on', label: 'Ann turns it on', command: { verb: 'invoke', node: 'ann', op: write('on') } },

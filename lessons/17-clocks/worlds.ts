@@ -1,6 +1,4 @@
-/** The worlds the lesson speaks of, each the scenario and one thing more. */
-
-import { cut, drop, message, ms, onItsWay, ways } from '#/author';
+import { cut, lose, message, ms, ways } from '#/author';
 import type { World } from '#/scenarios';
 
 /** Both clocks are right. */
@@ -19,4 +17,4 @@ const between = ways('A', 'B');
 export const cutAndRight: World = { script: [{ at: 300 * ms, command: cut(between) }] };
 
 /** Ann never hears that “off” is done. */
-export const answerLost: World = { script: [onItsWay(drop(message('B', 'ann', 'done')), 10 * ms)] };
+export const answerLost: World = { script: [lose(message('B', 'ann', 'done'), 10 * ms)] };

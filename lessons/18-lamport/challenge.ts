@@ -1,12 +1,9 @@
 /** A line gets to the end of the list only if a message connects it with the others. */
 
-import { numbers } from '#/author';
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge, numbers } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'door-last',
-  title: 'Put the door where it belongs',
+export default challenge('door-last', 'Put the door where it belongs', {
   goal: 'The door opens last, but its line stands near the top. Get it to the end of the list, sorted by Lamport number. If you press Unlock, the kitchen sends the door a message that unlocks it.',
   hints: [
     'The door’s clock doesn’t matter here. What does a new number depend on?',
@@ -25,4 +22,4 @@ export default {
     { variant: world.unlockedTooLate, why: 'The message reaches the door only after it has opened.' },
     { variant: world.byClock, why: 'The door is last, but the list is sorted by clock.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,6 +1,6 @@
 /** The worlds that the lesson speaks of: by what the merged log is sorted, and what the door has heard. */
 
-import { drop, invoke, message, ms, onItsWay } from '#/author';
+import { invoke, lose, message, ms } from '#/author';
 import type { World } from '#/scenarios';
 
 /** Payment's clock is 200 ms slow, and the log is sorted by clock. */
@@ -16,7 +16,7 @@ export const unlocked: World = unlocksAt(1_300_000);
 export const unlockedTooLate: World = unlocksAt(1_590_000);
 export const unlockLost: World = {
   ...unlocked,
-  script: [...(unlocked.script ?? []), onItsWay(drop(message('kitchen', 'door', 'tell')), 10 * ms)],
+  script: [...(unlocked.script ?? []), lose(message('kitchen', 'door', 'tell'), 10 * ms)],
 };
 
 const opens = (at: number) => ({ at, node: 'door', op: { f: 'open', value: 'door' } });

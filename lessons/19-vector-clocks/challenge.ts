@@ -1,12 +1,9 @@
 /** Three plans that don’t know each other. */
 
-import { numbers } from '#/author';
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge, numbers } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'three-plans',
-  title: 'Get three plans side by side',
+export default challenge('three-plans', 'Get three plans side by side', {
   goal: 'Make all phones show three plans at the end: pizza, sushi and tacos.',
   hints: [
     'A plan stays if nobody who had seen it replaced it.',
@@ -20,4 +17,4 @@ export default {
     { variant: world.cemDecides, why: 'Cem had seen both plans, so his tacos replace both.' },
     { variant: world.threeWithOneNumber, why: 'With one number, the phones keep only one plan.' },
   ],
-} satisfies Authored<Challenge>;
+});

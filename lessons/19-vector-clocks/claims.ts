@@ -1,15 +1,9 @@
-/** What the lesson's prose says of the lab, for the prover to decide. */
-
-import { numbers } from '#/author';
-import type { Authored, Claim } from '#/scenarios';
+import { claim, numbers } from '#/author';
 import * as world from './worlds';
 
 export default [
-  {
-    id: 'one-number-loses',
-    kind: 'run',
+  claim.run('one-number-loses', world.oneNumber, {
     text: 'With one number, the phones keep sushi. Pizza is gone, although Bob had never seen it.',
-    variant: world.oneNumber,
     checks: [
       { operation: 'ann-chooses', ended: 'ok' },
       { operation: 'bob-chooses', saw: 'no plan' },
@@ -17,10 +11,8 @@ export default [
       { number: 'gone', is: 1 },
       { property: 'replicas agree', holds: true },
     ],
-  },
-  {
-    id: 'conflict-until-seen',
-    kind: 'threshold',
+  }),
+  claim.threshold('conflict-until-seen', {
     text: 'If Bob chooses before Ann’s message arrives, the phones keep both plans. If he chooses later, they keep only his.',
     knob: 'gap',
     from: 10,
@@ -40,23 +32,18 @@ export default [
         holdsFrom: 200,
       },
     ],
-  },
-  {
-    id: 'one-number-always-one-plan',
-    kind: 'sweep',
+  }),
+  claim.sweep('one-number-always-one-plan', {
     text: 'With one number, the phones always keep only one plan.',
     knobs: { gap: [10, 50, 90, 110, 300], latency: [50, 100, 200] },
     checks: numbers({ plans: 1 }),
-  },
-  {
-    id: 'cem-replaces-both',
-    kind: 'run',
+  }),
+  claim.run('cem-replaces-both', world.cemDecides, {
     text: 'Cem has seen both plans. His tacos replace them on every phone.',
-    variant: world.cemDecides,
     checks: [
       { operation: 'cem-chooses', saw: ['pizza', 'sushi'] },
       { number: 'plans', is: 1 },
       { number: 'gone', is: 0 },
     ],
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

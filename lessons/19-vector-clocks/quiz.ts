@@ -1,12 +1,9 @@
 /** The prediction and the questions. The runs and the rules of the clock are the answer key. */
 
-import { numbers } from '#/author';
-import type { Authored, Question } from '#/scenarios';
+import { ask, numbers, option } from '#/author';
 import * as world from './worlds';
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'Two plans, 50 ms apart', world.perPhone, {
   question:
     'Now each phone has its own counter. Ann chooses pizza, and 50 ms later Bob chooses sushi. A message takes 100 ms. What do the phones show at the end?',
   hints: [
@@ -14,41 +11,27 @@ export const bet = {
     'Ann’s version is A1. Bob’s phone hasn’t heard of it, so his version is B1.',
     'A1 isn’t in B1, and B1 isn’t in A1.',
   ],
-  variant: world.perPhone,
   reason: 'If neither version contains the other, the two changes are in conflict.',
   options: [
-    {
-      id: 'sushi',
-      text: 'Sushi. Bob chose last.',
-      asserts: [
-        { number: 'plans', is: 1 },
-        { operation: 'bob-chooses', saw: 'pizza' },
-      ],
-      misconception: 'M24',
-      because: 'Bob chose last, but he hadn’t seen Ann’s plan. So his plan doesn’t replace hers.',
-      elsewhere: { world: world.perPhoneLater, differs: 'Bob waits for 300 ms, and sees pizza first' },
-    },
-    {
-      id: 'both',
-      text: 'Pizza and sushi, on every phone.',
-      asserts: numbers({ plans: 2 }),
-      because: 'Neither Ann nor Bob had seen the other plan. So the phones keep both.',
-    },
-    {
-      id: 'apart',
-      text: 'Ann’s phone shows pizza, and Bob’s shows sushi.',
-      asserts: [{ property: 'replicas agree', holds: false }],
-      misconception: 'M43',
-      because: 'The phones send each other every change. After 150 ms, each of them has both plans.',
-      elsewhere: { world: world.bobCutOff, differs: 'Bob’s phone has no connection' },
-    },
+    option('sushi', 'Sushi. Bob chose last.', [
+      { number: 'plans', is: 1 },
+      { operation: 'bob-chooses', saw: 'pizza' },
+    ])
+      .because('Bob chose last, but he hadn’t seen Ann’s plan. So his plan doesn’t replace hers.', 'M24')
+      .rightIf('Bob waits for 300 ms, and sees pizza first', world.perPhoneLater),
+    option('both', 'Pizza and sushi, on every phone.', numbers({ plans: 2 })).because(
+      'Neither Ann nor Bob had seen the other plan. So the phones keep both.',
+    ),
+    option('apart', 'Ann’s phone shows pizza, and Bob’s shows sushi.', [
+      { property: 'replicas agree', holds: false },
+    ])
+      .because('The phones send each other every change. After 150 ms, each of them has both plans.', 'M43')
+      .rightIf('Bob’s phone has no connection', world.bobCutOff),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'later',
-    kind: 'predict',
+  ask.predict('later', 'Two plans, 300 ms apart', world.perPhoneLater, {
     question:
       'Each phone has its own counter. This time Bob waits for 300 ms before he chooses sushi. What do the phones show at the end?',
     hints: [
@@ -56,38 +39,21 @@ export default [
       'He has seen pizza, A1. What is in the version of his own plan?',
       'His version is A1 B1. It contains A1.',
     ],
-    variant: world.perPhoneLater,
     reason: 'A version that contains another one is newer, and may replace it.',
     options: [
-      {
-        id: 'both',
-        text: 'Pizza and sushi. No plan is ever dropped.',
-        asserts: numbers({ plans: 2 }),
-        misconception: 'M46',
-        because: 'Bob had seen pizza, and replaced it on purpose. That isn’t a conflict.',
-        elsewhere: { world: world.perPhone, differs: 'Bob waits for only 50 ms' },
-      },
-      {
-        id: 'sushi',
-        text: 'Only sushi',
-        asserts: [
-          { number: 'plans', is: 1 },
-          { operation: 'bob-chooses', saw: 'pizza' },
-        ],
-        because: 'His version is A1 B1. It contains A1, so sushi replaces pizza.',
-      },
-      {
-        id: 'pizza',
-        text: 'Only pizza. Ann was first.',
-        asserts: [{ operation: 'ann-chooses', saw: 'sushi' }],
-        because: 'It doesn’t matter who was first. Bob knew Ann’s plan, and she didn’t know his.',
-        elsewhere: { world: world.bobFirst, differs: 'Ann chooses last, after she has seen sushi' },
-      },
+      option('both', 'Pizza and sushi. No plan is ever dropped.', numbers({ plans: 2 }))
+        .because('Bob had seen pizza, and replaced it on purpose. That isn’t a conflict.', 'M46')
+        .rightIf('Bob waits for only 50 ms', world.perPhone),
+      option('sushi', 'Only sushi', [
+        { number: 'plans', is: 1 },
+        { operation: 'bob-chooses', saw: 'pizza' },
+      ]).because('His version is A1 B1. It contains A1, so sushi replaces pizza.'),
+      option('pizza', 'Only pizza. Ann was first.', [{ operation: 'ann-chooses', saw: 'sushi' }])
+        .because('It doesn’t matter who was first. Bob knew Ann’s plan, and she didn’t know his.')
+        .rightIf('Ann chooses last, after she has seen sushi', world.bobFirst),
     ],
-  },
-  {
-    id: 'fill',
-    kind: 'fill-clocks',
+  }),
+  ask.fillClocks('fill', 'Filling in vector clocks', {
     question: 'In a vector clock every event counts, also sending and receiving. Fill in the missing clocks.',
     hints: [
       'Each event adds 1 to the counter of its own node.',
@@ -115,26 +81,28 @@ export default [
       [0, 0, 1],
       [1, 2, 2],
     ],
-  },
-  {
-    id: 'wait',
-    kind: 'tune',
-    question:
-      'Each phone has its own counter, and a message takes 200 ms today. How long must Bob wait at least, so that the phones show only one plan?',
-    hints: [
-      'When is there no conflict?',
-      'Bob must see Ann’s plan before he chooses.',
-      'Ann’s message needs 200 ms to reach his phone.',
-    ],
-    variant: { knobs: { version: 'siblings', latency: 200 } },
-    knobs: ['gap'],
-    goal: numbers({ plans: 1, waited: { atMost: 210 } }),
-    says: ['the phones show one plan', 'Bob waits for at most 210 ms'],
-    solution: { gap: 200 },
-    decoys: [
-      { knobs: { gap: 150 }, because: 'Ann’s plan isn’t on Bob’s phone yet.' },
-      { knobs: { gap: 300 }, because: 'There is no conflict, but Bob waits longer than he has to.' },
-    ],
-    reason: 'A conflict doesn’t need a failure. Two changes within one message delay are enough.',
-  },
-] satisfies Authored<Question>[];
+  }),
+  ask.tune(
+    'wait',
+    'How long Bob must wait',
+    { knobs: { version: 'siblings', latency: 200 } },
+    {
+      question:
+        'Each phone has its own counter, and a message takes 200 ms today. How long must Bob wait at least, so that the phones show only one plan?',
+      hints: [
+        'When is there no conflict?',
+        'Bob must see Ann’s plan before he chooses.',
+        'Ann’s message needs 200 ms to reach his phone.',
+      ],
+      knobs: ['gap'],
+      goal: numbers({ plans: 1, waited: { atMost: 210 } }),
+      says: ['the phones show one plan', 'Bob waits for at most 210 ms'],
+      solution: { gap: 200 },
+      decoys: [
+        { knobs: { gap: 150 }, because: 'Ann’s plan isn’t on Bob’s phone yet.' },
+        { knobs: { gap: 300 }, because: 'There is no conflict, but Bob waits longer than he has to.' },
+      ],
+      reason: 'A conflict doesn’t need a failure. Two changes within one message delay are enough.',
+    },
+  ),
+];

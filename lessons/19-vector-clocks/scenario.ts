@@ -1,6 +1,6 @@
 /** Three friends plan a dinner on three phones, which send each other every change. */
 
-import { cut, link, mend, ms, second, steady, ways } from '#/author';
+import { choice, cut, latency, link, mend, ms, param, range, second, slider, steady, ways } from '#/author';
 import { dinnerPlan } from '#/protocols/register/usual';
 import type { Authored, Scenario } from '#/scenarios';
 import { choose, START } from './worlds';
@@ -42,34 +42,23 @@ export default {
   front: ['gap', 'version'],
   press: ['cem'],
   knobs: [
-    {
-      id: 'gap',
-      label: 'Bob waits',
-      help: 'How long after Ann Bob chooses.',
-      bind: { scripted: 'bob-chooses', moves: 'start', scale: 1000, fromUs: START },
-      kind: { unit: 'ms', min: 10, max: 300, step: 10 },
-      default: 50,
-    },
-    {
-      id: 'latency',
-      label: 'Message delay',
+    slider(
+      'gap',
+      'Bob waits',
+      { scripted: 'bob-chooses', moves: 'start', fromUs: START },
+      range(10, 300, 10, 'ms'),
+      { help: 'How long after Ann Bob chooses.', default: 50 },
+    ),
+    slider('latency', 'Message delay', latency(between), range(10, 300, 10, 'ms'), {
       help: 'How long a message from phone to phone takes.',
-      bind: { latency: 'constant', links: between, scale: 1000 },
-      kind: { unit: 'ms', min: 10, max: 300, step: 10 },
       default: 100,
       more: true,
-    },
-    {
-      id: 'version',
-      label: 'Version of a plan',
+    }),
+    choice('version', 'Version of a plan', param('merge'), {
+      of: { 'last writer wins': 'One number', siblings: 'One per phone' },
       help: 'What a phone compares to find out which plan is newer.',
-      bind: { param: 'merge' },
-      kind: [
-        { value: 'last writer wins', label: 'One number' },
-        { value: 'siblings', label: 'One per phone' },
-      ],
       default: 'last writer wins',
-    },
+    }),
   ],
   actions: [
     {

@@ -1,5 +1,3 @@
-/** The worlds the lesson speaks of, each the scenario and one thing more. */
-
 import { cut, ways } from '#/author';
 import type { World } from '#/scenarios';
 

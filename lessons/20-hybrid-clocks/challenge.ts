@@ -1,12 +1,9 @@
 /** A server with a right clock takes over the time of a fast one: its lines are too late for the backup. */
 
-import { numbers } from '#/author';
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge, numbers } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'missed-oven',
-  title: 'Make the backup miss a pizza',
+export default challenge('missed-oven', 'Make the backup miss a pizza', {
   goal: 'Pizza 1 goes into the oven at 680 ms, and the kitchen’s clock is right. Make a backup as of 1,000 ms or later miss that line. Timestamps must be hybrid.',
   hints: [
     'The kitchen’s own clock shows 680 ms. When does it use a later timestamp?',
@@ -35,4 +32,4 @@ export default {
     },
     { variant: world.asOf(660, world.hybrid), why: 'At 660 ms, the pizza isn’t in the oven yet.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,7 +1,4 @@
-/** The prediction and the questions. The runs are the answer key. */
-
-import { numbers } from '#/author';
-import type { Authored, Question } from '#/scenarios';
+import { ask, numbers, option } from '#/author';
 import * as world from './worlds';
 
 const stamp = (time: number, count: number) =>
@@ -10,9 +7,7 @@ const stamp = (time: number, count: number) =>
 const saved = (shop: number, payment: number, kitchen: number) =>
   numbers({ 'saved of shop': shop, 'saved of payment': payment, 'saved of kitchen': kitchen });
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'A hybrid timestamp on a slow clock', world.hybrid, {
   question:
     'Timestamps are hybrid. Pizza 2 is ordered at 1,100 ms, and the message to Payment says so. Payment’s slow clock shows 940 ms. Which timestamp does “pizza 2 paid” get?',
   hints: [
@@ -20,38 +15,22 @@ export const bet = {
     'It knows two times: the one on its own clock, and the one in the message.',
     'The line must come after the order. The larger time is 1,100 ms.',
   ],
-  variant: world.hybrid,
   reason: 'A hybrid clock takes the largest time it knows. If that isn’t new, it adds a counter.',
   options: [
-    {
-      id: 'own',
-      text: '940 ms, because that is what its clock shows',
-      asserts: stamp(940, 0),
-      misconception: 'M6',
-      because: 'Then the payment would stand before its order again. A hybrid clock prevents that.',
-      elsewhere: { world: world.byClock, differs: 'timestamps come from the clocks' },
-    },
-    {
-      id: 'true',
-      text: '1,140 ms, the right time',
-      asserts: stamp(1140, 0),
-      misconception: 'M47',
-      because: 'Payment can’t know the right time. It knows its own clock and the message.',
-      elsewhere: { world: world.clocksAreRight, differs: 'Payment’s clock is right' },
-    },
-    {
-      id: 'larger',
-      text: '1,100 ms, plus a counter',
-      asserts: stamp(1100, 1),
-      because: 'It takes the larger time and counts, so the payment comes right after its order.',
-    },
+    option('own', '940 ms, because that is what its clock shows', stamp(940, 0))
+      .because('Then the payment would stand before its order again. A hybrid clock prevents that.', 'M6')
+      .rightIf('timestamps come from the clocks', world.byClock),
+    option('true', '1,140 ms, the right time', stamp(1140, 0))
+      .because('Payment can’t know the right time. It knows its own clock and the message.', 'M47')
+      .rightIf('Payment’s clock is right', world.clocksAreRight),
+    option('larger', '1,100 ms, plus a counter', stamp(1100, 1)).because(
+      'It takes the larger time and counts, so the payment comes right after its order.',
+    ),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'clocks',
-    kind: 'fill-clocks',
+  ask.fillClocks('clocks', 'Filling in hybrid timestamps', {
     question:
       'The pizza shop gave timestamps only to log lines. A full hybrid clock also gives them to sending and receiving. Fill in the missing timestamps.',
     hints: [
@@ -77,10 +56,8 @@ export default [
       [120, 0],
       [150, 0],
     ],
-  },
-  {
-    id: 'fast-clock',
-    kind: 'predict',
+  }),
+  ask.predict('fast-clock', 'A backup with a fast clock', world.asOf(700, world.withClock(200, 'clock')), {
     question:
       'Timestamps come from the clocks again, and Payment’s clock is 200 ms fast. What does a backup as of 700 ms say about pizza 1?',
     hints: [
@@ -88,38 +65,20 @@ export default [
       'Which of these lines gets the wrong timestamp?',
       'Payment’s clock shows 840 ms. That is too late for the backup.',
     ],
-    variant: world.asOf(700, world.withClock(200, 'clock')),
     reason: 'A slow clock puts effects into the backup without their cause. A fast clock leaves causes out.',
     options: [
-      {
-        id: 'all',
-        text: 'Ordered, paid and in the oven',
-        asserts: saved(1, 1, 1),
-        misconception: 'M6',
-        because: 'All of that has happened by 700 ms. But Payment’s line says 840 ms.',
-        elsewhere: {
-          world: world.asOf(700, world.withClock(0, 'clock')),
-          differs: 'Payment’s clock is right',
-        },
-      },
-      {
-        id: 'ordered',
-        text: 'Only ordered',
-        asserts: saved(1, 0, 0),
-        because: 'The kitchen’s clock is right, so its line has 680 ms and is in the backup.',
-        elsewhere: { world: world.asOf(700, world.withClock(200)), differs: 'timestamps are hybrid' },
-      },
-      {
-        id: 'unpaid',
-        text: 'Ordered and in the oven, but not paid',
-        asserts: saved(1, 0, 1),
-        because: 'Payment’s line has the timestamp 840 ms. So the backup has the effect without its cause.',
-      },
+      option('all', 'Ordered, paid and in the oven', saved(1, 1, 1))
+        .because('All of that has happened by 700 ms. But Payment’s line says 840 ms.', 'M6')
+        .rightIf('Payment’s clock is right', world.asOf(700, world.withClock(0, 'clock'))),
+      option('ordered', 'Only ordered', saved(1, 0, 0))
+        .because('The kitchen’s clock is right, so its line has 680 ms and is in the backup.')
+        .rightIf('timestamps are hybrid', world.asOf(700, world.withClock(200))),
+      option('unpaid', 'Ordered and in the oven, but not paid', saved(1, 0, 1)).because(
+        'Payment’s line has the timestamp 840 ms. So the backup has the effect without its cause.',
+      ),
     ],
-  },
-  {
-    id: 'right-moment',
-    kind: 'tune',
+  }),
+  ask.tune('right-moment', 'The moment for a backup', world.byClock, {
     question:
       'Timestamps come from the clocks, and Payment’s clock is 200 ms slow. Take a backup in which pizza 2 is ordered and paid, but not in the oven.',
     hints: [
@@ -127,7 +86,6 @@ export default [
       'They are 940, 1,100 and 1,180 ms.',
       'The backup must have the order, at 1,100 ms, but not the oven, at 1,180 ms.',
     ],
-    variant: world.byClock,
     knobs: ['backup'],
     goal: numbers({ 'saved of shop': 2, 'saved of kitchen': 1 }),
     says: ['pizza 2 is ordered', 'pizza 2 isn’t in the oven'],
@@ -137,5 +95,5 @@ export default [
       { knobs: { backup: 1200 }, because: 'Now pizza 2 is in the oven, too.' },
     ],
     reason: 'You can find a good moment if you know every cause. A hybrid clock makes every moment good.',
-  },
-] satisfies Authored<Question>[];
+  }),
+];

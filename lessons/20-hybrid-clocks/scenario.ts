@@ -1,5 +1,6 @@
 /** The pizza shop of lesson 18 without its door, and a backup of all its logs as of one moment. */
 
+import { choice, param, range, slider } from '#/author';
 import pizzaLogs from '#/protocols/relay/scenarios/pizza-logs';
 import type { Authored, Scenario } from '#/scenarios';
 
@@ -27,26 +28,16 @@ export default {
   press: [],
   until: { type: 'persisted', node: 'kitchen', nth: 2 },
   knobs: [
-    {
-      id: 'backup',
-      label: 'Backup as of',
+    slider('backup', 'Backup as of', param('backupUs'), range(100, 1400, 20, 'ms'), {
       help: 'The backup has every line with a timestamp up to this moment.',
-      bind: { param: 'backupUs', scale: 1000 },
-      kind: { unit: 'ms', min: 100, max: 1400, step: 20 },
       default: 1000,
-    },
+    }),
     ...knobs.filter(({ id }) => id === 'payment-clock'),
-    {
-      id: 'timestamps',
-      label: 'Timestamps',
+    choice('timestamps', 'Timestamps', param('timestamps'), {
+      of: { clock: 'Clock', hybrid: 'Hybrid' },
       help: 'Clock: what the server’s own clock shows. Hybrid: that, or more if the server has heard of a later timestamp.',
-      bind: { param: 'timestamps' },
-      kind: [
-        { value: 'clock', label: 'Clock' },
-        { value: 'hybrid', label: 'Hybrid' },
-      ],
       default: 'clock',
-    },
+    }),
   ],
   actions: [],
   kinds: { job: { short: 'JOB', shape: 'square', words: 'order' } },

@@ -1,13 +1,11 @@
 /** The clocks are so bad that waiting costs more than a round trip. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
 const bad = (more: Parameters<typeof world.withError>[1]) => world.withError(30, more);
 
-export default {
-  id: 'bad-clocks',
-  title: 'Bad clocks, quick saves',
+export default challenge('bad-clocks', 'Bad clocks, quick saves', {
   goal: 'Today each clock is off by 30 ms. Get the order cancelled, with no save longer than 50 ms.',
   hints: [
     'How far apart are the two clocks now?',
@@ -29,4 +27,4 @@ export default {
     { variant: bad({ knobs: { wait: 40 } }), why: 'That is too short. The clocks are 60 ms apart.' },
     { variant: bad(world.hybrid), why: 'B hasn’t heard of any timestamp when the order is cancelled.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,40 +1,28 @@
-/** What the lesson's prose says of the lab, for the prover to decide. */
-
-import type { Authored, Claim } from '#/scenarios';
+import { claim } from '#/author';
 import * as world from './worlds';
 
 const cancelled = { outcome: 'A cancelled, B cancelled' };
 const ordered = { outcome: 'A ordered, B ordered' };
 
 export default [
-  {
-    id: 'unpaid',
-    kind: 'run',
+  claim.run('unpaid', world.byClock, {
     text: 'The order is cancelled after the shop has heard “done”, and still both servers keep “ordered”.',
-    variant: world.byClock,
     checks: [
       ordered,
       { earlier: { type: 'completed', op: 'shop-orders' }, later: { type: 'invoked', node: 'bank' } },
     ],
-  },
-  {
-    id: 'hybrid-is-blind',
-    kind: 'run',
+  }),
+  claim.run('hybrid-is-blind', world.hybrid, {
     text: 'With hybrid timestamps, both servers still keep “ordered”.',
-    variant: world.hybrid,
     checks: [ordered],
-  },
-  {
-    id: 'twice-the-error',
-    kind: 'sweep',
+  }),
+  claim.sweep('twice-the-error', {
     text: 'If no clock is off by more than 7 ms, a wait of 14 ms is always enough to keep “cancelled”.',
     variant: world.waits,
     knobs: { error: [0, 1, 2, 3, 4, 5, 6, 7], news: [1, 40, 100] },
     checks: [cancelled],
-  },
-  {
-    id: 'how-long',
-    kind: 'threshold',
+  }),
+  claim.threshold('how-long', {
     text: '“Cancelled” arrives 7 ms after “ordered”, plus the wait. That must be at least as long as the clocks are apart.',
     knob: 'wait',
     from: 0,
@@ -46,23 +34,18 @@ export default [
       variant: world.withError(error),
       holdsFrom: 2 * error - 7,
     })),
-  },
-  {
-    id: 'one-clock',
-    kind: 'sweep',
+  }),
+  claim.sweep('one-clock', {
     text: 'If all timestamps come from one server, both servers keep “cancelled”, however wrong the other clocks are.',
     variant: world.asks,
     knobs: { error: [0, 7, 20, 30], distance: [1, 20, 50] },
     checks: [cancelled],
-  },
-  {
-    id: 'nothing-saved',
-    kind: 'run',
+  }),
+  claim.run('nothing-saved', world.cutOff, {
     text: 'If no server can reach the timestamp server, nothing is saved.',
-    variant: world.cutOff,
     checks: [
       { count: { type: 'persisted' }, is: 0 },
       { operation: 'shop-orders', ended: 'unknown' },
     ],
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

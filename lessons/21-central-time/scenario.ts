@@ -3,7 +3,7 @@
  * billing service saves that at the other one. No message of the store goes from the first to the second, and the servers' clocks are wrong.
  */
 
-import { link, ms, second, steady, ways } from '#/author';
+import { choice, latency, link, ms, param, range, second, slider, steady, ways } from '#/author';
 import { clockStore } from '#/protocols/time/usual';
 import type { Authored, Scenario } from '#/scenarios';
 
@@ -51,52 +51,34 @@ export default {
   press: [],
   until: { type: 'delivered', kind: 'news', nth: 2 },
   knobs: [
-    {
-      id: 'error',
-      label: 'Clock error',
-      help: 'A’s clock is fast by this much, and B’s clock is slow by as much.',
-      bind: { clock: 'offset', node: 'A', scale: 1000, and: [{ node: 'B', scale: -1000 }] },
-      kind: { unit: 'ms', min: 0, max: 30, step: 1 },
-      default: 7,
-    },
-    {
-      id: 'wait',
-      label: 'Wait',
+    slider(
+      'error',
+      'Clock error',
+      { clock: 'offset', node: 'A', and: [{ node: 'B', scale: -1000 }] },
+      range(0, 30, 1, 'ms'),
+      { help: 'A’s clock is fast by this much, and B’s clock is slow by as much.', default: 7 },
+    ),
+    slider('wait', 'Wait', param('waitUs'), range(0, 100, 1, 'ms'), {
       help: 'How long a server waits before it stores a write and says “done”.',
-      bind: { param: 'waitUs', scale: 1000 },
-      kind: { unit: 'ms', min: 0, max: 100, step: 1 },
       default: 0,
-    },
-    {
-      id: 'stamps',
-      label: 'Timestamps',
+    }),
+    choice('stamps', 'Timestamps', param('stamps'), {
+      of: { 'wall clock': 'Clock', hybrid: 'Hybrid', asked: 'Ask' },
       help: 'Clock: from the server’s own clock. Hybrid: that, or more if it has heard of a later timestamp. Ask: from the timestamp server.',
-      bind: { param: 'stamps' },
-      kind: [
-        { value: 'wall clock', label: 'Clock' },
-        { value: 'hybrid', label: 'Hybrid' },
-        { value: 'asked', label: 'Ask' },
-      ],
       default: 'wall clock',
-    },
-    {
-      id: 'distance',
-      label: 'Way to ask',
-      help: 'How long a message takes from a server to the timestamp server.',
-      bind: { latency: 'constant', links: [...ways('A', 'time'), ...ways('B', 'time')], scale: 1000 },
-      kind: { unit: 'ms', min: 1, max: 50, step: 1 },
-      default: 20,
-      more: true,
-    },
-    {
-      id: 'news',
-      label: 'Replication delay',
+    }),
+    slider(
+      'distance',
+      'Way to ask',
+      latency([...ways('A', 'time'), ...ways('B', 'time')]),
+      range(1, 50, 1, 'ms'),
+      { help: 'How long a message takes from a server to the timestamp server.', default: 20, more: true },
+    ),
+    slider('news', 'Replication delay', latency(ways('A', 'B')), range(1, 100, 1, 'ms'), {
       help: 'How long an update takes from one server to the other.',
-      bind: { latency: 'constant', links: ways('A', 'B'), scale: 1000 },
-      kind: { unit: 'ms', min: 1, max: 100, step: 1 },
       default: 20,
       more: true,
-    },
+    }),
   ],
   actions: [],
   kinds: {

@@ -1,11 +1,9 @@
 /** Losses and a freeze at once: a limit that is high enough for both, and no higher. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'find-the-dead',
-  title: 'Find the dead server',
+export default challenge('find-the-dead', 'Find the dead server', {
   goal: 'The network now loses 30 % of the answers, and B freezes for 2 s. A really crashes. Make the monitor declare A dead, and only A, after at most 3 s of silence.',
   hints: [
     'Leave the network and B as they are. You can choose only after how many missed answers a server is declared dead.',
@@ -33,4 +31,4 @@ export default {
     { variant: world.badNetwork(5), why: 'B is declared dead too, because of the freeze and a lost answer.' },
     { variant: world.badNetwork(8), why: 'No false alarm, but A is found only after 3.9 s.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,11 +1,9 @@
 /** A storage that looks only at the numbers of writes: A must wake up between B's read and B's booking. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'between-read-and-write',
-  title: 'Book the table twice anyway',
+export default challenge('between-read-and-write', 'Book the table twice anyway', {
   goal: 'This storage does check lock numbers, but only on writes. With a freeze of 5 s, it refuses A’s booking. Change how long A freezes, so that the table gets booked twice.',
   hints: [
     'The storage refuses A as soon as B has written something.',
@@ -29,4 +27,4 @@ export default {
     { variant: world.numbered, why: 'This storage checks the numbers of reads as well, so it refuses A.' },
     { variant: world.twoInCharge, why: 'The table is booked twice, but the storage doesn’t check anything.' },
   ],
-} satisfies Authored<Challenge>;
+});

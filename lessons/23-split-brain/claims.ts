@@ -1,7 +1,4 @@
-/** What the lesson's prose says of the lab, for the prover to decide. */
-
-import { numbers } from '#/author';
-import type { Authored, Claim } from '#/scenarios';
+import { claim, numbers } from '#/author';
 import * as world from './worlds';
 
 const row = (label: string, checks: string, isSafe: boolean) => ({
@@ -11,9 +8,7 @@ const row = (label: string, checks: string, isSafe: boolean) => ({
 });
 
 export default [
-  {
-    id: 'numbers-on-everything',
-    kind: 'matrix',
+  claim.matrix('numbers-on-everything', {
     text: 'The table is never booked twice if the storage checks all lock numbers, or the table itself.',
     properties: ['the table is booked at most once', 'somebody gets the table'],
     rows: [
@@ -23,33 +18,24 @@ export default [
       row('the table', 'free table', true),
     ],
     haveAll: ['all numbers', 'the table'],
-  },
-  {
-    id: 'nobody-notices',
-    kind: 'run',
+  }),
+  claim.run('nobody-notices', world.twoInCharge, {
     text: 'The table is booked twice, and both servers report success.',
-    variant: world.twoInCharge,
     checks: [
       { number: 'bookings', is: 2 },
       { operation: 'nora-books', ended: 'ok' },
       { operation: 'bob-books', ended: 'ok' },
     ],
-  },
-  {
-    id: 'a-look-can-help',
-    kind: 'run',
+  }),
+  claim.run('a-look-can-help', world.looks, {
     text: 'If A looks at its clock before it books, it sees in this run that its lease is over.',
-    variant: world.looks,
     checks: [
       { number: 'bookings', is: 1 },
       { operation: 'bob-books', ended: 'ok' },
     ],
-  },
-  {
-    id: 'a-look-is-not-enough',
-    kind: 'run',
+  }),
+  claim.run('a-look-is-not-enough', world.bookingLate, {
     text: 'Both servers check their lease, A’s booking arrives late, and the table is booked twice.',
-    variant: world.bookingLate,
     checks: numbers({ bookings: 2 }),
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

@@ -1,6 +1,4 @@
-/** The prediction and the questions. The runs are the answer key. */
-
-import type { Authored, Question } from '#/scenarios';
+import { ask, option } from '#/author';
 import * as world from './worlds';
 
 const bookings = (is: number) => ({ number: 'bookings', is });
@@ -8,9 +6,7 @@ const sentByA = (is: number) => ({ count: { type: 'sent', from: 'A', kind: 'writ
 const bookedBy = (node: string) =>
   ({ operation: node === 'A' ? 'nora-books' : 'bob-books', ended: 'ok' }) as const;
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'A frozen server wakes up', world.twoInCharge, {
   question:
     'Server A has the lock, and reads that the table is free. Then it freezes. After 3 s, server B gets the lock and books the table for Bob. What happens when A wakes up?',
   hints: [
@@ -18,38 +14,22 @@ export const bet = {
     'It has the lock, and the table is free. Does anything tell it otherwise?',
     'Nobody has sent A a message. So it goes on where it stopped.',
   ],
-  variant: world.twoInCharge,
   reason: 'A doesn’t know that it was frozen. It goes on with what it knew before.',
   options: [
-    {
-      id: 'stops',
-      text: 'A notices that it has lost the lock, and stops.',
-      asserts: [bookings(1), sentByA(0)],
-      misconception: 'M15',
-      because: 'Nothing tells A that its lease is over, and it doesn’t look at its clock.',
-      elsewhere: { world: world.looks, differs: 'A looks at its clock before it books' },
-    },
-    {
-      id: 'refused',
-      text: 'A sends its booking, and the storage refuses it.',
-      asserts: [bookings(1), sentByA(1)],
-      misconception: 'M50',
-      because: 'This storage does what it is told. It doesn’t know which server has the lock.',
-      elsewhere: { world: world.numbered, differs: 'the storage checks lock numbers' },
-    },
-    {
-      id: 'twice',
-      text: 'A books the same table for Nora.',
-      asserts: [bookings(2)],
-      because: 'For A, no time has passed. It believes that it has the lock and that the table is free.',
-    },
+    option('stops', 'A notices that it has lost the lock, and stops.', [bookings(1), sentByA(0)])
+      .because('Nothing tells A that its lease is over, and it doesn’t look at its clock.', 'M15')
+      .rightIf('A looks at its clock before it books', world.looks),
+    option('refused', 'A sends its booking, and the storage refuses it.', [bookings(1), sentByA(1)])
+      .because('This storage does what it is told. It doesn’t know which server has the lock.', 'M50')
+      .rightIf('the storage checks lock numbers', world.numbered),
+    option('twice', 'A books the same table for Nora.', [bookings(2)]).because(
+      'For A, no time has passed. It believes that it has the lock and that the table is free.',
+    ),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'longer-lease',
-    kind: 'predict',
+  ask.predict('longer-lease', 'A longer lease', world.longLease, {
     question:
       'The storage checks nothing. A freezes for 5 s again, but now a lease lasts 10 s. Who gets the table?',
     hints: [
@@ -57,46 +37,27 @@ export default [
       'A wakes up before its lease is over.',
       'A books the table and gives the lock back. Only then does B read.',
     ],
-    variant: world.longLease,
     reason:
       'A lease that is longer than the freeze avoids the problem. But you don’t know how long the next freeze will be.',
     options: [
-      {
-        id: 'nora',
-        text: 'Only Nora',
-        asserts: [bookings(1), bookedBy('A')],
-        because:
-          'A still has the lock when it wakes up. B gets it afterwards, and sees that the table is taken.',
-      },
-      {
-        id: 'bob',
-        text: 'Only Bob',
-        asserts: [bookings(1), bookedBy('B')],
-        because: 'B has to wait for the lock, and A wakes up before B gets it.',
-        elsewhere: {
-          world: world.numbered,
-          differs: 'a lease lasts 3 s, and the storage checks lock numbers',
-        },
-      },
-      {
-        id: 'both',
-        text: 'Both of them',
-        asserts: [bookings(2)],
-        because: 'For that, B must get the lock while A is frozen.',
-        elsewhere: { world: world.twoInCharge, differs: 'a lease lasts 3 s' },
-      },
+      option('nora', 'Only Nora', [bookings(1), bookedBy('A')]).because(
+        'A still has the lock when it wakes up. B gets it afterwards, and sees that the table is taken.',
+      ),
+      option('bob', 'Only Bob', [bookings(1), bookedBy('B')])
+        .because('B has to wait for the lock, and A wakes up before B gets it.')
+        .rightIf('a lease lasts 3 s, and the storage checks lock numbers', world.numbered),
+      option('both', 'Both of them', [bookings(2)])
+        .because('For that, B must get the lock while A is frozen.')
+        .rightIf('a lease lasts 3 s', world.twoInCharge),
     ],
-  },
-  {
-    id: 'in-order',
-    kind: 'order',
+  }),
+  ask.order('in-order', 'How a table gets booked twice', world.twoInCharge, {
     question: 'A freezes, and the table gets booked twice. Put these events in an order that can happen.',
     hints: [
       'What must A believe when it books the table for Nora?',
       'B can get the lock only after A had it.',
       'A reads first. Then B gets the lock and books. A’s booking comes last.',
     ],
-    variant: world.twoInCharge,
     reason: 'Each step was right for the server that took it. Only the order was wrong.',
     events: [
       { id: 'lock-1', text: 'A gets lock 1.', when: { type: 'delivered', to: 'A', kind: 'lock' } },
@@ -117,10 +78,8 @@ export default [
         when: { type: 'persisted', key: 'bookings', nth: 2 },
       },
     ],
-  },
-  {
-    id: 'careful-servers',
-    kind: 'adversary',
+  }),
+  ask.adversary('careful-servers', 'Servers that check their clocks', world.careful, {
     question:
       'No server freezes, and each one looks at its clock before it books. The storage checks nothing. You are the network. Get the table booked twice.',
     hints: [
@@ -128,11 +87,10 @@ export default [
       'A’s booking must arrive after B has read that the table is free.',
       'Pause while A’s booking is on its way. Press it, choose Hold, and release it after B has booked.',
     ],
-    variant: world.careful,
     reason:
       'The check was right when A made it, and wrong when the booking arrived. Only the storage can check at that moment.',
     goal: [bookings(2)],
     solution: world.bookingLate,
     decoys: [world.bookingSoon, world.carefulFrozen],
-  },
-] satisfies Authored<Question>[];
+  }),
+];

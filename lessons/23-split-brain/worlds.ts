@@ -1,5 +1,3 @@
-/** The worlds the lesson speaks of, each the scenario and one thing more. */
-
 import { delay, message, ms, onItsWay } from '#/author';
 import type { World } from '#/scenarios';
 

@@ -1,12 +1,10 @@
 /** The same ten slow seconds, and a shop that recovers by itself. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import { afterwards, answered, before, during } from './measures';
 import * as world from './worlds';
 
-export default {
-  id: 'survive',
-  title: 'Let the shop recover by itself',
+export default challenge('survive', 'Let the shop recover by itself', {
   goal: 'The database is three times slower from 6 s to 16 s. Change the services so that users get answers again from 18 s on. Keep two retries: they help when a message is lost.',
   hints: [
     'Retries are useful when few calls fail. They do harm when all calls fail.',
@@ -33,4 +31,4 @@ export default {
     { variant: world.noRetries, why: 'The shop recovers, but a single lost message now fails a call.' },
     { variant: world.neverSlow, why: 'The database has to be slow for ten seconds.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -3,7 +3,7 @@
  * and gets 50, so it is busy for six tenths of its time, until it slows down for ten seconds.
  */
 
-import { link, set, steady } from '#/author';
+import { choice, link, param, range, set, slider, steady, toggle } from '#/author';
 import { cascade } from '#/protocols/cascade/usual';
 import type { Authored, Scenario } from '#/scenarios';
 
@@ -21,8 +21,6 @@ const links = [
   link('orders', 'stock'),
   link('stock', 'database'),
 ] as const;
-
-const ms = (min: number, max: number, step: number) => ({ unit: 'ms', min, max, step }) as const;
 
 export default {
   ...cascade,
@@ -63,73 +61,37 @@ export default {
   front: ['slowdown', 'retries', 'rate', 'timeout'],
   press: [],
   knobs: [
-    {
-      id: 'slowdown',
-      label: 'Database slower',
-      help: 'How many times as long the database takes for a request, from 6 s to 16 s.',
-      bind: { scripted: 'slow-database', moves: 'value' },
-      kind: { unit: '×', min: 1, max: 10, step: 0.5 },
-      default: 3,
-    },
-    {
-      id: 'retries',
-      label: 'Retries',
+    slider(
+      'slowdown',
+      'Database slower',
+      { scripted: 'slow-database', moves: 'value' },
+      range(1, 10, 0.5, '×'),
+      { help: 'How many times as long the database takes for a request, from 6 s to 16 s.', default: 3 },
+    ),
+    slider('retries', 'Retries', param('retries'), range(0, 4, 1), {
       help: 'How often each service tries again when it gets no answer.',
-      bind: { param: 'retries' },
-      kind: { unit: '', min: 0, max: 4, step: 1 },
       default: 2,
-    },
-    {
-      id: 'rate',
-      label: 'Calls per second',
-      bind: { param: 'callsPerSecond' },
-      kind: { unit: '', min: 0, max: 100, step: 1 },
-      default: 50,
-    },
-    {
-      id: 'timeout',
-      label: 'Timeout',
+    }),
+    slider('rate', 'Calls per second', param('callsPerSecond'), range(0, 100, 1), { default: 50 }),
+    slider('timeout', 'Timeout', param('timeoutUs'), range(50, 4000, 50, 'ms'), {
       help: 'How long each service waits for an answer.',
-      bind: { param: 'timeoutUs', scale: 1000 },
-      kind: ms(50, 4000, 50),
       default: 400,
-    },
-    {
-      id: 'budget',
-      label: 'Retry budget',
+    }),
+    toggle('budget', 'Retry budget', param('budget'), {
       help: 'Each service may send one retry for every ten requests. It can save up a hundred.',
-      bind: { param: 'budget' },
-      kind: 'switch',
       default: false,
       more: true,
-    },
-    {
-      id: 'room',
-      label: 'Room in each queue',
-      bind: { param: 'room' },
-      kind: { unit: '', min: 0, max: 1000, step: 1 },
-      default: 50,
-      more: true,
-    },
-    {
-      id: 'order',
-      label: 'Queue order',
-      bind: { param: 'order' },
-      kind: [
-        { value: 'first in, first out', label: 'oldest first' },
-        { value: 'last in, first out', label: 'newest first' },
-      ],
+    }),
+    slider('room', 'Room in each queue', param('room'), range(0, 1000, 1), { default: 50, more: true }),
+    choice('order', 'Queue order', param('order'), {
+      of: { 'first in, first out': 'oldest first', 'last in, first out': 'newest first' },
       default: 'first in, first out',
       more: true,
-    },
-    {
-      id: 'user-retries',
-      label: 'Retries of the users',
-      bind: { param: 'userRetries' },
-      kind: { unit: '', min: 0, max: 4, step: 1 },
+    }),
+    slider('user-retries', 'Retries of the users', param('userRetries'), range(0, 4, 1), {
       default: 0,
       more: true,
-    },
+    }),
   ],
   actions: [
     {

@@ -1,11 +1,9 @@
 /** Four servers survive one liar. The learner finds out what two can do. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'two-liars',
-  title: 'Split four servers',
+export default challenge('two-liars', 'Split four servers', {
   goal: 'There are four servers, and nobody signs anything. A and C may lie. Make the honest servers do different things.',
   hints: [
     'One liar is not enough: three servers vote, and two of them have heard the truth.',
@@ -27,4 +25,4 @@ export default {
     { variant: world.twoLiarsAgree, why: 'A tells B and D the same, so C can’t split them.' },
     { variant: world.aLies, why: 'There are only three servers.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,39 +1,28 @@
-/** What the lesson's prose says of the lab, for the prover to decide. */
-
-import type { Authored, Claim } from '#/scenarios';
+import { claim } from '#/author';
 import * as world from './worlds';
 
 const split = { property: 'honest servers agree', holds: false } as const;
 
 export default [
-  {
-    id: 'b-cannot-tell',
-    kind: 'indistinguishable',
+  claim.indistinguishable('b-cannot-tell', {
     text: 'To B, both runs look the same: A lies, or C lies.',
     node: 'B',
     left: world.aLies,
     right: world.cLies,
     differ: split,
-  },
-  {
-    id: 'c-cannot-tell',
-    kind: 'indistinguishable',
+  }),
+  claim.indistinguishable('c-cannot-tell', {
     text: 'To C, it looks the same whether A lies or B lies.',
     node: 'C',
     left: world.aLies,
     right: world.bLies,
     differ: split,
-  },
-  {
-    id: 'careful-rule',
-    kind: 'run',
+  }),
+  claim.run('careful-rule', world.carefulCLies, {
     text: 'If servers don’t pay when in doubt, one lie from C is enough to stop a payment that A has ordered.',
-    variant: world.carefulCLies,
     checks: [{ property: 'an honest order is followed', holds: false }],
-  },
-  {
-    id: 'four-are-enough',
-    kind: 'matrix',
+  }),
+  claim.matrix('four-are-enough', {
     text: 'With four servers, or with signatures, one liar can’t divide the honest servers.',
     properties: ['honest servers agree', 'an honest order is followed'],
     rows: [
@@ -51,5 +40,5 @@ export default [
       'signatures, A lies',
       'signatures, C lies',
     ],
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

@@ -1,12 +1,10 @@
 /** The same slow database, and answers for as many users as it can serve. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import { afterwards, answered, atFirst } from './measures';
 import * as world from './worlds';
 
-export default {
-  id: 'useful-work',
-  title: 'Make the database work for users who still wait',
+export default challenge('useful-work', 'Make the database work for users who still wait', {
   goal: 'The database is three times slower, and you can’t repair it now. Users still wait only 1 s. Let at least 24 users per second get an answer from 6 s on.',
   hints: [
     'The database can handle 28 requests per second. Which ones does it handle?',
@@ -32,4 +30,4 @@ export default {
     { variant: world.patientUsers, why: 'Users who wait 4 s get answers, but these users leave after 1 s.' },
     { variant: world.aLittleSlow, why: 'The database has to be three times slower.' },
   ],
-} satisfies Authored<Challenge>;
+});

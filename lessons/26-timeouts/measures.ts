@@ -1,5 +1,3 @@
-/** What is measured in this lesson, and over which spans of the run. */
-
 import { second } from '#/author';
 import type { Authored, Check } from '#/scenarios';
 

@@ -1,12 +1,8 @@
-/** The prediction and the questions. The runs are the answer key. */
-
-import type { Authored, Question } from '#/scenarios';
+import { ask, maybe, option } from '#/author';
 import { afterwards, answered, before } from './measures';
 import * as world from './worlds';
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'Users leave after one second', world.slow, {
   question:
     'The slow database can handle 28 requests per second, and 50 arrive. Users leave after 1 s. How many users per second get an answer, from 6 s on?',
   hints: [
@@ -14,38 +10,27 @@ export const bet = {
     'The database always takes the request that has waited longest.',
     'After 3 s, over 60 requests are waiting. The last of them has to wait for 2 s.',
   ],
-  variant: world.slow,
   reason: 'A timeout ends your waiting, not the work. The database works for users who have left.',
   options: [
-    {
-      id: 'all',
-      text: 'All 50, only a little later',
-      asserts: [answered(afterwards, { atLeast: 45 })],
-      misconception: 'M28',
-      because: 'More requests arrive than the database can handle, so each one waits longer than the last.',
-      elsewhere: { world: world.aLittleSlow, differs: 'the database is only 1.5 times slower' },
-    },
-    {
-      id: 'capacity',
-      text: 'About 28, as many as the database can handle',
-      asserts: [answered(afterwards, { atLeast: 20, atMost: 35 })],
-      misconception: 'M53',
-      because: 'The database does handle 28 requests per second. But their users have already left.',
-      elsewhere: { world: world.timeLeft, differs: 'each request says how long its caller will still wait' },
-    },
-    {
-      id: 'none',
-      text: 'None',
-      asserts: [answered(afterwards, { atMost: 0 })],
-      because: 'Every request waits in the queue for more than 1 s, and by then its user has left.',
-    },
+    option('all', 'All 50, only a little later', [answered(afterwards, { atLeast: 45 })])
+      .because(
+        'More requests arrive than the database can handle, so each one waits longer than the last.',
+        'M28',
+      )
+      .rightIf('the database is only 1.5 times slower', world.aLittleSlow),
+    option('capacity', 'About 28, as many as the database can handle', [
+      answered(afterwards, { atLeast: 20, atMost: 35 }),
+    ])
+      .because('The database does handle 28 requests per second. But their users have already left.', 'M53')
+      .rightIf('each request says how long its caller will still wait', world.timeLeft),
+    option('none', 'None', [answered(afterwards, { atMost: 0 })]).because(
+      'Every request waits in the queue for more than 1 s, and by then its user has left.',
+    ),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'a-little-too-slow',
-    kind: 'predict-chart',
+  ask.predictChart('a-little-too-slow', 'A database that is slightly too slow', world.twiceAsSlow, {
     question:
       'This time the database is only twice as slow, from 3 s on. It can handle 42 of the 50 requests per second. Which chart shows the users who get an answer, per second?',
     hints: [
@@ -53,7 +38,6 @@ export default [
       'Users wait 1 s. In that time, the database can handle 42 requests.',
       'Once more than 42 requests are waiting, the next user waits for more than 1 s.',
     ],
-    variant: world.twiceAsSlow,
     measure: 'goodput',
     reason: 'A small overload does the same harm as a large one. It only takes longer.',
     options: [
@@ -77,10 +61,8 @@ export default [
           'The queue grows by only 8 requests per second, so it takes longer until users have to leave.',
       },
     ],
-  },
-  {
-    id: 'how-long-a-queue',
-    kind: 'tune',
+  }),
+  ask.tune('how-long-a-queue', 'How long a queue may be', world.slow, {
     question:
       'The database gets three times slower, and no request says how much time is left. How many requests may wait in the queue, so that at least 24 users per second still get an answer? Before that, everybody should get one.',
     hints: [
@@ -88,7 +70,6 @@ export default [
       'The slow database needs 36 ms for a request. How many can it handle within 1 s?',
       'With room for 10, the last request waits about 0.4 s.',
     ],
-    variant: world.slow,
     knobs: ['room'],
     goal: [answered(before, { atLeast: 50 }), answered(afterwards, { atLeast: 24 })],
     says: [
@@ -108,10 +89,8 @@ export default [
       },
     ],
     reason: 'A queue should be so short that callers are still there when their turn comes.',
-  },
-  {
-    id: 'what-is-it-doing',
-    kind: 'diagnose',
+  }),
+  ask.diagnose('what-is-it-doing', 'Your request after you give up', world.stillAtWork, {
     question:
       'You have waited 1 s for an answer, and given up. You hear nothing more. What may the database be doing with your request?',
     hints: [
@@ -119,34 +98,19 @@ export default [
       'If the database rejects a request, it says so.',
       'Three of these look the same to you.',
     ],
-    variant: world.stillAtWork,
     reason: 'Your timeout tells you nothing about the work. It may still be going on.',
     node: 'users',
     worlds: [
-      {
-        id: 'at-work',
-        text: 'It is still working on it.',
-        world: world.stillAtWork,
-        because: 'Your timeout doesn’t stop the work.',
-      },
-      {
-        id: 'never-came',
-        text: 'It never got the request.',
-        world: world.requestLost,
-        because: 'If the request was lost, there was nothing to answer.',
-      },
-      {
-        id: 'done',
-        text: 'It has done the work, and the answer got lost.',
-        world: world.answerLost,
-        because: 'The work was done, but you can’t know it.',
-      },
-      {
-        id: 'rejected',
-        text: 'It rejected the request.',
-        world: world.rejected,
-        because: 'Then you would have been told.',
-      },
+      maybe('at-work', 'It is still working on it.', world.stillAtWork).because(
+        'Your timeout doesn’t stop the work.',
+      ),
+      maybe('never-came', 'It never got the request.', world.requestLost).because(
+        'If the request was lost, there was nothing to answer.',
+      ),
+      maybe('done', 'It has done the work, and the answer got lost.', world.answerLost).because(
+        'The work was done, but you can’t know it.',
+      ),
+      maybe('rejected', 'It rejected the request.', world.rejected).because('Then you would have been told.'),
     ],
-  },
-] satisfies Authored<Question>[];
+  }),
+];

@@ -3,11 +3,9 @@
  * until it becomes three times slower. Nobody retries.
  */
 
-import { link, second, set, steady } from '#/author';
+import { link, param, range, second, set, slider, steady, toggle } from '#/author';
 import { cascade } from '#/protocols/cascade/usual';
 import type { Authored, Scenario } from '#/scenarios';
-
-const seconds = (min: number, max: number, step: number) => ({ unit: 's', min, max, step }) as const;
 
 export default {
   ...cascade,
@@ -49,48 +47,31 @@ export default {
   front: ['slowdown', 'patience', 'time-left'],
   press: [],
   knobs: [
-    {
-      id: 'slowdown',
-      label: 'Database slower',
-      help: 'How many times as long the database takes for a request, from 3 s on.',
-      bind: { scripted: 'slow-database', moves: 'value' },
-      kind: { unit: '×', min: 1, max: 10, step: 0.5 },
-      default: 3,
-    },
-    {
-      id: 'patience',
-      label: 'Users wait',
+    slider(
+      'slowdown',
+      'Database slower',
+      { scripted: 'slow-database', moves: 'value' },
+      range(1, 10, 0.5, '×'),
+      { help: 'How many times as long the database takes for a request, from 3 s on.', default: 3 },
+    ),
+    slider('patience', 'Users wait', param('userTimeoutUs'), range(0.5, 5, 0.5, 's'), {
       help: 'How long a user waits for an answer before leaving.',
-      bind: { param: 'userTimeoutUs', scale: 1_000_000 },
-      kind: seconds(0.5, 5, 0.5),
       default: 1,
-    },
-    {
-      id: 'time-left',
-      label: 'Send deadline',
+    }),
+    toggle('time-left', 'Send deadline', param('deadlineTravels'), {
       help: 'Each request says how long its caller will still wait. Servers skip what would be too late.',
-      bind: { param: 'deadlineTravels' },
-      kind: 'switch',
       default: false,
-    },
-    {
-      id: 'web-timeout',
-      label: 'Web waits',
+    }),
+    slider('web-timeout', 'Web waits', param('timeoutUs'), range(0.1, 5, 0.1, 's'), {
       help: 'How long the web server waits for the database.',
-      bind: { param: 'timeoutUs', scale: 1_000_000 },
-      kind: seconds(0.1, 5, 0.1),
       default: 5,
       more: true,
-    },
-    {
-      id: 'room',
-      label: 'Room in the queue',
+    }),
+    slider('room', 'Room in the queue', param('room'), range(0, 200, 5), {
       help: 'How many requests can wait at each server. If there is no room, a request is rejected.',
-      bind: { param: 'room' },
-      kind: { unit: '', min: 0, max: 200, step: 5 },
       default: 100,
       more: true,
-    },
+    }),
   ],
   actions: [],
   moments: { slow: { label: 'database slow', when: { type: 'command', verb: 'set' } } },

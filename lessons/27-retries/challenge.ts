@@ -1,12 +1,9 @@
 /** The same hundred phones, and a service that isn't stormed. */
 
-import { numbers } from '#/author';
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge, numbers } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'everybody-back',
-  title: 'Reconnect 100 phones within 3 s',
+export default challenge('everybody-back', 'Reconnect 100 phones within 3 s', {
   goal: 'Bring all 100 phones back within 3 s. Together, they may make fewer than 350 calls. The service stays as it is.',
   hints: [
     'The service needs 1 s for 100 phones. It loses time when nobody calls.',
@@ -32,4 +29,4 @@ export default {
     { variant: world.fixed, why: 'The phones are back after 1.9 s, but they need 505 calls.' },
     { variant: world.doubling, why: 'The last phone is back after 11 s.' },
   ],
-} satisfies Authored<Challenge>;
+});

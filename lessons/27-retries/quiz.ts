@@ -1,12 +1,7 @@
-/** The prediction and the questions. The runs are the answer key. */
-
-import { numbers } from '#/author';
-import type { Authored, Question } from '#/scenarios';
+import { ask, numbers, option } from '#/author';
 import * as world from './worlds';
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'Each phone doubles its wait', world.doubling, {
   question:
     'With a fixed wait of 200 ms, the phones need 505 calls, and the last one is back after 1.9 s. Now each phone doubles its wait: 200 ms, 400 ms, 800 ms. What changes?',
   hints: [
@@ -14,38 +9,27 @@ export const bet = {
     'So how many phones call together the next time?',
     'Each time the phones call, the service accepts 11: it works for one, and 10 wait. Longer waits don’t change that.',
   ],
-  variant: world.doubling,
   reason: 'If all phones wait longer, they still come back together. They only come back later.',
   options: [
-    {
-      id: 'fewer',
-      text: 'The phones need fewer calls.',
-      asserts: numbers({ calls: { atMost: 400 } }),
-      misconception: 'M54',
-      because: 'The phones call less often, but still all together. Each time, the service accepts only 11.',
-      elsewhere: { world: world.random, differs: 'each phone waits a random time' },
-    },
-    {
-      id: 'nothing',
-      text: 'Almost nothing.',
-      asserts: numbers({ calls: 505, took: { atMost: 3 } }),
-      misconception: 'M55',
-      because: 'The number of calls stays the same. But the phones wait much longer between them.',
-      elsewhere: { world: world.fixed, differs: 'the wait doesn’t grow' },
-    },
-    {
-      id: 'later',
-      text: 'The phones need just as many calls as before, and the last one is back much later.',
-      asserts: numbers({ calls: 505, took: { atLeast: 10 } }),
-      because: 'The same phones call together each time. Only the time between their calls grows.',
-    },
+    option('fewer', 'The phones need fewer calls.', numbers({ calls: { atMost: 400 } }))
+      .because(
+        'The phones call less often, but still all together. Each time, the service accepts only 11.',
+        'M54',
+      )
+      .rightIf('each phone waits a random time', world.random),
+    option('nothing', 'Almost nothing.', numbers({ calls: 505, took: { atMost: 3 } }))
+      .because('The number of calls stays the same. But the phones wait much longer between them.', 'M55')
+      .rightIf('the wait doesn’t grow', world.fixed),
+    option(
+      'later',
+      'The phones need just as many calls as before, and the last one is back much later.',
+      numbers({ calls: 505, took: { atLeast: 10 } }),
+    ).because('The same phones call together each time. Only the time between their calls grows.'),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'down-for-3-s',
-    kind: 'predict',
+  ask.predict('down-for-3-s', 'Random waits in an outage', world.downRandom, {
     question:
       'This time the service is down for 3 s, and rejects every call. With a fixed wait of 200 ms, the 100 phones make 2,005 calls. Now each phone waits a random time, from a range that doubles. How many calls do they make?',
     hints: [
@@ -53,35 +37,20 @@ export default [
       'The range grows: up to 200 ms, 400 ms, 800 ms, and then 1.6 s.',
       'With a fixed wait, a phone calls 15 times in 3 s. Now it calls about five times.',
     ],
-    variant: world.downRandom,
     reason: 'The longer a service is down, the less often its clients should call.',
     options: [
-      {
-        id: 'same',
-        text: 'About 2,000',
-        asserts: numbers({ calls: { atLeast: 1_800 } }),
-        misconception: 'M55',
-        because: 'The phones wait longer and longer, so each of them calls less often.',
-        elsewhere: { world: world.downFixed, differs: 'the phones always wait 200 ms' },
-      },
-      {
-        id: 'fewer',
-        text: 'About 750',
-        asserts: numbers({ calls: { atLeast: 650, atMost: 850 } }),
-        because: 'The waits grow, so each phone calls less and less often while the service is down.',
-      },
-      {
-        id: 'as-before',
-        text: 'About 300, as if it had never been down',
-        asserts: numbers({ calls: { atMost: 350 } }),
-        because: 'Each phone calls several times before the service is back.',
-        elsewhere: { world: world.random, differs: 'the service is never down' },
-      },
+      option('same', 'About 2,000', numbers({ calls: { atLeast: 1_800 } }))
+        .because('The phones wait longer and longer, so each of them calls less often.', 'M55')
+        .rightIf('the phones always wait 200 ms', world.downFixed),
+      option('fewer', 'About 750', numbers({ calls: { atLeast: 650, atMost: 850 } })).because(
+        'The waits grow, so each phone calls less and less often while the service is down.',
+      ),
+      option('as-before', 'About 300, as if it had never been down', numbers({ calls: { atMost: 350 } }))
+        .because('Each phone calls several times before the service is back.')
+        .rightIf('the service is never down', world.random),
     ],
-  },
-  {
-    id: 'more-phones',
-    kind: 'tune',
+  }),
+  ask.tune('more-phones', 'Bringing 120 phones back', world.morePhones, {
     question:
       'Now there are 120 phones. How should they wait, so that the last one is back within 3 s, and they make at most 350 calls?',
     hints: [
@@ -89,7 +58,6 @@ export default [
       'First, avoid that all phones come back together.',
       'Choose random, and then a first wait that spreads the phones over more time.',
     ],
-    variant: world.morePhones,
     knobs: ['wait', 'first-wait'],
     goal: numbers({ took: { atMost: 3 }, calls: { atMost: 350 } }),
     says: ['the last phone is back within 3 s', 'the phones make at most 350 calls'],
@@ -107,17 +75,14 @@ export default [
       },
     ],
     reason: 'Random waits spread the calls, so the service always has some work, and never too much.',
-  },
-  {
-    id: 'waves',
-    kind: 'order',
+  }),
+  ask.order('waves', 'How 100 phones retry', world.doubling, {
     question: '100 phones call at once, and each doubles its wait. Put these events in order.',
     hints: [
       'A phone waits only after it has been rejected.',
       'The second time, only the rejected phones call.',
       'The last phone calls ten times.',
     ],
-    variant: world.doubling,
     reason: 'Each wave is 11 phones smaller than the one before, because the service has room for 11.',
     events: [
       { id: 'first', text: '100 phones call.', when: { type: 'sent', kind: 'request', nth: 100 } },
@@ -134,5 +99,5 @@ export default [
         when: { type: 'sent', kind: 'request', nth: 505 },
       },
     ],
-  },
-] satisfies Authored<Question>[];
+  }),
+];

@@ -1,6 +1,19 @@
 /** The world of lesson 27: a hundred phones lose their connection in the same moment, and all of them want it back. */
 
-import { faults, link, ms, second, set, steady, toNodes } from '#/author';
+import {
+  choice,
+  faults,
+  lengthOf,
+  link,
+  ms,
+  param,
+  range,
+  second,
+  set,
+  slider,
+  steady,
+  toNodes,
+} from '#/author';
 import { service } from '#/protocols/service/usual';
 import type { Authored, Scenario } from '#/scenarios';
 
@@ -43,41 +56,20 @@ export default {
   front: ['wait', 'first-wait', 'phones', 'down'],
   press: [],
   knobs: [
-    {
-      id: 'wait',
-      label: 'Wait',
+    choice('wait', 'Wait', param('backOff'), {
+      of: { fixed: 'fixed', exponential: 'doubling', 'full jitter': 'random' },
       help: 'How long a phone waits before it tries again.',
-      bind: { param: 'backOff' },
-      kind: [
-        { value: 'fixed', label: 'fixed' },
-        { value: 'exponential', label: 'doubling' },
-        { value: 'full jitter', label: 'random' },
-      ],
       default: 'exponential',
-    },
-    {
-      id: 'first-wait',
-      label: 'First wait',
+    }),
+    slider('first-wait', 'First wait', param('retryPauseUs'), range(100, 800, 100, 'ms'), {
       help: 'How long a phone waits before its second try.',
-      bind: { param: 'retryPauseUs', scale: 1000 },
-      kind: { unit: 'ms', min: 100, max: 800, step: 100 },
       default: 200,
-    },
-    {
-      id: 'phones',
-      label: 'Phones',
-      bind: { param: 'users' },
-      kind: { unit: '', min: 10, max: 150, step: 10 },
-      default: 100,
-    },
-    {
-      id: 'down',
-      label: 'Service down',
+    }),
+    slider('phones', 'Phones', param('users'), range(10, 150, 10), { default: 100 }),
+    slider('down', 'Service down', lengthOf('service-down'), range(0, 5, 1, 's'), {
       help: 'How long the service rejects every call.',
-      bind: { scripted: 'service-down', moves: 'length', scale: 1_000_000 },
-      kind: { unit: 's', min: 0, max: 5, step: 1 },
       default: 0,
-    },
+    }),
   ],
   actions: [],
   kinds: {

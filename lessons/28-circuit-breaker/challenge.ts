@@ -1,13 +1,11 @@
 /** One breaker for two troubles: it should stay closed for a service that sometimes fails, and open for a dead one. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
 const flakyPart = { from: 0, to: 5_000_000 };
 
-export default {
-  id: 'flaky-then-dead',
-  title: 'First it fails sometimes, then it is dead',
+export default challenge('flaky-then-dead', 'First it fails sometimes, then it is dead', {
   goal: 'Until 5 s, 40 % of the requests get lost. Then payments is dead until 10 s. Set the breaker so that most customers can pay in the first part, and the dead service gets at most 20 calls.',
   hints: [
     'In the first part, about 4 of 10 calls fail. In the second part, all of them fail.',
@@ -36,4 +34,4 @@ export default {
       why: 'Without a breaker, the dead service gets 96 calls, and each of these customers waits.',
     },
   ],
-} satisfies Authored<Challenge>;
+});

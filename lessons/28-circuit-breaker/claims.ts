@@ -1,52 +1,39 @@
-/** What the lesson's prose says of the lab, for the prover to decide. */
-
-import { numbers } from '#/author';
-import type { Authored, Claim } from '#/scenarios';
+import { claim, numbers } from '#/author';
 import * as world from './worlds';
 
 const toTheDead = { type: 'dropped', to: 'payments', reason: 'receiver down' } as const;
 
 export default [
-  {
-    id: 'everybody-waits',
-    kind: 'run',
+  claim.run('everybody-waits', world.withoutBreaker, {
     text: 'Without a breaker, 100 customers wait for an error, and the dead service gets 99 calls.',
-    variant: world.withoutBreaker,
     checks: [
       { number: 'failed after a wait', is: 100 },
       { number: 'share', is: 63 },
       { number: 'failed at once', is: 0 },
       { count: toTheDead, is: 99 },
     ],
-  },
-  {
-    id: 'few-wait',
-    kind: 'run',
+  }),
+  claim.run('few-wait', world.withBreaker, {
     text: 'With the breaker, only 15 customers wait for an error, and the dead service gets 14 calls.',
-    variant: world.withBreaker,
     checks: [
       { number: 'failed after a wait', is: 15 },
       { number: 'share', is: 55 },
       { number: 'failed at once', is: 107 },
       { count: toTheDead, is: 14 },
     ],
-  },
-  {
-    id: 'flaky-without',
-    kind: 'sweep',
+  }),
+  claim.sweep('flaky-without', {
     text: 'If 40 % of the requests get lost, more than half of the customers can pay, in each of five runs.',
     variant: world.flakyWithout,
     knobs: { breaker: [false] },
     seeds: 5,
     checks: numbers({ share: { atLeast: 51 } }),
-  },
-  {
-    id: 'flaky-with',
-    kind: 'sweep',
+  }),
+  claim.sweep('flaky-with', {
     text: 'If 40 % of the requests get lost, the breaker lets at most 35 % of the customers pay, in each of five runs.',
     variant: world.flaky,
     knobs: { breaker: [true] },
     seeds: 5,
     checks: numbers({ share: { atMost: 35 } }),
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

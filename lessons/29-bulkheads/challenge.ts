@@ -1,11 +1,9 @@
 /** Few workers, and both orders and reviews to care for. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'four-workers',
-  title: 'Four workers are enough',
+export default challenge('four-workers', 'Four workers are enough', {
   goal: 'Sam pays for each worker, and can afford only 4. Reviews get 40× slower at 3 s. Let every order go through, and let visitors see reviews before 3 s.',
   hints: [
     'How can you keep slow reviews away from the workers that orders need?',
@@ -40,4 +38,4 @@ export default {
     { variant: world.calmSplit(4, 2), why: 'The reviews have to get slow.' },
     { variant: world.split(6, 3), why: 'All orders go through, but Sam can’t afford six workers.' },
   ],
-} satisfies Authored<Challenge>;
+});

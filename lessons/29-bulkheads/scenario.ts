@@ -3,7 +3,7 @@
  * service, which becomes forty times slower.
  */
 
-import { faults, link, ms, second, set, toNodes } from '#/author';
+import { choice, faults, link, ms, param, range, second, set, slider, toNodes } from '#/author';
 import { service } from '#/protocols/service/usual';
 import type { Authored, Scenario } from '#/scenarios';
 
@@ -48,42 +48,24 @@ export default {
   front: ['slower', 'workers', 'for-reviews', 'pools'],
   press: [],
   knobs: [
-    {
-      id: 'slower',
-      label: 'Reviews slower',
+    slider('slower', 'Reviews slower', { scripted: 'slow-reviews', moves: 'value' }, range(1, 60, 1, '×'), {
       help: 'How many times as long the review service takes for an answer, from 3 s on.',
-      bind: { scripted: 'slow-reviews', moves: 'value' },
-      kind: { unit: '×', min: 1, max: 60, step: 1 },
       default: 40,
-    },
-    {
-      id: 'workers',
-      label: 'Workers',
+    }),
+    slider('workers', 'Workers', param('workers'), range(2, 24, 1), {
       help: 'How many requests the shop can work on at the same time.',
-      bind: { param: 'workers' },
-      kind: { unit: '', min: 2, max: 24, step: 1 },
       default: 6,
-    },
-    {
-      id: 'pools',
-      label: 'Workers are',
+    }),
+    choice('pools', 'Workers are', param('layout'), {
+      of: { shared: 'shared', split: 'separate' },
       help: 'Separate: some workers are only for reviews, and the others only for orders.',
-      bind: { param: 'layout' },
-      kind: [
-        { value: 'shared', label: 'shared' },
-        { value: 'split', label: 'separate' },
-      ],
       default: 'shared',
-    },
-    {
-      id: 'for-reviews',
-      label: 'For reviews',
+    }),
+    slider('for-reviews', 'For reviews', param('heavyWorkers'), range(1, 12, 1), {
       help: 'How many of the workers are for reviews, if they are separate.',
-      bind: { param: 'heavyWorkers' },
-      kind: { unit: '', min: 1, max: 12, step: 1 },
       default: 3,
       only: { knob: 'pools', is: 'split' },
-    },
+    }),
   ],
   actions: [],
   kinds: {

@@ -1,11 +1,9 @@
 /** Two crashes and lost receipts: only one way to save the key survives them, and only with enough tries. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'one-charge',
-  title: 'Two crashes, one charge',
+export default challenge('one-charge', 'Two crashes, one charge', {
   goal: 'The service crashes twice tonight: once before a charge, once after one. All receipts get lost for 0.7 s. Nora must pay exactly 10 dollars, and her phone must get a receipt. Leave the faults as they are.',
   hints: [
     'You need two settings: one for the service, one for the phone.',
@@ -34,4 +32,4 @@ export default {
     { variant: world.beforeCharge, why: 'The first crash leaves a key without a charge. Nora pays nothing.' },
     { variant: world.repaired, why: 'No receipt gets lost. You have repaired the network.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,6 +1,4 @@
-/** What the lesson's prose says of the lab, for the prover to decide. */
-
-import type { Authored, Claim } from '#/scenarios';
+import { claim } from '#/author';
 import * as world from './worlds';
 
 const row = (label: string, memory: string, holds: [boolean, boolean]) => ({
@@ -10,9 +8,7 @@ const row = (label: string, memory: string, holds: [boolean, boolean]) => ({
 });
 
 export default [
-  {
-    id: 'only-one-write',
-    kind: 'matrix',
+  claim.matrix('only-one-write', {
     text: 'With one write, no purchase is charged twice, and no receipt is false. Otherwise, one of the two can happen.',
     properties: ['charged at most once', 'a receipt means a charge'],
     rows: [
@@ -22,28 +18,20 @@ export default [
       row('with the charge', 'with the work', [true, true]),
     ],
     haveAll: ['with the charge'],
-  },
-  {
-    id: 'a-duplicate-is-enough',
-    kind: 'always',
+  }),
+  claim.always('a-duplicate-is-enough', {
     text: 'If the key is saved after the charge, a duplicated request is enough to charge twice.',
     property: 'charged at most once',
     holds: false,
     params: { memory: 'after the work', retries: 0 },
     bounds: { maxLost: 0, maxCrashes: 0, maxDuplicated: 1 },
-  },
-  {
-    id: 'paid-twenty',
-    kind: 'run',
+  }),
+  claim.run('paid-twenty', world.receiptLost, {
     text: 'The receipt gets lost, the phone tries again, and Nora pays 20 dollars.',
-    variant: world.receiptLost,
     checks: [{ outcome: 'receipt, 20 dollars' }],
-  },
-  {
-    id: 'paid-ten',
-    kind: 'run',
+  }),
+  claim.run('paid-ten', world.recognised, {
     text: 'If the service knows the key, the phone still tries again, and Nora pays 10 dollars.',
-    variant: world.recognised,
     checks: [{ outcome: 'receipt, 10 dollars' }, { count: { type: 'sent', kind: 'order' }, is: 2 }],
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

@@ -3,4 +3,13 @@
 import pizzaPaid from '#/protocols/orders/scenarios/pizza-paid';
 import type { Authored, Scenario } from '#/scenarios';
 
-export default { ...pizzaPaid, name: 'idempotency-keys' } satisfies Authored<Scenario>;
+const only = { param: 'memory', is: 'with the work' };
+
+export default {
+  ...pizzaPaid,
+  name: 'idempotency-keys',
+  checks: [
+    { property: 'charged at most once', only },
+    { property: 'a receipt means a charge', only },
+  ],
+} satisfies Authored<Scenario>;

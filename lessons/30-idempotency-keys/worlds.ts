@@ -1,6 +1,4 @@
-/** The worlds the lesson speaks of, each the scenario and one thing more. */
-
-import { crash, drop, message, ms, onItsWay, restart } from '#/author';
+import { crash, lose, message, ms, restart } from '#/author';
 import type { World } from '#/scenarios';
 
 type Script = NonNullable<World['script']>;
@@ -29,7 +27,7 @@ export const keyFirst: World = { knobs: before };
 export const keyFirstCrash: World = { knobs: before, script: crashes(0) };
 export const keyFirstLaterCrash: World = { knobs: before, script: crashes(1) };
 
-const loseRequest: Script = [onItsWay(drop(message('phone', 'till', 'order')), 25 * ms)];
+const loseRequest: Script = [lose(message('phone', 'till', 'order'), 25 * ms)];
 export const keyFirstRequestLost: World = { knobs: before, script: loseRequest };
 export const requestLost: World = { knobs: together, script: loseRequest };
 

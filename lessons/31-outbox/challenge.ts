@@ -1,11 +1,9 @@
 /** The outbox works, and still somebody gets two lamps: the crash must come between two moments. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'two-lamps',
-  title: 'Two lamps for one order',
+export default challenge('two-lamps', 'Two lamps for one order', {
   goal: 'This shop has an outbox, and it doesn’t crash by itself. Make the warehouse send two parcels for one order, with a single crash. Drop no message.',
   hints: [
     'The shop sends a message again if it doesn’t know that the warehouse has it.',
@@ -36,4 +34,4 @@ export default {
       why: 'The first message never arrived. The second one is the first that the warehouse sees.',
     },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,7 +1,4 @@
-/** What the lesson's prose says of the lab, for the prover to decide. */
-
-import { numbers } from '#/author';
-import type { Authored, Claim } from '#/scenarios';
+import { claim, numbers } from '#/author';
 import * as world from './worlds';
 
 const row = (label: string, tells: string, recognises: boolean, holds: [boolean, boolean, boolean]) => ({
@@ -11,9 +8,7 @@ const row = (label: string, tells: string, recognises: boolean, holds: [boolean,
 });
 
 export default [
-  {
-    id: 'three-designs',
-    kind: 'matrix',
+  claim.matrix('three-designs', {
     text: 'The shop crashes. If it has an outbox, and the warehouse ignores repeats, every order still gets exactly one parcel.',
     properties: ['every order has a parcel', 'every parcel has an order', 'no order has two parcels'],
     rows: [
@@ -23,28 +18,20 @@ export default [
       row('outbox, repeats ignored', 'outbox', true, [true, true, true]),
     ],
     haveAll: ['outbox, repeats ignored'],
-  },
-  {
-    id: 'two-crashes-and-a-loss',
-    kind: 'always',
+  }),
+  claim.always('two-crashes-and-a-loss', {
     text: 'With an outbox, every order gets a parcel, even after two crashes and a lost message.',
     property: 'every order has a parcel',
     holds: true,
     params: { tells: 'outbox', recognises: true },
     bounds: { maxLost: 1, maxCrashes: 2 },
-  },
-  {
-    id: 'one-missing',
-    kind: 'run',
+  }),
+  claim.run('one-missing', world.savesFirst, {
     text: 'The shop crashes after it has saved an order. It has four orders in the end, and the warehouse sends three parcels.',
-    variant: world.savesFirst,
     checks: numbers({ paid: 4, parcels: 3 }),
-  },
-  {
-    id: 'one-too-many',
-    kind: 'run',
+  }),
+  claim.run('one-too-many', world.tellsFirst, {
     text: 'If the shop tells the warehouse first, the same crash sends a parcel for which the shop has no order.',
-    variant: world.tellsFirst,
     checks: numbers({ paid: 3, parcels: 4 }),
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

@@ -1,6 +1,4 @@
-/** The worlds the lesson speaks of, each the scenario and one thing more. */
-
-import { crash, drop, message, ms, onItsWay, restart } from '#/author';
+import { crash, lose, message, ms, restart } from '#/author';
 import type { World } from '#/scenarios';
 
 type Script = NonNullable<World['script']>;
@@ -32,11 +30,11 @@ export const crashBeforeSaving: World = {
 export const quietOutbox = calm('outbox');
 export const crashBeforeNoting = calm('outbox', crashAfterSending(60_000));
 export const crashAfterNoting = calm('outbox', crashAfterSending(120_000));
-export const messageLost = calm('outbox', [onItsWay(drop(ships(1)), 25 * ms)]);
+export const messageLost = calm('outbox', [lose(ships(1), 25 * ms)]);
 
 export const lostForGood = calm('after saving', messageLost.script as Script);
 
-const answerLost: Script = [onItsWay(drop(message('warehouse', 'shop', 'shipped')), 25 * ms)];
+const answerLost: Script = [lose(message('warehouse', 'shop', 'shipped'), 25 * ms)];
 export const answerLostOutbox = calm('outbox', answerLost);
 
 /** Back at the moment at which a shop that was up all the time would send the message again. */

@@ -1,11 +1,9 @@
 /** A site without a log forgets what it has to undo. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'forgotten-flight',
-  title: 'Leave Nora with half a trip',
+export default challenge('forgotten-flight', 'Leave Nora with half a trip', {
   goal: 'This site undoes its steps, and the airline remembers cancelled trips. But the site keeps no log. Leave Nora with a flight and no hotel.',
   hints: [
     'The site will cancel the flight. Who could stop it?',
@@ -27,4 +25,4 @@ export default {
     { variant: world.noLogLateCrash, why: 'The site has cancelled the flight before it crashes.' },
     { variant: world.logCrash, why: 'The site has a log. After the restart, it cancels the flight.' },
   ],
-} satisfies Authored<Challenge>;
+});

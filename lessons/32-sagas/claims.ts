@@ -1,6 +1,4 @@
-/** What the lesson's prose says of the lab, for the prover to decide. */
-
-import type { Authored, Claim } from '#/scenarios';
+import { claim } from '#/author';
 import * as world from './worlds';
 
 const careful = { fails: true, remembers: true };
@@ -11,18 +9,14 @@ const row = (label: string, knobs: Record<string, boolean>, holds: [boolean, boo
 });
 
 export default [
-  {
-    id: 'late-is-enough',
-    kind: 'always',
+  claim.always('late-is-enough', {
     text: 'If the airline forgets cancelled trips, one late request is enough: Nora’s trip is cancelled, and her flight is booked.',
     property: 'all or nothing',
     holds: false,
     params: { compensates: true },
     bounds: { maxLost: 0, maxCrashes: 0 },
-  },
-  {
-    id: 'all-three',
-    kind: 'matrix',
+  }),
+  claim.matrix('all-three', {
     text: 'With undo, a log, and an airline that remembers cancelled trips, Nora never keeps half a trip. If one is missing, she can.',
     properties: ['all or nothing', 'the customer is told the truth'],
     rows: [
@@ -32,19 +26,13 @@ export default [
       row('all three', {}, [true, true]),
     ],
     haveAll: ['all three'],
-  },
-  {
-    id: 'no-hotel',
-    kind: 'run',
+  }),
+  claim.run('no-hotel', world.stops, {
     text: 'The hotel is full, and Nora has a flight but no hotel.',
-    variant: world.stops,
     checks: [{ outcome: 'told left halfway, flight booked' }],
-  },
-  {
-    id: 'undone',
-    kind: 'run',
+  }),
+  claim.run('undone', world.undoes, {
     text: 'If the site undoes its steps, Nora has neither.',
-    variant: world.undoes,
     checks: [{ outcome: 'told cancelled, nothing booked' }],
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

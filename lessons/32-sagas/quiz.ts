@@ -1,13 +1,9 @@
-/** The prediction and the questions. The runs are the answer key. */
-
-import type { Authored, Question } from '#/scenarios';
+import { ask, maybe, option } from '#/author';
 import * as world from './worlds';
 
 const has = (outcome: string) => [{ outcome }];
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'A booking stuck in the network', world.late, {
   question:
     'The request for the flight is stuck in the network for 2 s. After 1 s, the site gives up and cancels the flight. Then it tells Nora “cancelled”. What is booked in the end?',
   hints: [
@@ -15,38 +11,22 @@ export const bet = {
     'When the cancellation arrives, there is no flight to cancel.',
     'A second later, the airline gets a request for a flight. It looks like any other request.',
   ],
-  variant: world.late,
   reason: 'An undo can arrive before the step that it should undo.',
   options: [
-    {
-      id: 'nothing',
-      text: 'Nothing',
-      asserts: has('told cancelled, nothing booked'),
-      misconception: 'M5',
-      because: 'The cancellation was sent later, but it arrived first. It found nothing to cancel.',
-      elsewhere: { world: world.lateRemembered, differs: 'the airline remembers which trips were cancelled' },
-    },
-    {
-      id: 'flight',
-      text: 'A flight',
-      asserts: has('told cancelled, flight booked'),
-      because: 'The request arrives after its cancellation, and the airline books the flight.',
-    },
-    {
-      id: 'both',
-      text: 'A flight and a hotel',
-      asserts: has('told completed, flight and hotel booked'),
-      misconception: 'M62',
-      because: 'The site has given up. It never asks the hotel.',
-      elsewhere: { world: world.latePatient, differs: 'the site waits 3 s, and the hotel has a room' },
-    },
+    option('nothing', 'Nothing', has('told cancelled, nothing booked'))
+      .because('The cancellation was sent later, but it arrived first. It found nothing to cancel.', 'M5')
+      .rightIf('the airline remembers which trips were cancelled', world.lateRemembered),
+    option('flight', 'A flight', has('told cancelled, flight booked')).because(
+      'The request arrives after its cancellation, and the airline books the flight.',
+    ),
+    option('both', 'A flight and a hotel', has('told completed, flight and hotel booked'))
+      .because('The site has given up. It never asks the hotel.', 'M62')
+      .rightIf('the site waits 3 s, and the hotel has a room', world.latePatient),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'lost-cancellation',
-    kind: 'predict',
+  ask.predict('lost-cancellation', 'A lost cancellation', world.cancellationLost, {
     question:
       'The airline has booked the flight, but the hotel is full. So the site cancels the flight, and this cancellation gets lost. What is booked in the end?',
     hints: [
@@ -54,37 +34,23 @@ export default [
       'It gets no reply, so it can’t know whether the flight is cancelled.',
       'Is it safe to cancel the same trip twice?',
     ],
-    variant: world.cancellationLost,
     reason: 'Repeat an undo until it is confirmed. So it must be safe to run it twice.',
     options: [
-      {
-        id: 'nothing',
-        text: 'Nothing: the site cancels again.',
-        asserts: has('told cancelled, nothing booked'),
-        because: 'The site hears nothing, so it sends the cancellation again.',
-      },
-      {
-        id: 'flight',
-        text: 'The flight: its cancellation is lost.',
-        asserts: has('told nothing, flight booked'),
-        because: 'Only that message is lost. The site gets no reply, so it sends another one.',
-        elsewhere: {
-          world: world.cancellationLostForGood,
-          differs: 'the site sends a cancellation only once',
-        },
-      },
+      option('nothing', 'Nothing: the site cancels again.', has('told cancelled, nothing booked')).because(
+        'The site hears nothing, so it sends the cancellation again.',
+      ),
+      option('flight', 'The flight: its cancellation is lost.', has('told nothing, flight booked'))
+        .because('Only that message is lost. The site gets no reply, so it sends another one.')
+        .rightIf('the site sends a cancellation only once', world.cancellationLostForGood),
     ],
-  },
-  {
-    id: 'undo-order',
-    kind: 'order',
+  }),
+  ask.order('undo-order', 'Undoing a trip', world.hotelFull, {
     question: 'The hotel is full, and the site undoes its steps. Put the events in order.',
     hints: [
       'The site takes one step at a time.',
       'It asks the hotel only when it has the flight.',
       'Nora gets an answer when everything is undone.',
     ],
-    variant: world.hotelFull,
     reason: 'First the steps, one by one. After a failure, the site undoes them, the last one first.',
     events: [
       {
@@ -100,10 +66,8 @@ export default [
       },
       { id: 'told', text: 'Nora is told “cancelled”', when: { type: 'completed' } },
     ],
-  },
-  {
-    id: 'what-happened',
-    kind: 'diagnose',
+  }),
+  ask.diagnose('what-happened', 'What a confirmed cancellation can mean', world.requestLost, {
     question:
       'You are the travel site. You asked the airline for a flight, and waited 1 s for nothing. So you cancelled it, and the airline confirmed that. What may have happened to your request?',
     hints: [
@@ -111,35 +75,20 @@ export default [
       'The airline confirms a cancellation even if there is nothing to cancel.',
       'Only one of these gives you an answer within the first second.',
     ],
-    variant: world.requestLost,
     reason: 'You can’t tell these cases apart. So the undo must work in all of them.',
     node: 'site',
     worlds: [
-      {
-        id: 'request-lost',
-        text: 'It got lost.',
-        world: world.requestLost,
-        because: 'Then there was nothing to cancel.',
-      },
-      {
-        id: 'reply-lost',
-        text: 'The airline booked the flight, and its reply got lost.',
-        world: world.replyLost,
-        because: 'Then the airline really cancelled a flight.',
-      },
-      {
-        id: 'late',
-        text: 'It is late, and will arrive after the cancellation.',
-        world: world.lateRemembered,
-        misconception: 'M1',
-        because: 'The airline remembers the cancelled trip, and ignores the request when it comes.',
-      },
-      {
-        id: 'hotel-full',
-        text: 'The airline booked the flight, but the hotel was full.',
-        world: world.hotelFull,
-        because: 'Then you would have an answer from the airline after 100 ms.',
-      },
+      maybe('request-lost', 'It got lost.', world.requestLost).because('Then there was nothing to cancel.'),
+      maybe('reply-lost', 'The airline booked the flight, and its reply got lost.', world.replyLost).because(
+        'Then the airline really cancelled a flight.',
+      ),
+      maybe('late', 'It is late, and will arrive after the cancellation.', world.lateRemembered).because(
+        'The airline remembers the cancelled trip, and ignores the request when it comes.',
+        'M1',
+      ),
+      maybe('hotel-full', 'The airline booked the flight, but the hotel was full.', world.hotelFull).because(
+        'Then you would have an answer from the airline after 100 ms.',
+      ),
     ],
-  },
-] satisfies Authored<Question>[];
+  }),
+];

@@ -1,6 +1,4 @@
-/** The worlds the lesson speaks of, each the scenario and one thing more. */
-
-import { crash, drop, message, ms, onItsWay, restart } from '#/author';
+import { crash, lose, message, ms, restart } from '#/author';
 import type { ScriptItem, World } from '#/scenarios';
 
 /** What the site and the airline don't do at first, by the knobs of the scenario. */
@@ -17,8 +15,7 @@ export const late: World = { knobs: { ...undo, late: 2 } };
 export const lateRemembered: World = { knobs: { ...both, late: 2 } };
 export const latePatient: World = { knobs: { ...undo, late: 2, waits: 3, 'hotel-full': false } };
 
-const lost = (from: string, to: string, kind: string): ScriptItem =>
-  onItsWay(drop(message(from, to, kind)), 25 * ms);
+const lost = (from: string, to: string, kind: string): ScriptItem => lose(message(from, to, kind), 25 * ms);
 export const cancellationLost: World = { knobs: both, script: [lost('site', 'flight', 'compensation')] };
 export const cancellationLostForGood: World = { ...cancellationLost, params: { compensationTries: 1 } };
 export const requestLost: World = { knobs: both, script: [lost('site', 'flight', 'transaction')] };

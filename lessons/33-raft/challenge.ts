@@ -1,12 +1,10 @@
 /** An entry disappears, and nobody was promised that it would stay. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'lose-red',
-  title: 'Make “red” disappear',
-  goal: 'Alice writes “red” at 400 ms. Let S1 store it, and make Bob read 0 all the same. You may lose messages and crash servers, but their disks survive.',
+export default challenge('lose-red', 'Make “red” disappear', {
+  goal: 'Alice writes “red” at 400 ms. Let S1 store it, but make Bob read 0. You may lose messages and crash servers, but their disks survive.',
   hints: [
     'As soon as three servers have “red”, you are too late. How many may have it?',
     'S1 sends “red” to four servers at 410 ms. Pause there, and drag messages off their links.',
@@ -28,4 +26,4 @@ export default {
     },
     { variant: world.sentAgain, why: 'S1 still leads, and sends “red” again until it arrives.' },
   ],
-} satisfies Authored<Challenge>;
+});

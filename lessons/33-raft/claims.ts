@@ -1,6 +1,4 @@
-/** What the lesson's prose says of the lab, for the prover to decide. */
-
-import type { Authored, Claim } from '#/scenarios';
+import { claim } from '#/author';
 import * as world from './worlds';
 
 const isSafe = [
@@ -12,11 +10,8 @@ const isSafe = [
 ] as const;
 
 export default [
-  {
-    id: 'kept-by-voters',
-    kind: 'run',
+  claim.run('kept-by-voters', world.threeHaveIt, {
     text: 'S4 lacks “red” and isn’t elected. S3 has “red” and is.',
-    variant: world.threeHaveIt,
     checks: [
       { operation: 'alice-writes-red', ended: 'ok' },
       {
@@ -27,48 +22,44 @@ export default [
       { operation: 'bob-reads', saw: 'red' },
       ...isSafe,
     ],
-  },
-  {
-    id: 'any-log',
-    kind: 'run',
+  }),
+  claim.run('any-log', world.anyLogWins, {
     text: 'If servers vote without comparing logs, S4 is elected and “red” is lost, although Alice had her answer.',
-    variant: world.anyLogWins,
     checks: [
       { operation: 'alice-writes-red', ended: 'ok' },
       { count: { type: 'persisted', node: 'S4', key: 'led' }, is: 1 },
       { operation: 'bob-reads', saw: 0 },
       { property: 'leader completeness', holds: false },
     ],
-  },
-  {
-    id: 'two-are-too-few',
-    kind: 'run',
+  }),
+  claim.run('two-are-too-few', world.twoHaveIt, {
     text: 'With “red” on two servers only, S4 is elected and “red” is lost. Alice never had an answer.',
-    variant: world.twoHaveIt,
     checks: [
       { operation: 'alice-writes-red', ended: 'unknown' },
       { count: { type: 'persisted', node: 'S4', key: 'led' }, is: 1 },
       { operation: 'bob-reads', saw: 0 },
       ...isSafe,
     ],
-  },
-  {
-    id: 'same-timeouts',
-    kind: 'run',
-    text: 'If all five servers have the same election timeout, none of them is ever elected.',
-    variant: { knobs: { 'election-min': 300 } },
-    checks: [{ count: { type: 'persisted', key: 'led' }, is: 0 }],
-  },
-  {
-    id: 'seven-votes',
-    kind: 'run',
-    stage: 'raft-figure-7',
-    text: 'The new leader makes all six followers’ logs equal to its own.',
-    variant: {},
-    checks: [
-      { count: { type: 'persisted', key: 'led' }, is: 1 },
-      ...['leader', 'a', 'b', 'c', 'd', 'e', 'f'].map((node) => ({ node, list: 'log', length: 11 })),
-      ...isSafe.slice(0, 4),
-    ],
-  },
-] satisfies Authored<Claim>[];
+  }),
+  claim.run(
+    'same-timeouts',
+    { knobs: { 'election-min': 300 } },
+    {
+      text: 'If all five servers have the same election timeout, none of them is ever elected.',
+      checks: [{ count: { type: 'persisted', key: 'led' }, is: 0 }],
+    },
+  ),
+  claim.run(
+    'seven-votes',
+    {},
+    {
+      stage: 'raft-figure-7',
+      text: 'The new leader makes all six followers’ logs equal to its own.',
+      checks: [
+        { count: { type: 'persisted', key: 'led' }, is: 1 },
+        ...['leader', 'a', 'b', 'c', 'd', 'e', 'f'].map((node) => ({ node, list: 'log', length: 11 })),
+        ...isSafe.slice(0, 4),
+      ],
+    },
+  ),
+];

@@ -3,7 +3,8 @@
  * foreseen; the timeouts of elections are drawn, and this seed lets S1 ask first.
  */
 
-import { faults, ms, steady, toMessages, toNodes, ways } from '#/author';
+import { latency, loss, ms, param, range, slider, steady, ways } from '#/author';
+import { raft } from '#/protocols/raft/usual';
 import type { Authored, Scenario } from '#/scenarios';
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
@@ -15,11 +16,11 @@ const pairs = [
 const everywhere = pairs.flatMap(([a, b]) => ways(a, b));
 
 export default {
+  ...raft,
   name: 'one-log',
   title: 'Five servers, one log',
   summary:
     'Five servers keep one value, which is 0 at first. They elect a leader. The leader writes each request to its log, sends it to the others, and answers when three of the five have stored it. Alice writes “red”, and later Bob reads the value. Each message takes 10 ms.',
-  protocol: 'raft',
   seed: 709,
   nodes: [
     { id: 'S1', role: 'server', x: 50, y: 12 },
@@ -38,72 +39,35 @@ export default {
     { id: 'bob-reads', at: 1100 * ms, node: 'bob', op: { f: 'read' } },
   ],
   stop: { atUs: 2500 * ms },
-  faults: faults(toMessages, toNodes, 'disarm', 'clock', 'set', 'invoke'),
   front: ['loss', 'latency', 'election-min'],
   press: [],
   hint: 'Click a server to crash it',
   until: { type: 'completed', op: 'bob-reads' },
   knobs: [
-    {
-      id: 'loss',
-      label: 'Messages lost',
-      bind: { rule: 'loss', links: everywhere, scale: 0.01 },
-      kind: { unit: '%', min: 0, max: 100, step: 5 },
-      default: 0,
-    },
-    {
-      id: 'latency',
-      label: 'Network delay',
+    slider('loss', 'Messages lost', loss(everywhere), range(0, 100, 5, '%'), { default: 0 }),
+    slider('latency', 'Network delay', latency(everywhere), range(5, 200, 5, 'ms'), {
       help: 'How long each message takes.',
-      bind: { latency: 'constant', links: everywhere, scale: 1000 },
-      kind: { unit: 'ms', min: 5, max: 200, step: 5 },
       default: 10,
-    },
-    {
-      id: 'election-min',
-      label: 'Election timeout from',
+    }),
+    slider('election-min', 'Min. election timeout', param('electionMinUs'), range(20, 300, 10, 'ms'), {
       help: 'The shortest time after which a server that hears from no leader asks for votes.',
-      bind: { param: 'electionMinUs', scale: 1000 },
-      kind: { unit: 'ms', min: 20, max: 300, step: 10 },
       default: 150,
-    },
-    {
-      id: 'election-max',
-      label: 'Election timeout to',
+    }),
+    slider('election-max', 'Max. election timeout', param('electionMaxUs'), range(300, 1000, 10, 'ms'), {
       help: 'Each server draws a timeout between the two, and a new one for each election.',
-      bind: { param: 'electionMaxUs', scale: 1000 },
-      kind: { unit: 'ms', min: 300, max: 1000, step: 10 },
       default: 300,
       more: true,
-    },
-    {
-      id: 'heartbeat',
-      label: 'Heartbeat interval',
-      bind: { param: 'heartbeatUs', scale: 1000 },
-      kind: { unit: 'ms', min: 10, max: 500, step: 10 },
+    }),
+    slider('heartbeat', 'Heartbeat interval', param('heartbeatUs'), range(10, 500, 10, 'ms'), {
       default: 50,
       more: true,
-    },
-    {
-      id: 'patience',
-      label: 'Client timeout',
-      bind: { param: 'timeoutUs', scale: 1000 },
-      kind: { unit: 'ms', min: 100, max: 4000, step: 100 },
+    }),
+    slider('patience', 'Client timeout', param('timeoutUs'), range(100, 4000, 100, 'ms'), {
       default: 700,
       more: true,
-    },
+    }),
   ],
   actions: [],
-  kinds: {
-    RequestVote: { short: 'VOTE', shape: 'hexagon', words: 'vote request' },
-    Vote: { short: 'V', shape: 'circle', words: 'vote reply' },
-    AppendEntries: { short: 'APP', shape: 'diamond', words: 'AppendEntries' },
-    Appended: { short: 'ACK', shape: 'circle', words: 'AppendEntries reply' },
-    request: { short: 'REQ', shape: 'square', words: 'client request' },
-    answer: { short: 'ANS', shape: 'circle', words: 'reply to a client' },
-    redirect: { short: 'ELSE', shape: 'circle', words: 'redirect to the leader' },
-    refusal: { short: 'NO', shape: 'circle', words: 'refusal' },
-  },
   moments: {
     stands: { label: 'a server asks for votes', when: { type: 'sent', kind: 'RequestVote' } },
     leads: { label: 'a server is elected', when: { type: 'persisted', key: 'led' } },

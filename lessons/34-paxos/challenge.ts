@@ -1,11 +1,9 @@
 /** Two polite servers that refuse each other for ever. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'nobody-gets-it',
-  title: 'Keep the seat empty',
+export default challenge('nobody-gets-it', 'Keep the seat empty', {
   goal: 'Nothing is broken tonight. Both servers work, and every message arrives. Choose when Bob’s server starts, so that nobody gets the seat in 10 s.',
   hints: [
     'A storage server refuses an old attempt as soon as a newer one has asked.',
@@ -31,4 +29,4 @@ export default {
     { variant: world.inTime, why: 'Bob’s server asks too late: “Ann” is already stored.' },
     { variant: world.randomWaits, why: 'The servers wait for random times, so one of them gets through.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,11 +1,7 @@
-/** The prediction and the questions. The runs are the answer key. */
-
-import type { Authored, Question } from '#/scenarios';
+import { ask, maybe, option } from '#/author';
 import * as world from './worlds';
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'A crash in the middle of a booking', world.crashed, {
   question:
     'All three storage servers have stored “Ann”. Her server crashes before it hears that. Then Bob’s server wants the same seat. Who gets it?',
   hints: [
@@ -13,38 +9,24 @@ export const bet = {
     'Bob’s server first asks them what they have stored.',
     'They say “Ann”. A server that finds a name doesn’t write its own.',
   ],
-  variant: world.crashed,
   reason: 'What a majority has stored stays, even if nobody has heard of it yet.',
   options: [
-    {
-      id: 'bob',
-      text: 'Bob. Nobody has confirmed Ann’s booking.',
-      asserts: [{ operation: 'bob-books', saw: 'Bob' }],
-      misconception: 'M1',
-      because: 'Ann’s server got no reply, but her name is stored. Bob’s server finds it there.',
-      elsewhere: { world: world.bobEarly, differs: 'Bob’s server asks before “Ann” is stored' },
-    },
-    {
-      id: 'ann',
-      text: 'Ann.',
-      asserts: [{ operation: 'bob-books', saw: 'Ann' }],
-      because: 'Bob’s server finds “Ann”, finishes her booking, and tells Bob that the seat is taken.',
-    },
-    {
-      id: 'nobody',
-      text: 'Nobody. The seat stays blocked until Ann’s server is back.',
-      asserts: [{ operation: 'bob-books', ended: 'open' }],
-      misconception: 'M63',
-      because: 'Ann’s server holds no lock. Any other server can finish what it began.',
-      elsewhere: { world: world.twoDown, differs: 'two storage servers crash as well' },
-    },
+    option('bob', 'Bob. Nobody has confirmed Ann’s booking.', [{ operation: 'bob-books', saw: 'Bob' }])
+      .because('Ann’s server got no reply, but her name is stored. Bob’s server finds it there.', 'M1')
+      .rightIf('Bob’s server asks before “Ann” is stored', world.bobEarly),
+    option('ann', 'Ann.', [{ operation: 'bob-books', saw: 'Ann' }]).because(
+      'Bob’s server finds “Ann”, finishes her booking, and tells Bob that the seat is taken.',
+    ),
+    option('nobody', 'Nobody. The seat stays blocked until Ann’s server is back.', [
+      { operation: 'bob-books', ended: 'open' },
+    ])
+      .because('Ann’s server holds no lock. Any other server can finish what it began.', 'M63')
+      .rightIf('two storage servers crash as well', world.twoDown),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'is-it-taken',
-    kind: 'diagnose',
+  ask.diagnose('is-it-taken', 'What Bob’s server can know', world.twoStored, {
     question:
       'You are Bob’s server. S1 has stored nothing. S2 has stored “Ann”. You can’t reach S3. What may have happened?',
     hints: [
@@ -52,40 +34,27 @@ export default [
       'Did Ann’s server get its replies? You can’t see that either.',
       'Only one of the four doesn’t fit: in it, S2 has nothing.',
     ],
-    variant: world.twoStored,
     reason:
       'Perhaps the seat is Ann’s, and perhaps it isn’t yet. You can’t know, so you write “Ann”. That is right in every case.',
     node: 'bob',
     worlds: [
-      {
-        id: 'only-one',
-        text: 'Only S2 has stored “Ann”. The seat was still free.',
-        world: world.oneStored,
-        because: 'One of three isn’t a majority. But from your side, it looks the same.',
-      },
-      {
-        id: 'two',
-        text: 'S2 and S3 have stored “Ann”, and her server crashed.',
-        world: world.twoStored,
-        because: 'Then the seat is Ann’s, and nobody knows it.',
-      },
-      {
-        id: 'told',
-        text: 'S2 and S3 have stored “Ann”, and Ann was told that she has the seat.',
-        world: world.annWasTold,
-        because: 'If you wrote “Bob” now, two people would have the same seat.',
-      },
-      {
-        id: 'none',
-        text: 'No storage server has stored “Ann”.',
-        world: world.noneStored,
-        because: 'Then S2 would have nothing to report.',
-      },
+      maybe('only-one', 'Only S2 has stored “Ann”. The seat was still free.', world.oneStored).because(
+        'One of three isn’t a majority. But from your side, it looks the same.',
+      ),
+      maybe('two', 'S2 and S3 have stored “Ann”, and her server crashed.', world.twoStored).because(
+        'Then the seat is Ann’s, and nobody knows it.',
+      ),
+      maybe(
+        'told',
+        'S2 and S3 have stored “Ann”, and Ann was told that she has the seat.',
+        world.annWasTold,
+      ).because('If you wrote “Bob” now, two people would have the same seat.'),
+      maybe('none', 'No storage server has stored “Ann”.', world.noneStored).because(
+        'Then S2 would have nothing to report.',
+      ),
     ],
-  },
-  {
-    id: 'overtaken',
-    kind: 'order',
+  }),
+  ask.order('overtaken', 'Two servers want one seat', world.overtaken, {
     question:
       'Nothing fails. Ann’s server asks first, and Bob’s server asks 50 ms later. Put these events in an order that can happen.',
     hints: [
@@ -93,7 +62,6 @@ export default [
       'With each answer, S2 promises to refuse older attempts.',
       'S2 answers Ann’s server, then Bob’s. After that, it refuses Ann’s attempt 1.',
     ],
-    variant: world.overtaken,
     events: [
       {
         id: 'first',
@@ -118,10 +86,8 @@ export default [
       },
     ],
     reason: 'Ann’s server was first to ask, but Bob’s newer attempt made S2 refuse the older one.',
-  },
-  {
-    id: 'bob-wins',
-    kind: 'adversary',
+  }),
+  ask.adversary('bob-wins', 'Getting the seat for Bob', world.crashed, {
     question:
       'You are the network. Let Bob get the seat, although one storage server has stored “Ann”. Only lose messages.',
     hints: [
@@ -129,7 +95,6 @@ export default [
       'Only one. And Bob’s server must get its first two answers from the others.',
       'When Ann’s server asks S1 and S2 to store “Ann”, drag these two messages off their links.',
     ],
-    variant: world.crashed,
     reason: 'One copy of three isn’t a majority. If Bob’s server doesn’t see that copy, “Bob” wins.',
     goal: [
       { count: { type: 'persisted', key: 'accepted', holding: 'Ann' }, atLeast: 1 },
@@ -137,5 +102,5 @@ export default [
     ],
     solution: world.onlyLast,
     decoys: [world.onlyFirst, world.twoHaveIt],
-  },
-] satisfies Authored<Question>[];
+  }),
+];

@@ -1,5 +1,3 @@
-/** The worlds that the lesson speaks of. */
-
 import { crash, cut, drop, message, ms, ways } from '#/author';
 import type { ScriptItem, World } from '#/scenarios';
 

@@ -1,11 +1,9 @@
 /** A deletion deletes only the additions that it has seen. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'cheese-stays',
-  title: 'Deleted last, and still there',
+export default challenge('cheese-stays', 'Deleted last, and still there', {
   goal: 'The phones keep changes, and this time Sam adds cheese, not ham. Kim deletes the cheese at 1 s. Make her deletion the last change, and keep cheese on both lists.',
   hints: [
     'Sam has to add his cheese before 1 s. But why does it get deleted then?',
@@ -26,4 +24,4 @@ export default {
     { variant: world.tooLate, why: 'Sam adds his cheese after Kim’s deletion.' },
     { variant: world.unseenLatest, why: 'The phones keep the latest list. That is Kim’s, and it is empty.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,12 +1,8 @@
-/** What the lesson's prose says of the lab, for the prover to decide. */
-
-import type { Authored, Claim } from '#/scenarios';
+import { claim } from '#/author';
 import * as world from './worlds';
 
 export default [
-  {
-    id: 'only-changes',
-    kind: 'matrix',
+  claim.matrix('only-changes', {
     text: 'With each rule, both phones show the same list in the end. If they keep all changes, nothing gets lost, and nothing comes back.',
     properties: ['the lists agree', 'nothing added gets lost', 'nothing deleted comes back'],
     rows: [
@@ -24,19 +20,14 @@ export default [
         { at: 0, node: 'sam', op: { f: 'add', value: 'ham' } },
       ],
     },
-  },
-  {
-    id: 'cheese-is-back',
-    kind: 'run',
+  }),
+  claim.run('cheese-is-back', world.latest, {
     text: 'Kim deletes the cheese, and in the end it is on both lists.',
-    variant: world.latest,
     checks: [{ outcome: 'kim cheese, ham; sam cheese, ham' }, { number: 'items back', is: 1 }],
-  },
-  {
-    id: 'both-kept',
-    kind: 'sweep',
+  }),
+  claim.sweep('both-kept', {
     text: 'If the phones remember changes, both lists say ham, however long they are offline.',
     knobs: { merge: ['observed-remove set'], offline: [0, 1, 3, 6], sam: [0.6, 2, 5] },
     checks: [{ outcome: 'kim ham; sam ham' }],
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

@@ -1,45 +1,28 @@
 /** The run of the story: the latest list replaces the other, and brings the cheese back. */
 
-import type { Authored, LessonData } from '#/scenarios';
+import { compare, step, story } from '#/author';
 import { latest, remembered } from './worlds';
 
-export default {
-  variant: latest,
-  beats: [
-    {
-      until: { type: 'command', verb: 'cut' },
-      title: 'Both phones are offline',
-      caption: 'Kim and Sam can still use their lists. Each phone has a copy.',
-    },
-    {
-      until: { type: 'completed', op: 'kim-deletes' },
-      title: 'Kim deletes the cheese',
-      caption: 'She has bought it. Her list is empty now, but Sam’s phone doesn’t know.',
-    },
-    {
-      until: { type: 'completed', op: 'sam-adds' },
-      title: 'Sam adds ham',
-      caption: 'His list still has the cheese. Now it says cheese and ham.',
-    },
-    {
-      until: { type: 'command', verb: 'mend' },
-      title: 'The phones are online again',
-      caption: 'With the next try, they send each other their lists.',
-    },
-    {
-      until: { type: 'persisted', node: 'kim', nth: 2 },
-      title: 'One list replaces the other',
-      caption:
-        'Sam’s list is the latest, so Kim’s phone takes it. The cheese is back, and Sam will buy it again.',
-    },
-  ],
-} satisfies Authored<LessonData['story']>;
+export default story(latest, [
+  step('Both phones are offline', { type: 'command', verb: 'cut' }).says(
+    'Kim and Sam can still use their lists. Each phone has a copy.',
+  ),
+  step('Kim deletes the cheese', { type: 'completed', op: 'kim-deletes' }).says(
+    'She has bought it. Her list is empty now, but Sam’s phone doesn’t know.',
+  ),
+  step('Sam adds ham', { type: 'completed', op: 'sam-adds' }).says(
+    'His list still has the cheese. Now it says cheese and ham.',
+  ),
+  step('The phones are online again', { type: 'command', verb: 'mend' }).says(
+    'With the next try, they send each other their lists.',
+  ),
+  step('One list replaces the other', { type: 'persisted', node: 'kim', nth: 2 }).says(
+    'Sam’s list is the latest, so Kim’s phone takes it. The cheese is back, and Sam will buy it again.',
+  ),
+]);
 
 export const twins = {
-  changes: {
-    left: latest,
-    right: remembered,
-    names: { left: 'Keep the latest list', right: 'Keep changes' },
-    differs: 'in the second run, the phones keep all changes',
-  },
-} satisfies Authored<NonNullable<LessonData['twins']>>;
+  changes: compare('Keep the latest list', latest, 'Keep changes', remembered).differs(
+    'in the second run, the phones keep all changes',
+  ),
+};

@@ -1,11 +1,9 @@
 /** Ten comments on a bad connection: the phone must keep trying, and the server must recognise what it has. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'ten-comments',
-  title: 'Ten comments, no lies',
+export default challenge('ten-comments', 'Ten comments, no lies', {
   goal: 'You write 10 comments. The connection loses 3 in 10 messages, comments and answers alike. Your phone must end with “sent” for all of them, and your friends must see each comment once. Don’t repair the connection.',
   hints: [
     'You need two settings: one for your phone, one for the server.',
@@ -27,4 +25,4 @@ export default {
     { variant: world.tenPatient, why: 'A lost answer never arrives, however long your phone waits.' },
     { variant: world.tenRepaired, why: 'No answer gets lost. You have repaired the connection.' },
   ],
-} satisfies Authored<Challenge>;
+});

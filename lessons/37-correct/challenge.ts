@@ -1,11 +1,9 @@
 /** The other way round: errors on the dashboard, and no promise broken. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'honest-errors',
-  title: 'Errors that harm nobody',
+export default challenge('honest-errors', 'Errors that harm nobody', {
   goal: 'You have seen a green dashboard and missing parcels. Now find the opposite. At least five customers see an error, but everybody who pays does so once and gets one parcel.',
   hints: [
     'First repair what this shop lacks.',
@@ -26,4 +24,4 @@ export default {
     { variant: world.paidTwice, why: 'Customers pay twice.' },
     { variant: world.green, why: 'Parcels are missing.' },
   ],
-} satisfies Authored<Challenge>;
+});

@@ -1,7 +1,4 @@
-/** The prediction and the questions. The runs are the answer key. */
-
-import { numbers } from '#/author';
-import type { Authored, Question } from '#/scenarios';
+import { ask, maybe, numbers, option } from '#/author';
 import * as world from './worlds';
 
 const fails = (property: string) => [{ property, holds: false }];
@@ -9,9 +6,7 @@ const ERRORS = 'nobody sees an error';
 const FAST = 'answers are fast';
 const PARCELS = 'one parcel per payment';
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'Which check notices lost messages', world.green, {
   question:
     'The link from the shop to the warehouse is full for a while, and messages get lost. The shop has no outbox. Which of these checks turns red?',
   hints: [
@@ -19,38 +14,22 @@ export const bet = {
     'The shop thanks each customer, even if the warehouse doesn’t answer.',
     'So look at what the customers get, not at what they see.',
   ],
-  variant: world.green,
   reason: 'Nothing fails and nothing is slow. Only the promise itself shows that it is broken.',
   options: [
-    {
-      id: 'errors',
-      text: 'No customer sees an error',
-      asserts: fails(ERRORS),
-      misconception: 'M66',
-      because: 'Every customer is thanked. The shop doesn’t know that anything is wrong.',
-      elsewhere: { world: world.paymentsDown, differs: 'payments is down instead' },
-    },
-    {
-      id: 'fast',
-      text: 'Answers are fast',
-      asserts: fails(FAST),
-      misconception: 'M67',
-      because: 'The shop waits for the warehouse for 1 s at most, and only while the link is full.',
-      elsewhere: { world: world.stuck, differs: 'payments is slow, and the shop has no timeouts' },
-    },
-    {
-      id: 'parcels',
-      text: 'Everybody who has paid gets one parcel',
-      asserts: fails(PARCELS),
-      because: 'The lost messages were orders. Nobody sends them again.',
-    },
+    option('errors', 'No customer sees an error', fails(ERRORS))
+      .because('Every customer is thanked. The shop doesn’t know that anything is wrong.', 'M66')
+      .rightIf('payments is down instead', world.paymentsDown),
+    option('fast', 'Answers are fast', fails(FAST))
+      .because('The shop waits for the warehouse for 1 s at most, and only while the link is full.', 'M67')
+      .rightIf('payments is slow, and the shop has no timeouts', world.stuck),
+    option('parcels', 'Everybody who has paid gets one parcel', fails(PARCELS)).because(
+      'The lost messages were orders. Nobody sends them again.',
+    ),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'good-shop',
-    kind: 'predict',
+  ask.predict('good-shop', 'A good shop without payments', world.paymentsDown, {
     question:
       'This shop has an outbox too, and every other good habit. Payments is down, twice for 5 s. What happens?',
     hints: [
@@ -58,27 +37,18 @@ export default [
       'It has to say no to some customers.',
       'Does a customer who sees an error lose money?',
     ],
-    variant: world.paymentsDown,
     reason: 'An honest error breaks no promise. If your only check is “no errors”, it wakes you for nothing.',
     options: [
-      {
-        id: 'harmless',
-        text: 'Some customers see an error, and nobody loses money or a parcel.',
-        asserts: [...fails(ERRORS), { number: 'survived', is: 1 }],
-        because: 'The shop says no, and charges nothing.',
-      },
-      {
-        id: 'nothing',
-        text: 'Nobody sees an error.',
-        asserts: [{ property: ERRORS, holds: true }],
-        because: 'Without payments, the shop can’t sell. Good habits don’t change that.',
-        elsewhere: { world: world.goodCalm, differs: 'payments is up' },
-      },
+      option('harmless', 'Some customers see an error, and nobody loses money or a parcel.', [
+        ...fails(ERRORS),
+        { number: 'survived', is: 1 },
+      ]).because('The shop says no, and charges nothing.'),
+      option('nothing', 'Nobody sees an error.', [{ property: ERRORS, holds: true }])
+        .because('Without payments, the shop can’t sell. Good habits don’t change that.')
+        .rightIf('payments is up', world.goodCalm),
     ],
-  },
-  {
-    id: 'customers-view',
-    kind: 'diagnose',
+  }),
+  ask.diagnose('customers-view', 'What “thank you” can hide', world.green, {
     question:
       'You are the customers. Everybody was thanked, though some had to wait for a second. What may have happened to your orders?',
     hints: [
@@ -86,39 +56,22 @@ export default [
       'The shop tells you the same, whether or not the warehouse hears of your order later.',
       'If payments is down, you see errors.',
     ],
-    variant: world.green,
     reason: 'Customers can’t see the difference until a parcel is missing. Your checks have to see it first.',
     node: 'customers',
     worlds: [
-      {
-        id: 'lost',
-        text: 'The link to the warehouse was full, and some orders got lost.',
-        world: world.green,
-        because: 'The shop thanked you after 1 s without an answer from the warehouse.',
-      },
-      {
-        id: 'kept',
-        text: 'The link was full, and the shop told the warehouse again later.',
-        world: world.outbox,
-        because: 'The outbox works after you were thanked. You can’t see it.',
-      },
-      {
-        id: 'down',
-        text: 'Payments was down.',
-        world: world.paymentsDown,
-        because: 'Then some of you would have seen an error.',
-      },
-      {
-        id: 'calm',
-        text: 'Nothing was wrong.',
-        world: world.calm,
-        because: 'Then nobody would have waited for a second.',
-      },
+      maybe('lost', 'The link to the warehouse was full, and some orders got lost.', world.green).because(
+        'The shop thanked you after 1 s without an answer from the warehouse.',
+      ),
+      maybe('kept', 'The link was full, and the shop told the warehouse again later.', world.outbox).because(
+        'The outbox works after you were thanked. You can’t see it.',
+      ),
+      maybe('down', 'Payments was down.', world.paymentsDown).because(
+        'Then some of you would have seen an error.',
+      ),
+      maybe('calm', 'Nothing was wrong.', world.calm).because('Then nobody would have waited for a second.'),
     ],
-  },
-  {
-    id: 'repair',
-    kind: 'tune',
+  }),
+  ask.tune('repair', 'Repairing double payments', world.paidTwice, {
     question:
       'Another shop, another storm: replies from payments get lost, and customers pay twice. Repair it with as few settings as you need.',
     hints: [
@@ -126,7 +79,6 @@ export default [
       'The shop calls payments again if it hears nothing.',
       'Turn on Safe retries.',
     ],
-    variant: world.paidTwice,
     reason: 'Payments now recognises an order that it has charged already.',
     knobs: ['retries', 'timeouts'],
     goal: numbers({ twice: 0, survived: 1 }),
@@ -138,5 +90,5 @@ export default [
         because: 'Without timeouts, the shop doesn’t call again. But its workers wait for ever.',
       },
     ],
-  },
-] satisfies Authored<Question>[];
+  }),
+];

@@ -1,11 +1,9 @@
 /** One storm, and as few habits as possible. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'three-habits',
-  title: 'Three habits against a full link',
+export default challenge('three-habits', 'Three habits against a full link', {
   goal: 'The link to the warehouse is full. Half of the messages get lost, and the others are 3 s late. Get the shop through this storm with at most three habits.',
   hints: [
     'Three things go wrong: workers wait, orders get lost, and some orders arrive twice.',
@@ -30,4 +28,4 @@ export default {
     { variant: world.linkNoRetries, why: 'Some orders arrive twice, and the warehouse sends two parcels.' },
     { variant: world.linkNoTimeouts, why: 'Workers wait for the warehouse for ever, and the shop stops.' },
   ],
-} satisfies Authored<Challenge>;
+});

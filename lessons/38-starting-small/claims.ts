@@ -1,12 +1,8 @@
-/** What the lesson's prose says of the lab, for the prover to decide. */
-
-import type { Authored, Claim } from '#/scenarios';
+import { claim } from '#/author';
 import { habits, storms } from './worlds';
 
 export default [
-  {
-    id: 'habits',
-    kind: 'grid',
+  claim.grid('habits', {
     text: 'In this shop, the best four further habits are timeouts, safe retries, circuit breakers and an outbox.',
     says: 'Your shop survives {met} of {all} storms.',
     switches: [...habits],
@@ -19,5 +15,5 @@ export default [
     ],
     best: [0, 1, 2, 4, 6, 7],
     choice: ['timeouts', 'retries', 'breaker', 'outbox'],
-  },
-] satisfies Authored<Claim>[];
+  }),
+];

@@ -1,16 +1,11 @@
-/** The prediction and the questions. The runs are the answer key. */
-
-import { numbers } from '#/author';
-import type { Authored, Question } from '#/scenarios';
+import { ask, numbers, option } from '#/author';
 import * as world from './worlds';
 
 const survived = numbers({ survived: 1 });
 const twice = numbers({ twice: { atLeast: 1 } });
 const closed = [{ property: 'the shop is open', holds: false }];
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'A timeout as the only habit', world.timeouts, {
   question:
     'Some answers from payments get lost, and this shop has no habit but its metrics. You have time for one. You give each call a timeout, after which the shop calls once more. How does the shop do?',
   hints: [
@@ -18,37 +13,22 @@ export const bet = {
     'It calls payments again. What does payments know?',
     'If only the receipt got lost, the card has been charged already.',
   ],
-  variant: world.timeouts,
   reason: 'A timeout makes retries possible. Without safe retries, it swaps one problem for another.',
   options: [
-    {
-      id: 'well',
-      text: 'Well: everybody pays once and gets a lamp.',
-      asserts: survived,
-      misconception: 'M68',
-      because: 'The shop stays open, but it charges some customers again.',
-      elsewhere: { world: world.timeoutsAndRetries, differs: 'payments also recognises orders' },
-    },
-    {
-      id: 'closed',
-      text: 'It stops: all workers wait for payments.',
-      asserts: closed,
-      because: 'The timeouts free the workers. That is what they are for.',
-      elsewhere: { world: world.nothing, differs: 'the calls have no timeouts' },
-    },
-    {
-      id: 'twice',
-      text: 'It stays open, and some customers pay twice.',
-      asserts: twice,
-      because: 'The second call charges the card again.',
-    },
+    option('well', 'Well: everybody pays once and gets a lamp.', survived)
+      .because('The shop stays open, but it charges some customers again.', 'M68')
+      .rightIf('payments also recognises orders', world.timeoutsAndRetries),
+    option('closed', 'It stops: all workers wait for payments.', closed)
+      .because('The timeouts free the workers. That is what they are for.')
+      .rightIf('the calls have no timeouts', world.nothing),
+    option('twice', 'It stays open, and some customers pay twice.', twice).because(
+      'The second call charges the card again.',
+    ),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'phones',
-    kind: 'predict',
+  ask.predict('phones', 'Customers on a train', world.phonesRetries, {
     question:
       'Some customers are on a train. Each message takes 2.5 s, so they tap “Buy” again after 4 s. Which single habit is enough here?',
     hints: [
@@ -56,34 +36,23 @@ export default [
       'The shop gets the same order twice.',
       'It needs to see that it is the same order.',
     ],
-    variant: world.phonesRetries,
     reason: 'Retries don’t come only from your code. People retry too.',
     options: [
-      {
-        id: 'retries',
-        text: 'Safe retries: the shop recognises the second tap.',
-        asserts: survived,
-        because: 'Both taps carry the same order number.',
-      },
-      {
-        id: 'none',
-        text: 'None: customers will pay twice whatever you do.',
-        asserts: twice,
-        because: 'With safe retries, the second tap charges nothing.',
-        elsewhere: { world: world.phonesNothing, differs: 'the shop has no safe retries' },
-      },
+      option('retries', 'Safe retries: the shop recognises the second tap.', survived).because(
+        'Both taps carry the same order number.',
+      ),
+      option('none', 'None: customers will pay twice whatever you do.', twice)
+        .because('With safe retries, the second tap charges nothing.')
+        .rightIf('the shop has no safe retries', world.phonesNothing),
     ],
-  },
-  {
-    id: 'replies',
-    kind: 'tune',
+  }),
+  ask.tune('replies', 'Surviving lost replies', world.nothing, {
     question: 'Back to the lost replies. Turn on what the shop needs to survive them, and nothing else.',
     hints: [
       'Without timeouts, the shop stops.',
       'With timeouts alone, customers pay twice.',
       'Turn on Timeouts and Safe retries.',
     ],
-    variant: world.nothing,
     reason: 'Neither of the two is enough alone. Good habits work in combination.',
     knobs: ['timeouts', 'retries', 'breaker', 'outbox'],
     goal: numbers({ survived: 1, habits: { atMost: 2 } }),
@@ -99,17 +68,14 @@ export default [
         because: 'It works, but you had time for only two.',
       },
     ],
-  },
-  {
-    id: 'first',
-    kind: 'order',
+  }),
+  ask.order('first', 'How a customer pays twice', world.timeouts, {
     question: 'A customer pays twice in a shop that has only timeouts. Put the events in order.',
     hints: [
       'The card must be charged before a receipt can get lost.',
       'The shop calls again only when it has waited for 1 s.',
       'The second charge comes last.',
     ],
-    variant: world.timeouts,
     reason: 'No step is a mistake by itself. Together they take money that isn’t yours.',
     events: [
       { id: 'lost', text: 'The receipt gets lost', when: { type: 'dropped', kind: 'receipt' } },
@@ -120,5 +86,5 @@ export default [
       },
       { id: 'first', text: 'Payments charges its first card', when: { type: 'persisted', key: 'charges' } },
     ],
-  },
-] satisfies Authored<Question>[];
+  }),
+];

@@ -1,5 +1,6 @@
 /** The few words in which scenarios and lessons are written. Each gives plain data, which the schemas check. */
 
+export { claim } from './claims';
 export {
   crash,
   cut,
@@ -16,7 +17,22 @@ export {
   set,
 } from './commands';
 export { faults, toMessages, toNodes } from './faults';
+export {
+  choice,
+  clockOf,
+  duplicates,
+  latency,
+  lengthOf,
+  loss,
+  param,
+  range,
+  slider,
+  startOf,
+  toggle,
+} from './knobs';
 export { link, steady, ways } from './links';
 export { numbers } from './numbers';
-export { lasting, onItsWay } from './script';
+export { ask, challenge, maybe, option } from './questions';
+export { lasting, lose, onItsWay } from './script';
+export { compare, step, story } from './story';
 export { ms, second } from './units';

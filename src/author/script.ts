@@ -4,8 +4,9 @@ import {
   type crash,
   type cut,
   type delay,
-  type drop,
+  drop,
   type duplicate,
+  type Message,
   mend,
   type pause,
   restart,
@@ -14,11 +15,14 @@ import {
 
 type ToMessage = ReturnType<typeof drop | typeof duplicate | typeof delay>;
 
-/** Does it to a message that is on its way, so long after it was sent: `onItsWay(drop(receipt), 25 * ms)`. */
+/** Does it to a message that is on its way, so long after it was sent: `onItsWay(duplicate(receipt), 25 * ms)`. */
 export function onItsWay(command: ToMessage, afterUs = 0) {
   const { from, to, kind, nth } = command.message;
   return { when: { type: 'sent', from, to, kind, message: nth }, afterUs, command } as const;
 }
+
+/** The message gets lost, so long after it was sent: `lose(message('payment', 'browser', 'receipt'), 25 * ms)`. */
+export const lose = (it: Message, afterUs = 0) => onItsWay(drop(it), afterUs);
 
 type Lasting = ReturnType<typeof crash | typeof pause | typeof cut>;
 

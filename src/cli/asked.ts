@@ -90,3 +90,11 @@ function asSwitch(name: string, text: string): boolean {
   if (text === 'off' || text === 'false') return false;
   throw new BadInput(`--${name} is on or off, not ${text}.`);
 }
+
+/** `--part I --of N`: every Nth item, so that N processes can share the work. All items without these flags. */
+export function partOf<T>(all: readonly T[], line: Asked): readonly T[] {
+  const of = wholeFlag(line, 'of', 1, 64) ?? 1;
+  const part = wholeFlag(line, 'part', 1, of) ?? 1;
+  if (of > 1 && !line.flags.has('part')) throw new BadInput('--of wants a --part, too.');
+  return all.filter((_, i) => i % of === part - 1);
+}

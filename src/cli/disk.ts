@@ -78,7 +78,10 @@ export async function usualOf(
     const path = join(home, folder, 'usual.ts');
     if (!existsSync(path)) continue;
     const words = Object.entries(await load(path, `src/protocols/${folder}/usual.ts`));
-    const found = words.find(([, usual]) => (usual as Partial<Usual>).protocol === protocol);
+    // One that has nodes is a whole system, and not the beginning of any.
+    const found = words.find(
+      ([, usual]) => (usual as Partial<Usual>).protocol === protocol && !('nodes' in (usual as object)),
+    );
     if (found) {
       const line = `import { ${found[0]} } from '#/protocols/${folder}/usual';`;
       return { ...(found[1] as Usual), line };

@@ -9,7 +9,7 @@ let root = '';
 const write = (path: string, text: string) => writeFileSync(join(root, path), text);
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'proofs-'));
-  for (const room of ['kernel', 'protocols', 'checkers', 'search', 'scenarios', 'cli']) {
+  for (const room of ['kernel', 'author', 'protocols', 'checkers', 'search', 'scenarios', 'cli']) {
     mkdirSync(join(root, 'src', room), { recursive: true });
   }
   write('src/kernel/world.ts', 'one');
@@ -31,6 +31,7 @@ it('keeps what held for the next process', () => {
 it.each<[string, () => unknown]>([
   ['the lesson', () => found({ ...lesson, texts: { 'quiz.ts': 'two' } })],
   ['the engine', () => [write('src/kernel/world.ts', 'two'), found()][1]],
+  ['a word of the authors', () => [write('src/author/script.ts', 'two'), found()][1]],
   ['the packages', () => [write('package-lock.json', '{ }'), found()][1]],
   ['what was kept', () => [write('.cache/proofs/a.json', '{"hash":'), found()][1]],
 ])('forgets it when %s has changed', (_what, look) => {

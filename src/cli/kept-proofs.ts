@@ -12,7 +12,7 @@ import { z } from 'zod';
 import type { FoundLesson, Verdict } from '#/scenarios';
 import { proveOutput } from './output';
 
-const ROOMS = ['kernel', 'protocols', 'checkers', 'search', 'scenarios', 'cli'];
+const ROOMS = ['kernel', 'author', 'protocols', 'checkers', 'search', 'scenarios', 'cli'];
 
 const onFile = z.strictObject({ hash: z.string(), verdicts: proveOutput });
 

@@ -24,7 +24,7 @@ const scenario = ({
   title,
 }: NewLesson) => `/** The system of the lesson: a browser, a payment service, one call. Replace it with your own. */
 
-import { link, ms, second, steady } from '#/author';
+import { link, loss, ms, param, range, second, slider, steady } from '#/author';
 import { rpc } from '#/protocols/rpc/usual';
 import type { Authored, Scenario } from '#/scenarios';
 
@@ -48,27 +48,9 @@ export default {
   press: [],
   until: { type: 'completed' },
   knobs: [
-    {
-      id: 'requests-lost',
-      label: 'Requests lost',
-      bind: { rule: 'loss', links: [request], scale: 0.01 },
-      kind: { unit: '%', min: 0, max: 100, step: 5 },
-      default: 0,
-    },
-    {
-      id: 'replies-lost',
-      label: 'Replies lost',
-      bind: { rule: 'loss', links: [reply], scale: 0.01 },
-      kind: { unit: '%', min: 0, max: 100, step: 5 },
-      default: 0,
-    },
-    {
-      id: 'timeout',
-      label: 'Timeout',
-      bind: { param: 'timeoutUs', scale: 1000 },
-      kind: { unit: 'ms', min: 20, max: 1000, step: 10 },
-      default: 200,
-    },
+    slider('requests-lost', 'Requests lost', loss([request]), range(0, 100, 5, '%'), { default: 0 }),
+    slider('replies-lost', 'Replies lost', loss([reply]), range(0, 100, 5, '%'), { default: 0 }),
+    slider('timeout', 'Timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 }),
   ],
   actions: [],
   moments: { asked: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } } },
@@ -91,156 +73,95 @@ export const replyLost: World = { knobs: { 'replies-lost': 100 } };
 
 const claims = () => `/** What the text says about the lab. The prover decides each claim. */
 
-import type { Authored, Claim } from '#/scenarios';
+import { claim } from '#/author';
 import * as world from './worlds';
 
 export default [
-  {
-    id: 'main-idea',
-    kind: 'run',
+  claim.run('main-idea', world.replyLost, {
     text: 'WRITE what this run shows, in under 25 words.',
-    variant: world.replyLost,
     checks: [{ outcome: 'time-out, 1 charge' }],
-  },
-] satisfies Authored<Claim>[];
+  }),
+];
 `;
 
 const quiz = () => `/** The prediction and the questions. The runs decide which answers are right. */
 
-import type { Authored, Question } from '#/scenarios';
+import { ask, maybe, option } from '#/author';
 import * as world from './worlds';
 
 const charges = (length: number) => [{ node: 'payment', list: 'ledger', length }];
 
-export const bet = {
-  id: 'bet',
-  kind: 'predict',
+export const bet = ask.predict('bet', 'WRITE a name of at most eight words', world.replyLost, {
   question: 'WRITE the situation, then one question about how this run ends.',
   hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
-  variant: world.replyLost,
   reason: 'WRITE the rule that the answer shows.',
   options: [
-    {
-      id: 'once',
-      text: 'WRITE the right answer',
-      asserts: charges(1),
-      because: 'WRITE why this is right.',
-    },
-    {
-      id: 'not-at-all',
-      text: 'WRITE what most people believe',
-      asserts: charges(0),
-      misconception: 'M1',
-      because: 'WRITE why this is wrong.',
-      elsewhere: { world: world.requestLost, differs: 'WRITE what would have to be different' },
-    },
+    option('once', 'WRITE the right answer', charges(1)).because('WRITE why this is right.'),
+    option('not-at-all', 'WRITE what most people believe', charges(0))
+      .because('WRITE why this is wrong.', 'M1')
+      .rightIf('WRITE what would have to be different', world.requestLost),
   ],
-} satisfies Authored<Question>;
+});
 
 export default [
-  {
-    id: 'in-order',
-    kind: 'order',
+  ask.order('in-order', 'WRITE a short name', world.replyLost, {
     question: 'WRITE in which run the reader puts these events in order.',
     hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
-    variant: world.replyLost,
     reason: 'WRITE which event had to come before which.',
     events: [
       { id: 'ask', text: 'WRITE what happens first', when: { type: 'sent', kind: 'charge' } },
       { id: 'write', text: 'WRITE what happens next', when: { type: 'persisted', key: 'ledger' } },
       { id: 'give-up', text: 'WRITE what happens last', when: { type: 'completed', seen: 'timeout' } },
     ],
-  },
-  {
-    id: 'which-world',
-    kind: 'diagnose',
+  }),
+  ask.diagnose('which-world', 'WRITE a short name', world.replyLost, {
     question: 'WRITE what one node has seen, and ask what may have happened.',
     hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
-    variant: world.replyLost,
     reason: 'WRITE what that node can’t know.',
     node: 'browser',
     worlds: [
-      {
-        id: 'request',
-        text: 'WRITE that the request was lost',
-        world: world.requestLost,
-        because: 'WRITE why this fits.',
-      },
-      {
-        id: 'reply',
-        text: 'WRITE that the reply was lost',
-        world: world.replyLost,
-        because: 'WRITE why this fits.',
-      },
-      {
-        id: 'calm',
-        text: 'WRITE that nothing was lost',
-        world: world.calm,
-        because: 'WRITE why this can’t be.',
-      },
+      maybe('request', 'WRITE that the request was lost', world.requestLost).because('WRITE why this fits.'),
+      maybe('reply', 'WRITE that the reply was lost', world.replyLost).because('WRITE why this fits.'),
+      maybe('calm', 'WRITE that nothing was lost', world.calm).because('WRITE why this can’t be.'),
     ],
-  },
-  {
-    id: 'make-it-so',
-    kind: 'adversary',
+  }),
+  ask.adversary('make-it-so', 'WRITE a short name', world.calm, {
     question: 'WRITE what the reader must make happen in the figure.',
     hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
-    variant: world.calm,
     reason: 'WRITE what this shows.',
     goal: [{ outcome: 'time-out, 1 charge' }],
     solution: world.replyLost,
     decoys: [world.requestLost],
-  },
-] satisfies Authored<Question>[];
+  }),
+];
 `;
 
 const challenge =
   () => `/** Something that the reader makes happen. Their own run decides when it is solved. */
 
-import type { Authored, Challenge } from '#/scenarios';
+import { challenge } from '#/author';
 import * as world from './worlds';
 
-export default {
-  id: 'challenge',
-  title: 'WRITE a short title',
+export default challenge('challenge', 'WRITE a short title', {
   goal: 'WRITE what the reader must make happen.',
   hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
   target: { checks: [{ outcome: 'time-out, 0 charges' }], says: ['WRITE the goal as a clause'] },
   solution: [world.requestLost],
   decoys: [{ variant: world.replyLost, why: 'WRITE why this comes close and is not enough.' }],
-} satisfies Authored<Challenge>;
+});
 `;
 
 const story = () => `/** The run that the page tells, step by step. */
 
-import type { Authored, LessonData } from '#/scenarios';
-import { replyLost } from './worlds';
+import { step, story } from '#/author';
+import * as world from './worlds';
 
-export default {
-  variant: replyLost,
-  beats: [
-    {
-      until: { type: 'sent', kind: 'charge' },
-      title: 'WRITE at most six words',
-      caption: 'WRITE what the browser does.',
-    },
-    {
-      until: { type: 'persisted', key: 'ledger' },
-      title: 'WRITE at most six words',
-      caption: 'WRITE what the service does.',
-    },
-    {
-      until: { type: 'dropped', kind: 'receipt' },
-      title: 'WRITE at most six words',
-      caption: 'WRITE what goes wrong.',
-    },
-    {
-      until: { type: 'completed', seen: 'timeout' },
-      title: 'WRITE at most six words',
-      caption: 'WRITE who knows what at the end.',
-    },
-  ],
-} satisfies Authored<LessonData['story']>;
+export default story(world.replyLost, [
+  step('WRITE at most six words', { type: 'sent', kind: 'charge' }).says('WRITE what the browser does.'),
+  step('WRITE at most six words', { type: 'persisted', key: 'ledger' }).says('WRITE what the service does.'),
+  step('WRITE at most six words', { type: 'dropped', kind: 'receipt' }).says('WRITE what goes wrong.'),
+  step('WRITE at most six words', { type: 'completed' }).says('WRITE who knows what at the end.'),
+]);
 `;
 
 const page = ({ title, part }: NewLesson) => `---

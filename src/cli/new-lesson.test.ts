@@ -14,18 +14,23 @@ beforeAll(() => {
 afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 it('writes a lesson that runs, and fails until each placeholder is written', async () => {
-  expect(newLesson(root, ['clocks', 'Time is the network’s "lie"'])).toBe('lessons/01-clocks');
-  expect(newLesson(root, ['later', "It's later"])).toBe('lessons/02-later');
-  expect(newLesson(root, ['raft', 'Raft', '--number', '33'])).toBe('lessons/33-raft');
+  expect(newLesson(root, ['clocks', 'Time is the network’s "lie"'])).toBe('lessons/17-clocks');
+  expect(newLesson(root, ['later', "It's later"])).toBe('lessons/39-later');
+  expect(newLesson(root, ['33'])).toBe('lessons/33-raft');
   const { out, exit } = await prompt(['prove', '--json'], () => findOnDisk(root));
   const verdicts = JSON.parse(out) as { lesson: string; kind: string; id: string; verdict: string }[];
   const [left, others] = [true, false].map((is) => verdicts.filter((v) => (v.kind === 'placeholder') === is));
   expect(exit).toBe(1);
-  expect(left?.map((v) => v.id)).toEqual(
-    expect.arrayContaining(['lesson.mdx:4', 'quiz.ts:11', 'story.ts:11']),
-  );
+  expect(left?.map((v) => v.id)).toEqual(expect.arrayContaining(['lesson.mdx:4', 'quiz.ts:8', 'story.ts:7']));
   expect(others?.filter((v) => v.verdict !== 'held')).toEqual([]);
-  expect([...new Set(others?.map((v) => v.lesson))]).toEqual(['clocks', 'later', 'raft']);
+  expect([...new Set(others?.map((v) => v.lesson))]).toEqual(['clocks', 'raft', 'later']);
+});
+
+it('takes number, title and part from the course', () => {
+  expect(newLesson(root, ['idempotency-keys'])).toBe('lessons/30-idempotency-keys');
+  const page = readFileSync(join(root, 'lessons/30-idempotency-keys/lesson.mdx'), 'utf8');
+  expect(page).toContain('title: "Retry without paying twice"');
+  expect(page).toContain('\npart: 6\n');
 });
 
 it('puts it into the part of the lesson before it, unless told otherwise', () => {
@@ -35,7 +40,7 @@ it('puts it into the part of the lesson before it, unless told otherwise', () =>
 });
 
 it('gives its page the front matter that a page needs, whatever is in the title', () => {
-  const page = readFileSync(join(root, 'lessons/01-clocks/lesson.mdx'), 'utf8');
+  const page = readFileSync(join(root, 'lessons/17-clocks/lesson.mdx'), 'utf8');
   const front = parse(/^---\n([\s\S]*?)\n---/.exec(page)?.[1] ?? '') as Record<string, unknown>;
   expect(Object.keys(front)).toEqual(['title', 'term', 'point', 'say', 'next', 'part', 'terms']);
   expect(front.title).toBe('Time is the network’s "lie"');
@@ -43,14 +48,14 @@ it('gives its page the front matter that a page needs, whatever is in the title'
 
 it('writes files that are formatted: short lines, and each title in the quotes that need no escapes', () => {
   const files = ['scenario', 'worlds', 'claims', 'quiz', 'challenge', 'story'];
-  const texts = files.map((file) => readFileSync(join(root, `lessons/02-later/${file}.ts`), 'utf8'));
+  const texts = files.map((file) => readFileSync(join(root, `lessons/39-later/${file}.ts`), 'utf8'));
   expect(Math.max(...texts.flatMap((text) => text.split('\n').map((line) => line.length)))).toBeLessThan(111);
   expect(texts[0]).toContain(`title: "It's later",`);
 });
 
 it.each([
-  [[], /Say a slug and a title/],
-  [['clocks'], /Say a slug and a title/],
+  [[], /a short name and a title/],
+  [['other'], /a short name and a title/],
   [['Clocks', 'T'], /lower-case letters/],
   [['../out', 'T'], /lower-case letters/],
   [['clocks', 'Again'], /called clocks already/],

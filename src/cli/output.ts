@@ -140,6 +140,8 @@ export const proveOutput = z.array(
     id: z.string(),
     verdict: z.enum(['held', 'failed', 'unknown']),
     detail: z.string(),
+    /** What the proofs of the whole lesson cost; on its first verdict, unless they were kept. */
+    cpuSeconds: z.number().optional(),
   }),
 );
 

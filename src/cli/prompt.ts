@@ -22,7 +22,7 @@ const USAGE = [
   'npm run -s lab -- protocol <name>',
   'npm run -s lab -- run <scenario> [--seed N] [--<knob> <value> …]',
   'npm run -s lab -- run <lesson> --world NAME',
-  'npm run -s lab -- prove [lesson]',
+  'npm run -s lab -- prove [lesson] [--part I --of N]',
   'npm run -s lab -- explore <scenario> [--mutant NAME] [--max-depth N] [--max-states N] [--<knob> <value> …]',
   '    [--max-crashes N] [--may-crash a,b] [--max-lost N] [--max-duplicated N] [--redelivers on|off]',
   '    [--goal NAME|all] [--stays-down on|off] [--reduce symmetry|order]',
@@ -106,7 +106,7 @@ async function answerTo(
   }
   const found = await find();
   if (command === 'prove') {
-    onlyFlags(line, []);
+    onlyFlags(line, ['part', 'of']);
     // A lesson that is not one gets a verdict, not a warning.
     return { wrong: [], answer: await prove(found, line, kept) };
   }

@@ -36,7 +36,8 @@ export class Trusting {
     const view = this.viewer.view();
     const { over, index, frontier } = store.getState();
     const atTheEnd = over && index === frontier;
-    return heldTo(options.scenario, module).promised.flatMap((name) => {
+    const { mutant: _, ...params } = view.params as Readonly<Record<string, Scalar>>;
+    return heldTo(options.scenario, module, params).promised.flatMap((name) => {
       const property = module.properties[name];
       if (!property) return [];
       const { words, always = false } = property;

@@ -94,9 +94,11 @@ export {
   scenarioNamed,
 } from './catalogue/read';
 export { lessonProblems, scenarioProblems } from './catalogue/sense';
+export { checksOf } from './checks';
 export { type PaperClock, paperClocks, type SlipName, slipNames } from './clocks/clock-rows';
 export { type ScriptedEvent, stampings } from './clocks/stamp-script';
 export { asScenario, scenarioText } from './copy';
+export { curriculum, type Part, type PlannedLesson } from './curriculum';
 export { everything, type Offer } from './everything';
 export {
   type ExploreScenarioOptions,

@@ -17,6 +17,7 @@ import type { ProtocolModule } from '#/protocols';
 import { type Caught, hunt, type Progress, type Promised, type Trial } from '#/search';
 import { commandsOf } from './action';
 import { worldConfig } from './build';
+import { checksOf } from './checks';
 import { payloadOf, type RunPayload } from './link/payload';
 import { encodeLink } from './link/text';
 import type { Scenario, Variant } from './schema/scenario';
@@ -98,7 +99,7 @@ export function searchedProperties(scenario: Scenario, module: ProtocolModule, m
   if (breaks !== undefined) return [breaks];
   const always = Object.keys(module.properties).filter((name) => module.properties[name]?.always);
   const history = Object.hasOwn(module.properties, 'linearizable') ? ['linearizable'] : [];
-  return [...new Set([...(scenario.checks ?? []), ...always, ...history])];
+  return [...new Set([...checksOf(scenario, module), ...always, ...history])];
 }
 
 function promisesOf(module: ProtocolModule, names: readonly string[]): readonly Promised[] {

@@ -1,6 +1,5 @@
 /** The visual half of a lesson: its vocabulary, its flow, its questions, and what a learner keeps of it. */
 
-export { curriculum, type Part, type PlannedLesson } from './curriculum';
 export { LessonProvider, type LessonProviderProps, type Proof } from './lesson/LessonContext';
 export { LessonText, type LessonTextProps } from './lesson/LessonText';
 export { type PreparedLesson, prepareLesson } from './lesson/prepare';

@@ -76,6 +76,12 @@ const described: Described = {
     props: { name: 'Which pair, by its name among the lesson’s twins.' },
     example: '<Twin name="retry" />',
   },
+  World: {
+    says: 'One world of the lesson in the figure. `story.ts` lists such worlds: `export const figures = { slowReply }`.',
+    reads: ['figures'],
+    props: { name: 'Which of them.', children: 'What is different in this world, and what to try in it.' },
+    example: '<World name="slowReply">\n\nPress **Play**: the reply comes too late.\n\n</World>',
+  },
   Stage: {
     says: 'A figure of another scenario than the lesson’s own, of the same protocol; `scenario.ts` exports their names as `stages`. Questions and claims may be about one as well.',
     reads: ['stages'],
@@ -149,7 +155,7 @@ export function referenceText(words: readonly Word[] = reference): string {
   const head = [
     '# The vocabulary of a lesson',
     'Written by `src/teach/reference.ts`; a test fails when this page is behind it (`npx vitest run src/teach -u` writes it again).',
-    'A page, `lesson.mdx`, is prose and these components. It imports nothing. Headings, lists, tables, code and links are plain Markdown. A section that begins with a second-level heading and holds Hook, Beats, Twin, Stage or Puzzle has that figure beside it on a wide screen, up to the next such section.',
+    'A page, `lesson.mdx`, is prose and these components. It imports nothing. Headings, lists, tables, code and links are plain Markdown. A section that begins with a second-level heading and holds Hook, Beats, Twin, World, Stage or Puzzle has that figure beside it on a wide screen, up to the next such section.',
   ];
   const each = words.map(({ name, says, reads, props, example }) =>
     [

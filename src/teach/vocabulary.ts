@@ -16,6 +16,7 @@ import { Sources } from './parts/Sources';
 import { Stage } from './parts/Stage';
 import { Term } from './parts/Term';
 import { Twin } from './parts/Twin';
+import { World } from './parts/World';
 import { Puzzle } from './puzzle/Puzzle';
 
 export const vocabulary = {
@@ -26,6 +27,7 @@ export const vocabulary = {
   Term,
   Claims,
   Twin,
+  World,
   Stage,
   Puzzle,
   Faded,

@@ -10,7 +10,6 @@ import { prose } from './prose';
 import ratchet from './ratchet.json';
 import type { Rule } from './rule';
 import { fileSizes } from './sizes';
-import unwritten from './unwritten.json';
 import { plainWords } from './words';
 
 export const rules: readonly Rule[] = [
@@ -23,5 +22,5 @@ export const rules: readonly Rule[] = [
   machinePaths,
   links,
   prose,
-  plainWords(unwritten),
+  plainWords,
 ];

@@ -14,7 +14,8 @@ const headless = ['author', 'kernel', 'protocols', 'checkers', 'search', 'scenar
 
 export const rooms: Readonly<Record<string, Room>> = {
   kernel: { rooms: [], packages: [] },
-  author: { rooms: [], types: ['kernel'], packages: [] },
+  // It names the types of the schemas, so that an editor knows what each of its words takes.
+  author: { rooms: [], types: ['kernel', 'scenarios'], packages: [] },
   protocols: { rooms: ['kernel', 'author'], packages: ['xstate'] },
   checkers: { rooms: [], types: ['kernel'], packages: [] },
   search: { rooms: ['kernel', 'checkers'], packages: [] },

@@ -1,7 +1,17 @@
 /** The runner's sums: what was skipped, did not load or did not run is a failure. */
+
 import { describe, expect, it } from 'vitest';
-import { judge, limits } from '../../e2e/size.mjs';
-import { fromPlaywright, fromProofs, fromSize, fromTrust, fromVitest, onlyStatus } from '../../e2e/tally.mjs';
+import { costLines } from '../../e2e/costs.mjs';
+import { judge, judgeOffline, limits } from '../../e2e/size.mjs';
+import {
+  fromPlaywright,
+  fromProofs,
+  fromSize,
+  fromTrust,
+  fromVitest,
+  onlyStatus,
+  secondsByLesson,
+} from '../../e2e/tally.mjs';
 
 const file = (status: string, ...tests: string[]) => ({
   status,
@@ -141,4 +151,21 @@ describe('sizes', () => {
 it('a check without a count passes or fails by its status', () => {
   expect(onlyStatus(0)).toEqual({ passed: 1, failed: 0 });
   expect(onlyStatus(2)).toEqual({ passed: 0, failed: 1 });
+});
+
+it('lists what each lesson costs, the most expensive first', () => {
+  const spec = (title: string, duration: number) => ({
+    title,
+    tests: [{ projectName: 'any', results: [{ duration }] }],
+  });
+  const specs = [spec('lesson raft: all', 2000), spec('lesson raft: all', 3000), spec('home', 9000)];
+  const verdicts = [{ lesson: 'cap', cpuSeconds: 1.5 }, { lesson: 'cap' }, { lesson: 'raft' }];
+  const [, ...rows] = costLines(verdicts, secondsByLesson({ suites: [{ specs }] }));
+  expect(rows.map((row) => row.trim().replace(/ +/g, ' '))).toEqual(['- 5.0 raft', '1.5 - cap']);
+});
+
+it('refuses an offline copy that grows by much with a lesson, or has nothing in it', () => {
+  expect(judgeOffline([1_850_000, 10_000], 39).ok).toBe(true);
+  expect(judgeOffline([1_850_000, 275_000], 39).ok).toBe(false);
+  expect(judgeOffline([], 39).ok).toBe(false);
 });

@@ -1,7 +1,7 @@
 /**
  * Words that learners stumble over, each with what to write instead: old forms, private words for what the field has a
  * word for, and sentences in which nobody acts. Looks at everything a learner reads: pages, and texts of more than one
- * word in the code. Lessons that are still to be rewritten are named in `unwritten.json`.
+ * word in the code.
  */
 import { told } from './prose';
 import { example, isFixture, lineAt, type Rule, type SourceFile, type Violation } from './rule';
@@ -77,39 +77,28 @@ function found(file: SourceFile): Violation[] {
   );
 }
 
-/** `unwritten`: files that may still have such words. The list only gets shorter. */
-export function plainWords(unwritten: readonly string[]): Rule {
-  return {
-    name: 'plain words',
-    instead: 'say it as you would to a colleague at a whiteboard (see Words in CONTRIBUTING)',
-    check: (files) => [
-      ...files.filter(({ path }) => !unwritten.includes(path)).flatMap(found),
-      ...unwritten.flatMap((path) => {
-        const file = files.find((each) => each.path === path);
-        return file && found(file).length === 0
-          ? [{ path, message: 'It has no such word any more: take it out of unwritten.json.' }]
-          : [];
-      }),
-    ],
-    rejects: [
-      ...words.map(({ canary }) =>
-        example(canary, 'lessons/01-a/scenario.ts', `export const a = { label: '${canary}' };`),
-      ),
-      example(
-        'in what lesson:new writes',
-        'src/cli/lesson-template.ts',
-        "const quiz = () => `{ reason: 'The time-out comes first.' }`;",
-      ),
-    ] as unknown as Rule['rejects'],
-    accepts: [
-      example('a name in code', 'src/kernel/a.ts', "const verb = 'mend';"),
-      example('a name that runs hold', 'src/protocols/a.ts', "const timer = 'time-out of ';"),
-      example(
-        'the field’s words',
-        'lessons/01-a/lesson.mdx',
-        'Any replica may answer, at 50 calls per second.',
-      ),
-      example('a number', 'lessons/01-a/lesson.mdx', 'Ask this one again: one reply is enough.'),
-    ],
-  };
-}
+export const plainWords: Rule = {
+  name: 'plain words',
+  instead: 'say it as you would to a colleague at a whiteboard (see Words in CONTRIBUTING)',
+  check: (files) => files.flatMap(found),
+  rejects: [
+    ...words.map(({ canary }) =>
+      example(canary, 'lessons/01-a/scenario.ts', `export const a = { label: '${canary}' };`),
+    ),
+    example(
+      'in what lesson:new writes',
+      'src/cli/lesson-template.ts',
+      "const quiz = () => `{ reason: 'The time-out comes first.' }`;",
+    ),
+  ] as unknown as Rule['rejects'],
+  accepts: [
+    example('a name in code', 'src/kernel/a.ts', "const verb = 'mend';"),
+    example('a name that runs hold', 'src/protocols/a.ts', "const timer = 'time-out of ';"),
+    example(
+      'the field’s words',
+      'lessons/01-a/lesson.mdx',
+      'Any replica may answer, at 50 calls per second.',
+    ),
+    example('a number', 'lessons/01-a/lesson.mdx', 'Ask this one again: one reply is enough.'),
+  ],
+};

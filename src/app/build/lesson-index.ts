@@ -3,6 +3,7 @@
  * Front matter lives here and not in the .mdx, because a module that exports a component and something else
  * cannot be refreshed in place while an author writes.
  */
+import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { dataFiles, type LessonFolder, listed, readLessons } from './front-matter';
 import { prove, type Stamped } from './proofs';
@@ -13,7 +14,6 @@ const lessonId = '\0virtual:lesson/';
 
 export function lessonIndex(): Plugin {
   let root = '.';
-  let known = '';
   let building = false;
   return {
     name: 'faultline:lesson-index',
@@ -24,10 +24,11 @@ export function lessonIndex(): Plugin {
     resolveId(source) {
       return source.startsWith('virtual:lesson') ? `\0${source}` : undefined;
     },
-    load(id) {
+    async load(id) {
+      if (id === indexId || id === foldersId) this.addWatchFile(join(root, 'lessons'));
       if (id === indexId) {
         const lessons = readLessons(root);
-        known = JSON.stringify(lessons);
+        for (const { folder } of lessons) this.addWatchFile(join(root, folder, 'lesson.mdx'));
         return `export const lessons = ${JSON.stringify(lessons.map(listed))};`;
       }
       if (id === foldersId) {
@@ -39,14 +40,8 @@ export function lessonIndex(): Plugin {
       if (!id.startsWith(lessonId)) return undefined;
       const lesson = readLessons(root).find((l) => l.slug === id.slice(lessonId.length));
       if (!lesson) throw new Error(`There is no lesson called ${id.slice(lessonId.length)}.`);
-      return lessonModule(lesson, building ? prove(root, lesson.slug) : {});
-    },
-    hotUpdate({ file, modules }) {
-      const slug = /\/lessons\/\d+-([^/]+)\/lesson\.mdx$/.exec(file)?.[1];
-      if (slug === undefined || JSON.stringify(readLessons(root)) === known) return undefined;
-      const graph = this.environment.moduleGraph;
-      const stale = [indexId, `${lessonId}${slug}`].flatMap((id) => graph.getModuleById(id) ?? []);
-      return [...modules, ...stale];
+      this.addWatchFile(join(root, lesson.folder, 'lesson.mdx'));
+      return lessonModule(lesson, building ? await prove(root, lesson.slug) : {});
     },
   };
 }
@@ -58,13 +53,13 @@ function lessonModule({ folder, more, say, asks }: LessonFolder, proofs: Record<
     `import Body from '/${folder}/lesson.mdx';`,
     ...files.map((name) => `import ${name} from '/${folder}/${name}.ts';`),
     `import { bet } from '/${folder}/quiz.ts';`,
-    // A lesson without twins or stages has no such export, and that is no mistake.
+    // A lesson without twins, figures or stages has no such export, and that is no mistake.
     `import * as told from '/${folder}/story.ts';`,
     `import * as place from '/${folder}/scenario.ts';`,
     `export { Body };`,
     `export const say = ${JSON.stringify(say)};`,
     `export const asks = ${asks};`,
     `export const proofs = ${JSON.stringify(proofs)};`,
-    `export const data = { bet, twins: told['twins'], stages: place['stages'], ${files.join(', ')} };`,
+    `export const data = { bet, twins: told['twins'], figures: told['figures'], stages: place['stages'], ${files.join(', ')} };`,
   ].join('\n');
 }

@@ -36,7 +36,27 @@ function writePages(): Plugin {
       environments: {
         // All styles are one file, which is small. A page that asks for a dozen stays blank for seconds on a slow network, and
         // what comes later would bring its own and move things.
-        client: { build: { outDir: 'dist', cssCodeSplit: false } },
+        client: {
+          build: {
+            outDir: 'dist',
+            cssCodeSplit: false,
+            // Tiny files that come together anyway are smaller as one. None of them has styles, whose order would change.
+            rolldownOptions: {
+              output: {
+                codeSplitting: {
+                  groups: [
+                    {
+                      name: 'start',
+                      tags: ['$initial'],
+                      test: /node_modules.*\.m?js$|preload-helper|src[\\/](?:keeping|ui[\\/]cx|teach[\\/]progress.*\.ts$)/,
+                    },
+                    { name: 'author', test: /src[\\/]author[\\/]/ },
+                  ],
+                },
+              },
+            },
+          },
+        },
         ssr: {
           build: {
             outDir: '.cache/prerender',

@@ -1,9 +1,11 @@
 /**
  * What the prover says of a lesson, stamped into its chunk when the lab is built. A lesson of which a claim does
- * not hold stops the build; while an author writes, nothing is stamped, and the page says "not run".
+ * not hold stops the build; while an author writes, `live-proofs.ts` tells the page instead.
  */
-import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+
+import { execFile } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
+import { availableParallelism } from 'node:os';
 
 export interface Stamped {
   verdict: string;
@@ -28,32 +30,33 @@ export function stampedClaims(output: string, slug: string): Record<string, Stam
   return Object.fromEntries(claims.map(({ id, verdict, detail }) => [id, { verdict, detail }]));
 }
 
-let answer: string | undefined;
+let answer: Promise<string> | undefined;
 
 /**
  * The verdicts on a lesson. The tests have run the prover on these very files a moment before they build, and say where
  * its answer is (`FAULTLINE_PROOFS`); else it is run here, once for all lessons.
  */
-export function prove(root: string, slug: string): Record<string, Stamped> {
+export async function prove(root: string, slug: string): Promise<Record<string, Stamped>> {
   const { FAULTLINE_PROOFS: answered } = process.env;
-  answer ??= answered ? readFileSync(answered, 'utf8') : runProver(root);
-  return stampedClaims(answer, slug);
+  answer ??= answered ? readFile(answered, 'utf8') : onAllCores(root);
+  return stampedClaims(await answer, slug);
 }
 
-/** In a process of its own, as a person would at the prompt. */
-function runProver(root: string): string {
-  const args = ['--import', 'tsx', 'src/cli/main.ts', 'prove', '--json'];
-  try {
-    return execFileSync(process.execPath, args, {
-      cwd: root,
-      encoding: 'utf8',
-      maxBuffer: 2 ** 26,
-      stdio: ['ignore', 'pipe', 'inherit'],
-    });
-  } catch (error) {
-    // A claim that does not hold is told by the verdicts; anything else has nothing to read.
-    const output = String((error as { stdout?: string }).stdout ?? '');
-    if (output === '') throw error;
-    return output;
-  }
+async function onAllCores(root: string): Promise<string> {
+  const length = Math.min(availableParallelism(), 16);
+  const parts = Array.from({ length }, (_, i) =>
+    runProver(root, ['--part', `${i + 1}`, '--of', `${length}`]),
+  );
+  return JSON.stringify((await Promise.all(parts)).flat());
+}
+
+/** `lab prove` in a process of its own. Rejects with what it printed if it came to no verdicts. */
+export function runProver(root: string, args: readonly string[], signal?: AbortSignal): Promise<Verdict[]> {
+  const line = ['--import', 'tsx', 'src/cli/main.ts', 'prove', ...args, '--json'];
+  return new Promise<string>((resolve, reject) => {
+    // It also ends with an error if a claim does not hold, and then the verdicts say so.
+    execFile(process.execPath, line, { cwd: root, maxBuffer: 2 ** 26, signal }, (error, stdout, stderr) =>
+      stdout === '' ? reject(new Error(stderr || error?.message)) : resolve(stdout),
+    );
+  }).then((output) => JSON.parse(output));
 }

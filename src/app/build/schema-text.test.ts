@@ -16,14 +16,14 @@ Written from the schemas; a test fails when this page is behind them (\`npx vite
 |---|---|
 | \`scenario.ts\` | a [scenario](#scenario); \`stages\`, where the page shows other scenarios |
 | \`worlds.ts\` | [variants](#variant) of the scenario, by names that you choose |
-| \`story.ts\` | the \`story\` of [lessonData](#lessondata); \`twins\`, where the page compares two runs |
+| \`story.ts\` | the \`story\` of [lessonData](#lessondata); \`twins\`, where the page compares two runs; \`figures\`, where it shows one world |
 | \`claims.ts\` | a list of [claims](#claim) |
 | \`quiz.ts\` | a list of [questions](#question), and the prediction as \`bet\` |
 | \`challenge.ts\` | a [challenge](#challenge) |
 | \`faded.ts\` | only where the page has \`<Faded>\`: lists of [questions](#question) of kind \`steps\` |
 | \`lesson.mdx\` | begins with the [front matter](#frontmatter), then places what [the vocabulary](VOCABULARY.md) has |
 
-What is not called \`bet\`, \`twins\` or \`stages\`, and stands in no \`worlds.ts\`, is the file’s default export. The words for misconceptions are in [misconceptions.ts](../src/scenarios/misconceptions.ts).
+What is not called \`bet\`, \`twins\`, \`figures\` or \`stages\`, and stands in no \`worlds.ts\`, is the file’s default export. The words for misconceptions are in [misconceptions.ts](../src/scenarios/misconceptions.ts).
 
 ## Short words for data
 
@@ -35,11 +35,20 @@ Import them from \`#/author\`. Each gives plain data that fits these schemas; [i
 | \`ways('A', 'B', 'C')\` | the links from A to B and C, and back |
 | \`{ at: 3 * second, command: crash('B') }\` | B crashes after 3 s; also \`restart\`, \`pause\`, \`resume\`, \`cut\`, \`mend\`, \`rule\`, \`set\`, \`invoke\` |
 | \`lasting('freeze', 3 * second, 4 * second, pause('B'))\` | B stands still from 3 s to 7 s, and a slider can move it |
-| \`onItsWay(drop(message('A', 'B', 'answer')), 5 * ms)\` | the first answer from A to B gets lost 5 ms after it was sent |
+| \`lose(message('A', 'B', 'answer'), 5 * ms)\` | the first answer from A to B gets lost 5 ms after it was sent |
 | \`{ when: { type: 'completed', op: 'ann-saves' }, command: invoke('bob', 'read') }\` | Bob reads as soon as Ann’s call has ended |
 | \`numbers({ orders: 20, pizzas: { atLeast: 21 } })\` | two checks of what the run counted |
+| \`slider('timeout', 'Timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 })\` | a [knob](#knob) from 20 to 1,000 ms in steps of 10; instead of \`param\` also \`latency\`, \`loss\`, \`duplicates\`, \`startOf\`, \`lengthOf\`, \`clockOf\` |
+| \`choice('policy', 'Who approves?', param('policy'), { of: { leader: 'Only A', majority: 'A majority' }, default: 'leader' })\` | a knob with a few values and their labels; \`toggle\` for on and off |
+| \`claim.run('paid-twice', world.lost, { text, checks })\` | a [claim](#claim) about one world; the other kinds are written \`claim.always('id', { … })\` |
+| \`ask.predict('bet', 'A lost reply', world.lost, { question, hints, reason, options })\` | a [question](#question) with its id, name and world; kinds without a \`variant\` take no world: \`ask.fillClocks('id', 'Its name', { … })\` |
+| \`option('none', 'Not at all', checks).because('…', 'M1').rightIf('the request is lost', world.other)\` | a wrong option, the belief behind it, and the world in which it is right; or \`.neverRight('…')\`. The right option needs only \`.because('…')\` |
+| \`maybe('lost', 'The request was lost.', world.lost).because('…')\` | one of the \`worlds\` of \`ask.diagnose\` |
+| \`story(world.lost, [step('The reply is lost', { type: 'dropped' }).says('…')])\` | the story and its steps |
+| \`compare('No retry', world.lost, 'One retry', world.retried).differs('…')\` | one of the \`twins\` |
+| \`challenge('id', 'Its title', { goal, hints, target, solution, decoys })\` | the [challenge](#challenge) |
 
-A scenario begins with what is usual for its protocol, such as \`...relay\` from \`#/protocols/relay/usual\`: the faults, how messages look, and how a run is summed up. \`npm run -s lab -- protocol relay\` prints the line that imports it, and what can be counted.
+A scenario begins with what is usual for its protocol, such as \`...relay\` from \`#/protocols/relay/usual\`: the faults, how messages look, and how a run is summed up. \`npm run -s lab -- protocol relay\` prints the line that imports it, and what can be counted. To get nodes, knobs and buttons too, begin with a whole system, such as \`#/protocols/orders/scenarios/pizza-paid\`, and write only what differs. Result sentences come from the protocol, unless \`results\` has your own.
 
 To try a scenario before the other files are written, keep the names in \`worlds.ts\` that they import: \`npm run -s lab -- run a-short-name\` reads the whole folder.`;
 

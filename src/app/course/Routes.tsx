@@ -1,6 +1,7 @@
 /** The four ways in. A route that is followed decides what comes next at the end of each lesson. */
 import { lessons } from 'virtual:lessons';
-import { curriculum, learnersProgress, progressOf, standingIn, useAllProgress } from '#/teach';
+import { curriculum } from '#/scenarios';
+import { learnersProgress, progressOf, standingIn, useAllProgress } from '#/teach';
 import { ButtonLink } from '#/ui';
 import { hrefTo, Link, useHere } from '../router';
 import { Route } from './Route';

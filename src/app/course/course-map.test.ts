@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { curriculum } from '#/teach';
+import { curriculum } from '#/scenarios';
 import { courseMap } from './course-map';
 
 const neither = { slug: 'neither', number: 1, term: 'T', title: 'Written', minutes: 20, part: 0 };

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { curriculum } from '#/teach';
+import { curriculum } from '#/scenarios';
 import { lengthOf, lengthText, nextAfter, routes, sizeOf, symptoms } from './routes';
 
 const planned = curriculum.flatMap((part) => part.lessons.map(({ slug }) => slug));

@@ -2,10 +2,12 @@
  * The author's page, drawn with the vocabulary. This is the one seam between the shell and `#/teach`:
  * what a lesson may say is decided there, what surrounds it here.
  */
+
 import { LessonProvider, LessonText, type PreparedLesson, vocabulary } from '#/teach';
 import type { ListedLesson } from '../build/front-matter';
 import type { LessonModule } from '../lesson-module';
 import { Ending } from './Ending';
+import { LiveProofs } from './LiveProofs';
 import { ProseLink } from './ProseLink';
 
 interface Props extends Pick<LessonModule, 'Body' | 'proofs' | 'say' | 'asks'> {
@@ -17,11 +19,20 @@ interface Props extends Pick<LessonModule, 'Body' | 'proofs' | 'say' | 'asks'> {
 const components = { ...vocabulary, a: ProseLink };
 
 export function LessonBody({ front, Body, proofs, say, asks, prepared }: Props) {
+  const text = (proved: Props['proofs']) => (
+    <LessonProvider lesson={prepared} slug={front.slug} proofs={proved} asks={asks}>
+      <LessonText Body={Body} components={components} />
+    </LessonProvider>
+  );
   return (
     <>
-      <LessonProvider lesson={prepared} slug={front.slug} proofs={proofs} asks={asks}>
-        <LessonText Body={Body} components={components} />
-      </LessonProvider>
+      {import.meta.hot ? (
+        <LiveProofs key={front.slug} slug={front.slug}>
+          {text}
+        </LiveProofs>
+      ) : (
+        text(proofs)
+      )}
       <Ending front={front} say={say} />
     </>
   );

@@ -27,6 +27,11 @@ export function PageFailure({ message }: Pick<Failure, 'message'>) {
     >
       <p>This is a fault in the lab, not something you did. Your progress is still kept in this browser.</p>
       <p>The error says: {message}</p>
+      {import.meta.hot && (
+        <p>
+          Are you writing this lesson? Then <code>npm run lesson -- its-short-name</code> says what to fix.
+        </p>
+      )}
     </Notice>
   );
 }

@@ -5,6 +5,7 @@
 
 import type { z } from 'zod';
 import {
+  checksOf,
   exploreScenario,
   goalText,
   insteadOf,
@@ -49,7 +50,7 @@ export async function explore(house: House, asked: Asked): Promise<Answer> {
   const before = performance.now();
   const found = attempt(() => exploreScenario(scenario, module, within));
   const seconds = Math.max(0.001, (performance.now() - before) / 1000);
-  const properties = scenario.checks ?? [];
+  const properties = checksOf(scenario, module, variant);
   // Judged on its own, since a judge sees operations, and with them there are more states to tell apart.
   const judged =
     properties.length > 0 ? attempt(() => exploreScenario(scenario, module, { ...whole, properties })) : null;

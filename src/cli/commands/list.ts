@@ -1,6 +1,7 @@
 /** `lab list`: which lessons and scenarios there are. */
 
 import type { z } from 'zod';
+import { protocolNames } from '#/scenarios';
 import { type Answer, columns } from '../answer';
 import type { House } from '../house';
 import type { listOutput } from '../output';
@@ -14,7 +15,16 @@ export function list({ catalogue }: House): Answer {
   const scenarios = json.scenarios.map((name) => [`  ${name}`, catalogue.scenarios[name]?.title ?? '']);
   return {
     json,
-    lines: ['Lessons, with their scenarios:', ...columns(lessons), '', 'Scenarios:', ...columns(scenarios)],
+    lines: [
+      'Lessons, with their scenarios:',
+      ...columns(lessons),
+      '',
+      'Scenarios:',
+      ...columns(scenarios),
+      '',
+      'Protocols (`lab protocol <name>` says more):',
+      `  ${protocolNames.join(', ')}`,
+    ],
     exit: 0,
   };
 }

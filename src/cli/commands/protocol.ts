@@ -102,7 +102,10 @@ function lines(it: z.infer<typeof protocolOutput>): readonly string[] {
     ...table('Properties, for `checks` and claims:', Object.entries(it.properties)),
     ...table('Goals, for claims of kind `in-reach`:', Object.entries(it.goals)),
     ...Object.entries(it.tellers).flatMap(([teller, outcomes]) =>
-      table(`Outcomes that teller ${teller} names, for \`results\`:`, Object.entries(outcomes)),
+      table(
+        `Outcomes that teller ${teller} names, for \`results\` (not for checks):`,
+        Object.entries(outcomes),
+      ),
     ),
     ...Object.entries(it.numbers).flatMap(([teller, numbers]) =>
       table(
@@ -110,6 +113,9 @@ function lines(it: z.infer<typeof protocolOutput>): readonly string[] {
         Object.entries(numbers).map(([number, value]) => [number, String(value)]),
       ),
     ),
+    ...(it.scenarios.length > 0
+      ? []
+      : ['', 'No scenario uses it yet. Once yours does, this also lists its calls and what it counts.']),
     ...table(
       'Scenarios that use it:',
       it.scenarios.map((each) => [each]),

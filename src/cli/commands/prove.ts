@@ -1,8 +1,9 @@
 /** `lab prove [lesson]`: every sentence the lab can decide. Exit 1 if one failed, 3 if a budget ran out before. */
 
+import process from 'node:process';
 import { type Found, type FoundLesson, insteadOf, loadStages, proveLesson, type Verdict } from '#/scenarios';
 import { type Answer, BadInput, columns } from '../answer';
-import type { Asked } from '../asked';
+import { type Asked, partOf } from '../asked';
 import { protocolOf } from '../house';
 import type { KeptProofs } from '../kept-proofs';
 import { placedOn } from '../page';
@@ -16,16 +17,22 @@ export async function prove(found: Found, asked: Asked, kept: KeptProofs): Promi
     throw new BadInput(`There is no lesson called ${wanted}.${insteadOf(wanted, all)}`);
   }
   const verdicts: Verdict[] = [];
-  for (const lesson of lessons) verdicts.push(...(kept.of(lesson) ?? (await proved(lesson, kept))));
+  for (const lesson of partOf(lessons, asked))
+    verdicts.push(...(kept.of(lesson) ?? (await proved(lesson, kept))));
   const failed = verdicts.some((v) => v.verdict === 'failed');
   const open = verdicts.some((v) => v.verdict === 'unknown');
   return { json: verdicts, lines: lines(verdicts), exit: failed ? 1 : open ? 3 : 0 };
 }
 
+/** The first verdict also says what all of them cost. That is not kept: kept verdicts cost nothing. */
 async function proved(lesson: FoundLesson, kept: KeptProofs): Promise<readonly Verdict[]> {
+  const before = process.cpuUsage();
   const verdicts = [...placeholdersIn(lesson.slug, lesson.texts ?? {}), ...(await verdictsOn(lesson))];
   kept.keep(lesson, verdicts);
-  return verdicts;
+  const { user, system } = process.cpuUsage(before);
+  return verdicts.map((verdict, i) =>
+    i === 0 ? { ...verdict, cpuSeconds: (user + system) / 1e6 } : verdict,
+  );
 }
 
 async function verdictsOn({ slug, data, texts }: FoundLesson): Promise<readonly Verdict[]> {

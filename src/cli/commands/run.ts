@@ -6,6 +6,7 @@
 import type { z } from 'zod';
 import {
   balances,
+  checksOf,
   digestText,
   numbersAt,
   type OperationRecord,
@@ -36,7 +37,7 @@ export async function run(house: House, asked: Asked): Promise<Answer> {
     throw new BadInput(error instanceof Error ? error.message : String(error));
   }
   const { view, operations, metrics } = wholeRun(scenario, module, variant);
-  const checks = (scenario.checks ?? []).map((property) => ({
+  const checks = checksOf(scenario, module, variant).map((property) => ({
     property,
     holds: module.properties[property]?.holds(view, operations) ?? false,
   }));

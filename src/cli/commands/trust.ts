@@ -6,8 +6,8 @@
 
 import type { z } from 'zod';
 import { brokenPromises, type Scenario, type Trust, trustIn, usualTrust } from '#/scenarios';
-import { type Answer, BadInput, columns } from '../answer';
-import { type Asked, onlyFlags, wholeFlag } from '../asked';
+import { type Answer, columns } from '../answer';
+import { type Asked, onlyFlags, partOf, wholeFlag } from '../asked';
 import { type House, protocolOf, scenarioOf } from '../house';
 import type { trustOutput } from '../output';
 
@@ -30,13 +30,13 @@ export async function trust(house: House, asked: Asked): Promise<Answer> {
 }
 
 async function scenariosOf(house: House, asked: Asked): Promise<readonly Scenario[]> {
-  const of = wholeFlag(asked, 'of', 1, 64) ?? 1;
-  const part = wholeFlag(asked, 'part', 1, of) ?? 1;
-  if (part === 1 && of > 1 && !asked.flags.has('part')) throw new BadInput('--of wants a --part, too.');
   const [, wanted] = asked.words;
   const { scenarios } = house.catalogue;
   const all = wanted === undefined ? Object.values(scenarios) : [(await scenarioOf(house, wanted)).scenario];
-  return all.sort((a, b) => (a.name < b.name ? -1 : 1)).filter((_, i) => i % of === part - 1);
+  return partOf(
+    all.sort((a, b) => (a.name < b.name ? -1 : 1)),
+    asked,
+  );
 }
 
 const lines = (all: readonly Trust[]): readonly string[] =>

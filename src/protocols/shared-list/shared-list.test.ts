@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
+  checksOf,
   exploreScenario,
   finish,
   loadProtocol,
@@ -16,7 +17,7 @@ import data from './scenarios/two-phones';
 
 const phones = schema.parse(data) as Scenario;
 const module = await loadProtocol('shared-list');
-const properties = phones.checks ?? [];
+const properties = checksOf(phones, module);
 
 const says = (knobs: Variant['knobs'] = {}, more: Variant = {}) => {
   const run = finish(phones, module, { ...more, knobs });

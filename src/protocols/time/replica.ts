@@ -99,8 +99,7 @@ function save(ctx: Context, state: ReplicaState, write: Stamped | null): void {
   const before = held ? momentText(held.stamp) : '';
   if (!held) ctx.note(`${stamped}.`);
   else if (givesWay(held, cell)) ctx.note(`${stamped}; what it holds has ${before}, and gives way.`);
-  else
-    ctx.note(`${stamped}; what it holds has ${before}, and stays. The write is acknowledged all the same.`);
+  else ctx.note(`${stamped}; what it holds has ${before}, and stays. The write is acknowledged anyway.`);
   if (keep(ctx, { [key]: cell }) === 0) state.ignored++;
   answer(ctx, state, from, call, 'done', { call, value, clock: state.clock } as unknown as Json);
   tell(ctx, state, { [key]: cell });

@@ -3,7 +3,14 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type Command, type Json, nodeId, operationsOf, World, type WorldConfig } from '#/kernel';
-import { finish, loadProtocol, type Scenario, scenarioProblems, scenario as schema } from '#/scenarios';
+import {
+  checksOf,
+  finish,
+  loadProtocol,
+  type Scenario,
+  scenarioProblems,
+  scenario as schema,
+} from '#/scenarios';
 import { keys, values } from './lost';
 import scenarioData from './scenarios/clock-store';
 import ntpData from './scenarios/ntp';
@@ -304,7 +311,7 @@ describe('its scenarios', () => {
       const { trace, view, operations } = finish(scenario, module, { params: { discipline } });
       const sent = new Set(trace.flatMap((entry) => (entry.type === 'sent' ? [entry.kind] : [])));
       expect([...sent].filter((kind) => !Object.hasOwn(scenario.kinds, kind))).toEqual([]);
-      for (const check of scenario.checks ?? [])
+      for (const check of checksOf(scenario, module))
         expect(module.properties[check]?.holds(view, operations)).toBe(true);
     }
   });

@@ -49,6 +49,7 @@ export function assembleLesson(
     challenge: challenge?.default,
     story: story?.default,
     ...(story && 'twins' in story ? { twins: story.twins } : {}),
+    ...(story && 'figures' in story ? { figures: story.figures } : {}),
     ...(faded ? { faded: faded.default } : {}),
     ...(scenario && 'stages' in scenario ? { stages: scenario.stages } : {}),
   };

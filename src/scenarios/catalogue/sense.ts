@@ -68,7 +68,8 @@ export function scenarioProblems(scenario: Scenario, module: ProtocolModule): re
   if (scenario.observe !== undefined && !Object.hasOwn(module.observers, scenario.observe)) {
     found.push(`Protocol ${protocol.name} has no observer called ${scenario.observe}.`);
   }
-  for (const name of scenario.checks ?? []) {
+  for (const check of scenario.checks ?? []) {
+    const name = typeof check === 'string' ? check : check.property;
     if (!Object.hasOwn(module.properties, name)) {
       found.push(`Protocol ${protocol.name} has no property "${name}".`);
     }

@@ -23,6 +23,7 @@ it.each([
   ['constructor', {}, 'there is no <constructor>.'],
   ['Claims', { only: `${claim?.id}, another` }, '<Claims only="another"> names nothing.'],
   ['Twin', { name: 'retyr' }, '<Twin name="retyr"> names nothing.'],
+  ['World', { name: 'calm' }, '<World name="calm"> names nothing.'],
   ['Twin', {}, '<Twin> has no name="…".'],
   ['Grid', { claim: `${claim?.id}` }, 'names nothing. There are: none.'],
   ['Chip', { kind: 'lost' }, '<Chip kind="lost"> names nothing.'],

@@ -45,6 +45,7 @@ const components = {
   Term: {},
   Claims: { only: ({ claims }) => claims.map(({ id }) => id) },
   Twin: { name: ({ twins }) => Object.keys(twins ?? {}) },
+  World: { name: ({ figures }) => Object.keys(figures ?? {}) },
   Stage: { name: ({ stages }) => stages ?? [] },
   Puzzle: {},
   Faded: { name: ({ faded }) => Object.keys(faded ?? {}) },

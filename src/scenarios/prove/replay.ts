@@ -5,6 +5,7 @@
 
 import { canonical, type Entry, Recording, type Step, type View, World } from '#/kernel';
 import { worldConfig } from '../build';
+import { checksOf } from '../checks';
 import { holds } from '../finish';
 import type { Scenario, Variant } from '../schema/scenario';
 import { firstFits } from './first-fits';
@@ -140,17 +141,22 @@ export const proveScripts = (lab: Lab, worlds: readonly Named[]): Finding =>
     ),
   );
 
-/** What the scenario promises holds at the end of every world of the lesson. */
+/** What the scenario promises holds at the end of every world of the lesson that it is promised for. */
 export const proveChecks = (lab: Lab, worlds: readonly Named[]): Finding =>
   attempt(() => {
     const promised = lab.scenario.checks ?? [];
     if (promised.length === 0) return held('The scenario promises nothing of every run.');
-    const wrong = promised.flatMap((property) =>
-      inEach(worlds, (variant) => {
+    const wrong = promised.flatMap((promise) => {
+      const property = typeof promise === 'string' ? promise : promise.property;
+      const alone = { ...lab.scenario, checks: [promise] };
+      const bound = worlds.filter(({ variant }) => checksOf(alone, lab.module, variant).length > 0);
+      if (bound.length === 0)
+        return [`No world of the lesson has the setting that "${property}" depends on.`];
+      return inEach(bound, (variant) => {
         const check = { property, holds: true };
         const { holds: is, said } = holds(check, lab.run(variant), lab.scenario, lab.module);
         return is ? null : `"${property}" should hold, and ${said}.`;
-      }),
-    );
+      });
+    });
     return unless(wrong, `${promised.length} promises kept at the end of ${worlds.length} worlds.`);
   });

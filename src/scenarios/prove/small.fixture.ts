@@ -101,6 +101,7 @@ export const small = {
   ],
   bet: {
     id: 'bet',
+    name: 'A lost receipt',
     kind: 'predict',
     question: 'The receipt is lost. How often was the card charged?',
     hints,
@@ -128,6 +129,7 @@ export const small = {
   quiz: [
     {
       id: 'order',
+      name: 'Events in order',
       kind: 'order',
       question: 'In which order?',
       hints,
@@ -142,6 +144,7 @@ export const small = {
     },
     {
       id: 'which',
+      name: 'What silence can mean',
       kind: 'diagnose',
       question: 'Which world is it?',
       hints,
@@ -156,6 +159,7 @@ export const small = {
     },
     {
       id: 'break',
+      name: 'A charge without a receipt',
       kind: 'adversary',
       question: 'Make it charge and not know.',
       hints,

@@ -96,6 +96,8 @@ function inLesson(data: LessonData): readonly Named[] {
   data.challenge.decoys.forEach(({ variant }, i) => {
     all.push({ where: `decoy ${i + 1} of the challenge`, variant });
   });
+  for (const [name, variant] of Object.entries(data.figures ?? {}))
+    all.push({ where: `figure ${name}`, variant });
   for (const [name, { left, right }] of Object.entries(data.twins ?? {})) {
     all.push(
       { where: `twins ${name}, left`, variant: left },

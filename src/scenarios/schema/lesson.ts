@@ -22,7 +22,7 @@ const twinWorlds = z.strictObject({
   right: variant,
   /** What the two are called: "No retry", "One retry". */
   names: z.optional(z.strictObject({ left: words, right: words })),
-  /** The one thing changed, as a clause: "in B, the browser asks once more". */
+  /** The one thing changed, as a clause: "in the second run, the browser asks once more". */
   differs: words,
 });
 export type TwinWorlds = z.infer<typeof twinWorlds>;
@@ -41,6 +41,8 @@ export const lessonData = z.strictObject({
   stages: z.optional(z.array(name).check(z.maxLength(3))),
   /** Problems of one sort, in an order in which more and more of the steps are the learner’s; the page names them. */
   faded: z.optional(z.record(name, z.array(question).check(z.minLength(2), z.maxLength(4)))),
+  /** Single worlds that the page shows with `<World>`, by the names that it uses. */
+  figures: z.optional(z.record(name, variant)),
   /** Pairs of worlds with one switch changed, played side by side; the page names them. */
   twins: z.optional(z.record(name, twinWorlds)),
 });

@@ -33,6 +33,8 @@ export type Option = z.infer<typeof option>;
 
 const asked = {
   id: name,
+  /** What lists and screen readers call it, without its answer: "A lost reply". */
+  name: name.check(z.refine((text) => text.split(' ').length <= 8, 'must have at most 8 words')),
   question: words,
   /** Three rungs: where to look, the principle, a worked next step. */
   hints: z.array(words).check(z.length(3)),

@@ -119,6 +119,9 @@ const calls = z.array(
   }),
 );
 
+/** A parameter of the protocol has this value. */
+const setTo = z.strictObject({ param: name, is: scalar });
+
 /** A fault of the scenario's own that begins, lasts and ends; its knobs can move it. */
 const lastingFault = z.strictObject({
   id: name,
@@ -128,7 +131,7 @@ const lastingFault = z.strictObject({
   /** What ends it. */
   ends: command,
   /** It happens only in runs that begin with this parameter so: one knob can choose what goes wrong. */
-  only: z.optional(z.strictObject({ param: name, is: scalar })),
+  only: z.optional(setTo),
 });
 
 /** A world that differs from the scenario's by what is said here, and by nothing else. */
@@ -297,8 +300,11 @@ export const scenario = z.strictObject({
   until: z.optional(pattern),
   /** False where how long things take is the point: then no idle time is folded. */
   fold: z.optional(z.boolean()),
-  /** Properties that must hold at the end of every run within the protocol's assumptions. */
-  checks: z.optional(z.array(name)),
+  /**
+   * Properties that must hold at the end of every run within the protocol's assumptions. With `only`: of every run that
+   * begins with this value of a parameter. So a lesson can have a broken world, and still promise something of the others.
+   */
+  checks: z.optional(z.array(z.union([name, z.strictObject({ property: name, only: setTo })]))),
   /** What it leaves out besides what its protocol does, in short sentences. */
   leavesOut: z.optional(z.array(words).check(z.maxLength(4))),
   /** How far claims about all schedules look. Wanted where there is one. */

@@ -1,6 +1,7 @@
 /** What a scenario is held to: by its protocol at every moment, by its author at every end. */
 
 import type { ProtocolModule } from '#/protocols';
+import { checksOf } from '../checks';
 import type { Scalar } from '../knobs';
 import type { Scenario } from '../schema/scenario';
 
@@ -19,7 +20,7 @@ export const wrongOnPurpose = ({ mutant = 'none' }: Params): boolean => mutant !
 /** The properties of a scenario's protocol that are asked of its runs. */
 export function heldTo(scenario: Scenario, module: ProtocolModule, params: Params = {}): HeldTo {
   const always = Object.keys(module.properties).filter((name) => module.properties[name]?.always);
-  const promised = [...new Set([...(scenario.checks ?? []), ...always])];
+  const promised = [...new Set([...checksOf(scenario, module, { params }), ...always])];
   const history = Object.hasOwn(module.properties, 'linearizable') ? ['linearizable'] : [];
   const asked = history.filter((name) => !promised.includes(name));
   return wrongOnPurpose(params) ? { promised: [], asked: [...promised, ...asked] } : { promised, asked };

@@ -42,8 +42,6 @@ export interface Lesson {
   readonly flow: Actor<typeof flow>;
   /** The players whose figures are on the page; the prose points at them. */
   readonly figures: Figures;
-  /** By claim; empty where nothing was stamped. */
-  readonly proofs: Readonly<Record<string, Proof>>;
   /** From this page to the top of the lab: `../../`. */
   readonly base: string;
   /** Something was done: the flow goes on, and what it left behind is kept. */
@@ -54,6 +52,9 @@ export interface Lesson {
 }
 
 const LessonContext = createContext<Lesson | null>(null);
+
+/** By claim; empty where nothing was proved. Apart from the lesson, because they change while its author writes. */
+export const Proofs = createContext<Readonly<Record<string, Proof>>>({});
 
 export function useLesson(): Lesson {
   const lesson = useContext(LessonContext);
@@ -80,7 +81,7 @@ export function LessonProvider({
   base = '../../',
   children,
 }: LessonProviderProps) {
-  const [shared] = useState(() => createLesson(lesson, slug, proofs, base, asks));
+  const [shared] = useState(() => createLesson(lesson, slug, base, asks));
   const progress = useLessonProgress(slug);
   const { flow: actor, data } = shared;
 
@@ -99,13 +100,16 @@ export function LessonProvider({
     };
   }, [actor, shared]);
 
-  return <LessonContext value={shared}>{children}</LessonContext>;
+  return (
+    <LessonContext value={shared}>
+      <Proofs value={proofs}>{children}</Proofs>
+    </LessonContext>
+  );
 }
 
 function createLesson(
   { data, module, stages, kinds }: PreparedLesson,
   slug: string,
-  proofs: Readonly<Record<string, Proof>>,
   base: string,
   asks: boolean,
 ): Lesson {
@@ -139,7 +143,6 @@ function createLesson(
     },
     flow: actor,
     figures: new Figures(),
-    proofs,
     base,
     did(event, change) {
       actor.send(event);

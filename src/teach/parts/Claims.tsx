@@ -1,7 +1,8 @@
 /** What the lab proves of the text around it: the claim, and how far it was looked into. */
 
+import { useContext } from 'react';
 import { CheckIcon, WarningIcon } from '#/ui';
-import { type Proof, useLesson } from '../lesson/LessonContext';
+import { type Proof, Proofs, useLesson } from '../lesson/LessonContext';
 import { ClaimDetail } from './ClaimDetail';
 import styles from './Claims.module.css';
 
@@ -11,7 +12,8 @@ export interface ClaimsProps {
 }
 
 export function Claims({ only }: ClaimsProps) {
-  const { data, proofs } = useLesson();
+  const { data } = useLesson();
+  const proofs = useContext(Proofs);
   const wanted = only?.split(',').map((id) => id.trim());
   const claims = wanted
     ? wanted.map((id) => {

@@ -80,6 +80,7 @@ export function QuestionFrame({
       ref={again}
       tabIndex={-1}
       className={card.card}
+      aria-label={question.name}
       data-question={question.id}
       data-state={asked.state}
     >
@@ -92,7 +93,7 @@ export function QuestionFrame({
           <p role="status" className={card.notice}>
             {pressed && missing}
           </p>
-          {locks && <Sure legend="Say how sure you are. That checks it." onSure={lock} />}
+          {locks && <Sure legend="Say how sure you are. Then you see the answer." onSure={lock} />}
           <ButtonRow className={card.interactive}>
             {actions}
             <HintButton rungs={question.hints} shown={asked.hints} onMore={asked.hint} />

@@ -12,6 +12,7 @@ const question = <K extends 'diagnose' | 'adversary'>(kind: K) =>
   lesson01.quiz.find((q) => q.kind === kind) as QuestionOf<K>;
 const order: QuestionOf<'order'> = {
   id: 'order',
+  name: 'Events in order',
   kind: 'order',
   question: 'Put the events of the story into an order.',
   hints: ['Begin.', 'Go on.', 'End.'],

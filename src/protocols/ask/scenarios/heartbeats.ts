@@ -1,12 +1,26 @@
 /** Three servers and a monitor. One crashes, one freezes, one is unplugged, all at the same moment. */
 
-import { crash, cut, lasting, link, ms, pause, restart, second, steady, ways } from '#/author';
+import {
+  crash,
+  cut,
+  lasting,
+  link,
+  loss,
+  ms,
+  param,
+  pause,
+  range,
+  restart,
+  second,
+  slider,
+  steady,
+  ways,
+} from '#/author';
 import { ask } from '../usual';
 
 const servers = ['A', 'B', 'C'] as const;
 const fromServers = servers.map((from) => ({ from, to: 'monitor' }));
 const cableOfC = ways('monitor', 'C');
-const seconds = (min: number, max: number, step: number) => ({ unit: 's', min, max, step }) as const;
 const lasts = (scripted: string) => ({ scripted, moves: 'length', scale: 1_000_000 }) as const;
 
 export default {
@@ -34,27 +48,23 @@ export default {
   // How long the monitor waits is the point.
   fold: false,
   knobs: [
-    {
-      id: 'limit',
-      label: 'Missed answers',
+    slider('limit', 'Missed answers', param('limit'), range(1, 12, 1), {
       help: 'After so many missed answers in a row, the monitor declares a server dead.',
-      bind: { param: 'limit' },
-      kind: { unit: '', min: 1, max: 12, step: 1 },
+      default: 4,
+    }),
+    {
+      id: 'frozen',
+      label: 'B is frozen for',
+      bind: lasts('freeze'),
+      kind: range(0, 8, 0.5, 's'),
       default: 4,
     },
-    { id: 'frozen', label: 'B is frozen for', bind: lasts('freeze'), kind: seconds(0, 8, 0.5), default: 4 },
-    {
-      id: 'lost',
-      label: 'Answers lost',
-      bind: { rule: 'loss', links: fromServers, scale: 0.01 },
-      kind: { unit: '%', min: 0, max: 60, step: 5 },
-      default: 0,
-    },
+    slider('lost', 'Answers lost', loss(fromServers), range(0, 60, 5, '%'), { default: 0 }),
     {
       id: 'unplugged',
       label: 'C is unplugged for',
       bind: lasts('cable'),
-      kind: seconds(0, 8, 0.5),
+      kind: range(0, 8, 0.5, 's'),
       default: 4,
       more: true,
     },
@@ -62,7 +72,7 @@ export default {
       id: 'down',
       label: 'A is down for',
       bind: lasts('crash'),
-      kind: seconds(0, 60, 1),
+      kind: range(0, 60, 1, 's'),
       default: 60,
       more: true,
     },

@@ -1,6 +1,20 @@
 /** The front page: one question, one link, and three ways to silence that look alike to whoever asked. */
 
-import { crash, cut, faults, link, mend, ms, restart, steady, toNodes, ways } from '#/author';
+import {
+  crash,
+  cut,
+  faults,
+  link,
+  mend,
+  ms,
+  param,
+  range,
+  restart,
+  slider,
+  steady,
+  toNodes,
+  ways,
+} from '#/author';
 import { ask } from '../usual';
 
 const both = ways('A', 'B');
@@ -23,14 +37,10 @@ export default {
   pace: 100_000,
   faults: faults(toNodes, 'drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend'),
   knobs: [
-    {
-      id: 'patience',
-      label: 'A stops waiting after',
+    slider('patience', 'A stops waiting after', param('patienceUs'), range(50, 390, 10, 'ms'), {
       help: 'How long A waits for an answer before it gives up.',
-      bind: { param: 'patienceUs', scale: 1000 },
-      kind: { unit: 'ms', min: 50, max: 390, step: 10 },
       default: 300,
-    },
+    }),
   ],
   actions: [
     { id: 'cut', label: 'Cut the link', command: cut(both), undo: 'repair', primary: true },

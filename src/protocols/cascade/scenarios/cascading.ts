@@ -1,8 +1,22 @@
 /** Four tiers, two thousand calls per second, and a database that slows down for ten seconds. */
 
-import { cut, faults, link, second, set, steady, toMessages, toNodes } from '#/author';
+import {
+  choice,
+  cut,
+  faults,
+  link,
+  param,
+  range,
+  second,
+  set,
+  slider,
+  steady,
+  toggle,
+  toMessages,
+  toNodes,
+} from '#/author';
 import { BACK_OFFS } from '../../policies/back-off';
-import { choice, inMs } from '../../policies/knobs';
+import { labelled } from '../../policies/knobs';
 import { ORDERS } from '../../policies/pool';
 import { cascade } from '../usual';
 
@@ -25,126 +39,61 @@ export default {
   pace: 1_000_000,
   faults: faults(toMessages, toNodes, 'set', 'invoke'),
   knobs: [
-    {
-      id: 'rate',
-      label: 'Calls per second',
-      bind: { param: 'callsPerSecond' },
-      kind: { unit: '', min: 0, max: 4000, step: 100 },
-      default: 2000,
-    },
-    {
-      id: 'timeout',
-      label: 'Database timeout',
+    slider('rate', 'Calls per second', param('callsPerSecond'), range(0, 4000, 100), { default: 2000 }),
+    slider('timeout', 'Database timeout', param('timeoutUs'), range(10, 500, 10, 'ms'), {
       help: 'Each tier further up waits 100 ms longer, and users a second.',
-      bind: { param: 'timeoutUs', scale: 1000 },
-      kind: inMs(10, 500, 10),
       default: 50,
-    },
-    {
-      id: 'retries',
-      label: 'Retries at each tier',
-      bind: { param: 'retries' },
-      kind: { unit: 'tries', min: 0, max: 4, step: 1 },
-      default: 2,
-    },
-    {
-      id: 'user-retries',
-      label: 'Retries of the users',
-      bind: { param: 'userRetries' },
-      kind: { unit: 'tries', min: 0, max: 4, step: 1 },
+    }),
+    slider('retries', 'Retries at each tier', param('retries'), range(0, 4, 1, 'tries'), { default: 2 }),
+    slider('user-retries', 'Retries of the users', param('userRetries'), range(0, 4, 1, 'tries'), {
       default: 0,
-    },
-    {
-      id: 'back-off',
-      label: 'Pause before a retry',
-      bind: { param: 'backOff' },
-      kind: choice(BACK_OFFS),
+    }),
+    choice('back-off', 'Pause before a retry', param('backOff'), {
+      of: labelled(BACK_OFFS),
+
       default: 'exponential',
-    },
-    {
-      id: 'budget',
-      label: 'Each tier: one retry in ten calls, no more',
+    }),
+    toggle('budget', 'Each tier: one retry in ten calls, no more', param('budget'), {
       help: 'A hundred may be saved up; a call whose retry is not in the budget has failed.',
-      bind: { param: 'budget' },
-      kind: 'switch',
       default: false,
-    },
-    {
-      id: 'breaker',
-      label: 'Each tier: a circuit breaker',
+    }),
+    toggle('breaker', 'Each tier: a circuit breaker', param('breaker'), {
       help: 'Opens when 50 of the last 100 tries failed; after a second it lets five probes through.',
-      bind: { param: 'breaker' },
-      kind: 'switch',
       default: false,
-    },
-    {
-      id: 'deadline',
-      label: 'Deadline of a call, 0 for none',
-      bind: { param: 'deadlineUs', scale: 1000 },
-      kind: inMs(0, 5000, 100),
+    }),
+    slider('deadline', 'Deadline of a call, 0 for none', param('deadlineUs'), range(0, 5000, 100, 'ms'), {
       default: 0,
       more: true,
-    },
-    {
-      id: 'travels',
-      label: 'Requests say how long their caller waits',
-      bind: { param: 'deadlineTravels' },
-      kind: 'switch',
+    }),
+    toggle('travels', 'Requests say how long their caller waits', param('deadlineTravels'), {
       default: false,
       more: true,
-    },
-    {
-      id: 'sheds',
-      label: 'Tiers reject late requests',
+    }),
+    toggle('sheds', 'Tiers reject late requests', param('shedsLate'), {
       help: 'They can only know that a request is late if it says how long its caller waits.',
-      bind: { param: 'shedsLate' },
-      kind: 'switch',
       default: false,
       more: true,
-    },
-    {
-      id: 'room',
-      label: 'Room in each queue',
-      bind: { param: 'room' },
-      kind: { unit: '', min: 0, max: 2000, step: 10 },
-      default: 500,
-      more: true,
-    },
-    {
-      id: 'order',
-      label: 'Queue order',
-      bind: { param: 'order' },
-      kind: choice(ORDERS),
+    }),
+    slider('room', 'Room in each queue', param('room'), range(0, 2000, 10), { default: 500, more: true }),
+    choice('order', 'Queue order', param('order'), {
+      of: labelled(ORDERS),
+
       default: 'first in, first out',
       more: true,
-    },
-    {
-      id: 'workers',
-      label: 'Workers of each tier but the last',
-      bind: { param: 'workers' },
-      kind: { unit: '', min: 10, max: 500, step: 10 },
+    }),
+    slider('workers', 'Workers of each tier but the last', param('workers'), range(10, 500, 10), {
       default: 240,
       more: true,
-    },
-    {
-      id: 'arrivals',
-      label: 'Calls come',
-      bind: { param: 'arrivals' },
-      kind: [
-        { value: 'open', label: 'at random, whatever happens' },
-        { value: 'closed', label: 'from a thousand users who wait and think' },
-      ],
+    }),
+    choice('arrivals', 'Calls come', param('arrivals'), {
+      of: { open: 'at random, whatever happens', closed: 'from a thousand users who wait and think' },
       default: 'open',
       more: true,
-    },
-    {
-      id: 'slowdown',
-      label: 'Database slowdown',
-      bind: { param: 'slowdown' },
-      kind: { unit: '×', min: 1, max: 10, step: 0.5 },
+    }),
+    slider('slowdown', 'Database slowdown', param('slowdown'), range(1, 10, 0.5, '×'), {
       default: 1,
       more: true,
-    },
+    }),
   ],
   actions: [
     { id: 'slow', label: 'Make the database 3× slower', command: set('slowdown', 3), primary: true },

@@ -1,6 +1,6 @@
 /** Ninety customers in 36 s, and a storm that strikes twice. Five habits decide how the shop comes through it. */
 
-import { link, second, steady } from '#/author';
+import { link, param, second, steady, toggle } from '#/author';
 import type { habits } from '../habits';
 import { storms } from '../params';
 import { stormScript, USUAL_US } from '../storms';
@@ -8,8 +8,8 @@ import { checkout } from '../usual';
 
 const usual = steady(USUAL_US);
 
-const habit = (id: string, param: keyof typeof habits, label: string, help: string) =>
-  ({ id, label, help, bind: { param }, kind: 'switch', default: false }) as const;
+const habit = (id: string, sets: keyof typeof habits, label: string, help: string) =>
+  toggle(id, label, param(sets), { help, default: false });
 
 export default {
   ...checkout,

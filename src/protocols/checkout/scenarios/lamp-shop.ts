@@ -1,6 +1,22 @@
 /** Four customers buy a lamp each. During the second order, the shop's server crashes between its two steps. */
 
-import { crash, lasting, link, ms, restart, second, steady, ways } from '#/author';
+import {
+  choice,
+  crash,
+  lasting,
+  lengthOf,
+  link,
+  loss,
+  ms,
+  param,
+  range,
+  restart,
+  second,
+  slider,
+  steady,
+  toggle,
+  ways,
+} from '#/author';
 import { checkout } from '../usual';
 
 const links = ways('shop', 'warehouse');
@@ -29,43 +45,24 @@ export default {
   press: ['crash'],
   until: { type: 'completed', nth: 4 },
   knobs: [
-    {
-      id: 'tells',
-      label: 'Tell warehouse',
+    choice('tells', 'Tell warehouse', param('tells'), {
+      of: { 'after saving': 'after saving', 'before saving': 'before saving', outbox: 'with outbox' },
       help: 'With an outbox, the shop saves the message together with the order, and sends it until the warehouse answers.',
-      bind: { param: 'tells' },
-      kind: [
-        { value: 'after saving', label: 'after saving' },
-        { value: 'before saving', label: 'before saving' },
-        { value: 'outbox', label: 'with outbox' },
-      ],
       default: 'after saving',
-    },
-    {
-      id: 'down',
-      label: 'Shop is down for',
+    }),
+    slider('down', 'Shop is down for', lengthOf('crash'), range(0, 4, 1, 's'), {
       help: 'How long the server is down after it has crashed during the second order. 0 s: it doesn’t crash.',
-      bind: { scripted: 'crash', moves: 'length', scale: 1_000_000 },
-      kind: { unit: 's', min: 0, max: 4, step: 1 },
       default: 1,
       more: true,
-    },
-    {
-      id: 'lost',
-      label: 'Messages lost',
+    }),
+    slider('lost', 'Messages lost', loss(links), range(0, 60, 10, '%'), {
       help: 'Between the shop and the warehouse.',
-      bind: { rule: 'loss', links, scale: 0.01 },
-      kind: { unit: '%', min: 0, max: 60, step: 10 },
       default: 0,
-    },
-    {
-      id: 'recognises',
-      label: 'Ignore repeats',
+    }),
+    toggle('recognises', 'Ignore repeats', param('recognises'), {
       help: 'The warehouse remembers order numbers, and ships nothing if the same order arrives again.',
-      bind: { param: 'recognises' },
-      kind: 'switch',
       default: false,
-    },
+    }),
   ],
   actions: [
     {

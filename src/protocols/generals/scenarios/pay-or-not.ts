@@ -1,6 +1,6 @@
 /** Three servers of a bank, and a fourth if you like. The one that gives the order tells them different things. */
 
-import { link, ms, second, steady } from '#/author';
+import { choice, link, ms, param, second, steady, toggle } from '#/author';
 import { generals } from '../usual';
 
 const near = steady(10 * ms);
@@ -32,58 +32,27 @@ export default {
   front: ['a-lies', 'c-lies', 'fourth', 'signed'],
   press: [],
   knobs: [
-    {
-      id: 'a-lies',
-      label: 'A lies to',
+    choice('a-lies', 'A lies to', param('commanderLies'), {
+      of: { nobody: 'nobody', C: 'C', D: 'D' },
       help: 'This server hears the opposite of what A has decided.',
-      bind: { param: 'commanderLies' },
-      kind: [
-        { value: 'nobody', label: 'nobody' },
-        { value: 'C', label: 'C' },
-        { value: 'D', label: 'D' },
-      ],
       default: 'C',
-    },
-    {
-      id: 'c-lies',
-      label: 'C lies to',
+    }),
+    choice('c-lies', 'C lies to', param('lieutenantLies'), {
+      of: { nobody: 'nobody', 'C to B': 'B', 'C to D': 'D' },
       help: 'C tells this server the opposite of what A said to C.',
-      bind: { param: 'lieutenantLies' },
-      kind: [
-        { value: 'nobody', label: 'nobody' },
-        { value: 'C to B', label: 'B' },
-        { value: 'C to D', label: 'D' },
-      ],
       default: 'nobody',
-    },
-    {
-      id: 'fourth',
-      label: 'Server D',
-      help: 'A fourth server takes part.',
-      bind: { param: 'fourth' },
-      kind: 'switch',
-      default: false,
-    },
-    {
-      id: 'signed',
-      label: 'Signatures',
+    }),
+    toggle('fourth', 'Server D', param('fourth'), { help: 'A fourth server takes part.', default: false }),
+    toggle('signed', 'Signatures', param('signed'), {
       help: 'A signs what it says, and nobody else can sign for A.',
-      bind: { param: 'signed' },
-      kind: 'switch',
       default: false,
-    },
-    {
-      id: 'in-doubt',
-      label: 'If the answers are a tie',
+    }),
+    choice('in-doubt', 'If the answers are a tie', param('inDoubt'), {
+      of: { 'do as told': 'do what A told it', 'don’t pay': 'don’t pay' },
       help: 'What a server does if as many say “pay” as “don’t pay”.',
-      bind: { param: 'inDoubt' },
-      kind: [
-        { value: 'do as told', label: 'do what A told it' },
-        { value: 'don’t pay', label: 'don’t pay' },
-      ],
       default: 'do as told',
       more: true,
-    },
+    }),
   ],
   actions: [],
   moments: { told: { label: 'everybody has an order', when: { type: 'delivered', kind: 'order', nth: 2 } } },

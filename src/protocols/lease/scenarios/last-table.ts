@@ -1,6 +1,19 @@
 /** Two guests, two servers, one table. The server in charge freezes, and a second one takes over. */
 
-import { lasting, link, ms, pause, second, steady } from '#/author';
+import {
+  choice,
+  lasting,
+  lengthOf,
+  link,
+  ms,
+  param,
+  pause,
+  range,
+  second,
+  slider,
+  steady,
+  toggle,
+} from '#/author';
 import { lease } from '../usual';
 
 const books = (id: string, at: number, node: string, value: string) =>
@@ -28,43 +41,28 @@ export default {
   front: ['lease', 'freeze', 'checks'],
   press: [],
   knobs: [
-    {
-      id: 'lease',
-      label: 'Lease',
+    slider('lease', 'Lease', param('leaseUs'), range(1, 10, 0.5, 's'), {
       help: 'How long a server may keep the lock.',
-      bind: { param: 'leaseUs', scale: 1_000_000 },
-      kind: { unit: 's', min: 1, max: 10, step: 0.5 },
       default: 3,
-    },
-    {
-      id: 'freeze',
-      label: 'A freezes for',
+    }),
+    slider('freeze', 'A freezes for', lengthOf('freeze'), range(0, 10, 0.5, 's'), {
       help: 'Server A freezes after it has read that the table is free.',
-      bind: { scripted: 'freeze', moves: 'length', scale: 1_000_000 },
-      kind: { unit: 's', min: 0, max: 10, step: 0.5 },
       default: 5,
-    },
-    {
-      id: 'checks',
-      label: 'Storage checks',
+    }),
+    choice('checks', 'Storage checks', param('checks'), {
+      of: {
+        nothing: 'nothing',
+        'all numbers': 'lock numbers',
+        'numbers of writes': 'lock numbers on writes',
+        'free table': 'if table is free',
+      },
       help: 'What the storage looks at before it accepts a request.',
-      bind: { param: 'checks' },
-      kind: [
-        { value: 'nothing', label: 'nothing' },
-        { value: 'all numbers', label: 'lock numbers' },
-        { value: 'numbers of writes', label: 'lock numbers on writes' },
-        { value: 'free table', label: 'if table is free' },
-      ],
       default: 'nothing',
-    },
-    {
-      id: 'looks',
-      label: 'Servers check their lease before they book',
-      bind: { param: 'looks' },
-      kind: 'switch',
+    }),
+    toggle('looks', 'Servers check their lease before they book', param('looks'), {
       default: false,
       more: true,
-    },
+    }),
   ],
   actions: [],
   moments: {

@@ -1,6 +1,6 @@
 /** Nora loads the menu, next door or from the other side of the world. */
 
-import { link, second, steady, ways } from '#/author';
+import { choice, link, param, range, second, slider, steady, ways } from '#/author';
 import { places } from '../places';
 import { menu } from '../usual';
 
@@ -22,38 +22,23 @@ export default {
   stop: { atUs: 30 * second },
   fold: false,
   knobs: [
-    {
-      id: 'distance',
-      label: 'Distance to the server',
-      bind: { latency: 'constant', links, scale: 5 },
-      kind: { unit: 'km', min: 0, max: 20_000, step: 10 },
-      default: 10,
-    },
-    {
-      id: 'dishes',
-      label: 'Dishes',
-      bind: { param: 'dishes' },
-      kind: { unit: '', min: 1, max: 30, step: 1 },
-      default: 12,
-    },
-    {
-      id: 'work',
-      label: 'Work per dish',
-      bind: { param: 'workUs', scale: 1000 },
-      kind: { unit: 'ms', min: 0, max: 50, step: 0.5 },
-      default: 5,
-    },
-    {
-      id: 'way',
-      label: 'The phone asks',
-      bind: { param: 'way' },
-      kind: [
-        { value: 'one by one', label: 'for one dish after another' },
-        { value: 'together', label: 'for all dishes at the same time' },
-        { value: 'in one request', label: 'in one request' },
-      ],
+    slider(
+      'distance',
+      'Distance to the server',
+      { latency: 'constant', links, scale: 5 },
+      range(0, 20_000, 10, 'km'),
+      { default: 10 },
+    ),
+    slider('dishes', 'Dishes', param('dishes'), range(1, 30, 1), { default: 12 }),
+    slider('work', 'Work per dish', param('workUs'), range(0, 50, 0.5, 'ms'), { default: 5 }),
+    choice('way', 'The phone asks', param('way'), {
+      of: {
+        'one by one': 'for one dish after another',
+        together: 'for all dishes at the same time',
+        'in one request': 'in one request',
+      },
       default: 'one by one',
-    },
+    }),
   ],
   front: ['distance', 'dishes', 'work', 'way'],
   actions: [

@@ -1,6 +1,6 @@
 /** Sam watches the oven on a tablet, over a link that carries just enough. */
 
-import { link, ms, second } from '#/author';
+import { link, ms, param, range, second, slider } from '#/author';
 import { news } from '../usual';
 
 const way = [{ from: 'camera', to: 'tablet' }] as const;
@@ -21,28 +21,18 @@ export default {
   stop: { atUs: 120 * second },
   fold: false,
   knobs: [
-    {
-      id: 'picture',
-      label: 'Picture',
-      bind: { param: 'pictureBytes', scale: 1000 },
-      kind: { unit: 'kB', min: 50, max: 300, step: 5 },
-      default: 120,
-    },
-    {
-      id: 'link',
-      label: 'Link',
-      bind: { bandwidth: 'bytes a second', queueLimit: 100, links: way, scale: 1000 },
-      kind: { unit: 'kB/s', min: 50, max: 500, step: 5 },
-      default: 125,
-    },
-    {
-      id: 'buffer',
-      label: 'Pictures in the buffer',
+    slider('picture', 'Picture', param('pictureBytes'), range(50, 300, 5, 'kB'), { default: 120 }),
+    slider(
+      'link',
+      'Link',
+      { bandwidth: 'bytes a second', queueLimit: 100, links: way },
+      range(50, 500, 5, 'kB/s'),
+      { default: 125 },
+    ),
+    slider('buffer', 'Pictures in the buffer', { queue: 'messages', links: way }, range(1, 100, 1), {
       help: 'How many pictures can wait for the link. If one more comes, it is dropped.',
-      bind: { queue: 'messages', links: way },
-      kind: { unit: '', min: 1, max: 100, step: 1 },
       default: 100,
-    },
+    }),
   ],
   front: ['picture', 'link', 'buffer'],
   actions: [{ id: 'sharper', label: 'Sharper pictures', turn: { picture: 150 } }],

@@ -1,6 +1,6 @@
 /** Nora’s phone asks again and again where her pizza is. */
 
-import { faults, link, ms, steady, toMessages } from '#/author';
+import { choice, faults, link, ms, param, range, slider, steady, toMessages } from '#/author';
 import { news } from '../usual';
 
 const report = (at: number, what: string) =>
@@ -28,32 +28,15 @@ export default {
   fold: false,
   faults: faults(toMessages, 'set', 'invoke'),
   knobs: [
-    {
-      id: 'ask-every',
-      label: 'Ask every',
-      bind: { param: 'askEveryUs', scale: 1_000_000 },
-      kind: { unit: 's', min: 1, max: 30, step: 1 },
-      default: 1,
-    },
-    {
-      id: 'answer',
-      label: 'Answer',
+    slider('ask-every', 'Ask every', param('askEveryUs'), range(1, 30, 1, 's'), { default: 1 }),
+    slider('answer', 'Answer', param('answerBytes'), range(1, 50, 1, 'kB'), {
       help: 'How much data each answer has. A change that is told without being asked for has 20 kB.',
-      bind: { param: 'answerBytes', scale: 1000 },
-      kind: { unit: 'kB', min: 1, max: 50, step: 1 },
       default: 20,
-    },
-    {
-      id: 'learns',
-      label: 'Nora’s phone',
-      bind: { param: 'learns' },
-      kind: [
-        { value: 'asks', label: 'asks' },
-        { value: 'is told', label: 'is told' },
-        { value: 'both', label: 'is told, and asks' },
-      ],
+    }),
+    choice('learns', 'Nora’s phone', param('learns'), {
+      of: { asks: 'asks', 'is told': 'is told', both: 'is told, and asks' },
       default: 'asks',
-    },
+    }),
   ],
   front: ['ask-every', 'answer', 'learns'],
   actions: [{ id: 'tell', label: 'Tell me instead', turn: { learns: 'is told' } }],

@@ -1,6 +1,6 @@
 /** A comment, written on a train. The server shows it, and its answer gets lost in a tunnel. */
 
-import { cut, invoke, lasting, link, ms, second, steady, ways } from '#/author';
+import { cut, invoke, lasting, lengthOf, link, ms, range, second, slider, steady, ways } from '#/author';
 import { comments } from '../usual';
 import { lost, memory, sends, timeout } from '../words';
 
@@ -25,14 +25,10 @@ export default {
   front: ['no-signal', 'after-timeout', 'memory'],
   press: ['again'],
   knobs: [
-    {
-      id: 'no-signal',
-      label: 'No signal for',
+    slider('no-signal', 'No signal for', lengthOf('tunnel'), range(0, 3, 0.5, 's'), {
       help: 'How long your phone can’t reach the server. It begins while the answer is on its way.',
-      bind: { scripted: 'tunnel', moves: 'length', scale: 1_000_000 },
-      kind: { unit: 's', min: 0, max: 3, step: 0.5 },
       default: 0.5,
-    },
+    }),
     {
       ...sends,
       id: 'after-timeout',

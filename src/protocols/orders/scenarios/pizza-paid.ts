@@ -1,6 +1,19 @@
 /** Nora pays for one pizza. The first receipt gets lost, so her phone asks again. */
 
-import { crash, invoke, link, ms, restart, second, steady } from '#/author';
+import {
+  choice,
+  crash,
+  invoke,
+  lengthOf,
+  link,
+  ms,
+  param,
+  range,
+  restart,
+  second,
+  slider,
+  steady,
+} from '#/author';
 import { payments } from '../usual';
 
 const receipts = [{ from: 'till', to: 'phone' }] as const;
@@ -42,36 +55,25 @@ export default {
   press: ['crash-after'],
   until: { type: 'completed' },
   knobs: [
-    {
-      id: 'saves-key',
-      label: 'Key is saved',
+    choice('saves-key', 'Key is saved', param('memory'), {
+      of: {
+        never: 'never',
+        'after the work': 'after charge',
+        'before the work': 'before charge',
+        'with the work': 'with charge',
+      },
       help: 'If the service knows the key of a request, it charges nothing and only sends the receipt again.',
-      bind: { param: 'memory' },
-      kind: [
-        { value: 'never', label: 'never' },
-        { value: 'after the work', label: 'after charge' },
-        { value: 'before the work', label: 'before charge' },
-        { value: 'with the work', label: 'with charge' },
-      ],
       default: 'never',
-    },
-    {
-      id: 'retries',
-      label: 'Retries',
+    }),
+    slider('retries', 'Retries', param('retries'), range(0, 3, 1, 'tries'), {
       help: 'How often the phone tries again if no receipt has come.',
-      bind: { param: 'retries' },
-      kind: { unit: 'tries', min: 0, max: 3, step: 1 },
       default: 2,
       more: true,
-    },
-    {
-      id: 'no-receipts',
-      label: 'No receipts for',
+    }),
+    slider('no-receipts', 'No receipts for', lengthOf('receipts-lost'), range(0, 1, 0.1, 's'), {
       help: 'How long all receipts get lost, from the start.',
-      bind: { scripted: 'receipts-lost', moves: 'length', scale: 1_000_000 },
-      kind: { unit: 's', min: 0, max: 1, step: 0.1 },
       default: 0.3,
-    },
+    }),
   ],
   actions: [
     crashes('crash-before', 'Crash before charge', 0),

@@ -1,6 +1,22 @@
 /** Two servers want the same seat for two people. Three others store whose it is. */
 
-import { crash, lasting, ms, restart, second, steady, ways } from '#/author';
+import {
+  choice,
+  crash,
+  lasting,
+  latency,
+  loss,
+  ms,
+  param,
+  range,
+  restart,
+  second,
+  slider,
+  startOf,
+  steady,
+  toggle,
+  ways,
+} from '#/author';
 import { paxos } from '../usual';
 
 const proposers = ['ann', 'bob'];
@@ -33,57 +49,33 @@ export default {
   press: [],
   until: { type: 'completed', op: 'bob-books' },
   knobs: [
-    {
-      id: 'asks',
-      label: 'Ask first',
+    choice('asks', 'Ask first', param('mutant'), {
+      of: { none: 'yes', 'writes-without-asking': 'no' },
       help: 'Without asking, a server sends its own name to be stored at once.',
-      bind: { param: 'mutant' },
-      kind: [
-        { value: 'none', label: 'yes' },
-        { value: 'writes-without-asking', label: 'no' },
-      ],
       default: 'none',
-    },
-    {
-      id: 'crashes',
-      label: 'Server crashes',
-      help: 'Ann’s server crashes after 260 ms, just before the storage servers’ answers arrive.',
-      bind: { scripted: 'crash', moves: 'length', scale: 60_000_000 },
-      kind: 'switch',
-      default: true,
-    },
-    {
-      id: 'bob-starts',
-      label: 'Bob starts after',
+    }),
+    toggle(
+      'crashes',
+      'Server crashes',
+      { scripted: 'crash', moves: 'length', scale: 60_000_000 },
+      {
+        help: 'Ann’s server crashes after 260 ms, just before the storage servers’ answers arrive.',
+        default: true,
+      },
+    ),
+    slider('bob-starts', 'Bob starts after', startOf('bob-books'), range(0, 500, 10, 'ms'), {
       help: 'How long after Ann’s server Bob’s server begins.',
-      bind: { scripted: 'bob-books', moves: 'start', scale: 1000 },
-      kind: { unit: 'ms', min: 0, max: 500, step: 10 },
       default: 400,
-    },
-    {
-      id: 'wait',
-      label: 'Random wait',
+    }),
+    slider('wait', 'Random wait', param('waitUs'), range(0, 500, 50, 'ms'), {
       help: 'A server that is refused waits for a random time, at most this long, before it tries again.',
-      bind: { param: 'waitUs', scale: 1000 },
-      kind: { unit: 'ms', min: 0, max: 500, step: 50 },
       default: 0,
-    },
-    {
-      id: 'latency',
-      label: 'Network delay',
-      bind: { latency: 'constant', links: everywhere, scale: 1000 },
-      kind: { unit: 'ms', min: 5, max: 200, step: 5 },
+    }),
+    slider('latency', 'Network delay', latency(everywhere), range(5, 200, 5, 'ms'), {
       default: 50,
       more: true,
-    },
-    {
-      id: 'loss',
-      label: 'Messages lost',
-      bind: { rule: 'loss', links: everywhere, scale: 0.01 },
-      kind: { unit: '%', min: 0, max: 100, step: 5 },
-      default: 0,
-      more: true,
-    },
+    }),
+    slider('loss', 'Messages lost', loss(everywhere), range(0, 100, 5, '%'), { default: 0, more: true }),
   ],
   actions: [
     { id: 'crash', label: 'Crash Bob’s server', command: crash('bob') },

@@ -1,6 +1,6 @@
 /** Three colleagues, one question and one answer. The answer overtakes the question, and a table is deleted. */
 
-import { link, ms, second } from '#/author';
+import { choice, latency, link, ms, param, range, second, slider } from '#/author';
 import { posts } from '../usual';
 
 const says = (id: string, at: number, node: string, value: string) =>
@@ -36,33 +36,19 @@ export default {
   front: ['ann-to-cem', 'reply', 'hold'],
   press: [],
   knobs: [
-    {
-      id: 'ann-to-cem',
-      label: 'Ann to Cem',
+    slider('ann-to-cem', 'Ann to Cem', latency([{ from: 'Ann', to: 'Cem' }]), range(0.1, 8, 0.1, 's'), {
       help: 'How long Ann’s messages to Cem take. All other messages take 0.1 s.',
-      bind: { latency: 'constant', links: [{ from: 'Ann', to: 'Cem' }], scale: 1_000_000 },
-      kind: { unit: 's', min: 0.1, max: 8, step: 0.1 },
       default: 5,
-    },
-    {
-      id: 'reply',
-      label: 'Bob answers after',
+    }),
+    slider('reply', 'Bob answers after', param('replyUs'), range(0.5, 5, 0.1, 's'), {
       help: 'How long after he has seen Ann’s question.',
-      bind: { param: 'replyUs', scale: 1_000_000 },
-      kind: { unit: 's', min: 0.5, max: 5, step: 0.1 },
       default: 2,
-    },
-    {
-      id: 'hold',
-      label: 'Replies shown',
+    }),
+    choice('hold', 'Replies shown', param('order'), {
+      of: { 'as it arrives': 'At once', 'causes first': 'After question' },
       help: 'Whether a reply waits until its question is on the same screen.',
-      bind: { param: 'order' },
-      kind: [
-        { value: 'as it arrives', label: 'At once' },
-        { value: 'causes first', label: 'After question' },
-      ],
       default: 'as it arrives',
-    },
+    }),
   ],
   actions: [],
   kinds: { post: { short: 'MSG', shape: 'square', words: 'message' } },

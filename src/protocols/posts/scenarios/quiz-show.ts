@@ -1,6 +1,6 @@
 /** Two players press their buzzers, each in another city. Who was first? */
 
-import { cut, link, mend, ms, second, steady, ways } from '#/author';
+import { choice, cut, latency, link, mend, ms, param, range, second, slider, steady, ways } from '#/author';
 import { posts } from '../usual';
 
 export default {
@@ -23,34 +23,22 @@ export default {
   front: ['gap', 'latency', 'order'],
   press: [],
   knobs: [
-    {
-      id: 'gap',
-      label: 'Ben buzzes after',
-      help: 'How long after Ann Ben presses his buzzer.',
-      bind: { scripted: 'ben-buzzes', moves: 'start', scale: 1000, fromUs: 10 * ms },
-      kind: { unit: 'ms', min: 0, max: 100, step: 5 },
-      default: 10,
-    },
-    {
-      id: 'latency',
-      label: 'Message delay',
+    slider(
+      'gap',
+      'Ben buzzes after',
+      { scripted: 'ben-buzzes', moves: 'start', fromUs: 10 * ms },
+      range(0, 100, 5, 'ms'),
+      { help: 'How long after Ann Ben presses his buzzer.', default: 10 },
+    ),
+    slider('latency', 'Message delay', latency(ways('Oslo', 'Lisbon')), range(5, 200, 5, 'ms'), {
       help: 'How long a message between Oslo and Lisbon takes.',
-      bind: { latency: 'constant', links: ways('Oslo', 'Lisbon'), scale: 1000 },
-      kind: { unit: 'ms', min: 5, max: 200, step: 5 },
       default: 30,
-    },
-    {
-      id: 'order',
-      label: 'Order set by',
+    }),
+    choice('order', 'Order set by', param('order'), {
+      of: { 'as it arrives': 'Nobody', 'by the first': 'Oslo', 'by the last': 'Lisbon' },
       help: 'Which server gives every buzz its number. All screens follow these numbers.',
-      bind: { param: 'order' },
-      kind: [
-        { value: 'as it arrives', label: 'Nobody' },
-        { value: 'by the first', label: 'Oslo' },
-        { value: 'by the last', label: 'Lisbon' },
-      ],
       default: 'as it arrives',
-    },
+    }),
   ],
   actions: [
     { id: 'cut', label: 'Cut the link', command: cut(ways('Oslo', 'Lisbon')), undo: 'mend' },

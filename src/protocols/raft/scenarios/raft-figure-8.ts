@@ -8,7 +8,7 @@
  * asks what S2 has, so S2 must not hear from it at all.
  */
 
-import { crash, cut, mend, ms, restart, second } from '#/author';
+import { choice, crash, cut, mend, ms, param, restart, second } from '#/author';
 import { border, diskOf, linksOf } from '../place';
 import { raft } from '../usual';
 
@@ -72,16 +72,13 @@ export default {
   stop: { atUs: 2 * second },
   pace: 60_000,
   knobs: [
-    {
-      id: 'mutant',
-      label: 'An entry is committed',
-      bind: { param: 'mutant' },
-      kind: [
-        { value: 'none', label: 'only together with an entry from the leader’s current term (Raft)' },
-        { value: 'counts-old-terms', label: 'as soon as a majority has it' },
-      ],
+    choice('mutant', 'An entry is committed', param('mutant'), {
+      of: {
+        none: 'only together with an entry from the leader’s current term (Raft)',
+        'counts-old-terms': 'as soon as a majority has it',
+      },
       default: 'none',
-    },
+    }),
   ],
   actions: [],
   moments: {

@@ -3,7 +3,7 @@
  * leads. Its lease runs out before the others elect somebody, unless its clock is much slower than theirs.
  */
 
-import { cut, invoke, mend, ms } from '#/author';
+import { cut, invoke, mend, ms, param, range, slider } from '#/author';
 import { border, knobs, linksOf } from '../place';
 import { raft } from '../usual';
 
@@ -45,21 +45,17 @@ export default {
   stop: { atUs: 2500 * ms },
   pace: 60_000,
   knobs: [
-    {
-      id: 'drift',
-      label: 'S1’s clock gains or loses',
-      help: 'Of a million seconds it shows so many too many, or too few. The lease allows for 1 %, which is 10,000.',
-      bind: { clock: 'drift', node: 'S1' },
-      kind: { unit: 'ppm', min: -500_000, max: 500_000, step: 10_000 },
-      default: 0,
-    },
-    {
-      id: 'bound',
-      label: 'The lease allows for',
-      bind: { param: 'driftBoundPercent' },
-      kind: { unit: '%', min: 0, max: 50, step: 1 },
-      default: 1,
-    },
+    slider(
+      'drift',
+      'S1’s clock gains or loses',
+      { clock: 'drift', node: 'S1' },
+      range(-500_000, 500_000, 10_000, 'ppm'),
+      {
+        help: 'Of a million seconds it shows so many too many, or too few. The lease allows for 1 %, which is 10,000.',
+        default: 0,
+      },
+    ),
+    slider('bound', 'The lease allows for', param('driftBoundPercent'), range(0, 50, 1, '%'), { default: 1 }),
     { ...knobs.reads, default: 'lease', more: false },
     { ...knobs.electionMin, default: 300, more: true },
     { ...knobs.electionMax, default: 400, more: true },

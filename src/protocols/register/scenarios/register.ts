@@ -1,6 +1,6 @@
 /** A register on three replicas, a client at either end, and the policy as a knob: for the sandbox. */
 
-import { crash, cut, invoke, mend, ms, restart, second } from '#/author';
+import { crash, cut, invoke, mend, ms, param, restart, second, toggle } from '#/author';
 import { border, knobs, place } from '../place';
 
 /** Ten writes, one a second, by turns. Whoever does not write reads at once, and both read when it should be known. */
@@ -28,25 +28,17 @@ export default {
   pace: 200_000,
   knobs: [
     knobs.policy,
-    {
-      id: 'follower-reads',
-      label: 'Followers answer reads',
+    toggle('follower-reads', 'Followers answer reads', param('followerReads'), {
       help: 'Under a leader: a follower answers a read from its own copy, which may be behind.',
-      bind: { param: 'followerReads' },
-      kind: 'switch',
       default: true,
-    },
+    }),
     knobs.latency,
     knobs.loss,
-    {
-      id: 'write-back',
-      label: 'Reads write back',
+    toggle('write-back', 'Reads write back', param('writeBack'), {
       help: 'Under a majority: a read makes sure that a majority holds what it found, before it answers.',
-      bind: { param: 'writeBack' },
-      kind: 'switch',
       default: true,
       more: true,
-    },
+    }),
     knobs.merge,
     knobs.timeout,
   ],

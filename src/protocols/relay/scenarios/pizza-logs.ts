@@ -1,6 +1,19 @@
 /** A pizza shop’s three servers, a door and four logs. Which line comes first? */
 
-import { invoke, link, ms, second, steady, ways } from '#/author';
+import {
+  choice,
+  clockOf,
+  invoke,
+  latency,
+  link,
+  ms,
+  param,
+  range,
+  second,
+  slider,
+  steady,
+  ways,
+} from '#/author';
 import { relay } from '../usual';
 
 const says = (id: string, at: number, node: string, f: string, value: string) =>
@@ -40,37 +53,22 @@ export default {
   press: ['unlock'],
   until: { type: 'persisted', node: 'door' },
   knobs: [
-    {
-      id: 'payment-clock',
-      label: 'Payment’s clock',
+    slider('payment-clock', 'Payment’s clock', clockOf('payment'), range(-500, 500, 10, 'ms'), {
       help: 'How far it is off. Below zero it is slow, above zero it is fast.',
-      bind: { clock: 'offset', node: 'payment', scale: 1000 },
-      kind: { unit: 'ms', min: -500, max: 500, step: 10 },
       default: -200,
-    },
-    {
-      id: 'latency',
-      label: 'Message delay',
-      help: 'How long every message takes.',
-      bind: {
-        latency: 'constant',
-        links: [...ways('shop', 'payment'), ...ways('payment', 'kitchen'), ...ways('kitchen', 'door')],
-        scale: 1000,
-      },
-      kind: { unit: 'ms', min: 10, max: 200, step: 10 },
-      default: 40,
-    },
-    {
-      id: 'sort',
-      label: 'Sort by',
+    }),
+    slider(
+      'latency',
+      'Message delay',
+      latency([...ways('shop', 'payment'), ...ways('payment', 'kitchen'), ...ways('kitchen', 'door')]),
+      range(10, 200, 10, 'ms'),
+      { help: 'How long every message takes.', default: 40 },
+    ),
+    choice('sort', 'Sort by', param('sort'), {
+      of: { clock: 'Clock', number: 'Number' },
       help: 'Which stamp puts the lines of the merged log in order. Equal stamps: Shop, Payment, Kitchen, Door.',
-      bind: { param: 'sort' },
-      kind: [
-        { value: 'clock', label: 'Clock' },
-        { value: 'number', label: 'Number' },
-      ],
       default: 'clock',
-    },
+    }),
   ],
   actions: [
     {

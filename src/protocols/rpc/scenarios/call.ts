@@ -1,11 +1,28 @@
 /** A browser and a payment service, for the sandbox and for framing: every fault, no lesson around it. */
 
-import { crash, cut, faults, invoke, link, mend, ms, restart, second, toMessages, toNodes } from '#/author';
+import {
+  crash,
+  cut,
+  duplicates,
+  faults,
+  invoke,
+  link,
+  loss,
+  mend,
+  ms,
+  param,
+  range,
+  restart,
+  second,
+  slider,
+  toMessages,
+  toNodes,
+} from '#/author';
 import { rpc } from '../usual';
 
 const request = { from: 'browser', to: 'payment' };
 const reply = { from: 'payment', to: 'browser' };
-const percent = { unit: '%', min: 0, max: 100, step: 5 };
+const percent = range(0, 100, 5, '%');
 
 export default {
   ...rpc,
@@ -25,50 +42,24 @@ export default {
   pace: 80_000,
   faults: faults(toMessages, toNodes, 'disarm', 'clock', 'set', 'invoke'),
   knobs: [
-    {
-      id: 'latency',
-      label: 'Latency, each way',
-      bind: { latency: 'uniform', links: [request, reply], scale: 1000 },
-      kind: { unit: 'ms', min: 2, max: 400, step: 2 },
-      default: 40,
-    },
-    {
-      id: 'timeout',
-      label: 'Browser timeout',
-      bind: { param: 'timeoutUs', scale: 1000 },
-      kind: { unit: 'ms', min: 20, max: 1000, step: 10 },
-      default: 200,
-    },
-    {
-      id: 'loss',
-      label: 'Messages lost',
-      bind: { rule: 'loss', links: [request, reply], scale: 0.01 },
-      kind: percent,
-      default: 0,
-    },
-    {
-      id: 'retries',
-      label: 'Retries after a timeout',
-      bind: { param: 'retries' },
-      kind: { unit: 'tries', min: 0, max: 3, step: 1 },
-      default: 1,
-    },
-    {
-      id: 'work',
-      label: 'Work before an answer',
-      bind: { param: 'workUs', scale: 1000 },
-      kind: { unit: 'ms', min: 0, max: 500, step: 10 },
+    slider(
+      'latency',
+      'Latency, each way',
+      { latency: 'uniform', links: [request, reply] },
+      range(2, 400, 2, 'ms'),
+      { default: 40 },
+    ),
+    slider('timeout', 'Browser timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 }),
+    slider('loss', 'Messages lost', loss([request, reply]), percent, { default: 0 }),
+    slider('retries', 'Retries after a timeout', param('retries'), range(0, 3, 1, 'tries'), { default: 1 }),
+    slider('work', 'Work before an answer', param('workUs'), range(0, 500, 10, 'ms'), {
       default: 0,
       more: true,
-    },
-    {
-      id: 'duplication',
-      label: 'Messages duplicated',
-      bind: { rule: 'duplicate', links: [request, reply], scale: 0.01 },
-      kind: percent,
+    }),
+    slider('duplication', 'Messages duplicated', duplicates([request, reply]), percent, {
       default: 0,
       more: true,
-    },
+    }),
   ],
   actions: [
     { id: 'charge', label: 'Charge 10 again', command: invoke('browser', 'charge', 10), primary: true },

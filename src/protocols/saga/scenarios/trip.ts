@@ -1,6 +1,6 @@
 /** Nora books a trip: a flight at one company, and a hotel at another. The hotel is full. */
 
-import { crash, link, ms, restart, second, steady } from '#/author';
+import { crash, lengthOf, link, ms, param, range, restart, second, slider, steady, toggle } from '#/author';
 import { saga } from '../usual';
 
 const request = { from: 'site', to: 'flight', kind: 'transaction', nth: 1 } as const;
@@ -32,56 +32,29 @@ export default {
   front: ['late', 'fails', 'remembers'],
   press: ['crash'],
   knobs: [
-    {
-      id: 'late',
-      label: 'Request delayed',
+    slider('late', 'Request delayed', lengthOf('late'), range(0, 3, 0.5, 's'), {
       help: 'How long the request for the flight is stuck in the network.',
-      bind: { scripted: 'late', moves: 'length', scale: 1_000_000 },
-      kind: { unit: 's', min: 0, max: 3, step: 0.5 },
       default: 0,
-    },
-    {
-      id: 'fails',
-      label: 'Undo on failure',
+    }),
+    toggle('fails', 'Undo on failure', param('compensates'), {
       help: 'If a step fails, the site cancels the steps before it.',
-      bind: { param: 'compensates' },
-      kind: 'switch',
       default: true,
-    },
-    {
-      id: 'remembers',
-      label: 'Save undos',
+    }),
+    toggle('remembers', 'Save undos', param('remembersCompensations'), {
       help: 'The airline and the hotel write down which trips were cancelled, and ignore late requests for them.',
-      bind: { param: 'remembersCompensations' },
-      kind: 'switch',
       default: true,
-    },
-    {
-      id: 'hotel-full',
-      label: 'Hotel is full',
-      bind: { param: 'lastRefuses' },
-      kind: 'switch',
-      default: true,
-      more: true,
-    },
-    {
-      id: 'log',
-      label: 'Site keeps a log',
+    }),
+    toggle('hotel-full', 'Hotel is full', param('lastRefuses'), { default: true, more: true }),
+    toggle('log', 'Site keeps a log', param('keepsLog'), {
       help: 'Which trips have begun, and which have ended. After a crash, the site cancels those that have not ended.',
-      bind: { param: 'keepsLog' },
-      kind: 'switch',
       default: true,
       more: true,
-    },
-    {
-      id: 'waits',
-      label: 'Site waits',
+    }),
+    slider('waits', 'Site waits', param('patienceUs'), range(0.2, 3, 0.2, 's'), {
       help: 'How long it waits for an answer before it cancels the trip.',
-      bind: { param: 'patienceUs', scale: 1_000_000 },
-      kind: { unit: 's', min: 0.2, max: 3, step: 0.2 },
       default: 1,
       more: true,
-    },
+    }),
   ],
   actions: [
     {

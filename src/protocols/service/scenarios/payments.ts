@@ -1,11 +1,23 @@
 /** A shop whose payment service is down for a while, and a circuit breaker that can stop the calls to it. */
 
-import { crash, lasting, link, ms, restart, second, steady } from '#/author';
-import { inMs } from '../../policies/knobs';
+import {
+  crash,
+  lasting,
+  lengthOf,
+  link,
+  loss,
+  ms,
+  param,
+  range,
+  restart,
+  second,
+  slider,
+  steady,
+  toggle,
+} from '#/author';
 import { service } from '../usual';
 
 const requests = [{ from: 'shop', to: 'payments' }] as const;
-const seconds = (min: number, max: number, step: number) => ({ unit: 's', min, max, step }) as const;
 
 export default {
   ...service,
@@ -27,63 +39,30 @@ export default {
   stop: { atUs: 14 * second },
   pace: 1_200_000,
   knobs: [
-    {
-      id: 'breaker',
-      label: 'Circuit breaker',
+    toggle('breaker', 'Circuit breaker', param('breaker'), {
       help: 'It stops the calls to a service that keeps failing.',
-      bind: { param: 'breaker' },
-      kind: 'switch',
       default: false,
-    },
-    {
-      id: 'down',
-      label: 'Payments down',
+    }),
+    slider('down', 'Payments down', lengthOf('outage'), range(0, 8, 0.5, 's'), {
       help: 'How long the payment service is down, from 3 s on.',
-      bind: { scripted: 'outage', moves: 'length', scale: 1_000_000 },
-      kind: seconds(0, 8, 0.5),
       default: 5,
       more: true,
-    },
-    {
-      id: 'lost',
-      label: 'Requests lost',
-      bind: { rule: 'loss', links: requests, scale: 0.01 },
-      kind: { unit: '%', min: 0, max: 80, step: 5 },
-      default: 0,
-    },
-    {
-      id: 'failures',
-      label: 'Failures to open',
+    }),
+    slider('lost', 'Requests lost', loss(requests), range(0, 80, 5, '%'), { default: 0 }),
+    slider('failures', 'Failures to open', param('breakerFailures'), range(2, 10, 1), {
       help: 'How many of the last 10 calls must fail before the breaker opens.',
-      bind: { param: 'breakerFailures' },
-      kind: { unit: '', min: 2, max: 10, step: 1 },
       default: 5,
-    },
-    {
-      id: 'open',
-      label: 'Stays open',
+    }),
+    slider('open', 'Stays open', param('breakerOpenUs'), range(0.5, 5, 0.5, 's'), {
       help: 'How long the breaker waits before it lets a call through again.',
-      bind: { param: 'breakerOpenUs', scale: 1_000_000 },
-      kind: seconds(0.5, 5, 0.5),
       default: 1,
       more: true,
-    },
-    {
-      id: 'slowdown',
-      label: 'Payments slower',
-      bind: { param: 'slowdown' },
-      kind: { unit: '×', min: 1, max: 10, step: 1 },
+    }),
+    slider('slowdown', 'Payments slower', param('slowdown'), range(1, 10, 1, '×'), {
       default: 1,
       more: true,
-    },
-    {
-      id: 'timeout',
-      label: 'Timeout',
-      bind: { param: 'timeoutUs', scale: 1000 },
-      kind: inMs(50, 2000, 50),
-      default: 500,
-      more: true,
-    },
+    }),
+    slider('timeout', 'Timeout', param('timeoutUs'), range(50, 2000, 50, 'ms'), { default: 500, more: true }),
   ],
   front: ['breaker', 'lost', 'failures'],
   press: ['crash'],

@@ -1,8 +1,22 @@
 /** A client, and a service that copes until it slows down: a queue to watch fill, and retries to watch feed it. */
 
-import { crash, invoke, link, ms, restart, second, set, steady } from '#/author';
+import {
+  choice,
+  crash,
+  invoke,
+  link,
+  ms,
+  param,
+  range,
+  restart,
+  second,
+  set,
+  slider,
+  steady,
+  toggle,
+} from '#/author';
 import { BACK_OFFS } from '../../policies/back-off';
-import { choice, inMs } from '../../policies/knobs';
+import { labelled } from '../../policies/knobs';
 import { ORDERS } from '../../policies/pool';
 import { SHAPES } from '../load';
 import { service } from '../usual';
@@ -26,127 +40,59 @@ export default {
   stop: { atUs: 15 * second },
   pace: 500_000,
   knobs: [
-    {
-      id: 'rate',
-      label: 'Calls per second',
-      bind: { param: 'callsPerSecond' },
-      kind: { unit: '', min: 0, max: 60, step: 1 },
-      default: 15,
-    },
-    {
-      id: 'workers',
-      label: 'Workers',
-      bind: { param: 'workers' },
-      kind: { unit: '', min: 1, max: 8, step: 1 },
-      default: 2,
-    },
-    {
-      id: 'room',
-      label: 'Room in the queue',
-      bind: { param: 'room' },
-      kind: { unit: '', min: 0, max: 100, step: 1 },
-      default: 20,
-    },
-    {
-      id: 'timeout',
-      label: 'Client timeout',
-      bind: { param: 'timeoutUs', scale: 1000 },
-      kind: inMs(50, 2000, 50),
-      default: 400,
-    },
-    {
-      id: 'retries',
-      label: 'Retries',
-      bind: { param: 'retries' },
-      kind: { unit: 'tries', min: 0, max: 5, step: 1 },
-      default: 2,
-    },
-    {
-      id: 'back-off',
-      label: 'Pause before a retry',
-      bind: { param: 'backOff' },
-      kind: choice(BACK_OFFS),
+    slider('rate', 'Calls per second', param('callsPerSecond'), range(0, 60, 1), { default: 15 }),
+    slider('workers', 'Workers', param('workers'), range(1, 8, 1), { default: 2 }),
+    slider('room', 'Room in the queue', param('room'), range(0, 100, 1), { default: 20 }),
+    slider('timeout', 'Client timeout', param('timeoutUs'), range(50, 2000, 50, 'ms'), { default: 400 }),
+    slider('retries', 'Retries', param('retries'), range(0, 5, 1, 'tries'), { default: 2 }),
+    choice('back-off', 'Pause before a retry', param('backOff'), {
+      of: labelled(BACK_OFFS),
+
       default: 'full jitter',
-    },
-    {
-      id: 'budget',
-      label: 'One retry in ten calls, no more',
+    }),
+    toggle('budget', 'One retry in ten calls, no more', param('budget'), {
       help: 'Ten may be saved up; a call whose retry is not in the budget is given up.',
-      bind: { param: 'budget' },
-      kind: 'switch',
       default: false,
-    },
-    {
-      id: 'breaker',
-      label: 'Circuit breaker',
+    }),
+    toggle('breaker', 'Circuit breaker', param('breaker'), {
       help: 'Opens when 10 of the last 20 tries failed; after a second it lets two probes through.',
-      bind: { param: 'breaker' },
-      kind: 'switch',
       default: false,
-    },
-    {
-      id: 'deadline',
-      label: 'Deadline of a call, 0 for none',
-      bind: { param: 'deadlineUs', scale: 1000 },
-      kind: inMs(0, 2000, 100),
+    }),
+    slider('deadline', 'Deadline of a call, 0 for none', param('deadlineUs'), range(0, 2000, 100, 'ms'), {
       default: 0,
       more: true,
-    },
-    {
-      id: 'sheds',
-      label: 'Reject requests past their deadline',
-      bind: { param: 'shedsLate' },
-      kind: 'switch',
+    }),
+    toggle('sheds', 'Reject requests past their deadline', param('shedsLate'), {
       default: false,
       more: true,
-    },
-    {
-      id: 'order',
-      label: 'Order of the queue',
-      bind: { param: 'order' },
-      kind: choice(ORDERS),
+    }),
+    choice('order', 'Order of the queue', param('order'), {
+      of: labelled(ORDERS),
+
       default: 'first in, first out',
       more: true,
-    },
-    {
-      id: 'heavy',
-      label: 'Calls for heavy work',
+    }),
+    slider('heavy', 'Calls for heavy work', param('heavyPercent'), range(0, 50, 1, '%'), {
       help: 'It takes ten times as long.',
-      bind: { param: 'heavyPercent' },
-      kind: { unit: '%', min: 0, max: 50, step: 1 },
       default: 0,
       more: true,
-    },
-    {
-      id: 'layout',
-      label: 'Whose the workers are',
-      bind: { param: 'layout' },
-      kind: [
-        { value: 'shared', label: 'shared by all work' },
-        { value: 'split', label: 'split: one for heavy work' },
-      ],
+    }),
+    choice('layout', 'Whose the workers are', param('layout'), {
+      of: { shared: 'shared by all work', split: 'split: one for heavy work' },
       default: 'shared',
       more: true,
-    },
-    {
-      id: 'arrivals',
-      label: 'Calls come',
-      bind: { param: 'arrivals' },
-      kind: [
-        { value: 'open', label: 'at random, whatever happens' },
-        { value: 'closed', label: 'from users who wait and think' },
-      ],
+    }),
+    choice('arrivals', 'Calls come', param('arrivals'), {
+      of: { open: 'at random, whatever happens', closed: 'from users who wait and think' },
       default: 'open',
       more: true,
-    },
-    {
-      id: 'shape',
-      label: 'How long work takes',
-      bind: { param: 'workShape' },
-      kind: choice(SHAPES),
+    }),
+    choice('shape', 'How long work takes', param('workShape'), {
+      of: labelled(SHAPES),
+
       default: 'exponential',
       more: true,
-    },
+    }),
   ],
   actions: [
     { id: 'slow', label: 'Make the service 3× slower', command: set('slowdown', 3), primary: true },

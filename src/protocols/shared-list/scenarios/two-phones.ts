@@ -1,6 +1,20 @@
 /** Kim and Sam share a shopping list on two phones. Both phones are offline while they change it. */
 
-import { cut, lasting, link, ms, second, steady, ways } from '#/author';
+import {
+  choice,
+  cut,
+  lasting,
+  lengthOf,
+  link,
+  ms,
+  param,
+  range,
+  second,
+  slider,
+  startOf,
+  steady,
+  ways,
+} from '#/author';
 import { first } from '../payload';
 import { sharedList } from '../usual';
 
@@ -34,34 +48,23 @@ export default {
   front: ['offline', 'sam', 'merge'],
   press: [],
   knobs: [
-    {
-      id: 'offline',
-      label: 'Offline for',
+    slider('offline', 'Offline for', lengthOf('offline'), range(0, 6, 0.5, 's'), {
       help: 'How long the phones have no connection, from 0.5 s on.',
-      bind: { scripted: 'offline', moves: 'length', scale: 1_000_000 },
-      kind: { unit: 's', min: 0, max: 6, step: 0.5 },
       default: 2,
-    },
-    {
-      id: 'sam',
-      label: 'Sam adds at',
+    }),
+    slider('sam', 'Sam adds at', startOf('sam-adds'), range(0.6, 5, 0.2, 's'), {
       help: 'When Sam adds ham. Kim deletes the cheese at 1 s.',
-      bind: { scripted: 'sam-adds', moves: 'start', scale: 1_000_000 },
-      kind: { unit: 's', min: 0.6, max: 5, step: 0.2 },
       default: 2,
-    },
-    {
-      id: 'merge',
-      label: 'Phones keep',
+    }),
+    choice('merge', 'Phones keep', param('merge'), {
+      of: {
+        'last writer wins': 'latest list',
+        'grow-only set': 'both lists',
+        'observed-remove set': 'all changes',
+      },
       help: 'If the lists differ: the latest list, every item of both lists, or all changes.',
-      bind: { param: 'merge' },
-      kind: [
-        { value: 'last writer wins', label: 'latest list' },
-        { value: 'grow-only set', label: 'both lists' },
-        { value: 'observed-remove set', label: 'all changes' },
-      ],
       default: 'observed-remove set',
-    },
+    }),
   ],
   actions: [
     press('sam-cheese', 'Sam adds cheese', 'sam', edit('add', 'cheese')),

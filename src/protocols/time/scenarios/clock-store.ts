@@ -1,6 +1,19 @@
 /** A store in which the last writer wins by the wall clock, and a clock that is wrong: an acknowledged write is lost. */
 
-import { invoke, link, ms, second, steady, ways } from '#/author';
+import {
+  choice,
+  invoke,
+  latency,
+  link,
+  ms,
+  param,
+  range,
+  second,
+  slider,
+  steady,
+  toggle,
+  ways,
+} from '#/author';
 import { clockStore } from '../usual';
 
 const write = (value: number) => ({ f: 'write', value });
@@ -39,51 +52,22 @@ export default {
   stop: { atUs: 20 * second },
   pace: 100_000,
   knobs: [
-    {
-      id: 'stamps',
-      label: 'Writes are stamped by',
-      bind: { param: 'stamps' },
-      kind: [
-        { value: 'wall clock', label: 'the wall clock' },
-        { value: 'hybrid', label: 'a hybrid logical clock' },
-      ],
+    choice('stamps', 'Writes are stamped by', param('stamps'), {
+      of: { 'wall clock': 'the wall clock', hybrid: 'a hybrid logical clock' },
       default: 'wall clock',
-    },
-    {
-      id: 'discipline',
-      label: 'Clock sync',
-      bind: { param: 'discipline' },
-      kind: [
-        { value: 'off', label: 'off' },
-        { value: 'watch', label: 'measure only' },
-        { value: 'step', label: 'step' },
-        { value: 'slew', label: 'slew' },
-        { value: 'ntpd', label: 'step or slew' },
-      ],
+    }),
+    choice('discipline', 'Clock sync', param('discipline'), {
+      of: { off: 'off', watch: 'measure only', step: 'step', slew: 'slew', ntpd: 'step or slew' },
       default: 'off',
-    },
-    {
-      id: 'latency',
-      label: 'Between the replicas',
-      bind: { latency: 'constant', links: ways('A', 'B'), scale: 1000 },
-      kind: { unit: 'ms', min: 0, max: 1000, step: 10 },
+    }),
+    slider('latency', 'Between the replicas', latency(ways('A', 'B')), range(0, 1000, 10, 'ms'), {
       default: 40,
-    },
-    {
-      id: 'roam',
-      label: 'Each call goes to the next replica',
-      bind: { param: 'roam' },
-      kind: 'switch',
-      default: true,
-    },
-    {
-      id: 'slew',
-      label: 'Slew rate',
-      bind: { param: 'slewPpm' },
-      kind: { unit: 'ppm', min: 500, max: 100_000, step: 500 },
+    }),
+    toggle('roam', 'Each call goes to the next replica', param('roam'), { default: true }),
+    slider('slew', 'Slew rate', param('slewPpm'), range(500, 100_000, 500, 'ppm'), {
       default: 500,
       more: true,
-    },
+    }),
   ],
   actions: [
     {

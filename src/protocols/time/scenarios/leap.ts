@@ -3,7 +3,7 @@
  * does; the other smears it, which is a slew of one second over a stated time.
  */
 
-import { link, ms, second, steady } from '#/author';
+import { link, ms, param, range, second, slider, steady } from '#/author';
 import { ntp } from '../usual';
 
 const LEAP = 3_000_000;
@@ -34,15 +34,7 @@ export default {
   stop: { atUs: 20 * second },
   pace: 100_000,
   clocks: true,
-  knobs: [
-    {
-      id: 'poll',
-      label: 'Sync interval',
-      bind: { param: 'pollUs', scale: 1000 },
-      kind: { unit: 'ms', min: 200, max: 20_000, step: 200 },
-      default: 1000,
-    },
-  ],
+  knobs: [slider('poll', 'Sync interval', param('pollUs'), range(200, 20_000, 200, 'ms'), { default: 1000 })],
   actions: [
     {
       id: 'measure-a',

@@ -1,6 +1,6 @@
 /** Two clocks that are wrong and a server that tells the time, over a way that takes longer there than back. */
 
-import { invoke, link, ms, second, steady } from '#/author';
+import { choice, invoke, latency, link, ms, param, range, second, slider, steady } from '#/author';
 import { ntp } from '../usual';
 
 const toServer = { from: 'A', to: 'time' };
@@ -29,56 +29,21 @@ export default {
   pace: 100_000,
   clocks: true,
   knobs: [
-    {
-      id: 'there',
-      label: 'From A to the server',
-      bind: { latency: 'constant', links: [toServer], scale: 1000 },
-      kind: way,
-      default: 60,
-    },
-    {
-      id: 'back',
-      label: 'From the server to A',
-      bind: { latency: 'constant', links: [toNode], scale: 1000 },
-      kind: way,
-      default: 20,
-    },
-    {
-      id: 'discipline',
-      label: 'Clock sync',
-      bind: { param: 'discipline' },
-      kind: [
-        { value: 'off', label: 'off' },
-        { value: 'watch', label: 'measure only' },
-        { value: 'step', label: 'step' },
-        { value: 'slew', label: 'slew' },
-        { value: 'ntpd', label: 'step or slew' },
-      ],
+    slider('there', 'From A to the server', latency([toServer]), way, { default: 60 }),
+    slider('back', 'From the server to A', latency([toNode]), way, { default: 20 }),
+    choice('discipline', 'Clock sync', param('discipline'), {
+      of: { off: 'off', watch: 'measure only', step: 'step', slew: 'slew', ntpd: 'step or slew' },
       default: 'step',
-    },
-    {
-      id: 'poll',
-      label: 'Sync interval',
-      bind: { param: 'pollUs', scale: 1000 },
-      kind: { unit: 'ms', min: 200, max: 20_000, step: 200 },
-      default: 1000,
-    },
-    {
-      id: 'slew',
-      label: 'Slew rate',
-      bind: { param: 'slewPpm' },
-      kind: { unit: 'ppm', min: 500, max: 100_000, step: 500 },
+    }),
+    slider('poll', 'Sync interval', param('pollUs'), range(200, 20_000, 200, 'ms'), { default: 1000 }),
+    slider('slew', 'Slew rate', param('slewPpm'), range(500, 100_000, 500, 'ppm'), {
       default: 500,
       more: true,
-    },
-    {
-      id: 'work',
-      label: 'The server takes',
-      bind: { param: 'serverWorkUs', scale: 1000 },
-      kind: { unit: 'ms', min: 0, max: 500, step: 10 },
+    }),
+    slider('work', 'The server takes', param('serverWorkUs'), range(0, 500, 10, 'ms'), {
       default: 0,
       more: true,
-    },
+    }),
   ],
   actions: [
     { id: 'measure', label: 'A measures 40 ms', command: invoke('A', 'measure', 40), primary: true },

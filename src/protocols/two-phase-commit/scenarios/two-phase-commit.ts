@@ -1,6 +1,6 @@
 /** A transaction manager and up to six resource managers on a network that forgets nothing it was given. */
 
-import { crash, link, ms, restart, second, ways } from '#/author';
+import { crash, link, loss, ms, param, range, restart, second, slider, ways } from '#/author';
 import { twoPhaseCommit } from '../usual';
 
 const resources = Array.from({ length: 6 }, (_, i) => `rm${i + 1}`);
@@ -32,44 +32,25 @@ export default {
   stop: { atUs: 4 * second },
   pace: 20_000,
   knobs: [
-    {
-      id: 'resource-managers',
-      label: 'Resource managers that take part',
-      bind: { param: 'resourceManagers' },
-      kind: { unit: '', min: 1, max: 6, step: 1 },
-      default: 3,
-    },
-    {
-      id: 'refusing',
-      label: 'Of these, refuse',
+    slider(
+      'resource-managers',
+      'Resource managers that take part',
+      param('resourceManagers'),
+      range(1, 6, 1),
+      { default: 3 },
+    ),
+    slider('refusing', 'Of these, refuse', param('refusing'), range(0, 6, 1), {
       help: 'The last ones abort before they would prepare, and tell nobody.',
-      bind: { param: 'refusing' },
-      kind: { unit: '', min: 0, max: 6, step: 1 },
       default: 0,
-    },
-    {
-      id: 'patience',
-      label: 'The manager waits',
-      bind: { param: 'patienceUs', scale: 1000 },
-      kind: { unit: 'ms', min: 50, max: 2000, step: 10 },
+    }),
+    slider('patience', 'The manager waits', param('patienceUs'), range(50, 2000, 10, 'ms'), {
       default: 1000,
-    },
-    {
-      id: 'latency',
-      label: 'Latency, each way',
-      bind: { latency: 'uniform', links, scale: 1000 },
-      kind: { unit: 'ms', min: 2, max: 400, step: 2 },
+    }),
+    slider('latency', 'Latency, each way', { latency: 'uniform', links }, range(2, 400, 2, 'ms'), {
       default: 10,
       more: true,
-    },
-    {
-      id: 'loss',
-      label: 'Messages lost',
-      bind: { rule: 'loss', links, scale: 0.01 },
-      kind: { unit: '%', min: 0, max: 100, step: 5 },
-      default: 0,
-      more: true,
-    },
+    }),
+    slider('loss', 'Messages lost', loss(links), range(0, 100, 5, '%'), { default: 0, more: true }),
   ],
   actions: [
     { id: 'crash-manager', label: 'Crash the manager', command: crash('tm'), primary: true },

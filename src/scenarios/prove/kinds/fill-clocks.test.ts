@@ -12,6 +12,7 @@ type FillClocks = QuestionOf<'fill-clocks'>;
 /** A’s clock is ahead of B’s, and a message goes from A to B. */
 const hybrid = {
   id: 'fill',
+  name: 'Filling in timestamps',
   kind: 'fill-clocks',
   question: 'Which stamps?',
   hints: ['Look at l.', 'Then at c.', 'b1 has heard of 11.'],

@@ -17,6 +17,7 @@ const stands = { type: 'sent', from: 'S5', kind: 'RequestVote' } as const;
 /** Figure 8: S1 has given its entry of term 2 to S3 and S4; S5, with one of term 3 in that place, is elected. */
 const overwritten = {
   id: 'overwritten',
+  name: 'Logs after an election',
   kind: 'fill-log',
   question: 'S5 stands and is elected. What is in this log when S3 has the first entry of S5?',
   hints: ['What does S5 have?', 'It makes their logs its own.', 'It has an entry of term 3 in place 2.'],

@@ -19,6 +19,7 @@ const register = (
 export const stale = {
   ...common,
   id: 'stale',
+  name: 'Stale reads',
   kind: 'stale-reads',
   question: 'Which reads are stale?',
   subject: register([
@@ -37,6 +38,7 @@ export const stale = {
 export const strongest = {
   ...common,
   id: 'strongest',
+  name: 'The strongest model',
   kind: 'strongest-model',
   question: 'Which is the strongest?',
   subject: register([
@@ -55,6 +57,7 @@ export const strongest = {
 export const points = {
   ...common,
   id: 'points',
+  name: 'A moment for each operation',
   kind: 'linearization-points',
   question: 'Where does each take effect?',
   subject: register([
@@ -96,6 +99,7 @@ export const threeNodes = {
 export const partition = {
   ...common,
   id: 'partition',
+  name: 'Drawing a partition',
   kind: 'place-partition',
   question: 'Part the nodes so that no charge is made.',
   variant: {},

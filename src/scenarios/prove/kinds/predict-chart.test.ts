@@ -15,6 +15,7 @@ import type { Broken } from './proving.fixture';
 const lab = new Lab(scenario.parse(await scenarioLoaders.service()), await loadProtocol('service'));
 const asked = {
   id: 'chart',
+  name: 'A queue over time',
   kind: 'predict-chart',
   question: 'The service slows down for three seconds. What does its queue do?',
   hints: ['Count what comes.', 'Count what leaves.', 'Take the difference.'],

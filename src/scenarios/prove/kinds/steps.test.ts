@@ -14,6 +14,7 @@ const lab = new Lab(scenario.parse(await scenarioLoaders['raft-figure-8']()), aw
 
 const votes = {
   id: 'votes',
+  name: 'Counting votes',
   kind: 'steps',
   question: 'Is S5 elected?',
   hints: ['Look at the logs.', 'Compare the last entries.', 'The later term wins.'],

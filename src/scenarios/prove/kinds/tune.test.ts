@@ -25,6 +25,7 @@ const lab = new Lab(world, rpc);
 
 const tune = {
   id: 'tune',
+  name: 'Choosing settings',
   kind: 'tune',
   question: 'Hear of the charge, and ask once.',
   hints: ['Look at the timer.', 'The way there and back takes 100 ms.', 'Wait for longer than that.'],

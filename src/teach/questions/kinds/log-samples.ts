@@ -5,6 +5,7 @@ import { lessonOf } from './samples';
 
 const logs = {
   id: 'logs',
+  name: 'Logs after an election',
   kind: 'fill-log',
   question:
     'S1 is down. S5 starts an election and wins it. What is in these logs once S3 has the first entry that S5 writes as leader?',
@@ -34,6 +35,7 @@ const logs = {
 
 const elected = {
   id: 'elected',
+  name: 'Counting votes',
   kind: 'steps',
   question: 'S1 is down, and S5 stands. Is it elected?',
   hints: [

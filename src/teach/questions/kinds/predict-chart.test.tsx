@@ -16,6 +16,7 @@ const world = scenario.parse(await scenarioLoaders.service()) as Scenario;
 const asked = (change: object = {}) =>
   schema.parse({
     id: 'charted',
+    name: 'A queue over time',
     kind: 'predict-chart',
     question: 'The service slows down for three seconds. What does its queue do?',
     hints: ['Count what comes.', 'Count what leaves.', 'Take the difference.'],

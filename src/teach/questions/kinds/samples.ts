@@ -24,6 +24,7 @@ const register = (operations: readonly Operation[]) => ({
 
 const staleReads = {
   id: 'stale',
+  name: 'Stale reads',
   kind: 'stale-reads',
   question: 'Three clients use one register. Which of these reads are stale?',
   hints: [
@@ -51,6 +52,7 @@ const staleReads = {
 
 const strongest = {
   id: 'strongest',
+  name: 'The strongest model',
   kind: 'strongest-model',
   question: 'B reads 0 although A’s write of 1 is over. Which is the strongest model this history satisfies?',
   hints: [
@@ -77,6 +79,7 @@ const strongest = {
 
 const points = {
   id: 'points',
+  name: 'A moment for each operation',
   kind: 'linearization-points',
   question: 'Place the moment at which each operation takes effect, so that every read returns what it did.',
   hints: [
@@ -101,6 +104,7 @@ const points = {
 const nowhere = {
   ...points,
   id: 'nowhere',
+  name: 'Moments in another history',
   question: 'And here: when does each take effect?',
   reason: 'The reads see 1, then 2, then 1 again, and each value is written once.',
   subject: register([
@@ -118,6 +122,7 @@ const nowhere = {
 
 const partition = {
   id: 'partition',
+  name: 'Drawing a partition',
   kind: 'place-partition',
   question:
     'A majority must answer. Part the replicas so that Alice’s write is answered and Bob’s read is not.',
@@ -162,6 +167,7 @@ const partition = {
 
 const tuned = {
   id: 'tuned',
+  name: 'Choosing settings',
   kind: 'tune',
   question:
     'Bob asks 600 ms after Alice has begun to write 1. Set it up so that both are answered, and Bob reads 1.',
@@ -194,6 +200,7 @@ const tuned = {
 
 const filled = {
   id: 'filled',
+  name: 'Filling in timestamps',
   kind: 'fill-clocks',
   question: 'A’s clock is ahead of B’s. Which hybrid stamps do these events have?',
   hints: [

@@ -1,0 +1,79 @@
+/** Questions, their options and the challenge. What is short stands on the first line, and the sentences stand under it. */
+
+import type { Authored, Challenge, Check, Option, Question, World } from '#/scenarios';
+
+type Kind = Question['kind'];
+type Of<K extends Kind> = Authored<Extract<Question, { kind: K }>>;
+type Rest<K extends Kind> = Omit<Of<K>, 'kind' | 'id' | 'name' | 'variant'>;
+type Belief = NonNullable<Option['misconception']>;
+
+/** A question about the run of one world. */
+const aboutRun =
+  <K extends Kind>(kind: K) =>
+  (id: string, name: string, variant: World, rest: Rest<K>) => ({ kind, id, name, variant, ...rest });
+
+/** A question that brings its own history or events. */
+const onPaper =
+  <K extends Kind>(kind: K) =>
+  (id: string, name: string, rest: Rest<K>) => ({ kind, id, name, ...rest });
+
+interface Offered {
+  readonly option: Authored<Option>;
+}
+
+/**
+ * One word for each kind of question: `ask.order('steps', 'The steps of an order', world.calm, { question, … })`.
+ * Progress is kept by the id, so never change it. The name has at most eight words.
+ */
+export const ask = {
+  predict: (
+    id: string,
+    name: string,
+    variant: World,
+    rest: Omit<Rest<'predict'>, 'options'> & { readonly options: readonly Offered[] },
+  ) => aboutRun('predict')(id, name, variant, { ...rest, options: rest.options.map((it) => it.option) }),
+  order: aboutRun('order'),
+  diagnose: aboutRun('diagnose'),
+  adversary: aboutRun('adversary'),
+  tune: aboutRun('tune'),
+  placePartition: aboutRun('place-partition'),
+  predictChart: aboutRun('predict-chart'),
+  fillLog: aboutRun('fill-log'),
+  steps: aboutRun('steps'),
+  fillClocks: onPaper('fill-clocks'),
+  staleReads: onPaper('stale-reads'),
+  strongestModel: onPaper('strongest-model'),
+  linearizationPoints: onPaper('linearization-points'),
+};
+
+const feedback = (because: string, misconception?: Belief) =>
+  misconception ? { because, misconception } : { because };
+
+/**
+ * An option of a prediction. It is the right one if its checks hold. A wrong one names the belief behind it, and the
+ * world in which it would be right: `option('none', 'Not at all', paid(0)).because('…', 'M1').rightIf('…', world.lost)`.
+ */
+export const option = (id: string, text: string, asserts: readonly Authored<Check>[]) => ({
+  because(why: string, belief?: Belief) {
+    const said = { id, text, asserts, ...feedback(why, belief) };
+    return {
+      option: said,
+      rightIf: (differs: string, world: World): Offered => ({
+        option: { ...said, elsewhere: { world, differs } },
+      }),
+      neverRight: (none: string): Offered => ({ option: { ...said, elsewhere: { none } } }),
+    };
+  },
+});
+
+/** What may have happened, for `ask.diagnose`: `maybe('lost', 'The request was lost.', world.lost).because('…')`. */
+export const maybe = (id: string, text: string, world: World) => ({
+  because: (why: string, belief?: Belief) => ({ id, text, world, ...feedback(why, belief) }),
+});
+
+/** Something that readers make happen in a run of their own. */
+export const challenge = (id: string, title: string, rest: Omit<Authored<Challenge>, 'id' | 'title'>) => ({
+  id,
+  title,
+  ...rest,
+});
