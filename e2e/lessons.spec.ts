@@ -1,23 +1,19 @@
 // What every lesson promises, asked of every lesson there is: the first screen holds its point, its figure and the result;
 // each slider in front changes what the run comes to; the story moves text and run together; nothing sticks out, and no words
 // lie over others.
+
 import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Locator } from '@playwright/test';
+import { cutOffIn } from './cut-off';
 import { expect, type Page, test } from './fixtures';
 import { overlapsIn } from './overlaps';
-import { button, lessonFigure, part, ready, result, time } from './steps';
+import { button, openLesson, part, result, time } from './steps';
 import { choose, themes } from './themes';
 
 const slugs = readdirSync(fileURLToPath(new URL('../lessons/', import.meta.url)))
   .filter((folder) => /^\d\d-/.test(folder))
   .map((folder) => folder.slice(3));
-
-async function openLesson(page: Page, slug: string): Promise<Locator> {
-  await page.goto(`learn/${slug}/`);
-  await ready(page);
-  return lessonFigure(page);
-}
 
 const bottom = async (one: Locator): Promise<number> => {
   const box = await one.boundingBox();
@@ -31,7 +27,10 @@ const screens = [
 ] as const;
 
 async function hasEverything(page: Page, figure: Locator, height: number): Promise<void> {
+  await page.evaluate(() => scrollTo(0, 0));
   expect(await bottom(page.locator('main h1'))).toBeLessThan(height);
+  await expect(page.locator('main .dek'), 'the main idea').toBeInViewport({ ratio: 1 });
+  expect(await page.evaluate(tooSmall), 'letters under 13 pixels').toEqual([]);
   expect(await bottom(figure), 'the whole figure').toBeLessThanOrEqual(height);
   await expect(button(figure, 'Play')).toBeInViewport({ ratio: 1 });
   await expect(result(figure)).toBeInViewport({ ratio: 1 });
@@ -71,14 +70,17 @@ async function fitsAPhone(page: Page, figure: Locator): Promise<void> {
   expect(await page.evaluate(tooSmall), 'letters under 13 pixels').toEqual([]);
 }
 
-/** At the opening, in the middle of the run and at its end. */
-async function keepsWordsApart(figure: Locator): Promise<void> {
+/** At the opening, in the middle of the run and at its end. Nothing in `whole` may scroll or be cut off. */
+async function keepsWordsApart(figure: Locator, whole = figure): Promise<void> {
   const slider = time(figure);
   for (const share of [0, 0.5, 1]) {
     const end = Number(await slider.getAttribute('max'));
     await slider.fill(String(Math.round(share * end)));
     await expect
-      .poll(() => overlapsIn(figure), `words over words, ${100 * share} % into the run`)
+      .poll(
+        async () => [...(await overlapsIn(figure)), ...(await cutOffIn(whole))],
+        `words that can’t be read, ${100 * share} % into the run`,
+      )
       .toEqual([]);
   }
   await slider.fill('0');
@@ -105,6 +107,33 @@ test('words over other words are found, and so is a line through them', async ({
   expect(found).toContainEqual(expect.stringMatching(/^“Browser”.* and the line of now/));
 });
 
+test('a part that scrolls is found, and so are words that are cut off', async ({ page }) => {
+  const figure = await openLesson(page, 'neither');
+  await figure.locator('[data-part=front]').evaluate(({ style }) => {
+    Object.assign(style, { height: '20px', minHeight: '0', overflow: 'auto' });
+  });
+  const found = await cutOffIn(figure);
+  expect(found).toContainEqual(expect.stringMatching(/^scrolls: Make it fail/));
+  expect(found).toContain('cut off: Timeout');
+});
+
+test('End goes to the end of the time axis, and not to what happens after it', async ({ page }) => {
+  const figure = await openLesson(page, 'linearizability');
+  await time(figure).press('End');
+  await expect(figure).toContainText('60 ms, the end');
+});
+
+test('a world that the text places comes into the figure, and leaves the opening run alone', async ({
+  page,
+}) => {
+  const figure = await openLesson(page, 'neither');
+  const delay = figure.getByRole('slider', { name: 'Network delay' });
+  await part(page, 'world').evaluate((text) => text.scrollIntoView({ block: 'center' }));
+  await expect(delay).toHaveValue('150');
+  await page.evaluate(() => scrollTo(0, 0));
+  await expect(delay).toHaveValue('50');
+});
+
 /** Two of them are asked of both browsers: the first one, and the one with the longest run. */
 const inBoth = ['neither', 'cascading'];
 
@@ -115,7 +144,8 @@ for (const slug of slugs) {
     const figure = await openLesson(page, slug);
     await test.step('on a phone', async () => {
       await expect(async () => fitsAPhone(page, figure)).toPass({ timeout: 10_000 });
-      await keepsWordsApart(figure);
+      // The row of tabs is swiped on a phone.
+      await keepsWordsApart(figure, figure.locator('[data-part=front]'));
     });
     for (const [width, height] of screens) {
       await test.step(`${width} × ${height}`, async () => {
@@ -148,6 +178,7 @@ for (const slug of slugs) {
         await runs.scrollIntoViewIfNeeded();
         const results = runs.locator('[data-part=result]');
         await expect(results).toHaveCount(2);
+        expect((await runs.boundingBox())?.height, 'on one screen').toBeLessThanOrEqual(800);
         for (const one of await results.all()) await expect(result(one.locator('..'))).toHaveText(/[^…]$/);
       }
     });

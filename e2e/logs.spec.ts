@@ -26,7 +26,7 @@ test('a log is a row of cells with their terms, and what is committed is told by
 }) => {
   const figure = await openLab(page, 'raft', 'Raft on five servers');
   const table = figure.getByRole('table', { name: 'Logs', exact: true });
-  await expect(table.getByRole('columnheader')).toHaveText(['Server', 'entry 1', 'entry 2']);
+  await expect(table.getByRole('columnheader')).toHaveText([/^Server/, 'entry 1', 'entry 2']);
   // Alice has been answered; the leader knows why, and the others will hear of it.
   await expect(cells(page, 'S1')).toHaveText(['term 1 no-op, committed', 'term 1 1, committed']);
   await expect(cells(page, 'S2')).toHaveText(['term 1 no-op, committed', 'term 1 1, only stored']);

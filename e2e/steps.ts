@@ -114,3 +114,9 @@ export async function goTo(figure: Locator, us: number): Promise<void> {
   await field.press('Escape');
   await expect(field).toBeHidden();
 }
+
+export async function openLesson(page: Page, slug: string): Promise<Locator> {
+  await page.goto(`learn/${slug}/`);
+  await ready(page);
+  return lessonFigure(page);
+}

@@ -151,8 +151,25 @@ export class Player extends Runner {
     return refused;
   }
 
+  /** Why a button would change nothing at the cursor, or null. */
+  refusalOf(action: Action): string | null {
+    return this.setAlready(action) ?? (action.command ? this.refusal(action.command) : null);
+  }
+
+  private setAlready({ turn = {}, command, later }: Action): string | null {
+    const isTurned = Object.entries(turn).every(([id, value]) => this.knob(id) === value);
+    const isSet = !command || (command.verb === 'set' && this.view().params[command.param] === command.value);
+    return isTurned && isSet && !later ? 'That is set already.' : null;
+  }
+
   /** Does what a button of the scenario says, and plays on. The reason why not, or null. */
   press(action: Action): string | null {
+    // At the end of a run, a press starts it again.
+    const set = this.isAtEnd() ? null : this.setAlready(action);
+    if (set !== null) {
+      this.store.setState({ refused: set });
+      return set;
+    }
     if (action.turn) {
       const refused = this.set(action.turn);
       if (refused !== null) return refused;

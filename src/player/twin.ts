@@ -92,6 +92,8 @@ export class Twin {
 
   seek(at: Micros, dragging = false): void {
     this.lead.seek(at, dragging);
+    // A run is judged only once it has begun.
+    this.second.store.setState({ begun: true });
   }
 
   act(command: Command): string | null {

@@ -143,6 +143,8 @@ export interface Run {
   set(knobs: Readonly<Record<string, Scalar>>, dragging?: boolean): string | null;
   /** Does what a button of the scenario says, and plays on; the reason why not, or null. */
   press(action: Action): string | null;
+  /** Why a button would change nothing at the cursor, or null. */
+  refusalOf(action: Action): string | null;
   /** Why a command would have no effect at the cursor, or null. */
   refusal(command: Command): string | null;
   /** Whether a promise of the protocol holds at the cursor; null where it promises nothing of that name. */

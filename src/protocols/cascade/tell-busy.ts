@@ -3,6 +3,7 @@
 import type { NodeId } from '#/kernel';
 import type { Teller } from '../telling';
 import type { TierState } from './state';
+import { quiet, quietOutcomes } from './tell-quiet';
 
 const SECOND = 1_000_000;
 /** How far back "now" goes: long enough that chance does not matter. */
@@ -13,7 +14,7 @@ const percent = (share: number | null | undefined): number =>
 
 export const busyFor: Teller = {
   outcomes: {
-    'nobody calls': { says: 'Nobody has called yet.', tone: 'plain' },
+    ...quietOutcomes,
     all: { says: 'Last 3 s: database {busy} % busy, every user got an answer.', tone: 'good' },
     some: { says: 'Last 3 s: database {busy} % busy, {answered} % of users got answers.', tone: 'plain' },
     none: { says: 'Last 3 s: database {busy} % busy, no user got an answer.', tone: 'bad' },
@@ -31,7 +32,7 @@ export const busyFor: Teller = {
       answered,
       patience: Number(view.params.userTimeoutUs) / SECOND,
     };
-    if (called === 0) return { outcome: 'nobody calls', numbers };
+    if (called === 0) return quiet(view, numbers);
     // A few calls that are still under way are not failures.
     if (answered >= 90) return { outcome: 'all', numbers };
     return { outcome: answered <= 2 ? 'none' : 'some', numbers };

@@ -4,6 +4,7 @@ import type { View } from '#/kernel';
 import { statesOf } from '../by-role';
 import type { Teller } from '../telling';
 import type { TierState } from './state';
+import { quiet, quietOutcomes } from './tell-quiet';
 
 const SECOND = 1_000_000;
 /** How far back "now" goes: long enough that chance does not matter. */
@@ -21,12 +22,12 @@ function howMany(failed: number): 'all' | 'some' | 'none' {
 
 export const answersNow: Teller = {
   outcomes: {
-    'nobody calls': { says: 'Nobody has called yet.', tone: 'plain' },
+    ...quietOutcomes,
     'well, all': { says: 'Everybody gets an answer.', tone: 'good' },
     'well, some': { says: '{failed} % of calls get no answer.', tone: 'bad' },
     'well, none': { says: 'Nobody gets an answer.', tone: 'bad' },
     'slow, all': { says: 'The database is slow. Everybody still gets an answer.', tone: 'good' },
-    'slow, some': { says: 'The database is slow. {failed} % of calls get no answer.', tone: 'bad' },
+    'slow, some': { says: 'The database is slow. Last 2 s: {failed} % got no answer.', tone: 'bad' },
     'slow, none': { says: 'The database is slow. Nobody gets an answer.', tone: 'bad' },
     'fast again, all': { says: 'The database is fast again. Everybody gets an answer.', tone: 'good' },
     'fast again, some': { says: 'Fast again for {fast} s. {failed} % of calls get no answer.', tone: 'bad' },
@@ -45,7 +46,7 @@ export const answersNow: Teller = {
       fast: slowAtUs === null ? 0 : Math.floor((view.at - slowAtUs) / SECOND),
       retries: Number(view.params.retries),
     };
-    if (called === 0) return { outcome: 'nobody calls', numbers };
+    if (called === 0) return quiet(view, numbers);
     const isSlow = Number(view.params.slowdown) > 1;
     const database = isSlow ? 'slow' : slowAtUs === null ? 'well' : 'fast again';
     return { outcome: `${database}, ${howMany(numbers.failed)}`, numbers };

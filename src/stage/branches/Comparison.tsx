@@ -5,16 +5,14 @@
 
 import { useRef } from 'react';
 import type { Micros } from '#/scenarios';
-import { LaterCharts } from '../charts';
-import { LanesPicture, TimeAxis, useTimeAxis } from '../lanes';
+import { LaterLaneChart } from '../charts';
+import { Lanes, LanesPicture, TimeAxis, useTimeAxis } from '../lanes';
 import { namesWidth } from '../lanes/rows';
 import { Network } from '../network';
 import { useOnScreen } from '../network/use-on-screen';
 import { PlayRow } from '../play/PlayRow';
 import { type Run, RunProvider } from '../run';
 import { Says } from '../says/Says';
-import { TimeFrame } from '../tape';
-import { Scrubber } from '../timebar/Scrubber';
 import { nodeName, timeText } from '../words';
 import styles from './Comparison.module.css';
 
@@ -23,7 +21,7 @@ export interface ComparisonProps {
   right: Run;
   /** The one that moves both. */
   leading: Run;
-  /** The one difference, as a clause: "in B, the browser asks once more". */
+  /** The one difference, as a clause: "in the second run, the browser asks once more". */
   differs: string;
   names: { readonly left: string; readonly right: string };
   /** When the runs part. */
@@ -45,22 +43,21 @@ export function Comparison({ left, right, leading, differs, names, partsAt }: Co
           <b>One difference:</b> {differs}.
         </p>
         <div className={styles.panes}>
-          <Pane run={left} letter="A" name={names.left} />
-          <Pane run={right} letter="B" name={names.right} />
+          <Pane run={left} number="1" name={names.left} />
+          <Pane run={right} number="2" name={names.right} />
         </div>
         <div className={styles.time}>
           {left.metered ? (
-            <RunProvider value={left}>
-              <TimeFrame>
-                <LaterCharts twin={{ run: right, names: { own: names.left, other: names.right } }} />
-                <Scrubber />
-              </TimeFrame>
-            </RunProvider>
+            <Lanes height={CHART} film={leading.film()}>
+              <RunProvider value={left}>
+                <LaterLaneChart twin={{ run: right, names: [names.left, names.right] }} />
+              </RunProvider>
+            </Lanes>
           ) : (
             <div className={styles.both}>
-              <div className={styles.letters} aria-hidden="true">
-                <i>A</i>
-                <i>B</i>
+              <div className={styles.numbers} aria-hidden="true">
+                <i>1</i>
+                <i>2</i>
               </div>
               <Both left={left} right={right} leading={leading} partsAt={partsAt} />
             </div>
@@ -72,13 +69,13 @@ export function Comparison({ left, right, leading, differs, names, partsAt }: Co
   );
 }
 
-function Pane({ run, letter, name }: { run: Run; letter: string; name: string }) {
+function Pane({ run, number, name }: { run: Run; number: string; name: string }) {
   return (
     <RunProvider value={run}>
       {/* biome-ignore lint/a11y/useSemanticElements: one landmark a run would be too many. */}
-      <section role="group" className={styles.pane} aria-label={`${letter}: ${name}`}>
+      <section role="group" className={styles.pane} aria-label={`${number}: ${name}`}>
         <p className={styles.name}>
-          <i>{letter}</i>
+          <i>{number}</i>
           {name}
         </p>
         <Network height={NETWORK} readOnly />
@@ -89,6 +86,7 @@ function Pane({ run, letter, name }: { run: Run; letter: string; name: string })
 }
 
 const NETWORK = 140;
+const CHART = 260;
 const FOOT = 52;
 const GAP = 26;
 
@@ -127,7 +125,7 @@ const ROOM = 170;
 function SameUntil({ at, middle }: { at: Micros; middle: number }) {
   const { frame, top, bottom } = useTimeAxis();
   const x = frame.x(at);
-  const isRoomy = x - frame.left > ROOM;
+  const isBefore = x - frame.left > ROOM || frame.right - x < ROOM;
   return (
     <g>
       <rect
@@ -140,9 +138,9 @@ function SameUntil({ at, middle }: { at: Micros; middle: number }) {
       <path className={styles.parts} d={`M${x} ${top}V${bottom + 14}`} />
       <text
         className={styles.until}
-        x={isRoomy ? x - 10 : x + 10}
+        x={isBefore ? Math.max(ROOM, x) - 10 : x + 10}
         y={middle + 5}
-        textAnchor={isRoomy ? 'end' : 'start'}
+        textAnchor={isBefore ? 'end' : 'start'}
       >
         the same until {timeText(at)}
       </text>

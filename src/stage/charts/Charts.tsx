@@ -5,7 +5,7 @@
  */
 
 import { memo, type ReactNode, useId, useMemo, useRef, useState } from 'react';
-import { type Run, useRun } from '../run';
+import { useRun } from '../run';
 import { useTimeAxis } from '../tape';
 import { axisTicks, type Frame } from '../tape/frame';
 import { usePainter } from '../tape/use-painted';
@@ -35,41 +35,14 @@ function useSteadyFrame(): Frame {
 export interface ChartsProps {
   /** Instead of charts, until they can be drawn. */
   place: ReactNode;
-  /** A run of the same time to hold against this one, and what the two are called. */
-  twin?: Twin | undefined;
 }
 
-export interface Twin {
-  readonly run: Run;
-  readonly names: { readonly own: string; readonly other: string };
-}
-
-export function Charts({ twin, ...rest }: ChartsProps) {
-  return twin ? <OfTwo twin={twin} {...rest} /> : <Drawn other={null} own={null} {...rest} />;
-}
-
-function OfTwo({ twin: { run, names }, place }: { twin: Twin; place: ReactNode }) {
-  const load = useLoad(run);
-  const other = useMemo(() => load && { load, name: names.other }, [load, names.other]);
-  return other ? <Drawn own={names.own} other={other} place={place} /> : place;
-}
-
-interface DrawnProps {
-  place: ReactNode;
-  /** What this run is called beside another. */
-  own: string | null;
-  other: Side | null;
-}
-
-function Drawn({ place, own, other }: DrawnProps) {
+export function Charts({ place }: ChartsProps) {
   const run = useRun();
   const { scenario } = run;
   const frame = useSteadyFrame();
   const load = useLoad(run);
-  const sides = useMemo(
-    () => (load ? [{ load, name: own }, ...(other ? [other] : [])] : null),
-    [load, own, other],
-  );
+  const sides = useMemo(() => load && [{ load, name: null }], [load]);
   const [chosen, setChosen] = useState<readonly ChartName[]>(() => firstCharts(scenario));
   const box = useRef<HTMLDivElement>(null);
   const hands = useScrub();
@@ -93,8 +66,7 @@ function Drawn({ place, own, other }: DrawnProps) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: a page with several figures would have as many landmarks of one name.
     <div role="group" aria-label="Load so far" className={styles.charts} data-part="charts">
-      {/* Two runs are held against each other in what their scenario is about. */}
-      {!other && <ChartPicker chosen={chosen} onChoose={setChosen} />}
+      <ChartPicker chosen={chosen} onChoose={setChosen} />
       <div ref={box} className={styles.stack} {...hands}>
         <TriggerStrip triggers={triggers} frame={frame} />
         <TriggerList triggers={triggers} />

@@ -38,22 +38,32 @@ function useBefore(run: Run, load: Load | null): Load | null {
 export interface LaneChartProps {
   /** The one that the scenario names first, where nobody says. */
   name?: ChartName | undefined;
+  /** A second run in the same chart, and what the two are called. */
+  twin?: { readonly run: Run; readonly names: readonly [string, string] } | undefined;
 }
 
-export function LaneChart({ name }: LaneChartProps) {
+export function LaneChart({ name, twin }: LaneChartProps) {
   const run = useRun();
   const load = useLoad(run);
   const before = useBefore(run, load);
-  return <LoadChart name={name} load={load} before={before} />;
+  const second = useLoad(twin?.run ?? run);
+  return <LoadChart name={name} load={load} other={twin ? second : before} names={twin?.names} />;
 }
 
-interface LoadChartProps extends LaneChartProps {
+interface LoadChartProps extends Pick<LaneChartProps, 'name'> {
   load: Load | null;
-  before?: Load | null;
+  /** Drawn dashed: the run before a setting was changed, unless `names` says otherwise. */
+  other?: Load | null;
+  names?: readonly [string, string] | undefined;
 }
 
 /** The same of a load that is there already. */
-export function LoadChart({ name, load, before = null }: LoadChartProps) {
+export function LoadChart({
+  name,
+  load,
+  other = null,
+  names: [own, others] = ['now', 'before'],
+}: LoadChartProps) {
   const run = useRun();
   const { scenario } = run;
   const { frame, top, bottom, past } = useTimeAxis();
@@ -62,12 +72,9 @@ export function LoadChart({ name, load, before = null }: LoadChartProps) {
   const spells = useMemo(() => spellsOf(triggersOf(done, scenario)), [done, scenario]);
   const plan = useMemo((): Plan | null => {
     if (!load) return null;
-    const sides = [
-      { load, name: before ? 'now' : null },
-      ...(before ? [{ load: before, name: 'before' }] : []),
-    ];
+    const sides = [{ load, name: other ? own : null }, ...(other ? [{ load: other, name: others }] : [])];
     return planOf(curvesOf(sides, kind), kind, frame, bottom - top - TITLE);
-  }, [load, before, kind, frame, top, bottom]);
+  }, [load, other, own, others, kind, frame, top, bottom]);
   return (
     <g fontSize={SMALL} data-chart={kind.id}>
       <text className={styles.heading} x={0} y={top + 10}>

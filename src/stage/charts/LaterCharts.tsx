@@ -10,11 +10,11 @@ const charts = later<ChartsProps>(() => import('./Charts').then((m) => m.Charts)
 
 export const fetchCharts = charts.fetch;
 
-export function LaterCharts({ twin }: Pick<ChartsProps, 'twin'>) {
+export function LaterCharts() {
   const run = useRun();
   const Charts = charts.useIt();
-  const place = <svg aria-hidden="true" width="1" height={placeHeight(run.scenario, !twin)} />;
-  return Charts ? <Charts place={place} twin={twin} /> : place;
+  const place = <svg aria-hidden="true" width="1" height={placeHeight(run.scenario)} />;
+  return Charts ? <Charts place={place} /> : place;
 }
 
 const laneChart = later<LaneChartProps>(() => import('./LaneChart').then((m) => m.LaneChart));

@@ -7,6 +7,5 @@ const usual: readonly ChartName[] = ['rate', 'latency', 'queue', 'saturation'];
 
 export const firstCharts = ({ charts }: Scenario): readonly ChartName[] => charts ?? usual;
 
-/** About as high as so many charts will be, in pixels; `chosen`, with the buttons that choose among them. */
-export const placeHeight = (scenario: Scenario, chosen: boolean): number =>
-  (chosen ? 120 : 20) + firstCharts(scenario).length * 124;
+/** About as high as so many charts will be, in pixels, with the buttons that choose among them. */
+export const placeHeight = (scenario: Scenario): number => 120 + firstCharts(scenario).length * 124;

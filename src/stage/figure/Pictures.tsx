@@ -11,7 +11,7 @@ import { LegendButton } from '../legend/LegendButton';
 import { LaterLogs } from '../logs';
 import { LaterMerged } from '../merged';
 import { Network } from '../network';
-import { useRun } from '../run';
+import { useRun, useRunState } from '../run';
 import { LaterStatecharts } from '../statechart';
 import { Tape, TimeFrame } from '../tape';
 import type { Overlay } from '../tape/overlay';
@@ -59,7 +59,8 @@ export function Pictures({
   // Where a scenario says what to watch first, its load is the point, and single messages are not.
   const charted =
     Boolean(run.metered) && shows('charts') && (scenario.charts !== undefined || !shows('tape'));
-  const told = run.store.getState().beat !== null;
+  // The marks of a story's steps move when the run is changed.
+  const told = useRunState((s) => s.beat !== null && `${s.run} ${s.branch}`);
   const machine = Boolean(run.statecharts?.length) && shows('statechart');
   return (
     <div

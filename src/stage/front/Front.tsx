@@ -22,6 +22,8 @@ export interface FrontProps {
 
 const IN_SIGHT = 4;
 
+const isSlider = ({ kind }: Knob) => typeof kind === 'object' && 'min' in kind;
+
 /** Sliders first; what a scenario does not name is taken in its order. */
 export function frontKnobs(
   scenario: Scenario,
@@ -30,12 +32,11 @@ export function frontKnobs(
   const found = named
     ? named.flatMap((id) => scenario.knobs.filter((knob) => knob.id === id))
     : scenario.knobs.filter((knob) => !knob.more).slice(0, IN_SIGHT);
-  const isSlider = ({ kind }: Knob) => typeof kind === 'object' && 'min' in kind;
   return [...found.filter(isSlider), ...found.filter((knob) => !isSlider(knob))];
 }
 
 /** An action that takes another back stands in that one's place, once that is done. */
-const allActions = ({ actions }: Scenario): readonly Action[] =>
+export const allActions = ({ actions }: Scenario): readonly Action[] =>
   actions.filter(({ id }) => !actions.some(({ undo }) => undo === id));
 
 export function frontActions({ press, actions }: Scenario): readonly Action[] {
@@ -57,7 +58,7 @@ export function Front({ knobs, hint, lab = false }: FrontProps) {
     <div role="group" aria-label="Make it fail" className={styles.front} data-part="front">
       <div className={styles.head}>
         <b aria-hidden="true">Make it fail</b>
-        <span aria-live="polite">{hint ?? <Hint />}</span>
+        <span aria-live="polite">{hint ?? <Hint hasSlider={shown.some(isSlider)} />}</span>
       </div>
       <div
         className={cx(styles.knobs, shown.length > 3 && styles.four, isCrowded && styles.crowded)}
@@ -78,7 +79,7 @@ export function Front({ knobs, hint, lab = false }: FrontProps) {
   );
 }
 
-function Hint() {
+function Hint({ hasSlider }: { hasSlider: boolean }) {
   const { scenario } = useRun();
   const begun = useRunState((s) => s.begun);
   const leftOut = useRunState((s) => s.leftOut);
@@ -88,5 +89,5 @@ function Hint() {
   }
   if (begun && unchanged) return unchanged === true ? 'That changed nothing in this run' : unchanged;
   if (scenario.hint) return scenario.hint;
-  return begun ? 'Drag one to change the result' : 'Set these, then press Play';
+  return begun ? `${hasSlider ? 'Drag' : 'Press'} one to change the result` : 'Set these, then press Play';
 }

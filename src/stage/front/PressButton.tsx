@@ -12,8 +12,8 @@ export function PressButton({ action }: { action: Action }) {
   const done = back?.command !== undefined && command !== undefined && run.refusal(command) !== null;
   const shown = done ? back : action;
   // Pressed all the same, it says why it can't be done now. At the end of a run it goes back to where it can.
-  const idle = useRunState((s) => !s.ended && s.mode !== 'playing') && shown.command !== undefined;
-  const refused = idle && shown.command ? run.refusal(shown.command) : null;
+  const idle = useRunState((s) => !s.ended && s.mode !== 'playing');
+  const refused = idle ? run.refusalOf(shown) : null;
   return (
     <Button aria-disabled={refused !== null || undefined} onClick={() => void run.press(shown)}>
       {shown.label}

@@ -13,7 +13,7 @@ export function timeKey(event: KeyboardEvent, run: Run): void {
     PageDown: () => run.step(10),
     PageUp: () => run.back(10),
     Home: () => run.start(),
-    End: () => run.runUntil('end'),
+    End: () => run.seek(run.film().end),
   };
   const act = event.altKey || event.ctrlKey || event.metaKey ? undefined : go[event.key];
   if (!act) return;

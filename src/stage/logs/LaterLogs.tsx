@@ -10,7 +10,7 @@ const logs = later<LogsProps>(() => import('./Logs').then((m) => m.Logs));
 export const fetchLogs = logs.fetch;
 
 /** How high those of five servers are under the network of a phone. */
-const ON_PHONE = 186;
+const ON_PHONE = 198;
 
 export interface LaterLogsProps {
   /** In CSS pixels, which they keep to. */

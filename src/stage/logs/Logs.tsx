@@ -20,7 +20,7 @@ export interface LogsProps {
 }
 
 /** Of the heads and of what stands under the rows. */
-const REST = 52;
+const REST = 44;
 /** Rows stand closer where there is less room, and no further apart than this. */
 const HIGHEST = 35;
 
@@ -42,7 +42,7 @@ export function Logs({ roles, height }: LogsProps) {
   );
 }
 
-const GAP = 4;
+const GAP = 2;
 /** Of more entries there are the terms alone. */
 const MOST_WITH_WORDS = 3;
 
@@ -72,7 +72,7 @@ export const LogTable = memo(
           {...(wide ? { tabIndex: 0, 'aria-labelledby': id } : {})}
         >
           <table className={styles.table}>
-            <caption id={id} className={styles.caption}>
+            <caption id={id} className={still ? styles.caption : 'visually-hidden'}>
               <span className={styles.title}>
                 Logs{from > 1 && <span className={styles.earlier}>, from entry {from} on</span>}
               </span>
@@ -81,6 +81,12 @@ export const LogTable = memo(
               <tr>
                 <th scope="col">
                   <span className="visually-hidden">Server</span>
+                  {/* A figure has no height to spare for a caption. */}
+                  {!still && (
+                    <span aria-hidden="true" className={styles.caption}>
+                      Logs
+                    </span>
+                  )}
                 </th>
                 {beside.map((name) => (
                   <th key={name} scope="col" className={styles.kept}>

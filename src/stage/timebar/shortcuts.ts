@@ -57,7 +57,7 @@ function actionOf(event: KeyboardEvent, run: Run, onButton: boolean): (() => voi
     case 'Home':
       return () => run.start();
     case 'End':
-      return () => run.runUntil('end');
+      return () => run.seek(run.film().end);
     default:
       return undefined;
   }

@@ -9,11 +9,20 @@ import { RunFigure } from '../players/RunFigure';
 import { useLesson } from './LessonContext';
 import styles from './LessonFigure.module.css';
 
+/** Parts that are about other runs than the figure's. The strip makes way while one of them is read. */
+const OF_OTHER_RUNS = '[data-part=twin], section > [data-part=bet]';
+
+function isRead(part: Element): boolean {
+  const { top, bottom } = part.getBoundingClientRect();
+  return top < window.innerHeight / 2 && bottom > window.innerHeight / 2;
+}
+
 export function LessonFigure() {
   const { desk, base } = useLesson();
   const { id, turn } = useSyncExternalStore(desk.subscribe, desk.current, desk.current);
   const place = useRef<HTMLDivElement>(null);
   const folded = useFolded(place);
+  const [away, setAway] = useState(false);
 
   useEffect(() => {
     desk.isHeld = () => {
@@ -24,9 +33,14 @@ export function LessonFigure() {
     let asked = 0;
     const scrolled = () => {
       cancelAnimationFrame(asked);
-      asked = requestAnimationFrame(() => desk.passed(window.innerHeight / 2));
+      asked = requestAnimationFrame(() => {
+        desk.passed(window.innerHeight / 2);
+        setAway([...document.querySelectorAll(OF_OTHER_RUNS)].some(isRead));
+      });
     };
     window.addEventListener('scroll', scrolled, { passive: true });
+    // Folding may have cancelled the look that the same scroll asked for.
+    if (folded) scrolled();
     return () => {
       cancelAnimationFrame(asked);
       window.removeEventListener('scroll', scrolled);
@@ -36,7 +50,7 @@ export function LessonFigure() {
   const { player, ...rest } = turn;
   return (
     <div ref={place} className={styles.place} data-lesson-figure={id === 'opening' ? 'opening' : 'section'}>
-      <div className={cx(styles.figure, folded && styles.folded)}>
+      <div className={cx(styles.figure, folded && styles.folded, folded && away && styles.away)}>
         <RunFigure key={id} player={player} base={base} {...rest} />
       </div>
     </div>
@@ -62,6 +76,13 @@ function useFolded(place: React.RefObject<HTMLDivElement | null>): boolean {
   }, [place]);
   useEffect(() => {
     if (!folded && place.current) place.current.style.minHeight = '';
+    if (!folded) return;
+    // What is scrolled to, or gets the focus, must not end up under the strip.
+    const { style } = document.documentElement;
+    style.scrollPaddingTop = `${place.current?.firstElementChild?.clientHeight ?? 0}px`;
+    return () => {
+      style.scrollPaddingTop = '';
+    };
   }, [folded, place]);
   return folded;
 }

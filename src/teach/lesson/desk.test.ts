@@ -20,6 +20,14 @@ function page() {
 }
 
 describe('the desk of a lesson', () => {
+  it('passes over a text that is hidden', () => {
+    const { desk, scroll, shown } = page();
+    const hidden = { getBoundingClientRect: () => ({ top: 0 }), checkVisibility: () => false };
+    desk.offer('question', hidden as unknown as Element, turn('question'));
+    scroll(400);
+    expect(shown()).toBe('grid');
+  });
+
   it('shows the run whose text has last passed the middle', () => {
     const { scroll, shown } = page();
     scroll(-200);

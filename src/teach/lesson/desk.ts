@@ -88,6 +88,8 @@ export class Desk {
     let [best, lowest]: [string | null, number] = [null, Number.NEGATIVE_INFINITY];
     let [first, highest]: [string | null, number] = [null, Number.POSITIVE_INFINITY];
     for (const [id, { element }] of this.offers) {
+      // A question that is put away would count as being at the top of the window.
+      if (element.checkVisibility?.() === false) continue;
       const { top } = element.getBoundingClientRect();
       if (top <= middle && top > lowest) [best, lowest] = [id, top];
       if (top < highest) [first, highest] = [id, top];

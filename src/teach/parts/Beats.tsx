@@ -37,6 +37,8 @@ export function Beats() {
   const run = usePlayerState(story, (state) => `${state.run} ${state.branch}`);
   const times = useMemo(() => (run === '' ? [] : story.beatTimes()), [story, run]);
   const own = times.some((at) => at === null) || story.isChanged();
+  // The steps tell the story's run. Of a run with other settings they may be false.
+  const step = own ? -1 : beat;
   const last = beats.length - 1;
 
   useEffect(() => {
@@ -63,15 +65,15 @@ export function Beats() {
       <section id={STORY_ID} tabIndex={-1} className={styles.story} aria-label="The run, step by step">
         <ol className={styles.steps}>
           {beats.map(({ title, caption }, i) => (
-            <li key={caption} className={cx(i < beat && styles.was, i === beat && styles.now)}>
+            <li key={caption} className={cx(i < step && styles.was, i === step && styles.now)}>
               <button
                 type="button"
                 className={styles.step}
-                aria-current={i === beat ? 'step' : undefined}
+                aria-current={i === step ? 'step' : undefined}
                 onClick={() => go(i, 'once')}
               >
                 <span className={styles.title}>{title ?? caption}</span>
-                <span className={styles.time}>{times[i] == null ? '' : timeText(times[i] ?? 0)}</span>
+                <span className={styles.time}>{own || times[i] == null ? '' : timeText(times[i] ?? 0)}</span>
               </button>
               <p className={styles.caption}>{caption}</p>
               {/* Fetched only where it is seen: on paper, and without scripts. */}
@@ -86,7 +88,7 @@ export function Beats() {
           ))}
         </ol>
         <p className="visually-hidden" aria-live="polite">
-          {beats[beat]?.caption}
+          {beats[step]?.caption}
         </p>
         <div className={styles.acts}>
           <Button
@@ -102,7 +104,11 @@ export function Beats() {
             Back
           </Button>
           <span className={styles.place}>
-            {beat < 0 ? `${beats.length} steps` : `Step ${beat + 1} of ${beats.length}`}
+            {own
+              ? 'Your own run'
+              : beat < 0
+                ? `${beats.length} steps`
+                : `Step ${beat + 1} of ${beats.length}`}
           </span>
         </div>
       </section>

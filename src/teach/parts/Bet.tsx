@@ -21,9 +21,11 @@ export const Bet = () => <Prediction />;
 interface PredictionProps {
   /** Something has been chosen; how sure somebody is of it is still missing. */
   onChoose?: () => void;
+  /** What “Run it” does, where that is not to start the story. */
+  onRun?: () => void;
 }
 
-export function Prediction({ onChoose }: PredictionProps) {
+export function Prediction({ onChoose, onRun }: PredictionProps) {
   const { data, slug, did } = useLesson();
   const bet = data.bet as QuestionOf<'predict'>;
   const kept = useLessonProgress(slug).bet;
@@ -63,7 +65,7 @@ export function Prediction({ onChoose }: PredictionProps) {
           <p ref={after} tabIndex={-1} className={styles.said}>
             Your prediction is locked. You were {kept.confidence}.
           </p>
-          <Button variant="primary" onClick={run}>
+          <Button variant="primary" onClick={onRun ?? run}>
             Run it
           </Button>
         </div>

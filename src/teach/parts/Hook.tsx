@@ -31,14 +31,18 @@ export function Hook({ asks = false, children }: HookProps) {
     }),
     [main, waits, chosen],
   );
-  const { ref } = useTurn(turn, 'opening');
+  const { ref, show } = useTurn(turn, 'opening');
   useKept();
+  const run = () => {
+    show();
+    main.play();
+  };
   return (
     <div ref={ref} className={styles.hook} data-part="hook">
       {Children.map(children, (child) =>
         isValidElement<{ children: ReactNode }>(child) && child.type === 'ol' ? (
           <>
-            {asks && <Prediction onChoose={() => setChosen(true)} />}
+            {asks && <Prediction onChoose={() => setChosen(true)} onRun={run} />}
             <Try player={main}>{child.props.children}</Try>
           </>
         ) : (

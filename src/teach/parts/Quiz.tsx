@@ -1,9 +1,11 @@
 /** Recall: a few questions, one at a time, whose key is the simulation. No points; a right answer gets its reason as well. */
 
-import { useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { Question } from '#/scenarios';
 import { cx } from '#/ui';
 import { useLesson } from '../lesson/LessonContext';
+import { useTurn } from '../lesson/use-turn';
+import { createPlayer } from '../players/use-player';
 import { useLessonProgress } from '../progress/use-progress';
 import { LateQuestion } from '../questions/LateQuestion';
 import { Order } from '../questions/Order';
@@ -24,8 +26,9 @@ export function Quiz() {
   );
   const at = chosen ?? touched ?? first;
   const here = useFocusWhen<HTMLLIElement>(chosen);
+  const ref = useFreshRun(chosen);
   return (
-    <ol data-part="quiz" className={styles.list} onFocus={() => touch(at)}>
+    <ol ref={ref} data-part="quiz" className={styles.list} onFocus={() => touch(at)}>
       {data.quiz.map((question, i) => {
         const next = i + 1 < data.quiz.length ? () => choose(i + 1) : null;
         return (
@@ -43,6 +46,22 @@ export function Quiz() {
       })}
     </ol>
   );
+}
+
+/** With each next question the figure starts again: the run of the last one would contradict it. */
+function useFreshRun(question: number | null) {
+  const { scenario, module } = useLesson().lab;
+  const turn = useMemo(
+    () => (question === null ? null : { player: createPlayer({ scenario, module, opening: { atUs: 0 } }) }),
+    [question, scenario, module],
+  );
+  const { ref, show } = useTurn<HTMLOListElement>(turn);
+  useEffect(() => {
+    if (!turn) return;
+    show();
+    return () => turn.player.pause();
+  }, [turn, show]);
+  return ref;
 }
 
 /** One question, by its kind. */

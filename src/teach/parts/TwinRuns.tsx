@@ -24,10 +24,13 @@ export function TwinRuns({ left, right, names, differs }: TwinRunsProps) {
     const made = new Twin(player(left), player(right));
     // It opens with both results, and what led to them.
     made.seek(made.shared.film().end);
+    // A long run would go on by itself while React takes over the page, and differ from what the server drew.
+    if (!made.shared.isAtEnd()) made.seek(0);
     return { twin: made, halves: halvesOf(made), partsAt: made.partsAt() };
   });
 
   useEffect(() => {
+    if (!twin.shared.isAtEnd()) twin.seek(twin.shared.film().end);
     const stops = [figures.add(twin.left), figures.add(twin.right)];
     return () => {
       for (const stop of stops) stop();

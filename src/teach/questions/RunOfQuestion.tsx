@@ -52,7 +52,7 @@ export function RunOfQuestion({
   useEffect(() => {
     if (!turn) return;
     show();
-    if (stillPreferred()) turn.player.runUntil('end');
+    if (stillPreferred()) turn.player.seek(turn.player.film().end);
     else turn.player.play();
   }, [which]);
 

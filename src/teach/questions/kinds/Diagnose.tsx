@@ -27,7 +27,7 @@ export function Diagnose({ question }: { question: QuestionOf<'diagnose'> }) {
       asked={asked}
       task="Mark all that fit"
       locks
-      missing={worlds.length === 0 ? 'Mark at least one. One of them is the run itself.' : null}
+      missing={worlds.length === 0 ? 'Mark at least one answer.' : null}
       world={question.variant}
       feedback={(heading) => {
         const key = lab.key(question);
