@@ -5,6 +5,7 @@ import react from '@vitejs/plugin-react';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
 import { defineConfig } from 'vitest/config';
+import { catchUp } from './src/app/build/catch-up';
 import { headingIds } from './src/app/build/heading-ids';
 import { lessonIndex } from './src/app/build/lesson-index';
 import { licences } from './src/app/build/licences';
@@ -21,6 +22,7 @@ export default defineConfig(({ mode }) => ({
   plugins: [
     lessonIndex(),
     liveProofs(),
+    catchUp(),
     trustStamp(),
     // MDX must come before React, or React sees a language it does not know.
     {

@@ -117,3 +117,13 @@ export async function ensureBrowser(name) {
       `Install it, or put its path in ${known[name].variables[0]}, and run the same command again.`,
   );
 }
+
+/**
+ * Chromium loads two pages of its own for the address bar of each window, and every test opens a window. This argument
+ * replaces Playwright's list of disabled features, so it repeats those that could change a test.
+ */
+export const withoutAddressBar = `--disable-features=${[
+  ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'AimEnabled', 'LensOverlay', 'MediaRouter', 'Translate'],
+  ...['AvoidUnnecessaryBeforeUnloadCheckSync', 'DestroyProfileOnBrowserClose', 'HttpsUpgrades'],
+  ...['PaintHolding', 'ThirdPartyStoragePartitioning', 'OptimizationHints', 'NetworkTimeServiceQuerying'],
+]}`;

@@ -3,10 +3,12 @@
  * formats them, and then checks types, house rules, the top of the page and every proof. Leaves out the browsers, and
  * the tests of the protocol (`npx vitest run src/protocols/<name>`).
  */
+
 import { execFile } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseFrontMatter } from '../src/app/build/front-matter';
+import { wordsIn } from '../src/app/build/minutes';
 import { rules } from '../src/tidy/house';
 import { readHouse } from '../src/tidy/read-house';
 import { tell } from '../src/tidy/rule';
@@ -100,6 +102,8 @@ async function check(folder: string): Promise<boolean> {
     say('top of the page', frontMatter(folder)),
     say('house rules', houseRules(folder)),
   ]);
+  const words = wordsIn(readFileSync(`${root}${folder}/lesson.mdx`, 'utf8'));
+  console.log(`The page has ${words} words. Aim for 600 to 900.`);
   return formatted && others.every(Boolean);
 }
 

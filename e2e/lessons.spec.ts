@@ -170,6 +170,7 @@ for (const slug of slugs) {
         // A long run is not there in one frame.
         await expect.poll(now, `step ${step + 1} is later`).toBeGreaterThanOrEqual(moments.at(-1) ?? 0);
         moments.push(await now());
+        await expect.poll(() => overlapsIn(figure), `words at step ${step + 1}`).toEqual([]);
       }
       expect(new Set(moments).size, 'moments that the story shows').toBeGreaterThan(1);
     });
@@ -180,6 +181,10 @@ for (const slug of slugs) {
         await expect(results).toHaveCount(2);
         expect((await runs.boundingBox())?.height, 'on one screen').toBeLessThanOrEqual(800);
         for (const one of await results.all()) await expect(result(one.locator('..'))).toHaveText(/[^…]$/);
+        for (const size of [PHONE, { width: 1366, height: 650 }]) {
+          await page.setViewportSize(size);
+          await expect.poll(() => overlapsIn(runs), `words in a comparison, ${size.width} wide`).toEqual([]);
+        }
       }
     });
     await expect(result(figure)).not.toBeEmpty();

@@ -1,5 +1,5 @@
 // Finds words in a figure that lie over other words, by where their letters are drawn: lines of text may touch, letters may
-// not. Leaves out messages on their way, which pass over words: src/stage/network/covered.test.ts says for how long.
+// not. Ask it while time stands still: a moving message may pass over words.
 import type { Locator } from '@playwright/test';
 
 /** Runs in the page. Each pair by its texts, and where they are. */
@@ -70,7 +70,7 @@ function wordsOverWords(root: Element): string[] {
   function piecesOf(node: Text): Piece[] {
     const place = node.parentElement as Element;
     const isThere = place.checkVisibility({ visibilityProperty: true, opacityProperty: true });
-    if (!node.data.trim() || !isThere || place.closest('[data-tokens]')) return [];
+    if (!node.data.trim() || !isThere) return [];
     let seen: Box = { left: -1e9, top: -1e9, right: 1e9, bottom: 1e9 };
     let layer: Element | null = null;
     for (let at: Element | null = place; at && at !== root.parentElement; at = at.parentElement) {

@@ -10,15 +10,19 @@ import { ready } from './steps';
 
 const dist = fileURLToPath(new URL('../dist/', import.meta.url));
 
-/** Waits until every file of the build is kept and this page is under the worker's care. */
+/** Waits until the engine and the tools are kept and this page is under the worker's care. */
 async function keptOffline(page: Page): Promise<void> {
-  // It fetches the whole course first, several MB, on a machine that may be busy.
+  // It fetches some hundred files first, on a machine that may be busy.
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', null, {
     timeout: 90_000,
   });
 }
 
-export async function ownServer(browser: Browser, prepare: (page: Page) => Promise<void> = async () => {}) {
+export async function ownServer(
+  browser: Browser,
+  prepare: (page: Page) => Promise<void> = async () => {},
+  route = '',
+) {
   const root = mkdtempSync(join(tmpdir(), 'faultline-'));
   cpSync(dist, root, { recursive: true });
   const server = await serve({ root, port: 0 });
@@ -27,7 +31,7 @@ export async function ownServer(browser: Browser, prepare: (page: Page) => Promi
   watch.add(context);
   const page = await context.newPage();
   await prepare(page);
-  await page.goto('');
+  await page.goto(route);
   await ready(page);
   await keptOffline(page);
   const end = async () => {

@@ -2,7 +2,7 @@
 // Debian's Firefox is driven over WebDriver BiDi (channel moz-firefox), which ignores emulated colour scheme and
 // motion: themes are switched by the page's own toggle.
 import { defineConfig } from '@playwright/test';
-import { findBrowser } from './browsers.mjs';
+import { findBrowser, withoutAddressBar } from './browsers.mjs';
 import { defaultBase, defaultPort } from './serve.mjs';
 
 const port = Number(process.env.FAULTLINE_PORT ?? defaultPort);
@@ -12,6 +12,7 @@ const [chromium, firefox] = await Promise.all([findBrowser('chromium'), findBrow
 
 /** A browser that runs as root in a container, and asks nobody but the server under test for anything. */
 const quiet = [
+  withoutAddressBar,
   '--disable-gpu',
   '--disable-quic',
   '--disable-background-networking',

@@ -252,8 +252,10 @@ test('at the root of a host, an address that begins with two slashes leads to no
 });
 
 test.describe('with the server gone', () => {
-  test('every page opens from its address after one visit', async ({ browser }) => {
+  test('every page opens from its address once the course is downloaded', async ({ browser }) => {
     const { server, watch, page, end } = await ownServer(browser);
+    await button(page, /^Download the course/).click();
+    await expect(page.getByText('The whole course works offline.')).toBeVisible();
     // A figure in a frame is kept once it has been opened.
     const framed = 'embed/service/';
     await page.goto(framed);

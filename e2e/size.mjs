@@ -8,7 +8,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { chromium } from '@playwright/test';
-import { ensureBrowser } from './browsers.mjs';
+import { ensureBrowser, withoutAddressBar } from './browsers.mjs';
 import { encode, serve } from './serve.mjs';
 
 /** Limits in kB (1000 bytes). `wholeScript` is `script` with what is fetched once somebody is there, judges on the page included:
@@ -45,13 +45,13 @@ export function judge(/** @type {Fetched[]} */ fetched) {
 }
 
 /**
- * The whole course is kept offline without asking, so it has to stay small: 1,400 kB, and 15 kB more for each lesson.
+ * What is kept offline without asking has to stay small: 1,550 kB, and 5 kB more for each lesson.
  * @param {number[]} bytes of each file that is kept
  * @param {number} lessons
  */
 export function judgeOffline(bytes, lessons) {
   const kB = bytes.reduce((sum, one) => sum + one, 0) / 1000;
-  const limit = 1400 + 15 * lessons;
+  const limit = 1550 + 5 * lessons;
   return { name: 'offline copy', kB, limit, ok: kB > 0 && kB <= limit };
 }
 
@@ -68,7 +68,10 @@ async function measure() {
   const dist = fileURLToPath(new URL('../dist/', import.meta.url));
   if (!existsSync(join(dist, 'index.html'))) throw new Error('There is no build to measure.');
   const server = await serve({ root: dist, port: 0 });
-  const browser = await chromium.launch({ executablePath: (await ensureBrowser('chromium')).path });
+  const browser = await chromium.launch({
+    executablePath: (await ensureBrowser('chromium')).path,
+    args: ['--disable-gpu', withoutAddressBar],
+  });
   let [passed, failed] = [0, 0];
   const tell = (
     /** @type {string} */ route,

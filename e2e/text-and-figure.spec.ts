@@ -1,5 +1,5 @@
 // The figure never contradicts the text that is being read. Each test is something that a reader stumbled over.
-import { expect, test } from './fixtures';
+import { expect, type Page, test } from './fixtures';
 import { pointer } from './hands';
 import { question } from './quiz';
 import { betWrongly, button, openLesson, part, result } from './steps';
@@ -7,15 +7,22 @@ import { betWrongly, button, openLesson, part, result } from './steps';
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const toTheMiddle = (text: Element) => text.scrollIntoView({ block: 'center' });
+const verdict = (page: Page) => part(page, 'bet').getByRole('heading', { name: /^(Right|Not quite)\.$/ });
+
+async function predictAndRun(page: Page): Promise<void> {
+  await part(page, 'bet').getByRole('radio').first().check({ force: true });
+  await button(part(page, 'bet'), 'Certain').click();
+  await expect(verdict(page)).toHaveCount(0);
+  await button(page, 'Run it').click();
+}
 
 test('a prediction in the opening plays the opening run, and your own run is not told as the story', async ({
   page,
 }) => {
   const figure = await openLesson(page, 'linearizability');
-  await part(page, 'bet').getByRole('radio').first().check({ force: true });
-  await button(part(page, 'bet'), 'Certain').click();
-  await button(page, 'Run it').click();
+  await predictAndRun(page);
   await expect(result(figure)).toHaveText('Bob read 0 after the write of 1 had ended.');
+  await expect(verdict(page)).toBeVisible();
   const story = part(page, 'beats');
   await button(story, 'Next').click();
   await expect(story).toContainText('Step 1 of 4');
@@ -56,4 +63,32 @@ test('on a phone, the pinned figure makes way for a prediction and a comparison,
     expect(gap).toBeGreaterThan(0);
     expect(gap).toBeLessThan(60);
   }).toPass({ timeout: 10_000 });
+});
+
+for (const width of [1280, 390]) {
+  test(`a prediction plays its own run where the story tells another, ${width} wide`, async ({ page }) => {
+    await page.setViewportSize({ width, height: 800 });
+    const figure = await openLesson(page, 'pacelc');
+    await predictAndRun(page);
+    await expect(verdict(page)).toBeVisible({ timeout: 30_000 });
+    await expect(result(figure)).toContainText('customers saw $10');
+    await expect(result(figure)).toBeInViewport();
+    await expect(part(page, 'beats')).not.toContainText('You predicted');
+  });
+}
+
+test('a prediction about a move doesn’t play the opening run, in which nobody moves', async ({ page }) => {
+  await openLesson(page, 'topology-does-not-change');
+  await predictAndRun(page);
+  await expect(part(page, 'beats')).toContainText('Step 1 of');
+});
+
+test('the text before a comparison leaves the figure uncovered', async ({ page }) => {
+  const figure = await openLesson(page, 'pacelc');
+  await page.getByRole('heading', { name: /^Two groups that overlap/ }).evaluate(toTheMiddle);
+  const isOnTop = (it: Element) => {
+    const { x, y, height } = it.getBoundingClientRect();
+    return it.contains(document.elementFromPoint(x + 30, y + height - 30));
+  };
+  await expect.poll(() => figure.evaluate(isOnTop)).toBe(true);
 });

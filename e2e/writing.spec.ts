@@ -14,6 +14,9 @@ const COPIED =
   'src public lessons/01-neither e2e/vite.mjs index.html package.json package-lock.json tsconfig.json vite.config.ts';
 const SLOW = { timeout: 60_000 };
 
+const makeLesson = (cwd: string) =>
+  once(spawn(process.execPath, ['--import', 'tsx', 'src/cli/lesson-new.ts', '30'], { cwd }), 'exit');
+
 const test = base.extend<{ copy: string }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads from this pattern what a fixture needs.
   copy: async ({}, use) => {
@@ -24,7 +27,9 @@ const test = base.extend<{ copy: string }>({
     rmSync(copy, { recursive: true, maxRetries: 3 });
   },
   baseURL: async ({ copy }, use) => {
-    const server = spawn(process.execPath, ['e2e/vite.mjs', '--host', '127.0.0.1'], { cwd: copy });
+    // A test that builds leaves NODE_ENV at production in its process, and this one may come after it.
+    const env = { ...process.env, NODE_ENV: 'development' };
+    const server = spawn(process.execPath, ['e2e/vite.mjs', '--host', '127.0.0.1'], { cwd: copy, env });
     const ended = once(server, 'exit');
     let said = '';
     for (const stream of [server.stdout, server.stderr]) {
@@ -68,13 +73,38 @@ test('while you write, the page shows each change, and says which proofs fail', 
   await expect(part(page, 'proofs')).toContainText('Still to write: A toaster', SLOW);
   save('lesson.mdx', 'title: Succeed', 'title: Return');
   await expect(page.locator('main h1')).toContainText('Return', SLOW);
-  save('claims.ts', 'is: 0', 'is: 5');
+  save('claims.ts', '}, 0)', '}, 5)');
   await expect(part(page, 'proofs')).toContainText('claim too-late:', SLOW);
 
-  const made = spawn(process.execPath, ['--import', 'tsx', 'src/cli/lesson-new.ts', '30'], { cwd: copy });
-  await once(made, 'exit');
+  await makeLesson(copy);
   await expect(page.locator('main')).toContainText('Lesson 1 of 2', SLOW);
   await page.goto('learn/idempotency-keys/');
   await expect(part(page, 'proofs')).toContainText('Still to write', SLOW);
+  await page.close();
+});
+
+test('a lesson that is made while the server starts is found, and an error goes when you fix it', async ({
+  browser,
+  baseURL,
+  copy,
+}) => {
+  // Not the watched page of the other tests: errors in the console are the point here.
+  const page = await browser.newPage();
+  await makeLesson(copy);
+  await expect(async () => {
+    await page.goto(`${baseURL}learn/idempotency-keys/`);
+    await expect(page.locator('main')).toContainText('WRITE');
+  }).toPass({ timeout: 90_000 });
+
+  const file = join(copy, 'lessons/30-idempotency-keys/quiz.ts');
+  const good = readFileSync(file, 'utf8');
+  const error = page.locator('vite-error-overlay');
+  writeFileSync(file, `${good} const = ;`);
+  await expect(error).toBeAttached(SLOW);
+  await page.reload();
+  await expect(error).toBeAttached(SLOW);
+  writeFileSync(file, good);
+  await expect(error).toHaveCount(0, SLOW);
+  await expect(page.locator('main')).toContainText('WRITE', SLOW);
   await page.close();
 });

@@ -1,4 +1,4 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
 import * as world from './worlds';
 
 export default [
@@ -48,22 +48,22 @@ export default [
   }),
   claim.run('patience-does-not-help', world.patientButLost, {
     text: 'With a timeout five times as long, a lost reply still ends the same way.',
-    checks: [{ outcome: 'time-out, 1 charge' }],
+    checks: [{ observed: 'time-out, 1 charge' }],
   }),
   claim.run('too-late', world.slowReply, {
     text: 'With a delay of 150 ms each way nothing is lost, and the receipt still comes too late.',
     checks: [
-      { outcome: 'time-out, 1 charge' },
-      { count: { type: 'late' }, is: 1 },
-      { count: { type: 'dropped' }, is: 0 },
+      { observed: 'time-out, 1 charge' },
+      run.has({ type: 'late' }, 1),
+      run.has({ type: 'dropped' }, 0),
     ],
   }),
   claim.run('retry-charges-twice', world.retryAfterLostReceipt, {
     text: 'The reply is lost, the browser retries, and the card is charged twice.',
-    checks: [{ outcome: 'receipt, 2 charges' }],
+    checks: [{ observed: 'receipt, 2 charges' }],
   }),
   claim.run('retry-heals-a-lost-request', world.retryAfterLostRequest, {
     text: 'The request is lost, the browser retries, and the card is charged once.',
-    checks: [{ outcome: 'receipt, 1 charge' }],
+    checks: [{ observed: 'receipt, 1 charge' }],
   }),
 ];

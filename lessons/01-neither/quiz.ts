@@ -97,7 +97,7 @@ export default [
     ],
     reason:
       'The network delivered one request twice, and the service charged for each. Even a browser that never retries can cause two charges.',
-    goal: [{ outcome: 'receipt, 2 charges' }],
+    goal: [{ observed: 'receipt, 2 charges' }],
     solution: world.requestCopied,
     decoys: [world.receiptLost, world.copiedAndUnheard],
   }),

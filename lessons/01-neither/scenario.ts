@@ -1,7 +1,7 @@
 /** A browser, a payment service with a ledger, one link, one call at a time. */
 
 import { ms } from '#/author';
-import { oneCharge } from '#/protocols/rpc/usual';
+import { oneCharge } from '#/protocols/rpc/systems/one-charge';
 import type { Authored, Scenario } from '#/scenarios';
 
 export default {

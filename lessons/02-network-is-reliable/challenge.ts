@@ -1,6 +1,6 @@
 /** Two things are wrong at once: the kitchen forgets, and the app has no patience. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('twenty-for-twenty', 'Twenty orders, twenty pizzas', {
@@ -11,19 +11,11 @@ export default challenge('twenty-for-twenty', 'Twenty orders, twenty pizzas', {
     'Set Kitchen remembers to order numbers. Then open More settings and drag Repeat after to 150 ms.',
   ],
   start: world.impatient,
-  target: {
-    checks: [
-      { number: 'pizzas', is: 20 },
-      { number: 'none', is: 0 },
-      { count: { type: 'sent', kind: 'order' }, atMost: 50 },
-      { count: { type: 'dropped' }, atLeast: 15 },
-    ],
-    says: [
-      'Sam bakes exactly 20 pizzas',
-      'every customer gets one',
-      'the app sends at most 50 orders',
-      'at least 15 messages get lost',
-    ],
+  must: {
+    'Sam bakes exactly 20 pizzas': run.counts('pizzas', 20),
+    'every customer gets one': run.counts('none', 0),
+    'the app sends at most 50 orders': run.has({ type: 'sent', kind: 'order' }, { atMost: 50 }),
+    'at least 15 messages get lost': run.has({ type: 'dropped' }, { atLeast: 15 }),
   },
   solution: [world.remembers],
   decoys: [

@@ -1,13 +1,13 @@
-import { claim, numbers } from '#/author';
+import { claim, numbers, run } from '#/author';
 import * as world from './worlds';
 
 export default [
   claim.run('too-many', world.forgetful, {
     text: 'The app gets 20 confirmations for 20 orders, and Sam bakes 29 pizzas.',
     checks: [
-      { number: 'orders', is: 20 },
-      { number: 'pizzas', is: 29 },
-      { count: { type: 'delivered', kind: 'confirmation' }, is: 20 },
+      run.counts('orders', 20),
+      run.counts('pizzas', 29),
+      run.has({ type: 'delivered', kind: 'confirmation' }, 20),
     ],
   }),
   claim.run('sent-once', world.sentOnce, {

@@ -13,7 +13,8 @@ export default {
   front: ['lost', 'sends', 'memory'],
   press: [],
   results: {
-    'too many so far': '{orders|order|orders}, {pizzas|pizza|pizzas} so far. {extra|pizza|pizzas} too many.',
+    'too many so far':
+      '{orders|order|orders}, {pizzas|pizza|pizzas} so far. {extra|is a duplicate|are duplicates}.',
     'too few': '{orders} orders, {pizzas} pizzas. {none|customer stays|customers stay} hungry.',
   },
 } satisfies Authored<Scenario>;

@@ -1,6 +1,6 @@
 /** The whole menu in Sydney, almost as fast as light allows. */
 
-import { challenge, numbers } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('quarter-second', 'Load the menu in a quarter of a second', {
@@ -10,9 +10,10 @@ export default challenge('quarter-second', 'Load the menu in a quarter of a seco
     'The phone must not wait for one answer before it asks for the next dish.',
     'Set Requests to “one for all” or “all together”, and play to the end.',
   ],
-  target: {
-    checks: numbers({ ms: { atMost: 250 }, dishes: { atLeast: 12 }, km: { atLeast: 17_000 } }),
-    says: ['Nora waits at most 250 ms', 'she sees 12 dishes', 'she is in Sydney'],
+  must: {
+    'Nora waits at most 250 ms': run.counts('ms', { atMost: 250 }),
+    'she sees 12 dishes': run.counts('dishes', { atLeast: 12 }),
+    'she is in Sydney': run.counts('km', { atLeast: 17_000 }),
   },
   solution: [world.oneRequest, world.together],
   decoys: [

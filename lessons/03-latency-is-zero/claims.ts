@@ -1,12 +1,12 @@
-import { claim, numbers } from '#/author';
+import { claim, numbers, run } from '#/author';
 import * as world from './worlds';
 
-const ms = (is: number) => ({ number: 'ms', is }) as const;
+const ms = (is: number) => run.counts('ms', is);
 
 export default [
   claim.run('next-door', world.nextDoor, {
     text: 'Next door to the server, 12 requests take 61 ms.',
-    checks: [ms(61), { number: 'trips', is: 12 }],
+    checks: [ms(61), run.counts('trips', 12)],
   }),
   claim.run('fast-server', world.fastServer, {
     text: 'With a server that is 10 times faster, Nora waits 2,046 ms instead of 2,100 ms.',
@@ -18,7 +18,7 @@ export default [
   }),
   claim.run('one-request', world.oneRequest, {
     text: 'One request for the whole menu takes 230 ms.',
-    checks: [ms(230), { number: 'trips', is: 1 }],
+    checks: [ms(230), run.counts('trips', 1)],
   }),
   claim.run('together', world.together, {
     text: 'Twelve requests at the same time take 175 ms.',

@@ -1,4 +1,4 @@
-import { ask, numbers, option } from '#/author';
+import { ask, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 const waits = (ms: number) => numbers({ ms });
@@ -76,8 +76,10 @@ export default [
       'Divide 1,000 ms by 175 ms.',
     ],
     knobs: ['dishes'],
-    goal: numbers({ ms: { atMost: 1000 }, dishes: { atLeast: 5 } }),
-    says: ['Nora waits at most 1 s', 'the menu has as many dishes as possible'],
+    must: {
+      'Nora waits at most 1 s': run.counts('ms', { atMost: 1000 }),
+      'the menu has as many dishes as possible': run.counts('dishes', { atLeast: 5 }),
+    },
     solution: { dishes: 5 },
     decoys: [
       { knobs: { dishes: 6 }, because: 'Six dishes take 1,050 ms.' },

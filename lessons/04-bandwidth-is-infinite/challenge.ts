@@ -1,6 +1,6 @@
 /** Sharp pictures on the same link, and a pizza that isn't burnt. */
 
-import { challenge, numbers } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('save-the-pizza', 'Save the pizza, and keep the sharp pictures', {
@@ -10,17 +10,10 @@ export default challenge('save-the-pizza', 'Save the pizza, and keep the sharp p
     'The pictures are late because they wait in the buffer.',
     'Set Buffer size to 5, and play to the end.',
   ],
-  target: {
-    checks: numbers({
-      late: { atLeast: 1, atMost: 9 },
-      picture: { atLeast: 150 },
-      bandwidth: { atMost: 125 },
-    }),
-    says: [
-      'Sam sees the finished pizza less than 10 s late',
-      'a picture has at least 150 kB',
-      'the link carries at most 125 kB per second',
-    ],
+  must: {
+    'Sam sees the finished pizza less than 10 s late': run.counts('late', { atLeast: 1, atMost: 9 }),
+    'a picture has at least 150 kB': run.counts('picture', { atLeast: 150 }),
+    'the link carries at most 125 kB per second': run.counts('bandwidth', { atMost: 125 }),
   },
   solution: [world.withBuffer(5), world.shortBuffer],
   decoys: [

@@ -1,4 +1,4 @@
-import { ask, numbers, option } from '#/author';
+import { ask, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 export const bet = ask.predict('bet', 'What the tablet shows after 80 s', world.sharp, {
@@ -87,8 +87,10 @@ export default [
       'One picture per second may have as many kB as the link carries per second.',
     ],
     knobs: ['picture'],
-    goal: numbers({ late: { atLeast: 1, atMost: 2 }, picture: { atLeast: 80 } }),
-    says: ['Sam sees the pizza at most 2 s late', 'the pictures are as large as possible'],
+    must: {
+      'Sam sees the pizza at most 2 s late': run.counts('late', { atLeast: 1, atMost: 2 }),
+      'the pictures are as large as possible': run.counts('picture', { atLeast: 80 }),
+    },
     solution: { picture: 80 },
     decoys: [
       { knobs: { picture: 90 }, because: 'That is only 10 kB too much, but the delay adds up.' },

@@ -1,6 +1,6 @@
 /** The learner changes sides: three orders, three attacks, three switches. */
 
-import { challenge, numbers } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('change-sides', 'Now protect Nora from your router', {
@@ -11,9 +11,9 @@ export default challenge('change-sides', 'Now protect Nora from your router', {
     'Turn on Encrypt, Seal and Check certificate, and play to the end.',
   ],
   start: world.threeOrders(),
-  target: {
-    checks: numbers({ cards: 0, pizzas: 1 }),
-    says: ['your router doesn’t learn the card number', 'Sam bakes only the order that nobody changed'],
+  must: {
+    'your router doesn’t learn the card number': run.counts('cards', 0),
+    'Sam bakes only the order that nobody changed': run.counts('pizzas', 1),
   },
   solution: [world.threeOrders('encrypt', 'seal', 'certificate')],
   decoys: [

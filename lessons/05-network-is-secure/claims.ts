@@ -1,20 +1,20 @@
-import { claim, numbers } from '#/author';
+import { claim, numbers, run } from '#/author';
 import * as world from './worlds';
 
-const extra = (is: number) => ({ number: 'extra', is });
-const cards = (is: number) => ({ number: 'cards', is });
+const extra = (is: number) => run.counts('extra', is);
+const cards = (is: number) => run.counts('cards', is);
 
 export default [
   claim.run('one-bit', world.flipped, {
     text: 'One flipped bit turns an encrypted order for 1 pizza into 9 pizzas, and Nora’s phone says “confirmed”.',
-    checks: [{ number: 'pizzas', is: 9 }, cards(0), { operation: 'nora-orders', ended: 'ok' }],
+    checks: [run.counts('pizzas', 9), cards(0), run.ends('nora-orders', 'ok')],
   }),
   claim.run('one-byte-changes', world.flipped, {
     text: 'On its way, the encrypted byte 44 (68) becomes 4c (76).',
     checks: [
-      { count: { type: 'sent', kind: 'order', from: 'phone', holding: 0x44 }, is: 1 },
-      { count: { type: 'sent', kind: 'order', from: 'phone', holding: 0x4c }, is: 0 },
-      { count: { type: 'sent', kind: 'order', from: 'router', holding: 0x4c }, is: 1 },
+      run.has({ type: 'sent', kind: 'order', from: 'phone', holding: 0x44 }, 1),
+      run.has({ type: 'sent', kind: 'order', from: 'phone', holding: 0x4c }, 0),
+      run.has({ type: 'sent', kind: 'order', from: 'router', holding: 0x4c }, 1),
     ],
   }),
   claim.run('seal-shows-changes', world.flippedAndSealed, {
@@ -23,7 +23,7 @@ export default [
   }),
   claim.run('posing-beats-both', world.posed, {
     text: 'Encrypt and Seal are on. If your router poses as the shop, it still learns the card number.',
-    checks: [cards(1), extra(8), { operation: 'nora-orders', ended: 'ok' }],
+    checks: [cards(1), extra(8), run.ends('nora-orders', 'ok')],
   }),
   claim.sweep('all-three-protect', {
     text: 'With all three switches on, your router tries each attack of this lesson. It learns nothing and adds no pizza.',

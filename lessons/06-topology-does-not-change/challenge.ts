@@ -1,6 +1,6 @@
 /** Caching less costs look-ups; overlapping costs nothing but rent. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('no-wrong-order', 'Move without losing an order', {
@@ -10,17 +10,10 @@ export default challenge('no-wrong-order', 'Move without losing an order', {
     'You can’t change what the phones already know. But you can change what they find at the old address.',
     'Drag Old kitchen open to 30 s. Then move the kitchen, and play to the end.',
   ],
-  target: {
-    checks: [
-      { count: { type: 'invoked', node: 'old' }, atLeast: 1 },
-      { number: 'wrong', is: 0 },
-      { number: 'lookUps', atMost: 10 },
-    ],
-    says: [
-      'the kitchen moves',
-      'no order goes to the hairdresser',
-      'the address book is asked at most 10 times',
-    ],
+  must: {
+    'the kitchen moves': run.has({ type: 'invoked', node: 'old' }),
+    'no order goes to the hairdresser': run.counts('wrong', 0),
+    'the address book is asked at most 10 times': run.counts('lookUps', { atMost: 10 }),
   },
   solution: [world.openLongEnough],
   decoys: [

@@ -1,4 +1,4 @@
-import { ask, numbers, option } from '#/author';
+import { ask, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 const wrong = (range: { is?: number; atLeast?: number; atMost?: number }) => ({ number: 'wrong', ...range });
@@ -78,8 +78,10 @@ export default [
       'Don’t go much lower than that, or the phones ask too often.',
     ],
     knobs: ['address-kept'],
-    goal: [wrong({ is: 0 }), { number: 'lookUps', atMost: 9 }],
-    says: ['no order goes wrong', 'the phones need at most 9 look-ups'],
+    must: {
+      'no order goes wrong': wrong({ is: 0 }),
+      'the phones need at most 9 look-ups': run.counts('lookUps', { atMost: 9 }),
+    },
     solution: { 'address-kept': 20 },
     decoys: [
       {

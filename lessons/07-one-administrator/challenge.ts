@@ -1,6 +1,6 @@
 /** Three deployments and one second in which both names are read. */
 
-import { challenge, numbers } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('one-second', 'Rename the field in one second', {
@@ -10,9 +10,9 @@ export default challenge('one-second', 'Rename the field in one second', {
     'Both apps must switch in that second, and the last old order must arrive before it ends.',
     'Set Kitchen deploys to 5.5 s, and Reads both for to 1 s.',
   ],
-  target: {
-    checks: numbers({ lost: 0, both: { atMost: 1 } }),
-    says: ['every pizza has an address', 'the kitchen reads both names for at most 1 s'],
+  must: {
+    'every pizza has an address': run.counts('lost', 0),
+    'the kitchen reads both names for at most 1 s': run.counts('both', { atMost: 1 }),
   },
   solution: [world.closeTogether, world.atOnceWithBoth],
   decoys: [

@@ -1,7 +1,7 @@
-import { claim, numbers } from '#/author';
+import { claim, numbers, run } from '#/author';
 import * as world from './worlds';
 
-const lost = (is: number) => ({ number: 'lost', is });
+const lost = (is: number) => run.counts('lost', is);
 
 export default [
   claim.run('kitchen-first', world.kitchenFirst, {

@@ -1,4 +1,4 @@
-import { ask, maybe, numbers, option } from '#/author';
+import { ask, maybe, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 const lost = (is: number) => numbers({ lost: is });
@@ -85,8 +85,10 @@ export default [
       'Let the kitchen deploy at 6 s.',
     ],
     knobs: ['kitchen-deploys', 'reads-both'],
-    goal: numbers({ lost: 0, both: { atMost: 2.5 } }),
-    says: ['every pizza has an address', 'the kitchen reads both names for at most 2.5 s'],
+    must: {
+      'every pizza has an address': run.counts('lost', 0),
+      'the kitchen reads both names for at most 2.5 s': run.counts('both', { atMost: 2.5 }),
+    },
     solution: { 'kitchen-deploys': 6, 'reads-both': 2.5 },
     decoys: [
       {

@@ -1,6 +1,6 @@
 /** Being told is cheap, and not enough when a change gets lost. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('cheap-and-sure', 'Get the pizza while it’s hot', {
@@ -11,12 +11,9 @@ export default challenge('cheap-and-sure', 'Get the pizza while it’s hot', {
     'Set Nora’s phone to “is told, and asks”, Ask every to 5 s, and Answer to 2 kB.',
   ],
   start: world.changeLost,
-  target: {
-    checks: [
-      { property: 'news is shown within 5 s', holds: true },
-      { number: 'dollars', atMost: 10 },
-    ],
-    says: ['Nora knows of every change within 5 s', 'the bill is at most $10'],
+  must: {
+    'Nora knows of every change within 5 s': run.keeps('news is shown within 5 s'),
+    'the bill is at most $10': run.counts('dollars', { atMost: 10 }),
   },
   solution: [world.toldAndAsksLastLost],
   decoys: [

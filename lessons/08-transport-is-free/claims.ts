@@ -1,4 +1,4 @@
-import { claim, numbers } from '#/author';
+import { claim, numbers, run } from '#/author';
 import * as world from './worlds';
 
 export default [
@@ -16,17 +16,10 @@ export default [
   }),
   claim.run('lost', world.toldLastLost, {
     text: 'If the last change gets lost and the phone never asks, Nora doesn’t learn that the pizza is there.',
-    checks: [
-      { number: 'news', is: 2 },
-      { property: 'news is shown within 5 s', holds: false },
-    ],
+    checks: [run.counts('news', 2), run.breaks('news is shown within 5 s')],
   }),
   claim.run('both', world.toldAndAsksLastLost, {
     text: 'If the phone also asks every 5 s, and answers are small, Nora knows in time, for $7.56.',
-    checks: [
-      { number: 'news', is: 3 },
-      { number: 'dollars', is: 7.56 },
-      { property: 'news is shown within 5 s', holds: true },
-    ],
+    checks: [run.counts('news', 3), run.counts('dollars', 7.56), run.keeps('news is shown within 5 s')],
   }),
 ];

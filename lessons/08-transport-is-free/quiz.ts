@@ -1,4 +1,4 @@
-import { ask, maybe, numbers, option } from '#/author';
+import { ask, maybe, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 const news = (is: number) => numbers({ news: is });
@@ -86,11 +86,10 @@ export default [
       'Asking every second costs $108. Asking every 4 s costs a quarter of that.',
     ],
     knobs: ['ask-every'],
-    goal: [
-      { property: 'news is shown within 5 s', holds: true },
-      { number: 'dollars', atMost: 30 },
-    ],
-    says: ['Nora knows within 5 s', 'the bill is at most $30'],
+    must: {
+      'Nora knows within 5 s': run.keeps('news is shown within 5 s'),
+      'the bill is at most $30': run.counts('dollars', { atMost: 30 }),
+    },
     solution: { 'ask-every': 4 },
     decoys: [
       { knobs: { 'ask-every': 2 }, because: 'Nora knows soon enough, but 30 answers cost $54.' },

@@ -1,6 +1,6 @@
 /** An app that measures its link can be fooled too: silence has more than one cause. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('fool-it', 'Fool an app that measures', {
@@ -11,12 +11,9 @@ export default challenge('fool-it', 'Fool an app that measures', {
     'Pause while a confirmation is on its way back to the ferry, and drag it off its link.',
   ],
   start: world.measured,
-  target: {
-    checks: [
-      { number: 'alarms', is: 1 },
-      { property: 'a crash is noticed within 50 ms', holds: true },
-    ],
-    says: ['there is exactly one false alarm', 'the office notices the crash within 50 ms'],
+  must: {
+    'there is exactly one false alarm': run.counts('alarms', 1),
+    'the office notices the crash within 50 ms': run.keeps('a crash is noticed within 50 ms'),
   },
   solution: [world.confirmationLost],
   decoys: [

@@ -1,4 +1,4 @@
-import { claim, numbers } from '#/author';
+import { claim, numbers, run } from '#/author';
 import * as world from './worlds';
 
 export default [
@@ -12,7 +12,7 @@ export default [
     from: 10,
     to: 1000,
     step: 10,
-    check: { number: 'alarms', is: 0 },
+    check: run.counts('alarms', 0),
     rows: [{ label: 'One timeout for all', variant: {}, holdsFrom: 610 }],
   }),
   claim.threshold('late-from', {
@@ -21,7 +21,7 @@ export default [
     from: 10,
     to: 100,
     step: 10,
-    check: { property: 'a crash is noticed within 50 ms', holds: false },
+    check: run.breaks('a crash is noticed within 50 ms'),
     rows: [{ label: 'One timeout for all', variant: {}, holdsFrom: 60 }],
   }),
   claim.run('measured', world.measured, {

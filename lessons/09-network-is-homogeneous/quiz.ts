@@ -1,4 +1,4 @@
-import { ask, numbers, option } from '#/author';
+import { ask, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 export const bet = ask.predict('bet', 'One timeout for four networks', world.halfASecond, {
@@ -89,8 +89,10 @@ export default [
         'On the train, an answer can take almost 500 ms.',
       ],
       knobs: ['timeout'],
-      goal: numbers({ alarms: 0, noticed: { atMost: 500 } }),
-      says: ['there is no false alarm', 'the office notices the crash within 500 ms'],
+      must: {
+        'there is no false alarm': run.counts('alarms', 0),
+        'the office notices the crash within 500 ms': run.counts('noticed', { atMost: 500 }),
+      },
       solution: { timeout: 500 },
       decoys: [
         {

@@ -1,6 +1,6 @@
 /** A replica that answers alone may be right by luck. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('lucky', 'Get away with it', {
@@ -10,19 +10,17 @@ export default challenge('lucky', 'Get away with it', {
     'The update about Alice’s withdrawal needs 50 ms from A to B. Let it arrive before the cut starts.',
     'Set Network cut to 1 s and let any replica approve. Under More settings, set “Cut starts at” to 80 ms.',
   ],
-  target: {
-    checks: [
-      { earlier: { type: 'command', verb: 'cut' }, later: { type: 'invoked', op: 'bob-withdraws' } },
-      { earlier: { type: 'completed', op: 'bob-withdraws' }, later: { type: 'command', verb: 'mend' } },
-      { property: 'every operation answered', holds: true },
-      { property: 'nobody overdraws', holds: true },
-    ],
-    says: [
-      'the cut starts before Bob asks',
-      'it ends after Bob has his answer',
-      'nobody gets an error',
-      'at most 100 is paid out',
-    ],
+  must: {
+    'the cut starts before Bob asks': {
+      earlier: { type: 'command', verb: 'cut' },
+      later: { type: 'invoked', op: 'bob-withdraws' },
+    },
+    'it ends after Bob has his answer': {
+      earlier: { type: 'completed', op: 'bob-withdraws' },
+      later: { type: 'command', verb: 'mend' },
+    },
+    'nobody gets an error': run.keeps('every operation answered'),
+    'at most 100 is paid out': run.keeps('nobody overdraws'),
   },
   solution: [world.cutLater],
   decoys: [

@@ -1,7 +1,8 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
+import { border, take } from '#/protocols/register/systems/cash-machines';
 import type { Authored, Claim } from '#/scenarios';
 import * as world from './worlds';
-import { asked, look, take } from './worlds';
+import { asked, look } from './worlds';
 
 type Row = Extract<Authored<Claim>, { kind: 'matrix' }>['rows'][number];
 
@@ -29,20 +30,20 @@ export default [
   claim.run('paid-twice', world.anyReplica, {
     text: 'If any replica may approve, a cut of 1 s is enough to pay out 120 of 100.',
     checks: [
-      { operation: 'alice-withdraws', saw: true },
-      { operation: 'bob-withdraws', saw: true },
-      { number: 'paid', is: 120 },
-      { property: 'nobody overdraws', holds: false },
-      { property: 'linearizable', holds: false },
+      run.answers('alice-withdraws', true),
+      run.answers('bob-withdraws', true),
+      run.counts('paid', 120),
+      run.breaks('nobody overdraws'),
+      run.breaks('linearizable'),
     ],
   }),
   claim.run('majority-is-linearizable', world.byMajority, {
     text: 'If a majority must approve, Alice gets 60, Bob gets an error, and the account stays correct.',
     checks: [
-      { operation: 'alice-withdraws', saw: true },
-      { operation: 'bob-withdraws', ended: 'unknown' },
-      { number: 'paid', is: 60 },
-      { property: 'linearizable', holds: true },
+      run.answers('alice-withdraws', true),
+      run.ends('bob-withdraws', 'unknown'),
+      run.counts('paid', 60),
+      run.keeps('linearizable'),
     ],
   }),
   claim.indistinguishable('cannot-know', {
@@ -50,14 +51,14 @@ export default [
     node: 'B',
     left: world.neverRepaired,
     right: world.neverRepairedBobAlone,
-    differ: { number: 'paid', is: 120 },
+    differ: run.counts('paid', 120),
   }),
   claim.matrix('not-both', {
     text: 'We tried five policies with B cut off. None of them answers every request and is always consistent.',
     properties: ['every operation answered', 'linearizable'],
     rows: family,
     haveAll: [],
-    bounds: { cut: world.border },
+    bounds: { cut: border },
   }),
   claim.matrix('whole-network', {
     text: 'Without a cut, a majority answers both withdrawals and is always consistent.',

@@ -1,4 +1,4 @@
-import { ask, maybe, ms, option } from '#/author';
+import { ask, maybe, ms, option, run } from '#/author';
 import * as world from './worlds';
 
 export const bet = ask.predict('bet', 'A withdrawal while B is cut off', world.byMajority, {
@@ -10,24 +10,22 @@ export const bet = ask.predict('bet', 'A withdrawal while B is cut off', world.b
   ],
   reason: 'A replica that can’t reach a majority must refuse, even if it has a copy of the data.',
   options: [
-    option('paid', '60. B has a copy of the account.', [{ operation: 'bob-withdraws', saw: true }])
+    option('paid', '60. B has a copy of the account.', [run.answers('bob-withdraws', true)])
       .because(
         'B has a copy, but it can’t know whether the copy is up to date. So it may not decide alone.',
         'M20',
       )
       .rightIf('any replica may approve', world.anyReplica),
-    option('declined', 'Nothing. Only 40 are left.', [{ operation: 'bob-withdraws', saw: false }])
+    option('declined', 'Nothing. Only 40 are left.', [run.answers('bob-withdraws', false)])
       .because('B can’t know that. The update about Alice’s withdrawal never reaches it.', 'M24')
       .rightIf('the network is not cut', world.byMajorityUncut),
     option('silence', 'An error message. B can’t reach the others.', [
-      { operation: 'bob-withdraws', ended: 'unknown' },
-      { operation: 'alice-withdraws', saw: true },
+      run.ends('bob-withdraws', 'unknown'),
+      run.answers('alice-withdraws', true),
     ]).because(
       'B waits for the others, hears nothing and gives up. Alice’s side has two replicas and goes on.',
     ),
-    option('down', 'An error message, and Alice gets one too.', [
-      { operation: 'alice-withdraws', ended: 'failed' },
-    ])
+    option('down', 'An error message, and Alice gets one too.', [run.ends('alice-withdraws', 'failed')])
       .because(
         'A and C can still reach each other. Two of three are a majority, so Alice gets her money.',
         'M18',
@@ -47,8 +45,7 @@ export default [
     ],
     most: 2,
     at: 15 * ms,
-    goal: [{ operation: 'alice-withdraws', ended: 'failed' }],
-    says: ['A refuses Alice’s withdrawal'],
+    must: { 'A refuses Alice’s withdrawal': run.ends('alice-withdraws', 'failed') },
     solution: [
       ['alice', 'A'],
       ['B', 'C', 'bob'],
@@ -81,15 +78,15 @@ export default [
       'Consistency in CAP is about answers: they must be those that a single copy would have given. Databases also use the word for something else, the C in “ACID”: the data obeys certain rules.',
     options: [
       option('right', 'Yes. All copies say 40, and none was ever below zero.', [
-        { property: 'nobody overdraws', holds: true },
+        run.keeps('nobody overdraws'),
       ])
         .because('The copies agree and obey the rule, but 120 was paid out of 100.', 'M10')
         .rightIf('the network is never cut', world.uncut),
       option('short', 'No. All copies say 40, but 120 was paid out.', [
-        { property: 'nobody overdraws', holds: false },
-        { property: 'replicas agree', holds: true },
+        run.breaks('nobody overdraws'),
+        run.keeps('replicas agree'),
       ]).because('The copies agree with each other. They don’t agree with the answers that people got.'),
-      option('apart', 'No. The copies still differ.', [{ property: 'replicas agree', holds: false }])
+      option('apart', 'No. The copies still differ.', [run.breaks('replicas agree')])
         .because('A and B exchange their updates after the repair. Both say 40.', 'M43')
         .rightIf('a majority must approve: then B keeps its old copy', world.byMajority),
     ],

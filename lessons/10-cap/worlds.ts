@@ -1,17 +1,13 @@
 /** The timed worlds that the lesson speaks of, and the calls and bounds of its explorations. */
 
 import { crash, cut, ms, ways } from '#/author';
+import { border, take } from '#/protocols/register/systems/cash-machines';
 import type { Authored, Bounds, ScriptItem, World } from '#/scenarios';
 
 type Calls = NonNullable<World['workload']>;
 type Call = Calls[number]['op'];
 type Links = NonNullable<Authored<Bounds>['cut']>;
 
-/** What parts B, and Bob with it, from the rest. */
-export const border = [...ways('A', 'B'), ...ways('B', 'C')];
-
-/** Takes 60 out, if there are 100. */
-export const take = { f: 'cas', value: [100, 40] } satisfies Call;
 export const look = { f: 'read' } satisfies Call;
 
 const AT = 15_000;

@@ -1,6 +1,6 @@
 /** Fresh by luck, until a link gets slow. */
 
-import { challenge, numbers } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('luck', 'Show an old price after “saved”', {
@@ -11,9 +11,9 @@ export default challenge('luck', 'Show an old price after “saved”', {
     'Set “Copies to save” to 2, “Copies to read” to 1 and “Singapore–NY” to 400 ms.',
   ],
   start: world.saveTwo,
-  target: {
-    checks: numbers({ saved: { atLeast: 200 }, old: { atLeast: 1 } }),
-    says: ['Leo waits for a second copy', 'somebody sees the old price'],
+  must: {
+    'Leo waits for a second copy': run.counts('saved', { atLeast: 200 }),
+    'somebody sees the old price': run.counts('old', { atLeast: 1 }),
   },
   solution: [world.slowly(2, 1)],
   decoys: [

@@ -1,14 +1,10 @@
-import { claim, numbers } from '#/author';
+import { claim, numbers, run } from '#/author';
 import * as world from './worlds';
 
 export default [
   claim.run('old-without-a-fault', world.fast, {
     text: 'No message is lost and no server fails, and two of two customers see an old price.',
-    checks: [
-      { number: 'old', is: 2 },
-      { count: { type: 'dropped' }, is: 0 },
-      { property: 'linearizable', holds: false },
-    ],
+    checks: [run.counts('old', 2), run.has({ type: 'dropped' }, 0), run.breaks('linearizable')],
   }),
   claim.threshold('overlap', {
     text: 'If messages to New York are slow, saving to 2 copies and reading 2 shows everybody the new price. Reading only 1 doesn’t.',
@@ -16,7 +12,7 @@ export default [
     from: 1,
     to: 3,
     step: 1,
-    check: { number: 'old', is: 0 },
+    check: run.counts('old', 0),
     rows: [
       { label: 'Saved to 1 copy', variant: world.slowly(1, 1), holdsFrom: 3 },
       { label: 'Saved to 2 copies', variant: world.slowly(2, 1), holdsFrom: 2 },

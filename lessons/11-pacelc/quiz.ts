@@ -1,4 +1,4 @@
-import { ask, numbers, option } from '#/author';
+import { ask, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 export const bet = ask.predict('bet', 'Write one copy, read two', world.readTwo, {
@@ -33,8 +33,10 @@ export default [
       'Save to three copies, and read one.',
     ],
     knobs: ['save', 'look'],
-    goal: numbers({ old: 0, looked: { atMost: 20 } }),
-    says: ['everybody sees the new price', 'a customer waits for at most 20 ms'],
+    must: {
+      'everybody sees the new price': run.counts('old', 0),
+      'a customer waits for at most 20 ms': run.counts('looked', { atMost: 20 }),
+    },
     solution: { save: 3, look: 1 },
     decoys: [
       { knobs: { save: 2, look: 1 }, because: 'New York doesn’t have the new price yet.' },

@@ -1,8 +1,5 @@
 import type { World } from '#/scenarios';
 
-/** When Leo changes the price. */
-export const START = 10_000;
-
 /** How many copies a change waits for, and how many a customer's look asks. */
 export const copies = (save: number, look: number): World => ({ knobs: { save, look } });
 

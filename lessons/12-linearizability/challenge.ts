@@ -1,6 +1,6 @@
 /** An old value that is allowed. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('old-but-allowed', 'An old value that is allowed', {
@@ -10,13 +10,13 @@ export default challenge('old-but-allowed', 'An old value that is allowed', {
     'If the bars overlap, either operation can come first.',
     'Alice’s write runs from 10 to 30 ms. Set “Bob reads at” to 20 ms.',
   ],
-  target: {
-    checks: [
-      { earlier: { type: 'invoked', op: 'alice-writes' }, later: { type: 'invoked', op: 'bob-reads' } },
-      { operation: 'bob-reads', saw: 0 },
-      { property: 'linearizable', holds: true },
-    ],
-    says: ['Bob starts after Alice has started', 'Bob reads 0', 'the run is linearizable'],
+  must: {
+    'Bob starts after Alice has started': {
+      earlier: { type: 'invoked', op: 'alice-writes' },
+      later: { type: 'invoked', op: 'bob-reads' },
+    },
+    'Bob reads 0': run.answers('bob-reads', 0),
+    'the run is linearizable': run.keeps('linearizable'),
   },
   solution: [world.besideTheWrite],
   decoys: [

@@ -1,4 +1,4 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
 import * as world from './worlds';
 
 export default [
@@ -6,10 +6,10 @@ export default [
     text: 'Bob starts after Alice’s write of 1 has ended, and he reads 0. The run is not linearizable.',
     checks: [
       { earlier: { type: 'completed', op: 'alice-writes' }, later: { type: 'invoked', op: 'bob-reads' } },
-      { operation: 'alice-writes', ended: 'ok' },
-      { operation: 'bob-reads', saw: 0 },
-      { number: 'stale', is: 1 },
-      { property: 'linearizable', holds: false },
+      run.ends('alice-writes', 'ok'),
+      run.answers('bob-reads', 0),
+      run.counts('stale', 1),
+      run.breaks('linearizable'),
     ],
   }),
   claim.judged('beside', {

@@ -1,4 +1,4 @@
-import { ask, option } from '#/author';
+import { ask, option, run } from '#/author';
 import * as world from './worlds';
 
 export const bet = ask.predict('bet', 'A read from B’s own copy', world.ownCopy, {
@@ -11,15 +11,13 @@ export const bet = ask.predict('bet', 'A read from B’s own copy', world.ownCop
   ],
   reason: 'A read is stale if it returns an old value after a newer write has ended.',
   options: [
-    option('new', 'He reads 1. The write is done.', [{ operation: 'bob-reads', saw: 1 }])
+    option('new', 'He reads 1. The write is done.', [run.answers('bob-reads', 1)])
       .because('The write is done at A. The update hasn’t reached B yet.', 'M24')
       .rightIf('B asks A before it answers', world.throughA),
-    option('old', 'He reads 0. B doesn’t have the update yet.', [{ operation: 'bob-reads', saw: 0 }]).because(
+    option('old', 'He reads 0. B doesn’t have the update yet.', [run.answers('bob-reads', 0)]).because(
       'B answers from its own copy, and the update is still on its way.',
     ),
-    option('refused', 'An error. B knows that its copy is old.', [
-      { operation: 'bob-reads', ended: 'failed' },
-    ])
+    option('refused', 'An error. B knows that its copy is old.', [run.ends('bob-reads', 'failed')])
       .because('B can’t know that. It has never heard of the write.', 'M24')
       .rightIf('B must ask A, and the link between them is cut', world.cutOff),
   ],

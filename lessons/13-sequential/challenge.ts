@@ -1,6 +1,6 @@
 /** Ann can win in Lisbon, if her buzz is there in time. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('ann-wins', 'Let Ann win in Lisbon', {
@@ -11,13 +11,10 @@ export default challenge('ann-wins', 'Let Ann win in Lisbon', {
     'Drag Ben buzzes after to 40 ms.',
   ],
   start: world.lisbon,
-  target: {
-    checks: [
-      { count: { type: 'sent', kind: 'request', from: 'Oslo' }, atLeast: 1 },
-      world.first('Oslo', 'Ann'),
-      world.first('Lisbon', 'Ann'),
-    ],
-    says: ['Lisbon sets the order', 'Oslo shows Ann first', 'Lisbon shows Ann first'],
+  must: {
+    'Lisbon sets the order': run.has({ type: 'sent', kind: 'request', from: 'Oslo' }),
+    'Oslo shows Ann first': world.first('Oslo', 'Ann'),
+    'Lisbon shows Ann first': world.first('Lisbon', 'Ann'),
   },
   solution: [world.lisbonLater, world.lisbonNear],
   decoys: [

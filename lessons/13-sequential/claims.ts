@@ -1,4 +1,4 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
 import * as world from './worlds';
 
 const oneOrder = 'all screens show one order';
@@ -9,8 +9,8 @@ export default [
     checks: [
       world.first('Oslo', 'Ann'),
       world.first('Lisbon', 'Ben'),
-      { number: 'winners', is: 2 },
-      { property: oneOrder, holds: false },
+      run.counts('winners', 2),
+      run.breaks(oneOrder),
     ],
   }),
   claim.threshold('gap', {
@@ -19,7 +19,7 @@ export default [
     from: 0,
     to: 100,
     step: 5,
-    check: { property: oneOrder, holds: true },
+    check: run.keeps(oneOrder),
     rows: [
       { label: 'Messages take 12 ms', variant: { knobs: { latency: 12 } }, holdsFrom: 15 },
       { label: 'Messages take 32 ms', variant: { knobs: { latency: 32 } }, holdsFrom: 35 },
@@ -45,6 +45,6 @@ export default [
   }),
   claim.run('waits', world.lisbon, {
     text: 'Ann waits 60 ms until she sees her own name.',
-    checks: [{ number: 'waited', is: 60 }, world.first('Oslo', 'Ben'), world.first('Lisbon', 'Ben')],
+    checks: [run.counts('waited', 60), world.first('Oslo', 'Ben'), world.first('Lisbon', 'Ben')],
   }),
 ];

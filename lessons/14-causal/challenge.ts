@@ -1,6 +1,6 @@
 /** The question is only 2 s late, and Bob has to be quick. */
 
-import { challenge, numbers } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('quick-bob', 'A quick answer does harm', {
@@ -11,9 +11,9 @@ export default challenge('quick-bob', 'A quick answer does harm', {
     'Drag Bob answers after to 0.5 s.',
   ],
   start: world.twoSecondsLate,
-  target: {
-    checks: numbers({ slowest: 2, acted: 1 }),
-    says: ['Ann’s messages to Cem take 2 s', 'Cem deletes the table'],
+  must: {
+    'Ann’s messages to Cem take 2 s': run.counts('slowest', 2),
+    'Cem deletes the table': run.counts('acted', 1),
   },
   solution: [world.quickBob],
   decoys: [

@@ -1,4 +1,4 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
 import * as world from './worlds';
 
 const replies = 'no reply comes first';
@@ -6,19 +6,14 @@ const replies = 'no reply comes first';
 export default [
   claim.run('deleted', world.atOnce, {
     text: 'Every message arrives and every link keeps its order, and still Cem sees the answer before the question.',
-    checks: [
-      world.answerFirst,
-      { number: 'acted', is: 1 },
-      { property: replies, holds: false },
-      { count: { type: 'dropped' }, is: 0 },
-    ],
+    checks: [world.answerFirst, run.counts('acted', 1), run.breaks(replies), run.has({ type: 'dropped' }, 0)],
   }),
   claim.run('held', world.held, {
     text: 'If replies wait, Bob’s “Yes.” comes up on Cem’s screen right after Ann’s question.',
     checks: [
       { earlier: world.arrived(world.ANSWER), later: world.arrived(world.QUESTION) },
       world.questionFirst,
-      { number: 'acted', is: 0 },
+      run.counts('acted', 0),
     ],
   }),
   claim.always('never-alone', {

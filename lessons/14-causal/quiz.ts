@@ -1,4 +1,4 @@
-import { ask, numbers, option } from '#/author';
+import { ask, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 export const bet = ask.predict('bet', 'A question on a slow link', world.atOnce, {
@@ -52,10 +52,10 @@ export default [
     ],
     reason: 'If replies wait, a lost message holds up everything that depends on it, until it is sent again.',
     options: [
-      option('later', 'He sees it, after a while.', [{ count: world.shown(world.ANSWER), atLeast: 1 }])
+      option('later', 'He sees it, after a while.', [run.has(world.shown(world.ANSWER))])
         .because('The app has no time limit here. It waits for the question.')
         .rightIf('replies are shown at once', world.lostAndAtOnce),
-      option('never', 'Nothing', [{ count: world.shown(world.ANSWER), is: 0 }]).because(
+      option('never', 'Nothing', [run.has(world.shown(world.ANSWER), 0)]).because(
         'The answer is in Cem’s app, but the app doesn’t show it without its question.',
       ),
     ],

@@ -10,9 +10,8 @@ export default challenge('no-ham', 'Lose the ham instead', {
     'Kim adds cheese at 1 s. Sam must add the ham before that, and his list must not reach her.',
     'Kim’s phone is offline from 0.5 s on. Set “Sam adds at” to 0.5 s.',
   ],
-  target: {
-    checks: [{ outcome: 'K flour, cheese, S flour, cheese' }],
-    says: ['both lists say flour and cheese, and nothing else'],
+  must: {
+    'both lists say flour and cheese, and nothing else': { observed: 'K flour, cheese, S flour, cheese' },
   },
   solution: [world.samFirst],
   decoys: [

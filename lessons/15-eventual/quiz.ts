@@ -1,4 +1,4 @@
-import { ask, maybe, numbers, option } from '#/author';
+import { ask, maybe, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 export const bet = ask.predict('bet', 'The latest list wins', world.offline, {
@@ -12,14 +12,14 @@ export const bet = ask.predict('bet', 'The latest list wins', world.offline, {
   reason: 'Copies that agree can still have lost something.',
   options: [
     option('all', 'Flour, cheese, ham. Kim’s cheese was saved.', [
-      { outcome: 'K flour, cheese, ham, S flour, cheese, ham' },
+      { observed: 'K flour, cheese, ham, S flour, cheese, ham' },
     ])
       .because('It was saved on Kim’s phone. Then Sam’s list replaced her whole list.', 'M42')
       .rightIf('Kim’s phone is offline for only 1 s', world.brieflyOffline),
-    option('apart', 'Kim’s list and Sam’s list still differ.', [{ property: 'replicas agree', holds: false }])
+    option('apart', 'Kim’s list and Sam’s list still differ.', [run.breaks('replicas agree')])
       .because('The phones send their lists again until they arrive. Nobody has to repair anything.', 'M43')
       .rightIf('her phone goes offline again at once, and stays so', world.neverBack),
-    option('lost', 'Flour, ham. The cheese is gone.', [{ outcome: 'K flour, ham, S flour, ham' }]).because(
+    option('lost', 'Flour, ham. The cheese is gone.', [{ observed: 'K flour, ham, S flour, ham' }]).because(
       'Sam’s list is the latest, and there is no cheese on it.',
     ),
   ],
@@ -37,11 +37,11 @@ export default [
     reason: '“Latest list wins” looks only at the time. It doesn’t look at what is on the lists.',
     options: [
       option('cheese', 'The cheese. Kim was the one who was offline.', [
-        { outcome: 'K flour, ham, S flour, ham' },
+        { observed: 'K flour, ham, S flour, ham' },
       ])
         .because('It doesn’t matter who was offline. The latest list wins, and that is Kim’s.')
         .rightIf('Sam adds the ham at 3 s', world.offline),
-      option('ham', 'The ham', [{ outcome: 'K flour, cheese, S flour, cheese' }]).because(
+      option('ham', 'The ham', [{ observed: 'K flour, cheese, S flour, cheese' }]).because(
         'Kim changed her list last, so it replaces Sam’s list.',
       ),
       option('nothing', 'Nothing', numbers({ gone: 0 }))
@@ -81,11 +81,13 @@ export default [
       'If her phone is online again at 1.5 s, the next try at 2 s gets through.',
     ],
     knobs: ['offline'],
-    goal: [
-      { number: 'gone', is: 0 },
-      { earlier: { type: 'completed', op: 'kim-adds' }, later: { type: 'command', verb: 'mend' } },
-    ],
-    says: ['nothing is missing', 'Kim’s phone is offline when she adds the cheese'],
+    must: {
+      'nothing is missing': run.counts('gone', 0),
+      'Kim’s phone is offline when she adds the cheese': {
+        earlier: { type: 'completed', op: 'kim-adds' },
+        later: { type: 'command', verb: 'mend' },
+      },
+    },
     solution: { offline: 1 },
     decoys: [
       { knobs: { offline: 0 }, because: 'Nothing is missing, but Kim’s phone is never offline.' },

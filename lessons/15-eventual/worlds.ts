@@ -1,12 +1,6 @@
-import { cut, ms, second, ways } from '#/author';
+import { cut, ms, second } from '#/author';
+import { add, between } from '#/protocols/register/systems/two-lists';
 import type { World } from '#/scenarios';
-
-type Call = NonNullable<World['workload']>[number]['op'];
-
-/** What Kim’s phone is cut off from. */
-export const between = ways('K', 'S');
-
-export const add = (value: string) => ({ f: 'add', value }) satisfies Call;
 
 const join = { merge: 'siblings' };
 

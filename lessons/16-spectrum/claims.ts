@@ -1,4 +1,4 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
 import * as world from './worlds';
 
 export default [
@@ -15,29 +15,18 @@ export default [
   }),
   claim.run('one-copy', world.oneCopy, {
     text: 'With one copy, Cem waits for 180 ms, and the run is linearizable.',
-    checks: [
-      { number: 'surprises', is: 0 },
-      { number: 'waited', is: 180 },
-      { property: 'linearizable', holds: true },
-    ],
+    checks: [run.counts('surprises', 0), run.counts('waited', 180), run.keeps('linearizable')],
   }),
   claim.run('one-order', world.oneOrder, {
     text: 'With one order, Cem sees an old chat at once. The run is sequentially consistent, but not linearizable.',
-    checks: [
-      { number: 'waited', is: 0 },
-      { property: 'linearizable', holds: false },
-      { property: 'sequential', holds: true },
-    ],
+    checks: [run.counts('waited', 0), run.breaks('linearizable'), run.keeps('sequential')],
   }),
   claim.run('causes-first', world.causesFirst, {
     text: 'If only causes come first, no single order fits what everybody saw.',
-    checks: [
-      { property: 'sequential', holds: false },
-      { property: 'no answer comes alone', holds: true },
-    ],
+    checks: [run.breaks('sequential'), run.keeps('no answer comes alone')],
   }),
   claim.run('luck', world.noneFast, {
     text: 'With fast messages, nobody sees an answer alone, although nothing is promised.',
-    checks: [{ property: 'no answer comes alone', holds: true }],
+    checks: [run.keeps('no answer comes alone')],
   }),
 ];

@@ -1,4 +1,4 @@
-import { ask, option } from '#/author';
+import { ask, option, run } from '#/author';
 import * as world from './worlds';
 
 const [old, orders, alone] = world.PROMISES;
@@ -13,20 +13,18 @@ export const bet = ask.predict('bet', 'From one order to causes first', world.ca
   ],
   reason: '“Causes first” orders only messages that depend on each other.',
   options: [
-    option('alone', 'Somebody sees “OK.” without the message that it answers.', [
-      { property: alone, holds: false },
-    ])
+    option('alone', 'Somebody sees “OK.” without the message that it answers.', [run.breaks(alone)])
       .because('That is the one surprise that this promise rules out.', 'M44')
       .rightIf('the servers promise nothing', world.none),
     option('old', 'None. Somebody may see an old chat, but that was possible before.', [
-      { property: old, holds: false },
-      { property: orders, holds: true },
+      run.breaks(old),
+      run.keeps(orders),
     ])
       .because('Ann’s and Bob’s servers don’t agree on which idea came first.', 'M41')
       .rightIf('one server still gives out the order', world.oneOrder),
     option('orders', 'Two people see the messages in different orders.', [
-      { property: orders, holds: false },
-      { property: alone, holds: true },
+      run.breaks(orders),
+      run.keeps(alone),
     ]).because('Ann sees “Pizza?” first, and Bob sees “Sushi?” first.'),
   ],
 });
@@ -82,12 +80,11 @@ export default [
       'Choose “Causes first”.',
     ],
     knobs: ['promise'],
-    goal: [
-      { property: alone, holds: true },
-      { number: 'waited', is: 0 },
-      { number: 'wrote', is: 0 },
-    ],
-    says: ['no answer comes alone', 'nobody waits to look', 'nobody waits to write'],
+    must: {
+      'no answer comes alone': run.keeps(alone),
+      'nobody waits to look': run.counts('waited', 0),
+      'nobody waits to write': run.counts('wrote', 0),
+    },
     solution: { promise: 'causes first' },
     decoys: [
       { knobs: { promise: 'one copy' }, because: 'Cem waits for 180 ms to see the chat.' },

@@ -1,6 +1,6 @@
 /** Two clocks that are a little wrong, in opposite directions, are far apart. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('lost-to-a-clock', 'Lose a write that came 200 ms later', {
@@ -11,17 +11,10 @@ export default challenge('lost-to-a-clock', 'Lose a write that came 200 ms later
     'Make A’s clock 120 ms fast and B’s clock 120 ms slow.',
   ],
   start: world.withGap(world.right, 200),
-  target: {
-    checks: [
-      { property: 'no acknowledged write is lost', holds: false },
-      { number: 'between', atLeast: 200 },
-      { number: 'wrong', atMost: 120 },
-    ],
-    says: [
-      'an acknowledged write is lost',
-      'the writes are at least 200 ms apart',
-      'no clock is wrong by more than 120 ms',
-    ],
+  must: {
+    'an acknowledged write is lost': run.breaks('no acknowledged write is lost'),
+    'the writes are at least 200 ms apart': run.counts('between', { atLeast: 200 }),
+    'no clock is wrong by more than 120 ms': run.counts('wrong', { atMost: 120 }),
   },
   solution: [world.withGap(world.pulledApart, 200)],
   decoys: [

@@ -1,22 +1,22 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
 import * as world from './worlds';
 
-const lost = { property: 'no acknowledged write is lost', holds: false } as const;
-const kept = { property: 'no acknowledged write is lost', holds: true } as const;
+const lost = run.breaks('no acknowledged write is lost');
+const kept = run.keeps('no acknowledged write is lost');
 
 export default [
   claim.run('acknowledged-and-gone', world.bSlow, {
     text: 'B’s clock is 120 ms slow. Ann hears “done” twice, no message is lost, both replicas agree, and “off” is gone.',
     checks: [
-      { operation: 'ann-turns-it-on', ended: 'ok' },
-      { operation: 'ann-turns-it-off', ended: 'ok' },
+      run.ends('ann-turns-it-on', 'ok'),
+      run.ends('ann-turns-it-off', 'ok'),
       {
         earlier: { type: 'completed', op: 'ann-turns-it-on' },
         later: { type: 'invoked', op: 'ann-turns-it-off' },
       },
-      { count: { type: 'dropped' }, is: 0 },
-      { operation: 'bob-looks', saw: 'on' },
-      { property: 'replicas agree', holds: true },
+      run.has({ type: 'dropped' }, 0),
+      run.answers('bob-looks', 'on'),
+      run.keeps('replicas agree'),
       lost,
     ],
   }),
@@ -37,10 +37,10 @@ export default [
   }),
   claim.run('ahead-is-harmless-here', world.bFast, {
     text: 'If B’s clock is 120 ms fast, “off” is kept.',
-    checks: [kept, { operation: 'bob-looks', saw: 'off' }],
+    checks: [kept, run.answers('bob-looks', 'off')],
   }),
   claim.run('wrong-together', world.bothSlow, {
     text: 'If both clocks are 120 ms slow, “off” is kept.',
-    checks: [kept, { operation: 'bob-looks', saw: 'off' }],
+    checks: [kept, run.answers('bob-looks', 'off')],
   }),
 ];

@@ -1,7 +1,7 @@
-import { ask, maybe, option } from '#/author';
+import { ask, maybe, option, run } from '#/author';
 import * as world from './worlds';
 
-const bobSaw = (saw: string) => [{ operation: 'bob-looks', saw }];
+const bobSaw = (saw: string) => [run.answers('bob-looks', saw)];
 
 export const bet = ask.predict('bet', 'A’s clock is fast', world.aFast, {
   question:
@@ -20,8 +20,8 @@ export const bet = ask.predict('bet', 'A’s clock is fast', world.aFast, {
       '“On” has the timestamp 540, and “off” only 480. So B keeps “on”.',
     ),
     option('apart', 'Off at B, but A still says on. They never agree.', [
-      { operation: 'bob-looks', saw: 'off' },
-      { property: 'replicas agree', holds: false },
+      run.answers('bob-looks', 'off'),
+      run.breaks('replicas agree'),
     ])
       .because('Both replicas follow the same rule, so they soon agree. They agree on the wrong value.')
       .rightIf('both clocks are right, and the link between A and B is cut', world.cutAndRight),
@@ -87,11 +87,10 @@ export default [
         'The time between the writes has to make up for those 130 ms.',
       ],
       knobs: ['gap'],
-      goal: [
-        { property: 'no acknowledged write is lost', holds: true },
-        { number: 'between', atMost: 140 },
-      ],
-      says: ['no acknowledged write is lost', 'Ann waits at most 140 ms'],
+      must: {
+        'no acknowledged write is lost': run.keeps('no acknowledged write is lost'),
+        'Ann waits at most 140 ms': run.counts('between', { atMost: 140 }),
+      },
       solution: { gap: 130 },
       decoys: [
         { knobs: { gap: 120 }, because: '“Off” gets a timestamp 10 ms before the one of “on”.' },

@@ -1,6 +1,6 @@
 /** A line gets to the end of the list only if a message connects it with the others. */
 
-import { challenge, numbers } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('door-last', 'Put the door where it belongs', {
@@ -11,9 +11,9 @@ export default challenge('door-last', 'Put the door where it belongs', {
     'Let the kitchen send the door a message after pizza 2 has gone into the oven. Press Unlock.',
   ],
   start: world.byNumber,
-  target: {
-    checks: numbers({ 'below door': 0, numbered: 1 }),
-    says: ['the door’s line is the last one', 'the list is sorted by Lamport number'],
+  must: {
+    'the door’s line is the last one': run.counts('below door', 0),
+    'the list is sorted by Lamport number': run.counts('numbered', 1),
   },
   solution: [world.unlocked],
   decoys: [

@@ -1,4 +1,4 @@
-import { claim, numbers } from '#/author';
+import { claim, numbers, run } from '#/author';
 import * as world from './worlds';
 
 const inOrder = 'every line stands below its cause';
@@ -14,7 +14,7 @@ export default [
     from: -300,
     to: 0,
     step: 10,
-    check: { property: inOrder, holds: true },
+    check: run.keeps(inOrder),
     rows: [10, 40, 100, 200].map((latency) => ({
       label: `a message takes ${latency} ms`,
       variant: { knobs: { latency } },
@@ -27,7 +27,7 @@ export default [
     from: 0,
     to: 300,
     step: 10,
-    check: { property: inOrder, holds: false },
+    check: run.breaks(inOrder),
     rows: [40, 100].map((latency) => ({
       label: `a message takes ${latency} ms`,
       variant: { knobs: { latency } },
@@ -50,8 +50,8 @@ export default [
     text: 'The door opens after everything else, and its line gets number 1.',
     checks: [
       { earlier: { type: 'persisted', node: 'kitchen', nth: 2 }, later: { type: 'persisted', node: 'door' } },
-      { number: 'number of door', is: 1 },
-      { number: 'below door', is: 5 },
+      run.counts('number of door', 1),
+      run.counts('below door', 5),
     ],
   }),
 ];

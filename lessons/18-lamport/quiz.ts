@@ -1,4 +1,4 @@
-import { ask, maybe, numbers, option } from '#/author';
+import { ask, maybe, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 const doorGets = (is: number) => numbers({ 'number of door': is });
@@ -100,11 +100,10 @@ export default [
       'Two messages lead from the order to the oven. Each may take at most 125 ms.',
     ],
     knobs: ['latency'],
-    goal: [
-      { property: 'every line stands below its cause', holds: true },
-      { number: 'took', atMost: 250 },
-    ],
-    says: ['every line stands below its cause', 'pizza 1 is in the oven within 250 ms'],
+    must: {
+      'every line stands below its cause': run.keeps('every line stands below its cause'),
+      'pizza 1 is in the oven within 250 ms': run.counts('took', { atMost: 250 }),
+    },
     solution: { latency: 110 },
     decoys: [
       { knobs: { latency: 80 }, because: 'Payment’s line is 20 ms too early.' },

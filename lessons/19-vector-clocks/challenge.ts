@@ -1,6 +1,6 @@
 /** Three plans that don’t know each other. */
 
-import { challenge, numbers } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('three-plans', 'Get three plans side by side', {
@@ -10,7 +10,7 @@ export default challenge('three-plans', 'Get three plans side by side', {
     'Cem must choose before the other plans reach his phone. And one number isn’t enough.',
     'Choose “One per phone”. Press “Cem chooses tacos” at the very beginning, before you press Play.',
   ],
-  target: { checks: numbers({ plans: 3 }), says: ['all phones show three plans'] },
+  must: { 'all phones show three plans': run.counts('plans', 3) },
   solution: [world.threeAtOnce],
   decoys: [
     { variant: world.cemBetween, why: 'Cem had seen pizza, so his tacos replace it. Two plans are left.' },

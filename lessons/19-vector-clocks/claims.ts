@@ -1,15 +1,15 @@
-import { claim, numbers } from '#/author';
+import { claim, numbers, run } from '#/author';
 import * as world from './worlds';
 
 export default [
   claim.run('one-number-loses', world.oneNumber, {
     text: 'With one number, the phones keep sushi. Pizza is gone, although Bob had never seen it.',
     checks: [
-      { operation: 'ann-chooses', ended: 'ok' },
-      { operation: 'bob-chooses', saw: 'no plan' },
-      { number: 'plans', is: 1 },
-      { number: 'gone', is: 1 },
-      { property: 'replicas agree', holds: true },
+      run.ends('ann-chooses', 'ok'),
+      run.answers('bob-chooses', 'no plan'),
+      run.counts('plans', 1),
+      run.counts('gone', 1),
+      run.keeps('replicas agree'),
     ],
   }),
   claim.threshold('conflict-until-seen', {
@@ -18,7 +18,7 @@ export default [
     from: 10,
     to: 300,
     step: 10,
-    check: { number: 'plans', is: 1 },
+    check: run.counts('plans', 1),
     rows: [
       {
         label: 'A message takes 50 ms',
@@ -40,10 +40,6 @@ export default [
   }),
   claim.run('cem-replaces-both', world.cemDecides, {
     text: 'Cem has seen both plans. His tacos replace them on every phone.',
-    checks: [
-      { operation: 'cem-chooses', saw: ['pizza', 'sushi'] },
-      { number: 'plans', is: 1 },
-      { number: 'gone', is: 0 },
-    ],
+    checks: [run.answers('cem-chooses', ['pizza', 'sushi']), run.counts('plans', 1), run.counts('gone', 0)],
   }),
 ];

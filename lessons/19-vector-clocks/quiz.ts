@@ -1,6 +1,6 @@
 /** The prediction and the questions. The runs and the rules of the clock are the answer key. */
 
-import { ask, numbers, option } from '#/author';
+import { ask, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 export const bet = ask.predict('bet', 'Two plans, 50 ms apart', world.perPhone, {
@@ -13,18 +13,13 @@ export const bet = ask.predict('bet', 'Two plans, 50 ms apart', world.perPhone, 
   ],
   reason: 'If neither version contains the other, the two changes are in conflict.',
   options: [
-    option('sushi', 'Sushi. Bob chose last.', [
-      { number: 'plans', is: 1 },
-      { operation: 'bob-chooses', saw: 'pizza' },
-    ])
+    option('sushi', 'Sushi. Bob chose last.', [run.counts('plans', 1), run.answers('bob-chooses', 'pizza')])
       .because('Bob chose last, but he hadn’t seen Ann’s plan. So his plan doesn’t replace hers.', 'M24')
       .rightIf('Bob waits for 300 ms, and sees pizza first', world.perPhoneLater),
     option('both', 'Pizza and sushi, on every phone.', numbers({ plans: 2 })).because(
       'Neither Ann nor Bob had seen the other plan. So the phones keep both.',
     ),
-    option('apart', 'Ann’s phone shows pizza, and Bob’s shows sushi.', [
-      { property: 'replicas agree', holds: false },
-    ])
+    option('apart', 'Ann’s phone shows pizza, and Bob’s shows sushi.', [run.breaks('replicas agree')])
       .because('The phones send each other every change. After 150 ms, each of them has both plans.', 'M43')
       .rightIf('Bob’s phone has no connection', world.bobCutOff),
   ],
@@ -44,11 +39,10 @@ export default [
       option('both', 'Pizza and sushi. No plan is ever dropped.', numbers({ plans: 2 }))
         .because('Bob had seen pizza, and replaced it on purpose. That isn’t a conflict.', 'M46')
         .rightIf('Bob waits for only 50 ms', world.perPhone),
-      option('sushi', 'Only sushi', [
-        { number: 'plans', is: 1 },
-        { operation: 'bob-chooses', saw: 'pizza' },
-      ]).because('His version is A1 B1. It contains A1, so sushi replaces pizza.'),
-      option('pizza', 'Only pizza. Ann was first.', [{ operation: 'ann-chooses', saw: 'sushi' }])
+      option('sushi', 'Only sushi', [run.counts('plans', 1), run.answers('bob-chooses', 'pizza')]).because(
+        'His version is A1 B1. It contains A1, so sushi replaces pizza.',
+      ),
+      option('pizza', 'Only pizza. Ann was first.', [run.answers('ann-chooses', 'sushi')])
         .because('It doesn’t matter who was first. Bob knew Ann’s plan, and she didn’t know his.')
         .rightIf('Ann chooses last, after she has seen sushi', world.bobFirst),
     ],
@@ -95,8 +89,10 @@ export default [
         'Ann’s message needs 200 ms to reach his phone.',
       ],
       knobs: ['gap'],
-      goal: numbers({ plans: 1, waited: { atMost: 210 } }),
-      says: ['the phones show one plan', 'Bob waits for at most 210 ms'],
+      must: {
+        'the phones show one plan': run.counts('plans', 1),
+        'Bob waits for at most 210 ms': run.counts('waited', { atMost: 210 }),
+      },
       solution: { gap: 200 },
       decoys: [
         { knobs: { gap: 150 }, because: 'Ann’s plan isn’t on Bob’s phone yet.' },

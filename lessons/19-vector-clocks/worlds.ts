@@ -1,12 +1,8 @@
 import { cut, ways } from '#/author';
+import { choose, START } from '#/protocols/register/systems/two-plans';
 import type { World } from '#/scenarios';
 
 type Calls = NonNullable<World['workload']>;
-
-/** When Ann chooses. */
-export const START = 20_000;
-
-export const choose = (value: string) => ({ f: 'choose', value }) satisfies Calls[number]['op'];
 
 const counters = { version: 'siblings' };
 

@@ -1,6 +1,6 @@
 /** A server with a right clock takes over the time of a fast one: its lines are too late for the backup. */
 
-import { challenge, numbers } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('missed-oven', 'Make the backup miss a pizza', {
@@ -11,13 +11,10 @@ export default challenge('missed-oven', 'Make the backup miss a pizza', {
     'Payment tells the kitchen its time, at 640 ms. Make Payment’s clock fast by at least 370 ms.',
   ],
   start: world.hybrid,
-  target: {
-    checks: numbers({ 'saved of kitchen': 0, 'as of': { atLeast: 1000 }, hybrid: 1 }),
-    says: [
-      'the backup has no line of the kitchen',
-      'the backup is as of 1,000 ms or later',
-      'timestamps are hybrid',
-    ],
+  must: {
+    'the backup has no line of the kitchen': run.counts('saved of kitchen', 0),
+    'the backup is as of 1,000 ms or later': run.counts('as of', { atLeast: 1000 }),
+    'timestamps are hybrid': run.counts('hybrid', 1),
   },
   solution: [world.withClock(400)],
   decoys: [

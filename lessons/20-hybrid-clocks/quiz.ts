@@ -1,4 +1,4 @@
-import { ask, numbers, option } from '#/author';
+import { ask, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 const stamp = (time: number, count: number) =>
@@ -87,8 +87,10 @@ export default [
       'The backup must have the order, at 1,100 ms, but not the oven, at 1,180 ms.',
     ],
     knobs: ['backup'],
-    goal: numbers({ 'saved of shop': 2, 'saved of kitchen': 1 }),
-    says: ['pizza 2 is ordered', 'pizza 2 isn’t in the oven'],
+    must: {
+      'pizza 2 is ordered': run.counts('saved of shop', 2),
+      'pizza 2 isn’t in the oven': run.counts('saved of kitchen', 1),
+    },
     solution: { backup: 1140 },
     decoys: [
       { knobs: { backup: 960 }, because: 'The payment is there, but its order isn’t.', misconception: 'M6' },

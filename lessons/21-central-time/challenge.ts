@@ -1,6 +1,6 @@
 /** The clocks are so bad that waiting costs more than a round trip. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 const bad = (more: Parameters<typeof world.withError>[1]) => world.withError(30, more);
@@ -13,13 +13,10 @@ export default challenge('bad-clocks', 'Bad clocks, quick saves', {
     'Asking the timestamp server takes 40 ms, however wrong the clocks are.',
   ],
   start: bad(world.byClock),
-  target: {
-    checks: [
-      { outcome: 'A cancelled, B cancelled' },
-      { number: 'took', atMost: 50 },
-      { number: 'wrong', atLeast: 30 },
-    ],
-    says: ['both servers keep “cancelled”', 'no save takes longer than 50 ms', 'the clocks are off by 30 ms'],
+  must: {
+    'both servers keep “cancelled”': { observed: 'A cancelled, B cancelled' },
+    'no save takes longer than 50 ms': run.counts('took', { atMost: 50 }),
+    'the clocks are off by 30 ms': run.counts('wrong', { atLeast: 30 }),
   },
   solution: [bad(world.asks)],
   decoys: [

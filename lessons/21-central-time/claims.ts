@@ -1,8 +1,8 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
 import * as world from './worlds';
 
-const cancelled = { outcome: 'A cancelled, B cancelled' };
-const ordered = { outcome: 'A ordered, B ordered' };
+const cancelled = { observed: 'A cancelled, B cancelled' };
+const ordered = { observed: 'A ordered, B ordered' };
 
 export default [
   claim.run('unpaid', world.byClock, {
@@ -43,9 +43,6 @@ export default [
   }),
   claim.run('nothing-saved', world.cutOff, {
     text: 'If no server can reach the timestamp server, nothing is saved.',
-    checks: [
-      { count: { type: 'persisted' }, is: 0 },
-      { operation: 'shop-orders', ended: 'unknown' },
-    ],
+    checks: [run.has({ type: 'persisted' }, 0), run.ends('shop-orders', 'unknown')],
   }),
 ];

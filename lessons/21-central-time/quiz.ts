@@ -1,8 +1,8 @@
-import { ask, option } from '#/author';
+import { ask, option, run } from '#/author';
 import * as world from './worlds';
 
-const cancelled = { outcome: 'A cancelled, B cancelled' };
-const ordered = { outcome: 'A ordered, B ordered' };
+const cancelled = { observed: 'A cancelled, B cancelled' };
+const ordered = { observed: 'A ordered, B ordered' };
 
 export const bet = ask.predict('bet', 'A message without a timestamp', world.hybrid, {
   question:
@@ -45,13 +45,13 @@ export default [
           .because('They have waited for 14 ms. But the clocks are 40 ms apart.', 'M6')
           .rightIf('the clocks are off by 7 ms', world.waits),
         option('error', 'The billing service gets an error', [
-          { count: { type: 'completed', node: 'bank', outcome: 'failed' }, atLeast: 1 },
+          run.has({ type: 'completed', node: 'bank', outcome: 'failed' }),
         ])
           .because('B doesn’t know that its clock is wrong, so it says “done”.')
           .neverRight('A server can’t see the error of its own clock.'),
         option('wrong', 'The servers keep “ordered”, and nobody gets an error', [
           ordered,
-          { count: { type: 'completed', node: 'bank', outcome: 'ok' }, is: 1 },
+          run.has({ type: 'completed', node: 'bank', outcome: 'ok' }, 1),
         ]).because('Both saves are done. The later one is gone.'),
       ],
     },
@@ -66,14 +66,12 @@ export default [
     ],
     reason: 'If all timestamps come from one place, no write can do without it.',
     options: [
-      option('own-clock', 'A uses its own clock, and says “done”', [
-        { operation: 'shop-orders', ended: 'ok' },
-      ])
+      option('own-clock', 'A uses its own clock, and says “done”', [run.ends('shop-orders', 'ok')])
         .because('Then two clocks would be in use again, and the newer write could get lost.')
         .rightIf('each server uses its own clock', world.byClock),
       option('silence', 'A saves nothing, and the shop gets no answer', [
-        { operation: 'shop-orders', ended: 'unknown' },
-        { count: { type: 'persisted' }, is: 0 },
+        run.ends('shop-orders', 'unknown'),
+        run.has({ type: 'persisted' }, 0),
       ]).because('A can’t save the order without a timestamp.'),
     ],
   }),
@@ -85,8 +83,10 @@ export default [
       'Use the clocks, and wait for 10 ms.',
     ],
     knobs: ['stamps', 'wait'],
-    goal: [cancelled, { number: 'took', atMost: 20 }],
-    says: ['both servers keep “cancelled”', 'no save takes longer than 20 ms'],
+    must: {
+      'both servers keep “cancelled”': cancelled,
+      'no save takes longer than 20 ms': run.counts('took', { atMost: 20 }),
+    },
     solution: { stamps: 'wall clock', wait: 10 },
     decoys: [
       {

@@ -1,6 +1,6 @@
 /** Losses and a freeze at once: a limit that is high enough for both, and no higher. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('find-the-dead', 'Find the dead server', {
@@ -11,19 +11,14 @@ export default challenge('find-the-dead', 'Find the dead server', {
     'Each further missed answer adds half a second of silence. Drag Missed answers to 6.',
   ],
   start: world.badNetwork(4),
-  target: {
-    checks: [
-      { number: 'dead', is: 1 },
-      { number: 'wrong', is: 0 },
-      { number: 'after', atMost: 3 },
-      { count: { type: 'timer fired', node: 'monitor', name: 'wait for B' }, atLeast: 8 },
-    ],
-    says: [
-      'A is declared dead',
-      'no other server is declared dead',
-      'A has been silent for at most 3 s',
-      'at least 8 of B’s answers are missing',
-    ],
+  must: {
+    'A is declared dead': run.counts('dead', 1),
+    'no other server is declared dead': run.counts('wrong', 0),
+    'A has been silent for at most 3 s': run.counts('after', { atMost: 3 }),
+    'at least 8 of B’s answers are missing': run.has(
+      { type: 'timer fired', node: 'monitor', name: 'wait for B' },
+      { atLeast: 8 },
+    ),
   },
   solution: [world.badNetwork(6)],
   decoys: [

@@ -1,4 +1,4 @@
-import { claim, numbers } from '#/author';
+import { claim, numbers, run } from '#/author';
 import * as world from './worlds';
 
 export default [
@@ -11,14 +11,14 @@ export default [
     node: 'monitor',
     left: world.crashed,
     right: world.frozen,
-    differ: { number: 'dead', is: 1 },
+    differ: run.counts('dead', 1),
   }),
   claim.indistinguishable('crash-or-cable', {
     text: 'The monitor can’t tell a crashed server from an unplugged server.',
     node: 'monitor',
     left: world.crashed,
     right: world.unplugged,
-    differ: { number: 'dead', is: 1 },
+    differ: run.counts('dead', 1),
   }),
   claim.run('patience', world.patient, {
     text: 'If the monitor waits for 10 missed answers, it declares only A dead, after 4.9 s of silence.',

@@ -1,4 +1,4 @@
-import { ask, maybe, numbers, option } from '#/author';
+import { ask, maybe, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 const declared = (is: number) => numbers({ servers: is });
@@ -77,8 +77,10 @@ export default [
       'So B must not count as dead at the 5th missed answer.',
     ],
     knobs: ['limit'],
-    goal: numbers({ wrong: 0, after: { atMost: 3 } }),
-    says: ['B isn’t declared dead', 'A is declared dead after at most 3 s of silence'],
+    must: {
+      'B isn’t declared dead': run.counts('wrong', 0),
+      'A is declared dead after at most 3 s of silence': run.counts('after', { atMost: 3 }),
+    },
     solution: { limit: 6 },
     decoys: [
       { knobs: { limit: 4 }, because: 'The monitor declares B dead during its pause.' },

@@ -1,6 +1,6 @@
 /** A storage that looks only at the numbers of writes: A must wake up between B's read and B's booking. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('between-read-and-write', 'Book the table twice anyway', {
@@ -11,12 +11,9 @@ export default challenge('between-read-and-write', 'Book the table twice anyway'
     'B gets the lock when A’s lease is over. Let A wake up just then.',
   ],
   start: world.refusedLate,
-  target: {
-    checks: [
-      { number: 'bookings', is: 2 },
-      { count: { type: 'persisted', key: 'highest lock number' }, atLeast: 1 },
-    ],
-    says: ['the table is booked twice', 'the storage checks lock numbers'],
+  must: {
+    'the table is booked twice': run.counts('bookings', 2),
+    'the storage checks lock numbers': run.has({ type: 'persisted', key: 'highest lock number' }),
   },
   solution: [world.between],
   decoys: [

@@ -1,4 +1,4 @@
-import { claim, numbers } from '#/author';
+import { claim, numbers, run } from '#/author';
 import * as world from './worlds';
 
 const row = (label: string, checks: string, isSafe: boolean) => ({
@@ -21,18 +21,11 @@ export default [
   }),
   claim.run('nobody-notices', world.twoInCharge, {
     text: 'The table is booked twice, and both servers report success.',
-    checks: [
-      { number: 'bookings', is: 2 },
-      { operation: 'nora-books', ended: 'ok' },
-      { operation: 'bob-books', ended: 'ok' },
-    ],
+    checks: [run.counts('bookings', 2), run.ends('nora-books', 'ok'), run.ends('bob-books', 'ok')],
   }),
   claim.run('a-look-can-help', world.looks, {
     text: 'If A looks at its clock before it books, it sees in this run that its lease is over.',
-    checks: [
-      { number: 'bookings', is: 1 },
-      { operation: 'bob-books', ended: 'ok' },
-    ],
+    checks: [run.counts('bookings', 1), run.ends('bob-books', 'ok')],
   }),
   claim.run('a-look-is-not-enough', world.bookingLate, {
     text: 'Both servers check their lease, A’s booking arrives late, and the table is booked twice.',

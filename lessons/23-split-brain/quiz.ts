@@ -1,10 +1,9 @@
-import { ask, option } from '#/author';
+import { ask, option, run } from '#/author';
 import * as world from './worlds';
 
-const bookings = (is: number) => ({ number: 'bookings', is });
-const sentByA = (is: number) => ({ count: { type: 'sent', from: 'A', kind: 'write' }, is }) as const;
-const bookedBy = (node: string) =>
-  ({ operation: node === 'A' ? 'nora-books' : 'bob-books', ended: 'ok' }) as const;
+const bookings = (is: number) => run.counts('bookings', is);
+const sentByA = (is: number) => run.has({ type: 'sent', from: 'A', kind: 'write' }, is);
+const bookedBy = (node: string) => run.ends(node === 'A' ? 'nora-books' : 'bob-books', 'ok');
 
 export const bet = ask.predict('bet', 'A frozen server wakes up', world.twoInCharge, {
   question:

@@ -1,6 +1,6 @@
 /** The same ten slow seconds, and a shop that recovers by itself. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import { afterwards, answered, before, during } from './measures';
 import * as world from './worlds';
 
@@ -12,19 +12,11 @@ export default challenge('survive', 'Let the shop recover by itself', {
     'Open More settings and switch Retry budget on. Then play to the end.',
   ],
   start: world.collapse,
-  target: {
-    checks: [
-      answered(before, { atLeast: 45 }),
-      answered(during, { atMost: 30 }),
-      answered(afterwards, { atLeast: 45 }),
-      { number: 'retries', atLeast: 2 },
-    ],
-    says: [
-      'at least 45 calls per second are answered before 6 s',
-      'the database is three times slower from 6 s to 16 s',
-      'at least 45 calls per second are answered from 18 s on',
-      'each service may retry twice',
-    ],
+  must: {
+    'at least 45 calls per second are answered before 6 s': answered(before, { atLeast: 45 }),
+    'the database is three times slower from 6 s to 16 s': answered(during, { atMost: 30 }),
+    'at least 45 calls per second are answered from 18 s on': answered(afterwards, { atLeast: 45 }),
+    'each service may retry twice': run.counts('retries', { atLeast: 2 }),
   },
   solution: [world.withBudget],
   decoys: [

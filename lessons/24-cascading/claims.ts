@@ -1,4 +1,4 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
 import { afterwards, answered, before, during, of } from './measures';
 import * as world from './worlds';
 
@@ -18,7 +18,7 @@ export default [
   }),
   claim.run('product', world.oneCall, {
     text: 'If the database’s answers get lost, one call from a user becomes 27 requests to the database.',
-    checks: [{ count: { type: 'sent', kind: 'request', to: 'database' }, is: 27 }],
+    checks: [run.has({ type: 'sent', kind: 'request', to: 'database' }, 27)],
   }),
   claim.run('ended-by-less', world.allRejected, {
     text: 'If every call is rejected from 25 s to 30 s, the shop answers at least 45 calls per second afterwards.',

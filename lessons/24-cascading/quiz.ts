@@ -1,8 +1,8 @@
-import { ask, option } from '#/author';
+import { ask, option, run } from '#/author';
 import { afterwards, answered, of } from './measures';
 import * as world from './worlds';
 
-const asked = (is: number) => [{ count: { type: 'sent', kind: 'request', to: 'database' }, is } as const];
+const asked = (is: number) => [run.has({ type: 'sent', kind: 'request', to: 'database' }, is)];
 
 export const bet = ask.predict('bet', 'After ten slow seconds', world.collapse, {
   question: 'The database is slow from 6 s to 16 s. What do users get from 18 s on?',
@@ -65,8 +65,12 @@ export default [
       'With one retry each, that is two times two times two.',
     ],
     knobs: ['retries'],
-    goal: [{ count: { type: 'sent', kind: 'request', to: 'database' }, atLeast: 2, atMost: 10 }],
-    says: ['the database gets 2 to 10 requests'],
+    must: {
+      'the database gets 2 to 10 requests': run.has(
+        { type: 'sent', kind: 'request', to: 'database' },
+        { atLeast: 2, atMost: 10 },
+      ),
+    },
     solution: { retries: 1 },
     decoys: [
       { knobs: { retries: 0 }, because: 'The database gets 1 request. There is room for a retry.' },

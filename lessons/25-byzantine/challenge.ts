@@ -1,6 +1,6 @@
 /** Four servers survive one liar. The learner finds out what two can do. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('two-liars', 'Split four servers', {
@@ -11,12 +11,9 @@ export default challenge('two-liars', 'Split four servers', {
     'B and D must hear different things from A, and different things from C.',
   ],
   start: world.fourHonest,
-  target: {
-    checks: [
-      { number: 'servers', is: 4 },
-      { property: 'honest servers agree', holds: false },
-    ],
-    says: ['there are four servers', 'the honest servers do different things'],
+  must: {
+    'there are four servers': run.counts('servers', 4),
+    'the honest servers do different things': run.breaks('honest servers agree'),
   },
   solution: [world.twoLiars],
   decoys: [

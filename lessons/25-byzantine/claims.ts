@@ -1,7 +1,7 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
 import * as world from './worlds';
 
-const split = { property: 'honest servers agree', holds: false } as const;
+const split = run.breaks('honest servers agree');
 
 export default [
   claim.indistinguishable('b-cannot-tell', {
@@ -20,7 +20,7 @@ export default [
   }),
   claim.run('careful-rule', world.carefulCLies, {
     text: 'If servers don’t pay when in doubt, one lie from C is enough to stop a payment that A has ordered.',
-    checks: [{ property: 'an honest order is followed', holds: false }],
+    checks: [run.breaks('an honest order is followed')],
   }),
   claim.matrix('four-are-enough', {
     text: 'With four servers, or with signatures, one liar can’t divide the honest servers.',

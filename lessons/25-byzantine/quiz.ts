@@ -1,7 +1,7 @@
-import { ask, maybe, option } from '#/author';
+import { ask, maybe, option, run } from '#/author';
 import * as world from './worlds';
 
-const paying = (is: number) => ({ number: 'paying', is });
+const paying = (is: number) => run.counts('paying', is);
 
 export const bet = ask.predict('bet', 'A server tells two stories', world.aLies, {
   question:
@@ -19,10 +19,9 @@ export const bet = ask.predict('bet', 'A server tells two stories', world.aLies,
     option('ordered', 'Both pay, because A gives the orders.', [paying(2)])
       .because('Both do follow A. But A has told them different things.', 'M52')
       .rightIf('A tells both of them the truth', world.honest),
-    option('split', 'B pays, and C doesn’t.', [
-      paying(1),
-      { property: 'honest servers agree', holds: false },
-    ]).because('B was told to pay, and C wasn’t. Each of them follows A, because it can’t know that A lied.'),
+    option('split', 'B pays, and C doesn’t.', [paying(1), run.breaks('honest servers agree')]).because(
+      'B was told to pay, and C wasn’t. Each of them follows A, because it can’t know that A lied.',
+    ),
   ],
 });
 
@@ -66,7 +65,7 @@ export default [
         .rightIf('in doubt, a server does what A told it', world.cLies),
       option('stopped', 'B doesn’t pay, although A said so.', [
         paying(0),
-        { property: 'an honest order is followed', holds: false },
+        run.breaks('an honest order is followed'),
       ]).because('C’s lie looks to B as if A had lied.'),
     ],
   }),

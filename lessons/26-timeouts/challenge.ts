@@ -1,6 +1,6 @@
 /** The same slow database, and answers for as many users as it can serve. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import { afterwards, answered, atFirst } from './measures';
 import * as world from './worlds';
 
@@ -11,18 +11,11 @@ export default challenge('useful-work', 'Make the database work for users who st
     'It needs to know which users have already left.',
     'Switch Send deadline on, and play to the end.',
   ],
-  target: {
-    checks: [
-      answered(afterwards, { atLeast: 24 }),
-      // A faster database answers more in these three seconds, whatever else is changed.
-      answered(atFirst, { atMost: 31 }),
-      { number: 'patience', atMost: 1 },
-    ],
-    says: [
-      'at least 24 users per second get an answer from 6 s on',
-      'the database is three times slower',
-      'users wait at most 1 s',
-    ],
+  must: {
+    'at least 24 users per second get an answer from 6 s on': answered(afterwards, { atLeast: 24 }),
+    // A faster database answers more in these three seconds, whatever else is changed.
+    'the database is three times slower': answered(atFirst, { atMost: 31 }),
+    'users wait at most 1 s': run.counts('patience', { atMost: 1 }),
   },
   solution: [world.timeLeft, world.shortQueue],
   decoys: [

@@ -71,11 +71,10 @@ export default [
       'With room for 10, the last request waits about 0.4 s.',
     ],
     knobs: ['room'],
-    goal: [answered(before, { atLeast: 50 }), answered(afterwards, { atLeast: 24 })],
-    says: [
-      'at least 50 users per second get an answer before 3 s',
-      'at least 24 users per second get an answer from 6 s on',
-    ],
+    must: {
+      'at least 50 users per second get an answer before 3 s': answered(before, { atLeast: 50 }),
+      'at least 24 users per second get an answer from 6 s on': answered(afterwards, { atLeast: 24 }),
+    },
     solution: { room: 10 },
     decoys: [
       {

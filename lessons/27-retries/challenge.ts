@@ -1,6 +1,6 @@
 /** The same hundred phones, and a service that isn't stormed. */
 
-import { challenge, numbers } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('everybody-back', 'Reconnect 100 phones within 3 s', {
@@ -10,19 +10,11 @@ export default challenge('everybody-back', 'Reconnect 100 phones within 3 s', {
     'Phones that wait for the same time come back together.',
     'Set Wait to random, and First wait to 200 ms.',
   ],
-  target: {
-    checks: numbers({
-      phones: { atLeast: 100 },
-      back: { atLeast: 100 },
-      took: { atMost: 3 },
-      calls: { atMost: 349 },
-    }),
-    says: [
-      'there are at least 100 phones',
-      'all of them are connected again',
-      'the last phone is back within 3 s',
-      'the phones make fewer than 350 calls',
-    ],
+  must: {
+    'there are at least 100 phones': run.counts('phones', { atLeast: 100 }),
+    'all of them are connected again': run.counts('back', { atLeast: 100 }),
+    'the last phone is back within 3 s': run.counts('took', { atMost: 3 }),
+    'the phones make fewer than 350 calls': run.counts('calls', { atMost: 349 }),
   },
   solution: [world.random],
   decoys: [

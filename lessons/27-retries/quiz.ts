@@ -1,4 +1,4 @@
-import { ask, numbers, option } from '#/author';
+import { ask, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 export const bet = ask.predict('bet', 'Each phone doubles its wait', world.doubling, {
@@ -59,8 +59,10 @@ export default [
       'Choose random, and then a first wait that spreads the phones over more time.',
     ],
     knobs: ['wait', 'first-wait'],
-    goal: numbers({ took: { atMost: 3 }, calls: { atMost: 350 } }),
-    says: ['the last phone is back within 3 s', 'the phones make at most 350 calls'],
+    must: {
+      'the last phone is back within 3 s': run.counts('took', { atMost: 3 }),
+      'the phones make at most 350 calls': run.counts('calls', { atMost: 350 }),
+    },
     solution: { wait: 'full jitter', 'first-wait': 400 },
     decoys: [
       {

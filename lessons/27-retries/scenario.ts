@@ -1,83 +1,16 @@
-/** The world of lesson 27: a hundred phones lose their connection in the same moment, and all of them want it back. */
-
-import {
-  choice,
-  faults,
-  lengthOf,
-  link,
-  ms,
-  param,
-  range,
-  second,
-  set,
-  slider,
-  steady,
-  toNodes,
-} from '#/author';
-import { service } from '#/protocols/service/usual';
+import { rush } from '#/protocols/service/systems/rush';
 import type { Authored, Scenario } from '#/scenarios';
 
 export default {
-  ...service,
+  ...rush,
   name: 'retries',
   title: 'A hundred phones reconnect at once',
   summary:
     'A hundred phones lose their connection to a service at the same moment, and reconnect at once. The service needs 10 ms for each phone, and 10 can wait. It rejects the others, and they try again later.',
-  seed: 24,
-  nodes: [
-    { id: 'phones', role: 'client', x: 18, y: 50 },
-    { id: 'service', role: 'service', x: 82, y: 50 },
-  ],
-  links: [link('phones', 'service', steady(5 * ms))],
-  params: {
-    callsPerSecond: 0,
-    workers: 1,
-    workUs: 10_000,
-    workShape: 'constant',
-    room: 10,
-    timeoutUs: 5_000_000,
-    retries: 2_000,
-    retryCapUs: 1_600_000,
-  },
-  workload: [{ id: 'reconnect', at: 200 * ms, node: 'phones', op: { f: 'reconnect' } }],
-  stop: { atUs: 12 * second },
   // The opening run takes 10 s to watch.
   pace: 1_200_000,
-  script: [
-    {
-      id: 'service-down',
-      at: 200 * ms,
-      lastsUs: 0,
-      command: set('refusesAll', true),
-      ends: set('refusesAll', false),
-    },
-  ],
-  faults: faults(toNodes, 'cut', 'mend', 'rule', 'set', 'invoke'),
   front: ['wait', 'first-wait', 'phones', 'down'],
   press: [],
-  knobs: [
-    choice('wait', 'Wait', param('backOff'), {
-      of: { fixed: 'fixed', exponential: 'doubling', 'full jitter': 'random' },
-      help: 'How long a phone waits before it tries again.',
-      default: 'exponential',
-    }),
-    slider('first-wait', 'First wait', param('retryPauseUs'), range(100, 800, 100, 'ms'), {
-      help: 'How long a phone waits before its second try.',
-      default: 200,
-    }),
-    slider('phones', 'Phones', param('users'), range(10, 150, 10), { default: 100 }),
-    slider('down', 'Service down', lengthOf('service-down'), range(0, 5, 1, 's'), {
-      help: 'How long the service rejects every call.',
-      default: 0,
-    }),
-  ],
-  actions: [],
-  kinds: {
-    request: { short: 'REQ', shape: 'square', words: 'call' },
-    answer: { short: 'ANS', shape: 'circle', words: 'answer' },
-    refusal: { short: 'REF', shape: 'diamond', words: 'refusal' },
-  },
-  moments: {},
   teller: 'allBack',
   charts: ['arrivals', 'saturation'],
 } satisfies Authored<Scenario>;

@@ -14,7 +14,7 @@ export default story(doubling, [
     'Each of them has waited 200 ms. Only 11 find room, and 78 are rejected again.',
   ),
   step('The waits grow, the crowd stays', { type: 'sent', kind: 'request', nth: 334 }).says(
-    'Now the phones wait 1.6 s. In that time, the service could serve 160 phones. It is idle, because nobody calls.',
+    'After this try, the rejected phones will wait 1.6 s. The service could serve 160 phones in that time, but it will mostly be idle.',
   ),
   step('The last phone is back', { type: 'completed', op: 'reconnect' }).says(
     'It has called ten times. The service could have served all 100 phones within 1 s.',

@@ -1,6 +1,6 @@
 /** One breaker for two troubles: it should stay closed for a service that sometimes fails, and open for a dead one. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 const flakyPart = { from: 0, to: 5_000_000 };
@@ -13,15 +13,16 @@ export default challenge('flaky-then-dead', 'First it fails sometimes, then it i
     'Drag Failures to open to 9.',
   ],
   start: world.flakyThenDead({ breaker: true }),
-  target: {
-    checks: [
-      { measure: 'goodput', ...flakyPart, atLeast: 11 },
-      { count: { type: 'dropped', to: 'payments', reason: 'receiver down' }, atLeast: 1, atMost: 20 },
-    ],
-    says: [
-      'at least 11 customers per second can pay in the first 5 s',
-      'the dead service gets at most 20 calls',
-    ],
+  must: {
+    'at least 11 customers per second can pay in the first 5 s': {
+      measure: 'goodput',
+      ...flakyPart,
+      atLeast: 11,
+    },
+    'the dead service gets at most 20 calls': run.has(
+      { type: 'dropped', to: 'payments', reason: 'receiver down' },
+      { atLeast: 1, atMost: 20 },
+    ),
   },
   solution: [world.flakyThenDead({ breaker: true, failures: 9 })],
   decoys: [

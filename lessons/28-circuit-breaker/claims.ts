@@ -1,4 +1,4 @@
-import { claim, numbers } from '#/author';
+import { claim, numbers, run } from '#/author';
 import * as world from './worlds';
 
 const toTheDead = { type: 'dropped', to: 'payments', reason: 'receiver down' } as const;
@@ -7,19 +7,19 @@ export default [
   claim.run('everybody-waits', world.withoutBreaker, {
     text: 'Without a breaker, 100 customers wait for an error, and the dead service gets 99 calls.',
     checks: [
-      { number: 'failed after a wait', is: 100 },
-      { number: 'share', is: 63 },
-      { number: 'failed at once', is: 0 },
-      { count: toTheDead, is: 99 },
+      run.counts('failed after a wait', 100),
+      run.counts('share', 63),
+      run.counts('failed at once', 0),
+      run.has(toTheDead, 99),
     ],
   }),
   claim.run('few-wait', world.withBreaker, {
     text: 'With the breaker, only 15 customers wait for an error, and the dead service gets 14 calls.',
     checks: [
-      { number: 'failed after a wait', is: 15 },
-      { number: 'share', is: 55 },
-      { number: 'failed at once', is: 107 },
-      { count: toTheDead, is: 14 },
+      run.counts('failed after a wait', 15),
+      run.counts('share', 55),
+      run.counts('failed at once', 107),
+      run.has(toTheDead, 14),
     ],
   }),
   claim.sweep('flaky-without', {

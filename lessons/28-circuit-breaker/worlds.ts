@@ -30,10 +30,10 @@ const briefly = (open: number): World => ({ knobs: { breaker: true, down: 1, ope
 export const longerThanTheOutage = briefly(5);
 export const soonClosed = briefly(0.5);
 
-/** First flaky for five seconds, then dead for five. */
+/** First flaky for five seconds, then dead for five. The script sets the loss too, so that the slider can’t solve the challenge. */
 const requests = [{ from: 'shop', to: 'payments' }];
 export const flakyThenDead = (knobs: Knobs): World => ({
-  knobs: { down: 0, ...knobs },
+  knobs: { down: 0, lost: 40, ...knobs },
   script: [
     { at: 0, command: { verb: 'rule', links: requests, rules: { loss: 0.4 } } },
     { at: 5 * second, command: crash('payments') },

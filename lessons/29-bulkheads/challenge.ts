@@ -1,6 +1,6 @@
 /** Few workers, and both orders and reviews to care for. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('four-workers', 'Four workers are enough', {
@@ -10,22 +10,19 @@ export default challenge('four-workers', 'Four workers are enough', {
     'Make the workers separate. Then choose how many are for reviews.',
     'Choose separate. Then set Workers to 4 and For reviews to 2.',
   ],
-  target: {
-    checks: [
-      { number: 'workers', atMost: 4 },
-      { number: 'orders', atLeast: 300 },
-      { number: 'unordered', is: 0 },
-      // Whatever is done, slow reviews leave most visitors without any.
-      { number: 'unread', atLeast: 200 },
-      { measure: 'goodput', node: 'readers', from: 0, to: 3_000_000, atLeast: 23 },
-    ],
-    says: [
-      'the shop has at most 4 workers',
-      'at least 300 orders arrive',
-      'no order fails',
-      'reviews are slow from 3 s on',
-      'at least 23 visitors per second see reviews before 3 s',
-    ],
+  must: {
+    'the shop has at most 4 workers': run.counts('workers', { atMost: 4 }),
+    'at least 300 orders arrive': run.counts('orders', { atLeast: 300 }),
+    'no order fails': run.counts('unordered', 0),
+    // Whatever is done, slow reviews leave most visitors without any.
+    'reviews are slow from 3 s on': run.counts('unread', { atLeast: 200 }),
+    'at least 23 visitors per second see reviews before 3 s': {
+      measure: 'goodput',
+      node: 'readers',
+      from: 0,
+      to: 3_000_000,
+      atLeast: 23,
+    },
   },
   solution: [world.split(4, 2)],
   decoys: [

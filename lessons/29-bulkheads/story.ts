@@ -14,7 +14,7 @@ export default story(shared, [
     'This order needs no reviews. But it needs a worker, and none is free.',
   ),
   step('The customer gives up', { type: 'timer fired', node: 'customers', name: 'time-out of call 94' }).says(
-    'Nobody has taken the order for 1 s. By now, 20 requests are waiting, and the shop rejects new ones.',
+    'Nobody has taken the order for 1 s. The queue has room for 20 requests, and the shop rejects new ones whenever it is full.',
   ),
   step('Hardly any order gets through', { type: 'sent', kind: 'request', from: 'customers', nth: 340 }).says(
     'When a worker is free again, a visitor is often next. Then that worker waits for another 2 s.',

@@ -1,29 +1,21 @@
 /** Two crashes and lost receipts: only one way to save the key survives them, and only with enough tries. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('one-charge', 'Two crashes, one charge', {
-  goal: 'The service crashes twice tonight: once before a charge, once after one. All receipts get lost for 0.7 s. Nora must pay exactly 10 dollars, and her phone must get a receipt. Leave the faults as they are.',
+  goal: 'The service crashes twice tonight: once before a charge, once after one. All receipts get lost for 0.7 s. Nora must pay exactly 10 dollars, and her phone must get a receipt. Leave the faults as they are, and look under More settings too.',
   hints: [
     'You need two settings: one for the service, one for the phone.',
     'The service must never have a charge without its key, or a key without its charge.',
     'Set Key is saved to with charge. Then the phone needs one more try.',
   ],
   start: world.badEvening,
-  target: {
-    checks: [
-      { number: 'paid', is: 10 },
-      { operation: 'nora-pays', ended: 'ok' },
-      { count: { type: 'crashed', node: 'till' }, atLeast: 1 },
-      { count: { type: 'dropped', kind: 'confirmation' }, atLeast: 1 },
-    ],
-    says: [
-      'Nora pays exactly 10 dollars',
-      'her phone gets a receipt',
-      'the service crashes',
-      'a receipt gets lost',
-    ],
+  must: {
+    'Nora pays exactly 10 dollars': run.counts('paid', 10),
+    'her phone gets a receipt': run.ends('nora-pays', 'ok'),
+    'the service crashes': run.has({ type: 'crashed', node: 'till' }),
+    'a receipt gets lost': run.has({ type: 'dropped', kind: 'confirmation' }),
   },
   solution: [world.solved],
   decoys: [

@@ -1,4 +1,4 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
 import * as world from './worlds';
 
 const row = (label: string, memory: string, holds: [boolean, boolean]) => ({
@@ -28,10 +28,10 @@ export default [
   }),
   claim.run('paid-twenty', world.receiptLost, {
     text: 'The receipt gets lost, the phone tries again, and Nora pays 20 dollars.',
-    checks: [{ outcome: 'receipt, 20 dollars' }],
+    checks: [{ observed: 'receipt, 20 dollars' }],
   }),
   claim.run('paid-ten', world.recognised, {
     text: 'If the service knows the key, the phone still tries again, and Nora pays 10 dollars.',
-    checks: [{ outcome: 'receipt, 10 dollars' }, { count: { type: 'sent', kind: 'order' }, is: 2 }],
+    checks: [{ observed: 'receipt, 10 dollars' }, run.has({ type: 'sent', kind: 'order' }, 2)],
   }),
 ];

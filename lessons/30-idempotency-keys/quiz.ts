@@ -94,7 +94,7 @@ export default [
     ],
     reason:
       'The key was saved, and the charge wasn’t. The service takes the key as proof that the card was charged.',
-    goal: [{ outcome: 'receipt, 0 dollars' }],
+    goal: [{ observed: 'receipt, 0 dollars' }],
     solution: world.keyFirstCrash,
     decoys: [world.keyFirstLaterCrash, world.keyFirstRequestLost],
   }),

@@ -1,6 +1,6 @@
 /** The outbox works, and still somebody gets two lamps: the crash must come between two moments. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('two-lamps', 'Two lamps for one order', {
@@ -11,13 +11,10 @@ export default challenge('two-lamps', 'Two lamps for one order', {
     'Pause when a parcel is sent, before the answer is back at the shop. Press Crash the shop, and play on.',
   ],
   start: world.quietOutbox,
-  target: {
-    checks: [
-      { number: 'extra', atLeast: 1 },
-      { count: { type: 'crashed', node: 'shop' }, is: 1 },
-      { count: { type: 'dropped', reason: 'dropped by hand' }, is: 0 },
-    ],
-    says: ['somebody gets two parcels', 'the shop crashes once', 'you drop no message'],
+  must: {
+    'somebody gets two parcels': run.counts('extra', { atLeast: 1 }),
+    'the shop crashes once': run.has({ type: 'crashed', node: 'shop' }, 1),
+    'you drop no message': run.has({ type: 'dropped', reason: 'dropped by hand' }, 0),
   },
   solution: [world.crashBeforeNoting],
   decoys: [

@@ -1,6 +1,6 @@
 /** A site without a log forgets what it has to undo. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('forgotten-flight', 'Leave Nora with half a trip', {
@@ -11,12 +11,9 @@ export default challenge('forgotten-flight', 'Leave Nora with half a trip', {
     'Pause after the airline has booked the flight, and before it is cancelled. Then press Crash site.',
   ],
   start: world.noLog,
-  target: {
-    checks: [
-      { outcome: 'told nothing, flight booked' },
-      { count: { type: 'crashed', node: 'site' }, atLeast: 1 },
-    ],
-    says: ['Nora has a flight and no hotel', 'the site crashes'],
+  must: {
+    'Nora has a flight and no hotel': { observed: 'told nothing, flight booked' },
+    'the site crashes': run.has({ type: 'crashed', node: 'site' }),
   },
   solution: [world.noLogCrash],
   decoys: [

@@ -29,10 +29,10 @@ export default [
   }),
   claim.run('no-hotel', world.stops, {
     text: 'The hotel is full, and Nora has a flight but no hotel.',
-    checks: [{ outcome: 'told left halfway, flight booked' }],
+    checks: [{ observed: 'told left halfway, flight booked' }],
   }),
   claim.run('undone', world.undoes, {
     text: 'If the site undoes its steps, Nora has neither.',
-    checks: [{ outcome: 'told cancelled, nothing booked' }],
+    checks: [{ observed: 'told cancelled, nothing booked' }],
   }),
 ];

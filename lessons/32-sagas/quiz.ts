@@ -1,7 +1,7 @@
 import { ask, maybe, option } from '#/author';
 import * as world from './worlds';
 
-const has = (outcome: string) => [{ outcome }];
+const has = (observed: string) => [{ observed }];
 
 export const bet = ask.predict('bet', 'A booking stuck in the network', world.late, {
   question:

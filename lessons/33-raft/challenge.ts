@@ -1,6 +1,6 @@
 /** An entry disappears, and nobody was promised that it would stay. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('lose-red', 'Make “red” disappear', {
@@ -10,12 +10,9 @@ export default challenge('lose-red', 'Make “red” disappear', {
     'S1 sends “red” to four servers at 410 ms. Pause there, and drag messages off their links.',
     'At 410 ms, lose the messages from S1 to S2, S4 and S5, and crash S1. Then play to the end.',
   ],
-  target: {
-    checks: [
-      { count: { type: 'persisted', node: 'S1', key: 'log', holding: 'red' }, atLeast: 1 },
-      { operation: 'bob-reads', saw: 0 },
-    ],
-    says: ['S1 stores “red”', 'Bob reads 0'],
+  must: {
+    'S1 stores “red”': run.has({ type: 'persisted', node: 'S1', key: 'log', holding: 'red' }),
+    'Bob reads 0': run.answers('bob-reads', 0),
   },
   solution: [world.twoHaveIt, world.caughtInTime],
   decoys: [

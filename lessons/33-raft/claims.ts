@@ -1,43 +1,43 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
 import * as world from './worlds';
 
 const isSafe = [
-  { property: 'election safety', holds: true },
-  { property: 'log matching', holds: true },
-  { property: 'leader completeness', holds: true },
-  { property: 'state-machine safety', holds: true },
-  { property: 'linearizable', holds: true },
+  run.keeps('election safety'),
+  run.keeps('log matching'),
+  run.keeps('leader completeness'),
+  run.keeps('state-machine safety'),
+  run.keeps('linearizable'),
 ] as const;
 
 export default [
   claim.run('kept-by-voters', world.threeHaveIt, {
     text: 'S4 lacks “red” and isn’t elected. S3 has “red” and is.',
     checks: [
-      { operation: 'alice-writes-red', ended: 'ok' },
+      run.ends('alice-writes-red', 'ok'),
       {
         earlier: { type: 'sent', from: 'S4', kind: 'RequestVote' },
         later: { type: 'sent', from: 'S3', kind: 'RequestVote' },
       },
-      { count: { type: 'persisted', node: 'S4', key: 'led' }, is: 0 },
-      { operation: 'bob-reads', saw: 'red' },
+      run.has({ type: 'persisted', node: 'S4', key: 'led' }, 0),
+      run.answers('bob-reads', 'red'),
       ...isSafe,
     ],
   }),
   claim.run('any-log', world.anyLogWins, {
     text: 'If servers vote without comparing logs, S4 is elected and “red” is lost, although Alice had her answer.',
     checks: [
-      { operation: 'alice-writes-red', ended: 'ok' },
-      { count: { type: 'persisted', node: 'S4', key: 'led' }, is: 1 },
-      { operation: 'bob-reads', saw: 0 },
-      { property: 'leader completeness', holds: false },
+      run.ends('alice-writes-red', 'ok'),
+      run.has({ type: 'persisted', node: 'S4', key: 'led' }, 1),
+      run.answers('bob-reads', 0),
+      run.breaks('leader completeness'),
     ],
   }),
   claim.run('two-are-too-few', world.twoHaveIt, {
     text: 'With “red” on two servers only, S4 is elected and “red” is lost. Alice never had an answer.',
     checks: [
-      { operation: 'alice-writes-red', ended: 'unknown' },
-      { count: { type: 'persisted', node: 'S4', key: 'led' }, is: 1 },
-      { operation: 'bob-reads', saw: 0 },
+      run.ends('alice-writes-red', 'unknown'),
+      run.has({ type: 'persisted', node: 'S4', key: 'led' }, 1),
+      run.answers('bob-reads', 0),
       ...isSafe,
     ],
   }),
@@ -46,7 +46,7 @@ export default [
     { knobs: { 'election-min': 300 } },
     {
       text: 'If all five servers have the same election timeout, none of them is ever elected.',
-      checks: [{ count: { type: 'persisted', key: 'led' }, is: 0 }],
+      checks: [run.has({ type: 'persisted', key: 'led' }, 0)],
     },
   ),
   claim.run(
@@ -56,7 +56,7 @@ export default [
       stage: 'raft-figure-7',
       text: 'The new leader makes all six followers’ logs equal to its own.',
       checks: [
-        { count: { type: 'persisted', key: 'led' }, is: 1 },
+        run.has({ type: 'persisted', key: 'led' }, 1),
         ...['leader', 'a', 'b', 'c', 'd', 'e', 'f'].map((node) => ({ node, list: 'log', length: 11 })),
         ...isSafe.slice(0, 4),
       ],

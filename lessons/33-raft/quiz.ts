@@ -1,4 +1,4 @@
-import { ask, option } from '#/author';
+import { ask, option, run } from '#/author';
 import * as world from './worlds';
 
 export const bet = ask.predict('bet', 'The leader answers and crashes', world.threeHaveIt, {
@@ -12,18 +12,14 @@ export const bet = ask.predict('bet', 'The leader answers and crashes', world.th
   reason:
     'Any two majorities share a server. That server has the committed entry, and refuses a candidate that lacks it.',
   options: [
-    option('nothing', 'He reads 0. S4 asks first, so it becomes the leader.', [
-      { operation: 'bob-reads', saw: 0 },
-    ])
+    option('nothing', 'He reads 0. S4 asks first, so it becomes the leader.', [run.answers('bob-reads', 0)])
       .because('Asking first isn’t enough. S2 and S3 have “red” in their logs and refuse to vote for S4.')
       .rightIf('servers vote without comparing logs', world.anyLogWins),
     option('red', '“red”. A server that has it becomes the leader.', [
-      { operation: 'bob-reads', saw: 'red' },
-      { count: { type: 'persisted', node: 'S4', key: 'led' }, is: 0 },
+      run.answers('bob-reads', 'red'),
+      run.has({ type: 'persisted', node: 'S4', key: 'led' }, 0),
     ]).because('S4 gets only two votes. S3 asks next, has “red”, and is elected.'),
-    option('silence', 'No answer. Only S1 knew that “red” was committed.', [
-      { operation: 'bob-reads', ended: 'unknown' },
-    ])
+    option('silence', 'No answer. Only S1 knew that “red” was committed.', [run.ends('bob-reads', 'unknown')])
       .because(
         'The others don’t need S1. “red” is in the logs of S2 and S3, and four servers are still up.',
         'M17',
@@ -77,13 +73,13 @@ export default [
     ],
     reason: 'Without a majority, Raft gives no answer. It never gives a wrong one instead.',
     options: [
-      option('old', 'He reads 0. S4 and S5 agree with each other.', [{ operation: 'bob-reads', saw: 0 }])
+      option('old', 'He reads 0. S4 and S5 agree with each other.', [run.answers('bob-reads', 0)])
         .because('Crashed servers still count. S4 can get two votes of five, so it never leads.')
         .rightIf('only S1 crashes, and S2 never got “red”', world.twoHaveIt),
-      option('none', 'No answer.', [{ operation: 'bob-reads', ended: 'unknown' }]).because(
+      option('none', 'No answer.', [run.ends('bob-reads', 'unknown')]).because(
         'S4 and S5 can’t elect a leader, so nobody answers Bob.',
       ),
-      option('red', '“red”. It was committed.', [{ operation: 'bob-reads', saw: 'red' }])
+      option('red', '“red”. It was committed.', [run.answers('bob-reads', 'red')])
         .because('“red” is safe on three disks, but no running server has it.', 'M20')
         .rightIf('S2 and S3 stay up', world.threeHaveIt),
     ],

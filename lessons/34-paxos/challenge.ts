@@ -1,6 +1,6 @@
 /** Two polite servers that refuse each other for ever. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('nobody-gets-it', 'Keep the seat empty', {
@@ -11,14 +11,11 @@ export default challenge('nobody-gets-it', 'Keep the seat empty', {
     'Set Bob starts after to 120 ms.',
   ],
   start: world.calm,
-  target: {
-    checks: [
-      { outcome: 'nothing' },
-      { count: { type: 'crashed' }, is: 0 },
-      { count: { type: 'paused' }, is: 0 },
-      { count: { type: 'dropped' }, is: 0 },
-    ],
-    says: ['nobody gets the seat', 'no server crashes', 'no server is paused', 'every message arrives'],
+  must: {
+    'nobody gets the seat': { observed: 'nothing' },
+    'no server crashes': run.has({ type: 'crashed' }, 0),
+    'no server is paused': run.has({ type: 'paused' }, 0),
+    'every message arrives': run.has({ type: 'dropped' }, 0),
   },
   solution: [world.endless],
   decoys: [

@@ -1,4 +1,4 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
 import * as world from './worlds';
 
 export default [
@@ -15,20 +15,17 @@ export default [
   }),
   claim.run('sold-twice', world.withoutAsking, {
     text: 'If nobody asks first, Ann and Bob are both told that the seat is theirs.',
-    checks: [
-      { operation: 'ann-books', saw: 'Ann' },
-      { operation: 'bob-books', saw: 'Bob' },
-    ],
+    checks: [run.answers('ann-books', 'Ann'), run.answers('bob-books', 'Bob')],
   }),
   claim.sweep('for-ever', {
     text: 'If Bob’s server starts 110 to 140 ms after Ann’s, nobody gets the seat in 10 s.',
     knobs: { crashes: [false], 'bob-starts': [110, 120, 130, 140] },
-    checks: [{ outcome: 'nothing' }],
+    checks: [{ observed: 'nothing' }],
   }),
   claim.sweep('random-waits', {
     text: 'With random waits of up to 200 ms, the seat was sold in each of 100 runs.',
     knobs: { crashes: [false], 'bob-starts': [110, 120, 130, 140], wait: [200] },
     seeds: 25,
-    checks: [{ count: { type: 'completed', outcome: 'ok' }, is: 2 }],
+    checks: [run.has({ type: 'completed', outcome: 'ok' }, 2)],
   }),
 ];

@@ -1,4 +1,4 @@
-import { ask, maybe, option } from '#/author';
+import { ask, maybe, option, run } from '#/author';
 import * as world from './worlds';
 
 export const bet = ask.predict('bet', 'A crash in the middle of a booking', world.crashed, {
@@ -11,14 +11,14 @@ export const bet = ask.predict('bet', 'A crash in the middle of a booking', worl
   ],
   reason: 'What a majority has stored stays, even if nobody has heard of it yet.',
   options: [
-    option('bob', 'Bob. Nobody has confirmed Ann’s booking.', [{ operation: 'bob-books', saw: 'Bob' }])
+    option('bob', 'Bob. Nobody has confirmed Ann’s booking.', [run.answers('bob-books', 'Bob')])
       .because('Ann’s server got no reply, but her name is stored. Bob’s server finds it there.', 'M1')
       .rightIf('Bob’s server asks before “Ann” is stored', world.bobEarly),
-    option('ann', 'Ann.', [{ operation: 'bob-books', saw: 'Ann' }]).because(
+    option('ann', 'Ann.', [run.answers('bob-books', 'Ann')]).because(
       'Bob’s server finds “Ann”, finishes her booking, and tells Bob that the seat is taken.',
     ),
     option('nobody', 'Nobody. The seat stays blocked until Ann’s server is back.', [
-      { operation: 'bob-books', ended: 'open' },
+      run.ends('bob-books', 'open'),
     ])
       .because('Ann’s server holds no lock. Any other server can finish what it began.', 'M63')
       .rightIf('two storage servers crash as well', world.twoDown),
@@ -96,10 +96,7 @@ export default [
       'When Ann’s server asks S1 and S2 to store “Ann”, drag these two messages off their links.',
     ],
     reason: 'One copy of three isn’t a majority. If Bob’s server doesn’t see that copy, “Bob” wins.',
-    goal: [
-      { count: { type: 'persisted', key: 'accepted', holding: 'Ann' }, atLeast: 1 },
-      { operation: 'bob-books', saw: 'Bob' },
-    ],
+    goal: [run.has({ type: 'persisted', key: 'accepted', holding: 'Ann' }), run.answers('bob-books', 'Bob')],
     solution: world.onlyLast,
     decoys: [world.onlyFirst, world.twoHaveIt],
   }),

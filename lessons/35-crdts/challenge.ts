@@ -11,12 +11,12 @@ export default challenge('cheese-stays', 'Deleted last, and still there', {
     'Set Sam adds at to 0.6 s, and Offline for to 2 s. Then Kim can’t see Sam’s cheese.',
   ],
   start: world.twoCheeses,
-  target: {
-    checks: [
-      { outcome: 'kim cheese; sam cheese' },
-      { earlier: { type: 'completed', op: 'sam-adds' }, later: { type: 'completed', op: 'kim-deletes' } },
-    ],
-    says: ['both lists say cheese', 'Kim deletes after Sam adds'],
+  must: {
+    'both lists say cheese': { observed: 'kim cheese; sam cheese' },
+    'Kim deletes after Sam adds': {
+      earlier: { type: 'completed', op: 'sam-adds' },
+      later: { type: 'completed', op: 'kim-deletes' },
+    },
   },
   solution: [world.unseen],
   decoys: [

@@ -1,4 +1,4 @@
-import { claim } from '#/author';
+import { claim, run } from '#/author';
 import * as world from './worlds';
 
 export default [
@@ -23,11 +23,11 @@ export default [
   }),
   claim.run('cheese-is-back', world.latest, {
     text: 'Kim deletes the cheese, and in the end it is on both lists.',
-    checks: [{ outcome: 'kim cheese, ham; sam cheese, ham' }, { number: 'items back', is: 1 }],
+    checks: [{ observed: 'kim cheese, ham; sam cheese, ham' }, run.counts('items back', 1)],
   }),
   claim.sweep('both-kept', {
     text: 'If the phones remember changes, both lists say ham, however long they are offline.',
     knobs: { merge: ['observed-remove set'], offline: [0, 1, 3, 6], sam: [0.6, 2, 5] },
-    checks: [{ outcome: 'kim ham; sam ham' }],
+    checks: [{ observed: 'kim ham; sam ham' }],
   }),
 ];

@@ -1,7 +1,7 @@
 import { ask, option } from '#/author';
 import * as world from './worlds';
 
-const both = (list: string) => [{ outcome: `kim ${list}; sam ${list}` }];
+const both = (list: string) => [{ observed: `kim ${list}; sam ${list}` }];
 
 export const bet = ask.predict('bet', 'Two offline edits', world.latest, {
   question:

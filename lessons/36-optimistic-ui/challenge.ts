@@ -1,6 +1,6 @@
 /** Ten comments on a bad connection: the phone must keep trying, and the server must recognise what it has. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('ten-comments', 'Ten comments, no lies', {
@@ -11,13 +11,10 @@ export default challenge('ten-comments', 'Ten comments, no lies', {
     'Then comments arrive more than once. The server must recognise them.',
   ],
   start: world.tenComments,
-  target: {
-    checks: [
-      { number: 'sent', atLeast: 10 },
-      { number: 'twice', is: 0 },
-      { count: { type: 'dropped', kind: 'confirmation' }, atLeast: 1 },
-    ],
-    says: ['all 10 comments are marked “sent”', 'your friends see none twice', 'answers get lost'],
+  must: {
+    'all 10 comments are marked “sent”': run.counts('sent', { atLeast: 10 }),
+    'your friends see none twice': run.counts('twice', 0),
+    'answers get lost': run.has({ type: 'dropped', kind: 'confirmation' }),
   },
   solution: [world.tenRecognised],
   decoys: [

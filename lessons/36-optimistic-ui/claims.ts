@@ -25,6 +25,6 @@ export default [
   }),
   claim.run('tried-again', world.triedAgain, {
     text: 'The phone says “not sent”, you send the comment again, and your friends see it twice.',
-    checks: [{ outcome: 'sent, 2 shown' }],
+    checks: [{ observed: 'sent, 2 shown' }],
   }),
 ];

@@ -64,13 +64,13 @@ export default [
     ],
     reason: 'A refusal is certain, so your phone can take the comment back. Silence isn’t.',
     options: [
-      option('refused', '“Refused”, after the first try', [{ outcome: 'refused, 0 shown' }]).because(
+      option('refused', '“Refused”, after the first try', [{ observed: 'refused, 0 shown' }]).because(
         'Your phone knows that nobody sees the comment. It has no reason to try again.',
       ),
-      option('sending', '“Sending”: it tries again and again.', [{ outcome: 'sending, 0 shown' }])
+      option('sending', '“Sending”: it tries again and again.', [{ observed: 'sending, 0 shown' }])
         .because('It tries again only if no answer comes. A refusal is an answer.')
         .rightIf('the train never leaves the tunnel', world.tunnelWithoutEnd),
-      option('sent', '“Sent”', [{ outcome: 'sent, 1 shown' }])
+      option('sent', '“Sent”', [{ observed: 'sent, 1 shown' }])
         .because('The server doesn’t show the comment, and says so.')
         .rightIf('Nora hasn’t closed the comments', world.openWhileTrying),
     ],
@@ -84,7 +84,7 @@ export default [
       'Pause while the answer is on its way, and drag it off the link.',
     ],
     reason: 'One lost message is enough to make “not sent” a lie.',
-    goal: [{ outcome: 'not sent, 1 shown' }],
+    goal: [{ observed: 'not sent, 1 shown' }],
     solution: world.answerDropped,
     decoys: [world.commentDropped, world.refusalLost],
   }),

@@ -1,6 +1,6 @@
 /** The other way round: errors on the dashboard, and no promise broken. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('honest-errors', 'Errors that harm nobody', {
@@ -10,13 +10,10 @@ export default challenge('honest-errors', 'Errors that harm nobody', {
     'Then choose a storm in which the shop has to say no.',
     'Turn on Outbox, and set Storm to no payments.',
   ],
-  target: {
-    checks: [
-      { number: 'errors', atLeast: 5 },
-      { property: 'everybody pays once', holds: true },
-      { property: 'one parcel per payment', holds: true },
-    ],
-    says: ['five customers see an error', 'nobody pays too much', 'everybody who has paid gets one parcel'],
+  must: {
+    'five customers see an error': run.counts('errors', { atLeast: 5 }),
+    'nobody pays too much': run.keeps('everybody pays once'),
+    'everybody who has paid gets one parcel': run.keeps('one parcel per payment'),
   },
   solution: [world.paymentsDown],
   decoys: [

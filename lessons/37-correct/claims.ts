@@ -1,13 +1,13 @@
-import { claim, numbers } from '#/author';
+import { claim, numbers, run } from '#/author';
 import * as world from './worlds';
 
 export default [
   claim.run('green', world.green, {
     text: 'No customer sees an error, and answers are fast. At least 5 customers have paid and get no parcel.',
     checks: [
-      { property: 'nobody sees an error', holds: true },
-      { property: 'answers are fast', holds: true },
-      { number: 'missing', atLeast: 5 },
+      run.keeps('nobody sees an error'),
+      run.keeps('answers are fast'),
+      run.counts('missing', { atLeast: 5 }),
     ],
   }),
   claim.run('red', world.paymentsDown, {
@@ -18,9 +18,6 @@ export default [
     text: 'In 10 runs with other losses, the dashboard is green each time, and parcels are missing each time.',
     knobs: { outbox: [false] },
     seeds: 10,
-    checks: [
-      { property: 'nobody sees an error', holds: true },
-      { number: 'missing', atLeast: 1 },
-    ],
+    checks: [run.keeps('nobody sees an error'), run.counts('missing', { atLeast: 1 })],
   }),
 ];

@@ -1,7 +1,7 @@
-import { ask, maybe, numbers, option } from '#/author';
+import { ask, maybe, option, run } from '#/author';
 import * as world from './worlds';
 
-const fails = (property: string) => [{ property, holds: false }];
+const fails = (property: string) => [run.breaks(property)];
 const ERRORS = 'nobody sees an error';
 const FAST = 'answers are fast';
 const PARCELS = 'one parcel per payment';
@@ -41,9 +41,9 @@ export default [
     options: [
       option('harmless', 'Some customers see an error, and nobody loses money or a parcel.', [
         ...fails(ERRORS),
-        { number: 'survived', is: 1 },
+        run.counts('survived', 1),
       ]).because('The shop says no, and charges nothing.'),
-      option('nothing', 'Nobody sees an error.', [{ property: ERRORS, holds: true }])
+      option('nothing', 'Nobody sees an error.', [run.keeps(ERRORS)])
         .because('Without payments, the shop can’t sell. Good habits don’t change that.')
         .rightIf('payments is up', world.goodCalm),
     ],
@@ -81,8 +81,10 @@ export default [
     ],
     reason: 'Payments now recognises an order that it has charged already.',
     knobs: ['retries', 'timeouts'],
-    goal: numbers({ twice: 0, survived: 1 }),
-    says: ['nobody pays twice', 'the shop keeps its other promises'],
+    must: {
+      'nobody pays twice': run.counts('twice', 0),
+      'the shop keeps its other promises': run.counts('survived', 1),
+    },
     solution: { retries: true, timeouts: true },
     decoys: [
       {

@@ -1,6 +1,6 @@
 /** One storm, and as few habits as possible. */
 
-import { challenge } from '#/author';
+import { challenge, run } from '#/author';
 import * as world from './worlds';
 
 export default challenge('three-habits', 'Three habits against a full link', {
@@ -11,17 +11,10 @@ export default challenge('three-habits', 'Three habits against a full link', {
     'Turn on Timeouts, Safe retries and Outbox.',
   ],
   start: world.link,
-  target: {
-    checks: [
-      { number: 'survived', is: 1 },
-      { number: 'habits', atMost: 3 },
-      { count: { type: 'dropped', kind: 'ship' }, atLeast: 1 },
-    ],
-    says: [
-      'the shop keeps its four promises',
-      'at most three habits are on',
-      'messages to the warehouse get lost',
-    ],
+  must: {
+    'the shop keeps its four promises': run.counts('survived', 1),
+    'at most three habits are on': run.counts('habits', { atMost: 3 }),
+    'messages to the warehouse get lost': run.has({ type: 'dropped', kind: 'ship' }),
   },
   solution: [world.linkSolved],
   decoys: [

@@ -1,9 +1,9 @@
-import { ask, numbers, option } from '#/author';
+import { ask, numbers, option, run } from '#/author';
 import * as world from './worlds';
 
 const survived = numbers({ survived: 1 });
 const twice = numbers({ twice: { atLeast: 1 } });
-const closed = [{ property: 'the shop is open', holds: false }];
+const closed = [run.breaks('the shop is open')];
 
 export const bet = ask.predict('bet', 'A timeout as the only habit', world.timeouts, {
   question:
@@ -55,8 +55,10 @@ export default [
     ],
     reason: 'Neither of the two is enough alone. Good habits work in combination.',
     knobs: ['timeouts', 'retries', 'breaker', 'outbox'],
-    goal: numbers({ survived: 1, habits: { atMost: 2 } }),
-    says: ['the shop survives the storm', 'at most two habits are on'],
+    must: {
+      'the shop survives the storm': run.counts('survived', 1),
+      'at most two habits are on': run.counts('habits', { atMost: 2 }),
+    },
     solution: { timeouts: true, retries: true, breaker: false, outbox: false },
     decoys: [
       {

@@ -1,8 +1,10 @@
-/** The page on the screen, inside the shell. It is drawn anew, not navigated: `entry.tsx` hands it each next page. */
+/** The page on the screen, inside the shell. It is drawn again, not navigated: `entry.tsx` hands it each next page. */
+
 import { useEffect, useLayoutEffect, useMemo } from 'react';
 import { TrustStampProvider } from '#/stage';
 import { ErrorBoundary, type Failure } from '#/ui';
 import { whole } from './later/whole';
+import { keepLesson } from './offline/download';
 import type { Page } from './page';
 import { type Here, hrefTo, RouteContext } from './router';
 import { PageFailure } from './shell/PageFailure';
@@ -34,6 +36,7 @@ export function App({ page, go = stay, onShown }: Props) {
   // What is still to come says so itself.
   useEffect(() => {
     if (!page.partly) whole();
+    if (page.route.page === 'lesson') keepLesson(page.route.slug);
   }, [page]);
   return (
     <RouteContext value={here}>

@@ -1,22 +1,23 @@
 /**
  * Everything the app can show by name: the lessons' scenarios and those that belong to no lesson. It is loaded by
- * the pages that offer all of them, and by no lesson.
+ * the pages that offer all of them, and by no lesson. It needs no lesson's text, so it works offline without them.
  */
-import { folders } from 'virtual:lesson-folders';
+import { ofLessons } from 'virtual:lesson-scenarios';
 import { type Catalogue, readCatalogue, type Scenario, scenarioLoaders } from '#/scenarios';
 
 let found: Promise<Catalogue> | null = null;
 
 async function read(): Promise<Catalogue> {
-  const lessons = await Promise.all(
-    Object.entries(folders).map(async ([slug, load]) => ({ slug, data: (await load()).data })),
-  );
   const scenarios = await Promise.all(
     Object.entries(scenarioLoaders).map(async ([from, load]) => ({ from, data: await load() })),
   );
-  const { catalogue, wrong } = readCatalogue({ lessons, scenarios });
+  const { catalogue, wrong } = readCatalogue({ lessons: [], scenarios: [...ofLessons, ...scenarios] });
   if (wrong.length > 0) throw new Error(wrong.join('\n'));
-  return catalogue;
+  const lessons = ofLessons.map(({ from, data }) => ({
+    slug: from,
+    data: { scenario: catalogue.scenarios[data.name] as Scenario },
+  }));
+  return { ...catalogue, lessons };
 }
 
 /** The whole catalogue, read once. Throws what is wrong with it, in sentences. */

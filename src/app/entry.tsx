@@ -4,7 +4,7 @@ import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
 import { App } from './App';
 import { somebody } from './later/somebody';
 import { keepOffline } from './offline/update';
-import { loadPage, type Page } from './page';
+import { loadPage, notDownloaded, type Page } from './page';
 import { canonicalPath, startRouter } from './router';
 import './styles';
 
@@ -31,7 +31,11 @@ async function start(): Promise<void> {
   if (container === null) throw new Error('The page has no element with the id "root".');
   // What the server drew is read before anybody does anything: its figures wait for somebody.
   const drawn = container.dataset.path === path;
-  const page = await loadPage(path, drawn ? somebody : undefined);
+  const page = await loadPage(path, drawn ? somebody : undefined).catch((error: unknown) => {
+    // The service worker answers with `shell.html`, which has this path, only when the server doesn't answer.
+    if (container.dataset.path === '-/-/') return notDownloaded(path);
+    throw error;
+  });
   // The router is there before the page answers: hydration must not be interrupted by a second first render.
   const go = startRouter<Page>({
     base,

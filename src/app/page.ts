@@ -158,6 +158,14 @@ async function find(route: Route, until: Until): Promise<Found> {
   }
 }
 
+export async function notDownloaded(path: string): Promise<Page> {
+  const { NotDownloaded } = await import('./pages/NotDownloaded');
+  return {
+    path,
+    ...page({ page: 'notFound' }, 'Not downloaded · Faultline', '', createElement(NotDownloaded)),
+  };
+}
+
 async function missing(): Promise<Found> {
   const { NotFound } = await import('./pages/NotFound');
   return page(

@@ -6,3 +6,8 @@ declare module 'virtual:lessons' {
 declare module 'virtual:lesson-folders' {
   export const folders: Record<string, () => Promise<import('./lesson-module').LessonModule>>;
 }
+
+declare module 'virtual:lesson-scenarios' {
+  /** The scenario of each lesson as it is written; `from` is the lesson's slug. */
+  export const ofLessons: { from: string; data: { name: string } }[];
+}

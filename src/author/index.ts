@@ -1,5 +1,6 @@
 /** The few words in which scenarios and lessons are written. Each gives plain data, which the schemas check. */
 
+export { numbers, run } from './checks';
 export { claim } from './claims';
 export {
   crash,
@@ -31,7 +32,6 @@ export {
   toggle,
 } from './knobs';
 export { link, steady, ways } from './links';
-export { numbers } from './numbers';
 export { ask, challenge, maybe, option } from './questions';
 export { lasting, lose, onItsWay } from './script';
 export { compare, step, story } from './story';

@@ -17,6 +17,25 @@ const onPaper =
   <K extends Kind>(kind: K) =>
   (id: string, name: string, rest: Rest<K>) => ({ kind, id, name, ...rest });
 
+/** What a run must show. Each check stands after the clause that readers see: `{ 'Nora pays 10': run.counts('paid', 10) }`. */
+interface Conditions {
+  readonly must: Readonly<Record<string, Authored<Check>>>;
+}
+
+/** A question in which readers change a run until it meets some conditions. */
+const withGoal =
+  <K extends Kind>(kind: K) =>
+  (
+    id: string,
+    name: string,
+    variant: World,
+    rest: Rest<K> | (Omit<Rest<K>, 'goal' | 'says'> & Conditions),
+  ) => {
+    if (!('must' in rest)) return aboutRun(kind)(id, name, variant, rest);
+    const { must, ...others } = rest;
+    return { kind, id, name, variant, ...others, goal: Object.values(must), says: Object.keys(must) };
+  };
+
 interface Offered {
   readonly option: Authored<Option>;
 }
@@ -34,9 +53,9 @@ export const ask = {
   ) => aboutRun('predict')(id, name, variant, { ...rest, options: rest.options.map((it) => it.option) }),
   order: aboutRun('order'),
   diagnose: aboutRun('diagnose'),
-  adversary: aboutRun('adversary'),
-  tune: aboutRun('tune'),
-  placePartition: aboutRun('place-partition'),
+  adversary: withGoal('adversary'),
+  tune: withGoal('tune'),
+  placePartition: withGoal('place-partition'),
   predictChart: aboutRun('predict-chart'),
   fillLog: aboutRun('fill-log'),
   steps: aboutRun('steps'),
@@ -71,9 +90,11 @@ export const maybe = (id: string, text: string, world: World) => ({
   because: (why: string, belief?: Belief) => ({ id, text, world, ...feedback(why, belief) }),
 });
 
-/** Something that readers make happen in a run of their own. */
-export const challenge = (id: string, title: string, rest: Omit<Authored<Challenge>, 'id' | 'title'>) => ({
-  id,
-  title,
-  ...rest,
-});
+type Task = Omit<Authored<Challenge>, 'id' | 'title'>;
+
+/** Something that readers make happen in a run of their own. It has conditions (`must`), or a table to fill (`target`). */
+export function challenge(id: string, title: string, rest: Task | (Omit<Task, 'target'> & Conditions)) {
+  if (!('must' in rest)) return { id, title, ...rest };
+  const { must, ...others } = rest;
+  return { id, title, ...others, target: { checks: Object.values(must), says: Object.keys(must) } };
+}

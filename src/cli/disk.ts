@@ -78,16 +78,28 @@ export async function usualOf(
     const path = join(home, folder, 'usual.ts');
     if (!existsSync(path)) continue;
     const words = Object.entries(await load(path, `src/protocols/${folder}/usual.ts`));
-    // One that has nodes is a whole system, and not the beginning of any.
-    const found = words.find(
-      ([, usual]) => (usual as Partial<Usual>).protocol === protocol && !('nodes' in (usual as object)),
-    );
+    const found = words.find(([, usual]) => (usual as Partial<Usual>).protocol === protocol);
     if (found) {
       const line = `import { ${found[0]} } from '#/protocols/${folder}/usual';`;
       return { ...(found[1] as Usual), line };
     }
   }
   return null;
+}
+
+/** The lines that import the systems of a protocol: nodes, links, knobs and buttons that a scenario can begin with. */
+export async function systemsOf(protocol: string, root = projectRoot): Promise<string[]> {
+  const lines: string[] = [];
+  for (const folder of foldersOf(join(root, 'src/protocols'))) {
+    const place = `protocols/${folder}/systems`;
+    if (!existsSync(join(root, 'src', place))) continue;
+    for (const file of readdirSync(join(root, 'src', place)).sort()) {
+      const words = Object.entries(await load(join(root, 'src', place, file), `src/${place}/${file}`));
+      const [name] = words.find(([, system]) => (system as Partial<Usual>).protocol === protocol) ?? [];
+      if (name) lines.push(`import { ${name} } from '#/${place}/${file.replace(/\.ts$/, '')}';`);
+    }
+  }
+  return lines;
 }
 
 async function load(path: string, shown: string): Promise<Record<string, unknown>> {

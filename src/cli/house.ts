@@ -4,6 +4,7 @@ import {
   type Catalogue,
   type Found,
   insteadOf,
+  type LessonData,
   loadProtocol,
   type ProtocolModule,
   readCatalogue,
@@ -16,7 +17,7 @@ import { BadInput } from './answer';
 
 export interface House {
   readonly found: Found;
-  readonly catalogue: Catalogue;
+  readonly catalogue: Catalogue<LessonData>;
   /** What was left out of the catalogue, and why. */
   readonly wrong: readonly string[];
 }

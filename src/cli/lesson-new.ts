@@ -13,7 +13,6 @@ try {
       `${folder} is there, and it runs. To see it: npm start, then open /learn/${slug}/.`,
       `Replace each text that begins with WRITE. This says what is left: npm run lesson -- ${slug}`,
       'It begins with the protocol rpc. To choose another: npm run -s lab -- list',
-      'If a running server doesn’t find the new page, start the server again.',
       '',
     ].join('\n'),
   );

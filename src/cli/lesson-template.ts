@@ -79,7 +79,7 @@ import * as world from './worlds';
 export default [
   claim.run('main-idea', world.replyLost, {
     text: 'WRITE what this run shows, in under 25 words.',
-    checks: [{ outcome: 'time-out, 1 charge' }],
+    checks: [{ observed: 'time-out, 1 charge' }],
   }),
 ];
 `;
@@ -129,7 +129,7 @@ export default [
     question: 'WRITE what the reader must make happen in the figure.',
     hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
     reason: 'WRITE what this shows.',
-    goal: [{ outcome: 'time-out, 1 charge' }],
+    goal: [{ observed: 'time-out, 1 charge' }],
     solution: world.replyLost,
     decoys: [world.requestLost],
   }),
@@ -145,7 +145,7 @@ import * as world from './worlds';
 export default challenge('challenge', 'WRITE a short title', {
   goal: 'WRITE what the reader must make happen.',
   hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
-  target: { checks: [{ outcome: 'time-out, 0 charges' }], says: ['WRITE the goal as a clause'] },
+  must: { 'WRITE the goal as a clause': { observed: 'time-out, 0 charges' } },
   solution: [world.requestLost],
   decoys: [{ variant: world.replyLost, why: 'WRITE why this comes close and is not enough.' }],
 });

@@ -72,6 +72,7 @@ export const protocolOutput = z.strictObject({
   protocol: z.string(),
   roles: z.array(z.string()),
   usual: z.string().nullable().describe('The line that imports what its scenarios begin with.'),
+  systems: z.array(z.string()).describe('The lines that import its systems, with nodes, knobs and buttons.'),
   params: z.array(
     z.strictObject({
       name: z.string(),

@@ -48,6 +48,7 @@ describe('protocol', () => {
     });
     expect(data.properties).toHaveProperty(['charged at most once'], 'No call is charged twice.');
     expect(data.calls).toEqual(['charge']);
+    expect(data.systems).toEqual(["import { oneCharge } from '#/protocols/rpc/systems/one-charge';"]);
     expect(data.kinds).toHaveProperty('charge');
     expect(data.scenarios).toContain('neither');
     expect((await ask('protocol rpc')).out).toContain('charged at most once');

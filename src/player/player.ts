@@ -4,7 +4,7 @@
  */
 
 import type { Step } from '#/kernel';
-import { type Action, commandsOf, knobIn, type Micros, refuseKnob, type Scalar } from '#/scenarios';
+import { type Action, commandsOf, knobIn, type Micros, refuseKnob, resultAt, type Scalar } from '#/scenarios';
 import { already } from './already';
 import type { PlayerOptions } from './options';
 import { Runner } from './runner';
@@ -27,7 +27,7 @@ export class Player extends Runner {
   /** The knob that is being dragged: all its places on the way are one change. */
   private dragged: string | null = null;
   /** Of the whole run before that change; undefined where it is too long to look ahead in. */
-  private digestBefore: number | undefined;
+  private digestBefore: string | undefined;
 
   constructor(options: PlayerOptions) {
     super(options);
@@ -73,16 +73,23 @@ export class Player extends Runner {
       }
     }
     if (this.dragged !== names) {
-      this.digestBefore = this.ahead()?.view.digest;
+      this.digestBefore = this.fingerprint();
       this.sets.push({ knobs: this.knobs, steps: this.done().length });
       const { begun, ended } = this.store.getState();
       this.store.setState({ before: begun && ended ? (this.result()?.says ?? null) : null });
     }
     this.dragged = dragging ? names : null;
     this.runWith({ ...this.knobs, ...knobs });
-    const digest = this.ahead()?.view.digest;
+    const digest = this.fingerprint();
     this.store.setState({ unchanged: digest !== undefined && digest === this.digestBefore });
     return null;
+  }
+
+  /** Of the whole run. The result may count what no event holds, such as a bill. Undefined where the end is too far. */
+  private fingerprint(): string | undefined {
+    const ahead = this.ahead();
+    if (!ahead) return undefined;
+    return `${ahead.view.digest} ${resultAt(this.scenario, this.module, { ...ahead, metrics: null })?.says}`;
   }
 
   /** Whether a promise of the protocol holds at the cursor; null where it promises nothing of that name. */

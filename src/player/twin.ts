@@ -74,9 +74,27 @@ export class Twin {
     return moments.length > 0 ? Math.min(...moments) : null;
   }
 
+  /**
+   * When the runs part, or earlier if their result sentences differ by then: two runs can send the same messages and
+   * store different things. It moves the cursor to find out, and puts it back.
+   */
+  sameUntil(): Micros | null {
+    const parts = this.partsAt();
+    if (!parts || this.lead.metered) return parts;
+    const now = this.lead.now();
+    let [same, apart] = [0, parts];
+    for (let at = parts - 1; at > same; at = Math.floor((same + apart) / 2)) {
+      this.seek(at);
+      if (this.left.result(false)?.says === this.right.result(false)?.says) same = at;
+      else apart = at;
+    }
+    this.seek(now);
+    return apart;
+  }
+
   private beforeParting(): Micros {
     const film = this.lead.film();
-    const at = this.partsAt();
+    const at = this.sameUntil();
     return at === null ? 0 : Math.round(film.timeAt(Math.max(0, film.msAt(at) - LEAD_IN_MS)));
   }
 

@@ -46,10 +46,10 @@ export function holds(
   module: ProtocolModule,
 ): { readonly holds: boolean; readonly said: string } {
   if ('measure' in check) return within(check, run);
-  if ('outcome' in check) {
+  if ('observed' in check) {
     const observer = module.observers[scenario.observe ?? ''];
     const said = observer ? observer(run.view) : 'the scenario names no observer';
-    return { holds: said === check.outcome, said };
+    return { holds: said === check.observed, said };
   }
   if ('number' in check) {
     const numbers = numbersAt(scenario, module, run);

@@ -256,7 +256,7 @@ export {
 export { type Shown, shownHistory } from './prove/kinds/subject';
 export { gradeTune, type Settings, type TuneGrade, turnable } from './prove/kinds/tune';
 export { proveLesson } from './prove/lesson';
-export { missedText } from './prove/missed';
+export { missedText, tellsMore } from './prove/missed';
 export { nodeParting, nodeSide } from './prove/node-side';
 export type { OrderGrade } from './prove/order';
 export type { PageWord, Placed, SignName } from './prove/page';

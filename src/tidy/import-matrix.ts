@@ -22,8 +22,9 @@ function join(from: string, relative: string): string {
   return parts.join('/');
 }
 
-/** What a lesson's scenario may begin with, as plain data: one of the library, or what is usual for its protocol. */
-const isReady = (specifier: string) => /^#\/protocols\/[\w-]+\/(scenarios\/[\w-]+|usual)$/.test(specifier);
+/** What a lesson's scenario may begin with, as plain data: one of the library, a system, or what is usual for its protocol. */
+const isReady = (specifier: string) =>
+  /^#\/protocols\/[\w-]+\/((scenarios|systems)\/[\w-]+|usual)$/.test(specifier);
 
 const testing = ['vitest', 'fast-check'];
 
@@ -35,7 +36,7 @@ function judge(path: string, specifier: string, typeOnly: boolean): string | und
     if (specifier === '#/author' || isReady(specifier)) return undefined;
     const folder = path.slice(0, path.lastIndexOf('/') + 1);
     if (specifier.startsWith('.') && join(path, specifier).startsWith(folder)) return undefined;
-    return `A lesson imports only types from #/scenarios, words from #/author, and scenarios or \`usual\` of a protocol, not ${specifier}.`;
+    return `A lesson imports only types from #/scenarios, words from #/author, and scenarios, systems or \`usual\` of a protocol, not ${specifier}.`;
   }
   if (top !== 'src' || !path.slice(4).includes('/')) return undefined;
   const room = rooms[place];

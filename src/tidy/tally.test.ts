@@ -165,7 +165,7 @@ it('lists what each lesson costs, the most expensive first', () => {
 });
 
 it('refuses an offline copy that grows by much with a lesson, or has nothing in it', () => {
-  expect(judgeOffline([1_850_000, 10_000], 39).ok).toBe(true);
-  expect(judgeOffline([1_850_000, 275_000], 39).ok).toBe(false);
+  expect(judgeOffline([1_650_000, 10_000], 39).ok).toBe(true);
+  expect(judgeOffline([1_650_000, 275_000], 39).ok).toBe(false);
   expect(judgeOffline([], 39).ok).toBe(false);
 });

@@ -1,7 +1,7 @@
 /**
  * Words that learners stumble over, each with what to write instead: old forms, private words for what the field has a
  * word for, and sentences in which nobody acts. Looks at everything a learner reads: pages, and texts of more than one
- * word in the code.
+ * word in the code. Also at the project's own READMEs.
  */
 import { told } from './prose';
 import { example, isFixture, lineAt, type Rule, type SourceFile, type Violation } from './rule';
@@ -63,7 +63,13 @@ const asWritten = (file: SourceFile): SourceFile =>
   file.path === 'src/cli/lesson-template.ts' ? { ...file, text: file.text.replaceAll('`', ' ') } : file;
 
 function found(file: SourceFile): Violation[] {
-  if (isFixture(file.path) || !/^(?:lessons\/.*\.(?:mdx|ts)|src\/.*\.(?:ts|tsx))$/.test(file.path)) return [];
+  if (
+    isFixture(file.path) ||
+    !/^(?:lessons\/.*\.(?:mdx|ts)|src\/.*\.(?:ts|tsx)|.*(?:README|CONTRIBUTING|CHANGELOG)\.md)$/.test(
+      file.path,
+    )
+  )
+    return [];
   return told(asWritten(file)).flatMap(({ value, index }) =>
     isSaid(value)
       ? words.flatMap(({ pattern, write }) =>
@@ -85,6 +91,7 @@ export const plainWords: Rule = {
     ...words.map(({ canary }) =>
       example(canary, 'lessons/01-a/scenario.ts', `export const a = { label: '${canary}' };`),
     ),
+    example('in a README', 'src/search/README.md', 'Ask whoever leads.'),
     example(
       'in what lesson:new writes',
       'src/cli/lesson-template.ts',

@@ -1,5 +1,6 @@
 /**
- * Finds the lessons: `virtual:lessons` lists the front matter of all, `virtual:lesson-folders` loads one by its slug.
+ * Finds the lessons: `virtual:lessons` lists the front matter of all, `virtual:lesson-folders` loads one by its slug,
+ * and `virtual:lesson-scenarios` has their scenarios without the rest.
  * Front matter lives here and not in the .mdx, because a module that exports a component and something else
  * cannot be refreshed in place while an author writes.
  */
@@ -10,7 +11,14 @@ import { prove, type Stamped } from './proofs';
 
 const indexId = '\0virtual:lessons';
 const foldersId = '\0virtual:lesson-folders';
+const scenariosId = '\0virtual:lesson-scenarios';
 const lessonId = '\0virtual:lesson/';
+
+/** A lesson's script has its slug in its name: that is how a new version finds out which lessons were kept offline. */
+export const chunkFileNames = ({ facadeModuleId: id }: { facadeModuleId?: string | null }): string =>
+  id?.startsWith(lessonId)
+    ? `assets/lesson.${id.slice(lessonId.length)}.[hash].js`
+    : 'assets/[name]-[hash].js';
 
 export function lessonIndex(): Plugin {
   let root = '.';
@@ -25,7 +33,7 @@ export function lessonIndex(): Plugin {
       return source.startsWith('virtual:lesson') ? `\0${source}` : undefined;
     },
     async load(id) {
-      if (id === indexId || id === foldersId) this.addWatchFile(join(root, 'lessons'));
+      if ([indexId, foldersId, scenariosId].includes(id)) this.addWatchFile(join(root, 'lessons'));
       if (id === indexId) {
         const lessons = readLessons(root);
         for (const { folder } of lessons) this.addWatchFile(join(root, folder, 'lesson.mdx'));
@@ -37,6 +45,7 @@ export function lessonIndex(): Plugin {
         );
         return `export const folders = { ${loaders.join(', ')} };`;
       }
+      if (id === scenariosId) return scenariosModule(readLessons(root));
       if (!id.startsWith(lessonId)) return undefined;
       const lesson = readLessons(root).find((l) => l.slug === id.slice(lessonId.length));
       if (!lesson) throw new Error(`There is no lesson called ${id.slice(lessonId.length)}.`);
@@ -45,6 +54,12 @@ export function lessonIndex(): Plugin {
     },
   };
 }
+
+const scenariosModule = (lessons: readonly LessonFolder[]): string =>
+  [
+    ...lessons.map(({ folder }, i) => `import s${i} from '/${folder}/scenario.ts';`),
+    `export const ofLessons = [${lessons.map(({ slug }, i) => `{ from: '${slug}', data: s${i} }`)}];`,
+  ].join('\n');
 
 /** One lesson, one module, so one chunk: its page as `Body`, and the data beside it as `LessonData` names it. */
 function lessonModule({ folder, more, say, asks }: LessonFolder, proofs: Record<string, Stamped>): string {

@@ -31,7 +31,7 @@ export function workIn(page: string, data: readonly string[]): Work {
 }
 
 /** Words that are read: no front matter, no tags with what they hold, no addresses, no list of sources. */
-function wordsIn(page: string): number {
+export function wordsIn(page: string): number {
   const text = page
     .replace(/^---\r?\n[\s\S]*?\r?\n---/, '')
     .replace(/<Sources>[\s\S]*?<\/Sources>/g, '')

@@ -2,11 +2,13 @@
  * Builds the app twice, for browsers and for Node, and lets the second write every page of the first as a file.
  * So a lesson's text is there before and without JavaScript, and a deep link works on a server that knows nothing.
  */
+
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Plugin, Rolldown } from 'vite';
 import { bootScript, missingDocument, type Parts, pageDocument, shellDocument } from './document';
+import { chunkFileNames } from './lesson-index';
 import { stillFile, stylesOf } from './still-file';
 
 type App = typeof import('../prerender');
@@ -43,12 +45,17 @@ function writePages(): Plugin {
             // Tiny files that come together anyway are smaller as one. None of them has styles, whose order would change.
             rolldownOptions: {
               output: {
+                chunkFileNames,
                 codeSplitting: {
                   groups: [
                     {
                       name: 'start',
                       tags: ['$initial'],
                       test: /node_modules.*\.m?js$|preload-helper|src[\\/](?:keeping|ui[\\/]cx|teach[\\/]progress.*\.ts$)/,
+                    },
+                    {
+                      name: 'figure-words',
+                      test: /src[\\/]stage[\\/]\w+[\\/](?:time|sentence|command-words|type-setting|text-width|story)\.ts$/,
                     },
                     { name: 'author', test: /src[\\/]author[\\/]/ },
                   ],

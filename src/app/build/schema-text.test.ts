@@ -37,8 +37,14 @@ Import them from \`#/author\`. Each gives plain data that fits these schemas; [i
 | \`lasting('freeze', 3 * second, 4 * second, pause('B'))\` | B stands still from 3 s to 7 s, and a slider can move it |
 | \`lose(message('A', 'B', 'answer'), 5 * ms)\` | the first answer from A to B gets lost 5 ms after it was sent |
 | \`{ when: { type: 'completed', op: 'ann-saves' }, command: invoke('bob', 'read') }\` | Bob reads as soon as Ann’s call has ended |
-| \`numbers({ orders: 20, pizzas: { atLeast: 21 } })\` | two checks of what the run counted |
-| \`slider('timeout', 'Timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 })\` | a [knob](#knob) from 20 to 1,000 ms in steps of 10; instead of \`param\` also \`latency\`, \`loss\`, \`duplicates\`, \`startOf\`, \`lengthOf\`, \`clockOf\` |
+| \`numbers({ orders: 20, pizzas: { atLeast: 21 } })\` | two checks of what the run counted; \`run.counts('orders', 20)\` is one |
+| \`run.keeps('linearizable')\`, \`run.breaks('linearizable')\` | a [check](#check) that a property of the protocol holds, or doesn’t |
+| \`run.answers('bob-reads', 0)\`, \`run.ends('bob-reads', 'unknown')\` | a check of what the call with this id returned, or how it ended |
+| \`run.has({ type: 'dropped' }, 2)\` | a check that two messages got lost; without the number, at least one |
+| \`invoke('alice', 'write', 2)\` | a command: the node, one of the protocol’s calls, and its value if it has one |
+| \`slider('timeout', 'Timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 })\` | a [knob](#knob) from 20 to 1,000 ms in steps of 10 |
+| \`latency(ways('A', 'B'))\`, \`loss(…)\`, \`duplicates(…)\` | instead of \`param\`: a slider sets this on a list of links |
+| \`startOf('bob-reads')\`, \`lengthOf('freeze')\`, \`clockOf('B')\` | instead of \`param\`: when the call or fault with this id starts, how long the fault lasts, how far a node’s clock is off |
 | \`choice('policy', 'Who approves?', param('policy'), { of: { leader: 'Only A', majority: 'A majority' }, default: 'leader' })\` | a knob with a few values and their labels; \`toggle\` for on and off |
 | \`claim.run('paid-twice', world.lost, { text, checks })\` | a [claim](#claim) about one world; the other kinds are written \`claim.always('id', { … })\` |
 | \`ask.predict('bet', 'A lost reply', world.lost, { question, hints, reason, options })\` | a [question](#question) with its id, name and world; kinds without a \`variant\` take no world: \`ask.fillClocks('id', 'Its name', { … })\` |
@@ -46,9 +52,10 @@ Import them from \`#/author\`. Each gives plain data that fits these schemas; [i
 | \`maybe('lost', 'The request was lost.', world.lost).because('…')\` | one of the \`worlds\` of \`ask.diagnose\` |
 | \`story(world.lost, [step('The reply is lost', { type: 'dropped' }).says('…')])\` | the story and its steps |
 | \`compare('No retry', world.lost, 'One retry', world.retried).differs('…')\` | one of the \`twins\` |
-| \`challenge('id', 'Its title', { goal, hints, target, solution, decoys })\` | the [challenge](#challenge) |
+| \`challenge('id', 'Its title', { goal, hints, must, solution, decoys })\` | the [challenge](#challenge) |
+| \`must: { 'Nora pays 10 dollars': run.counts('paid', 10) }\` | each condition with its check, for a challenge, \`ask.tune\`, \`ask.adversary\` and \`ask.placePartition\` |
 
-A scenario begins with what is usual for its protocol, such as \`...relay\` from \`#/protocols/relay/usual\`: the faults, how messages look, and how a run is summed up. \`npm run -s lab -- protocol relay\` prints the line that imports it, and what can be counted. To get nodes, knobs and buttons too, begin with a whole system, such as \`#/protocols/orders/scenarios/pizza-paid\`, and write only what differs. Result sentences come from the protocol, unless \`results\` has your own.
+A scenario begins with what is usual for its protocol, such as \`...relay\` from \`#/protocols/relay/usual\`: the faults, how messages look, and how a run is summed up. \`npm run -s lab -- protocol relay\` prints the line that imports it, and what can be counted. To get nodes, knobs and buttons too, begin with one of the systems that it lists, or with a scenario such as \`#/protocols/orders/scenarios/pizza-paid\`, and write only what differs. Result sentences come from the protocol, unless \`results\` has your own.
 
 To try a scenario before the other files are written, keep the names in \`worlds.ts\` that they import: \`npm run -s lab -- run a-short-name\` reads the whole folder.`;
 

@@ -1,11 +1,14 @@
 /**
- * Writes `sw.js`, which keeps every script in the browser: after the first visit the lab is complete without a
- * network. A new version is fetched in the background and waits (no skipWaiting) until the reader takes it.
+ * Writes `sw.js`, which keeps the engine and the tools in the browser, and the lessons that were opened or downloaded.
+ * A new version is fetched in the background and waits (no skipWaiting) until the reader takes it.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
 import { generateSW } from 'workbox-build';
+import { readLessons } from './front-matter';
 
 export function serviceWorker(): Plugin {
   return {
@@ -19,12 +22,23 @@ export function serviceWorker(): Plugin {
         const { count, size, warnings } = await write(join(root, 'dist'));
         for (const warning of warnings) throw new Error(`The service worker would be incomplete: ${warning}`);
         const worker = join(root, 'dist/sw.js');
-        const earlier = readFileSync(join(root, 'src/app/offline/earlier.js'), 'utf8');
-        writeFileSync(worker, `${earlier}\n${readFileSync(worker, 'utf8')}`);
+        const parts = ['earlier.js', 'lessons.js'].map((name) =>
+          readFileSync(join(root, 'src/app/offline', name), 'utf8'),
+        );
+        const start = `keepLessons(self, ${JSON.stringify(courseIn(root))});`;
+        writeFileSync(worker, [...parts, start, readFileSync(worker, 'utf8')].join('\n'));
         builder.config.logger.info(`${count} files kept offline, ${Math.round(size / 1024)} kB.`);
       },
     },
   };
+}
+
+function courseIn(root: string) {
+  const assets = readdirSync(join(root, 'dist/assets'));
+  return readLessons(root).map(({ slug }) => {
+    const file = `assets/${assets.find((name) => name.startsWith(`lesson.${slug}.`))}`;
+    return { slug, file, bytes: gzipSync(readFileSync(join(root, 'dist', file))).length };
+  });
 }
 
 function write(dist: string) {
@@ -33,8 +47,15 @@ function write(dist: string) {
     globPatterns: ['**/*.{html,js,css,woff2,svg,png,webmanifest,json,wasm,txt}'],
     // Only other apps fetch the preview, and the worker is not its own to keep. There are many lessons and framed
     // figures: their scripts are kept, and `shell.html` draws any of them from these, so their pages need not be. Of their
-    // still pictures those are kept that invite to a lesson.
-    globIgnores: ['preview.png', 'sw.js', 'learn/*/index.html', 'learn/*/step-*.svg', 'embed/**'],
+    // still pictures those are kept that invite to a lesson. `offline/lessons.js` keeps the lessons' own scripts.
+    globIgnores: [
+      'preview.png',
+      'sw.js',
+      'learn/*/index.html',
+      'learn/*/step-*.svg',
+      'embed/**',
+      'assets/lesson.*',
+    ],
     swDest: join(dist, 'sw.js'),
     inlineWorkboxRuntime: true,
     sourcemap: false,

@@ -2,8 +2,10 @@
  * Registers the service worker and watches for a newer one. A new version waits until the reader takes it: it never
  * changes the engine under a run. Where there are no service workers the lab works online, and says nothing.
  */
+
 import { useSyncExternalStore } from 'react';
 import { wholeSoon } from '../later/whole';
+import { startDownloads } from './download';
 
 /** `waiting`: a version can be taken here. `taken`: another tab took it, and this page is now the old one. */
 export type Update = 'none' | 'waiting' | 'taken';
@@ -32,6 +34,7 @@ export async function keepOffline(base: string): Promise<void> {
   try {
     const registration = await container.register(`${base}sw.js`, { scope: base });
     watch(registration, container);
+    startDownloads(registration);
   } catch {
     // Forbidden here, or the server has no sw.js: the lab is then simply not offline.
   }

@@ -1,5 +1,7 @@
 /** The foot of every page: what may be done with this, and that it stays here. */
+
 import type { ReactNode } from 'react';
+import { OfflineCopy } from '../offline/OfflineCopy';
 import { Link } from '../router';
 import styles from './Shell.module.css';
 
@@ -7,10 +9,10 @@ import styles from './Shell.module.css';
 export function Footer({ progress }: { progress?: ReactNode }) {
   return (
     <footer className={styles.footer}>
-      <p>Works offline after the first visit. Nothing leaves your browser.</p>
+      <OfflineCopy />
       {progress}
       <p>
-        Code: MIT. Lessons:{' '}
+        Nothing leaves your browser. Code: MIT. Lessons:{' '}
         <a href="https://creativecommons.org/licenses/by/4.0/" rel="license">
           CC BY 4.0
         </a>

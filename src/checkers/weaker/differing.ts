@@ -36,6 +36,6 @@ export function differing(
     .filter((other) => other.verdict !== 'unknown' && other.verdict !== verdict)
     .map(({ model }) => called[model]);
   if (others.length === 0) return null;
-  const does = verdict === 'ok' ? 'not so' : 'it holds';
+  const does = verdict === 'ok' ? 'it doesn’t hold' : 'it holds';
   return `Definitions of causal consistency differ here: by ${others.join(' and by ')} ${does}.`;
 }

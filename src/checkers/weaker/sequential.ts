@@ -14,7 +14,7 @@ import { Interleaving } from './interleaving';
 import { Spending, Spent, whySpent } from './spending';
 import { type Task, taskOf } from './task';
 
-const kept = 'One order that keeps the order of each process explains every answer, on all keys together.';
+const kept = 'One order that keeps the order of each process explains every answer.';
 
 type Decided =
   | { readonly order: readonly number[] }

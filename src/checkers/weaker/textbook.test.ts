@@ -165,7 +165,9 @@ describe('reasons', () => {
   });
   it('where the readings of causal differ, each says so, by name', () => {
     const figure = called('POPL 2017, figure 2a');
-    expect(said(figure, 'causal')).toMatch(/causal memory.*differ here: by causal convergence not so\./);
+    expect(said(figure, 'causal')).toMatch(
+      /causal memory.*differ here: by causal convergence it doesn’t hold\./,
+    );
     expect(said(figure, 'causal-convergence')).toMatch(
       /differ here: by causal memory and by weak causal consistency it holds\./,
     );

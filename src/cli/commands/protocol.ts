@@ -12,7 +12,7 @@ import {
 } from '#/scenarios';
 import { type Answer, BadInput, columns } from '../answer';
 import type { Asked } from '../asked';
-import { usualOf } from '../disk';
+import { systemsOf, usualOf } from '../disk';
 import { type House, protocolOf } from '../house';
 import type { protocolOutput } from '../output';
 
@@ -30,6 +30,7 @@ export async function protocol({ catalogue }: House, asked: Asked): Promise<Answ
     protocol: name,
     roles: Object.keys(module.protocol.roles),
     usual: usual?.line ?? null,
+    systems: await systemsOf(name),
     params: Object.entries(module.protocol.params).map(([param, usual]) => ({
       name: param,
       usual,
@@ -93,6 +94,10 @@ function lines(it: z.infer<typeof protocolOutput>): readonly string[] {
   return [
     `${it.protocol}. Roles: ${it.roles.join(', ')}. Observers: ${it.observers.join(', ') || 'none'}.`,
     ...(it.usual === null ? [] : ['', 'Scenarios begin with what is usual for it:', `  ${it.usual}`]),
+    ...table(
+      'Or with a whole system, which has nodes, knobs and buttons:',
+      it.systems.map((line) => [line]),
+    ),
     ...table('Parameters, with what they are if nobody sets them:', params),
     ...table(
       'Calls that clients make, for `workload`:',
@@ -102,10 +107,7 @@ function lines(it: z.infer<typeof protocolOutput>): readonly string[] {
     ...table('Properties, for `checks` and claims:', Object.entries(it.properties)),
     ...table('Goals, for claims of kind `in-reach`:', Object.entries(it.goals)),
     ...Object.entries(it.tellers).flatMap(([teller, outcomes]) =>
-      table(
-        `Outcomes that teller ${teller} names, for \`results\` (not for checks):`,
-        Object.entries(outcomes),
-      ),
+      table(`Outcomes that teller ${teller} names, for \`results\`:`, Object.entries(outcomes)),
     ),
     ...Object.entries(it.numbers).flatMap(([teller, numbers]) =>
       table(

@@ -92,7 +92,7 @@ export const crowd: Role = {
     const all = Object.values(purchases);
     const sorry = all.filter(({ answer }) => answer === 'sorry').length;
     return {
-      words: sorry > 0 ? `${sorry} saw an error` : `${all.length} bought`,
+      words: sorry > 0 ? `${sorry} saw an error` : `${all.length} ordered`,
       emphasis: 'filled',
       facts: [
         { name: 'purchases', value: String(all.length) },

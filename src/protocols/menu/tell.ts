@@ -20,6 +20,7 @@ function kmOf({ links }: View): number {
 function whereIs(km: number): string {
   const off = (place: { readonly km: number }) => Math.abs(place.km - km);
   const nearest = places.reduce((best, place) => (off(place) < off(best) ? place : best));
+  if (off(nearest) > 500) return 'abroad';
   return `${off(nearest) <= 20 ? 'in' : 'near'} ${nearest.name}`;
 }
 

@@ -15,7 +15,7 @@ export const chatting: Teller = {
     'two orders': { says: '{one} saw “{first}” first, {other} saw “{second}” first.', tone: 'bad' },
     'old chat': { says: '{reader} saw an old chat, without “{missing}”.', tone: 'apart' },
     'no surprise': { says: 'No surprise, but {slow} waited {waited} ms.', tone: 'good' },
-    'no surprise, no wait': { says: 'No surprise this time, and nobody waited.', tone: 'good' },
+    'no surprise, no wait': { says: 'No surprise this time, and nobody waited to look.', tone: 'good' },
   },
   read({ operations }) {
     const looks = operations.filter(({ f }) => f === 'get');

@@ -13,7 +13,7 @@ const waitMs = ({ invokedAt, completedAt }: OperationRecord): number =>
 /** Of a quiz show: each post is a name, and the first on a screen has won there. */
 export const winners: Teller = {
   outcomes: {
-    nobody: { says: 'Nobody has buzzed yet.', tone: 'plain' },
+    nobody: { says: 'No screen shows a name yet.', tone: 'plain' },
     'some screens': { says: '{screen} shows {first} first. {empty} shows nobody yet.', tone: 'waiting' },
     apart: { says: '{each}.', tone: 'bad' },
     agreed: { says: 'All screens show {first} first.', tone: 'good' },

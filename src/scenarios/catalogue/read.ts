@@ -1,5 +1,5 @@
 /**
- * The catalogue: which lessons and scenarios there are. Whoever has a disk or a bundler finds them and hands them
+ * The catalogue: which lessons and scenarios there are. The command line or the bundler finds them and hands them
  * in as they are; here they are read by their schemas, and what does not fit is said in sentences.
  */
 
@@ -7,9 +7,10 @@ import { type LessonData, lessonData } from '../schema/lesson';
 import { problems } from '../schema/problems';
 import { type Scenario, scenario as scenarioSchema } from '../schema/scenario';
 
-export interface Catalogue {
+/** `Data` is what is known of each lesson. The tools need only its scenario. */
+export interface Catalogue<Data = Pick<LessonData, 'scenario'>> {
   /** In the order of the course. */
-  readonly lessons: readonly { readonly slug: string; readonly data: LessonData }[];
+  readonly lessons: readonly { readonly slug: string; readonly data: Data }[];
   /** Those of lessons and those that belong to none, by name. */
   readonly scenarios: Readonly<Record<string, Scenario>>;
 }
@@ -31,7 +32,7 @@ export interface FoundLesson {
 }
 
 export interface Read {
-  readonly catalogue: Catalogue;
+  readonly catalogue: Catalogue<LessonData>;
   /** One sentence for each thing that was left out, and why. */
   readonly wrong: readonly string[];
 }

@@ -79,7 +79,7 @@ it('marks the worlds that a node cannot tell apart', () => {
 it('says which of a goal’s checks a run misses', () => {
   const key = keyOf(small.quiz[2], 'adversary');
   expect(key.checked[0]).toMatchObject({ holds: false, said: 'receipt, 1 charge' });
-  const goal = [{ outcome: 'time-out, 1 charge' }];
+  const goal = [{ observed: 'time-out, 1 charge' }];
   const met = (variant: unknown) =>
     gradeRun(goal, finish(scenario, rpc, variant as Variant), scenario, rpc).met;
   expect(met(receiptLost)).toBe(true);

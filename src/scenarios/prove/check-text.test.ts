@@ -3,7 +3,7 @@ import type { Check } from '../schema/claim';
 import { checksText, checkText } from './check-text';
 
 const said: readonly (readonly [Check, string])[] = [
-  [{ outcome: 'time-out, 1 charge' }, 'it ends as “time-out, 1 charge”'],
+  [{ observed: 'time-out, 1 charge' }, 'it ends as “time-out, 1 charge”'],
   [{ operation: 'alice-writes', ended: 'ok' }, '“Alice writes”: succeeds'],
   [{ operation: 'bob-reads', saw: 'red', ended: 'ok' }, '“Bob reads”: succeeds, and the reply is "red"'],
   [{ number: 'pizzas', is: 29 }, 'the number “pizzas” is 29'],
@@ -45,7 +45,7 @@ it.each(said)('%j is a clause', (check, words) => {
 
 it('promises that are kept are told together, and so are those that are broken, after all else', () => {
   const kept = ['election safety', 'log matching'].map((property) => ({ property, holds: true }));
-  const checks = [{ property: 'linearizable', holds: false }, ...kept, { outcome: 'a leader' }];
+  const checks = [{ property: 'linearizable', holds: false }, ...kept, { observed: 'a leader' }];
   expect(checksText(checks)).toBe(
     'it ends as “a leader”; “election safety” and “log matching” hold; “linearizable” doesn’t hold',
   );

@@ -11,7 +11,7 @@ export const capital = (text: string): string => text.charAt(0).toUpperCase() + 
 
 /** The check as a clause. */
 export function checkText(check: Check): string {
-  if ('outcome' in check) return `it ends as “${check.outcome}”`;
+  if ('observed' in check) return `it ends as “${check.observed}”`;
   if ('number' in check) return numberText(check);
   if ('count' in check) return countText(check);
   if ('earlier' in check) return `${eventText(check.earlier)}, before ${eventText(check.later)}`;

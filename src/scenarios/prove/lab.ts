@@ -44,7 +44,7 @@ export class Lab {
   }
 
   outcomeOf(run: Finished): string {
-    return holds({ outcome: '' }, run, this.scenario, this.module).said;
+    return holds({ observed: '' }, run, this.scenario, this.module).said;
   }
 }
 

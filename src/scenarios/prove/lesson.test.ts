@@ -316,7 +316,7 @@ const wrong: [string, (lesson: Broken) => void, Verdict['kind'], string, RegExp]
   ],
   [
     'checks that the start meets',
-    (l) => (l.challenge.target = { checks: [{ outcome: 'receipt, 1 charge' }] }),
+    (l) => (l.challenge.target = { checks: [{ observed: 'receipt, 1 charge' }] }),
     'challenge',
     'table',
     /start meets.*Solution 2 does not/,
@@ -324,7 +324,7 @@ const wrong: [string, (lesson: Broken) => void, Verdict['kind'], string, RegExp]
   [
     'checks that a decoy meets',
     (l) => {
-      l.challenge.target = { checks: [{ outcome: 'time-out, 0 charges' }] };
+      l.challenge.target = { checks: [{ observed: 'time-out, 0 charges' }] };
       l.challenge.solution = [requestLost];
     },
     'challenge',

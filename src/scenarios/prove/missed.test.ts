@@ -15,3 +15,14 @@ it('names each condition that failed, and by how much', () => {
   ]);
   expect(missedText(checked.slice(1, 2))).toEqual([]);
 });
+
+it('leaves out words that only authors know', () => {
+  const checked = [
+    { check: { observed: 'kim cheese' }, holds: false, said: 'kim empty' },
+    { check: { number: 'survived', is: 1 }, holds: false, said: 'survived: 0' },
+  ];
+  expect(missedText(checked, ['Kim has cheese', 'the shop survives'])).toEqual([
+    'Missing: Kim has cheese.',
+    'Missing: The shop survives.',
+  ]);
+});

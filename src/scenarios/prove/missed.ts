@@ -12,12 +12,17 @@ function wanted({ is, atLeast, atMost }: { is?: number; atLeast?: number; atMost
   return `it must happen ${parts.join(' and ')}`;
 }
 
+/** Whether what the run says of a check is worth reading. An observer's word is for authors, and 0 for 1 only means no. */
+export const tellsMore = ({ check, said }: Checked): boolean =>
+  !('observed' in check) && !('number' in check && check.is === 1 && said.endsWith(': 0'));
+
 /** `says`: each condition as a clause, in the order of the checks. */
 export function missedText(checked: readonly Checked[], says: readonly string[] = []): readonly string[] {
   return checked.flatMap(({ check, holds, said }, i) => {
     if (holds) return [];
     const condition = capital(says[i] ?? checkText(check));
-    if (!('count' in check)) return [`Missing: ${condition}. In this run: ${said}.`];
+    if (!tellsMore({ check, holds, said })) return [`Missing: ${condition}.`];
+    if (!('count' in check)) return [`Missing: ${condition}. In this run: ${said.replace(/^“.*?”: /, '')}.`];
     return [`Missing: ${condition}. In this run it happened ${said}; ${wanted(check as object)}.`];
   });
 }

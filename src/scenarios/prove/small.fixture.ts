@@ -62,7 +62,7 @@ export const small = {
       kind: 'run',
       text: 'A lost receipt ends in a time-out with one charge.',
       variant: receiptLost,
-      checks: [{ outcome: 'time-out, 1 charge' }, { count: { type: 'dropped' }, is: 1 }],
+      checks: [{ observed: 'time-out, 1 charge' }, { count: { type: 'dropped' }, is: 1 }],
     },
     {
       id: 'three',
@@ -165,7 +165,7 @@ export const small = {
       hints,
       variant: calm,
       reason: 'The answer was lost.',
-      goal: [{ outcome: 'time-out, 1 charge' }],
+      goal: [{ observed: 'time-out, 1 charge' }],
       solution: receiptLost,
       decoys: [requestLost],
     },

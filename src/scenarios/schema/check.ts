@@ -5,8 +5,8 @@ import { node, pattern } from './command';
 import { json, micros, name, z } from './zod';
 
 export const check = z.union([
-  /** The observer's word for the end of the run, as `lab run` prints it. The names in `results` are not such words. */
-  z.strictObject({ outcome: name }),
+  /** The observer's word for the end of the run, as `lab run` prints it. */
+  z.strictObject({ observed: name }),
   /** A number that the scenario's teller gives at the end, by its name, such as the pizzas baked. */
   z.strictObject({
     number: name,

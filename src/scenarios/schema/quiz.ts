@@ -181,7 +181,7 @@ export const question = z.discriminatedUnion('kind', [
     most: z.union([z.literal(2), z.literal(3)]),
     /** Nodes that stay on one side, such as a client and its replica; every other node is placed by itself. */
     together: z.optional(z.array(z.array(node).check(z.minLength(2)))),
-    /** When it is cut, and when it is mended; never where left out. */
+    /** When it is cut, and when it is repaired; never where left out. */
     at: micros,
     until: z.optional(micros),
     goal: z.array(check).check(z.minLength(1)),

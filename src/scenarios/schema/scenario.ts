@@ -21,7 +21,7 @@ const binding = z.union([
   z.strictObject({ shape: z.literal('latency'), links: z.array(z.strictObject({ from: node, to: node })) }),
   /** Whether the link keeps order. */
   z.strictObject({ order: z.literal('fifo'), links: z.array(z.strictObject({ from: node, to: node })) }),
-  /** Bytes a second; 0 is no limit. */
+  /** Bytes per second; 0 is no limit. */
   z.strictObject({
     bandwidth: z.literal('bytes a second'),
     queueLimit: z.int(),

@@ -9,6 +9,7 @@ import { LaterLaneChart } from '../charts';
 import { Lanes, LanesPicture, TimeAxis, useTimeAxis } from '../lanes';
 import { namesWidth } from '../lanes/rows';
 import { Network } from '../network';
+import { isRow } from '../network/places';
 import { useOnScreen } from '../network/use-on-screen';
 import { PlayRow } from '../play/PlayRow';
 import { type Run, RunProvider } from '../run';
@@ -43,8 +44,8 @@ export function Comparison({ left, right, leading, differs, names, partsAt }: Co
           <b>One difference:</b> {differs}.
         </p>
         <div className={styles.panes}>
-          <Pane run={left} number="1" name={names.left} />
-          <Pane run={right} number="2" name={names.right} />
+          <Pane run={left} leader={leading} number="1" name={names.left} />
+          <Pane run={right} leader={leading} number="2" name={names.right} />
         </div>
         <div className={styles.time}>
           {left.metered ? (
@@ -69,7 +70,7 @@ export function Comparison({ left, right, leading, differs, names, partsAt }: Co
   );
 }
 
-function Pane({ run, number, name }: { run: Run; number: string; name: string }) {
+function Pane({ run, leader, number, name }: { run: Run; leader: Run; number: string; name: string }) {
   return (
     <RunProvider value={run}>
       {/* biome-ignore lint/a11y/useSemanticElements: one landmark a run would be too many. */}
@@ -78,14 +79,14 @@ function Pane({ run, number, name }: { run: Run; number: string; name: string })
           <i>{number}</i>
           {name}
         </p>
-        <Network height={NETWORK} readOnly />
+        <Network height={isRow(run.scenario) ? NETWORK.row : NETWORK.spread} leader={leader} readOnly />
         <Says />
       </section>
     </RunProvider>
   );
 }
 
-const NETWORK = 140;
+const NETWORK = { row: 140, spread: 180 };
 const CHART = 260;
 const FOOT = 52;
 const GAP = 26;
@@ -106,8 +107,9 @@ function Both({
       left={(width) => namesWidth(names, width)}
       film={leading.film()}
       marks={partsAt === null ? undefined : [partsAt]}
+      over={partsAt !== null && <SameUntil at={partsAt} middle={each + GAP / 2} />}
     >
-      {partsAt !== null && <SameUntil at={partsAt} middle={each + GAP / 2} />}
+      {partsAt !== null && <Same at={partsAt} />}
       <RunProvider value={left}>
         <LanesPicture top={4} bottom={each} />
       </RunProvider>
@@ -122,10 +124,9 @@ function Both({
 const ROOM = 170;
 
 /** What is the same in both runs lies on a ground of its own, up to the line at which they part. */
-function SameUntil({ at, middle }: { at: Micros; middle: number }) {
+function Same({ at }: { at: Micros }) {
   const { frame, top, bottom } = useTimeAxis();
   const x = frame.x(at);
-  const isBefore = x - frame.left > ROOM || frame.right - x < ROOM;
   return (
     <g>
       <rect
@@ -136,14 +137,22 @@ function SameUntil({ at, middle }: { at: Micros; middle: number }) {
         height={bottom - top}
       />
       <path className={styles.parts} d={`M${x} ${top}V${bottom + 14}`} />
-      <text
-        className={styles.until}
-        x={isBefore ? Math.max(ROOM, x) - 10 : x + 10}
-        y={middle + 5}
-        textAnchor={isBefore ? 'end' : 'start'}
-      >
-        the same until {timeText(at)}
-      </text>
     </g>
+  );
+}
+
+function SameUntil({ at, middle }: { at: Micros; middle: number }) {
+  const { frame } = useTimeAxis();
+  const x = frame.x(at);
+  const isBefore = x - frame.left > ROOM || frame.right - x < ROOM;
+  return (
+    <text
+      className={styles.until}
+      x={isBefore ? Math.max(ROOM, x) - 10 : x + 10}
+      y={middle + 5}
+      textAnchor={isBefore ? 'end' : 'start'}
+    >
+      the same until {timeText(at)}
+    </text>
   );
 }

@@ -56,9 +56,11 @@ export interface AxisPictureProps {
   marks?: readonly (Micros | null)[] | undefined;
   /** What stands on the axis. */
   children: ReactNode;
+  /** Words that a fold in time must not tear. */
+  over?: ReactNode;
 }
 
-export function AxisPicture({ film, frame, height, marks, children }: AxisPictureProps) {
+export function AxisPicture({ film, frame, height, marks, children, over }: AxisPictureProps) {
   const id = useId();
   const line = height - FOOT;
   const past = `url(#${id}past)`;
@@ -86,6 +88,7 @@ export function AxisPicture({ film, frame, height, marks, children }: AxisPictur
       <path ref={now} className={styles.now} d={`M0 0V${line}`} transform={place} data-now="" />
       <Context.Provider value={axis}>{children}</Context.Provider>
       <Folds frame={frame} line={line} />
+      <Context.Provider value={axis}>{over}</Context.Provider>
       <rect
         className={styles.grip}
         x={frame.left - EDGE}

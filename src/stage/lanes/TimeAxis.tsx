@@ -36,6 +36,8 @@ export interface TimeAxisProps {
   className?: string | undefined;
   /** What stands on the axis, in SVG. */
   children: ReactNode;
+  /** Words that a fold in time must not tear. */
+  over?: ReactNode;
 }
 
 export function TimeAxis({
@@ -47,6 +49,7 @@ export function TimeAxis({
   zoom = 1,
   className,
   children,
+  over,
 }: TimeAxisProps) {
   const run = useRun();
   const own = useRunState(() => run.film());
@@ -61,7 +64,7 @@ export function TimeAxis({
   const at = useRunState((s) => s.at);
   const hands = useScrubbing(svg, range, frame, film);
 
-  const drawn = { film, marks, children };
+  const drawn = { film, marks, children, over };
   return (
     <div ref={box} className={cx(styles.box, measured === null && styles.early, className)} data-part="lanes">
       <TimeRange ref={range} film={film} at={at} />

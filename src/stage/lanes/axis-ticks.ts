@@ -77,8 +77,13 @@ export function ticksOf(film: Film, axis: Axis): readonly Tick[] {
 /** The roundest moments choose first, and the others stand where there is room left. */
 function sparse(film: Film, axis: Axis, fits: (at: Micros) => boolean): readonly Tick[] {
   const taken: { readonly at: Micros; readonly x: number; readonly half: number }[] = [];
+  // Skipped time has no labels, so it doesn't count against fine ones.
+  const shown = Math.min(
+    axis.length,
+    film.pieces.reduce((sum, { folded, from, to }) => sum + (folded ? 0 : to - from), 0),
+  );
   for (const step of [...roundSteps()].reverse()) {
-    if (step > axis.length || axis.length / step > MOST) continue;
+    if (step > axis.length || shown / step > MOST) continue;
     for (const at of momentsOf(film, axis, step).filter(fits)) {
       // Any of them may come to be the last, which says the unit.
       const tick = { at, x: axis.x(at), half: half(`${grouped(at / 1_000)} m`) };

@@ -126,7 +126,8 @@ export function drawingOf(
       .filter((end) => end !== undefined)
       .map((end) => around(end, 4)),
   ];
-  const area = { x: frame.left, y: top - 4, width: frame.width - frame.left, height: bottom - top + 14 };
+  // Any lower, the handle of the time axis would pass over the words.
+  const area = { x: frame.left, y: top - 4, width: frame.width - frame.left, height: bottom - top + 10 };
   const lines = linesOf(crowded ? [] : arrows, rows, frame);
   return {
     ...{ arrows, crowded, runs, cuts, calls, traffic },

@@ -25,11 +25,13 @@ const LEAD = 24;
 
 /** A slider in steps of 10 km can't hit a city more closely. */
 const AT_KM = 20;
+const NEAR_KM = 500;
 
 /** The place that one is in, or near. */
 function cityAt(places: Places, km: number): string {
   const off = (place: Places[number]) => Math.abs(place.km - km);
   const nearest = places.reduce((best, place) => (off(place) < off(best) ? place : best));
+  if (off(nearest) > NEAR_KM) return `${km < nearest.km ? 'before' : 'past'} ${nearest.name}`;
   return off(nearest) <= AT_KM ? nearest.name : `near ${nearest.name}`;
 }
 

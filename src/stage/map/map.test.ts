@@ -91,5 +91,5 @@ describe.each([
 
 it('says which city the one that moves is in, or near', () => {
   const cityAt = (km: number) => layoutOf(scenario, 672, 206, { km }).nodes[0]?.city;
-  expect([0, 17_000, 7_000].map(cityAt)).toEqual(['London', 'Sydney', 'near Mumbai']);
+  expect([0, 17_000, 7_000, 1_660].map(cityAt)).toEqual(['London', 'Sydney', 'near Mumbai', 'past Paris']);
 });

@@ -7,6 +7,7 @@ import css from './DragHint.module.css';
 import { useHandsKnown } from './hands-known';
 import { saidIn } from './labels';
 import { discsOf, type Layout, TOKEN_HEIGHT } from './layout';
+import { boxOf } from './rest';
 import type { Token } from './scene';
 import { textWidth } from './type-setting';
 
@@ -30,7 +31,12 @@ export function DragHint({ layout, tokens, view }: DragHintProps) {
   const foot = y + DOWN;
   const width = 22 + textWidth(WORDS, SIZE);
   const { labels } = saidIn(run, layout, view);
-  const around = { ...layout, texts: labels.map(({ box }) => box), discs: discsOf(layout.nodes), lines: [] };
+  const around = {
+    ...layout,
+    texts: [...labels.map(({ box }) => box), ...tokens.map(boxOf)],
+    discs: discsOf(layout.nodes),
+    lines: [],
+  };
   const way = ([1, -1] as const).find((side) => {
     const box = { x: side > 0 ? x + 30 : x - 30 - width, y: foot - 8, width, height: 16 };
     return disturbance(box, around) === 0;

@@ -12,6 +12,7 @@ import {
   useMemo,
   useRef,
   useState,
+  useSyncExternalStore,
 } from 'react';
 import type { NodeId } from '#/scenarios';
 import { cx, Menu, type MenuAction, type MenuHandle } from '#/ui';
@@ -27,13 +28,13 @@ import { useMeasured } from '../use-measured';
 import { nodeName } from '../words';
 import { DragHint } from './DragHint';
 import { type EarlyHeights, EarlyPictures } from './EarlyPictures';
-import { frame } from './frame';
 import { attachHands } from './hands';
 import { type LinkPlace, layoutOf } from './layout';
 import css from './Network.module.css';
 import { Picture } from './Picture';
 import { Painter } from './painter';
 import { Pieces } from './pieces';
+import { resting } from './rest';
 import { type MenuTarget, Spots } from './Spots';
 import { oneIn, type Token } from './scene';
 import { kmIn, servedIn } from './seen';
@@ -51,6 +52,8 @@ export interface NetworkProps {
   early?: EarlyHeights | undefined;
   /** Draws and tells, and leaves hands off: for a run beside another, or an embedding that locks its faults. */
   readOnly?: boolean | undefined;
+  /** In a comparison: the run that moves this one. */
+  leader?: Run | undefined;
   className?: string | undefined;
 }
 
@@ -74,13 +77,12 @@ const targetOf = (spot: HTMLElement): MenuTarget => ({
   name: spot.dataset.name ?? '',
 });
 
-export function Network({ height, early, readOnly = false, className }: NetworkProps) {
+export function Network({ height, early, readOnly = false, leader, className }: NetworkProps) {
   const run = useRun();
   const { scenario } = run;
   const view = useSteadyView();
   const selection = useRunState((s) => s.selection);
-  // Only where it rests: while time runs or is dragged, the painter alone follows it.
-  const restsAt = useRunState((s) => (s.mode === 'paused' || s.mode === 'at a beat' ? s.at : null));
+  const restsAt = useRestsAt(run, leader);
   const box = useRef<HTMLDivElement>(null);
   const picture = useRef<SVGSVGElement>(null);
   const painter = useRef<Painter | null>(null);
@@ -100,9 +102,16 @@ export function Network({ height, early, readOnly = false, className }: NetworkP
   );
   const pin = usePin(run);
 
-  const tokens = useMemo(
-    () => (restsAt === null ? NO_TOKENS : frame(view, restsAt, layout, [], run.token).tokens),
+  const rest = useMemo(
+    () =>
+      restsAt === null
+        ? null
+        : { at: restsAt, index: view.index, tokens: resting(run, layout, view, restsAt) },
     [layout, view, restsAt, run],
+  );
+  const tokens = useMemo(
+    () => rest?.tokens.filter(({ status }) => status !== 'dropped' && status !== 'arrived') ?? NO_TOKENS,
+    [rest],
   );
   const places = useMemo(() => spotPlaces(layout, tokens), [layout, tokens]);
   const cones = run.cones();
@@ -131,6 +140,7 @@ export function Network({ height, early, readOnly = false, className }: NetworkP
     if (!drawn) return;
     drawn.layout = layout;
     drawn.still = still;
+    drawn.rest = rest;
     drawn.select(selection, cones?.past ?? null, cones?.future ?? null);
     drawn.paint(run.now());
   });
@@ -209,7 +219,9 @@ export function Network({ height, early, readOnly = false, className }: NetworkP
             )}
           </Suspense>
         )}
-        {!readOnly && scenario.faults.includes('drop') && <DragHint {...{ layout, tokens, view }} />}
+        {!readOnly && scenario.faults.includes('drop') && (
+          <DragHint {...{ layout, view }} tokens={rest?.tokens ?? NO_TOKENS} />
+        )}
         {!readOnly && (
           // biome-ignore lint/a11y/useSemanticElements: a page with several figures would have as many landmarks of one name.
           <section role="group" className={css.spots} aria-label="The network">
@@ -232,6 +244,15 @@ export function Network({ height, early, readOnly = false, className }: NetworkP
       )}
     </div>
   );
+}
+
+/** Null while time runs or is dragged: then the painter alone follows it. A run that is led never plays by itself. */
+function useRestsAt(run: Run, { store }: Run = run): number | null {
+  const read = () => {
+    const { mode, at } = store.getState();
+    return mode === 'playing' || mode === 'seeking' ? null : at;
+  };
+  return useSyncExternalStore(store.subscribe, read, read) === null ? null : run.now();
 }
 
 const messageOf = (run: Run, key: string) =>

@@ -83,6 +83,7 @@ function Drawing(props: PictureProps) {
         ({ id, spot }) => spot && <circle key={id} className={css.spot} cx={spot.x} cy={spot.y} r={4} />,
       )}
       <Trays layout={layout} view={view} />
+      {still && <Stills layout={layout} arrow={`${id}-arrow`} />}
       <Cuts marks={marks} />
       {view.nodes.map((node) => {
         const place = layout.nodes.find((n) => n.id === node.id);
@@ -99,7 +100,6 @@ function Drawing(props: PictureProps) {
       })}
       <Handles handles={handles} view={view} selection={selection} />
       <Words labels={labels} view={view} pace={run.scenario.pace} pieces={pieces} />
-      {still && <Stills layout={layout} arrow={`${id}-arrow`} />}
       <Tokens layout={layout} />
       <g data-hand="" className={css.hand} />
     </svg>

@@ -5,9 +5,8 @@
 
 import { memo, useState } from 'react';
 import { useRun } from '../run';
-import { frame } from './frame';
 import type { Layout } from './layout';
-import { recentOf } from './recent';
+import { resting } from './rest';
 import type { Token } from './scene';
 import css from './Tokens.module.css';
 import { TOKEN_TEXT } from './token-looks';
@@ -72,11 +71,7 @@ function Slot({ token }: { token: Token | undefined }) {
 function Pool({ layout }: { layout: Layout }) {
   const run = useRun();
   // Only ever the first frame: the painter owns the tokens from then on.
-  const [tokens] = useState(() => {
-    const [view, now, film] = [run.view(), run.now(), run.film()];
-    const watched = (from: number, to: number) => film.msAt(to) - film.msAt(from);
-    return frame(view, now, layout, recentOf(run.trace(), view.index, now, watched).ended, run.token).tokens;
-  });
+  const [tokens] = useState(() => resting(run, layout, run.view(), run.now()));
   const slots = Array.from({ length: POOL }, (_, i) => tokens[i]);
   const threads = slots.map((token) => (token?.thread ? { from: token, to: token.thread } : null));
   return (

@@ -87,6 +87,10 @@ function around(
     textAt({ x: inside, y: place.y - up }, { ...label, anchor: 'middle' }, 0.1),
     textAt({ x: place.x - out, y: place.y }, { ...label, anchor: 'end' }, 0.2),
     textAt({ x: place.x + out, y: place.y }, { ...label, anchor: 'start' }, 0.3),
+    // Above, but to one side: the name of a cut may stand there.
+    ...[-1, 1].map((side) =>
+      textAt({ x: place.x + (side * width) / 2, y: place.y - up }, { ...label, anchor: 'middle' }, 1.5),
+    ),
     ...corners.map(([sx, sy], i) =>
       textAt(
         { x: place.x + sx * (corner + width / 2), y: place.y + sy * (corner + height / 2) },
@@ -124,6 +128,9 @@ function nodeLabel(
   for (const [width, most] of [
     [room, 1],
     [Math.min(room, 110), 2],
+    // Wider than its share, if the neighbours leave room.
+    [110, 2],
+    [75, 3],
     [Math.min(room, 80), 1],
   ] as const) {
     const words = said === '' ? [] : wrapped(said, width, most, size);

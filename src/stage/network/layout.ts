@@ -94,6 +94,12 @@ function sizeInside(name: string, { across, form }: Placed): number | null {
   return NAME_SIZES.find((size) => textWidth(name, size, true) <= room) ?? null;
 }
 
+/** Two letters where one is the name of another node: Billing beside B. */
+function initialOf(name: string, scenario: Scenario): string {
+  const first = name.charAt(0).toUpperCase();
+  return scenario.nodes.some(({ id }) => nodeName(scenario, id) === first) ? first + name.charAt(1) : first;
+}
+
 /** Away from nodes that a straight link would run through; null when there is none. */
 function bendOf(a: Point, b: Point, others: readonly Placed[]): Point | null {
   const first = others.find((p) => distanceToSegment(p, a, b) < p.up + 6);
@@ -166,7 +172,7 @@ export function layoutOf(
     const size = isAlone(place) ? null : (sizes.get(place.id) ?? null);
     return {
       ...place,
-      inside: size === null ? name.charAt(0).toUpperCase() : name,
+      inside: size === null ? initialOf(name, scenario) : name,
       insideSize: size ?? 17,
       name: size === null ? name : null,
     };

@@ -47,6 +47,8 @@ export class Painter {
   /** True when motion is unwelcome: while playing, things stand where the latest event left them. */
   still = false;
   grip: Grip | null = null;
+  /** While time stands still: where the messages lie, clear of all words. See `rest.ts`. */
+  rest: { readonly at: Micros; readonly index: number; readonly tokens: readonly Token[] } | null = null;
   /** What was painted last: where a press lands is judged by it. */
   latest: Frame = { tokens: [], timers: [] };
   private light: (token: Token) => Light = () => null;
@@ -97,7 +99,8 @@ export class Painter {
     const at = this.still && state.mode === 'playing' ? view.at : now;
     const recent = this.recentAt(state, at);
     const scene = this.sceneOf(view, recent.ended);
-    const { tokens } = scene;
+    const { tokens } = this.rest?.at === at && this.rest.index === view.index ? this.rest : scene;
+    if (tokens !== this.latest.tokens) this.dressed = null;
     scene.moveTo(at);
     this.latest = { tokens, timers: timersOf(view, at) };
     const trails = state.mode === 'playing' ? recent.trails : NO_TRAILS;
@@ -116,7 +119,6 @@ export class Painter {
   private sceneOf(view: View, ended: Recent['ended']): Scene {
     const { scene, layout, run } = this;
     if (scene?.view === view && scene.layout === layout && scene.ended === ended) return scene;
-    this.dressed = null;
     this.scene = new Scene(view, layout, ended, run.token);
     return this.scene;
   }

@@ -18,7 +18,7 @@ export type Says = (message: { readonly kind: string; readonly body: Json }) => 
 export const TOKEN_TEXT = 14;
 /** A picture with more messages than this on their way shows that they are there, and not what they say. */
 const MOST_WITH_WORDS = 24;
-const DOT = 13;
+export const DOT = 13;
 const WIDEST = 150;
 const ROOM = { square: 20, circle: 24, diamond: 26, hexagon: 26 } as const;
 

@@ -10,7 +10,7 @@ import { useLesson } from './LessonContext';
 import styles from './LessonFigure.module.css';
 
 /** Parts that are about other runs than the figure's. The strip makes way while one of them is read. */
-const OF_OTHER_RUNS = '[data-part=twin], section > [data-part=bet]';
+const OF_OTHER_RUNS = '[data-part=twin], section > [data-part=bet]:not([data-in-figure])';
 
 function isRead(part: Element): boolean {
   const { top, bottom } = part.getBoundingClientRect();
@@ -24,6 +24,7 @@ export function LessonFigure() {
   const folded = useFolded(place);
   const [away, setAway] = useState(false);
 
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run may bring the strip back, without a scroll.
   useEffect(() => {
     desk.isHeld = () => {
       const { mode } = desk.current().turn.player.store.getState();
@@ -45,7 +46,7 @@ export function LessonFigure() {
       cancelAnimationFrame(asked);
       window.removeEventListener('scroll', scrolled);
     };
-  }, [desk, folded]);
+  }, [desk, folded, id]);
 
   const { player, ...rest } = turn;
   return (

@@ -1,6 +1,6 @@
 /**
  * An author's page: the lesson's figure, and the text in sections, from one heading to the next. On a wide screen the
- * figure stands beside them; a section with a comparison is as wide as the page and passes over it.
+ * figure stands beside them; a comparison is as wide as the page and passes over it.
  */
 
 import {
@@ -14,7 +14,7 @@ import {
 import { cx } from '#/ui';
 import { LessonFigure } from './LessonFigure';
 import styles from './LessonText.module.css';
-import { isWide, sections } from './sections';
+import { sections } from './sections';
 
 export interface LessonTextProps {
   /** The compiled page. */
@@ -44,8 +44,7 @@ function Sections({ children }: { readonly children: Page }) {
     <section
       // biome-ignore lint/suspicious/noArrayIndexKey: the sections of a page never change places.
       key={i}
-      className={cx('prose', styles.section, isWide(nodes) && styles.wide)}
-      data-wide={isWide(nodes) ? '' : undefined}
+      className={cx('prose', styles.section)}
     >
       {Children.toArray(nodes)}
     </section>

@@ -1,6 +1,6 @@
 /**
- * Scrolls to where the lesson's figure can be seen whole. A section as wide as the page passes over the figure; whoever
- * asks for a run from the text above or below such a section would see only a part of it.
+ * Scrolls to where the lesson's figure can be seen whole. A comparison passes over the figure. If you ask for a run from
+ * the text just above or below it, you would see only a part of that run.
  */
 
 /** How far the text must move, in pixels, for `covers` to leave the figure to a part above or below them. */

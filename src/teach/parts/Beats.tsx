@@ -16,7 +16,7 @@ import { Feedback } from '../questions/Feedback';
 import styles from './Beats.module.css';
 import { STORY_ID } from './story-id';
 import { stillPreferred } from './telling';
-import { useFocusWhen } from './use-focus';
+import { storyAnswers } from './use-predicted-run';
 
 export function Beats() {
   const { story, data, did, base, slug } = useLesson();
@@ -124,9 +124,9 @@ function Predicted() {
   const bet = data.bet as QuestionOf<'predict'>;
   const chosen = bet.options.find(({ id }) => id === kept?.option);
   const told = useStanding('story') === 'told';
-  if (!chosen || told) return null;
+  if (!chosen || told || !storyAnswers(data)) return null;
   return (
-    <p>
+    <p className={styles.predicted}>
       You predicted: <b>{chosen.text.replace(/\.$/, '')}</b>. These steps show what happens, and why.
     </p>
   );
@@ -139,15 +139,14 @@ function Reconciled() {
   const bet = useStanding('bet');
   const told = useStanding('story') === 'told';
   const open = kept !== null && bet !== 'open' && told;
-  const heading = useFocusWhen<HTMLHeadingElement>(false);
   useEffect(() => {
     if (!open || bet === 'reconciled') return;
     did({ type: 'RECONCILE' }, (lesson) => ({ ...lesson, reconciled: true }));
   }, [open, bet, did]);
   return (
     <div aria-live="polite" data-part="reconcile">
-      {open && kept && (
-        <Feedback question={data.bet as QuestionOf<'predict'>} chosen={kept.option} heading={heading} />
+      {open && kept && storyAnswers(data) && (
+        <Feedback question={data.bet as QuestionOf<'predict'>} chosen={kept.option} />
       )}
     </div>
   );

@@ -10,18 +10,19 @@ import { useLesson } from '../lesson/LessonContext';
 import { useStanding } from '../lesson/use-flow';
 import { useLessonProgress } from '../progress/use-progress';
 import type { Confidence } from '../questions/answer';
+import { Feedback } from '../questions/Feedback';
 import styles from './Card.module.css';
 import { HintButton, Hints } from './Hints';
 import { Sure } from './Sure';
-import { STORY_ID } from './story-id';
 import { useFocusWhen } from './use-focus';
+import { usePredictedRun } from './use-predicted-run';
 
 export const Bet = () => <Prediction />;
 
 interface PredictionProps {
   /** Something has been chosen; how sure somebody is of it is still missing. */
   onChoose?: () => void;
-  /** What “Run it” does, where that is not to start the story. */
+  /** In the opening: plays the opening run. */
   onRun?: () => void;
 }
 
@@ -34,6 +35,7 @@ export function Prediction({ onChoose, onRun }: PredictionProps) {
   const [hints, setHints] = useState(0);
   const [lockedHere, setLockedHere] = useState(false);
   const after = useFocusWhen<HTMLParagraphElement>(lockedHere);
+  const { ref, run, hasVerdict, isInFigure } = usePredictedRun(onRun);
   const chosen = kept?.option ?? option;
 
   function lock(confidence: Confidence): void {
@@ -42,14 +44,14 @@ export function Prediction({ onChoose, onRun }: PredictionProps) {
     did({ type: 'LOCK' }, (lesson) => (lesson.bet ? lesson : { ...lesson, bet: { option, confidence } }));
   }
 
-  function run(): void {
-    const story = document.getElementById(STORY_ID);
-    story?.scrollIntoView({ block: 'start', behavior: 'smooth' });
-    story?.querySelector<HTMLButtonElement>('[data-next]')?.click();
-  }
-
   return (
-    <section className={styles.card} data-part="bet" aria-label="Your prediction">
+    <section
+      ref={ref}
+      data-in-figure={isInFigure ? '' : undefined}
+      className={styles.card}
+      data-part="bet"
+      aria-label="Your prediction"
+    >
       <RadioGroup
         legend={bet.question}
         value={chosen}
@@ -65,7 +67,7 @@ export function Prediction({ onChoose, onRun }: PredictionProps) {
           <p ref={after} tabIndex={-1} className={styles.said}>
             Your prediction is locked. You were {kept.confidence}.
           </p>
-          <Button variant="primary" onClick={onRun ?? run}>
+          <Button variant="primary" onClick={run}>
             Run it
           </Button>
         </div>
@@ -79,6 +81,11 @@ export function Prediction({ onChoose, onRun }: PredictionProps) {
             <HintButton rungs={bet.hints} shown={hints} onMore={() => setHints(hints + 1)} />
           </div>
         </>
+      )}
+      {locked && kept && (
+        <div aria-live="polite" className={styles.verdict}>
+          {hasVerdict && <Feedback question={bet} chosen={kept.option} />}
+        </div>
       )}
       <div className={styles.blank}>
         <p>Your prediction, in your own words:</p>

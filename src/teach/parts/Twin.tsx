@@ -1,6 +1,7 @@
 /** Twin runs: same seed, same faults, one thing changed. */
 
 import { useLesson } from '../lesson/LessonContext';
+import styles from './Twin.module.css';
 import { TwinRuns } from './TwinRuns';
 
 export interface TwinProps {
@@ -14,7 +15,7 @@ export function Twin({ name }: TwinProps) {
   if (!pair) throw new Error(`This lesson has no twins called ${name}.`);
   const { names = { left: 'As it was', right: 'With one thing changed' }, ...runs } = pair;
   return (
-    <div data-part="twins">
+    <div className={styles.wide} data-part="twins" data-wide="">
       <TwinRuns {...runs} names={names} />
     </div>
   );

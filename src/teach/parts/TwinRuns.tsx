@@ -26,7 +26,7 @@ export function TwinRuns({ left, right, names, differs }: TwinRunsProps) {
     made.seek(made.shared.film().end);
     // A long run would go on by itself while React takes over the page, and differ from what the server drew.
     if (!made.shared.isAtEnd()) made.seek(0);
-    return { twin: made, halves: halvesOf(made), partsAt: made.partsAt() };
+    return { twin: made, halves: halvesOf(made), partsAt: made.sameUntil() };
   });
 
   useEffect(() => {

@@ -13,7 +13,7 @@ export interface FeedbackProps {
   question: QuestionOf<'predict'>;
   /** The id of the option that was chosen. */
   chosen: string;
-  heading: RefObject<HTMLHeadingElement | null>;
+  heading?: RefObject<HTMLHeadingElement | null>;
 }
 
 export function Feedback({ question, chosen, heading }: FeedbackProps) {

@@ -47,7 +47,7 @@ export default {
   stop: { atUs: 10 * second },
   front: ['asks', 'crashes', 'bob-starts', 'wait'],
   press: [],
-  until: { type: 'completed', op: 'bob-books' },
+  until: { type: 'completed', nth: 2 },
   knobs: [
     choice('asks', 'Ask first', param('mutant'), {
       of: { none: 'yes', 'writes-without-asking': 'no' },

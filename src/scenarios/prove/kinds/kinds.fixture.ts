@@ -105,7 +105,7 @@ export const partition = {
   variant: {},
   most: 3,
   at: 0,
-  goal: [{ outcome: 'time-out, 0 charges' }],
+  goal: [{ observed: 'time-out, 0 charges' }],
   solution: [['browser'], ['payment', 'spare']],
   decoys: [{ sides: [['browser', 'payment'], ['spare']], because: 'Both ends are on one side.' }],
 } satisfies Authored<Question>;

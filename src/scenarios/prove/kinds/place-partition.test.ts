@@ -77,7 +77,7 @@ describe('place the partition', () => {
     ],
     [
       'a goal that nothing meets',
-      (q) => (q.goal = [{ outcome: 'receipt, 9 charges' }]),
+      (q) => (q.goal = [{ observed: 'receipt, 9 charges' }]),
       /No partition meets/,
     ],
     [

@@ -10,7 +10,7 @@ import {
   strongestModelKey,
 } from '#/scenarios';
 import { modelWords, type OperationMark, operationWords } from '#/stage';
-import { RadioGroup } from '#/ui';
+import { Disclosure, RadioGroup } from '#/ui';
 import { useLesson } from '../../lesson/LessonContext';
 import card from '../../parts/Card.module.css';
 import { Because } from '../Because';
@@ -99,15 +99,17 @@ function Said({ question, chosen, heading }: SaidProps) {
       )}
       {tooWeak && !tooWeak.chosen && <p>It satisfies {nameOf(tooWeak.answer.model)}.</p>}
       {option && <Because of={grade.right ? { because: option.because } : option} />}
-      {refused && (
-        <p>
-          <b>Not {nameOf(refused.model)}.</b> {refused.judgement.reason}
-        </p>
-      )}
       <HistoryOfQuestion shown={key} subject={question.subject} marks={marks} />
-      {grade.answer && <Witness answer={grade.answer} question={question} />}
       {!grade.answer && <p>None of these models allows this history.</p>}
       <p>{question.reason}</p>
+      <Disclosure summary="How the judge decided">
+        {refused && (
+          <p>
+            <b>Not {nameOf(refused.model)}.</b> {refused.judgement.reason}
+          </p>
+        )}
+        {grade.answer && <Witness answer={grade.answer} question={question} />}
+      </Disclosure>
     </>
   );
 }

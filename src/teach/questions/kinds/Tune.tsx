@@ -1,7 +1,7 @@
 /** Tune it to a target: set the knobs, make the run, see what of the target it meets. The run decides; tries are free. */
 
 import { useState } from 'react';
-import { gradeTune, type QuestionOf, type Settings, turnable } from '#/scenarios';
+import { gradeTune, type QuestionOf, type Settings, tellsMore, turnable } from '#/scenarios';
 import { KnobFields } from '#/stage';
 import { Button } from '#/ui';
 import { useLesson } from '../../lesson/LessonContext';
@@ -123,7 +123,7 @@ function Target({ question, checked }: TargetProps) {
 /** What a run says of a property is yes or no, which the clause has said already. */
 function verdictOf(checked: TargetProps['checked'][number] | undefined): string {
   if (!checked || checked.holds) return 'So it is.';
-  return 'property' in checked.check ? 'Not so.' : `Not so: ${checked.said}.`;
+  return 'property' in checked.check || !tellsMore(checked) ? 'Not so.' : `Not so: ${checked.said}.`;
 }
 
 const same = (a: Settings, b: Settings): boolean =>

@@ -1,0 +1,21 @@
+/** What a lesson shows without a network, if it was never opened or downloaded. */
+import { Button } from '#/ui';
+import { Link } from '../router';
+import { PageTitle } from '../shell/PageTitle';
+
+export function NotDownloaded() {
+  return (
+    <>
+      <PageTitle>This lesson isn’t downloaded yet</PageTitle>
+      <p className="text">
+        The server can’t be reached. Check your connection, then try again. The <Link to="/lab/">lab</Link>{' '}
+        and the lessons that you have opened before work offline.
+      </p>
+      <p className="text">
+        <Button variant="primary" onClick={() => location.reload()}>
+          Try again
+        </Button>
+      </p>
+    </>
+  );
+}

@@ -1,0 +1,29 @@
+/** What must be true at the end of a run. Claims, options and challenges are made of these checks. */
+
+import type { Authored, Check } from '#/scenarios';
+
+type Of<Key extends string> = Authored<Extract<Check, Record<Key, unknown>>>;
+type Pattern = Of<'count'>['count'];
+type Call = Of<'operation'>;
+/** Exactly this number, or any in a range. */
+type Amount = number | { readonly atLeast?: number; readonly atMost?: number };
+
+const amount = (is: Amount) => (typeof is === 'number' ? { is } : is);
+
+/** `checks: [run.breaks('linearizable'), run.answers('bob-reads', 0)]`. `lab protocol <name>` lists the names. */
+export const run = {
+  /** A property of the protocol holds. */
+  keeps: (property: string) => ({ property, holds: true }),
+  breaks: (property: string) => ({ property, holds: false }),
+  /** The call with this id returns this value. */
+  answers: (operation: string, saw: Exclude<Call['saw'], undefined>) => ({ operation, saw }),
+  ends: (operation: string, ended: NonNullable<Call['ended']>) => ({ operation, ended }),
+  /** A number that the scenario's teller gives. */
+  counts: (number: string, is: Amount) => ({ number, ...amount(is) }),
+  /** So many events fit the pattern; at least one, if you don't say. */
+  has: (count: Pattern, is: Amount = { atLeast: 1 }) => ({ count, ...amount(is) }),
+};
+
+/** Several numbers at once: `numbers({ orders: 20, pizzas: { atLeast: 21 } })`. */
+export const numbers = (wanted: Readonly<Record<string, Amount>>) =>
+  Object.entries(wanted).map(([number, is]) => run.counts(number, is));
