@@ -187,11 +187,18 @@ for (const slug of slugs) {
         }
       }
     });
+    await test.step('the run of the challenge', async () => {
+      await part(page, 'puzzle').getByRole('button', { name: 'Go to the figure' }).press('Enter');
+      await expect(figure.locator('[data-part=play] button').first()).toBeFocused();
+      await time(figure).press('End');
+      await expect(figure).toContainText('the end');
+      await expect.poll(() => overlapsIn(figure)).toEqual([]);
+    });
     await expect(result(figure)).not.toBeEmpty();
 
     for (const theme of themes) {
       await choose(page, theme);
-      await axe(`${slug}, at the end of its story, ${theme}`);
+      await axe(`${slug}, after its story and challenge, ${theme}`);
     }
   });
 }

@@ -7,6 +7,10 @@ import { betWrongly, button, openLesson, part, result } from './steps';
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const toTheMiddle = (text: Element) => text.scrollIntoView({ block: 'center' });
+const isOnTop = (it: Element) => {
+  const { x, y, height } = it.getBoundingClientRect();
+  return it.contains(document.elementFromPoint(x + 30, y + height - 15));
+};
 const verdict = (page: Page) => part(page, 'bet').getByRole('heading', { name: /^(Right|Not quite)\.$/ });
 
 async function predictAndRun(page: Page): Promise<void> {
@@ -78,17 +82,15 @@ for (const width of [1280, 390]) {
 }
 
 test('a prediction about a move doesn’t play the opening run, in which nobody moves', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
   await openLesson(page, 'topology-does-not-change');
   await predictAndRun(page);
   await expect(part(page, 'beats')).toContainText('Step 1 of');
+  await expect.poll(() => part(page, 'beats').locator('[aria-current]').evaluate(isOnTop)).toBe(true);
 });
 
 test('the text before a comparison leaves the figure uncovered', async ({ page }) => {
   const figure = await openLesson(page, 'pacelc');
   await page.getByRole('heading', { name: /^Two groups that overlap/ }).evaluate(toTheMiddle);
-  const isOnTop = (it: Element) => {
-    const { x, y, height } = it.getBoundingClientRect();
-    return it.contains(document.elementFromPoint(x + 30, y + height - 30));
-  };
   await expect.poll(() => figure.evaluate(isOnTop)).toBe(true);
 });

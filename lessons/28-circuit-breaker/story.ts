@@ -8,7 +8,7 @@ export default story(withBreaker, [
     'Until now, every customer could pay. The breaker is closed: all calls go through.',
   ),
   step('The breaker opens', { type: 'timer fired', node: 'shop', name: 'time-out of call 60' }).says(
-    'Five customers have waited 0.5 s and got no reply. The breaker opens, and the shop stops calling payments.',
+    'Five customers have waited 0.5 s and got no reply. The breaker opens, and the shop stops calling payments. The chart counts the customers’ calls, which go on.',
   ),
   step('One call may try', { type: 'sent', kind: 'request', from: 'shop', message: 68 }).says(
     'For one second, every customer saw an error at once. Now the breaker is half-open: it lets a single call through.',

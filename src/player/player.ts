@@ -153,6 +153,8 @@ export class Player extends Runner {
 
   override act(command: Done['command']): string | null {
     const refused = already(command, this.view());
+    // A setting that changed nothing may matter after this.
+    this.store.setState({ unchanged: false });
     if (refused === null) return super.act(command);
     this.store.setState({ refused });
     return refused;

@@ -26,3 +26,12 @@ it('leaves out words that only authors know', () => {
     'Missing: The shop survives.',
   ]);
 });
+
+it.each([
+  [{ is: 0 }, 23],
+  [{ atLeast: 25 }, 2],
+  [{ atLeast: 1, atMost: 22.9 }, 0.1],
+])('says how far 23 is from %j', (range, gap) => {
+  const checked = [{ check: { number: 'lost', ...range }, holds: false, said: 'lost: 23' }];
+  expect(missedText(checked, ['it fits'])).toEqual([`Missing: It fits. This run is off by ${gap}.`]);
+});

@@ -12,6 +12,14 @@ function wanted({ is, atLeast, atMost }: { is?: number; atLeast?: number; atMost
   return `it must happen ${parts.join(' and ')}`;
 }
 
+/** From a number to the nearest one that would do. */
+function gapOf(
+  { is, atLeast = is, atMost = is }: Extract<Checked['check'], { number: string }>,
+  n: number,
+): number {
+  return Math.round(100 * Math.max((atLeast ?? n) - n, n - (atMost ?? n))) / 100;
+}
+
 /** Whether what the run says of a check is worth reading. An observer's word is for authors, and 0 for 1 only means no. */
 export const tellsMore = ({ check, said }: Checked): boolean =>
   !('observed' in check) && !('number' in check && check.is === 1 && said.endsWith(': 0'));
@@ -22,6 +30,9 @@ export function missedText(checked: readonly Checked[], says: readonly string[] 
     if (holds) return [];
     const condition = capital(says[i] ?? checkText(check));
     if (!tellsMore({ check, holds, said })) return [`Missing: ${condition}.`];
+    // The condition has said what is counted, and the number's own name is for authors.
+    if ('number' in check)
+      return [`Missing: ${condition}. This run is off by ${gapOf(check, Number(said.split(': ').at(-1)))}.`];
     if (!('count' in check)) return [`Missing: ${condition}. In this run: ${said.replace(/^“.*?”: /, '')}.`];
     return [`Missing: ${condition}. In this run it happened ${said}; ${wanted(check as object)}.`];
   });

@@ -14,7 +14,7 @@ import { SMALL } from './end-labels';
 import { firstCharts } from './first';
 import { type ChartName, charts } from './measures';
 import { type Plan, planOf } from './plan';
-import { spellsOf } from './spells';
+import { linesOf, spellsOf } from './spells';
 import { triggersOf } from './triggers';
 import { useLoad } from './use-load';
 
@@ -70,6 +70,7 @@ export function LoadChart({
   const kind = charts[name ?? (firstCharts(scenario)[0] as ChartName)];
   const done = run.landmarks?.() ?? run.trace();
   const spells = useMemo(() => spellsOf(triggersOf(done, scenario)), [done, scenario]);
+  const lines = useMemo(() => linesOf(spells), [spells]);
   const plan = useMemo((): Plan | null => {
     if (!load) return null;
     const sides = [{ load, name: other ? own : null }, ...(other ? [{ load: other, name: others }] : [])];
@@ -83,7 +84,7 @@ export function LoadChart({
       {plan && (
         <g transform={`translate(0 ${top + TITLE})`}>
           <Scale plan={plan} frame={frame} />
-          {spells.map(({ entry, at, to, words }) => {
+          {spells.map(({ entry, at, to, words }, i) => {
             const x1 = Math.max(frame.left, frame.x(at));
             const x2 = to === null ? frame.right : Math.min(frame.right, frame.x(to));
             if (x2 <= x1) return null;
@@ -92,7 +93,7 @@ export function LoadChart({
                 <rect x={x1} y={plan.top} width={x2 - x1} height={plan.base - plan.top} clipPath={past} />
                 <path d={`M${x1} ${plan.top}V${plan.base}`} />
                 {textWidth(words, SMALL) < x2 - x1 - 8 && (
-                  <text x={x1 + 6} y={plan.top + 14}>
+                  <text x={x1 + 6} y={plan.top + 14 + 16 * (lines[i] ?? 0)}>
                     {words}
                   </text>
                 )}

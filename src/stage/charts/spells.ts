@@ -37,3 +37,14 @@ export function spellsOf(triggers: readonly Trigger[]): readonly Spell[] {
     return [{ ...trigger, to: end?.at ?? null }];
   });
 }
+
+/** On which line, from 0, the name of each spell stands: the first that is free when the spell begins. */
+export function linesOf(spells: readonly Pick<Spell, 'at' | 'to'>[]): readonly number[] {
+  const takenUntil: number[] = [];
+  return spells.map(({ at, to }) => {
+    const free = takenUntil.findIndex((until) => until <= at);
+    const line = free < 0 ? takenUntil.length : free;
+    takenUntil[line] = to ?? Number.POSITIVE_INFINITY;
+    return line;
+  });
+}

@@ -131,11 +131,12 @@ function nodeLabel(
     // Wider than its share, if the neighbours leave room.
     [110, 2],
     [75, 3],
+    [150, 2],
     [Math.min(room, 80), 1],
   ] as const) {
     const words = said === '' ? [] : wrapped(said, width, most, size);
     // A text that is cut short comes after all that say everything.
-    const lines = name === null ? words : [...wrapped(name, room, 1, size), ...words];
+    const lines = name === null ? words : [...wrapped(name, Math.max(room, width), 1, size), ...words];
     if (lines.length > 0) tries.push(lines);
   }
   if (name !== null) tries.push(wrapped(name, room, 1, size));

@@ -134,7 +134,9 @@ describe('a prediction', () => {
     expect(part('reconcile').textContent).toBe('');
     for (const _ of lesson01.story.beats) press('Next');
     expect(kept()).toMatchObject({ told: true, beats: 4, reconciled: true });
-    expect(part('reconcile').textContent).toMatch(/^Not quite\.The reply was lost, not the request\./);
+    expect(part('reconcile').textContent).toMatch(
+      /^Not quite\.The right answer: OnceThe reply was lost, not the request\./,
+    );
   });
 
   it('can keep Play waiting, until it is answered or skipped', () => {

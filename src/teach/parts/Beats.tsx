@@ -127,7 +127,8 @@ function Predicted() {
   if (!chosen || told || !storyAnswers(data)) return null;
   return (
     <p className={styles.predicted}>
-      You predicted: <b>{chosen.text.replace(/\.$/, '')}</b>. These steps show what happens, and why.
+      You predicted: <b>{chosen.text.replace(/\.$/, '')}</b>. Press <b>Next</b> until the last step to see if
+      you were right.
     </p>
   );
 }
@@ -144,7 +145,7 @@ function Reconciled() {
     did({ type: 'RECONCILE' }, (lesson) => ({ ...lesson, reconciled: true }));
   }, [open, bet, did]);
   return (
-    <div aria-live="polite" data-part="reconcile">
+    <div aria-live="polite" className={styles.verdict} data-part="reconcile">
       {open && kept && storyAnswers(data) && (
         <Feedback question={data.bet as QuestionOf<'predict'>} chosen={kept.option} />
       )}

@@ -15,11 +15,15 @@ const worldOf = ({ bet }: LessonData) => (bet as QuestionOf<'predict'>).variant 
 export const storyAnswers = (data: LessonData): boolean =>
   JSON.stringify(worldOf(data)) === JSON.stringify(data.story.variant);
 
+const PINNED_AFTER_MS = 300;
+
 function startStory(): void {
   const story = document.getElementById(STORY_ID);
   // At once, so that Next can then move a comparison off the figure.
   story?.scrollIntoView({ block: 'start', behavior: 'instant' });
   story?.querySelector<HTMLButtonElement>('[data-next]')?.click();
+  // On a phone, that scroll may have pinned the figure over the first steps.
+  setTimeout(() => story?.querySelector('li')?.scrollIntoView({ block: 'nearest' }), PINNED_AFTER_MS);
 }
 
 /** `playOpening` is given where the prediction stands in the opening. `ref` is for the prediction's element. */

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import { Player, stillness, Twin } from '#/player';
-import { type LessonData, loadProtocol, scenario as schema, type Variant } from '#/scenarios';
+import { type LessonData, loadProtocol, type NodeId, scenario as schema, type Variant } from '#/scenarios';
 
 const scenarios = import.meta.glob<{ default: unknown }>('/lessons/*/scenario.ts', { eager: true });
 const stories = import.meta.glob<Pick<LessonData, 'twins'>>('/lessons/*/story.ts', { eager: true });
@@ -36,4 +36,6 @@ it('a setting that changes only the bill has changed something', async () => {
   expect(player.store.getState().unchanged).toBe(false);
   player.set({ [id]: 2 });
   expect(player.store.getState().unchanged).toBe(true);
+  expect(player.act({ verb: 'crash', node: player.view().nodes[0]?.id as NodeId, disk: 'kept' })).toBeNull();
+  expect(player.store.getState().unchanged, 'after a fault, it may matter').toBe(false);
 });

@@ -16,7 +16,7 @@ describe('the outcome table', () => {
     });
     expect(standingOf(target, { cells: seen(...reachable), ruledOut: [] })).toMatchObject({
       met: true,
-      words: expect.stringMatching(/why it cannot/),
+      words: expect.stringMatching(/Press “Never/),
     });
     const full = { cells: seen(...reachable), ruledOut: ['receipt, 0 charges'] };
     expect(standingOf(target, full)).toEqual({ met: true, words: 'The table is full.' });

@@ -17,7 +17,12 @@ export function standingOf(
   const { cells, met } = tableProgress(target, new Set(Object.keys(kept.cells)));
   const settled = cells.filter(({ outcome, is }) => is === 'seen' || kept.ruledOut.includes(outcome)).length;
   if (settled === cells.length) return { met, words: 'The table is full.' };
-  if (met) return { met, words: 'Everything that can happen has happened. Say of the rest why it cannot.' };
+  if (met)
+    return {
+      met,
+      words:
+        'Everything that can happen has happened. Press “Never?” in the other cells to see why they can’t.',
+    };
   return { met, words: `${settled} of ${cells.length} cells are settled.` };
 }
 

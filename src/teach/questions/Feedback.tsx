@@ -27,6 +27,12 @@ export function Feedback({ question, chosen, heading }: FeedbackProps) {
       <h3 ref={heading} tabIndex={-1} className={styles.heading}>
         {right ? 'Right.' : 'Not quite.'}
       </h3>
+      {!right && (
+        <p>
+          The right answer:{' '}
+          <b>{question.options.find(({ id }) => gradePredict(lab.key(question), id).right)?.text}</b>
+        </p>
+      )}
       <Because of={right ? { because: option.because } : option} />
       {!right && elsewhere && 'none' in elsewhere && <p>{elsewhere.none}</p>}
       {question.reason !== option.because && <p>{question.reason}</p>}
