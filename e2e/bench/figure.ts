@@ -2,7 +2,7 @@
 // Beside it run a page that only moves as many tokens, and one that does nothing. Leaves out hands on the picture.
 import { rm } from 'node:fs/promises';
 import { type Browser, chromium, type Page } from '@playwright/test';
-import { ensureBrowser } from '../browsers.mjs';
+import { ensureBrowser, withoutAddressBar } from '../browsers.mjs';
 import { serve } from '../serve.mjs';
 import { type Frames, framesFor, watchFrames } from './frames';
 import { median, quantile, type Row } from './measure';
@@ -63,7 +63,7 @@ async function watchAll(): Promise<Record<Case, Watched[]>> {
   const root = await pageFiles('busy-page.html');
   const server = await serve({ root, port: 0 });
   const { path } = await ensureBrowser('chromium');
-  const browser = await chromium.launch({ executablePath: path, args: ['--disable-gpu'] });
+  const browser = await chromium.launch({ executablePath: path, args: ['--disable-gpu', withoutAddressBar] });
   const names = Object.keys(cases) as Case[];
   const seen = Object.fromEntries(names.map((name) => [name, [] as Watched[]])) as Record<Case, Watched[]>;
   try {

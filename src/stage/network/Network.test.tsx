@@ -129,7 +129,7 @@ describe('playing', () => {
     const places = new Set<string>();
     for (let i = 0; i < 60; i++) {
       frames.next();
-      places.add(tokens()[0]?.style.transform ?? '');
+      places.add(tokens()[0]?.getAttribute('transform') ?? '');
     }
     expect(run.view().at).toBe(10_000);
     expect(places.size).toBe(60);

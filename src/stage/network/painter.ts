@@ -25,7 +25,8 @@ interface Slot {
   readonly group: SVGGElement;
   key: string | null;
   look: string;
-  place: string;
+  /** Where it was put last, and what moves it; null until then. */
+  place: { x: number; y: number; readonly transform: SVGTransform } | null;
 }
 
 interface Seen {
@@ -76,7 +77,7 @@ export class Painter {
     this.tokenLayer = picture.querySelector('[data-tokens]') as Element;
     this.threadLayer = picture.querySelector('[data-threads]') as Element;
     this.slots = [...this.tokenLayer.children].map((group) => ({
-      ...{ group: group as SVGGElement, key: null, look: '?', place: '' },
+      ...{ group: group as SVGGElement, key: null, look: '?', place: null },
     }));
     this.threads = [...this.threadLayer.children] as SVGLineElement[];
     this.threadsShown = this.threads.length;
@@ -172,7 +173,7 @@ export class Painter {
   private grow(): Slot {
     const group = (this.slots[0] as Slot).group.cloneNode(true) as SVGGElement;
     this.tokenLayer.append(group);
-    const slot = { group, key: null, look: '?', place: '' };
+    const slot = { group, key: null, look: '?', place: null };
     this.slots.push(slot);
     return slot;
   }
@@ -202,10 +203,16 @@ export class Painter {
 
   private put(slot: Slot, token: Token): void {
     const { x, y } = this.grip?.key === token.key ? this.grip : token;
-    const place = `translate(${x.toFixed(1)}px,${y.toFixed(1)}px)`;
-    if (slot.place === place) return;
-    slot.place = place;
-    slot.group.style.transform = place;
+    const { place, group } = slot;
+    if (!place) {
+      group.setAttribute('transform', `translate(${x} ${y})`);
+      slot.place = { x, y, transform: group.transform.baseVal.getItem(0) };
+    } else if (place.x !== x || place.y !== y) {
+      // Numbers, because writing and parsing a text for each message was the largest cost of a frame.
+      place.transform.setTranslate(x, y);
+      place.x = x;
+      place.y = y;
+    }
   }
 
   private writeThreads(tokens: readonly Token[]): void {
