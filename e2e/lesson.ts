@@ -12,6 +12,7 @@ import { wordsIn } from '../src/app/build/minutes';
 import { rules } from '../src/tidy/house';
 import { readHouse } from '../src/tidy/read-house';
 import { tell } from '../src/tidy/rule';
+import { linesOfData } from '../src/tidy/sizes';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 
@@ -104,6 +105,7 @@ async function check(folder: string): Promise<boolean> {
   ]);
   const words = wordsIn(readFileSync(`${root}${folder}/lesson.mdx`, 'utf8'));
   console.log(`The page has ${words} words. Aim for 600 to 900.`);
+  console.log(`Its data has ${linesOfData(readHouse(root), folder)} lines. Aim for about 220.`);
   return formatted && others.every(Boolean);
 }
 

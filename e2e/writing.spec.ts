@@ -73,7 +73,7 @@ test('while you write, the page shows each change, and says which proofs fail', 
   await expect(part(page, 'proofs')).toContainText('Still to write: A toaster', SLOW);
   save('lesson.mdx', 'title: Succeed', 'title: Return');
   await expect(page.locator('main h1')).toContainText('Return', SLOW);
-  save('claims.ts', '}, 0)', '}, 5)');
+  save('lesson.ts', '}, 0)', '}, 5)');
   await expect(part(page, 'proofs')).toContainText('claim too-late:', SLOW);
 
   await makeLesson(copy);
@@ -96,7 +96,7 @@ test('a lesson that is made while the server starts is found, and an error goes 
     await expect(page.locator('main')).toContainText('WRITE');
   }).toPass({ timeout: 90_000 });
 
-  const file = join(copy, 'lessons/30-idempotency-keys/quiz.ts');
+  const file = join(copy, 'lessons/30-idempotency-keys/lesson.ts');
   const good = readFileSync(file, 'utf8');
   const error = page.locator('vite-error-overlay');
   writeFileSync(file, `${good} const = ;`);

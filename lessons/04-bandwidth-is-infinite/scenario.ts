@@ -1,20 +1,11 @@
 /** Sam watches the oven on a tablet, in pictures that are a little larger than the link can carry. */
 
+import { adapt, rule, second, type World } from '#/author';
 import pizzaCamera from '#/protocols/news/scenarios/pizza-camera';
-import type { Authored, Scenario } from '#/scenarios';
 
-const camera = pizzaCamera;
-
-/** What this lesson says in its own way of each knob. */
-const knobs: Record<string, Partial<Authored<Scenario>['knobs'][number]>> = {
-  picture: { label: 'Picture size', help: 'The camera sends one picture per second.', default: 150 },
-  link: { label: 'Bandwidth', help: 'How much data the link carries per second.' },
-  buffer: { label: 'Buffer size' },
-};
-
-export default {
-  ...camera,
+export default adapt(pizzaCamera, {
   name: 'bandwidth-is-infinite',
+  press: [],
   title: 'A camera over the oven',
   summary:
     'A camera sends one picture of 150 kB per second over a link that carries 125 kB per second. Pictures that can’t leave yet wait in a buffer. The pizza is done after 80 s and burnt after 90 s.',
@@ -22,8 +13,11 @@ export default {
     { id: 'camera', role: 'source', label: 'Camera', x: 18, y: 50 },
     { id: 'tablet', role: 'screen', label: 'Sam', x: 82, y: 50 },
   ],
-  knobs: camera.knobs.map((knob) => ({ ...knob, ...knobs[knob.id] })),
-  press: [],
+  knobs: {
+    picture: { label: 'Picture size', help: 'The camera sends one picture per second.', default: 150 },
+    link: { label: 'Bandwidth', help: 'How much data the link carries per second.' },
+    buffer: { label: 'Buffer size' },
+  },
   until: { type: 'persisted', key: 'seen' },
   results: {
     'no picture': 'Sam is waiting for the first picture.',
@@ -33,4 +27,34 @@ export default {
     saved: 'Sam saw the finished pizza {late} s late. It’s good.',
     burnt: 'Sam saw the finished pizza {late} s late. It’s burnt.',
   },
-} satisfies Authored<Scenario>;
+});
+
+// Pictures have 150 kB unless a world says otherwise.
+export const sharp: World = {};
+export const small: World = { knobs: { picture: 120 } };
+export const aLittleSmaller: World = { knobs: { picture: 140 } };
+export const muchSharper: World = { knobs: { picture: 175 } };
+export const withBuffer = (buffer: number): World => ({ knobs: { buffer } });
+export const shortBuffer = withBuffer(2);
+
+/** Twice the pictures, and twice the link. */
+export const bothDoubled: World = { knobs: { picture: 300, link: 250 } };
+export const linkDoubled: World = { knobs: { link: 250 } };
+
+const carries = (kB: number) =>
+  rule([{ from: 'camera', to: 'tablet' }], {
+    bandwidth: { bytesPerSecond: kB * 1000, queueLimit: 100 },
+  });
+
+/** For ten seconds the link carries much less than usual. */
+const slowFor10s = (usual: number): World => ({
+  knobs: { link: usual },
+  script: [
+    { at: 20 * second, command: carries(50) },
+    { at: 30 * second, command: carries(usual) },
+  ],
+});
+export const burst = slowFor10s(250);
+export const burstWithoutRoom = slowFor10s(150);
+
+export const slowLink: World = { knobs: { link: 80 } };

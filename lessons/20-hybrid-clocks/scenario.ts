@@ -1,8 +1,7 @@
 /** The pizza shop of lesson 18 without its door, and a backup of all its logs as of one moment. */
 
-import { choice, param, range, slider } from '#/author';
+import { adapt, choice, param, range, slider, type World } from '#/author';
 import pizzaLogs from '#/protocols/relay/scenarios/pizza-logs';
-import type { Authored, Scenario } from '#/scenarios';
 
 const { nodes, links, durable, workload, knobs, ...shop } = pizzaLogs;
 const isInside = (id: string): boolean => id !== 'door';
@@ -13,9 +12,9 @@ const places: Readonly<Record<string, { readonly x: number; readonly y: number }
   kitchen: { x: 14, y: 80 },
 };
 
-export default {
-  ...shop,
+export default adapt(shop, {
   name: 'hybrid-clocks',
+  press: [],
   title: 'A backup as of one moment',
   summary:
     'A pizza shop’s server passes each order on to Payment, and Payment to the kitchen. Each of them writes a line with a timestamp to its own log. Payment’s clock is 200 ms slow. A backup has all lines with a timestamp up to 1,000 ms.',
@@ -25,7 +24,6 @@ export default {
   workload: (workload ?? []).filter(({ node }) => isInside(node)),
   params: { sort: 'timestamp' },
   front: ['backup', 'payment-clock', 'timestamps'],
-  press: [],
   until: { type: 'persisted', node: 'kitchen', nth: 2 },
   knobs: [
     slider('backup', 'Backup as of', param('backupUs'), range(100, 1400, 20, 'ms'), {
@@ -47,4 +45,14 @@ export default {
   },
   teller: 'backup',
   checks: ['an effect has the larger number'],
-} satisfies Authored<Scenario>;
+});
+
+/** Payment's clock is 200 ms slow, and every line has the time of its server's clock. */
+export const byClock: World = {};
+export const hybrid: World = { knobs: { timestamps: 'hybrid' } };
+export const clocksAreRight: World = { knobs: { timestamps: 'hybrid', 'payment-clock': 0 } };
+
+export const withClock = (ms: number, timestamps: 'clock' | 'hybrid' = 'hybrid'): World => ({
+  knobs: { timestamps, 'payment-clock': ms },
+});
+export const asOf = (ms: number, { knobs }: World = byClock): World => ({ knobs: { ...knobs, backup: ms } });

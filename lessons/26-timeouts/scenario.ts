@@ -1,8 +1,7 @@
+import { adapt, cut, second, type World } from '#/author';
 import { chainOfServices } from '#/protocols/cascade/systems/chain';
-import type { Authored, Scenario } from '#/scenarios';
 
-export default {
-  ...chainOfServices,
+export default adapt(chainOfServices, {
   name: 'timeouts',
   title: 'A slow database and users who leave',
   summary:
@@ -10,7 +9,31 @@ export default {
   // The opening run takes 10 s to watch.
   pace: 1_300_000,
   front: ['slowdown', 'patience', 'time-left'],
-  press: [],
   teller: 'busyFor',
   charts: ['rate', 'queue', 'wasted'],
-} satisfies Authored<Scenario>;
+});
+
+// The database is three times slower from 3 s on, unless a world says otherwise.
+export const slow: World = {};
+export const aLittleSlow: World = { knobs: { slowdown: 1.5 } };
+export const twiceAsSlow: World = { knobs: { slowdown: 2 } };
+
+export const timeLeft: World = { knobs: { 'time-left': true } };
+/** Servers skip only what is already too late, and begin work that can't end in time. */
+export const noTimeToFinish: World = { ...timeLeft, params: { leastLeftUs: 0 } };
+
+export const patientUsers: World = { knobs: { patience: 4 } };
+export const shortWebTimeout: World = { knobs: { 'web-timeout': 0.3 } };
+export const shortQueue: World = { knobs: { room: 10 } };
+
+/** One call at 8 s, and nobody else. What became of it is not known before the run ends. */
+const alone = (more: World): World => ({
+  knobs: { slowdown: 1 },
+  workload: [{ id: 'one-call', at: 8 * second, node: 'users', op: { f: 'call' } }],
+  ...more,
+  params: { callsPerSecond: 0, ...more.params },
+});
+export const stillAtWork = alone({ params: { databaseWorkUs: 60 * second, workShape: 'constant' } });
+export const requestLost = alone({ script: [{ at: 0, command: cut([{ from: 'web', to: 'database' }]) }] });
+export const answerLost = alone({ script: [{ at: 0, command: cut([{ from: 'database', to: 'web' }]) }] });
+export const rejected = alone({ params: { databaseWorkers: 0, room: 0 } });

@@ -1,8 +1,7 @@
+import { adapt, type World } from '#/author';
 import { rush } from '#/protocols/service/systems/rush';
-import type { Authored, Scenario } from '#/scenarios';
 
-export default {
-  ...rush,
+export default adapt(rush, {
   name: 'retries',
   title: 'A hundred phones reconnect at once',
   summary:
@@ -10,7 +9,18 @@ export default {
   // The opening run takes 10 s to watch.
   pace: 1_200_000,
   front: ['wait', 'first-wait', 'phones', 'down'],
-  press: [],
   teller: 'allBack',
   charts: ['arrivals', 'saturation'],
-} satisfies Authored<Scenario>;
+});
+
+// A hundred phones, and a first wait of 200 ms, unless a world says otherwise.
+/** Each phone doubles its wait. */
+export const doubling: World = {};
+export const fixed: World = { knobs: { wait: 'fixed' } };
+export const random: World = { knobs: { wait: 'full jitter' } };
+
+const down = { down: 3 };
+export const downFixed: World = { knobs: { wait: 'fixed', ...down } };
+export const downRandom: World = { knobs: { wait: 'full jitter', ...down } };
+
+export const morePhones: World = { knobs: { phones: 120 } };

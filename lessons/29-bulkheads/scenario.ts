@@ -1,8 +1,7 @@
+import { adapt, type World } from '#/author';
 import { sharedWorkers } from '#/protocols/service/systems/shared-workers';
-import type { Authored, Scenario } from '#/scenarios';
 
-export default {
-  ...sharedWorkers,
+export default adapt(sharedWorkers, {
   name: 'bulkheads',
   title: 'One slow service, and a shop that needs it',
   summary:
@@ -10,7 +9,28 @@ export default {
   // The opening run takes 10 s to watch.
   pace: 1_200_000,
   front: ['slower', 'workers', 'for-reviews', 'pools'],
-  press: [],
   teller: 'ordered',
   charts: ['callers'],
-} satisfies Authored<Scenario>;
+});
+
+// Reviews get 40 times slower at 3 s, unless a world says otherwise.
+export const shared: World = {};
+export const separate: World = { knobs: { pools: 'split' } };
+export const slower = (times: number): World => ({ knobs: { slower: times } });
+export const withWorkers = (workers: number): World => ({ knobs: { workers } });
+
+/** So many workers, of which so many are for reviews. */
+export const split = (workers: number, forReviews: number): World => ({
+  knobs: { pools: 'split', workers, 'for-reviews': forReviews },
+});
+
+/** Nobody waits longer than 0.3 s for an answer. */
+const hasty = { timeoutUs: 300_000 };
+export const impatient: World = { params: hasty };
+export const impatientSeparate: World = { ...separate, params: hasty };
+
+/** Nothing gets slow. */
+const calm = { slower: 1 };
+export const calmSplit = (workers: number, forReviews: number): World => ({
+  knobs: { ...split(workers, forReviews).knobs, ...calm },
+});

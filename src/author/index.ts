@@ -1,7 +1,9 @@
 /** The few words in which scenarios and lessons are written. Each gives plain data, which the schemas check. */
 
+export type { ScriptItem, World } from '#/scenarios';
+export { adapt } from './adapt';
 export { numbers, run } from './checks';
-export { claim } from './claims';
+export { claim, row } from './claims';
 export {
   crash,
   cut,
@@ -18,6 +20,7 @@ export {
   set,
 } from './commands';
 export { faults, toMessages, toNodes } from './faults';
+export { drawn } from './history';
 export {
   choice,
   clockOf,
@@ -32,7 +35,7 @@ export {
   toggle,
 } from './knobs';
 export { link, steady, ways } from './links';
-export { ask, challenge, maybe, option } from './questions';
+export { ask, decoy, event, maybe, option, tuned } from './questions';
 export { lasting, lose, onItsWay } from './script';
-export { compare, step, story } from './story';
+export { compare, step, tell } from './story';
 export { ms, second } from './units';

@@ -63,6 +63,7 @@ export const ask = {
   staleReads: onPaper('stale-reads'),
   strongestModel: onPaper('strongest-model'),
   linearizationPoints: onPaper('linearization-points'),
+  challenge,
 };
 
 const feedback = (because: string, misconception?: Belief) =>
@@ -72,9 +73,9 @@ const feedback = (because: string, misconception?: Belief) =>
  * An option of a prediction. It is the right one if its checks hold. A wrong one names the belief behind it, and the
  * world in which it would be right: `option('none', 'Not at all', paid(0)).because('…', 'M1').rightIf('…', world.lost)`.
  */
-export const option = (id: string, text: string, asserts: readonly Authored<Check>[]) => ({
+export const option = (id: string, text: string, checks: Authored<Check> | readonly Authored<Check>[]) => ({
   because(why: string, belief?: Belief) {
-    const said = { id, text, asserts, ...feedback(why, belief) };
+    const said = { id, text, asserts: [checks].flat(), ...feedback(why, belief) };
     return {
       option: said,
       rightIf: (differs: string, world: World): Offered => ({
@@ -90,10 +91,23 @@ export const maybe = (id: string, text: string, world: World) => ({
   because: (why: string, belief?: Belief) => ({ id, text, world, ...feedback(why, belief) }),
 });
 
+/** One of the `events` of `ask.order`: `event('lost', { type: 'dropped' }).says('The reply is lost.')`. */
+export const event = (id: string, when: Of<'order'>['events'][number]['when']) => ({
+  says: (text: string) => ({ id, text, when }),
+});
+
+/** A try at a challenge that comes close and must fail: `decoy(world.repaired).because('…')`. */
+export const decoy = (variant: World) => ({ because: (why: string) => ({ variant, why }) });
+
+/** The same for `ask.tune`, where a try is a setting of knobs: `tuned({ latency: 80 }).because('…', 'M7')`. */
+export const tuned = (knobs: NonNullable<World['knobs']>) => ({
+  because: (why: string, belief?: Belief) => ({ knobs, ...feedback(why, belief) }),
+});
+
 type Task = Omit<Authored<Challenge>, 'id' | 'title'>;
 
 /** Something that readers make happen in a run of their own. It has conditions (`must`), or a table to fill (`target`). */
-export function challenge(id: string, title: string, rest: Task | (Omit<Task, 'target'> & Conditions)) {
+function challenge(id: string, title: string, rest: Task | (Omit<Task, 'target'> & Conditions)) {
   if (!('must' in rest)) return { id, title, ...rest };
   const { must, ...others } = rest;
   return { id, title, ...others, target: { checks: Object.values(must), says: Object.keys(must) } };

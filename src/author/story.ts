@@ -2,7 +2,8 @@
 
 import type { Authored, Beat, World } from '#/scenarios';
 
-export const story = (variant: World, beats: readonly Authored<Beat>[]) => ({ variant, beats });
+/** The story: one world's run, told in steps. */
+export const tell = (variant: World, beats: readonly Authored<Beat>[]) => ({ variant, beats });
 
 /** The run plays until this happens: `step('The receipt is lost', { type: 'dropped' }).says('…')`. */
 export const step = (title: string, until: Authored<Beat>['until']) => ({

@@ -1,17 +1,13 @@
 /**
- * Finds lessons and scenarios on the disk: `lessons/NN-slug/{scenario,claims,quiz,challenge,story,faded}.ts` and
- * `src/protocols/<protocol>/scenarios/<name>.ts`, each with what it says as its default export. The bet is
- * `quiz.ts`'s export `bet`, the twins are `story.ts`'s export `twins`. What `worlds.ts` exports, others can name.
+ * Finds lessons and scenarios on the disk: `lessons/NN-slug/` and `src/protocols/<protocol>/scenarios/<name>.ts`.
+ * A scenario is its file's default export. A lesson's `scenario.ts` also exports its worlds, and `lesson.ts` all the rest.
  */
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { assembleLesson, type Found, type FoundLesson, type Scenario } from '#/scenarios';
+import type { Found, FoundLesson, Scenario } from '#/scenarios';
 import { BadInput } from './answer';
-
-/** The files of a lesson that are data; not every lesson has faded steps, or worlds in a file of their own. */
-const PARTS = ['scenario', 'claims', 'quiz', 'challenge', 'story', 'faded', 'worlds'] as const;
 
 export const projectRoot = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -34,16 +30,16 @@ async function findLessons(root: string): Promise<Found['lessons']> {
     const slug = /^\d{2}-(.+)$/.exec(folder)?.[1];
     if (slug === undefined) continue;
     const home = join(root, 'lessons', folder);
-    const modules: Record<string, Record<string, unknown>> = {};
-    for (const part of PARTS) {
-      const path = join(home, `${part}.ts`);
-      if (existsSync(path)) modules[part] = await load(path, `lessons/${folder}/${part}.ts`);
-    }
+    // The schema says what is missing if a file is.
+    const read = async (file: string): Promise<Record<string, unknown>> =>
+      existsSync(join(home, file)) ? load(join(home, file), `lessons/${folder}/${file}`) : {};
+    const { default: scenario, ...worlds } = await read('scenario.ts');
+    const data = { ...(await read('lesson.ts')), scenario };
     const names = readdirSync(home).filter((name) => /\.(?:ts|mdx)$/.test(name));
     const texts = Object.fromEntries(
       names.sort().map((name) => [name, readFileSync(join(home, name), 'utf8')]),
     );
-    lessons.push({ slug, data: assembleLesson(modules), worlds: modules['worlds'] ?? {}, texts });
+    lessons.push({ slug, data, worlds, texts });
   }
   return lessons;
 }

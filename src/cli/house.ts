@@ -40,7 +40,7 @@ export async function scenarioOf(
 }
 
 /**
- * A world that a lesson speaks of, by its name in the lesson's `worlds.ts`, and the name of the lesson's scenario. The rest
+ * A world that a lesson speaks of, by its name in the lesson's `scenario.ts`, and the name of the lesson's scenario. The rest
  * of the lesson need not be there yet.
  */
 export function worldOf(

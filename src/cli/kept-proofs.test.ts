@@ -17,7 +17,7 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
-const lesson: FoundLesson = { slug: 'a', data: {}, texts: { 'quiz.ts': 'one' } };
+const lesson: FoundLesson = { slug: 'a', data: {}, texts: { 'lesson.ts': 'one' } };
 const held: Verdict = { lesson: 'a', kind: 'quiz', id: 'q', verdict: 'held', detail: 'So.' };
 /** What another process finds. */
 const found = (of: FoundLesson = lesson, env = {}) => keptProofs(root, env).of(of);
@@ -29,7 +29,7 @@ it('keeps what held for the next process', () => {
 });
 
 it.each<[string, () => unknown]>([
-  ['the lesson', () => found({ ...lesson, texts: { 'quiz.ts': 'two' } })],
+  ['the lesson', () => found({ ...lesson, texts: { 'lesson.ts': 'two' } })],
   ['the engine', () => [write('src/kernel/world.ts', 'two'), found()][1]],
   ['a word of the authors', () => [write('src/author/script.ts', 'two'), found()][1]],
   ['the packages', () => [write('package-lock.json', '{ }'), found()][1]],

@@ -24,15 +24,13 @@ const scenario = ({
   title,
 }: NewLesson) => `/** The system of the lesson: a browser, a payment service, one call. Replace it with your own. */
 
-import { link, loss, ms, param, range, second, slider, steady } from '#/author';
+import { adapt, link, loss, ms, param, range, second, slider, steady, type World } from '#/author';
 import { rpc } from '#/protocols/rpc/usual';
-import type { Authored, Scenario } from '#/scenarios';
 
 const request = { from: 'browser', to: 'payment' };
 const reply = { from: 'payment', to: 'browser' };
 
-export default {
-  ...rpc,
+export default adapt(rpc, {
   name: ${quoted(slug)},
   title: ${quoted(title)},
   summary: 'WRITE what is in the picture, for somebody who can’t see it.',
@@ -45,7 +43,6 @@ export default {
   workload: [{ id: 'charge', at: 10 * ms, node: 'browser', op: { f: 'charge', value: 10 } }],
   stop: { atUs: 2 * second },
   front: ['requests-lost', 'replies-lost', 'timeout'],
-  press: [],
   until: { type: 'completed' },
   knobs: [
     slider('requests-lost', 'Requests lost', loss([request]), range(0, 100, 5, '%'), { default: 0 }),
@@ -56,41 +53,37 @@ export default {
   moments: { asked: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } } },
   opening: { atUs: 30 * ms },
   explore: { maxLost: 1, depth: 30, states: 10_000 },
-} satisfies Authored<Scenario>;
-`;
+});
 
-const worlds = ({ slug }: NewLesson) => `/**
- * The worlds that the lesson speaks of: each is the scenario with something changed, such as a slider.
- * To see how one ends, run: npm run -s lab -- run ${slug} --world replyLost
- */
-
-import type { World } from '#/scenarios';
-
+// A world is the scenario with something changed, such as a slider.
+// To see how one ends, run: npm run -s lab -- run ${slug} --world replyLost
 export const calm: World = {};
 export const requestLost: World = { knobs: { 'requests-lost': 100 } };
 export const replyLost: World = { knobs: { 'replies-lost': 100 } };
 `;
 
-const claims = () => `/** What the text says about the lab. The prover decides each claim. */
+const taught = `import { ask, claim, decoy, event, maybe, option, step, tell } from '#/author';
+import * as world from './scenario';
 
-import { claim } from '#/author';
-import * as world from './worlds';
+/** The run that the page tells, step by step. */
+export const story = tell(world.replyLost, [
+  step('WRITE at most six words', { type: 'sent', kind: 'charge' }).says('WRITE what the browser does.'),
+  step('WRITE at most six words', { type: 'persisted', key: 'ledger' }).says('WRITE what the service does.'),
+  step('WRITE at most six words', { type: 'dropped', kind: 'receipt' }).says('WRITE what goes wrong.'),
+  step('WRITE at most six words', { type: 'completed' }).says('WRITE who knows what at the end.'),
+]);
 
-export default [
+/** What the text says about the lab. The prover decides each claim. */
+export const claims = [
   claim.run('main-idea', world.replyLost, {
     text: 'WRITE what this run shows, in under 25 words.',
     checks: [{ observed: 'time-out, 1 charge' }],
   }),
 ];
-`;
-
-const quiz = () => `/** The prediction and the questions. The runs decide which answers are right. */
-
-import { ask, maybe, option } from '#/author';
-import * as world from './worlds';
 
 const charges = (length: number) => [{ node: 'payment', list: 'ledger', length }];
 
+/** The prediction and the questions. The runs decide which answers are right. */
 export const bet = ask.predict('bet', 'WRITE a name of at most eight words', world.replyLost, {
   question: 'WRITE the situation, then one question about how this run ends.',
   hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
@@ -103,15 +96,15 @@ export const bet = ask.predict('bet', 'WRITE a name of at most eight words', wor
   ],
 });
 
-export default [
+export const quiz = [
   ask.order('in-order', 'WRITE a short name', world.replyLost, {
     question: 'WRITE in which run the reader puts these events in order.',
     hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
     reason: 'WRITE which event had to come before which.',
     events: [
-      { id: 'ask', text: 'WRITE what happens first', when: { type: 'sent', kind: 'charge' } },
-      { id: 'write', text: 'WRITE what happens next', when: { type: 'persisted', key: 'ledger' } },
-      { id: 'give-up', text: 'WRITE what happens last', when: { type: 'completed', seen: 'timeout' } },
+      event('ask', { type: 'sent', kind: 'charge' }).says('WRITE what happens first'),
+      event('write', { type: 'persisted', key: 'ledger' }).says('WRITE what happens next'),
+      event('give-up', { type: 'completed', seen: 'timeout' }).says('WRITE what happens last'),
     ],
   }),
   ask.diagnose('which-world', 'WRITE a short name', world.replyLost, {
@@ -134,34 +127,15 @@ export default [
     decoys: [world.requestLost],
   }),
 ];
-`;
 
-const challenge =
-  () => `/** Something that the reader makes happen. Their own run decides when it is solved. */
-
-import { challenge } from '#/author';
-import * as world from './worlds';
-
-export default challenge('challenge', 'WRITE a short title', {
+/** Something that the reader makes happen. Their own run decides when it is solved. */
+export const challenge = ask.challenge('challenge', 'WRITE a short title', {
   goal: 'WRITE what the reader must make happen.',
   hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
   must: { 'WRITE the goal as a clause': { observed: 'time-out, 0 charges' } },
   solution: [world.requestLost],
-  decoys: [{ variant: world.replyLost, why: 'WRITE why this comes close and is not enough.' }],
+  decoys: [decoy(world.replyLost).because('WRITE why this comes close and is not enough.')],
 });
-`;
-
-const story = () => `/** The run that the page tells, step by step. */
-
-import { step, story } from '#/author';
-import * as world from './worlds';
-
-export default story(world.replyLost, [
-  step('WRITE at most six words', { type: 'sent', kind: 'charge' }).says('WRITE what the browser does.'),
-  step('WRITE at most six words', { type: 'persisted', key: 'ledger' }).says('WRITE what the service does.'),
-  step('WRITE at most six words', { type: 'dropped', kind: 'receipt' }).says('WRITE what goes wrong.'),
-  step('WRITE at most six words', { type: 'completed' }).says('WRITE who knows what at the end.'),
-]);
 `;
 
 const page = ({ title, part }: NewLesson) => `---
@@ -235,9 +209,5 @@ WRITE what happened to a real system. The source stands below.
 export const lessonFiles = (lesson: NewLesson): Readonly<Record<string, string>> => ({
   'lesson.mdx': page(lesson),
   'scenario.ts': scenario(lesson),
-  'worlds.ts': worlds(lesson),
-  'claims.ts': claims(),
-  'quiz.ts': quiz(),
-  'challenge.ts': challenge(),
-  'story.ts': story(),
+  'lesson.ts': taught,
 });

@@ -21,7 +21,9 @@ it('writes a lesson that runs, and fails until each placeholder is written', asy
   const verdicts = JSON.parse(out) as { lesson: string; kind: string; id: string; verdict: string }[];
   const [left, others] = [true, false].map((is) => verdicts.filter((v) => (v.kind === 'placeholder') === is));
   expect(exit).toBe(1);
-  expect(left?.map((v) => v.id)).toEqual(expect.arrayContaining(['lesson.mdx:4', 'quiz.ts:8', 'story.ts:7']));
+  expect(left?.map((v) => v.id)).toEqual(
+    expect.arrayContaining(['lesson.mdx:4', 'scenario.ts:12', 'lesson.ts:6']),
+  );
   expect(others?.filter((v) => v.verdict !== 'held')).toEqual([]);
   expect([...new Set(others?.map((v) => v.lesson))]).toEqual(['clocks', 'raft', 'later']);
 });
@@ -47,7 +49,7 @@ it('gives its page the front matter that a page needs, whatever is in the title'
 });
 
 it('writes files that are formatted: short lines, and each title in the quotes that need no escapes', () => {
-  const files = ['scenario', 'worlds', 'claims', 'quiz', 'challenge', 'story'];
+  const files = ['scenario', 'lesson'];
   const texts = files.map((file) => readFileSync(join(root, `lessons/39-later/${file}.ts`), 'utf8'));
   expect(Math.max(...texts.flatMap((text) => text.split('\n').map((line) => line.length)))).toBeLessThan(111);
   expect(texts[0]).toContain(`title: "It's later",`);

@@ -85,7 +85,6 @@ export { commandsOf, type Timed } from './action';
 export { worldConfig } from './build';
 export { type Offered, offered } from './catalogue/offered';
 export {
-  assembleLesson,
   type Catalogue,
   type Found,
   type FoundLesson,

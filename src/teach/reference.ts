@@ -77,13 +77,13 @@ const described: Described = {
     example: '<Twin name="retry" />',
   },
   World: {
-    says: 'One world of the lesson in the figure. `story.ts` lists such worlds: `export const figures = { slowReply }`.',
+    says: 'One world of the lesson in the figure. `lesson.ts` lists such worlds: `export const figures = { slowReply: world.slowReply }`.',
     reads: ['figures'],
     props: { name: 'Which of them.', children: 'What is different in this world, and what to try in it.' },
     example: '<World name="slowReply">\n\nPress **Play**: the reply comes too late.\n\n</World>',
   },
   Stage: {
-    says: 'A figure of another scenario than the lesson’s own, of the same protocol; `scenario.ts` exports their names as `stages`. Questions and claims may be about one as well.',
+    says: 'A figure of another scenario than the lesson’s own, of the same protocol; `lesson.ts` exports their names as `stages`. Questions and claims may be about one as well.',
     reads: ['stages'],
     props: { name: 'Which of them.', children: 'What is in the figure, and what to try in it.' },
     example: '<Stage name="raft-figure-7" />',
@@ -97,7 +97,7 @@ const described: Described = {
   Faded: {
     says: 'Problems of one sort, solved in steps: a worked example, fully told; then the same with the last steps left open; then one that is the learner’s alone. Every blank is read from the run, and so is every answer. Each further problem is a press away, and a page without script has all of them worked.',
     reads: ['faded'],
-    props: { name: 'Which, by its name among the lesson’s faded problems, in `faded.ts`.' },
+    props: { name: 'Which, by its name among the lesson’s faded problems, in `lesson.ts`.' },
     example: '<Faded name="votes" />',
   },
   Grid: {

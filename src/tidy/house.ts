@@ -9,7 +9,7 @@ import { names } from './names';
 import { prose } from './prose';
 import ratchet from './ratchet.json';
 import type { Rule } from './rule';
-import { fileSizes } from './sizes';
+import { fileSizes, lessonSizes } from './sizes';
 import { plainWords } from './words';
 
 export const rules: readonly Rule[] = [
@@ -17,6 +17,7 @@ export const rules: readonly Rule[] = [
   ...banRules,
   headers,
   fileSizes(ratchet),
+  lessonSizes,
   deadFiles,
   names,
   machinePaths,

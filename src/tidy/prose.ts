@@ -59,7 +59,7 @@ export const prose: Rule = {
   check,
   rejects: [
     example('shouting in a lesson', 'lessons/01-a/lesson.mdx', 'The message is lost!'),
-    example('shouting in a quiz', 'lessons/01-a/quiz.ts', "export const quiz = { right: 'Well done!' };"),
+    example('shouting in a quiz', 'lessons/01-a/lesson.ts', "export const quiz = { right: 'Well done!' };"),
     example('shouting in a component', 'src/teach/a.tsx', 'const el = <p>Well done!</p>;'),
     example('an emoji', 'README.md', 'Break it \u{1F525} yourself.'),
     example('praise', 'README.md', 'A powerful lab.'),

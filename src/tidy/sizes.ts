@@ -53,3 +53,28 @@ export function indebted(): Rule {
     accepts: [example('debt as it was', path, body(500))],
   };
 }
+
+/** Lines of data in a lesson's folder, such as `lessons/01-neither`. The aim is about 220. */
+export const linesOfData = (files: readonly SourceFile[], folder: string): number =>
+  files
+    .filter(({ path }) => path.startsWith(`${folder}/`) && path.endsWith('.ts'))
+    .reduce((sum, { text }) => sum + lines(text), 0);
+
+const mostData = 300;
+const dataOf = (...lengths: number[]) => [
+  { path: 'lessons/01-a/lesson.mdx', text: 'A page.' },
+  ...lengths.map((length, i) => ({ path: `lessons/01-a/${i}.ts`, text: 'x;\n'.repeat(length) })),
+];
+
+export const lessonSizes: Rule = {
+  name: `no lesson with over ${mostData} lines of data`,
+  instead: 'keep to one idea, and move what another lesson could use to its protocol or to #/author',
+  check: (files) =>
+    files.flatMap(({ path }) => {
+      const [, folder] = /^(lessons\/.+)\/lesson\.mdx$/.exec(path) ?? [];
+      const length = folder ? linesOfData(files, folder) : 0;
+      return length > mostData ? [{ path, message: `Its data has ${length} lines. Aim for about 220.` }] : [];
+    }),
+  rejects: [{ title: 'two files that are too long together', files: dataOf(mostData - 99, 100) }],
+  accepts: [{ title: 'a lesson at the limit', files: dataOf(mostData - 100, 100) }],
+};

@@ -79,7 +79,7 @@ describe('readLessons', () => {
     lesson('01-b');
     expect(() => readLessons(root)).toThrow(/01-b and lessons\/01-a share/);
     rmSync(join(root, 'lessons'), { recursive: true });
-    lesson('01-a', 'quiz.ts');
-    expect(() => readLessons(root)).toThrow(/lessons\/01-a has no quiz.ts/);
+    lesson('01-a', 'lesson.ts');
+    expect(() => readLessons(root)).toThrow(/lessons\/01-a has no lesson.ts/);
   });
 });

@@ -42,10 +42,7 @@ export const FrontMatter = z.strictObject({
 export type FrontMatter = z.infer<typeof FrontMatter>;
 
 /** The data that lies beside `lesson.mdx`, each a module: without any of them it is not a lesson. */
-export const dataFiles = ['scenario', 'story', 'quiz', 'challenge', 'claims'] as const;
-
-/** What a lesson may have besides. */
-export const moreFiles = ['faded'] as const;
+export const dataFiles = ['scenario', 'lesson'] as const;
 
 export interface LessonFolder extends FrontMatter {
   slug: string;
@@ -54,17 +51,15 @@ export interface LessonFolder extends FrontMatter {
   minutes: number;
   /** The folder's path from the root of the project, `lessons/01-neither`. */
   folder: string;
-  /** Those of `moreFiles` that lie there. */
-  more: readonly string[];
   /** Whether its page begins with the prediction, for which Play waits. */
   asks: boolean;
 }
 
 /** What every page of the lab knows of every lesson, so it is kept small. */
-export type ListedLesson = Omit<LessonFolder, 'say' | 'terms' | 'folder' | 'more' | 'asks'>;
+export type ListedLesson = Omit<LessonFolder, 'say' | 'terms' | 'folder' | 'asks'>;
 
 /** A lesson as the list of all has it. */
-export function listed({ say, terms, folder, more, asks, ...rest }: LessonFolder): ListedLesson {
+export function listed({ say, terms, folder, asks, ...rest }: LessonFolder): ListedLesson {
   return rest;
 }
 
@@ -112,9 +107,8 @@ function readLesson(root: string, name: string): LessonFolder {
     throw new Error(`${folder} has no ${missing}.ts. \`npm run lesson:new\` makes a folder with everything.`);
   const page = readFileSync(join(root, file), 'utf8');
   const front = parseFrontMatter(page, file);
-  const more = moreFiles.filter((part) => existsSync(join(root, folder, `${part}.ts`)));
-  const data = ['quiz', ...more].map((part) => readFileSync(join(root, folder, `${part}.ts`), 'utf8'));
+  const data = readFileSync(join(root, folder, 'lesson.ts'), 'utf8');
   const minutes = minutesOf(workIn(page, data));
   const asks = /<Hook\s+asks\b/.test(page);
-  return { slug: match[2] ?? '', number: Number(match[1]), minutes, folder, more, asks, ...front };
+  return { slug: match[2] ?? '', number: Number(match[1]), minutes, folder, asks, ...front };
 }

@@ -6,7 +6,7 @@
  */
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
-import { dataFiles, type LessonFolder, listed, readLessons } from './front-matter';
+import { type LessonFolder, listed, readLessons } from './front-matter';
 import { prove, type Stamped } from './proofs';
 
 const indexId = '\0virtual:lessons';
@@ -62,19 +62,15 @@ const scenariosModule = (lessons: readonly LessonFolder[]): string =>
   ].join('\n');
 
 /** One lesson, one module, so one chunk: its page as `Body`, and the data beside it as `LessonData` names it. */
-function lessonModule({ folder, more, say, asks }: LessonFolder, proofs: Record<string, Stamped>): string {
-  const files = [...dataFiles, ...more];
+function lessonModule({ folder, say, asks }: LessonFolder, proofs: Record<string, Stamped>): string {
   return [
     `import Body from '/${folder}/lesson.mdx';`,
-    ...files.map((name) => `import ${name} from '/${folder}/${name}.ts';`),
-    `import { bet } from '/${folder}/quiz.ts';`,
-    // A lesson without twins, figures or stages has no such export, and that is no mistake.
-    `import * as told from '/${folder}/story.ts';`,
-    `import * as place from '/${folder}/scenario.ts';`,
+    `import * as lesson from '/${folder}/lesson.ts';`,
+    `import scenario from '/${folder}/scenario.ts';`,
     `export { Body };`,
     `export const say = ${JSON.stringify(say)};`,
     `export const asks = ${asks};`,
     `export const proofs = ${JSON.stringify(proofs)};`,
-    `export const data = { bet, twins: told['twins'], figures: told['figures'], stages: place['stages'], ${files.join(', ')} };`,
+    `export const data = { ...lesson, scenario };`,
   ].join('\n');
 }

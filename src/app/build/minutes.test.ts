@@ -17,5 +17,5 @@ it('counts what is read and what is asked, and nothing else', () => {
   ].join('\n\n');
   const quiz =
     "export const bet = {\n  question: 'How many?',\n};\nexport default [{\n  question:\n    'Why, question: or not?',\n}];";
-  expect(workIn(page, [quiz, 'export default {};'])).toMatchObject({ words: 10, questions: 2 });
+  expect(workIn(page, quiz)).toMatchObject({ words: 10, questions: 2 });
 });

@@ -22,10 +22,10 @@ export function minutesOf({ words, questions, playedMs }: Work): number {
 }
 
 /** What a lesson asks of its reader, from the source of its page and of the data beside it. */
-export function workIn(page: string, data: readonly string[]): Work {
+export function workIn(page: string, data: string): Work {
   return {
     words: wordsIn(page),
-    questions: data.reduce((sum, source) => sum + (source.match(/^\s*question:/gm) ?? []).length, 0),
+    questions: (data.match(/^\s*question:/gm) ?? []).length,
     playedMs: TWO_RUNS_MS,
   };
 }

@@ -18,7 +18,7 @@ export function proseOnly() {
     if (code === undefined) return;
     const where = `${file.path ?? 'A lesson'}, line ${code.position?.start.line ?? '?'}`;
     throw new Error(
-      `${where}: a lesson's page imports and exports nothing. Put data in scenario.ts, quiz.ts or challenge.ts.`,
+      `${where}: a lesson's page imports and exports nothing. Put data in scenario.ts or lesson.ts.`,
     );
   };
 }

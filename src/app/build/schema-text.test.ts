@@ -14,16 +14,11 @@ Written from the schemas; a test fails when this page is behind them (\`npx vite
 
 | file | what it exports |
 |---|---|
-| \`scenario.ts\` | a [scenario](#scenario); \`stages\`, where the page shows other scenarios |
-| \`worlds.ts\` | [variants](#variant) of the scenario, by names that you choose |
-| \`story.ts\` | the \`story\` of [lessonData](#lessondata); \`twins\`, where the page compares two runs; \`figures\`, where it shows one world |
-| \`claims.ts\` | a list of [claims](#claim) |
-| \`quiz.ts\` | a list of [questions](#question), and the prediction as \`bet\` |
-| \`challenge.ts\` | a [challenge](#challenge) |
-| \`faded.ts\` | only where the page has \`<Faded>\`: lists of [questions](#question) of kind \`steps\` |
+| \`scenario.ts\` | a [scenario](#scenario) as its default, and its worlds: [variants](#variant) of it, by names that you choose |
+| \`lesson.ts\` | \`story\`, [\`claims\`](#claim), the prediction as [\`bet\`](#question), [\`quiz\`](#question) and [\`challenge\`](#challenge); if the page needs them, also \`twins\`, \`figures\`, \`stages\` and \`faded\` (see [lessonData](#lessondata)) |
 | \`lesson.mdx\` | begins with the [front matter](#frontmatter), then places what [the vocabulary](VOCABULARY.md) has |
 
-What is not called \`bet\`, \`twins\`, \`figures\` or \`stages\`, and stands in no \`worlds.ts\`, is the file’s default export. The words for misconceptions are in [misconceptions.ts](../src/scenarios/misconceptions.ts).
+Aim for about 220 lines in the two data files together. The words for misconceptions are in [misconceptions.ts](../src/scenarios/misconceptions.ts).
 
 ## Short words for data
 
@@ -31,6 +26,7 @@ Import them from \`#/author\`. Each gives plain data that fits these schemas; [i
 
 | you write | you get |
 |---|---|
+| \`adapt(pizzaPaid, { name: 'keys', knobs: { retries: { default: 3 } } })\` | a scenario made from another. For \`knobs\` and \`nodes\`, give a new list, or change some by their ids |
 | \`link('ann', 'A', steady(10 * ms))\` | a link on which every message takes 10 ms |
 | \`ways('A', 'B', 'C')\` | the links from A to B and C, and back |
 | \`{ at: 3 * second, command: crash('B') }\` | B crashes after 3 s; also \`restart\`, \`pause\`, \`resume\`, \`cut\`, \`mend\`, \`rule\`, \`set\`, \`invoke\` |
@@ -41,23 +37,32 @@ Import them from \`#/author\`. Each gives plain data that fits these schemas; [i
 | \`run.keeps('linearizable')\`, \`run.breaks('linearizable')\` | a [check](#check) that a property of the protocol holds, or doesn’t |
 | \`run.answers('bob-reads', 0)\`, \`run.ends('bob-reads', 'unknown')\` | a check of what the call with this id returned, or how it ended |
 | \`run.has({ type: 'dropped' }, 2)\` | a check that two messages got lost; without the number, at least one |
+| \`run.inOrder({ type: 'crashed' }, { type: 'completed' })\` | a check that both happen, in this order |
+| \`run.measures('goodput', [5, 8], { atLeast: 15 })\` | a check of the load from 5 s to 8 s |
 | \`invoke('alice', 'write', 2)\` | a command: the node, one of the protocol’s calls, and its value if it has one |
 | \`slider('timeout', 'Timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 })\` | a [knob](#knob) from 20 to 1,000 ms in steps of 10 |
 | \`latency(ways('A', 'B'))\`, \`loss(…)\`, \`duplicates(…)\` | instead of \`param\`: a slider sets this on a list of links |
 | \`startOf('bob-reads')\`, \`lengthOf('freeze')\`, \`clockOf('B')\` | instead of \`param\`: when the call or fault with this id starts, how long the fault lasts, how far a node’s clock is off |
 | \`choice('policy', 'Who approves?', param('policy'), { of: { leader: 'Only A', majority: 'A majority' }, default: 'leader' })\` | a knob with a few values and their labels; \`toggle\` for on and off |
-| \`claim.run('paid-twice', world.lost, { text, checks })\` | a [claim](#claim) about one world; the other kinds are written \`claim.always('id', { … })\` |
+| \`claim.run('paid-twice', world.lost, { text, checks })\` | a [claim](#claim) about one world; kinds that aren’t listed here are written \`claim.sweep('id', { … })\` |
+| \`claim.always('id', 'linearizable', { text })\` | the property holds in every possible run; \`claim.notAlways\` if some run breaks it |
+| \`claim.indistinguishable('id', world.lost, world.crashed, { text, node, differ })\` | a node sees the same in both worlds |
+| \`claim.threshold('id', 'timeout', { text, over: { from, to, step }, check, rows })\` | from which value of a knob the check holds |
+| \`row('Slow link', world.slow).holdsFrom(300)\` | one of its \`rows\`; for \`claim.matrix\`, write \`.holds([true, false])\` |
+| \`claim.judged('id', drawn(0, [['Ann', 'write', 1, 0, 40], ['Bob', 'read', 0, 50, 60]]), { text, verdicts })\` | the verdicts on a drawn history: the first value, then each call with its value, start and end |
 | \`ask.predict('bet', 'A lost reply', world.lost, { question, hints, reason, options })\` | a [question](#question) with its id, name and world; kinds without a \`variant\` take no world: \`ask.fillClocks('id', 'Its name', { … })\` |
 | \`option('none', 'Not at all', checks).because('…', 'M1').rightIf('the request is lost', world.other)\` | a wrong option, the belief behind it, and the world in which it is right; or \`.neverRight('…')\`. The right option needs only \`.because('…')\` |
 | \`maybe('lost', 'The request was lost.', world.lost).because('…')\` | one of the \`worlds\` of \`ask.diagnose\` |
-| \`story(world.lost, [step('The reply is lost', { type: 'dropped' }).says('…')])\` | the story and its steps |
+| \`event('lost', { type: 'dropped' }).says('The reply is lost.')\` | one of the \`events\` of \`ask.order\` |
+| \`tell(world.lost, [step('The reply is lost', { type: 'dropped' }).says('…')])\` | the story and its steps |
 | \`compare('No retry', world.lost, 'One retry', world.retried).differs('…')\` | one of the \`twins\` |
-| \`challenge('id', 'Its title', { goal, hints, must, solution, decoys })\` | the [challenge](#challenge) |
+| \`ask.challenge('id', 'Its title', { goal, hints, must, solution, decoys })\` | the [challenge](#challenge) |
+| \`decoy(world.repaired).because('…')\` | one of its \`decoys\`: a try that comes close and must fail. For \`ask.tune\`, write \`tuned({ latency: 80 }).because('…')\` |
 | \`must: { 'Nora pays 10 dollars': run.counts('paid', 10) }\` | each condition with its check, for a challenge, \`ask.tune\`, \`ask.adversary\` and \`ask.placePartition\` |
 
-A scenario begins with what is usual for its protocol, such as \`...relay\` from \`#/protocols/relay/usual\`: the faults, how messages look, and how a run is summed up. \`npm run -s lab -- protocol relay\` prints the line that imports it, and what can be counted. To get nodes, knobs and buttons too, begin with one of the systems that it lists, or with a scenario such as \`#/protocols/orders/scenarios/pizza-paid\`, and write only what differs. Result sentences come from the protocol, unless \`results\` has your own.
+A scenario begins with what is usual for its protocol, such as \`adapt(relay, { … })\` with \`relay\` from \`#/protocols/relay/usual\`: the faults, how messages look, and how a run is summed up. \`npm run -s lab -- protocol relay\` prints the line that imports it, and what can be counted. To get nodes, knobs and buttons too, begin with one of the systems that it lists, or with a scenario such as \`#/protocols/orders/scenarios/pizza-paid\`, and write only what differs. Result sentences come from the protocol, unless \`results\` has your own.
 
-To try a scenario before the other files are written, keep the names in \`worlds.ts\` that they import: \`npm run -s lab -- run a-short-name\` reads the whole folder.`;
+You can try a scenario before you write \`lesson.ts\`: \`npm run -s lab -- run a-short-name\`.`;
 
 it('describes what authors write, in lessons/DATA.md', async () => {
   const sources = [

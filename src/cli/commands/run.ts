@@ -1,6 +1,6 @@
 /**
  * `lab run <scenario> [--seed N] [--<knob> <value> …]`: one run, to its end. Exit 1 if a promise is broken.
- * `lab run <lesson> --world NAME`: the run of a world that the lesson speaks of, by its name in `worlds.ts`.
+ * `lab run <lesson> --world NAME`: the run of a world that the lesson speaks of, by its name in `scenario.ts`.
  */
 
 import type { z } from 'zod';

@@ -1,22 +1,11 @@
 import { expect, it } from 'vitest';
 import { small } from '../prove/small.fixture';
 import { offered } from './offered';
-import { assembleLesson, readCatalogue } from './read';
+import { readCatalogue } from './read';
 
-const { scenario, claims, quiz, bet, challenge, story } = small;
+const { scenario } = small;
 const { catalogue } = readCatalogue({
-  lessons: [
-    {
-      slug: 'small',
-      data: assembleLesson({
-        scenario: { default: scenario },
-        claims: { default: claims },
-        quiz: { default: quiz, bet },
-        challenge: { default: challenge },
-        story: { default: story },
-      }),
-    },
-  ],
+  lessons: [{ slug: 'small', data: small }],
   scenarios: [
     { from: 'one', data: { ...scenario, name: 'the-same-elsewhere' } },
     { from: 'two', data: { ...scenario, name: 'another', title: 'Another world' } },

@@ -1,20 +1,13 @@
 import { expect, it } from 'vitest';
 import { changed, small } from '../prove/small.fixture';
-import { assembleLesson, readCatalogue, scenarioNamed } from './read';
+import { readCatalogue, scenarioNamed } from './read';
 
-const { scenario, claims, quiz, bet, challenge, story, twins } = small;
-const folder = {
-  scenario: { default: scenario },
-  claims: { default: claims },
-  quiz: { default: quiz, bet },
-  challenge: { default: challenge },
-  story: { default: story, twins },
-};
+const { scenario } = small;
 const other = { ...scenario, name: 'other' };
 
-it('puts the files of a folder together and reads them', () => {
+it('reads lessons and scenarios', () => {
   const found = {
-    lessons: [{ slug: 'small', data: assembleLesson(folder) }],
+    lessons: [{ slug: 'small', data: small }],
     scenarios: [{ from: 'rpc/scenarios/other', data: other }],
   };
   const { catalogue, wrong } = readCatalogue(found);
@@ -27,9 +20,9 @@ it('puts the files of a folder together and reads them', () => {
   expect(scenarioNamed(catalogue, 'constructor')).toBeNull();
 });
 
-it('leaves out a lesson with a file missing, and says which', () => {
+it('leaves out a lesson with a part missing, and says which', () => {
   const { catalogue, wrong } = readCatalogue({
-    lessons: [{ slug: 'small', data: assembleLesson({ ...folder, claims: undefined, story: undefined }) }],
+    lessons: [{ slug: 'small', data: { ...small, claims: undefined, story: undefined } }],
     scenarios: [],
   });
   expect(catalogue.lessons).toEqual([]);

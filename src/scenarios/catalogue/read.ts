@@ -37,25 +37,6 @@ export interface Read {
   readonly wrong: readonly string[];
 }
 
-/** The modules of a lesson's folder, each a namespace of its exports, put together as one lesson. */
-export function assembleLesson(
-  modules: Readonly<Record<string, Readonly<Record<string, unknown>> | undefined>>,
-): unknown {
-  const { scenario, claims, quiz, challenge, story, faded } = modules;
-  return {
-    scenario: scenario?.default,
-    claims: claims?.default,
-    quiz: quiz?.default,
-    bet: quiz?.bet,
-    challenge: challenge?.default,
-    story: story?.default,
-    ...(story && 'twins' in story ? { twins: story.twins } : {}),
-    ...(story && 'figures' in story ? { figures: story.figures } : {}),
-    ...(faded ? { faded: faded.default } : {}),
-    ...(scenario && 'stages' in scenario ? { stages: scenario.stages } : {}),
-  };
-}
-
 export function readCatalogue(found: Found): Read {
   const lessons: { slug: string; data: LessonData }[] = [];
   const scenarios: Record<string, Scenario> = Object.create(null);

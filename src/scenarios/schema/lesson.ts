@@ -64,6 +64,6 @@ export type Authored<T> = [Json] extends [T]
           ? { [K in keyof T]: Authored<T[K]> }
           : T;
 
-/** A world that a lesson speaks of, and something that goes wrong in it by itself, as `worlds.ts` writes them. */
+/** A world that a lesson speaks of, and something that goes wrong in it by itself, as `scenario.ts` writes them. */
 export type World = Authored<z.infer<typeof variant>>;
 export type ScriptItem = NonNullable<World['script']>[number];

@@ -14,7 +14,7 @@ export interface WorldProps {
 export function World({ name, children }: WorldProps) {
   const { data, lab } = useLesson();
   const variant = data.figures?.[name];
-  if (!variant) throw new Error(`This lesson has no figure called ${name}. Add it to figures in story.ts.`);
+  if (!variant) throw new Error(`This lesson has no figure called ${name}. Add it to figures in lesson.ts.`);
   return (
     <OwnRun key={name} part="world" scenario={lab.scenario} module={lab.module} variant={variant}>
       {children}

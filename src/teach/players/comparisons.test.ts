@@ -5,7 +5,7 @@ import { Player, stillness, Twin } from '#/player';
 import { type LessonData, loadProtocol, type NodeId, scenario as schema, type Variant } from '#/scenarios';
 
 const scenarios = import.meta.glob<{ default: unknown }>('/lessons/*/scenario.ts', { eager: true });
-const stories = import.meta.glob<Pick<LessonData, 'twins'>>('/lessons/*/story.ts', { eager: true });
+const stories = import.meta.glob<Pick<LessonData, 'twins'>>('/lessons/*/lesson.ts', { eager: true });
 
 async function playerOf(folder: string, variant: Variant): Promise<Player> {
   const scenario = schema.parse(scenarios[`/lessons/${folder}/scenario.ts`]?.default);

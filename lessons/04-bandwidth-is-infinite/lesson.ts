@@ -1,0 +1,172 @@
+import { ask, claim, compare, decoy, numbers, option, run, step, tell, tuned } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: the pictures are 20 % too large for the link. */
+export const story = tell(world.sharp, [
+  step('The second picture has to wait', { type: 'sent', kind: 'picture', nth: 2 }).says(
+    'The link needs 1.2 s for a picture, and the next one comes after 1 s. So it waits for 0.2 s.',
+  ),
+  step('Ten pictures are waiting', { type: 'sent', kind: 'picture', nth: 60 }).says(
+    'Each picture waits 0.2 s longer than the one before. Sam sees the oven as it was 11 s ago.',
+  ),
+  step('The pizza is done', { type: 'sent', kind: 'picture', nth: 80 }).says(
+    'The camera sees it. But its picture has to wait until all the older ones have been sent.',
+  ),
+  step('The pizza is burnt', { type: 'sent', kind: 'picture', nth: 90 }).says(
+    'No picture was lost, and no error was reported. Sam still sees a raw pizza.',
+  ),
+  step('Sam sees a finished pizza', { type: 'persisted', key: 'seen' }).says(
+    'The picture is perfectly sharp, and 17 s old.',
+  ),
+]);
+
+export const twins = {
+  buffer: compare('Room for 100 pictures', world.sharp, 'Room for 2 pictures', world.shortBuffer).differs(
+    'in the second run, only 2 pictures can wait, and the others are dropped',
+  ),
+};
+
+export const claims = [
+  claim.sweep('fits', {
+    text: 'Up to 125 kB per picture, Sam sees the finished pizza at most 1 s late.',
+    knobs: { picture: [50, 75, 100, 120, 125] },
+    checks: numbers({ late: { atMost: 1 } }),
+  }),
+  claim.run('a-little-too-much', world.aLittleSmaller, {
+    text: 'Pictures of 140 kB are only 12 % too large for the link, and Sam sees the pizza 11 s late.',
+    checks: numbers({ late: 11 }),
+  }),
+  claim.run('nothing-lost', world.sharp, {
+    text: 'With 150 kB, Sam sees the pizza 17 s late, and not one picture is lost.',
+    checks: numbers({ late: 17, missing: 0 }),
+  }),
+  claim.run('short-buffer', world.shortBuffer, {
+    text: 'With room for 2 pictures, 19 pictures are missing, and Sam sees the pizza 3 s late.',
+    checks: numbers({ late: 3, missing: 19 }),
+  }),
+  claim.run('burst', world.burst, {
+    text: 'If the link is slow for only 10 s, it catches up, and no picture is lost.',
+    checks: numbers({ late: { atMost: 1 }, missing: 0 }),
+  }),
+];
+
+export const bet = ask.predict('bet', 'What the tablet shows after 80 s', world.sharp, {
+  question: 'The pizza is done after 80 s. What does Sam see on the tablet at that moment?',
+  hints: [
+    'The camera sends 150 kB per second, and the link carries 125 kB. Where do the other 25 kB go?',
+    'What the link can’t carry yet waits in a buffer. There is room for 100 pictures.',
+    'Every second, another 25 kB have to wait. After 80 s, that is 2,000 kB.',
+  ],
+  reason: 'If you send more than a link carries, the rest waits, and it waits longer and longer.',
+  options: [
+    option(
+      'now',
+      'The oven 1 s ago. The link is only a little too slow.',
+      numbers({ late: { atMost: 2 }, missing: 0 }),
+    )
+      .because(
+        'Every picture waits a little longer than the one before. After 80 s, that is a long time.',
+        'M28',
+      )
+      .rightIf('a picture has 120 kB', world.small),
+    option(
+      'gaps',
+      'The oven 3 s ago. Some pictures are missing.',
+      numbers({ late: { atMost: 5 }, missing: { atLeast: 1 } }),
+    )
+      .because(
+        'No picture is dropped as long as there is room in the buffer. They all arrive, but late.',
+        'M29',
+      )
+      .rightIf('only 2 pictures can wait', world.shortBuffer),
+    option('past', 'The oven 15 s ago. No picture is missing.', numbers({ late: { atLeast: 15 } })).because(
+      'At 80 s, Sam sees second 65. The picture of the finished pizza arrives 17 s late.',
+    ),
+  ],
+});
+
+export const quiz = [
+  ask.predict('both-doubled', 'A faster link and larger pictures', world.bothDoubled, {
+    question:
+      'Sam buys a link that carries twice as much, 250 kB per second. He also buys a camera whose pictures are twice as large, 300 kB. How late does he see the finished pizza?',
+    hints: [
+      'How long does the new link need for one new picture?',
+      'Compare that with the time between two pictures.',
+      '300 kB at 250 kB per second take 1.2 s. A picture comes every second.',
+    ],
+    reason: 'What counts is how much you send compared with what the link carries.',
+    options: [
+      option('in-time', 'About 1 s late. The link is fast enough now.', numbers({ late: { atMost: 2 } }))
+        .because('The link is faster, but the camera sends 300 kB per second, and that is still too much.')
+        .rightIf('he keeps the camera with 150 kB per picture', world.linkDoubled),
+      option('same', '17 s late, as before.', numbers({ late: 17 })).because(
+        'The link still needs 1.2 s for a picture, and the camera still sends one per second.',
+      ),
+      option('worse', 'Over 30 s late. There is twice as much data.', numbers({ late: { atLeast: 30 } }))
+        .because('There is twice as much data, but the link also carries twice as much.')
+        .rightIf('a picture has 175 kB, and the link still carries 125 kB per second', world.muchSharper),
+    ],
+  }),
+  ask.predict('burst', 'Ten seconds on a shared link', world.burst, {
+    question:
+      'The link carries 250 kB per second, and a picture has 150 kB. From 20 s to 30 s, somebody else uses the link, and only 50 kB per second are left. How late does Sam see the finished pizza?',
+    hints: [
+      'What happens to the waiting pictures after 30 s?',
+      'From then on, the link carries more than the camera sends.',
+      'The link sends a picture in 0.6 s, so the queue gets shorter every second.',
+    ],
+    reason: 'A buffer is good for short bursts, if the link is fast enough the rest of the time.',
+    options: [
+      option('caught-up', 'About 1 s late', numbers({ late: { atMost: 2 } })).because(
+        'The pictures had to wait for a while. Then the link caught up, long before 80 s.',
+      ),
+      option('stays', 'About 20 s late. The delay stays.', numbers({ late: { atLeast: 15 } }))
+        .because(
+          'A delay stays only if the link has no time to catch up. This link can carry more than it gets.',
+        )
+        .rightIf('the link carries 150 kB per second, exactly what the camera sends', world.burstWithoutRoom),
+    ],
+  }),
+  ask.tune('how-sharp', 'Picture size on a slow link', world.slowLink, {
+    question:
+      'The link carries only 80 kB per second today. How large may the pictures be, so that Sam sees the finished pizza at most 2 s late?',
+    hints: [
+      'The camera sends one picture per second.',
+      'The camera must not send more than the link carries.',
+      'One picture per second may have as many kB as the link carries per second.',
+    ],
+    knobs: ['picture'],
+    must: {
+      'Sam sees the pizza at most 2 s late': run.counts('late', { atLeast: 1, atMost: 2 }),
+      'the pictures are as large as possible': run.counts('picture', { atLeast: 80 }),
+    },
+    solution: { picture: 80 },
+    decoys: [
+      tuned({ picture: 90 }).because('That is only 10 kB too much, but the delay adds up.'),
+      tuned({ picture: 60 }).because('Sam sees the pizza in time, but there is room for larger pictures.'),
+    ],
+    reason:
+      'As long as regular pictures fit, they hardly wait. If they are too large, each one waits longer than the one before.',
+  }),
+];
+
+/** Sharp pictures on the same link, and a pizza that isn't burnt. */
+export const challenge = ask.challenge('save-the-pizza', 'Save the pizza, and keep the sharp pictures', {
+  goal: 'Sam doesn’t want to give up his 150 kB pictures, and he can’t get a faster link. Let him see the finished pizza before it burns.',
+  hints: [
+    'Sam needs the newest picture. Does he need all the others?',
+    'The pictures are late because they wait in the buffer.',
+    'Set Buffer size to 5, and play to the end.',
+  ],
+  must: {
+    'Sam sees the finished pizza less than 10 s late': run.counts('late', { atLeast: 1, atMost: 9 }),
+    'a picture has at least 150 kB': run.counts('picture', { atLeast: 150 }),
+    'the link carries at most 125 kB per second': run.counts('bandwidth', { atMost: 125 }),
+  },
+  solution: [world.withBuffer(5), world.shortBuffer],
+  decoys: [
+    decoy(world.withBuffer(50)).because('With room for 50 pictures, Sam still sees the pizza 17 s late.'),
+    decoy(world.small).because('The pizza is saved, but the pictures aren’t sharp.'),
+    decoy(world.linkDoubled).because('The pizza is saved, but Sam can’t get a faster link.'),
+  ],
+});

@@ -1,0 +1,186 @@
+import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: nobody can read the order, and one flipped bit makes nine pizzas of it. */
+export const story = tell(world.flipped, [
+  step('Phone and shop agree on a key', { type: 'sent', kind: 'certificate', from: 'router' }).says(
+    'The shop has answered Nora’s hello. Your router passes both messages on, but it can’t work out the key.',
+  ),
+  step('The order leaves, encrypted', { type: 'sent', kind: 'order', from: 'phone' }).says(
+    'The phone has encrypted “1 pizza”. From now on, the order looks like noise.',
+  ),
+  step('You flip one bit', { type: 'sent', kind: 'order', from: 'router' }).says(
+    'You can’t read the noise, but you know where the number of pizzas stands. There, 44 becomes 4c.',
+  ),
+  step('Sam bakes nine pizzas', { type: 'persisted', key: 'ledger' }).says(
+    'The kitchen decrypts the order and reads “9 pizza”. Nothing looks wrong to Sam.',
+  ),
+  step('Nora’s phone says “confirmed”', { type: 'completed', op: 'nora-orders' }).says(
+    'Nora doesn’t know about the other eight pizzas yet. Nobody has seen an error.',
+  ),
+]);
+
+export const twins = {
+  certificate: compare(
+    'Certificate ignored',
+    world.posed,
+    'Certificate checked',
+    world.posedAndChecked,
+  ).differs('in the second run, the phone checks the certificate'),
+};
+
+const extra = (is: number) => run.counts('extra', is);
+const cards = (is: number) => run.counts('cards', is);
+
+export const claims = [
+  claim.run('one-bit', world.flipped, {
+    text: 'One flipped bit turns an encrypted order for 1 pizza into 9 pizzas, and Nora’s phone says “confirmed”.',
+    checks: [run.counts('pizzas', 9), cards(0), run.ends('nora-orders', 'ok')],
+  }),
+  claim.run('one-byte-changes', world.flipped, {
+    text: 'On its way, the encrypted byte 44 (68) becomes 4c (76).',
+    checks: [
+      run.has({ type: 'sent', kind: 'order', from: 'phone', holding: 0x44 }, 1),
+      run.has({ type: 'sent', kind: 'order', from: 'phone', holding: 0x4c }, 0),
+      run.has({ type: 'sent', kind: 'order', from: 'router', holding: 0x4c }, 1),
+    ],
+  }),
+  claim.run('seal-shows-changes', world.flippedAndSealed, {
+    text: 'If the order is sealed, the kitchen throws the changed order away.',
+    checks: numbers({ pizzas: 0 }),
+  }),
+  claim.run('posing-beats-both', world.posed, {
+    text: 'Encrypt and Seal are on. If your router poses as the shop, it still learns the card number.',
+    checks: [cards(1), extra(8), run.ends('nora-orders', 'ok')],
+  }),
+  claim.sweep('all-three-protect', {
+    text: 'With all three switches on, your router tries each attack of this lesson. It learns nothing and adds no pizza.',
+    variant: world.allOn,
+    knobs: { attack: ['none', 'read', 'flip', 'pose', 'copy', 'copy with another number'] },
+    checks: [extra(0), cards(0)],
+  }),
+  claim.run('not-without-encryption', world.threeOrders('seal', 'certificate'), {
+    text: 'Without Encrypt, your router reads the card number.',
+    checks: [cards(1)],
+  }),
+  claim.run('not-without-a-seal', world.threeOrders('encrypt', 'certificate'), {
+    text: 'Without Seal, one flipped bit adds 8 pizzas.',
+    checks: [extra(8)],
+  }),
+];
+
+const baked = (is: number) => numbers({ pizzas: is });
+
+export const bet = ask.predict('bet', 'A flipped bit in an encrypted order', world.flipped, {
+  question:
+    'Nora’s order is encrypted: “order 1: 1 pizza, card …”. You can’t read it, but you know in which place the number of pizzas stands. You flip one bit there. What does Sam bake?',
+  hints: [
+    'Does flipping one bit change the rest of the message?',
+    'This cipher hides each letter on its own. The kitchen decrypts each letter on its own, too.',
+    'In binary, “1” is 00110001 and “9” is 00111001.',
+  ],
+  reason: 'Encryption hides a message. It doesn’t stop anybody from changing it.',
+  options: [
+    option('nothing', 'Nothing. The order can’t be decrypted any more.', baked(0))
+      .because(
+        'It can. Only one letter of the order has changed, and the result still reads like an order.',
+        'M30',
+      )
+      .rightIf('the order is also sealed', world.flippedAndSealed),
+    option('one', 'One pizza. You can’t change what you can’t read.', baked(1))
+      .because('You don’t have to read the order. It is enough to know where the number stands.', 'M31')
+      .rightIf('you only look at the order, and flip nothing', world.readEncrypted),
+    option('nine', 'Nine pizzas.', baked(9)).because(
+      'The letters “1” and “9” differ in one bit. You flipped that bit, without reading it.',
+    ),
+  ],
+});
+
+export const quiz = [
+  ask.predict('copy', 'An exact copy of an order', world.copied, {
+    question:
+      'All three switches are on, and the kitchen remembers order numbers, as in lesson 2. You can’t change Nora’s order, so you send it to the kitchen twice, exactly as it is. How many pizzas does Sam bake?',
+    hints: [
+      'Does the seal of an exact copy look wrong?',
+      'Both seals are right. What else does the kitchen compare?',
+      'Both copies have the same order number.',
+    ],
+    reason: 'A seal doesn’t stop exact copies. The kitchen has to remember which orders it has already had.',
+    options: [
+      option('none', 'None. The seal shows that somebody interfered.', baked(0))
+        .because('You changed nothing, so the seal is right on both copies.')
+        .rightIf('you flip a bit instead of sending a copy', world.flippedAllOn),
+      option('one', 'One.', baked(1)).because(
+        'Both copies have the same order number, and the kitchen remembers it.',
+      ),
+      option('two', 'Two. The seal is right on both copies.', baked(2))
+        .because('The seals are right, but the kitchen has already had an order with this number.')
+        .rightIf('the order isn’t sealed, and you give the copy another number', world.renumbered),
+    ],
+  }),
+  ask.diagnose('what-the-phone-sees', 'What a confirmation can hide', world.untouched, {
+    question:
+      'You are Nora’s phone. Your orders are encrypted, but neither sealed nor is the certificate checked. The shop has just confirmed your order. What may have happened on the way?',
+    hints: [
+      'Compare what reaches the phone: a certificate and a confirmation.',
+      'Who sees the order after it has left the phone?',
+      'Only one of these attacks needs a certificate of its own.',
+    ],
+    reason:
+      'A confirmation says that the shop got an order. It doesn’t say that it was your order, or that nobody else saw it.',
+    node: 'phone',
+    worlds: [
+      maybe('untouched', 'The router passed everything on.', world.untouched).because(
+        'This is how it should be.',
+      ),
+      maybe('looked', 'The router kept a copy of the encrypted order.', world.readEncrypted).because(
+        'Reading leaves no trace.',
+      ),
+      maybe('flipped', 'The router flipped a bit, and Sam baked nine pizzas.', world.flipped).because(
+        'The confirmation names only the order, not the number of pizzas.',
+        'M30',
+      ),
+      maybe('posed', 'The router posed as the shop.', { knobs: { attack: 'pose', encrypt: true } }).because(
+        'Then a different certificate arrived. The phone could have noticed, if it had checked.',
+      ),
+    ],
+  }),
+  ask.adversary('harm-anyway', 'Harm despite every protection', world.allOn, {
+    question: 'All three switches are on, and they stay on. Make Nora wait for a pizza that never comes.',
+    hints: [
+      'You can’t read the order or change what Sam bakes. What else can a router do?',
+      'What does the kitchen do with an order whose seal is wrong?',
+      'Press “Flip one bit”, or drag the order off its link.',
+    ],
+    reason:
+      'Nothing on the phone or in the kitchen can force a router to deliver a message. TLS shows you that something is wrong. It can’t get your order through.',
+    goal: numbers({ protections: 3, missing: 1 }),
+    solution: world.flippedAllOn,
+    decoys: [world.allOn, world.copied, world.flippedAndSealed],
+  }),
+];
+
+/** The learner changes sides: three orders, three attacks, three switches. */
+export const challenge = ask.challenge('change-sides', 'Now protect Nora from your router', {
+  goal: 'Nora orders three times, one pizza each. Your router reads her first order, flips a bit of the second, and poses as the shop for the third. Make all three attacks fail.',
+  hints: [
+    'Each switch stops one attack.',
+    'Which attack still works while the order is encrypted? And which one while it is also sealed?',
+    'Turn on Encrypt, Seal and Check certificate, and play to the end.',
+  ],
+  start: world.threeOrders(),
+  must: {
+    'your router doesn’t learn the card number': run.counts('cards', 0),
+    'Sam bakes only the order that nobody changed': run.counts('pizzas', 1),
+  },
+  solution: [world.threeOrders('encrypt', 'seal', 'certificate')],
+  decoys: [
+    decoy(world.threeOrders('encrypt', 'seal')).because(
+      'For the third order, the phone agrees on a key with your router.',
+    ),
+    decoy(world.threeOrders('encrypt', 'certificate')).because(
+      'Sam can’t see that somebody has changed the second order.',
+    ),
+    decoy(world.threeOrders('seal', 'certificate')).because('Your router reads the card number.'),
+  ],
+});

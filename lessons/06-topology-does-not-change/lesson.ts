@@ -1,0 +1,167 @@
+import { ask, claim, compare, decoy, numbers, option, run, step, tell, tuned } from '#/author';
+import * as world from './scenario';
+
+const looksAgain = (to: string) => ({ type: 'delivered', kind: 'here', to, nth: 2 }) as const;
+
+/** The run of the story: the address book is right at once, and the phones find out one after another. */
+export const story = tell(world.moved, [
+  step('The kitchen moves', { type: 'invoked', node: 'book' }).says(
+    'Sam bakes in a new place now. The address book has the new address at once.',
+  ),
+  step('Ben’s order goes wrong', { type: 'sent', kind: 'wrong address' }).says(
+    'Ben’s phone still has the old address. A hairdresser answers: “No pizza here.”',
+  ),
+  step('Nora’s phone looks again', looksAgain('nora')).says(
+    'It has kept the old address for 30 s. Now it asks the address book, and Nora gets a pizza again.',
+  ),
+  step('Ben’s phone looks again', looksAgain('ben')).says(
+    'Two phones have found the new kitchen. Ivy’s phone is still sending orders to the hairdresser.',
+  ),
+  step('Ivy’s phone looks again', looksAgain('ivy')).says(
+    'It had looked up the old address one second before the move. Its last wrong order left 29 s after the move.',
+  ),
+]);
+
+export const twins = {
+  overlap: compare('Closes at once', world.moved, 'Open for 30 s', world.openLongEnough).differs(
+    'in the second run, the old kitchen stays open for 30 s',
+  ),
+};
+
+export const claims = [
+  claim.run('kept-30', world.moved, {
+    text: 'If phones keep an address for 30 s, 32 orders go wrong, with 6 look-ups.',
+    checks: numbers({ wrong: 32, lookUps: 6 }),
+  }),
+  claim.run('kept-5', world.keptShortly, {
+    text: 'If phones keep an address for 5 s, 5 orders go wrong, with 26 look-ups.',
+    checks: numbers({ wrong: 5, lookUps: 26 }),
+  }),
+  claim.run('kept-0', world.keptNothing, {
+    text: 'If phones keep nothing, no order goes wrong, with 77 look-ups.',
+    checks: numbers({ wrong: 0, lookUps: 77 }),
+  }),
+  claim.sweep('never-longer', {
+    text: 'Whenever the phones start, no order goes wrong later than 30 s after the move.',
+    variant: world.anyStart,
+    knobs: { 'address-kept': [30] },
+    seeds: 40,
+    checks: numbers({ wrong: { atLeast: 1 }, last: { atMost: 30 } }),
+  }),
+  claim.sweep('overlap-is-enough', {
+    text: 'If the old kitchen stays open for 30 s, no order goes wrong, whenever the phones start.',
+    variant: world.anyStart,
+    knobs: { 'stays-open': [30] },
+    seeds: 40,
+    checks: numbers({ wrong: 0 }),
+  }),
+];
+
+export const bet = ask.predict('bet', 'Orders after the kitchen moves', world.moved, {
+  question:
+    'Sam’s kitchen moves, and the address book has the new address at once. Each phone keeps an address for 30 s after looking it up. For how long do orders go to the old place?',
+  hints: [
+    'Who asks the address book, and when?',
+    'A phone that knows an address doesn’t ask again before its 30 s are over.',
+    'Ivy’s phone looked the address up one second before the move.',
+  ],
+  reason: 'A phone that has just looked up the address keeps the old one for almost 30 s.',
+  options: [
+    option('not-at-all', 'Not at all: the address book is right.', run.counts('wrong', 0))
+      .because(
+        'The book is right, but the phones don’t look at it. They use the address that they have kept.',
+        'M24',
+      )
+      .rightIf('phones look up the address for every order', world.keptNothing),
+    option('thirty', 'For up to 30 s', numbers({ wrong: { atLeast: 1 }, last: { atMost: 30 } })).because(
+      'Each phone goes to the old place until its 30 s are over. Then it asks the book again.',
+    ),
+    option('for-ever', 'Until somebody restarts the phones', run.counts('last', { atLeast: 31 }))
+      .because('These phones forget an address after 30 s, and then they look it up again.', 'M32')
+      .rightIf('phones never forget an address', world.keptForEver),
+  ],
+});
+
+export const quiz = [
+  ask.predict('looks-again', 'A new look-up after an error', world.asksAgain, {
+    question:
+      'Now a phone that hears “no pizza here” forgets the address, and looks it up for its next order. Three phones order every 2 s. How many orders go to the hairdresser?',
+    hints: [
+      'How does a phone find out that its address is wrong?',
+      'It has to send at least one order to the old place.',
+      'Count one wrong order for each phone.',
+    ],
+    reason: 'A failed call is a good reason to look up the address again. It still costs you that call.',
+    options: [
+      option('none', 'None', run.counts('wrong', 0))
+        .because('A phone learns that the address is wrong only by trying it.', 'M24')
+        .rightIf('the old kitchen stays open for 30 s', world.openLongEnough),
+      option('three', '3, one per phone', run.counts('wrong', 3)).because(
+        'Each phone sends one order to the old place, hears “no pizza here”, and asks the address book.',
+      ),
+      option('thirty-two', '32, as before', run.counts('wrong', 32))
+        .because('A phone no longer waits until its 30 s are over.')
+        .rightIf('phones ignore the answer', world.moved),
+    ],
+  }),
+  ask.predict('book-down', 'The address book is down', world.bookDownNothingKept, {
+    question:
+      'The kitchen stays where it is. Phones keep no address: they ask the address book for every order. The address book is down for 10 s. What happens to the 15 orders in that time?',
+    hints: [
+      'The kitchen is open, and nothing has moved.',
+      'What does a phone need before it can send an order?',
+      'It needs an address, and it hasn’t kept one.',
+    ],
+    reason: 'If you ask for the address each time, you depend on the address book each time.',
+    options: [
+      option('fine', 'Sam bakes them all: his kitchen is open.', numbers({ pizzas: 76 }))
+        .because('No order reaches the kitchen, because the phones don’t know where to send it.')
+        .rightIf('phones keep an address for 30 s', world.bookDownKept),
+      option('none', 'Sam gets none of them.', numbers({ pizzas: 61 })).because(
+        'Without an address, a phone can’t send its order. So a kept address also has its good side.',
+      ),
+    ],
+  }),
+  ask.tune('twenty-seconds', 'How long to keep an address', world.openTooShort, {
+    question:
+      'Sam’s landlord lets him keep the old kitchen open for only 20 s after the move. How long should phones keep an address, so that no order goes wrong and they need at most 9 look-ups?',
+    hints: [
+      'A phone may look up the old address just before the move.',
+      'It must forget that address before the old kitchen closes.',
+      'Don’t go much lower than that, or the phones ask too often.',
+    ],
+    knobs: ['address-kept'],
+    must: {
+      'no order goes wrong': run.counts('wrong', 0),
+      'the phones need at most 9 look-ups': run.counts('lookUps', { atMost: 9 }),
+    },
+    solution: { 'address-kept': 20 },
+    decoys: [
+      tuned({ 'address-kept': 30 }).because('Some phones still go to the old place after it has closed.'),
+      tuned({ 'address-kept': 10 }).because('No order goes wrong, but the phones need 14 look-ups.'),
+    ],
+    reason: 'The old place has to stay open at least as long as phones keep an address.',
+  }),
+];
+
+/** Caching less costs look-ups; overlapping costs nothing but rent. */
+export const challenge = ask.challenge('no-wrong-order', 'Move without losing an order', {
+  goal: 'Move the kitchen so that no order goes to the hairdresser. The address book can answer at most 10 times.',
+  hints: [
+    'Phones that forget an address sooner make fewer mistakes, but they ask the address book more often.',
+    'You can’t change what the phones already know. But you can change what they find at the old address.',
+    'Drag Old kitchen open to 30 s. Then move the kitchen, and play to the end.',
+  ],
+  must: {
+    'the kitchen moves': run.has({ type: 'invoked', node: 'old' }),
+    'no order goes to the hairdresser': run.counts('wrong', 0),
+    'the address book is asked at most 10 times': run.counts('lookUps', { atMost: 10 }),
+  },
+  solution: [world.openLongEnough],
+  decoys: [
+    decoy(world.keptNothing).because('No order goes wrong, but the phones ask the address book 77 times.'),
+    decoy(world.keptShortly).because('5 orders go wrong, and the phones ask the address book 26 times.'),
+    decoy(world.openTooShort).because('Ivy’s phone has the old address for 29 s after the move.'),
+    decoy({}).because('The kitchen has to move.'),
+  ],
+});

@@ -1,0 +1,179 @@
+import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell, tuned } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: everybody deploys in the same instant, and one order is on its way. */
+export const story = tell(world.atOnce, [
+  step('An order leaves', { type: 'sent', kind: 'order', from: 'phone', message: 7 }).says(
+    'It is 1.75 s. The phone app writes the customer’s street under “address”, as always.',
+  ),
+  step('Everybody deploys', { type: 'invoked', node: 'web' }).says(
+    'At 2 s, both apps and the kitchen switch to “deliverTo”. The order is still on its way.',
+  ),
+  step('Sam bakes a pizza for nowhere', {
+    type: 'persisted',
+    node: 'kitchen',
+    key: 'ledger',
+    holding: null,
+  }).says(
+    'The kitchen looks under “deliverTo” and finds nothing. An empty field isn’t an error, so Sam bakes.',
+  ),
+  step('The phone app hears “confirmed”', {
+    type: 'delivered',
+    kind: 'confirmation',
+    to: 'phone',
+    message: 7,
+  }).says('The customer is told that the pizza is coming. It has no address.'),
+]);
+
+export const twins = {
+  both: compare('New name only', world.kitchenFirst, 'Both names for 5 s', world.expanded).differs(
+    'in the second run, the kitchen reads both names for 5 s',
+  ),
+};
+
+const lost = (is: number) => run.counts('lost', is);
+
+export const claims = [
+  claim.run('kitchen-first', world.kitchenFirst, {
+    text: 'If the kitchen deploys 4 s before the apps, 33 pizzas have no address.',
+    checks: [lost(33)],
+  }),
+  claim.run('apps-first', world.appsFirst, {
+    text: 'If the apps deploy 4 s before the kitchen, 31 pizzas have no address.',
+    checks: [lost(31)],
+  }),
+  claim.sweep('no-order-is-safe', {
+    text: 'Whichever side deploys first, and whichever last, some pizzas have no address.',
+    knobs: { 'kitchen-deploys': [2, 4, 6], 'phone-deploys': [2, 4, 6], 'web-deploys': [2, 4, 6] },
+    checks: numbers({ lost: { atLeast: 1 } }),
+  }),
+  claim.sweep('both-names', {
+    text: 'If the kitchen learns the new name first, and reads both until the last old order has come, no pizza is lost.',
+    variant: world.expanded,
+    knobs: { 'phone-deploys': [2, 3, 4, 5, 6], 'web-deploys': [2, 3, 4, 5, 6] },
+    checks: [lost(0)],
+  }),
+];
+
+export const bet = ask.predict('bet', 'All teams deploy at once', world.atOnce, {
+  question:
+    'The next Friday, both teams sit in one room and count down. The phone app, the web shop and the kitchen all deploy in the same instant. How many pizzas have no address?',
+  hints: [
+    'Where are the orders at that instant?',
+    'The phone app sends an order every 250 ms, and an order takes 300 ms to arrive.',
+    'An order that left before the instant arrives after it. Which name does it use?',
+  ],
+  reason:
+    'You can deploy everything at once, but you can’t change the messages that are already on their way.',
+  options: [
+    option('none', 'None. Old and new never meet.', lost(0))
+      .because('They do meet: one order left before the instant, and arrived after it.', 'M24')
+      .rightIf('the kitchen reads both names for 1 s', world.atOnceWithBoth),
+    option('one', 'One.', lost(1)).because(
+      'One order from the phone app was on its way. It used the old name.',
+    ),
+    option('as-before', 'About 30, as before.', numbers({ lost: { atLeast: 20 } }))
+      .because(
+        'The 33 pizzas came from the 4 s between the two deployments. Now there is no time between them.',
+      )
+      .rightIf('the apps deploy 4 s after the kitchen', world.kitchenFirst),
+  ],
+});
+
+export const quiz = [
+  ask.predict('dropped-too-soon', 'Dropping the old name', world.droppedTooSoon, {
+    question:
+      'The kitchen deploys at 2 s and reads both names for 4 s. The apps deploy at 6 s, in the instant in which the kitchen drops the old name. How many pizzas have no address?',
+    hints: [
+      'Both sides are exact to the microsecond. Is that enough?',
+      'Look for an order that leaves before 6 s and arrives after 6 s.',
+      'The phone app’s order of 5.75 s arrives at 6.05 s.',
+    ],
+    reason: 'Drop the old name when the last old message has arrived, not when the last sender has changed.',
+    options: [
+      option('none', 'None. No app writes the old name after 6 s.', lost(0))
+        .because('That is true, but an order that was written before 6 s arrives after 6 s.', 'M24')
+        .rightIf('the kitchen reads both names for 5 s', world.expanded),
+      option('one', 'One.', lost(1)).because('The last old order from the phone app arrives 50 ms too late.'),
+      option('all', 'All orders from 2 s to 6 s.', numbers({ lost: { atLeast: 20 } }))
+        .because('In those 4 s the kitchen reads both names, so the old one is fine.')
+        .rightIf('the kitchen reads only the new name', world.kitchenFirst),
+    ],
+  }),
+  ask.diagnose('what-the-app-team-sees', 'What an empty error log can hide', world.expanded, {
+    question:
+      'You are on the phone app’s team. You deployed at 6 s. Every order was confirmed, and your error log is empty. What may have happened?',
+    hints: [
+      'You see only what the phone app sees.',
+      'Does the kitchen confirm an order that has no address?',
+      'Every order gets the same confirmation at the same time, whatever the kitchen found in it.',
+    ],
+    reason:
+      'A confirmation says that the kitchen took the order. It doesn’t say that the kitchen understood it. Count the pizzas without an address instead.',
+    node: 'phone',
+    worlds: [
+      maybe('fine', 'Every pizza has an address.', world.expanded).because(
+        'The kitchen reads both names for long enough.',
+      ),
+      maybe(
+        'kitchen-first',
+        'The kitchen deployed 4 s before you, and 33 pizzas have no address.',
+        world.kitchenFirst,
+      ).because('The kitchen confirmed those orders too.', 'M66'),
+      maybe('one', 'The kitchen dropped the old name a moment too soon.', world.droppedTooSoon).because(
+        'One pizza has no address, and its order was confirmed.',
+      ),
+      maybe('apps-first', 'You deployed at 2 s, not at 6 s.', world.appsFirst).because(
+        'You would know that.',
+      ),
+    ],
+  }),
+  ask.tune('a-late-partner', 'A partner who deploys late', world.partnerLate, {
+    question:
+      'The web shop belongs to another company. It deploys at 8 s, two seconds after the phone app. Let every pizza have an address, and let the kitchen read both names for at most 2.5 s. When should the kitchen deploy, and how long should it read both names?',
+    hints: [
+      'From when on does the kitchen get new orders? Until when does it get old ones?',
+      'The first new order arrives soon after 6 s. The last old order arrives soon after 8 s.',
+      'Let the kitchen deploy at 6 s.',
+    ],
+    knobs: ['kitchen-deploys', 'reads-both'],
+    must: {
+      'every pizza has an address': run.counts('lost', 0),
+      'the kitchen reads both names for at most 2.5 s': run.counts('both', { atMost: 2.5 }),
+    },
+    solution: { 'kitchen-deploys': 6, 'reads-both': 2.5 },
+    decoys: [
+      tuned({ 'kitchen-deploys': 6, 'reads-both': 1 }).because(
+        'The web shop still writes the old name when the kitchen drops it.',
+      ),
+      tuned({ 'kitchen-deploys': 2, 'reads-both': 7 }).because(
+        'No pizza is lost, but the kitchen reads both names for much longer than it has to.',
+      ),
+      tuned({ 'kitchen-deploys': 8, 'reads-both': 2.5 }).because(
+        'The phone app writes the new name before the kitchen can read it.',
+      ),
+    ],
+    reason: 'The slowest side decides how long you have to read both names.',
+  }),
+];
+
+/** Three deployments and one second in which both names are read. */
+export const challenge = ask.challenge('one-second', 'Rename the field in one second', {
+  goal: 'This time the kitchen may read both names for 1 s at most. Move all three sides to the new name, and let no pizza lose its address.',
+  hints: [
+    'While the kitchen reads both names, either name is fine. What must happen in that second?',
+    'Both apps must switch in that second, and the last old order must arrive before it ends.',
+    'Set Kitchen deploys to 5.5 s, and Reads both for to 1 s.',
+  ],
+  must: {
+    'every pizza has an address': run.counts('lost', 0),
+    'the kitchen reads both names for at most 1 s': run.counts('both', { atMost: 1 }),
+  },
+  solution: [world.closeTogether, world.atOnceWithBoth],
+  decoys: [
+    decoy(world.bothTooLong).because('No pizza is lost, but the kitchen reads both names for 5 s.'),
+    decoy(world.bothTooEarly).because('The kitchen drops the old name 3 s before the apps do.'),
+    decoy(world.bothTooLate).because('The apps write the new name 1 s before the kitchen can read it.'),
+    decoy(world.atOnce).because('One order was on its way, written the old way.'),
+  ],
+});

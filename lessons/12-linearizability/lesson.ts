@@ -1,0 +1,179 @@
+import { ask, claim, compare, decoy, option, run, step, tell } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: a write has ended, and a reader doesn’t see it. */
+export const story = tell(world.ownCopy, [
+  step('Alice starts to write 1', { type: 'invoked', op: 'alice-writes' }).says(
+    'Her bar starts here. The write can take effect from now on.',
+  ),
+  step('A stores the 1', { type: 'persisted', node: 'A' }).says(
+    'A sends an answer to Alice and an update to B. The update takes longer.',
+  ),
+  step('The write ends', { type: 'completed', op: 'alice-writes' }).says(
+    'Alice hears that 1 is written, and her bar ends. From now on, every new read should return 1.',
+  ),
+  step('Bob reads 0', { type: 'completed', op: 'bob-reads' }).says(
+    'Bob’s bar starts after Alice’s bar has ended. There is no moment in it at which a single copy would have said 0.',
+  ),
+]);
+
+export const twins = {
+  leader: compare('B answers itself', world.ownCopy, 'B asks A', world.throughA).differs(
+    'in the second run, B asks A before it answers Bob',
+  ),
+};
+
+export const claims = [
+  claim.run('stale', world.ownCopy, {
+    text: 'Bob starts after Alice’s write of 1 has ended, and he reads 0. The run is not linearizable.',
+    checks: [
+      run.inOrder({ type: 'completed', op: 'alice-writes' }, { type: 'invoked', op: 'bob-reads' }),
+      run.ends('alice-writes', 'ok'),
+      run.answers('bob-reads', 0),
+      run.counts('stale', 1),
+      run.breaks('linearizable'),
+    ],
+  }),
+  claim.judged('beside', world.besideAWrite, {
+    text: 'While a write is running, one read may return the old value and another the new one.',
+    verdicts: { linearizable: 'ok' },
+  }),
+  claim.judged('new-then-old', world.newThenOld, {
+    text: 'After one read has returned the new value, no later read may return the old one.',
+    verdicts: { linearizable: 'violated' },
+  }),
+  claim.judged('unanswered', world.unanswered, {
+    text: 'A write that never got an answer may take effect at any later time.',
+    verdicts: { linearizable: 'ok' },
+  }),
+  claim.always('leader-reads-are-linearizable', 'linearizable', {
+    text: 'If B asks A before it answers, every possible run is linearizable.',
+    params: { policy: 'leader' },
+  }),
+  claim.notAlways('own-copy-is-not', 'linearizable', {
+    text: 'If B answers from its own copy, some orders of events are not linearizable.',
+    params: { policy: 'available' },
+  }),
+];
+
+export const bet = ask.predict('bet', 'A read from B’s own copy', world.ownCopy, {
+  question:
+    'At 30 ms, Alice hears that 1 is written. At 40 ms, Bob asks B, which answers from its own copy. What does Bob read?',
+  hints: [
+    'Which replica told Alice that the write is done?',
+    'A answers Alice first. Its update to B takes 80 ms.',
+    'The update leaves A at 20 ms and arrives at 100 ms. Bob’s read reaches B at 50 ms.',
+  ],
+  reason: 'A read is stale if it returns an old value after a newer write has ended.',
+  options: [
+    option('new', 'He reads 1. The write is done.', run.answers('bob-reads', 1))
+      .because('The write is done at A. The update hasn’t reached B yet.', 'M24')
+      .rightIf('B asks A before it answers', world.throughA),
+    option('old', 'He reads 0. B doesn’t have the update yet.', run.answers('bob-reads', 0)).because(
+      'B answers from its own copy, and the update is still on its way.',
+    ),
+    option('refused', 'An error. B knows that its copy is old.', run.ends('bob-reads', 'failed'))
+      .because('B can’t know that. It has never heard of the write.', 'M24')
+      .rightIf('B must ask A, and the link between them is cut', world.cutOff),
+  ],
+});
+
+export const quiz = [
+  ask.linearizationPoints('fit', 'A moment for each operation', {
+    question:
+      'The value is 0 at first. Choose a moment for each operation, so that a single copy would have given the same answers.',
+    hints: [
+      'Start with bars that don’t overlap. Their order is fixed.',
+      'A read comes after the write whose value it returns, and before the next write.',
+      'Put Carol’s read before the second write, and Bob’s read after it.',
+    ],
+    subject: world.pointsFit,
+    expects: 'points',
+    reason:
+      'A bar shows when an operation can take effect. An operation that starts first can still come last.',
+    decoys: [
+      { order: [1, 3, 4, 2], because: 'In this order, Bob reads 2 before anybody has written it.' },
+      { order: [1, 2, 3, 4], because: 'In this order, Carol reads 1 although the value is already 2.' },
+    ],
+  }),
+  ask.linearizationPoints('none', 'One read after another', {
+    question:
+      'Now Bob’s read ends before Carol’s read starts. Can you still choose a moment for each operation?',
+    hints: [
+      'Compare the two reads. Their bars don’t overlap.',
+      'Bob’s read must come after the second write. Carol’s must come before it.',
+      'Bob’s bar ends at 46, and Carol’s starts at 54. The second write would have to be before 46 and after 54.',
+    ],
+    subject: world.noPoints,
+    expects: 'none',
+    reason: 'After one read has returned the new value, no later read may return the old one.',
+    decoys: [
+      { order: [1, 3, 4, 2], because: 'In this order, Bob reads 2 before anybody has written it.' },
+      { order: [1, 2, 3, 4], because: 'In this order, Carol reads 1 after 2 was written.' },
+    ],
+  }),
+  ask.staleReads('behind', 'Finding stale reads', {
+    question:
+      'Which of these reads are stale? A read is stale if a newer write had ended before the read started.',
+    hints: [
+      'For each read, find the write whose value it returned. Which writes came later?',
+      'A newer write counts only if it ended before the read started.',
+      'The write of 2 ends at 40, and the write of 3 ends at 64. Which reads start later and return something older?',
+    ],
+    subject: world.whoIsBehind,
+    expects: [6],
+    reason: 'A read that overlaps a write may miss it. A read that starts after the write has ended may not.',
+    notes: [
+      {
+        read: 4,
+        because: 'It started at 34, while the write of 2 was still running. So it may return 1.',
+        misconception: 'M24',
+      },
+      { read: 7, because: 'It started at 60, before the write of 3 ended at 64. So it may return 2.' },
+    ],
+  }),
+  ask.linearizationPoints('no-answer', 'A write without an answer', {
+    question:
+      'Alice wrote 1 and never got an answer. Two reads return 0, and a later read returns 1. Can you choose a moment for each operation?',
+    hints: [
+      'Alice’s bar has no end. When can her write take effect?',
+      'It can take effect at any time after it started, or never. But here somebody has read the 1.',
+      'The reads of 0 end by 34, and the read of 1 starts at 40. Put the write in between.',
+    ],
+    subject: world.unanswered,
+    expects: 'points',
+    reason: 'A write without an answer may take effect much later, or never.',
+    decoys: [
+      { order: [1, 2, 3, 4], because: 'If the write takes effect first, both reads of 0 are wrong.' },
+      {
+        order: [2, 3, 4],
+        because: 'If the write never takes effect, nobody can read 1.',
+        misconception: 'M1',
+      },
+    ],
+  }),
+];
+
+/** An old value that is allowed. */
+export const challenge = ask.challenge('old-but-allowed', 'An old value that is allowed', {
+  goal: 'Let Bob start his read after Alice has started her write. He must read 0, and the run must still be linearizable.',
+  hints: [
+    'Look at the two bars. When may Bob’s read come before Alice’s write?',
+    'If the bars overlap, either operation can come first.',
+    'Alice’s write runs from 10 to 30 ms. Set “Bob reads at” to 20 ms.',
+  ],
+  must: {
+    'Bob starts after Alice has started': run.inOrder(
+      { type: 'invoked', op: 'alice-writes' },
+      { type: 'invoked', op: 'bob-reads' },
+    ),
+    'Bob reads 0': run.answers('bob-reads', 0),
+    'the run is linearizable': run.keeps('linearizable'),
+  },
+  solution: [world.besideTheWrite],
+  decoys: [
+    decoy(world.ownCopy).because('Bob starts after the write has ended, so he may not read 0.'),
+    decoy(world.beforeTheWrite).because('Bob starts before Alice does.'),
+    decoy(world.afterTheUpdate).because('B already has the update, so Bob reads 1.'),
+  ],
+});

@@ -1,0 +1,177 @@
+import { ask, claim, compare, decoy, event, numbers, option, run, step, tell } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: a “yes” without its question, and a table that is gone. */
+export const story = tell(world.atOnce, [
+  step('Ann asks back', { type: 'invoked', op: 'ann-asks' }).says(
+    'Do customers still use the table? Bob gets her question after 0.1 s. Cem will get it after 5 s.',
+  ),
+  step('Bob answers', { type: 'sent', from: 'Bob', kind: 'post', holding: world.ANSWER }).says(
+    'He has read Ann’s question, and writes “Yes.” to both of them.',
+  ),
+  step('Cem sees a “Yes.”', world.shown(world.ANSWER)).says(
+    'His screen says: “Delete it? Yes.” Nothing tells him that a message is missing.',
+  ),
+  step('Cem deletes the table', world.shown('Deleted.')).says(
+    'He has waited 1 s. Customers were still using it.',
+  ),
+  step('The question arrives', world.shown(world.QUESTION)).says(
+    'It is 1.8 s too late. No message was lost, and no link changed the order of its messages.',
+  ),
+]);
+
+export const twins = {
+  held: compare('Shown at once', world.atOnce, 'Shown after the question', world.held).differs(
+    'in the second run, a reply waits for its question',
+  ),
+};
+
+const replies = 'no reply comes first';
+
+export const claims = [
+  claim.run('deleted', world.atOnce, {
+    text: 'Every message arrives and every link keeps its order, and still Cem sees the answer before the question.',
+    checks: [world.answerFirst, run.counts('acted', 1), run.breaks(replies), run.has({ type: 'dropped' }, 0)],
+  }),
+  claim.run('held', world.held, {
+    text: 'If replies wait, Bob’s “Yes.” comes up on Cem’s screen right after Ann’s question.',
+    checks: [
+      run.inOrder(world.arrived(world.ANSWER), world.arrived(world.QUESTION)),
+      world.questionFirst,
+      run.counts('acted', 0),
+    ],
+  }),
+  claim.always('never-alone', replies, {
+    text: 'If replies wait, no possible order of events shows a reply before its question.',
+    params: { order: 'causes first' },
+  }),
+  claim.notAlways('alone', replies, {
+    text: 'If everything is shown at once, some orders of events show a reply before its question.',
+    params: { order: 'as it arrives' },
+  }),
+  claim.notAlways('unrelated', 'all screens show one order', {
+    text: 'Even if replies wait, two screens can show unrelated messages in different orders.',
+    params: { order: 'causes first' },
+    bounds: {
+      workload: [
+        { at: 0, node: 'Ann', op: { f: 'post', value: 'Pizza today?' } },
+        { at: 0, node: 'Bob', op: { f: 'post', value: 'Happy birthday, Cem.' } },
+      ],
+    },
+  }),
+];
+
+export const bet = ask.predict('bet', 'A question on a slow link', world.atOnce, {
+  question:
+    'Ann asks: “Still used?” Bob reads it and answers: “Yes.” Both write to everybody. Every link delivers its messages in the order in which they were sent, but Ann’s link to Cem takes 5 s. What does Cem see?',
+  hints: [
+    'On which links do the two messages travel to Cem?',
+    'Each link keeps the order of its own messages. It knows nothing of other links.',
+    'The question takes 5 s from Ann to Cem. Bob’s answer is there sooner.',
+  ],
+  reason: 'The question and the answer take different links, and no link knows that they belong together.',
+  options: [
+    option('in-order', 'The question, then “Yes.”', [
+      world.questionFirst,
+      run.inOrder(world.arrived(world.QUESTION), world.arrived(world.ANSWER)),
+    ])
+      .because('The links keep their order, but these are two links. Bob’s is faster.', 'M40')
+      .rightIf('Ann writes both messages', world.annSaysBoth),
+    option('together', 'Both at once, after 5 s. The “Yes.” waits for its question.', [
+      world.questionFirst,
+      run.inOrder(world.arrived(world.ANSWER), world.arrived(world.QUESTION)),
+    ])
+      .because('Nobody has told Cem’s app to wait. It shows each message when it arrives.', 'M41')
+      .rightIf('replies are shown after their question', world.held),
+    option('answer', '“Yes.”, then the question', world.answerFirst).because(
+      'Bob’s answer takes a fast link, and the question takes a slow one.',
+    ),
+  ],
+});
+
+export const quiz = [
+  ask.adversary('overtake', 'Making Cem delete the table', world.notDelayed, {
+    question: 'Now every message takes 0.1 s. You are the network. Make Cem delete the table.',
+    hints: [
+      'Which message keeps Cem from deleting the table?',
+      'Ann’s question must reach Cem later than Bob’s answer, and by more than 1 s.',
+      'Pause while Ann’s question is on its way to Cem, and delay or hold it.',
+    ],
+    reason: 'Delaying a single message is enough. Nothing has to be lost or changed.',
+    goal: numbers({ acted: 1 }),
+    solution: world.questionToCemDelayed,
+    decoys: [world.questionToBobDelayed, world.answerDelayed],
+  }),
+  ask.predict('lost', 'A reply to a lost question', world.lostAndHeld, {
+    question:
+      'Replies wait for their question. But Ann’s question to Cem gets lost, and nobody sends it again. What does Cem see of Bob’s “Yes.”?',
+    hints: [
+      'Bob’s answer arrives after 0.1 s. What is it waiting for?',
+      'Cem’s app holds it back until the question is on the screen.',
+      'The question never comes.',
+    ],
+    reason: 'If replies wait, a lost message holds up everything that depends on it, until it is sent again.',
+    options: [
+      option('later', 'He sees it, after a while.', run.has(world.shown(world.ANSWER)))
+        .because('The app has no time limit here. It waits for the question.')
+        .rightIf('replies are shown at once', world.lostAndAtOnce),
+      option('never', 'Nothing', run.has(world.shown(world.ANSWER), 0)).because(
+        'The answer is in Cem’s app, but the app doesn’t show it without its question.',
+      ),
+    ],
+  }),
+  ask.strongestModel('quiz-show', 'The quiz show again', {
+    question:
+      'Remember the quiz show: Ann and Ben buzz at almost the same time. Oslo’s screen shows Ann and then Ben, Lisbon’s shows Ben and then Ann. What is the strongest promise that this run keeps?',
+    hints: [
+      'Is there one order that fits both screens?',
+      'There isn’t. So look at what depends on what.',
+      'Ann didn’t know of Ben’s buzz, and he didn’t know of hers. Neither is a reply to the other.',
+    ],
+    subject: world.twoOrders,
+    expects: 'causal',
+    reason: 'Causal consistency only orders what depends on each other. It allows two winners.',
+    options: [
+      { model: 'sequential', because: 'That needs one order for both screens, and there is none.' },
+      { model: 'causal', because: 'Neither buzz is a reply to the other, so each screen may choose.' },
+    ],
+  }),
+  ask.order('order', 'How the messages reach Cem', world.atOnce, {
+    question: 'Replies are shown at once, and Ann’s question takes 5 s to Cem. Put the events in order.',
+    hints: [
+      'Bob can only answer what he has read.',
+      'His answer reaches Cem before the question does.',
+      'Ann asks, Bob reads it, Cem sees the answer, and at last the question.',
+    ],
+    reason: 'To Cem, the effect comes before its cause.',
+    events: [
+      event('ask', { type: 'invoked', op: 'ann-asks' }).says('Ann asks'),
+      event('read', { type: 'persisted', node: 'Bob', holding: world.QUESTION }).says(
+        'Bob sees the question',
+      ),
+      event('answer', world.shown(world.ANSWER)).says('Cem sees “Yes.”'),
+      event('question', world.shown(world.QUESTION)).says('Cem sees the question'),
+    ],
+  }),
+];
+
+/** The question is only 2 s late, and Bob has to be quick. */
+export const challenge = ask.challenge('quick-bob', 'A quick answer does harm', {
+  goal: 'Now Ann’s messages to Cem take only 2 s, and the table is safe. Make Cem delete it anyway. Leave Ann to Cem at 2 s.',
+  hints: [
+    'Cem deletes the table 1 s after he has seen “Yes.”, unless the question is there by then.',
+    'The “Yes.” must be there more than 1 s before the question.',
+    'Drag Bob answers after to 0.5 s.',
+  ],
+  start: world.twoSecondsLate,
+  must: {
+    'Ann’s messages to Cem take 2 s': run.counts('slowest', 2),
+    'Cem deletes the table': run.counts('acted', 1),
+  },
+  solution: [world.quickBob],
+  decoys: [
+    decoy(world.lessQuickBob).because('The question comes 0.2 s before Cem would delete the table.'),
+    decoy(world.quickBobHeld).because('Bob is quick, but his answer waits for the question.'),
+    decoy(world.atOnce).because('The table is gone, but Ann’s messages take 5 s.'),
+  ],
+});

@@ -1,0 +1,179 @@
+import { ask, claim, compare, decoy, option, row, run, step, tell, tuned } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: the servers promise nothing, and three people plan two dinners. */
+export const story = tell(world.none, [
+  step('Two ideas at once', { type: 'invoked', op: 'bob-writes' }).says(
+    'Ann writes “Pizza?”, and Bob writes “Sushi?”. Neither has seen the other’s message.',
+  ),
+  step('Ann sees both', { type: 'completed', op: 'ann-looks' }).says(
+    'Her chat says: “Pizza? Sushi?” She likes the last idea, sushi, and writes “OK.”',
+  ),
+  step('Cem sees no sushi', { type: 'completed', op: 'cem-looks' }).says(
+    'Bob’s message is still on its way to him. His chat says: “Pizza? OK.” “OK.” seems to answer “Pizza?”, so he goes for pizza.',
+  ),
+  step('Bob sees another order', { type: 'completed', op: 'bob-looks' }).says(
+    'His own message came first on his server. His chat says: “Sushi? Pizza? OK.” So he goes for pizza, too.',
+  ),
+]);
+
+export const twins = {
+  ends: compare('One copy', world.oneCopy, 'Causes first', world.causesFirst).differs(
+    'in the second run, the servers only promise that causes come first',
+  ),
+};
+
+export const claims = [
+  claim.matrix('steps', {
+    text: 'Each step down allows one more surprise, in all possible runs of this small chat.',
+    properties: [...world.PROMISES],
+    rows: [
+      row('One copy', { params: { order: 'one copy' } }).holds([true, true, true]),
+      row('One order', { params: { order: 'by the first' } }).holds([false, true, true]),
+      row('Causes first', { params: { order: 'causes first' } }).holds([false, false, true]),
+      row('No promise', { params: { order: 'as it arrives' } }).holds([false, false, false]),
+    ],
+    haveAll: ['One copy'],
+  }),
+  claim.run('one-copy', world.oneCopy, {
+    text: 'With one copy, Cem waits for 180 ms, and the run is linearizable.',
+    checks: [run.counts('surprises', 0), run.counts('waited', 180), run.keeps('linearizable')],
+  }),
+  claim.run('one-order', world.oneOrder, {
+    text: 'With one order, Cem sees an old chat at once. The run is sequentially consistent, but not linearizable.',
+    checks: [run.counts('waited', 0), run.breaks('linearizable'), run.keeps('sequential')],
+  }),
+  claim.run('causes-first', world.causesFirst, {
+    text: 'If only causes come first, no single order fits what everybody saw.',
+    checks: [run.breaks('sequential'), run.keeps('no answer comes alone')],
+  }),
+  claim.run('luck', world.noneFast, {
+    text: 'With fast messages, nobody sees an answer alone, although nothing is promised.',
+    checks: [run.keeps('no answer comes alone')],
+  }),
+];
+
+const [old, orders, alone] = world.PROMISES;
+
+export const bet = ask.predict('bet', 'From one order to causes first', world.causesFirst, {
+  question:
+    'You go one step down, from “One order” to “Causes first”. Which surprise can happen now that couldn’t happen before?',
+  hints: [
+    'Who decides now which message comes first?',
+    'Nobody gives out numbers any more. But an answer still waits for its question.',
+    '“Pizza?” and “Sushi?” are no answers to each other.',
+  ],
+  reason: '“Causes first” orders only messages that depend on each other.',
+  options: [
+    option('alone', 'Somebody sees “OK.” without the message that it answers.', run.breaks(alone))
+      .because('That is the one surprise that this promise rules out.', 'M44')
+      .rightIf('the servers promise nothing', world.none),
+    option('old', 'None. Somebody may see an old chat, but that was possible before.', [
+      run.breaks(old),
+      run.keeps(orders),
+    ])
+      .because('Ann’s and Bob’s servers don’t agree on which idea came first.', 'M41')
+      .rightIf('one server still gives out the order', world.oneOrder),
+    option('orders', 'Two people see the messages in different orders.', [
+      run.breaks(orders),
+      run.keeps(alone),
+    ]).because('Ann sees “Pizza?” first, and Bob sees “Sushi?” first.'),
+  ],
+});
+
+export const quiz = [
+  ask.strongestModel('old-note', 'A note that is still empty', {
+    question:
+      'Ann, Bob and Cem also share a note with one line of text. Ann writes “Pizza?”, and Bob reads it. Then Cem reads the note, and it is still empty. What is the strongest promise that this run keeps?',
+    hints: [
+      'Had Ann’s write ended when Cem looked?',
+      'It had, so he should see it if there were one copy.',
+      'Is there one order that explains all answers, if times don’t matter?',
+    ],
+    subject: world.oldNote,
+    expects: 'sequential',
+    reason: 'An old answer breaks linearizability, and nothing else.',
+    options: [
+      { model: 'linearizable', because: 'Ann’s write had ended before Cem looked.', misconception: 'M24' },
+      { model: 'sequential', because: 'One order fits: Cem reads, Ann writes, Bob reads.' },
+      { model: 'causal', because: 'That is true, but the run keeps a stronger promise, too.' },
+    ],
+  }),
+  ask.strongestModel('answer-first', 'An answer before its question', {
+    question:
+      'The next day, Ann writes “Pizza?” on the note. Bob reads it, and replaces it with “OK.” Cem reads “OK.”, and a little later he reads “Pizza?”. What is the strongest promise that this run keeps?',
+    hints: [
+      'What had Bob read before he wrote?',
+      'So “Pizza?” comes before “OK.”, for everybody.',
+      'Cem sees them the other way round.',
+    ],
+    subject: world.answerFirst,
+    expects: 'none',
+    reason: 'If an effect comes before its cause, not even causal consistency holds.',
+    options: [
+      { model: 'linearizable', because: 'With one copy, nobody reads an old note after a new one.' },
+      {
+        model: 'sequential',
+        because: 'Bob needs “Pizza?” before “OK.”, and Cem needs “OK.” before “Pizza?”.',
+      },
+      {
+        model: 'causal',
+        because: 'Bob had read “Pizza?” before he wrote “OK.” So everybody must see them in this order.',
+        misconception: 'M41',
+      },
+    ],
+  }),
+  ask.tune('weakest', 'A promise for your chat', world.none, {
+    question:
+      'You build a chat. Nobody may see an answer without its question. And nobody may wait, neither to write nor to look at the chat. Which promise do you choose?',
+    hints: [
+      'With which promises does nobody need an answer from another server?',
+      'With “Causes first” and with “None”. Which of them keeps answers after their questions?',
+      'Choose “Causes first”.',
+    ],
+    knobs: ['promise'],
+    must: {
+      'no answer comes alone': run.keeps(alone),
+      'nobody waits to look': run.counts('waited', 0),
+      'nobody waits to write': run.counts('wrote', 0),
+    },
+    solution: { promise: 'causes first' },
+    decoys: [
+      tuned({ promise: 'one copy' }).because('Cem waits for 180 ms to see the chat.'),
+      tuned({ promise: 'by the first' }).because(
+        'Everybody can look at once, but Ann waits for 60 ms when she writes.',
+      ),
+    ],
+    reason: '“Causes first” is about the strongest promise for which nobody has to wait.',
+  }),
+];
+
+/** Which promise allows which surprise: a table that the learner's own runs fill. */
+export const challenge = ask.challenge('surprises', 'Which promise allows which surprise?', {
+  goal: 'Each run fills the cells of all surprises that happen in it. Six cells can be filled. Six can’t: find them, and press “Never?”.',
+  hints: [
+    'Play one run with each promise. Then look at what is still empty.',
+    'All messages are fast now. What if Bob’s message to Cem takes longer?',
+    'Drag Bob to Cem to 150 ms, and play a run with each promise again.',
+  ],
+  start: world.oneCopyFast,
+  target: {
+    outcomes: 'all reachable',
+    rows: ['One copy', 'One order', 'Causes first', 'No promise'],
+    columns: ['old chat', 'two orders', 'answer alone'],
+    by: { param: 'order', values: [...world.ORDERS], breaks: [...world.PROMISES] },
+    impossible: {
+      'One copy, old chat': 'Everybody looks at the same copy, and it has every message that was sent.',
+      'One copy, two orders': 'There is only one copy, so there is only one order.',
+      'One copy, answer alone': 'The question was in the only copy before the answer was written.',
+      'One order, two orders': 'All servers show the messages in the order of their numbers.',
+      'One order, answer alone': 'The question has a lower number than its answer.',
+      'Causes first, answer alone': 'A server holds an answer back until the question is there.',
+    },
+  },
+  solution: [world.oneOrder, world.causesFirst, world.none],
+  decoys: [
+    decoy(world.noneFast).because('If all messages are fast, every answer comes after its question.'),
+    decoy(world.oneOrderLater).because('When Cem looks, everything has arrived.'),
+  ],
+});

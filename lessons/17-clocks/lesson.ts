@@ -1,0 +1,185 @@
+import { ask, claim, decoy, maybe, option, row, run, step, tell, tuned } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: the replica with the right clock loses the newest write. */
+export const story = tell(world.aFast, [
+  step('A stores “on”', { type: 'persisted', node: 'A' }).says(
+    'It is 420 ms. A’s clock is 120 ms fast, so “on” gets the timestamp 540.',
+  ),
+  step('B receives the update', { type: 'persisted', node: 'B' }).says(
+    'B stores “on” too, with A’s timestamp. By B’s clock it is only 460 ms.',
+  ),
+  step('“Off” reaches B', { type: 'delivered', kind: 'write', to: 'B' }).says(
+    'Ann’s “off” arrives. B’s clock is right and says 480. That is less than 540, so B keeps “on”.',
+  ),
+  step('Ann hears “done”', { type: 'completed', op: 'ann-turns-it-off' }).says(
+    'B has followed its rule, and sees no error. So Ann doesn’t get one either.',
+  ),
+  step('Bob looks', { type: 'completed', op: 'bob-looks' }).says(
+    'He sees “on”. The newest write is gone from both replicas. No message was lost, and nothing crashed.',
+  ),
+]);
+
+const lost = run.breaks('no acknowledged write is lost');
+const kept = run.keeps('no acknowledged write is lost');
+
+export const claims = [
+  claim.run('acknowledged-and-gone', world.bSlow, {
+    text: 'B’s clock is 120 ms slow. Ann hears “done” twice, no message is lost, both replicas agree, and “off” is gone.',
+    checks: [
+      run.ends('ann-turns-it-on', 'ok'),
+      run.ends('ann-turns-it-off', 'ok'),
+      run.inOrder({ type: 'completed', op: 'ann-turns-it-on' }, { type: 'invoked', op: 'ann-turns-it-off' }),
+      run.has({ type: 'dropped' }, 0),
+      run.answers('bob-looks', 'on'),
+      run.keeps('replicas agree'),
+      lost,
+    ],
+  }),
+  claim.threshold('skew-against-gap', 'b-clock', {
+    text: '“Off” is lost exactly when B’s clock is behind A’s by more than the time between the two writes.',
+    over: { from: -300, to: 300, step: 10 },
+    check: kept,
+    rows: [
+      row('60 ms apart', world.withGap(world.right, 60)).holdsFrom(-60),
+      row('150 ms apart', world.withGap(world.right, 150)).holdsFrom(-150),
+      row('250 ms apart', world.withGap(world.right, 250)).holdsFrom(-250),
+      row('60 ms apart, A 120 ms fast', world.aFast).holdsFrom(60),
+      row('60 ms apart, A 120 ms slow', { knobs: { 'a-clock': -120 } }).holdsFrom(-180),
+    ],
+  }),
+  claim.run('ahead-is-harmless-here', world.bFast, {
+    text: 'If B’s clock is 120 ms fast, “off” is kept.',
+    checks: [kept, run.answers('bob-looks', 'off')],
+  }),
+  claim.run('wrong-together', world.bothSlow, {
+    text: 'If both clocks are 120 ms slow, “off” is kept.',
+    checks: [kept, run.answers('bob-looks', 'off')],
+  }),
+];
+
+const bobSaw = (saw: string) => [run.answers('bob-looks', saw)];
+
+export const bet = ask.predict('bet', 'A’s clock is fast', world.aFast, {
+  question:
+    'Now B’s clock is right, and A’s clock is 120 ms fast. Ann turns the lamp on at A, and 60 ms later off at B. What does Bob see when he looks at B?',
+  hints: [
+    'Which timestamp does each replica store next to the value?',
+    'The store keeps the later timestamp, even if that clock is wrong.',
+    'A gives “on” the timestamp 540. When “off” arrives at B, B’s clock reads 480.',
+  ],
+  reason: 'The latest timestamp wins, not the latest write.',
+  options: [
+    option('off', 'Off. B’s clock is right, so B knows which write is newer.', bobSaw('off'))
+      .because('B compares its timestamp with A’s. A’s is wrong, and it is later.', 'M6')
+      .rightIf('A’s clock is right too', world.right),
+    option('on', 'On. Ann’s “off” is gone.', bobSaw('on')).because(
+      '“On” has the timestamp 540, and “off” only 480. So B keeps “on”.',
+    ),
+    option('apart', 'Off at B, but A still says on. They never agree.', [
+      run.answers('bob-looks', 'off'),
+      run.breaks('replicas agree'),
+    ])
+      .because('Both replicas follow the same rule, so they soon agree. They agree on the wrong value.')
+      .rightIf('both clocks are right, and the link between A and B is cut', world.cutAndRight),
+  ],
+});
+
+export const quiz = [
+  ask.predict('fast-here', 'B’s clock is fast', world.bFast, {
+    question:
+      'A’s clock is right, and B’s clock is 120 ms fast. Ann turns the lamp on at A, and 60 ms later off at B. What does Bob see at B?',
+    hints: [
+      'Does a wrong clock always lose a write?',
+      'Compare the two timestamps. Which one is later?',
+      '“On” gets 420. “Off” arrives at 480, and B’s clock reads 600.',
+    ],
+    reason:
+      'A fast clock doesn’t lose its own writes. It hides the writes that other replicas take after it.',
+    options: [
+      option('on', 'On. B’s clock is wrong, so B’s write is lost.', bobSaw('on'))
+        .because(
+          'B’s clock is wrong in the other direction. “Off” gets a timestamp that is too late, and wins.',
+        )
+        .rightIf('B’s clock is 120 ms slow', world.bSlow),
+      option('off', 'Off.', bobSaw('off')).because('“Off” has the later timestamp, 600 against 420.'),
+    ],
+  }),
+  ask.diagnose('what-ann-knows', 'What “done” can hide', world.bSlow, {
+    question:
+      'You are Ann. You turned the lamp on, then off, and heard “done” both times. Which of these may be true?',
+    hints: [
+      'You see only the two answers.',
+      'Does a replica say “done” if it throws the write away?',
+      'The clocks change which value is kept. They don’t change the answers.',
+    ],
+    reason: '“Done” means that a replica took your write. It doesn’t mean that your write is still there.',
+    node: 'ann',
+    worlds: [
+      maybe('right', 'Both clocks are right, and the lamp is off.', world.right).because(
+        'You hear “done” twice.',
+      ),
+      maybe('b-slow', 'B’s clock is 120 ms slow, and the lamp is still on.', world.bSlow).because(
+        'You hear “done” twice, at the same moments.',
+        'M6',
+      ),
+      maybe('a-fast', 'A’s clock is 120 ms fast, and the lamp is still on.', world.aFast).because(
+        'You hear “done” twice, at the same moments.',
+      ),
+      maybe('answer-lost', 'B’s answer to “off” was lost.', world.answerLost).because(
+        'Then you would have heard “done” only once.',
+      ),
+    ],
+  }),
+  ask.tune(
+    'how-long-apart',
+    'Time between two writes',
+    { knobs: { 'b-clock': -130 } },
+    {
+      question:
+        'B’s clock is 130 ms slow, and you can’t correct it. How soon after “on” may Ann turn the lamp off, so that “off” isn’t lost?',
+      hints: [
+        '“Off” needs a timestamp that isn’t earlier than the one of “on”.',
+        'B’s clock takes 130 ms away from the timestamp of “off”.',
+        'The time between the writes has to make up for those 130 ms.',
+      ],
+      knobs: ['gap'],
+      must: {
+        'no acknowledged write is lost': run.keeps('no acknowledged write is lost'),
+        'Ann waits at most 140 ms': run.counts('between', { atMost: 140 }),
+      },
+      solution: { gap: 130 },
+      decoys: [
+        tuned({ gap: 120 }).because('“Off” gets a timestamp 10 ms before the one of “on”.'),
+        tuned({ gap: 200 }).because('Nothing is lost, but Ann waits longer than she needs to.'),
+      ],
+      reason: 'Two clocks can put two writes in order only if the writes are further apart than the clocks.',
+    },
+  ),
+];
+
+/** Two clocks that are a little wrong, in opposite directions, are far apart. */
+export const challenge = ask.challenge('lost-to-a-clock', 'Lose a write that came 200 ms later', {
+  goal: 'Ann now waits 200 ms before she turns the lamp off. Make her “off” disappear. No clock may be wrong by more than 120 ms.',
+  hints: [
+    'One clock that is 120 ms wrong isn’t enough. You have two.',
+    '“Off” disappears if B’s clock is more than 200 ms behind A’s clock.',
+    'Make A’s clock 120 ms fast and B’s clock 120 ms slow.',
+  ],
+  start: world.withGap(world.right, 200),
+  must: {
+    'an acknowledged write is lost': run.breaks('no acknowledged write is lost'),
+    'the writes are at least 200 ms apart': run.counts('between', { atLeast: 200 }),
+    'no clock is wrong by more than 120 ms': run.counts('wrong', { atMost: 120 }),
+  },
+  solution: [world.withGap(world.pulledApart, 200)],
+  decoys: [
+    decoy(world.withGap(world.bSlow, 200)).because('B’s clock is 120 ms behind A’s. You need over 200.'),
+    decoy(world.withGap(world.bothSlow, 200)).because('Both clocks are slow, so they agree.'),
+    decoy({ knobs: { 'a-clock': -120, 'b-clock': 120, gap: 200 } }).because(
+      'B’s clock is ahead of A’s, so “off” gets the later timestamp.',
+    ),
+    decoy({ knobs: { 'b-clock': -250, gap: 200 } }).because('B’s clock is wrong by more than 120 ms.'),
+    decoy(world.pulledApart).because('The two writes are only 60 ms apart.'),
+  ],
+});

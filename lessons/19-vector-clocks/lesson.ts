@@ -1,0 +1,176 @@
+import { ask, claim, compare, decoy, numbers, option, row, run, step, tell, tuned } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: two plans that don’t know each other, and somebody who has seen both. */
+export const story = tell(world.cemDecides, [
+  step('Ann chooses pizza', { type: 'persisted', node: 'A' }).says(
+    'The version is A1: the first change on phone A. Phone A sends it to the others.',
+  ),
+  step('Bob chooses sushi', { type: 'persisted', node: 'B' }).says(
+    'Ann’s message is still on its way. So Bob’s version is B1, and A1 isn’t in it.',
+  ),
+  step('Phone A compares A1 and B1', { type: 'persisted', node: 'A', nth: 2 }).says(
+    'Neither version contains the other. So neither plan is newer, and phone A keeps both.',
+  ),
+  step('Cem sees both plans', { type: 'completed', op: 'cem-chooses' }).says(
+    'He chooses tacos. His version is A1 B1 C1, because he knew both plans.',
+  ),
+  step('Tacos for everybody', { type: 'delivered', kind: 'replicate', nth: 6 }).says(
+    'A1 B1 C1 contains A1 and B1. So the phones know that tacos is newer, and replace both plans.',
+  ),
+]);
+
+export const twins = {
+  version: compare('One number', world.oneNumber, 'One per phone', world.perPhone).differs(
+    'in the second run, each phone has a counter of its own',
+  ),
+};
+
+export const claims = [
+  claim.run('one-number-loses', world.oneNumber, {
+    text: 'With one number, the phones keep sushi. Pizza is gone, although Bob had never seen it.',
+    checks: [
+      run.ends('ann-chooses', 'ok'),
+      run.answers('bob-chooses', 'no plan'),
+      run.counts('plans', 1),
+      run.counts('gone', 1),
+      run.keeps('replicas agree'),
+    ],
+  }),
+  claim.threshold('conflict-until-seen', 'gap', {
+    text: 'If Bob chooses before Ann’s message arrives, the phones keep both plans. If he chooses later, they keep only his.',
+    over: { from: 10, to: 300, step: 10 },
+    check: run.counts('plans', 1),
+    rows: [
+      row('A message takes 50 ms', { knobs: { version: 'siblings', latency: 50 } }).holdsFrom(50),
+      row('A message takes 100 ms', world.perPhone).holdsFrom(100),
+      row('A message takes 200 ms', { knobs: { version: 'siblings', latency: 200 } }).holdsFrom(200),
+    ],
+  }),
+  claim.sweep('one-number-always-one-plan', {
+    text: 'With one number, the phones always keep only one plan.',
+    knobs: { gap: [10, 50, 90, 110, 300], latency: [50, 100, 200] },
+    checks: numbers({ plans: 1 }),
+  }),
+  claim.run('cem-replaces-both', world.cemDecides, {
+    text: 'Cem has seen both plans. His tacos replace them on every phone.',
+    checks: [run.answers('cem-chooses', ['pizza', 'sushi']), run.counts('plans', 1), run.counts('gone', 0)],
+  }),
+];
+
+export const bet = ask.predict('bet', 'Two plans, 50 ms apart', world.perPhone, {
+  question:
+    'Now each phone has its own counter. Ann chooses pizza, and 50 ms later Bob chooses sushi. A message takes 100 ms. What do the phones show at the end?',
+  hints: [
+    'What does Bob’s phone know when he chooses?',
+    'Ann’s version is A1. Bob’s phone hasn’t heard of it, so his version is B1.',
+    'A1 isn’t in B1, and B1 isn’t in A1.',
+  ],
+  reason: 'If neither version contains the other, the two changes are in conflict.',
+  options: [
+    option('sushi', 'Sushi. Bob chose last.', [run.counts('plans', 1), run.answers('bob-chooses', 'pizza')])
+      .because('Bob chose last, but he hadn’t seen Ann’s plan. So his plan doesn’t replace hers.', 'M24')
+      .rightIf('Bob waits for 300 ms, and sees pizza first', world.perPhoneLater),
+    option('both', 'Pizza and sushi, on every phone.', numbers({ plans: 2 })).because(
+      'Neither Ann nor Bob had seen the other plan. So the phones keep both.',
+    ),
+    option('apart', 'Ann’s phone shows pizza, and Bob’s shows sushi.', run.breaks('replicas agree'))
+      .because('The phones send each other every change. After 150 ms, each of them has both plans.', 'M43')
+      .rightIf('Bob’s phone has no connection', world.bobCutOff),
+  ],
+});
+
+export const quiz = [
+  ask.predict('later', 'Two plans, 300 ms apart', world.perPhoneLater, {
+    question:
+      'Each phone has its own counter. This time Bob waits for 300 ms before he chooses sushi. What do the phones show at the end?',
+    hints: [
+      'What is on Bob’s phone after 300 ms?',
+      'He has seen pizza, A1. What is in the version of his own plan?',
+      'His version is A1 B1. It contains A1.',
+    ],
+    reason: 'A version that contains another one is newer, and may replace it.',
+    options: [
+      option('both', 'Pizza and sushi. No plan is ever dropped.', numbers({ plans: 2 }))
+        .because('Bob had seen pizza, and replaced it on purpose. That isn’t a conflict.', 'M46')
+        .rightIf('Bob waits for only 50 ms', world.perPhone),
+      option('sushi', 'Only sushi', [run.counts('plans', 1), run.answers('bob-chooses', 'pizza')]).because(
+        'His version is A1 B1. It contains A1, so sushi replaces pizza.',
+      ),
+      option('pizza', 'Only pizza. Ann was first.', run.answers('ann-chooses', 'sushi'))
+        .because('It doesn’t matter who was first. Bob knew Ann’s plan, and she didn’t know his.')
+        .rightIf('Ann chooses last, after she has seen sushi', world.bobFirst),
+    ],
+  }),
+  ask.fillClocks('fill', 'Filling in vector clocks', {
+    question: 'In a vector clock every event counts, also sending and receiving. Fill in the missing clocks.',
+    hints: [
+      'Each event adds 1 to the counter of its own node.',
+      'A node that receives a message takes the larger number for each node. Then it adds 1 to its own.',
+      'c1 has heard of nobody. b2 has heard of everything that a1 knew.',
+    ],
+    reason:
+      'a2 is [2, 0, 0] and b2 is [1, 2, 0]. Neither contains the other, so neither event knew of the other.',
+    clock: 'vector',
+    nodes: ['A', 'B', 'C'],
+    events: [
+      { id: 'a1', node: 'A', kind: 'send', message: 'm' },
+      { id: 'b1', node: 'B', kind: 'receive', message: 'm' },
+      { id: 'a2', node: 'A', kind: 'local' },
+      { id: 'b2', node: 'B', kind: 'send', message: 'n' },
+      { id: 'c1', node: 'C', kind: 'local' },
+      { id: 'c2', node: 'C', kind: 'receive', message: 'n' },
+    ],
+    given: ['a1', 'b1'],
+    worked: [
+      [1, 0, 0],
+      [1, 1, 0],
+      [2, 0, 0],
+      [1, 2, 0],
+      [0, 0, 1],
+      [1, 2, 2],
+    ],
+  }),
+  ask.tune(
+    'wait',
+    'How long Bob must wait',
+    { knobs: { version: 'siblings', latency: 200 } },
+    {
+      question:
+        'Each phone has its own counter, and a message takes 200 ms today. How long must Bob wait at least, so that the phones show only one plan?',
+      hints: [
+        'When is there no conflict?',
+        'Bob must see Ann’s plan before he chooses.',
+        'Ann’s message needs 200 ms to reach his phone.',
+      ],
+      knobs: ['gap'],
+      must: {
+        'the phones show one plan': run.counts('plans', 1),
+        'Bob waits for at most 210 ms': run.counts('waited', { atMost: 210 }),
+      },
+      solution: { gap: 200 },
+      decoys: [
+        tuned({ gap: 150 }).because('Ann’s plan isn’t on Bob’s phone yet.'),
+        tuned({ gap: 300 }).because('There is no conflict, but Bob waits longer than he has to.'),
+      ],
+      reason: 'A conflict doesn’t need a failure. Two changes within one message delay are enough.',
+    },
+  ),
+];
+
+/** Three plans that don’t know each other. */
+export const challenge = ask.challenge('three-plans', 'Get three plans side by side', {
+  goal: 'Make all phones show three plans at the end: pizza, sushi and tacos.',
+  hints: [
+    'A plan stays if nobody who had seen it replaced it.',
+    'Cem must choose before the other plans reach his phone. And one number isn’t enough.',
+    'Choose “One per phone”. Press “Cem chooses tacos” at the very beginning, before you press Play.',
+  ],
+  must: { 'all phones show three plans': run.counts('plans', 3) },
+  solution: [world.threeAtOnce],
+  decoys: [
+    decoy(world.cemBetween).because('Cem had seen pizza, so his tacos replace it. Two plans are left.'),
+    decoy(world.cemDecides).because('Cem had seen both plans, so his tacos replace both.'),
+    decoy(world.threeWithOneNumber).because('With one number, the phones keep only one plan.'),
+  ],
+});

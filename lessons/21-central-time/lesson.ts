@@ -1,0 +1,189 @@
+import { ask, claim, compare, decoy, option, row, run, step, tell, tuned } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: the servers wait, and the order of the writes is right. */
+export const story = tell(world.waits, [
+  step('A gives “ordered” a timestamp', { type: 'delivered', kind: 'write', to: 'A' }).says(
+    'It is 28 ms. A’s clock is 7 ms fast, so the timestamp is 35 ms. Now A waits for 14 ms.',
+  ),
+  step('The shop hears “done”', { type: 'completed', op: 'shop-orders' }).says(
+    'It is 45 ms. By now, even B’s slow clock has passed 35 ms.',
+  ),
+  step('The bank refuses', { type: 'invoked', node: 'bank' }).says(
+    'The shop has asked for the money, and there is none. So the shop’s billing service cancels the order at B.',
+  ),
+  step('B gives “cancelled” a timestamp', { type: 'delivered', kind: 'write', to: 'B' }).says(
+    'It is 49 ms. B’s clock is 7 ms slow, so the timestamp is 42 ms. That is later than 35 ms.',
+  ),
+  step('Both servers keep “cancelled”', { type: 'delivered', kind: 'news', nth: 2 }).says(
+    'It has the later timestamp. Nobody bakes the pizza.',
+  ),
+]);
+
+export const twins = {
+  price: compare('Wait', world.waits, 'Ask', world.asks).differs(
+    'in the second run, the servers ask for timestamps instead of waiting',
+  ),
+};
+
+const cancelled = { observed: 'A cancelled, B cancelled' };
+const ordered = { observed: 'A ordered, B ordered' };
+
+export const claims = [
+  claim.run('unpaid', world.byClock, {
+    text: 'The order is cancelled after the shop has heard “done”, and still both servers keep “ordered”.',
+    checks: [
+      ordered,
+      run.inOrder({ type: 'completed', op: 'shop-orders' }, { type: 'invoked', node: 'bank' }),
+    ],
+  }),
+  claim.run('hybrid-is-blind', world.hybrid, {
+    text: 'With hybrid timestamps, both servers still keep “ordered”.',
+    checks: [ordered],
+  }),
+  claim.sweep('twice-the-error', {
+    text: 'If no clock is off by more than 7 ms, a wait of 14 ms is always enough to keep “cancelled”.',
+    variant: world.waits,
+    knobs: { error: [0, 1, 2, 3, 4, 5, 6, 7], news: [1, 40, 100] },
+    checks: [cancelled],
+  }),
+  claim.threshold('how-long', 'wait', {
+    text: '“Cancelled” arrives 7 ms after “ordered”, plus the wait. That must be at least as long as the clocks are apart.',
+    over: { from: 0, to: 40, step: 1 },
+    check: cancelled,
+    rows: [5, 7, 10, 20].map((error) =>
+      row(`clocks are ${2 * error} ms apart`, world.withError(error)).holdsFrom(2 * error - 7),
+    ),
+  }),
+  claim.sweep('one-clock', {
+    text: 'If all timestamps come from one server, both servers keep “cancelled”, however wrong the other clocks are.',
+    variant: world.asks,
+    knobs: { error: [0, 7, 20, 30], distance: [1, 20, 50] },
+    checks: [cancelled],
+  }),
+  claim.run('nothing-saved', world.cutOff, {
+    text: 'If no server can reach the timestamp server, nothing is saved.',
+    checks: [run.has({ type: 'persisted' }, 0), run.ends('shop-orders', 'unknown')],
+  }),
+];
+
+export const bet = ask.predict('bet', 'A message without a timestamp', world.hybrid, {
+  question:
+    'Now the servers use hybrid timestamps, and don’t wait. The bank is another company, and its message to the billing service carries no timestamp. Which value do the servers keep?',
+  hints: [
+    'What does B know when the order is cancelled?',
+    'A hybrid clock only jumps ahead if a message brings a later timestamp.',
+    'B has heard of no later timestamp. So it uses its own slow clock.',
+  ],
+  reason: 'A hybrid clock sees only causes that a message with a timestamp has brought.',
+  options: [
+    option('causes', '“Cancelled”, because hybrid clocks put causes first', cancelled)
+      .because('They do that only if a message brings the timestamp. The bank’s message doesn’t.', 'M48')
+      .rightIf('A’s update reaches B before the order is cancelled', world.heardInTime),
+    option('later', '“Cancelled”, because it was saved 7 ms later', cancelled)
+      .because('The two clocks are 14 ms apart. 7 ms don’t make up for that.', 'M6')
+      .rightIf('the clocks are off by only 2 ms', world.withError(2, world.hybrid)),
+    option('ordered', '“Ordered”', ordered).because(
+      'B knows of no later timestamp. It uses its slow clock, just as before.',
+    ),
+  ],
+});
+
+export const quiz = [
+  ask.predict(
+    'worse-than-promised',
+    'Clocks that are worse than promised',
+    world.withError(20, world.waits),
+    {
+      question:
+        'The servers wait for 14 ms, because no clock should be off by more than 7 ms. Today the clocks are off by 20 ms. What happens?',
+      hints: [
+        'How far apart are the two clocks today?',
+        'They are 40 ms apart. “Cancelled” arrives only 21 ms after “ordered”.',
+        'So “cancelled” gets the earlier timestamp.',
+      ],
+      reason: 'The wait is only as good as your knowledge of the clocks. If that is wrong, you get no error.',
+      options: [
+        option('right', 'The servers keep “cancelled”, because they have waited', cancelled)
+          .because('They have waited for 14 ms. But the clocks are 40 ms apart.', 'M6')
+          .rightIf('the clocks are off by 7 ms', world.waits),
+        option('error', 'The billing service gets an error', [
+          run.has({ type: 'completed', node: 'bank', outcome: 'failed' }),
+        ])
+          .because('B doesn’t know that its clock is wrong, so it says “done”.')
+          .neverRight('A server can’t see the error of its own clock.'),
+        option('wrong', 'The servers keep “ordered”, and nobody gets an error', [
+          ordered,
+          run.has({ type: 'completed', node: 'bank', outcome: 'ok' }, 1),
+        ]).because('Both saves are done. The later one is gone.'),
+      ],
+    },
+  ),
+  ask.predict('server-unreachable', 'The timestamp server is cut off', world.cutOff, {
+    question:
+      'The servers ask for every timestamp. Now the network to the timestamp server is cut, and the shop saves “ordered” at A. What happens?',
+    hints: [
+      'What does A need before it can save the order?',
+      'A may not use its own clock. That clock can be wrong.',
+      'A waits for a timestamp that never comes.',
+    ],
+    reason: 'If all timestamps come from one place, no write can do without it.',
+    options: [
+      option('own-clock', 'A uses its own clock, and says “done”', run.ends('shop-orders', 'ok'))
+        .because('Then two clocks would be in use again, and the newer write could get lost.')
+        .rightIf('each server uses its own clock', world.byClock),
+      option('silence', 'A saves nothing, and the shop gets no answer', [
+        run.ends('shop-orders', 'unknown'),
+        run.has({ type: 'persisted' }, 0),
+      ]).because('A can’t save the order without a timestamp.'),
+    ],
+  }),
+  ask.tune('good-clocks', 'Fast saves with good clocks', world.withError(5, world.asks), {
+    question: 'Your clocks are off by at most 5 ms. Get the order cancelled, with no save longer than 20 ms.',
+    hints: [
+      'You can wait, or you can ask. Which of them is quicker here?',
+      'Asking takes 40 ms. The two clocks are only 10 ms apart.',
+      'Use the clocks, and wait for 10 ms.',
+    ],
+    knobs: ['stamps', 'wait'],
+    must: {
+      'both servers keep “cancelled”': cancelled,
+      'no save takes longer than 20 ms': run.counts('took', { atMost: 20 }),
+    },
+    solution: { stamps: 'wall clock', wait: 10 },
+    decoys: [
+      tuned({ stamps: 'wall clock', wait: 0 }).because(
+        'That is quick, but the clocks are 10 ms apart.',
+        'M6',
+      ),
+      tuned({ stamps: 'wall clock', wait: 20 }).because(
+        'The order is cancelled, but you wait longer than you need to.',
+      ),
+    ],
+    reason: 'With good clocks, waiting is quicker than asking.',
+  }),
+];
+
+const bad = (more: Parameters<typeof world.withError>[1]) => world.withError(30, more);
+
+/** The clocks are so bad that waiting costs more than a round trip. */
+export const challenge = ask.challenge('bad-clocks', 'Bad clocks, quick saves', {
+  goal: 'Today each clock is off by 30 ms. Get the order cancelled, with no save longer than 50 ms.',
+  hints: [
+    'How far apart are the two clocks now?',
+    'They are 60 ms apart. So a wait that is long enough takes too long.',
+    'Asking the timestamp server takes 40 ms, however wrong the clocks are.',
+  ],
+  start: bad(world.byClock),
+  must: {
+    'both servers keep “cancelled”': { observed: 'A cancelled, B cancelled' },
+    'no save takes longer than 50 ms': run.counts('took', { atMost: 50 }),
+    'the clocks are off by 30 ms': run.counts('wrong', { atLeast: 30 }),
+  },
+  solution: [bad(world.asks)],
+  decoys: [
+    decoy(bad({ knobs: { wait: 60 } })).because('The order is cancelled, but a save takes 66 ms.'),
+    decoy(bad({ knobs: { wait: 40 } })).because('That is too short. The clocks are 60 ms apart.'),
+    decoy(bad(world.hybrid)).because('B hasn’t heard of any timestamp when the order is cancelled.'),
+  ],
+});

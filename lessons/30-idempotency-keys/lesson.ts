@@ -1,0 +1,177 @@
+import { ask, claim, compare, decoy, maybe, numbers, option, row, run, step, tell } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: a crash between the charge and the key, and one receipt for two charges. */
+export const story = tell(world.crashBetween, [
+  step('The phone sends a key', { type: 'delivered', kind: 'order' }).says(
+    'Nora’s purchase has key 1. This service charges the card first, and saves the key after that.',
+  ),
+  step('Charged, then crashed', { type: 'crashed', node: 'till' }).says(
+    'The card is charged 10 dollars. Then the service crashes, before it can save the key.',
+  ),
+  step('The phone tries again', { type: 'sent', kind: 'order', nth: 2 }).says(
+    'No receipt has come. So the phone sends the same request again, with the same key.',
+  ),
+  step('Charged again', { type: 'persisted', key: 'ledger', nth: 2 }).says(
+    'The service looks for key 1, and doesn’t find it. So it charges the card a second time.',
+  ),
+  step('One receipt, two charges', { type: 'completed' }).says(
+    'The phone has a receipt for 10 dollars, and no error. Nora paid 20.',
+  ),
+]);
+
+export const twins = {
+  'one-write': compare('Two writes', world.crashBetween, 'One write', world.oneWrite).differs(
+    'in the second run, the service saves the key and the charge in one write',
+  ),
+};
+
+export const claims = [
+  claim.matrix('only-one-write', {
+    text: 'With one write, no purchase is charged twice, and no receipt is false. Otherwise, one of the two can happen.',
+    properties: ['charged at most once', 'a receipt means a charge'],
+    rows: [
+      row('never', { knobs: { 'saves-key': 'never' } }).holds([false, true]),
+      row('after the charge', { knobs: { 'saves-key': 'after the work' } }).holds([false, true]),
+      row('before the charge', { knobs: { 'saves-key': 'before the work' } }).holds([true, false]),
+      row('with the charge', { knobs: { 'saves-key': 'with the work' } }).holds([true, true]),
+    ],
+    haveAll: ['with the charge'],
+  }),
+  claim.notAlways('a-duplicate-is-enough', 'charged at most once', {
+    text: 'If the key is saved after the charge, a duplicated request is enough to charge twice.',
+    params: { memory: 'after the work', retries: 0 },
+    bounds: { maxLost: 0, maxCrashes: 0, maxDuplicated: 1 },
+  }),
+  claim.run('paid-twenty', world.receiptLost, {
+    text: 'The receipt gets lost, the phone tries again, and Nora pays 20 dollars.',
+    checks: [{ observed: 'receipt, 20 dollars' }],
+  }),
+  claim.run('paid-ten', world.recognised, {
+    text: 'If the service knows the key, the phone still tries again, and Nora pays 10 dollars.',
+    checks: [{ observed: 'receipt, 10 dollars' }, run.has({ type: 'sent', kind: 'order' }, 2)],
+  }),
+];
+
+const paid = (is: number) => numbers({ paid: is });
+
+export const bet = ask.predict('bet', 'A crash between charge and key', world.crashBetween, {
+  question:
+    'The service charges the card, and then saves the key. This time it crashes between the two, and restarts. The phone tries again with the same key. How often is the card charged?',
+  hints: [
+    'What is on the service’s disk after the crash?',
+    'The charge is there, but the key isn’t.',
+    'The service looks for the key of the second request. It doesn’t find it.',
+  ],
+  reason: 'The charge was saved, but the key wasn’t. So the retry looks like a new purchase.',
+  options: [
+    option('none', 'Not at all', paid(0))
+      .because('The first charge was saved before the crash. A crash doesn’t undo it.', 'M60')
+      .rightIf(
+        'the service saves the key first, and crashes before it charges the card',
+        world.keyFirstCrash,
+      ),
+    option('once', 'Once', paid(10))
+      .because(
+        'The phone does send the same key. But the service crashed before it could save that key.',
+        'M3',
+      )
+      .rightIf('the service saves the key and the charge in one write', world.oneWrite),
+    option('twice', 'Twice', paid(20)).because(
+      'The service doesn’t know the key, so it charges the card again.',
+    ),
+  ],
+});
+
+export const quiz = [
+  ask.predict('new-key', 'Paying again with a new key', world.newKey, {
+    question:
+      'The service saves the key and the charge in one write. The receipt gets lost. Nora reloads the payment page, which makes a new key, and pays again. How much does she pay in total?',
+    hints: [
+      'Which keys does the service know?',
+      'The second request has a key that the service has never seen.',
+      'To the service, a new key is a new purchase.',
+    ],
+    reason: 'A new key means a new purchase. Make one key per purchase, and keep it for every try.',
+    options: [
+      option('ten', '10 dollars: the service recognises the purchase.', paid(10))
+        .because(
+          'The service can recognise a purchase only by its key, and the page has made a new one.',
+          'M3',
+        )
+        .rightIf('the second request has the same key', world.recognised),
+      option('twenty', '20 dollars: each key is charged once.', paid(20)).because(
+        'The service did everything right. The page told it that these are two purchases.',
+      ),
+    ],
+  }),
+  ask.diagnose('quick-answer', 'What a quick receipt can mean', world.oneWrite, {
+    question:
+      'You are Nora’s phone. A receipt usually takes 180 ms. Your first request got none. Your second request gets a receipt after only 100 ms. What may have happened to the first?',
+    hints: [
+      'A charge takes 80 ms. Did the service charge the card for the second request?',
+      'A quick receipt means that the service knew the key already.',
+      'A service that saves the key first can know a key without a charge.',
+    ],
+    reason:
+      'A quick receipt only says that the service knew the key. If it saves the key first, that doesn’t prove a charge.',
+    node: 'phone',
+    worlds: [
+      maybe('request-lost', 'The first request got lost.', world.requestLost).because(
+        'Then the service would charge the card for the second request, and that takes 180 ms.',
+        'M1',
+      ),
+      maybe('receipt-lost', 'The card was charged, and the receipt got lost.', world.recognised).because(
+        'The service knows the key, so it only sends the receipt again.',
+      ),
+      maybe(
+        'crash-after',
+        'The card was charged, and the service crashed before it sent the receipt.',
+        world.oneWrite,
+      ).because('The charge and the key survive the crash.'),
+      maybe(
+        'crash-before',
+        'The service saved the key first, and crashed before it charged the card.',
+        world.keyFirstCrash,
+      ).because('The phone sees the same quick receipt, but nothing was charged.'),
+    ],
+  }),
+  ask.adversary('free-pizza', 'A receipt without a charge', world.keyFirst, {
+    question:
+      'This service saves the key before it charges the card. Get Nora a free pizza: her phone receives a receipt, and nothing is charged.',
+    hints: [
+      'When does the service know the key, but hasn’t charged the card yet?',
+      'It works on the charge for 80 ms. Something must stop it then.',
+      'Pause when the request has arrived. Press Payments and choose Crash, then Restart, and play on.',
+    ],
+    reason:
+      'The key was saved, and the charge wasn’t. The service takes the key as proof that the card was charged.',
+    goal: [{ observed: 'receipt, 0 dollars' }],
+    solution: world.keyFirstCrash,
+    decoys: [world.keyFirstLaterCrash, world.keyFirstRequestLost],
+  }),
+];
+
+/** Two crashes and lost receipts: only one way to save the key survives them, and only with enough tries. */
+export const challenge = ask.challenge('one-charge', 'Two crashes, one charge', {
+  goal: 'The service crashes twice tonight: once before a charge, once after one. All receipts get lost for 0.7 s. Nora must pay exactly 10 dollars, and her phone must get a receipt. Leave the faults as they are, and look under More settings too.',
+  hints: [
+    'You need two settings: one for the service, one for the phone.',
+    'The service must never have a charge without its key, or a key without its charge.',
+    'Set Key is saved to with charge. Then the phone needs one more try.',
+  ],
+  start: world.badEvening,
+  must: {
+    'Nora pays exactly 10 dollars': run.counts('paid', 10),
+    'her phone gets a receipt': run.ends('nora-pays', 'ok'),
+    'the service crashes': run.has({ type: 'crashed', node: 'till' }),
+    'a receipt gets lost': run.has({ type: 'dropped', kind: 'confirmation' }),
+  },
+  solution: [world.solved],
+  decoys: [
+    decoy(world.givenUp).because('Nora is charged once, but her phone gives up before a receipt arrives.'),
+    decoy(world.afterCharge).because('The second crash comes after a charge, before its key is saved.'),
+    decoy(world.beforeCharge).because('The first crash leaves a key without a charge. Nora pays nothing.'),
+    decoy(world.repaired).because('No receipt gets lost. You have repaired the network.'),
+  ],
+});

@@ -1,0 +1,250 @@
+import { ask, claim, compare, decoy, event, option, run, step, tell } from '#/author';
+import * as world from './scenario';
+
+/** An election, a write, and the election after which the write is still there. */
+export const story = tell(world.threeHaveIt, [
+  step('S1 asks for votes', { type: 'sent', kind: 'RequestVote' }).says(
+    'No server leads yet. S1’s timeout is the first to end. S1 starts term 1, votes for itself, and asks the others.',
+  ),
+  step('S1 leads term 1', { type: 'persisted', node: 'S1', key: 'led' }).says(
+    'Three of five servers have voted for S1. Each server votes only once per term, so no other server can win this term.',
+  ),
+  step('Alice writes “red”', { type: 'persisted', node: 'S1', key: 'log', nth: 2 }).says(
+    'S1 writes “red” to its log and sends it on. The messages to S4 and S5 are lost. Alice has no answer yet.',
+  ),
+  step('Three of five have stored it', {
+    type: 'delivered',
+    kind: 'Appended',
+    from: 'S3',
+    to: 'S1',
+    message: 6,
+  }).says('S1, S2 and S3 are a majority. That makes “red” committed, and S1 answers Alice.'),
+  step('Alice has her answer, and S1 crashes', { type: 'crashed', node: 'S1' }).says(
+    '“Red” is still committed, but only S1 knew that. So S2 and S3 show it as only stored. S4 and S5 have never heard of “red”.',
+  ),
+  step('S4 asks for votes', { type: 'sent', from: 'S4', kind: 'RequestVote' }).says(
+    'S4’s timeout ends first. It starts term 2. Its request says how its log ends: after entry 1.',
+  ),
+  step('Two servers say no', { type: 'delivered', kind: 'Vote', from: 'S5', to: 'S4' }).says(
+    'S2 and S3 have “red” in their logs and S4 doesn’t, so they refuse. S4 gets two votes of five: its own and S5’s.',
+  ),
+  step('S3 leads term 3', { type: 'persisted', node: 'S3', key: 'led' }).says(
+    'S3 has “red”, so nobody has a reason to refuse. S3 now sends S4 and S5 what they missed.',
+  ),
+  step('Bob reads “red”', { type: 'completed', op: 'bob-reads' }).says(
+    'The leader that answered Alice is gone. Her write isn’t.',
+  ),
+]);
+
+export const twins = {
+  stored: compare('Three have “red”', world.threeHaveIt, 'Two have “red”', world.twoHaveIt).differs(
+    'in the second run, S2 misses the write too',
+  ),
+};
+
+/** Seven servers with the logs of Figure 7 of the paper. */
+export const stages = ['raft-figure-7'];
+
+const isSafe = [
+  run.keeps('election safety'),
+  run.keeps('log matching'),
+  run.keeps('leader completeness'),
+  run.keeps('state-machine safety'),
+  run.keeps('linearizable'),
+] as const;
+
+export const claims = [
+  claim.run('kept-by-voters', world.threeHaveIt, {
+    text: 'S4 lacks “red” and isn’t elected. S3 has “red” and is.',
+    checks: [
+      run.ends('alice-writes-red', 'ok'),
+      run.inOrder(
+        { type: 'sent', from: 'S4', kind: 'RequestVote' },
+        { type: 'sent', from: 'S3', kind: 'RequestVote' },
+      ),
+      run.has({ type: 'persisted', node: 'S4', key: 'led' }, 0),
+      run.answers('bob-reads', 'red'),
+      ...isSafe,
+    ],
+  }),
+  claim.run('any-log', world.anyLogWins, {
+    text: 'If servers vote without comparing logs, S4 is elected and “red” is lost, although Alice had her answer.',
+    checks: [
+      run.ends('alice-writes-red', 'ok'),
+      run.has({ type: 'persisted', node: 'S4', key: 'led' }, 1),
+      run.answers('bob-reads', 0),
+      run.breaks('leader completeness'),
+    ],
+  }),
+  claim.run('two-are-too-few', world.twoHaveIt, {
+    text: 'With “red” on two servers only, S4 is elected and “red” is lost. Alice never had an answer.',
+    checks: [
+      run.ends('alice-writes-red', 'unknown'),
+      run.has({ type: 'persisted', node: 'S4', key: 'led' }, 1),
+      run.answers('bob-reads', 0),
+      ...isSafe,
+    ],
+  }),
+  claim.run(
+    'same-timeouts',
+    { knobs: { 'election-min': 300 } },
+    {
+      text: 'If all five servers have the same election timeout, none of them is ever elected.',
+      checks: [run.has({ type: 'persisted', key: 'led' }, 0)],
+    },
+  ),
+  claim.run(
+    'seven-votes',
+    {},
+    {
+      stage: 'raft-figure-7',
+      text: 'The new leader makes all six followers’ logs equal to its own.',
+      checks: [
+        run.has({ type: 'persisted', key: 'led' }, 1),
+        ...['leader', 'a', 'b', 'c', 'd', 'e', 'f'].map((node) => ({ node, list: 'log', length: 11 })),
+        ...isSafe.slice(0, 4),
+      ],
+    },
+  ),
+];
+
+export const bet = ask.predict('bet', 'The leader answers and crashes', world.threeHaveIt, {
+  question:
+    'S1 leads. Three servers store Alice’s “red”: S1, S2 and S3. S1 answers her and crashes. S4, which missed “red”, is the first to ask for votes. Later Bob reads the value, which was 0 before. What does he get?',
+  hints: [
+    'S4 needs votes from three of the five servers. Who could give them?',
+    'Each server compares the candidate’s log with its own before it votes.',
+    'S4 can count on itself and on S5. S2 and S3 have “red”, and S4 doesn’t.',
+  ],
+  reason:
+    'Any two majorities share a server. That server has the committed entry, and refuses a candidate that lacks it.',
+  options: [
+    option('nothing', 'He reads 0. S4 asks first, so it becomes the leader.', run.answers('bob-reads', 0))
+      .because('Asking first isn’t enough. S2 and S3 have “red” in their logs and refuse to vote for S4.')
+      .rightIf('servers vote without comparing logs', world.anyLogWins),
+    option('red', '“red”. A server that has it becomes the leader.', [
+      run.answers('bob-reads', 'red'),
+      run.has({ type: 'persisted', node: 'S4', key: 'led' }, 0),
+    ]).because('S4 gets only two votes. S3 asks next, has “red”, and is elected.'),
+    option('silence', 'No answer. Only S1 knew that “red” was committed.', run.ends('bob-reads', 'unknown'))
+      .because(
+        'The others don’t need S1. “red” is in the logs of S2 and S3, and four servers are still up.',
+        'M17',
+      )
+      .rightIf('S2 and S3 crash as well', world.threeDown),
+  ],
+});
+
+export const quiz = [
+  ask.order('one-write', 'The steps of one write', world.calm, {
+    question:
+      'Nothing fails, and S1 leads. Alice writes “red”. Put these events in an order that can happen.',
+    hints: [
+      'When may S1 answer Alice?',
+      'S1 answers once a majority has stored “red”. How do the others learn that it is committed?',
+      'S1 stores “red”, S2 stores it, S1 hears of that and answers. S2 learns the rest from the next message.',
+    ],
+    events: [
+      event('stores', { type: 'persisted', node: 'S1', key: 'log', nth: 2 }).says(
+        'S1 writes “red” to its log.',
+      ),
+      event('follows', { type: 'persisted', node: 'S2', key: 'log', nth: 2 }).says(
+        'S2 writes “red” to its log.',
+      ),
+      event('acknowledged', { type: 'delivered', from: 'S2', to: 'S1', kind: 'Appended', message: 6 }).says(
+        'S1 hears that S2 has stored it.',
+      ),
+      event('answered', { type: 'completed', op: 'alice-writes-red' }).says('Alice gets her answer.'),
+      event('heard', { type: 'delivered', from: 'S1', to: 'S2', kind: 'AppendEntries', message: 7 }).says(
+        'S2 hears that “red” is committed.',
+      ),
+    ],
+    reason:
+      'An entry is committed when its leader has stored it on a majority. Alice may know that before most of the servers do.',
+  }),
+  ask.predict('three-down', 'Three of five servers crash', world.threeDown, {
+    question:
+      'Three servers have “red”: S1, S2 and S3. Alice has her answer. Then all three crash. S4 and S5 are still up. What does Bob get when he reads?',
+    hints: [
+      'Which server could answer him?',
+      'Only a leader answers, and a leader needs a majority of all five servers.',
+      'S4 and S5 can vote for each other. That makes two votes of five.',
+    ],
+    reason: 'Without a majority, Raft gives no answer. It never gives a wrong one instead.',
+    options: [
+      option('old', 'He reads 0. S4 and S5 agree with each other.', run.answers('bob-reads', 0))
+        .because('Crashed servers still count. S4 can get two votes of five, so it never leads.')
+        .rightIf('only S1 crashes, and S2 never got “red”', world.twoHaveIt),
+      option('none', 'No answer.', run.ends('bob-reads', 'unknown')).because(
+        'S4 and S5 can’t elect a leader, so nobody answers Bob.',
+      ),
+      option('red', '“red”. It was committed.', run.answers('bob-reads', 'red'))
+        .because('“red” is safe on three disks, but no running server has it.', 'M20')
+        .rightIf('S2 and S3 stay up', world.threeHaveIt),
+    ],
+  }),
+  ask.fillLog(
+    'figure-7',
+    'Logs after an election',
+    {},
+    {
+      stage: 'raft-figure-7',
+      question:
+        'Seven servers with different logs. The one called leader has just been elected in term 8 and sends its first entry. What is in the logs of d and f when d has stored that entry?',
+      hints: [
+        'The message names the entry before the new one: entry 10, of term 6. Who has that entry?',
+        'A follower that has it stores the new entry after it, and deletes whatever stood there.',
+        'd has entry 10 of term 6, so its two entries of term 7 go. f has an entry of term 3 there, and refuses.',
+      ],
+      shown: { type: 'persisted', node: 'leader', key: 'led' },
+      at: { type: 'persisted', node: 'd', key: 'log', nth: 2 },
+      when: 'd has the first entry of term 8',
+      nodes: ['d', 'f'],
+      entries: 12,
+      worked: {
+        d: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8] },
+        f: { terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3] },
+      },
+      decoys: [
+        {
+          rows: { d: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7] } },
+          because:
+            'd has more entries than the leader, but it must follow the leader’s log. Its entries of term 7 go.',
+          elsewhere: { none: 'a follower always takes over the leader’s log.' },
+        },
+        {
+          rows: { f: { terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 8] } },
+          because: 'f would have the new entry after a different one. That is why f refuses.',
+          elsewhere: { none: 'a follower stores an entry only after the same one as the leader.' },
+        },
+        {
+          rows: { f: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8] } },
+          because:
+            'f will have that log soon. First the leader has to find the place where the two logs differ.',
+          elsewhere: { none: 'the leader learns what f lacks only from f’s refusals.' },
+        },
+      ],
+      reason: 'A follower stores an entry only if the entry before it is the same as the leader’s.',
+    },
+  ),
+];
+
+/** An entry disappears, and nobody was promised that it would stay. */
+export const challenge = ask.challenge('lose-red', 'Make “red” disappear', {
+  goal: 'Alice writes “red” at 400 ms. Let S1 store it, but make Bob read 0. You may lose messages and crash servers, but their disks survive.',
+  hints: [
+    'As soon as three servers have “red”, you are too late. How many may have it?',
+    'S1 sends “red” to four servers at 410 ms. Pause there, and drag messages off their links.',
+    'At 410 ms, lose the messages from S1 to S2, S4 and S5, and crash S1. Then play to the end.',
+  ],
+  must: {
+    'S1 stores “red”': run.has({ type: 'persisted', node: 'S1', key: 'log', holding: 'red' }),
+    'Bob reads 0': run.answers('bob-reads', 0),
+  },
+  solution: [world.twoHaveIt, world.caughtInTime],
+  decoys: [
+    decoy(world.leaderCrashes).because('All five servers had stored “red” before S1 crashed.'),
+    decoy(world.threeHaveIt).because('Three servers have “red”, and no server can lead without one of them.'),
+    decoy(world.sentAgain).because('S1 still leads, and sends “red” again until it arrives.'),
+  ],
+});

@@ -1,0 +1,170 @@
+import { ask, claim, compare, decoy, event, maybe, option, run, step, tell } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: Ann's server and Bob's server have one storage server in common, and that is enough. */
+export const story = tell(world.oneInCommon, [
+  step('Ann’s server asks', { type: 'delivered', to: 'ann', kind: 'promise', nth: 2 }).says(
+    'It can reach only S1 and S2. Both say that they have stored nothing, so the seat is free.',
+  ),
+  step('Two store “Ann”', { type: 'persisted', node: 'S2', key: 'accepted' }).says(
+    'Two of three is a majority. From now on, the seat is Ann’s. But no server knows that yet.',
+  ),
+  step('Ann’s server crashes', { type: 'crashed', node: 'ann' }).says(
+    'The replies arrive too late. Ann doesn’t know that she has a seat.',
+  ),
+  step('Bob’s server asks', { type: 'delivered', to: 'bob', kind: 'promise', nth: 2 }).says(
+    'It can reach only S2 and S3. S3 has nothing. But S2 says: “Ann”.',
+  ),
+  step('Bob’s server writes “Ann”', { type: 'completed', op: 'bob-books' }).says(
+    'It has found a name, so it doesn’t write “Bob”. It finishes Ann’s booking, and tells Bob that the seat is taken.',
+  ),
+]);
+
+export const twins = {
+  asking: compare('Ask first', world.crashed, 'Just write', world.withoutAsking).differs(
+    'in the second run, the servers write without asking',
+  ),
+};
+
+export const claims = [
+  claim.always('three-attempts', 'one value is chosen', {
+    text: 'In every possible order of events in three attempts, only one name wins.',
+  }),
+  claim.notAlways('no-promise', 'one value is chosen', {
+    text: 'If the storage servers answer but don’t keep their promise, two attempts are enough to sell the seat twice.',
+    params: { mutant: 'promises-nothing', maxNumber: 2 },
+  }),
+  claim.run('sold-twice', world.withoutAsking, {
+    text: 'If nobody asks first, Ann and Bob are both told that the seat is theirs.',
+    checks: [run.answers('ann-books', 'Ann'), run.answers('bob-books', 'Bob')],
+  }),
+  claim.sweep('for-ever', {
+    text: 'If Bob’s server starts 110 to 140 ms after Ann’s, nobody gets the seat in 10 s.',
+    knobs: { crashes: [false], 'bob-starts': [110, 120, 130, 140] },
+    checks: [{ observed: 'nothing' }],
+  }),
+  claim.sweep('random-waits', {
+    text: 'With random waits of up to 200 ms, the seat was sold in each of 100 runs.',
+    knobs: { crashes: [false], 'bob-starts': [110, 120, 130, 140], wait: [200] },
+    seeds: 25,
+    checks: [run.has({ type: 'completed', outcome: 'ok' }, 2)],
+  }),
+];
+
+export const bet = ask.predict('bet', 'A crash in the middle of a booking', world.crashed, {
+  question:
+    'All three storage servers have stored “Ann”. Her server crashes before it hears that. Then Bob’s server wants the same seat. Who gets it?',
+  hints: [
+    'What do the storage servers know, although Ann’s server is gone?',
+    'Bob’s server first asks them what they have stored.',
+    'They say “Ann”. A server that finds a name doesn’t write its own.',
+  ],
+  reason: 'What a majority has stored stays, even if nobody has heard of it yet.',
+  options: [
+    option('bob', 'Bob. Nobody has confirmed Ann’s booking.', run.answers('bob-books', 'Bob'))
+      .because('Ann’s server got no reply, but her name is stored. Bob’s server finds it there.', 'M1')
+      .rightIf('Bob’s server asks before “Ann” is stored', world.bobEarly),
+    option('ann', 'Ann.', run.answers('bob-books', 'Ann')).because(
+      'Bob’s server finds “Ann”, finishes her booking, and tells Bob that the seat is taken.',
+    ),
+    option('nobody', 'Nobody. The seat stays blocked until Ann’s server is back.', [
+      run.ends('bob-books', 'open'),
+    ])
+      .because('Ann’s server holds no lock. Any other server can finish what it began.', 'M63')
+      .rightIf('two storage servers crash as well', world.twoDown),
+  ],
+});
+
+export const quiz = [
+  ask.diagnose('is-it-taken', 'What Bob’s server can know', world.twoStored, {
+    question:
+      'You are Bob’s server. S1 has stored nothing. S2 has stored “Ann”. You can’t reach S3. What may have happened?',
+    hints: [
+      'You don’t know what S3 has stored.',
+      'Did Ann’s server get its replies? You can’t see that either.',
+      'Only one of the four doesn’t fit: in it, S2 has nothing.',
+    ],
+    reason:
+      'Perhaps the seat is Ann’s, and perhaps it isn’t yet. You can’t know, so you write “Ann”. That is right in every case.',
+    node: 'bob',
+    worlds: [
+      maybe('only-one', 'Only S2 has stored “Ann”. The seat was still free.', world.oneStored).because(
+        'One of three isn’t a majority. But from your side, it looks the same.',
+      ),
+      maybe('two', 'S2 and S3 have stored “Ann”, and her server crashed.', world.twoStored).because(
+        'Then the seat is Ann’s, and nobody knows it.',
+      ),
+      maybe(
+        'told',
+        'S2 and S3 have stored “Ann”, and Ann was told that she has the seat.',
+        world.annWasTold,
+      ).because('If you wrote “Bob” now, two people would have the same seat.'),
+      maybe('none', 'No storage server has stored “Ann”.', world.noneStored).because(
+        'Then S2 would have nothing to report.',
+      ),
+    ],
+  }),
+  ask.order('overtaken', 'Two servers want one seat', world.overtaken, {
+    question:
+      'Nothing fails. Ann’s server asks first, and Bob’s server asks 50 ms later. Put these events in an order that can happen.',
+    hints: [
+      'S2 has to answer both questions. When does it refuse something?',
+      'With each answer, S2 promises to refuse older attempts.',
+      'S2 answers Ann’s server, then Bob’s. After that, it refuses Ann’s attempt 1.',
+    ],
+    events: [
+      event('first', { type: 'persisted', node: 'S2', key: 'promised' }).says(
+        'S2 promises Ann’s server to refuse attempts below 1.',
+      ),
+      event('second', { type: 'persisted', node: 'S2', key: 'promised', nth: 2 }).says(
+        'S2 promises Bob’s server to refuse attempts below 2.',
+      ),
+      event('refused', { type: 'sent', from: 'S2', to: 'ann', kind: 'refusal' }).says(
+        'S2 refuses to store “Ann”.',
+      ),
+      event('stored', { type: 'persisted', node: 'S2', key: 'accepted' }).says('S2 stores “Bob”.'),
+      event('learned', { type: 'delivered', from: 'S2', to: 'ann', kind: 'promise', nth: 2 }).says(
+        'Ann’s server asks again, and finds “Bob”.',
+      ),
+    ],
+    reason: 'Ann’s server was first to ask, but Bob’s newer attempt made S2 refuse the older one.',
+  }),
+  ask.adversary('bob-wins', 'Getting the seat for Bob', world.crashed, {
+    question:
+      'You are the network. Let Bob get the seat, although one storage server has stored “Ann”. Only lose messages.',
+    hints: [
+      'How many storage servers may have “Ann”, so that the seat is still free?',
+      'Only one. And Bob’s server must get its first two answers from the others.',
+      'When Ann’s server asks S1 and S2 to store “Ann”, drag these two messages off their links.',
+    ],
+    reason: 'One copy of three isn’t a majority. If Bob’s server doesn’t see that copy, “Bob” wins.',
+    goal: [run.has({ type: 'persisted', key: 'accepted', holding: 'Ann' }), run.answers('bob-books', 'Bob')],
+    solution: world.onlyLast,
+    decoys: [world.onlyFirst, world.twoHaveIt],
+  }),
+];
+
+/** Two polite servers that refuse each other for ever. */
+export const challenge = ask.challenge('nobody-gets-it', 'Keep the seat empty', {
+  goal: 'Nothing is broken tonight. Both servers work, and every message arrives. Choose when Bob’s server starts, so that nobody gets the seat in 10 s.',
+  hints: [
+    'A storage server refuses an old attempt as soon as a newer one has asked.',
+    'Bob’s server must ask after Ann’s has asked, and before “Ann” is stored. And then the same must happen to Bob.',
+    'Set Bob starts after to 120 ms.',
+  ],
+  start: world.calm,
+  must: {
+    'nobody gets the seat': { observed: 'nothing' },
+    'no server crashes': run.has({ type: 'crashed' }, 0),
+    'no server is paused': run.has({ type: 'paused' }, 0),
+    'every message arrives': run.has({ type: 'dropped' }, 0),
+  },
+  solution: [world.endless],
+  decoys: [
+    decoy(world.overtaken).because(
+      'Bob’s server asks so early that it is done before Ann’s server can try again.',
+    ),
+    decoy(world.inTime).because('Bob’s server asks too late: “Ann” is already stored.'),
+    decoy(world.randomWaits).because('The servers wait for random times, so one of them gets through.'),
+  ],
+});

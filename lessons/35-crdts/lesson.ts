@@ -1,0 +1,157 @@
+import { ask, claim, compare, decoy, option, row, run, step, tell } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: the latest list replaces the other, and brings the cheese back. */
+export const story = tell(world.latest, [
+  step('Both phones are offline', { type: 'command', verb: 'cut' }).says(
+    'Kim and Sam can still use their lists. Each phone has a copy.',
+  ),
+  step('Kim deletes the cheese', { type: 'completed', op: 'kim-deletes' }).says(
+    'She has bought it. Her list is empty now, but Sam’s phone doesn’t know.',
+  ),
+  step('Sam adds ham', { type: 'completed', op: 'sam-adds' }).says(
+    'His list still has the cheese. Now it says cheese and ham.',
+  ),
+  step('The phones are online again', { type: 'command', verb: 'mend' }).says(
+    'With the next try, they send each other their lists.',
+  ),
+  step('One list replaces the other', { type: 'persisted', node: 'kim', nth: 2 }).says(
+    'Sam’s list is the latest, so Kim’s phone takes it. The cheese is back, and Sam will buy it again.',
+  ),
+]);
+
+export const twins = {
+  changes: compare('Keep the latest list', world.latest, 'Keep changes', world.remembered).differs(
+    'in the second run, the phones keep all changes',
+  ),
+};
+
+export const claims = [
+  claim.matrix('only-changes', {
+    text: 'With each rule, both phones show the same list in the end. If they keep all changes, nothing gets lost, and nothing comes back.',
+    properties: ['the lists agree', 'nothing added gets lost', 'nothing deleted comes back'],
+    rows: [
+      row('latest list', world.latest).holds([true, false, false]),
+      row('both lists', world.joined).holds([true, true, false]),
+      row('all changes', world.remembered).holds([true, true, true]),
+    ],
+    haveAll: ['all changes'],
+    // Kim makes two changes, so that either list can be the latest.
+    bounds: {
+      maxCrashes: 0,
+      workload: [
+        { at: 0, node: 'kim', op: { f: 'remove', value: 'cheese' } },
+        { at: 0, node: 'kim', op: { f: 'add', value: 'oil' } },
+        { at: 0, node: 'sam', op: { f: 'add', value: 'ham' } },
+      ],
+    },
+  }),
+  claim.run('cheese-is-back', world.latest, {
+    text: 'Kim deletes the cheese, and in the end it is on both lists.',
+    checks: [{ observed: 'kim cheese, ham; sam cheese, ham' }, run.counts('items back', 1)],
+  }),
+  claim.sweep('both-kept', {
+    text: 'If the phones remember changes, both lists say ham, however long they are offline.',
+    knobs: { merge: ['observed-remove set'], offline: [0, 1, 3, 6], sam: [0.6, 2, 5] },
+    checks: [{ observed: 'kim ham; sam ham' }],
+  }),
+];
+
+const both = (list: string) => [{ observed: `kim ${list}; sam ${list}` }];
+
+export const bet = ask.predict('bet', 'Two offline edits', world.latest, {
+  question:
+    'Both phones are offline. Kim deletes the cheese. Later, Sam adds ham. Then the phones are online again, and keep the latest list. What do both lists say in the end?',
+  hints: [
+    'What is on Sam’s list when he adds the ham?',
+    'The phones compare whole lists, not single items.',
+    'Sam changed his list last. It says cheese and ham.',
+  ],
+  reason: 'The latest list replaces the other one, and everything that happened there.',
+  options: [
+    option('ham', 'Ham', both('ham'))
+      .because('Kim’s deletion was saved on her phone. Then Sam’s list replaced her whole list.', 'M42')
+      .rightIf('the phones remember changes', world.remembered),
+    option('nothing', 'Nothing: both lists are empty.', both('empty'))
+      .because('Kim’s list is empty, but it isn’t the latest one.', 'M64')
+      .rightIf('Sam adds the ham before Kim deletes the cheese', world.kimLast),
+    option('both', 'Cheese and ham', both('cheese, ham')).because(
+      'Sam’s list is the latest, and it still has the cheese.',
+    ),
+  ],
+});
+
+export const quiz = [
+  ask.predict('online-deletion', 'A deletion when lists are joined', world.joinedOnline, {
+    question:
+      'The phones keep both lists: every item that is on either of them. This time they are online. Kim deletes the cheese at 1 s. Is it still gone at the end?',
+    hints: [
+      'What does Sam’s phone do when it gets Kim’s empty list?',
+      'It keeps every item of both lists. The cheese is still on its own.',
+      'Then it sends the result back to Kim.',
+    ],
+    reason: 'A missing item can mean “deleted” or “never heard of it”. A list alone can’t say which.',
+    options: [
+      option('gone', 'Yes. The phones are online, so there is no conflict.', both('ham'))
+        .because('Sam’s phone doesn’t see a deletion. It sees a list on which the cheese is missing.')
+        .rightIf('the phones remember changes', world.rememberedOnline),
+      option('back', 'No. The cheese comes back.', both('cheese, ham')).because(
+        'Sam’s phone puts the cheese back, and Kim’s phone takes that over.',
+      ),
+    ],
+  }),
+  ask.predict('cheese-again', 'Deleted, then added again', world.cheeseAgain, {
+    question:
+      'The phones remember changes, and they are online. Kim deletes the cheese. Half a second later she needs cheese again, and adds it. What do both lists say after Sam has added ham?',
+    hints: [
+      'What exactly do the phones remember as deleted?',
+      'Each addition has a number of its own.',
+      'Kim’s deletion names the first cheese. The new cheese has another number.',
+    ],
+    reason: 'Give each addition its own number. Then a deletion can’t hit a later addition.',
+    options: [
+      option('ham', 'Ham. The cheese is deleted.', both('ham'))
+        .because('Only the first cheese is deleted. The second one is another addition.', 'M64')
+        .rightIf('the phones remember only the names of deleted items', world.cheeseForEver),
+      option('both', 'Cheese and ham', both('cheese, ham')).because(
+        'The new cheese has a new number, and nobody has deleted that one.',
+      ),
+    ],
+  }),
+  ask.adversary('lose-the-ham', 'Making the ham disappear', world.latest, {
+    question: 'These phones keep the latest list. Make Sam’s ham disappear from both lists.',
+    hints: [
+      'Whose list must be the latest?',
+      'Kim deletes the cheese at 1 s. Sam must add his ham before that.',
+      'Set Sam adds at to 0.6 s.',
+    ],
+    reason: 'The latest list wins, even if its last change was about something else.',
+    goal: both('empty'),
+    solution: world.kimLast,
+    decoys: [world.online, world.kimLastRemembered],
+  }),
+];
+
+/** A deletion deletes only the additions that it has seen. */
+export const challenge = ask.challenge('cheese-stays', 'Deleted last, and still there', {
+  goal: 'The phones keep changes, and this time Sam adds cheese, not ham. Kim deletes the cheese at 1 s. Make her deletion the last change, and keep cheese on both lists.',
+  hints: [
+    'Sam has to add his cheese before 1 s. But why does it get deleted then?',
+    'Kim deletes only the cheese that she can see.',
+    'Set Sam adds at to 0.6 s, and Offline for to 2 s. Then Kim can’t see Sam’s cheese.',
+  ],
+  start: world.twoCheeses,
+  must: {
+    'both lists say cheese': { observed: 'kim cheese; sam cheese' },
+    'Kim deletes after Sam adds': run.inOrder(
+      { type: 'completed', op: 'sam-adds' },
+      { type: 'completed', op: 'kim-deletes' },
+    ),
+  },
+  solution: [world.unseen],
+  decoys: [
+    decoy(world.seen).because('The phones are online. Kim sees Sam’s cheese, and deletes it too.'),
+    decoy(world.tooLate).because('Sam adds his cheese after Kim’s deletion.'),
+    decoy(world.unseenLatest).because('The phones keep the latest list. That is Kim’s, and it is empty.'),
+  ],
+});

@@ -1,0 +1,166 @@
+import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: a comment gets lost, then an answer, and your phone says the same about both. */
+export const story = tell(world.tenComments, [
+  step('Your second comment gets lost', { type: 'dropped', kind: 'order' }).says(
+    'The first comment got an answer, so your phone says “sent”. The second never reaches the server.',
+  ),
+  step('“Not sent”, and that’s true', { type: 'completed', seen: 'timeout' }).says(
+    'After 1 s, no answer has come. Your phone guesses that the comment got lost. This time it’s right.',
+  ),
+  step('Now an answer gets lost', { type: 'dropped', kind: 'confirmation' }).says(
+    'Your third comment reaches the server, and your friends see it. Only the answer gets lost.',
+  ),
+  step('“Not sent”, and that’s a lie', { type: 'completed', seen: 'timeout', nth: 2 }).says(
+    'Again, no answer has come. To your phone, both cases look the same, so it says the same.',
+  ),
+  step('Two of five are wrong', { type: 'completed', nth: 10 }).says(
+    'Your phone marks 5 comments as “not sent”. Your friends see 2 of them.',
+  ),
+]);
+
+export const twins = {
+  numbers: compare('Repeats shown', world.keptTrying, 'Repeats ignored', world.recognised).differs(
+    'in the second run, the server recognises the comment’s number, and shows it once',
+  ),
+};
+
+export const claims = [
+  claim.sweep('always-once', {
+    text: 'In 100 runs with different losses, all 10 comments end as “sent”, and your friends see each once.',
+    variant: world.tenRecognised,
+    knobs: { memory: ['with the work'] },
+    seeds: 100,
+    checks: numbers({ sent: 10, shown: 10, twice: 0 }),
+  }),
+  claim.reachable('beside-not-sent', {
+    text: 'When your phone says “not sent”, your friends may see the comment anyway. If you sent it again, perhaps twice.',
+    outcomes: {
+      'not sent, 0 shown': world.commentDropped,
+      'not sent, 1 shown': world.answerDropped,
+      'not sent, 2 shown': world.twoAnswersLost,
+      'sent, 1 shown': world.allWell,
+      'sent, 2 shown': world.triedAgain,
+    },
+  }),
+  claim.run('four-in-ten', world.thousandComments, {
+    text: 'Of 1,000 comments, about half are marked “not sent”. Friends see about 4 in 10 of those.',
+    checks: numbers({ unsent: { atLeast: 470, atMost: 550 }, wrong: { atLeast: 170, atMost: 250 } }),
+  }),
+  claim.run('tried-again', world.triedAgain, {
+    text: 'The phone says “not sent”, you send the comment again, and your friends see it twice.',
+    checks: [{ observed: 'sent, 2 shown' }],
+  }),
+];
+
+export const bet = ask.predict('bet', 'Five comments marked “not sent”', world.tenComments, {
+  question:
+    'You write 10 comments on a bad connection. It loses 3 in 10 messages, comments and answers alike. In the end, your phone marks 5 of them as “not sent”. How many of these 5 do your friends see?',
+  hints: [
+    'When does your phone say “not sent”?',
+    'It says so whenever no answer has come. Which messages can be missing?',
+    'If only the answer got lost, the server has the comment.',
+  ],
+  reason: '“Not sent” is a guess. Here, it’s wrong for 2 of 5 comments.',
+  options: [
+    option('none', 'None of them', numbers({ wrong: 0 }))
+      .because('Some comments did reach the server. Only its answers got lost.', 'M1')
+      .rightIf('only comments get lost, and no answers', world.onlyCommentsLost),
+    option(
+      'some',
+      'Some of them',
+      numbers({ unsent: 5, wrong: { atLeast: 1 }, right: { atLeast: 1 } }),
+    ).because('Sometimes the comment gets lost, sometimes only the answer.'),
+    option('all', 'All of them', numbers({ right: 0 }))
+      .because('Some comments got lost on their way to the server.', 'M65')
+      .rightIf('only answers get lost, and no comments', world.onlyAnswersLost),
+  ],
+});
+
+export const quiz = [
+  ask.diagnose('what-happened', 'What “not sent” can mean', world.answerDropped, {
+    question: 'Your phone says “not sent”. What may have happened?',
+    hints: [
+      'What has your phone heard from the server?',
+      'It has heard nothing at all for 1 s.',
+      'Any message that gets lost looks the same to your phone. A refusal that arrives doesn’t.',
+    ],
+    reason: 'Your phone only knows that no answer has come.',
+    node: 'phone',
+    worlds: [
+      maybe('comment-lost', 'Your comment got lost.', world.commentDropped).because(
+        'Then no answer comes, and your friends see nothing.',
+      ),
+      maybe(
+        'answer-lost',
+        'Your friends see the comment, and the answer got lost.',
+        world.answerDropped,
+      ).because('The server has the comment. Your phone hears nothing of it.', 'M1'),
+      maybe('refused', 'The server refused the comment, and your phone heard that.', world.refused).because(
+        'A refusal is an answer. Then your phone can say “refused”.',
+      ),
+      maybe(
+        'refusal-lost',
+        'The server refused the comment, and the refusal got lost.',
+        world.refusalLost,
+      ).because('A lost refusal is silence, too.'),
+    ],
+  }),
+  ask.predict('comments-closed', 'The server refuses a comment', world.refusedWhileTrying, {
+    question:
+      'Nora has closed the comments, so the server refuses yours. Your phone keeps trying after a timeout. The connection is good. What does your phone say in the end?',
+    hints: [
+      'When does your phone try again?',
+      'Only if it hears nothing. Does it hear something here?',
+      'A refusal is an answer. So there is no timeout.',
+    ],
+    reason: 'A refusal is certain, so your phone can take the comment back. Silence isn’t.',
+    options: [
+      option('refused', '“Refused”, after the first try', { observed: 'refused, 0 shown' }).because(
+        'Your phone knows that nobody sees the comment. It has no reason to try again.',
+      ),
+      option('sending', '“Sending”: it tries again and again.', { observed: 'sending, 0 shown' })
+        .because('It tries again only if no answer comes. A refusal is an answer.')
+        .rightIf('the train never leaves the tunnel', world.tunnelWithoutEnd),
+      option('sent', '“Sent”', { observed: 'sent, 1 shown' })
+        .because('The server doesn’t show the comment, and says so.')
+        .rightIf('Nora hasn’t closed the comments', world.openWhileTrying),
+    ],
+  }),
+  ask.adversary('make-it-lie', 'Making the phone get it wrong', world.allWell, {
+    question:
+      'The connection is good, and your phone doesn’t try again by itself. You are the network. Your friends must see the comment, and your phone must say “not sent”.',
+    hints: [
+      'Your friends must see the comment. So which message must arrive?',
+      'The comment must arrive, and the answer must not.',
+      'Pause while the answer is on its way, and drag it off the link.',
+    ],
+    reason: 'One lost message is enough to make “not sent” a lie.',
+    goal: [{ observed: 'not sent, 1 shown' }],
+    solution: world.answerDropped,
+    decoys: [world.commentDropped, world.refusalLost],
+  }),
+];
+
+/** Ten comments on a bad connection: the phone must keep trying, and the server must recognise what it has. */
+export const challenge = ask.challenge('ten-comments', 'Ten comments, no lies', {
+  goal: 'You write 10 comments. The connection loses 3 in 10 messages, comments and answers alike. Your phone must end with “sent” for all of them, and your friends must see each comment once. Don’t repair the connection.',
+  hints: [
+    'You need two settings: one for your phone, one for the server.',
+    'A phone that gives up doesn’t know what your friends see. So it must keep trying.',
+    'Then comments arrive more than once. The server must recognise them.',
+  ],
+  start: world.tenComments,
+  must: {
+    'all 10 comments are marked “sent”': run.counts('sent', { atLeast: 10 }),
+    'your friends see none twice': run.counts('twice', 0),
+    'answers get lost': run.has({ type: 'dropped', kind: 'confirmation' }),
+  },
+  solution: [world.tenRecognised],
+  decoys: [
+    decoy(world.tenKeptTrying).because('All comments are sent, but the server shows some of them twice.'),
+    decoy(world.tenPatient).because('A lost answer never arrives, however long your phone waits.'),
+    decoy(world.tenRepaired).because('No answer gets lost. You have repaired the connection.'),
+  ],
+});

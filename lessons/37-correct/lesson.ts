@@ -1,0 +1,162 @@
+import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell, tuned } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: messages to the warehouse get lost, and every customer is thanked. */
+export const story = tell(world.green, [
+  step('All is well', { type: 'delivered', kind: 'thanks', nth: 5 }).says(
+    'Customers pay, the shop tells the warehouse, and thanks them. A few workers do it all.',
+  ),
+  step('The link is full', { type: 'command', verb: 'rule' }).says(
+    'The link between the shop and the warehouse has too much to carry. This will last for 5 s.',
+  ),
+  step('The warehouse doesn’t answer', { type: 'note', node: 'shop' }).says(
+    'The shop waits for 1 s. It has the money, so it thanks the customer anyway. Without an outbox, it doesn’t tell the warehouse again.',
+  ),
+  step('An order gets lost', { type: 'dropped', kind: 'ship' }).says(
+    'Some messages are only late. This one is gone, and the warehouse will never hear of the order.',
+  ),
+  step('Count the parcels', { type: 'timer fired', name: 'next page', nth: 180 }).says(
+    'The dashboard has seen no error, and answers were fast. Only a count of parcels shows the damage.',
+  ),
+]);
+
+export const twins = {
+  outbox: compare('No outbox', world.green, 'Outbox', world.outbox).differs(
+    'in the second run, the shop keeps each message until the warehouse confirms it',
+  ),
+};
+
+export const claims = [
+  claim.run('green', world.green, {
+    text: 'No customer sees an error, and answers are fast. At least 5 customers have paid and get no parcel.',
+    checks: [
+      run.keeps('nobody sees an error'),
+      run.keeps('answers are fast'),
+      run.counts('missing', { atLeast: 5 }),
+    ],
+  }),
+  claim.run('red', world.paymentsDown, {
+    text: 'Payments is down. Customers see errors, and this shop still keeps every promise.',
+    checks: numbers({ errors: { atLeast: 5 }, survived: 1 }),
+  }),
+  claim.sweep('every-seed', {
+    text: 'In 10 runs with other losses, the dashboard is green each time, and parcels are missing each time.',
+    knobs: { outbox: [false] },
+    seeds: 10,
+    checks: [run.keeps('nobody sees an error'), run.counts('missing', { atLeast: 1 })],
+  }),
+];
+
+const fails = (property: string) => [run.breaks(property)];
+const ERRORS = 'nobody sees an error';
+const FAST = 'answers are fast';
+const PARCELS = 'one parcel per payment';
+
+export const bet = ask.predict('bet', 'Which check notices lost messages', world.green, {
+  question:
+    'The link from the shop to the warehouse is full for a while, and messages get lost. The shop has no outbox. Which of these checks turns red?',
+  hints: [
+    'What do customers see while the link is full?',
+    'The shop thanks each customer, even if the warehouse doesn’t answer.',
+    'So look at what the customers get, not at what they see.',
+  ],
+  reason: 'Nothing fails and nothing is slow. Only the promise itself shows that it is broken.',
+  options: [
+    option('errors', 'No customer sees an error', fails(ERRORS))
+      .because('Every customer is thanked. The shop doesn’t know that anything is wrong.', 'M66')
+      .rightIf('payments is down instead', world.paymentsDown),
+    option('fast', 'Answers are fast', fails(FAST))
+      .because('The shop waits for the warehouse for 1 s at most, and only while the link is full.', 'M67')
+      .rightIf('payments is slow, and the shop has no timeouts', world.stuck),
+    option('parcels', 'Everybody who has paid gets one parcel', fails(PARCELS)).because(
+      'The lost messages were orders. Nobody sends them again.',
+    ),
+  ],
+});
+
+export const quiz = [
+  ask.predict('good-shop', 'A good shop without payments', world.paymentsDown, {
+    question:
+      'This shop has an outbox too, and every other good habit. Payments is down, twice for 5 s. What happens?',
+    hints: [
+      'Can the shop sell anything while payments is down?',
+      'It has to say no to some customers.',
+      'Does a customer who sees an error lose money?',
+    ],
+    reason: 'An honest error breaks no promise. If your only check is “no errors”, it wakes you for nothing.',
+    options: [
+      option('harmless', 'Some customers see an error, and nobody loses money or a parcel.', [
+        ...fails(ERRORS),
+        run.counts('survived', 1),
+      ]).because('The shop says no, and charges nothing.'),
+      option('nothing', 'Nobody sees an error.', run.keeps(ERRORS))
+        .because('Without payments, the shop can’t sell. Good habits don’t change that.')
+        .rightIf('payments is up', world.goodCalm),
+    ],
+  }),
+  ask.diagnose('customers-view', 'What “thank you” can hide', world.green, {
+    question:
+      'You are the customers. Everybody was thanked, though some had to wait for a second. What may have happened to your orders?',
+    hints: [
+      'You see only what the shop tells you.',
+      'The shop tells you the same, whether or not the warehouse hears of your order later.',
+      'If payments is down, you see errors.',
+    ],
+    reason: 'Customers can’t see the difference until a parcel is missing. Your checks have to see it first.',
+    node: 'customers',
+    worlds: [
+      maybe('lost', 'The link to the warehouse was full, and some orders got lost.', world.green).because(
+        'The shop thanked you after 1 s without an answer from the warehouse.',
+      ),
+      maybe('kept', 'The link was full, and the shop told the warehouse again later.', world.outbox).because(
+        'The outbox works after you were thanked. You can’t see it.',
+      ),
+      maybe('down', 'Payments was down.', world.paymentsDown).because(
+        'Then some of you would have seen an error.',
+      ),
+      maybe('calm', 'Nothing was wrong.', world.calm).because('Then nobody would have waited for a second.'),
+    ],
+  }),
+  ask.tune('repair', 'Repairing double payments', world.paidTwice, {
+    question:
+      'Another shop, another storm: replies from payments get lost, and customers pay twice. Repair it with as few settings as you need.',
+    hints: [
+      'The dashboard of this shop is green too.',
+      'The shop calls payments again if it hears nothing.',
+      'Turn on Safe retries.',
+    ],
+    reason: 'Payments now recognises an order that it has charged already.',
+    knobs: ['retries', 'timeouts'],
+    must: {
+      'nobody pays twice': run.counts('twice', 0),
+      'the shop keeps its other promises': run.counts('survived', 1),
+    },
+    solution: { retries: true, timeouts: true },
+    decoys: [
+      tuned({ retries: false, timeouts: false }).because(
+        'Without timeouts, the shop doesn’t call again. But its workers wait for ever.',
+      ),
+    ],
+  }),
+];
+
+/** The other way round: errors on the dashboard, and no promise broken. */
+export const challenge = ask.challenge('honest-errors', 'Errors that harm nobody', {
+  goal: 'You have seen a green dashboard and missing parcels. Now find the opposite. At least five customers see an error, but everybody who pays does so once and gets one parcel.',
+  hints: [
+    'First repair what this shop lacks.',
+    'Then choose a storm in which the shop has to say no.',
+    'Turn on Outbox, and set Storm to no payments.',
+  ],
+  must: {
+    'five customers see an error': run.counts('errors', { atLeast: 5 }),
+    'nobody pays too much': run.keeps('everybody pays once'),
+    'everybody who has paid gets one parcel': run.keeps('one parcel per payment'),
+  },
+  solution: [world.paymentsDown],
+  decoys: [
+    decoy(world.outbox).because('All promises are kept, but nobody sees an error.'),
+    decoy(world.paidTwice).because('Customers pay twice.'),
+    decoy(world.green).because('Parcels are missing.'),
+  ],
+});

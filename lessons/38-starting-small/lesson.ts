@@ -1,0 +1,148 @@
+import { ask, claim, compare, decoy, event, numbers, option, run, step, tell, tuned } from '#/author';
+import * as world from './scenario';
+
+/** The run of the story: timeouts alone turn a shop that stops into a shop that charges twice. */
+export const story = tell(world.timeouts, [
+  step('A receipt gets lost', { type: 'dropped', kind: 'receipt' }).says(
+    'Payments has charged a customer. The shop doesn’t know, because the receipt never arrives.',
+  ),
+  step('The timeout helps', { type: 'note' }).says(
+    'After 1 s, the shop stops waiting. Its worker is free again, so the shop stays open.',
+  ),
+  step('The retry does harm', { type: 'note', node: 'payments' }).says(
+    'The shop has called payments again. Payments doesn’t recognise the order, and charges the card again.',
+  ),
+  step('Open, and wrong', { type: 'timer fired', name: 'next page', nth: 180 }).says(
+    'Without timeouts, this shop would have stopped. With timeouts and unsafe retries, it takes money that isn’t its own.',
+  ),
+]);
+
+export const twins = {
+  retries: compare('Timeouts', world.timeouts, 'And safe retries', world.timeoutsAndRetries).differs(
+    'in the second run, payments recognises an order that it has charged',
+  ),
+};
+
+export const claims = [
+  claim.grid('habits', {
+    text: 'In this shop, the best four further habits are timeouts, safe retries, circuit breakers and an outbox.',
+    says: 'Your shop survives {met} of {all} storms.',
+    switches: [...world.habits],
+    worlds: { knob: 'storm', values: [...world.storms] },
+    properties: [
+      { property: 'everybody pays once', short: 'Paid once' },
+      { property: 'one parcel per payment', short: 'One parcel' },
+      { property: 'the shop is open', short: 'Open' },
+      { property: 'no needless calls', short: 'Fair bill' },
+    ],
+    best: [0, 1, 2, 4, 6, 7],
+    choice: ['timeouts', 'retries', 'breaker', 'outbox'],
+  }),
+];
+
+const survived = numbers({ survived: 1 });
+const twice = numbers({ twice: { atLeast: 1 } });
+const closed = [run.breaks('the shop is open')];
+
+export const bet = ask.predict('bet', 'A timeout as the only habit', world.timeouts, {
+  question:
+    'Some answers from payments get lost, and this shop has no habit but its metrics. You have time for one. You give each call a timeout, after which the shop calls once more. How does the shop do?',
+  hints: [
+    'The timeout ends a call. What does the shop do then?',
+    'It calls payments again. What does payments know?',
+    'If only the receipt got lost, the card has been charged already.',
+  ],
+  reason: 'A timeout makes retries possible. Without safe retries, it swaps one problem for another.',
+  options: [
+    option('well', 'Well: everybody pays once and gets a lamp.', survived)
+      .because('The shop stays open, but it charges some customers again.', 'M68')
+      .rightIf('payments also recognises orders', world.timeoutsAndRetries),
+    option('closed', 'It stops: all workers wait for payments.', closed)
+      .because('The timeouts free the workers. That is what they are for.')
+      .rightIf('the calls have no timeouts', world.nothing),
+    option('twice', 'It stays open, and some customers pay twice.', twice).because(
+      'The second call charges the card again.',
+    ),
+  ],
+});
+
+export const quiz = [
+  ask.predict('phones', 'Customers on a train', world.phonesRetries, {
+    question:
+      'Some customers are on a train. Each message takes 2.5 s, so they tap “Buy” again after 4 s. Which single habit is enough here?',
+    hints: [
+      'Is anything lost or broken in this storm?',
+      'The shop gets the same order twice.',
+      'It needs to see that it is the same order.',
+    ],
+    reason: 'Retries don’t come only from your code. People retry too.',
+    options: [
+      option('retries', 'Safe retries: the shop recognises the second tap.', survived).because(
+        'Both taps carry the same order number.',
+      ),
+      option('none', 'None: customers will pay twice whatever you do.', twice)
+        .because('With safe retries, the second tap charges nothing.')
+        .rightIf('the shop has no safe retries', world.phonesNothing),
+    ],
+  }),
+  ask.tune('replies', 'Surviving lost replies', world.nothing, {
+    question: 'Back to the lost replies. Turn on what the shop needs to survive them, and nothing else.',
+    hints: [
+      'Without timeouts, the shop stops.',
+      'With timeouts alone, customers pay twice.',
+      'Turn on Timeouts and Safe retries.',
+    ],
+    reason: 'Neither of the two is enough alone. Good habits work in combination.',
+    knobs: ['timeouts', 'retries', 'breaker', 'outbox'],
+    must: {
+      'the shop survives the storm': run.counts('survived', 1),
+      'at most two habits are on': run.counts('habits', { atMost: 2 }),
+    },
+    solution: { timeouts: true, retries: true, breaker: false, outbox: false },
+    decoys: [
+      tuned({ timeouts: true, retries: false, breaker: true, outbox: false }).because(
+        'Customers still pay twice.',
+      ),
+      tuned({ timeouts: true, retries: true, breaker: true, outbox: true }).because(
+        'It works, but you had time for only two.',
+      ),
+    ],
+  }),
+  ask.order('first', 'How a customer pays twice', world.timeouts, {
+    question: 'A customer pays twice in a shop that has only timeouts. Put the events in order.',
+    hints: [
+      'The card must be charged before a receipt can get lost.',
+      'The shop calls again only when it has waited for 1 s.',
+      'The second charge comes last.',
+    ],
+    reason: 'No step is a mistake by itself. Together they take money that isn’t yours.',
+    events: [
+      event('lost', { type: 'dropped', kind: 'receipt' }).says('The receipt gets lost'),
+      event('again', { type: 'note', node: 'payments' }).says(
+        'Payments charges an order that it has charged before',
+      ),
+      event('first', { type: 'persisted', key: 'charges' }).says('Payments charges its first card'),
+    ],
+  }),
+];
+
+/** One storm, and as few habits as possible. */
+export const challenge = ask.challenge('three-habits', 'Three habits against a full link', {
+  goal: 'The link to the warehouse is full. Half of the messages get lost, and the others are 3 s late. Get the shop through this storm with at most three habits.',
+  hints: [
+    'Three things go wrong: workers wait, orders get lost, and some orders arrive twice.',
+    'There is one habit against each of them.',
+    'Turn on Timeouts, Safe retries and Outbox.',
+  ],
+  start: world.link,
+  must: {
+    'the shop keeps its four promises': run.counts('survived', 1),
+    'at most three habits are on': run.counts('habits', { atMost: 3 }),
+    'messages to the warehouse get lost': run.has({ type: 'dropped', kind: 'ship' }),
+  },
+  solution: [world.linkSolved],
+  decoys: [
+    decoy(world.linkNoRetries).because('Some orders arrive twice, and the warehouse sends two parcels.'),
+    decoy(world.linkNoTimeouts).because('Workers wait for the warehouse for ever, and the shop stops.'),
+  ],
+});
