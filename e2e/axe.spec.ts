@@ -60,3 +60,11 @@ test('axe rejects words too pale for a dark page', async ({ page, axe }) => {
   });
   await expect(axe('pale words')).rejects.toThrow('color-contrast');
 });
+
+test('axe sees what has changed since its last look', { tag: '@firefox' }, async ({ page, axe }) => {
+  await page.goto('');
+  await ready(page);
+  await axe('before');
+  await page.locator('main').evaluate((main) => main.append(document.createElement('button')));
+  await expect(axe('a button without a name')).rejects.toThrow('button-name');
+});

@@ -1,8 +1,8 @@
 // What every end-to-end test gets: a page that is watched. After each test the page must have logged no error,
 // thrown nothing, asked for nothing that was refused, and spoken to no other host.
 // Import `test` and `expect` from here, never from Playwright.
-import AxeBuilder from '@axe-core/playwright';
 import { type BrowserContext, test as base, expect, type Page } from '@playwright/test';
+import { violationsIn } from './axe';
 
 export { expect, type Page };
 
@@ -77,17 +77,10 @@ export const test = base.extend<Fixtures>({
       // everything in a light page and of colours in a dark one; Firefox, which is slow at it, of whole pages.
       const brief = browserName === 'firefox';
       if (brief && within !== undefined) return;
-      // No page that is looked at has frames: otherwise each look would open a page of its own.
-      const builder = new AxeBuilder({ page }).setLegacyMode();
-      if (brief) builder.disableRules(['color-contrast']);
-      else if ((await page.locator('html').getAttribute('data-theme')) === 'dark') {
-        builder.withRules(['color-contrast']);
-      }
-      const { violations } = await (within ? builder.include(within) : builder).analyze();
-      const told = violations.flatMap((violation) =>
-        violation.nodes.map((node) => `${violation.id}: ${violation.help} (${node.target.join(' ')})`),
-      );
-      expect(told, `axe, ${state}`).toEqual([]);
+      const isDark = (await page.locator('html').getAttribute('data-theme')) === 'dark';
+      const inChromium = isDark ? { runOnly: ['color-contrast'] } : {};
+      const options = brief ? { rules: { 'color-contrast': { enabled: false } } } : inChromium;
+      expect(await violationsIn(page, options, within), `axe, ${state}`).toEqual([]);
     });
   },
 });

@@ -67,17 +67,28 @@ function wordsOverWords(root: Element): string[] {
     return { left: line.left, top, right: line.right, bottom: foot + ink.actualBoundingBoxDescent * scale };
   }
 
+  type View = { readonly seen: Box; readonly layer: Element | null };
+  const views = new Map<Element | null, View>();
+  views.set(root.parentElement, { seen: { left: -1e9, top: -1e9, right: 1e9, bottom: 1e9 }, layer: null });
+
+  /** What an element and all around it let be seen. Many words share these elements, so each is measured once. */
+  function viewOf(element: Element): View {
+    const known = views.get(element);
+    if (known) return known;
+    const { seen, layer } = viewOf(element.parentElement as Element);
+    const style = getComputedStyle(element);
+    const isLayer = /fixed|sticky/.test(style.position) || element.matches('[popover], dialog');
+    const view = { seen: common(seen, windowOf(element, style) ?? seen), layer: isLayer ? element : layer };
+    views.set(element, view);
+    return view;
+  }
+
   function piecesOf(node: Text): Piece[] {
     const place = node.parentElement as Element;
     const isThere = place.checkVisibility({ visibilityProperty: true, opacityProperty: true });
     if (!node.data.trim() || !isThere) return [];
-    let seen: Box = { left: -1e9, top: -1e9, right: 1e9, bottom: 1e9 };
-    let layer: Element | null = null;
-    for (let at: Element | null = place; at && at !== root.parentElement; at = at.parentElement) {
-      const style = getComputedStyle(at);
-      seen = common(seen, windowOf(at, style) ?? seen);
-      if (/fixed|sticky/.test(style.position) || at.matches('[popover], dialog')) layer ??= at;
-    }
+    const { seen, layer } = viewOf(place);
+    if (!isSeen(seen)) return [];
     const range = document.createRange();
     range.selectNodeContents(node);
     return [...range.getClientRects()]

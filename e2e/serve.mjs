@@ -3,6 +3,7 @@
 // no knowledge of the app. If the build works here, it works anywhere.
 // Leaves out: range requests, caching, HTTP/2.
 
+import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { extname, join, normalize } from 'node:path';
@@ -32,11 +33,17 @@ const types = {
 };
 const alreadyCompressed = new Set(['.png', '.webp', '.woff2', '.ico']);
 
+/** By the hash of the content, because tests copy and change files. @type {Map<string, Buffer>} */
+const zipped = new Map();
+
 /** The bytes sent for a file: every response of the server and every number of the size budget come from here. */
 export function encode(/** @type {string} */ file) {
   const body = readFileSync(file);
-  const plain = alreadyCompressed.has(extname(file));
-  return plain ? { body, encoding: undefined } : { body: gzipSync(body, { level: 9 }), encoding: 'gzip' };
+  if (alreadyCompressed.has(extname(file))) return { body, encoding: undefined };
+  const hash = createHash('sha1').update(body).digest('hex');
+  const small = zipped.get(hash) ?? gzipSync(body, { level: 9 });
+  zipped.set(hash, small);
+  return { body: small, encoding: 'gzip' };
 }
 
 /**
