@@ -118,35 +118,30 @@ export const quiz = [
       ),
     ],
   }),
-  ask.tune(
-    'shortest',
-    'The shortest safe timeout',
-    { knobs: { 'ferry-delay': 200, timeout: 300 } },
-    {
-      question:
-        'All apps have to use the same timeout. What is the shortest one that causes no false alarm? The ferry’s messages take 200 ms each way today.',
-      hints: [
-        'The slowest answer decides.',
-        'From the ferry, an answer takes 400 ms now. Is another network slower?',
-        'On the train, an answer can take almost 500 ms.',
-      ],
-      knobs: ['timeout'],
-      must: {
-        'there is no false alarm': run.counts('alarms', 0),
-        'the office notices the crash within 500 ms': run.counts('noticed', { atMost: 500 }),
-      },
-      solution: { timeout: 500 },
-      decoys: [
-        tuned({ timeout: 400 }).because(
-          'That suits the ferry today, but some of the train’s answers take longer.',
-        ),
-        tuned({ timeout: 1000 }).because(
-          'There is no false alarm, but the office waits longer than it has to.',
-        ),
-      ],
-      reason: 'One timeout for all has to suit the slowest answer of the slowest network.',
+  ask.tune('shortest', 'The shortest safe timeout', world.ferryCloser, {
+    question:
+      'All apps have to use the same timeout. What is the shortest one that causes no false alarm? The ferry’s messages take 200 ms each way today.',
+    hints: [
+      'The slowest answer decides.',
+      'From the ferry, an answer takes 400 ms now. Is another network slower?',
+      'On the train, an answer can take almost 500 ms.',
+    ],
+    knobs: ['timeout'],
+    must: {
+      'there is no false alarm': run.counts('alarms', 0),
+      'the office notices the crash within 500 ms': run.counts('noticed', { atMost: 500 }),
     },
-  ),
+    solution: { timeout: 500 },
+    decoys: [
+      tuned({ timeout: 400 }).because(
+        'That suits the ferry today, but some of the train’s answers take longer.',
+      ),
+      tuned({ timeout: 1000 }).because(
+        'There is no false alarm, but the office waits longer than it has to.',
+      ),
+    ],
+    reason: 'One timeout for all has to suit the slowest answer of the slowest network.',
+  }),
 ];
 
 /** An app that measures its link can be fooled too: silence has more than one cause. */

@@ -48,3 +48,5 @@ export const confirmationLost: World = {
   script: fifthLost('kitchen', 'office', 'confirmation'),
 };
 export const orderLost: World = { ...measured, script: fifthLost('office', 'kitchen', 'order') };
+
+export const ferryCloser: World = { knobs: { 'ferry-delay': 200, timeout: 300 } };

@@ -131,31 +131,26 @@ export const quiz = [
       ),
     ],
   }),
-  ask.tune(
-    'how-long-apart',
-    'Time between two writes',
-    { knobs: { 'b-clock': -130 } },
-    {
-      question:
-        'B’s clock is 130 ms slow, and you can’t correct it. How soon after “on” may Ann turn the lamp off, so that “off” isn’t lost?',
-      hints: [
-        '“Off” needs a timestamp that isn’t earlier than the one of “on”.',
-        'B’s clock takes 130 ms away from the timestamp of “off”.',
-        'The time between the writes has to make up for those 130 ms.',
-      ],
-      knobs: ['gap'],
-      must: {
-        'no acknowledged write is lost': run.keeps('no acknowledged write is lost'),
-        'Ann waits at most 140 ms': run.counts('between', { atMost: 140 }),
-      },
-      solution: { gap: 130 },
-      decoys: [
-        tuned({ gap: 120 }).because('“Off” gets a timestamp 10 ms before the one of “on”.'),
-        tuned({ gap: 200 }).because('Nothing is lost, but Ann waits longer than she needs to.'),
-      ],
-      reason: 'Two clocks can put two writes in order only if the writes are further apart than the clocks.',
+  ask.tune('how-long-apart', 'Time between two writes', world.bSlower, {
+    question:
+      'B’s clock is 130 ms slow, and you can’t correct it. How soon after “on” may Ann turn the lamp off, so that “off” isn’t lost?',
+    hints: [
+      '“Off” needs a timestamp that isn’t earlier than the one of “on”.',
+      'B’s clock takes 130 ms away from the timestamp of “off”.',
+      'The time between the writes has to make up for those 130 ms.',
+    ],
+    knobs: ['gap'],
+    must: {
+      'no acknowledged write is lost': run.keeps('no acknowledged write is lost'),
+      'Ann waits at most 140 ms': run.counts('between', { atMost: 140 }),
     },
-  ),
+    solution: { gap: 130 },
+    decoys: [
+      tuned({ gap: 120 }).because('“Off” gets a timestamp 10 ms before the one of “on”.'),
+      tuned({ gap: 200 }).because('Nothing is lost, but Ann waits longer than she needs to.'),
+    ],
+    reason: 'Two clocks can put two writes in order only if the writes are further apart than the clocks.',
+  }),
 ];
 
 /** Two clocks that are a little wrong, in opposite directions, are far apart. */

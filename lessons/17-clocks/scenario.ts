@@ -26,3 +26,5 @@ export const cutAndRight: World = { script: [{ at: 300 * ms, command: cut(betwee
 
 /** Ann never hears that “off” is done. */
 export const answerLost: World = { script: [lose(message('B', 'ann', 'done'), 10 * ms)] };
+
+export const bSlower: World = { knobs: { 'b-clock': -130 } };

@@ -44,7 +44,7 @@ export const claims = [
     rows: [
       row('A message takes 50 ms', { knobs: { version: 'siblings', latency: 50 } }).holdsFrom(50),
       row('A message takes 100 ms', world.perPhone).holdsFrom(100),
-      row('A message takes 200 ms', { knobs: { version: 'siblings', latency: 200 } }).holdsFrom(200),
+      row('A message takes 200 ms', world.slowMessages).holdsFrom(200),
     ],
   }),
   claim.sweep('one-number-always-one-plan', {
@@ -131,31 +131,26 @@ export const quiz = [
       [1, 2, 2],
     ],
   }),
-  ask.tune(
-    'wait',
-    'How long Bob must wait',
-    { knobs: { version: 'siblings', latency: 200 } },
-    {
-      question:
-        'Each phone has its own counter, and a message takes 200 ms today. How long must Bob wait at least, so that the phones show only one plan?',
-      hints: [
-        'When is there no conflict?',
-        'Bob must see Ann’s plan before he chooses.',
-        'Ann’s message needs 200 ms to reach his phone.',
-      ],
-      knobs: ['gap'],
-      must: {
-        'the phones show one plan': run.counts('plans', 1),
-        'Bob waits for at most 210 ms': run.counts('waited', { atMost: 210 }),
-      },
-      solution: { gap: 200 },
-      decoys: [
-        tuned({ gap: 150 }).because('Ann’s plan isn’t on Bob’s phone yet.'),
-        tuned({ gap: 300 }).because('There is no conflict, but Bob waits longer than he has to.'),
-      ],
-      reason: 'A conflict doesn’t need a failure. Two changes within one message delay are enough.',
+  ask.tune('wait', 'How long Bob must wait', world.slowMessages, {
+    question:
+      'Each phone has its own counter, and a message takes 200 ms today. How long must Bob wait at least, so that the phones show only one plan?',
+    hints: [
+      'When is there no conflict?',
+      'Bob must see Ann’s plan before he chooses.',
+      'Ann’s message needs 200 ms to reach his phone.',
+    ],
+    knobs: ['gap'],
+    must: {
+      'the phones show one plan': run.counts('plans', 1),
+      'Bob waits for at most 210 ms': run.counts('waited', { atMost: 210 }),
     },
-  ),
+    solution: { gap: 200 },
+    decoys: [
+      tuned({ gap: 150 }).because('Ann’s plan isn’t on Bob’s phone yet.'),
+      tuned({ gap: 300 }).because('There is no conflict, but Bob waits longer than he has to.'),
+    ],
+    reason: 'A conflict doesn’t need a failure. Two changes within one message delay are enough.',
+  }),
 ];
 
 /** Three plans that don’t know each other. */

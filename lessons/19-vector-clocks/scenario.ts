@@ -43,3 +43,5 @@ export const cemDecides: World = {
   knobs: counters,
   workload: calls([0, 'ann', 'pizza'], [50, 'bob', 'sushi'], [250, 'cem', 'tacos']),
 };
+
+export const slowMessages: World = { knobs: { version: 'siblings', latency: 200 } };

@@ -90,35 +90,30 @@ export const bet = ask.predict('bet', 'A message without a timestamp', world.hyb
 });
 
 export const quiz = [
-  ask.predict(
-    'worse-than-promised',
-    'Clocks that are worse than promised',
-    world.withError(20, world.waits),
-    {
-      question:
-        'The servers wait for 14 ms, because no clock should be off by more than 7 ms. Today the clocks are off by 20 ms. What happens?',
-      hints: [
-        'How far apart are the two clocks today?',
-        'They are 40 ms apart. “Cancelled” arrives only 21 ms after “ordered”.',
-        'So “cancelled” gets the earlier timestamp.',
-      ],
-      reason: 'The wait is only as good as your knowledge of the clocks. If that is wrong, you get no error.',
-      options: [
-        option('right', 'The servers keep “cancelled”, because they have waited', cancelled)
-          .because('They have waited for 14 ms. But the clocks are 40 ms apart.', 'M6')
-          .rightIf('the clocks are off by 7 ms', world.waits),
-        option('error', 'The billing service gets an error', [
-          run.has({ type: 'completed', node: 'bank', outcome: 'failed' }),
-        ])
-          .because('B doesn’t know that its clock is wrong, so it says “done”.')
-          .neverRight('A server can’t see the error of its own clock.'),
-        option('wrong', 'The servers keep “ordered”, and nobody gets an error', [
-          ordered,
-          run.has({ type: 'completed', node: 'bank', outcome: 'ok' }, 1),
-        ]).because('Both saves are done. The later one is gone.'),
-      ],
-    },
-  ),
+  ask.predict('worse-than-promised', 'Clocks that are worse than promised', world.badClocksWait, {
+    question:
+      'The servers wait for 14 ms, because no clock should be off by more than 7 ms. Today the clocks are off by 20 ms. What happens?',
+    hints: [
+      'How far apart are the two clocks today?',
+      'They are 40 ms apart. “Cancelled” arrives only 21 ms after “ordered”.',
+      'So “cancelled” gets the earlier timestamp.',
+    ],
+    reason: 'The wait is only as good as your knowledge of the clocks. If that is wrong, you get no error.',
+    options: [
+      option('right', 'The servers keep “cancelled”, because they have waited', cancelled)
+        .because('They have waited for 14 ms. But the clocks are 40 ms apart.', 'M6')
+        .rightIf('the clocks are off by 7 ms', world.waits),
+      option('error', 'The billing service gets an error', [
+        run.has({ type: 'completed', node: 'bank', outcome: 'failed' }),
+      ])
+        .because('B doesn’t know that its clock is wrong, so it says “done”.')
+        .neverRight('A server can’t see the error of its own clock.'),
+      option('wrong', 'The servers keep “ordered”, and nobody gets an error', [
+        ordered,
+        run.has({ type: 'completed', node: 'bank', outcome: 'ok' }, 1),
+      ]).because('Both saves are done. The later one is gone.'),
+    ],
+  }),
   ask.predict('server-unreachable', 'The timestamp server is cut off', world.cutOff, {
     question:
       'The servers ask for every timestamp. Now the network to the timestamp server is cut, and the shop saves “ordered” at A. What happens?',

@@ -8,6 +8,7 @@ export default adapt(cancelledOrder, {
     'A pizza shop keeps its orders on two servers, A and B. The shop saves “ordered” at A. When that is done, it asks the bank for the money. The bank refuses, and tells the shop’s billing service, which saves “cancelled” at B. A’s clock is 7 ms fast, B’s is 7 ms slow. They can also ask a timestamp server, T, which is 20 ms away.',
   fold: false,
   front: ['error', 'wait', 'stamps'],
+  opening: { atUs: 23 * ms },
   until: { type: 'delivered', kind: 'news', nth: 2 },
 });
 
@@ -37,3 +38,5 @@ export const cutOff: World = {
     },
   ],
 };
+
+export const badClocksWait: World = withError(20, waits);

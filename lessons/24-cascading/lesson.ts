@@ -1,6 +1,7 @@
 import { ask, claim, compare, decoy, option, run, step, tell, tuned } from '#/author';
 import * as world from './scenario';
 
+// Seconds of the run.
 const before = [1, 6] as const;
 /** The first second of the slow ten is left out: what was under way is answered in it. */
 const during = [7, 16] as const;

@@ -31,22 +31,10 @@ export const claims = [
     text: 'The shop crashes. If it has an outbox, and the warehouse ignores repeats, every order still gets exactly one parcel.',
     properties: ['every order has a parcel', 'every parcel has an order', 'no order has two parcels'],
     rows: [
-      row('save, then tell', { knobs: { tells: 'after saving', recognises: false } }).holds([
-        false,
-        true,
-        true,
-      ]),
-      row('tell, then save', { knobs: { tells: 'before saving', recognises: false } }).holds([
-        true,
-        false,
-        true,
-      ]),
-      row('outbox', { knobs: { tells: 'outbox', recognises: false } }).holds([true, true, false]),
-      row('outbox, repeats ignored', { knobs: { tells: 'outbox', recognises: true } }).holds([
-        true,
-        true,
-        true,
-      ]),
+      row('save, then tell', world.design('after saving', false)).holds([false, true, true]),
+      row('tell, then save', world.design('before saving', false)).holds([true, false, true]),
+      row('outbox', world.design('outbox', false)).holds([true, true, false]),
+      row('outbox, repeats ignored', world.design('outbox', true)).holds([true, true, true]),
     ],
     haveAll: ['outbox, repeats ignored'],
   }),

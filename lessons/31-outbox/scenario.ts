@@ -54,3 +54,5 @@ export const twoOrders: World = {
     op: { f: 'buy', value: 'lamp' },
   })),
 };
+
+export const design = (tells: string, recognises: boolean): World => ({ knobs: { tells, recognises } });

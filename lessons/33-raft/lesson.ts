@@ -85,27 +85,19 @@ export const claims = [
       ...isSafe,
     ],
   }),
-  claim.run(
-    'same-timeouts',
-    { knobs: { 'election-min': 300 } },
-    {
-      text: 'If all five servers have the same election timeout, none of them is ever elected.',
-      checks: [run.has({ type: 'persisted', key: 'led' }, 0)],
-    },
-  ),
-  claim.run(
-    'seven-votes',
-    {},
-    {
-      stage: 'raft-figure-7',
-      text: 'The new leader makes all six followers’ logs equal to its own.',
-      checks: [
-        run.has({ type: 'persisted', key: 'led' }, 1),
-        ...['leader', 'a', 'b', 'c', 'd', 'e', 'f'].map((node) => ({ node, list: 'log', length: 11 })),
-        ...isSafe.slice(0, 4),
-      ],
-    },
-  ),
+  claim.run('same-timeouts', world.sameTimeouts, {
+    text: 'If all five servers have the same election timeout, none of them is ever elected.',
+    checks: [run.has({ type: 'persisted', key: 'led' }, 0)],
+  }),
+  claim.run('seven-votes', world.calm, {
+    stage: 'raft-figure-7',
+    text: 'The new leader makes all six followers’ logs equal to its own.',
+    checks: [
+      run.has({ type: 'persisted', key: 'led' }, 1),
+      ...['leader', 'a', 'b', 'c', 'd', 'e', 'f'].map((node) => ({ node, list: 'log', length: 11 })),
+      ...isSafe.slice(0, 4),
+    ],
+  }),
 ];
 
 export const bet = ask.predict('bet', 'The leader answers and crashes', world.threeHaveIt, {
@@ -183,50 +175,45 @@ export const quiz = [
         .rightIf('S2 and S3 stay up', world.threeHaveIt),
     ],
   }),
-  ask.fillLog(
-    'figure-7',
-    'Logs after an election',
-    {},
-    {
-      stage: 'raft-figure-7',
-      question:
-        'Seven servers with different logs. The one called leader has just been elected in term 8 and sends its first entry. What is in the logs of d and f when d has stored that entry?',
-      hints: [
-        'The message names the entry before the new one: entry 10, of term 6. Who has that entry?',
-        'A follower that has it stores the new entry after it, and deletes whatever stood there.',
-        'd has entry 10 of term 6, so its two entries of term 7 go. f has an entry of term 3 there, and refuses.',
-      ],
-      shown: { type: 'persisted', node: 'leader', key: 'led' },
-      at: { type: 'persisted', node: 'd', key: 'log', nth: 2 },
-      when: 'd has the first entry of term 8',
-      nodes: ['d', 'f'],
-      entries: 12,
-      worked: {
-        d: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8] },
-        f: { terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3] },
-      },
-      decoys: [
-        {
-          rows: { d: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7] } },
-          because:
-            'd has more entries than the leader, but it must follow the leader’s log. Its entries of term 7 go.',
-          elsewhere: { none: 'a follower always takes over the leader’s log.' },
-        },
-        {
-          rows: { f: { terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 8] } },
-          because: 'f would have the new entry after a different one. That is why f refuses.',
-          elsewhere: { none: 'a follower stores an entry only after the same one as the leader.' },
-        },
-        {
-          rows: { f: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8] } },
-          because:
-            'f will have that log soon. First the leader has to find the place where the two logs differ.',
-          elsewhere: { none: 'the leader learns what f lacks only from f’s refusals.' },
-        },
-      ],
-      reason: 'A follower stores an entry only if the entry before it is the same as the leader’s.',
+  ask.fillLog('figure-7', 'Logs after an election', world.calm, {
+    stage: 'raft-figure-7',
+    question:
+      'Seven servers with different logs. The one called leader has just been elected in term 8 and sends its first entry. What is in the logs of d and f when d has stored that entry?',
+    hints: [
+      'The message names the entry before the new one: entry 10, of term 6. Who has that entry?',
+      'A follower that has it stores the new entry after it, and deletes whatever stood there.',
+      'd has entry 10 of term 6, so its two entries of term 7 go. f has an entry of term 3 there, and refuses.',
+    ],
+    shown: { type: 'persisted', node: 'leader', key: 'led' },
+    at: { type: 'persisted', node: 'd', key: 'log', nth: 2 },
+    when: 'd has the first entry of term 8',
+    nodes: ['d', 'f'],
+    entries: 12,
+    worked: {
+      d: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8] },
+      f: { terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3] },
     },
-  ),
+    decoys: [
+      {
+        rows: { d: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7] } },
+        because:
+          'd has more entries than the leader, but it must follow the leader’s log. Its entries of term 7 go.',
+        elsewhere: { none: 'a follower always takes over the leader’s log.' },
+      },
+      {
+        rows: { f: { terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 8] } },
+        because: 'f would have the new entry after a different one. That is why f refuses.',
+        elsewhere: { none: 'a follower stores an entry only after the same one as the leader.' },
+      },
+      {
+        rows: { f: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8] } },
+        because:
+          'f will have that log soon. First the leader has to find the place where the two logs differ.',
+        elsewhere: { none: 'the leader learns what f lacks only from f’s refusals.' },
+      },
+    ],
+    reason: 'A follower stores an entry only if the entry before it is the same as the leader’s.',
+  }),
 ];
 
 /** An entry disappears, and nobody was promised that it would stay. */

@@ -41,3 +41,5 @@ const drag = ['S2', 'S4', 'S5'].map(
 );
 export const caughtInTime: World = { script: [...drag, { at: 413 * ms, command: crash('S1') }] };
 export const sentAgain: World = { script: drag };
+
+export const sameTimeouts: World = { knobs: { 'election-min': 300 } };

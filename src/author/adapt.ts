@@ -9,6 +9,8 @@ type Listed = 'nodes' | 'knobs';
 type Edit<Item> = readonly Item[] | Readonly<Record<string, Partial<Item>>>;
 type Changes = Omit<Whole, Listed> & { readonly [K in Listed]: Edit<Whole[K][number]> };
 
+const usual = { seed: 1, actions: [], moments: {} };
+
 function edited(items: readonly Named[] = [], edit: Edit<Named> = {}): readonly Named[] {
   if (Array.isArray(edit)) return edit;
   const ids = items.map(({ id }) => id);
@@ -25,13 +27,14 @@ function edited(items: readonly Named[] = [], edit: Edit<Named> = {}): readonly 
  */
 export function adapt<Base extends Partial<Whole>>(
   base: Base,
-  changes: Partial<Changes> & Omit<Changes, keyof Base>,
+  changes: Partial<Changes> & Omit<Changes, keyof Base | keyof typeof usual>,
 ): Whole;
 export function adapt(
   base: Partial<Record<Listed, readonly Named[]>>,
   changes: Partial<Record<Listed, Edit<Named>>>,
 ): object {
   return {
+    ...usual,
     ...base,
     ...changes,
     nodes: edited(base.nodes, changes.nodes),

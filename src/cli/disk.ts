@@ -64,11 +64,11 @@ export interface Usual {
   readonly kinds: Scenario['kinds'];
 }
 
-/** What scenarios of a protocol begin with, and the line that imports it; null where nothing is ready. */
+/** What scenarios of a protocol begin with, the line that imports it, and its README; null where nothing is ready. */
 export async function usualOf(
   protocol: string,
   root = projectRoot,
-): Promise<(Usual & { line: string }) | null> {
+): Promise<(Usual & { line: string; readme: string }) | null> {
   const home = join(root, 'src/protocols');
   for (const folder of foldersOf(home)) {
     const path = join(home, folder, 'usual.ts');
@@ -77,7 +77,7 @@ export async function usualOf(
     const found = words.find(([, usual]) => (usual as Partial<Usual>).protocol === protocol);
     if (found) {
       const line = `import { ${found[0]} } from '#/protocols/${folder}/usual';`;
-      return { ...(found[1] as Usual), line };
+      return { ...(found[1] as Usual), line, readme: `src/protocols/${folder}/README.md` };
     }
   }
   return null;

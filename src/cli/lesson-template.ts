@@ -34,7 +34,6 @@ export default adapt(rpc, {
   name: ${quoted(slug)},
   title: ${quoted(title)},
   summary: 'WRITE what is in the picture, for somebody who can’t see it.',
-  seed: 1,
   nodes: [
     { id: 'browser', role: 'client', x: 18, y: 50 },
     { id: 'payment', role: 'server', x: 82, y: 50 },
@@ -49,7 +48,6 @@ export default adapt(rpc, {
     slider('replies-lost', 'Replies lost', loss([reply]), range(0, 100, 5, '%'), { default: 0 }),
     slider('timeout', 'Timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 }),
   ],
-  actions: [],
   moments: { asked: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } } },
   opening: { atUs: 30 * ms },
   explore: { maxLost: 1, depth: 30, states: 10_000 },

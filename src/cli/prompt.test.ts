@@ -54,6 +54,14 @@ describe('protocol', () => {
     expect((await ask('protocol rpc')).out).toContain('charged at most once');
     expect((await ask('protocol rcp')).err).toContain('Did you mean rpc?');
   });
+  it('names its README, and offers no word where a check needs a number', async () => {
+    const { out } = await ask('protocol dinner-plan');
+    expect(out).toContain('src/protocols/register/README.md');
+    const [numbers, words] = out.slice(out.indexOf('What teller')).split('Its words');
+    expect(numbers).toMatch(/plans +1/);
+    expect(numbers).not.toContain('sushi');
+    expect(words).toContain('sushi');
+  });
 });
 
 describe('run', () => {

@@ -26,7 +26,7 @@ Import them from \`#/author\`. Each gives plain data that fits these schemas; [i
 
 | you write | you get |
 |---|---|
-| \`adapt(pizzaPaid, { name: 'keys', knobs: { retries: { default: 3 } } })\` | a scenario made from another. For \`knobs\` and \`nodes\`, give a new list, or change some by their ids |
+| \`adapt(pizzaPaid, { name: 'keys', knobs: { retries: { default: 3 } } })\` | a scenario made from another. For \`knobs\` and \`nodes\`, give a new list, or change some by their ids. You may leave out \`seed\`, \`actions\` and \`moments\` |
 | \`link('ann', 'A', steady(10 * ms))\` | a link on which every message takes 10 ms |
 | \`ways('A', 'B', 'C')\` | the links from A to B and C, and back |
 | \`{ at: 3 * second, command: crash('B') }\` | B crashes after 3 s; also \`restart\`, \`pause\`, \`resume\`, \`cut\`, \`mend\`, \`rule\`, \`set\`, \`invoke\` |

@@ -1,4 +1,4 @@
-/** `lab list`: which lessons and scenarios there are. */
+/** `lab list`: which protocols, lessons and scenarios there are. */
 
 import type { z } from 'zod';
 import { protocolNames } from '#/scenarios';
@@ -13,17 +13,19 @@ export function list({ catalogue }: House): Answer {
   };
   const lessons = json.lessons.map(({ slug, scenarios }) => [`  ${slug}`, scenarios.join(', ')]);
   const scenarios = json.scenarios.map((name) => [`  ${name}`, catalogue.scenarios[name]?.title ?? '']);
+  const example = (name: string) => Object.values(catalogue.scenarios).find((it) => it.protocol === name);
+  const protocols = protocolNames.map((name) => [`  ${name}`, example(name)?.title ?? '']);
   return {
     json,
     lines: [
+      'Protocols, each with an example (`lab protocol <name>` says more):',
+      ...columns(protocols),
+      '',
       'Lessons, with their scenarios:',
       ...columns(lessons),
       '',
       'Scenarios:',
       ...columns(scenarios),
-      '',
-      'Protocols (`lab protocol <name>` says more):',
-      `  ${protocolNames.join(', ')}`,
     ],
     exit: 0,
   };

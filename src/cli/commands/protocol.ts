@@ -54,7 +54,8 @@ export async function protocol({ catalogue }: House, asked: Asked): Promise<Answ
     ),
     numbers: numbersOf(users, module),
   };
-  return { json, lines: lines(json), exit: 0 };
+  const guide = usual ? [`How it works: ${usual.readme}`] : [];
+  return { json, lines: [...guide, ...lines(json)], exit: 0 };
 }
 
 /** What clients are asked for: by the workload, by what happens by itself, and by buttons. */
@@ -109,12 +110,22 @@ function lines(it: z.infer<typeof protocolOutput>): readonly string[] {
     ...Object.entries(it.tellers).flatMap(([teller, outcomes]) =>
       table(`Outcomes that teller ${teller} names, for \`results\`:`, Object.entries(outcomes)),
     ),
-    ...Object.entries(it.numbers).flatMap(([teller, numbers]) =>
-      table(
-        `What teller ${teller} counts, for \`numbers\` in checks, with an example:`,
-        Object.entries(numbers).map(([number, value]) => [number, String(value)]),
-      ),
-    ),
+    ...Object.entries(it.numbers).flatMap(([teller, numbers]) => {
+      const ofType = (type: string) =>
+        Object.entries(numbers).flatMap(([name, value]) =>
+          typeof value === type ? [[name, String(value)]] : [],
+        );
+      return [
+        ...table(
+          `What teller ${teller} counts, for checks and \`results\`, with an example:`,
+          ofType('number'),
+        ),
+        ...table(
+          `Its words, for \`results\` only. Check words with \`observed\` or \`run.answers\`:`,
+          ofType('string'),
+        ),
+      ];
+    }),
     ...(it.scenarios.length > 0
       ? []
       : ['', 'No scenario uses it yet. Once yours does, this also lists its calls and what it counts.']),

@@ -93,6 +93,11 @@ describe('a phone that asks where the pizza is', () => {
     const inTime = module.properties['news is shown within 5 s']?.holds(run.view, run.operations);
     return { says: resultAt(tracker, module, { ...run, metrics: null })?.says, inTime };
   };
+  it('pays for a lost message, and counts it', () => {
+    const { says } = lastLost('change', 'tracker', 'phone', { learns: 'both', 'ask-every': 5, answer: 2 });
+    // Twelve answers of 2 kB, and three changes of 20 kB.
+    expect(says).toBe('15 messages, 3 with news: $7.56 per million customers.');
+  });
   const neverKnown = { says: 'The courier says “at the door”. Nora doesn’t know.', inTime: false };
   it('never learns of a change that got lost, unless it also asks', () => {
     const end = (learns: string) => lastLost('change', 'tracker', 'phone', { learns, 'ask-every': 5 });

@@ -62,7 +62,7 @@ export const bill: Teller = {
     const bytes = totalOf<TrackerState>(view, 'tracker', ({ sentBytes }) => sentBytes);
     const dollars = Math.round((bytes / 1e9) * CUSTOMERS * DOLLARS_PER_GB * 100) / 100;
     const numbers = {
-      messages: screen?.messages ?? 0,
+      messages: totalOf<TrackerState>(view, 'tracker', ({ sentMessages }) => sentMessages),
       news: screen?.news ?? 0,
       dollars,
       bill: Number.isInteger(dollars) ? String(dollars) : dollars.toFixed(2),
@@ -70,6 +70,6 @@ export const bill: Teller = {
       what: unseen?.what ?? '',
     };
     if (unseen !== null) return { outcome: 'not known', numbers };
-    return { outcome: numbers.messages === 0 ? 'no messages' : 'billed', numbers };
+    return { outcome: screen?.messages ? 'billed' : 'no messages', numbers };
   },
 };

@@ -7,18 +7,21 @@ export interface TrackerState {
   latest: News | null;
   /** The last news that it has sent to anybody. */
   told: number;
+  /** What it has sent, and pays for, whether or not it arrives. */
+  sentMessages: number;
   sentBytes: number;
 }
 
 function send(ctx: Context, state: TrackerState, to: NodeId, kind: string, bytes: number): void {
   const { n, at, what } = state.latest ?? { n: 0, at: 0, what: null };
+  state.sentMessages++;
   state.sentBytes += bytes;
   ctx.send(to, kind, { n, at, what, isNew: n > state.told }, bytes);
   state.told = Math.max(state.told, n);
 }
 
 export const tracker: Role = {
-  init: (): TrackerState => ({ latest: null, told: 0, sentBytes: 0 }),
+  init: (): TrackerState => ({ latest: null, told: 0, sentMessages: 0, sentBytes: 0 }),
   onMessage(ctx, state: TrackerState, message) {
     if (message.kind === 'question') {
       return send(ctx, state, message.from, 'answer', ctx.params.answerBytes as number);

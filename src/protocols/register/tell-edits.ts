@@ -62,9 +62,9 @@ export const planned = (initial: string): Teller => ({
     'no plan': { says: 'Nobody has made a plan yet.', tone: 'plain' },
     apart: { says: 'The phones don’t agree yet.', tone: 'waiting' },
     lost: { says: 'The plan is {plan}. {Gone} is gone, and nobody was told.', tone: 'bad' },
-    'more lost': { says: 'The plan is {plan}. {Gone} are gone. Nobody was told.', tone: 'bad' },
+    'more lost': { says: 'The plan is {plan}. {Gone} are gone. Nobody knows.', tone: 'bad' },
     conflict: { says: 'All phones show {plans} plans: {all}.', tone: 'good' },
-    replaced: { says: 'The plan is {plan}. {who} replaced {replaced}, and knew it.', tone: 'good' },
+    replaced: { says: 'The plan is {plan}. {who} chose to replace {replaced}.', tone: 'good' },
     'one plan': { says: 'The plan is {plan}.', tone: 'good' },
   },
   read(moment): Reading {

@@ -39,6 +39,7 @@ it('holds a lesson that is right, with one verdict for each thing it says', () =
     'replay checks',
     'bet bet',
     'story beats',
+    'story results',
     'story twins retry',
     'claim lost',
     'claim three',

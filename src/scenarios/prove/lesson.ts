@@ -12,6 +12,7 @@ import { Lab } from './lab';
 import { type Placed, provePage } from './page';
 import { proveQuestion } from './quiz';
 import { proveChecks, proveScripts, proveSeek, proveSteps, proveTwice } from './replay';
+import { proveResults } from './results';
 import { proveStory, proveTwins } from './story';
 import { attempt, type Finding, failed, held, type Verdict } from './verdict';
 import { worldsOf } from './worlds';
@@ -82,6 +83,7 @@ function proveParts(
         : failed(`A bet is a prediction, and this is of kind ${data.bet.kind}.`),
     ),
     prove('story', 'beats', () => proveStory(lab, data.story)),
+    prove('story', 'results', () => proveResults(lab, worlds)),
     ...Object.entries(data.twins ?? {}).map(([id, twins]) =>
       prove('story', `twins ${id}`, () => proveTwins(lab, twins)),
     ),

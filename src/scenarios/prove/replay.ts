@@ -11,7 +11,7 @@ import type { Scenario, Variant } from '../schema/scenario';
 import { firstFits } from './first-fits';
 import type { Lab } from './lab';
 import { attempt, type Finding, held, unless } from './verdict';
-import type { Named } from './worlds';
+import { inEach, type Named } from './worlds';
 
 /** Long runs are looked at here and there, at this many positions. */
 const LOOKS = 48;
@@ -20,18 +20,6 @@ const MOST_ENTRIES = 20_000;
 const SOUGHT = 4_000;
 /** Of a lesson’s worlds only so many are sought in, spread over all of them: they differ in settings, and seeking is the dearest proof. */
 const WORLDS_SOUGHT = 3;
-
-/** One sentence for each world in which something is wrong. */
-const inEach = (worlds: readonly Named[], wrong: (variant: Variant) => string | null): string[] =>
-  worlds.flatMap(({ where, variant }) => {
-    let said: string | null;
-    try {
-      said = wrong(variant);
-    } catch (error) {
-      said = error instanceof Error ? error.message : String(error);
-    }
-    return said === null ? [] : [`${where}: ${said}`];
-  });
 
 const worldOf = (lab: Lab, variant: Variant, trace: Entry[] | null = null) =>
   new World(worldConfig(lab.scenario, lab.module, variant), lab.module.protocol, { trace });

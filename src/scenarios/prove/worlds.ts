@@ -114,3 +114,15 @@ function each(all: readonly Named[]): readonly Named[] {
     return !known.has(text) && known.add(text);
   });
 }
+
+/** One sentence for each world in which something is wrong. */
+export const inEach = (worlds: readonly Named[], wrong: (variant: Variant) => string | null): string[] =>
+  worlds.flatMap(({ where, variant }) => {
+    let said: string | null;
+    try {
+      said = wrong(variant);
+    } catch (error) {
+      said = error instanceof Error ? error.message : String(error);
+    }
+    return said === null ? [] : [`${where}: ${said}`];
+  });

@@ -107,23 +107,38 @@ const entryTypes: { readonly [T in EntryType]: T } = {
 
 export const verb = z.enum(VERBS as unknown as readonly [Verb, ...Verb[]]);
 
+/** Points at an event of a run. Every member that you give must fit. */
 const pattern_ = z.strictObject({
   type: z.enum(entryTypes),
+  /** The node at which it happens. For messages, use `from` and `to`. */
   node: z.optional(name),
   from: z.optional(name),
   to: z.optional(name),
+  /** The kind of a message. */
   kind: z.optional(name),
+  /** Which copy of a duplicated message; 0 is the original. */
   copy: z.optional(whole(0, 1e6)),
+  /** Which message of its kind on its link, from 1. */
   message: z.optional(whole(1, 1e6)),
+  /** The name of a timer. */
   name: z.optional(name),
+  /** For `persisted`: the key that a node writes to its disk. */
   key: z.optional(name),
+  /** For `invoked` and `completed`: the id of a call in the `workload`. */
   op: z.optional(name),
+  /** A value that is somewhere in what is sent or written. */
   holding: z.optional(operand),
+  /** For `persisted`: whether it was added to a list. */
   append: z.optional(z.boolean()),
+  /** For `completed`: how the call ended. */
   outcome: z.optional(z.enum(['ok', 'failed', 'unknown'])),
+  /** For `completed` and `late`: what the caller saw. */
   seen: z.optional(z.enum(['value', 'error', 'timeout', 'crash'])),
+  /** For `dropped`: why, such as "lost" or "receiver down". */
   reason: z.optional(name),
+  /** For `command`: which command. */
   verb: z.optional(verb),
+  /** Which of the events that fit, from 1. If left out, the first. */
   nth: z.optional(whole(1, 1e6)),
 });
 export const pattern = pattern_ as unknown as z.ZodMiniType<Pattern>;
