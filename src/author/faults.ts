@@ -1,13 +1,32 @@
 /** What people may do to a run of a scenario, by the verbs of the commands. */
 
-const ALL = [
-  ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule'] as const),
-  ...(['crash', 'disarm', 'restart', 'pause', 'resume', 'slow', 'clock', 'set', 'invoke'] as const),
-];
-export type Fault = (typeof ALL)[number];
+import type { Verb } from '#/kernel';
+
+export type Fault = Verb;
+
+const IS_NETWORK_FAULT: Readonly<Record<Fault, boolean>> = {
+  drop: true,
+  hold: true,
+  release: true,
+  delay: true,
+  duplicate: true,
+  cut: true,
+  mend: true,
+  rule: true,
+  crash: false,
+  disarm: false,
+  restart: false,
+  pause: false,
+  resume: false,
+  slow: false,
+  clock: false,
+  set: false,
+  invoke: false,
+};
+const ALL = Object.keys(IS_NETWORK_FAULT) as Fault[];
 
 /** All that can happen to messages on their way. */
-export const toMessages: readonly Fault[] = ALL.slice(0, ALL.indexOf('crash'));
+export const toMessages: readonly Fault[] = ALL.filter((fault) => IS_NETWORK_FAULT[fault]);
 /** All that can happen to a node, except that its clock is wrong. */
 export const toNodes: readonly Fault[] = ['crash', 'restart', 'pause', 'resume', 'slow'];
 

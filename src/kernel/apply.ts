@@ -76,6 +76,9 @@ function onMessage(core: Core, command: Extract<Command, { message: unknown }>, 
     case 'delay':
       core.emit('delayed', -1, cause, { ...name, byUs: command.byUs });
       queueMessage(core, stretched(m, s.now, command.byUs));
+      break;
+    default:
+      command satisfies never;
   }
 }
 
@@ -145,5 +148,8 @@ function onNode(core: Core, nodes: Nodes, command: Extract<Command, { node: unkn
         task('invoke', node, { call: { f: command.op.f, value: command.op.value ?? null } }),
         cause,
       );
+      break;
+    default:
+      command satisfies never;
   }
 }

@@ -83,23 +83,26 @@ export type Command =
 
 export type Verb = Command['verb'];
 
+/** What each verb acts on. The key order defines `VERBS`, on which seeded fuzzing depends. */
+const VERB_TARGETS: Readonly<Record<Verb, 'message' | 'link' | 'node' | 'param'>> = {
+  drop: 'message',
+  hold: 'message',
+  release: 'message',
+  duplicate: 'message',
+  delay: 'message',
+  cut: 'link',
+  mend: 'link',
+  rule: 'link',
+  crash: 'node',
+  disarm: 'node',
+  restart: 'node',
+  pause: 'node',
+  resume: 'node',
+  slow: 'node',
+  clock: 'node',
+  set: 'param',
+  invoke: 'node',
+};
+
 /** Every fault verb the engine has; a protocol's `assumes` and a scenario's `faults` draw from it. */
-export const VERBS: readonly Verb[] = [
-  'drop',
-  'hold',
-  'release',
-  'duplicate',
-  'delay',
-  'cut',
-  'mend',
-  'rule',
-  'crash',
-  'disarm',
-  'restart',
-  'pause',
-  'resume',
-  'slow',
-  'clock',
-  'set',
-  'invoke',
-];
+export const VERBS = Object.keys(VERB_TARGETS) as readonly Verb[];

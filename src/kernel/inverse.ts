@@ -56,7 +56,11 @@ export function inverse(view: View, command: Command): readonly Command[] | null
       return [{ verb: 'release', message: command.message }];
     case 'release':
       return [{ verb: 'hold', message: command.message }];
-    default:
+    case 'drop':
+    case 'duplicate':
+    case 'delay':
+    case 'restart':
+    case 'invoke':
       return null;
   }
 }

@@ -16,16 +16,36 @@ const covers = (next: object, last: object): boolean => Object.keys(last).every(
 
 /** Whether a command sets all that the one before it had set, so that nothing of that one is left. */
 function replaces(next: Command, last: Command, atOnce: boolean): boolean {
-  if (next.verb === 'set') return last.verb === 'set' && last.param === next.param;
-  if (next.verb === 'rule')
-    return last.verb === 'rule' && same(last.links, next.links) && covers(next.rules, last.rules);
-  // What these set goes on by itself while time passes.
-  if (!atOnce) return false;
-  if (next.verb === 'slow') return last.verb === 'slow' && last.node === next.node;
-  if (next.verb !== 'clock' || last.verb !== 'clock' || last.node !== next.node) return false;
-  // A step and a slew add to what was there.
-  const adds = [next, last].some(({ stepUs, slewUs }) => stepUs !== undefined || slewUs !== undefined);
-  return !adds && covers(next, last);
+  switch (next.verb) {
+    case 'set':
+      return last.verb === 'set' && last.param === next.param;
+    case 'rule':
+      return last.verb === 'rule' && same(last.links, next.links) && covers(next.rules, last.rules);
+    // Speed and clock changes have an effect as time passes, so only a simultaneous command replaces them.
+    case 'slow':
+      return atOnce && last.verb === 'slow' && last.node === next.node;
+    case 'clock': {
+      if (!atOnce || last.verb !== 'clock' || last.node !== next.node) return false;
+      const isRelative = [next, last].some(
+        ({ stepUs, slewUs }) => stepUs !== undefined || slewUs !== undefined,
+      );
+      return !isRelative && covers(next, last);
+    }
+    case 'drop':
+    case 'hold':
+    case 'release':
+    case 'duplicate':
+    case 'delay':
+    case 'cut':
+    case 'mend':
+    case 'crash':
+    case 'disarm':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+    case 'invoke':
+      return false;
+  }
 }
 
 /** Whether a step makes the one before it needless. */

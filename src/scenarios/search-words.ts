@@ -51,7 +51,10 @@ export function stepText(command: Command): string {
       return `set ${command.param} to ${command.value}`;
     case 'invoke':
       return `${command.node} calls ${command.op.f} ${JSON.stringify(command.op.value ?? null)}`;
-    default:
+    case 'disarm':
+    case 'restart':
+    case 'pause':
+    case 'resume':
       return `${command.verb} ${command.node}`;
   }
 }

@@ -28,7 +28,19 @@ function simplerCommands(command: Command): readonly Command[] {
       return roundings(command.byUs)
         .filter((byUs) => byUs > 0)
         .map((byUs) => ({ ...command, byUs }));
-    default:
+    case 'drop':
+    case 'hold':
+    case 'release':
+    case 'duplicate':
+    case 'cut':
+    case 'mend':
+    case 'disarm':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+    case 'clock':
+    case 'set':
+    case 'invoke':
       return [];
   }
 }

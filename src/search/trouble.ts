@@ -123,19 +123,29 @@ const message =
 
 const call: Trouble = (die, { calls }, at) => [{ at, command: { verb: 'invoke', ...oneOf(die, calls) } }];
 
-/** By the verb that it needs. Some are drawn more often than others: what crashes and what is cut breaks most. */
-const troubles: readonly (readonly [verb: Verb, weight: number, trouble: Trouble])[] = [
-  ['crash', 4, crash],
-  ['cut', 4, cut],
-  ['pause', 2, pause],
-  ['slow', 1, slow],
-  ['rule', 3, badLinks],
-  ['clock', 1, clock],
-  ['drop', 2, message('drop')],
-  ['duplicate', 2, message('duplicate')],
-  ['delay', 3, message('delay')],
-  ['invoke', 3, call],
-];
+/**
+ * The generator and relative weight of each verb; null for verbs that are never generated on their own.
+ * Crashes and cuts find the most bugs, so they weigh the most. Seeded schedules depend on the key order.
+ */
+const troubles: Readonly<Record<Verb, readonly [weight: number, generate: Trouble] | null>> = {
+  crash: [4, crash],
+  cut: [4, cut],
+  pause: [2, pause],
+  slow: [1, slow],
+  rule: [3, badLinks],
+  clock: [1, clock],
+  drop: [2, message('drop')],
+  duplicate: [2, message('duplicate')],
+  delay: [3, message('delay')],
+  invoke: [3, call],
+  hold: null,
+  release: null,
+  mend: null,
+  disarm: null,
+  restart: null,
+  resume: null,
+  set: null,
+};
 
 /** Where promises rest on clocks. */
 const CLOCK_WEIGHT = 6;
@@ -148,7 +158,10 @@ export function repertoire(weather: Weather): readonly Trouble[] {
     if (verb === 'pause' && !weather.verbs.includes('resume')) return false;
     return weather.verbs.includes(verb) && weather.nodes.length > 0 && weather.links.length > 0;
   };
-  return troubles.flatMap(([verb, usual, trouble]) => {
+  return (Object.keys(troubles) as Verb[]).flatMap((verb) => {
+    const entry = troubles[verb];
+    if (entry === null) return [];
+    const [usual, trouble] = entry;
     const weight = verb === 'clock' && weather.driftPpm > 0 ? CLOCK_WEIGHT : usual;
     return can(verb) ? new Array<Trouble>(weight).fill(trouble) : [];
   });

@@ -35,28 +35,28 @@ export const message = z.strictObject({
 
 const links = z.array(z.strictObject({ from: node, to: node })).check(z.minLength(1), z.maxLength(64));
 
-const command_ = z.discriminatedUnion('verb', [
-  z.strictObject({ verb: z.literal('drop'), message }),
-  z.strictObject({ verb: z.literal('hold'), message }),
-  z.strictObject({ verb: z.literal('release'), message }),
-  z.strictObject({ verb: z.literal('duplicate'), message }),
-  z.strictObject({ verb: z.literal('delay'), message, byUs: micros }),
-  z.strictObject({ verb: z.literal('cut'), links }),
-  z.strictObject({ verb: z.literal('mend'), links }),
-  z.strictObject({ verb: z.literal('rule'), links, rules }),
-  z.strictObject({
+const schemaByVerb = {
+  drop: z.strictObject({ verb: z.literal('drop'), message }),
+  hold: z.strictObject({ verb: z.literal('hold'), message }),
+  release: z.strictObject({ verb: z.literal('release'), message }),
+  duplicate: z.strictObject({ verb: z.literal('duplicate'), message }),
+  delay: z.strictObject({ verb: z.literal('delay'), message, byUs: micros }),
+  cut: z.strictObject({ verb: z.literal('cut'), links }),
+  mend: z.strictObject({ verb: z.literal('mend'), links }),
+  rule: z.strictObject({ verb: z.literal('rule'), links, rules }),
+  crash: z.strictObject({
     verb: z.literal('crash'),
     node,
     disk: z.enum(['kept', 'lost']),
     afterEffect: z.optional(whole(0, 1000)),
     on: z.optional(name),
   }),
-  z.strictObject({ verb: z.literal('disarm'), node }),
-  z.strictObject({ verb: z.literal('restart'), node }),
-  z.strictObject({ verb: z.literal('pause'), node }),
-  z.strictObject({ verb: z.literal('resume'), node }),
-  z.strictObject({ verb: z.literal('slow'), node, factor: whole(1, 1000) }),
-  z.strictObject({
+  disarm: z.strictObject({ verb: z.literal('disarm'), node }),
+  restart: z.strictObject({ verb: z.literal('restart'), node }),
+  pause: z.strictObject({ verb: z.literal('pause'), node }),
+  resume: z.strictObject({ verb: z.literal('resume'), node }),
+  slow: z.strictObject({ verb: z.literal('slow'), node, factor: whole(1, 1000) }),
+  clock: z.strictObject({
     verb: z.literal('clock'),
     node,
     offsetUs: z.optional(whole(-7.2e9, 7.2e9)),
@@ -65,16 +65,20 @@ const command_ = z.discriminatedUnion('verb', [
     slewUs: z.optional(whole(-7.2e9, 7.2e9)),
     slewPpm: z.optional(whole(1, 500_000)),
   }),
-  z.strictObject({ verb: z.literal('set'), param: name, value: scalar }),
-  z.strictObject({
+  set: z.strictObject({ verb: z.literal('set'), param: name, value: scalar }),
+  invoke: z.strictObject({
     verb: z.literal('invoke'),
     node,
     op: z.strictObject({ f: name, value: z.optional(operand) }),
   }),
-]);
+} satisfies { readonly [V in Verb]: z.ZodMiniType<{ verb: V }> };
+type VerbSchema = (typeof schemaByVerb)[Verb];
 
 /** The kernel's own type: the schema only narrows what may come in. */
-export const command = command_ as unknown as z.ZodMiniType<Command>;
+export const command = z.discriminatedUnion(
+  'verb',
+  Object.values(schemaByVerb) as [VerbSchema, ...VerbSchema[]],
+) as z.ZodMiniType<Command>;
 
 /** Every type of entry. The compiler sees to it that none is missing: a pattern of no type fits nothing, silently. */
 const entryTypes: { readonly [T in EntryType]: T } = {
@@ -105,7 +109,7 @@ const entryTypes: { readonly [T in EntryType]: T } = {
   note: 'note',
 };
 
-export const verb = z.enum(VERBS as unknown as readonly [Verb, ...Verb[]]);
+export const verb = z.enum(VERBS);
 
 /** Points at an event of a run. Every member that you give must fit. */
 const pattern_ = z.strictObject({

@@ -8,13 +8,24 @@ export interface Spell extends Trigger {
   readonly to: Micros | null;
 }
 
-const ENDS: Partial<Readonly<Record<Command['verb'], Command['verb']>>> = {
+const ENDS: Readonly<Record<Command['verb'], Command['verb'] | null>> = {
+  drop: null,
+  hold: null,
+  release: null,
+  duplicate: null,
+  delay: null,
   cut: 'mend',
-  crash: 'restart',
-  pause: 'resume',
-  slow: 'slow',
-  set: 'set',
+  mend: null,
   rule: 'rule',
+  crash: 'restart',
+  disarm: null,
+  restart: null,
+  pause: 'resume',
+  resume: null,
+  slow: 'slow',
+  clock: null,
+  set: 'set',
+  invoke: null,
 };
 
 /** What a command is about: the same thing set again ends what it was set to before. */
@@ -28,7 +39,7 @@ export function spellsOf(triggers: readonly Trigger[]): readonly Spell[] {
   const ended = new Set<Trigger>();
   return triggers.flatMap((trigger, i): Spell[] => {
     const ending = ENDS[trigger.command.verb];
-    if (ending === undefined || ended.has(trigger)) return [];
+    if (ending === null || ended.has(trigger)) return [];
     const subject = subjectOf(trigger.command);
     const end = triggers
       .slice(i + 1)
