@@ -14,7 +14,7 @@ import { leave } from './network';
 import type { Nodes } from './nodes';
 import type { Context, ListOnDisk, Params } from './protocol';
 import type { NodeState } from './state';
-import type { Outcome, Seen } from './trace';
+import type { NoteData, Outcome, Seen } from './trace';
 import { freezeDeep, type Json, type Micros, type NodeId } from './values';
 
 /** What a message weighs on a link with a bandwidth, when its sender does not say. */
@@ -188,8 +188,8 @@ export class NodeContext implements Context {
     this.owner.complete(this.node, op, outcome, seen, this.cause);
   }
 
-  note(text: string): void {
+  note(text: string, data?: NoteData): void {
     if (this.isCut) return;
-    this.core.emit('note', this.node, this.cause, { text });
+    this.core.emit('note', this.node, this.cause, data ? { text, data } : { text });
   }
 }

@@ -4,7 +4,7 @@
  */
 
 import type { Verb } from './command';
-import type { Outcome, Seen } from './trace';
+import type { NoteData, Outcome, Seen } from './trace';
 import type { Json, Micros, NodeId } from './values';
 
 /** What a node keeps in memory: plain data, lost in a crash. */
@@ -67,8 +67,12 @@ export interface Context {
   append(key: string, value: Json): void;
   /** Ends an operation once; a second end of the same one is recorded as late. */
   complete(op: string, outcome: Outcome, seen: Seen): void;
-  /** A sentence for people. It is no part of the digest. */
-  note(text: string): void;
+  /**
+   * Adds a line to the event log. Notes are not part of the digest.
+   * @param text For display only; never parse it.
+   * @param data The same fact in structured form, for metrics and views.
+   */
+  note(text: string, data?: NoteData): void;
 }
 
 /** A replicated log as it is drawn: a row of cells, from the first entry that is still there. */

@@ -100,7 +100,7 @@ export type Entry = Common &
     /** It has come to a node that is paused or busy, and is dealt with later: a message's kind, a timer's or a call's name. */
     | { readonly type: 'waits'; readonly what: 'message' | 'timer' | 'call'; readonly name: string }
     | { readonly type: 'chose'; readonly n: number; readonly value: number }
-    | { readonly type: 'note'; readonly text: string }
+    | { readonly type: 'note'; readonly text: string; readonly data?: NoteData }
   );
 
 export type EntryType = Entry['type'];
@@ -141,3 +141,13 @@ export const TYPE_CODE: { readonly [T in EntryType]: number } = {
   note: 24,
   waits: 25,
 };
+
+/** The structured form of a note: a fact that no message, timer or disk write shows. */
+export type NoteData =
+  | { readonly kind: 'breaker changed'; readonly mode: string }
+  | {
+      readonly kind: 'call abandoned';
+      readonly callId: string | number;
+      readonly outcome: 'unknown' | 'failed';
+    }
+  | { readonly kind: 'param read'; readonly param: string };

@@ -4,15 +4,15 @@ import type { Context } from '#/kernel';
 import { ask, report } from '../policies/breaker';
 import { earned, spent } from '../policies/budget';
 import { isOver, tryForUs } from '../policies/deadline';
+import { noteBreakerChanged } from '../policies/notes';
 import { afterSilence } from '../policies/retry';
-import { breakerIs } from '../policies/telling';
 import { breakerOf, budgetOf, tierRetry } from './params';
 import type { Job, TierState } from './state';
 import { PAUSE, type ReplyKind, request, TIME_OUT } from './words';
 import { end } from './working';
 
 function turn(ctx: Context, state: TierState, breaker: TierState['breaker']): void {
-  if (breaker.mode !== state.breaker.mode) ctx.note(breakerIs(ctx.self, breaker.mode));
+  if (breaker.mode !== state.breaker.mode) noteBreakerChanged(ctx, breaker.mode);
   state.breaker = breaker;
 }
 

@@ -5,7 +5,6 @@
 
 import type { Entry, EntryOf, Micros, NodeId, WorldConfig } from '#/kernel';
 import type { Meter, Readings } from '../metering';
-import { readBreaker, readGivenUp } from '../policies/telling';
 import { EARLIER } from './life';
 import { tierParams } from './params';
 import { type Reply, type Request, TIME_OUT, WORK } from './words';
@@ -193,19 +192,18 @@ class CascadeMeter implements Meter {
   private tells(entry: EntryOf<'note'>, to: Readings): void {
     const node = entry.node as NodeId;
     const place = this.place(node);
-    const mode = readBreaker(entry.text);
-    if (mode !== null && place.next !== null) {
-      place.breaker = mode;
-      to.broke(node, place.next, mode);
+    const { data } = entry;
+    if (data?.kind === 'breaker changed' && place.next !== null) {
+      place.breaker = data.mode;
+      to.broke(node, place.next, data.mode);
       return;
     }
-    const end = readGivenUp(entry.text);
-    if (end === null) return;
-    const id = Number(end.call.slice('call '.length));
+    if (data?.kind !== 'call abandoned') return;
+    const id = Number(data.callId);
     const own = place.asked.get(id);
     if (own === undefined) return;
     place.asked.delete(id);
-    to.ended(node, end.outcome, entry.at - own.arrivedAt);
+    to.ended(node, data.outcome, entry.at - own.arrivedAt);
   }
 
   /** A crash takes everything along that was here. */

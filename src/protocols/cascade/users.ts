@@ -2,8 +2,8 @@
 
 import type { Context, Message, NodeId, Role } from '#/kernel';
 import { type Deadline, deadlineIn, isOver, tryForUs } from '../policies/deadline';
+import { noteCallAbandoned } from '../policies/notes';
 import { afterSilence } from '../policies/retry';
-import { givenUp } from '../policies/telling';
 import { type Arrivals, arrive, beginArrivals, rest } from '../service/arrivals';
 import { anotherLife } from './life';
 import { userRetry } from './params';
@@ -73,7 +73,7 @@ function begin(ctx: Context, state: UserState, user: number | null, op: string |
 function giveUp(ctx: Context, state: UserState, id: number, call: Call): void {
   state.gaveUp++;
   delete state.calls[id];
-  ctx.note(givenUp(`call ${id}`, call.doubt));
+  noteCallAbandoned(ctx, id, call.doubt);
   rest(ctx, state.arrivals, call.user);
   if (call.op === null) return;
   if (call.doubt) ctx.complete(call.op, 'unknown', { as: 'timeout' });

@@ -43,24 +43,16 @@ export function uses(ctx: Context, lookedAt: LookedAt, habit: Habit): boolean {
   const is = ctx.params[habit] === true;
   if (!lookedAt[habit]) {
     lookedAt[habit] = true;
-    ctx.note(habits[habit][is ? 'on' : 'off']);
+    ctx.note(habits[habit][is ? 'on' : 'off'], { kind: 'param read', param: habit });
   }
   return is;
 }
-
-const byNote = new Map<string, Habit>(
-  (Object.keys(habits) as Habit[]).flatMap((habit) => [
-    [habits[habit].on, habit] as const,
-    [habits[habit].off, habit] as const,
-  ]),
-);
 
 /** The switches that anybody has looked at in a run. */
 export function habitsThatMattered(trace: readonly Entry[]): readonly Habit[] {
   const found = new Set<Habit>();
   for (const entry of trace) {
-    const habit = entry.type === 'note' ? byNote.get(entry.text) : undefined;
-    if (habit) found.add(habit);
+    if (entry.type === 'note' && entry.data?.kind === 'param read') found.add(entry.data.param as Habit);
   }
   return [...found];
 }

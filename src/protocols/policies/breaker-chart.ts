@@ -3,7 +3,6 @@
 import type { NodeId, NodeView, Params, View } from '#/kernel';
 import { graphOf, type HeldMachine, type Statechart, wayId } from '../statechart';
 import { type Breaker, type BreakerPolicy, breakerMachine } from './breaker';
-import { readBreaker } from './telling';
 
 function words({ mode, memory }: Breaker, policy: BreakerPolicy, nowUs: number): string {
   if (mode === 'closed') {
@@ -32,7 +31,8 @@ export function breakerChart({ policyOf, against }: BreakerHolders): Statechart 
     title: 'Circuit breaker',
     graph: graphOf(breakerMachine),
     standing: (view) => (view.params.breaker === true ? view.nodes.flatMap((node) => of(node, view)) : []),
-    told: (entry) => (entry.type === 'note' ? readBreaker(entry.text) : null),
+    told: (entry) =>
+      entry.type === 'note' && entry.data?.kind === 'breaker changed' ? entry.data.mode : null,
   };
 
   function of(node: NodeView, view: View): HeldMachine[] {

@@ -4,8 +4,8 @@ import type { Context, Message, Micros, Role } from '#/kernel';
 import { ask, type Breaker, closedBreaker, report } from '../policies/breaker';
 import { type Budget, earned, fullBudget, spent } from '../policies/budget';
 import { type Deadline, deadlineIn, isOver, leftAt, tryForUs } from '../policies/deadline';
+import { noteBreakerChanged, noteCallAbandoned } from '../policies/notes';
 import { afterSilence, firstTry, type RetryState } from '../policies/retry';
-import { breakerIs, givenUp } from '../policies/telling';
 import { type Arrivals, arrive, beginArrivals, isHeavy, rest } from './arrivals';
 import { type Crowd, isOf, leave } from './crowd';
 import { breakerOf, budgetOf, retryOf } from './patience';
@@ -46,7 +46,7 @@ const timeOut = (id: string): string => `time-out of ${id}`;
 const pause = (id: string): string => `pause before retrying ${id}`;
 
 function turn(ctx: Context, state: ClientState, breaker: Breaker): void {
-  if (breaker.mode !== state.breaker.mode) ctx.note(breakerIs(ctx.self, breaker.mode));
+  if (breaker.mode !== state.breaker.mode) noteBreakerChanged(ctx, breaker.mode);
   state.breaker = breaker;
 }
 
@@ -115,7 +115,7 @@ function end(ctx: Context, state: ClientState, id: string, call: Call): boolean 
 
 function giveUp(ctx: Context, state: ClientState, id: string, call: Call): void {
   state.gaveUp++;
-  ctx.note(givenUp(id, call.silence));
+  noteCallAbandoned(ctx, id, call.silence);
   if (!end(ctx, state, id, call)) return;
   if (call.silence) ctx.complete(id, 'unknown', { as: 'timeout' });
   else ctx.complete(id, 'failed', { as: 'error', value: 'turned away' });

@@ -5,7 +5,6 @@
 
 import type { Entry, EntryOf, Micros, NodeId, WorldConfig } from '#/kernel';
 import type { Meter, Readings } from '../metering';
-import { readBreaker, readGivenUp } from '../policies/telling';
 import type { Lookup } from './dependency';
 import { serverParams } from './server';
 
@@ -156,17 +155,17 @@ class ServiceMeter implements Meter {
 
   private tells(entry: EntryOf<'note'>, to: Readings): void {
     const node = entry.node as NodeId;
-    const mode = readBreaker(entry.text);
-    if (mode !== null && this.service !== null) {
-      this.place(node).breaker = mode;
-      to.broke(node, this.service, mode);
+    const { data } = entry;
+    if (data?.kind === 'breaker changed' && this.service !== null) {
+      this.place(node).breaker = data.mode;
+      to.broke(node, this.service, data.mode);
       return;
     }
-    const end = readGivenUp(entry.text);
-    if (end === null) return;
+    if (data?.kind !== 'call abandoned') return;
+    const callId = String(data.callId);
     // A call that its breaker never let out has shown itself nowhere before.
-    if (!this.place(node).calls.has(end.call)) this.begins(node, end.call, entry.at, to);
-    this.ends(node, end.call, end.outcome, entry.at, to);
+    if (!this.place(node).calls.has(callId)) this.begins(node, callId, entry.at, to);
+    this.ends(node, callId, data.outcome, entry.at, to);
   }
 
   /** A crash takes everything along that was here. */
