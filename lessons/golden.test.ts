@@ -5,7 +5,7 @@
 
 import { describe, expect, it } from 'vitest';
 import { findOnDisk } from '#/cli/disk';
-import { type Command, digestText, Recording } from '#/kernel';
+import { type Command, digestText, nodeId, Recording } from '#/kernel';
 import {
   encodeLink,
   loadProtocol,
@@ -42,7 +42,7 @@ async function createShareLink(scenario: Scenario): Promise<string> {
     const index = recording.frontier(0);
     return { index, at: recording.timeAt(0, index) };
   };
-  const node = scenario.nodes.at(-1)?.id ?? '';
+  const node = nodeId(scenario.nodes.at(-1)?.id ?? '');
   const faults: Command[] = [
     { verb: 'crash', node, disk: 'kept' },
     { verb: 'restart', node },

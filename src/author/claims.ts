@@ -25,7 +25,6 @@ export const claim = {
   /** At least one possible run breaks it. */
   notAlways: inEveryRun(false),
   reachable: ofKind('reachable'),
-  inReach: ofKind('in-reach'),
   matrix: ofKind('matrix'),
   judged: (id: string, subject: Rest<'judged'>['subject'], rest: Rest<'judged', 'subject'>) =>
     ofKind('judged')(id, { subject, ...rest }),

@@ -58,7 +58,6 @@ export const ask = {
   placePartition: withGoal('place-partition'),
   predictChart: aboutRun('predict-chart'),
   fillLog: aboutRun('fill-log'),
-  steps: aboutRun('steps'),
   fillClocks: onPaper('fill-clocks'),
   staleReads: onPaper('stale-reads'),
   strongestModel: onPaper('strongest-model'),

@@ -238,14 +238,6 @@ export {
   staleReadsKey,
 } from './prove/kinds/stale-reads';
 export {
-  gradeSteps,
-  type StepGrade,
-  type StepsKey,
-  stepsKey,
-  type Told,
-  toldIn,
-} from './prove/kinds/steps';
-export {
   gradeStrongestModel,
   type ModelKey,
   type StrongestModelGrade,
@@ -260,7 +252,6 @@ export { nodeParting, nodeSide } from './prove/node-side';
 export type { OrderGrade } from './prove/order';
 export type { PageWord, Placed, SignName } from './prove/page';
 export { type Verdict, type VerdictWord, verdictKinds } from './prove/verdict';
-export { questionsOf } from './questions-of';
 export { numbersAt, type Result, resultAt, resultText, tellerOf } from './result';
 export { type Challenge, challenge } from './schema/challenge';
 export { type Check, type Claim, check, claim, claims } from './schema/claim';
@@ -277,7 +268,7 @@ export {
   type World,
 } from './schema/lesson';
 export { problems } from './schema/problems';
-export { type Blank, type Option, type Question, question, quiz, type Sides } from './schema/quiz';
+export { type Option, type Question, question, quiz, type Sides } from './schema/quiz';
 export {
   type Action,
   type Bounds,

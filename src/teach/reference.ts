@@ -82,23 +82,11 @@ const described: Described = {
     props: { name: 'Which of them.', children: 'What is different in this world, and what to try in it.' },
     example: '<World name="slowReply">\n\nPress **Play**: the reply comes too late.\n\n</World>',
   },
-  Stage: {
-    says: 'A figure of another scenario than the lesson’s own, of the same protocol; `lesson.ts` exports their names as `stages`. Questions and claims may be about one as well.',
-    reads: ['stages'],
-    props: { name: 'Which of them.', children: 'What is in the figure, and what to try in it.' },
-    example: '<Stage name="raft-figure-7" />',
-  },
   Puzzle: {
     says: 'The challenge, with its figure. The learner’s runs decide when it is met; each cell keeps the run that filled it.',
     reads: ['challenge', 'scenario'],
     props: {},
     example: '<Puzzle />',
-  },
-  Faded: {
-    says: 'Problems of one sort, solved in steps: a worked example, fully told; then the same with the last steps left open; then one that is the learner’s alone. Every blank is read from the run, and so is every answer. Each further problem is a press away, and a page without script has all of them worked.',
-    reads: ['faded'],
-    props: { name: 'Which, by its name among the lesson’s faded problems, in `lesson.ts`.' },
-    example: '<Faded name="votes" />',
   },
   Grid: {
     says: 'Switches, and a table of worlds and checks in which each row is a run; a press opens it in the figure.',
@@ -129,12 +117,6 @@ const described: Described = {
     reads: ['quiz'],
     props: {},
     example: '<Quiz />',
-  },
-  Sandbox: {
-    says: 'The way into the lab, with the run of the opening figure as it stands.',
-    reads: ['scenario'],
-    props: {},
-    example: '<Sandbox />',
   },
   Sources: {
     says: 'Where the facts come from.',

@@ -7,13 +7,10 @@ import { Bet } from './parts/Bet';
 import { Bites } from './parts/Bites';
 import { Chip } from './parts/Chip';
 import { Claims } from './parts/Claims';
-import { Faded } from './parts/Faded';
 import { Hook } from './parts/Hook';
 import { Model } from './parts/Model';
 import { Quiz } from './parts/Quiz';
-import { Sandbox } from './parts/Sandbox';
 import { Sources } from './parts/Sources';
-import { Stage } from './parts/Stage';
 import { Term } from './parts/Term';
 import { Twin } from './parts/Twin';
 import { World } from './parts/World';
@@ -28,14 +25,11 @@ export const vocabulary = {
   Claims,
   Twin,
   World,
-  Stage,
   Puzzle,
-  Faded,
   Grid,
   Checklist,
   Bites,
   Model,
   Quiz,
-  Sandbox,
   Sources,
 } satisfies Readonly<Record<PageWord, unknown>>;

@@ -40,7 +40,6 @@ export { ErrorBoundary, type ErrorBoundaryProps, type Failure } from './reading/
 export { Kbd } from './reading/Kbd';
 export { Notice, type NoticeProps, type NoticeTone } from './reading/Notice';
 export { type Column, Table, type TableProps } from './reading/Table';
-export { type Tab, Tabs, type TabsProps } from './reading/Tabs';
 export { VisuallyHidden } from './reading/VisuallyHidden';
 export type { Hue } from './tokens';
 export { hues } from './tokens';

@@ -48,7 +48,6 @@ const everything: Record<string, ReactNode> = {
   ),
   menu: <ui.Menu label="Node" items={[{ heading: 'h' }, { id: 'x', label: 'X', onSelect: nothing }]} />,
   popover: <ui.Popover label="More">{(close) => <ui.Button onClick={close}>Close</ui.Button>}</ui.Popover>,
-  tabs: <ui.Tabs label="Views" tabs={[{ id: 'a', label: 'A', panel: 'x' }]} />,
   disclosure: <ui.Disclosure summary="More">x</ui.Disclosure>,
   boundary: <ui.ErrorBoundary fallback={() => 'y'}>x</ui.ErrorBoundary>,
   toasts: <ui.ToastProvider>x</ui.ToastProvider>,

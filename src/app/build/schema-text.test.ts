@@ -15,7 +15,7 @@ Written from the schemas; a test fails when this page is behind them (\`npx vite
 | file | what it exports |
 |---|---|
 | \`scenario.ts\` | a [scenario](#scenario) as its default, and its worlds: [variants](#variant) of it, by names that you choose |
-| \`lesson.ts\` | \`story\`, [\`claims\`](#claim), the prediction as [\`bet\`](#question), [\`quiz\`](#question) and [\`challenge\`](#challenge); if the page needs them, also \`twins\`, \`figures\`, \`stages\` and \`faded\` (see [lessonData](#lessondata)) |
+| \`lesson.ts\` | \`story\`, [\`claims\`](#claim), the prediction as [\`bet\`](#question), [\`quiz\`](#question) and [\`challenge\`](#challenge); if the page needs them, also \`twins\`, \`figures\` and \`stages\` (see [lessonData](#lessondata)) |
 | \`lesson.mdx\` | begins with the [front matter](#frontmatter), then places what [the vocabulary](VOCABULARY.md) has |
 
 Aim for about 220 lines in the two data files together. The words for misconceptions are in [misconceptions.ts](../src/scenarios/misconceptions.ts).

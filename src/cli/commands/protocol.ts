@@ -106,7 +106,7 @@ function lines(it: z.infer<typeof protocolOutput>): readonly string[] {
     ),
     ...table('Messages, for `kinds`:', kinds),
     ...table('Properties, for `checks` and claims:', Object.entries(it.properties)),
-    ...table('Goals, for claims of kind `in-reach`:', Object.entries(it.goals)),
+    ...table('Goals, for `lab explore --goal`:', Object.entries(it.goals)),
     ...Object.entries(it.tellers).flatMap(([teller, outcomes]) =>
       table(`Outcomes that teller ${teller} names, for \`results\`:`, Object.entries(outcomes)),
     ),

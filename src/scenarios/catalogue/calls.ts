@@ -69,8 +69,7 @@ export function callProblems(data: unknown, worlds: readonly unknown[] = []): re
 }
 
 /** The targets of a lesson that are judged by runs of the learner's own, each with its name. */
-function targetsOf({ challenge, faded = {}, quiz }: LessonData): readonly (readonly [string, unknown])[] {
-  const questions = [...quiz, ...Object.values(faded).flat()];
+function targetsOf({ challenge, quiz: questions }: LessonData): readonly (readonly [string, unknown])[] {
   return [
     ...('checks' in challenge.target ? [[challenge.id, challenge.target.checks] as const] : []),
     ...questions.flatMap((question) => ('goal' in question ? [[question.id, question.goal] as const] : [])),

@@ -8,7 +8,6 @@ import type { ProtocolModule } from '#/protocols';
 import { commandsOf } from '../action';
 import { worldConfig } from '../build';
 import { refuseKnob, type Scalar } from '../knobs';
-import { questionsOf } from '../questions-of';
 import { tellerOf } from '../result';
 import type { LessonData } from '../schema/lesson';
 import type { Scenario } from '../schema/scenario';
@@ -180,7 +179,7 @@ export function stageProblems(
   const missing = names.filter((name) => !Object.hasOwn(stages, name));
   const staged: readonly { readonly id: string; readonly stage?: string | undefined }[] = [
     ...data.claims.flatMap((claim) => (claim.kind === 'run' ? [claim] : [])),
-    ...questionsOf(data).flatMap((question) => ('stage' in question ? [question] : [])),
+    ...data.quiz.flatMap((question) => ('stage' in question ? [question] : [])),
   ];
   return [
     ...callProblems(data, Object.values(stages)),
@@ -206,7 +205,7 @@ export function lessonProblems(data: LessonData): readonly string[] {
   found.push(
     ...twice(
       'questions',
-      [data.bet, ...questionsOf(data)].map((q) => q.id),
+      [data.bet, ...data.quiz].map((q) => q.id),
     ),
   );
   for (const question of [data.bet, ...data.quiz]) {

@@ -1,7 +1,7 @@
 /** Proving claims: what happens in a world, what can happen at all, what always holds, what nobody can tell apart. */
 
-import type { Exploration, Reach } from '#/search';
-import { goalText, reachText } from '../explore';
+import type { Exploration } from '#/search';
+import { reachText } from '../explore';
 import { holds } from '../finish';
 import { pathText } from '../path-text';
 import type { Claim } from '../schema/claim';
@@ -25,8 +25,6 @@ export function proveClaim(lab: Lab, claim: Claim): Finding {
       return proveReachable(lab, claim);
     case 'always':
       return proveAlways(lab, claim);
-    case 'in-reach':
-      return proveInReach(lab, claim);
     case 'matrix':
       return proveMatrix(lab, claim);
     case 'judged':
@@ -102,22 +100,6 @@ function proveAlways(lab: Lab, claim: ClaimOf<'always'>): Finding {
   if (!found.complete) return unknown(`Explored ${reach}; no violation so far.`);
   const everywhere = `Explored ${reach}. “${claim.property}” holds in ${of === 1 ? `the only one of the ${asked}` : `all ${of} ${asked}`}.`;
   return claim.holds ? held(everywhere) : failed(everywhere);
-}
-
-function proveInReach(lab: Lab, claim: ClaimOf<'in-reach'>): Finding {
-  const found = lab.explore({
-    goals: [claim.goal],
-    ...(claim.staysDown ? { staysDown: true } : {}),
-    ...(claim.params ? { variant: { params: claim.params } } : {}),
-    ...(claim.bounds ? { bounds: claim.bounds } : {}),
-  });
-  const reach = found.goals[claim.goal] as Reach;
-  const said = `Explored ${reachText(found)}: ${goalText(reach)}`;
-  if (reach.holds === null) return unknown(`${said}.`);
-  const verdict = reach.holds === claim.holds ? held : failed;
-  if (reach.path === null) return verdict(`${said}.`);
-  const way = pathText(reach.path, lab.scenario) || 'none; it is so at the start';
-  return verdict(`${said}; a shortest way: ${way}.`);
 }
 
 function proveIndistinguishable(lab: Lab, claim: ClaimOf<'indistinguishable'>): Finding {

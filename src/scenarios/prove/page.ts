@@ -46,15 +46,12 @@ const components = {
   Claims: { only: ({ claims }) => claims.map(({ id }) => id) },
   Twin: { name: ({ twins }) => Object.keys(twins ?? {}) },
   World: { name: ({ figures }) => Object.keys(figures ?? {}) },
-  Stage: { name: ({ stages }) => stages ?? [] },
   Puzzle: {},
-  Faded: { name: ({ faded }) => Object.keys(faded ?? {}) },
   Grid: { claim: ({ claims }) => claims.flatMap(({ kind, id }) => (kind === 'grid' ? [id] : [])) },
   Checklist: {},
   Bites: {},
   Model: {},
   Quiz: {},
-  Sandbox: {},
   Sources: {},
 } satisfies Readonly<Record<string, Readonly<Record<string, Names>>>>;
 export type PageWord = keyof typeof components;

@@ -1,7 +1,6 @@
 /** Every world a lesson speaks of, each once, with the place that speaks of it first. */
 
 import { canonical } from '#/kernel';
-import { questionsOf } from '../questions-of';
 import type { LessonData } from '../schema/lesson';
 import type { Question, Sides } from '../schema/quiz';
 import type { Scenario, Variant } from '../schema/scenario';
@@ -48,7 +47,6 @@ function inQuestion(question: Question, scenario: Scenario): readonly Named[] {
         ...question.decoys.map(({ knobs }, i) => at(`, decoy ${i + 1}`, tuneVariant(question, knobs))),
       ];
     case 'order':
-    case 'steps':
       return found;
   }
 }
@@ -64,7 +62,7 @@ function onStage(data: LessonData, stage: string): readonly Named[] {
   for (const claim of claims) {
     if (claim.kind === 'run' && claim.stage === stage) all.push({ where: claim.id, variant: claim.variant });
   }
-  for (const question of questionsOf(data)) {
+  for (const question of data.quiz) {
     if ('stage' in question && question.stage === stage) all.push(...inQuestion(question, scenario));
   }
   return all;
@@ -86,7 +84,7 @@ function inLesson(data: LessonData): readonly Named[] {
       all.push({ where: `${claim.id}, "${name}"`, variant });
     }
   }
-  for (const question of [data.bet, ...questionsOf(data)].filter(isAtHome)) {
+  for (const question of [data.bet, ...data.quiz].filter(isAtHome)) {
     all.push(...inQuestion(question, data.scenario));
   }
   if (data.challenge.start) all.push({ where: 'the start of the challenge', variant: data.challenge.start });

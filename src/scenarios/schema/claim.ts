@@ -44,20 +44,6 @@ export const claim = z.union([
     bounds: z.optional(changedBounds),
   }),
   /**
-   * Whatever has gone wrong within the bounds, the protocol can still reach its goal if nothing more goes wrong. With
-   * `holds: false`: it can get stuck. With `staysDown`, crashed nodes don't come back.
-   */
-  z.strictObject({
-    id: name,
-    text: words,
-    kind: z.literal('in-reach'),
-    goal: name,
-    holds: z.boolean(),
-    staysDown: z.optional(z.boolean()),
-    params: z.optional(z.record(name, scalar)),
-    bounds: z.optional(changedBounds),
-  }),
-  /**
    * Several worlds side by side, and which properties hold in every schedule of each. Use it to claim that none of
    * these worlds has all the properties.
    */

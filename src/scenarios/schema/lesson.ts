@@ -39,8 +39,6 @@ export const lessonData = z.strictObject({
   story: z.strictObject({ variant, beats: z.array(beat).check(z.minLength(1), z.maxLength(12)) }),
   /** Scenarios of the library, of the same protocol, that questions, claims and figures of the lesson may speak of. */
   stages: z.optional(z.array(name).check(z.maxLength(3))),
-  /** Problems of one sort, in an order in which more and more of the steps are the learner’s; the page names them. */
-  faded: z.optional(z.record(name, z.array(question).check(z.minLength(2), z.maxLength(4)))),
   /** Single worlds that the page shows with `<World>`, by the names that it uses. */
   figures: z.optional(z.record(name, variant)),
   /** Pairs of worlds with one switch changed, played side by side; the page names them. */

@@ -39,7 +39,7 @@ export type Answer =
   | { readonly kind: 'fill-clocks'; readonly cells: Cells }
   /** By server: the terms of its entries, and last its commit index where that is asked. */
   | { readonly kind: 'fill-log'; readonly cells: Cells }
-  /** By step and blank. */
+  /** No longer asked, but older saved progress may contain it. */
   | { readonly kind: 'steps'; readonly blanks: Readonly<Record<string, string>> };
 
 /** Tries kept for each question. The first is the one that counts, so the last ones go. */
