@@ -6,6 +6,7 @@ import { somebody } from './later/somebody';
 import { keepOffline } from './offline/update';
 import { loadPage, notDownloaded, type Page } from './page';
 import { canonicalPath, startRouter } from './router';
+import { installTranslationGuard } from './translation-guard';
 import './styles';
 
 // One build serves every base: this chunk lies one folder below it. While developing, the base is the root.
@@ -27,6 +28,7 @@ async function start(): Promise<void> {
     link.setAttribute('href', link.href);
   }
 
+  installTranslationGuard();
   const container = document.getElementById('root');
   if (container === null) throw new Error('The page has no element with the id "root".');
   // What the server drew is read before anybody does anything: its figures wait for somebody.

@@ -10,6 +10,9 @@
     theme = localStorage.getItem('faultline.theme');
     const kept = ['faultline.progress', 'faultline.progress.2'].map((name) => localStorage.getItem(name));
     if (begun.test(kept.join())) root.dataset.visitor = 'returning';
+    // Hides the prerendered default run if the lab is about to restore another one.
+    const snapshot = sessionStorage.getItem(`faultline.entry.${history.state?.key}`);
+    if (snapshot && location.pathname.endsWith('/lab/')) root.dataset.sent = '';
   } catch {
     // Storage may be forbidden, as in some frames: then the system's theme it is.
   }

@@ -27,7 +27,9 @@ function inlined(file: URL): string {
 
 /** What runs before anything else, in every page. */
 export function bootScript(): string {
-  return ['boot', 'hold'].map((name) => inlined(new URL(`../boot/${name}.js`, import.meta.url))).join('\n');
+  return ['boot', 'hold', 'record-mutations']
+    .map((name) => inlined(new URL(`../boot/${name}.js`, import.meta.url)))
+    .join('\n');
 }
 
 /** The whole document for a page in its own folder. Throws when the policy would forbid something in it. */

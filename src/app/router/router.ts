@@ -3,8 +3,9 @@
  * It keeps no page and draws nothing. What it cannot do, it leaves to the browser: a modified click, a download,
  * another site, a page whose chunk does not load.
  */
+import { pushEntry } from '#/ui';
 import { matchRoute } from './route';
-import { pushEntry, restoreScroll, watchScroll } from './scroll';
+import { restoreScroll, watchScroll } from './scroll';
 
 interface Options<Page> {
   /** The path of the lab on its server, with both slashes. */

@@ -73,7 +73,9 @@ function Sides({ side, setSide }: { side: ReadonlySet<NodeId>; setSide: (next: S
         </p>
         <ul className={css.others}>
           {others.map((node) => (
-            <li key={node.id}>{nodeName(scenario, node.id)}</li>
+            <li key={node.id} translate="no">
+              {nodeName(scenario, node.id)}
+            </li>
           ))}
           {others.length === 0 && <li>nobody</li>}
         </ul>

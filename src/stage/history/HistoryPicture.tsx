@@ -114,7 +114,7 @@ function Lane({ name, lane, plan }: { name: string; lane: number; plan: Plan }) 
   const room = (plan.left / 100) * plan.width - 6;
   return (
     <>
-      <text className={styles.name} x={2} y={y + LANE.end - 4}>
+      <text className={styles.name} x={2} y={y + LANE.end - 4} translate="no">
         {fitted(name, TEXT, room)}
       </text>
       <line className={styles.base} x1={`${plan.left}%`} x2="100%" y1={y + LANE.end} y2={y + LANE.end} />

@@ -18,7 +18,7 @@ export function Names({ rows, room }: { rows: readonly Row[]; room: number }) {
   return (
     <g className={styles.names}>
       {rows.map(({ id, name, y }) => (
-        <text key={id} x={0} y={y + 5}>
+        <text key={id} x={0} y={y + 5} translate="no">
           {fittedName(name, room)}
         </text>
       ))}

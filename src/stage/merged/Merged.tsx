@@ -31,7 +31,7 @@ export function Merged({ log: { columns, sorted, lines, cut }, scenario }: Merge
           {grouped(stamp)}
         </td>
       ))}
-      <td>{nodeName(scenario, node)}</td>
+      <td translate="no">{nodeName(scenario, node)}</td>
       <td className={styles.words}>
         {words}
         {early && <span className="visually-hidden">, above its cause</span>}

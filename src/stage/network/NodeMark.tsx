@@ -124,7 +124,7 @@ export function NodeMark({ place, node, light, timers, pieces, hatch }: NodeMark
       <circle className={css.halo} r={place.up + (arcs.length > 0 ? 12 : 7)} />
       <Body place={place} node={node} hatch={hatch} />
       {!crashed && (
-        <text className={css.name} y={place.insideSize * 0.35} fontSize={place.insideSize}>
+        <text className={css.name} y={place.insideSize * 0.35} fontSize={place.insideSize} translate="no">
           {place.inside}
         </text>
       )}

@@ -2,6 +2,7 @@
 
 import type { KeyboardEvent } from 'react';
 import type { View } from '#/scenarios';
+import { shortcutKey } from '#/ui';
 import {
   type Intervention,
   linkInterventions,
@@ -44,7 +45,7 @@ export function Spots({ layout, view, places, pin, openMenu, open, toggleLink }:
   function letters(offers: readonly Intervention[]) {
     return (event: KeyboardEvent) => {
       if (event.ctrlKey || event.metaKey || event.altKey) return;
-      const offer = offers.find((o) => o.letter === event.key.toLowerCase());
+      const offer = offers.find((o) => o.letter === shortcutKey(event));
       if (!offer) return;
       event.preventDefault();
       event.stopPropagation();

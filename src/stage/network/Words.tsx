@@ -57,8 +57,13 @@ export function Words({ labels, view, pace, pieces }: WordsProps) {
         textAnchor={label.anchor}
       >
         {label.lines.map((line, i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: a line is its place in the text.
-          <tspan key={i} x={label.x} dy={i === 0 ? 0 : LINE}>
+          <tspan
+            // biome-ignore lint/suspicious/noArrayIndexKey: a line is its place in the text.
+            key={i}
+            x={label.x}
+            dy={i === 0 ? 0 : LINE}
+            translate={i === 0 && label.what === 'words' && label.named ? 'no' : undefined}
+          >
             {line}
           </tspan>
         ))}

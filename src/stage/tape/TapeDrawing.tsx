@@ -30,7 +30,7 @@ export const TapeDrawing = memo(function TapeDrawing({ plot, lanes, Over, ...res
     <>
       <g className={styles.names}>
         {lanes.lanes.map(({ id, name, y }) => (
-          <text key={id} x={4} y={y + 5}>
+          <text key={id} x={4} y={y + 5} translate="no">
             {fitted(name, LABEL_SIZE, frame.left - 8)}
           </text>
         ))}

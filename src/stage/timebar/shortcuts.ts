@@ -1,6 +1,7 @@
 /** Keys that work while focus is in the figure, and what they do. */
 
 import type { KeyboardEvent } from 'react';
+import { shortcutKey } from '#/ui';
 import type { Run } from '../run';
 
 export const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: string }[] = [
@@ -36,7 +37,7 @@ export function shortcut(event: KeyboardEvent, run: Run): boolean {
 function actionOf(event: KeyboardEvent, run: Run, onButton: boolean): (() => void) | undefined {
   if (event.altKey) return undefined;
   if (event.ctrlKey || event.metaKey) {
-    const key = event.key.toLowerCase();
+    const key = shortcutKey(event);
     if (key === 'y' || (key === 'z' && event.shiftKey)) return () => run.redo();
     return key === 'z' ? () => run.undo() : undefined;
   }

@@ -139,7 +139,7 @@ function FirstStep({ item, isForMonday }: { item: Item; isForMonday: boolean }) 
       </p>
       {code && (
         <>
-          <pre className={styles.code}>
+          <pre translate="no" className={styles.code}>
             <code>{code.text}</code>
           </pre>
           <div className={styles.acts}>

@@ -12,6 +12,10 @@ import styles from './LessonFigure.module.css';
 /** Parts that are about other runs than the figure's. The strip makes way while one of them is read. */
 const OF_OTHER_RUNS = '[data-part=twin], section > [data-part=bet]:not([data-in-figure])';
 
+/** Single-column windows that are tall enough to read below the strip. The strip is shorter on phones. */
+const PINNED_STRIP_QUERY =
+  '(max-width: 699px) and (min-height: 540px), (max-width: 1079px) and (min-height: 600px)';
+
 function isRead(part: Element): boolean {
   const { top, bottom } = part.getBoundingClientRect();
   return top < window.innerHeight / 2 && bottom > window.innerHeight / 2;
@@ -64,7 +68,7 @@ function useFolded(place: React.RefObject<HTMLDivElement | null>): boolean {
   useEffect(() => {
     const element = place.current;
     if (!element || typeof IntersectionObserver === 'undefined') return;
-    const narrow = window.matchMedia('(max-width: 1079px)');
+    const narrow = window.matchMedia(PINNED_STRIP_QUERY);
     const seen = new IntersectionObserver(([entry]) => {
       // On the whole screen it leaves its place empty.
       if (!entry || document.fullscreenElement) return;
@@ -73,7 +77,16 @@ function useFolded(place: React.RefObject<HTMLDivElement | null>): boolean {
       setFolded(past);
     });
     seen.observe(element);
-    return () => seen.disconnect();
+    // Zooming or rotating need not change the intersection. Observing again forces a callback.
+    const refresh = () => {
+      seen.unobserve(element);
+      seen.observe(element);
+    };
+    narrow.addEventListener('change', refresh);
+    return () => {
+      narrow.removeEventListener('change', refresh);
+      seen.disconnect();
+    };
   }, [place]);
   useEffect(() => {
     if (!folded && place.current) place.current.style.minHeight = '';

@@ -4,7 +4,7 @@
  */
 
 import { useMachine } from '@xstate/react';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import {
   type Catalogue,
   loadProtocol,
@@ -13,7 +13,7 @@ import {
   type Scenario,
   searchedProperties,
 } from '#/scenarios';
-import { Button, ButtonRow, Notice } from '#/ui';
+import { Button, ButtonRow, Notice, useEntrySnapshot } from '#/ui';
 import { Belief } from './Belief';
 import styles from './Chaos.module.css';
 import { ChaseLine } from './ChaseLine';
@@ -68,6 +68,29 @@ export function Chaos({ first, catalogue, lab }: ChaosProps) {
   const searching = mode === 'searching';
   const mutant = asked.mutant === RIGHT ? undefined : asked.mutant;
   const promises = asked.property !== '' || searchedProperties(scenario, module, mutant).length > 0;
+
+  const restored = useEntrySnapshot(() => ({
+    scenarioName: scenario.name,
+    settings: asked,
+    hasSearch: searching || searched !== null,
+  }));
+  useEffect(() => {
+    const saved = restored && catalogue.scenarios[restored.scenarioName];
+    if (!saved) return;
+    let isCancelled = false;
+    void loadProtocol(saved.protocol).then((loaded) => {
+      if (isCancelled) return;
+      const system = { scenario: saved, module: loaded };
+      setSystem(system);
+      setAsked(restored.settings);
+      send({ type: 'CLEAR' });
+      // The search is deterministic, so repeating it restores the result.
+      if (restored.hasSearch) send({ type: 'SEARCH', question: questionOf(system, restored.settings) });
+    });
+    return () => {
+      isCancelled = true;
+    };
+  }, [restored, catalogue, send]);
 
   async function choose(name: string): Promise<void> {
     const chosen = catalogue.scenarios[name];

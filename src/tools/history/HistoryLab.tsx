@@ -5,7 +5,7 @@
 
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { conditionsOf, type ModelName } from '#/scenarios';
-import { cx, Notice } from '#/ui';
+import { cx, Notice, useEntrySnapshot } from '#/ui';
 import { createDesk } from './document/desk';
 import { type Drawn, historyOfDrawn, operationOf } from './document/drawn';
 import { KeptDrawings } from './document/KeptDrawings';
@@ -63,6 +63,13 @@ export function HistoryLab({ hash }: { hash: string }) {
       leave();
     };
   }, [desk]);
+
+  const restored = useEntrySnapshot(() => ({ model, preview: desk.preview() }));
+  useEffect(() => {
+    if (!restored) return;
+    setModel(restored.model);
+    if (restored.preview) desk.open(restored.preview, 'to look at');
+  }, [restored, desk]);
 
   const verdict = judging.verdicts[model];
   const stale = !judging.fresh.includes(model);

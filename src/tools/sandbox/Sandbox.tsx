@@ -33,6 +33,7 @@ import {
   NumberField,
   Select,
   TextField,
+  useEntrySnapshot,
 } from '#/ui';
 import { Bench } from './Bench';
 import { ExportRun } from './ExportRun';
@@ -81,8 +82,9 @@ function refusalOf(name: string, catalogue: Catalogue): { reason: string; neares
   return refused.ok ? null : { reason: refused.reason, nearest: null };
 }
 
-export function Sandbox({ first, catalogue, hash, shelf }: SandboxProps) {
+export function Sandbox({ first, catalogue, hash: urlHash, shelf }: SandboxProps) {
   const [bench, setBench] = useState<OnBench>({ ...first, payload: null, variant: NONE });
+  const [initialBench] = useState(bench);
   const [player, setPlayer] = useState<Player | null>(null);
   const [wrong, setWrong] = useState<{ reason: string; nearest: Nearest | null } | null>(null);
   const [pasted, setPasted] = useState('');
@@ -120,6 +122,19 @@ export function Sandbox({ first, catalogue, hash, shelf }: SandboxProps) {
     },
     [catalogue],
   );
+
+  const defaultHash = useRef<string | null>(null);
+  useEffect(() => {
+    defaultHash.current ??= player && linkOf(player);
+  }, [player]);
+  const restoredHash = useEntrySnapshot((): string | null | undefined => {
+    if (!player || waits) return undefined;
+    const runHash = linkOf(player) ?? `#scenario=${bench.scenario.name}`;
+    // The default run is prerendered and needs no snapshot.
+    return bench === initialBench && runHash === defaultHash.current ? null : runHash;
+  });
+  // The snapshot includes what the user did after opening the link in the URL.
+  const hash = restoredHash ?? urlHash;
 
   const asks = scenarioIn(hash) !== null || hash.includes('s=');
   useEffect(() => {

@@ -1,6 +1,7 @@
 /** The lines of a menu and their keyboard. */
 import { type KeyboardEvent, useRef } from 'react';
 import { CheckIcon } from '../icons';
+import { shortcutKey } from '../shortcut-key';
 import type { MenuAction, MenuEntry } from './Menu';
 import styles from './Menu.module.css';
 
@@ -77,5 +78,8 @@ function startingWith(event: KeyboardEvent, lines: HTMLElement[], at: number): H
   if (event.key.length !== 1 || event.key === ' ' || event.ctrlKey || event.metaKey || event.altKey) return;
   const letter = event.key.toLowerCase();
   const order = [...lines.slice(at + 1), ...lines.slice(0, at + 1)];
-  return order.find((line) => line.textContent?.trim().toLowerCase().startsWith(letter));
+  const findByPrefix = (prefix: string) =>
+    order.find((line) => line.textContent?.trim().toLowerCase().startsWith(prefix));
+  // The typed character comes first, because the menu may be translated.
+  return findByPrefix(letter) ?? findByPrefix(shortcutKey(event));
 }

@@ -3,5 +3,9 @@ import type { ReactNode } from 'react';
 import styles from './Kbd.module.css';
 
 export function Kbd({ children }: { children: ReactNode }) {
-  return <kbd className={styles.kbd}>{children}</kbd>;
+  return (
+    <kbd translate="no" className={styles.kbd}>
+      {children}
+    </kbd>
+  );
 }

@@ -50,7 +50,7 @@ export function ClockLanes({ nodes, events }: ClockLanesProps) {
         {nodes.map((node) => (
           <g key={node}>
             <line className={styles.lane} x1={LEFT - 8} x2={width - 4} y1={y(node)} y2={y(node)} />
-            <text className={styles.name} x={8} y={y(node) + 5}>
+            <text className={styles.name} x={8} y={y(node) + 5} translate="no">
               {node}
             </text>
           </g>

@@ -43,6 +43,8 @@ export interface Desk {
   /** Deletes another drawing, or a text that could not be read. */
   remove(name: string): void;
   textOf(name: string): string | null;
+  /** Returns the current drawing if it came from a link and is unedited, and so is not in storage. */
+  preview(): Drawn | null;
   /** Reads what was kept, once, when the page has started. */
   restore(): void;
   /** Another tab has written under a name; null: it has emptied the storage. */
@@ -66,6 +68,7 @@ export function createDesk(first: Drawn, shelf: Shelf): Desk {
   let isOwn = false;
   /** What was wrong with what was kept; said until it has been dealt with. */
   let found: string | null = null;
+  let preview: Drawn | null = null;
   let before: Drawn | null = null;
   let writing: ReturnType<typeof setTimeout> | undefined;
 
@@ -156,6 +159,7 @@ export function createDesk(first: Drawn, shelf: Shelf): Desk {
         lookBeside();
       }
       isOwn = false;
+      preview = why ? drawn : null;
       change(drawn, { selected: null, opened: store.getState().opened + 1 });
       if (why) stopWriting();
     },
@@ -176,6 +180,7 @@ export function createDesk(first: Drawn, shelf: Shelf): Desk {
       else store.setState({ trouble: found });
     },
     textOf: shelf.textOf,
+    preview: () => (store.getState().drawn === preview ? preview : null),
     restore() {
       const { drawn, trouble } = shelf.read();
       const { opened } = store.getState();

@@ -37,7 +37,7 @@ export function Refusal({ wrong, from, onChoose }: RefusalProps) {
         {reason} Your drawing has not changed.
       </p>
       {!notJudged && excerpt.text.trim() !== '' && (
-        <pre className={styles.excerpt} aria-hidden="true">
+        <pre translate="no" className={styles.excerpt} aria-hidden="true">
           {`${excerpt.text}\n${' '.repeat(excerpt.at)}^`}
         </pre>
       )}

@@ -80,7 +80,7 @@ export function SpaceTimeView({ log, title }: { log: SpaceTime; title: string })
           >
             <rect width={plan.names} height={plan.height} />
             {plan.lanes.map(({ host, y }) => (
-              <text key={host} x={12} y={y + 5}>
+              <text key={host} x={12} y={y + 5} translate="no">
                 {short(host)}
               </text>
             ))}

@@ -114,7 +114,7 @@ export function Tape({ desk, marks, stale, onStep }: TapeProps) {
             <rect width={view.names} height={sheet.height} />
             <path d={`M${view.names - 0.5} 0V${sheet.height}`} />
             {sheet.lanes.map(({ process, y }) => (
-              <text key={process} x={12} y={y + 5}>
+              <text key={process} x={12} y={y + 5} translate="no">
                 {process.length > LONGEST_NAME ? `${process.slice(0, LONGEST_NAME - 1)}…` : process}
               </text>
             ))}

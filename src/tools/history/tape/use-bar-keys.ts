@@ -4,6 +4,7 @@
  */
 
 import { type KeyboardEvent, useState } from 'react';
+import { shortcutKey } from '#/ui';
 import type { Desk } from '../document/desk';
 import type { DrawnOperation } from '../document/drawn';
 import { move, remove, stretch } from '../document/edits';
@@ -72,7 +73,7 @@ export function useBarKeys(
     const { key, shiftKey } = event;
     if (event.ctrlKey || event.metaKey) {
       if (taken !== null) return false;
-      const letter = key.toLowerCase();
+      const letter = shortcutKey(event);
       if (letter === 'z') shiftKey ? desk.redo() : desk.undo();
       else if (letter === 'y') desk.redo();
       return letter === 'z' || letter === 'y';

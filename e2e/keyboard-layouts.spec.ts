@@ -1,0 +1,34 @@
+import type { Locator } from '@playwright/test';
+import { expect, test } from './fixtures';
+import { bar, open as openHistory } from './history-steps';
+import { button, ready } from './steps';
+
+// Playwright's keyboard has only the US layout.
+const press = (target: Locator, key: string, code: string, ctrlKey = false) =>
+  target.dispatchEvent('keydown', { key, code, ctrlKey });
+
+test('fault, undo, redo and menu keys work on a Cyrillic layout', { tag: '@smoke' }, async ({ page }) => {
+  await page.goto('lab/');
+  await ready(page);
+  const node = page.locator('[data-spot=node]').last();
+  await press(node, 'с', 'KeyC');
+  await expect(node).toHaveAccessibleName(/crashed|down/);
+  await press(node, 'я', 'KeyZ', true);
+  await expect(node).not.toHaveAccessibleName(/crashed|down/);
+  await press(node, 'н', 'KeyY', true);
+  await expect(node).toHaveAccessibleName(/crashed|down/);
+
+  await page.locator('[data-spot=node]').first().press('Enter');
+  await press(page.getByRole('menuitem').first(), 'з', 'KeyP');
+  await expect(page.getByRole('menuitem', { name: /^P/ }).first()).toBeFocused();
+});
+
+test('undo works in the history editor on a Cyrillic layout', async ({ page }) => {
+  await openHistory(page);
+  const operations = bar(page, /./);
+  const count = await operations.count();
+  await button(page, 'Add operation').click();
+  await expect(operations).toHaveCount(count + 1);
+  await press(operations.first(), 'я', 'KeyZ', true);
+  await expect(operations).toHaveCount(count);
+});

@@ -1,0 +1,39 @@
+import { expect, type Page, test } from './fixtures';
+import { button, openLesson, part, ready } from './steps';
+
+/** Returns the heights, in pixels, of the visible elements that stay in place when the page scrolls vertically. */
+const pinnedHeights = (page: Page) =>
+  page.locator('body *').evaluateAll((elements) =>
+    elements
+      .filter((element) => {
+        const { position, top, bottom } = getComputedStyle(element);
+        return position === 'fixed' || (position === 'sticky' && (top !== 'auto' || bottom !== 'auto'));
+      })
+      .map((element) => element.clientHeight)
+      .filter((height) => height > 0),
+  );
+
+test('a lesson pins its figure only while the window is tall enough', { tag: '@smoke' }, async ({ page }) => {
+  await openLesson(page, 'raft');
+  for (const [width, height] of [
+    [683, 325],
+    [844, 390],
+    [1280, 400],
+  ] as const) {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await part(page, 'beats').evaluate((story) => story.scrollIntoView());
+    await expect.poll(() => pinnedHeights(page), 'the figure and its play bar').toHaveLength(2);
+    await page.setViewportSize({ width, height });
+    await part(page, 'beats').evaluate((story) => story.scrollIntoView());
+    await expect.poll(() => pinnedHeights(page), `${width} × ${height}`).toEqual([]);
+  }
+});
+
+test('the chaos page pins nothing in a low window', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 400 });
+  await page.goto('chaos/');
+  await ready(page);
+  await button(page, 'Search for a run that breaks it').click();
+  await expect(part(page, 'found')).toBeVisible();
+  expect(await pinnedHeights(page)).toEqual([]);
+});

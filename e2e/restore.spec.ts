@@ -1,0 +1,83 @@
+// Back and reload bring each tool back as the user left it.
+import { expect, type Page, test } from './fixtures';
+import { bar, model, open as openHistory } from './history-steps';
+import { button, goTo, part, ready, time, watchClipboard } from './steps';
+
+async function leaveAndGoBack(page: Page): Promise<void> {
+  await page.getByRole('link', { name: 'Course', exact: true }).first().click();
+  await expect(page).toHaveTitle(/course/i);
+  await page.goBack();
+}
+
+async function reload(page: Page): Promise<void> {
+  await page.reload();
+  await ready(page);
+}
+
+for (const [name, comeBack] of Object.entries({ Back: leaveAndGoBack, reload })) {
+  test(`${name} restores the lab's scenario, settings, faults and position`, {
+    tag: ['@smoke', '@firefox'],
+  }, async ({ page }) => {
+    await page.goto('lab/#scenario=two-phase-commit');
+    await ready(page);
+    await page.getByRole('figure', { name: 'All of them, or none' }).waitFor();
+    await page.getByLabel('Scenario', { exact: true }).selectOption('raft');
+    const figure = page.getByRole('figure', { name: 'Raft on five servers' });
+    const setting = part(page, 'front').getByRole('slider').first();
+    await figure.waitFor();
+    await setting.press('ArrowRight');
+    await goTo(figure, 100_000);
+    await button(figure, /^Cut the link between/)
+      .first()
+      .press('Enter');
+    await goTo(figure, 400_000);
+    await expect(time(figure)).toHaveAttribute('aria-valuetext', /400/);
+    const value = await setting.inputValue();
+
+    await comeBack(page);
+    await expect(button(figure, /^Repair the link between/)).toHaveCount(1);
+    await expect(time(figure)).toHaveAttribute('aria-valuetext', /400/);
+    await expect(setting).toHaveValue(value);
+  });
+
+  test(`${name} restores a fault that is the only change in the lab`, async ({ page }) => {
+    await page.goto('lab/');
+    await ready(page);
+    await button(page, /^Cut the link between/)
+      .first()
+      .press('Enter');
+    await comeBack(page);
+    await expect(button(page, /^Repair the link between/)).toHaveCount(1);
+  });
+
+  test(`${name} restores the chaos search and its result`, async ({ page }) => {
+    await page.goto('chaos/');
+    await ready(page);
+    await page.getByLabel('System', { exact: true }).selectOption('two-phase-commit');
+    await page.getByLabel('Built').selectOption({ label: 'wrong: forgets' });
+    await button(page, 'Search for a run that breaks it').click();
+    const verdict = part(page, 'found').locator('[data-part=verdict]').first();
+    const text = await verdict.innerText();
+
+    await comeBack(page);
+    await expect(verdict).toHaveText(text, { useInnerText: true });
+    await expect(page.getByLabel('Built')).toHaveValue('forgets');
+  });
+
+  test(`${name} restores a history from a link and the selected model`, async ({ page }) => {
+    const readClipboard = await watchClipboard(page);
+    await openHistory(page);
+    const count = await bar(page, /./).count();
+    await button(page, 'Copy a link').click();
+    await expect.poll(readClipboard).toContain('#h=');
+    await button(page, 'Add operation').click();
+    await expect(bar(page, /./)).toHaveCount(count + 1);
+    await page.goto(await readClipboard());
+    await expect(bar(page, /./)).toHaveCount(count);
+    await model(page, 'sequential').click();
+
+    await comeBack(page);
+    await expect(model(page, 'sequential')).toHaveAttribute('aria-pressed', 'true');
+    await expect(bar(page, /./)).toHaveCount(count);
+  });
+}

@@ -1,0 +1,171 @@
+// The same actions must produce the same text with and without a translator.
+import { expect, type Page, test } from './fixtures';
+import { pointer } from './hands';
+import { judged, model } from './history-steps';
+import { question } from './quiz';
+import { button, lessonFigure, open, part, ready, result, time } from './steps';
+
+type Strategy = 'wrap' | 'merge' | 'edit';
+
+/**
+ * Runs in the page, from before hydration on. Changes text nodes as translators do, and marks what it has translated
+ * with a zero-width space, so that the text differs for React but locators still match.
+ */
+function installTranslator(strategy: Strategy): void {
+  const MARK = '\u200b';
+  const font = (text: string) => Object.assign(document.createElement('font'), { textContent: text + MARK });
+  const translate = {
+    wrap: (text: Text) => text.replaceWith(font(text.data)),
+    // Joins adjacent text nodes and splits them elsewhere, with the same DOM methods that React uses.
+    merge(text: Text) {
+      const parent = text.parentElement as Element;
+      const wrapper = parent.insertBefore(font(''), text);
+      let sentence = '';
+      while (wrapper.nextSibling instanceof Text) sentence += parent.removeChild(wrapper.nextSibling).data;
+      wrapper.append(...sentence.split(/(?= )/).map(font));
+    },
+    edit(text: Text) {
+      text.data += MARK;
+      text.parentNode?.normalize();
+    },
+  }[strategy];
+  function translatePage(): void {
+    const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+    const texts: Text[] = [];
+    while (walker.nextNode()) texts.push(walker.currentNode as Text);
+    for (const text of texts) {
+      if (!text.isConnected || !text.data.trim() || text.data.includes(MARK)) continue;
+      if (!text.parentElement?.closest('font, script, noscript, svg, code, textarea, option, [translate=no]'))
+        translate(text);
+    }
+  }
+  addEventListener('DOMContentLoaded', () => {
+    translatePage();
+    setInterval(translatePage, 50);
+  });
+}
+
+type Step = (page: Page) => Promise<unknown>;
+
+const visit =
+  (path: string): Step =>
+  async (page) => {
+    await page.goto(path);
+    await ready(page);
+  };
+const press =
+  (name: string): Step =>
+  (page) =>
+    button(page, name).first().click();
+const seek =
+  (key: 'Home' | 'End'): Step =>
+  (page) =>
+    time(page.locator('main')).first().press(key);
+const answerQuiz =
+  (name: RegExp): Step =>
+  async (page) => {
+    await pointer(page).pick(question(page, 'retry').getByRole('radio', { name }));
+    await button(question(page, 'retry'), 'Certain').click();
+  };
+
+const journeys: Record<string, Step[]> = {
+  lesson: [
+    visit('learn/neither/'),
+    seek('End'),
+    (page) => lessonFigure(page).getByRole('slider', { name: 'Requests lost' }).press('End'),
+    (page) => pointer(page).pick(part(page, 'bet').getByRole('radio', { name: 'Once' })),
+    press('Next'),
+    press('Next'),
+  ],
+  quiz: [
+    visit('learn/neither/'),
+    answerQuiz(/^Once\./),
+    press('Try again'),
+    answerQuiz(/^Twice\.$/),
+    press('Next question'),
+  ],
+  history: [
+    visit('history/'),
+    (page) => model(page, 'sequential').click(),
+    (page) => press('Add operation')(page).then(() => judged(page)),
+    (page) => press('Undo')(page).then(() => judged(page)),
+  ],
+  'lab and navigation': [
+    visit('lab/'),
+    (page) => open(page.getByRole('figure').first(), 'Log'),
+    seek('End'),
+    seek('Home'),
+    async (page) => {
+      await page.getByLabel('Scenario', { exact: true }).selectOption('raft');
+      await page.getByRole('figure', { name: 'Raft on five servers' }).waitFor();
+    },
+    seek('End'),
+    async (page) => {
+      await page.getByRole('link', { name: 'Course', exact: true }).first().click();
+      await page.waitForURL(/course\/$/);
+    },
+  ],
+  chaos: [
+    visit('chaos/'),
+    press('Search for a run that breaks it'),
+    press('See the moment it breaks'),
+    (page) => page.getByLabel('Built').selectOption({ label: 'as it should be' }),
+  ],
+};
+
+const readText = async (page: Page) =>
+  (await page.locator('main').innerText())
+    .replaceAll('\u200b', '')
+    .replace(/\s+/g, ' ')
+    .split(/(?<=\.) /);
+
+for (const [name, steps] of Object.entries(journeys)) {
+  for (const strategy of ['wrap', 'merge', 'edit'] as const) {
+    const tag = strategy === 'wrap' && ['lesson', 'history'].includes(name) ? '@smoke' : [];
+    test(`${name}: text stays current under a translator (${strategy})`, { tag }, async ({
+      page,
+      browser,
+    }) => {
+      // A separate context, so that the two pages don't share progress.
+      const reference = await browser.newPage({ reducedMotion: 'reduce', serviceWorkers: 'block' });
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await page.addInitScript(installTranslator, strategy);
+      try {
+        for (const [index, step] of steps.entries()) {
+          await Promise.all([step(reference), step(page)]);
+          await expect.poll(() => page.locator('main h1').textContent()).toContain('\u200b');
+          await expect(async () => {
+            expect(await readText(page), `after step ${index + 1}`).toEqual(await readText(reference));
+          }).toPass({ timeout: 20_000 });
+        }
+      } finally {
+        await reference.close();
+      }
+    });
+  }
+}
+
+test('translates a new result again and leaves other translations in place', async ({ page }) => {
+  await page.addInitScript(installTranslator, 'wrap' as const);
+  await visit('learn/neither/')(page);
+  const heading = await page.locator('main h1 font').elementHandle();
+  await seek('End')(page);
+  await expect(result(lessonFigure(page)).locator('font').first()).toContainText('Charged once');
+  expect(await heading?.evaluate((node) => node.isConnected)).toBe(true);
+});
+
+test('hydrates sentences whose text and inline elements were reordered', async ({ page }) => {
+  await visit('learn/neither/')(page);
+  const original = await readText(page);
+  await page.addInitScript(() =>
+    addEventListener('DOMContentLoaded', () => {
+      for (const p of document.querySelectorAll('main p')) {
+        const children = [...p.childNodes];
+        if (children.some((child) => child instanceof Text)) p.replaceChildren(...children.reverse());
+      }
+    }),
+  );
+  await page.reload();
+  await ready(page);
+  await expect.poll(() => readText(page)).toEqual(original);
+});

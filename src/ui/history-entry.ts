@@ -1,0 +1,69 @@
+/** State that belongs to one entry of the browser's session history, and survives Back, Forward and reload. */
+import { useEffectEvent, useLayoutEffect, useState } from 'react';
+
+/** Returns the unique key of the current history entry, assigning one on first use. */
+export function entryKey(): string {
+  if (!history.state?.key)
+    history.replaceState({ key: crypto.getRandomValues(new Uint32Array(2)).join('.') }, '');
+  return history.state.key;
+}
+
+/** Adds a history entry and notifies `useEntrySnapshot`, since `pushState` fires no event. */
+export function pushEntry(url: string): void {
+  history.pushState(null, '', url);
+  dispatchEvent(new Event('faultline:pushstate'));
+}
+
+/**
+ * Saves a snapshot of the page whenever the user leaves its history entry. Use it once per page.
+ *
+ * Snapshots go to `sessionStorage`, because an entry's `history.state` is no longer writable once Back has been pressed.
+ * @param takeSnapshot Returns JSON-serialisable state, null to delete the previous snapshot, or undefined to keep it.
+ * @returns The snapshot to restore. Undefined on the first render, in a new entry, and if storage is unavailable.
+ */
+export function useEntrySnapshot<T>(takeSnapshot: () => T | null | undefined): T | undefined {
+  const [restored, setRestored] = useState<T>();
+  const takeLatest = useEffectEvent(takeSnapshot);
+  useLayoutEffect(() => {
+    const { pathname } = location;
+    let key = entryKey();
+    setRestored(readSnapshot<T>(key));
+    const save = () => writeSnapshot(key, takeLatest());
+    const switchEntry = () => {
+      save();
+      // This page stays mounted while the next one loads.
+      if (location.pathname !== pathname || key === entryKey()) return;
+      key = entryKey();
+      setRestored(readSnapshot<T>(key));
+    };
+    const listeners = new AbortController();
+    const { signal } = listeners;
+    addEventListener('popstate', switchEntry, { signal });
+    addEventListener('faultline:pushstate', switchEntry, { signal });
+    addEventListener('pagehide', save, { signal });
+    // Phones discard background tabs without `pagehide`.
+    document.addEventListener('visibilitychange', save, { signal });
+    return () => listeners.abort();
+  }, []);
+  return restored;
+}
+
+/** Also used by `app/boot/boot.js`. */
+const STORAGE_PREFIX = 'faultline.entry.';
+
+function readSnapshot<T>(key: string): T | undefined {
+  try {
+    return JSON.parse(sessionStorage.getItem(STORAGE_PREFIX + key) ?? 'null') ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function writeSnapshot(key: string, snapshot: unknown): void {
+  try {
+    if (snapshot === null) sessionStorage.removeItem(STORAGE_PREFIX + key);
+    else if (snapshot !== undefined) sessionStorage.setItem(STORAGE_PREFIX + key, JSON.stringify(snapshot));
+  } catch {
+    // Storage that is blocked or full must not prevent navigation.
+  }
+}
