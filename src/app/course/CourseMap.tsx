@@ -3,7 +3,7 @@ import { progressOf, standingIn, useAllProgress } from '#/teach';
 import { Link } from '../router';
 import styles from './CourseMap.module.css';
 import type { MapLesson, MapPart } from './course-map';
-import { lengthOf } from './routes';
+import { lengthOf } from './learning-paths';
 import { Status } from './Status';
 
 export function CourseMap({ parts }: { parts: MapPart[] }) {

@@ -4,9 +4,9 @@ import { curriculum } from '#/scenarios';
 import { learnersProgress, progressOf, standingIn, useAllProgress } from '#/teach';
 import { ButtonLink } from '#/ui';
 import { hrefTo, Link, useHere } from '../router';
+import { routes, symptoms, weeks } from './learning-paths';
 import { Route } from './Route';
 import styles from './Routes.module.css';
-import { routes, symptoms, weeks } from './routes';
 import { Status } from './Status';
 
 const planned = curriculum.flatMap((part) => part.lessons);

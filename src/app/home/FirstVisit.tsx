@@ -2,7 +2,7 @@
 import { lessons } from 'virtual:lessons';
 import type { ProtocolModule, Scenario } from '#/scenarios';
 import { ButtonLink } from '#/ui';
-import { waysIn } from '../course/routes';
+import { waysIn } from '../course/learning-paths';
 import { hrefTo, Link, useHere } from '../router';
 import { PageTitle } from '../shell/PageTitle';
 import { BreakIt } from './BreakIt';

@@ -6,7 +6,7 @@ import { lessons } from 'virtual:lessons';
 import { type ReactNode, useEffect, useState } from 'react';
 import { progressOf, standingIn, stoppedIn, useAllProgress, useRoute } from '#/teach';
 import { ButtonLink } from '#/ui';
-import { routeNames, routes } from '../course/routes';
+import { routeNames, routes } from '../course/learning-paths';
 import { Status } from '../course/Status';
 import { hrefTo, Link, useHere } from '../router';
 import { PageTitle } from '../shell/PageTitle';

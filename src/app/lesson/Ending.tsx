@@ -3,7 +3,7 @@ import { lessons } from 'virtual:lessons';
 import { useLessonMark, useRoute } from '#/teach';
 import { ButtonLink } from '#/ui';
 import type { ListedLesson } from '../build/front-matter';
-import { nextAfter } from '../course/routes';
+import { nextAfter } from '../course/learning-paths';
 import { hrefTo, Link, useHere } from '../router';
 import styles from './Ending.module.css';
 

@@ -4,8 +4,8 @@ import { curriculum } from '#/scenarios';
 import { markOf, progressOf, useAllProgress } from '#/teach';
 import { CourseMap } from '../course/CourseMap';
 import { courseMap } from '../course/course-map';
+import { sizeOf } from '../course/learning-paths';
 import { Routes } from '../course/Routes';
-import { sizeOf } from '../course/routes';
 import { PageTitle } from '../shell/PageTitle';
 import styles from './Course.module.css';
 

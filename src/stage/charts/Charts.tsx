@@ -19,7 +19,7 @@ import { firstCharts } from './first';
 import { type ChartName, charts } from './measures';
 import { planOf } from './plan';
 import { standing } from './rows';
-import { TriggerList, TriggerStrip } from './Triggers';
+import { TriggerList, TriggerStrip } from './TriggerMarkers';
 import { type Trigger, triggersOf } from './triggers';
 import { useLoad } from './use-load';
 import { useScrub } from './use-scrub';

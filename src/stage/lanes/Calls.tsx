@@ -2,7 +2,7 @@
 
 import { cx } from '#/ui';
 import type { RelationOf } from '../tape/relation';
-import { baseIn, type CallBox } from './calls';
+import { baseIn, type CallBox } from './call-boxes';
 import styles from './Lanes.module.css';
 
 interface CallsProps {

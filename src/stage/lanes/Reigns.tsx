@@ -2,7 +2,7 @@
 
 import { textWidth } from '../tape/text-width';
 import { type Axis, wholeStretches } from './axis';
-import { baseIn, SIZE } from './calls';
+import { baseIn, SIZE } from './call-boxes';
 import styles from './Lanes.module.css';
 import type { Row } from './rows';
 import type { Reign } from './standing';

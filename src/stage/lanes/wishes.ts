@@ -3,7 +3,7 @@
 import type { Scenario } from '#/scenarios';
 import type { Arrow, XY } from '../tape/arrows';
 import { type LabelWish, type Spot, saidOnce } from '../tape/place-labels';
-import type { CutBand, LaneRun } from '../tape/spans';
+import type { CutBand, LaneRun } from '../tape/span-layout';
 import { kindWords } from '../words';
 import type { Axis } from './axis';
 import type { Row } from './rows';

@@ -4,7 +4,7 @@ import { useView } from '../controls/use-view';
 import { useRun } from '../run';
 import type { Layout } from './layout';
 import css from './Picture.module.css';
-import { type Still, stillsOf } from './stills';
+import { type Still, stillsOf } from './static-messages';
 import { tokenPath } from './token-shape';
 import { distance } from './track';
 

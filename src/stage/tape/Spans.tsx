@@ -5,7 +5,7 @@ import type { Drawing } from './drawing';
 import type { Frame } from './frame';
 import { cross, line } from './glyphs';
 import type { RelationOf } from './relation';
-import { CALL_HEIGHT } from './spans';
+import { CALL_HEIGHT } from './span-layout';
 import styles from './Tape.module.css';
 
 export interface SpansProps {

@@ -19,7 +19,7 @@ import {
   marksOf,
   type TimerBar,
   timersOf,
-} from './spans';
+} from './span-layout';
 import type { StampLayer, StampPlan } from './stamp-layer';
 import type { Story } from './story';
 import { LABEL_SIZE } from './text-width';

@@ -3,7 +3,7 @@
 import type { ComponentType } from 'react';
 import type { Frame } from './frame';
 import type { LabelWish } from './place-labels';
-import type { CallBar } from './spans';
+import type { CallBar } from './span-layout';
 
 export interface OverlayProps {
   calls: readonly CallBar[];

@@ -15,7 +15,7 @@ import {
   type LaneRun,
   type MarkAt,
   type TimerBar,
-} from './spans';
+} from './span-layout';
 import { LABEL_SIZE, textWidth } from './text-width';
 
 /** Shorter lines than this, in pixels, are not named. */

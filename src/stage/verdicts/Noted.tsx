@@ -7,7 +7,7 @@ import type { Micros } from '#/scenarios';
 import type { Frame } from '../tape/frame';
 import type { Overlay } from '../tape/overlay';
 import type { LabelWish, Spot } from '../tape/place-labels';
-import { CALL_HEIGHT, type CallBar } from '../tape/spans';
+import { CALL_HEIGHT, type CallBar } from '../tape/span-layout';
 import styles from './Noted.module.css';
 
 /** What is to be seen of one operation. */

@@ -15,7 +15,7 @@ import {
   LONGEST_LINE,
   LONGEST_NAME,
   MOST_CALLS,
-} from './checklist';
+} from './checklist-state';
 import { type Item, items } from './items';
 import { markdownOf, nameOf, tasksOf } from './to-do';
 

@@ -1,6 +1,6 @@
 /** What follows from a checklist: each “no” with its first step, the most important first, and all of it as Markdown. */
 
-import type { Call, Checklist } from './checklist';
+import type { Call, Checklist } from './checklist-state';
 import { type Item, items } from './items';
 
 export interface Task {

@@ -6,7 +6,7 @@
  * come to an end: it only ever adds, and what is stored comes first.
  */
 
-import { joined } from '../checklist/checklist';
+import { joined } from '../checklist/checklist-state';
 import type { Attempt } from '../questions/answer';
 import { fitting } from './limits';
 import { together } from './own-runs';

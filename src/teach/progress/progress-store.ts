@@ -5,7 +5,7 @@
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { Cupboard } from '#/keeping';
-import type { Checklist } from '../checklist/checklist';
+import type { Checklist } from '../checklist/checklist-state';
 import type { KeptRun } from '../questions/answer';
 import { Keeper, type LoadReader, type Reader } from './keeper';
 import { fitting, MOST_RUNS } from './limits';

@@ -3,7 +3,7 @@
  * holds no verdict about the learner beyond what was answered and what the run said.
  */
 
-import { type Checklist, emptyChecklist } from '../checklist/checklist';
+import { type Checklist, emptyChecklist } from '../checklist/checklist-state';
 import type { Attempt, Confidence, KeptRun } from '../questions/answer';
 
 export const VERSION = 2;

@@ -4,7 +4,7 @@
  */
 
 import type * as z from 'zod/mini';
-import { type Checklist, MOST_CALLS } from '../checklist/checklist';
+import { type Checklist, MOST_CALLS } from '../checklist/checklist-state';
 import { fitting, fittingRuns, MOST_CHARACTERS, tooManyRuns, tooMuch } from './limits';
 import { type Data, isData, migrate } from './migrations';
 import { type LessonProgress, nothing, type Progress, untouched, VERSION } from './progress';

@@ -5,7 +5,7 @@
 
 import * as z from 'zod/mini';
 import { step } from '#/scenarios';
-import { answers, type Call, LONGEST_LINE, LONGEST_NAME } from '../checklist/checklist';
+import { answers, type Call, LONGEST_LINE, LONGEST_NAME } from '../checklist/checklist-state';
 import { type Attempt, confidences } from '../questions/answer';
 import type { LessonProgress, OwnRun } from './progress';
 

@@ -5,7 +5,7 @@ import type { ModelName } from '#/scenarios';
 import { modelNames } from '#/scenarios';
 import { modelWords } from '#/stage';
 import { Button } from '#/ui';
-import { strongest } from '../verdicts/lattice';
+import { strongest } from '../verdicts/lattice-layout';
 import styles from './JobLine.module.css';
 import type { Verdicts } from './job';
 import { SMALL } from './judge-here';

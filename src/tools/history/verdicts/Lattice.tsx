@@ -8,7 +8,7 @@ import { modelWords, VerdictMark, verdictWords } from '#/stage';
 import { cx } from '#/ui';
 import type { Verdicts } from '../judging/job';
 import styles from './Lattice.module.css';
-import { COLUMNS, inOrder, pairs, places, ROWS } from './lattice';
+import { COLUMNS, inOrder, pairs, places, ROWS } from './lattice-layout';
 
 export interface LatticeProps {
   verdicts: Verdicts;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { curriculum } from '#/scenarios';
-import { lengthOf, lengthText, nextAfter, routes, sizeOf, symptoms } from './routes';
+import { lengthOf, lengthText, nextAfter, routes, sizeOf, symptoms } from './learning-paths';
 
 const planned = curriculum.flatMap((part) => part.lessons.map(({ slug }) => slug));
 const lessons = ['neither', 'cap', 'linearizability', 'clocks', 'raft'].map((slug) => ({

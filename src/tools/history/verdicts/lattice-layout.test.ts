@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { modelNames } from '#/scenarios';
-import { inOrder, pairs, places, strongest } from './lattice';
+import { inOrder, pairs, places, strongest } from './lattice-layout';
 
 describe('the picture of the lattice', () => {
   it('has every model once, and the stronger above the weaker', () => {

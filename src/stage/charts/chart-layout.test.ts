@@ -21,7 +21,7 @@ import { chartNames, charts } from './measures';
 import { numberText } from './number-text';
 import { planOf } from './plan';
 import { MOST_ROWS, rowsOf, standing } from './rows';
-import { placed } from './Triggers';
+import { placed } from './TriggerMarkers';
 import { triggersOf } from './triggers';
 
 const service = schema.parse(await scenarioLoaders.service()) as Scenario;

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { Browser, hearAll } from '../progress/browser.fixture';
-import { type Checklist, emptyCall, emptyChecklist, joined, MOST_CALLS } from './checklist';
+import { type Checklist, emptyCall, emptyChecklist, joined, MOST_CALLS } from './checklist-state';
 import { markdownOf } from './to-do';
 
 const named = (name: string, ...no: readonly string[]) => ({
