@@ -49,7 +49,7 @@ test('a run is judged while it grows, and says who is to blame', async ({ page, 
   await expect(verdict(page, 'linearizable')).toHaveText('linearizable: violated');
   await judged(page);
   // The lab has other workers, which look for settings that change nothing.
-  const [worker, ...more] = (await workersOf(page)).filter((url) => url.includes('judge-worker'));
+  const [worker, ...more] = (await workersOf(page)).filter((url) => url.includes('checker.worker'));
   expect(more).toEqual([]);
   expect(worker).toMatch(/^http.*\/some\/deep\/base\/assets\//);
   await expect(part(page, 'narration')).toContainText('Linearizable: violated.');
@@ -138,7 +138,7 @@ test('where nothing is an operation on an object there is no strip, and no judge
   await openLab(page);
   await expect(page.getByRole('figure').first()).toBeVisible();
   await expect(part(page, 'verdicts')).toHaveCount(0);
-  expect(asked.filter((url) => /judg/i.test(url))).toEqual([]);
+  expect(asked.filter((url) => /judg|check(er|s)\b/i.test(url))).toEqual([]);
 });
 
 test('the judge works with the network off after one visit', async ({ browser }) => {

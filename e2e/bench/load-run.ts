@@ -5,8 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { getHeapStatistics } from 'node:v8';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 import { loadProtocol, scenarioLoaders, scenario as schema } from '#/scenarios';
-import type { Told } from '../../src/player/whole-run/asked';
-import { serve } from '../../src/player/whole-run/serve';
+import { simulate } from '#/workers/simulation-jobs';
 import { bareLoop } from './bare-loop';
 
 const ROUNDS = 3;
@@ -42,15 +41,9 @@ async function measure(): Promise<LoadRun> {
     globalThis.gc?.();
     return megabytes(getHeapStatistics().used_heap_size);
   };
-  const hear = (told: Told): void => {
-    if (told.is === 'failed') throw new Error(told.why);
-    if (told.is !== 'done') return;
-    events = told.run.view.index;
-    calls = told.run.metrics?.stretches.reduce((sum, { nodes }) => sum + sumOf(nodes), 0) ?? 0;
-  };
   const once = async (): Promise<void> => {
     const began = process.cpuUsage();
-    seconds.push(await timed(() => serve({ scenario }, hear)));
+    seconds.push(await timed(() => simulate({ scenario }, { report() {} })));
     const { user, system } = process.cpuUsage(began);
     busy.push((user + system) / 1_000_000);
   };
@@ -59,10 +52,13 @@ async function measure(): Promise<LoadRun> {
   await once();
   grownMb = mostResident() - resident;
   // Once more, collecting as it goes: what is left after a collection is what the run needs.
-  await serve({ scenario }, (told) => {
-    hear(told);
+  const sampleHeap = () => {
     heapMb = Math.max(heapMb, alive() - before);
-  });
+  };
+  const run = await simulate({ scenario }, { report: sampleHeap });
+  sampleHeap();
+  events = run.view.index;
+  calls = run.metrics?.stretches.reduce((sum, { nodes }) => sum + sumOf(nodes), 0) ?? 0;
   for (let round = 0; round < ROUNDS; round++) {
     bare.push(await timed(() => bareLoop(events, 200)));
     if (round > 0) await once();

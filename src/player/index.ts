@@ -1,5 +1,6 @@
 /** Playback: a mode, a cursor and a selection on a recording. No React. */
 
+export { computeWholeRun } from './compute-run';
 export type { Ticker } from './drive';
 export type { Film, Piece } from './film';
 export { type KeptRun, keptRunOf, replay } from './kept-run';
@@ -12,4 +13,3 @@ export { NORMAL_SPEED, type PlayerState, type Selection, SPEEDS, type Speed } fr
 export type { StopAt } from './stops';
 export { frames, stillness } from './ticker';
 export { Twin } from './twin';
-export { computeWholeRun, type Progress, type Wanted } from './whole-run';

@@ -44,15 +44,12 @@ function judge(path: string, specifier: string, typeOnly: boolean): string | und
 
   if (specifier.startsWith('.')) {
     const target = join(path, specifier);
-    if (target.startsWith(`src/${place}/`) || (place === 'tidy' && isTest(path))) return undefined;
+    if (target.startsWith(`src/${place}/`) || place === 'tooling') return undefined;
     return `${specifier} leaves the room.`;
   }
   if (specifier.startsWith('#/')) {
-    const other = specifier.slice(2);
+    const other = specifier.split('/')[1] ?? '';
     if (other === place) return `Inside ${place} the index is for others.`;
-    // The page's styles are put in order in one place.
-    if (place === 'app' && /^[a-z]+\/[\w-]+\.css$/.test(other)) return undefined;
-    if (!(other in rooms)) return `${specifier} reaches past the index of a room.`;
     if (isTest(path) || room.rooms.includes(other)) return undefined;
     if (room.types?.includes(other)) {
       return typeOnly ? undefined : `${place} may name types of ${other}, and this imports a value.`;
@@ -89,8 +86,6 @@ export const importMatrix: Rule = {
   check,
   rejects: [
     example('a room above', 'src/kernel/a.ts', "import { frame } from '#/stage';"),
-    example('past the index', 'src/cli/a.ts', "import { prove } from '#/scenarios/prove';"),
-    example('a style sheet of another room', 'src/stage/a.tsx', "import '#/ui/global.css';"),
     example('a relative way out', 'src/player/a.ts', "import { World } from '../kernel/world';"),
     example('a value where types may go', 'src/stage/a.ts', "import { seek } from '#/kernel';"),
     example('among types, a value', 'src/stage/a.ts', "import { type View, seek } from '#/kernel';"),

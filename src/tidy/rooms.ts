@@ -27,7 +27,9 @@ export const rooms: Readonly<Record<string, Room>> = {
     rooms: headless,
     packages: ['node:*', 'zod', 'yaml', '@mdx-js/mdx', 'remark-frontmatter', 'remark-gfm'],
   },
-  player: { rooms: headless, packages: ['xstate', 'zustand'] },
+  workers: { rooms: headless, packages: ['comlink'] },
+  tooling: { rooms: ['app', 'tidy'], packages: 'any' },
+  player: { rooms: [...headless, 'workers'], packages: ['xstate', 'zustand'] },
   keeping: { rooms: [], packages: [] },
   ui: { rooms: [], packages: ['react', 'react-dom', '@fontsource-variable/*'] },
   stage: {
@@ -40,7 +42,7 @@ export const rooms: Readonly<Record<string, Room>> = {
     packages: ['react', 'react-dom', 'xstate', '@xstate/react', 'zustand', 'zod'],
   },
   tools: {
-    rooms: ['scenarios', 'player', 'keeping', 'stage', 'ui'],
+    rooms: ['workers', 'scenarios', 'player', 'keeping', 'stage', 'ui'],
     packages: ['react', 'react-dom', 'xstate', '@xstate/react', 'zustand', 'd3-*'],
   },
   app: { rooms: [...headless, 'player', 'keeping', 'ui', 'stage', 'teach', 'tools'], packages: 'any' },

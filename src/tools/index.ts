@@ -4,5 +4,5 @@ export { Chaos, type ChaosProps } from './chaos/Chaos';
 export { Gallery, type GalleryProps } from './gallery/Gallery';
 export { HistoryLab } from './history/HistoryLab';
 export { Bench, type BenchProps } from './sandbox/Bench';
-export { openAside } from './sandbox/open-aside';
+export { openLinkInWorker } from './sandbox/open-link';
 export { Sandbox, type SandboxProps, type Shelf } from './sandbox/Sandbox';

@@ -5,7 +5,7 @@
 import { useEffect, useMemo, useState } from 'react';
 import type { Opened, ProtocolModule, Scenario } from '#/scenarios';
 import { type FigurePart, figureParts } from '#/stage';
-import { Bench, openAside } from '#/tools';
+import { Bench, openLinkInWorker } from '#/tools';
 import { Notice } from '#/ui';
 import { useHash, useSearch } from '../router';
 import { PageTitle } from '../shell/PageTitle';
@@ -61,7 +61,7 @@ function useSent(scenario: Scenario): Opened | 'none' | 'opening' {
     if (!asked) return;
     let gone = false;
     const catalogue = { lessons: [], scenarios: { [scenario.name]: scenario } };
-    void openAside(hash, catalogue).then((opened) => gone || setSent({ hash, opened }));
+    void openLinkInWorker(hash, catalogue).then((opened) => gone || setSent({ hash, opened }));
     return () => {
       gone = true;
     };

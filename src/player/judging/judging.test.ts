@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type Judgement, loadProtocol, nodeId, type ProtocolModule, type Scenario } from '#/scenarios';
+import type { CheckRequest } from '#/workers/checker-jobs';
 import { Player, stillness } from '../index';
-import { Desk, type JudgeWorker } from './desk';
+import { CheckerQueue, sharedCheckerQueue } from './checker-queue';
 import { Judging } from './judging';
-import type { Question } from './question';
 
 const [browser, payment] = [nodeId('browser'), nodeId('payment')];
 /** Three calls, 200 ms apart, each answered after 100 ms. To the judges they are what they are told they are. */
@@ -32,43 +32,36 @@ const scenario: Scenario = {
   moments: {},
 };
 // Fetched before the clock is a fake one.
-await import('./judge-one');
+await import('#/workers/checker-jobs');
 const rpc = await loadProtocol('rpc');
 const module: ProtocolModule = { ...rpc, history: { object: 'register', initial: null } };
 
-/** A worker that answers when it is told to. */
-class SlowWorker implements JudgeWorker {
-  readonly asked: Question[] = [];
-  terminated = false;
-  onmessage: JudgeWorker['onmessage'] = null;
-  onerror: JudgeWorker['onerror'] = null;
-  postMessage(question: Question): void {
-    // What crosses to a worker is copied: a question that cannot be is a mistake.
-    this.asked.push(structuredClone(question));
-  }
-  terminate(): void {
-    this.terminated = true;
-  }
-  answer(verdict: Judgement['verdict'] = 'ok'): void {
-    const { models, history } = this.asked.at(-1) as Question;
-    const reason = `${history.operations.length} looked at`;
-    const data: Judgement[] = models.map(() => ({ verdict, reason, operations: [], steps: 1 }));
-    this.onmessage?.call(this as unknown as Worker, { data } as MessageEvent);
-  }
+interface FakeCheck {
+  readonly history: CheckRequest['history'];
+  isCancelled: boolean;
+  answer(verdict?: Judgement['verdict']): void;
 }
 
-let workers: SlowWorker[] = [];
-const newDesk = () =>
-  new Desk(() => {
-    const worker = new SlowWorker();
-    workers.push(worker);
-    return worker;
+let checks: FakeCheck[] = [];
+const createQueue = () =>
+  new CheckerQueue((request, onDone) => {
+    const { history, models } = structuredClone(request);
+    const reason = `${history.operations.length} looked at`;
+    const check: FakeCheck = {
+      history,
+      isCancelled: false,
+      answer: (verdict = 'ok') => onDone(models.map(() => ({ verdict, reason, operations: [], steps: 1 }))),
+    };
+    checks.push(check);
+    return () => {
+      check.isCancelled = true;
+    };
   });
-const newest = () => workers.at(-1) as SlowWorker;
+const newest = () => checks.at(-1) as FakeCheck;
 
-function judged(desk = newDesk(), keep = 1_000) {
+function judged(queue = createQueue(), keep = 1_000) {
   const player = new Player({ scenario, module, ticker: stillness, keep });
-  const judging = new Judging(player, desk);
+  const judging = new Judging(player, queue);
   let heard = 0;
   const stop = judging.subscribe(() => heard++);
   const shown = () => {
@@ -79,7 +72,7 @@ function judged(desk = newDesk(), keep = 1_000) {
 }
 
 beforeEach(() => {
-  workers = [];
+  checks = [];
   vi.useFakeTimers();
 });
 afterEach(() => vi.useRealTimers());
@@ -88,25 +81,25 @@ describe('the verdicts on a run', () => {
   it('are asked for when an operation begins or ends, and for nothing in between', () => {
     const { player, shown, heard } = judged();
     vi.runAllTimers();
-    expect([workers, shown()]).toEqual([[], [null, false]]);
+    expect([checks, shown()]).toEqual([[], [null, false]]);
     player.seek(10_000);
     vi.runAllTimers();
-    expect(newest().asked.map((q) => q.history.operations.length)).toEqual([1]);
+    expect(checks.map((q) => q.history.operations.length)).toEqual([1]);
     expect(shown()).toEqual([null, true]);
     newest().answer();
     expect(shown()).toEqual(['1 looked at', false]);
     const before = heard();
     player.seek(60_000);
     vi.runAllTimers();
-    expect([newest().asked.length, heard()]).toEqual([1, before]);
+    expect([checks.length, heard()]).toEqual([1, before]);
     player.seek(120_000);
     vi.runAllTimers();
-    expect(newest().asked).toHaveLength(2);
-    expect(newest().asked[1]?.history.operations[0]).toMatchObject({ type: 'write', outcome: 'ok' });
+    expect(checks).toHaveLength(2);
+    expect(checks[1]?.history.operations[0]).toMatchObject({ type: 'write', outcome: 'ok' });
   });
 
   it('are not given on a history whose beginning is no longer kept', () => {
-    const { player, shown } = judged(newDesk(), 5);
+    const { player, shown } = judged(createQueue(), 5);
     player.seek(10_000);
     vi.runAllTimers();
     newest().answer();
@@ -114,7 +107,7 @@ describe('the verdicts on a run', () => {
     player.seek(420_000);
     vi.runAllTimers();
     expect(player.operations().length).toBeGreaterThan(0);
-    expect([newest().asked.length, shown()]).toEqual([1, [null, false]]);
+    expect([checks.length, shown()]).toEqual([1, [null, false]]);
   });
 
   it('stay while the next are looked for, and of those who wait only the newest is asked', () => {
@@ -130,10 +123,9 @@ describe('the verdicts on a run', () => {
     newest().answer();
     // The answer to 210 ms is nearer than the one before, and still of an earlier moment.
     expect(shown()).toEqual(['2 looked at', true]);
-    expect(newest().asked.map((q) => q.history.operations.length)).toEqual([1, 2, 3]);
+    expect(checks.map((q) => q.history.operations.length)).toEqual([1, 2, 3]);
     newest().answer('violated');
     expect(shown()).toEqual(['3 looked at', false]);
-    expect(workers).toHaveLength(1);
   });
 
   it('say nothing of what is still to come when the run has gone back meanwhile', () => {
@@ -165,7 +157,7 @@ describe('the verdicts on a run', () => {
     player.seek(220_000);
     vi.runAllTimers();
     expect(shown()).toEqual(['2 looked at', false]);
-    expect(newest().asked).toHaveLength(2);
+    expect(checks).toHaveLength(2);
   });
 
   it('are of one branch', () => {
@@ -179,7 +171,7 @@ describe('the verdicts on a run', () => {
     player.act({ verb: 'cut', links: [{ from: browser, to: payment }] });
     vi.runAllTimers();
     expect(shown()).toEqual(['1 looked at', true]);
-    expect(newest().asked).toHaveLength(3);
+    expect(checks).toHaveLength(3);
   });
 
   it('cost nothing while nobody looks', () => {
@@ -187,20 +179,20 @@ describe('the verdicts on a run', () => {
     stop();
     player.seek(410_000);
     vi.runAllTimers();
-    expect(workers).toEqual([]);
+    expect(checks).toEqual([]);
   });
 });
 
-describe('the desk', () => {
+describe('the queue', () => {
   it('stops a worker that is busy with what nobody waits for, after a moment', () => {
     const { player, shown } = judged();
     player.seek(10_000);
     vi.advanceTimersByTime(1);
     player.seek(210_000);
     vi.advanceTimersByTime(900);
-    expect(newest().terminated).toBe(false);
+    expect(newest().isCancelled).toBe(false);
     vi.advanceTimersByTime(200);
-    expect(workers.map((w) => w.terminated)).toEqual([true, false]);
+    expect(checks.map((w) => w.isCancelled)).toEqual([true, false]);
     newest().answer();
     expect(shown()).toEqual(['2 looked at', false]);
   });
@@ -209,12 +201,12 @@ describe('the desk', () => {
     const { player } = judged();
     player.seek(10_000);
     vi.advanceTimersByTime(20_000);
-    expect(newest().terminated).toBe(false);
+    expect(newest().isCancelled).toBe(false);
   });
 
   it('serves the figures of a page in turn', () => {
-    const desk = newDesk();
-    const [one, two] = [judged(desk), judged(desk)];
+    const queue = createQueue();
+    const [one, two] = [judged(queue), judged(queue)];
     one.player.seek(10_000);
     two.player.seek(210_000);
     vi.runAllTimers();
@@ -224,50 +216,14 @@ describe('the desk', () => {
       ['1 looked at', false],
       ['2 looked at', false],
     ]);
-    expect(workers).toHaveLength(1);
   });
 
-  it.each([
-    ['has none', () => null],
-    [
-      'forbids them',
-      () => {
-        throw new Error('No.');
-      },
-    ],
-  ])('judges on the page where the browser %s', async (_, hire) => {
-    const { player, judging } = judged(new Desk(hire));
+  it('checks on the main thread without a worker', async () => {
+    const { player, judging } = judged(sharedCheckerQueue);
     player.seek(10_000);
     await vi.advanceTimersByTimeAsync(2_000);
     const { verdicts, behind } = judging.getState();
     expect([verdicts?.models.length, behind]).toEqual([10, false]);
-  });
-
-  it('judges on the page where the worker cannot even be loaded, and asks no other', async () => {
-    const { player, judging } = judged();
-    player.seek(10_000);
-    vi.advanceTimersByTime(1);
-    newest().onerror?.call(newest() as never, { preventDefault() {} } as ErrorEvent);
-    await vi.advanceTimersByTimeAsync(2_000);
-    expect(judging.getState()).toMatchObject({ behind: false, verdicts: { at: 10_000 } });
-    player.seek(210_000);
-    await vi.advanceTimersByTimeAsync(2_000);
-    expect(judging.getState().verdicts?.history.operations).toHaveLength(2);
-    expect(workers).toHaveLength(1);
-  });
-
-  it('replaces a worker that fell ill', () => {
-    const { player } = judged();
-    player.seek(10_000);
-    vi.advanceTimersByTime(1);
-    newest().answer();
-    player.seek(210_000);
-    vi.advanceTimersByTime(1);
-    newest().onerror?.call(newest() as never, { preventDefault() {} } as ErrorEvent);
-    player.seek(410_000);
-    vi.advanceTimersByTime(1);
-    expect(workers).toHaveLength(2);
-    expect(newest().asked.map((q) => q.history.operations.length)).toEqual([3]);
   });
 });
 

@@ -1,6 +1,6 @@
 /**
  * The verdicts on a run up to its cursor. It looks when a position has another history than the one before, asks the
- * desk, and keeps the last answer until the next one is there. Nothing is judged while nobody listens, or in a frame.
+ * queue, and keeps the last answer until the next one is there. Nothing is judged while nobody listens, or in a frame.
  */
 
 import {
@@ -14,7 +14,7 @@ import {
   objectOf,
 } from '#/scenarios';
 import type { Viewer } from '../viewer';
-import { type Desk, pageDesk } from './desk';
+import { type CheckerQueue, sharedCheckerQueue } from './checker-queue';
 
 /** Those of replicas at rest are not asked for: a run that goes on has none. */
 const MODELS = modelNames.filter((model) => model !== 'convergent');
@@ -51,7 +51,7 @@ export class Judging {
 
   constructor(
     private readonly viewer: Viewer,
-    private readonly desk: Desk = pageDesk(),
+    private readonly queue: CheckerQueue = sharedCheckerQueue,
   ) {}
 
   readonly getState = (): Standing => this.standing;
@@ -79,7 +79,7 @@ export class Judging {
     if (this.looking !== null) clearTimeout(this.looking);
     this.looking = null;
     this.key = '';
-    this.desk.leave(this);
+    this.queue.cancel(this);
   }
 
   /** After the frame that moved the run, and once for however many events it passed. */
@@ -105,11 +105,11 @@ export class Judging {
     const history = historyOf(viewer.scenario.name, operations, viewer.module, viewer.scenario.nodes);
     const object = objectOf(viewer.module);
     if (known || operations.length === 0 || !history || !object || !whole) {
-      this.desk.leave(this);
+      this.queue.cancel(this);
       return this.set({ verdicts: known ?? null, behind: false });
     }
     this.set({ ...this.standing, behind: true });
-    this.desk.ask(this, { history, object, models: MODELS, budget: LIVE }, (judgements) => {
+    this.queue.submit(this, { history, object, models: MODELS, budget: LIVE }, (judgements) => {
       const models = MODELS.map((model, i) => ({ ...(judgements[i] as Judgement), model }));
       this.hear(key, { run, branch, at, history, operations, models });
     });

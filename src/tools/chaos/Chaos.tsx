@@ -14,13 +14,13 @@ import {
   searchedProperties,
 } from '#/scenarios';
 import { Button, ButtonRow, Notice, useEntrySnapshot } from '#/ui';
+import type { FuzzRequest } from '#/workers/simulation-jobs';
 import { Belief } from './Belief';
 import styles from './Chaos.module.css';
 import { ChaseLine } from './ChaseLine';
 import { type ChaseMode, chase } from './chase';
 import { EverySchedule } from './EverySchedule';
 import { Found } from './Found';
-import type { Question } from './question';
 import { type Asked, protocolName, RIGHT, Settings } from './Settings';
 
 interface System {
@@ -45,7 +45,7 @@ function beginning({ choices, mutants }: ProtocolModule, scenario: Scenario): As
   return { ...USUAL, mutant: here ?? wrong[0] ?? RIGHT };
 }
 
-function questionOf({ module, scenario }: System, { mutant, property, schedules, seed }: Asked): Question {
+function questionOf({ module, scenario }: System, { mutant, property, schedules, seed }: Asked): FuzzRequest {
   const { params, scenario: home } = module.mutants?.[mutant]?.hunt ?? {};
   return {
     scenario,

@@ -2,14 +2,14 @@
 
 import type { Searched, SearchProgress } from '#/scenarios';
 import { searchedText } from '#/scenarios';
+import type { FuzzRequest } from '#/workers/simulation-jobs';
 import styles from './Chaos.module.css';
 import type { ChaseMode } from './chase';
-import type { Question } from './question';
 import { Shrinking, Storms } from './Watch';
 
 interface ChaseLineProps {
   mode: ChaseMode;
-  question: Question | null;
+  question: FuzzRequest | null;
   progress: SearchProgress | null;
   searched: Searched | null;
   onPage: boolean;

@@ -1,10 +1,11 @@
 /** Beside storms, which are samples: all schedules of a small world, where there are few enough of them. */
 
-import { useCallback, useEffect, useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { Bounds, ProtocolModule, Scenario } from '#/scenarios';
 import { Button } from '#/ui';
+import { createSimulationClient } from '#/workers/clients';
+import { type Every, type EveryQuestion, everyText, worldOf } from '#/workers/model-check';
 import styles from './Chaos.module.css';
-import { type Every, type EveryQuestion, type EveryWord, everyText, worldOf } from './every';
 import { promiseOf } from './promises';
 import steps from './Story.module.css';
 
@@ -20,39 +21,27 @@ type Standing =
   | { readonly is: 'explored'; readonly every: Every }
   | { readonly is: 'failed'; readonly reason: string };
 
-const NO_WORKER = 'this browser runs no worker, and on the page itself it would be too slow.';
-
-const hire = (): Worker =>
-  new Worker(new URL('./every-worker.ts', import.meta.url), { type: 'module', name: 'explore' });
+const client = createSimulationClient();
 
 export function EverySchedule({ scenario, module, question }: EveryScheduleProps) {
   const [standing, setStanding] = useState<Standing>({ is: 'idle' });
-  const worker = useRef<Worker | null>(null);
-  const stop = useCallback(() => {
-    worker.current?.terminate();
-    worker.current = null;
-  }, []);
-  useEffect(() => stop, [stop]);
+  const controller = useRef<AbortController | null>(null);
+  useEffect(() => () => controller.current?.abort(), []);
 
   function explore(): void {
     if (standing.is === 'exploring') {
-      stop();
+      controller.current?.abort();
       return setStanding({ is: 'stopped' });
     }
-    if (typeof Worker === 'undefined') return setStanding({ is: 'failed', reason: NO_WORKER });
-    const hired = hire();
-    worker.current = hired;
-    const end = (next: Standing) => {
-      stop();
-      setStanding(next);
-    };
-    hired.onmessage = ({ data }: MessageEvent<EveryWord>) => {
-      if (data.type === 'SO_FAR') setStanding({ is: 'exploring', states: data.states });
-      else if (data.type === 'FAILED') end({ is: 'failed', reason: data.reason });
-      else end({ is: 'explored', every: data.every });
-    };
-    hired.onerror = ({ message }) => end({ is: 'failed', reason: message || 'The worker stopped.' });
-    hired.postMessage(question);
+    controller.current = new AbortController();
+    const { signal } = controller.current;
+    const onProgress = (states: number) => setStanding({ is: 'exploring', states });
+    client.run('modelCheck', question, { signal, onProgress }).then(
+      (every) => setStanding({ is: 'explored', every }),
+      (error: Error) => {
+        if (!signal.aborted) setStanding({ is: 'failed', reason: error.message });
+      },
+    );
     setStanding({ is: 'exploring', states: 0 });
   }
 

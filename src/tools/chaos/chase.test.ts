@@ -3,27 +3,26 @@
 import { describe, expect, it, vi } from 'vitest';
 import { createActor } from 'xstate';
 import { type Scenario, scenarioLoaders, scenario as schema } from '#/scenarios';
+import { type FuzzRequest, fuzz } from '#/workers/simulation-jobs';
 import { chase } from './chase';
-import { drive } from './drive';
-import type { Hear, Question, Word } from './question';
-import { createSearcher, type SearchWorker } from './searcher';
+import { type FuzzEvent, startFuzz } from './start-fuzz';
 
 const scenario: Scenario = schema.parse(await scenarioLoaders['two-phase-commit']());
-const question: Question = { scenario, options: { schedules: 50, seed: 1 } };
-const broken: Question = { scenario, options: { schedules: 500, seed: 1, mutant: 'forgets' } };
+const question: FuzzRequest = { scenario, options: { schedules: 50, seed: 1 } };
+const broken: FuzzRequest = { scenario, options: { schedules: 500, seed: 1, mutant: 'forgets' } };
 
 function job() {
-  let tell: Hear = () => {};
+  let tell: (event: FuzzEvent) => void = () => {};
   const stopped = vi.fn();
   const actor = createActor(chase, {
     input: {
-      searcher: (_, hear) => {
+      startFuzz: (_, hear) => {
         tell = hear;
         return stopped;
       },
     },
   }).start();
-  return { actor, stopped, tell: (word: Word) => tell(word) };
+  return { actor, stopped, tell: (word: FuzzEvent) => tell(word) };
 }
 
 const progress = { doing: 'searching', schedules: 7, events: 100, steps: 3 } as const;
@@ -85,68 +84,31 @@ describe('a search', () => {
   });
 });
 
-/** All words, up to the last. */
-const words = (asked: Question, search: (asked: Question, hear: Hear) => () => void): Promise<Word[]> =>
+const collectEvents = (request: FuzzRequest): Promise<FuzzEvent[]> =>
   new Promise((resolve) => {
-    const heard: Word[] = [];
-    search(asked, (word) => {
-      heard.push(word);
-      if (word.type === 'DONE' || word.type === 'FAILED') resolve(heard);
+    const events: FuzzEvent[] = [];
+    startFuzz(request, (event) => {
+      events.push(event);
+      if (event.type === 'DONE' || event.type === 'FAILED') resolve(events);
     });
   });
 
-describe('driven in slices', () => {
-  it('it comes to what it comes to in one go, with words in between', async () => {
-    const heard = await words(broken, (asked, hear) => drive(asked, hear, 4));
-    expect(heard.filter(({ type }) => type === 'PROGRESS').length).toBeGreaterThan(5);
-    expect(heard.at(-1)).toMatchObject({ type: 'DONE', searched: { found: { property: 'consistent' } } });
-    const whole = await words(broken, (asked, hear) => drive(asked, hear, 1e9));
-    expect(whole).toEqual([heard.at(-1)]);
+describe('fuzzing on the main thread', () => {
+  it('reports progress and finds the same violation as a worker', async () => {
+    const events = await collectEvents(broken);
+    const expected = await fuzz(broken, { report() {} });
+    expect(expected.found?.property).toBe('consistent');
+    expect(events.slice(0, 2)).toMatchObject([{ type: 'ON_PAGE' }, { type: 'PROGRESS' }]);
+    expect(events.at(-1)).toEqual({ type: 'DONE', searched: expected });
   });
-  it('nothing is heard after it was stopped', async () => {
-    const heard: Word[] = [];
-    const stop = drive(question, (word) => heard.push(word), 0);
-    stop();
-    // Another that began later comes to its end, and this one would have as well.
-    await words(question, (asked, hear) => drive(asked, hear, 0));
-    expect(heard).toEqual([]);
+  it('emits nothing after it is cancelled', async () => {
+    const listener = vi.fn();
+    startFuzz(question, listener)();
+    await collectEvents(question);
+    expect(listener).not.toHaveBeenCalled();
   });
-  it('what cannot be asked fails with a sentence', async () => {
-    const luck = { scenario, options: { ...question.options, properties: ['luck'] } };
-    const heard = await words(luck, (asked, hear) => drive(asked, hear, 5));
-    expect(heard).toEqual([{ type: 'FAILED', reason: expect.stringContaining('no property "luck"') }]);
-  });
-});
-
-describe('who searches', () => {
-  it('is the page itself where there is no worker, and it says so', async () => {
-    for (const hire of [
-      () => null,
-      () => {
-        throw new Error('No workers here.');
-      },
-    ]) {
-      const heard = await words(question, createSearcher(hire));
-      expect(heard[0]).toEqual({ type: 'ON_PAGE' });
-      expect(heard.at(-1)).toMatchObject({ type: 'DONE', searched: { schedules: 50, found: null } });
-    }
-  });
-  it('is the page when the worker cannot be loaded, and nobody when it dies at work', async () => {
-    const made: SearchWorker[] = [];
-    const hire = () => {
-      const worker = { postMessage: () => {}, terminate: vi.fn(), onmessage: null, onerror: null };
-      made.push(worker);
-      return worker as SearchWorker;
-    };
-    const fall = (worker: SearchWorker | undefined) =>
-      worker?.onerror?.call(worker as never, { message: 'It fell.' } as never);
-    const here = words(question, createSearcher(hire));
-    fall(made[0]);
-    expect((await here)[0]).toEqual({ type: 'ON_PAGE' });
-    const there = words(question, createSearcher(hire));
-    made[1]?.onmessage?.call(made[1] as never, { data: { type: 'PROGRESS', progress } } as never);
-    fall(made[1]);
-    expect((await there).at(-1)).toEqual({ type: 'FAILED', reason: 'It fell.' });
-    expect(made[1]?.terminate).toHaveBeenCalled();
+  it('fails on an unknown property', async () => {
+    const events = await collectEvents({ scenario, options: { ...question.options, properties: ['luck'] } });
+    expect(events.at(-1)).toEqual({ type: 'FAILED', reason: expect.stringContaining('no property "luck"') });
   });
 });

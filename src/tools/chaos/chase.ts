@@ -2,27 +2,27 @@
 
 import { assign, fromCallback, setup } from 'xstate';
 import type { Searched, SearchProgress } from '#/scenarios';
-import type { Question, Word } from './question';
-import { pageSearcher, type Searcher } from './searcher';
+import type { FuzzRequest } from '#/workers/simulation-jobs';
+import { type FuzzEvent, startFuzz } from './start-fuzz';
 
 interface ChaseContext {
   /** The last thing that was asked: what is shown is about it. */
-  readonly question: Question | null;
+  readonly question: FuzzRequest | null;
   readonly progress: SearchProgress | null;
   /** How many things were done to what was found, and to each smaller run that still breaks it. */
   readonly sizes: readonly number[];
   readonly searched: Searched | null;
   readonly onPage: boolean;
   readonly reason: string;
-  readonly searcher: Searcher;
+  readonly startFuzz: typeof startFuzz;
 }
 
 type ChaseEvent =
-  | { readonly type: 'SEARCH'; readonly question: Question }
+  | { readonly type: 'SEARCH'; readonly question: FuzzRequest }
   | { readonly type: 'STOP' }
   /** Something else is to be searched: what was found is about another question. */
   | { readonly type: 'CLEAR' }
-  | Word;
+  | FuzzEvent;
 
 const withNext = (sizes: readonly number[], next: number): readonly number[] =>
   sizes.at(-1) === next ? sizes : [...sizes, next];
@@ -45,11 +45,11 @@ export const chase = setup({
   types: {
     context: {} as ChaseContext,
     events: {} as ChaseEvent,
-    input: {} as { readonly searcher?: Searcher },
+    input: {} as { readonly startFuzz?: typeof startFuzz },
   },
   actors: {
-    searching: fromCallback<ChaseEvent, { question: Question | null; searcher: Searcher }>(
-      ({ input, sendBack }) => (input.question ? input.searcher(input.question, sendBack) : undefined),
+    searching: fromCallback<ChaseEvent, { question: FuzzRequest | null; startFuzz: typeof startFuzz }>(
+      ({ input, sendBack }) => (input.question ? input.startFuzz(input.question, sendBack) : undefined),
     ),
   },
   guards: {
@@ -84,7 +84,7 @@ export const chase = setup({
     searched: null,
     onPage: false,
     reason: '',
-    searcher: input.searcher ?? pageSearcher,
+    startFuzz: input.startFuzz ?? startFuzz,
   }),
   initial: 'idle',
   on: {
@@ -96,7 +96,7 @@ export const chase = setup({
     searching: {
       invoke: {
         src: 'searching',
-        input: ({ context: { question, searcher } }) => ({ question, searcher }),
+        input: ({ context: { question, startFuzz } }) => ({ question, startFuzz }),
       },
       on: {
         PROGRESS: { actions: 'say how far it is' },

@@ -2,8 +2,8 @@
 
 import { expect, it } from 'vitest';
 import { loadProtocol, type Scenario, scenarioLoaders, scenario as schema } from '#/scenarios';
+import { type Every, everyText, exploreEvery, worldOf } from '#/workers/model-check';
 import { boundsText } from './EverySchedule';
-import { type Every, everyText, exploreEvery, worldOf } from './every';
 
 const scenario: Scenario = schema.parse(await scenarioLoaders['two-phase-commit']());
 const named = (name: string) => name;

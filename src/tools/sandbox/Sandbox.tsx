@@ -38,7 +38,7 @@ import {
 import { Bench } from './Bench';
 import { ExportRun } from './ExportRun';
 import { OtherRun } from './OtherRun';
-import { openAside } from './open-aside';
+import { openLinkInWorker } from './open-link';
 import styles from './Sandbox.module.css';
 
 /** As the course counts its lessons, so that the list has an order that people know. */
@@ -97,7 +97,7 @@ export function Sandbox({ first, catalogue, hash: urlHash, shelf }: SandboxProps
     async (text: string) => {
       const asked = ++latest.current;
       setOpening(true);
-      const opened = await openAside(text, catalogue);
+      const opened = await openLinkInWorker(text, catalogue);
       // Somebody has chosen something else since.
       if (asked !== latest.current) return;
       setOpening(false);

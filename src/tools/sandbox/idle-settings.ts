@@ -2,24 +2,26 @@
 
 import type { Player } from '#/player';
 import { type IdleSource, type IdleWord, idleText } from '#/stage';
-import { BEGUN } from '../aside';
-import type { Hear, IdleAsked } from './tell-idle';
+import { createSimulationClient, type SimulationClient } from '#/workers/clients';
 
-export type IdleWorker = Pick<Worker, 'postMessage' | 'terminate' | 'onmessage' | 'onerror'>;
+type Listener = (status: IdleWord | 'all') => void;
 
-const hireWorker = (): IdleWorker =>
-  new Worker(new URL('./sandbox-worker.ts', import.meta.url), { type: 'module', name: 'settings' });
+// Advice about one knob must not wait for the analysis of all knobs.
+const allKnobsClient = createSimulationClient();
+const adviceClient = createSimulationClient();
 
 /** Whoever drags a slider changes the run again and again: the worker waits until it has been still for so long. */
 const STILL_MS = 300;
 
 /** Asks about the run as it is now; returns how to stop. */
-function askIdle(player: Player, hire: () => IdleWorker, hear: Hear, only?: string): () => void {
-  let worker: IdleWorker | null = null;
+function askIdle(player: Player, client: SimulationClient, listener: Listener, knobId?: string): () => void {
+  const controller = new AbortController();
+  const { signal } = controller;
   // Without an answer everything is shown, and nothing is said of it.
   const fail = () => {
-    for (const { id } of player.scenario.knobs) hear({ id, idle: false });
-    hear('all');
+    if (signal.aborted) return;
+    for (const { id } of player.scenario.knobs) listener({ id, idle: false });
+    listener('all');
   };
   const begin = setTimeout(() => {
     const { scenario, variant = {} } = player.options;
@@ -27,35 +29,24 @@ function askIdle(player: Player, hire: () => IdleWorker, hear: Hear, only?: stri
     const script = steps.flatMap((step) =>
       'command' in step ? [{ at: step.at, command: step.command }] : [],
     );
-    const asked = { scenario, variant, knobs: player.settings(), script, ...(only && { only }) };
-    try {
-      worker = hire();
-    } catch {
-      return fail();
-    }
-    worker.onmessage = ({ data }: MessageEvent<IdleWord | 'all' | typeof BEGUN>) => {
-      if (data === 'all') worker?.terminate();
-      if (data !== BEGUN) hear(data);
-    };
-    worker.onerror = (event) => {
-      event.preventDefault?.();
-      fail();
-    };
-    worker.postMessage(asked satisfies IdleAsked);
+    const request = { scenario, variant, knobs: player.settings(), script, knobId };
+    client
+      .run('findIneffectiveKnobs', request, { signal, onProgress: listener })
+      .then(() => listener('all'), fail);
   }, STILL_MS);
   return () => {
     clearTimeout(begin);
-    worker?.terminate();
+    controller.abort();
   };
 }
 
-export function idleSource(player: Player, hire = hireWorker): IdleSource {
+export function idleSource(player: Player, client = allKnobsClient): IdleSource {
   const own = new Set(player.options.scenario.knobs.map(({ id }) => id));
-  return { isOwn: ({ id }) => own.has(id), ask: (hear) => askIdle(player, hire, hear) };
+  return { isOwn: ({ id }) => own.has(id), ask: (listener) => askIdle(player, client, listener) };
 }
 
 /** Lets the figure say of the setting that was changed last what to do first, where it changes nothing. Returns how to stop. */
-export function adviseOnChange(player: Player, hire = hireWorker): () => void {
+export function adviseOnChange(player: Player, client = adviceClient): () => void {
   let stop = () => {};
   let changed: string | undefined;
   let [known, made] = [player.settings(), player.store.getState().run];
@@ -68,11 +59,11 @@ export function adviseOnChange(player: Player, hire = hireWorker): () => void {
     known = now;
     stop();
     if (changed === undefined) return;
-    const hear: Hear = (word) => {
+    const listener: Listener = (word) => {
       const unchanged = word === 'all' ? null : idleText(word);
       if (unchanged) player.store.setState({ unchanged });
     };
-    stop = askIdle(player, hire, hear, changed);
+    stop = askIdle(player, client, listener, changed);
   });
   return () => {
     leave();

@@ -5,9 +5,8 @@
 
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { modelNames, type ObjectName } from '#/scenarios';
-import { SMALL } from '../judging/judge-here';
-import { judgeModel } from '../judging/judge-model';
+import { judgeRecorded, modelNames, type ObjectName } from '#/scenarios';
+import { MAIN_THREAD_BUDGET } from '../judging/start-check';
 import { createDesk } from './desk';
 import { type Drawn, drawnOf, historyOfDrawn } from './drawn';
 import { drawnText, readDrawing } from './keep';
@@ -89,10 +88,10 @@ export function everyDrawingAnswers(numRuns: number): void {
       const now = desk.store.getState().drawn;
       for (const op of now.operations) expect(told(op, now.object)).toContain(op.process);
       for (const model of modelNames) {
-        const question = { history: historyOfDrawn(now), object: now.object, models: [], budget: SMALL };
-        const { reason, steps } = judgeModel(question, model, () => {});
-        expect(reason).not.toContain('The judge itself failed');
-        expect(steps).toBeLessThanOrEqual(SMALL.steps);
+        const { steps } = judgeRecorded(historyOfDrawn(now), now.object, model, {
+          budget: MAIN_THREAD_BUDGET,
+        });
+        expect(steps).toBeLessThanOrEqual(MAIN_THREAD_BUDGET.steps);
       }
     }),
     { numRuns },

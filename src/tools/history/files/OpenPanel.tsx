@@ -32,7 +32,7 @@ const SpaceTimeView = lazy(async () => {
   return { default: view };
 });
 
-const importReader = () => import('./read-aside');
+const importReader = () => import('./read-text');
 const NO_READER =
   'What reads histories could not be loaded: a newer version of the lab may have replaced it, or the network is away. Nothing was changed. Copy what you pasted, reload the page, and open it again.';
 
@@ -55,7 +55,7 @@ export interface OpenPanelProps {
   hash: string;
   ref: Ref<OpenHandle>;
   /** Fetches what reads files. */
-  fetchReader?: () => Promise<Pick<typeof import('./read-aside'), 'readAside'>>;
+  fetchReader?: () => Promise<Pick<typeof import('./read-text'), 'readText'>>;
 }
 
 export function OpenPanel({ desk, hash, ref, fetchReader = importReader }: OpenPanelProps) {
@@ -83,8 +83,8 @@ export function OpenPanel({ desk, hash, ref, fetchReader = importReader }: OpenP
     say('Reading…');
     let read: Read;
     try {
-      const { readAside } = await fetchReader();
-      read = await readAside({ text, name, wishes });
+      const { readText } = await fetchReader();
+      read = await readText(text, name, wishes);
     } catch {
       say('');
       return setWrong(NO_READER);

@@ -17,38 +17,43 @@ b {"a":1,"b":2,"c":1} b: hears of c
 a {"a":2,"b":2,"c":1} a: hears of b`;
 
 describe('reading what is opened', () => {
-  it('takes a history, or several', () => {
-    const one = readText(historyText(first, 'register'), 'x');
+  it('takes a history, or several', async () => {
+    const one = await readText(historyText(first, 'register'), 'x');
     expect(one).toMatchObject({ ok: true, histories: [{ history: first, object: 'register' }] });
-    const all = readText(`[${histories.map((h) => historyText(h)).join()}]`, 'x');
+    const all = await readText(`[${histories.map((h) => historyText(h)).join()}]`, 'x');
     expect(all.ok && 'histories' in all && all.histories).toHaveLength(histories.length);
   });
-  it('takes a log with clocks', () => {
-    const read = readText(log, 'x');
+  it('takes a log with clocks', async () => {
+    const read = await readText(log, 'x');
     expect(read.ok && 'executions' in read && read.executions[0]?.hosts).toEqual(['a', 'b', 'c']);
   });
-  it('takes a log whose lines begin with a bracket for a log', () => {
+  it('takes a log whose lines begin with a bracket for a log', async () => {
     const prefixed = log.replaceAll(/^/gm, '[INFO] [akka://x/user] ');
-    expect(readText(prefixed, 'x')).toMatchObject({ ok: true, executions: [{ hosts: ['a', 'b', 'c'] }] });
+    expect(await readText(prefixed, 'x')).toMatchObject({
+      ok: true,
+      executions: [{ hosts: ['a', 'b', 'c'] }],
+    });
   });
-  it('tells where a history makes no sense, with what stands there', () => {
+  it('tells where a history makes no sense, with what stands there', async () => {
     const bad = historyText(first).replace('"write"', '"wrote"');
-    const read = readText(bad, 'x');
+    const read = await readText(bad, 'x');
     expect(read).toMatchObject({ ok: false, line: 5 });
     if (!read.ok) expect(read.excerpt.text.slice(read.excerpt.at)).toMatch(/^"wrote"/);
   });
-  it('tells where a log with clocks makes no sense', () => {
-    expect(readText(log.replace('"a":2,"b":2', '"a":1,"b":2'), 'x')).toMatchObject({
+  it('tells where a log with clocks makes no sense', async () => {
+    expect(await readText(log.replace('"a":2,"b":2', '"a":1,"b":2'), 'x')).toMatchObject({
       ok: false,
       line: 5,
     });
   });
-  it('takes a broken history for a history, even where clocks stand in it', () => {
-    expect(readText('{"ops": [{"a": 1}', 'x')).toMatchObject({ ok: false });
-    expect(readText('', 'x')).toMatchObject({ ok: false, line: 1, column: 1 });
+  it('takes a broken history for a history, even where clocks stand in it', async () => {
+    expect(await readText('{"ops": [{"a": 1}', 'x')).toMatchObject({ ok: false });
+    expect(await readText('', 'x')).toMatchObject({ ok: false, line: 1, column: 1 });
   });
-  it('never throws', () => {
-    fc.assert(fc.property(fc.string(), (text) => typeof readText(text, 'x').ok === 'boolean'));
+  it('never throws', async () => {
+    await fc.assert(
+      fc.asyncProperty(fc.string(), async (text) => typeof (await readText(text, 'x')).ok === 'boolean'),
+    );
   });
   it('shows the place in a line however long it is', () => {
     const { text, at } = excerptOf(`${'x'.repeat(500)}!${'y'.repeat(500)}`, 1, 501);
@@ -101,8 +106,8 @@ describe('a drawing as a link', () => {
 });
 
 describe('a space-time diagram', () => {
-  it('draws an arrow only where no other way says the same', () => {
-    const read = readText(log, 'x');
+  it('draws an arrow only where no other way says the same', async () => {
+    const read = await readText(log, 'x');
     if (!read.ok || !('executions' in read) || !read.executions[0]) throw new Error('It is a log.');
     const { dots, arrows } = planOf(read.executions[0]);
     expect(dots.map((dot) => dot.stamp)).toEqual([1, 2, 1, 3, 4]);

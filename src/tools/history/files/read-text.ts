@@ -1,6 +1,9 @@
 /** What somebody pasted or opened: histories, a log with clocks, or where and why it makes no sense. */
 
-import { openText, type ReadHistory, type SpaceTime, type Unreadable, type Wishes } from '#/scenarios';
+import type { ReadHistory, SpaceTime, Unreadable, Wishes } from '#/scenarios';
+import { createParserClient } from '#/workers/clients';
+import { parseHistory } from '#/workers/parser-jobs';
+import { JobTimeoutError } from '#/workers/worker-client';
 import { MOST_OPERATIONS } from '../document/edits';
 
 export type Opened = ReadHistory;
@@ -29,13 +32,27 @@ export const refuseAt = (text: string, line: number, column: number, reason: str
   excerpt: excerptOf(text, line, column),
 });
 
-export function readText(text: string, name: string, wishes: Wishes = {}): Read {
+const client = createParserClient();
+
+/** Parses `text` in a worker. Invalid, oversized or too slow input yields a result with `ok: false`. */
+export async function readText(text: string, name: string, wishes: Wishes = {}): Promise<Read> {
   const refuse = (refused: Omit<Unreadable, 'ok'>): Refused => ({
     ...refused,
     ok: false,
     excerpt: excerptOf(text, refused.line, refused.column),
   });
-  const read = openText(text, { name, ...wishes });
+  const input = { text, options: { name, ...wishes } };
+  const read = await client
+    .run('parseHistory', input, { timeoutMs: 800 + text.length / 100, fallback: () => parseHistory })
+    .catch((error: unknown) => {
+      if (!(error instanceof JobTimeoutError)) throw error;
+      return refuseAt(
+        text,
+        1,
+        1,
+        'Reading this takes too long. If it begins with a pattern, write that with fewer .* in it.',
+      );
+    });
   if (!read.ok) return refuse(read);
   if ('executions' in read) return read;
   const most = read.histories.reduce((sum, { history }) => Math.max(sum, history.operations.length), 0);

@@ -8,7 +8,7 @@ import { Button } from '#/ui';
 import { strongest } from '../verdicts/lattice-layout';
 import styles from './JobLine.module.css';
 import type { Verdicts } from './job';
-import { SMALL } from './judge-here';
+import { MAIN_THREAD_BUDGET } from './start-check';
 import type { Judging } from './use-judging';
 
 /** What is over sooner is not announced: the words would only flicker. */
@@ -57,7 +57,8 @@ export function JobLine({ judging, operations }: { judging: Judging; operations:
       {onPage && (
         <p className={styles.aside}>
           This browser runs no workers for the lab, so the page itself judges, and not as far: at most{' '}
-          {SMALL.steps.toLocaleString('en-GB')} steps a model. What it cannot decide it leaves unknown.
+          {MAIN_THREAD_BUDGET.steps.toLocaleString('en-GB')} steps a model. What it cannot decide it leaves
+          unknown.
         </p>
       )}
     </div>

@@ -6,8 +6,8 @@
 
 import { assign, fromCallback, setup } from 'xstate';
 import type { Judgement, ModelName } from '#/scenarios';
-import { type Bench, pageBench } from './bench';
-import type { Question, Word } from './question';
+import type { CheckRequest } from '#/workers/checker-jobs';
+import { type CheckEvent, startCheck } from './start-check';
 
 /** A verdict and the operations its indices are about, by their ids in the drawing. */
 export interface Verdict {
@@ -18,11 +18,11 @@ export type Verdicts = Partial<Readonly<Record<ModelName, Verdict>>>;
 
 export interface JobInput {
   readonly verdicts: Verdicts;
-  readonly bench?: Bench;
+  readonly startCheck?: typeof startCheck;
 }
 
 interface JobContext {
-  readonly question: Question | null;
+  readonly question: CheckRequest | null;
   readonly ids: readonly number[];
   /** The last word on each model, of this question or of the one before. */
   readonly verdicts: Verdicts;
@@ -31,20 +31,20 @@ interface JobContext {
   readonly now: { readonly model: ModelName; readonly steps: number } | null;
   readonly onPage: boolean;
   readonly reason: string;
-  readonly bench: Bench;
+  readonly startCheck: typeof startCheck;
 }
 
 type JobEvent =
   /** `another`: this is not the history of the question before, changed, but another one. */
   | {
       readonly type: 'ASK';
-      readonly question: Question;
+      readonly question: CheckRequest;
       readonly ids: readonly number[];
       readonly another: boolean;
     }
   | { readonly type: 'CANCEL' }
   | { readonly type: 'AGAIN' }
-  | Word;
+  | CheckEvent;
 
 /** Long enough for a drag to pass, short enough to feel at once. */
 export const REST_MS = 120;
@@ -52,8 +52,8 @@ export const REST_MS = 120;
 export const judgingJob = setup({
   types: { context: {} as JobContext, events: {} as JobEvent, input: {} as JobInput },
   actors: {
-    judges: fromCallback<JobEvent, { question: Question | null; bench: Bench }>(({ input, sendBack }) =>
-      input.question ? input.bench(input.question, sendBack) : undefined,
+    judges: fromCallback<JobEvent, { question: CheckRequest | null; startCheck: typeof startCheck }>(
+      ({ input, sendBack }) => (input.question ? input.startCheck(input.question, sendBack) : undefined),
     ),
   },
   delays: { rest: REST_MS },
@@ -93,7 +93,7 @@ export const judgingJob = setup({
     now: null,
     onPage: false,
     reason: '',
-    bench: input.bench ?? pageBench,
+    startCheck: input.startCheck ?? startCheck,
   }),
   initial: 'idle',
   on: { ASK: { target: '.waiting', actions: 'take the question' } },
@@ -107,7 +107,7 @@ export const judgingJob = setup({
     judging: {
       entry: 'begin again',
       exit: 'rest',
-      invoke: { src: 'judges', input: ({ context: { question, bench } }) => ({ question, bench }) },
+      invoke: { src: 'judges', input: ({ context: { question, startCheck } }) => ({ question, startCheck }) },
       on: {
         BEGUN: { actions: 'say where it is' },
         STEPS: { actions: 'say where it is' },

@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createActor } from 'xstate';
 import { type Judgement, usualBudget } from '#/scenarios';
-import { createBench, type JudgeWorker } from './bench';
+import type { CheckRequest } from '#/workers/checker-jobs';
 import { judgingJob, REST_MS } from './job';
-import type { Question, Word } from './question';
+import { type CheckEvent, startCheck } from './start-check';
 
 // Fetched before the clock is a fake one.
-await import('./judge-model');
+await import('#/workers/checker-jobs');
 
-const question: Question = {
+const question: CheckRequest = {
   history: {
     name: 'one write',
     initial: null,
@@ -20,43 +20,29 @@ const question: Question = {
 };
 const ok: Judgement = { verdict: 'ok', reason: 'Fine.', operations: [], steps: 1 };
 
-/** A worker that says what it is told to. */
-class Told implements JudgeWorker {
-  asked: unknown[] = [];
-  terminated = false;
-  onmessage: JudgeWorker['onmessage'] = null;
-  onerror: JudgeWorker['onerror'] = null;
-  postMessage(asked: unknown): void {
-    // What crosses to a worker is copied: a question that cannot be is a mistake.
-    this.asked.push(structuredClone(asked));
-  }
-  terminate(): void {
-    this.terminated = true;
-  }
-  say(...words: Word[]): void {
-    for (const data of words) this.onmessage?.call(this as unknown as Worker, { data } as MessageEvent);
-  }
-  fail(message: string): void {
-    this.onerror?.call(this as never, { message, preventDefault() {} } as ErrorEvent);
-  }
+interface FakeCheck {
+  isCancelled: boolean;
+  emit(...events: CheckEvent[]): void;
 }
 
-let workers: Told[] = [];
-const newest = (): Told => workers.at(-1) as Told;
-const hire = () => {
-  const worker = new Told();
-  workers.push(worker);
-  return worker;
+let checks: FakeCheck[] = [];
+const newest = () => checks.at(-1) as FakeCheck;
+const startFakeCheck: typeof startCheck = (_, listener) => {
+  const check: FakeCheck = { isCancelled: false, emit: (...events) => events.forEach(listener) };
+  checks.push(check);
+  return () => {
+    check.isCancelled = true;
+  };
 };
 
 beforeEach(() => {
-  workers = [];
+  checks = [];
   vi.useFakeTimers();
 });
 afterEach(() => vi.useRealTimers());
 
-function job(bench = createBench(hire)) {
-  const actor = createActor(judgingJob, { input: { verdicts: {}, bench } }).start();
+function job(start = startFakeCheck) {
+  const actor = createActor(judgingJob, { input: { verdicts: {}, startCheck: start } }).start();
   const ask = (another = false) => actor.send({ type: 'ASK', question, ids: [7], another });
   return { actor, ask, at: () => actor.getSnapshot() };
 }
@@ -69,44 +55,44 @@ describe('judging', () => {
     vi.advanceTimersByTime(REST_MS - 20);
     ask();
     vi.advanceTimersByTime(REST_MS - 20);
-    expect(workers).toHaveLength(0);
+    expect(checks).toHaveLength(0);
     vi.advanceTimersByTime(20);
     expect(at().value).toBe('judging');
-    expect(newest().asked).toHaveLength(1);
+    expect(checks).toHaveLength(1);
   });
 
   it('tells verdict after verdict, with the ids of what was judged', () => {
     const { ask, at } = job();
     ask();
     vi.advanceTimersByTime(REST_MS);
-    newest().say(
+    newest().emit(
       { type: 'BEGUN', model: 'linearizable' },
       { type: 'STEPS', model: 'linearizable', steps: 900 },
     );
     expect(at().context.now).toEqual({ model: 'linearizable', steps: 900 });
-    newest().say({ type: 'JUDGED', model: 'linearizable', judgement: ok });
+    newest().emit({ type: 'JUDGED', model: 'linearizable', judgement: ok });
     expect(at().context.verdicts.linearizable).toEqual({ judgement: ok, ids: [7] });
     expect(at().context.fresh).toEqual(['linearizable']);
-    newest().say({ type: 'FINISHED' });
+    newest().emit({ type: 'FINISHED' });
     expect(at().value).toBe('done');
     expect(at().context.now).toBeNull();
   });
 
-  it('keeps a worker that has finished, and stops one that is asked something else meanwhile', () => {
+  it('cancels a running check when a new one is requested', () => {
     const { ask, at } = job();
     ask();
     vi.advanceTimersByTime(REST_MS);
-    newest().say({ type: 'JUDGED', model: 'linearizable', judgement: ok }, { type: 'FINISHED' });
+    newest().emit({ type: 'JUDGED', model: 'linearizable', judgement: ok }, { type: 'FINISHED' });
     ask();
     vi.advanceTimersByTime(REST_MS);
-    expect(workers).toHaveLength(1);
+    expect(checks).toHaveLength(2);
     ask();
-    expect(newest().terminated).toBe(true);
+    expect(newest().isCancelled).toBe(true);
     // The last word stays until there is another, and is not taken for one on this question.
     expect(at().context.verdicts.linearizable).toBeDefined();
     expect(at().context.fresh).toEqual([]);
     vi.advanceTimersByTime(REST_MS);
-    expect(workers).toHaveLength(2);
+    expect(checks).toHaveLength(3);
   });
 
   it('can be cancelled and begun again', () => {
@@ -115,26 +101,26 @@ describe('judging', () => {
     vi.advanceTimersByTime(REST_MS);
     actor.send({ type: 'CANCEL' });
     expect(at().value).toBe('cancelled');
-    expect(newest().terminated).toBe(true);
-    newest().say({ type: 'FINISHED' });
+    expect(newest().isCancelled).toBe(true);
+    newest().emit({ type: 'FINISHED' });
     expect(at().value).toBe('cancelled');
     actor.send({ type: 'AGAIN' });
     expect(at().value).toBe('judging');
-    expect(workers).toHaveLength(2);
+    expect(checks).toHaveLength(2);
   });
 
   it('has no verdict left from before when it is stopped, and keeps those it has given since', () => {
     const { actor, ask, at } = job();
     ask();
     vi.advanceTimersByTime(REST_MS);
-    newest().say(
+    newest().emit(
       { type: 'JUDGED', model: 'linearizable', judgement: ok },
       { type: 'JUDGED', model: 'sequential', judgement: ok },
       { type: 'FINISHED' },
     );
     ask();
     vi.advanceTimersByTime(REST_MS);
-    newest().say({ type: 'JUDGED', model: 'sequential', judgement: ok });
+    newest().emit({ type: 'JUDGED', model: 'sequential', judgement: ok });
     actor.send({ type: 'CANCEL' });
     expect(Object.keys(at().context.verdicts)).toEqual(['sequential']);
     ask();
@@ -146,7 +132,7 @@ describe('judging', () => {
     const { ask, at } = job();
     ask();
     vi.advanceTimersByTime(REST_MS);
-    newest().say({ type: 'JUDGED', model: 'linearizable', judgement: ok }, { type: 'FINISHED' });
+    newest().emit({ type: 'JUDGED', model: 'linearizable', judgement: ok }, { type: 'FINISHED' });
     ask(true);
     expect(at().context.verdicts).toEqual({});
   });
@@ -155,24 +141,16 @@ describe('judging', () => {
     const { ask, at } = job();
     ask();
     vi.advanceTimersByTime(REST_MS);
-    newest().say({ type: 'JUDGED', model: 'linearizable', judgement: ok }, { type: 'FINISHED' });
+    newest().emit({ type: 'JUDGED', model: 'linearizable', judgement: ok }, { type: 'FINISHED' });
     ask();
     vi.advanceTimersByTime(REST_MS);
-    newest().fail('out of memory');
+    newest().emit({ type: 'FAILED', reason: 'out of memory' });
     expect([at().value, at().context.reason]).toEqual(['failed', 'out of memory']);
     expect(at().context.verdicts).toEqual({});
   });
 
-  it.each([
-    ['has no workers', () => null],
-    [
-      'forbids them',
-      () => {
-        throw new Error('No.');
-      },
-    ],
-  ])('goes on upon the page where the browser %s, and says so', async (_, none) => {
-    const { ask, at } = job(createBench(none));
+  it('falls back to the main thread without a worker, and says so', async () => {
+    const { ask, at } = job(startCheck);
     ask();
     await vi.advanceTimersByTimeAsync(REST_MS + 1_000);
     expect(at().value).toBe('done');
@@ -180,20 +158,8 @@ describe('judging', () => {
     expect(at().context.fresh).toEqual(['linearizable', 'sequential']);
   });
 
-  it('goes on upon the page where the worker cannot be loaded', async () => {
-    const { ask, at } = job();
-    ask();
-    vi.advanceTimersByTime(REST_MS);
-    newest().fail('');
-    await vi.advanceTimersByTimeAsync(1_000);
-    expect([at().value, at().context.onPage]).toEqual(['done', true]);
-    ask();
-    await vi.advanceTimersByTimeAsync(REST_MS + 1_000);
-    expect(workers).toHaveLength(1);
-  });
-
   it('on the page too can be cancelled', async () => {
-    const { actor, ask, at } = job(createBench(() => null));
+    const { actor, ask, at } = job(startCheck);
     ask();
     vi.advanceTimersByTime(REST_MS);
     actor.send({ type: 'CANCEL' });

@@ -1,10 +1,9 @@
 /**
  * Pins the digest, result and share link of every scenario, so that refactoring cannot change a run or break a link.
- * After a deliberate change, run `npx vitest run lessons/golden.test.ts --update` and give the reason in the commit.
+ * After a deliberate change, run `npx vitest run src/cli/golden.test.ts --update` and give the reason in the commit.
  */
 
 import { describe, expect, it } from 'vitest';
-import { findOnDisk } from '#/cli/disk';
 import { type Command, digestText, nodeId, Recording } from '#/kernel';
 import {
   encodeLink,
@@ -19,6 +18,7 @@ import {
   wholeRun,
   worldConfig,
 } from '#/scenarios';
+import { findOnDisk } from './disk';
 
 const EVENTS_BETWEEN_FAULTS = 15;
 const MAX_TIME_US = 60_000_000;

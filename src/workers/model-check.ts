@@ -33,11 +33,6 @@ export interface Every {
   readonly goals: readonly { readonly name: string; readonly text: string; readonly holds: boolean | null }[];
 }
 
-export type EveryWord =
-  | { readonly type: 'SO_FAR'; readonly states: number }
-  | { readonly type: 'EXPLORED'; readonly every: Every }
-  | { readonly type: 'FAILED'; readonly reason: string };
-
 /** More states than these are not waited for by anybody with a page open. */
 const MOST_STATES = 500_000;
 

@@ -1,0 +1,38 @@
+import { expect, it } from 'vitest';
+import { loadProtocol, scenarioLoaders, scenario as schema, wholeRun } from '#/scenarios';
+import * as jobs from '#/workers/simulation-jobs';
+import { createTestClient } from '#/workers/test-client.fixture';
+import { computeWholeRun, type RunProgress } from './compute-run';
+
+const scenario = schema.parse(await scenarioLoaders.service());
+const module = await loadProtocol('service');
+
+it('computes the requested variant in a worker', async () => {
+  const variant = { seed: 7, knobs: { workers: 4 } };
+  const run = await computeWholeRun({ scenario, variant }, createTestClient(jobs).client);
+  expect(run).toEqual(structuredClone(wholeRun(scenario, module, variant)));
+});
+
+it('reports prefixes of the final metrics while it runs on the main thread', async () => {
+  const updates: RunProgress[] = [];
+  const run = await computeWholeRun({ scenario, onProgress: (update) => updates.push(update) });
+  expect(run).toEqual(wholeRun(scenario, module));
+  expect(updates.at(-1)?.metrics?.stretches.length).toBeGreaterThan(1);
+  for (const { share, metrics } of updates) {
+    expect(share).toBeLessThan(1);
+    expect(metrics).toEqual({
+      ...run.metrics,
+      stretches: run.metrics?.stretches.slice(0, metrics?.stretches.length),
+    });
+  }
+});
+
+it('rejects an invalid variant', async () => {
+  await expect(computeWholeRun({ scenario, variant: { knobs: { turbo: 1 } } })).rejects.toThrow(
+    'no knob called turbo',
+  );
+});
+
+it('stops a run that exceeds the event limit', async () => {
+  await expect(computeWholeRun({ scenario, maxEvents: 500 })).rejects.toThrow('after 500 events');
+});

@@ -1,0 +1,37 @@
+/** Computes complete runs and their metrics in the background. */
+
+import { type Metrics, type Stretch, usualWidth, type WholeRun } from '#/scenarios';
+import { createSimulationClient } from '#/workers/clients';
+import type { RunRequest } from '#/workers/simulation-jobs';
+
+export interface RunProgress {
+  /** The fraction of virtual time that has been simulated, from 0 to 1. */
+  readonly share: number;
+  readonly metrics: Metrics | null;
+}
+
+interface ComputeOptions extends RunRequest {
+  readonly onProgress?: (progress: RunProgress) => void;
+  readonly signal?: AbortSignal;
+}
+
+const sharedClient = createSimulationClient();
+
+/** Simulates a run to its end. Rejects if it is invalid, is cancelled or takes more than two minutes. */
+export function computeWholeRun(
+  { onProgress, signal, ...request }: ComputeOptions,
+  client = sharedClient,
+): Promise<WholeRun> {
+  const widthUs = usualWidth(request.scenario.stop.atUs);
+  const nodes = request.scenario.nodes.map(({ id }) => id);
+  let buckets: readonly Stretch[] = [];
+  return client.run('simulate', request, {
+    signal,
+    timeoutMs: 120_000,
+    fallback: async () => (await import('#/workers/simulation-jobs')).simulate,
+    onProgress({ share, newBuckets }) {
+      buckets = buckets.concat(newBuckets ?? []);
+      onProgress?.({ share, metrics: newBuckets && { widthUs, nodes, stretches: buckets } });
+    },
+  });
+}

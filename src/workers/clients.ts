@@ -1,0 +1,18 @@
+/** The three worker bundles. Each client owns one worker, so use separate clients for jobs that may run in parallel. */
+
+import type * as checkerJobs from './checker-jobs';
+import type * as parserJobs from './parser-jobs';
+import type * as simulationJobs from './simulation-jobs';
+import { WorkerClient } from './worker-client';
+
+export type SimulationClient = WorkerClient<typeof simulationJobs>;
+export type CheckerClient = WorkerClient<typeof checkerJobs>;
+
+export const createSimulationClient = (): SimulationClient =>
+  new WorkerClient(() => new Worker(new URL('./simulation.worker.ts', import.meta.url), { type: 'module' }));
+
+export const createCheckerClient = (): CheckerClient =>
+  new WorkerClient(() => new Worker(new URL('./checker.worker.ts', import.meta.url), { type: 'module' }));
+
+export const createParserClient = (): WorkerClient<typeof parserJobs> =>
+  new WorkerClient(() => new Worker(new URL('./parser.worker.ts', import.meta.url), { type: 'module' }));

@@ -1,0 +1,112 @@
+/** Every job that runs a protocol. They share one worker bundle, because each bundle contains all protocols. */
+
+import type { Step } from '#/kernel';
+import {
+  Computation,
+  type IdleQuestion,
+  IdleSettings,
+  loadProtocol,
+  openRun,
+  type RunPayload,
+  type Scenario,
+  type Searched,
+  type SearchOptions,
+  type SearchProgress,
+  type Stretch,
+  searchScenario,
+  type Variant,
+  type WholeRun,
+} from '#/scenarios';
+import type { JobContext } from './jobs';
+import { type EveryQuestion, exploreEvery } from './model-check';
+
+export interface RunRequest {
+  readonly scenario: Scenario;
+  readonly variant?: Variant;
+  /** The user's commands. */
+  readonly steps?: readonly Step[];
+  readonly maxEvents?: number;
+}
+
+interface RunUpdate {
+  /** The fraction of virtual time that has been simulated, from 0 to 1. */
+  readonly share: number;
+  /** Metric buckets completed since the previous update; null if the protocol has no load metrics. */
+  readonly newBuckets: readonly Stretch[] | null;
+}
+
+/**
+ * Simulates a run to its end.
+ * @throws If the variant is invalid or the run exceeds `maxEvents`.
+ */
+export async function simulate(
+  { scenario, variant = {}, steps = [], maxEvents = 20_000_000 }: RunRequest,
+  { report, yieldToPage }: JobContext<RunUpdate>,
+): Promise<WholeRun> {
+  const computation = new Computation(scenario, await loadProtocol(scenario.protocol), variant, steps);
+  const eventsPerSlice = yieldToPage ? 500 : 40_000;
+  let reportedCount = 0;
+  while (computation.go(eventsPerSlice)) {
+    if (computation.events > maxEvents)
+      throw new Error(`This run was stopped after ${maxEvents.toLocaleString('en-GB')} events.`);
+    const buckets = computation.metrics()?.stretches;
+    report({ share: computation.share, newBuckets: buckets?.slice(reportedCount) ?? null });
+    reportedCount = buckets?.length ?? 0;
+    await yieldToPage?.();
+  }
+  return computation.result();
+}
+
+export interface FuzzRequest {
+  readonly scenario: Scenario;
+  readonly options: SearchOptions & { readonly schedules: number; readonly seed: number };
+}
+
+/** Tries random fault schedules and shrinks the first that violates a property. */
+export async function fuzz(
+  { scenario, options }: FuzzRequest,
+  { report, yieldToPage }: JobContext<SearchProgress>,
+): Promise<Searched> {
+  const search = searchScenario(scenario, await loadProtocol(scenario.protocol), options);
+  const sliceMs = yieldToPage ? 8 : 80;
+  let deadline = 0;
+  let previous: SearchProgress | undefined;
+  for (let next = search.next(); ; next = search.next()) {
+    if (next.done) return next.value;
+    // The page lists every size that shrinking reaches, which must not depend on the machine's speed.
+    const { doing, steps } = next.value;
+    const hasShrunk = doing === 'shrinking' && (doing !== previous?.doing || steps !== previous.steps);
+    previous = next.value;
+    if (!hasShrunk && performance.now() < deadline) continue;
+    report(next.value);
+    await yieldToPage?.();
+    deadline = performance.now() + sliceMs;
+  }
+}
+
+/** Explores every schedule within the scenario's bounds, reporting the number of states visited. */
+export const modelCheck = (request: EveryQuestion, { report }: JobContext<number>) =>
+  exploreEvery(request, report);
+
+/** Replays a shared run. The result omits the protocol module, which cannot be cloned. */
+export async function replayLink({ payload, scenario }: { payload: RunPayload; scenario: Scenario }) {
+  const result = openRun(payload, scenario, await loadProtocol(scenario.protocol));
+  if (!result.ok) return result;
+  const { module, ...cloneable } = result;
+  return cloneable;
+}
+
+/** Reports which knobs have no effect on a run and then, more slowly, what would give each one an effect. */
+export async function findIneffectiveKnobs(
+  { knobId, ...run }: IdleQuestion & { readonly knobId: string | undefined },
+  { report }: JobContext<{ id: string; idle: boolean; first?: string | null }>,
+): Promise<void> {
+  const analysis = new IdleSettings(run, await loadProtocol(run.scenario.protocol));
+  const ineffective = [];
+  for (const knob of analysis.knobs.filter(({ id }) => knobId === undefined || id === knobId)) {
+    const idle = analysis.isIdle(knob);
+    report({ id: knob.id, idle });
+    if (idle) ineffective.push(knob);
+  }
+  for (const knob of ineffective) report({ id: knob.id, idle: true, first: analysis.first(knob) });
+}
