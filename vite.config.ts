@@ -57,7 +57,12 @@ export default defineConfig(({ mode }) => ({
     // All cores, and one world of modules for all the files of a worker: tests of the house leave nothing behind.
     maxWorkers: availableParallelism(),
     isolate: false,
-    include: ['src/**/*.test.{ts,tsx}', 'lessons/**/*.test.ts'],
-    exclude: ['**/node_modules/**', ...(mode === 'long' ? [] : ['**/*.long.test.*'])],
+    projects: [
+      {
+        extends: true,
+        test: { name: 'unit', include: ['{src,lessons}/**/*.test.{ts,tsx}'], exclude: ['**/*.long.test.*'] },
+      },
+      { extends: true, test: { name: 'long', include: ['{src,lessons}/**/*.long.test.{ts,tsx}'] } },
+    ],
   },
 }));

@@ -6,7 +6,9 @@ import { keyboard } from './hands';
 import { button, part, ready, watchClipboard } from './steps';
 import { choose, themes } from './themes';
 
-test('finds the mistake, shows the moment, and hands out a link that opens it', async ({ page }) => {
+test('finds the mistake, shows the moment, and hands out a link that opens it', { tag: '@smoke' }, async ({
+  page,
+}) => {
   const copied = await watchClipboard(page);
   await page.goto('chaos/');
   await ready(page);

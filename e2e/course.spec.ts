@@ -18,7 +18,7 @@ test('shows every lesson, links only what is written, and takes two screens', as
   expect(end).toBeLessThanOrEqual(1600);
 });
 
-test('a route that is followed decides what comes next', async ({ page }) => {
+test('a route that is followed decides what comes next', { tag: '@smoke' }, async ({ page }) => {
   const next = page
     .getByRole('navigation', { name: 'Next lesson' })
     .getByRole('link', { name: /^Start lesson/ });

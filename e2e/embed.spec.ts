@@ -40,7 +40,7 @@ test('without flags it is whole, and a word that means nothing is passed over', 
   await expect(result(figure)).toHaveText('Nothing was charged. The browser doesn’t know.');
 });
 
-test('the code of a figure puts that very run into a frame', async ({ page }) => {
+test('the code of a figure puts that very run into a frame', { tag: '@smoke' }, async ({ page }) => {
   const copied = await watchClipboard(page);
   await page.goto('learn/neither/');
   await ready(page);

@@ -18,7 +18,7 @@ test('a file that makes no sense is told with its place, and leaves the drawing 
   await expect(page.getByRole('alert')).toContainText('line 1, column 1');
 });
 
-test('several histories in one file are offered by name', async ({ page }) => {
+test('several histories in one file are offered by name', { tag: '@smoke' }, async ({ page }) => {
   await open(page);
   const one = { name: 'fresh', initial: 0, ops: [op('A', 'write', 1, 0, 1), op('B', 'read', 1, 2, 3)] };
   const two = { name: 'stale', initial: 0, ops: [op('A', 'write', 1, 0, 1), op('B', 'read', 0, 2, 3)] };

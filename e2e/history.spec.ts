@@ -23,7 +23,7 @@ test('is drawn ahead with its example, its verdicts and its words', async ({ pag
 });
 
 test('by pointer: a bar is dragged, an end is pulled, a new one is drawn, and every verdict follows', {
-  tag: '@firefox',
+  tag: ['@smoke', '@firefox'],
 }, async ({ page }) => {
   await open(page);
   const stale = bar(page, /^C2: read, which gave 1, from 14 to 17/);

@@ -13,7 +13,9 @@ const filled = (page: Page) =>
       .map((one) => one.innerText.split('\n')[0]?.trim());
   });
 
-test('three faults, and the strips of what A sees are the same', { tag: '@firefox' }, async ({ page }) => {
+test('three faults, and the strips of what A sees are the same', { tag: ['@smoke', '@firefox'] }, async ({
+  page,
+}) => {
   await page.goto('');
   await ready(page);
   await expect(strips(page)).toHaveCount(4);

@@ -5,7 +5,7 @@ import { started, watchClipboard } from './steps';
 import { copyTheLink, findTheProgress, sees, walkTheLesson } from './walk';
 
 test('a stranger learns lesson 01 by keyboard alone, comes back, and copies the link', {
-  tag: '@firefox',
+  tag: ['@smoke', '@firefox'],
 }, async ({ page }) => {
   const hands = keyboard(page);
   const copied = await watchClipboard(page);

@@ -2,18 +2,13 @@
 // each slider in front changes what the run comes to; the story moves text and run together; nothing sticks out, and no words
 // lie over others.
 
-import { readdirSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import type { Locator } from '@playwright/test';
 import { cutOffIn } from './cut-off';
 import { expect, type Page, test } from './fixtures';
+import { lessonSlugs } from './lesson-slugs';
 import { overlapsIn } from './overlaps';
 import { button, openLesson, part, result, time } from './steps';
 import { choose, themes } from './themes';
-
-const slugs = readdirSync(fileURLToPath(new URL('../lessons/', import.meta.url)))
-  .filter((folder) => /^\d\d-/.test(folder))
-  .map((folder) => folder.slice(3));
 
 const bottom = async (one: Locator): Promise<number> => {
   const box = await one.boundingBox();
@@ -137,7 +132,7 @@ test('a world that the text places comes into the figure, and leaves the opening
 /** Two of them are asked of both browsers: the first one, and the one with the longest run. */
 const inBoth = ['neither', 'cascading'];
 
-for (const slug of slugs) {
+for (const slug of lessonSlugs) {
   const tag = inBoth.includes(slug) ? '@firefox' : [];
   test(`lesson ${slug}: on a phone, its first screen, its story`, { tag }, async ({ page, axe }) => {
     await page.setViewportSize(PHONE);

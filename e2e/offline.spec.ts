@@ -57,9 +57,9 @@ function release(root: string): void {
   writeFileSync(join(root, 'sw.js'), worker);
 }
 
-test('opened lessons work offline; the others say what to do, and so does a failed download', async ({
-  browser,
-}) => {
+test('opened lessons work offline; the others say what to do, and so does a failed download', {
+  tag: '@smoke',
+}, async ({ browser }) => {
   const { server, watch, page, end } = await ownServer(browser, undefined, 'learn/cap/');
   await expect(download(page)).toBeVisible();
   await openLesson(page, 'sagas');

@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from '@playwright/test';
+import { serve } from '../src/tooling/scripts/serve.mjs';
 import { expect, watching } from './fixtures';
-import { serve } from './serve.mjs';
 import { ready } from './steps';
 
 const dist = fileURLToPath(new URL('../dist/', import.meta.url));

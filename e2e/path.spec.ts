@@ -6,7 +6,7 @@ import { ready, started, watchClipboard } from './steps';
 import { copyTheLink, findTheProgress, sees, walkTheLesson } from './walk';
 
 test('a stranger learns lesson 01 by pointer, comes back, and sends a friend the run', {
-  tag: '@firefox',
+  tag: ['@smoke', '@firefox'],
 }, async ({ page, browser, watch, baseURL }) => {
   const hands = pointer(page);
   const copied = await watchClipboard(page);

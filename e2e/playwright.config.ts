@@ -1,12 +1,9 @@
 // Two real browsers against the build, served under a deep base path by a server that knows nothing of the app.
 // Debian's Firefox is driven over WebDriver BiDi (channel moz-firefox), which ignores emulated colour scheme and
 // motion: themes are switched by the page's own toggle.
+import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
-import { findBrowser, withoutAddressBar } from './browsers.mjs';
-import { defaultBase, defaultPort } from './serve.mjs';
-
-const port = Number(process.env.FAULTLINE_PORT ?? defaultPort);
-const baseURL = `http://127.0.0.1:${port}${defaultBase}`;
+import { findBrowser, withoutAddressBar } from '../src/tooling/scripts/browsers.mjs';
 
 const [chromium, firefox] = await Promise.all([findBrowser('chromium'), findBrowser('firefox')]);
 
@@ -22,12 +19,17 @@ const quiet = [
   '--host-resolver-rules=MAP * ~NOTFOUND , EXCLUDE 127.0.0.1 , EXCLUDE localhost',
 ];
 
+const useChromium = {
+  browserName: 'chromium',
+  launchOptions: { args: quiet, ...(chromium ? { executablePath: chromium.path } : {}) },
+} as const;
+
 export default defineConfig({
   testDir: '.',
   testMatch: '*.spec.ts',
   outputDir: '../.cache/playwright',
   fullyParallel: true,
-  workers: 2,
+  workers: Math.max(2, Math.floor(availableParallelism() / 2)),
   // A second try, and the tally names whoever needed it: a slow machine is no reason to learn nothing else.
   retries: 1,
   forbidOnly: true,
@@ -35,26 +37,17 @@ export default defineConfig({
   timeout: 180_000,
   expect: { timeout: 20_000 },
   use: {
-    baseURL,
+    baseURL: process.env.FAULTLINE_TEST_URL,
     actionTimeout: 20_000,
     screenshot: 'only-on-failure',
     viewport: { width: 1280, height: 800 },
   },
-  webServer: {
-    command: 'node serve.mjs',
-    url: baseURL,
-    env: { FAULTLINE_PORT: String(port) },
-    reuseExistingServer: false,
-    timeout: 30_000,
-  },
+  globalSetup: './global-setup.ts',
   projects: [
-    {
-      name: 'chromium',
-      use: {
-        browserName: 'chromium',
-        launchOptions: { args: quiet, ...(chromium ? { executablePath: chromium.path } : {}) },
-      },
-    },
+    { name: 'smoke', grep: /@smoke/, use: useChromium },
+    { name: 'size', grep: /@size/, use: useChromium },
+    { name: 'chromium', grepInvert: /@smoke|@size|@webkit/, use: useChromium },
+    { name: 'webkit', grep: /@webkit/, workers: 1 },
     {
       name: 'firefox',
       // Browsers differ in how they lay out, take a press, store, print and work offline, and a whole visit is made in

@@ -5,7 +5,7 @@ import { ready } from './steps';
 const set = (i: number) => ({ index: 5 + i, at: 10, command: { verb: 'set', param: 'room', value: i } });
 const dragged = { steps: Array.from({ length: 700 }, (_, i) => set(i)) };
 
-test('one run that was too long costs nobody their progress', async ({ page }) => {
+test('one run that was too long costs nobody their progress', { tag: '@smoke' }, async ({ page }) => {
   const lessons = {
     neither: { done: true, answers: {}, runs: [dragged] },
     cap: { done: true, bet: { option: 4 } },

@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { serve } from '../src/tooling/scripts/serve.mjs';
 import { expect, test, watching } from './fixtures';
 import { ownServer } from './own-server';
-import { serve } from './serve.mjs';
 import { button, ready } from './steps';
 
 const dist = fileURLToPath(new URL('../dist/', import.meta.url));

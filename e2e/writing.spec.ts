@@ -11,7 +11,7 @@ import { button, part, ready } from './steps';
 
 const project = fileURLToPath(new URL('../', import.meta.url));
 const COPIED =
-  'src public lessons/01-neither e2e/vite.mjs index.html package.json package-lock.json tsconfig.json vite.config.ts';
+  'src public lessons/01-neither index.html package.json package-lock.json tsconfig.json vite.config.ts';
 const SLOW = { timeout: 60_000 };
 
 const makeLesson = (cwd: string) =>
@@ -20,7 +20,7 @@ const makeLesson = (cwd: string) =>
 const test = base.extend<{ copy: string }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads from this pattern what a fixture needs.
   copy: async ({}, use) => {
-    const copy = mkdtempSync(join(tmpdir(), 'faultline-'));
+    const copy = mkdtempSync(join(tmpdir(), 'faultline with spaces '));
     for (const path of COPIED.split(' ')) cpSync(join(project, path), join(copy, path), { recursive: true });
     symlinkSync(join(project, 'node_modules'), join(copy, 'node_modules'), 'junction');
     await use(copy);
@@ -29,7 +29,10 @@ const test = base.extend<{ copy: string }>({
   baseURL: async ({ copy }, use) => {
     // A test that builds leaves NODE_ENV at production in its process, and this one may come after it.
     const env = { ...process.env, NODE_ENV: 'development' };
-    const server = spawn(process.execPath, ['e2e/vite.mjs', '--host', '127.0.0.1'], { cwd: copy, env });
+    const server = spawn(process.execPath, ['src/tooling/scripts/vite.mjs', '--host', '127.0.0.1'], {
+      cwd: copy,
+      env,
+    });
     const ended = once(server, 'exit');
     let said = '';
     for (const stream of [server.stdout, server.stderr]) {

@@ -2,8 +2,8 @@
 // Beside it run a page that only moves as many tokens, and one that does nothing. Leaves out hands on the picture.
 import { rm } from 'node:fs/promises';
 import { type Browser, chromium, type Page } from '@playwright/test';
-import { ensureBrowser, withoutAddressBar } from '../browsers.mjs';
-import { serve } from '../serve.mjs';
+import { ensureBrowser, withoutAddressBar } from '../../src/tooling/scripts/browsers.mjs';
+import { serve } from '../../src/tooling/scripts/serve.mjs';
 import { type Frames, framesFor, watchFrames } from './frames';
 import { median, quantile, type Row } from './measure';
 import { pageFiles } from './page-files';

@@ -2,7 +2,7 @@
 import { createServer } from 'node:net';
 import { chromium } from '@playwright/test';
 import lighthouse from 'lighthouse';
-import { ensureBrowser } from '../browsers.mjs';
+import { ensureBrowser } from '../../src/tooling/scripts/browsers.mjs';
 
 export const categories = ['accessibility', 'best-practices', 'seo'] as const;
 

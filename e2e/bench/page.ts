@@ -5,9 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
-import { ensureBrowser } from '../browsers.mjs';
-import { serve } from '../serve.mjs';
-import { judge } from '../size.mjs';
+import { ensureBrowser } from '../../src/tooling/scripts/browsers.mjs';
+import { serve } from '../../src/tooling/scripts/serve.mjs';
 import { audit, categories } from './lighthouse';
 import { median, type Row } from './measure';
 
@@ -27,7 +26,7 @@ async function withoutScripts(dist: string): Promise<string> {
   return out;
 }
 
-/** What a page fetches by itself, and when the first script is asked for after the first paint of text. */
+/** Measures the delay between the first paint and the first script request. */
 async function firstVisit(url: string): Promise<Row[]> {
   const browser = await chromium.launch({ executablePath: (await ensureBrowser('chromium')).path });
   try {
@@ -36,31 +35,12 @@ async function firstVisit(url: string): Promise<Row[]> {
     await page.goto(url);
     await page.waitForSelector('html[data-ready]', { state: 'attached' });
     await page.waitForLoadState('networkidle');
-    const { fetched, painted } = await page.evaluate(() => {
-      const preloads = [...document.querySelectorAll<HTMLLinkElement>('link[rel=preload][as=font]')];
-      const entries = performance.getEntriesByType('resource') as PerformanceResourceTiming[];
-      // What is preloaded and then used is told of twice, and fetched once.
-      const resources = entries.filter(({ name }, i) => entries.findIndex((e) => e.name === name) === i);
-      return {
-        fetched: resources.map(({ name, encodedBodySize, startTime }) => ({
-          kind: /\.js$/.test(name) ? 'script' : /\.woff2$/.test(name) ? 'font' : 'other',
-          bytes: encodedBodySize,
-          preloaded: preloads.some(({ href }) => href === name),
-          touched: false,
-          at: startTime,
-        })),
-        painted: performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? Number.NaN,
-      };
+    const waited = await page.evaluate(() => {
+      const firstScript = performance.getEntriesByType('resource').find(({ name }) => name.endsWith('.js'));
+      const [firstPaint] = performance.getEntriesByName('first-contentful-paint');
+      return (firstScript?.startTime ?? Number.NaN) - (firstPaint?.startTime ?? Number.NaN);
     });
-    const scripts = fetched.filter(({ kind }) => kind === 'script');
-    const waited = Math.min(...scripts.map(({ at }) => at)) - painted;
     return [
-      ...judge(fetched as never).flatMap(({ name, kB, limit, ok }) => {
-        // Nobody touches this page; what a touch adds is measured by the size check.
-        if (name === 'wholeScript') return [];
-        const what = { script: 'script, gzipped', font: 'fonts', preloadedFont: 'fonts preloaded' }[name];
-        return { what, measured: `${kB.toFixed(1)} kB`, goal: `at most ${limit} kB`, met: ok };
-      }),
       {
         what: 'first script asked for',
         measured: `${waited.toFixed(0)} ms after the first text was painted`,

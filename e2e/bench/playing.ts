@@ -2,8 +2,8 @@
 // time, and how much memory the page takes. Beside it a page that does nothing. Then the far jumps of such a run.
 import { rm } from 'node:fs/promises';
 import { type Browser, chromium, type Page } from '@playwright/test';
-import { ensureBrowser } from '../browsers.mjs';
-import { serve } from '../serve.mjs';
+import { ensureBrowser } from '../../src/tooling/scripts/browsers.mjs';
+import { serve } from '../../src/tooling/scripts/serve.mjs';
 import { type Frames, framesFor, watchFrames } from './frames';
 import { median, quantile, type Row } from './measure';
 import { pageFiles } from './page-files';

@@ -7,8 +7,8 @@ import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
 import { build } from 'vite';
 import { modelNames } from '../../src/checkers';
-import { ensureBrowser } from '../browsers.mjs';
-import { serve } from '../serve.mjs';
+import { ensureBrowser } from '../../src/tooling/scripts/browsers.mjs';
+import { serve } from '../../src/tooling/scripts/serve.mjs';
 import { median, quantile, type Row } from './measure';
 
 const ROUNDS = 15;

@@ -7,7 +7,6 @@ import { renderToString } from 'react-dom/server';
 import { kindModules, logQuestions, sampleQuestions } from '#/teach';
 import { preloadedFonts } from '#/ui';
 import { App } from './App';
-import { scenarioNames } from './catalogue';
 import { loadPage } from './page';
 import { drawStills } from './stills';
 import './styles';
@@ -26,6 +25,7 @@ export const slugs = lessons.map(({ slug }) => slug);
 
 /** Every path that gets a file of its own. */
 export async function paths(): Promise<string[]> {
+  const { scenarioNames } = await import('./catalogue');
   const scenarios = await scenarioNames();
   return [
     '',

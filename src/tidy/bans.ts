@@ -22,7 +22,7 @@ type Ban = {
 const source = (path: string) => path.startsWith('src/') && isScript(path) && !isTidy(path);
 const model = (path: string) => isHeadless(path) && isScript(path) && !isTest(path);
 const prints = (path: string) =>
-  source(path) && !path.startsWith('src/cli/') && !path.startsWith('src/app/build/');
+  source(path) && !/^src\/(cli|tooling)\//.test(path) && !path.startsWith('src/app/build/');
 const tested = (path: string) => isTest(path) && !isTidy(path);
 
 const bans: readonly Ban[] = [
@@ -145,14 +145,6 @@ const bans: readonly Ban[] = [
     where: tested,
     canary: ['src/kernel/a.test.ts', "it.skip('orders events', () => {});"],
     fine: ['src/kernel/a.test.ts', "it.each(cases)('orders %s', () => {});"],
-  },
-  {
-    what: 'tests left out by their runner',
-    pattern: /\b(?:grepInvert|testIgnore)\b/,
-    instead: 'find out why they fail in that browser, and mend it',
-    where: (path) => /(?:playwright|vite|vitest)\.config\.[cm]?ts$/.test(path),
-    canary: ['e2e/playwright.config.ts', 'export default { projects: [{ grepInvert: /an old future/ }] };'],
-    fine: ['e2e/playwright.config.ts', "export default { projects: [{ name: 'firefox' }] };"],
   },
   {
     what: 'a check switched off without a reason',

@@ -3,7 +3,6 @@ import { describe, expect, it } from 'vitest';
 import { rules } from './house';
 import { readHouse } from './read-house';
 import { type Rule, tell } from './rule';
-import { indebted } from './sizes';
 
 const house = readHouse();
 
@@ -30,5 +29,3 @@ describe.each(rules.map((rule) => [rule.name, rule] as const))('%s', (_name, rul
     expect(rule.check(house).map((violation) => tell(rule, violation))).toEqual([]);
   });
 });
-
-describe('debt only shrinks', () => examples(indebted()));

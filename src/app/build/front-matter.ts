@@ -77,11 +77,11 @@ export function parseFrontMatter(source: string, file: string): FrontMatter {
 }
 
 /** Reads every lesson under `<root>/lessons`, in order. A folder without a number, or a number used twice, throws. */
-export function readLessons(root: string): LessonFolder[] {
+export function readLessons(root: string, onlySlug?: string): LessonFolder[] {
   const home = join(root, 'lessons');
   if (!existsSync(home)) return [];
   const lessons = readdirSync(home, { withFileTypes: true })
-    .filter((entry) => entry.isDirectory())
+    .filter((entry) => entry.isDirectory() && (!onlySlug || entry.name.slice(3) === onlySlug))
     .map((entry) => readLesson(root, entry.name))
     .sort((a, b) => a.number - b.number);
   for (const [i, lesson] of lessons.entries()) {

@@ -29,28 +29,30 @@ export function lessonIndex(): Plugin {
       root = config.root;
       building = config.command === 'build';
     },
-    resolveId(source) {
-      return source.startsWith('virtual:lesson') ? `\0${source}` : undefined;
-    },
-    async load(id) {
-      if ([indexId, foldersId, scenariosId].includes(id)) this.addWatchFile(join(root, 'lessons'));
-      if (id === indexId) {
-        const lessons = readLessons(root);
-        for (const { folder } of lessons) this.addWatchFile(join(root, folder, 'lesson.mdx'));
-        return `export const lessons = ${JSON.stringify(lessons.map(listed))};`;
-      }
-      if (id === foldersId) {
-        const loaders = readLessons(root).map(
-          (l) => `${JSON.stringify(l.slug)}: () => import('virtual:lesson/${l.slug}')`,
-        );
-        return `export const folders = { ${loaders.join(', ')} };`;
-      }
-      if (id === scenariosId) return scenariosModule(readLessons(root));
-      if (!id.startsWith(lessonId)) return undefined;
-      const lesson = readLessons(root).find((l) => l.slug === id.slice(lessonId.length));
-      if (!lesson) throw new Error(`There is no lesson called ${id.slice(lessonId.length)}.`);
-      this.addWatchFile(join(root, lesson.folder, 'lesson.mdx'));
-      return lessonModule(lesson, building ? await prove(root, lesson.slug) : {});
+    // The filters spare the bundler a call into JavaScript for every other module.
+    resolveId: { filter: { id: /^virtual:lesson/ }, handler: (source) => `\0${source}` },
+    load: {
+      filter: { id: /virtual:lesson/ },
+      async handler(id) {
+        if ([indexId, foldersId, scenariosId].includes(id)) this.addWatchFile(join(root, 'lessons'));
+        if (id === indexId) {
+          const lessons = readLessons(root);
+          for (const { folder } of lessons) this.addWatchFile(join(root, folder, 'lesson.mdx'));
+          return `export const lessons = ${JSON.stringify(lessons.map(listed))};`;
+        }
+        if (id === foldersId) {
+          const loaders = readLessons(root).map(
+            (l) => `${JSON.stringify(l.slug)}: () => import('virtual:lesson/${l.slug}')`,
+          );
+          return `export const folders = { ${loaders.join(', ')} };`;
+        }
+        if (id === scenariosId) return scenariosModule(readLessons(root));
+        if (!id.startsWith(lessonId)) return undefined;
+        const lesson = readLessons(root, id.slice(lessonId.length))[0];
+        if (!lesson) throw new Error(`There is no lesson called ${id.slice(lessonId.length)}.`);
+        this.addWatchFile(join(root, lesson.folder, 'lesson.mdx'));
+        return lessonModule(lesson, building ? await prove(root, lesson.slug) : {});
+      },
     },
   };
 }

@@ -6,7 +6,7 @@
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import type { Plugin, Rolldown } from 'vite';
+import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import { bootScript, missingDocument, type Parts, pageDocument, shellDocument } from './document';
 import { chunkFileNames } from './lesson-index';
 import { stillFile, stylesOf } from './still-file';
@@ -34,7 +34,15 @@ function writePages(): Plugin {
     sharedDuringBuild: true,
     config: () => ({
       builder: {},
-      build: { modulePreload: { polyfill: false } },
+      build: {
+        modulePreload: { polyfill: false },
+        reportCompressedSize: false,
+        rolldownOptions: {
+          // The lesson plugin waits for verification, which the bundler would report as a slow plugin.
+          checks: { bundlerTimings: false },
+          onLog: (level, log, report) => report(level === 'warn' ? 'error' : level, log),
+        },
+      },
       environments: {
         // All styles are one file, which is small. A page that asks for a dozen stays blank for seconds on a slow network, and
         // what comes later would bring its own and move things.
@@ -154,7 +162,9 @@ class ChunkFiles {
   }
 
   #of(module: string): Rolldown.OutputChunk {
-    const chunk = [...this.#byFile.values()].find(({ facadeModuleId }) => facadeModuleId?.endsWith(module));
+    const chunk = [...this.#byFile.values()].find(({ facadeModuleId }) =>
+      normalizePath(facadeModuleId ?? '').endsWith(module),
+    );
     if (chunk === undefined) throw new Error(`No chunk was built for ${module}.`);
     return chunk;
   }

@@ -7,7 +7,6 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
-import { generateSW } from 'workbox-build';
 import { readLessons } from './front-matter';
 
 export function serviceWorker(): Plugin {
@@ -41,7 +40,9 @@ function courseIn(root: string) {
   });
 }
 
-function write(dist: string) {
+async function write(dist: string) {
+  // Slow to load, and the dev server and tests don't need it.
+  const { generateSW } = await import('workbox-build');
   return generateSW({
     globDirectory: dist,
     globPatterns: ['**/*.{html,js,css,woff2,svg,png,webmanifest,json,wasm,txt}'],

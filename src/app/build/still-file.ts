@@ -3,7 +3,16 @@
  * something in it come with it. It is for paper as well, so it takes the rules for paper; its colours follow the theme of the
  * page that shows it.
  */
-import { type AtRule, type ChildNode, parse, type Root, type Rule } from 'postcss';
+import {
+  type AtRule,
+  atRule,
+  type ChildNode,
+  type Container,
+  parse,
+  type Root,
+  type Rule,
+  root,
+} from 'postcss';
 
 /** Of the lab's style sheets, one after the other. */
 export type Styles = Root;
@@ -21,9 +30,7 @@ export function stillFile(svg: string, styles: Styles): string {
 }
 
 function stylesFor(classes: ReadonlySet<string>, styles: Styles): string {
-  const own = styles.clone();
-  own.walkComments((comment) => void comment.remove());
-  own.walkRules((rule) => keepSelectors(rule, classes));
+  const own = root({ nodes: copyMatchingRules(styles, classes) });
   own.walkAtRules((rule) => {
     if (rule.name === 'media' && rule.params === 'print') rule.params = 'all';
     else if (!['media', 'layer', 'font-face'].includes(rule.name)) rule.remove();
@@ -34,19 +41,30 @@ function stylesFor(classes: ReadonlySet<string>, styles: Styles): string {
   return own.toString();
 }
 
-/** Those that name only what is drawn, or the picture as a whole; nobody points at anything in it. */
-function keepSelectors(rule: Rule, classes: ReadonlySet<string>): void {
-  const kept = rule.selectors.filter((selector) => {
-    if (/^:root(:not\(\[data-theme=[^)]*\))?$/.test(selector)) return true;
-    const named = [...selector.matchAll(/\.([\w-]+)/g)].map(([, name = '']) => name);
-    return (
-      named.length > 0 &&
-      named.every((name) => classes.has(name)) &&
-      !/:hover|:focus|:active|:global|^html/.test(selector)
-    );
+/** Copies the rules that apply to `classes`. Cloning the whole sheet for every image would dominate the build. */
+function copyMatchingRules(container: Container, classes: ReadonlySet<string>): ChildNode[] {
+  return (container.nodes ?? []).flatMap((node): ChildNode[] => {
+    if (node.type === 'comment') return [];
+    if (node.type === 'decl' || !node.nodes) return [node.clone()];
+    if (node.type === 'atrule') {
+      const { name, params, raws } = node;
+      return [atRule({ name, params, raws: { ...raws }, nodes: copyMatchingRules(node, classes) })];
+    }
+    const firstClass = /\.([\w-]+)/.exec(node.selector)?.[1];
+    if (firstClass && !classes.has(firstClass) && !node.selector.includes(',')) return [];
+    const selectors = node.selectors.filter((selector) => appliesToImage(selector, classes));
+    return selectors.length > 0 ? [node.clone({ selectors })] : [];
   });
-  if (kept.length === 0) rule.remove();
-  else rule.selectors = kept;
+}
+
+function appliesToImage(selector: string, classes: ReadonlySet<string>): boolean {
+  if (/^:root(:not\(\[data-theme=[^)]*\))?$/.test(selector)) return true;
+  const names = [...selector.matchAll(/\.([\w-]+)/g)].map(([, name = '']) => name);
+  return (
+    names.length > 0 &&
+    names.every((name) => classes.has(name)) &&
+    !/:hover|:focus|:active|:global|^html/.test(selector)
+  );
 }
 
 /** Custom properties are many, and a picture uses few. */

@@ -1,4 +1,4 @@
-/** A run is held to queueing theory over millions of arrivals. Run by `npm run test:long`; it takes some minutes. */
+/** A run is held to queueing theory over millions of arrivals. Run by `npm run test:full`; it takes some minutes. */
 
 import { expect, it } from 'vitest';
 import { covers, meanWait, waitsOf } from './queue.fixture';

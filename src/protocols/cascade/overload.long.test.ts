@@ -1,4 +1,4 @@
-/** The same as `overload.test.ts`, ten seconds of trouble in a minute, on many seeds. Run by `npm run test:long`. */
+/** The same as `overload-recovery.long.test.ts`, ten seconds of trouble in a minute, on many seeds. Run by `npm run test:full`. */
 
 import { expect, it } from 'vitest';
 import { goodput } from './overload.fixture';

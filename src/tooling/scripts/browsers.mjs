@@ -9,13 +9,13 @@ import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** @typedef {'chromium' | 'firefox'} BrowserName */
+/** @typedef {'chromium' | 'firefox' | 'webkit'} BrowserName */
 /**
  * `bundled` is Playwright's own build, which speaks its own protocol; any other Firefox is driven by WebDriver BiDi.
  * @typedef {{ path: string, bundled: boolean }} Browser
  */
 
-const root = fileURLToPath(new URL('../', import.meta.url));
+const root = fileURLToPath(new URL('../../../', import.meta.url));
 const programs = process.env.ProgramFiles ?? 'C:\\Program Files';
 const programsX86 = process.env['ProgramFiles(x86)'] ?? 'C:\\Program Files (x86)';
 
@@ -43,20 +43,29 @@ const known = {
     ],
     packages: ['firefox-esr', 'firefox'],
   },
+  webkit: {
+    variables: ['FAULTLINE_WEBKIT_DRIVER'],
+    commands: ['WebKitWebDriver'],
+    applications: [],
+    packages: ['webkit2gtk-driver xvfb xauth'],
+  },
 };
 
 function answers(/** @type {string} */ path) {
   if (!existsSync(path)) return false;
   // On Windows a browser opens a window instead of printing its version.
   if (process.platform === 'win32') return true;
+  // WebKit's launchers have no portable version flag. The WebDriver server needs a virtual display.
+  if (path.endsWith('WebKitWebDriver')) return !spawnSync('xvfb-run', ['--help']).error;
+  if (path.endsWith('pw_run.sh')) return true;
   const asked = spawnSync(path, ['--version'], { timeout: 30_000, encoding: 'utf8' });
   return asked.status === 0 && /\d+\.\d+/.test(asked.stdout);
 }
 
 async function bundledPath(/** @type {BrowserName} */ name) {
   try {
-    const { chromium, firefox } = await import('@playwright/test');
-    return { chromium, firefox }[name].executablePath();
+    const { chromium, firefox, webkit } = await import('@playwright/test');
+    return { chromium, firefox, webkit }[name].executablePath();
   } catch {
     return '';
   }
@@ -107,7 +116,7 @@ export async function ensureBrowser(name) {
       spawnSync('apt-get', args, { stdio: ['ignore', 'ignore', 'inherit'], env: environment }).status === 0;
     apt('update');
     for (const aptPackage of known[name].packages) {
-      if (!apt('install', '--yes', '--no-install-recommends', aptPackage)) continue;
+      if (!apt('install', '--yes', '--no-install-recommends', ...aptPackage.split(' '))) continue;
       const installed = await findBrowser(name);
       if (installed) return installed;
     }

@@ -7,14 +7,13 @@
 import { execFile } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { parseFrontMatter } from '../src/app/build/front-matter';
-import { wordsIn } from '../src/app/build/minutes';
-import { rules } from '../src/tidy/house';
-import { readHouse } from '../src/tidy/read-house';
-import { tell } from '../src/tidy/rule';
-import { linesOfData } from '../src/tidy/sizes';
+import { parseFrontMatter } from '../../app/build/front-matter';
+import { wordsIn } from '../../app/build/minutes';
+import { rules } from '../../tidy/house';
+import { readHouse } from '../../tidy/read-house';
+import { tell } from '../../tidy/rule';
 
-const root = fileURLToPath(new URL('../', import.meta.url));
+const root = fileURLToPath(new URL('../../../', import.meta.url));
 
 interface Ended {
   readonly status: number;
@@ -105,7 +104,6 @@ async function check(folder: string): Promise<boolean> {
   ]);
   const words = wordsIn(readFileSync(`${root}${folder}/lesson.mdx`, 'utf8'));
   console.log(`The page has ${words} words. Aim for 600 to 900.`);
-  console.log(`Its data has ${linesOfData(readHouse(root), folder)} lines. Aim for about 220.`);
   return formatted && others.every(Boolean);
 }
 

@@ -10,8 +10,8 @@ import { extname, join, normalize } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
-export const defaultBase = '/some/deep/base/';
-export const defaultPort = 4179;
+const defaultBase = '/some/deep/base/';
+const defaultPort = 4179;
 
 /** @type {Record<string, string>} */
 const types = {
@@ -50,7 +50,7 @@ export function encode(/** @type {string} */ file) {
  * @param {{ root: string, base?: string, port?: number }} options port 0 takes any free one
  * @returns {Promise<{ url: string, close: () => Promise<void> }>} `url` ends with the base path
  */
-export async function serve({ root, base = defaultBase, port = defaultPort }) {
+export async function serve({ root, base = defaultBase, port = 0 }) {
   const server = createServer((request, response) => {
     const refuse = (/** @type {number} */ status, /** @type {string} */ text) => {
       response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${text}\n`);
@@ -98,7 +98,7 @@ export async function serve({ root, base = defaultBase, port = defaultPort }) {
 }
 
 if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
-  const root = fileURLToPath(new URL('../dist/', import.meta.url));
+  const root = fileURLToPath(new URL('../../../dist/', import.meta.url));
   if (!existsSync(join(root, 'index.html'))) {
     console.error('There is no build to serve: run `npm run build` first.');
     process.exit(1);

@@ -3,4 +3,4 @@
 // import each other without an extension; its notice that another loader may come is for us, not for who starts the lab.
 process.env.VITE_CONFIG_NATIVE_IGNORE_WARNING ??= 'true';
 // @ts-expect-error the program of Vite comes without types
-await import('../node_modules/vite/bin/vite.js');
+await import('../../../node_modules/vite/bin/vite.js');

@@ -1,6 +1,6 @@
 /** The lock-file check rejects the locks that work only on the machine that wrote them. */
 import { describe, expect, it } from 'vitest';
-import { lockFaults } from '../../e2e/check-lock.mjs';
+import { lockFaults } from './check-lock.mjs';
 
 const good = {
   packages: {

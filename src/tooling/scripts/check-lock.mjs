@@ -71,7 +71,7 @@ export function lockFaults(lock, manifest = {}) {
 }
 
 if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
-  const root = fileURLToPath(new URL('../', import.meta.url));
+  const root = fileURLToPath(new URL('../../../', import.meta.url));
   const read = (/** @type {string} */ file) => JSON.parse(readFileSync(root + file, 'utf8'));
   const faults = lockFaults(read('package-lock.json'), read('package.json'));
   for (const fault of faults) console.error(`package-lock.json: ${fault}`);

@@ -1,0 +1,31 @@
+// A smoke test in Safari's engine. The shared fixtures need a Playwright page, which WebKitGTK cannot provide.
+import { expect, test } from '@playwright/test';
+import { GOLDEN } from '../src/kernel/testing/golden';
+import { bundleGoldenRuns } from './golden-bundle';
+import { type WebKitPage, withWebKitPage } from './webkit-page';
+
+const FIGURE = '[data-lesson-figure]';
+
+const expectText = (page: WebKitPage, selector: string) =>
+  expect.poll(() => page.evaluate(`document.querySelector('${selector}')?.textContent ?? ''`), {
+    timeout: 60_000,
+  });
+
+test.describe('WebKit', { tag: '@webkit' }, () => {
+  test('plays a lesson, and a slider changes the result', ({ baseURL }) =>
+    withWebKitPage(async (page) => {
+      await page.goto(`${baseURL}learn/neither/`);
+      await page.press(`${FIGURE} [data-part=play] button`, 'Enter');
+      await expectText(page, FIGURE).toContain('the end');
+      await expectText(page, `${FIGURE} [data-part=result] p`).toContain('Charged once');
+      // The first slider is "Requests lost".
+      await page.press(`${FIGURE} [data-part=front] input[type=range]`, 'End');
+      await expectText(page, `${FIGURE} [data-part=result] p`).toContain('Nothing was charged');
+    }));
+
+  test('computes the same digests as Node', () =>
+    withWebKitPage(async (page) => {
+      const code = await bundleGoldenRuns();
+      expect(await page.evaluate(`(() => { ${code}\nreturn golden.goldenDigests(); })()`)).toEqual(GOLDEN);
+    }));
+});

@@ -1,0 +1,206 @@
+/**
+ * `npm test` and `npm run test:full`. Stages run in sequence, since each uses all cores, and continue after a failure.
+ * The last line is always `N passed, N failed`.
+ */
+
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
+import { resolve } from 'node:path';
+import { Argument, Option, program } from 'commander';
+import { ensureBrowser } from './browsers.mjs';
+import {
+  applyExitCode,
+  type Counts,
+  countFuzzResults,
+  countPlaywright,
+  countVerdicts,
+  countVitest,
+  type FuzzResult,
+  type LessonVerdict,
+} from './test-reports';
+
+const REPORT_DIR = resolve('.cache/test');
+const STAGE_TIMEOUT_MS = 45 * 60_000;
+
+/** Runs a script with this Node. Windows cannot spawn `npm` or `.bin` shims without a shell. */
+async function runNode(args: string[], output: 'inherit' | 'pipe' = 'inherit') {
+  const child = spawn(process.execPath, args, {
+    stdio: ['ignore', output, 'inherit'],
+    timeout: STAGE_TIMEOUT_MS,
+  });
+  let stdout = '';
+  child.stdout?.setEncoding('utf8').on('data', (chunk) => {
+    stdout += chunk;
+  });
+  const [code] = await once(child, 'close');
+  return { exitCode: code === 0 && !child.killed ? 0 : 1, stdout };
+}
+
+/** Runs commands in parallel and counts each as one check. */
+async function runChecks(...commands: string[]): Promise<Counts> {
+  const results = await Promise.all(commands.map((command) => runNode(command.split(' '))));
+  const failed = results.filter(({ exitCode }) => exitCode !== 0).length;
+  return { passed: results.length - failed, failed };
+}
+
+/** Returns the path for a report, after deleting the report of any earlier run. */
+function prepareReport(name: string): string {
+  const path = resolve(REPORT_DIR, `${name}.json`);
+  rmSync(path, { force: true });
+  return path;
+}
+
+async function runVitest(project: string): Promise<Counts> {
+  const report = prepareReport(project);
+  const { exitCode } = await runNode([
+    'node_modules/vitest/vitest.mjs',
+    'run',
+    `--project=${project}`,
+    '--silent=passed-only',
+    '--reporter=dot',
+    '--reporter=json',
+    `--outputFile.json=${report}`,
+  ]);
+  return applyExitCode(countVitest(JSON.parse(readFileSync(report, 'utf8'))), exitCode);
+}
+
+async function runPlaywright(
+  project: string,
+  browser: Parameters<typeof ensureBrowser>[0] = 'chromium',
+): Promise<Counts> {
+  if (results.get('build')?.failed) throw new Error('Not run, because the build failed.');
+  await ensureBrowser(browser);
+  const report = prepareReport(project);
+  process.env.PLAYWRIGHT_JSON_OUTPUT_FILE = report;
+  const { exitCode } = await runNode([
+    'node_modules/@playwright/test/cli.js',
+    'test',
+    '--config=e2e/playwright.config.ts',
+    `--project=${project}`,
+    '--reporter=dot,json',
+    ...(lesson ? [`--grep=lesson ${lesson}:`] : []),
+  ]);
+  return applyExitCode(countPlaywright(JSON.parse(readFileSync(report, 'utf8'))), exitCode);
+}
+
+/** Runs a CLI command for one target, or for all with one shard per core. Prints the entries that fail. */
+async function runCli<Entry>(
+  command: string,
+  target: string | undefined,
+  count: (entries: Entry[]) => Counts,
+) {
+  const length = Math.min(availableParallelism(), 16);
+  const shards = target
+    ? [[target]]
+    : Array.from({ length }, (_, i) => ['--part', `${i + 1}`, '--of', `${length}`]);
+  const runs = await Promise.all(
+    shards.map((args) => runNode(['--import', 'tsx', 'src/cli/main.ts', command, ...args, '--json'], 'pipe')),
+  );
+  const entries = runs.flatMap(({ stdout }): Entry[] => JSON.parse(stdout || '[]'));
+  for (const entry of entries) if (count([entry]).failed) console.dir(entry, { depth: null });
+  return {
+    entries,
+    counts: applyExitCode(count(entries), Math.max(...runs.map(({ exitCode }) => exitCode))),
+  };
+}
+
+/** Hands results for the whole course to the build, which publishes them. */
+function passToBuild(variable: string, name: string, data: unknown): void {
+  if (lesson) return;
+  const path = prepareReport(name);
+  writeFileSync(path, JSON.stringify(data));
+  process.env[variable] = path;
+}
+
+const stages = {
+  lint: () =>
+    runChecks(
+      'src/tooling/scripts/check-lock.mjs',
+      'node_modules/@biomejs/biome/bin/biome ci .',
+      'node_modules/knip/bin/knip.js --config=.config/knip.json --include=dependencies,unlisted,unresolved',
+    ),
+  types: () =>
+    runChecks(
+      ...['tsconfig.json', '.config/tsconfig.headless.json', '.config/tsconfig.prompt.json'].map(
+        (config) => `node_modules/typescript/bin/tsc -p ${config}`,
+      ),
+    ),
+  unit: () => runVitest('unit'),
+  async verify() {
+    const { entries, counts } = await runCli<LessonVerdict>('prove', lesson, countVerdicts);
+    passToBuild('FAULTLINE_PROOFS', 'verify', entries);
+    const [slowest] = entries.toSorted((a, b) => (b.cpuSeconds ?? 0) - (a.cpuSeconds ?? 0));
+    if (slowest?.cpuSeconds)
+      console.log(`Slowest lesson: ${slowest.lesson}, ${slowest.cpuSeconds.toFixed(1)} CPU seconds`);
+    return counts;
+  },
+  async fuzz() {
+    const folder = lessonFolders.find((name) => name.slice(3) === lesson);
+    const scenario = folder && (await import(`../../../lessons/${folder}/scenario.ts`)).default.name;
+    const { entries, counts } = await runCli<FuzzResult>('trust', scenario, (reports) => {
+      // Surviving the fuzzer without an exception is a check too, also for a scenario that guarantees nothing.
+      const { passed, failed } = countFuzzResults(reports);
+      return { passed: passed + reports.length, failed };
+    });
+    const git = spawnSync(
+      'git',
+      ['describe', '--always', '--exclude=*', '--abbrev=10', '--dirty=, with changes since'],
+      { encoding: 'utf8' },
+    );
+    passToBuild('FAULTLINE_TRUST', 'fuzz', { commit: git.stdout?.trim() || null, scenarios: entries });
+    return counts;
+  },
+  build: () => runChecks('src/tooling/scripts/vite.mjs build --logLevel=warn'),
+  smoke: () => runPlaywright('smoke'),
+  size: () => runPlaywright('size'),
+  chromium: () => runPlaywright('chromium'),
+  firefox: () => runPlaywright('firefox', 'firefox'),
+  webkit: () => runPlaywright('webkit', 'webkit'),
+  long: () => runVitest('long'),
+} satisfies Record<string, () => Promise<Counts>>;
+
+type Stage = keyof typeof stages;
+
+const ALL_STAGES = Object.keys(stages) as Stage[];
+const QUICK_STAGES: Stage[] = ['lint', 'types', 'unit', 'verify', 'build', 'smoke'];
+const LESSON_STAGES: Stage[] = ['verify', 'fuzz', 'smoke', 'size', 'chromium'];
+const BROWSER_STAGES: Stage[] = ['smoke', 'size', 'chromium', 'firefox', 'webkit'];
+
+const lessonFolders = readdirSync('lessons').filter((name) => /^\d\d-/.test(name));
+program
+  .name('npm test --')
+  .addArgument(new Argument('[stages...]', 'run only these stages').choices(ALL_STAGES))
+  .addOption(
+    new Option('--lesson <slug>', 'test one lesson').choices(lessonFolders.map((name) => name.slice(3))),
+  )
+  .option('--full', 'run every stage, as `npm run test:full` does')
+  .option('--no-build', 'test the existing dist/')
+  .parse();
+const { full, lesson, build } = program.opts<{ full?: true; lesson?: string; build: boolean }>();
+
+const defaults = (full ? ALL_STAGES : QUICK_STAGES).filter(
+  (stage) => !lesson || LESSON_STAGES.includes(stage),
+);
+const selected = new Set(program.args.length > 0 ? program.args : defaults);
+if (!build) selected.delete('build');
+else if (BROWSER_STAGES.some((stage) => selected.has(stage))) selected.add('build');
+
+mkdirSync(REPORT_DIR, { recursive: true });
+process.env.VITE_CONFIG_NATIVE_IGNORE_WARNING = 'true';
+const results = new Map<Stage, Counts & { seconds: number }>();
+for (const stage of ALL_STAGES.filter((name) => selected.has(name))) {
+  console.log(`\n== ${stage}`);
+  const startMs = performance.now();
+  const counts = await stages[stage]().catch((error: Error) => {
+    console.error(error.message);
+    return { passed: 0, failed: 1 };
+  });
+  results.set(stage, { ...counts, seconds: Math.round((performance.now() - startMs) / 1000) });
+}
+
+const total = (key: keyof Counts) => [...results.values()].reduce((sum, counts) => sum + counts[key], 0);
+console.table(Object.fromEntries(results));
+console.log(`${total('passed')} passed, ${total('failed')} failed`);
+process.exitCode = total('failed') > 0 ? 1 : 0;
