@@ -30,9 +30,9 @@ test.use({ viewport: { width: 390, height: 844 } });
 for (const slug of [null, ...lessonSlugs]) {
   test(`${slug ? `lesson ${slug}` : 'home'}: downloads fit the budget`, { tag: '@size' }, async ({
     page,
-    baseURL = '',
+    baseURL,
   }) => {
-    const toPath = (url: string) => url.slice(baseURL.length);
+    const toPath = (url: string) => url.slice(baseURL?.length);
     const paths = new Set<string>();
     page.on('requestfinished', (request) => paths.add(toPath(request.url())));
     const downloads = (extension: string) => [...paths].filter((path) => path.endsWith(extension));

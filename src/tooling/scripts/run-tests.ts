@@ -118,7 +118,7 @@ const stages = {
   lint: () =>
     runChecks(
       'src/tooling/scripts/check-lock.mjs',
-      'node_modules/@biomejs/biome/bin/biome ci .',
+      'node_modules/@biomejs/biome/bin/biome ci --colors=off .',
       'node_modules/knip/bin/knip.js --config=.config/knip.json --include=dependencies,unlisted,unresolved',
     ),
   types: () =>
