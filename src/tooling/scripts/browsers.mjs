@@ -1,5 +1,5 @@
 // @ts-check
-// Finds, or as a last resort installs, the two browsers of the end-to-end tests.
+// Finds, or as a last resort installs, the browsers of the end-to-end tests.
 // Order: a path in the environment, a build that Playwright has fetched before, one installed on the machine,
 // then Playwright's download, then (as root, with apt) the system's package.
 // A browser counts as found when it tells its version: a snap stub or a build without its libraries does not.
@@ -92,7 +92,7 @@ export async function findBrowser(name) {
 
 /**
  * Finds the browser or installs it. Throws an Error with a sentence for the reader when it can do neither:
- * a run without one of the two browsers fails, it never skips.
+ * a run without one of the browsers fails, it never skips.
  * @param {BrowserName} name
  * @returns {Promise<Browser>}
  */
