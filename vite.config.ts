@@ -5,15 +5,15 @@ import react from '@vitejs/plugin-react';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
 import { defineConfig } from 'vitest/config';
-import { catchUp } from './src/app/build/catch-up';
-import { headingIds } from './src/app/build/heading-ids';
-import { lessonIndex } from './src/app/build/lesson-index';
-import { licences } from './src/app/build/licences';
-import { liveProofs } from './src/app/build/live-proofs';
-import { prerender } from './src/app/build/prerender';
-import { proseOnly } from './src/app/build/prose-only';
-import { serviceWorker } from './src/app/build/service-worker';
-import { trustStamp } from './src/app/build/trust';
+import { catchUp } from './src/tooling/vite/catch-up';
+import { headingIds } from './src/tooling/vite/heading-ids';
+import { lessonIndex } from './src/tooling/vite/lesson-index';
+import { licences } from './src/tooling/vite/licences';
+import { liveProofs } from './src/tooling/vite/live-proofs';
+import { prerender } from './src/tooling/vite/prerender';
+import { proseOnly } from './src/tooling/vite/prose-only';
+import { serviceWorker } from './src/tooling/vite/service-worker';
+import { trustStamp } from './src/tooling/vite/trust';
 
 export default defineConfig(({ mode }) => ({
   // One build serves every base path: all links are relative, and the base is found at run time.

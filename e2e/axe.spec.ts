@@ -1,9 +1,9 @@
 // axe on home and lesson in every state a figure and a question can be in, in both themes.
-import { expect, test } from './fixtures';
-import { pointer } from './hands';
-import { answerRightly, answerWrongly } from './quiz';
-import { button, lessonFigure, open, ready, toTheEnd } from './steps';
-import { choose, themes } from './themes';
+import { expect, test } from './support/fixtures';
+import { pointer } from './support/hands';
+import { answerRightly, answerWrongly } from './support/quiz';
+import { button, lessonFigure, open, ready, toTheEnd } from './support/steps';
+import { choose, themes } from './support/themes';
 
 for (const theme of themes) {
   test(`axe finds nothing on home, ${theme.toLowerCase()}`, async ({ page, axe }) => {

@@ -1,12 +1,12 @@
 // Files as people have them, opened one after another in the history lab: each gets the answer that the prompt gives.
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { rightAnswers } from '../src/scenarios/histories/right-answers.fixture';
-import { expect, type Page, test } from './fixtures';
-import { judged, open, openFile, says } from './history-steps';
-import { button, part } from './steps';
+import { rightAnswers } from '../src/history/right-answers.fixture';
+import { expect, type Page, test } from './support/fixtures';
+import { judged, open, openFile, says } from './support/history-steps';
+import { button, part } from './support/steps';
 
-const cases = fileURLToPath(new URL('../src/scenarios/histories/cases/', import.meta.url));
+const cases = fileURLToPath(new URL('../src/history/cases/', import.meta.url));
 
 const titles: Readonly<Record<string, string>> = {
   refused: 'The lab cannot read this',

@@ -1,10 +1,10 @@
 // The chaos search as a learner meets it: a wrong system is found out by the worker, the smallest run plays in the
 // figure and opens from its link; what is right survives, one can stop, and all of it can be done by key on a phone.
 import type { Page } from '@playwright/test';
-import { expect, test } from './fixtures';
-import { keyboard } from './hands';
-import { button, part, ready, watchClipboard } from './steps';
-import { choose, themes } from './themes';
+import { expect, test } from './support/fixtures';
+import { keyboard } from './support/hands';
+import { button, part, ready, watchClipboard } from './support/steps';
+import { choose, themes } from './support/themes';
 
 test('finds the mistake, shows the moment, and hands out a link that opens it', { tag: '@smoke' }, async ({
   page,

@@ -1,10 +1,10 @@
 // Charts of a run's load under its tape, and the breaker's statechart beside its network: on one cursor, by pointer and
 // by keyboard, as tables and in words, in both themes, on a phone, and fetched by nobody who has no use for them.
 import type { Locator, Page } from '@playwright/test';
-import { expect, test } from './fixtures';
-import { keyboard } from './hands';
-import { button, goTo, open, part, ready } from './steps';
-import { choose, themes } from './themes';
+import { expect, test } from './support/fixtures';
+import { keyboard } from './support/hands';
+import { button, goTo, open, part, ready } from './support/steps';
+import { choose, themes } from './support/themes';
 
 async function openService(page: Page): Promise<Locator> {
   await page.goto('lab/');

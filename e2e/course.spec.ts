@@ -1,6 +1,6 @@
 // The course page: four ways in, one status for each lesson, and a route that decides what comes next.
-import { expect, test } from './fixtures';
-import { ready } from './steps';
+import { expect, test } from './support/fixtures';
+import { ready } from './support/steps';
 
 test('shows every lesson, links only what is written, and takes two screens', async ({ page }) => {
   await page.goto('course/');

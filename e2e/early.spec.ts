@@ -1,7 +1,7 @@
 // Before the page answers: its scripts come after its text, and its figures when somebody is there. What that somebody
 // does in between is done when they have come, and nothing of it twice.
-import { expect, type Page, test } from './fixtures';
-import { button, lessonFigure, part, ready, result, started, time } from './steps';
+import { expect, type Page, test } from './support/fixtures';
+import { button, lessonFigure, part, ready, result, started, time } from './support/steps';
 
 /** The page as its text has come and none of its scripts; what is returned lets them through. */
 async function withoutScriptsYet(page: Page, route: string): Promise<() => void> {

@@ -1,7 +1,7 @@
 // The figure in a frame on somebody else's page: parts hidden, faults locked, and storage that is forbidden.
-import { expect, type Page, test } from './fixtures';
-import { pointer } from './hands';
-import { button, lessonFigure, ready, result, time, watchClipboard } from './steps';
+import { expect, type Page, test } from './support/fixtures';
+import { pointer } from './support/hands';
+import { button, lessonFigure, ready, result, time, watchClipboard } from './support/steps';
 
 /** A page of the same server that holds nothing but a frame: what a blog would write. */
 async function framed(page: Page, address: string) {

@@ -1,9 +1,20 @@
 // What a figure promises wherever it stands: no frames at rest, one position by every way of scrubbing, every deed
 // undone, every future kept, discrete pictures for those who want no motion, and room on a narrow screen.
 import type { Locator } from '@playwright/test';
-import { expect, type Page, test } from './fixtures';
-import { pointer } from './hands';
-import { button, goTo, lessonFigure, open, part, ready, result, time, toldBy, toTheEnd } from './steps';
+import { expect, type Page, test } from './support/fixtures';
+import { pointer } from './support/hands';
+import {
+  button,
+  goTo,
+  lessonFigure,
+  open,
+  part,
+  ready,
+  result,
+  time,
+  toldBy,
+  toTheEnd,
+} from './support/steps';
 
 type Counting = { frames: number; realFrame: typeof requestAnimationFrame };
 

@@ -1,9 +1,9 @@
 // The golden runs of the kernel end in the same digests in every browser as in Node. They are bundled into an
 // empty page, so that nothing but the engine's own arithmetic and text can make the difference.
 
-import { GOLDEN } from '../src/kernel/testing/golden';
-import { expect, type Page, test } from './fixtures';
-import { bundleGoldenRuns } from './golden-bundle';
+import { GOLDEN } from '../src/sim/testing/golden';
+import { expect, type Page, test } from './support/fixtures';
+import { bundleGoldenRuns } from './support/golden-bundle';
 
 async function digestsIn(page: Page, code: string): Promise<Record<string, string>> {
   await page.goto('about:blank');

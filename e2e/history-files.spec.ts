@@ -1,8 +1,8 @@
 // What the history lab says of files and histories.
-import { expect, test } from './fixtures';
-import { bar, judged, model, op, open, openFile, paste, says } from './history-steps';
-import { button } from './steps';
-import { choose, themes } from './themes';
+import { expect, test } from './support/fixtures';
+import { bar, judged, model, op, open, openFile, paste, says } from './support/history-steps';
+import { button } from './support/steps';
+import { choose, themes } from './support/themes';
 
 test('a file that makes no sense is told with its place, and leaves the drawing alone', async ({
   page,

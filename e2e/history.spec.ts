@@ -1,9 +1,9 @@
 // The history lab as a learner meets it: drawing by pointer and by keyboard, files and links, the verdicts of the
 // worker, and what happens where there is none.
-import { expect, test } from './fixtures';
-import { bar, judged, op, open, openFile, says, type, verdict } from './history-steps';
-import { ownServer } from './own-server';
-import { button, ready, watchClipboard } from './steps';
+import { expect, test } from './support/fixtures';
+import { bar, judged, op, open, openFile, says, type, verdict } from './support/history-steps';
+import { ownServer } from './support/own-server';
+import { button, ready, watchClipboard } from './support/steps';
 
 test('is drawn ahead with its example, its verdicts and its words', async ({ page, request }) => {
   const html = await (await request.get('history/')).text();

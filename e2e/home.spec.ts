@@ -1,6 +1,6 @@
 // Home in its two versions: a system to break for those who have not begun, the way back for those who have.
-import { expect, type Page, test } from './fixtures';
-import { button, ready, result, started } from './steps';
+import { expect, type Page, test } from './support/fixtures';
+import { button, ready, result, started } from './support/steps';
 
 const start = (page: Page) => page.getByRole('link', { name: /^Start with lesson 1/ });
 const strips = (page: Page) => page.locator('[data-strip]');

@@ -1,7 +1,7 @@
 import type { Locator } from '@playwright/test';
-import { expect, test } from './fixtures';
-import { bar, open as openHistory } from './history-steps';
-import { button, ready } from './steps';
+import { expect, test } from './support/fixtures';
+import { bar, open as openHistory } from './support/history-steps';
+import { button, ready } from './support/steps';
 
 // Playwright's keyboard has only the US layout.
 const press = (target: Locator, key: string, code: string, ctrlKey = false) =>

@@ -1,8 +1,8 @@
 // The same path by keyboard alone: Tab, Enter, Space and arrows reach and do everything.
-import { test } from './fixtures';
-import { keyboard } from './hands';
-import { started, watchClipboard } from './steps';
-import { copyTheLink, findTheProgress, sees, walkTheLesson } from './walk';
+import { test } from './support/fixtures';
+import { keyboard } from './support/hands';
+import { started, watchClipboard } from './support/steps';
+import { copyTheLink, findTheProgress, sees, walkTheLesson } from './support/walk';
 
 test('a stranger learns lesson 01 by keyboard alone, comes back, and copies the link', {
   tag: ['@smoke', '@firefox'],

@@ -3,12 +3,12 @@
 // lie over others.
 
 import type { Locator } from '@playwright/test';
-import { cutOffIn } from './cut-off';
-import { expect, type Page, test } from './fixtures';
-import { lessonSlugs } from './lesson-slugs';
-import { overlapsIn } from './overlaps';
-import { button, openLesson, part, result, time } from './steps';
-import { choose, themes } from './themes';
+import { cutOffIn } from './support/cut-off';
+import { expect, type Page, test } from './support/fixtures';
+import { lessonSlugs } from './support/lesson-slugs';
+import { overlapsIn } from './support/overlaps';
+import { button, openLesson, part, result, time } from './support/steps';
+import { choose, themes } from './support/themes';
 
 const bottom = async (one: Locator): Promise<number> => {
   const box = await one.boundingBox();

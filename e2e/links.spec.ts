@@ -1,7 +1,7 @@
 // Links to runs: what opens is what was copied, also at the end of a long run.
-import { expect, test } from './fixtures';
-import { pointer } from './hands';
-import { button, lessonFigure, ready, time, toldBy, watchClipboard } from './steps';
+import { expect, test } from './support/fixtures';
+import { pointer } from './support/hands';
+import { button, lessonFigure, ready, time, toldBy, watchClipboard } from './support/steps';
 
 test('the end of a long run opens from its link, in the lab as in its lesson', async ({ page }) => {
   const copied = await watchClipboard(page);

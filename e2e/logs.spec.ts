@@ -1,10 +1,10 @@
 // The replicated logs under a network of Raft: what a cell says and how it looks, the row of a server that is down, as a
 // table for those who do not see it, and on a telephone by key.
 import type { Locator, Page } from '@playwright/test';
-import { expect, test } from './fixtures';
-import { pointer } from './hands';
-import { button, part, ready } from './steps';
-import { choose, themes } from './themes';
+import { expect, test } from './support/fixtures';
+import { pointer } from './support/hands';
+import { button, part, ready } from './support/steps';
+import { choose, themes } from './support/themes';
 
 async function openLab(page: Page, scenario: string, title: string): Promise<Locator> {
   if (!page.url().includes('/lab/')) {

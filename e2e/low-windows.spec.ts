@@ -1,5 +1,5 @@
-import { expect, type Page, test } from './fixtures';
-import { button, openLesson, part, ready } from './steps';
+import { expect, type Page, test } from './support/fixtures';
+import { button, openLesson, part, ready } from './support/steps';
 
 /** Returns the heights, in pixels, of the visible elements that stay in place when the page scrolls vertically. */
 const pinnedHeights = (page: Page) =>

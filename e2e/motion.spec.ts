@@ -1,6 +1,6 @@
 // Less motion must not mean more work for the browser.
-import { expect, test } from './fixtures';
-import { openLesson } from './steps';
+import { expect, test } from './support/fixtures';
+import { openLesson } from './support/steps';
 
 test('with reduced motion, a change of style starts no transition', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });

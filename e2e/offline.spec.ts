@@ -1,11 +1,11 @@
 // With the network off: the lab and the lessons that were opened or downloaded work, also after a new version.
 import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, type Page, test } from './fixtures';
-import { pointer } from './hands';
-import { ownServer } from './own-server';
-import { button, openLesson, ready, result, watchClipboard } from './steps';
-import { copyTheLink, findTheProgress, sees, walkTheLesson } from './walk';
+import { expect, type Page, test } from './support/fixtures';
+import { pointer } from './support/hands';
+import { ownServer } from './support/own-server';
+import { button, openLesson, ready, result, watchClipboard } from './support/steps';
+import { copyTheLink, findTheProgress, sees, walkTheLesson } from './support/walk';
 
 test('a stranger learns lesson 01 with the network off after one visit', { tag: '@firefox' }, async ({
   browser,

@@ -1,9 +1,9 @@
 // A new user's path by pointer, in the real build: cut a link, bet, be wrong, see why, fill the table, be asked,
 // come back, and send a friend what was done.
-import { expect, test } from './fixtures';
-import { pointer } from './hands';
-import { ready, started, watchClipboard } from './steps';
-import { copyTheLink, findTheProgress, sees, walkTheLesson } from './walk';
+import { expect, test } from './support/fixtures';
+import { pointer } from './support/hands';
+import { ready, started, watchClipboard } from './support/steps';
+import { copyTheLink, findTheProgress, sees, walkTheLesson } from './support/walk';
 
 test('a stranger learns lesson 01 by pointer, comes back, and sends a friend the run', {
   tag: ['@smoke', '@firefox'],

@@ -1,6 +1,6 @@
 // The handout: a lesson on paper has its text, a blank box to predict in, its figure and every step of its story.
-import { expect, type Page, test } from './fixtures';
-import { lessonFigure, part, ready } from './steps';
+import { expect, type Page, test } from './support/fixtures';
+import { lessonFigure, part, ready } from './support/steps';
 
 /**
  * What a browser does when it prints: it says so, and takes the rules for paper. Debian's Firefox takes no notice

@@ -1,6 +1,6 @@
 // Progress that a browser keeps: what an older lab put aside comes back, and a bad part spoils nothing beside it.
-import { expect, test } from './fixtures';
-import { ready } from './steps';
+import { expect, test } from './support/fixtures';
+import { ready } from './support/steps';
 
 const set = (i: number) => ({ index: 5 + i, at: 10, command: { verb: 'set', param: 'room', value: i } });
 const dragged = { steps: Array.from({ length: 700 }, (_, i) => set(i)) };

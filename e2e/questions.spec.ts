@@ -1,8 +1,8 @@
 // The kinds of questions about histories and partitions, as the gallery shows them: by keyboard, by pointer, and to axe.
-import { expect, test } from './fixtures';
-import { question } from './quiz';
-import { ready } from './steps';
-import { choose, themes } from './themes';
+import { expect, test } from './support/fixtures';
+import { question } from './support/quiz';
+import { ready } from './support/steps';
+import { choose, themes } from './support/themes';
 
 test('their figures stand beside them, and leave the rest of the gallery its width', async ({ page }) => {
   await page.goto('gallery/');

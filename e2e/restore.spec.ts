@@ -1,7 +1,7 @@
 // Back and reload bring each tool back as the user left it.
-import { expect, type Page, test } from './fixtures';
-import { bar, model, open as openHistory } from './history-steps';
-import { button, goTo, part, ready, time, watchClipboard } from './steps';
+import { expect, type Page, test } from './support/fixtures';
+import { bar, model, open as openHistory } from './support/history-steps';
+import { button, goTo, part, ready, time, watchClipboard } from './support/steps';
 
 async function leaveAndGoBack(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'Course', exact: true }).first().click();

@@ -1,7 +1,7 @@
 // A link that was copied from a run opens with that run: what is painted from the first frame on says nothing of any other.
-import { expect, type Page, test } from './fixtures';
-import { pointer } from './hands';
-import { button, lessonFigure, ready, result, time, watchClipboard } from './steps';
+import { expect, type Page, test } from './support/fixtures';
+import { pointer } from './support/hands';
+import { button, lessonFigure, ready, result, time, watchClipboard } from './support/steps';
 
 interface Painted {
   /** What each frame said, in order; frames that say the same are one. */

@@ -4,9 +4,9 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { serve } from '../src/tooling/scripts/serve.mjs';
-import { expect, test, watching } from './fixtures';
-import { ownServer } from './own-server';
-import { button, ready } from './steps';
+import { expect, test, watching } from './support/fixtures';
+import { ownServer } from './support/own-server';
+import { button, ready } from './support/steps';
 
 const dist = fileURLToPath(new URL('../dist/', import.meta.url));
 const routes = ['', 'course/', 'learn/neither/', 'lab/', 'history/', 'chaos/', 'gallery/'];

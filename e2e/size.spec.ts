@@ -3,9 +3,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { encode } from '../src/tooling/scripts/serve.mjs';
-import { expect, test } from './fixtures';
-import { lessonSlugs } from './lesson-slugs';
-import { ready, started } from './steps';
+import { expect, test } from './support/fixtures';
+import { lessonSlugs } from './support/lesson-slugs';
+import { ready, started } from './support/steps';
 
 const BUDGET_KB = {
   initialScripts: 160,

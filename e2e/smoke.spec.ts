@@ -1,6 +1,6 @@
-import { expect, test } from './fixtures';
-import { lessonSlugs } from './lesson-slugs';
-import { button, openLesson, part, result, time } from './steps';
+import { expect, test } from './support/fixtures';
+import { lessonSlugs } from './support/lesson-slugs';
+import { button, openLesson, part, result, time } from './support/steps';
 
 for (const slug of lessonSlugs) {
   test(`lesson ${slug}: loads, plays and reaches a result`, { tag: '@smoke' }, async ({ page }) => {

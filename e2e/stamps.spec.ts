@@ -1,9 +1,9 @@
 // Clocks as a figure shows them: stamps on the tape of any run and in words beside it, dials that move while a run
 // goes on, and a form that bends a clock.
 import type { Locator } from '@playwright/test';
-import { expect, type Page, test } from './fixtures';
-import { button, open as openPart, ready } from './steps';
-import { choose, themes } from './themes';
+import { expect, type Page, test } from './support/fixtures';
+import { button, open as openPart, ready } from './support/steps';
+import { choose, themes } from './support/themes';
 
 const titles = {
   'clock-store': 'The last writer wins, by the clock',

@@ -1,8 +1,8 @@
 // The figure never contradicts the text that is being read. Each test is something that a reader stumbled over.
-import { expect, type Page, test } from './fixtures';
-import { pointer } from './hands';
-import { question } from './quiz';
-import { betWrongly, button, openLesson, part, result } from './steps';
+import { expect, type Page, test } from './support/fixtures';
+import { pointer } from './support/hands';
+import { question } from './support/quiz';
+import { betWrongly, button, openLesson, part, result } from './support/steps';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 

@@ -1,9 +1,9 @@
 // The same actions must produce the same text with and without a translator.
-import { expect, type Page, test } from './fixtures';
-import { pointer } from './hands';
-import { judged, model } from './history-steps';
-import { question } from './quiz';
-import { button, lessonFigure, open, part, ready, result, time } from './steps';
+import { expect, type Page, test } from './support/fixtures';
+import { pointer } from './support/hands';
+import { judged, model } from './support/history-steps';
+import { question } from './support/quiz';
+import { button, lessonFigure, open, part, ready, result, time } from './support/steps';
 
 type Strategy = 'wrap' | 'merge' | 'edit';
 

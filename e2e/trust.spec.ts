@@ -1,8 +1,8 @@
 // What a figure says of how far to trust it: the numbers are those that the test run stamped beside the pages, or it says
 // that there was none.
-import { expect, test } from './fixtures';
-import { open, ready } from './steps';
-import { choose, themes } from './themes';
+import { expect, test } from './support/fixtures';
+import { open, ready } from './support/steps';
+import { choose, themes } from './support/themes';
 
 type Stamp = {
   commit: string | null;

@@ -1,11 +1,11 @@
 // Verdicts on a learner's own run: judged in a worker while it grows, by shape and word, each with its reason and the
 // operations to blame on the tape; without a worker, and without a network, all the same.
 import type { Locator, Page } from '@playwright/test';
-import { expect, test } from './fixtures';
-import { keyboard, pointer } from './hands';
-import { ownServer } from './own-server';
-import { button, open, part, ready, toTheEnd } from './steps';
-import { choose, themes } from './themes';
+import { expect, test } from './support/fixtures';
+import { keyboard, pointer } from './support/hands';
+import { ownServer } from './support/own-server';
+import { button, open, part, ready, toTheEnd } from './support/steps';
+import { choose, themes } from './support/themes';
 
 /** Notes every worker that a page begins. */
 const watchWorkers = (page: Page) =>

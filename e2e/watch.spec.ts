@@ -1,5 +1,5 @@
 // The watch over every page notices what it should: each kind of trouble, made on purpose, is told.
-import { expect, test, watching } from './fixtures';
+import { expect, test, watching } from './support/fixtures';
 
 const troubles: Record<string, string> = {
   'an error on the console': "console.error('lost')",

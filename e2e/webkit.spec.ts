@@ -1,8 +1,8 @@
 // A smoke test in Safari's engine. The shared fixtures need a Playwright page, which WebKitGTK cannot provide.
 import { expect, test } from '@playwright/test';
-import { GOLDEN } from '../src/kernel/testing/golden';
-import { bundleGoldenRuns } from './golden-bundle';
-import { type WebKitPage, withWebKitPage } from './webkit-page';
+import { GOLDEN } from '../src/sim/testing/golden';
+import { bundleGoldenRuns } from './support/golden-bundle';
+import { type WebKitPage, withWebKitPage } from './support/webkit-page';
 
 const FIGURE = '[data-lesson-figure]';
 

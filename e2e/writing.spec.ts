@@ -6,8 +6,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
-import { test as base, expect } from './fixtures';
-import { button, part, ready } from './steps';
+import { test as base, expect } from './support/fixtures';
+import { button, part, ready } from './support/steps';
 
 const project = fileURLToPath(new URL('../', import.meta.url));
 const COPIED =

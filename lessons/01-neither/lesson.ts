@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, maybe, option, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, maybe, option, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: the reply is lost, and nobody is told. */

@@ -1,7 +1,17 @@
 /** A browser, a payment service with a ledger, one link, one call at a time. */
 
-import { adapt, crash, duplicate, lose, message, ms, onItsWay, type ScriptItem, type World } from '#/author';
-import { oneCharge } from '#/protocols/rpc/systems/one-charge';
+import { oneCharge } from '#/catalogue/rpc/systems/one-charge';
+import {
+  adapt,
+  crash,
+  duplicate,
+  lose,
+  message,
+  ms,
+  onItsWay,
+  type ScriptItem,
+  type World,
+} from '#/course/author';
 
 export default adapt(oneCharge, {
   name: 'neither',

@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, numbers, option, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, numbers, option, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 const order2 = { type: 'persisted', key: 'ledger', holding: 2 } as const;

@@ -1,7 +1,7 @@
 /** The world of lesson 02: twenty orders over a link that loses three messages in ten. The app asks again, and Sam bakes again. */
 
-import { adapt, lose, message, ms, rule, type ScriptItem, type World } from '#/author';
-import pizzaLost from '#/protocols/orders/scenarios/pizza-lost';
+import pizzaLost from '#/catalogue/orders/scenarios/pizza-lost';
+import { adapt, lose, message, ms, rule, type ScriptItem, type World } from '#/course/author';
 
 export default adapt(pizzaLost, {
   name: 'network-is-reliable',

@@ -1,7 +1,7 @@
 /** Nora is in Sydney, and her phone loads a menu from London, one dish after another. */
 
-import { adapt, link, steady, type World } from '#/author';
-import pizzaMenu from '#/protocols/menu/scenarios/pizza-menu';
+import pizzaMenu from '#/catalogue/round-trips/scenarios/pizza-menu';
+import { adapt, link, steady, type World } from '#/course/author';
 
 const SYDNEY = 17_000;
 

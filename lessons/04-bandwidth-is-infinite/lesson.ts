@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, numbers, option, run, step, tell, tuned } from '#/author';
+import { ask, claim, compare, decoy, numbers, option, run, step, tell, tuned } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: the pictures are 20 % too large for the link. */

@@ -1,7 +1,7 @@
 /** Sam watches the oven on a tablet, in pictures that are a little larger than the link can carry. */
 
-import { adapt, rule, second, type World } from '#/author';
-import pizzaCamera from '#/protocols/news/scenarios/pizza-camera';
+import pizzaCamera from '#/catalogue/live-updates/scenarios/pizza-camera';
+import { adapt, rule, second, type World } from '#/course/author';
 
 export default adapt(pizzaCamera, {
   name: 'bandwidth-is-infinite',

@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: nobody can read the order, and one flipped bit makes nine pizzas of it. */

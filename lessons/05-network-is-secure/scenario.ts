@@ -1,7 +1,7 @@
 /** Nora orders over a café's Wi-Fi, and the learner controls the router. At first nothing protects her order. */
 
-import { adapt, ms, type World } from '#/author';
-import pizzaFlipped from '#/protocols/orders/scenarios/pizza-flipped';
+import pizzaFlipped from '#/catalogue/orders/scenarios/pizza-flipped';
+import { adapt, ms, type World } from '#/course/author';
 
 export default adapt(pizzaFlipped, {
   name: 'network-is-secure',

@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, numbers, option, run, step, tell, tuned } from '#/author';
+import { ask, claim, compare, decoy, numbers, option, run, step, tell, tuned } from '#/course/author';
 import * as world from './scenario';
 
 const looksAgain = (to: string) => ({ type: 'delivered', kind: 'here', to, nth: 2 }) as const;

@@ -1,7 +1,7 @@
 /** The world of lesson 06: the kitchen moves at 20 s, and the phones find out later. A hairdresser takes over the old place. */
 
-import { adapt, crash, invoke, restart, second, type World } from '#/author';
-import pizzaMoved from '#/protocols/orders/scenarios/pizza-moved';
+import pizzaMoved from '#/catalogue/orders/scenarios/pizza-moved';
+import { adapt, crash, invoke, restart, second, type World } from '#/course/author';
 
 /** After 40 s the run is over. */
 const seconds = { unit: 's', min: 0, max: 40, step: 1 } as const;

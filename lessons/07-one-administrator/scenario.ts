@@ -1,7 +1,7 @@
 /** Two teams rename a field on a Friday: the kitchen's at 2 s, the apps' four seconds later. */
 
-import { adapt, range, second, type World } from '#/author';
-import pizzaRenamed from '#/protocols/orders/scenarios/pizza-renamed';
+import pizzaRenamed from '#/catalogue/orders/scenarios/pizza-renamed';
+import { adapt, range, second, type World } from '#/course/author';
 
 /** In seconds. What is deployed late still has a second in which to show what it costs. */
 const deploys = (label: string, at: number) => ({ label, kind: range(1, 9, 0.25, 's'), default: at });

@@ -1,7 +1,7 @@
 /** Nora's phone, the shop's tracker and a courier. Every byte that the tracker sends is on the bill. */
 
-import { adapt, crash, lose, message, ms, type ScriptItem, second, type World } from '#/author';
-import pizzaTracker from '#/protocols/news/scenarios/pizza-tracker';
+import pizzaTracker from '#/catalogue/live-updates/scenarios/pizza-tracker';
+import { adapt, crash, lose, message, ms, type ScriptItem, second, type World } from '#/course/author';
 
 export const report = (at: number, what: string) => ({
   at,

@@ -1,4 +1,17 @@
-import { ask, claim, compare, decoy, event, numbers, option, row, run, step, tell, tuned } from '#/author';
+import {
+  ask,
+  claim,
+  compare,
+  decoy,
+  event,
+  numbers,
+  option,
+  row,
+  run,
+  step,
+  tell,
+  tuned,
+} from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: a timeout that suits the office, and what the ferry makes of it. */

@@ -1,7 +1,18 @@
 /** One app on four networks. The kitchen works for nine seconds, and then it crashes. */
 
-import { adapt, choice, latency, lose, message, param, range, slider, type World, ways } from '#/author';
-import pizzaTimeout from '#/protocols/orders/scenarios/pizza-timeout';
+import pizzaTimeout from '#/catalogue/orders/scenarios/pizza-timeout';
+import {
+  adapt,
+  choice,
+  latency,
+  lose,
+  message,
+  param,
+  range,
+  slider,
+  type World,
+  ways,
+} from '#/course/author';
 
 export default adapt(pizzaTimeout, {
   name: 'network-is-homogeneous',

@@ -1,5 +1,5 @@
-import { ask, claim, compare, decoy, maybe, ms, option, row, run, step, tell } from '#/author';
-import { border } from '#/protocols/register/systems/cash-machines';
+import { border } from '#/catalogue/register/systems/cash-machines';
+import { ask, claim, compare, decoy, maybe, ms, option, row, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: a majority must approve, and the smaller side can’t. */

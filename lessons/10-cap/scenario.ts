@@ -1,5 +1,5 @@
-import { adapt, crash, cut, ms, type ScriptItem, type World, ways } from '#/author';
-import { border, cashMachines, take } from '#/protocols/register/systems/cash-machines';
+import { border, cashMachines, take } from '#/catalogue/register/systems/cash-machines';
+import { adapt, crash, cut, ms, type ScriptItem, type World, ways } from '#/course/author';
 
 export default adapt(cashMachines, {
   name: 'cap',

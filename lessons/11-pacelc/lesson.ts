@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, numbers, option, row, run, step, tell, tuned } from '#/author';
+import { ask, claim, compare, decoy, numbers, option, row, run, step, tell, tuned } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: a change waits for two copies, and so do those who look. */

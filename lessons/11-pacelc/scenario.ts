@@ -1,5 +1,5 @@
-import { adapt, ms, type World } from '#/author';
-import { farCopies } from '#/protocols/register/systems/far-copies';
+import { farCopies } from '#/catalogue/register/systems/far-copies';
+import { adapt, ms, type World } from '#/course/author';
 
 export default adapt(farCopies, {
   name: 'pacelc',

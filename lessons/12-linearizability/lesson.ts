@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, option, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, option, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: a write has ended, and a reader doesn’t see it. */

@@ -1,5 +1,5 @@
-import { adapt, cut, drawn, ms, type World, ways } from '#/author';
-import { twoCopies } from '#/protocols/register/systems/two-copies';
+import { twoCopies } from '#/catalogue/register/systems/two-copies';
+import { adapt, cut, drawn, ms, type World, ways } from '#/course/author';
 
 export default adapt(twoCopies, {
   name: 'linearizability',

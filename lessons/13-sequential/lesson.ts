@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, event, option, row, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, event, option, row, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: a server in Lisbon numbers all buzzes, and Ann, who pressed first, comes second. */

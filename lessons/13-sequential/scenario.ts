@@ -1,7 +1,7 @@
 /** A quiz show in two cities: two players press their buzzers, and each city has a screen of its own. */
 
-import { adapt, drawn, run, type World } from '#/author';
-import quizShow from '#/protocols/posts/scenarios/quiz-show';
+import quizShow from '#/catalogue/ordered-broadcast/scenarios/quiz-show';
+import { adapt, drawn, run, type World } from '#/course/author';
 
 export default adapt(quizShow, {
   name: 'sequential',

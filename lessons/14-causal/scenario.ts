@@ -1,7 +1,19 @@
 /** A question, an answer, and a colleague who sees only the answer. */
 
-import { adapt, delay, drawn, lose, message, ms, onItsWay, pause, run, second, type World } from '#/author';
-import oldTable from '#/protocols/posts/scenarios/old-table';
+import oldTable from '#/catalogue/ordered-broadcast/scenarios/old-table';
+import {
+  adapt,
+  delay,
+  drawn,
+  lose,
+  message,
+  ms,
+  onItsWay,
+  pause,
+  run,
+  second,
+  type World,
+} from '#/course/author';
 
 export default adapt(oldTable, {
   name: 'causal',

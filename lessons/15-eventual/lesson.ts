@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell, tuned } from '#/author';
+import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell, tuned } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: both lists are the same in the end, and the cheese is gone. */

@@ -1,5 +1,5 @@
-import { adapt, cut, ms, second, type World } from '#/author';
-import { add, between, twoLists } from '#/protocols/register/systems/two-lists';
+import { add, between, twoLists } from '#/catalogue/register/systems/two-lists';
+import { adapt, cut, ms, second, type World } from '#/course/author';
 
 export default adapt(twoLists, {
   name: 'eventual',

@@ -1,5 +1,5 @@
-import { adapt, drawn, type World } from '#/author';
-import { threeChats } from '#/protocols/posts/systems/three-chats';
+import { threeChats } from '#/catalogue/ordered-broadcast/systems/three-chats';
+import { adapt, drawn, type World } from '#/course/author';
 
 const says = (node: string, value: string) => ({ node, op: { f: 'append', value } });
 const looks = (node: string) => ({ node, op: { f: 'get' } });

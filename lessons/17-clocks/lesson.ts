@@ -1,4 +1,4 @@
-import { ask, claim, decoy, maybe, option, row, run, step, tell, tuned } from '#/author';
+import { ask, claim, decoy, maybe, option, row, run, step, tell, tuned } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: the replica with the right clock loses the newest write. */

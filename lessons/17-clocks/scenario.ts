@@ -1,5 +1,5 @@
-import { adapt, cut, lose, message, ms, type World, ways } from '#/author';
-import { lamp } from '#/protocols/time/systems/lamp';
+import { lamp } from '#/catalogue/time/systems/lamp';
+import { adapt, cut, lose, message, ms, type World, ways } from '#/course/author';
 
 export default adapt(lamp, {
   name: 'clocks',

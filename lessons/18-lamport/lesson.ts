@@ -1,4 +1,17 @@
-import { ask, claim, decoy, event, maybe, numbers, option, row, run, step, tell, tuned } from '#/author';
+import {
+  ask,
+  claim,
+  decoy,
+  event,
+  maybe,
+  numbers,
+  option,
+  row,
+  run,
+  step,
+  tell,
+  tuned,
+} from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: the same pizzas, counted. */

@@ -1,7 +1,7 @@
 /** A pizza shop's servers and its door each write a log, and Payment's clock is slow. */
 
-import { adapt, invoke, lose, message, ms, type World } from '#/author';
-import pizzaLogs from '#/protocols/relay/scenarios/pizza-logs';
+import pizzaLogs from '#/catalogue/logical-clocks/scenarios/pizza-logs';
+import { adapt, invoke, lose, message, ms, type World } from '#/course/author';
 
 export default adapt(pizzaLogs, { name: 'lamport' });
 

@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, numbers, option, row, run, step, tell, tuned } from '#/author';
+import { ask, claim, compare, decoy, numbers, option, row, run, step, tell, tuned } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: two plans that don’t know each other, and somebody who has seen both. */

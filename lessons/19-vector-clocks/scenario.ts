@@ -1,5 +1,5 @@
-import { adapt, cut, ms, type World, ways } from '#/author';
-import { choose, START, twoPlans } from '#/protocols/register/systems/two-plans';
+import { choose, START, twoPlans } from '#/catalogue/register/systems/two-plans';
+import { adapt, cut, ms, type World, ways } from '#/course/author';
 
 export default adapt(twoPlans, {
   name: 'vector-clocks',

@@ -1,4 +1,4 @@
-import { ask, claim, decoy, numbers, option, run, step, tell, tuned } from '#/author';
+import { ask, claim, decoy, numbers, option, run, step, tell, tuned } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: the same pizzas, with hybrid timestamps. */

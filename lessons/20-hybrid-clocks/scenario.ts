@@ -1,7 +1,7 @@
 /** The pizza shop of lesson 18 without its door, and a backup of all its logs as of one moment. */
 
-import { adapt, choice, param, range, slider, type World } from '#/author';
-import pizzaLogs from '#/protocols/relay/scenarios/pizza-logs';
+import pizzaLogs from '#/catalogue/logical-clocks/scenarios/pizza-logs';
+import { adapt, choice, param, range, slider, type World } from '#/course/author';
 
 const { nodes, links, durable, workload, knobs, ...shop } = pizzaLogs;
 const isInside = (id: string): boolean => id !== 'door';

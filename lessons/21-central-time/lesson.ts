@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, option, row, run, step, tell, tuned } from '#/author';
+import { ask, claim, compare, decoy, option, row, run, step, tell, tuned } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: the servers wait, and the order of the writes is right. */

@@ -1,5 +1,5 @@
-import { adapt, cut, ms, type World } from '#/author';
-import { cancelledOrder } from '#/protocols/time/systems/cancelled-order';
+import { cancelledOrder } from '#/catalogue/time/systems/cancelled-order';
+import { adapt, cut, ms, type World } from '#/course/author';
 
 export default adapt(cancelledOrder, {
   name: 'central-time',

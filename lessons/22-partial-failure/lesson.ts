@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell, tuned } from '#/author';
+import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell, tuned } from '#/course/author';
 import * as world from './scenario';
 
 const verdict = (peer: string, is: 'dead' | 'back') =>

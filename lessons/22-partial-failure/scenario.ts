@@ -1,5 +1,6 @@
 /** The world of lesson 22: a crash, a freeze and an unplugged cable, and a monitor to which all three are the same silence. */
 
+import heartbeats from '#/catalogue/failure-detector/scenarios/heartbeats';
 import {
   adapt,
   crash,
@@ -12,8 +13,7 @@ import {
   second,
   type World,
   ways,
-} from '#/author';
-import heartbeats from '#/protocols/ask/scenarios/heartbeats';
+} from '#/course/author';
 
 export default adapt(heartbeats, { name: 'partial-failure' });
 

@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, event, numbers, option, row, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, event, numbers, option, row, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: A freezes, B takes over, and A goes on as if nothing had happened. */

@@ -1,7 +1,7 @@
 /** One table is left, and two servers take bookings. The server in charge freezes for longer than its lease. */
 
-import { adapt, delay, message, ms, onItsWay, type World } from '#/author';
-import lastTable from '#/protocols/lease/scenarios/last-table';
+import lastTable from '#/catalogue/lease/scenarios/last-table';
+import { adapt, delay, message, ms, onItsWay, type World } from '#/course/author';
 
 export default adapt(lastTable, { name: 'split-brain' });
 

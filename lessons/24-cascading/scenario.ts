@@ -1,5 +1,5 @@
-import { adapt, cut, type ScriptItem, second, set, type World } from '#/author';
-import { fourTiers } from '#/protocols/cascade/systems/four-tiers';
+import { fourTiers } from '#/catalogue/cascade/systems/four-tiers';
+import { adapt, cut, type ScriptItem, second, set, type World } from '#/course/author';
 
 export default adapt(fourTiers, {
   name: 'four-tiers',

@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, maybe, option, row, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, maybe, option, row, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: A says two different things, and neither B nor C can find out who is wrong. */

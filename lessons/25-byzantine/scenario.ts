@@ -1,7 +1,7 @@
 /** Three servers of a bank have to agree whether to pay, and the one that gives the order lies to one of the others. */
 
-import { adapt, ms, set, type World } from '#/author';
-import payOrNot from '#/protocols/generals/scenarios/pay-or-not';
+import payOrNot from '#/catalogue/generals/scenarios/pay-or-not';
+import { adapt, ms, set, type World } from '#/course/author';
 
 export default adapt(payOrNot, { name: 'byzantine' });
 

@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, maybe, option, run, step, tell, tuned } from '#/author';
+import { ask, claim, compare, decoy, maybe, option, run, step, tell, tuned } from '#/course/author';
 import * as world from './scenario';
 
 /** The database gets slow at 3 s, and its queue fills. */

@@ -1,5 +1,5 @@
-import { adapt, cut, second, type World } from '#/author';
-import { chainOfServices } from '#/protocols/cascade/systems/chain';
+import { chainOfServices } from '#/catalogue/cascade/systems/chain';
+import { adapt, cut, second, type World } from '#/course/author';
 
 export default adapt(chainOfServices, {
   name: 'timeouts',

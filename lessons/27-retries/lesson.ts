@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, event, numbers, option, run, step, tell, tuned } from '#/author';
+import { ask, claim, compare, decoy, event, numbers, option, run, step, tell, tuned } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: phones that were rejected together come back together. */

@@ -1,5 +1,5 @@
-import { adapt, type World } from '#/author';
-import { rush } from '#/protocols/service/systems/rush';
+import { rush } from '#/catalogue/service/systems/rush';
+import { adapt, type World } from '#/course/author';
 
 export default adapt(rush, {
   name: 'retries',

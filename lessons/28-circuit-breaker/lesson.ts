@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, event, numbers, option, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, event, numbers, option, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: a breaker goes through all of its states, and back. */

@@ -1,7 +1,7 @@
 /** The world of lesson 28: customers who pay by card, and a payment service that is down for five seconds. */
 
-import { adapt, crash, restart, rule, second, type World } from '#/author';
-import payments from '#/protocols/service/scenarios/payments';
+import payments from '#/catalogue/service/scenarios/payments';
+import { adapt, crash, restart, rule, second, type World } from '#/course/author';
 
 export default adapt(payments, {
   name: 'circuit-breaker',

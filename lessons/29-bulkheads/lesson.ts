@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, numbers, option, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, numbers, option, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: within a third of a second, all six workers wait for reviews. */

@@ -1,5 +1,5 @@
-import { adapt, type World } from '#/author';
-import { sharedWorkers } from '#/protocols/service/systems/shared-workers';
+import { sharedWorkers } from '#/catalogue/service/systems/shared-workers';
+import { adapt, type World } from '#/course/author';
 
 export default adapt(sharedWorkers, {
   name: 'bulkheads',

@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, maybe, numbers, option, row, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, maybe, numbers, option, row, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: a crash between the charge and the key, and one receipt for two charges. */

@@ -1,7 +1,7 @@
 /** Nora pays for a pizza. The receipt gets lost, and the service doesn't recognise the retry. */
 
-import { adapt, crash, lose, message, ms, restart, type ScriptItem, type World } from '#/author';
-import pizzaPaid from '#/protocols/orders/scenarios/pizza-paid';
+import pizzaPaid from '#/catalogue/orders/scenarios/pizza-paid';
+import { adapt, crash, lose, message, ms, restart, type ScriptItem, type World } from '#/course/author';
 
 const only = { param: 'memory', is: 'with the work' };
 

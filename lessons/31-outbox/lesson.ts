@@ -1,4 +1,17 @@
-import { ask, claim, compare, decoy, event, maybe, numbers, option, row, run, step, tell } from '#/author';
+import {
+  ask,
+  claim,
+  compare,
+  decoy,
+  event,
+  maybe,
+  numbers,
+  option,
+  row,
+  run,
+  step,
+  tell,
+} from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: an order that the shop has saved and the warehouse never hears of. */

@@ -1,7 +1,7 @@
 /** The world of lesson 31: the shop's server crashes after it has saved an order, and before it has told the warehouse. */
 
-import { adapt, crash, lose, message, ms, restart, type ScriptItem, type World } from '#/author';
-import lampShop from '#/protocols/checkout/scenarios/lamp-shop';
+import lampShop from '#/catalogue/checkout/scenarios/lamp-shop';
+import { adapt, crash, lose, message, ms, restart, type ScriptItem, type World } from '#/course/author';
 
 export default adapt(lampShop, { name: 'outbox' });
 

@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, event, maybe, option, row, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, event, maybe, option, row, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: a cancellation overtakes its request, and a flight is left over. */

@@ -1,7 +1,7 @@
 /** Nora books a trip. The hotel is full, and the site doesn't undo what it has booked. */
 
-import { adapt, crash, lose, message, ms, restart, type ScriptItem, type World } from '#/author';
-import trip from '#/protocols/saga/scenarios/trip';
+import trip from '#/catalogue/saga/scenarios/trip';
+import { adapt, crash, lose, message, ms, restart, type ScriptItem, type World } from '#/course/author';
 
 export default adapt(trip, {
   name: 'sagas',

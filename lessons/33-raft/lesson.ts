@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, event, option, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, event, option, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** An election, a write, and the election after which the write is still there. */

@@ -1,5 +1,5 @@
-import { adapt, crash, cut, drop, message, ms, type ScriptItem, type World } from '#/author';
-import { fiveServers } from '#/protocols/raft/systems/five-servers';
+import { fiveServers } from '#/catalogue/raft/systems/five-servers';
+import { adapt, crash, cut, drop, message, ms, type ScriptItem, type World } from '#/course/author';
 
 export default adapt(fiveServers, {
   name: 'one-log',

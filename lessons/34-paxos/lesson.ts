@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, event, maybe, option, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, event, maybe, option, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: Ann's server and Bob's server have one storage server in common, and that is enough. */

@@ -1,7 +1,7 @@
 /** Two servers want the same seat for two people. One crashes before it hears that it got the seat. */
 
-import { adapt, crash, cut, drop, message, ms, type ScriptItem, type World, ways } from '#/author';
-import paxos from '#/protocols/paxos/scenarios/paxos';
+import paxos from '#/catalogue/paxos/scenarios/paxos';
+import { adapt, crash, cut, drop, message, ms, type ScriptItem, type World, ways } from '#/course/author';
 
 export default adapt(paxos, { name: 'one-seat' });
 

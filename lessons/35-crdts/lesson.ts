@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, option, row, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, option, row, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: the latest list replaces the other, and brings the cheese back. */

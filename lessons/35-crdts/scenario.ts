@@ -1,7 +1,7 @@
 /** Two phones that keep the latest list: an item that was deleted is back. */
 
-import { adapt, ms, second, type World } from '#/author';
-import phones from '#/protocols/shared-list/scenarios/two-phones';
+import phones from '#/catalogue/or-set/scenarios/two-phones';
+import { adapt, ms, second, type World } from '#/course/author';
 
 export default adapt(phones, {
   name: 'crdts',

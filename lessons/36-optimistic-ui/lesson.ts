@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell } from '#/author';
+import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run of the story: a comment gets lost, then an answer, and your phone says the same about both. */

@@ -1,7 +1,7 @@
 /** You write a comment on a train. The server's answer gets lost in a tunnel, and your phone says “not sent”. */
 
-import { adapt, cut, invoke, lose, message, ms, rule, type World, ways } from '#/author';
-import birthday from '#/protocols/orders/scenarios/birthday';
+import birthday from '#/catalogue/orders/scenarios/birthday';
+import { adapt, cut, invoke, lose, message, ms, rule, type World, ways } from '#/course/author';
 
 export default adapt(birthday, { name: 'optimistic-ui' });
 

@@ -1,7 +1,7 @@
 /** The world of lesson 37: a careful shop with one habit missing, and a dashboard that stays green. */
 
-import { adapt, type World } from '#/author';
-import busyShop from '#/protocols/checkout/scenarios/busy-shop';
+import busyShop from '#/catalogue/checkout/scenarios/busy-shop';
+import { adapt, type World } from '#/course/author';
 
 const starts: Readonly<Record<string, string | boolean>> = { storm: 'full link', outbox: false };
 

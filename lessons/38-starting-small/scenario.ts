@@ -1,7 +1,7 @@
 /** The world of lesson 38: a shop without habits, and eight storms, one for each fallacy. */
 
-import { adapt, type World } from '#/author';
-import busyShop from '#/protocols/checkout/scenarios/busy-shop';
+import busyShop from '#/catalogue/checkout/scenarios/busy-shop';
+import { adapt, type World } from '#/course/author';
 
 export default adapt(busyShop, {
   name: 'starting-small',

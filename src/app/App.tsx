@@ -1,7 +1,7 @@
 /** The page on the screen, inside the shell. It is drawn again, not navigated: `entry.tsx` hands it each next page. */
 
 import { useEffect, useLayoutEffect, useMemo } from 'react';
-import { TrustStampProvider } from '#/stage';
+import { TrustStampProvider } from '#/figure';
 import { ErrorBoundary, type Failure } from '#/ui';
 import { whole } from './later/whole';
 import { keepLesson } from './offline/download';

@@ -3,7 +3,9 @@
  * the pages that offer all of them, and by no lesson. It needs no lesson's text, so it works offline without them.
  */
 import { ofLessons } from 'virtual:lesson-scenarios';
-import { type Catalogue, readCatalogue, type Scenario, scenarioLoaders } from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { type Catalogue, readCatalogue } from '#/course/catalogue/read';
+import type { Scenario } from '#/scenario/schema/scenario';
 
 let found: Promise<Catalogue> | null = null;
 

@@ -1,6 +1,6 @@
 /** What loading a lesson gives: the chunk the build makes of its folder. */
 import type { ComponentType } from 'react';
-import type { LessonData } from '#/scenarios';
+import type { LessonData } from '#/course/schema/lesson';
 
 export interface LessonModule {
   /** The author's page; it needs the vocabulary for its components. */

@@ -6,7 +6,8 @@
 import { folders } from 'virtual:lesson-folders';
 import { lessons } from 'virtual:lessons';
 import { createElement, type ReactElement } from 'react';
-import { loadProtocol, protocolNames } from '#/scenarios';
+import { protocolNames } from '#/protocols';
+import { loadProtocol } from '#/scenario/protocol';
 import { Later } from './later/Later';
 import { patiently } from './later/somebody';
 import { matchRoute, type Route } from './router';

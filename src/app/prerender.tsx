@@ -4,7 +4,7 @@
  */
 import { lessons } from 'virtual:lessons';
 import { renderToString } from 'react-dom/server';
-import { kindModules, logQuestions, sampleQuestions } from '#/teach';
+import { kindModules, logQuestions, sampleQuestions } from '#/lesson';
 import { preloadedFonts } from '#/ui';
 import { App } from './App';
 import { loadPage } from './page';

@@ -1,9 +1,9 @@
 /** The still pictures of a lesson, drawn from its runs: the opening, and each step of its story. */
 import { folders } from 'virtual:lesson-folders';
 import { renderToStaticMarkup } from 'react-dom/server';
-import { loadProtocol } from '#/scenarios';
-import { stillOf } from '#/stage';
-import { createPlayer, createTeller } from '#/teach';
+import { stillOf } from '#/figure';
+import { createPlayer, createTeller } from '#/lesson';
+import { loadProtocol } from '#/scenario/protocol';
 
 export interface DrawnStill {
   /** The file beside the lesson's page. */

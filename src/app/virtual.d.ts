@@ -1,6 +1,6 @@
 /** The modules the build makes out of `lessons/`; see `build/lesson-index.ts`. */
 declare module 'virtual:lessons' {
-  export const lessons: import('./build/front-matter').ListedLesson[];
+  export const lessons: import('#/tooling/vite/front-matter').ListedLesson[];
 }
 
 declare module 'virtual:lesson-folders' {

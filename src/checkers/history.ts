@@ -3,7 +3,7 @@
  * The names are those of the operations an object knows: see `objects/`.
  */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 
 export interface HistoryOperation {
   /** Operations of one process follow one another; one that never ended is the last of its process. */

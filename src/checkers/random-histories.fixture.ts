@@ -3,7 +3,7 @@
  * and then some of the answers are falsified. For tests and benchmarks.
  */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { History, HistoryOperation } from './history';
 import type { ObjectName } from './names';
 import { objectCalled, type State, same } from './objects';

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
-import { finish, holds, loadProtocol, type Variant } from '#/scenarios';
+import { finish, holds } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import type { Variant } from '#/scenario/schema/scenario';
 import { findOnDisk } from './disk';
 import { houseOf } from './house';
 

@@ -1,6 +1,9 @@
 /** What was asked at the prompt: words, and flags with a value each; `--json` has none. */
 
-import { insteadOf, type ProtocolModule, type Scalar, type Scenario } from '#/scenarios';
+import type { ProtocolModule } from '#/protocols';
+import type { Scalar } from '#/scenario/knobs';
+import type { Scenario } from '#/scenario/schema/scenario';
+import { insteadOf } from '#/sim';
 import { BadInput } from './answer';
 
 export interface Asked {

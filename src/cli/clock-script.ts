@@ -4,8 +4,9 @@
  * that are not named here are let be. Whatever is wrong is said with its line and column.
  */
 
-import type { Json } from '#/kernel';
-import { type Path, reading, readRecorded, Stop, type Unreadable } from '#/scenarios';
+import { type Path, readRecorded } from '#/history/json';
+import { reading, Stop, type Unreadable } from '#/history/place';
+import type { Json } from '#/sim';
 
 const MOST_EVENTS = 20_000;
 const MOST_NODES = 100;

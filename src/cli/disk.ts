@@ -6,7 +6,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import type { Found, FoundLesson, Scenario } from '#/scenarios';
+import type { Found, FoundLesson } from '#/course/catalogue/read';
+import type { Scenario } from '#/scenario/schema/scenario';
 import { BadInput } from './answer';
 
 export const projectRoot = fileURLToPath(new URL('../../', import.meta.url));
@@ -46,13 +47,13 @@ async function findLessons(root: string): Promise<Found['lessons']> {
 
 async function findScenarios(root: string): Promise<Found['scenarios']> {
   const scenarios: { from: string; data: unknown }[] = [];
-  const home = join(root, 'src/protocols');
+  const home = join(root, 'src/catalogue');
   for (const protocol of foldersOf(home)) {
     const folder = join(home, protocol, 'scenarios');
     if (!existsSync(folder)) continue;
     for (const file of readdirSync(folder).sort()) {
       if (!file.endsWith('.ts') || file.endsWith('.test.ts')) continue;
-      const from = `src/protocols/${protocol}/scenarios/${file}`;
+      const from = `src/catalogue/${protocol}/scenarios/${file}`;
       scenarios.push({ from, data: (await load(join(folder, file), from)).default });
     }
   }
@@ -69,14 +70,14 @@ export async function usualOf(
   protocol: string,
   root = projectRoot,
 ): Promise<(Usual & { line: string; readme: string }) | null> {
-  const home = join(root, 'src/protocols');
+  const home = join(root, 'src/catalogue');
   for (const folder of foldersOf(home)) {
-    const path = join(home, folder, 'usual.ts');
+    const path = join(home, folder, 'defaults.ts');
     if (!existsSync(path)) continue;
-    const words = Object.entries(await load(path, `src/protocols/${folder}/usual.ts`));
+    const words = Object.entries(await load(path, `src/catalogue/${folder}/defaults.ts`));
     const found = words.find(([, usual]) => (usual as Partial<Usual>).protocol === protocol);
     if (found) {
-      const line = `import { ${found[0]} } from '#/protocols/${folder}/usual';`;
+      const line = `import { ${found[0]} } from '#/catalogue/${folder}/defaults';`;
       return { ...(found[1] as Usual), line, readme: `src/protocols/${folder}/README.md` };
     }
   }
@@ -86,8 +87,8 @@ export async function usualOf(
 /** The lines that import the systems of a protocol: nodes, links, knobs and buttons that a scenario can begin with. */
 export async function systemsOf(protocol: string, root = projectRoot): Promise<string[]> {
   const lines: string[] = [];
-  for (const folder of foldersOf(join(root, 'src/protocols'))) {
-    const place = `protocols/${folder}/systems`;
+  for (const folder of foldersOf(join(root, 'src/catalogue'))) {
+    const place = `catalogue/${folder}/systems`;
     if (!existsSync(join(root, 'src', place))) continue;
     for (const file of readdirSync(join(root, 'src', place)).sort()) {
       const words = Object.entries(await load(join(root, 'src', place, file), `src/${place}/${file}`));

@@ -4,20 +4,16 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { type Command, digestText, nodeId, Recording } from '#/kernel';
-import {
-  encodeLink,
-  loadProtocol,
-  openLink,
-  payloadOf,
-  readCatalogue,
-  resultAt,
-  type Scenario,
-  type Variant,
-  variant as variantSchema,
-  wholeRun,
-  worldConfig,
-} from '#/scenarios';
+import { readCatalogue } from '#/course/catalogue/read';
+import { worldConfig } from '#/scenario/build';
+import { openLink } from '#/scenario/link/open';
+import { payloadOf } from '#/scenario/link/payload';
+import { encodeLink } from '#/scenario/link/text';
+import { wholeRun } from '#/scenario/metrics/whole-run';
+import { loadProtocol } from '#/scenario/protocol';
+import { resultAt } from '#/scenario/result';
+import { type Scenario, type Variant, variant as variantSchema } from '#/scenario/schema/scenario';
+import { type Command, digestText, nodeId, Recording } from '#/sim';
 import { findOnDisk } from './disk';
 
 const EVENTS_BETWEEN_FAULTS = 15;

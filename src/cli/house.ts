@@ -1,18 +1,11 @@
 /** What the commands work on: what was found on the disk, read, and the protocols, loaded by name. */
 
-import {
-  type Catalogue,
-  type Found,
-  insteadOf,
-  type LessonData,
-  loadProtocol,
-  type ProtocolModule,
-  readCatalogue,
-  type Scenario,
-  scenarioNamed,
-  type Variant,
-  variant,
-} from '#/scenarios';
+import { type Catalogue, type Found, readCatalogue, scenarioNamed } from '#/course/catalogue/read';
+import type { LessonData } from '#/course/schema/lesson';
+import type { ProtocolModule } from '#/protocols';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, type Variant, variant } from '#/scenario/schema/scenario';
+import { insteadOf } from '#/sim';
 import { BadInput } from './answer';
 
 export interface House {

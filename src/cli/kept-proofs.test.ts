@@ -2,17 +2,28 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
-import type { FoundLesson, Verdict } from '#/scenarios';
+import type { FoundLesson } from '#/course/catalogue/read';
+import type { Verdict } from '#/course/verify/verdict';
 import { keptProofs } from './kept-proofs';
 
 let root = '';
 const write = (path: string, text: string) => writeFileSync(join(root, path), text);
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'proofs-'));
-  for (const room of ['kernel', 'author', 'protocols', 'checkers', 'search', 'scenarios', 'cli']) {
+  for (const room of [
+    'sim',
+    'protocols',
+    'checkers',
+    'history',
+    'search',
+    'scenario',
+    'course',
+    'catalogue',
+    'cli',
+  ]) {
     mkdirSync(join(root, 'src', room), { recursive: true });
   }
-  write('src/kernel/world.ts', 'one');
+  write('src/sim/world.ts', 'one');
   write('package-lock.json', '{}');
 });
 afterEach(() => rmSync(root, { recursive: true }));
@@ -30,8 +41,8 @@ it('keeps what held for the next process', () => {
 
 it.each<[string, () => unknown]>([
   ['the lesson', () => found({ ...lesson, texts: { 'lesson.ts': 'two' } })],
-  ['the engine', () => [write('src/kernel/world.ts', 'two'), found()][1]],
-  ['a word of the authors', () => [write('src/author/script.ts', 'two'), found()][1]],
+  ['the engine', () => [write('src/sim/world.ts', 'two'), found()][1]],
+  ['a word of the authors', () => [write('src/course/author/script.ts', 'two'), found()][1]],
   ['the packages', () => [write('package-lock.json', '{ }'), found()][1]],
   ['what was kept', () => [write('.cache/proofs/a.json', '{"hash":'), found()][1]],
 ])('forgets it when %s has changed', (_what, look) => {

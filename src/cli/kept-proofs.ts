@@ -9,10 +9,11 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
 import { z } from 'zod';
-import type { FoundLesson, Verdict } from '#/scenarios';
+import type { FoundLesson } from '#/course/catalogue/read';
+import type { Verdict } from '#/course/verify/verdict';
 import { proveOutput } from './output';
 
-const ROOMS = ['kernel', 'author', 'protocols', 'checkers', 'search', 'scenarios', 'cli'];
+const ROOMS = ['sim', 'protocols', 'checkers', 'history', 'search', 'scenario', 'course', 'catalogue', 'cli'];
 
 const onFile = z.strictObject({ hash: z.string(), verdicts: proveOutput });
 

@@ -24,8 +24,8 @@ const scenario = ({
   title,
 }: NewLesson) => `/** The system of the lesson: a browser, a payment service, one call. Replace it with your own. */
 
-import { adapt, link, loss, ms, param, range, second, slider, steady, type World } from '#/author';
-import { rpc } from '#/protocols/rpc/usual';
+import { adapt, link, loss, ms, param, range, second, slider, steady, type World } from '#/course/author';
+import { rpc } from '#/catalogue/rpc/defaults';
 
 const request = { from: 'browser', to: 'payment' };
 const reply = { from: 'payment', to: 'browser' };
@@ -60,7 +60,7 @@ export const requestLost: World = { knobs: { 'requests-lost': 100 } };
 export const replyLost: World = { knobs: { 'replies-lost': 100 } };
 `;
 
-const taught = `import { ask, claim, decoy, event, maybe, option, step, tell } from '#/author';
+const taught = `import { ask, claim, decoy, event, maybe, option, step, tell } from '#/course/author';
 import * as world from './scenario';
 
 /** The run that the page tells, step by step. */

@@ -2,7 +2,7 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { curriculum } from '#/scenarios';
+import { curriculum } from '#/course/curriculum';
 import { BadInput } from './answer';
 import { asked, onlyFlags, wholeFlag } from './asked';
 import { lessonFiles } from './lesson-template';

@@ -1,7 +1,8 @@
 /** The shapes of what the commands print with `--json`: published by `lab schema`, and tested against real output. */
 
 import { z } from 'zod';
-import { modelNames, verdictKinds } from '#/scenarios';
+import { modelNames } from '#/checkers';
+import { verdictKinds } from '#/course/verify/verdict';
 
 const count = z.int().min(0);
 

@@ -1,6 +1,6 @@
 /** Reads what a lesson's page places, with the parser that builds it. Throws a sentence where the page can't be read. */
 
-import type { Placed } from '#/scenarios';
+import type { Placed } from '#/course/verify/page';
 
 interface Node {
   readonly type: string;

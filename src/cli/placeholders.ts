@@ -1,6 +1,6 @@
 /** What `lesson:new` has left for the author to write. Each such text begins with the word WRITE. */
 
-import type { Verdict } from '#/scenarios';
+import type { Verdict } from '#/course/verify/verdict';
 
 const placeholder = /\bWRITE ([^'"`<]+)/g;
 

@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import type { z } from 'zod';
-import { type Found, scenarioLoaders } from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import type { Found } from '#/course/catalogue/read';
 import { findOnDisk, projectRoot } from './disk';
 import { outputs } from './output';
 import { prompt } from './prompt';
@@ -48,7 +49,7 @@ describe('protocol', () => {
     });
     expect(data.properties).toHaveProperty(['charged at most once'], 'No call is charged twice.');
     expect(data.calls).toEqual(['charge']);
-    expect(data.systems).toEqual(["import { oneCharge } from '#/protocols/rpc/systems/one-charge';"]);
+    expect(data.systems).toEqual(["import { oneCharge } from '#/catalogue/rpc/systems/one-charge';"]);
     expect(data.kinds).toHaveProperty('charge');
     expect(data.scenarios).toContain('neither');
     expect((await ask('protocol rpc')).out).toContain('charged at most once');

@@ -1,6 +1,8 @@
 /** The prompt: one line asked, one answer given. It prints nothing itself, so that tests can ask it too. */
 
-import { type Found, insteadOf, visible } from '#/scenarios';
+import type { Found } from '#/course/catalogue/read';
+import { visible } from '#/history/visible';
+import { insteadOf } from '#/sim';
 import { type Answer, BadInput } from './answer';
 import { type Asked, asked, onlyFlags } from './asked';
 import { check, type ReadText } from './commands/check';

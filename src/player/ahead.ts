@@ -3,8 +3,10 @@
  * comes of it what is said after it. Nothing of it is drawn before the cursor is there.
  */
 
-import { type Entry, find, operationsOf, type Step, type View, type WorldConfig } from '#/kernel';
-import type { Micros, OperationRecord, ProtocolModule, Scenario } from '#/scenarios';
+import type { ProtocolModule } from '#/protocols';
+import type { Scenario } from '#/scenario/schema/scenario';
+import type { Micros, OperationRecord } from '#/sim';
+import { type Entry, find, operationsOf, type Step, type View, type WorldConfig } from '#/sim';
 import { StoppableRecording } from './stoppable';
 
 /** A run with more events is watched as it comes. */

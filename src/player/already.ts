@@ -1,6 +1,6 @@
 /** Commands that the engine takes and that would leave everything as it is: buttons for them are grey, or offer the way back. */
 
-import type { Command, View } from '#/kernel';
+import type { Command, View } from '#/sim';
 
 /** Why a command would change nothing in this view, or null. */
 export function already(command: Command, { links, nodes }: View): string | null {

@@ -1,5 +1,8 @@
 import { expect, it } from 'vitest';
-import { loadProtocol, scenarioLoaders, scenario as schema, wholeRun } from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { wholeRun } from '#/scenario/metrics/whole-run';
+import { loadProtocol } from '#/scenario/protocol';
+import { scenario as schema } from '#/scenario/schema/scenario';
 import * as jobs from '#/workers/simulation-jobs';
 import { createTestClient } from '#/workers/test-client.fixture';
 import { computeWholeRun, type RunProgress } from './compute-run';

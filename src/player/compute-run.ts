@@ -1,6 +1,8 @@
 /** Computes complete runs and their metrics in the background. */
 
-import { type Metrics, type Stretch, usualWidth, type WholeRun } from '#/scenarios';
+import { usualWidth } from '#/scenario/metrics/fold';
+import type { Metrics, Stretch } from '#/scenario/metrics/series';
+import type { WholeRun } from '#/scenario/metrics/whole-run';
 import { createSimulationClient } from '#/workers/clients';
 import type { RunRequest } from '#/workers/simulation-jobs';
 

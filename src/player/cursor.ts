@@ -4,7 +4,7 @@
  */
 
 import { createActor } from 'xstate';
-import type { Micros } from '#/scenarios';
+import type { Micros } from '#/sim';
 import { Drive } from './drive';
 import { Filmed } from './filmed';
 import type { PlayerOptions } from './options';

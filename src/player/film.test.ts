@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type Entry, loadProtocol, type Scenario, scenario, scenarioLoaders } from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario } from '#/scenario/schema/scenario';
+import type { Entry } from '#/sim';
 import { filmOf, linear } from './film';
 import { Player, stillness } from './index';
 

@@ -4,8 +4,7 @@
  * go by the same film, so that the head always moves at one speed.
  */
 
-import type { Json } from '#/kernel';
-import type { Entry, Micros } from '#/scenarios';
+import type { Entry, Json, Micros } from '#/sim';
 
 /** A stretch of virtual time and of watching, in milliseconds. */
 export interface Piece {

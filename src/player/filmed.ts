@@ -1,7 +1,9 @@
 /** What is known of the run that is shown beyond its cursor: how it is watched, where that ends, and what each moment has come to. */
 
-import { type Entry, find } from '#/kernel';
-import { firstFits, type Micros, type Result, resultAt } from '#/scenarios';
+import { firstFits } from '#/course/verify/first-fits';
+import { type Result, resultAt } from '#/scenario/result';
+import type { Micros } from '#/sim';
+import { type Entry, find } from '#/sim';
 import { type Ahead, lookAhead } from './ahead';
 import { type Film, filmOf, linear } from './film';
 import type { PlayerOptions } from './options';

@@ -1,7 +1,7 @@
 /** A run as it is kept: what was set and done in it, without what nobody could see. */
 
-import type { Command } from '#/kernel';
-import type { Micros, Scalar } from '#/scenarios';
+import type { Scalar } from '#/scenario/knobs';
+import type { Command, Micros } from '#/sim';
 import type { Player } from './player';
 import { settled } from './settling';
 

@@ -1,7 +1,8 @@
 /** A run as a link. In a file of its own, because packing is fetched only when somebody wants a link. */
 
-import { LAST_MOMENT, Recording } from '#/kernel';
-import { encodeLink, payloadOf } from '#/scenarios';
+import { payloadOf } from '#/scenario/link/payload';
+import { encodeLink } from '#/scenario/link/text';
+import { LAST_MOMENT, Recording } from '#/sim';
 import { stepsOf } from './kept-run';
 import type { Player } from './player';
 import { settled } from './settling';

@@ -1,14 +1,11 @@
 /** Runs with more events than a frame can take: played, jumped about in, and kept only at their end. */
 
 import { beforeAll, describe, expect, it } from 'vitest';
-import {
-  loadProtocol,
-  nodeId,
-  type ProtocolModule,
-  type Scenario,
-  scenarioLoaders,
-  scenario as schema,
-} from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import type { ProtocolModule } from '#/protocols';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
+import { nodeId } from '#/sim';
 import { Player, stillness, type Ticker, Twin } from './index';
 
 /** Frames a test makes by hand. */

@@ -1,19 +1,14 @@
 /** The load of a run up to a cursor, and what is measured of it. Fetched when a run is made whose nodes have workers. */
 
-import type { Recording } from '#/kernel';
-import {
-  type LoadCount,
-  type Metrics,
-  type Micros,
-  metricsAt,
-  metricsFold,
-  type ProtocolModule,
-  type Scenario,
-  usualWidth,
-} from '#/scenarios';
+import type { ProtocolModule } from '#/protocols';
+import { metricsAt, metricsFold, usualWidth } from '#/scenario/metrics/fold';
+import type { LoadCount } from '#/scenario/metrics/load-count';
+import type { Metrics } from '#/scenario/metrics/series';
+import type { Scenario } from '#/scenario/schema/scenario';
+import type { Micros, Recording } from '#/sim';
 
 /** What is measured of a load, by its one definition. */
-export { measured } from '#/scenarios';
+export { measured } from '#/scenario/metrics/totals';
 
 /** Counts from now on, with all that has happened. Null where the protocol has no meter. */
 export function measure(

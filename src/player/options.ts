@@ -1,7 +1,10 @@
 /** What a player is made of. */
 
-import type { Step } from '#/kernel';
-import type { Beat, Micros, Offer, ProtocolModule, Scenario, Variant } from '#/scenarios';
+import type { Beat } from '#/course/schema/lesson';
+import type { ProtocolModule } from '#/protocols';
+import type { Offer } from '#/scenario/everything';
+import type { Scenario, Variant } from '#/scenario/schema/scenario';
+import type { Micros, Step } from '#/sim';
 import type { Ticker } from './drive';
 
 export interface PlayerOptions {

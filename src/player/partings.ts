@@ -3,7 +3,7 @@
  * more than what is new in it. What neither keeps any longer when it is asked for is not compared.
  */
 
-import { type Entry, entriesTo, firstId, type Parting, partingFrom } from '#/kernel';
+import { type Entry, entriesTo, firstId, type Parting, partingFrom } from '#/sim';
 import type { PlayerState } from './state';
 
 /** What is compared, and what tells one past from another. */

@@ -1,5 +1,9 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type Beat, loadProtocol, nodeId, type ProtocolModule, type Scenario } from '#/scenarios';
+import type { Beat } from '#/course/schema/lesson';
+import type { ProtocolModule } from '#/protocols';
+import { loadProtocol } from '#/scenario/protocol';
+import type { Scenario } from '#/scenario/schema/scenario';
+import { nodeId } from '#/sim';
 import { Player, type Ticker } from './index';
 
 /** Frames a test makes by hand. */

@@ -3,8 +3,11 @@
  * what was done by hand done again at the same moments, and shows the moment that was shown, or the end if it was there.
  */
 
-import type { Step } from '#/kernel';
-import { type Action, commandsOf, knobIn, type Micros, refuseKnob, resultAt, type Scalar } from '#/scenarios';
+import { commandsOf } from '#/scenario/action';
+import { knobIn, refuseKnob, type Scalar } from '#/scenario/knobs';
+import { resultAt } from '#/scenario/result';
+import type { Action } from '#/scenario/schema/scenario';
+import type { Micros, Step } from '#/sim';
 import { already } from './already';
 import type { PlayerOptions } from './options';
 import { Runner } from './runner';

@@ -3,8 +3,8 @@
  * virtual time here and nowhere else, by the film of the run, and the frame rate never touches the model. No React.
  */
 
-import { type Command, fits, type Pattern, type Step } from '#/kernel';
-import type { Micros } from '#/scenarios';
+import type { Micros } from '#/sim';
+import { type Command, fits, type Pattern, type Step } from '#/sim';
 import { BUSY_MS, Cursor, MOST_EVENTS_AT_ONCE, type Place } from './cursor';
 import { firstFit } from './first-fit';
 import { type Selection, SPEEDS } from './state';

@@ -1,5 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { everything, loadProtocol, openLink, type Scenario, scenario, scenarioLoaders } from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { everything } from '#/scenario/everything';
+import { openLink } from '#/scenario/link/open';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario } from '#/scenario/schema/scenario';
 import { Player, stillness } from './index';
 import { linkOf } from './link';
 

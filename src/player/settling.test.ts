@@ -1,18 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  everything,
-  knobCommand,
-  loadProtocol,
-  type Micros,
-  openLink,
-  type Scalar,
-  type Scenario,
-  type Step,
-  scenario,
-  scenarioLoaders,
-  type View,
-} from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { everything } from '#/scenario/everything';
+import { knobCommand, type Scalar } from '#/scenario/knobs';
+import { openLink } from '#/scenario/link/open';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario } from '#/scenario/schema/scenario';
+import type { Micros, Step, View } from '#/sim';
 import { keptRunOf, linkOf, Player, replay, settled, stillness } from './index';
 
 /** As older runs have them: turned in the middle of a run. */

@@ -3,7 +3,7 @@
  * happens in between: a run with that one alone comes out the same.
  */
 
-import type { Command } from '#/kernel';
+import type { Command } from '#/sim';
 
 interface Given {
   readonly index: number;

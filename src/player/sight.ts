@@ -10,7 +10,7 @@ import {
   past,
   predecessors,
   type Recording,
-} from '#/kernel';
+} from '#/sim';
 
 export interface Cones {
   readonly past: ReadonlySet<number>;

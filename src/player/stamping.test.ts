@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { Recording, stampsOf } from '#/kernel';
-import { loadProtocol, type Scenario, scenarioLoaders, scenario as schema, worldConfig } from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { worldConfig } from '#/scenario/build';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
+import { Recording, stampsOf } from '#/sim';
 import { Stamping } from './stamping';
 
 const scenario: Scenario = schema.parse(await scenarioLoaders['clock-store']?.());

@@ -4,8 +4,9 @@
  * beginning has none.
  */
 
-import { changedSlots, GrowingStamps, type Recording, type StampKind, type StampOf } from '#/kernel';
-import type { Entry, Scenario } from '#/scenarios';
+import type { Scenario } from '#/scenario/schema/scenario';
+import type { Entry } from '#/sim';
+import { changedSlots, GrowingStamps, type Recording, type StampKind, type StampOf } from '#/sim';
 import type { Viewer } from './viewer';
 
 type Uncertainty = NonNullable<Scenario['uncertainty']>;

@@ -1,7 +1,6 @@
 /** What every view of a run shares: one cursor, one selection, one mode. */
 
-import type { LinkRef } from '#/kernel';
-import type { Micros, NodeId } from '#/scenarios';
+import type { LinkRef, Micros, NodeId } from '#/sim';
 import type { Mode } from './playback';
 
 export type Selection =

@@ -14,7 +14,7 @@ import {
   type RecordingOptions,
   type Step,
   type WorldConfig,
-} from '#/kernel';
+} from '#/sim';
 
 /** What is to be done to the run: after so many events, or at a time where it does not matter which have passed. */
 export interface Due {

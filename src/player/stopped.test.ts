@@ -1,5 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, loadProtocol, type Scenario, scenarioLoaders, scenario as schema } from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
+import type { Command } from '#/sim';
 import { Player, stillness, type Ticker } from './index';
 
 const once: Scenario = schema.parse(await scenarioLoaders.home());

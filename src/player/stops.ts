@@ -1,6 +1,6 @@
 /** What "run until" may stop at. */
 
-import type { Recording } from '#/kernel';
+import type { Recording } from '#/sim';
 
 type Kind = 'delivery' | 'time-out' | 'state change';
 export type StopAt = Kind | 'end';

@@ -4,8 +4,10 @@
  * their own, and are not asked here.
  */
 
-import type { Verb } from '#/kernel';
-import { heldTo, knobValue, type Scalar, worldConfig, wrongOnPurpose } from '#/scenarios';
+import { worldConfig } from '#/scenario/build';
+import { knobValue, type Scalar } from '#/scenario/knobs';
+import { heldTo, wrongOnPurpose } from '#/scenario/trust/promised';
+import type { Verb } from '#/sim';
 import type { Viewer } from './viewer';
 
 export interface Held {

@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
-import { loadProtocol, nodeId, type Scenario, type Variant } from '#/scenarios';
+import { loadProtocol } from '#/scenario/protocol';
+import type { Scenario, Variant } from '#/scenario/schema/scenario';
+import { nodeId } from '#/sim';
 import { Player, stillness, Twin } from './index';
 
 const [browser, payment] = [nodeId('browser'), nodeId('payment')];

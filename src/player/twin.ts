@@ -3,8 +3,7 @@
  * other follows; what is done is done to both, so that they differ by the switch and by nothing else.
  */
 
-import type { Command, Parting } from '#/kernel';
-import type { Micros } from '#/scenarios';
+import type { Command, Micros, Parting } from '#/sim';
 import { type Film, filmOf, linear } from './film';
 import type { Player } from './player';
 import type { StopAt } from './stops';

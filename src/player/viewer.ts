@@ -1,22 +1,13 @@
 /** What a run looks like from its cursor: the part of a player that changes nothing. */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Branch, OperationRecord, Parting, Recording, Step } from '#/kernel';
-import {
-  type Entry,
-  type Gauge,
-  type MergedLog,
-  type Metrics,
-  type Micros,
-  type NodeId,
-  type ProtocolModule,
-  type Scalar,
-  type Scenario,
-  type Variant,
-  type View,
-  worldConfig,
-} from '#/scenarios';
-import type { Judging } from './judging';
+import type { Gauge, MergedLog, ProtocolModule } from '#/protocols';
+import { worldConfig } from '#/scenario/build';
+import type { Scalar } from '#/scenario/knobs';
+import type { Metrics } from '#/scenario/metrics/series';
+import type { Scenario, Variant } from '#/scenario/schema/scenario';
+import type { Branch, Entry, Micros, NodeId, OperationRecord, Parting, Recording, Step, View } from '#/sim';
+import type { Judging } from './judging/judging';
 import type { PlayerOptions } from './options';
 import { type Compared, Partings } from './partings';
 import { type Cones, Sight } from './sight';
@@ -124,7 +115,7 @@ export class Viewer {
   }
 
   private readonly findJudges = (): Promise<Judging> => {
-    this.judging ??= import('./judging').then((judging) => new judging.Judging(this));
+    this.judging ??= import('./judging/judging').then((judging) => new judging.Judging(this));
     // A network that was away may be back when they are asked for again.
     this.judging.catch(() => {
       this.judging = null;

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { it } from 'vitest';
-import { type Micros, type NodeId, type Outcome, World, type WorldConfig } from '#/kernel';
+import { type Micros, type NodeId, type Outcome, World, type WorldConfig } from '#/sim';
 import type { Readings } from './metering';
 import type { ProtocolModule } from './module';
 

@@ -1,6 +1,6 @@
 /** The nodes of a role as anybody who watches sees them: what observers and properties begin with. */
 
-import type { NodeView, View } from '#/kernel';
+import type { NodeView, View } from '#/sim';
 
 export const of = (view: View, role: string): readonly NodeView[] =>
   view.nodes.filter((n) => n.role === role);

@@ -1,11 +1,12 @@
 import { expect, it } from 'vitest';
-import { nodeId, Recording } from '#/kernel';
-import { scenario as schema, type Variant, worldConfig } from '#/scenarios';
+import cascading from '#/catalogue/cascade/scenarios/cascading';
+import serviceScenario from '#/catalogue/service/scenarios/service';
+import { worldConfig } from '#/scenario/build';
+import { scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { nodeId, Recording } from '#/sim';
 import { cascade } from './cascade';
-import cascading from './cascade/scenarios/cascading';
 import type { ProtocolModule } from './module';
 import { service } from './service';
-import serviceScenario from './service/scenarios/service';
 
 function at(module: ProtocolModule, scenario: unknown, atUs: number, variant: Variant = {}) {
   const recording = new Recording(worldConfig(schema.parse(scenario), module, variant), module.protocol);

@@ -1,6 +1,6 @@
 /** How full a node with workers is at a moment: for a picture of it. */
 
-import type { NodeId, View } from '#/kernel';
+import type { NodeId, View } from '#/sim';
 
 export interface Gauge {
   /** Workers at work, of how many. More than there are, where some were taken away from their work. */

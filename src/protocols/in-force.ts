@@ -3,7 +3,7 @@
  * mistake that a search asks for says of it comes first.
  */
 
-import type { Context, Params } from '#/kernel';
+import type { Context, Params } from '#/sim';
 import type { Mutant } from './module';
 
 export const inForce =

@@ -1,6 +1,6 @@
 /** What the lane of a node says over time besides its messages, in a few words each. Absent or null: nothing. */
 
-import type { Json, Seen } from '#/kernel';
+import type { Json, Seen } from '#/sim';
 
 interface Call {
   readonly f: string;

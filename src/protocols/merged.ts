@@ -1,6 +1,6 @@
 /** The lines of several logs in one list, as it is drawn: sorted by one of the stamps that each line has. */
 
-import type { NodeId } from '#/kernel';
+import type { NodeId } from '#/sim';
 
 export interface MergedLog {
   /** What the stamps are called, in a word each. */

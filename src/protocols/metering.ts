@@ -3,7 +3,7 @@
  * in order and reports what they mean; what is counted, per how long, and shown how, is not its business.
  */
 
-import type { Entry, Micros, NodeId, Outcome, WorldConfig } from '#/kernel';
+import type { Entry, Micros, NodeId, Outcome, WorldConfig } from '#/sim';
 
 /** What a meter may report, all of it at the time of the entry it is reading. */
 export interface Readings {

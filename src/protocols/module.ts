@@ -1,6 +1,6 @@
 /** What the folder of a protocol hands out: the protocol itself, and how to judge and sum up its runs. */
 
-import type { Entry, Json, OperationRecord, Params, Protocol, Verb, View } from '#/kernel';
+import type { Entry, Json, OperationRecord, Params, Protocol, Verb, View } from '#/sim';
 import type { GaugeOf } from './gauge';
 import type { LaneWords } from './lane-words';
 import type { MergedLog } from './merged';

@@ -1,21 +1,18 @@
 /** The scenarios that belong to no lesson: each is well formed, and runs to what it is there to show. */
 
 import { expect, it } from 'vitest';
-import {
-  exploreScenario,
-  finish,
-  loadProtocol,
-  type Scenario,
-  scenarioLoaders,
-  scenarioProblems,
-  scenario as schema,
-} from '#/scenarios';
-import home from './ask/scenarios/home';
-import cascading from './cascade/scenarios/cascading';
-import bank from './register/scenarios/bank';
-import register from './register/scenarios/register';
-import call from './rpc/scenarios/call';
-import service from './service/scenarios/service';
+import cascading from '#/catalogue/cascade/scenarios/cascading';
+import home from '#/catalogue/failure-detector/scenarios/home';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import bank from '#/catalogue/register/scenarios/bank';
+import register from '#/catalogue/register/scenarios/register';
+import call from '#/catalogue/rpc/scenarios/call';
+import service from '#/catalogue/service/scenarios/service';
+import { scenarioProblems } from '#/course/catalogue/sense';
+import { exploreScenario } from '#/scenario/explore';
+import { finish } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
 
 const read = (data: unknown): Scenario => schema.parse(data);
 

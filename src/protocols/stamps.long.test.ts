@@ -2,8 +2,11 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { concurrent, hybridClock, past, predecessors, stampsOf, vectorClock } from '#/kernel';
-import { finish, loadProtocol, type Scenario, scenarioLoaders, scenario as schema } from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { finish } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
+import { concurrent, hybridClock, past, predecessors, stampsOf, vectorClock } from '#/sim';
 
 const grounds = await Promise.all(
   Object.values(scenarioLoaders).map(async (load) => {

@@ -6,7 +6,7 @@
 
 import type { AnyStateMachine } from 'xstate';
 import { toDirectedGraph } from 'xstate/graph';
-import type { Entry, Micros, NodeId, View } from '#/kernel';
+import type { Entry, Micros, NodeId, View } from '#/sim';
 
 /** A way from a state, on an event, as long as its guard holds. Where it ends in the same state, only memory changes. */
 export interface Way {

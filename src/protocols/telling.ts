@@ -3,7 +3,7 @@
  * names one of its outcomes, with the numbers that the sentence needs. The words are data: a scenario may say them its own way.
  */
 
-import type { Micros, NodeId, OperationRecord, View } from '#/kernel';
+import type { Micros, NodeId, OperationRecord, View } from '#/sim';
 
 /**
  * What the sign beside the sentence shows: `waiting`, something is still under way; `good`, all is as it should be;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Budgets, type Choice, type Protocol, UntimedWorld, type WorldConfig } from '#/kernel';
+import { type Budgets, type Choice, type Protocol, UntimedWorld, type WorldConfig } from '#/sim';
 import { explore, exploring } from './explore';
 import * as tiny from './tiny-worlds.fixture';
 

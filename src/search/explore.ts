@@ -12,7 +12,7 @@ import {
   type OperationRecord,
   type UntimedWorld,
   type View,
-} from '#/kernel';
+} from '#/sim';
 import { type Goal, Hopes, type Reach } from './goals';
 import { Orbits, type Symmetry } from './orbits';
 import { Order } from './order';

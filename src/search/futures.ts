@@ -4,7 +4,7 @@
  * out worlds in which this has no end.
  */
 
-import { type ChoiceGraph, KernelError } from '#/kernel';
+import { type ChoiceGraph, KernelError } from '#/sim';
 
 /** Handlers looked at; a world with more is not for this. */
 const MOST = 5_000;

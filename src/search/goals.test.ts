@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { type Budgets, type Choice, UntimedWorld, type View } from '#/kernel';
-import { exploreScenario, loadProtocol, scenarioLoaders, scenario as schema } from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { exploreScenario } from '#/scenario/explore';
+import { loadProtocol } from '#/scenario/protocol';
+import { scenario as schema } from '#/scenario/schema/scenario';
+import { type Budgets, type Choice, UntimedWorld, type View } from '#/sim';
 import { explore } from './explore';
 import { peers, type Row, type Table } from './peers.fixture';
 import * as tiny from './tiny-worlds.fixture';

@@ -4,7 +4,7 @@
  * comes back, unless it is to stay down. Leaves out whether a good state will be reached: there may be other ways.
  */
 
-import { type Choice, KernelError, type View } from '#/kernel';
+import { type Choice, KernelError, type View } from '#/sim';
 import { Ways } from './ways';
 
 /** Where one wants to be able to come to. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type View, World } from '#/kernel';
+import { type View, World } from '#/sim';
 import { groundsOf } from './grounds';
 import type { Promised } from './ordeal';
 import { logged, marked } from './tiny-worlds.fixture';

@@ -16,7 +16,7 @@ import {
   type View,
   World,
   type WorldConfig,
-} from '#/kernel';
+} from '#/sim';
 import type { Broken, CommandStep, Promised } from './ordeal';
 
 export interface Grounds {

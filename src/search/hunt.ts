@@ -3,7 +3,7 @@
  * run made small. It says what it did, and no more: where it finds nothing, there may still be something.
  */
 
-import type { Invocation, Protocol, WorldConfig } from '#/kernel';
+import type { Invocation, Protocol, WorldConfig } from '#/sim';
 import { type Grounds, groundsOf } from './grounds';
 import { type Broken, type CommandStep, type Judging, type Ordeal, type Promised, undergo } from './ordeal';
 import { shrink, type Trial } from './shrink';

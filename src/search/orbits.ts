@@ -5,7 +5,7 @@
  * exchange names. Else there is a sentence, and no exploration.
  */
 
-import { type ChoiceGraph, type Exchange, KernelError, type Move } from '#/kernel';
+import { type ChoiceGraph, type Exchange, KernelError, type Move } from '#/sim';
 
 /** Nodes that take each other for interchangeable, and the members of their states in which order means nothing. */
 export interface Symmetry {

@@ -15,7 +15,7 @@ import {
   type View,
   World,
   type WorldConfig,
-} from '#/kernel';
+} from '#/sim';
 import type { Done, Revival, Squall, ToMessage } from './squall';
 
 /** A promise. Throws when nobody can say whether it is kept. */

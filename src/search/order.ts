@@ -9,7 +9,7 @@
  * without it, which costs nothing.
  */
 
-import type { ChoiceGraph, Edges } from '#/kernel';
+import type { ChoiceGraph, Edges } from '#/sim';
 import { Futures } from './futures';
 
 export class Order {

@@ -3,7 +3,7 @@
  * come to only ever grows, so every run ends.
  */
 
-import { type Context, type NodeId, nodeId, type Protocol, type Role, type WorldConfig } from '#/kernel';
+import { type Context, type NodeId, nodeId, type Protocol, type Role, type WorldConfig } from '#/sim';
 
 export const KINDS = ['a', 'b'] as const;
 export const LAST = 2;

@@ -1,6 +1,6 @@
 /** Which reductions may be had for which questions: a wrong pair is refused in a sentence. */
 
-import { KernelError } from '#/kernel';
+import { KernelError } from '#/sim';
 import type { ExploreOptions } from './explore';
 
 const some = (of: object | undefined): boolean => of !== undefined && Object.keys(of).length > 0;

@@ -4,7 +4,7 @@
  * something out rerolls nothing else, so that most of what was needless can go. Deterministic, and bounded.
  */
 
-import type { Invocation, Micros } from '#/kernel';
+import type { Invocation, Micros } from '#/sim';
 import { simpler } from './simpler';
 import { smallest } from './smallest';
 import type { Squall } from './squall';

@@ -1,6 +1,6 @@
 /** Simpler versions of one thing that is done to a run, the simplest first: what shrinking tries in its place. */
 
-import type { Command, Micros } from '#/kernel';
+import type { Command, Micros } from '#/sim';
 import type { Squall } from './squall';
 
 const ROUND_US = [100_000, 10_000, 1_000];

@@ -1,6 +1,6 @@
 /** What a storm is made of: things done at moments, and what of a world they may be done to. */
 
-import type { Command, LinkRef, LinkRules, Micros, NodeId, OperationCall, Verb } from '#/kernel';
+import type { Command, LinkRef, LinkRules, Micros, NodeId, OperationCall, Verb } from '#/sim';
 
 /** Done to a message among those that are in flight at that moment: to which, is decided when it is there. */
 export interface ToMessage {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type NodeId, nodeId, VERBS, type Verb } from '#/kernel';
+import { type NodeId, nodeId, VERBS, type Verb } from '#/sim';
 import type { Weather } from './squall';
 import { type Storm, storm } from './storm';
 

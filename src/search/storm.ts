@@ -3,7 +3,7 @@
  * seed and a number; number 0 is the calm run, in which nothing is done at all.
  */
 
-import type { Micros } from '#/kernel';
+import type { Micros } from '#/sim';
 import { type Die, dice, oneOf, span } from './dice';
 import type { Squall, Weather } from './squall';
 import { repertoire } from './trouble';

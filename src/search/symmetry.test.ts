@@ -2,8 +2,11 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Choice, UntimedWorld, type View } from '#/kernel';
-import { exploreScenario, loadProtocol, scenarioLoaders, scenario as schema } from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { exploreScenario } from '#/scenario/explore';
+import { loadProtocol } from '#/scenario/protocol';
+import { scenario as schema } from '#/scenario/schema/scenario';
+import { type Choice, UntimedWorld, type View } from '#/sim';
 import { type Exploration, type ExploreOptions, explore } from './explore';
 import { KINDS, LAST, peers, type Row, type Table } from './peers.fixture';
 import * as tiny from './tiny-worlds.fixture';

@@ -1,6 +1,6 @@
 /** States counted by what they were found to be, with the first of each, which is one of those nearest to the start. */
 
-import type { Choice } from '#/kernel';
+import type { Choice } from '#/sim';
 
 /** States that are alike: how many there are, and a shortest way to one. */
 export interface Ends {

@@ -1,6 +1,6 @@
 /** Worlds small enough to count by hand: what the tests of the explorer explore. */
 
-import { type Budgets, type NodeId, nodeId, type Protocol, type Role, type WorldConfig } from '#/kernel';
+import { type Budgets, type NodeId, nodeId, type Protocol, type Role, type WorldConfig } from '#/sim';
 
 export const NO_FAULTS: Budgets = { maxLost: 0, maxDuplicated: 0, maxCrashes: 0 };
 export const UNBOUNDED = { depth: 1000, states: 1_000_000 };

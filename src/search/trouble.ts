@@ -3,7 +3,7 @@
  * lasts, ends at another one.
  */
 
-import type { Latency, LinkRef, LinkRules, Micros, NodeId, Verb } from '#/kernel';
+import type { Latency, LinkRef, LinkRules, Micros, NodeId, Verb } from '#/sim';
 import { type Die, oneOf, someOf, span } from './dice';
 import type { Squall, ToMessage, Weather } from './squall';
 

@@ -4,7 +4,10 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { exploreScenario, loadProtocol, scenarioLoaders, scenario as schema } from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { exploreScenario } from '#/scenario/explore';
+import { loadProtocol } from '#/scenario/protocol';
+import { scenario as schema } from '#/scenario/schema/scenario';
 
 const scenario = schema.parse(await scenarioLoaders['two-phase-commit']());
 const module = await loadProtocol('two-phase-commit');

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Command } from '#/kernel';
+import type { Command } from '#/sim';
 import type { Trial } from './shrink';
 import { varied } from './varied';
 

@@ -10,7 +10,7 @@ import {
   type Verb,
   World,
   type WorldConfig,
-} from '#/kernel';
+} from '#/sim';
 import type { Weather } from './squall';
 
 /** Trouble is over when this share of the longest run is. */

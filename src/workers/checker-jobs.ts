@@ -5,10 +5,10 @@ import {
   type History,
   type Judgement,
   judge,
-  judgeRecorded,
   type ModelName,
   type ObjectName,
-} from '#/scenarios';
+} from '#/checkers';
+import { judgeRecorded } from '#/history/judge-recorded';
 import type { JobContext } from './jobs';
 
 export interface CheckRequest {

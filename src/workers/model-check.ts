@@ -1,17 +1,12 @@
 /** Every schedule of a scenario within its bounds: what is asked of a worker, and what of its answer can be said. */
 
-import {
-  type Bounds,
-  type Exploration,
-  exploringScenario,
-  goalText,
-  loadProtocol,
-  type ProtocolModule,
-  pathText,
-  type Scenario,
-  searchedProperties,
-  wantsTime,
-} from '#/scenarios';
+import type { ProtocolModule } from '#/protocols';
+import { exploringScenario, goalText, wantsTime } from '#/scenario/explore';
+import { pathText } from '#/scenario/path-text';
+import { loadProtocol } from '#/scenario/protocol';
+import type { Bounds, Scenario } from '#/scenario/schema/scenario';
+import { searchedProperties } from '#/scenario/search';
+import type { Exploration } from '#/search';
 
 export interface EveryQuestion {
   readonly scenario: Scenario;

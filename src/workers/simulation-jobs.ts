@@ -1,22 +1,14 @@
 /** Every job that runs a protocol. They share one worker bundle, because each bundle contains all protocols. */
 
-import type { Step } from '#/kernel';
-import {
-  Computation,
-  type IdleQuestion,
-  IdleSettings,
-  loadProtocol,
-  openRun,
-  type RunPayload,
-  type Scenario,
-  type Searched,
-  type SearchOptions,
-  type SearchProgress,
-  type Stretch,
-  searchScenario,
-  type Variant,
-  type WholeRun,
-} from '#/scenarios';
+import { type IdleQuestion, IdleSettings } from '#/scenario/idle/idle';
+import { openRun } from '#/scenario/link/open';
+import type { RunPayload } from '#/scenario/link/payload';
+import type { Stretch } from '#/scenario/metrics/series';
+import { Computation, type WholeRun } from '#/scenario/metrics/whole-run';
+import { loadProtocol } from '#/scenario/protocol';
+import type { Scenario, Variant } from '#/scenario/schema/scenario';
+import { type Searched, type SearchOptions, type SearchProgress, searchScenario } from '#/scenario/search';
+import type { Step } from '#/sim';
 import type { JobContext } from './jobs';
 import { type EveryQuestion, exploreEvery } from './model-check';
 

@@ -1,5 +1,5 @@
 /** All lessons by part: the word people search for, what the lesson is remembered by, and one status. */
-import { progressOf, standingIn, useAllProgress } from '#/teach';
+import { progressOf, standingIn, useAllProgress } from '#/lesson';
 import { Link } from '../router';
 import styles from './CourseMap.module.css';
 import type { MapLesson, MapPart } from './course-map';

@@ -1,7 +1,7 @@
 /** The four ways in. A route that is followed decides what comes next at the end of each lesson. */
 import { lessons } from 'virtual:lessons';
-import { curriculum } from '#/scenarios';
-import { learnersProgress, progressOf, standingIn, useAllProgress } from '#/teach';
+import { curriculum } from '#/course/curriculum';
+import { learnersProgress, progressOf, standingIn, useAllProgress } from '#/lesson';
 import { ButtonLink } from '#/ui';
 import { hrefTo, Link, useHere } from '../router';
 import { routes, symptoms, weeks } from './learning-paths';

@@ -1,5 +1,5 @@
 /** One status for a lesson: how long it takes, how much of it is left, or that it is done. */
-import type { Standing } from '#/teach';
+import type { Standing } from '#/lesson';
 import { CheckIcon } from '#/ui';
 import styles from './Status.module.css';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { curriculum } from '#/scenarios';
+import { curriculum } from '#/course/curriculum';
 import { courseMap } from './course-map';
 
 const neither = { slug: 'neither', number: 1, term: 'T', title: 'Written', minutes: 20, part: 0 };

@@ -2,7 +2,7 @@
  * The course as the home page shows it: what is planned, joined with the lessons that are there.
  * A lesson that is there speaks for itself; one that nobody planned is still shown, in the part it names.
  */
-import type { Part } from '#/scenarios';
+import type { Part } from '#/course/curriculum';
 
 /** What the map needs of a lesson's front matter. */
 export interface PresentLesson {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { curriculum } from '#/scenarios';
+import { curriculum } from '#/course/curriculum';
 import { lengthOf, lengthText, nextAfter, routes, sizeOf, symptoms } from './learning-paths';
 
 const planned = curriculum.flatMap((part) => part.lessons.map(({ slug }) => slug));

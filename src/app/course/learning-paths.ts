@@ -1,5 +1,5 @@
 /** The ways through the course for people who come with a need. They name lessons by slug, so that renumbering breaks none. */
-import { curriculum } from '#/scenarios';
+import { curriculum } from '#/course/curriculum';
 
 interface Written {
   readonly slug: string;

@@ -1,5 +1,5 @@
 /** The figure of the front page: the system, three ways to silence it, and what A sees of each. */
-import { Network, RunProvider, ToneSign } from '#/stage';
+import { Network, RunProvider, ToneSign } from '#/figure';
 import { Button, CrashIcon, CutIcon, DelayIcon } from '#/ui';
 import styles from './BreakIt.module.css';
 import { type Breaking, type Fault, faults } from './breaking';

@@ -1,6 +1,7 @@
 /** Home for somebody who has not begun: a question, a system to break, and the way into the course. */
 import { lessons } from 'virtual:lessons';
-import type { ProtocolModule, Scenario } from '#/scenarios';
+import type { ProtocolModule } from '#/protocols';
+import type { Scenario } from '#/scenario/schema/scenario';
 import { ButtonLink } from '#/ui';
 import { waysIn } from '../course/learning-paths';
 import { hrefTo, Link, useHere } from '../router';

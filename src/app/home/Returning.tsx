@@ -4,7 +4,7 @@
  */
 import { lessons } from 'virtual:lessons';
 import { type ReactNode, useEffect, useState } from 'react';
-import { progressOf, standingIn, stoppedIn, useAllProgress, useRoute } from '#/teach';
+import { progressOf, standingIn, stoppedIn, useAllProgress, useRoute } from '#/lesson';
 import { ButtonLink } from '#/ui';
 import { routeNames, routes } from '../course/learning-paths';
 import { Status } from '../course/Status';

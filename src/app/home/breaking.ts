@@ -1,7 +1,9 @@
 /** The front page's small system and what was done to it so far: one fault at a time, each run from its start. */
 import { useEffect, useState } from 'react';
-import { type ProtocolModule, type Result, resultAt, type Scenario } from '#/scenarios';
-import { usePlayer, usePlayerState } from '#/teach';
+import { usePlayer, usePlayerState } from '#/lesson';
+import type { ProtocolModule } from '#/protocols';
+import { type Result, resultAt } from '#/scenario/result';
+import type { Scenario } from '#/scenario/schema/scenario';
 import { type Seen, seenBy } from './seen';
 
 /** Ids of the scenario's actions. */

@@ -1,5 +1,5 @@
 /** What A sees of a run, and all that it can know: when it asked, and what it heard until it stopped waiting. */
-import type { Entry, Micros } from '#/scenarios';
+import type { Entry, Micros } from '#/sim';
 
 export interface Seen {
   /** When it heard the answer, or stopped waiting. */

@@ -1,9 +1,11 @@
 /** The picture of the moment at which somebody left a lesson, and what that moment says. */
 import { folders } from 'virtual:lesson-folders';
 import { useState } from 'react';
-import { type LessonData, loadProtocol, type ProtocolModule } from '#/scenarios';
-import { Figure } from '#/stage';
-import { createPlayer, createTeller } from '#/teach';
+import type { LessonData } from '#/course/schema/lesson';
+import { Figure } from '#/figure';
+import { createPlayer, createTeller } from '#/lesson';
+import type { ProtocolModule } from '#/protocols';
+import { loadProtocol } from '#/scenario/protocol';
 import type { Stopped } from './Returning';
 
 /** `beats`: how many steps of its story somebody has seen. */

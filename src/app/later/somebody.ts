@@ -2,7 +2,7 @@
  * When a part of a page is worth fetching: somebody is there, or the address asks for a place in it, or they have
  * begun it on an earlier visit. Who only passes by fetches no more than the text and what surrounds it.
  */
-import { learnersProgress, markOf } from '#/teach';
+import { learnersProgress, markOf } from '#/lesson';
 import type { Route } from '../router';
 
 /** The first of them to come; never, as long as nobody does. */

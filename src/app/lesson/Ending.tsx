@@ -1,8 +1,8 @@
 /** The end of a lesson: what its reader can now say, and the lesson that comes next on their way. */
 import { lessons } from 'virtual:lessons';
-import { useLessonMark, useRoute } from '#/teach';
+import { useLessonMark, useRoute } from '#/lesson';
+import type { ListedLesson } from '#/tooling/vite/front-matter';
 import { ButtonLink } from '#/ui';
-import type { ListedLesson } from '../build/front-matter';
 import { nextAfter } from '../course/learning-paths';
 import { hrefTo, Link, useHere } from '../router';
 import styles from './Ending.module.css';

@@ -3,8 +3,8 @@
  * what a lesson may say is decided there, what surrounds it here.
  */
 
-import { LessonProvider, LessonText, type PreparedLesson, vocabulary } from '#/teach';
-import type { ListedLesson } from '../build/front-matter';
+import { LessonProvider, LessonText, type PreparedLesson, vocabulary } from '#/lesson';
+import type { ListedLesson } from '#/tooling/vite/front-matter';
 import type { LessonModule } from '../lesson-module';
 import { Ending } from './Ending';
 import { LiveProofs } from './LiveProofs';

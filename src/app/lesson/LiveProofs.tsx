@@ -1,6 +1,6 @@
 /** While an author writes: proves the lesson after each change, and says on its page what doesn't hold. Not in the build. */
 import { type ReactNode, useEffect, useState } from 'react';
-import type { Verdict } from '#/scenarios';
+import type { Verdict } from '#/course/verify/verdict';
 import type { LessonModule } from '../lesson-module';
 import styles from './LiveProofs.module.css';
 

@@ -1,6 +1,8 @@
 /** The chaos search: storms over a system until one breaks what it promises. */
-import type { Catalogue, ProtocolModule, Scenario } from '#/scenarios';
-import { Chaos as Search } from '#/tools';
+import type { Catalogue } from '#/course/catalogue/read';
+import { Chaos as Search } from '#/labs';
+import type { ProtocolModule } from '#/protocols';
+import type { Scenario } from '#/scenario/schema/scenario';
 import { hrefTo, useHere } from '../router';
 import { PageTitle } from '../shell/PageTitle';
 import styles from './Page.module.css';

@@ -1,7 +1,7 @@
 /** The course: four ways in on the first screen, all lessons on the second. */
 import { lessons } from 'virtual:lessons';
-import { curriculum } from '#/scenarios';
-import { markOf, progressOf, useAllProgress } from '#/teach';
+import { curriculum } from '#/course/curriculum';
+import { markOf, progressOf, useAllProgress } from '#/lesson';
 import { CourseMap } from '../course/CourseMap';
 import { courseMap } from '../course/course-map';
 import { sizeOf } from '../course/learning-paths';

@@ -3,9 +3,11 @@
  * `?lock` that nothing may be done to the run. A word that is no part of a figure is passed over.
  */
 import { useEffect, useMemo, useState } from 'react';
-import type { Opened, ProtocolModule, Scenario } from '#/scenarios';
-import { type FigurePart, figureParts } from '#/stage';
-import { Bench, openLinkInWorker } from '#/tools';
+import { type FigurePart, figureParts } from '#/figure';
+import { Bench, openLinkInWorker } from '#/labs';
+import type { ProtocolModule } from '#/protocols';
+import type { Opened } from '#/scenario/link/open';
+import type { Scenario } from '#/scenario/schema/scenario';
 import { Notice } from '#/ui';
 import { useHash, useSearch } from '../router';
 import { PageTitle } from '../shell/PageTitle';

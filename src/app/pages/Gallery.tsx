@@ -1,7 +1,8 @@
 /** Every figure, sign and control in every state, from fixtures. */
-import type { Catalogue, ProtocolModule } from '#/scenarios';
-import { type PreparedLesson, QuestionSamples } from '#/teach';
-import { Gallery as Signs } from '#/tools';
+import type { Catalogue } from '#/course/catalogue/read';
+import { Gallery as Signs } from '#/labs';
+import { type PreparedLesson, QuestionSamples } from '#/lesson';
+import type { ProtocolModule } from '#/protocols';
 import { PageTitle } from '../shell/PageTitle';
 import styles from './Page.module.css';
 

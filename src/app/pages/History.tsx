@@ -1,5 +1,5 @@
 /** The history lab: what clients saw of a shared object, and which promises that keeps. */
-import { HistoryLab } from '#/tools';
+import { HistoryLab } from '#/labs';
 import { useHash } from '../router';
 import { PageTitle } from '../shell/PageTitle';
 import styles from './Page.module.css';

@@ -3,7 +3,7 @@
  * in the page; `boot/boot.js` says which is shown before anything is painted.
  */
 import { type ReactNode, useEffect } from 'react';
-import { useBegun } from '#/teach';
+import { useBegun } from '#/lesson';
 import { Returning } from '../home/Returning';
 import styles from './Home.module.css';
 

@@ -1,7 +1,9 @@
 /** The whole bench: any scenario or shared run in a full-page figure. */
-import type { Catalogue, ProtocolModule, Scenario } from '#/scenarios';
-import { keptRunOf, learnersProgress, useKeptRuns } from '#/teach';
-import { Sandbox, type Shelf } from '#/tools';
+import type { Catalogue } from '#/course/catalogue/read';
+import { Sandbox, type Shelf } from '#/labs';
+import { keptRunOf, learnersProgress, useKeptRuns } from '#/lesson';
+import type { ProtocolModule } from '#/protocols';
+import type { Scenario } from '#/scenario/schema/scenario';
 import { useHash } from '../router';
 import { PageTitle } from '../shell/PageTitle';
 import styles from './Page.module.css';

@@ -1,9 +1,9 @@
 /** A lesson: its head from the front matter, and its body from the author. */
 import { lessons } from 'virtual:lessons';
 import type { ReactNode } from 'react';
-import { ProgressTrouble } from '#/teach';
+import { ProgressTrouble } from '#/lesson';
+import type { ListedLesson } from '#/tooling/vite/front-matter';
 import { cx } from '#/ui';
-import type { ListedLesson } from '../build/front-matter';
 import { PageTitle } from '../shell/PageTitle';
 import styles from './Lesson.module.css';
 

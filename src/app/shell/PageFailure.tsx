@@ -1,5 +1,5 @@
 /** Stands in for a page that failed while it was drawn: what happened, the way on, and a copy of what the reader has done. */
-import { downloadProgress } from '#/teach';
+import { downloadProgress } from '#/lesson';
 import { Button, type Failure, Notice } from '#/ui';
 import styles from './Shell.module.css';
 

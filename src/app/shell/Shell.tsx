@@ -3,7 +3,7 @@
  * phone, the header is one row, and the places stand in a menu, which opens without scripts too.
  */
 import type { ReactNode } from 'react';
-import { ProgressPanel } from '#/teach';
+import { ProgressPanel } from '#/lesson';
 import { IconButton, MenuIcon, ThemeSwitch } from '#/ui';
 import { UpdateNotice } from '../offline/UpdateNotice';
 import { Link, useHere } from '../router';

@@ -3,7 +3,7 @@
  * met, and each transition is worked out once. The search itself then never looks at a value again.
  */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import { type HistoryOperation, isOk } from '../history';
 import type { SequentialObject, State } from '../objects';
 import type { Account } from './purse';

@@ -1,6 +1,6 @@
 /** What went wrong with a queue or a stack. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import { isOk } from '../history';
 import { answered, keyOf } from '../objects';
 import { list, type Op, over, shown, told } from './telling';

@@ -1,6 +1,6 @@
 /** What went wrong with a lock, a set or a sum. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import { isOk } from '../history';
 import { answered, same } from '../objects';
 import { had, list, type Op, over, shown, told, who } from './telling';

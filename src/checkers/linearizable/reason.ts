@@ -3,7 +3,7 @@
  * what the pattern is; otherwise it only says who is involved. A sentence claims nothing but what it has checked.
  */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import { type History, isOk } from '../history';
 import type { SequentialObject } from '../objects';
 import { containerReason } from './container-reason';

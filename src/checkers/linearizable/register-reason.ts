@@ -1,6 +1,6 @@
 /** What went wrong with a value that is read, written, and compared and set; alone or as one of several. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import { isOk } from '../history';
 import { answered, keyOf, same } from '../objects';
 import { had, list, type Op, over, shown, told } from './telling';

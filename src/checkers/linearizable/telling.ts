@@ -1,6 +1,6 @@
 /** How operations are told of: who did what, when. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import { type HistoryOperation, isOk } from '../history';
 
 export type Op = HistoryOperation;

@@ -1,6 +1,6 @@
 /** Histories of the textbooks, written down again: what their authors say of them, and why, in our words. */
 import { describe, expect, it } from 'vitest';
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { HistoryOperation } from '../history';
 import type { ObjectName } from '../names';
 import { linearizable } from '.';

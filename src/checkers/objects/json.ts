@@ -1,6 +1,6 @@
 /** Equality of JSON values, in which the order of an object's members does not count. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 
 /** Equal for equal values only. */
 export function keyOf(value: Json): string {

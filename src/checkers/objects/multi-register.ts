@@ -1,6 +1,6 @@
 /** Several registers, read and written together in one atomic step. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { HistoryOperation } from '../history';
 import { keyOf, same } from './json';
 import { answered, pairwise, type SequentialObject, type State } from './object';

@@ -3,7 +3,7 @@
  * Nothing here knows of time, processes or concurrency; that is the business of the models.
  */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import { type HistoryOperation, isOk, isOpen } from '../history';
 import type { ObjectName } from '../names';
 

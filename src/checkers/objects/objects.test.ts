@@ -1,6 +1,6 @@
 /** What each object does when operations come one at a time, and what it refuses to have been answered. */
 import { describe, expect, it } from 'vitest';
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { HistoryOperation } from '../history';
 import { type ObjectName, objectNames } from '../names';
 import { randomHistory } from '../random-histories.fixture';

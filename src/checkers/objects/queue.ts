@@ -1,6 +1,6 @@
 /** A queue gives out first what came in first, a stack what came in last; both say null when they are empty. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import { type HistoryOperation, isOk } from '../history';
 import type { ObjectName } from '../names';
 import { keyOf, same } from './json';

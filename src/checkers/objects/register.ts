@@ -1,6 +1,6 @@
 /** A register holds one value: read it, write it, or, where it can, compare and set it in one go. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import { type HistoryOperation, isOk } from '../history';
 import { keyOf, same } from './json';
 import { lastBefore } from './last';

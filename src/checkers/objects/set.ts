@@ -1,6 +1,6 @@
 /** A set that only grows: add an element, or read them all. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import { keyOf, same } from './json';
 import { answered, pairwise, type SequentialObject } from './object';
 

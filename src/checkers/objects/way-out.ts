@@ -4,7 +4,7 @@
  * what they took, nor, where they are open, whether they took anything.
  */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { HistoryOperation } from '../history';
 import { keyOf } from './json';
 import { answered, type State } from './object';

@@ -4,7 +4,7 @@
  * Equal values, open and failed operations, and values that nobody wrote are among them.
  */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { History, HistoryOperation } from '../history';
 import { dice } from '../random-histories.fixture';
 

@@ -1,6 +1,6 @@
 /** Long histories are decided within steps that a page can wait for. Steps are counted, so no clock is needed. */
 import { describe, expect, it } from 'vitest';
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { History, HistoryOperation } from '../history';
 import { modelNames } from '../names';
 import { dice, randomHistory } from '../random-histories.fixture';

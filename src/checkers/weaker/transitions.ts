@@ -1,6 +1,6 @@
 /** An object's behaviour in whole numbers: states and operations are numbered, each transition is worked out once. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import { type HistoryOperation, isOk } from '../history';
 import { keyOf, type SequentialObject, type State } from '../objects';
 import type { Spending } from './spending';

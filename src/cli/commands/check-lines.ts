@@ -1,15 +1,10 @@
 /** What `lab check` tells people of each thing that a file held. */
 
 import type { z } from 'zod';
-import type {
-  Choice,
-  HistoryOperation,
-  Judgement,
-  ModelName,
-  ReadHistory,
-  Remark,
-  Unreadable,
-} from '#/scenarios';
+import type { HistoryOperation, Judgement, ModelName } from '#/checkers';
+import type { Unreadable } from '#/history/place';
+import type { ReadHistory } from '#/history/sense';
+import type { Choice, Remark } from '#/history/wishes';
 import { columns } from '../answer';
 import type { checkOutput } from '../output';
 

@@ -4,25 +4,14 @@
  */
 
 import type { z } from 'zod';
-import type { Json } from '#/kernel';
-import {
-  type Budget,
-  casWishes,
-  type Judgement,
-  judgeRecorded,
-  keyWishes,
-  lamport,
-  type ModelName,
-  modelNames,
-  nilWishes,
-  objectNames,
-  openText,
-  orderedPairs,
-  type ReadHistory,
-  type SpaceTime,
-  type Unreadable,
-  type Wishes,
-} from '#/scenarios';
+import { type Budget, type Judgement, type ModelName, modelNames, objectNames } from '#/checkers';
+import { judgeRecorded } from '#/history/judge-recorded';
+import { openText } from '#/history/open';
+import type { Unreadable } from '#/history/place';
+import type { ReadHistory } from '#/history/sense';
+import { lamport, orderedPairs, type SpaceTime } from '#/history/shiviz/diagram';
+import { casWishes, keyWishes, nilWishes, type Wishes } from '#/history/wishes';
+import type { Json } from '#/sim';
 import { type Answer, BadInput } from '../answer';
 import { type Asked, onlyFlags, wholeFlag } from '../asked';
 import { inTime } from '../in-time';

@@ -4,15 +4,8 @@
  */
 
 import type { z } from 'zod';
-import {
-  type Counts,
-  type Hybrid,
-  hybridClock,
-  type LogicalClock,
-  lamportClock,
-  vectorClock,
-} from '#/kernel';
-import { stampings } from '#/scenarios';
+import { stampings } from '#/course/clocks/stamp-script';
+import { type Counts, type Hybrid, hybridClock, type LogicalClock, lamportClock, vectorClock } from '#/sim';
 import { type Answer, BadInput, columns } from '../answer';
 import { type Asked, onlyFlags, wholeFlag } from '../asked';
 import { type ClockScript, readClockScript, type ScriptEvent } from '../clock-script';

@@ -4,18 +4,13 @@
  */
 
 import type { z } from 'zod';
-import {
-  checksOf,
-  exploreScenario,
-  goalText,
-  insteadOf,
-  type ProtocolModule,
-  pathText,
-  type Reach,
-  type Reduction,
-  reductions,
-  type Variant,
-} from '#/scenarios';
+import type { ProtocolModule } from '#/protocols';
+import { checksOf } from '#/scenario/checks';
+import { exploreScenario, goalText, type Reduction, reductions } from '#/scenario/explore';
+import { pathText } from '#/scenario/path-text';
+import type { Variant } from '#/scenario/schema/scenario';
+import type { Reach } from '#/search';
+import { insteadOf } from '#/sim';
 import { type Answer, BadInput, columns } from '../answer';
 import { type Asked, knobFlags, mutantFlag, namesFlag, switchFlag, wholeFlag } from '../asked';
 import { type House, scenarioOf } from '../house';

@@ -1,7 +1,7 @@
 /** `lab list`: which protocols, lessons and scenarios there are. */
 
 import type { z } from 'zod';
-import { protocolNames } from '#/scenarios';
+import { protocolNames } from '#/protocols';
 import { type Answer, columns } from '../answer';
 import type { House } from '../house';
 import type { listOutput } from '../output';

@@ -1,15 +1,11 @@
 /** `lab protocol <name>`: what a protocol can be told and asked, in the words that scenarios, claims and questions use for it. */
 
 import type { z } from 'zod';
-import {
-  insteadOf,
-  numbersAt,
-  type ProtocolModule,
-  protocolNames,
-  type Scenario,
-  tellerOf,
-  wholeRun,
-} from '#/scenarios';
+import { type ProtocolModule, protocolNames } from '#/protocols';
+import { wholeRun } from '#/scenario/metrics/whole-run';
+import { numbersAt, tellerOf } from '#/scenario/result';
+import type { Scenario } from '#/scenario/schema/scenario';
+import { insteadOf } from '#/sim';
 import { type Answer, BadInput, columns } from '../answer';
 import type { Asked } from '../asked';
 import { systemsOf, usualOf } from '../disk';

@@ -1,7 +1,11 @@
 /** `lab prove [lesson]`: every sentence the lab can decide. Exit 1 if one failed, 3 if a budget ran out before. */
 
 import process from 'node:process';
-import { type Found, type FoundLesson, insteadOf, loadStages, proveLesson, type Verdict } from '#/scenarios';
+import { loadStages } from '#/catalogue/stages';
+import type { Found, FoundLesson } from '#/course/catalogue/read';
+import { proveLesson } from '#/course/verify/lesson';
+import type { Verdict } from '#/course/verify/verdict';
+import { insteadOf } from '#/sim';
 import { type Answer, BadInput, columns } from '../answer';
 import { type Asked, partOf } from '../asked';
 import { protocolOf } from '../house';

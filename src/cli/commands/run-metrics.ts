@@ -1,14 +1,9 @@
 /** The metrics of a run as `lab run` gives them: totals and stretches with units in their names, and a table for people. */
 
 import type { z } from 'zod';
-import {
-  type Measured,
-  type MeasureName,
-  type Metrics,
-  measureNames,
-  type Total,
-  totalsOf,
-} from '#/scenarios';
+import { type MeasureName, measureNames } from '#/scenario/metrics/measures';
+import type { Metrics } from '#/scenario/metrics/series';
+import { type Measured, type Total, totalsOf } from '#/scenario/metrics/totals';
 import { columns } from '../answer';
 import type { runOutput } from '../output';
 

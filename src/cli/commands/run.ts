@@ -4,17 +4,12 @@
  */
 
 import type { z } from 'zod';
-import {
-  balances,
-  checksOf,
-  digestText,
-  numbersAt,
-  type OperationRecord,
-  resultAt,
-  type Variant,
-  wholeRun,
-  worldConfig,
-} from '#/scenarios';
+import { worldConfig } from '#/scenario/build';
+import { checksOf } from '#/scenario/checks';
+import { wholeRun } from '#/scenario/metrics/whole-run';
+import { numbersAt, resultAt } from '#/scenario/result';
+import type { Variant } from '#/scenario/schema/scenario';
+import { balances, digestText, type OperationRecord } from '#/sim';
 import { type Answer, BadInput, columns } from '../answer';
 import { type Asked, knobFlags, wholeFlag } from '../asked';
 import { type House, scenarioOf, worldOf } from '../house';

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { loadProtocol, openLink, readCatalogue } from '#/scenarios';
+import { readCatalogue } from '#/course/catalogue/read';
+import { openLink } from '#/scenario/link/open';
+import { loadProtocol } from '#/scenario/protocol';
 import { findOnDisk } from '../disk';
 import { outputs } from '../output';
 import { prompt } from '../prompt';

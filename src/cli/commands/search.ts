@@ -6,17 +6,11 @@
  */
 
 import type { z } from 'zod';
-import {
-  type ProtocolModule,
-  type Scenario,
-  type Searched,
-  searchedProperties,
-  searchedText,
-  searchScenario,
-  smallWorld,
-  stepText,
-  type Variant,
-} from '#/scenarios';
+import { smallWorld } from '#/catalogue/small-world';
+import type { ProtocolModule } from '#/protocols';
+import type { Scenario, Variant } from '#/scenario/schema/scenario';
+import { type Searched, searchedProperties, searchScenario } from '#/scenario/search';
+import { searchedText, stepText } from '#/scenario/search-words';
 import { type Answer, BadInput } from '../answer';
 import { type Asked, knobFlags, mutantFlag, wholeFlag } from '../asked';
 import { type House, scenarioOf } from '../house';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { scenarioLoaders } from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
 import { outputs } from '../output';
 import { prompt } from '../prompt';
 

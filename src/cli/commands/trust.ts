@@ -5,7 +5,8 @@
  */
 
 import type { z } from 'zod';
-import { brokenPromises, type Scenario, type Trust, trustIn, usualTrust } from '#/scenarios';
+import type { Scenario } from '#/scenario/schema/scenario';
+import { brokenPromises, type Trust, trustIn, usualTrust } from '#/scenario/trust/trust';
 import { type Answer, columns } from '../answer';
 import { type Asked, onlyFlags, partOf, wholeFlag } from '../asked';
 import { type House, protocolOf, scenarioOf } from '../house';

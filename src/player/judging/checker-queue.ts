@@ -1,6 +1,6 @@
 /** Shares one checker worker between the figures of a page, keeping only the newest request of each. */
 
-import type { Judgement } from '#/scenarios';
+import type { Judgement } from '#/checkers';
 import type { CheckRequest } from '#/workers/checker-jobs';
 import { createCheckerClient } from '#/workers/clients';
 

@@ -1,5 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { type Judgement, loadProtocol, nodeId, type ProtocolModule, type Scenario } from '#/scenarios';
+import type { Judgement } from '#/checkers';
+import type { ProtocolModule } from '#/protocols';
+import { loadProtocol } from '#/scenario/protocol';
+import type { Scenario } from '#/scenario/schema/scenario';
+import { nodeId } from '#/sim';
 import type { CheckRequest } from '#/workers/checker-jobs';
 import { Player, stillness } from '../index';
 import { CheckerQueue, sharedCheckerQueue } from './checker-queue';

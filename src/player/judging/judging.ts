@@ -3,16 +3,9 @@
  * queue, and keeps the last answer until the next one is there. Nothing is judged while nobody listens, or in a frame.
  */
 
-import {
-  type History,
-  historyOf,
-  type Judgement,
-  type Micros,
-  type ModelName,
-  modelNames,
-  type OperationRecord,
-  objectOf,
-} from '#/scenarios';
+import { type History, type Judgement, type ModelName, modelNames } from '#/checkers';
+import { historyOf, objectOf } from '#/scenario/history';
+import type { Micros, OperationRecord } from '#/sim';
 import type { Viewer } from '../viewer';
 import { type CheckerQueue, sharedCheckerQueue } from './checker-queue';
 

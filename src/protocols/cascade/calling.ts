@@ -1,6 +1,6 @@
 /** A worker's call to the next tier: tries, time-outs, retries, and what may forbid them. */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import { ask, report } from '../policies/breaker';
 import { earned, spent } from '../policies/budget';
 import { isOver, tryForUs } from '../policies/deadline';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, nodeId, World, type WorldConfig } from '#/kernel';
+import { type Command, nodeId, World, type WorldConfig } from '#/sim';
 import { chainConfig, names } from './chain.fixture';
 import { cascade } from './index';
 import type { TierState } from './state';

@@ -1,6 +1,6 @@
 /** A chain of users and four tiers, as tests run it. */
 
-import { type Command, nodeId, type WorldConfig } from '#/kernel';
+import { type Command, nodeId, type WorldConfig } from '#/sim';
 
 export const names = ['users', 'web', 'orders', 'stock', 'database'].map(nodeId);
 

@@ -3,7 +3,7 @@
  * before is taken for one to this. It is the first choice that a node makes after it has restarted.
  */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 
 export const EARLIER = 10_000;
 

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type Command, type NodeView, World } from '#/kernel';
+import { type Command, type NodeView, World } from '#/sim';
 import { Counting, comparesBooks, type Metered, metered } from '../books.fixture';
 import { BACK_OFFS } from '../policies/back-off';
 import { ORDERS } from '../policies/pool';

@@ -3,7 +3,7 @@
  * one thing more: whether a user still waits for it, at the other end of the chain of callers.
  */
 
-import type { Entry, EntryOf, Micros, NodeId, WorldConfig } from '#/kernel';
+import type { Entry, EntryOf, Micros, NodeId, WorldConfig } from '#/sim';
 import type { Meter, Readings } from '../metering';
 import { EARLIER } from './life';
 import { tierParams } from './params';

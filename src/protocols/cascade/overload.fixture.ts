@@ -1,6 +1,6 @@
 /** A cascade whose database slows down for a while, and what the users get before, meanwhile and long after. */
 
-import { World, type WorldConfig } from '#/kernel';
+import { World, type WorldConfig } from '#/sim';
 import { chainConfig } from './chain.fixture';
 import { cascade } from './index';
 import type { UserState } from './users';

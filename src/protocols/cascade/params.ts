@@ -1,6 +1,6 @@
 /** What can be turned in a cascade, and the policies that it makes. Parameters count for every tier that has a use for them. */
 
-import type { Params } from '#/kernel';
+import type { Params } from '#/sim';
 import { BACK_OFFS, type BackOffKind } from '../policies/back-off';
 import type { BreakerPolicy } from '../policies/breaker';
 import type { BudgetPolicy } from '../policies/budget';

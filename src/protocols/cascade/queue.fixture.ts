@@ -1,6 +1,6 @@
 /** One tier alone is the queue of the textbooks: M/M/c. What theory says of it, what a run does, and how sure that is. */
 
-import { nodeId, World, type WorldConfig } from '#/kernel';
+import { nodeId, World, type WorldConfig } from '#/sim';
 import { Counting } from '../books.fixture';
 import { cascade } from './index';
 import { cascadeMeter } from './meter';

@@ -1,6 +1,6 @@
 /** What a tier keeps: its pool, its policies, and its books. */
 
-import type { Context, Micros, NodeId } from '#/kernel';
+import type { Context, Micros, NodeId } from '#/sim';
 import { type Breaker, closedBreaker } from '../policies/breaker';
 import { type Budget, fullBudget } from '../policies/budget';
 import { emptyPool, type Pool, type Job as Work } from '../policies/pool';

@@ -1,6 +1,6 @@
 /** How busy the database is, and how many users get an answer: two numbers that people take for one. */
 
-import type { NodeId } from '#/kernel';
+import type { NodeId } from '#/sim';
 import type { Teller } from '../telling';
 import type { TierState } from './state';
 import { quiet, quietOutcomes } from './tell-quiet';

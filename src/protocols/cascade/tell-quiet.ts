@@ -1,6 +1,6 @@
 /** What both tellers say while no calls come: shares of nothing would mean nothing, so they say the totals. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import { totalOf } from '../by-role';
 import type { TierState } from './state';
 import type { UserState } from './users';

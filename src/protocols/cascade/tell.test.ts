@@ -1,8 +1,11 @@
 /** The sentence about the users' answers: before, while and after the database is slow. */
 
 import { expect, it } from 'vitest';
-import { finish, loadProtocol, resultAt, type Scenario, scenario as schema } from '#/scenarios';
-import cascading from './scenarios/cascading';
+import cascading from '#/catalogue/cascade/scenarios/cascading';
+import { finish } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { resultAt } from '#/scenario/result';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
 
 const module = await loadProtocol('cascade');
 const set = (at: number, value: number) => ({ at, command: { verb: 'set', param: 'slowdown', value } });

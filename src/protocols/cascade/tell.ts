@@ -1,6 +1,6 @@
 /** Whether users get answers now, and how long the database has been fast again. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import { statesOf } from '../by-role';
 import type { Teller } from '../telling';
 import type { TierState } from './state';

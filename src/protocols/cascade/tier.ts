@@ -3,7 +3,7 @@
  * Every part of that call is a policy. The last tier, the database, has nobody to call.
  */
 
-import type { Context, Message, NodeId, Role } from '#/kernel';
+import type { Context, Message, NodeId, Role } from '#/sim';
 import { deadlineIn } from '../policies/deadline';
 import { admit } from '../policies/pool';
 import { again, callNext, hearReply, hearSilence } from './calling';

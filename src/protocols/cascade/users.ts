@@ -1,6 +1,6 @@
 /** Users: calls come to them, and each is tried until an answer, its deadline, or the end of their patience. */
 
-import type { Context, Message, NodeId, Role } from '#/kernel';
+import type { Context, Message, NodeId, Role } from '#/sim';
 import { type Deadline, deadlineIn, isOver, tryForUs } from '../policies/deadline';
 import { noteCallAbandoned } from '../policies/notes';
 import { afterSilence } from '../policies/retry';

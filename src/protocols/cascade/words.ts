@@ -1,6 +1,6 @@
 /** What the nodes of a cascade say to each other. Bodies are small: a run is made of a million of them. */
 
-import type { Json, Micros } from '#/kernel';
+import type { Json, Micros } from '#/sim';
 
 export interface Request {
   /** The caller's number of the call, and which of its tries this is, from 1. */

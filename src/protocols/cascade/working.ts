@@ -1,6 +1,6 @@
 /** The workers of a tier: who takes what up, and what becomes of it. */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import { finish, start } from '../policies/pool';
 import { drawn, ofMean, type Shape } from '../service/load';
 import { poolOf } from './params';

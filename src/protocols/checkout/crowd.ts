@@ -1,6 +1,6 @@
 /** Many customers at once. They open pages and buy lamps. Customers who get no answer tap again. Some may be on a train. */
 
-import type { Context, Json, Message, Role } from '#/kernel';
+import type { Context, Json, Message, Role } from '#/sim';
 import { type LookedAt, uses } from './habits';
 
 export interface Purchase {

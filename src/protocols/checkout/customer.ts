@@ -1,6 +1,6 @@
 /** A customer: each call buys one lamp. They wait for the shop's thanks, and never ask a second time. */
 
-import type { Context, Json, Message, Operation, Role } from '#/kernel';
+import type { Context, Json, Message, Operation, Role } from '#/sim';
 import type { Order } from './order';
 
 type Saw = 'nothing yet' | 'thanks' | 'silence';

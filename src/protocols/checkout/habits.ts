@@ -4,7 +4,7 @@
  * habits and storms need no run of their own.
  */
 
-import type { Context, Entry } from '#/kernel';
+import type { Context, Entry } from '#/sim';
 
 /** What the log says when a switch is looked at: if it is on, and if it is off. */
 export const habits = {

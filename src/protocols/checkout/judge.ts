@@ -1,6 +1,6 @@
 /** How the busy shop has done: for its customers, and for a team that looks only at its dashboard. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import { of, statesOf, totalOf } from '../by-role';
 import type { CrowdState, Purchase } from './crowd';
 import { listed, type Order } from './order';

@@ -1,6 +1,6 @@
 /** An order as every node names it, and the lists that nodes keep of them on their disks. */
 
-import type { Context, Json } from '#/kernel';
+import type { Context, Json } from '#/sim';
 
 export interface Order {
   readonly from: string;

@@ -3,7 +3,7 @@
  * until the warehouse has answered, also after a crash. Otherwise it is sent once.
  */
 
-import type { Context, Json } from '#/kernel';
+import type { Context, Json } from '#/sim';
 import { isSame, listed, nameOf, type Order } from './order';
 import type { Tells } from './params';
 

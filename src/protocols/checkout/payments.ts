@@ -1,6 +1,6 @@
 /** The payment service. It bills every call, and recognises an order that it has charged if the shop asked for that. */
 
-import type { Context, Json, Message, NodeId, Role } from '#/kernel';
+import type { Context, Json, Message, NodeId, Role } from '#/sim';
 import { type LookedAt, uses } from './habits';
 import { has, listed, type Order } from './order';
 

@@ -3,7 +3,7 @@
  * and the customer is thanked. Until then, a worker is busy with it.
  */
 
-import type { Context, NodeId } from '#/kernel';
+import type { Context, NodeId } from '#/sim';
 import { ask, type Breaker, type BreakerPolicy, report } from '../policies/breaker';
 import { uses } from './habits';
 import { has, isSame, type Order } from './order';

@@ -1,6 +1,6 @@
 /** The shop's server: it saves each order, tells the warehouse, and thanks the customer. */
 
-import type { Context, Message, Role } from '#/kernel';
+import type { Context, Message, Role } from '#/sim';
 import { has, listed, type Order } from './order';
 import { noteSent, type Sends, saveAndTell, sendFromOutbox, unsentIn } from './outbox';
 

@@ -1,6 +1,6 @@
 /** The busy shop: a few workers take pages and purchases, one after another. Each is a job until it is answered. */
 
-import type { Context, Json, Message, NodeId, Role } from '#/kernel';
+import type { Context, Json, Message, NodeId, Role } from '#/sim';
 import { closedBreaker } from '../policies/breaker';
 import { type LookedAt, uses } from './habits';
 import { listed, type Order } from './order';

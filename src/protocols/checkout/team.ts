@@ -1,6 +1,6 @@
 /** The people who run the shop. How soon they repair something is an assumption, and no result. */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import { uses } from './habits';
 import type { StoreState } from './store';
 

@@ -1,6 +1,6 @@
 /** What a run has come to: who has paid, against who gets a parcel. An order is paid once the shop has saved it. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import { of } from '../by-role';
 import type { CustomerState } from './customer';
 import { listed, nameOf, type Order } from './order';

@@ -1,6 +1,6 @@
 /** The warehouse: it sends a parcel for each message, and answers. If it recognises an order, it only answers. */
 
-import type { Role } from '#/kernel';
+import type { Role } from '#/sim';
 import { type LookedAt, uses } from './habits';
 import { has, listed, type Order } from './order';
 

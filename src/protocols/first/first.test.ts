@@ -3,7 +3,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { resultAt, scenario, scenarioProblems, type Variant, wholeRun } from '#/scenarios';
+import { scenarioProblems } from '#/course/catalogue/sense';
+import { wholeRun } from '#/scenario/metrics/whole-run';
+import { resultAt } from '#/scenario/result';
+import { scenario, type Variant } from '#/scenario/schema/scenario';
 import { notes } from './index.fixture';
 import oneNote from './scenario.fixture';
 

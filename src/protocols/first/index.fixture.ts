@@ -1,6 +1,6 @@
 /** A client saves notes on a server. */
 
-import type { Message, Operation, OperationRecord, Role, View } from '#/kernel';
+import type { Message, Operation, OperationRecord, Role, View } from '#/sim';
 import { of } from '../by-role';
 import type { ProtocolModule } from '../module';
 

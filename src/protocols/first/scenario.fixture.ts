@@ -1,6 +1,6 @@
 /** One note, from a laptop to a server. */
 
-import { faults, link, ms, second, steady } from '#/author';
+import { faults, link, ms, second, steady } from '#/course/author';
 
 export default {
   name: 'one-note',

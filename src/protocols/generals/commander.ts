@@ -1,6 +1,6 @@
 /** The commander: it decides, and tells every lieutenant. That is the first round of messages. */
 
-import type { Role } from '#/kernel';
+import type { Role } from '#/sim';
 import { commanderLiesTo, type Order, partOf } from './order';
 
 export interface CommanderState {

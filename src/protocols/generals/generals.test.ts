@@ -1,14 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import {
-  finish,
-  loadProtocol,
-  resultAt,
-  type Scenario,
-  scenarioLoaders,
-  scenarioProblems,
-  scenario as schema,
-  type Variant,
-} from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { scenarioProblems } from '#/course/catalogue/sense';
+import { finish } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { resultAt } from '#/scenario/result';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 import { decided } from './lieutenant';
 import type { Order } from './order';
 

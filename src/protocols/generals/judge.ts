@@ -1,6 +1,6 @@
 /** Who is honest in a run, and whether the honest nodes do the same. What a liar does in the end doesn't count. */
 
-import type { NodeId, Params, View } from '#/kernel';
+import type { NodeId, Params, View } from '#/sim';
 import { of, statesOf } from '../by-role';
 import type { CommanderState } from './commander';
 import type { LieutenantState } from './lieutenant';

@@ -3,7 +3,7 @@
  * from all of them. It doesn't know who lies.
  */
 
-import type { Context, NodeId, Params, Role } from '#/kernel';
+import type { Context, NodeId, Params, Role } from '#/sim';
 import { lieutenantLiesTo, type Order, partOf } from './order';
 
 export interface LieutenantState {

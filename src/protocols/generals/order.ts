@@ -3,7 +3,7 @@
  * of what is true, to one other node. It can't sign as the commander.
  */
 
-import type { NodeId, Params } from '#/kernel';
+import type { NodeId, Params } from '#/sim';
 
 export interface Order {
   readonly pays: boolean;

@@ -1,6 +1,6 @@
 /** A lock service, two servers that book the last table, and a storage that may check who is in charge. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import { of } from '../by-role';
 import type { ProtocolModule } from '../module';
 import { lockService } from './lock';

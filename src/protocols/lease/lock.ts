@@ -3,7 +3,7 @@
  * before. The others wait their turn.
  */
 
-import type { Context, Json, NodeId, Role } from '#/kernel';
+import type { Context, Json, NodeId, Role } from '#/sim';
 
 export interface Lock {
   readonly number: number;

@@ -3,7 +3,7 @@
  * for a while, and writes it. Between any two of these steps it may freeze, and it doesn't notice.
  */
 
-import type { Context, Message, Role } from '#/kernel';
+import type { Context, Message, Role } from '#/sim';
 import type { Lock } from './lock';
 
 export interface Job extends Lock {

@@ -3,7 +3,7 @@
  * only help if it remembers the highest one that it has seen.
  */
 
-import type { Context, Json, Message, Role } from '#/kernel';
+import type { Context, Json, Message, Role } from '#/sim';
 import type { Lock } from './lock';
 
 export const CHECKS = ['nothing', 'numbers of writes', 'all numbers', 'free table'] as const;

@@ -1,6 +1,6 @@
 /** Where an app sends its orders: it asks the address book, and keeps the answer for a while. */
 
-import type { Context, Message, NodeId, Role } from '#/kernel';
+import type { Context, Message, NodeId, Role } from '#/sim';
 
 export interface Address {
   /** Null: it has to ask. */

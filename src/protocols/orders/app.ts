@@ -1,6 +1,6 @@
 /** A customer's app: it places orders, sends each to the kitchen, and waits for a confirmation as long as it has patience. */
 
-import type { Context, Json, Message, Role } from '#/kernel';
+import type { Context, Json, Message, Role } from '#/sim';
 import { type Address, forget, keep, kitchenOf, unknownAddress } from './address';
 import { type Field, fieldNow, written } from './field';
 import { orderText, sealed } from './letter';

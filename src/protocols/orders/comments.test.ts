@@ -1,15 +1,11 @@
 import { expect, it } from 'vitest';
-import {
-  exploreScenario,
-  finish,
-  loadProtocol,
-  resultAt,
-  type Scenario,
-  scenarioLoaders,
-  scenarioProblems,
-  scenario as schema,
-  type Variant,
-} from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { scenarioProblems } from '#/course/catalogue/sense';
+import { exploreScenario } from '#/scenario/explore';
+import { finish } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { resultAt } from '#/scenario/result';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 
 const module = await loadProtocol('comments');
 const scenario = schema.parse(await scenarioLoaders.birthday()) as Scenario;

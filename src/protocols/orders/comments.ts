@@ -4,7 +4,7 @@
  * say differs.
  */
 
-import type { Role, View } from '#/kernel';
+import type { Role, View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { type AppState, app } from './app';
 import { orders } from './index';

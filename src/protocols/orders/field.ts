@@ -3,7 +3,7 @@
  * with a deployment of its own, and the kitchen learns the new name and drops the old one.
  */
 
-import type { Context, Json } from '#/kernel';
+import type { Context, Json } from '#/sim';
 
 export type Field = 'address' | 'deliverTo';
 

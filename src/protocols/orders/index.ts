@@ -1,6 +1,6 @@
 /** A pizza shop: apps send numbered orders, a kitchen bakes and confirms. Each option is a file of its own. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { addressBook } from './address';
 import { app } from './app';

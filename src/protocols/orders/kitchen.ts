@@ -1,6 +1,6 @@
 /** The kitchen: it bakes what is ordered, writes it into its ledger, and confirms. It can move out, and learn new words. */
 
-import type { Context, Message, NodeId, Role } from '#/kernel';
+import type { Context, Message, NodeId, Role } from '#/sim';
 import { found, type Reads } from './field';
 import { type Letter, opened } from './letter';
 import { type Lines, welcome } from './line';

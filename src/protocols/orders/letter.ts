@@ -3,7 +3,7 @@
  * always stand in the same places, so whoever cannot read it still knows where the number of pizzas is.
  */
 
-import type { Params } from '#/kernel';
+import type { Params } from '#/sim';
 import type { Baked, OrderNumber } from './order';
 import { bytesOf, hidden, sealOf, textOf } from './toy';
 

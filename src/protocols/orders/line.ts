@@ -3,7 +3,7 @@
  * the kitchen answers with its certificate. Each order has a line of its own.
  */
 
-import type { Context, Message, NodeId } from '#/kernel';
+import type { Context, Message, NodeId } from '#/sim';
 import { nameOf, type OrderNumber } from './order';
 import { isSignedFor, publicOf, secretOf, sharedKey, signatureFor } from './toy';
 

@@ -3,7 +3,7 @@
  * the same write as the work itself. Only then can nothing come between the two.
  */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import { type Baked, isSame, type OrderNumber } from './order';
 import type { Choice } from './params';
 

@@ -1,6 +1,6 @@
 /** An order as the app keeps it, as the kitchen reads it, and as the ledger has it. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 
 /** What the app knows of an order; `late confirmation` came after the app had given up. */
 export type Saw =

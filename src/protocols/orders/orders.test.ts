@@ -1,15 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import {
-  finish,
-  holds,
-  loadProtocol,
-  resultAt,
-  type Scenario,
-  scenarioLoaders,
-  scenarioProblems,
-  scenario as schema,
-  type Variant,
-} from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { scenarioProblems } from '#/course/catalogue/sense';
+import { finish, holds } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { resultAt } from '#/scenario/result';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 
 const module = await loadProtocol('orders');
 const names = ['pizza-lost', 'pizza-flipped', 'pizza-moved', 'pizza-renamed', 'pizza-timeout'] as const;

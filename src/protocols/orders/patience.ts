@@ -3,7 +3,7 @@
  * is the estimator of RFC 6298, without the least of one second, which would be too long for an office.
  */
 
-import type { Params } from '#/kernel';
+import type { Params } from '#/sim';
 
 export interface RoundTrips {
   readonly meanUs: number;

@@ -3,7 +3,7 @@
  * confirmation a receipt. Only what they say differs; what it leaves out is said below.
  */
 
-import type { Json, Role, View } from '#/kernel';
+import type { Json, Role, View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { type AppState, app } from './app';
 import { orders } from './index';

@@ -1,6 +1,6 @@
 /** What an app does when no confirmation has come in time: send the order again, or give up. */
 
-import type { Params } from '#/kernel';
+import type { Params } from '#/sim';
 import type { Choice } from './params';
 
 export function sendsAgain({ sends, retries }: Params, tries: number): boolean {

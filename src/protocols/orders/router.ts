@@ -3,7 +3,7 @@
  * what its parameter `attack` says. It has no key but its own, and no secret of anybody else's.
  */
 
-import type { Context, Message, NodeId, Role } from '#/kernel';
+import type { Context, Message, NodeId, Role } from '#/sim';
 import { AMOUNT_AT, CARD, flipped, type Letter, NUMBER_AT, sealed, textIn } from './letter';
 import type { Certificate, Hello, Lines } from './line';
 import { nameOf } from './order';

@@ -1,6 +1,6 @@
 /** What a run has come to in numbers: what was ordered, against what was baked. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import { of, statesOf } from '../by-role';
 import type { AppState } from './app';
 import { ledgerOf, nameOf, type OrderNumber, type Placed } from './order';

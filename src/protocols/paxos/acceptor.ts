@@ -3,7 +3,7 @@
  * of no other acceptor.
  */
 
-import type { Context, Json, NodeId, Role } from '#/kernel';
+import type { Context, Json, NodeId, Role } from '#/sim';
 import { is } from './mutants';
 
 /** A number and a value: what is accepted, and what may be chosen. */

@@ -1,6 +1,6 @@
 /** What is chosen, as nobody in the system can see it: proposals that a majority of the acceptors has accepted. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import { acceptedBy, type Proposal } from './acceptor';
 
 /** In the order of their numbers. */

@@ -3,7 +3,7 @@
  * only then ask them to accept. Leaves out learners of their own, a distinguished proposer, and more than one value.
  */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { acceptor } from './acceptor';
 import { chosenIn, partedIn } from './chosen';

@@ -1,6 +1,6 @@
 /** Paxos got wrong on purpose, each in a way that people believe in: one rule of the paper, left out or misread. */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import type { Mutant } from '../module';
 
 export const mutants = {

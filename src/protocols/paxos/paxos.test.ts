@@ -1,18 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import {
-  exploreScenario,
-  finish,
-  loadProtocol,
-  resultAt,
-  type Scenario,
-  scenarioLoaders,
-  scenarioProblems,
-  scenario as schema,
-  searchScenario,
-  shortestWay,
-  smallWorld,
-  type Variant,
-} from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { shortestWay, smallWorld } from '#/catalogue/small-world';
+import { scenarioProblems } from '#/course/catalogue/sense';
+import { exploreScenario } from '#/scenario/explore';
+import { finish } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { resultAt } from '#/scenario/result';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { searchScenario } from '#/scenario/search';
 import { type MutantName, mutants } from './mutants';
 
 const module = await loadProtocol('paxos');

@@ -3,7 +3,7 @@
  * little, it starts again with a higher number.
  */
 
-import type { Context, Json, NodeId, Role } from '#/kernel';
+import type { Context, Json, NodeId, Role } from '#/sim';
 import type { Proposal } from './acceptor';
 import { is } from './mutants';
 

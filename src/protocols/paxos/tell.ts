@@ -1,6 +1,6 @@
 /** What a run has come to: which value is chosen, who has been told, and whether it was ever another one. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { Moment, Teller } from '../telling';
 import { partedIn } from './chosen';
 import type { ProposerState } from './proposer';

@@ -1,6 +1,6 @@
 /** What a message of Paxos says in a word or two: its number, and the value that it carries or reports. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { Proposal } from './acceptor';
 
 interface Body {

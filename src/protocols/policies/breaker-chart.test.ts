@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { createMachine } from 'xstate';
-import { type Entry, Recording, type View } from '#/kernel';
-import { scenario as schema, worldConfig } from '#/scenarios';
+import cascading from '#/catalogue/cascade/scenarios/cascading';
+import scenario from '#/catalogue/service/scenarios/service';
+import { worldConfig } from '#/scenario/build';
+import { scenario as schema } from '#/scenario/schema/scenario';
+import { type Entry, Recording, type View } from '#/sim';
 import { cascade } from '../cascade';
-import cascading from '../cascade/scenarios/cascading';
 import { service } from '../service';
-import scenario from '../service/scenarios/service';
 import { graphOf, type HeldMachine, type Statechart } from '../statechart';
 import { breakerMachine } from './breaker';
 

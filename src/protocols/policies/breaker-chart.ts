@@ -1,6 +1,6 @@
 /** Circuit breakers as they are drawn: the machine itself, and where those of a run stand. */
 
-import type { NodeId, NodeView, Params, View } from '#/kernel';
+import type { NodeId, NodeView, Params, View } from '#/sim';
 import { graphOf, type HeldMachine, type Statechart, wayId } from '../statechart';
 import { type Breaker, type BreakerPolicy, breakerMachine } from './breaker';
 

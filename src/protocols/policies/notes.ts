@@ -1,6 +1,6 @@
 /** Trace notes for policy decisions. Meters and statecharts read their structured data. */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 
 /** Records that a call ended without a response. */
 export function noteCallAbandoned(ctx: Context, callId: string | number, mayHaveRun: boolean): void {

@@ -1,6 +1,6 @@
 /** What a candidate shows of itself, and whose log is the more up-to-date (§5.4.1). */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import { lastIndex, lastTerm } from './log';
 import { misled } from './misled';
 

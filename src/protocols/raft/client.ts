@@ -4,7 +4,7 @@
  * that is given up is unknown, and failed only if the one request that was ever made for it was refused.
  */
 
-import type { Context, Json, Message, NodeId, Operation, Role } from '#/kernel';
+import type { Context, Json, Message, NodeId, Operation, Role } from '#/sim';
 
 /** Which entry an answer came from, as a client was told: for the judges. */
 export type Receipt = readonly [index: number, term: number, call: string, inTerm: number];

@@ -1,6 +1,6 @@
 /** Commitment (§5.3, §5.4.2) and what follows from it: entries are applied in order, and whoever asked is answered. */
 
-import type { Context, NodeId } from '#/kernel';
+import type { Context, NodeId } from '#/sim';
 import type { LogEntry } from './disk';
 import { entryAt, lastIndex, termAt } from './log';
 import { apply, callParts } from './machine';

@@ -3,7 +3,7 @@
  * down there is its disk: the term, the vote and the log, and not how much of that is committed.
  */
 
-import type { Description, Json } from '#/kernel';
+import type { Description, Json } from '#/sim';
 import { type LogEntry, logIn, snapshotIn, termAndVoteIn } from './disk';
 import type { ServerState } from './state';
 

@@ -6,7 +6,7 @@
  * `led` is kept for the judges alone: which terms this server has led, and with which log. No server ever reads it.
  */
 
-import { type Context, type Json, KernelError } from '#/kernel';
+import { type Context, type Json, KernelError } from '#/sim';
 import type { Machine } from './machine';
 
 export interface LogEntry {

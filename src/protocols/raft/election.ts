@@ -3,7 +3,7 @@
  * for a candidate whose log is at least as up-to-date as its own.
  */
 
-import type { Context, Message } from '#/kernel';
+import type { Context, Message } from '#/sim';
 import { candidacy, isUpToDate, type RequestVote } from './candidacy';
 import { misled } from './misled';
 import { countMembers, isMajority } from './quorum';

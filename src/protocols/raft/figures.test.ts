@@ -1,26 +1,22 @@
 /** Figures 7 and 8 of the paper, and a lease on a clock that goes wrong: the scenarios, with what comes of them. */
 
 import { describe, expect, it } from 'vitest';
-import { type Entry, KernelError, type View, World } from '#/kernel';
-import {
-  finish,
-  historyOf,
-  judge,
-  loadProtocol,
-  type Scenario,
-  scenarioProblems,
-  scenario as schema,
-  type Variant,
-  worldConfig,
-} from '#/scenarios';
+import { safety } from '#/catalogue/raft/defaults';
+import { diskOf } from '#/catalogue/raft/place';
+import main from '#/catalogue/raft/scenarios/raft';
+import figure7 from '#/catalogue/raft/scenarios/raft-figure-7';
+import figure8 from '#/catalogue/raft/scenarios/raft-figure-8';
+import lease from '#/catalogue/raft/scenarios/raft-lease';
+import three from '#/catalogue/raft/scenarios/raft-three';
+import { judge } from '#/checkers';
+import { scenarioProblems } from '#/course/catalogue/sense';
+import { worldConfig } from '#/scenario/build';
+import { finish } from '#/scenario/finish';
+import { historyOf } from '#/scenario/history';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { type Entry, KernelError, type View, World } from '#/sim';
 import { raft } from '.';
-import { diskOf } from './place';
-import main from './scenarios/raft';
-import figure7 from './scenarios/raft-figure-7';
-import figure8 from './scenarios/raft-figure-8';
-import lease from './scenarios/raft-lease';
-import three from './scenarios/raft-three';
-import { safety } from './usual';
 
 const broken = (view: View): string[] => safety.filter((name) => !raft.properties[name]?.holds(view, []));
 const elected = (trace: readonly Entry[]): string[] =>

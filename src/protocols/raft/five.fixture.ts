@@ -10,7 +10,7 @@ import {
   type View,
   World,
   type WorldConfig,
-} from '#/kernel';
+} from '#/sim';
 import { raft } from '.';
 import type { ServerState } from './state';
 

@@ -1,10 +1,11 @@
 /** What must stay in reach: after a split vote somebody can still be elected, unless votes are kept for good. */
 
 import { describe, expect, it, vi } from 'vitest';
-import { exploreScenario, scenario as schema } from '#/scenarios';
+import three from '#/catalogue/raft/scenarios/raft-three';
+import { exploreScenario } from '#/scenario/explore';
+import { scenario as schema } from '#/scenario/schema/scenario';
 import { raft } from '.';
 import type { MutantName } from './misled';
-import three from './scenarios/raft-three';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -3,7 +3,7 @@
  * those states in which an election may still begin: that there is none after the last term is no fault of Raft's.
  */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import type { Goal } from '../module';
 import { termAndVoteIn } from './disk';
 import { leaders } from './observe';

@@ -1,7 +1,7 @@
 /** Short runs, line by line, to be reviewed whenever they change: `vitest -u` writes them anew. */
 
 import { expect, it } from 'vitest';
-import { nodeId } from '#/kernel';
+import { nodeId } from '#/sim';
 import { border, crash, cut, mend, restart, run, type Setting } from './five.fixture';
 import { telling } from './telling.fixture';
 

@@ -1,15 +1,12 @@
 /** The steps that are told to have led to a failure are a run of their own: taken as choices, without time, they break the promise too. */
 
 import { expect, it } from 'vitest';
-import { type Choice, type Entry, Recording, UntimedWorld } from '#/kernel';
-import {
-  type Counterexample,
-  loadProtocol,
-  openRun,
-  searchScenario,
-  smallWorld,
-  worldConfig,
-} from '#/scenarios';
+import { smallWorld } from '#/catalogue/small-world';
+import { worldConfig } from '#/scenario/build';
+import { openRun } from '#/scenario/link/open';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Counterexample, searchScenario } from '#/scenario/search';
+import { type Choice, type Entry, Recording, UntimedWorld } from '#/sim';
 import { raft } from '.';
 import type { MutantName } from './misled';
 import { mutants } from './mutants';

@@ -3,7 +3,7 @@
  * "repeated during idle periods" (Figure 2): whenever everybody is sent something, the next one is a period away.
  */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import { beginRound } from './lease';
 import { isBusy, replicate, replicateToAll } from './send';
 import { type ServerState, toPeers } from './state';

@@ -3,7 +3,7 @@
  * leader has dropped. Leaves out sending it in chunks.
  */
 
-import type { Context, Json, Message } from '#/kernel';
+import type { Context, Json, Message } from '#/sim';
 import { after, keepSnapshot, LOG, type Snapshot } from './disk';
 import { entriesOf } from './log';
 import { copyMachine } from './machine';

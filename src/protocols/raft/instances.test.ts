@@ -1,17 +1,12 @@
 /** The small worlds that are named for the mistakes: in each the mistake is found, and Raft as it should be survives. */
 
 import { describe, expect, it, vi } from 'vitest';
-import {
-  loadProtocol,
-  type Searched,
-  type SearchOptions,
-  scenarioLoaders,
-  scenarioProblems,
-  scenario as schema,
-  searchScenario,
-  shortestWay,
-  smallWorld,
-} from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { shortestWay, smallWorld } from '#/catalogue/small-world';
+import { scenarioProblems } from '#/course/catalogue/sense';
+import { loadProtocol } from '#/scenario/protocol';
+import { scenario as schema } from '#/scenario/schema/scenario';
+import { type Searched, type SearchOptions, searchScenario } from '#/scenario/search';
 import type { MutantName } from './misled';
 import { mutants } from './mutants';
 

@@ -5,7 +5,7 @@
  * a crash, and told no client of, is the one thing that nobody remembers.
  */
 
-import type { NodeView, View } from '#/kernel';
+import type { NodeView, View } from '#/sim';
 import { of } from '../by-role';
 import type { Property } from '../module';
 import type { ClientState } from './client';

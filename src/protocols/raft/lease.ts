@@ -8,7 +8,7 @@
  * whoever has just restarted and cannot remember. Leaves out asking the others how far off their clocks are.
  */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import { misled } from './misled';
 import { majorityAt } from './quorum';
 import type { ServerState } from './state';

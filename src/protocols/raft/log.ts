@@ -1,6 +1,6 @@
 /** The log of a server (§5.3), which is the one on its disk: entries by index, and what is added or taken off. */
 
-import type { Context, Json } from '#/kernel';
+import type { Context, Json } from '#/sim';
 import { LOG, type LogEntry, SNAPSHOT, type Snapshot } from './disk';
 
 const EMPTY: readonly LogEntry[] = [];

@@ -3,7 +3,7 @@
  * out, with the answer, so that a retry is answered and not carried out again (§8; thesis, §6.3).
  */
 
-import { canonical, type Json } from '#/kernel';
+import { canonical, type Json } from '#/sim';
 import type { LogEntry } from './disk';
 
 export interface Session {

@@ -7,7 +7,7 @@
  * Leaves out catching a new server up before it counts, and joint consensus.
  */
 
-import type { Context, NodeId } from '#/kernel';
+import type { Context, NodeId } from '#/sim';
 import { LOG, MEMBERS, SNAPSHOT } from './disk';
 import { baseOf, entriesOf, lastIndex, snapshotOf, termAt } from './log';
 import { misled } from './misled';

@@ -1,6 +1,6 @@
 /** Which of the mistakes in `mutants` is in force. What they are about stands there, where only searches fetch it. */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 
 /** The words that the parameter `mutant` may take; the real Raft first. */
 export const mutantNames = [

@@ -1,6 +1,6 @@
 /** Short names for what a run has come to: who leads, what is in the logs, how far they are committed. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import { of } from '../by-role';
 import { logOf, serverState } from './judge';
 

@@ -1,7 +1,8 @@
 /** What the paper says of Raft, section by section (numbers of the extended version; "thesis" where it is from there). */
 
 import { describe, expect, it } from 'vitest';
-import { type Entry, nodeId } from '#/kernel';
+import { diskOf } from '#/catalogue/raft/place';
+import { type Entry, nodeId } from '#/sim';
 import { raft } from '.';
 import {
   border,
@@ -20,7 +21,6 @@ import {
 } from './five.fixture';
 import { mutantNames } from './misled';
 import { mutants } from './mutants';
-import { diskOf } from './place';
 
 type Led = { readonly term: number };
 const elections = (trace: readonly Entry[]): string[] =>

@@ -4,7 +4,7 @@
  * leader says yes; for how long one "hears" is one's own election time-out, which is at least the smallest.
  */
 
-import type { Context, Message } from '#/kernel';
+import type { Context, Message } from '#/sim';
 import { candidacy, isUpToDate, type RequestVote } from './candidacy';
 import { stand } from './election';
 import { countMembers, isMajority } from './quorum';

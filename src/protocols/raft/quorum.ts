@@ -1,6 +1,6 @@
 /** A majority of the members, whoever of them can be reached. */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import { misled } from './misled';
 import { isMember, type ServerState } from './state';
 

@@ -4,7 +4,7 @@
  * own no-op must be committed first: before, it may not know what is.
  */
 
-import type { Context, NodeId } from '#/kernel';
+import type { Context, NodeId } from '#/sim';
 import { beat } from './heartbeat';
 import { hasLease } from './lease';
 import { misled } from './misled';

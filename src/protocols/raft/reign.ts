@@ -1,6 +1,6 @@
 /** Becoming leader, and going on to lead (§5.2). */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import { advanceCommit } from './commit';
 import type { LogEntry } from './disk';
 import { beat } from './heartbeat';

@@ -3,7 +3,7 @@
  * part, and the leader backs up by terms.
  */
 
-import type { Context, Message, NodeId } from '#/kernel';
+import type { Context, Message, NodeId } from '#/sim';
 import { advanceCommit, commitTo } from './commit';
 import { ackRound, noteHeard } from './lease';
 import { add, baseOf, cutFrom, entryAt, lastIndex, termAt } from './log';

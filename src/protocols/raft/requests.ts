@@ -1,6 +1,6 @@
 /** What a server does with the requests of clients (§8): only a leader serves, and a retry is served once. */
 
-import type { Context, Json, Message, NodeId } from '#/kernel';
+import type { Context, Json, Message, NodeId } from '#/sim';
 import { advanceCommit } from './commit';
 import type { LogEntry } from './disk';
 import { spread } from './heartbeat';

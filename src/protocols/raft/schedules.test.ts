@@ -1,8 +1,9 @@
 /** Mistakes that need more than a storm: for each a schedule, told step by step, which the real Raft survives. */
 
 import { describe, expect, it } from 'vitest';
-import { type Command, type LinkRef, nodeId, operationsOf } from '#/kernel';
-import { historyOf, judge } from '#/scenarios';
+import { judge } from '#/checkers';
+import { historyOf } from '#/scenario/history';
+import { type Command, type LinkRef, nodeId, operationsOf } from '#/sim';
 import { raft } from '.';
 import { cut, mend, type Order, restart, run, type Setting } from './five.fixture';
 import type { MutantName } from './misled';

@@ -1,10 +1,10 @@
 /** What a person sees of a server, and that nothing of it is anything but plain data. */
 
 import { describe, expect, it } from 'vitest';
-import { World } from '#/kernel';
+import { diskOf } from '#/catalogue/raft/place';
+import { World } from '#/sim';
 import { raft } from '.';
 import { run, type Setting, start } from './five.fixture';
-import { diskOf } from './place';
 import { stormy } from './storm.fixture';
 
 /** S1 leads from 327 ms on. */

@@ -3,7 +3,7 @@
  * where those are gone, as a snapshot.
  */
 
-import type { Context, Json, NodeId } from '#/kernel';
+import type { Context, Json, NodeId } from '#/sim';
 import type { LogEntry, Snapshot } from './disk';
 import { baseOf, entriesFrom, snapshotOf, termAt } from './log';
 import { type ServerState, toPeers } from './state';

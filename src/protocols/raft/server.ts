@@ -1,6 +1,6 @@
 /** A server: which rule of Figure 2 deals with what has come. */
 
-import type { Context, Json, Message, Role } from '#/kernel';
+import type { Context, Json, Message, Role } from '#/sim';
 import { describe, describeDisk } from './describe';
 import { checkDisk, LED, LOG, logIn, MEMBERS, SNAPSHOT, TERM_AND_VOTE } from './disk';
 import { onRequestVote, onVote } from './election';

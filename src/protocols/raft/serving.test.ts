@@ -1,8 +1,9 @@
 /** Five servers serve clients through a cut and a crash, whichever way they read, vote and keep their logs. */
 
 import { describe, expect, it } from 'vitest';
-import { operationsOf } from '#/kernel';
-import { historyOf, judge, objectOf } from '#/scenarios';
+import { judge } from '#/checkers';
+import { historyOf, objectOf } from '#/scenario/history';
+import { operationsOf } from '#/sim';
 import { raft } from '.';
 import { border, crash, cut, mend, type Params, restart, run } from './five.fixture';
 

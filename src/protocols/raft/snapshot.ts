@@ -3,7 +3,7 @@
  * The snapshot is written before the log is cut; a crash in between leaves entries that no longer count (`logIn`).
  */
 
-import type { Context, Json } from '#/kernel';
+import type { Context, Json } from '#/sim';
 import { keepSnapshot, LOG } from './disk';
 import { baseOf, entriesFrom, entriesOf, snapshotOf, termAt } from './log';
 import { copyMachine } from './machine';

@@ -3,7 +3,7 @@
  * here: there is one, on disk.
  */
 
-import type { Context, NodeId } from '#/kernel';
+import type { Context, NodeId } from '#/sim';
 import { logIn, MEMBERS, snapshotIn, type TermAndVote, termAndVoteIn } from './disk';
 import { copyMachine, type Machine, newMachine } from './machine';
 

@@ -12,7 +12,7 @@ import {
   nodeId,
   type ScriptItem,
   type WorldConfig,
-} from '#/kernel';
+} from '#/sim';
 import {
   border,
   type Call,

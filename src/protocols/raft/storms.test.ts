@@ -1,8 +1,9 @@
 /** Figure 3: in storms of what Raft assumes, each of its properties holds; of those who get it wrong, not. */
 
 import { describe, expect, it, vi } from 'vitest';
-import { operationsOf, World } from '#/kernel';
-import { historyOf, judge } from '#/scenarios';
+import { judge } from '#/checkers';
+import { historyOf } from '#/scenario/history';
+import { operationsOf, World } from '#/sim';
 import { raft } from '.';
 import type { MutantName } from './misled';
 import { mutants } from './mutants';

@@ -1,7 +1,10 @@
 /** Raft as it should be in the small worlds of those who get it wrong, for as long as anybody has the patience. */
 
 import { expect, it, vi } from 'vitest';
-import { loadProtocol, type Scenario, searchScenario, smallWorld } from '#/scenarios';
+import { smallWorld } from '#/catalogue/small-world';
+import { loadProtocol } from '#/scenario/protocol';
+import type { Scenario } from '#/scenario/schema/scenario';
+import { searchScenario } from '#/scenario/search';
 import { mutants } from './mutants';
 
 vi.setConfig({ testTimeout: 600_000 });

@@ -1,12 +1,9 @@
 import { expect, it } from 'vitest';
-import {
-  finish,
-  loadProtocol,
-  resultAt,
-  scenarioLoaders,
-  scenario as schema,
-  type Variant,
-} from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { finish } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { resultAt } from '#/scenario/result';
+import { scenario as schema, type Variant } from '#/scenario/schema/scenario';
 
 const raft = await loadProtocol('raft');
 const names = ['raft', 'raft-figure-7', 'raft-figure-8', 'raft-lease', 'raft-members'] as const;

@@ -3,7 +3,7 @@
  * to be stored or committed by what the servers have, whether or not anybody was told.
  */
 
-import type { OperationRecord, View } from '#/kernel';
+import type { OperationRecord, View } from '#/sim';
 import { of } from '../by-role';
 import type { Moment, Reading, Teller } from '../telling';
 import { commandText } from './describe';

@@ -1,6 +1,6 @@
 /** A run of Raft as lines that a person can review: what was handled, written, sent, and who crashed. */
 
-import type { Entry, Json } from '#/kernel';
+import type { Entry, Json } from '#/sim';
 import { commandText } from './describe';
 import type { LogEntry } from './disk';
 

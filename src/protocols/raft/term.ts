@@ -1,6 +1,6 @@
 /** Terms (§5.1): a logical clock that every message carries. Whoever learns of a later one follows. */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import { keepLed, keepTermAndVote } from './disk';
 import { baseOf, entriesOf } from './log';
 import { misled } from './misled';

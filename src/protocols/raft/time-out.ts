@@ -1,6 +1,6 @@
 /** What starts an election (§5.2): a server that has heard of no leader for its election time-out. */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import { stand } from './election';
 import { misled } from './misled';
 import { askBeforehand } from './pre-vote';

@@ -1,6 +1,6 @@
 /** What a message of Raft says in a word or two: a vote, or the entry that it carries. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import { commandText } from './describe';
 import type { LogEntry } from './disk';
 

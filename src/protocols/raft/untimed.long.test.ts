@@ -1,11 +1,12 @@
 /** Three servers without time: every schedule of one election, and the shortest ones that break who gets it wrong. */
 
 import { describe, expect, it, vi } from 'vitest';
-import type { NodeId } from '#/kernel';
-import { exploreScenario, scenario as schema } from '#/scenarios';
+import three from '#/catalogue/raft/scenarios/raft-three';
+import { exploreScenario } from '#/scenario/explore';
+import { scenario as schema } from '#/scenario/schema/scenario';
+import type { NodeId } from '#/sim';
 import { raft } from '.';
 import type { MutantName } from './misled';
-import three from './scenarios/raft-three';
 
 vi.setConfig({ testTimeout: 60_000 });
 

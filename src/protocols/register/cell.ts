@@ -3,7 +3,7 @@
  * ordered by their number and then by the name of the replica that made them, so that no two are ever equal.
  */
 
-import { canonical, type Json } from '#/kernel';
+import { canonical, type Json } from '#/sim';
 
 export interface Version {
   readonly value: Json;

@@ -3,7 +3,7 @@
  * a call that changes something may have been carried out, and asking again could do it again.
  */
 
-import type { Context, Json, Message, NodeId, Operation, Role } from '#/kernel';
+import type { Context, Json, Message, NodeId, Operation, Role } from '#/sim';
 
 export interface ClientState {
   readonly home: string;

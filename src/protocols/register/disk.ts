@@ -3,7 +3,7 @@
  * call that wrote it. That memory is what makes a copy of a request harmless.
  */
 
-import type { Context, Json } from '#/kernel';
+import type { Context, Json } from '#/sim';
 import { type Cell, firstCell } from './cell';
 
 export interface Disk {

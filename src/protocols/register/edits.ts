@@ -4,7 +4,7 @@
  * with what it replaced, so that a change nobody saw can be told from one that somebody changed on purpose.
  */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import { type Cell, held } from './cell';
 
 export type Edit = 'add' | 'choose';

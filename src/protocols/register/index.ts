@@ -4,7 +4,7 @@
  * `bankAndFeed` keeps an account and a feed, each under a policy of its own.
  */
 
-import type { Protocol } from '#/kernel';
+import type { Protocol } from '#/sim';
 import { clientEnds } from '../by-role';
 import type { ProtocolModule } from '../module';
 import type { Teller } from '../telling';

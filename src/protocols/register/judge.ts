@@ -1,6 +1,6 @@
 /** Short names for what a run has come to, and promises about it that no consistency model makes. */
 
-import type { Json, NodeView, OperationRecord, View } from '#/kernel';
+import type { Json, NodeView, OperationRecord, View } from '#/sim';
 import { of } from '../by-role';
 import type { Property } from '../module';
 import { type Cell, firstCell, held, same } from './cell';

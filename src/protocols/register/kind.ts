@@ -1,6 +1,6 @@
 /** What kind of register it is: what it holds at first, under which keys, and whether it can be compared and set. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { Edit } from './edits';
 
 export interface Kind {

@@ -1,6 +1,6 @@
 /** What the lanes of replicas and of their clients say: a value that changed, and who was paid what. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { LaneWords } from '../lane-words';
 import { type Cell, firstCell } from './cell';
 import { diskIn } from './disk';

@@ -4,7 +4,7 @@
  * no failover: when the leader is down or cut off, the register is.
  */
 
-import type { Context, Message, NodeId } from '#/kernel';
+import type { Context, Message, NodeId } from '#/sim';
 import type { Request } from './client';
 import { carryOut, readHere } from './local';
 import { clientBehind, leaderOf, type ReplicaState, startWaiting, stopWaiting } from './state';

@@ -4,7 +4,7 @@
  * them: write, answer, tell the others.
  */
 
-import type { Context, Json, NodeId } from '#/kernel';
+import type { Context, Json, NodeId } from '#/sim';
 import { type Cell, held, laterOf, same, written, writtenOver } from './cell';
 import type { Request } from './client';
 import { cellOf, keep, servedBefore } from './disk';

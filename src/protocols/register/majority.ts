@@ -8,7 +8,7 @@
  * hold the outcome, and answers only then. There is no failover. Reads still go to any majority.
  */
 
-import type { Context, Json, Message, NodeId } from '#/kernel';
+import type { Context, Json, Message, NodeId } from '#/sim';
 import { type Cell, held, laterOf, same, written } from './cell';
 import type { Request } from './client';
 import { cellOf, keep, servedBefore } from './disk';

@@ -5,7 +5,7 @@
  * once may make versions of one number.
  */
 
-import type { Context, NodeId } from '#/kernel';
+import type { Context, NodeId } from '#/sim';
 import { held, written } from './cell';
 import type { Request } from './client';
 import { cellOf, keep, servedBefore } from './disk';

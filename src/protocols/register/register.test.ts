@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { nodeId, operationsOf, World } from '#/kernel';
+import { nodeId, operationsOf, World } from '#/sim';
 import { bank, register } from '.';
 import {
   border,

@@ -1,6 +1,6 @@
 /** A replica: it hands each call to the policy in force, and each message to whoever it concerns. */
 
-import type { Context, Message, NodeId, Role } from '#/kernel';
+import type { Context, Message, NodeId, Role } from '#/sim';
 import type { Request } from './client';
 import { comparesAt, type Kind } from './kind';
 import { byLeader, passBack, passOn } from './leader';

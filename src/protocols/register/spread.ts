@@ -3,7 +3,7 @@
  * to whoever has not acknowledged it. With `resendUs` 0 it is sent once, and nobody acknowledges.
  */
 
-import type { Context, Json, Message, NodeId } from '#/kernel';
+import type { Context, Json, Message, NodeId } from '#/sim';
 import { type Cell, joined, laterOf, same } from './cell';
 import { cellOf, diskOf, keep } from './disk';
 import { leaderOf, others, policyOf, type ReplicaState } from './state';

@@ -1,6 +1,6 @@
 /** What a replica has in memory, and what all policies do with a request. */
 
-import type { Context, Json, NodeId } from '#/kernel';
+import type { Context, Json, NodeId } from '#/sim';
 import type { Cell } from './cell';
 import type { Request } from './client';
 import { callParts } from './disk';

@@ -3,7 +3,7 @@
  * handler, pauses. All of it is among what the protocol assumes; the same number makes the same storm.
  */
 
-import { type Command, type Latency, type LinkRef, type NodeId, nodeId, type WorldConfig } from '#/kernel';
+import { type Command, type Latency, type LinkRef, type NodeId, nodeId, type WorldConfig } from '#/sim';
 import { type Call, ms, ways, worldOf } from './three.fixture';
 
 const replicas = ['A', 'B', 'C'];

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { type Context, type Json, operationsOf, type Role, World } from '#/kernel';
-import { historyOf, judge, objectOf } from '#/scenarios';
+import { judge } from '#/checkers';
+import { historyOf, objectOf } from '#/scenario/history';
+import { type Context, type Json, operationsOf, type Role, World } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { bank, register } from '.';
 import type { Disk } from './disk';

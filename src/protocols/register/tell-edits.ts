@@ -1,6 +1,6 @@
 /** What copies that people edit have come to: what they hold, and whose change is gone although nobody took it back. */
 
-import type { Json, OperationRecord } from '#/kernel';
+import type { Json, OperationRecord } from '#/sim';
 import { of } from '../by-role';
 import type { Moment, Reading, Teller } from '../telling';
 import { type Cell, firstCell, same } from './cell';

@@ -1,6 +1,6 @@
 /** What a price cost those who waited: how long a change took and a look, and who saw an old price all the same. */
 
-import type { OperationRecord } from '#/kernel';
+import type { OperationRecord } from '#/sim';
 import type { Moment, Reading, Teller } from '../telling';
 import { missedBy } from './tell';
 

@@ -1,6 +1,6 @@
 /** What a run has come to: what was paid out of an account, or what was read and whether something newer was there. */
 
-import type { Json, OperationRecord, View } from '#/kernel';
+import type { Json, OperationRecord, View } from '#/sim';
 import { of } from '../by-role';
 import type { Moment, Reading, Teller } from '../telling';
 import { firstCell, newest, same } from './cell';

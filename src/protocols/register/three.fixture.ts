@@ -9,7 +9,7 @@ import {
   operationsOf,
   World,
   type WorldConfig,
-} from '#/kernel';
+} from '#/sim';
 import type { ProtocolModule } from '../module';
 
 export const ms = (n: number) => n * 1000;

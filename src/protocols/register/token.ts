@@ -1,6 +1,6 @@
 /** What a message between people and replicas says in a word or two: the value that it carries, or what it asks for. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { Cell } from './cell';
 import type { Kind } from './kind';
 import { cellText, shown, textOf } from './words';

@@ -1,6 +1,6 @@
 /** What a person should see of a replica: what it holds, and what it waits for. Never what it cannot know. */
 
-import type { Description, Json } from '#/kernel';
+import type { Description, Json } from '#/sim';
 import { type Cell, firstCell, newest } from './cell';
 import { diskIn } from './disk';
 import { allItems } from './edits';

@@ -3,7 +3,7 @@
  * again. What its code saw and what is known to have happened are kept apart.
  */
 
-import type { Context, Message, Operation, Role } from '#/kernel';
+import type { Context, Message, Operation, Role } from '#/sim';
 import type { BackOffKind } from '../policies/back-off';
 import type { Draw } from '../policies/draw';
 import { afterSilence, firstTry, type RetryPolicy, type RetryState } from '../policies/retry';

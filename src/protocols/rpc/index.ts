@@ -1,6 +1,6 @@
 /** One client, one payment service, one call at a time: the smallest world in which a call can do neither. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { BACK_OFFS } from '../policies/back-off';
 import { type ClientState, client } from './client';

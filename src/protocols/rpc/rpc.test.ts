@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, nodeId, operationsOf, World } from '#/kernel';
+import { type Command, nodeId, operationsOf, World } from '#/sim';
 import { rpc } from '.';
 
 const [browser, payment] = [nodeId('browser'), nodeId('payment')];

@@ -4,7 +4,7 @@
  * which is what allows an error to mean that nothing happened.
  */
 
-import type { Context, Json, Message, Role } from '#/kernel';
+import type { Context, Json, Message, Role } from '#/sim';
 
 export interface Charge {
   readonly call: string;

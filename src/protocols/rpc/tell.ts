@@ -1,6 +1,6 @@
 /** What one call has come to: what was charged, against what the caller knows of it. */
 
-import type { MessageView, View } from '#/kernel';
+import type { MessageView, View } from '#/sim';
 import { of } from '../by-role';
 import type { Reading, Teller } from '../telling';
 import type { ClientState } from './client';

@@ -3,7 +3,7 @@
  * and K. Salem, "Sagas" (SIGMOD 1987), with the services on a network. Leaves out save-points and forward recovery.
  */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { allOrNothing, fatesIn, toldTheTruth } from './judge';
 import { MUTANTS, PRECAUTIONS } from './precautions';

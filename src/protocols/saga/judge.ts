@@ -1,6 +1,6 @@
 /** What has become of a saga: who carried out its transaction, and what its customer was told. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import { of } from '../by-role';
 import type { Property } from '../module';
 import { type End, logIn, type SecState } from './sec';

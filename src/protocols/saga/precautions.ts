@@ -3,7 +3,7 @@
  * are these precautions left out one by one.
  */
 
-import type { Context, Params } from '#/kernel';
+import type { Context, Params } from '#/sim';
 import { inForce } from '../in-force';
 import type { Mutant } from '../module';
 

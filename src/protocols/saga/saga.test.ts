@@ -1,18 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import {
-  exploreScenario,
-  finish,
-  loadProtocol,
-  resultAt,
-  type Scenario,
-  scenarioProblems,
-  scenario as schema,
-  searchScenario,
-  smallWorld,
-  type Variant,
-} from '#/scenarios';
+import data from '#/catalogue/saga/scenarios/trip';
+import { smallWorld } from '#/catalogue/small-world';
+import { scenarioProblems } from '#/course/catalogue/sense';
+import { exploreScenario } from '#/scenario/explore';
+import { finish } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { resultAt } from '#/scenario/result';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { searchScenario } from '#/scenario/search';
 import { MUTANTS } from './precautions';
-import data from './scenarios/trip';
 
 const trip = schema.parse(data) as Scenario;
 const module = await loadProtocol('saga');

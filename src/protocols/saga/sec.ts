@@ -3,7 +3,7 @@
  * compensations of those before it, the last first. Leaves out save-points, and going on after a failure (forward recovery).
  */
 
-import type { Context, Json, NodeId, Role } from '#/kernel';
+import type { Context, Json, NodeId, Role } from '#/sim';
 import { precaution } from './precautions';
 
 /** How a saga ends: all transactions done, all compensated, or left as they are. */

@@ -3,7 +3,7 @@
  * copy of a request changes nothing.
  */
 
-import type { Context, Json, Role } from '#/kernel';
+import type { Context, Json, Role } from '#/sim';
 import { precaution } from './precautions';
 
 export type Deed = 'done' | 'refused' | 'compensated';

@@ -3,7 +3,7 @@
  * many users, each of whom thinks, calls, and waits for the end of that call before thinking again.
  */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import { drawn, ofMean } from './load';
 
 export const arrivalParams = {

@@ -1,6 +1,6 @@
 /** A client: calls come to it, and each is tried until an answer, its deadline, or the end of its patience. */
 
-import type { Context, Message, Micros, Role } from '#/kernel';
+import type { Context, Message, Micros, Role } from '#/sim';
 import { ask, type Breaker, closedBreaker, report } from '../policies/breaker';
 import { type Budget, earned, fullBudget, spent } from '../policies/budget';
 import { type Deadline, deadlineIn, isOver, leftAt, tryForUs } from '../policies/deadline';

@@ -1,6 +1,6 @@
 /** Users who all call at once, as phones do that have lost their connection in the same moment. */
 
-import type { Context, Micros } from '#/kernel';
+import type { Context, Micros } from '#/sim';
 
 /** Changed in place. */
 export interface Crowd {

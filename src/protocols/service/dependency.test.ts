@@ -1,7 +1,7 @@
 /** Workers that wait for another service: who has them, who gets none, and what separate pools change. */
 
 import { describe, expect, it } from 'vitest';
-import { type Command, nodeId, World } from '#/kernel';
+import { type Command, nodeId, World } from '#/sim';
 import { service } from '.';
 import { ordered } from './tell-orders';
 

@@ -4,7 +4,7 @@
  * A scenario without a node of this role leaves heavy work to the service itself.
  */
 
-import type { Context, NodeId, Role } from '#/kernel';
+import type { Context, NodeId, Role } from '#/sim';
 import { drawn, ofMean, type Shape } from './load';
 
 /** What a worker asks for, and what comes back. The call tells an answer to this life of the asker from one to a life before. */

@@ -1,6 +1,6 @@
 /** How full a service is: its workers, and what waits before them, whatever compartments there are. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import { type GaugeOf, gaugeOf, type WorkerState } from '../gauge';
 import type { Compartment } from '../policies/bulkhead';
 import { policyOf, type ServerState } from './server';

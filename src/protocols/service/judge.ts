@@ -1,6 +1,6 @@
 /** What must hold of the books of a service and its clients, at any moment of any run. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import { statesOf, totalOf } from '../by-role';
 import type { Property } from '../module';
 import type { ClientState } from './client';

@@ -3,7 +3,7 @@
  * and a count that never repeats picks the place in it, so that the 2^20 answers of a choice do not limit the tail.
  */
 
-import { type Context, type Latency, type Micros, sample } from '#/kernel';
+import { type Context, type Latency, type Micros, sample } from '#/sim';
 
 export const SHAPES = ['constant', 'uniform', 'exponential', 'long-tailed'] as const;
 export type Shape = (typeof SHAPES)[number];

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type Command, type NodeView, nodeId, type WorldConfig } from '#/kernel';
+import { type Command, type NodeView, nodeId, type WorldConfig } from '#/sim';
 import { comparesBooks, type Metered, metered } from '../books.fixture';
 import { BACK_OFFS } from '../policies/back-off';
 import { LAYOUTS } from '../policies/bulkhead';

@@ -3,7 +3,7 @@
  * whether the client of a request still waits for an answer when the work is done.
  */
 
-import type { Entry, EntryOf, Micros, NodeId, WorldConfig } from '#/kernel';
+import type { Entry, EntryOf, Micros, NodeId, WorldConfig } from '#/sim';
 import type { Meter, Readings } from '../metering';
 import type { Lookup } from './dependency';
 import { serverParams } from './server';

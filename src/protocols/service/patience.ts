@@ -1,6 +1,6 @@
 /** How a client's parameters make its policies: how long it waits, whether it tries again, and when it stops asking. */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import { BACK_OFFS, type BackOffKind } from '../policies/back-off';
 import type { BreakerPolicy } from '../policies/breaker';
 import type { BudgetPolicy } from '../policies/budget';

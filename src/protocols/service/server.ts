@@ -1,6 +1,6 @@
 /** The service: workers, a bounded queue before them, and work that takes its time. */
 
-import type { Context, Micros, NodeId, Role } from '#/kernel';
+import type { Context, Micros, NodeId, Role } from '#/sim';
 import {
   type BulkheadPolicy,
   type Compartment,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, nodeId, operationsOf, World } from '#/kernel';
+import { type Command, nodeId, operationsOf, World } from '#/sim';
 import { service } from '.';
 import type { ClientState } from './client';
 import type { ServerState } from './server';

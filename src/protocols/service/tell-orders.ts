@@ -1,6 +1,6 @@
 /** Of customers who order, and readers who need a slow dependency: how many were served. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import type { Teller } from '../telling';
 import type { ClientState } from './client';
 

@@ -1,6 +1,6 @@
 /** How many callers were served, and how the others learned that they weren't: after a wait, or at once. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import { of, totalOf } from '../by-role';
 import type { Teller } from '../telling';
 import type { ClientState } from './client';

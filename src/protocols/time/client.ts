@@ -4,7 +4,7 @@
  * which is what a hybrid clock needs to keep its writes in order. It asks once.
  */
 
-import type { Context, Hybrid, Json, Message, Micros, NodeId, Operation, Role } from '#/kernel';
+import type { Context, Hybrid, Json, Message, Micros, NodeId, Operation, Role } from '#/sim';
 import { later, noClock, valueText } from './stamp';
 
 interface Adding {

@@ -6,7 +6,7 @@
  * that learns the clock's own drift. Here each answer is believed.
  */
 
-import type { Context, Message, Micros } from '#/kernel';
+import type { Context, Message, Micros } from '#/sim';
 import { boundOf, delayOf, type Exchange, offsetOf } from './exchange';
 
 export interface Discipline {

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type LinkRules, nodeId, type View, World, type WorldConfig } from '#/kernel';
+import { type LinkRules, nodeId, type View, World, type WorldConfig } from '#/sim';
 import type { Discipline } from './discipline';
 import { boundOf, delayOf, offsetOf } from './exchange';
 import { certainToWithin, errors, halfTheAsymmetry } from './judge';

@@ -4,7 +4,7 @@
  * shows which way took longer: all that is certain is that the error is no more than half the round trip.
  */
 
-import type { Micros } from '#/kernel';
+import type { Micros } from '#/sim';
 
 export interface Exchange {
   /** The client's clock, when it asks. */

@@ -1,6 +1,6 @@
 /** What can be said of a run in which clocks are wrong: how wrong, how certain, and what it cost. */
 
-import { canonical, type Json, type Micros, type NodeView, type OperationRecord, type View } from '#/kernel';
+import { canonical, type Json, type Micros, type NodeView, type OperationRecord, type View } from '#/sim';
 import { of } from '../by-role';
 import type { Property } from '../module';
 import { type Discipline, shiftText } from './discipline';

@@ -1,8 +1,11 @@
 /** A leap second: the clock that steps goes back, the one that smears never does, and both end a second behind. */
 
 import { describe, expect, it } from 'vitest';
-import { type Entry, operationsOf, World } from '#/kernel';
-import { loadProtocol, type Scenario, scenarioLoaders, scenario as schema, worldConfig } from '#/scenarios';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { worldConfig } from '#/scenario/build';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
+import { type Entry, operationsOf, World } from '#/sim';
 import type { Measured } from './stopwatch';
 
 const scenario: Scenario = schema.parse(await scenarioLoaders.leap());

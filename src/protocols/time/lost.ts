@@ -1,6 +1,6 @@
 /** Whether a store in which the last writer wins has lost what it acknowledged. */
 
-import { canonical, type Json, type NodeView, type OperationRecord, type View } from '#/kernel';
+import { canonical, type Json, type NodeView, type OperationRecord, type View } from '#/sim';
 import { of } from '../by-role';
 import type { Property } from '../module';
 import { cellsIn, entriesIn, type ReplicaState } from './replica';

@@ -1,6 +1,6 @@
 /** Nodes with clocks of their own, and a server that tells the time: what an exchange can know, and what it cannot. */
 
-import type { Role } from '#/kernel';
+import type { Role } from '#/sim';
 import type { ProtocolModule } from '../module';
 import {
   beginDiscipline,

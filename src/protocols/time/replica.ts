@@ -4,7 +4,7 @@
  * was acknowledged. Its clock may be corrected by a time server. `put` stores under a key made of the time itself.
  */
 
-import type { Context, Hybrid, Json, Message, Micros, NodeId, Role } from '#/kernel';
+import type { Context, Hybrid, Json, Message, Micros, NodeId, Role } from '#/sim';
 import {
   beginDiscipline,
   type Discipline,

@@ -4,7 +4,7 @@
  * itself for so long: if no two clocks are further apart, whatever its answer leads to gets a later timestamp.
  */
 
-import type { Context, Json, Message, Micros, NodeId } from '#/kernel';
+import type { Context, Json, Message, Micros, NodeId } from '#/sim';
 import { type Stamp, stampOf } from './stamp';
 
 export interface Request {

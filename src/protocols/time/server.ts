@@ -1,6 +1,6 @@
 /** A time server: it answers with what its own clock reads, when the question came and when the answer leaves. */
 
-import type { Context, Json, Micros, NodeId, Role } from '#/kernel';
+import type { Context, Json, Micros, NodeId, Role } from '#/sim';
 
 interface Asked {
   readonly from: NodeId;

@@ -3,7 +3,7 @@
  * clock, which is never behind what its node has heard of. Stamps by the wall clock have c = 0.
  */
 
-import { type Context, canonical, type Hybrid, hybridClock, type Json } from '#/kernel';
+import { type Context, canonical, type Hybrid, hybridClock, type Json } from '#/sim';
 
 export interface Stamp extends Hybrid {
   readonly by: string;

@@ -3,7 +3,7 @@
  * readings, of its wall clock and of its monotonic one. Only the first can be moved in between.
  */
 
-import type { Context, Json, Micros, Operation } from '#/kernel';
+import type { Context, Json, Micros, Operation } from '#/sim';
 
 interface Running {
   readonly call: string;

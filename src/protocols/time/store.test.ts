@@ -2,18 +2,15 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { type Command, type Json, nodeId, operationsOf, World, type WorldConfig } from '#/kernel';
-import {
-  checksOf,
-  finish,
-  loadProtocol,
-  type Scenario,
-  scenarioProblems,
-  scenario as schema,
-} from '#/scenarios';
+import scenarioData from '#/catalogue/time/scenarios/clock-store';
+import ntpData from '#/catalogue/time/scenarios/ntp';
+import { scenarioProblems } from '#/course/catalogue/sense';
+import { checksOf } from '#/scenario/checks';
+import { finish } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
+import { type Command, type Json, nodeId, operationsOf, World, type WorldConfig } from '#/sim';
 import { keys, values } from './lost';
-import scenarioData from './scenarios/clock-store';
-import ntpData from './scenarios/ntp';
 import type { Measured } from './stopwatch';
 import { clockStore } from './store';
 

@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
-import { finish, loadProtocol, resultAt, type Scenario, scenario as schema } from '#/scenarios';
-import data from './scenarios/ntp';
+import data from '#/catalogue/time/scenarios/ntp';
+import { finish } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { resultAt } from '#/scenario/result';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
 
 const module = await loadProtocol('ntp');
 const scenario = schema.parse(data) as Scenario;

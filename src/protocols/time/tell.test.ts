@@ -1,8 +1,11 @@
 /** The sentence about the newest write, at every stage of its way and for each way in which it can end. */
 
 import { expect, it } from 'vitest';
-import { finish, loadProtocol, resultAt, type Scenario, scenario as schema } from '#/scenarios';
-import scenarioData from './scenarios/clock-store';
+import scenarioData from '#/catalogue/time/scenarios/clock-store';
+import { finish } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { resultAt } from '#/scenario/result';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
 
 const module = await loadProtocol('clock-store');
 const world = schema.parse({ ...scenarioData, params: { roam: true, gossipUs: 0 } }) as Scenario;

@@ -1,6 +1,6 @@
 /** What became of the newest write: whether the replicas have it, and whether it gave way to an older one. */
 
-import type { OperationRecord, View } from '#/kernel';
+import type { OperationRecord, View } from '#/sim';
 import { of } from '../by-role';
 import type { Teller } from '../telling';
 import { asWrite, forgottenWrites, replicasAgree } from './lost';

@@ -1,6 +1,6 @@
 /** What messages and lanes of the store say: a value, and the timestamp that decides whether it stays. */
 
-import type { Json } from '#/kernel';
+import type { Json } from '#/sim';
 import type { LaneWords } from '../lane-words';
 import { type Cells, cellsIn } from './replica';
 import { type Cell, momentText, valueText } from './stamp';

@@ -4,7 +4,7 @@
  * manage, how a transaction begins, and asking again: who is prepared waits until it is told.
  */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { manager } from './manager';
 import { MUTANTS } from './mutants';

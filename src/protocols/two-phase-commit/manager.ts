@@ -1,6 +1,6 @@
 /** The transaction manager (TM in the paper): collects Prepared from everybody, then decides, once. */
 
-import type { Context, NodeId, Role } from '#/kernel';
+import type { Context, NodeId, Role } from '#/sim';
 import { is, writeThenSay } from './mutants';
 import { members } from './resource';
 

@@ -1,6 +1,6 @@
 /** Two-phase commit gone wrong, each in a way people have got it wrong: one line of the protocol, left out or misread. */
 
-import type { Context } from '#/kernel';
+import type { Context } from '#/sim';
 import type { Mutant } from '../module';
 
 type Name = 'counts-copies' | 'majority-is-enough' | 'prepared-may-abort' | 'forgets' | 'says-before-writing';

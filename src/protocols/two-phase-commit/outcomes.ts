@@ -1,6 +1,6 @@
 /** What each resource manager has come to, also one that is down, if it wrote it. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import type { ResourceState } from './resource';
 
 export function outcomes(view: View): readonly string[] {

@@ -3,7 +3,7 @@
  * told. Of the nodes that play this role the first `resourceManagers` take part.
  */
 
-import type { Context, NodeId, Role } from '#/kernel';
+import type { Context, NodeId, Role } from '#/sim';
 import { is, writeThenSay } from './mutants';
 
 export interface ResourceState {

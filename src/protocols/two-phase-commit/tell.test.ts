@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
-import { finish, loadProtocol, resultAt, type Scenario, scenario as schema, type Variant } from '#/scenarios';
-import data from './scenarios/two-phase-commit';
+import data from '#/catalogue/two-phase-commit/scenarios/two-phase-commit';
+import { finish } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { resultAt } from '#/scenario/result';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 
 const module = await loadProtocol('two-phase-commit');
 const scenario = schema.parse(data) as Scenario;

@@ -1,15 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import {
-  exploreScenario,
-  finish,
-  loadProtocol,
-  type Scenario,
-  scenarioProblems,
-  scenario as schema,
-  type Variant,
-} from '#/scenarios';
+import data from '#/catalogue/two-phase-commit/scenarios/two-phase-commit';
+import { scenarioProblems } from '#/course/catalogue/sense';
+import { exploreScenario } from '#/scenario/explore';
+import { finish } from '#/scenario/finish';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 import { MUTANTS } from './mutants';
-import data from './scenarios/two-phase-commit';
 
 const scenario: Scenario = schema.parse(data);
 const module = await loadProtocol('two-phase-commit');

@@ -7,11 +7,11 @@
 import { execFile } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { parseFrontMatter } from '../../app/build/front-matter';
-import { wordsIn } from '../../app/build/minutes';
-import { rules } from '../../tidy/house';
-import { readHouse } from '../../tidy/read-house';
-import { tell } from '../../tidy/rule';
+import { rules } from '../lint/house';
+import { readHouse } from '../lint/read-house';
+import { tell } from '../lint/rule';
+import { parseFrontMatter } from '../vite/front-matter';
+import { wordsIn } from '../vite/minutes';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 

@@ -3,7 +3,7 @@
  * How soon a crash is noticed is told of the first app.
  */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import { of } from '../../by-role';
 import type { Teller } from '../../telling';
 import { bakedFor, type OrderSeen, ordersIn } from '../totals';

@@ -1,6 +1,6 @@
 /** What a phone says of its comments, against what friends see. */
 
-import type { View } from '#/kernel';
+import type { View } from '#/sim';
 import type { Teller } from '../../telling';
 import { nameOf, type Saw } from '../order';
 import { bakedIn, type OrderSeen, ordersIn, totalsOf } from '../totals';

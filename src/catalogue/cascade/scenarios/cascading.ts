@@ -1,0 +1,113 @@
+/** Four tiers, two thousand calls per second, and a database that slows down for ten seconds. */
+
+import {
+  choice,
+  cut,
+  faults,
+  link,
+  param,
+  range,
+  second,
+  set,
+  slider,
+  steady,
+  toggle,
+  toMessages,
+  toNodes,
+} from '#/course/author';
+import { BACK_OFFS } from '#/protocols/policies/back-off';
+import { labelled } from '#/protocols/policies/knobs';
+import { ORDERS } from '#/protocols/policies/pool';
+import { cascade } from '../defaults';
+
+const chain = ['users', 'web', 'orders', 'stock', 'database'] as const;
+
+export default {
+  ...cascade,
+  name: 'cascading',
+  title: 'Four tiers and a slow database',
+  summary:
+    'Two thousand calls per second come to the first of four tiers, each of which calls the next, and tries again twice. After ten seconds the database, which can do 3,333 requests per second, takes three times as long, for ten seconds.',
+  seed: 24,
+  nodes: chain.map((id, i) => ({ id, role: i === 0 ? 'client' : 'tier', x: 8 + 21 * i, y: 50 })),
+  links: chain.slice(1).map((id, i) => link(chain[i] ?? '', id, steady(500))),
+  script: [
+    { at: 10 * second, command: set('slowdown', 3) },
+    { at: 20 * second, command: set('slowdown', 1) },
+  ],
+  stop: { atUs: 60 * second },
+  pace: 1_000_000,
+  faults: faults(toMessages, toNodes, 'set', 'invoke'),
+  knobs: [
+    slider('rate', 'Calls per second', param('callsPerSecond'), range(0, 4000, 100), { default: 2000 }),
+    slider('timeout', 'Database timeout', param('timeoutUs'), range(10, 500, 10, 'ms'), {
+      help: 'Each tier further up waits 100 ms longer, and users a second.',
+      default: 50,
+    }),
+    slider('retries', 'Retries at each tier', param('retries'), range(0, 4, 1, 'tries'), { default: 2 }),
+    slider('user-retries', 'Retries of the users', param('userRetries'), range(0, 4, 1, 'tries'), {
+      default: 0,
+    }),
+    choice('back-off', 'Pause before a retry', param('backOff'), {
+      of: labelled(BACK_OFFS),
+
+      default: 'exponential',
+    }),
+    toggle('budget', 'Each tier: one retry in ten calls, no more', param('budget'), {
+      help: 'A hundred may be saved up; a call whose retry is not in the budget has failed.',
+      default: false,
+    }),
+    toggle('breaker', 'Each tier: a circuit breaker', param('breaker'), {
+      help: 'Opens when 50 of the last 100 tries failed; after a second it lets five probes through.',
+      default: false,
+    }),
+    slider('deadline', 'Deadline of a call, 0 for none', param('deadlineUs'), range(0, 5000, 100, 'ms'), {
+      default: 0,
+      more: true,
+    }),
+    toggle('travels', 'Requests say how long their caller waits', param('deadlineTravels'), {
+      default: false,
+      more: true,
+    }),
+    toggle('sheds', 'Tiers reject late requests', param('shedsLate'), {
+      help: 'They can only know that a request is late if it says how long its caller waits.',
+      default: false,
+      more: true,
+    }),
+    slider('room', 'Room in each queue', param('room'), range(0, 2000, 10), { default: 500, more: true }),
+    choice('order', 'Queue order', param('order'), {
+      of: labelled(ORDERS),
+
+      default: 'first in, first out',
+      more: true,
+    }),
+    slider('workers', 'Workers of each tier but the last', param('workers'), range(10, 500, 10), {
+      default: 240,
+      more: true,
+    }),
+    choice('arrivals', 'Calls come', param('arrivals'), {
+      of: { open: 'at random, whatever happens', closed: 'from a thousand users who wait and think' },
+      default: 'open',
+      more: true,
+    }),
+    slider('slowdown', 'Database slowdown', param('slowdown'), range(1, 10, 0.5, '×'), {
+      default: 1,
+      more: true,
+    }),
+  ],
+  actions: [
+    { id: 'slow', label: 'Make the database 3× slower', command: set('slowdown', 3), primary: true },
+    { id: 'well', label: 'Restore the database', command: set('slowdown', 1) },
+    {
+      id: 'cut',
+      label: 'Stop the database from replying',
+      command: cut([{ from: 'database', to: 'stock' }]),
+    },
+  ],
+  moments: {
+    slow: { label: 'the database slows down', when: { type: 'command', verb: 'set' } },
+    refused: { label: 'a request is rejected', when: { type: 'sent', kind: 'refusal' } },
+    failed: { label: 'a tier gives up', when: { type: 'sent', kind: 'failure' } },
+  },
+  opening: { atUs: 9 * second },
+} as const;

@@ -1,0 +1,98 @@
+/**
+ * Users, and four services that call one another. The database can handle 83 requests per second
+ * and gets 50, so it is busy for six tenths of its time, until it slows down for ten seconds.
+ */
+
+import { choice, link, param, range, set, slider, steady, toggle } from '#/course/author';
+import { cascade } from '../defaults';
+
+const chain = ['users', 'web', 'orders', 'stock', 'database'] as const;
+const places = [
+  { x: 9, y: 50 },
+  { x: 30, y: 50 },
+  { x: 50, y: 50 },
+  { x: 70, y: 50 },
+  { x: 91, y: 50 },
+];
+
+export const fourTiers = {
+  ...cascade,
+  seed: 24,
+  nodes: chain.map((id, i) => ({
+    id,
+    role: i === 0 ? 'client' : 'tier',
+    ...(places[i] as (typeof places)[number]),
+  })),
+  links: chain.slice(1).map((id, i) => link(chain[i] as string, id, steady(500))),
+  params: {
+    callsPerSecond: 50,
+    userTimeoutUs: 3_000_000,
+    workers: 40,
+    workUs: 2_000,
+    databaseWorkers: 1,
+    databaseWorkUs: 12_000,
+    timeoutStepUs: 0,
+    retryPauseUs: 80_000,
+    backOff: 'full jitter',
+  },
+  stop: { atUs: 38_000_000 },
+  script: [
+    {
+      id: 'slow-database',
+      at: 6_000_000,
+      lastsUs: 10_000_000,
+      command: set('slowdown', 3),
+      ends: set('slowdown', 1),
+    },
+  ],
+  knobs: [
+    slider(
+      'slowdown',
+      'Database slower',
+      { scripted: 'slow-database', moves: 'value' },
+      range(1, 10, 0.5, '×'),
+      { help: 'How many times as long the database takes for a request, from 6 s to 16 s.', default: 3 },
+    ),
+    slider('retries', 'Retries', param('retries'), range(0, 4, 1), {
+      help: 'How often each service tries again when it gets no answer.',
+      default: 2,
+    }),
+    slider('rate', 'Calls per second', param('callsPerSecond'), range(0, 100, 1), { default: 50 }),
+    slider('timeout', 'Timeout', param('timeoutUs'), range(50, 4000, 50, 'ms'), {
+      help: 'How long each service waits for an answer.',
+      default: 400,
+    }),
+    toggle('budget', 'Retry budget', param('budget'), {
+      help: 'Each service may send one retry for every ten requests. It can save up a hundred.',
+      default: false,
+      more: true,
+    }),
+    slider('room', 'Room in each queue', param('room'), range(0, 1000, 1), { default: 50, more: true }),
+    choice('order', 'Queue order', param('order'), {
+      of: { 'first in, first out': 'oldest first', 'last in, first out': 'newest first' },
+      default: 'first in, first out',
+      more: true,
+    }),
+    slider('user-retries', 'Retries of the users', param('userRetries'), range(0, 4, 1), {
+      default: 0,
+      more: true,
+    }),
+  ],
+  actions: [
+    {
+      // Half of the calls, or a tenth of them, for as long would not do: the queues are full of retries.
+      id: 'less',
+      label: 'Reject every call for 5 seconds',
+      command: set('callsPerSecond', 0),
+      later: [{ afterUs: 5_000_000, command: set('callsPerSecond', 50) }],
+    },
+  ],
+  moments: {
+    slow: { label: 'database slow', when: { type: 'command', verb: 'set' } },
+    fast: { label: 'database fast again', when: { type: 'command', verb: 'set', nth: 2 } },
+    refused: {
+      label: 'the database rejects a request',
+      when: { type: 'sent', kind: 'refusal', from: 'database' },
+    },
+  },
+} as const;

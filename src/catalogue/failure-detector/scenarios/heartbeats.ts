@@ -1,0 +1,91 @@
+/** Three servers and a monitor. One crashes, one freezes, one is unplugged, all at the same moment. */
+
+import {
+  crash,
+  cut,
+  lasting,
+  link,
+  loss,
+  ms,
+  param,
+  pause,
+  range,
+  restart,
+  second,
+  slider,
+  steady,
+  ways,
+} from '#/course/author';
+import { ask } from '../defaults';
+
+const servers = ['A', 'B', 'C'] as const;
+const fromServers = servers.map((from) => ({ from, to: 'monitor' }));
+const cableOfC = ways('monitor', 'C');
+const lasts = (scripted: string) => ({ scripted, moves: 'length', scale: 1_000_000 }) as const;
+
+export default {
+  ...ask,
+  name: 'heartbeats',
+  title: 'Dead, or just slow?',
+  summary:
+    'A monitor asks three servers every half second whether they are there. After 3 s, server A crashes, server B freezes for 4 s, and server C is unplugged for 4 s. After 4 missed answers in a row, the monitor declares a server dead.',
+  seed: 22,
+  nodes: [
+    { id: 'monitor', role: 'asker', label: 'Monitor', x: 18, y: 50 },
+    { id: 'A', role: 'answerer', x: 66, y: 26 },
+    { id: 'B', role: 'answerer', x: 82, y: 50 },
+    { id: 'C', role: 'answerer', x: 66, y: 74 },
+  ],
+  links: servers.map((server) => link('monitor', server, steady(5 * ms))),
+  params: { firstUs: 250_000, everyUs: 500_000, patienceUs: 400_000, limit: 4 },
+  script: [
+    lasting('crash', 3 * second, 60 * second, crash('A')),
+    lasting('freeze', 3 * second, 4 * second, pause('B')),
+    lasting('cable', 3 * second, 4 * second, cut(cableOfC)),
+  ],
+  stop: { atUs: 12 * second },
+  pace: 1_200_000,
+  // How long the monitor waits is the point.
+  fold: false,
+  knobs: [
+    slider('limit', 'Missed answers', param('limit'), range(1, 12, 1), {
+      help: 'After so many missed answers in a row, the monitor declares a server dead.',
+      default: 4,
+    }),
+    {
+      id: 'frozen',
+      label: 'B is frozen for',
+      bind: lasts('freeze'),
+      kind: range(0, 8, 0.5, 's'),
+      default: 4,
+    },
+    slider('lost', 'Answers lost', loss(fromServers), range(0, 60, 5, '%'), { default: 0 }),
+    {
+      id: 'unplugged',
+      label: 'C is unplugged for',
+      bind: lasts('cable'),
+      kind: range(0, 8, 0.5, 's'),
+      default: 4,
+      more: true,
+    },
+    {
+      id: 'down',
+      label: 'A is down for',
+      bind: lasts('crash'),
+      kind: range(0, 60, 1, 's'),
+      default: 60,
+      more: true,
+    },
+  ],
+  front: ['limit', 'frozen', 'lost'],
+  press: [],
+  actions: [
+    { id: 'crash', label: 'Crash C', command: crash('C'), undo: 'restart' },
+    { id: 'restart', label: 'Restart C', command: restart('C') },
+  ],
+  moments: {
+    crashed: { label: 'A crashes', when: { type: 'crashed', node: 'A' } },
+    verdict: { label: 'A is declared dead', when: { type: 'persisted', key: 'verdicts', holding: 'A' } },
+  },
+  teller: 'verdicts',
+} as const;

@@ -1,0 +1,74 @@
+/** Two guests, two servers, one table. The server in charge freezes, and a second one takes over. */
+
+import {
+  choice,
+  lasting,
+  lengthOf,
+  link,
+  ms,
+  param,
+  pause,
+  range,
+  second,
+  slider,
+  steady,
+  toggle,
+} from '#/course/author';
+import { lease } from '../defaults';
+
+const books = (id: string, at: number, node: string, value: string) =>
+  ({ id, at, node, op: { f: 'book', value } }) as const;
+const near = steady(5 * ms);
+
+export default {
+  ...lease,
+  name: 'last-table',
+  title: 'The last table, and two servers',
+  summary:
+    'Server A gets the lock for 3 s, and reads that the last table is free. Then it freezes for 5 s. The lock service gives the lock to server B, which books the table for Bob. A wakes up, and books the table for Nora. Messages take 5 ms.',
+  seed: 1,
+  nodes: [
+    { id: 'lock', role: 'lock service', label: 'Lock', x: 37, y: 50 },
+    { id: 'A', role: 'server', x: 10, y: 50 },
+    { id: 'B', role: 'server', x: 90, y: 50 },
+    { id: 'storage', role: 'storage', label: 'Storage', x: 63, y: 50 },
+  ],
+  links: ['A', 'B'].flatMap((server) => [link('lock', server, near), link(server, 'storage', near)]),
+  workload: [books('nora-books', 500_000, 'A', 'Nora'), books('bob-books', 1_000_000, 'B', 'Bob')],
+  script: [lasting('freeze', 600 * ms, 5 * second, pause('A'))],
+  stop: { atUs: 15 * second },
+  until: { type: 'delivered', kind: 'release', nth: 2 },
+  front: ['lease', 'freeze', 'checks'],
+  press: [],
+  knobs: [
+    slider('lease', 'Lease', param('leaseUs'), range(1, 10, 0.5, 's'), {
+      help: 'How long a server may keep the lock.',
+      default: 3,
+    }),
+    slider('freeze', 'A freezes for', lengthOf('freeze'), range(0, 10, 0.5, 's'), {
+      help: 'Server A freezes after it has read that the table is free.',
+      default: 5,
+    }),
+    choice('checks', 'Storage checks', param('checks'), {
+      of: {
+        nothing: 'nothing',
+        'all numbers': 'lock numbers',
+        'numbers of writes': 'lock numbers on writes',
+        'free table': 'if table is free',
+      },
+      help: 'What the storage looks at before it accepts a request.',
+      default: 'nothing',
+    }),
+    toggle('looks', 'Servers check their lease before they book', param('looks'), {
+      default: false,
+      more: true,
+    }),
+  ],
+  actions: [],
+  moments: {
+    'second lock': { label: 'B gets the lock', when: { type: 'delivered', to: 'B', kind: 'lock' } },
+    'A wakes up': { label: 'A wakes up', when: { type: 'resumed', node: 'A' } },
+  },
+  teller: 'tables',
+  explore: { depth: 80, states: 100_000 },
+} as const;

@@ -1,0 +1,42 @@
+/** Sam watches the oven on a tablet, over a link that carries just enough. */
+
+import { link, ms, param, range, second, slider } from '#/course/author';
+import { news } from '../defaults';
+
+const way = [{ from: 'camera', to: 'tablet' }] as const;
+
+export default {
+  ...news,
+  name: 'pizza-camera',
+  title: 'A camera over the oven',
+  summary:
+    'A camera sends one picture of 120 kB per second over a link that carries 125 kB per second. Pictures that can’t leave yet wait in a buffer. The pizza is done after 80 s and burnt after 90 s.',
+  seed: 1,
+  nodes: [
+    { id: 'camera', role: 'source', label: 'Oven camera', x: 18, y: 50 },
+    { id: 'tablet', role: 'screen', label: 'Sam’s tablet', x: 82, y: 50 },
+  ],
+  links: [link('camera', 'tablet', { latency: { profile: 'constant', us: 20 * ms }, fifo: true })],
+  params: { pictureEveryUs: 1_000_000, doneAtUs: 80_000_000, burntAtUs: 90_000_000 },
+  stop: { atUs: 120 * second },
+  fold: false,
+  knobs: [
+    slider('picture', 'Picture', param('pictureBytes'), range(50, 300, 5, 'kB'), { default: 120 }),
+    slider(
+      'link',
+      'Link',
+      { bandwidth: 'bytes a second', queueLimit: 100, links: way },
+      range(50, 500, 5, 'kB/s'),
+      { default: 125 },
+    ),
+    slider('buffer', 'Pictures in the buffer', { queue: 'messages', links: way }, range(1, 100, 1), {
+      help: 'How many pictures can wait for the link. If one more comes, it is dropped.',
+      default: 100,
+    }),
+  ],
+  front: ['picture', 'link', 'buffer'],
+  actions: [{ id: 'sharper', label: 'Sharper pictures', turn: { picture: 150 } }],
+  press: ['sharper'],
+  moments: { seen: { label: 'Sam sees that the pizza is done', when: { type: 'persisted', key: 'seen' } } },
+  teller: 'oven',
+} as const;

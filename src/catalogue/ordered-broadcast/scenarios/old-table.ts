@@ -1,0 +1,65 @@
+/** Three colleagues, one question and one answer. The answer overtakes the question, and a table is deleted. */
+
+import { choice, latency, link, ms, param, range, second, slider } from '#/course/author';
+import { posts } from '../defaults';
+
+const says = (id: string, at: number, node: string, value: string) =>
+  ({ id, at, node, op: { f: 'post', value } }) as const;
+
+export default {
+  ...posts,
+  name: 'old-table',
+  title: 'A question that comes too late',
+  summary:
+    'Cem wants to delete an old table. Ann asks whether customers still use it, and Bob says yes. A message takes 0.1 s, but Ann’s messages to Cem take 5 s. So Cem sees a “yes” and no question.',
+  seed: 1,
+  nodes: [
+    { id: 'Ann', role: 'screen', x: 12, y: 26 },
+    { id: 'Bob', role: 'screen', x: 42, y: 78 },
+    { id: 'Cem', role: 'screen', x: 86, y: 40 },
+  ],
+  links: [
+    link('Ann', 'Bob', { latency: { profile: 'constant', us: 100 * ms }, fifo: true }),
+    link('Bob', 'Cem', { latency: { profile: 'constant', us: 100 * ms }, fifo: true }),
+    link('Ann', 'Cem', { latency: { profile: 'constant', us: 100 * ms }, fifo: true }),
+  ],
+  durable: {
+    Bob: { habit: { to: 'Still used?', says: 'Yes.' } },
+    Cem: { habit: { to: 'Yes.', says: 'Deleted.', unless: 'Still used?', afterUs: second } },
+  },
+  workload: [
+    says('cem-asks', 200_000, 'Cem', 'Delete it?'),
+    says('ann-asks', 1_000_000, 'Ann', 'Still used?'),
+  ],
+  stop: { atUs: 10 * second },
+  fold: false,
+  front: ['ann-to-cem', 'reply', 'hold'],
+  press: [],
+  knobs: [
+    slider('ann-to-cem', 'Ann to Cem', latency([{ from: 'Ann', to: 'Cem' }]), range(0.1, 8, 0.1, 's'), {
+      help: 'How long Ann’s messages to Cem take. All other messages take 0.1 s.',
+      default: 5,
+    }),
+    slider('reply', 'Bob answers after', param('replyUs'), range(0.5, 5, 0.1, 's'), {
+      help: 'How long after he has seen Ann’s question.',
+      default: 2,
+    }),
+    choice('hold', 'Replies shown', param('order'), {
+      of: { 'as it arrives': 'At once', 'causes first': 'After question' },
+      help: 'Whether a reply waits until its question is on the same screen.',
+      default: 'as it arrives',
+    }),
+  ],
+  actions: [],
+  kinds: { post: { short: 'MSG', shape: 'square', words: 'message' } },
+  moments: {
+    asked: { label: 'Ann asks', when: { type: 'invoked', node: 'Ann' } },
+    answered: { label: 'Cem sees the answer', when: { type: 'persisted', node: 'Cem', holding: 'Yes.' } },
+  },
+  verdicts: [{ property: 'no reply comes first', yes: 'Causal', no: 'Not causal' }],
+  teller: 'conversation',
+  explore: {
+    ...{ maxDuplicated: 1, depth: 60, states: 100_000 },
+    workload: [says('ann-asks', 0, 'Ann', 'Still used?')],
+  },
+} as const;

@@ -1,0 +1,73 @@
+/** Two players press their buzzers, each in another city. Who was first? */
+
+import {
+  choice,
+  cut,
+  latency,
+  link,
+  mend,
+  ms,
+  param,
+  range,
+  second,
+  slider,
+  steady,
+  ways,
+} from '#/course/author';
+import { posts } from '../defaults';
+
+export default {
+  ...posts,
+  name: 'quiz-show',
+  title: 'Two buzzers, two screens',
+  summary:
+    'A quiz show runs in Oslo and Lisbon, each with a screen. Ann presses her buzzer in Oslo, and 10 ms later Ben presses his in Lisbon. A message between the two takes 30 ms.',
+  seed: 1,
+  nodes: [
+    { id: 'Oslo', role: 'screen', x: 22, y: 50 },
+    { id: 'Lisbon', role: 'screen', x: 78, y: 50 },
+  ],
+  links: [link('Oslo', 'Lisbon', steady(30 * ms))],
+  workload: [
+    { id: 'ann-buzzes', at: 10 * ms, node: 'Oslo', op: { f: 'buzz', value: 'Ann' } },
+    { id: 'ben-buzzes', at: 20 * ms, node: 'Lisbon', op: { f: 'buzz', value: 'Ben' } },
+  ],
+  stop: { atUs: second },
+  front: ['gap', 'latency', 'order'],
+  press: [],
+  knobs: [
+    slider(
+      'gap',
+      'Ben buzzes after',
+      { scripted: 'ben-buzzes', moves: 'start', fromUs: 10 * ms },
+      range(0, 100, 5, 'ms'),
+      { help: 'How long after Ann Ben presses his buzzer.', default: 10 },
+    ),
+    slider('latency', 'Message delay', latency(ways('Oslo', 'Lisbon')), range(5, 200, 5, 'ms'), {
+      help: 'How long a message between Oslo and Lisbon takes.',
+      default: 30,
+    }),
+    choice('order', 'Order set by', param('order'), {
+      of: { 'as it arrives': 'Nobody', 'by the first': 'Oslo', 'by the last': 'Lisbon' },
+      help: 'Which server gives every buzz its number. All screens follow these numbers.',
+      default: 'as it arrives',
+    }),
+  ],
+  actions: [
+    { id: 'cut', label: 'Cut the link', command: cut(ways('Oslo', 'Lisbon')), undo: 'mend' },
+    { id: 'mend', label: 'Repair the link', command: mend(ways('Oslo', 'Lisbon')) },
+  ],
+  moments: {
+    ann: { label: 'Ann buzzes', when: { type: 'invoked', node: 'Oslo' } },
+    ben: { label: 'Ben buzzes', when: { type: 'invoked', node: 'Lisbon' } },
+  },
+  verdicts: [
+    {
+      property: 'all screens show one order',
+      yes: 'Sequentially consistent',
+      no: 'Not sequentially consistent',
+    },
+  ],
+  teller: 'winners',
+  explore: { maxDuplicated: 1, depth: 40, states: 50_000 },
+} as const;

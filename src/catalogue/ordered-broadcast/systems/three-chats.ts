@@ -1,0 +1,64 @@
+/** Three people plan their dinner in one chat, each at a server of their own. How much the servers promise is one setting. */
+
+import { choice, latency, link, ms, param, range, second, slider, startOf, steady } from '#/course/author';
+import { chat } from '../defaults';
+
+const takes = (us: number) => steady(us);
+const says = (node: string, value: string) => ({ node, op: { f: 'append', value } });
+const looks = (node: string) => ({ node, op: { f: 'get' } });
+
+export const threeChats = {
+  ...chat,
+  seed: 1,
+  nodes: [
+    { id: 'Bob', role: 'screen', x: 50, y: 24 },
+    { id: 'Ann', role: 'screen', x: 18, y: 70 },
+    { id: 'Cem', role: 'screen', x: 82, y: 70 },
+  ],
+  links: [
+    link('Ann', 'Bob', takes(30_000)),
+    link('Ann', 'Cem', takes(30_000)),
+    { between: ['Bob', 'Cem'], rules: takes(150_000), back: takes(30_000) },
+  ],
+  params: { order: 'one copy' },
+  workload: [
+    { id: 'ann-writes', at: 10 * ms, ...says('Ann', 'Pizza?') },
+    { id: 'bob-writes', at: 20 * ms, ...says('Bob', 'Sushi?') },
+    { id: 'ann-looks', at: 80 * ms, ...looks('Ann') },
+    { id: 'cem-looks', at: 160 * ms, ...looks('Cem') },
+    { id: 'bob-looks', at: 190 * ms, ...looks('Bob') },
+  ],
+  script: [
+    {
+      when: { type: 'completed', op: 'ann-looks' },
+      afterUs: 10 * ms,
+      command: { verb: 'invoke', ...says('Ann', 'OK.') },
+    },
+  ],
+  stop: { atUs: 2 * second },
+  knobs: [
+    choice('promise', 'Promise', param('order'), {
+      of: {
+        'one copy': 'One copy',
+        'by the first': 'One order',
+        'causes first': 'Causes first',
+        'as it arrives': 'None',
+      },
+      help: 'What the servers promise about the chat. Each promise is weaker than the one before.',
+      default: 'one copy',
+    }),
+    slider('bob-to-cem', 'Bob to Cem', latency([{ from: 'Bob', to: 'Cem' }]), range(10, 300, 10, 'ms'), {
+      help: 'How long a message from Bob’s server to Cem’s server takes. All others take 30 ms.',
+      default: 150,
+    }),
+    slider('cem-looks', 'Cem looks at', startOf('cem-looks'), range(10, 300, 10, 'ms'), {
+      help: 'When Cem looks at the chat.',
+      default: 160,
+    }),
+  ],
+  actions: [],
+  moments: {
+    ok: { label: 'Ann writes “OK.”', when: { type: 'invoked', node: 'Ann', nth: 3 } },
+    looks: { label: 'Cem looks at the chat', when: { type: 'invoked', op: 'cem-looks' } },
+  },
+} as const;

@@ -1,0 +1,90 @@
+/** A comment, written on a train. The server shows it, and its answer gets lost in a tunnel. */
+
+import {
+  cut,
+  invoke,
+  lasting,
+  lengthOf,
+  link,
+  ms,
+  range,
+  second,
+  slider,
+  steady,
+  ways,
+} from '#/course/author';
+import { comments } from '../defaults';
+import { lost, memory, sends, timeout } from '../words';
+
+const both = ways('phone', 'server');
+
+export default {
+  ...comments,
+  name: 'birthday',
+  title: 'A comment, written on a train',
+  summary:
+    'You write “Happy birthday” on a train. The server shows the comment to your friends. Then your phone has no signal for 0.5 s, so the server’s answer gets lost. Messages take 150 ms. The phone waits 1 s for an answer.',
+  seed: 45,
+  nodes: [
+    { id: 'phone', role: 'app', label: 'Phone', x: 18, y: 50 },
+    { id: 'server', role: 'kitchen', label: 'Server', x: 82, y: 50 },
+  ],
+  links: [link('phone', 'server', steady(150 * ms))],
+  workload: [{ id: 'you-write', at: 100 * ms, node: 'phone', op: { f: 'comment' } }],
+  script: [lasting('tunnel', 300 * ms, 500 * ms, cut(both))],
+  stop: { atUs: 40 * second },
+  fold: false,
+  front: ['no-signal', 'after-timeout', 'memory'],
+  press: ['again'],
+  knobs: [
+    slider('no-signal', 'No signal for', lengthOf('tunnel'), range(0, 3, 0.5, 's'), {
+      help: 'How long your phone can’t reach the server. It begins while the answer is on its way.',
+      default: 0.5,
+    }),
+    {
+      ...sends,
+      id: 'after-timeout',
+      label: 'After a timeout',
+      help: 'What your phone does if no answer has come after 1 s.',
+      kind: [
+        { value: 'once', label: 'says “not sent”' },
+        { value: 'with retries', label: 'tries 3 times' },
+        { value: 'until confirmed', label: 'keeps trying' },
+      ],
+      default: 'once',
+    },
+    {
+      ...memory,
+      label: 'Repeated comment',
+      help: 'What the server does if a comment arrives again: it shows it again, or it recognises its number and ignores it.',
+      kind: [
+        { value: 'never', label: 'shown' },
+        { value: 'with the work', label: 'ignored' },
+      ],
+    },
+    { ...lost(both), default: 0, more: true },
+    { ...timeout, help: 'How long your phone waits for an answer.', default: 1000, more: true },
+  ],
+  actions: [
+    {
+      id: 'again',
+      label: 'Resend',
+      command: invoke('phone', 'again'),
+      at: { type: 'completed', seen: 'timeout' },
+    },
+    { id: 'refuse', label: 'Refuse new comments', command: invoke('server', 'move out') },
+  ],
+  moments: {
+    shown: { label: 'friends see the comment', when: { type: 'persisted', key: 'ledger' } },
+    again: { label: 'the comment is sent again', when: { type: 'sent', kind: 'order', nth: 2 } },
+  },
+  teller: 'posted',
+  truth: { client: 'phone', server: 'server', key: 'ledger', unit: 'comment' },
+  explore: {
+    ...{ maxLost: 2, depth: 40, states: 50_000 },
+    workload: [
+      { at: 0, node: 'phone', op: { f: 'comment' } },
+      { at: 1, node: 'phone', op: { f: 'again' } },
+    ],
+  },
+} as const;

@@ -1,0 +1,51 @@
+/** Three phones know where the kitchen is. Then it moves. */
+
+import { invoke, link, ms, second, steady } from '#/course/author';
+import { orders } from '../defaults';
+import { addressKept, addressKinds, asksAgain, staysOpen } from '../words';
+
+const phones = ['nora', 'ben', 'ivy'] as const;
+
+export default {
+  ...orders,
+  name: 'pizza-moved',
+  title: 'The kitchen moves',
+  summary:
+    'Three phones order a pizza every 2 s. Each looks up the kitchen’s address in an address book and keeps it for 30 s. When the kitchen moves, its old place becomes a hairdresser’s. Messages take 50 ms.',
+  seed: 1,
+  nodes: [
+    { id: 'nora', role: 'app', label: 'Nora', x: 12, y: 18 },
+    { id: 'ben', role: 'app', label: 'Ben', x: 12, y: 50 },
+    { id: 'ivy', role: 'app', label: 'Ivy', x: 12, y: 82 },
+    { id: 'book', role: 'address book', label: 'Address book', x: 50, y: 14 },
+    { id: 'old', role: 'kitchen', label: 'Old kitchen', x: 88, y: 26 },
+    { id: 'new', role: 'kitchen', label: 'New kitchen', x: 88, y: 74 },
+  ],
+  links: phones.flatMap((phone) =>
+    ['book', 'old', 'new'].map((place) => link(phone, place, steady(50 * ms))),
+  ),
+  params: { orders: 1000, firstUs: 1_000_000, staggerUs: 9_000_000, everyUs: 2_000_000 },
+  stop: { atUs: 90 * second },
+  fold: false,
+  knobs: [addressKept, staysOpen, asksAgain],
+  front: ['address-kept', 'stays-open'],
+  actions: [
+    {
+      id: 'move',
+      label: 'Move the kitchen',
+      command: invoke('old', 'move out'),
+      later: [{ afterUs: 0, command: invoke('book', 'move') }],
+      at: { type: 'sent', from: 'ben', kind: 'order', nth: 6 },
+      primary: true,
+    },
+  ],
+  press: ['move'],
+  kinds: addressKinds,
+  moments: {
+    moves: { label: 'the kitchen moves', when: { type: 'invoked', node: 'old' } },
+    'goes wrong': { label: 'an order goes wrong', when: { type: 'sent', kind: 'wrong address' } },
+  },
+  opening: { atUs: 20 * second },
+  teller: 'moved',
+  checks: ['a confirmation means a pizza'],
+} as const;

@@ -1,0 +1,51 @@
+/** Two teams rename a field on a Friday, a few seconds apart. */
+
+import { link, ms, second, steady } from '#/course/author';
+import { orders } from '../defaults';
+import { deploysAt, readsBoth } from '../words';
+
+const deploy = (id: string, at: number, node: string) => ({ id, at, node, op: { f: 'deploy' } }) as const;
+
+export default {
+  ...orders,
+  name: 'pizza-renamed',
+  title: 'Two teams rename a field',
+  summary:
+    'A phone app and a web shop send four orders per second each. Both rename “address” to “deliverTo”, four seconds after the kitchen has done so. The phone app is 300 ms away, the web shop 50 ms.',
+  seed: 1,
+  nodes: [
+    { id: 'phone', role: 'app', label: 'Phone app', x: 15, y: 24 },
+    { id: 'web', role: 'app', label: 'Web shop', x: 15, y: 76 },
+    { id: 'kitchen', role: 'kitchen', label: 'Sam’s kitchen', x: 85, y: 50 },
+  ],
+  links: [link('phone', 'kitchen', steady(300 * ms)), link('web', 'kitchen', steady(50 * ms))],
+  params: { orders: 1000, firstUs: 250_000, everyUs: 250_000, addressed: true },
+  workload: [
+    deploy('kitchen-deploys', 3_000_000, 'kitchen'),
+    deploy('phone-deploys', 7_000_000, 'phone'),
+    deploy('web-deploys', 7_000_000, 'web'),
+  ],
+  stop: { atUs: 12 * second },
+  fold: false,
+  knobs: [
+    deploysAt('kitchen-deploys', 'Kitchen deploys at', 3),
+    deploysAt('phone-deploys', 'Phone app deploys at', 7),
+    deploysAt('web-deploys', 'Web shop deploys at', 7),
+    readsBoth,
+  ],
+  front: ['kitchen-deploys', 'phone-deploys', 'web-deploys', 'reads-both'],
+  actions: [
+    {
+      id: 'at-once',
+      label: 'Deploy everything at once',
+      turn: { 'kitchen-deploys': 3, 'phone-deploys': 3, 'web-deploys': 3 },
+    },
+  ],
+  press: ['at-once'],
+  moments: {
+    'kitchen deploys': { label: 'the kitchen deploys', when: { type: 'invoked', node: 'kitchen' } },
+    'apps deploy': { label: 'the phone app deploys', when: { type: 'invoked', node: 'phone' } },
+  },
+  teller: 'renamed',
+  checks: ['a confirmation means a pizza'],
+} as const;

@@ -1,0 +1,52 @@
+/** One app on four networks, and a kitchen that crashes. */
+
+import { crash, link, ms, second } from '#/course/author';
+import { orders } from '../defaults';
+import { patience, timeout } from '../words';
+
+const links = [
+  ['office', 4, 6],
+  ['home', 30, 50],
+  ['train', 100, 250],
+  ['ferry', 280, 320],
+] as const;
+
+export default {
+  ...orders,
+  name: 'pizza-timeout',
+  title: 'One timeout on four networks',
+  summary:
+    'An office, a home, a train and a ferry order a pizza every second. Each way takes about 5, 40, 175 and 300 ms. An app reports a failure if no confirmation comes in time. After 9 s, the kitchen crashes.',
+  seed: 9,
+  nodes: [
+    ...links.map(([id], i) => ({
+      id,
+      role: 'app',
+      label: `${id[0]?.toUpperCase()}${id.slice(1)}`,
+      x: 14,
+      y: 14 + 24 * i,
+    })),
+    { id: 'kitchen', role: 'kitchen', label: 'Sam’s kitchen', x: 86, y: 50 },
+  ],
+  links: links.map(([id, min, max]) =>
+    link(id, 'kitchen', { latency: { profile: 'uniform', minUs: min * 1000, maxUs: max * 1000 } }),
+  ),
+  params: { orders: 12, firstUs: 100_000, everyUs: 1_000_000 },
+  script: [{ at: 9 * second, command: crash('kitchen') }],
+  stop: { atUs: 14500 * ms },
+  fold: false,
+  knobs: [timeout, patience],
+  front: ['timeout', 'patience'],
+  actions: [
+    {
+      id: 'crash',
+      label: 'Crash the kitchen',
+      command: crash('kitchen'),
+      at: { type: 'sent', from: 'office', kind: 'order', nth: 5 },
+    },
+  ],
+  press: ['crash'],
+  moments: { crash: { label: 'the kitchen crashes', when: { type: 'crashed', node: 'kitchen' } } },
+  teller: 'alarms',
+  checks: ['a confirmation means a pizza'],
+} as const;

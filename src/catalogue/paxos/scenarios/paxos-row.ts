@@ -1,0 +1,31 @@
+/** The small world in which each mistake shows soon: both servers need S2, and nobody else hears from both. */
+
+import { cut, ms, second, ways } from '#/course/author';
+import paxos from './paxos';
+
+const apart = [...ways('ann', 'S3'), ...ways('bob', 'S1')];
+
+export default {
+  ...paxos,
+  name: 'paxos-row',
+  title: 'Two bookings, and one storage server for both',
+  summary:
+    'Ann’s server reaches only S1 and S2, and Bob’s server only S2 and S3, so each needs S2. Both want seat 12A, and begin 20 ms apart. Messages take 10 to 90 ms. A server that is refused tries again within 200 ms.',
+  nodes: paxos.nodes.map((node) => (node.id === 'S2' ? { ...node, y: 70 } : { ...node, y: 34 })),
+  links: paxos.links.map(({ between }) => ({
+    between,
+    rules: { latency: { profile: 'uniform', minUs: 10_000, maxUs: 90_000 } },
+  })),
+  params: { saveUs: 0, waitUs: 200_000, patienceUs: 300_000 },
+  workload: paxos.workload.map((call) => (call.node === 'bob' ? { ...call, at: 20 * ms } : call)),
+  script: [{ at: 0, command: cut(apart) }],
+  stop: { atUs: 3 * second },
+  front: ['wait'],
+  knobs: paxos.knobs.filter(({ id }) => id === 'wait').map((knob) => ({ ...knob, default: 200 })),
+  explore: {
+    ...paxos.explore,
+    cut: apart,
+    mayCrash: ['S2'],
+    params: { saveUs: 0, waitUs: 0, refuses: false, maxNumber: 3 },
+  },
+} as const;

@@ -1,0 +1,105 @@
+/** Two servers want the same seat for two people. Three others store whose it is. */
+
+import {
+  choice,
+  crash,
+  lasting,
+  latency,
+  loss,
+  ms,
+  param,
+  range,
+  restart,
+  second,
+  slider,
+  startOf,
+  steady,
+  toggle,
+  ways,
+} from '#/course/author';
+import { paxos } from '../defaults';
+
+const proposers = ['ann', 'bob'];
+const acceptors = ['S1', 'S2', 'S3'];
+const pairs = proposers.flatMap((a) => acceptors.map((b) => [a, b] as const));
+const everywhere = pairs.flatMap(([a, b]) => ways(a, b));
+
+export default {
+  ...paxos,
+  name: 'paxos',
+  title: 'Two bookings for one seat',
+  summary:
+    'Ann’s server and Bob’s server both want seat 12A. Three storage servers, S1, S2 and S3, store whose seat it is. A server first asks them for promises, then asks them to store a name, and two of three must agree each time. Messages take 50 ms, and so does a write to disk. Ann’s server crashes after 260 ms.',
+  seed: 34,
+  nodes: [
+    { id: 'ann', role: 'proposer', label: 'Ann', x: 13, y: 50 },
+    { id: 'S1', role: 'acceptor', x: 50, y: 17 },
+    { id: 'S2', role: 'acceptor', x: 50, y: 50 },
+    { id: 'S3', role: 'acceptor', x: 50, y: 83 },
+    { id: 'bob', role: 'proposer', label: 'Bob', x: 87, y: 50 },
+  ],
+  links: pairs.map((between) => ({ between, rules: steady(50 * ms) })),
+  workload: [
+    { id: 'ann-books', at: 0, node: 'ann', op: { f: 'book', value: 'Ann' } },
+    { id: 'bob-books', at: 400 * ms, node: 'bob', op: { f: 'book', value: 'Bob' } },
+  ],
+  script: [lasting('crash', 260 * ms, 60 * second, crash('ann'))],
+  stop: { atUs: 10 * second },
+  front: ['asks', 'crashes', 'bob-starts', 'wait'],
+  press: [],
+  until: { type: 'completed', nth: 2 },
+  knobs: [
+    choice('asks', 'Ask first', param('mutant'), {
+      of: { none: 'yes', 'writes-without-asking': 'no' },
+      help: 'Without asking, a server sends its own name to be stored at once.',
+      default: 'none',
+    }),
+    toggle(
+      'crashes',
+      'Server crashes',
+      { scripted: 'crash', moves: 'length', scale: 60_000_000 },
+      {
+        help: 'Ann’s server crashes after 260 ms, just before the storage servers’ answers arrive.',
+        default: true,
+      },
+    ),
+    slider('bob-starts', 'Bob starts after', startOf('bob-books'), range(0, 500, 10, 'ms'), {
+      help: 'How long after Ann’s server Bob’s server begins.',
+      default: 400,
+    }),
+    slider('wait', 'Random wait', param('waitUs'), range(0, 500, 50, 'ms'), {
+      help: 'A server that is refused waits for a random time, at most this long, before it tries again.',
+      default: 0,
+    }),
+    slider('latency', 'Network delay', latency(everywhere), range(5, 200, 5, 'ms'), {
+      default: 50,
+      more: true,
+    }),
+    slider('loss', 'Messages lost', loss(everywhere), range(0, 100, 5, '%'), { default: 0, more: true }),
+  ],
+  actions: [
+    { id: 'crash', label: 'Crash Bob’s server', command: crash('bob') },
+    { id: 'restart', label: 'Restart Bob’s server', command: restart('bob') },
+  ],
+  moments: {
+    promised: { label: 'a storage server promises', when: { type: 'persisted', key: 'promised' } },
+    stored: { label: 'a storage server stores a name', when: { type: 'persisted', key: 'accepted' } },
+    told: { label: 'a server knows whose seat it is', when: { type: 'completed', outcome: 'ok' } },
+  },
+  opening: { atUs: 30 * ms },
+  teller: 'decision',
+  results: {
+    'nothing chosen': 'Nobody has seat 12A yet.',
+    'going round': '{proposals} attempts, and nobody has the seat.',
+    'nobody knows': 'The seat is {value}’s. Nobody knows it yet.',
+    'some know': 'The seat is {value}’s. {informed} knows it, {others} doesn’t.',
+    'all know': 'The seat is {value}’s, and both know it.',
+    overwritten: 'The seat was {value}’s. Now it is {later}’s.',
+    'told differently': 'Both Ann and Bob were told: the seat is yours.',
+  },
+  explore: {
+    // Any message may come late, again or never: three proposals, and every schedule of them.
+    ...{ redelivers: true, depth: 100, states: 2_000_000 },
+    params: { saveUs: 0, refuses: false, reports: false, maxNumber: 3 },
+  },
+} as const;

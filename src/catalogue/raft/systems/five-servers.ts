@@ -1,0 +1,68 @@
+/**
+ * Five servers that keep one value, and a person at either end. The delay is constant, so that every moment can be
+ * foreseen; the timeouts of elections are drawn, and this seed lets S1 ask first.
+ */
+
+import { latency, loss, ms, param, range, slider, steady, ways } from '#/course/author';
+import { raft } from '../defaults';
+
+const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
+const people = ['alice', 'bob'];
+const pairs = [
+  ...servers.flatMap((a, i) => servers.slice(i + 1).map((b): [string, string] => [a, b])),
+  ...people.flatMap((who) => servers.map((id): [string, string] => [who, id])),
+];
+const everywhere = pairs.flatMap(([a, b]) => ways(a, b));
+
+export const fiveServers = {
+  ...raft,
+  seed: 709,
+  nodes: [
+    { id: 'S1', role: 'server', x: 50, y: 12 },
+    { id: 'S2', role: 'server', x: 78, y: 36 },
+    { id: 'S3', role: 'server', x: 67, y: 80 },
+    { id: 'S4', role: 'server', x: 33, y: 80 },
+    { id: 'S5', role: 'server', x: 22, y: 36 },
+    { id: 'alice', role: 'client', label: 'Alice', x: 7, y: 84 },
+    { id: 'bob', role: 'client', label: 'Bob', x: 93, y: 84 },
+  ],
+  links: pairs.map((between) => ({ between, rules: steady(10 * ms) })),
+  params: { electionMinUs: 150_000, electionMaxUs: 300_000, retryUs: 0, timeoutUs: 700_000 },
+  durable: { alice: { home: 'S1' }, bob: { home: 'S3' } },
+  workload: [
+    { id: 'alice-writes-red', at: 400 * ms, node: 'alice', op: { f: 'write', value: 'red' } },
+    { id: 'bob-reads', at: 1100 * ms, node: 'bob', op: { f: 'read' } },
+  ],
+  stop: { atUs: 2500 * ms },
+  knobs: [
+    slider('loss', 'Messages lost', loss(everywhere), range(0, 100, 5, '%'), { default: 0 }),
+    slider('latency', 'Network delay', latency(everywhere), range(5, 200, 5, 'ms'), {
+      help: 'How long each message takes.',
+      default: 10,
+    }),
+    slider('election-min', 'Min. election timeout', param('electionMinUs'), range(20, 300, 10, 'ms'), {
+      help: 'The shortest time after which a server that hears from no leader asks for votes.',
+      default: 150,
+    }),
+    slider('election-max', 'Max. election timeout', param('electionMaxUs'), range(300, 1000, 10, 'ms'), {
+      help: 'Each server draws a timeout between the two, and a new one for each election.',
+      default: 300,
+      more: true,
+    }),
+    slider('heartbeat', 'Heartbeat interval', param('heartbeatUs'), range(10, 500, 10, 'ms'), {
+      default: 50,
+      more: true,
+    }),
+    slider('patience', 'Client timeout', param('timeoutUs'), range(100, 4000, 100, 'ms'), {
+      default: 700,
+      more: true,
+    }),
+  ],
+  actions: [],
+  moments: {
+    stands: { label: 'a server asks for votes', when: { type: 'sent', kind: 'RequestVote' } },
+    leads: { label: 'a server is elected', when: { type: 'persisted', key: 'led' } },
+    again: { label: 'another server is elected', when: { type: 'persisted', key: 'led', nth: 2 } },
+    answered: { label: 'Alice has her answer', when: { type: 'completed', op: 'alice-writes-red' } },
+  },
+} as const;

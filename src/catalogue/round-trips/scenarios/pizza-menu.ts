@@ -1,0 +1,54 @@
+/** Nora loads the menu, next door or from the other side of the world. */
+
+import { choice, link, param, range, second, slider, steady, ways } from '#/course/author';
+import { places } from '#/protocols/round-trips/places';
+import { menu } from '../defaults';
+
+const links = ways('phone', 'server');
+
+export default {
+  ...menu,
+  name: 'pizza-menu',
+  title: 'A menu, loaded from far away',
+  summary:
+    'Nora’s phone loads a menu of 12 dishes, one request after another. The server is in London and works 5 ms on each dish. A message takes 5 µs per km.',
+  seed: 1,
+  nodes: [
+    { id: 'phone', role: 'phone', label: 'Nora’s phone', x: 82, y: 60 },
+    { id: 'server', role: 'server', label: 'Sam’s server', x: 18, y: 40 },
+  ],
+  links: [link('phone', 'server', steady(50))],
+  workload: [{ at: 1, node: 'phone', op: { f: 'open the menu' } }],
+  stop: { atUs: 30 * second },
+  fold: false,
+  knobs: [
+    slider(
+      'distance',
+      'Distance to the server',
+      { latency: 'constant', links, scale: 5 },
+      range(0, 20_000, 10, 'km'),
+      { default: 10 },
+    ),
+    slider('dishes', 'Dishes', param('dishes'), range(1, 30, 1), { default: 12 }),
+    slider('work', 'Work per dish', param('workUs'), range(0, 50, 0.5, 'ms'), { default: 5 }),
+    choice('way', 'The phone asks', param('way'), {
+      of: {
+        'one by one': 'for one dish after another',
+        together: 'for all dishes at the same time',
+        'in one request': 'in one request',
+      },
+      default: 'one by one',
+    }),
+  ],
+  front: ['distance', 'dishes', 'work', 'way'],
+  actions: [
+    { id: 'sydney', label: 'Move Nora to Sydney', turn: { distance: 17_000 } },
+    { id: 'faster', label: 'Make the server 10× faster', turn: { work: 0.5 } },
+  ],
+  press: ['sydney', 'faster'],
+  moments: {
+    asked: { label: 'the first request leaves', when: { type: 'sent', kind: 'request' } },
+    'first dish': { label: 'the first dish is there', when: { type: 'delivered', kind: 'answer' } },
+  },
+  map: { node: 'phone', knob: 'distance', places },
+} as const;

@@ -1,0 +1,91 @@
+/** A browser and a payment service, for the sandbox and for framing: every fault, no lesson around it. */
+
+import {
+  crash,
+  cut,
+  duplicates,
+  faults,
+  invoke,
+  link,
+  loss,
+  mend,
+  ms,
+  param,
+  range,
+  restart,
+  second,
+  slider,
+  toMessages,
+  toNodes,
+} from '#/course/author';
+import { rpc } from '../defaults';
+
+const request = { from: 'browser', to: 'payment' };
+const reply = { from: 'payment', to: 'browser' };
+const percent = range(0, 100, 5, '%');
+
+export default {
+  ...rpc,
+  name: 'call',
+  title: 'A call and its answer',
+  summary:
+    'A browser asks a payment service to charge 10 and waits 200 ms for a receipt; it asks once more if none comes. Messages take 20 to 60 ms each way.',
+  seed: 3,
+  nodes: [
+    { id: 'browser', role: 'client', x: 18, y: 50 },
+    { id: 'payment', role: 'server', x: 82, y: 50 },
+  ],
+  links: [link('browser', 'payment')],
+  params: { retries: 1 },
+  workload: [{ id: 'charge', at: 10 * ms, node: 'browser', op: { f: 'charge', value: 10 } }],
+  stop: { atUs: 3 * second },
+  pace: 80_000,
+  faults: faults(toMessages, toNodes, 'disarm', 'clock', 'set', 'invoke'),
+  knobs: [
+    slider(
+      'latency',
+      'Latency, each way',
+      { latency: 'uniform', links: [request, reply] },
+      range(2, 400, 2, 'ms'),
+      { default: 40 },
+    ),
+    slider('timeout', 'Browser timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 }),
+    slider('loss', 'Messages lost', loss([request, reply]), percent, { default: 0 }),
+    slider('retries', 'Retries after a timeout', param('retries'), range(0, 3, 1, 'tries'), { default: 1 }),
+    slider('work', 'Work before an answer', param('workUs'), range(0, 500, 10, 'ms'), {
+      default: 0,
+      more: true,
+    }),
+    slider('duplication', 'Messages duplicated', duplicates([request, reply]), percent, {
+      default: 0,
+      more: true,
+    }),
+  ],
+  actions: [
+    { id: 'charge', label: 'Charge 10 again', command: invoke('browser', 'charge', 10), primary: true },
+    { id: 'cut', label: 'Cut the link', command: cut([request, reply]) },
+    { id: 'mend', label: 'Repair the link', command: mend([request, reply]) },
+    { id: 'crash', label: 'Crash the service', command: crash('payment') },
+    { id: 'restart', label: 'Restart the service', command: restart('payment') },
+  ],
+  kinds: {
+    charge: { short: 'CHG', shape: 'square', words: 'charge request' },
+    receipt: { short: 'RCP', shape: 'circle', words: 'receipt' },
+    error: { short: 'ERR', shape: 'circle', words: 'error reply' },
+  },
+  moments: {
+    asked: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } },
+    written: { label: 'the charge is written', when: { type: 'persisted', key: 'ledger' } },
+  },
+  opening: { atUs: 0 },
+  truth: { client: 'browser', server: 'payment', key: 'ledger', unit: 'charge' },
+  explore: {
+    maxLost: 1,
+    maxDuplicated: 1,
+    maxCrashes: 1,
+    mayCrash: ['payment'],
+    depth: 60,
+    states: 200_000,
+    params: { retries: 1 },
+  },
+} as const;

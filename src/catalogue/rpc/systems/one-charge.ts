@@ -1,0 +1,77 @@
+/** A browser asks a payment service for one charge: with its settings and buttons, for a lesson to choose from. */
+
+import {
+  choice,
+  cut,
+  duplicates,
+  invoke,
+  latency,
+  link,
+  loss,
+  mend,
+  ms,
+  param,
+  range,
+  second,
+  slider,
+  steady,
+} from '#/course/author';
+import { rpc } from '../defaults';
+
+const request = { from: 'browser', to: 'payment' };
+const reply = { from: 'payment', to: 'browser' };
+
+export const oneCharge = {
+  ...rpc,
+  seed: 1,
+  nodes: [
+    { id: 'browser', role: 'client', x: 18, y: 50 },
+    { id: 'payment', role: 'server', x: 82, y: 50 },
+  ],
+  links: [link('browser', 'payment', steady(50 * ms))],
+  workload: [{ id: 'charge', at: 10 * ms, node: 'browser', op: { f: 'charge', value: 10 } }],
+  stop: { atUs: 2 * second },
+  knobs: [
+    slider('requests-lost', 'Requests lost', loss([request]), range(0, 100, 5, '%'), { default: 0 }),
+    slider('replies-lost', 'Replies lost', loss([reply]), range(0, 100, 5, '%'), { default: 0 }),
+    slider('latency', 'Network delay', latency([request, reply]), range(5, 400, 5, 'ms'), {
+      help: 'How long a message takes, each way.',
+      default: 50,
+    }),
+    slider('timeout', 'Timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), {
+      help: 'How long the browser waits for a reply before it gives up.',
+      default: 200,
+    }),
+    slider('retries', 'Retries after a timeout', param('retries'), range(0, 3, 1, 'tries'), {
+      help: 'How many times the browser asks again when no reply came.',
+      default: 0,
+      more: true,
+    }),
+    slider('duplication', 'Messages duplicated', duplicates([request, reply]), range(0, 100, 5, '%'), {
+      help: 'The network delivers some messages twice.',
+      default: 0,
+      more: true,
+    }),
+    choice('account', 'Account', param('account'), {
+      of: { open: 'has money', empty: 'is empty: every charge is declined' },
+      default: 'open',
+      more: true,
+    }),
+    choice('receipts', 'Receipt printer', param('receipts'), {
+      of: { work: 'works', fail: 'fails after the charge is written' },
+      default: 'work',
+      more: true,
+    }),
+  ],
+  actions: [
+    { id: 'cut', label: 'Cut the link', command: cut([request, reply]), undo: 'mend' },
+    { id: 'mend', label: 'Repair the link', command: mend([request, reply]) },
+    { id: 'charge', label: 'Charge 10 again', command: invoke('browser', 'charge', 10) },
+  ],
+  moments: {
+    asked: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } },
+    written: { label: 'the charge is written', when: { type: 'persisted', key: 'ledger' } },
+    'gave up': { label: 'the browser gives up', when: { type: 'completed', seen: 'timeout' } },
+  },
+  truth: { client: 'browser', server: 'payment', key: 'ledger', unit: 'charge' },
+} as const;

@@ -1,0 +1,101 @@
+/** Nora books a trip: a flight at one company, and a hotel at another. The hotel is full. */
+
+import {
+  crash,
+  lengthOf,
+  link,
+  ms,
+  param,
+  range,
+  restart,
+  second,
+  slider,
+  steady,
+  toggle,
+} from '#/course/author';
+import { saga } from '../defaults';
+
+const request = { from: 'site', to: 'flight', kind: 'transaction', nth: 1 } as const;
+
+export default {
+  ...saga,
+  name: 'trip',
+  title: 'A flight and a hotel',
+  summary:
+    'Nora books a trip on a travel site. The site asks the airline for a flight, and then the hotel for a room. Messages take 50 ms. If a service doesn’t answer for 1 s, the site cancels the trip.',
+  seed: 1,
+  nodes: [
+    { id: 'flight', role: 'service', label: 'Airline', x: 15, y: 50 },
+    { id: 'site', role: 'sec', label: 'Site', x: 50, y: 50 },
+    { id: 'hotel', role: 'service', label: 'Hotel', x: 85, y: 50 },
+  ],
+  links: [link('site', 'flight', steady(50 * ms)), link('site', 'hotel', steady(50 * ms))],
+  workload: [{ id: 'nora-books', at: 10 * ms, node: 'site', op: { f: 'book', value: 'trip' } }],
+  script: [
+    {
+      id: 'late',
+      at: 30 * ms,
+      lastsUs: 0,
+      command: { verb: 'hold', message: request },
+      ends: { verb: 'release', message: request },
+    },
+  ],
+  stop: { atUs: 8 * second },
+  front: ['late', 'fails', 'remembers'],
+  press: ['crash'],
+  knobs: [
+    slider('late', 'Request delayed', lengthOf('late'), range(0, 3, 0.5, 's'), {
+      help: 'How long the request for the flight is stuck in the network.',
+      default: 0,
+    }),
+    toggle('fails', 'Undo on failure', param('compensates'), {
+      help: 'If a step fails, the site cancels the steps before it.',
+      default: true,
+    }),
+    toggle('remembers', 'Save undos', param('remembersCompensations'), {
+      help: 'The airline and the hotel write down which trips were cancelled, and ignore late requests for them.',
+      default: true,
+    }),
+    toggle('hotel-full', 'Hotel is full', param('lastRefuses'), { default: true, more: true }),
+    toggle('log', 'Site keeps a log', param('keepsLog'), {
+      help: 'Which trips have begun, and which have ended. After a crash, the site cancels those that have not ended.',
+      default: true,
+      more: true,
+    }),
+    slider('waits', 'Site waits', param('patienceUs'), range(0.2, 3, 0.2, 's'), {
+      help: 'How long it waits for an answer before it cancels the trip.',
+      default: 1,
+      more: true,
+    }),
+  ],
+  actions: [
+    {
+      id: 'crash',
+      label: 'Crash site',
+      command: crash('site'),
+      later: [{ afterUs: 500 * ms, command: restart('site') }],
+      at: { type: 'persisted', node: 'flight' },
+    },
+  ],
+  moments: {
+    flight: { label: 'the flight is booked', when: { type: 'persisted', node: 'flight' } },
+    told: { label: 'Nora gets an answer', when: { type: 'completed' } },
+  },
+  results: {
+    'nothing asked': 'Nora hasn’t booked a trip yet.',
+    'under way': 'Nora waits. {booked|booking|bookings} so far.',
+    booked: 'Nora has a {has}.',
+    cancelled: 'Nora was told “cancelled”. Nothing is booked.',
+    'left over': 'Nora was told “cancelled”, but she has a {has}.',
+    halfway: 'Nora has a {has}, but no {lacks}.',
+    failed: 'Nora’s trip failed. Nothing is booked.',
+    forgotten: 'The site forgot Nora’s trip. She has a {has}.',
+    'forgotten, nothing booked': 'The site forgot Nora’s trip. Nothing is booked.',
+  },
+  checks: ['all or nothing', 'the customer is told the truth'],
+  explore: {
+    ...{ maxLost: 1, maxCrashes: 1, mayCrash: ['site'], depth: 100, states: 100_000 },
+    // One may get lost, and a site that restarts begins again.
+    params: { compensationTries: 2 },
+  },
+} as const;

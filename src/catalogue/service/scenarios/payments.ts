@@ -1,0 +1,86 @@
+/** A shop whose payment service is down for a while, and a circuit breaker that can stop the calls to it. */
+
+import {
+  crash,
+  lasting,
+  lengthOf,
+  link,
+  loss,
+  ms,
+  param,
+  range,
+  restart,
+  second,
+  slider,
+  steady,
+  toggle,
+} from '#/course/author';
+import { service } from '../defaults';
+
+const requests = [{ from: 'shop', to: 'payments' }] as const;
+
+export default {
+  ...service,
+  name: 'payments',
+  title: 'A circuit breaker',
+  summary:
+    'A shop makes 20 calls per second to a payment service, and waits at most 0.5 s for each answer. The service is down from 3 s to 8 s. A circuit breaker in the shop can stop the calls after 5 failures among the last 10.',
+  seed: 28,
+  nodes: [
+    { id: 'shop', role: 'client', label: 'Shop', x: 18, y: 50 },
+    { id: 'payments', role: 'service', label: 'Payments', x: 82, y: 50 },
+  ],
+  links: [link('shop', 'payments', steady(5 * ms))],
+  params: {
+    ...{ callsPerSecond: 20, timeoutUs: 500_000, retries: 0 },
+    ...{ workers: 4, workUs: 50_000, breakerWindow: 10, breakerFailures: 5, breakerProbes: 1 },
+  },
+  script: [lasting('outage', 3 * second, 5 * second, crash('payments'))],
+  stop: { atUs: 14 * second },
+  pace: 1_200_000,
+  knobs: [
+    toggle('breaker', 'Circuit breaker', param('breaker'), {
+      help: 'It stops the calls to a service that keeps failing.',
+      default: false,
+    }),
+    slider('down', 'Payments down', lengthOf('outage'), range(0, 8, 0.5, 's'), {
+      help: 'How long the payment service is down, from 3 s on.',
+      default: 5,
+      more: true,
+    }),
+    slider('lost', 'Requests lost', loss(requests), range(0, 80, 5, '%'), { default: 0 }),
+    slider('failures', 'Failures to open', param('breakerFailures'), range(2, 10, 1), {
+      help: 'How many of the last 10 calls must fail before the breaker opens.',
+      default: 5,
+    }),
+    slider('open', 'Stays open', param('breakerOpenUs'), range(0.5, 5, 0.5, 's'), {
+      help: 'How long the breaker waits before it lets a call through again.',
+      default: 1,
+      more: true,
+    }),
+    slider('slowdown', 'Payments slower', param('slowdown'), range(1, 10, 1, '×'), {
+      default: 1,
+      more: true,
+    }),
+    slider('timeout', 'Timeout', param('timeoutUs'), range(50, 2000, 50, 'ms'), { default: 500, more: true }),
+  ],
+  front: ['breaker', 'lost', 'failures'],
+  press: ['crash'],
+  actions: [
+    {
+      id: 'crash',
+      label: 'Crash payments',
+      command: crash('payments'),
+      undo: 'restart',
+      // Pressed after the end, it crashes the service again once it has come back.
+      at: { type: 'delivered', kind: 'answer', to: 'shop', nth: 90 },
+    },
+    { id: 'restart', label: 'Start payments', command: restart('payments') },
+  ],
+  moments: {
+    down: { label: 'payments crashes', when: { type: 'crashed', node: 'payments' } },
+    up: { label: 'payments runs again', when: { type: 'restarted', node: 'payments' } },
+  },
+  teller: 'served',
+  charts: ['rate', 'errors'],
+} as const;

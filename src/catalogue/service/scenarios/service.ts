@@ -1,0 +1,114 @@
+/** A client, and a service that copes until it slows down: a queue to watch fill, and retries to watch feed it. */
+
+import {
+  choice,
+  crash,
+  invoke,
+  link,
+  ms,
+  param,
+  range,
+  restart,
+  second,
+  set,
+  slider,
+  steady,
+  toggle,
+} from '#/course/author';
+import { BACK_OFFS } from '#/protocols/policies/back-off';
+import { labelled } from '#/protocols/policies/knobs';
+import { ORDERS } from '#/protocols/policies/pool';
+import { SHAPES } from '#/protocols/service/load';
+import { service } from '../defaults';
+
+export default {
+  ...service,
+  name: 'service',
+  title: 'A service and its queue',
+  summary:
+    'Fifteen calls per second, at random, go to a service of two workers, each of which takes 80 ms on average. The client waits 400 ms, then tries again, twice at most. After five seconds the service takes twice as long, for three seconds.',
+  seed: 24,
+  nodes: [
+    { id: 'client', role: 'client', x: 18, y: 50 },
+    { id: 'service', role: 'service', x: 82, y: 50 },
+  ],
+  links: [link('client', 'service', steady(5 * ms))],
+  script: [
+    { at: 5 * second, command: set('slowdown', 2) },
+    { at: 8 * second, command: set('slowdown', 1) },
+  ],
+  stop: { atUs: 15 * second },
+  pace: 500_000,
+  knobs: [
+    slider('rate', 'Calls per second', param('callsPerSecond'), range(0, 60, 1), { default: 15 }),
+    slider('workers', 'Workers', param('workers'), range(1, 8, 1), { default: 2 }),
+    slider('room', 'Room in the queue', param('room'), range(0, 100, 1), { default: 20 }),
+    slider('timeout', 'Client timeout', param('timeoutUs'), range(50, 2000, 50, 'ms'), { default: 400 }),
+    slider('retries', 'Retries', param('retries'), range(0, 5, 1, 'tries'), { default: 2 }),
+    choice('back-off', 'Pause before a retry', param('backOff'), {
+      of: labelled(BACK_OFFS),
+
+      default: 'full jitter',
+    }),
+    toggle('budget', 'One retry in ten calls, no more', param('budget'), {
+      help: 'Ten may be saved up; a call whose retry is not in the budget is given up.',
+      default: false,
+    }),
+    toggle('breaker', 'Circuit breaker', param('breaker'), {
+      help: 'Opens when 10 of the last 20 tries failed; after a second it lets two probes through.',
+      default: false,
+    }),
+    slider('deadline', 'Deadline of a call, 0 for none', param('deadlineUs'), range(0, 2000, 100, 'ms'), {
+      default: 0,
+      more: true,
+    }),
+    toggle('sheds', 'Reject requests past their deadline', param('shedsLate'), {
+      default: false,
+      more: true,
+    }),
+    choice('order', 'Order of the queue', param('order'), {
+      of: labelled(ORDERS),
+
+      default: 'first in, first out',
+      more: true,
+    }),
+    slider('heavy', 'Calls for heavy work', param('heavyPercent'), range(0, 50, 1, '%'), {
+      help: 'It takes ten times as long.',
+      default: 0,
+      more: true,
+    }),
+    choice('layout', 'Whose the workers are', param('layout'), {
+      of: { shared: 'shared by all work', split: 'split: one for heavy work' },
+      default: 'shared',
+      more: true,
+    }),
+    choice('arrivals', 'Calls come', param('arrivals'), {
+      of: { open: 'at random, whatever happens', closed: 'from users who wait and think' },
+      default: 'open',
+      more: true,
+    }),
+    choice('shape', 'How long work takes', param('workShape'), {
+      of: labelled(SHAPES),
+
+      default: 'exponential',
+      more: true,
+    }),
+  ],
+  actions: [
+    { id: 'slow', label: 'Make the service 3× slower', command: set('slowdown', 3), primary: true },
+    { id: 'well', label: 'Restore the service', command: set('slowdown', 1) },
+    { id: 'call', label: 'Call once', command: invoke('client', 'call') },
+    { id: 'crash', label: 'Crash the service', command: crash('service') },
+    { id: 'restart', label: 'Restart the service', command: restart('service') },
+  ],
+  kinds: {
+    request: { short: 'REQ', shape: 'square', words: 'request' },
+    answer: { short: 'ANS', shape: 'circle', words: 'answer' },
+    refusal: { short: 'REF', shape: 'diamond', words: 'refusal' },
+  },
+  moments: {
+    slow: { label: 'the service slows down', when: { type: 'command', verb: 'set' } },
+    refused: { label: 'a request is rejected', when: { type: 'sent', kind: 'refusal' } },
+  },
+  opening: { atUs: 5 * second },
+} as const;

@@ -1,0 +1,76 @@
+/**
+ * A pizza shop with six workers takes orders and shows reviews. The reviews come from another
+ * service, which becomes forty times slower.
+ */
+
+import { choice, faults, link, ms, param, range, second, set, slider, toNodes } from '#/course/author';
+import { service } from '../defaults';
+
+const latency = { profile: 'constant', us: ms } as const;
+
+export const sharedWorkers = {
+  ...service,
+  seed: 24,
+  nodes: [
+    { id: 'customers', role: 'client', label: 'Customers', x: 31, y: 26 },
+    { id: 'readers', role: 'client', label: 'Visitors', x: 31, y: 74 },
+    { id: 'shop', role: 'service', label: 'Shop', x: 63, y: 50 },
+    { id: 'reviews', role: 'dependency', label: 'Reviews', x: 90, y: 50 },
+  ],
+  links: [
+    link('customers', 'shop', { latency }),
+    link('readers', 'shop', { latency }),
+    link('shop', 'reviews', { latency }),
+  ],
+  params: {
+    ...{ callsPerSecond: 30, timeoutUs: second, retries: 0 },
+    ...{ heavyClient: 'readers', heavyTimes: 1, workUs: 50_000, room: 20 },
+  },
+  stop: { atUs: 12 * second },
+  // Slow until the run ends.
+  script: [
+    {
+      id: 'slow-reviews',
+      at: 3 * second,
+      lastsUs: 9 * second,
+      command: set('heavyTimes', 40),
+      ends: set('heavyTimes', 1),
+    },
+  ],
+  faults: faults(toNodes, 'cut', 'mend', 'rule', 'set', 'invoke'),
+  knobs: [
+    slider('slower', 'Reviews slower', { scripted: 'slow-reviews', moves: 'value' }, range(1, 60, 1, '×'), {
+      help: 'How many times as long the review service takes for an answer, from 3 s on.',
+      default: 40,
+    }),
+    slider('workers', 'Workers', param('workers'), range(2, 24, 1), {
+      help: 'How many requests the shop can work on at the same time.',
+      default: 6,
+    }),
+    choice('pools', 'Workers are', param('layout'), {
+      of: { shared: 'shared', split: 'separate' },
+      help: 'Separate: some workers are only for reviews, and the others only for orders.',
+      default: 'shared',
+    }),
+    slider('for-reviews', 'For reviews', param('heavyWorkers'), range(1, 12, 1), {
+      help: 'How many of the workers are for reviews, if they are separate. One is always left for orders.',
+      default: 3,
+      only: { knob: 'pools', is: 'split' },
+    }),
+  ],
+  actions: [],
+  kinds: {
+    request: { short: 'REQ', shape: 'square', words: 'request' },
+    answer: { short: 'ANS', shape: 'circle', words: 'answer' },
+    refusal: { short: 'REF', shape: 'diamond', words: 'refusal' },
+    lookup: { short: 'GET', shape: 'square', words: 'question about reviews' },
+    found: { short: 'REV', shape: 'circle', words: 'reviews' },
+  },
+  moments: { slow: { label: 'reviews slow', when: { type: 'command', verb: 'set' } } },
+  results: {
+    'nobody calls': 'Nobody has ordered yet.',
+    'all served': 'No order failed. All visitors saw reviews.',
+    'readers fail': 'No order failed. {unread} visitors saw no reviews.',
+    'orders fail': '{unordered} of {orders} orders failed.',
+  },
+} as const;

@@ -1,0 +1,101 @@
+/** A store in which the last writer wins by the wall clock, and a clock that is wrong: an acknowledged write is lost. */
+
+import {
+  choice,
+  invoke,
+  latency,
+  link,
+  ms,
+  param,
+  range,
+  second,
+  slider,
+  steady,
+  toggle,
+  ways,
+} from '#/course/author';
+import { clockStore } from '../defaults';
+
+const write = (value: number) => ({ f: 'write', value });
+
+export default {
+  ...clockStore,
+  name: 'clock-store',
+  title: 'The last writer wins, by the clock',
+  summary:
+    'Two replicas, A and B, stamp each write with their own wall clock and keep the one with the larger stamp. B’s clock is 200 ms behind. Alice writes 1 at A, has it acknowledged, and writes 2 at B a tenth of a second later. Messages take 10 ms to a client and 40 between replicas.',
+  seed: 17,
+  nodes: [
+    { id: 'A', role: 'replica', x: 40, y: 35 },
+    { id: 'B', role: 'replica', x: 64, y: 65, offsetUs: -200_000 },
+    { id: 'alice', role: 'client', x: 12, y: 62 },
+    { id: 'bob', role: 'client', x: 91, y: 82 },
+    { id: 'time', role: 'time', label: 'time server', x: 72, y: 16 },
+  ],
+  links: [
+    link('alice', 'A'),
+    link('alice', 'B'),
+    link('bob', 'A'),
+    link('bob', 'B'),
+    link('A', 'B', steady(40 * ms)),
+    link('A', 'time'),
+    link('B', 'time'),
+  ],
+  params: { roam: true },
+  durable: { alice: { home: 'A' }, bob: { home: 'B' } },
+  workload: [
+    { id: 'first-write', at: 1500 * ms, node: 'alice', op: write(1) },
+    { id: 'second-write', at: 1600 * ms, node: 'alice', op: write(2) },
+    { at: 1800 * ms, node: 'alice', op: { f: 'read' } },
+    { at: 1800 * ms, node: 'bob', op: { f: 'read' } },
+  ],
+  stop: { atUs: 20 * second },
+  pace: 100_000,
+  knobs: [
+    choice('stamps', 'Writes are stamped by', param('stamps'), {
+      of: { 'wall clock': 'the wall clock', hybrid: 'a hybrid logical clock' },
+      default: 'wall clock',
+    }),
+    choice('discipline', 'Clock sync', param('discipline'), {
+      of: { off: 'off', watch: 'measure only', step: 'step', slew: 'slew', ntpd: 'step or slew' },
+      default: 'off',
+    }),
+    slider('latency', 'Between the replicas', latency(ways('A', 'B')), range(0, 1000, 10, 'ms'), {
+      default: 40,
+    }),
+    toggle('roam', 'Each call goes to the next replica', param('roam'), { default: true }),
+    slider('slew', 'Slew rate', param('slewPpm'), range(500, 100_000, 500, 'ppm'), {
+      default: 500,
+      more: true,
+    }),
+  ],
+  actions: [
+    {
+      id: 'write',
+      label: 'Alice writes 3',
+      command: { verb: 'invoke', node: 'alice', op: write(3) },
+      primary: true,
+    },
+    { id: 'read', label: 'Bob reads', command: invoke('bob', 'read') },
+    { id: 'right', label: 'Set B’s clock right', command: { verb: 'clock', node: 'B', offsetUs: 0 } },
+    { id: 'behind', label: 'Step B back by 100 ms', command: { verb: 'clock', node: 'B', stepUs: -100_000 } },
+    { id: 'add', label: 'Bob adds 20 entries, keyed by the time', command: invoke('bob', 'add', 20) },
+  ],
+  kinds: {
+    read: { short: 'R?', shape: 'square', words: 'read' },
+    write: { short: 'W', shape: 'square', words: 'write' },
+    put: { short: 'PUT', shape: 'square', words: 'new entry' },
+    done: { short: 'ACK', shape: 'circle', words: 'acknowledgement' },
+    kept: { short: 'ACK', shape: 'circle', words: 'acknowledgement of an entry' },
+    value: { short: 'VAL', shape: 'circle', words: 'value' },
+    news: { short: 'NEWS', shape: 'hexagon', words: 'replication message' },
+    ask: { short: 'ASK', shape: 'square', words: 'time request' },
+    time: { short: 'TIME', shape: 'circle', words: 'time reply' },
+  },
+  moments: {
+    first: { label: 'the first write is acknowledged', when: { type: 'completed', op: 'first-write' } },
+    second: { label: 'the second write is acknowledged', when: { type: 'completed', op: 'second-write' } },
+  },
+  opening: { atUs: 1506 * ms },
+  checks: ['replicas agree', 'no negative monotonic duration'],
+} as const;

@@ -1,0 +1,54 @@
+/**
+ * A leap second, taken in two ways at the same moment: one node steps its clock back by a second, as the time server
+ * does; the other smears it, which is a slew of one second over a stated time.
+ */
+
+import { link, ms, param, range, second, slider, steady } from '#/course/author';
+import { ntp } from '../defaults';
+
+const LEAP = 3_000_000;
+/** Parts per million that make a second of ten: a smear of ten seconds. */
+const OVER_TEN_SECONDS = 100_000;
+const measure = { f: 'measure', value: 40 };
+
+export default {
+  ...ntp,
+  name: 'leap',
+  title: 'A leap second, stepped and smeared',
+  summary:
+    'Three clocks are right until a leap second comes at 3 s. The time server and A step back by one second; B smears it over ten, going a tenth slower. A and B measure 40 ms as it happens, and ask the server once a second what time it is, without doing anything about it. How far a clock is off is told against a time that does not leap.',
+  seed: 17,
+  nodes: [
+    { id: 'time', role: 'time', label: 'time server', x: 50, y: 20 },
+    { id: 'A', role: 'client', x: 20, y: 76 },
+    { id: 'B', role: 'client', x: 80, y: 76 },
+  ],
+  links: [link('A', 'time', steady(20 * ms)), link('B', 'time', steady(20 * ms))],
+  params: { discipline: 'watch' },
+  workload: ['A', 'B'].map((node) => ({ at: LEAP - 20_000, node, op: measure })),
+  script: [
+    { at: LEAP, command: { verb: 'clock', node: 'time', stepUs: -1_000_000 } },
+    { at: LEAP, command: { verb: 'clock', node: 'A', stepUs: -1_000_000 } },
+    { at: LEAP, command: { verb: 'clock', node: 'B', slewUs: -1_000_000, slewPpm: OVER_TEN_SECONDS } },
+  ],
+  stop: { atUs: 20 * second },
+  pace: 100_000,
+  clocks: true,
+  knobs: [slider('poll', 'Sync interval', param('pollUs'), range(200, 20_000, 200, 'ms'), { default: 1000 })],
+  actions: [
+    {
+      id: 'measure-a',
+      label: 'A measures 40 ms',
+      command: { verb: 'invoke', node: 'A', op: measure },
+      primary: true,
+    },
+    { id: 'measure-b', label: 'B measures 40 ms', command: { verb: 'invoke', node: 'B', op: measure } },
+  ],
+  moments: {
+    leap: { label: 'the leap second', when: { type: 'clock changed', node: 'A' } },
+    stepped: { label: 'A has measured across it', when: { type: 'completed', node: 'A' } },
+    smeared: { label: 'B has measured across it', when: { type: 'completed', node: 'B' } },
+  },
+  opening: { atUs: 2990 * ms },
+  checks: ['no negative monotonic duration'],
+} as const;

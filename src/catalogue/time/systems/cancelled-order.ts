@@ -1,0 +1,97 @@
+/**
+ * A shop saves an order at one server, and hears that it is done. Then it asks the bank, which refuses, and the shop's
+ * billing service saves that at the other one. No message of the store goes from the first to the second, and the servers' clocks are wrong.
+ */
+
+import { choice, latency, link, ms, param, range, second, slider, steady, ways } from '#/course/author';
+import { clockStore } from '../defaults';
+
+const after = (us: number) => steady(us);
+const write = (value: string) => ({ f: 'write', value });
+
+export const cancelledOrder = {
+  ...clockStore,
+  seed: 21,
+  nodes: [
+    { id: 'shop', role: 'client', label: 'Shop', x: 10, y: 22 },
+    { id: 'A', role: 'replica', x: 46, y: 22 },
+    { id: 'time', role: 'time', label: 'T', x: 86, y: 50 },
+    { id: 'B', role: 'replica', x: 46, y: 78 },
+    { id: 'bank', role: 'client', label: 'Billing', x: 10, y: 78 },
+  ],
+  links: [
+    link('shop', 'A', after(3_000)),
+    link('bank', 'B', after(3_000)),
+    link('A', 'B', after(20_000)),
+    link('A', 'time', after(20_000)),
+    link('B', 'time', after(20_000)),
+  ],
+  params: { gossipUs: 0, timeoutUs: 500_000 },
+  durable: { shop: { home: 'A' }, bank: { home: 'B' } },
+  workload: [
+    { id: 'shop-orders', at: 25 * ms, node: 'shop', op: write('ordered') },
+    // Long after the part that is watched: without a read, no model could say that a write is lost.
+    { id: 'shop-looks', at: 900 * ms, node: 'shop', op: { f: 'read' } },
+  ],
+  script: [
+    {
+      when: { type: 'completed', op: 'shop-orders' },
+      afterUs: ms,
+      command: { verb: 'invoke', node: 'bank', op: write('cancelled') },
+    },
+  ],
+  stop: { atUs: second },
+  knobs: [
+    slider(
+      'error',
+      'Clock error',
+      { clock: 'offset', node: 'A', and: [{ node: 'B', scale: -1000 }] },
+      range(0, 30, 1, 'ms'),
+      { help: 'A’s clock is fast by this much, and B’s clock is slow by as much.', default: 7 },
+    ),
+    slider('wait', 'Wait', param('waitUs'), range(0, 100, 1, 'ms'), {
+      help: 'How long a server waits before it stores a write and says “done”.',
+      default: 0,
+    }),
+    choice('stamps', 'Timestamps', param('stamps'), {
+      of: { 'wall clock': 'Clock', hybrid: 'Hybrid', asked: 'Ask' },
+      help: 'Clock: from the server’s own clock. Hybrid: that, or more if it has heard of a later timestamp. Ask: from the timestamp server.',
+      default: 'wall clock',
+    }),
+    slider(
+      'distance',
+      'Way to ask',
+      latency([...ways('A', 'time'), ...ways('B', 'time')]),
+      range(1, 50, 1, 'ms'),
+      { help: 'How long a message takes from a server to the timestamp server.', default: 20, more: true },
+    ),
+    slider('news', 'Replication delay', latency(ways('A', 'B')), range(1, 100, 1, 'ms'), {
+      help: 'How long an update takes from one server to the other.',
+      default: 20,
+      more: true,
+    }),
+  ],
+  actions: [],
+  kinds: {
+    read: { short: 'R?', shape: 'square', words: 'read' },
+    value: { short: 'VAL', shape: 'circle', words: 'value' },
+    write: { short: 'W', shape: 'square', words: 'write' },
+    done: { short: 'ACK', shape: 'circle', words: 'done' },
+    news: { short: 'UPD', shape: 'hexagon', words: 'update' },
+    ask: { short: 'ASK', shape: 'square', words: 'timestamp?' },
+    time: { short: 'TIME', shape: 'circle', words: 'timestamp' },
+  },
+  moments: {
+    ordered: { label: 'The shop hears “done”', when: { type: 'completed', op: 'shop-orders' } },
+    cancelled: { label: 'The billing service hears “done”', when: { type: 'completed', node: 'bank' } },
+  },
+  results: {
+    'nothing written': 'Nobody has ordered a pizza yet.',
+    writing: 'Saving “{value}” …',
+    spreading: '“{value}” is on one server.',
+    kept: 'The order is cancelled. A save took {took} ms.',
+    apart: 'The servers disagree about the order.',
+    unknown: 'Nobody knows if “{value}” is saved.',
+    lost: 'An unpaid pizza gets baked. A save took {took} ms.',
+  },
+} as const;

@@ -1,0 +1,207 @@
+/**
+ * The nodes and links of a scenario in a picture of a given width and height. One unit is one CSS pixel, so that words
+ * keep their size whatever the picture has. Depends on the scenario alone: whatever happens in a run, nodes stay.
+ */
+
+import type { MessageKind, Scenario } from '#/scenario/schema/scenario';
+import type { NodeId } from '#/sim';
+import { nodeName } from '../format/names';
+import type { Box, Surroundings } from './boxes';
+import { type MapPlace, onMap } from './map/fitted';
+import { ARC, clusterOf, isRow, type Placed, placesOf, radiusIn, rim } from './places';
+import { distance, distanceToSegment, measured, type Point, shortened, type Track, trackOf } from './track';
+import { trayBox, trayOf } from './trays';
+import { textWidth } from './type-setting';
+
+export interface NodePlace extends Placed {
+  /** What stands in the node, and its size. */
+  readonly inside: string;
+  readonly insideSize: number;
+  /** The name, where it does not fit in the node. */
+  readonly name: string | null;
+}
+
+/** What a run adds to its scenario. */
+export interface Seen {
+  /** The nodes that have a queue. */
+  readonly served?: ReadonlySet<string>;
+  /** On a map, how far away the node is that moves. */
+  readonly km?: number | undefined;
+}
+
+export interface LinkPlace {
+  readonly key: string;
+  readonly a: NodeId;
+  readonly b: NodeId;
+  /** From rim to rim, as it is drawn. */
+  readonly line: Track;
+  /** Where the middles of small messages travel, before they step aside. */
+  readonly track: Track;
+  /** How much of a message's width and height lie along the link, from 0 to 1. */
+  readonly lean: { readonly width: number; readonly height: number };
+  /** How far they step aside, so that the two directions pass each other. */
+  readonly lane: number;
+  readonly bend: Point | null;
+  /** One of so many that it is seen only while it is used, cut or pointed at. */
+  readonly faint: boolean;
+}
+
+/** One direction of a link. */
+export interface Way {
+  readonly link: LinkPlace;
+  readonly backwards: boolean;
+  /** The middle of the tray for what is held this way. */
+  readonly tray: Point;
+}
+
+export interface Layout {
+  readonly width: number;
+  readonly height: number;
+  /** Of the discs. */
+  readonly radius: number;
+  /** Of the words at nodes. */
+  readonly textSize: number;
+  /** Whether all nodes stand in one row. */
+  readonly row: boolean;
+  /** How the map behind the nodes lies in the picture. */
+  readonly map: MapPlace | null;
+  readonly nodes: readonly NodePlace[];
+  readonly links: readonly LinkPlace[];
+  /** By `wayKey`. */
+  readonly ways: ReadonlyMap<string, Way>;
+  readonly kinds: Readonly<Record<string, MessageKind>>;
+}
+
+/** The widths that pages are prerendered at: a figure beside its text, and a telephone. */
+export const USUAL_WIDTH = 672;
+export const SLIM_WIDTH = 358;
+export const TOKEN_HEIGHT = 28;
+const TOKEN_WIDTH = 40;
+const NAME_SIZES = [17, 16, 15, 14, 13];
+const NARROW = 480;
+
+export const wayKey = (from: string, to: string): string => `${from}→${to}`;
+
+/** Of a picture that nobody gave a height. */
+export function heightOf(scenario: Pick<Scenario, 'nodes' | 'links'>, width = USUAL_WIDTH): number {
+  const narrow = width < NARROW;
+  if (isRow(scenario)) return narrow ? 124 : scenario.nodes.length > 2 ? 148 : 206;
+  return narrow && clusterOf(scenario).size === 0 ? 190 : 248;
+}
+
+/** The size at which a name fits, or null. */
+function sizeInside(name: string, { across, form }: Placed): number | null {
+  const room = 2 * across - (form === 'disc' ? 6 : 10);
+  return NAME_SIZES.find((size) => textWidth(name, size, true) <= room) ?? null;
+}
+
+/** Two letters where one is the name of another node: Billing beside B. */
+function initialOf(name: string, scenario: Scenario): string {
+  const first = name.charAt(0).toUpperCase();
+  return scenario.nodes.some(({ id }) => nodeName(scenario, id) === first) ? first + name.charAt(1) : first;
+}
+
+/** Away from nodes that a straight link would run through; null when there is none. */
+function bendOf(a: Point, b: Point, others: readonly Placed[]): Point | null {
+  const first = others.find((p) => distanceToSegment(p, a, b) < p.up + 6);
+  if (!first) return null;
+  const length = distance(a, b) || 1;
+  // Upwards where there is a choice, since words stand below.
+  const [nx, ny] = [(b.y - a.y) / length, (a.x - b.x) / length];
+  const lean = (first.x - a.x) * nx + (first.y - a.y) * ny;
+  const up = Math.abs(lean) < 1 ? (ny < 0 || (ny === 0 && nx > 0) ? 1 : -1) : -Math.sign(lean);
+  const by = 2 * (first.up + 20) * up;
+  return { x: (a.x + b.x) / 2 + nx * by, y: (a.y + b.y) / 2 + ny * by };
+}
+
+function linkOf(a: Placed, b: Placed, all: readonly Placed[], faint: boolean): LinkPlace {
+  // Among so many links one that passes behind a node disturbs nobody.
+  const inTheWay = faint ? [] : all.filter((p) => p !== a && p !== b);
+  const mapped = a.spot && b.spot ? ([a.spot, b.spot] as const) : null;
+  const bend = mapped ? null : bendOf(a, b, inTheWay);
+  const line = mapped
+    ? measured([rim(a, mapped[0]), ...mapped, rim(b, mapped[1])])
+    : trackOf(rim(a, bend ?? b), rim(b, bend ?? a), bend);
+  const length = distance(a, b) || 1;
+  const [across, along] = [Math.abs(b.y - a.y) / length, Math.abs(b.x - a.x) / length];
+  const half = { w: TOKEN_WIDTH / 2, h: TOKEN_HEIGHT / 2 };
+  return {
+    key: `${a.id}~${b.id}`,
+    a: a.id,
+    b: b.id,
+    line,
+    track: shortened(line, Math.min(half.w * along + half.h * across + 3, line.length * 0.18)),
+    lean: { width: along, height: across },
+    lane: half.w * across + half.h * along + 1,
+    bend,
+    faint,
+  };
+}
+
+/** Where on a link a message is that has gone a share of its way: it begins and ends beside the nodes, not on them. */
+export function placeOnLine({ line, lean }: LinkPlace, width: number, share: number): number {
+  const half = (width / 2) * lean.width + (TOKEN_HEIGHT / 2) * lean.height + 2;
+  const kept = Math.min(half / (line.length || 1), 0.42);
+  return kept + share * (1 - 2 * kept);
+}
+
+const NOBODY: ReadonlySet<string> = new Set();
+
+export function layoutOf(
+  scenario: Scenario,
+  width = USUAL_WIDTH,
+  height = heightOf(scenario, width),
+  { served = NOBODY, km = 0 }: Seen = {},
+): Layout {
+  const size = { width, height };
+  const map = scenario.map ? onMap(scenario.map, km, size, radiusIn(scenario, size)) : null;
+  const placed = map ? map.places(scenario.nodes) : placesOf(scenario, size, served);
+  const crowded = clusterOf(scenario).size > 0;
+  const links: LinkPlace[] = [];
+  for (const { between } of scenario.links) {
+    const [a, b] = between.map((id) => placed.find((p) => p.id === id));
+    if (a && b) links.push(linkOf(a, b, placed, crowded));
+  }
+  const sizes = new Map(placed.map((p) => [p.id, sizeInside(nodeName(scenario, p.id), p)]));
+  const roleOf = (id: string) => scenario.nodes.find((n) => n.id === id)?.role;
+  // Where a name hardly fits and that of another node of its kind doesn't, both stand beside their nodes.
+  const isAlone = ({ id }: Placed) =>
+    sizes.get(id) === NAME_SIZES.at(-1) &&
+    placed.some((p) => sizes.get(p.id) === null && roleOf(p.id) === roleOf(id));
+  const nodes = placed.map((place): NodePlace => {
+    const name = nodeName(scenario, place.id);
+    const size = isAlone(place) ? null : (sizes.get(place.id) ?? null);
+    return {
+      ...place,
+      inside: size === null ? initialOf(name, scenario) : name,
+      insideSize: size ?? 17,
+      name: size === null ? name : null,
+    };
+  });
+  const around: Surroundings = { width, height, texts: [], discs: discsOf(nodes), lines: [] };
+  const ways = new Map<string, Way>();
+  const trays: Box[] = [];
+  for (const link of links) {
+    const way = (backwards: boolean): Way => {
+      const tray = trayOf(link.track, link.lane, backwards, around, trays);
+      trays.push(trayBox(tray));
+      return { link, backwards, tray };
+    };
+    ways.set(wayKey(link.a, link.b), way(false));
+    ways.set(wayKey(link.b, link.a), way(true));
+  }
+  return {
+    ...{ width, height, nodes, links, ways, kinds: scenario.kinds },
+    row: isRow(scenario),
+    map: map?.place ?? null,
+    radius: Math.max(...nodes.map((n) => n.up)),
+    textSize: width < NARROW || height < 170 ? 14 : 15,
+  };
+}
+
+/** What words keep clear of: discs with their timers. */
+export const discsOf = (nodes: readonly Placed[]): Surroundings['discs'] =>
+  nodes.map((centre) => ({ centre, radius: centre.up + ARC }));
+
+export const placeOf = (layout: Layout, id: string): NodePlace | undefined =>
+  layout.nodes.find((n) => n.id === id);

@@ -1,0 +1,138 @@
+/** All that lanes show at a position but for the moving heads: a pure function of the run, the axis and the height. */
+
+import type { LaneWords } from '#/protocols';
+import type { Scenario } from '#/scenario/schema/scenario';
+import type { Entry, MessageView, Micros } from '#/sim';
+import { entriesTo } from '../../run';
+import { type Arrow, arrowsOf } from '../tape/arrows';
+import type { Overlay } from '../tape/overlay';
+import { type Box, type LabelWish, type PlacedLabel, placeLabels, type Segment } from '../tape/place-labels';
+import type { Reading } from '../tape/reading';
+import { bandsOf, type CutBand, type LaneRun, laneRunsOf, lanesById } from '../tape/span-layout';
+import { type TrafficDrawing, trafficDrawing } from '../tape/traffic-drawing';
+import { type Axis, TORN } from './axis';
+import { type CallBox, callBoxes, callWishes } from './call-boxes';
+import { type Row, skyOf } from './rows';
+import type { Standing } from './standing';
+import { changeWishes, cutWishes, idleWishes, lostWishes } from './wishes';
+
+export interface Position extends Reading {
+  readonly trace: readonly Entry[];
+  /** The time of the last event that has been. */
+  readonly at: Micros;
+  /** What is still on its way. */
+  readonly messages: readonly Pick<MessageView, 'entry' | 'arrivesAt'>[];
+  /** Whether calls are operations on a shared object. */
+  readonly shared: boolean;
+  readonly standing: Standing;
+  /** What the protocol says of a call. */
+  readonly callText?: LaneWords['call'] | undefined;
+}
+
+/** A picture's place on its axis. */
+export interface Place {
+  readonly frame: Axis;
+  readonly top: number;
+  readonly bottom: number;
+}
+
+export interface Drawing {
+  readonly arrows: readonly Arrow[];
+  /** So many that their lines are a texture. */
+  readonly crowded: boolean;
+  readonly runs: readonly LaneRun[];
+  readonly cuts: readonly CutBand[];
+  readonly calls: readonly CallBox[];
+  readonly labels: readonly PlacedLabel[];
+  /** Instead of single messages: how many came to each node. */
+  readonly traffic: TrafficDrawing | null;
+}
+
+/** What else a picture says, and where no words may stand because of it. */
+export interface More {
+  readonly calls?: boolean;
+  readonly wishes?: readonly LabelWish[];
+  /** What is said of calls, by somebody who judges them. */
+  readonly ofCalls?: Overlay['wishes'] | undefined;
+  readonly taken?: readonly Box[];
+}
+
+/** More messages than this are a texture. */
+export const CROWD = 400;
+const SIZE = 14;
+
+const around = ([x, y]: readonly [number, number], r: number): Box => ({
+  x: x - r,
+  y: y - r,
+  width: 2 * r,
+  height: 2 * r,
+});
+
+function linesOf(arrows: readonly Arrow[], rows: readonly Row[], { left, right }: Axis): Segment[] {
+  const found: Segment[] = rows.map(({ y }) => [left, y, right, y]);
+  for (const { points, ahead } of arrows) {
+    const line = ahead ? [...points, ahead] : points;
+    line.forEach(([x, y], i) => {
+      const next = line[i + 1];
+      if (next) found.push([x, y, next[0], next[1]]);
+    });
+  }
+  return found;
+}
+
+export function drawingOf(
+  position: Position,
+  scenario: Scenario,
+  { frame, top, bottom }: Place,
+  rows: readonly Row[],
+  more: More = {},
+): Drawing {
+  const { story, lasting, trace, messages } = position;
+  const scene = {
+    ...{ story, entries: entriesTo(trace), frame, lanes: lanesById(rows), scenario },
+    underWay: new Map(messages.map((m) => [m.entry, m])),
+  };
+  const traffic = position.traffic
+    ? trafficDrawing(
+        position.traffic,
+        frame,
+        { lanes: rows, top, axis: bottom, height: bottom },
+        position.at,
+        skyOf(rows),
+      )
+    : null;
+  const arrows = traffic ? [] : arrowsOf(scene);
+  const crowded = traffic !== null || arrows.length > CROWD;
+  const calls = traffic || more.calls === false ? [] : callBoxes(scene, rows, position);
+  const runs = laneRunsOf({ ...scene, story: lasting });
+  const cuts = bandsOf({ ...scene, story: lasting });
+  const wishes = [
+    ...cutWishes(cuts, frame, top, bottom),
+    ...idleWishes(runs, frame),
+    ...callWishes(calls, frame),
+    ...(crowded ? [] : lostWishes(arrows, scenario)),
+    ...(crowded ? [] : changeWishes(position.standing.changes, rows, frame)),
+    ...(more.wishes ?? []),
+    ...(more.ofCalls?.(calls, frame) ?? []),
+  ];
+  const taken = [
+    ...(more.taken ?? []),
+    ...frame.tears.map(({ x1, x2 }) => ({
+      x: (x1 + x2) / 2 - TORN,
+      y: top,
+      width: 2 * TORN,
+      height: bottom - top,
+    })),
+    ...calls.map(({ x1, x2, y, height }) => ({ x: x1, y, width: (x2 ?? frame.right) - x1, height })),
+    ...(crowded ? [] : arrows.flatMap(({ points }) => [points[0], points.at(-1)]))
+      .filter((end) => end !== undefined)
+      .map((end) => around(end, 4)),
+  ];
+  // Any lower, the handle of the time axis would pass over the words.
+  const area = { x: frame.left, y: top - 4, width: frame.width - frame.left, height: bottom - top + 10 };
+  const lines = linesOf(crowded ? [] : arrows, rows, frame);
+  return {
+    ...{ arrows, crowded, runs, cuts, calls, traffic },
+    labels: placeLabels(wishes, area, SIZE, taken, lines),
+  };
+}

@@ -1,3 +1,0 @@
-/** What is selected, from inside. */
-
-export { Inspector, type InspectorProps } from './Inspector';

@@ -1,3 +1,0 @@
-/** The ledger line. */
-
-export { LedgerLine } from './LedgerLine';

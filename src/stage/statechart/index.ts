@@ -1,3 +1,0 @@
-/** Machines that nodes hold, drawn live. */
-
-export { fetchStatechart, LaterStatecharts } from './LaterStatecharts';

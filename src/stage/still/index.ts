@@ -1,4 +1,0 @@
-/** Still pictures of the figure. */
-
-export { stillSize } from './size';
-export { type StillOptions, stillOf } from './still';

@@ -1,4 +1,0 @@
-/** The tape: the space-time diagram of a run. */
-
-export { Tape } from './Tape';
-export { TimeFrame, type TimeFrameProps, useTimeAxis } from './TimeFrame';

@@ -1,3 +1,0 @@
-/** Moving through time. */
-
-export { clicked, shortcut } from './shortcuts';

@@ -1,3 +1,0 @@
-/** Verdicts on a run, beside its tape. */
-
-export { LaterVerdicts, type StripNews } from './LaterVerdicts';
