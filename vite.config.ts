@@ -5,39 +5,42 @@ import react from '@vitejs/plugin-react';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
 import { defineConfig } from 'vitest/config';
-import { catchUp } from './src/tooling/vite/catch-up';
+import { devReload } from './src/tooling/vite/dev-reload';
+import { forbidMdxImports } from './src/tooling/vite/forbid-mdx-imports';
+import { fuzzReports } from './src/tooling/vite/fuzz-reports';
 import { headingIds } from './src/tooling/vite/heading-ids';
-import { lessonIndex } from './src/tooling/vite/lesson-index';
+import { lessonModules } from './src/tooling/vite/lesson-modules';
+import { liveVerification } from './src/tooling/vite/lesson-verification';
 import { licences } from './src/tooling/vite/licences';
-import { liveProofs } from './src/tooling/vite/live-proofs';
 import { prerender } from './src/tooling/vite/prerender';
-import { proseOnly } from './src/tooling/vite/prose-only';
 import { serviceWorker } from './src/tooling/vite/service-worker';
-import { trustStamp } from './src/tooling/vite/trust';
 
 export default defineConfig(({ mode }) => ({
   // One build serves every base path: all links are relative, and the base is found at run time.
   base: './',
   resolve: { alias: [{ find: /^#\//, replacement: fileURLToPath(new URL('./src/', import.meta.url)) }] },
   plugins: [
-    lessonIndex(),
-    liveProofs(),
-    catchUp(),
-    trustStamp(),
-    // MDX must come before React, or React sees a language it does not know.
+    lessonModules(),
+    liveVerification(),
+    devReload(),
+    fuzzReports(),
+    // MDX must be compiled before the React plugin sees it.
     {
       enforce: 'pre',
-      ...mdx({ remarkPlugins: [remarkFrontmatter, remarkGfm, proseOnly], rehypePlugins: [headingIds] }),
+      ...mdx({
+        remarkPlugins: [remarkFrontmatter, remarkGfm, forbidMdxImports],
+        rehypePlugins: [headingIds],
+      }),
     },
     react({ include: /\.(mdx|tsx|ts)$/ }),
     licences(),
     prerender(),
     serviceWorker(),
   ],
-  // Workers fetch the protocol of the run they are asked for, which only modules can.
+  // Workers import protocols lazily, which needs ES modules.
   worker: { format: 'es' },
   server: { port: 5173 },
-  // Unbundled, a lesson asks for some 700 files. `e2e/writing.spec.ts` tries this mode, which Vite calls experimental.
+  // Unbundled, a lesson requests about 700 files. `e2e/dev-server.spec.ts` tests this experimental mode.
   ...(mode === 'development' && {
     experimental: { bundledDev: true },
     build: {
@@ -51,10 +54,10 @@ export default defineConfig(({ mode }) => ({
   }),
   test: {
     environment: 'node',
-    // A machine that does other things at the same time is slow, not wrong.
+    // Generous timeouts, so that tests pass on a busy machine.
     testTimeout: 180_000,
     hookTimeout: 180_000,
-    // All cores, and one world of modules for all the files of a worker: tests of the house leave nothing behind.
+    // Test files share a module cache per worker, for speed, so they must clean up after themselves.
     maxWorkers: availableParallelism(),
     isolate: false,
     projects: [

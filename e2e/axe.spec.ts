@@ -1,15 +1,16 @@
-// axe on home and lesson in every state a figure and a question can be in, in both themes.
+// Accessibility checks of the home page and lesson 1, in each figure and quiz state and in both themes.
+
+import { button, lessonFigure, openPanel, seekToEnd, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { pointer } from './support/hands';
-import { answerRightly, answerWrongly } from './support/quiz';
-import { button, lessonFigure, open, ready, toTheEnd } from './support/steps';
-import { choose, themes } from './support/themes';
+import { pointer } from './support/input-driver';
+import { answerCorrectly, answerIncorrectly } from './support/quiz';
+import { selectTheme, themes } from './support/themes';
 
 for (const theme of themes) {
-  test(`axe finds nothing on home, ${theme.toLowerCase()}`, async ({ page, axe }) => {
+  test(`the home page has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
     await page.goto('');
-    await ready(page);
-    await choose(page, theme);
+    await waitForPage(page);
+    await selectTheme(page, theme);
     await axe(`home, ${theme}`);
     for (const fault of ['Cut the link', 'Crash B', 'Make B slow']) await button(page, fault).click();
     await expect(page.getByText('Three different faults look the same to A.')).toBeVisible();
@@ -19,51 +20,51 @@ for (const theme of themes) {
     await axe(`home, ${theme}, dialog open`);
   });
 
-  test(`axe finds nothing in lesson 01, ${theme.toLowerCase()}`, async ({ page, axe }) => {
+  test(`lesson 1 has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
     test.setTimeout(300_000);
     await page.goto('learn/neither/');
-    await ready(page);
-    await choose(page, theme);
-    // The whole page at first and at the end; between, the part that changes.
+    await waitForPage(page);
+    await selectTheme(page, theme);
+    // Scan the whole page at the start and the end, and only the changed part in between.
     await axe(`lesson, ${theme}`);
-    const look = (state: string) => axe(`lesson, ${theme}, ${state}`, '[data-lesson-figure]');
+    const scanFigure = (state: string) => axe(`lesson, ${theme}, ${state}`, '[data-lesson-figure]');
     const figure = lessonFigure(page);
     await figure.locator('[data-spot=node]').last().click();
     await expect(page.getByRole('menuitem').first()).toBeVisible();
-    await look('menu open');
+    await scanFigure('menu open');
     await page.getByRole('menuitem', { name: /^Crash( C)?$/ }).click();
     await figure.locator('[data-spot=link]').first().click();
-    await look('one down, the link cut');
-    const parts = figure.getByRole('group', { name: 'More about this run' }).getByRole('button');
-    for (const name of await parts.allInnerTexts()) {
-      await open(figure, name);
-      await look(`${name} open`);
+    await scanFigure('one down, the link cut');
+    const tabs = figure.getByRole('group', { name: 'More about this run' }).getByRole('button');
+    for (const name of await tabs.allInnerTexts()) {
+      await openPanel(figure, name);
+      await scanFigure(`${name} open`);
     }
-    await toTheEnd(figure, pointer(page));
-    await look('at its end');
-    await answerWrongly(page, pointer(page));
+    await seekToEnd(figure, pointer(page));
+    await scanFigure('at its end');
+    await answerIncorrectly(page, pointer(page));
     await axe(`lesson, ${theme}, quiz wrong`, '[data-question=retry]');
-    await answerRightly(page, pointer(page));
+    await answerCorrectly(page, pointer(page));
     await axe(`lesson, ${theme}, quiz right`);
   });
 }
 
-test('axe rejects words too pale for a dark page', async ({ page, axe }) => {
+test('axe reports low contrast in the dark theme', async ({ page, axe }) => {
   await page.goto('');
-  await ready(page);
-  await choose(page, 'Dark');
+  await waitForPage(page);
+  await selectTheme(page, 'Dark');
   await page.evaluate(() => {
-    const words = document.createElement('p');
-    words.textContent = 'Hardly to be read.';
-    words.style.color = '#333';
-    document.querySelector('main')?.append(words);
+    const text = document.createElement('p');
+    text.textContent = 'Hardly to be read.';
+    text.style.color = '#333';
+    document.querySelector('main')?.append(text);
   });
   await expect(axe('pale words')).rejects.toThrow('color-contrast');
 });
 
-test('axe sees what has changed since its last look', { tag: '@firefox' }, async ({ page, axe }) => {
+test('axe reports elements added since the last scan', { tag: '@firefox' }, async ({ page, axe }) => {
   await page.goto('');
-  await ready(page);
+  await waitForPage(page);
   await axe('before');
   await page.locator('main').evaluate((main) => main.append(document.createElement('button')));
   await expect(axe('a button without a name')).rejects.toThrow('button-name');

@@ -1,52 +1,49 @@
-// Charts of a run's load under its tape, and the breaker's statechart beside its network: on one cursor, by pointer and
-// by keyboard, as tables and in words, in both themes, on a phone, and fetched by nobody who has no use for them.
+// Load charts and the circuit breaker's statechart.
 import type { Locator, Page } from '@playwright/test';
+import { button, goTo, openPanel, part, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { keyboard } from './support/hands';
-import { button, goTo, open, part, ready } from './support/steps';
-import { choose, themes } from './support/themes';
+import { keyboard } from './support/input-driver';
+import { selectTheme, themes } from './support/themes';
 
 async function openService(page: Page): Promise<Locator> {
   await page.goto('lab/');
-  await ready(page);
+  await waitForPage(page);
   await page.getByLabel('Scenario', { exact: true }).selectOption('service');
   const figure = page.getByRole('figure', { name: 'A service and its queue' });
-  await open(figure, 'Charts');
+  await openPanel(figure, 'Charts');
   await expect(part(page, 'charts')).toBeVisible();
   return figure;
 }
 
 const chart = (page: Page, name: string): Locator => page.locator(`[data-chart=${name}]`);
 
-async function holdABreaker(figure: Locator): Promise<void> {
+async function enableBreaker(figure: Locator): Promise<void> {
   if (!(await figure.getByRole('switch', { name: 'Circuit breaker' }).isVisible()))
-    await open(figure, 'More settings');
+    await openPanel(figure, 'More settings');
   const knob = figure.getByRole('switch', { name: 'Circuit breaker' });
   await knob.focus();
   await knob.press('Space');
   await expect(knob).toBeChecked();
 }
 
-/** Where a cursor stands on the screen. */
-const xOf = async (line: Locator): Promise<number> =>
+/** Returns a cursor's x coordinate on the screen. */
+const getScreenX = async (line: Locator): Promise<number> =>
   line.evaluate((e) => (e as SVGGElement).getScreenCTM()?.e ?? Number.NaN);
 
-test('charts stand under the tape on its cursor, and a press on one takes both there', async ({
-  page,
-  axe,
-}) => {
+test("charts share the timeline's cursor, and clicking a chart seeks", async ({ page, axe }) => {
   const figure = await openService(page);
   await goTo(figure, 5_900_000);
   const lines = page.locator('[data-chart] [data-cursor]');
   await expect(lines).toHaveCount(4);
-  const [one] = await lines.all();
-  if (!one) throw new Error('There is no chart.');
-  for (const line of await lines.all()) expect(await xOf(line)).toBeCloseTo(await xOf(one), 0);
+  const [firstCursor] = await lines.all();
+  if (!firstCursor) throw new Error('There is no chart.');
+  for (const line of await lines.all())
+    expect(await getScreenX(line)).toBeCloseTo(await getScreenX(firstCursor), 0);
   await expect(chart(page, 'queue').locator('[data-label=service]')).toContainText('service');
   await expect(chart(page, 'queue')).toContainText('Queue in the 200 ms up to 5,800 ms: service');
   await expect(page.locator('[data-trigger]').first()).toContainText('The service slows down');
   for (const theme of themes) {
-    await choose(page, theme);
+    await selectTheme(page, theme);
     await axe(`charts, ${theme}`, '[data-part=charts]');
   }
 
@@ -58,23 +55,24 @@ test('charts stand under the tape on its cursor, and a press on one takes both t
   await page.mouse.move(x, y);
   await page.mouse.down();
   await page.mouse.up();
-  expect(await xOf(lines.first())).toBeCloseTo(x, -1);
+  expect(await getScreenX(lines.first())).toBeCloseTo(x, -1);
   await page.mouse.down();
   await page.mouse.move(x + 60, y, { steps: 4 });
   await page.mouse.up();
-  expect(await xOf(lines.first())).toBeCloseTo(x + 60, -1);
-  for (const line of await lines.all()) expect(await xOf(line)).toBeCloseTo(await xOf(one), 0);
+  expect(await getScreenX(lines.first())).toBeCloseTo(x + 60, -1);
+  for (const line of await lines.all())
+    expect(await getScreenX(line)).toBeCloseTo(await getScreenX(firstCursor), 0);
 });
 
-test('by keyboard alone other charts come into sight, and each is a table', async ({ page, axe }) => {
+test('selects charts and shows them as tables by keyboard', async ({ page, axe }) => {
   const figure = await openService(page);
   await goTo(figure, 9_000_000);
-  const hands = keyboard(page);
-  await hands.press(button(part(page, 'charts'), 'Wasted work'));
+  const input = keyboard(page);
+  await input.press(button(part(page, 'charts'), 'Wasted work'));
   await expect(chart(page, 'wasted')).toBeVisible();
-  await hands.press(button(part(page, 'charts'), 'Calls made and answered'));
+  await input.press(button(part(page, 'charts'), 'Calls made and answered'));
   await expect(chart(page, 'rate')).toHaveCount(0);
-  await hands.press(button(chart(page, 'latency'), 'Latency as a table'));
+  await input.press(button(chart(page, 'latency'), 'Latency as a table'));
   const table = chart(page, 'latency').getByRole('table');
   await expect(table).toBeVisible();
   await expect(table.getByRole('columnheader')).toHaveText(['From, to', 'p50', 'p99', 'p99.9']);
@@ -82,56 +80,53 @@ test('by keyboard alone other charts come into sight, and each is a table', asyn
   await axe('a chart as a table', '[data-part=charts]');
 });
 
-test('the breaker that runs is drawn, live, and its moves lead back to their moments', async ({
-  page,
-  axe,
-}) => {
+test("draws the breaker's current state, and links each transition to its time", async ({ page, axe }) => {
   const figure = await openService(page);
   await expect(part(page, 'statechart')).toHaveCount(0);
   await goTo(figure, 0);
-  await holdABreaker(figure);
+  await enableBreaker(figure);
   await figure.getByRole('slider', { name: 'Calls per second', exact: true }).fill('45');
   await goTo(figure, 7_300_000);
-  const machine = part(page, 'statechart');
-  const now = machine.locator('[data-now=true]');
-  await expect(now).toHaveCount(1);
-  await expect(now.locator('text').filter({ hasText: 'now' })).toHaveCount(1);
-  const state = await now.getAttribute('data-state');
-  await expect(machine.getByRole('listitem').filter({ hasText: '(now)' })).toHaveText(
+  const statechart = part(page, 'statechart');
+  const currentState = statechart.locator('[data-now=true]');
+  await expect(currentState).toHaveCount(1);
+  await expect(currentState.locator('text').filter({ hasText: 'now' })).toHaveCount(1);
+  const state = await currentState.getAttribute('data-state');
+  await expect(statechart.getByRole('listitem').filter({ hasText: '(now)' })).toHaveText(
     new RegExp(`^${state} \\(now\\)`),
   );
-  await expect(machine.locator('[data-taken=true]')).toHaveCount(1);
+  await expect(statechart.locator('[data-taken=true]')).toHaveCount(1);
   for (const theme of themes) {
-    await choose(page, theme);
+    await selectTheme(page, theme);
     await axe(`a statechart, ${theme}`, '[data-part=statechart]');
   }
-  const move = machine.getByRole('list', { name: 'Last moves' }).getByRole('button').nth(1);
-  const [, to] = (await move.innerText()).split('→');
-  await keyboard(page).press(move);
-  await expect(now).toHaveAttribute('data-state', to?.trim() ?? '');
-  await expect(move).toBeVisible();
+  const transition = statechart.getByRole('list', { name: 'State changes' }).getByRole('button').nth(1);
+  const [, to] = (await transition.innerText()).split('→');
+  await keyboard(page).press(transition);
+  await expect(currentState).toHaveAttribute('data-state', to?.trim() ?? '');
+  await expect(transition).toBeVisible();
 });
 
-test('on a phone charts and machine stay within the page, in letters one can read', async ({ page, axe }) => {
+test('charts and statechart fit a phone with readable text', async ({ page, axe }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   const figure = await openService(page);
   await goTo(figure, 0);
-  await holdABreaker(figure);
+  await enableBreaker(figure);
   await goTo(figure, 6_500_000);
   await expect(part(page, 'statechart')).toBeVisible();
-  await open(figure, 'Charts');
+  await openPanel(figure, 'Charts');
   for (const name of ['charts', 'statechart']) {
-    const wide = await part(page, name).evaluate((e) => {
+    const pageWidth = await part(page, name).evaluate((e) => {
       const all = [e, ...e.querySelectorAll('svg, button, p')];
-      return Math.max(...all.map((one) => one.getBoundingClientRect().right));
+      return Math.max(...all.map((element) => element.getBoundingClientRect().right));
     });
-    expect(wide, name).toBeLessThanOrEqual(360);
+    expect(pageWidth, name).toBeLessThanOrEqual(360);
     const sizes = await part(page, name)
       .locator('svg text')
       .evaluateAll((all) =>
         all.map((text) => {
-          const drawn = text.closest('svg') as SVGSVGElement;
-          const scale = drawn.getBoundingClientRect().width / drawn.viewBox.baseVal.width;
+          const svg = text.closest('svg') as SVGSVGElement;
+          const scale = svg.getBoundingClientRect().width / svg.viewBox.baseVal.width;
           return Number.parseFloat(getComputedStyle(text).fontSize) * scale;
         }),
       );
@@ -140,8 +135,8 @@ test('on a phone charts and machine stay within the page, in letters one can rea
   await axe('charts on a phone', '[data-part=charts]');
 });
 
-test('where colours are the reader’s own, lines are told apart by dash and sign', async ({ page }) => {
-  // Debian's Firefox takes no notice of emulated colours; dash and sign are there all the same.
+test('distinguishes lines by dash pattern in forced-colours mode', async ({ page }) => {
+  // Debian's Firefox ignores emulated forced colours. The dash patterns apply either way.
   await page.emulateMedia({ forcedColors: 'active' });
   const figure = await openService(page);
   await goTo(figure, 9_000_000);
@@ -153,12 +148,12 @@ test('where colours are the reader’s own, lines are told apart by dash and sig
   expect(new Set(dashes).size).toBe(3);
 });
 
-test('who has no load fetches no charts', async ({ page }) => {
-  const asked: string[] = [];
-  page.on('request', (request) => asked.push(request.url()));
+test('does not download chart code for a lesson without load metrics', async ({ page }) => {
+  const requestedUrls: string[] = [];
+  page.on('request', (request) => requestedUrls.push(request.url()));
   await page.goto('learn/neither/');
-  await ready(page);
+  await waitForPage(page);
   await expect(page.getByRole('figure').first()).toBeVisible();
   await expect(part(page, 'charts')).toHaveCount(0);
-  expect(asked.filter((url) => /\/(Charts|Statechart|measuring)-/i.test(url))).toEqual([]);
+  expect(requestedUrls.filter((url) => /\/(Charts|Statechart|measuring)-/i.test(url))).toEqual([]);
 });

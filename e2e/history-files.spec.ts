@@ -1,14 +1,21 @@
-// What the history lab says of files and histories.
-import { expect, test } from './support/fixtures';
-import { bar, judged, model, op, open, openFile, paste, says } from './support/history-steps';
-import { button } from './support/steps';
-import { choose, themes } from './support/themes';
+// Opening files in the history lab.
 
-test('a file that makes no sense is told with its place, and leaves the drawing alone', async ({
-  page,
-  axe,
-}) => {
-  await open(page);
+import { button } from './support/actions';
+import { expect, test } from './support/fixtures';
+import {
+  bar,
+  expectVerdict,
+  model,
+  op,
+  openFile,
+  openHistoryLab,
+  paste,
+  waitForCheck,
+} from './support/history-lab';
+import { selectTheme, themes } from './support/themes';
+
+test('reports a parse error with its position, and keeps the current history', async ({ page, axe }) => {
+  await openHistoryLab(page);
   const text = '{"name": "broken",\n "ops": [{"process": "C1", "type": "write", "start": 1, "end": 0}]}';
   await openFile(page, 'broken.json', text);
   await expect(page.getByRole('alert')).toContainText(/broken\.json, line 2, column \d+: It ends at 0/);
@@ -18,45 +25,43 @@ test('a file that makes no sense is told with its place, and leaves the drawing 
   await expect(page.getByRole('alert')).toContainText('line 1, column 1');
 });
 
-test('several histories in one file are offered by name', { tag: '@smoke' }, async ({ page }) => {
-  await open(page);
-  const one = { name: 'fresh', initial: 0, ops: [op('A', 'write', 1, 0, 1), op('B', 'read', 1, 2, 3)] };
-  const two = { name: 'stale', initial: 0, ops: [op('A', 'write', 1, 0, 1), op('B', 'read', 0, 2, 3)] };
-  await paste(page, JSON.stringify([one, two]));
+test('lists several histories in one file by name', { tag: '@smoke' }, async ({ page }) => {
+  await openHistoryLab(page);
+  const fresh = { name: 'fresh', initial: 0, ops: [op('A', 'write', 1, 0, 1), op('B', 'read', 1, 2, 3)] };
+  const stale = { name: 'stale', initial: 0, ops: [op('A', 'write', 1, 0, 1), op('B', 'read', 0, 2, 3)] };
+  await paste(page, JSON.stringify([fresh, stale]));
   const chooser = page.getByLabel('Histories in What was pasted');
   await expect(chooser).toBeVisible();
-  await judged(page);
-  await says(page, 'linearizable', 'ok');
+  await waitForCheck(page);
+  await expectVerdict(page, 'linearizable', 'ok');
   await chooser.selectOption({ label: 'stale (2)' });
-  await says(page, 'linearizable', 'violated');
-  await says(page, 'sequential', 'ok');
+  await expectVerdict(page, 'linearizable', 'violated');
+  await expectVerdict(page, 'sequential', 'ok');
 });
 
-test('for each step of the lattice there is a history on one side of it and not on the other', async ({
-  page,
-}) => {
-  await open(page);
-  const wanted = await page
+test('has an example that separates each pair of adjacent models', async ({ page }) => {
+  await openHistoryLab(page);
+  const labels = await page
     .locator('[data-part=examples]')
     .getByRole('button', { name: /, not / })
     .allInnerTexts();
-  expect(wanted.length).toBeGreaterThanOrEqual(11);
-  for (const words of wanted) {
-    const [weaker = '', stronger = ''] = words.toLowerCase().replaceAll('pram', 'PRAM').split(', not ');
-    await button(page, words).click();
-    await judged(page);
+  expect(labels.length).toBeGreaterThanOrEqual(11);
+  for (const text of labels) {
+    const [weaker = '', stronger = ''] = text.toLowerCase().replaceAll('pram', 'PRAM').split(', not ');
+    await button(page, text).click();
+    await waitForCheck(page);
     await expect(
       page.locator('[data-verdict=ok]', { hasText: new RegExp(`^${weaker}:`) }),
-      words,
+      text,
     ).toBeVisible();
-    const broken = page.locator('[data-verdict=violated]', { hasText: new RegExp(`^${stronger}:`) });
-    await expect(broken, words).toHaveAttribute('aria-pressed', 'true');
+    const violated = page.locator('[data-verdict=violated]', { hasText: new RegExp(`^${stronger}:`) });
+    await expect(violated, text).toHaveAttribute('aria-pressed', 'true');
     await expect(page.locator('[data-part=reason]')).toContainText('To blame');
   }
 });
 
-test('a log with clocks becomes a space-time diagram with its pairs counted', async ({ page, axe }) => {
-  await open(page);
+test('draws a vector clock log as a space-time diagram and counts ordered pairs', async ({ page, axe }) => {
+  await openHistoryLab(page);
   const log = [
     'a {"a":1} sends to b',
     'b {"a":1,"b":1} hears of a',
@@ -75,42 +80,42 @@ test('a log with clocks becomes a space-time diagram with its pairs counted', as
 });
 
 for (const theme of themes) {
-  test(`axe finds nothing in the history lab, ${theme.toLowerCase()}`, async ({ page, axe }) => {
-    await open(page);
-    await choose(page, theme);
+  test(`the history lab has no axe violations (${theme.toLowerCase()})`, async ({ page, axe }) => {
+    await openHistoryLab(page);
+    await selectTheme(page, theme);
     await axe(`history, ${theme}`);
     await bar(page, /^C1: write 1/).click();
     await page.getByLabel('Outcome').selectOption('failed');
-    await judged(page);
+    await waitForCheck(page);
     await axe(`history, ${theme}, an operation selected`);
     await model(page, 'sequential').click();
     await axe(`history, ${theme}, an order shown`);
     await page.getByLabel('Object').selectOption('queue');
-    await judged(page);
+    await waitForCheck(page);
     await axe(`history, ${theme}, not applicable`);
   });
 }
 
-test('what is pasted opens also when another tab has taken a new version, and the files of this one are gone', async ({
+test("opens pasted text after an update in another tab has removed this version's files", async ({
   page,
 }) => {
-  await open(page);
+  await openHistoryLab(page);
   await page.waitForLoadState('networkidle');
   await page.route('**/*', (route) => route.abort());
   await paste(page, JSON.stringify({ name: 'fresh', ops: [op('A', 'write', 1, 0, 1)] }));
   await expect(bar(page, /./)).toHaveCount(1);
 });
 
-test('tabs keep their drawings beside each other', async ({ page, context }) => {
-  await open(page);
+test('keeps separate drafts for separate tabs', async ({ page, context }) => {
+  await openHistoryLab(page);
   const other = await context.newPage();
-  await open(other);
+  await openHistoryLab(other);
   await paste(page, JSON.stringify({ name: 'one', ops: [op('A', 'write', 1, 0, 1)] }));
   await paste(other, JSON.stringify({ name: 'two', ops: [op('A', 'write', 1, 0, 1)] }));
-  const kept = page.locator('[data-part=kept]');
-  await expect(kept).toContainText('two, 1 operation');
+  const saved = page.locator('[data-part=saved-drafts]');
+  await expect(saved).toContainText('two, 1 operation');
   await other.reload();
   await expect(other.getByRole('figure', { name: 'The history: two' })).toBeVisible();
-  await other.locator('[data-part=kept]').getByRole('button', { name: 'Open' }).click();
+  await other.locator('[data-part=saved-drafts]').getByRole('button', { name: 'Open' }).click();
   await expect(other.getByRole('figure', { name: 'The history: one' })).toBeVisible();
 });

@@ -1,47 +1,46 @@
-// Home in its two versions: a system to break for those who have not begun, the way back for those who have.
+// The home page, for new and for returning visitors.
+
+import { button, result, waitForPage, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { button, ready, result, started } from './support/steps';
 
 const start = (page: Page) => page.getByRole('link', { name: /^Start with lesson 1/ });
 const strips = (page: Page) => page.locator('[data-strip]');
-/** The filled buttons in sight. */
-const filled = (page: Page) =>
+/** Returns the labels of the visible primary buttons. */
+const getPrimaryButtons = (page: Page) =>
   page.evaluate(() => {
-    const ink = getComputedStyle(document.body).color;
+    const textColour = getComputedStyle(document.body).color;
     return [...document.querySelectorAll<HTMLElement>('main a, main button')]
-      .filter((one) => one.offsetParent && getComputedStyle(one).backgroundColor === ink)
-      .map((one) => one.innerText.split('\n')[0]?.trim());
+      .filter((element) => element.offsetParent && getComputedStyle(element).backgroundColor === textColour)
+      .map((element) => element.innerText.split('\n')[0]?.trim());
   });
 
-test('three faults, and the strips of what A sees are the same', { tag: ['@smoke', '@firefox'] }, async ({
-  page,
-}) => {
+test('three different faults look the same to node A', { tag: ['@smoke', '@firefox'] }, async ({ page }) => {
   await page.goto('');
-  await ready(page);
+  await waitForPage(page);
   await expect(strips(page)).toHaveCount(4);
-  expect(await filled(page)).toEqual(['Cut the link']);
-  for (const [fault, back, next] of [
+  expect(await getPrimaryButtons(page)).toEqual(['Cut the link']);
+  for (const [fault, undoLabel, next] of [
     ['Cut the link', 'Repair the link', 'Crash B'],
     ['Crash B', 'Restart B', 'Make B slow'],
     ['Make B slow', 'Make B fast', 'Start with lesson 1 14 min'],
   ] as const) {
     await button(page, fault).click();
-    await expect(button(page, back)).toBeFocused();
+    await expect(button(page, undoLabel)).toBeFocused();
     await expect(page.getByRole('status').first()).toHaveText(/Is B down\?|look the same/);
-    expect((await filled(page))[0]?.slice(0, 10)).toBe(next.slice(0, 10));
+    expect((await getPrimaryButtons(page))[0]?.slice(0, 10)).toBe(next.slice(0, 10));
   }
-  expect(await filled(page)).toHaveLength(1);
-  const [calm, ...broken] = await strips(page)
+  expect(await getPrimaryButtons(page)).toHaveLength(1);
+  const [healthy, ...faulty] = await strips(page)
     .locator('svg')
-    .evaluateAll((all) => all.map((one) => one.outerHTML));
-  expect(broken).toHaveLength(3);
-  expect(new Set(broken).size).toBe(1);
-  expect(broken[0]).not.toBe(calm);
+    .evaluateAll((all) => all.map((element) => element.outerHTML));
+  expect(faulty).toHaveLength(3);
+  expect(new Set(faulty).size).toBe(1);
+  expect(faulty[0]).not.toBe(healthy);
   await button(page, 'Make B fast').click();
   await expect(page.getByRole('status').first()).toHaveText('B answered, so A knows it’s running.');
 });
 
-test('on a phone, nothing moves away from the first tap', { tag: '@firefox' }, async ({
+test('the layout does not shift on the first tap on a phone', { tag: '@firefox' }, async ({
   browser,
   browserName,
   baseURL,
@@ -53,29 +52,29 @@ test('on a phone, nothing moves away from the first tap', { tag: '@firefox' }, a
   });
   const page = await context.newPage();
   await page.goto('');
-  await started(page);
+  await waitForShell(page);
   const cut = button(page, /^(Cut|Repair) the link$/);
-  // On the page, not in the window: a browser may scroll to what is pressed.
-  const place = () =>
+  // Use page coordinates, because the browser may scroll to the tapped element.
+  const getButtonRect = () =>
     cut.evaluate((element) => {
       const { x, y, width, height } = element.getBoundingClientRect();
       return [x, y + scrollY, width, height].map(Math.round);
     });
-  const before = await place();
-  // Debian's Firefox can be given no touch.
+  const before = await getButtonRect();
+  // Debian's Firefox has no touch emulation.
   await (browserName === 'firefox' ? cut.click() : cut.tap());
   await expect(button(page, 'Repair the link')).toBeVisible();
-  expect(await place()).toEqual(before);
+  expect(await getButtonRect()).toEqual(before);
   await expect(page.getByRole('status').first()).toHaveText('A hears nothing. Is B down?');
-  expect(await place()).toEqual(before);
+  expect(await getButtonRect()).toEqual(before);
   await context.close();
 });
 
-test('who comes back finds where they stopped, from the first paint on', { tag: '@firefox' }, async ({
+test('shows a returning visitor where they stopped, from the first paint', { tag: '@firefox' }, async ({
   page,
 }) => {
   await page.goto('learn/neither/');
-  await ready(page);
+  await waitForPage(page);
   await page.evaluate(() => {
     const lesson = {
       ...{
@@ -83,7 +82,7 @@ test('who comes back finds where they stopped, from the first paint on', { tag: 
         bet: null,
         reconciled: false,
         beats: 2,
-        told: false,
+        snapshot: false,
         answers: {},
         runs: [],
         done: false,
@@ -93,32 +92,31 @@ test('who comes back finds where they stopped, from the first paint on', { tag: 
     localStorage.setItem('faultline.progress', JSON.stringify({ version: 1, lessons: { neither: lesson } }));
   });
   await page.goto('course/');
-  await ready(page);
+  await waitForPage(page);
   await page.getByRole('link', { name: 'Follow this route' }).click();
   await expect(page).toHaveURL(/learn\/neither\/$/);
   await page.goto('', { waitUntil: 'commit' });
   const title = page.getByRole('heading', { level: 1 });
-  // Until the styles are there, both versions of the page are.
+  // Both versions of the page are visible until the styles load.
   await expect(title).toHaveCount(1);
   await expect(title).toHaveText('Go on where you stopped');
-  const go = page.getByRole('link', { name: /^Continue/ });
-  const before = await go.boundingBox();
-  await started(page);
+  const continueLink = page.getByRole('link', { name: /^Continue/ });
+  const before = await continueLink.boundingBox();
+  await waitForShell(page);
   await expect(page.getByText(/^Step 2 of \d: /)).toBeVisible();
-  // What was, and not only what is: the figure has its lanes.
   const figure = page.getByRole('figure');
   await expect(figure.locator('[data-part=lanes]')).toBeVisible();
   await expect(result(figure)).toHaveText('The card is charged. A reply is on its way.');
   await expect(page.getByRole('heading', { name: 'Your route: before an interview' })).toBeVisible();
   await expect(page.locator('main').getByRole('link', { name: 'CAP' })).toBeVisible();
-  await expect(go).toHaveText(/Continue \d+ min left/);
-  expect((await go.boundingBox())?.y).toBe(before?.y);
+  await expect(continueLink).toHaveText(/Continue \d+ min left/);
+  expect((await continueLink.boundingBox())?.y).toBe(before?.y);
   await expect(start(page)).toBeHidden();
-  await go.click();
+  await continueLink.click();
   await expect(page).toHaveURL(/learn\/neither\/$/);
 });
 
-test('without scripts, home is a first visit and leads on', async ({ browser, baseURL }) => {
+test('shows the first-visit page without JavaScript', async ({ browser, baseURL }) => {
   const context = await browser.newContext({ javaScriptEnabled: false, ...(baseURL ? { baseURL } : {}) });
   const page = await context.newPage();
   await page.goto('');

@@ -1,7 +1,7 @@
 import type { Locator } from '@playwright/test';
+import { button, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { bar, open as openHistory } from './support/history-steps';
-import { button, ready } from './support/steps';
+import { bar, openHistoryLab as openHistory } from './support/history-lab';
 
 // Playwright's keyboard has only the US layout.
 const press = (target: Locator, key: string, code: string, ctrlKey = false) =>
@@ -9,7 +9,7 @@ const press = (target: Locator, key: string, code: string, ctrlKey = false) =>
 
 test('fault, undo, redo and menu keys work on a Cyrillic layout', { tag: '@smoke' }, async ({ page }) => {
   await page.goto('lab/');
-  await ready(page);
+  await waitForPage(page);
   const node = page.locator('[data-spot=node]').last();
   await press(node, 'с', 'KeyC');
   await expect(node).toHaveAccessibleName(/crashed|down/);

@@ -1,198 +1,200 @@
-// What every lesson promises, asked of every lesson there is: the first screen holds its point, its figure and the result;
-// each slider in front changes what the run comes to; the story moves text and run together; nothing sticks out, and no words
-// lie over others.
+// Layout, story, comparison and accessibility checks for every lesson.
 
 import type { Locator } from '@playwright/test';
-import { cutOffIn } from './support/cut-off';
+import { button, openLesson, part, result, timeSlider } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { lessonSlugs } from './support/lesson-slugs';
-import { overlapsIn } from './support/overlaps';
-import { button, openLesson, part, result, time } from './support/steps';
-import { choose, themes } from './support/themes';
+import { findClippedText, findOverlaps } from './support/text-layout';
+import { selectTheme, themes } from './support/themes';
 
-const bottom = async (one: Locator): Promise<number> => {
-  const box = await one.boundingBox();
+const getBottom = async (element: Locator): Promise<number> => {
+  const box = await element.boundingBox();
   return box ? box.y + box.height : Number.POSITIVE_INFINITY;
 };
 
-/** The smallest screens that a laptop has today, and a phone. */
-const screens = [
+/** Small laptop viewports. */
+const LAPTOP_VIEWPORTS = [
   [1280, 800],
   [1366, 650],
 ] as const;
 
-async function hasEverything(page: Page, figure: Locator, height: number): Promise<void> {
+async function expectFirstScreen(page: Page, figure: Locator, height: number): Promise<void> {
   await page.evaluate(() => scrollTo(0, 0));
-  expect(await bottom(page.locator('main h1'))).toBeLessThan(height);
-  await expect(page.locator('main .dek'), 'the main idea').toBeInViewport({ ratio: 1 });
-  expect(await page.evaluate(tooSmall), 'letters under 13 pixels').toEqual([]);
-  expect(await bottom(figure), 'the whole figure').toBeLessThanOrEqual(height);
+  expect(await getBottom(page.locator('main h1'))).toBeLessThan(height);
+  await expect(page.locator('main .subtitle'), 'the main idea').toBeInViewport({ ratio: 1 });
+  expect(await page.evaluate(findSmallText), 'letters under 13 pixels').toEqual([]);
+  expect(await getBottom(figure), 'the whole figure').toBeLessThanOrEqual(height);
   await expect(button(figure, 'Play')).toBeInViewport({ ratio: 1 });
   await expect(result(figure)).toBeInViewport({ ratio: 1 });
-  const front = figure.getByRole('group', { name: 'Make it fail' });
-  const controls = front.getByRole('slider').or(front.getByRole('combobox')).or(front.getByRole('switch'));
+  const primaryControls = figure.getByRole('group', { name: 'Make it fail' });
+  const controls = primaryControls
+    .getByRole('slider')
+    .or(primaryControls.getByRole('combobox'))
+    .or(primaryControls.getByRole('switch'));
   const all = controls
-    .or(front.getByRole('radiogroup'))
-    .or(front.getByRole('group'))
-    .or(front.getByRole('button'));
+    .or(primaryControls.getByRole('radiogroup'))
+    .or(primaryControls.getByRole('group'))
+    .or(primaryControls.getByRole('button'));
   expect(await all.count(), 'things that make it fail').toBeGreaterThanOrEqual(2);
 }
 
-const wide = (page: Page): Promise<number> => page.evaluate(() => document.documentElement.scrollWidth);
+const getPageWidth = (page: Page): Promise<number> =>
+  page.evaluate(() => document.documentElement.scrollWidth);
 
-/** Words in letters that are too small to read, anywhere on the page. Runs in the page. */
-function tooSmall(): string[] {
-  const words: string[] = [];
+/** Returns all visible text smaller than 13 px. Runs in the page. */
+function findSmallText(): string[] {
+  const text: string[] = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
-    const { data, parentElement: place } = walker.currentNode as Text;
-    if (!place?.checkVisibility({ visibilityProperty: true }) || !data.trim()) continue;
-    // What only a screen reader gets is a pixel wide.
-    if (place.getBoundingClientRect().width < 2) continue;
-    if (Number.parseFloat(getComputedStyle(place).fontSize) < 13) words.push(data.trim());
+    const { data, parentElement: parent } = walker.currentNode as Text;
+    if (!parent?.checkVisibility({ visibilityProperty: true }) || !data.trim()) continue;
+    // Skip visually hidden text, which is 1 px wide.
+    if (parent.getBoundingClientRect().width < 2) continue;
+    if (Number.parseFloat(getComputedStyle(parent).fontSize) < 13) text.push(data.trim());
   }
-  return words;
+  return text;
 }
 
 const PHONE = { width: 390, height: 844 };
 
-/** Before anything is answered: the figure is near, Play stays in sight, and the page has an end. */
-async function fitsAPhone(page: Page, figure: Locator): Promise<void> {
+/** Checks the initial phone layout: Play is visible, the figure is near the top, and nothing overflows. */
+async function expectPhoneLayout(page: Page, figure: Locator): Promise<void> {
   await expect(button(figure, 'Play')).toBeInViewport({ ratio: 1 });
-  expect(await bottom(figure), 'a screen and a half').toBeLessThanOrEqual(1.5 * PHONE.height);
-  expect(await wide(page)).toBeLessThanOrEqual(PHONE.width);
+  expect(await getBottom(figure), 'a screen and a half').toBeLessThanOrEqual(1.5 * PHONE.height);
+  expect(await getPageWidth(page)).toBeLessThanOrEqual(PHONE.width);
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(9000);
-  expect(await page.evaluate(tooSmall), 'letters under 13 pixels').toEqual([]);
+  expect(await page.evaluate(findSmallText), 'letters under 13 pixels').toEqual([]);
 }
 
-/** At the opening, in the middle of the run and at its end. Nothing in `whole` may scroll or be cut off. */
-async function keepsWordsApart(figure: Locator, whole = figure): Promise<void> {
-  const slider = time(figure);
-  for (const share of [0, 0.5, 1]) {
+/** Checks for overlapping text at the start, middle and end of the run, and for clipped text in `container`. */
+async function expectReadableText(figure: Locator, container = figure): Promise<void> {
+  const slider = timeSlider(figure);
+  for (const fraction of [0, 0.5, 1]) {
     const end = Number(await slider.getAttribute('max'));
-    await slider.fill(String(Math.round(share * end)));
+    await slider.fill(String(Math.round(fraction * end)));
     await expect
       .poll(
-        async () => [...(await overlapsIn(figure)), ...(await cutOffIn(whole))],
-        `words that can’t be read, ${100 * share} % into the run`,
+        async () => [...(await findOverlaps(figure)), ...(await findClippedText(container))],
+        `words that can’t be read, ${100 * fraction} % into the run`,
       )
       .toEqual([]);
   }
   await slider.fill('0');
 }
 
-test('words over other words are found, and so is a line through them', async ({ page }) => {
+test('findOverlaps detects overlapping text and a line through text', async ({ page }) => {
   const figure = await openLesson(page, 'neither');
-  expect(await overlapsIn(figure)).toEqual([]);
+  expect(await findOverlaps(figure)).toEqual([]);
   await figure.evaluate((element) => {
     const title = element.querySelector('[data-part=result] p') as HTMLElement;
-    const over = document.createElement('p');
-    over.textContent = 'Laid over it';
-    over.style.position = 'absolute';
-    title.after(over);
-    const [below, above] = [title.getBoundingClientRect(), over.getBoundingClientRect()];
-    over.style.translate = `${below.left - above.left}px ${below.top - above.top}px`;
+    const overlay = document.createElement('p');
+    overlay.textContent = 'Laid over it';
+    overlay.style.position = 'absolute';
+    title.after(overlay);
+    const [below, above] = [title.getBoundingClientRect(), overlay.getBoundingClientRect()];
+    overlay.style.translate = `${below.left - above.left}px ${below.top - above.top}px`;
     const name = element.querySelector('[data-part=lanes] text') as SVGTextElement;
     const line = element.querySelector('[data-now]') as SVGPathElement;
     line.setAttribute('transform', 'translate(20 0)');
     name.parentElement?.append(line);
   });
-  const found = await overlapsIn(figure);
+  const found = await findOverlaps(figure);
   expect(found).toContainEqual(expect.stringMatching(/^“.+” .* and “Laid over it”/));
-  expect(found).toContainEqual(expect.stringMatching(/^“Browser”.* and the line of now/));
+  expect(found).toContainEqual(expect.stringMatching(/^“Browser”.* and the playhead/));
 });
 
-test('a part that scrolls is found, and so are words that are cut off', async ({ page }) => {
+test('findClippedText detects scrolling parts and clipped text', async ({ page }) => {
   const figure = await openLesson(page, 'neither');
   await figure.locator('[data-part=front]').evaluate(({ style }) => {
     Object.assign(style, { height: '20px', minHeight: '0', overflow: 'auto' });
   });
-  const found = await cutOffIn(figure);
+  const found = await findClippedText(figure);
   expect(found).toContainEqual(expect.stringMatching(/^scrolls: Make it fail/));
   expect(found).toContain('cut off: Timeout');
 });
 
-test('End goes to the end of the time axis, and not to what happens after it', async ({ page }) => {
+test('End seeks to the end of the time axis, and not beyond', async ({ page }) => {
   const figure = await openLesson(page, 'linearizability');
-  await time(figure).press('End');
+  await timeSlider(figure).press('End');
   await expect(figure).toContainText('60 ms, the end');
 });
 
-test('a world that the text places comes into the figure, and leaves the opening run alone', async ({
-  page,
-}) => {
+test('scrolling to a variant loads it, and scrolling back restores the opening run', async ({ page }) => {
   const figure = await openLesson(page, 'neither');
   const delay = figure.getByRole('slider', { name: 'Network delay' });
-  await part(page, 'world').evaluate((text) => text.scrollIntoView({ block: 'center' }));
+  await part(page, 'variant').evaluate((text) => text.scrollIntoView({ block: 'center' }));
   await expect(delay).toHaveValue('150');
   await page.evaluate(() => scrollTo(0, 0));
   await expect(delay).toHaveValue('50');
 });
 
-/** Two of them are asked of both browsers: the first one, and the one with the longest run. */
-const inBoth = ['neither', 'cascading'];
+/** Also run in Firefox: the first lesson, and the one with the longest run. */
+const FIREFOX_LESSONS = ['neither', 'cascading'];
 
 for (const slug of lessonSlugs) {
-  const tag = inBoth.includes(slug) ? '@firefox' : [];
-  test(`lesson ${slug}: on a phone, its first screen, its story`, { tag }, async ({ page, axe }) => {
+  const tag = FIREFOX_LESSONS.includes(slug) ? '@firefox' : [];
+  test(`lesson ${slug}: layout, story and challenge`, { tag }, async ({ page, axe }) => {
     await page.setViewportSize(PHONE);
     const figure = await openLesson(page, slug);
     await test.step('on a phone', async () => {
-      await expect(async () => fitsAPhone(page, figure)).toPass({ timeout: 10_000 });
-      // The row of tabs is swiped on a phone.
-      await keepsWordsApart(figure, figure.locator('[data-part=front]'));
+      await expect(async () => expectPhoneLayout(page, figure)).toPass({ timeout: 10_000 });
+      // The tab row scrolls horizontally on a phone.
+      await expectReadableText(figure, figure.locator('[data-part=front]'));
     });
-    for (const [width, height] of screens) {
+    for (const [width, height] of LAPTOP_VIEWPORTS) {
       await test.step(`${width} × ${height}`, async () => {
         await page.setViewportSize({ width, height });
-        await expect(async () => hasEverything(page, figure, height)).toPass({ timeout: 10_000 });
-        expect(await wide(page)).toBeLessThanOrEqual(width);
-        await keepsWordsApart(figure);
+        await expect(async () => expectFirstScreen(page, figure, height)).toPass({ timeout: 10_000 });
+        expect(await getPageWidth(page)).toBeLessThanOrEqual(width);
+        await expectReadableText(figure);
       });
     }
 
-    await test.step('Next moves text and run', async () => {
-      // With motion turned off, it is at the next step at once.
+    await test.step('Next advances the story and the run', async () => {
+      // With reduced motion, steps jump instead of playing.
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const story = part(page, 'beats').getByRole('region', { name: 'The run, step by step' });
       const steps = story.getByRole('listitem');
-      const now = async () => Number(await time(figure).inputValue());
-      const moments: number[] = [];
+      const now = async () => Number(await timeSlider(figure).inputValue());
+      const times: number[] = [];
       for (let step = 0; step < (await steps.count()); step++) {
         await button(story, 'Next').click();
         await expect(story).toContainText(`Step ${step + 1} of ${await steps.count()}`);
         await expect(steps.nth(step).getByRole('paragraph')).toBeVisible();
-        // A long run is not there in one frame.
-        await expect.poll(now, `step ${step + 1} is later`).toBeGreaterThanOrEqual(moments.at(-1) ?? 0);
-        moments.push(await now());
-        await expect.poll(() => overlapsIn(figure), `words at step ${step + 1}`).toEqual([]);
+        // Seeking in a long run takes several frames.
+        await expect.poll(now, `step ${step + 1} is later`).toBeGreaterThanOrEqual(times.at(-1) ?? 0);
+        times.push(await now());
+        await expect.poll(() => findOverlaps(figure), `words at step ${step + 1}`).toEqual([]);
       }
-      expect(new Set(moments).size, 'moments that the story shows').toBeGreaterThan(1);
+      expect(new Set(times).size, 'moments that the story shows').toBeGreaterThan(1);
     });
     await test.step('a comparison opens with both results', async () => {
-      for (const runs of await page.locator('[data-part=twin]').all()) {
-        await runs.scrollIntoViewIfNeeded();
-        const results = runs.locator('[data-part=result]');
+      for (const comparison of await page.locator('[data-part=comparison]').all()) {
+        await comparison.scrollIntoViewIfNeeded();
+        const results = comparison.locator('[data-part=result]');
         await expect(results).toHaveCount(2);
-        expect((await runs.boundingBox())?.height, 'on one screen').toBeLessThanOrEqual(800);
-        for (const one of await results.all()) await expect(result(one.locator('..'))).toHaveText(/[^…]$/);
+        expect((await comparison.boundingBox())?.height, 'on one screen').toBeLessThanOrEqual(800);
+        for (const element of await results.all())
+          await expect(result(element.locator('..'))).toHaveText(/[^…]$/);
         for (const size of [PHONE, { width: 1366, height: 650 }]) {
           await page.setViewportSize(size);
-          await expect.poll(() => overlapsIn(runs), `words in a comparison, ${size.width} wide`).toEqual([]);
+          await expect
+            .poll(() => findOverlaps(comparison), `words in a comparison, ${size.width} wide`)
+            .toEqual([]);
         }
       }
     });
     await test.step('the run of the challenge', async () => {
       await part(page, 'puzzle').getByRole('button', { name: 'Go to the figure' }).press('Enter');
       await expect(figure.locator('[data-part=play] button').first()).toBeFocused();
-      await time(figure).press('End');
+      await timeSlider(figure).press('End');
       await expect(figure).toContainText('the end');
-      await expect.poll(() => overlapsIn(figure)).toEqual([]);
+      await expect.poll(() => findOverlaps(figure)).toEqual([]);
     });
     await expect(result(figure)).not.toBeEmpty();
 
     for (const theme of themes) {
-      await choose(page, theme);
+      await selectTheme(page, theme);
       await axe(`${slug}, after its story and challenge, ${theme}`);
     }
   });

@@ -1,5 +1,5 @@
+import { button, openLesson, part, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { button, openLesson, part, ready } from './support/steps';
 
 /** Returns the heights, in pixels, of the visible elements that stay in place when the page scrolls vertically. */
 const pinnedHeights = (page: Page) =>
@@ -32,7 +32,7 @@ test('a lesson pins its figure only while the window is tall enough', { tag: '@s
 test('the chaos page pins nothing in a low window', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 400 });
   await page.goto('chaos/');
-  await ready(page);
+  await waitForPage(page);
   await button(page, 'Search for a run that breaks it').click();
   await expect(part(page, 'found')).toBeVisible();
   expect(await pinnedHeights(page)).toEqual([]);

@@ -1,98 +1,100 @@
-// With the network off: the lab and the lessons that were opened or downloaded work, also after a new version.
+// The labs, and lessons that were opened or downloaded, work offline, also after an update.
 import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { button, openLesson, result, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { pointer } from './support/hands';
-import { ownServer } from './support/own-server';
-import { button, openLesson, ready, result, watchClipboard } from './support/steps';
-import { copyTheLink, findTheProgress, sees, walkTheLesson } from './support/walk';
+import { pointer } from './support/input-driver';
+import { startIsolatedSite } from './support/isolated-site';
+import { completeLesson, copyRunLink, expectLinkOpens, expectProgressRestored } from './support/user-journey';
 
-test('a stranger learns lesson 01 with the network off after one visit', { tag: '@firefox' }, async ({
-  browser,
-}) => {
+test('a new user completes lesson 1 offline after one visit', { tag: '@firefox' }, async ({ browser }) => {
   let copied = async () => '';
-  const { server, watch, page, end } = await ownServer(browser, async (fresh) => {
-    copied = await watchClipboard(fresh);
+  const { server, monitor, page, cleanUp } = await startIsolatedSite(browser, async (newPage) => {
+    copied = await watchClipboard(newPage);
   });
   await server.close();
-  watch.allow(
+  monitor.allow(
     /learn\/neither\/ \(|ERR_CONNECTION_REFUSED$/,
-    'a lesson is asked for first, and drawn here without an answer',
+    'lesson pages try the network before the cache',
   );
-  const hands = pointer(page);
-  await walkTheLesson(page, hands);
-  await findTheProgress(page);
-  const { link, told } = await copyTheLink(page, hands, copied);
-  await sees(page, link, told);
+  const input = pointer(page);
+  await completeLesson(page, input);
+  await expectProgressRestored(page);
+  const { link, snapshot } = await copyRunLink(page, input, copied);
+  await expectLinkOpens(page, link, snapshot);
   await page.getByLabel('Scenario', { exact: true }).selectOption({ label: 'Are you there?' });
   await expect(page.getByRole('figure', { name: 'Are you there?' })).toBeVisible();
-  await page.goto('gallery/');
-  await ready(page);
-  await end();
+  await page.goto('chaos/');
+  await waitForPage(page);
+  await cleanUp();
 });
 
 const OFFLINE = /learn\/|assets\/lesson\.|REFUSED|ERR_FAILED/;
-const download = (page: Page) => button(page, /^Download the course \(\d\.\d MB\)$/);
-const works = async (page: Page, slug: string) =>
+const downloadButton = (page: Page) => button(page, /^Download the course \(\d\.\d MB\)$/);
+const expectLessonWorks = async (page: Page, slug: string) =>
   expect(result(await openLesson(page, slug))).not.toBeEmpty();
 
-async function isMissing(page: Page, slug: string): Promise<void> {
+async function expectLessonMissing(page: Page, slug: string): Promise<void> {
   await page.goto(`learn/${slug}/`);
   await expect(page.locator('h1')).toHaveText('This lesson isn’t downloaded yet');
 }
 
-/** Gives the script of every lesson a new name, as a new version does. */
-function release(root: string): void {
-  const renamed = (text: string) => text.replace(/(lesson\.[a-z-]+\.)([\w-]+\.js)/g, '$1new$2');
-  let worker = renamed(readFileSync(join(root, 'sw.js'), 'utf8'));
-  for (const name of readdirSync(join(root, 'assets')).filter((each) => each.endsWith('.js'))) {
+/** Simulates a release by renaming every lesson's script. */
+function simulateRelease(root: string): void {
+  const renameScripts = (text: string) => text.replace(/(lesson\.[a-z-]+\.)([\w-]+\.js)/g, '$1new$2');
+  let worker = renameScripts(readFileSync(join(root, 'sw.js'), 'utf8'));
+  for (const name of readdirSync(join(root, 'assets')).filter((item) => item.endsWith('.js'))) {
     const file = join(root, 'assets', name);
     const text = readFileSync(file, 'utf8');
-    if (renamed(text) !== text) {
-      writeFileSync(file, renamed(text));
+    if (renameScripts(text) !== text) {
+      writeFileSync(file, renameScripts(text));
       worker = worker.replace(`${name}",revision:null`, `${name}",revision:"new"`);
     }
-    renameSync(file, renamed(file));
+    renameSync(file, renameScripts(file));
   }
   writeFileSync(join(root, 'sw.js'), worker);
 }
 
-test('opened lessons work offline; the others say what to do, and so does a failed download', {
+test('opened lessons work offline; other lessons and failed downloads show instructions', {
   tag: '@smoke',
 }, async ({ browser }) => {
-  const { server, watch, page, end } = await ownServer(browser, undefined, 'learn/cap/');
-  await expect(download(page)).toBeVisible();
+  const { server, monitor, page, cleanUp } = await startIsolatedSite(browser, undefined, 'learn/cap/');
+  await expect(downloadButton(page)).toBeVisible();
   await openLesson(page, 'sagas');
-  await expect(download(page)).toBeVisible();
+  await expect(downloadButton(page)).toBeVisible();
   await server.close();
-  watch.allow(OFFLINE, 'the server is gone');
-  for (const slug of ['cap', 'sagas']) await works(page, slug);
-  await isMissing(page, 'paxos');
-  await download(page).click();
+  monitor.allow(OFFLINE, 'the server is gone');
+  for (const slug of ['cap', 'sagas']) await expectLessonWorks(page, slug);
+  await expectLessonMissing(page, 'paxos');
+  await downloadButton(page).click();
   await expect(page.getByText(/^The download stopped/)).toBeFocused();
-  await end();
+  await cleanUp();
 });
 
-for (const had of ['one lesson', 'the course', 'a version that kept everything']) {
-  test(`a new version first fetches what you had: ${had}`, async ({ browser }) => {
-    const { root, server, watch, page, end } = await ownServer(browser, undefined, 'learn/cap/');
-    await expect(download(page)).toBeVisible();
+for (const cached of ['one lesson', 'the course', 'a version that kept everything']) {
+  test(`an update first downloads the previously cached lessons: ${cached}`, async ({ browser }) => {
+    const { root, server, monitor, page, cleanUp } = await startIsolatedSite(
+      browser,
+      undefined,
+      'learn/cap/',
+    );
+    await expect(downloadButton(page)).toBeVisible();
     await page.goto('course/');
-    await expect(download(page)).toBeVisible();
-    if (had === 'the course') {
-      await download(page).click();
+    await expect(downloadButton(page)).toBeVisible();
+    if (cached === 'the course') {
+      await downloadButton(page).click();
       await expect(page.getByText('The whole course works offline.')).toBeVisible();
-    } else if (had !== 'one lesson')
+    } else if (cached !== 'one lesson')
       await page.evaluate((url) => caches.delete(`lessons of ${url}`), server.url);
-    release(root);
+    simulateRelease(root);
     await page.evaluate(async () => void (await navigator.serviceWorker.ready).update());
-    await expect(button(page, 'Take it')).toBeVisible({ timeout: 60_000 });
+    await expect(button(page, 'Update')).toBeVisible({ timeout: 60_000 });
     await server.close();
-    watch.allow(OFFLINE, 'the server is gone');
-    await Promise.all([page.waitForEvent('load'), button(page, 'Take it').click()]);
-    await ready(page);
-    await Promise.all([page.waitForRequest(/lesson\.cap\.new/), works(page, 'cap')]);
-    await (had === 'one lesson' ? isMissing : works)(page, 'paxos');
-    await end();
+    monitor.allow(OFFLINE, 'the server is gone');
+    await Promise.all([page.waitForEvent('load'), button(page, 'Update').click()]);
+    await waitForPage(page);
+    await Promise.all([page.waitForRequest(/lesson\.cap\.new/), expectLessonWorks(page, 'cap')]);
+    await (cached === 'one lesson' ? expectLessonMissing : expectLessonWorks)(page, 'paxos');
+    await cleanUp();
   });
 }

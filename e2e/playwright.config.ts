@@ -1,15 +1,15 @@
-// Two real browsers against the build, served under a deep base path by a server that knows nothing of the app.
-// Debian's Firefox is driven over WebDriver BiDi (channel moz-firefox), which ignores emulated colour scheme and
-// motion: themes are switched by the page's own toggle.
+// Tests run against the build, served under a deep base path by a plain static server. Debian's Firefox is
+// driven over WebDriver BiDi, which ignores emulated colour scheme and motion, so tests use the page's own
+// theme switch.
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
-import { findBrowser, withoutAddressBar } from '../src/tooling/scripts/browsers.mjs';
+import { DISABLE_ADDRESS_BAR_FLAG, findBrowser } from '../src/tooling/scripts/browsers.mjs';
 
 const [chromium, firefox] = await Promise.all([findBrowser('chromium'), findBrowser('firefox')]);
 
-/** A browser that runs as root in a container, and asks nobody but the server under test for anything. */
-const quiet = [
-  withoutAddressBar,
+/** Flags for running in a container, with no network traffic except to the test server. */
+const chromiumArgs = [
+  DISABLE_ADDRESS_BAR_FLAG,
   '--disable-gpu',
   '--disable-quic',
   '--disable-background-networking',
@@ -21,7 +21,7 @@ const quiet = [
 
 const useChromium = {
   browserName: 'chromium',
-  launchOptions: { args: quiet, ...(chromium ? { executablePath: chromium.path } : {}) },
+  launchOptions: { args: chromiumArgs, ...(chromium ? { executablePath: chromium.path } : {}) },
 } as const;
 
 export default defineConfig({
@@ -30,10 +30,10 @@ export default defineConfig({
   outputDir: '../.cache/playwright',
   fullyParallel: true,
   workers: Math.max(2, Math.floor(availableParallelism() / 2)),
-  // A second try, and the tally names whoever needed it: a slow machine is no reason to learn nothing else.
+  // One retry for slow machines. The summary lists the tests that needed it.
   retries: 1,
   forbidOnly: true,
-  // Enough for a machine that is several times slower than usual; nothing here measures speed.
+  // Generous, because no test measures speed.
   timeout: 180_000,
   expect: { timeout: 20_000 },
   use: {
@@ -50,8 +50,8 @@ export default defineConfig({
     { name: 'webkit', grep: /@webkit/, workers: 1 },
     {
       name: 'firefox',
-      // Browsers differ in how they lay out, take a press, store, print and work offline, and a whole visit is made in
-      // both. What is the app's own doing is asked of one: a second answer would be the same, and takes a third of the time.
+      // Firefox runs only tests of what differs between browsers: layout, input, storage, printing and
+      // offline use.
       grep: /@firefox/,
       use: {
         browserName: 'firefox',

@@ -1,7 +1,8 @@
 // Back and reload bring each tool back as the user left it.
+
+import { button, goTo, part, timeSlider, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { bar, model, open as openHistory } from './support/history-steps';
-import { button, goTo, part, ready, time, watchClipboard } from './support/steps';
+import { bar, model, openHistoryLab as openHistory } from './support/history-lab';
 
 async function leaveAndGoBack(page: Page): Promise<void> {
   await page.getByRole('link', { name: 'Course', exact: true }).first().click();
@@ -11,7 +12,7 @@ async function leaveAndGoBack(page: Page): Promise<void> {
 
 async function reload(page: Page): Promise<void> {
   await page.reload();
-  await ready(page);
+  await waitForPage(page);
 }
 
 for (const [name, comeBack] of Object.entries({ Back: leaveAndGoBack, reload })) {
@@ -19,7 +20,7 @@ for (const [name, comeBack] of Object.entries({ Back: leaveAndGoBack, reload }))
     tag: ['@smoke', '@firefox'],
   }, async ({ page }) => {
     await page.goto('lab/#scenario=two-phase-commit');
-    await ready(page);
+    await waitForPage(page);
     await page.getByRole('figure', { name: 'All of them, or none' }).waitFor();
     await page.getByLabel('Scenario', { exact: true }).selectOption('raft');
     const figure = page.getByRole('figure', { name: 'Raft on five servers' });
@@ -31,18 +32,18 @@ for (const [name, comeBack] of Object.entries({ Back: leaveAndGoBack, reload }))
       .first()
       .press('Enter');
     await goTo(figure, 400_000);
-    await expect(time(figure)).toHaveAttribute('aria-valuetext', /400/);
+    await expect(timeSlider(figure)).toHaveAttribute('aria-valuetext', /400/);
     const value = await setting.inputValue();
 
     await comeBack(page);
     await expect(button(figure, /^Repair the link between/)).toHaveCount(1);
-    await expect(time(figure)).toHaveAttribute('aria-valuetext', /400/);
+    await expect(timeSlider(figure)).toHaveAttribute('aria-valuetext', /400/);
     await expect(setting).toHaveValue(value);
   });
 
   test(`${name} restores a fault that is the only change in the lab`, async ({ page }) => {
     await page.goto('lab/');
-    await ready(page);
+    await waitForPage(page);
     await button(page, /^Cut the link between/)
       .first()
       .press('Enter');
@@ -52,7 +53,7 @@ for (const [name, comeBack] of Object.entries({ Back: leaveAndGoBack, reload }))
 
   test(`${name} restores the chaos search and its result`, async ({ page }) => {
     await page.goto('chaos/');
-    await ready(page);
+    await waitForPage(page);
     await page.getByLabel('System', { exact: true }).selectOption('two-phase-commit');
     await page.getByLabel('Built').selectOption({ label: 'wrong: forgets' });
     await button(page, 'Search for a run that breaks it').click();

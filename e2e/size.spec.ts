@@ -2,10 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { encode } from '../src/tooling/scripts/serve.mjs';
+import { encodeResponseBody } from '../src/tooling/scripts/serve.mjs';
+import { waitForPage, waitForShell } from './support/actions';
 import { expect, test } from './support/fixtures';
 import { lessonSlugs } from './support/lesson-slugs';
-import { ready, started } from './support/steps';
 
 const BUDGET_KB = {
   initialScripts: 160,
@@ -18,7 +18,8 @@ const BUDGET_KB = {
 const dist = fileURLToPath(new URL('../dist/', import.meta.url));
 
 function expectWithinBudget(budget: keyof typeof BUDGET_KB, paths: string[]): number {
-  const sizeKb = paths.reduce((sum, path) => sum + encode(join(dist, path)).body.length, 0) / 1000;
+  const sizeKb =
+    paths.reduce((sum, path) => sum + encodeResponseBody(join(dist, path)).body.length, 0) / 1000;
   test.info().annotations.push({ type: budget, description: `${sizeKb} kB` });
   expect(sizeKb, `${budget} were measured`).toBeGreaterThan(0);
   expect.soft(sizeKb, budget).toBeLessThanOrEqual(BUDGET_KB[budget]);
@@ -38,10 +39,10 @@ for (const slug of [null, ...lessonSlugs]) {
     const downloads = (extension: string) => [...paths].filter((path) => path.endsWith(extension));
 
     await page.goto(slug ? `learn/${slug}/` : '');
-    await started(page);
+    await waitForShell(page);
     await page.waitForLoadState('networkidle');
     const initialKb = expectWithinBudget('initialScripts', downloads('.js'));
-    await ready(page);
+    await waitForPage(page);
     await page.waitForLoadState('networkidle');
     expect(expectWithinBudget('allScripts', downloads('.js'))).toBeGreaterThan(initialKb);
     expectWithinBudget('fonts', downloads('.woff2'));

@@ -1,6 +1,6 @@
+import { button, openLesson, part, result, timeSlider } from './support/actions';
 import { expect, test } from './support/fixtures';
 import { lessonSlugs } from './support/lesson-slugs';
-import { button, openLesson, part, result, time } from './support/steps';
 
 for (const slug of lessonSlugs) {
   test(`lesson ${slug}: loads, plays and reaches a result`, { tag: '@smoke' }, async ({ page }) => {
@@ -13,8 +13,8 @@ for (const slug of lessonSlugs) {
       await button(prediction, 'Certain').press('Enter');
       await button(prediction, 'Run it').press('Enter');
     }
-    await expect(time(figure)).not.toHaveValue('0');
-    await time(figure).press('End');
+    await expect(timeSlider(figure)).not.toHaveValue('0');
+    await timeSlider(figure).press('End');
     await expect(figure).toContainText('the end');
     await expect(result(figure)).not.toBeEmpty();
   });

@@ -1,9 +1,10 @@
 // The same actions must produce the same text with and without a translator.
+
+import { button, lessonFigure, openPanel, part, result, timeSlider, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { pointer } from './support/hands';
-import { judged, model } from './support/history-steps';
+import { model, waitForCheck } from './support/history-lab';
+import { pointer } from './support/input-driver';
 import { question } from './support/quiz';
-import { button, lessonFigure, open, part, ready, result, time } from './support/steps';
 
 type Strategy = 'wrap' | 'merge' | 'edit';
 
@@ -51,7 +52,7 @@ const visit =
   (path: string): Step =>
   async (page) => {
     await page.goto(path);
-    await ready(page);
+    await waitForPage(page);
   };
 const press =
   (name: string): Step =>
@@ -60,11 +61,11 @@ const press =
 const seek =
   (key: 'Home' | 'End'): Step =>
   (page) =>
-    time(page.locator('main')).first().press(key);
+    timeSlider(page.locator('main')).first().press(key);
 const answerQuiz =
   (name: RegExp): Step =>
   async (page) => {
-    await pointer(page).pick(question(page, 'retry').getByRole('radio', { name }));
+    await pointer(page).selectRadio(question(page, 'retry').getByRole('radio', { name }));
     await button(question(page, 'retry'), 'Certain').click();
   };
 
@@ -73,7 +74,7 @@ const journeys: Record<string, Step[]> = {
     visit('learn/neither/'),
     seek('End'),
     (page) => lessonFigure(page).getByRole('slider', { name: 'Requests lost' }).press('End'),
-    (page) => pointer(page).pick(part(page, 'bet').getByRole('radio', { name: 'Once' })),
+    (page) => pointer(page).selectRadio(part(page, 'bet').getByRole('radio', { name: 'Once' })),
     press('Next'),
     press('Next'),
   ],
@@ -87,12 +88,12 @@ const journeys: Record<string, Step[]> = {
   history: [
     visit('history/'),
     (page) => model(page, 'sequential').click(),
-    (page) => press('Add operation')(page).then(() => judged(page)),
-    (page) => press('Undo')(page).then(() => judged(page)),
+    (page) => press('Add operation')(page).then(() => waitForCheck(page)),
+    (page) => press('Undo')(page).then(() => waitForCheck(page)),
   ],
   'lab and navigation': [
     visit('lab/'),
-    (page) => open(page.getByRole('figure').first(), 'Log'),
+    (page) => openPanel(page.getByRole('figure').first(), 'Log'),
     seek('End'),
     seek('Home'),
     async (page) => {
@@ -166,6 +167,6 @@ test('hydrates sentences whose text and inline elements were reordered', async (
     }),
   );
   await page.reload();
-  await ready(page);
+  await waitForPage(page);
   await expect.poll(() => readText(page)).toEqual(original);
 });

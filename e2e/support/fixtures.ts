@@ -1,86 +1,108 @@
-// What every end-to-end test gets: a page that is watched. After each test the page must have logged no error,
-// thrown nothing, asked for nothing that was refused, and spoken to no other host.
-// Import `test` and `expect` from here, never from Playwright.
+// Playwright fixtures. Every test fails if its page logs an error, throws, has a failed request or contacts
+// another host. Import `test` and `expect` from here, not from Playwright.
+
+import { readFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
 import { type BrowserContext, test as base, expect, type Page } from '@playwright/test';
-import { violationsIn } from './axe';
+import type Axe from 'axe-core';
+
+// Runs axe on the current page, without iframes. Playwright's axe wrapper is slower: it injects the library
+// twice per scan and returns every passing element.
+declare const axe: typeof Axe;
+
+const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+
+/** Returns one message per violating element. Throws if the selector `within` matches nothing. */
+async function findAxeViolations(page: Page, options: Axe.RunOptions, within?: string): Promise<string[]> {
+  if (await page.evaluate(() => typeof axe === 'undefined')) await page.evaluate(`${axeSource}; undefined`);
+  return page.evaluate(
+    async ([options, within]) => {
+      const { violations } = await axe.run(within ?? document, { ...options, resultTypes: ['violations'] });
+      return violations.flatMap(({ id, help, nodes }) =>
+        nodes.map(({ target }) => `${id}: ${help} (${target.join(' ')})`),
+      );
+    },
+    [options, within] as const,
+  );
+}
 
 export { expect, type Page };
 
-export type Watch = {
-  /** What went wrong so far, one sentence each. */
-  readonly problems: string[];
-  /** Expects one kind of trouble, for a test that makes it: the reason is for whoever reads the test. */
+export type ErrorMonitor = {
+  /** The errors so far. */
+  readonly errors: string[];
+  /** Ignores errors that a test causes on purpose. `reason` is only documentation. */
   allow(pattern: RegExp, reason: string): void;
-  /** Watches another context, when a test opens one of its own. */
+  /** Monitors an additional browser context. */
   add(context: BrowserContext): void;
 };
 
-/** A page that is left while it loads cancels its requests; that is no fault. */
+/** Leaving a page while it loads cancels its requests, which is not an error. */
 const cancelled = /ERR_ABORTED|NS_BINDING_ABORTED|cancelled/i;
 
-export function watching(origin: string): Watch {
-  const problems: string[] = [];
+export function createErrorMonitor(origin: string): ErrorMonitor {
+  const errors: string[] = [];
   const allowed: RegExp[] = [];
-  const note = (problem: string) => {
-    if (!allowed.some((pattern) => pattern.test(problem))) problems.push(problem);
+  const report = (message: string) => {
+    if (!allowed.some((pattern) => pattern.test(message))) errors.push(message);
   };
   return {
-    problems,
+    errors,
     allow(pattern) {
       allowed.push(pattern);
-      const kept = problems.filter((problem) => !pattern.test(problem));
-      problems.splice(0, problems.length, ...kept);
+      const remaining = errors.filter((message) => !pattern.test(message));
+      errors.splice(0, errors.length, ...remaining);
     },
     add(context) {
       context.on('console', (message) => {
-        if (message.type() === 'error') note(`console: ${message.text()}`);
+        if (message.type() === 'error') report(`console: ${message.text()}`);
       });
-      context.on('weberror', (error) => note(`thrown: ${error.error().stack ?? error.error().message}`));
+      context.on('weberror', (error) => report(`thrown: ${error.error().stack ?? error.error().message}`));
       context.on('requestfailed', (request) => {
         const reason = request.failure()?.errorText ?? 'unknown';
-        if (!cancelled.test(reason)) note(`request failed: ${request.url()} (${reason})`);
+        if (!cancelled.test(reason)) report(`request failed: ${request.url()} (${reason})`);
       });
       context.on('response', (response) => {
-        if (response.status() >= 400) note(`status ${response.status()}: ${response.url()}`);
+        if (response.status() >= 400) report(`status ${response.status()}: ${response.url()}`);
       });
       context.on('request', (request) => {
         const url = new URL(request.url());
-        if (/^https?:$/.test(url.protocol) && url.origin !== origin) note(`third party: ${request.url()}`);
+        if (/^https?:$/.test(url.protocol) && url.origin !== origin) report(`third party: ${request.url()}`);
       });
     },
   };
 }
 
 type Fixtures = {
-  watch: Watch;
-  /** Runs axe on what the page shows now, or on one part of it; `state` names it in the failure. */
+  monitor: ErrorMonitor;
+  /** Runs axe on the page, or on the selector `within`. `state` labels a failure. */
   axe: (state: string, within?: string) => Promise<void>;
 };
 
 export const test = base.extend<Fixtures>({
-  watch: [
+  monitor: [
     async ({ context, baseURL }, use) => {
-      const watch = watching(new URL(baseURL ?? 'http://127.0.0.1').origin);
-      watch.add(context);
-      // Else every test would download the whole course beside its own work. Tests of that use `own-server.ts`.
+      const monitor = createErrorMonitor(new URL(baseURL ?? 'http://127.0.0.1').origin);
+      monitor.add(context);
+      // Otherwise every test would also download the offline cache. Offline tests use `isolated-site.ts`.
       await context.addInitScript(() =>
         Object.defineProperty(navigator, 'serviceWorker', { value: undefined }),
       );
-      await use(watch);
-      expect(watch.problems, 'the page logged, threw or was refused something').toEqual([]);
+      await use(monitor);
+      expect(monitor.errors, 'the page logged, threw or was refused something').toEqual([]);
     },
     { auto: true },
   ],
   axe: async ({ page, browserName }, use) => {
     await use(async (state, within) => {
-      // Both browsers have the same tree and the same colours, and both themes have the same tree. So Chromium is asked of
-      // everything in a light page and of colours in a dark one; Firefox, which is slow at it, of whole pages.
-      const brief = browserName === 'firefox';
-      if (brief && within !== undefined) return;
+      // Avoids redundant scans. Chromium checks all rules in the light theme and only contrast in the dark
+      // one. Firefox is slow, so it checks only whole pages, without contrast.
+      const isFirefox = browserName === 'firefox';
+      if (isFirefox && within !== undefined) return;
       const isDark = (await page.locator('html').getAttribute('data-theme')) === 'dark';
-      const inChromium = isDark ? { runOnly: ['color-contrast'] } : {};
-      const options = brief ? { rules: { 'color-contrast': { enabled: false } } } : inChromium;
-      expect(await violationsIn(page, options, within), `axe, ${state}`).toEqual([]);
+      const chromiumOptions = isDark ? { runOnly: ['color-contrast'] } : {};
+      const options = isFirefox ? { rules: { 'color-contrast': { enabled: false } } } : chromiumOptions;
+      expect(await findAxeViolations(page, options, within), `axe, ${state}`).toEqual([]);
     });
   },
 });

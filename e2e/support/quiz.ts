@@ -1,64 +1,64 @@
-// The questions of lesson 01, answered one after the other: the first wrongly and then rightly.
+// Answers the quiz of lesson 1.
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { Hands } from './hands';
-import { button, duplicateTheRequest, lessonFigure, toTheEnd } from './steps';
+import { button, duplicateRequest, lessonFigure, seekToEnd } from './actions';
+import type { InputDriver } from './input-driver';
 
 export const question = (page: Page, id: string): Locator => page.locator(`[data-question="${id}"]`);
 
-async function predict(asked: Locator, hands: Hands, option: RegExp): Promise<void> {
-  await hands.pick(asked.getByRole('radio', { name: option }));
-  await hands.press(button(asked, 'Certain'));
+async function predict(questionEl: Locator, input: InputDriver, option: RegExp): Promise<void> {
+  await input.selectRadio(questionEl.getByRole('radio', { name: option }));
+  await input.press(button(questionEl, 'Certain'));
 }
 
-export async function answerWrongly(page: Page, hands: Hands): Promise<void> {
-  const asked = question(page, 'retry');
-  await predict(asked, hands, /^Once\./);
-  await expect(asked).toHaveAttribute('data-state', 'wrong');
-  await expect(asked.getByRole('heading', { name: 'Not quite.' })).toBeFocused();
-  await expect(asked).toContainText('Only its reply was lost, so the retry added a second charge.');
+export async function answerIncorrectly(page: Page, input: InputDriver): Promise<void> {
+  const questionEl = question(page, 'retry');
+  await predict(questionEl, input, /^Once\./);
+  await expect(questionEl).toHaveAttribute('data-state', 'wrong');
+  await expect(questionEl.getByRole('heading', { name: 'Not quite.' })).toBeFocused();
+  await expect(questionEl).toContainText('Only its reply was lost, so the retry added a second charge.');
 }
 
-export async function answerRightly(page: Page, hands: Hands): Promise<void> {
-  const asked = question(page, 'retry');
-  await hands.press(button(asked, 'Try again'));
-  await predict(asked, hands, /^Twice\.$/);
-  await expect(asked).toHaveAttribute('data-state', 'right');
+export async function answerCorrectly(page: Page, input: InputDriver): Promise<void> {
+  const questionEl = question(page, 'retry');
+  await input.press(button(questionEl, 'Try again'));
+  await predict(questionEl, input, /^Twice\.$/);
+  await expect(questionEl).toHaveAttribute('data-state', 'right');
 }
 
-async function next(page: Page, hands: Hands): Promise<void> {
-  await hands.press(button(page, 'Next question'));
-  // Whoever goes by key is taken along: the button has gone.
+async function goToNextQuestion(page: Page, input: InputDriver): Promise<void> {
+  await input.press(button(page, 'Next question'));
+  // The button is gone, so focus must move to the next question.
   await expect(page.locator('[data-part=quiz] > li:focus')).toBeVisible();
 }
 
-async function diagnose(page: Page, hands: Hands): Promise<void> {
-  const asked = question(page, 'which-world');
-  const worlds = ['The request was lost.', 'The receipt was lost.', /crashed before/, /crashed after/];
-  for (const name of worlds) await hands.press(asked.getByRole('checkbox', { name }));
-  await hands.press(button(asked, 'Certain'));
-  await expect(asked).toHaveAttribute('data-state', 'right');
+async function diagnose(page: Page, input: InputDriver): Promise<void> {
+  const questionEl = question(page, 'which-world');
+  const options = ['The request was lost.', 'The receipt was lost.', /crashed before/, /crashed after/];
+  for (const name of options) await input.press(questionEl.getByRole('checkbox', { name }));
+  await input.press(button(questionEl, 'Certain'));
+  await expect(questionEl).toHaveAttribute('data-state', 'right');
 }
 
-async function beTheAdversary(page: Page, hands: Hands): Promise<void> {
-  const asked = question(page, 'two-for-one');
-  await hands.press(button(asked, 'Begin'));
-  await hands.toFigure(asked);
+async function answerAdversaryQuestion(page: Page, input: InputDriver): Promise<void> {
+  const questionEl = question(page, 'two-for-one');
+  await input.press(button(questionEl, 'Begin'));
+  await input.focusFigure(questionEl);
   const figure = lessonFigure(page);
-  // A run that does not do it is said to, and costs nothing.
-  await toTheEnd(figure, hands);
-  await expect(asked.getByText('Not yet: this run ended with')).toBeVisible();
-  await hands.press(button(asked, 'New run'));
-  await hands.toFigure(asked);
-  await duplicateTheRequest(figure, hands);
-  await toTheEnd(figure, hands);
-  await expect(asked).toHaveAttribute('data-state', 'right');
+  // A run that misses the goal gets feedback, without a penalty.
+  await seekToEnd(figure, input);
+  await expect(questionEl.getByText('Not yet: this run ended with')).toBeVisible();
+  await input.press(button(questionEl, 'New run'));
+  await input.focusFigure(questionEl);
+  await duplicateRequest(figure, input);
+  await seekToEnd(figure, input);
+  await expect(questionEl).toHaveAttribute('data-state', 'right');
 }
 
-export async function answerTheQuiz(page: Page, hands: Hands): Promise<void> {
-  await answerWrongly(page, hands);
-  await answerRightly(page, hands);
-  await next(page, hands);
-  await diagnose(page, hands);
-  await next(page, hands);
-  await beTheAdversary(page, hands);
+export async function completeQuiz(page: Page, input: InputDriver): Promise<void> {
+  await answerIncorrectly(page, input);
+  await answerCorrectly(page, input);
+  await goToNextQuestion(page, input);
+  await diagnose(page, input);
+  await goToNextQuestion(page, input);
+  await answerAdversaryQuestion(page, input);
 }

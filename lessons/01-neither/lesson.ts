@@ -1,42 +1,45 @@
-import { ask, claim, compare, decoy, maybe, option, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import { ask, candidate, claim, compare, decoy, defineStory, option, run, step } from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: the reply is lost, and nobody is told. */
-export const story = tell(world.receiptLost, [
-  step('The browser asks', { type: 'sent', kind: 'charge' }).says(
+/** The reply is lost, and neither side is notified. */
+export const story = defineStory(variants.receiptLost, [
+  step('The browser asks', { type: 'sent', kind: 'charge' }).caption(
     'It starts a timer of 200 ms, the yellow ring. Until then it can only wait.',
   ),
-  step('The service charges the card', { type: 'persisted', key: 'ledger' }).says(
+  step('The service charges the card', { type: 'persisted', key: 'ledger' }).caption(
     'The charge is written. That can’t be undone by anything that happens to the receipt.',
   ),
-  step('The receipt is lost', { type: 'dropped', kind: 'receipt' }).says(
+  step('The receipt is lost', { type: 'dropped', kind: 'receipt' }).caption(
     'The service thinks it has answered. The browser is still waiting. Nobody gets an error message.',
   ),
-  step('The browser gives up', { type: 'completed', seen: 'timeout' }).says(
+  step('The browser gives up', { type: 'completed', seen: 'timeout' }).caption(
     'In 200 ms the browser has learned nothing. The card was charged, and the browser doesn’t know.',
   ),
 ]);
 
-export const twins = {
-  retry: compare('No retry', world.firstReceiptLost, 'One retry', world.retryAfterLostReceipt).differs(
-    'in the second run, the browser asks once more after its timeout',
-  ),
+export const comparisons = {
+  retry: compare(
+    'No retry',
+    variants.firstReceiptLost,
+    'One retry',
+    variants.retryAfterLostReceipt,
+  ).difference('in the second run, the browser asks once more after its timeout'),
 };
 
-export const figures = { slowReply: world.slowReply };
+export const figures = { slowReply: variants.slowReply };
 
 export const claims = [
   claim.reachable('eight-cells', {
     text: 'Exactly eight of the nine outcomes can happen.',
     outcomes: {
-      'receipt, 1 charge': world.calm,
-      'receipt, 2 charges': world.requestCopied,
-      'error reply, 0 charges': world.declined,
-      'error reply, 1 charge': world.printerFails,
-      'error reply, 2 charges': world.copiedAndPrinterFails,
-      'time-out, 0 charges': world.requestLost,
-      'time-out, 1 charge': world.receiptLost,
-      'time-out, 2 charges': world.copiedAndUnheard,
+      'receipt, 1 charge': variants.calm,
+      'receipt, 2 charges': variants.requestCopied,
+      'error reply, 0 charges': variants.declined,
+      'error reply, 1 charge': variants.printerFails,
+      'error reply, 2 charges': variants.copiedAndPrinterFails,
+      'time-out, 0 charges': variants.requestLost,
+      'time-out, 1 charge': variants.receiptLost,
+      'time-out, 2 charges': variants.copiedAndUnheard,
     },
   }),
   claim.always('receipt-is-proof', 'a receipt means a charge', {
@@ -50,21 +53,21 @@ export const claims = [
     text: 'With one retry, the card can be charged twice.',
     params: { retries: 1 },
   }),
-  claim.indistinguishable('no-rule-tells', world.receiptLost, world.requestLost, {
+  claim.indistinguishable('no-rule-tells', variants.receiptLost, variants.requestLost, {
     text: 'The browser can’t tell a lost request from a lost reply: both runs look the same to it.',
     node: 'browser',
-    differ: { node: 'payment', list: 'ledger', length: 1 },
+    distinguishedBy: { node: 'payment', list: 'ledger', length: 1 },
   }),
-  claim.indistinguishable('crash-looks-the-same', world.crashAfterWrite, world.crashBeforeWrite, {
+  claim.indistinguishable('crash-looks-the-same', variants.crashAfterWrite, variants.crashBeforeWrite, {
     text: 'The browser can’t tell whether the service crashed before or after the charge.',
     node: 'browser',
-    differ: { node: 'payment', list: 'ledger', length: 1 },
+    distinguishedBy: { node: 'payment', list: 'ledger', length: 1 },
   }),
-  claim.run('patience-does-not-help', world.patientButLost, {
+  claim.run('patience-does-not-help', variants.patientButLost, {
     text: 'With a timeout five times as long, a lost reply still ends the same way.',
     checks: [{ observed: 'time-out, 1 charge' }],
   }),
-  claim.run('too-late', world.slowReply, {
+  claim.run('too-late', variants.slowReply, {
     text: 'With a delay of 150 ms each way nothing is lost, and the receipt still comes too late.',
     checks: [
       { observed: 'time-out, 1 charge' },
@@ -72,19 +75,19 @@ export const claims = [
       run.has({ type: 'dropped' }, 0),
     ],
   }),
-  claim.run('retry-charges-twice', world.retryAfterLostReceipt, {
+  claim.run('retry-charges-twice', variants.retryAfterLostReceipt, {
     text: 'The reply is lost, the browser retries, and the card is charged twice.',
     checks: [{ observed: 'receipt, 2 charges' }],
   }),
-  claim.run('retry-heals-a-lost-request', world.retryAfterLostRequest, {
+  claim.run('retry-heals-a-lost-request', variants.retryAfterLostRequest, {
     text: 'The request is lost, the browser retries, and the card is charged once.',
     checks: [{ observed: 'receipt, 1 charge' }],
   }),
 ];
 
-const charges = (length: number) => [{ node: 'payment', list: 'ledger', length }];
+const expectCharges = (length: number) => [{ node: 'payment', list: 'ledger', length }];
 
-export const bet = ask.predict('bet', 'A lost reply', world.receiptLost, {
+export const prediction = ask.predict('bet', 'A lost reply', variants.receiptLost, {
   question:
     'This time the request arrives, and the reply is lost. The browser waits 200 ms and gives up. How many times was the card charged?',
   hints: [
@@ -94,23 +97,23 @@ export const bet = ask.predict('bet', 'A lost reply', world.receiptLost, {
   ],
   reason: 'A missing reply doesn’t mean that nothing happened.',
   options: [
-    option('none', 'Not at all', charges(0))
+    option('none', 'Not at all', expectCharges(0))
       .because(
         'The reply was lost, not the request. The card had been charged before the reply was sent.',
         'M1',
       )
-      .rightIf('the request is lost', world.requestLost),
-    option('once', 'Once', charges(1)).because(
+      .rightIf('the request is lost', variants.requestLost),
+    option('once', 'Once', expectCharges(1)).because(
       'The charge was written before the reply was lost, and the browser asked only once.',
     ),
-    option('twice', 'Twice', charges(2))
+    option('twice', 'Twice', expectCharges(2))
       .because('This browser doesn’t retry, and the network makes no copies. One request, one charge.', 'M23')
-      .rightIf('the network delivers the request twice', world.copiedAndUnheard),
+      .rightIf('the network delivers the request twice', variants.copiedAndUnheard),
   ],
 });
 
 export const quiz = [
-  ask.predict('retry', 'A retry after a lost reply', world.retryAfterLostReceipt, {
+  ask.predict('retry', 'A retry after a lost reply', variants.retryAfterLostReceipt, {
     question:
       'The reply is lost again. This time the browser asks once more after its timeout. How many times is the card charged?',
     hints: [
@@ -120,21 +123,21 @@ export const quiz = [
     ],
     reason: 'A retry is safe only if running the request twice is safe.',
     options: [
-      option('one', 'Once. The second request replaces the first, which failed.', charges(1))
+      option('one', 'Once. The second request replaces the first, which failed.', expectCharges(1))
         .because(
           'The first request didn’t fail. Only its reply was lost, so the retry added a second charge.',
           'M3',
         )
-        .rightIf('the request is lost', world.retryAfterLostRequest),
-      option('two', 'Twice.', charges(2)).because(
+        .rightIf('the request is lost', variants.retryAfterLostRequest),
+      option('two', 'Twice.', expectCharges(2)).because(
         'Two requests arrived, and the service can’t tell that they belong together.',
       ),
-      option('zero', 'Not at all. The timeout cancels the call.', charges(0))
+      option('zero', 'Not at all. The timeout cancels the call.', expectCharges(0))
         .because('The browser gives up alone. The service never hears about it.', 'M1')
-        .rightIf('both requests are lost', world.bothRequestsLost),
+        .rightIf('both requests are lost', variants.bothRequestsLost),
     ],
   }),
-  ask.diagnose('which-world', 'What silence can mean', world.receiptLost, {
+  ask.diagnose('which-world', 'What silence can mean', variants.receiptLost, {
     question:
       'You are the browser. You asked, waited 200 ms and gave up, and no reply ever came. What may have happened?',
     hints: [
@@ -144,31 +147,33 @@ export const quiz = [
     ],
     reason: 'In four of these cases the browser sees exactly the same. In two of them the card was charged.',
     node: 'browser',
-    worlds: [
-      maybe('request-lost', 'The request was lost.', world.requestLost).because(
+    candidates: [
+      candidate('request-lost', 'The request was lost.', variants.requestLost).because(
         'The browser asks, waits and gives up.',
         'M1',
       ),
-      maybe('receipt-lost', 'The receipt was lost.', world.receiptLost).because(
+      candidate('receipt-lost', 'The receipt was lost.', variants.receiptLost).because(
         'The browser sees the same, but the card was charged.',
       ),
-      maybe(
+      candidate(
         'crash-before',
         'The service crashed before it charged the card.',
-        world.crashBeforeWrite,
+        variants.crashBeforeWrite,
       ).because('Nothing was charged and nothing was sent.'),
-      maybe('crash-after', 'The service crashed after it charged the card.', world.crashAfterWrite).because(
-        'The charge was written, and the receipt was never sent.',
-      ),
-      maybe('slow', 'The reply was slow: it took 300 ms.', world.slowReply).because(
+      candidate(
+        'crash-after',
+        'The service crashed after it charged the card.',
+        variants.crashAfterWrite,
+      ).because('The charge was written, and the receipt was never sent.'),
+      candidate('slow', 'The reply was slow: it took 300 ms.', variants.slowReply).because(
         'Then the receipt would have arrived late. You never got one.',
       ),
-      maybe('declined', 'The service declined the charge.', world.declined).because(
+      candidate('declined', 'The service declined the charge.', variants.declined).because(
         'Then you would have got an error reply.',
       ),
     ],
   }),
-  ask.adversary('two-for-one', 'Two charges without a retry', world.calm, {
+  ask.adversary('two-for-one', 'Two charges without a retry', variants.calm, {
     question:
       'Make the card get charged twice while the browser receives a receipt. The browser never retries.',
     hints: [
@@ -179,12 +184,12 @@ export const quiz = [
     reason:
       'The network delivered one request twice, and the service charged for each. Even a browser that never retries can cause two charges.',
     goal: [{ observed: 'receipt, 2 charges' }],
-    solution: world.requestCopied,
-    decoys: [world.receiptLost, world.copiedAndUnheard],
+    solution: variants.requestCopied,
+    decoys: [variants.receiptLost, variants.copiedAndUnheard],
   }),
 ];
 
-/** The outcome table, filled by the learner's own runs. */
+/** The learner fills in the outcome table by producing runs. */
 export const challenge = ask.challenge('outcome-table', 'What the browser saw, and what was charged', {
   goal: 'Each run you make fills one cell of this table. Fill them all. One cell can’t be filled: find it, and press “Never?”.',
   hints: [
@@ -202,17 +207,17 @@ export const challenge = ask.challenge('outcome-table', 'What the browser saw, a
     },
   },
   solution: [
-    world.calm,
-    world.requestCopied,
-    world.declined,
-    world.printerFails,
-    world.copiedAndPrinterFails,
-    world.requestLost,
-    world.receiptLost,
-    world.copiedAndUnheard,
+    variants.calm,
+    variants.requestCopied,
+    variants.declined,
+    variants.printerFails,
+    variants.copiedAndPrinterFails,
+    variants.requestLost,
+    variants.receiptLost,
+    variants.copiedAndUnheard,
   ],
   decoys: [
-    decoy(world.slowReply).because('It fills one cell. Seven others are left.'),
-    decoy(world.crashAfterWrite).because('It fills a cell that a lost receipt fills as well.'),
+    decoy(variants.slowReply).because('It fills one cell. Seven others are left.'),
+    decoy(variants.crashAfterWrite).because('It fills a cell that a lost receipt fills as well.'),
   ],
 });

@@ -1,16 +1,16 @@
-/** A browser, a payment service with a ledger, one link, one call at a time. */
+/** A browser calls a payment service with a ledger over one link, one call at a time. */
 
 import { oneCharge } from '#/catalogue/rpc/systems/one-charge';
 import {
   adapt,
   crash,
   duplicate,
+  inFlight,
   lose,
   message,
   ms,
-  onItsWay,
   type ScriptItem,
-  type World,
+  type Variant,
 } from '#/course/author';
 
 export default adapt(oneCharge, {
@@ -18,7 +18,7 @@ export default adapt(oneCharge, {
   title: 'One charge, one link',
   summary:
     'A browser asks a payment service to charge 10, and waits 200 ms for a reply. The service writes each charge first, then sends a receipt. Each message takes 50 ms.',
-  front: ['requests-lost', 'replies-lost', 'latency', 'timeout'],
+  primaryKnobs: ['requests-lost', 'replies-lost', 'latency', 'timeout'],
   until: { type: 'completed' },
   opening: { atUs: 30 * ms },
   results: {
@@ -42,32 +42,32 @@ export default adapt(oneCharge, {
   },
 });
 
-const halfway = 25 * ms;
+const HALFWAY_US = 25 * ms;
 const request = (nth = 1) => message('browser', 'payment', 'charge', nth);
-const loseRequest = (nth = 1): ScriptItem => lose(request(nth), halfway);
-const loseReceipt = (nth = 1): ScriptItem => lose(message('payment', 'browser', 'receipt', nth), halfway);
-const copyRequest: ScriptItem = onItsWay(duplicate(request()), halfway);
-const crashes = (afterEffect: number): ScriptItem => ({
+const loseRequest = (nth = 1): ScriptItem => lose(request(nth), HALFWAY_US);
+const loseReceipt = (nth = 1): ScriptItem => lose(message('payment', 'browser', 'receipt', nth), HALFWAY_US);
+const duplicateRequest: ScriptItem = inFlight(duplicate(request()), HALFWAY_US);
+const crashPayment = (afterEffect: number): ScriptItem => ({
   at: 5 * ms,
   command: crash('payment', { afterEffect, on: 'charge' }),
 });
 
-export const calm: World = {};
-export const requestLost: World = { script: [loseRequest()] };
-/** As the sliders do it. */
-export const receiptLost: World = { knobs: { 'replies-lost': 100 } };
-/** The first one only: a second gets through. */
-export const firstReceiptLost: World = { script: [loseReceipt()] };
-export const requestCopied: World = { script: [copyRequest] };
-export const copiedAndUnheard: World = { script: [copyRequest, loseReceipt(1), loseReceipt(2)] };
-export const declined: World = { knobs: { account: 'empty' } };
-export const printerFails: World = { knobs: { receipts: 'fail' } };
-export const copiedAndPrinterFails: World = { knobs: { receipts: 'fail' }, script: [copyRequest] };
-export const crashBeforeWrite: World = { script: [crashes(0)] };
-export const crashAfterWrite: World = { script: [crashes(1)] };
-export const slowReply: World = { knobs: { latency: 150 } };
-export const patientButLost: World = { knobs: { timeout: 1000 }, script: [loseReceipt()] };
+export const calm: Variant = {};
+export const requestLost: Variant = { script: [loseRequest()] };
+/** Loses every receipt, using the slider. */
+export const receiptLost: Variant = { knobs: { 'replies-lost': 100 } };
+/** Loses only the first receipt; a second one gets through. */
+export const firstReceiptLost: Variant = { script: [loseReceipt()] };
+export const requestCopied: Variant = { script: [duplicateRequest] };
+export const copiedAndUnheard: Variant = { script: [duplicateRequest, loseReceipt(1), loseReceipt(2)] };
+export const declined: Variant = { knobs: { account: 'empty' } };
+export const printerFails: Variant = { knobs: { receipts: 'fail' } };
+export const copiedAndPrinterFails: Variant = { knobs: { receipts: 'fail' }, script: [duplicateRequest] };
+export const crashBeforeWrite: Variant = { script: [crashPayment(0)] };
+export const crashAfterWrite: Variant = { script: [crashPayment(1)] };
+export const slowReply: Variant = { knobs: { latency: 150 } };
+export const patientButLost: Variant = { knobs: { timeout: 1000 }, script: [loseReceipt()] };
 
-export const retryAfterLostRequest: World = { knobs: { retries: 1 }, script: [loseRequest()] };
-export const retryAfterLostReceipt: World = { knobs: { retries: 1 }, script: [loseReceipt()] };
-export const bothRequestsLost: World = { knobs: { retries: 1 }, script: [loseRequest(1), loseRequest(2)] };
+export const retryAfterLostRequest: Variant = { knobs: { retries: 1 }, script: [loseRequest()] };
+export const retryAfterLostReceipt: Variant = { knobs: { retries: 1 }, script: [loseReceipt()] };
+export const bothRequestsLost: Variant = { knobs: { retries: 1 }, script: [loseRequest(1), loseRequest(2)] };

@@ -1,35 +1,35 @@
-import { ask, claim, compare, decoy, numbers, option, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import { ask, claim, compare, decoy, defineStory, numbers, option, run, step } from '#/course/author';
+import * as variants from './scenario';
 
-const order2 = { type: 'persisted', key: 'ledger', holding: 2 } as const;
+const secondOrderBaked = { type: 'persisted', key: 'ledger', holding: 2 } as const;
 
-/** The run of the story: a lost confirmation becomes a second pizza, and nobody sees an error. */
-export const story = tell(world.forgetful, [
-  step('Sam bakes Nora’s pizza', order2).says(
+/** A lost confirmation causes a second pizza, without any visible error. */
+export const story = defineStory(variants.forgetful, [
+  step('Sam bakes Nora’s pizza', secondOrderBaked).caption(
     'Nora’s order is number 2. It arrives, Sam bakes a pizza, and his kitchen sends a confirmation.',
   ),
-  step('The confirmation gets lost', { type: 'dropped', kind: 'confirmation' }).says(
+  step('The confirmation gets lost', { type: 'dropped', kind: 'confirmation' }).caption(
     'The kitchen thinks that order 2 is done. The app is still waiting.',
   ),
-  step('Sam bakes it again', { ...order2, nth: 2 }).says(
+  step('Sam bakes it again', { ...secondOrderBaked, nth: 2 }).caption(
     'The app has sent order 2 again, until it got through. To Sam it looks like a new order, so Nora gets a second pizza.',
   ),
-  step('Pizza 21', { type: 'persisted', key: 'ledger', nth: 21 }).says(
+  step('Pizza 21', { type: 'persisted', key: 'ledger', nth: 21 }).caption(
     'Sam has now baked more pizzas than there are customers. Some customers still have none.',
   ),
-  step('Every order is confirmed', { type: 'delivered', kind: 'confirmation', nth: 20 }).says(
+  step('Every order is confirmed', { type: 'delivered', kind: 'confirmation', nth: 20 }).caption(
     'Order 16 is the last, because the link kept losing its messages. The app has 20 confirmations and no error, but Sam has baked 29 pizzas.',
   ),
 ]);
 
-export const twins = {
-  memory: compare('Sam forgets', world.forgetful, 'Sam remembers', world.remembers).differs(
+export const comparisons = {
+  memory: compare('Sam forgets', variants.forgetful, 'Sam remembers', variants.remembers).difference(
     'in the second run, the kitchen remembers order numbers',
   ),
 };
 
 export const claims = [
-  claim.run('too-many', world.forgetful, {
+  claim.run('too-many', variants.forgetful, {
     text: 'The app gets 20 confirmations for 20 orders, and Sam bakes 29 pizzas.',
     checks: [
       run.counts('orders', 20),
@@ -37,7 +37,7 @@ export const claims = [
       run.has({ type: 'delivered', kind: 'confirmation' }, 20),
     ],
   }),
-  claim.run('sent-once', world.sentOnce, {
+  claim.run('sent-once', variants.sentOnce, {
     text: 'If the app sends each order once, Sam bakes 15 pizzas, and 5 customers get none.',
     checks: numbers({ pizzas: 15, none: 5 }),
   }),
@@ -53,13 +53,13 @@ export const claims = [
     seeds: 100,
     checks: numbers({ pizzas: { atLeast: 21 } }),
   }),
-  claim.run('per-order', world.twoThousand, {
+  claim.run('per-order', variants.twoThousand, {
     text: 'With 2,000 orders, Sam bakes about 1.4 pizzas per order.',
     checks: numbers({ pizzas: { atLeast: 2700, atMost: 2900 } }),
   }),
 ];
 
-export const bet = ask.predict('bet', 'Twenty orders on a bad link', world.forgetful, {
+export const prediction = ask.predict('bet', 'Twenty orders on a bad link', variants.forgetful, {
   question:
     'Twenty customers order one pizza each. The link loses 3 messages in 10, so the app repeats each order until it gets a confirmation. How many pizzas does Sam bake?',
   hints: [
@@ -71,13 +71,13 @@ export const bet = ask.predict('bet', 'Twenty orders on a bad link', world.forge
   options: [
     option('fewer', 'Fewer than 20', run.counts('pizzas', { atMost: 19 }))
       .because('The app repeats every lost order until it arrives. Nobody stays hungry.', 'M25')
-      .rightIf('the app sends each order only once', world.sentOnce),
+      .rightIf('the app sends each order only once', variants.sentOnce),
     option('twenty', 'Exactly 20', run.counts('pizzas', 20))
       .because(
         'Some orders arrive, and only their confirmation gets lost. The app repeats those too, and Sam bakes them again.',
         'M4',
       )
-      .rightIf('the kitchen remembers order numbers', world.remembers),
+      .rightIf('the kitchen remembers order numbers', variants.remembers),
     option('more', 'More than 20', run.counts('pizzas', { atLeast: 21 })).because(
       'If only the confirmation got lost, Sam has already baked the pizza. Then he bakes it again.',
     ),
@@ -85,7 +85,7 @@ export const bet = ask.predict('bet', 'Twenty orders on a bad link', world.forge
 });
 
 export const quiz = [
-  ask.predict('only-orders', 'Only orders get lost', world.onlyOrdersLost, {
+  ask.predict('only-orders', 'Only orders get lost', variants.onlyOrdersLost, {
     question:
       'Now only orders get lost, 3 in 10. Every confirmation arrives. The app repeats, and the kitchen remembers nothing. How many pizzas does Sam bake for 20 orders?',
     hints: [
@@ -100,13 +100,13 @@ export const quiz = [
       ),
       option('above', 'More than 20', run.counts('pizzas', { atLeast: 21 }))
         .because('A second pizza needs an order that arrives twice. Here the app stops after the first.')
-        .rightIf('only confirmations get lost', world.onlyConfirmationsLost),
+        .rightIf('only confirmations get lost', variants.onlyConfirmationsLost),
       option('below', 'Fewer than 20', run.counts('pizzas', { atMost: 19 }))
         .because('The app repeats each order until it arrives.', 'M25')
-        .rightIf('the app sends each order only once', world.sentOnce),
+        .rightIf('the app sends each order only once', variants.sentOnce),
     ],
   }),
-  ask.predict('good-link', 'An impatient app on a perfect link', world.impatientNothingLost, {
+  ask.predict('good-link', 'An impatient app on a perfect link', variants.impatientNothingLost, {
     question:
       'The link is perfect: no message gets lost. A confirmation is back after 100 ms, but the app repeats an order after 60 ms. The kitchen remembers nothing. How many pizzas for 20 orders?',
     hints: [
@@ -121,13 +121,13 @@ export const quiz = [
           'The app repeats when it has heard nothing for 60 ms, whether or not something got lost.',
           'M23',
         )
-        .rightIf('the app waits 150 ms', world.nothingLost),
+        .rightIf('the app waits 150 ms', variants.nothingLost),
       option('forty', '40: every order is baked twice.', run.counts('pizzas', 40)).because(
         'Each order is repeated once, 40 ms before its confirmation arrives.',
       ),
     ],
   }),
-  ask.adversary('three-for-one', 'Three pizzas for one order', world.oneOrder, {
+  ask.adversary('three-for-one', 'Three pizzas for one order', variants.oneOrder, {
     question:
       'Nora orders one pizza, and the link works. You are the network. Make Sam bake three pizzas for her.',
     hints: [
@@ -138,12 +138,12 @@ export const quiz = [
     reason:
       'Each lost confirmation costs Sam one pizza. Nora’s app sees only one order and one confirmation.',
     goal: numbers({ orders: 1, pizzas: 3 }),
-    solution: world.twoConfirmationsLost,
-    decoys: [world.oneConfirmationLost, world.orderLost],
+    solution: variants.twoConfirmationsLost,
+    decoys: [variants.oneConfirmationLost, variants.orderLost],
   }),
 ];
 
-/** Two things are wrong at once: the kitchen forgets, and the app has no patience. */
+/** Two problems at once: the kitchen doesn't deduplicate, and the app's timeout is too short. */
 export const challenge = ask.challenge('twenty-for-twenty', 'Twenty orders, twenty pizzas', {
   goal: 'The app has become impatient: it repeats an order after 60 ms. Sam bakes 40 pizzas. Get it down to exactly one per customer, with at most 50 orders sent. Leave the bad link as it is.',
   hints: [
@@ -151,18 +151,18 @@ export const challenge = ask.challenge('twenty-for-twenty', 'Twenty orders, twen
     'A confirmation can’t be back before 100 ms. An app that repeats earlier always sends an order twice.',
     'Set Kitchen remembers to order numbers. Then open More settings and drag Repeat after to 150 ms.',
   ],
-  start: world.impatient,
+  start: variants.impatient,
   must: {
     'Sam bakes exactly 20 pizzas': run.counts('pizzas', 20),
     'every customer gets one': run.counts('none', 0),
     'the app sends at most 50 orders': run.has({ type: 'sent', kind: 'order' }, { atMost: 50 }),
     'at least 15 messages get lost': run.has({ type: 'dropped' }, { atLeast: 15 }),
   },
-  solution: [world.remembers],
+  solution: [variants.remembers],
   decoys: [
-    decoy(world.impatientRemembers).because('Sam bakes 20 pizzas, but the app sends 59 orders.'),
-    decoy(world.sentOnce).because('Only 15 orders arrive, so 5 customers stay hungry.'),
-    decoy(world.forgetful).because('The app is patient, but Sam still bakes 29 pizzas.'),
-    decoy(world.nothingLost).because('You have repaired the link. Real links don’t have that slider.'),
+    decoy(variants.impatientRemembers).because('Sam bakes 20 pizzas, but the app sends 59 orders.'),
+    decoy(variants.sentOnce).because('Only 15 orders arrive, so 5 customers stay hungry.'),
+    decoy(variants.forgetful).because('The app is patient, but Sam still bakes 29 pizzas.'),
+    decoy(variants.nothingLost).because('You have repaired the link. Real links don’t have that slider.'),
   ],
 });

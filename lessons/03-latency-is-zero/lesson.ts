@@ -1,53 +1,65 @@
-import { ask, claim, compare, decoy, event, numbers, option, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  event,
+  numbers,
+  option,
+  run,
+  step,
+  tuneDecoy,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: twelve requests, each of which waits for the answer before it. */
-export const story = tell(world.sydney, [
-  step('The phone asks for dish 1', { type: 'sent', kind: 'request' }).says(
+/** Twelve sequential requests, each waiting for the previous reply. */
+export const story = defineStory(variants.sydney, [
+  step('The phone asks for dish 1', { type: 'sent', kind: 'request' }).caption(
     'The request leaves Sydney. London is 17,000 km away.',
   ),
-  step('The request reaches London', { type: 'delivered', kind: 'request' }).says(
+  step('The request reaches London', { type: 'delivered', kind: 'request' }).caption(
     'That took 85 ms. Until now, the server has done nothing. It needs only 5 ms for the dish.',
   ),
-  step('Dish 1 is there', { type: 'delivered', kind: 'answer' }).says(
+  step('Dish 1 is there', { type: 'delivered', kind: 'answer' }).caption(
     'The answer took another 85 ms. Only now, after 175 ms, does the phone ask for dish 2.',
   ),
-  step('Half of the menu', { type: 'delivered', kind: 'answer', nth: 6 }).says(
+  step('Half of the menu', { type: 'delivered', kind: 'answer', nth: 6 }).caption(
     'Six dishes have made six trips around the world, one after the other.',
   ),
-  step('The menu is complete', { type: 'completed' }).says(
+  step('The menu is complete', { type: 'completed' }).caption(
     'Nora waited 2.1 s. The server worked for 60 ms of that time.',
   ),
 ]);
 
-export const twins = {
-  once: compare('12 requests', world.sydney, 'One request', world.oneRequest).differs(
+export const comparisons = {
+  once: compare('12 requests', variants.sydney, 'One request', variants.oneRequest).difference(
     'in the second run, the phone asks for the whole menu in one request',
   ),
 };
 
-const ms = (is: number) => run.counts('ms', is);
+const expectMs = (expected: number) => run.counts('ms', expected);
 
 export const claims = [
-  claim.run('next-door', world.nextDoor, {
+  claim.run('next-door', variants.nextDoor, {
     text: 'Next door to the server, 12 requests take 61 ms.',
-    checks: [ms(61), run.counts('trips', 12)],
+    checks: [expectMs(61), run.counts('trips', 12)],
   }),
-  claim.run('fast-server', world.fastServer, {
+  claim.run('fast-server', variants.fastServer, {
     text: 'With a server that is 10 times faster, Nora waits 2,046 ms instead of 2,100 ms.',
-    checks: [ms(2046)],
+    checks: [expectMs(2046)],
   }),
-  claim.run('no-work', world.noWork, {
+  claim.run('no-work', variants.noWork, {
     text: 'If the server needed no time at all, Nora would still wait 2,040 ms.',
-    checks: [ms(2040)],
+    checks: [expectMs(2040)],
   }),
-  claim.run('one-request', world.oneRequest, {
+  claim.run('one-request', variants.oneRequest, {
     text: 'One request for the whole menu takes 230 ms.',
-    checks: [ms(230), run.counts('trips', 1)],
+    checks: [expectMs(230), run.counts('trips', 1)],
   }),
-  claim.run('together', world.together, {
+  claim.run('together', variants.together, {
     text: 'Twelve requests at the same time take 175 ms.',
-    checks: [ms(175)],
+    checks: [expectMs(175)],
   }),
   claim.sweep('never-faster', {
     text: 'Nothing you can set brings a dish to Sydney in less than 170 ms.',
@@ -56,7 +68,7 @@ export const claims = [
   }),
 ];
 
-export const bet = ask.predict('bet', 'The menu in Sydney', world.sydney, {
+export const prediction = ask.predict('bet', 'The menu in Sydney', variants.sydney, {
   question:
     'Next door to the server, the menu took 61 ms. A signal needs 85 ms from Sydney to London. How long does the menu take in Sydney?',
   hints: [
@@ -66,23 +78,23 @@ export const bet = ask.predict('bet', 'The menu in Sydney', world.sydney, {
   ],
   reason: 'Requests that wait for each other add up their round trips.',
   options: [
-    option('same', '0.06 s, as before. The server does the same work.', ms(61))
+    option('same', '0.06 s, as before. The server does the same work.', expectMs(61))
       .because(
         'The server does the same work, but now each request and each answer travels for 85 ms.',
         'M26',
       )
-      .rightIf('Nora is 10 km from the server', world.nextDoor),
-    option('once', '0.23 s: the work, and one trip there and back.', ms(230))
+      .rightIf('Nora is 10 km from the server', variants.nextDoor),
+    option('once', '0.23 s: the work, and one trip there and back.', expectMs(230))
       .because('The phone makes that trip for every dish, so it makes it 12 times.', 'M27')
-      .rightIf('the phone asks for everything in one request', world.oneRequest),
-    option('each', '2.1 s: one trip there and back for each dish.', ms(2100)).because(
+      .rightIf('the phone asks for everything in one request', variants.oneRequest),
+    option('each', '2.1 s: one trip there and back for each dish.', expectMs(2100)).because(
       'Each of the 12 dishes takes 175 ms, and each waits for the one before.',
     ),
   ],
 });
 
 export const quiz = [
-  ask.predict('fast-server-next-door', 'A faster server next door', world.fastServerNextDoor, {
+  ask.predict('fast-server-next-door', 'A faster server next door', variants.fastServerNextDoor, {
     question:
       'Nora is back in London, next door to the server. There, the menu takes 61 ms. You make the server 10 times faster. How long does the menu take now?',
     hints: [
@@ -92,7 +104,7 @@ export const quiz = [
     ],
     reason: 'First find out what takes the time. Then make that part faster.',
     options: [
-      option('seven', '7 ms', ms(7)).because(
+      option('seven', '7 ms', expectMs(7)).because(
         'Next door, almost all of the time is work, and the work is now 10 times faster.',
       ),
       option(
@@ -101,10 +113,10 @@ export const quiz = [
         numbers({ ms: { atLeast: 55, atMost: 65 } }),
       )
         .because('That was so in Sydney, where almost all of the time was travel. Next door it is work.')
-        .rightIf('the server stays as it is', world.nextDoor),
+        .rightIf('the server stays as it is', variants.nextDoor),
     ],
   }),
-  ask.order('two-dishes', 'Two dishes, one by one', world.twoDishes, {
+  ask.order('two-dishes', 'Two dishes, one by one', variants.twoDishes, {
     question: 'Nora’s phone loads two dishes, one by one. Put the events in order.',
     hints: [
       'What does the phone wait for before it asks again?',
@@ -113,14 +125,14 @@ export const quiz = [
     ],
     reason: 'The second request can’t leave before the first answer has arrived. That is what makes it slow.',
     events: [
-      event('ask-1', { type: 'sent', kind: 'request', nth: 1 }).says('The phone asks for dish 1'),
-      event('send-1', { type: 'sent', kind: 'answer', nth: 1 }).says('The server sends dish 1'),
-      event('get-1', { type: 'delivered', kind: 'answer', nth: 1 }).says('Dish 1 arrives'),
-      event('ask-2', { type: 'sent', kind: 'request', nth: 2 }).says('The phone asks for dish 2'),
-      event('send-2', { type: 'sent', kind: 'answer', nth: 2 }).says('The server sends dish 2'),
+      event('ask-1', { type: 'sent', kind: 'request', nth: 1 }).label('The phone asks for dish 1'),
+      event('send-1', { type: 'sent', kind: 'answer', nth: 1 }).label('The server sends dish 1'),
+      event('get-1', { type: 'delivered', kind: 'answer', nth: 1 }).label('Dish 1 arrives'),
+      event('ask-2', { type: 'sent', kind: 'request', nth: 2 }).label('The phone asks for dish 2'),
+      event('send-2', { type: 'sent', kind: 'answer', nth: 2 }).label('The server sends dish 2'),
     ],
   }),
-  ask.tune('one-second', 'A menu in one second', world.sydney, {
+  ask.tune('one-second', 'A menu in one second', variants.sydney, {
     question:
       'Nora is in Sydney, and her phone has to ask one by one. She waits for at most one second. How many dishes can the menu have?',
     hints: [
@@ -135,14 +147,14 @@ export const quiz = [
     },
     solution: { dishes: 5 },
     decoys: [
-      tuned({ dishes: 6 }).because('Six dishes take 1,050 ms.'),
-      tuned({ dishes: 4 }).because('Four dishes take 700 ms. There is time for one more.'),
+      tuneDecoy({ dishes: 6 }).because('Six dishes take 1,050 ms.'),
+      tuneDecoy({ dishes: 4 }).because('Four dishes take 700 ms. There is time for one more.'),
     ],
     reason: 'Far from the server, you can afford only a few round trips. Count them.',
   }),
 ];
 
-/** The whole menu in Sydney, almost as fast as light allows. */
+/** Load the whole menu in Sydney, close to the speed-of-light limit. */
 export const challenge = ask.challenge('quarter-second', 'Load the menu in a quarter of a second', {
   goal: 'Nora stays in Sydney, and she wants to see all 12 dishes. Show them to her within 250 ms.',
   hints: [
@@ -155,10 +167,10 @@ export const challenge = ask.challenge('quarter-second', 'Load the menu in a qua
     'she sees 12 dishes': run.counts('dishes', { atLeast: 12 }),
     'she is in Sydney': run.counts('km', { atLeast: 17_000 }),
   },
-  solution: [world.oneRequest, world.together],
+  solution: [variants.oneRequest, variants.together],
   decoys: [
-    decoy(world.fastServer).because('The server is 10 times faster, and Nora still waits over 2 s.'),
-    decoy(world.halfTheMenu).because('Half of the menu takes half of the time, which is still over 1 s.'),
-    decoy(world.nextDoor).because('That is fast, but Nora isn’t in Sydney any more.'),
+    decoy(variants.fastServer).because('The server is 10 times faster, and Nora still waits over 2 s.'),
+    decoy(variants.halfTheMenu).because('Half of the menu takes half of the time, which is still over 1 s.'),
+    decoy(variants.nextDoor).because('That is fast, but Nora isn’t in Sydney any more.'),
   ],
 });

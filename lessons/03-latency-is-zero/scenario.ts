@@ -1,13 +1,13 @@
-/** Nora is in Sydney, and her phone loads a menu from London, one dish after another. */
+/** Nora's phone in Sydney loads a menu from London, one dish per request. */
 
 import pizzaMenu from '#/catalogue/round-trips/scenarios/pizza-menu';
-import { adapt, link, steady, type World } from '#/course/author';
+import { adapt, constantLatency, link, type Variant } from '#/course/author';
 
-const SYDNEY = 17_000;
+const SYDNEY_DISTANCE_KM = 17_000;
 
 export default adapt(pizzaMenu, {
   name: 'latency-is-zero',
-  press: [],
+  primaryActions: [],
   title: 'A menu, loaded from Sydney',
   summary:
     'Nora is in Sydney, 17,000 km from the server in London. Her phone loads a menu of 12 dishes, one request after another. The server works 5 ms on each dish. A message takes 5 µs per km.',
@@ -15,10 +15,14 @@ export default adapt(pizzaMenu, {
     { id: 'phone', role: 'phone', label: 'Nora', x: 82, y: 60 },
     { id: 'server', role: 'server', label: 'London', x: 18, y: 40 },
   ],
-  links: [link('phone', 'server', steady(5 * SYDNEY))],
+  links: [link('phone', 'server', constantLatency(5 * SYDNEY_DISTANCE_KM))],
   knobs: {
-    distance: { label: 'Distance', help: 'From Nora’s phone to the server in London.', default: SYDNEY },
-    dishes: { more: true },
+    distance: {
+      label: 'Distance',
+      help: 'From Nora’s phone to the server in London.',
+      default: SYDNEY_DISTANCE_KM,
+    },
+    dishes: { advanced: true },
     work: { label: 'Server work', help: 'How long the server works on each dish.' },
     way: {
       label: 'Requests',
@@ -29,7 +33,7 @@ export default adapt(pizzaMenu, {
       ],
     },
   },
-  front: ['distance', 'work', 'way'],
+  primaryKnobs: ['distance', 'work', 'way'],
   until: { type: 'completed' },
   results: {
     'not opened': 'Nora is {where}. She opens the menu.',
@@ -39,13 +43,13 @@ export default adapt(pizzaMenu, {
   },
 });
 
-// Nora is in Sydney unless a world says otherwise.
-export const sydney: World = {};
-export const nextDoor: World = { knobs: { distance: 10 } };
-export const fastServer: World = { knobs: { work: 0.5 } };
-export const noWork: World = { knobs: { work: 0 } };
-export const fastServerNextDoor: World = { knobs: { work: 0.5, distance: 10 } };
-export const oneRequest: World = { knobs: { way: 'in one request' } };
-export const together: World = { knobs: { way: 'together' } };
-export const halfTheMenu: World = { knobs: { dishes: 6 } };
-export const twoDishes: World = { knobs: { dishes: 2 } };
+// The default: Nora is in Sydney.
+export const sydney: Variant = {};
+export const nextDoor: Variant = { knobs: { distance: 10 } };
+export const fastServer: Variant = { knobs: { work: 0.5 } };
+export const noWork: Variant = { knobs: { work: 0 } };
+export const fastServerNextDoor: Variant = { knobs: { work: 0.5, distance: 10 } };
+export const oneRequest: Variant = { knobs: { way: 'in one request' } };
+export const together: Variant = { knobs: { way: 'together' } };
+export const halfTheMenu: Variant = { knobs: { dishes: 6 } };
+export const twoDishes: Variant = { knobs: { dishes: 2 } };

@@ -1,29 +1,43 @@
-import { ask, claim, compare, decoy, numbers, option, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  numbers,
+  option,
+  run,
+  step,
+  tuneDecoy,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: the pictures are 20 % too large for the link. */
-export const story = tell(world.sharp, [
-  step('The second picture has to wait', { type: 'sent', kind: 'picture', nth: 2 }).says(
+/** The pictures exceed the link's bandwidth by 20%. */
+export const story = defineStory(variants.sharp, [
+  step('The second picture has to wait', { type: 'sent', kind: 'picture', nth: 2 }).caption(
     'The link needs 1.2 s for a picture, and the next one comes after 1 s. So it waits for 0.2 s.',
   ),
-  step('Ten pictures are waiting', { type: 'sent', kind: 'picture', nth: 60 }).says(
+  step('Ten pictures are waiting', { type: 'sent', kind: 'picture', nth: 60 }).caption(
     'Each picture waits 0.2 s longer than the one before. Sam sees the oven as it was 11 s ago.',
   ),
-  step('The pizza is done', { type: 'sent', kind: 'picture', nth: 80 }).says(
+  step('The pizza is done', { type: 'sent', kind: 'picture', nth: 80 }).caption(
     'The camera sees it. But its picture has to wait until all the older ones have been sent.',
   ),
-  step('The pizza is burnt', { type: 'sent', kind: 'picture', nth: 90 }).says(
+  step('The pizza is burnt', { type: 'sent', kind: 'picture', nth: 90 }).caption(
     'No picture was lost, and no error was reported. Sam still sees a raw pizza.',
   ),
-  step('Sam sees a finished pizza', { type: 'persisted', key: 'seen' }).says(
+  step('Sam sees a finished pizza', { type: 'persisted', key: 'seen' }).caption(
     'The picture is perfectly sharp, and 17 s old.',
   ),
 ]);
 
-export const twins = {
-  buffer: compare('Room for 100 pictures', world.sharp, 'Room for 2 pictures', world.shortBuffer).differs(
-    'in the second run, only 2 pictures can wait, and the others are dropped',
-  ),
+export const comparisons = {
+  buffer: compare(
+    'Room for 100 pictures',
+    variants.sharp,
+    'Room for 2 pictures',
+    variants.shortBuffer,
+  ).difference('in the second run, only 2 pictures can wait, and the others are dropped'),
 };
 
 export const claims = [
@@ -32,25 +46,25 @@ export const claims = [
     knobs: { picture: [50, 75, 100, 120, 125] },
     checks: numbers({ late: { atMost: 1 } }),
   }),
-  claim.run('a-little-too-much', world.aLittleSmaller, {
+  claim.run('a-little-too-much', variants.aLittleSmaller, {
     text: 'Pictures of 140 kB are only 12 % too large for the link, and Sam sees the pizza 11 s late.',
     checks: numbers({ late: 11 }),
   }),
-  claim.run('nothing-lost', world.sharp, {
+  claim.run('nothing-lost', variants.sharp, {
     text: 'With 150 kB, Sam sees the pizza 17 s late, and not one picture is lost.',
     checks: numbers({ late: 17, missing: 0 }),
   }),
-  claim.run('short-buffer', world.shortBuffer, {
+  claim.run('short-buffer', variants.shortBuffer, {
     text: 'With room for 2 pictures, 19 pictures are missing, and Sam sees the pizza 3 s late.',
     checks: numbers({ late: 3, missing: 19 }),
   }),
-  claim.run('burst', world.burst, {
+  claim.run('burst', variants.burst, {
     text: 'If the link is slow for only 10 s, it catches up, and no picture is lost.',
     checks: numbers({ late: { atMost: 1 }, missing: 0 }),
   }),
 ];
 
-export const bet = ask.predict('bet', 'What the tablet shows after 80 s', world.sharp, {
+export const prediction = ask.predict('bet', 'What the tablet shows after 80 s', variants.sharp, {
   question: 'The pizza is done after 80 s. What does Sam see on the tablet at that moment?',
   hints: [
     'The camera sends 150 kB per second, and the link carries 125 kB. Where do the other 25 kB go?',
@@ -68,7 +82,7 @@ export const bet = ask.predict('bet', 'What the tablet shows after 80 s', world.
         'Every picture waits a little longer than the one before. After 80 s, that is a long time.',
         'M28',
       )
-      .rightIf('a picture has 120 kB', world.small),
+      .rightIf('a picture has 120 kB', variants.small),
     option(
       'gaps',
       'The oven 3 s ago. Some pictures are missing.',
@@ -78,7 +92,7 @@ export const bet = ask.predict('bet', 'What the tablet shows after 80 s', world.
         'No picture is dropped as long as there is room in the buffer. They all arrive, but late.',
         'M29',
       )
-      .rightIf('only 2 pictures can wait', world.shortBuffer),
+      .rightIf('only 2 pictures can wait', variants.shortBuffer),
     option('past', 'The oven 15 s ago. No picture is missing.', numbers({ late: { atLeast: 15 } })).because(
       'At 80 s, Sam sees second 65. The picture of the finished pizza arrives 17 s late.',
     ),
@@ -86,7 +100,7 @@ export const bet = ask.predict('bet', 'What the tablet shows after 80 s', world.
 });
 
 export const quiz = [
-  ask.predict('both-doubled', 'A faster link and larger pictures', world.bothDoubled, {
+  ask.predict('both-doubled', 'A faster link and larger pictures', variants.bothDoubled, {
     question:
       'Sam buys a link that carries twice as much, 250 kB per second. He also buys a camera whose pictures are twice as large, 300 kB. How late does he see the finished pizza?',
     hints: [
@@ -98,16 +112,16 @@ export const quiz = [
     options: [
       option('in-time', 'About 1 s late. The link is fast enough now.', numbers({ late: { atMost: 2 } }))
         .because('The link is faster, but the camera sends 300 kB per second, and that is still too much.')
-        .rightIf('he keeps the camera with 150 kB per picture', world.linkDoubled),
+        .rightIf('he keeps the camera with 150 kB per picture', variants.linkDoubled),
       option('same', '17 s late, as before.', numbers({ late: 17 })).because(
         'The link still needs 1.2 s for a picture, and the camera still sends one per second.',
       ),
       option('worse', 'Over 30 s late. There is twice as much data.', numbers({ late: { atLeast: 30 } }))
         .because('There is twice as much data, but the link also carries twice as much.')
-        .rightIf('a picture has 175 kB, and the link still carries 125 kB per second', world.muchSharper),
+        .rightIf('a picture has 175 kB, and the link still carries 125 kB per second', variants.muchSharper),
     ],
   }),
-  ask.predict('burst', 'Ten seconds on a shared link', world.burst, {
+  ask.predict('burst', 'Ten seconds on a shared link', variants.burst, {
     question:
       'The link carries 250 kB per second, and a picture has 150 kB. From 20 s to 30 s, somebody else uses the link, and only 50 kB per second are left. How late does Sam see the finished pizza?',
     hints: [
@@ -124,10 +138,13 @@ export const quiz = [
         .because(
           'A delay stays only if the link has no time to catch up. This link can carry more than it gets.',
         )
-        .rightIf('the link carries 150 kB per second, exactly what the camera sends', world.burstWithoutRoom),
+        .rightIf(
+          'the link carries 150 kB per second, exactly what the camera sends',
+          variants.burstWithoutRoom,
+        ),
     ],
   }),
-  ask.tune('how-sharp', 'Picture size on a slow link', world.slowLink, {
+  ask.tune('how-sharp', 'Picture size on a slow link', variants.slowLink, {
     question:
       'The link carries only 80 kB per second today. How large may the pictures be, so that Sam sees the finished pizza at most 2 s late?',
     hints: [
@@ -142,15 +159,17 @@ export const quiz = [
     },
     solution: { picture: 80 },
     decoys: [
-      tuned({ picture: 90 }).because('That is only 10 kB too much, but the delay adds up.'),
-      tuned({ picture: 60 }).because('Sam sees the pizza in time, but there is room for larger pictures.'),
+      tuneDecoy({ picture: 90 }).because('That is only 10 kB too much, but the delay adds up.'),
+      tuneDecoy({ picture: 60 }).because(
+        'Sam sees the pizza in time, but there is room for larger pictures.',
+      ),
     ],
     reason:
       'As long as regular pictures fit, they hardly wait. If they are too large, each one waits longer than the one before.',
   }),
 ];
 
-/** Sharp pictures on the same link, and a pizza that isn't burnt. */
+/** Keep the picture size and the bandwidth, and still save the pizza. */
 export const challenge = ask.challenge('save-the-pizza', 'Save the pizza, and keep the sharp pictures', {
   goal: 'Sam doesn’t want to give up his 150 kB pictures, and he can’t get a faster link. Let him see the finished pizza before it burns.',
   hints: [
@@ -163,10 +182,10 @@ export const challenge = ask.challenge('save-the-pizza', 'Save the pizza, and ke
     'a picture has at least 150 kB': run.counts('picture', { atLeast: 150 }),
     'the link carries at most 125 kB per second': run.counts('bandwidth', { atMost: 125 }),
   },
-  solution: [world.withBuffer(5), world.shortBuffer],
+  solution: [variants.withBuffer(5), variants.shortBuffer],
   decoys: [
-    decoy(world.withBuffer(50)).because('With room for 50 pictures, Sam still sees the pizza 17 s late.'),
-    decoy(world.small).because('The pizza is saved, but the pictures aren’t sharp.'),
-    decoy(world.linkDoubled).because('The pizza is saved, but Sam can’t get a faster link.'),
+    decoy(variants.withBuffer(50)).because('With room for 50 pictures, Sam still sees the pizza 17 s late.'),
+    decoy(variants.small).because('The pizza is saved, but the pictures aren’t sharp.'),
+    decoy(variants.linkDoubled).because('The pizza is saved, but Sam can’t get a faster link.'),
   ],
 });

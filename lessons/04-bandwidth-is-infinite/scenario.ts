@@ -1,11 +1,11 @@
-/** Sam watches the oven on a tablet, in pictures that are a little larger than the link can carry. */
+/** A camera streams pictures of the oven to Sam's tablet, slightly faster than the link can carry them. */
 
 import pizzaCamera from '#/catalogue/live-updates/scenarios/pizza-camera';
-import { adapt, rule, second, type World } from '#/course/author';
+import { adapt, rule, second, type Variant } from '#/course/author';
 
 export default adapt(pizzaCamera, {
   name: 'bandwidth-is-infinite',
-  press: [],
+  primaryActions: [],
   title: 'A camera over the oven',
   summary:
     'A camera sends one picture of 150 kB per second over a link that carries 125 kB per second. Pictures that can’t leave yet wait in a buffer. The pizza is done after 80 s and burnt after 90 s.',
@@ -29,32 +29,32 @@ export default adapt(pizzaCamera, {
   },
 });
 
-// Pictures have 150 kB unless a world says otherwise.
-export const sharp: World = {};
-export const small: World = { knobs: { picture: 120 } };
-export const aLittleSmaller: World = { knobs: { picture: 140 } };
-export const muchSharper: World = { knobs: { picture: 175 } };
-export const withBuffer = (buffer: number): World => ({ knobs: { buffer } });
+// The default: 150 kB per picture.
+export const sharp: Variant = {};
+export const small: Variant = { knobs: { picture: 120 } };
+export const aLittleSmaller: Variant = { knobs: { picture: 140 } };
+export const muchSharper: Variant = { knobs: { picture: 175 } };
+export const withBuffer = (buffer: number): Variant => ({ knobs: { buffer } });
 export const shortBuffer = withBuffer(2);
 
-/** Twice the pictures, and twice the link. */
-export const bothDoubled: World = { knobs: { picture: 300, link: 250 } };
-export const linkDoubled: World = { knobs: { link: 250 } };
+/** Doubles both the picture size and the bandwidth. */
+export const bothDoubled: Variant = { knobs: { picture: 300, link: 250 } };
+export const linkDoubled: Variant = { knobs: { link: 250 } };
 
-const carries = (kB: number) =>
+const setBandwidth = (kBPerSecond: number) =>
   rule([{ from: 'camera', to: 'tablet' }], {
-    bandwidth: { bytesPerSecond: kB * 1000, queueLimit: 100 },
+    bandwidth: { bytesPerSecond: kBPerSecond * 1000, queueLimit: 100 },
   });
 
-/** For ten seconds the link carries much less than usual. */
-const slowFor10s = (usual: number): World => ({
-  knobs: { link: usual },
+/** Bandwidth drops to 50 kB/s for ten seconds. */
+const withBandwidthDrop = (normalKBPerSecond: number): Variant => ({
+  knobs: { link: normalKBPerSecond },
   script: [
-    { at: 20 * second, command: carries(50) },
-    { at: 30 * second, command: carries(usual) },
+    { at: 20 * second, command: setBandwidth(50) },
+    { at: 30 * second, command: setBandwidth(normalKBPerSecond) },
   ],
 });
-export const burst = slowFor10s(250);
-export const burstWithoutRoom = slowFor10s(150);
+export const burst = withBandwidthDrop(250);
+export const burstWithoutRoom = withBandwidthDrop(150);
 
-export const slowLink: World = { knobs: { link: 80 } };
+export const slowLink: Variant = { knobs: { link: 80 } };

@@ -1,43 +1,54 @@
-import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  candidate,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  numbers,
+  option,
+  run,
+  step,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: nobody can read the order, and one flipped bit makes nine pizzas of it. */
-export const story = tell(world.flipped, [
-  step('Phone and shop agree on a key', { type: 'sent', kind: 'certificate', from: 'router' }).says(
+/** The order is encrypted, yet one flipped bit turns it into nine pizzas. */
+export const story = defineStory(variants.flipped, [
+  step('Phone and shop agree on a key', { type: 'sent', kind: 'certificate', from: 'router' }).caption(
     'The shop has answered Nora’s hello. Your router passes both messages on, but it can’t work out the key.',
   ),
-  step('The order leaves, encrypted', { type: 'sent', kind: 'order', from: 'phone' }).says(
+  step('The order leaves, encrypted', { type: 'sent', kind: 'order', from: 'phone' }).caption(
     'The phone has encrypted “1 pizza”. From now on, the order looks like noise.',
   ),
-  step('You flip one bit', { type: 'sent', kind: 'order', from: 'router' }).says(
+  step('You flip one bit', { type: 'sent', kind: 'order', from: 'router' }).caption(
     'You can’t read the noise, but you know where the number of pizzas stands. There, 44 becomes 4c.',
   ),
-  step('Sam bakes nine pizzas', { type: 'persisted', key: 'ledger' }).says(
+  step('Sam bakes nine pizzas', { type: 'persisted', key: 'ledger' }).caption(
     'The kitchen decrypts the order and reads “9 pizza”. Nothing looks wrong to Sam.',
   ),
-  step('Nora’s phone says “confirmed”', { type: 'completed', op: 'nora-orders' }).says(
+  step('Nora’s phone says “confirmed”', { type: 'completed', op: 'nora-orders' }).caption(
     'Nora doesn’t know about the other eight pizzas yet. Nobody has seen an error.',
   ),
 ]);
 
-export const twins = {
+export const comparisons = {
   certificate: compare(
     'Certificate ignored',
-    world.posed,
+    variants.posed,
     'Certificate checked',
-    world.posedAndChecked,
-  ).differs('in the second run, the phone checks the certificate'),
+    variants.posedAndChecked,
+  ).difference('in the second run, the phone checks the certificate'),
 };
 
-const extra = (is: number) => run.counts('extra', is);
-const cards = (is: number) => run.counts('cards', is);
+const expectExtraPizzas = (expected: number) => run.counts('extra', expected);
+const expectCardsRead = (expected: number) => run.counts('cards', expected);
 
 export const claims = [
-  claim.run('one-bit', world.flipped, {
+  claim.run('one-bit', variants.flipped, {
     text: 'One flipped bit turns an encrypted order for 1 pizza into 9 pizzas, and Nora’s phone says “confirmed”.',
-    checks: [run.counts('pizzas', 9), cards(0), run.ends('nora-orders', 'ok')],
+    checks: [run.counts('pizzas', 9), expectCardsRead(0), run.endsWith('nora-orders', 'ok')],
   }),
-  claim.run('one-byte-changes', world.flipped, {
+  claim.run('one-byte-changes', variants.flipped, {
     text: 'On its way, the encrypted byte 44 (68) becomes 4c (76).',
     checks: [
       run.has({ type: 'sent', kind: 'order', from: 'phone', holding: 0x44 }, 1),
@@ -45,33 +56,33 @@ export const claims = [
       run.has({ type: 'sent', kind: 'order', from: 'router', holding: 0x4c }, 1),
     ],
   }),
-  claim.run('seal-shows-changes', world.flippedAndSealed, {
+  claim.run('seal-shows-changes', variants.flippedAndSealed, {
     text: 'If the order is sealed, the kitchen throws the changed order away.',
     checks: numbers({ pizzas: 0 }),
   }),
-  claim.run('posing-beats-both', world.posed, {
+  claim.run('posing-beats-both', variants.posed, {
     text: 'Encrypt and Seal are on. If your router poses as the shop, it still learns the card number.',
-    checks: [cards(1), extra(8), run.ends('nora-orders', 'ok')],
+    checks: [expectCardsRead(1), expectExtraPizzas(8), run.endsWith('nora-orders', 'ok')],
   }),
   claim.sweep('all-three-protect', {
     text: 'With all three switches on, your router tries each attack of this lesson. It learns nothing and adds no pizza.',
-    variant: world.allOn,
+    variant: variants.allOn,
     knobs: { attack: ['none', 'read', 'flip', 'pose', 'copy', 'copy with another number'] },
-    checks: [extra(0), cards(0)],
+    checks: [expectExtraPizzas(0), expectCardsRead(0)],
   }),
-  claim.run('not-without-encryption', world.threeOrders('seal', 'certificate'), {
+  claim.run('not-without-encryption', variants.threeOrders('seal', 'certificate'), {
     text: 'Without Encrypt, your router reads the card number.',
-    checks: [cards(1)],
+    checks: [expectCardsRead(1)],
   }),
-  claim.run('not-without-a-seal', world.threeOrders('encrypt', 'certificate'), {
+  claim.run('not-without-a-seal', variants.threeOrders('encrypt', 'certificate'), {
     text: 'Without Seal, one flipped bit adds 8 pizzas.',
-    checks: [extra(8)],
+    checks: [expectExtraPizzas(8)],
   }),
 ];
 
-const baked = (is: number) => numbers({ pizzas: is });
+const expectPizzas = (expected: number) => numbers({ pizzas: expected });
 
-export const bet = ask.predict('bet', 'A flipped bit in an encrypted order', world.flipped, {
+export const prediction = ask.predict('bet', 'A flipped bit in an encrypted order', variants.flipped, {
   question:
     'Nora’s order is encrypted: “order 1: 1 pizza, card …”. You can’t read it, but you know in which place the number of pizzas stands. You flip one bit there. What does Sam bake?',
   hints: [
@@ -81,23 +92,23 @@ export const bet = ask.predict('bet', 'A flipped bit in an encrypted order', wor
   ],
   reason: 'Encryption hides a message. It doesn’t stop anybody from changing it.',
   options: [
-    option('nothing', 'Nothing. The order can’t be decrypted any more.', baked(0))
+    option('nothing', 'Nothing. The order can’t be decrypted any more.', expectPizzas(0))
       .because(
         'It can. Only one letter of the order has changed, and the result still reads like an order.',
         'M30',
       )
-      .rightIf('the order is also sealed', world.flippedAndSealed),
-    option('one', 'One pizza. You can’t change what you can’t read.', baked(1))
+      .rightIf('the order is also sealed', variants.flippedAndSealed),
+    option('one', 'One pizza. You can’t change what you can’t read.', expectPizzas(1))
       .because('You don’t have to read the order. It is enough to know where the number stands.', 'M31')
-      .rightIf('you only look at the order, and flip nothing', world.readEncrypted),
-    option('nine', 'Nine pizzas.', baked(9)).because(
+      .rightIf('you only look at the order, and flip nothing', variants.readEncrypted),
+    option('nine', 'Nine pizzas.', expectPizzas(9)).because(
       'The letters “1” and “9” differ in one bit. You flipped that bit, without reading it.',
     ),
   ],
 });
 
 export const quiz = [
-  ask.predict('copy', 'An exact copy of an order', world.copied, {
+  ask.predict('copy', 'An exact copy of an order', variants.copied, {
     question:
       'All three switches are on, and the kitchen remembers order numbers, as in lesson 2. You can’t change Nora’s order, so you send it to the kitchen twice, exactly as it is. How many pizzas does Sam bake?',
     hints: [
@@ -107,18 +118,18 @@ export const quiz = [
     ],
     reason: 'A seal doesn’t stop exact copies. The kitchen has to remember which orders it has already had.',
     options: [
-      option('none', 'None. The seal shows that somebody interfered.', baked(0))
+      option('none', 'None. The seal shows that somebody interfered.', expectPizzas(0))
         .because('You changed nothing, so the seal is right on both copies.')
-        .rightIf('you flip a bit instead of sending a copy', world.flippedAllOn),
-      option('one', 'One.', baked(1)).because(
+        .rightIf('you flip a bit instead of sending a copy', variants.flippedAllOn),
+      option('one', 'One.', expectPizzas(1)).because(
         'Both copies have the same order number, and the kitchen remembers it.',
       ),
-      option('two', 'Two. The seal is right on both copies.', baked(2))
+      option('two', 'Two. The seal is right on both copies.', expectPizzas(2))
         .because('The seals are right, but the kitchen has already had an order with this number.')
-        .rightIf('the order isn’t sealed, and you give the copy another number', world.renumbered),
+        .rightIf('the order isn’t sealed, and you give the copy another number', variants.renumbered),
     ],
   }),
-  ask.diagnose('what-the-phone-sees', 'What a confirmation can hide', world.untouched, {
+  ask.diagnose('what-the-phone-sees', 'What a confirmation can hide', variants.untouched, {
     question:
       'You are Nora’s phone. Your orders are encrypted, but neither sealed nor is the certificate checked. The shop has just confirmed your order. What may have happened on the way?',
     hints: [
@@ -129,23 +140,23 @@ export const quiz = [
     reason:
       'A confirmation says that the shop got an order. It doesn’t say that it was your order, or that nobody else saw it.',
     node: 'phone',
-    worlds: [
-      maybe('untouched', 'The router passed everything on.', world.untouched).because(
+    candidates: [
+      candidate('untouched', 'The router passed everything on.', variants.untouched).because(
         'This is how it should be.',
       ),
-      maybe('looked', 'The router kept a copy of the encrypted order.', world.readEncrypted).because(
+      candidate('looked', 'The router kept a copy of the encrypted order.', variants.readEncrypted).because(
         'Reading leaves no trace.',
       ),
-      maybe('flipped', 'The router flipped a bit, and Sam baked nine pizzas.', world.flipped).because(
+      candidate('flipped', 'The router flipped a bit, and Sam baked nine pizzas.', variants.flipped).because(
         'The confirmation names only the order, not the number of pizzas.',
         'M30',
       ),
-      maybe('posed', 'The router posed as the shop.', { knobs: { attack: 'pose', encrypt: true } }).because(
-        'Then a different certificate arrived. The phone could have noticed, if it had checked.',
-      ),
+      candidate('posed', 'The router posed as the shop.', {
+        knobs: { attack: 'pose', encrypt: true },
+      }).because('Then a different certificate arrived. The phone could have noticed, if it had checked.'),
     ],
   }),
-  ask.adversary('harm-anyway', 'Harm despite every protection', world.allOn, {
+  ask.adversary('harm-anyway', 'Harm despite every protection', variants.allOn, {
     question: 'All three switches are on, and they stay on. Make Nora wait for a pizza that never comes.',
     hints: [
       'You can’t read the order or change what Sam bakes. What else can a router do?',
@@ -155,12 +166,12 @@ export const quiz = [
     reason:
       'Nothing on the phone or in the kitchen can force a router to deliver a message. TLS shows you that something is wrong. It can’t get your order through.',
     goal: numbers({ protections: 3, missing: 1 }),
-    solution: world.flippedAllOn,
-    decoys: [world.allOn, world.copied, world.flippedAndSealed],
+    solution: variants.flippedAllOn,
+    decoys: [variants.allOn, variants.copied, variants.flippedAndSealed],
   }),
 ];
 
-/** The learner changes sides: three orders, three attacks, three switches. */
+/** The learner now defends: three orders, three attacks and three protections. */
 export const challenge = ask.challenge('change-sides', 'Now protect Nora from your router', {
   goal: 'Nora orders three times, one pizza each. Your router reads her first order, flips a bit of the second, and poses as the shop for the third. Make all three attacks fail.',
   hints: [
@@ -168,19 +179,19 @@ export const challenge = ask.challenge('change-sides', 'Now protect Nora from yo
     'Which attack still works while the order is encrypted? And which one while it is also sealed?',
     'Turn on Encrypt, Seal and Check certificate, and play to the end.',
   ],
-  start: world.threeOrders(),
+  start: variants.threeOrders(),
   must: {
     'your router doesn’t learn the card number': run.counts('cards', 0),
     'Sam bakes only the order that nobody changed': run.counts('pizzas', 1),
   },
-  solution: [world.threeOrders('encrypt', 'seal', 'certificate')],
+  solution: [variants.threeOrders('encrypt', 'seal', 'certificate')],
   decoys: [
-    decoy(world.threeOrders('encrypt', 'seal')).because(
+    decoy(variants.threeOrders('encrypt', 'seal')).because(
       'For the third order, the phone agrees on a key with your router.',
     ),
-    decoy(world.threeOrders('encrypt', 'certificate')).because(
+    decoy(variants.threeOrders('encrypt', 'certificate')).because(
       'Sam can’t see that somebody has changed the second order.',
     ),
-    decoy(world.threeOrders('seal', 'certificate')).because('Your router reads the card number.'),
+    decoy(variants.threeOrders('seal', 'certificate')).because('Your router reads the card number.'),
   ],
 });

@@ -1,7 +1,7 @@
-/** Nora orders over a café's Wi-Fi, and the learner controls the router. At first nothing protects her order. */
+/** Nora orders over a café's Wi-Fi, and the learner controls the router. All protections start switched off. */
 
 import pizzaFlipped from '#/catalogue/orders/scenarios/pizza-flipped';
-import { adapt, ms, type World } from '#/course/author';
+import { adapt, ms, type Variant } from '#/course/author';
 
 export default adapt(pizzaFlipped, {
   name: 'network-is-secure',
@@ -26,25 +26,28 @@ export default adapt(pizzaFlipped, {
   },
 });
 
-const world = (attack: string, ...on: readonly string[]): World => ({
-  knobs: { attack, ...Object.fromEntries(on.map((id) => [id, true])) },
+const withAttack = (attack: string, ...protections: readonly string[]): Variant => ({
+  knobs: { attack, ...Object.fromEntries(protections.map((id) => [id, true])) },
 });
 
-export const readEncrypted = world('read', 'encrypt');
-export const untouched = world('none', 'encrypt');
-export const flipped = world('flip', 'encrypt');
-export const flippedAndSealed = world('flip', 'encrypt', 'seal');
-export const posed = world('pose', 'encrypt', 'seal');
-export const posedAndChecked = world('pose', 'encrypt', 'seal', 'certificate');
+export const readEncrypted = withAttack('read', 'encrypt');
+export const untouched = withAttack('none', 'encrypt');
+export const flipped = withAttack('flip', 'encrypt');
+export const flippedAndSealed = withAttack('flip', 'encrypt', 'seal');
+export const posed = withAttack('pose', 'encrypt', 'seal');
+export const posedAndChecked = withAttack('pose', 'encrypt', 'seal', 'certificate');
 
-export const allOn = world('read', 'encrypt', 'seal', 'certificate');
-export const flippedAllOn = world('flip', 'encrypt', 'seal', 'certificate');
-export const copied = world('copy', 'encrypt', 'seal', 'certificate');
-export const renumbered = world('copy with another number', 'encrypt', 'certificate');
+export const allOn = withAttack('read', 'encrypt', 'seal', 'certificate');
+export const flippedAllOn = withAttack('flip', 'encrypt', 'seal', 'certificate');
+export const copied = withAttack('copy', 'encrypt', 'seal', 'certificate');
+export const renumbered = withAttack('copy with another number', 'encrypt', 'certificate');
 
-/** Three orders, one after the other: the router reads the first, flips a bit of the second, and poses for the third. */
-export const threeOrders = (...on: readonly string[]): World => ({
-  ...world('each in turn', ...on),
+/**
+ * Three orders in sequence. The router reads the first, flips a bit in the second and impersonates the shop
+ * for the third.
+ */
+export const threeOrders = (...protections: readonly string[]): Variant => ({
+  ...withAttack('each in turn', ...protections),
   workload: [
     { id: 'first-order', at: 10 * ms, node: 'phone', op: { f: 'order', value: 1 } },
     { id: 'second-order', at: 600 * ms, node: 'phone', op: { f: 'order', value: 1 } },

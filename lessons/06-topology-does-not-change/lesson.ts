@@ -1,63 +1,74 @@
-import { ask, claim, compare, decoy, numbers, option, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  numbers,
+  option,
+  run,
+  step,
+  tuneDecoy,
+} from '#/course/author';
+import * as variants from './scenario';
 
-const looksAgain = (to: string) => ({ type: 'delivered', kind: 'here', to, nth: 2 }) as const;
+const secondLookupReply = (to: string) => ({ type: 'delivered', kind: 'here', to, nth: 2 }) as const;
 
-/** The run of the story: the address book is right at once, and the phones find out one after another. */
-export const story = tell(world.moved, [
-  step('The kitchen moves', { type: 'invoked', node: 'book' }).says(
+/** The address book updates immediately, but the phones learn the new address one by one. */
+export const story = defineStory(variants.moved, [
+  step('The kitchen moves', { type: 'invoked', node: 'book' }).caption(
     'Sam bakes in a new place now. The address book has the new address at once.',
   ),
-  step('Ben’s order goes wrong', { type: 'sent', kind: 'wrong address' }).says(
+  step('Ben’s order goes wrong', { type: 'sent', kind: 'wrong address' }).caption(
     'Ben’s phone still has the old address. A hairdresser answers: “No pizza here.”',
   ),
-  step('Nora’s phone looks again', looksAgain('nora')).says(
+  step('Nora’s phone looks again', secondLookupReply('nora')).caption(
     'It has kept the old address for 30 s. Now it asks the address book, and Nora gets a pizza again.',
   ),
-  step('Ben’s phone looks again', looksAgain('ben')).says(
+  step('Ben’s phone looks again', secondLookupReply('ben')).caption(
     'Two phones have found the new kitchen. Ivy’s phone is still sending orders to the hairdresser.',
   ),
-  step('Ivy’s phone looks again', looksAgain('ivy')).says(
+  step('Ivy’s phone looks again', secondLookupReply('ivy')).caption(
     'It had looked up the old address one second before the move. Its last wrong order left 29 s after the move.',
   ),
 ]);
 
-export const twins = {
-  overlap: compare('Closes at once', world.moved, 'Open for 30 s', world.openLongEnough).differs(
+export const comparisons = {
+  overlap: compare('Closes at once', variants.moved, 'Open for 30 s', variants.openLongEnough).difference(
     'in the second run, the old kitchen stays open for 30 s',
   ),
 };
 
 export const claims = [
-  claim.run('kept-30', world.moved, {
+  claim.run('kept-30', variants.moved, {
     text: 'If phones keep an address for 30 s, 32 orders go wrong, with 6 look-ups.',
     checks: numbers({ wrong: 32, lookUps: 6 }),
   }),
-  claim.run('kept-5', world.keptShortly, {
+  claim.run('kept-5', variants.keptShortly, {
     text: 'If phones keep an address for 5 s, 5 orders go wrong, with 26 look-ups.',
     checks: numbers({ wrong: 5, lookUps: 26 }),
   }),
-  claim.run('kept-0', world.keptNothing, {
+  claim.run('kept-0', variants.keptNothing, {
     text: 'If phones keep nothing, no order goes wrong, with 77 look-ups.',
     checks: numbers({ wrong: 0, lookUps: 77 }),
   }),
   claim.sweep('never-longer', {
     text: 'Whenever the phones start, no order goes wrong later than 30 s after the move.',
-    variant: world.anyStart,
+    variant: variants.anyStart,
     knobs: { 'address-kept': [30] },
     seeds: 40,
     checks: numbers({ wrong: { atLeast: 1 }, last: { atMost: 30 } }),
   }),
   claim.sweep('overlap-is-enough', {
     text: 'If the old kitchen stays open for 30 s, no order goes wrong, whenever the phones start.',
-    variant: world.anyStart,
+    variant: variants.anyStart,
     knobs: { 'stays-open': [30] },
     seeds: 40,
     checks: numbers({ wrong: 0 }),
   }),
 ];
 
-export const bet = ask.predict('bet', 'Orders after the kitchen moves', world.moved, {
+export const prediction = ask.predict('bet', 'Orders after the kitchen moves', variants.moved, {
   question:
     'Sam’s kitchen moves, and the address book has the new address at once. Each phone keeps an address for 30 s after looking it up. For how long do orders go to the old place?',
   hints: [
@@ -72,18 +83,18 @@ export const bet = ask.predict('bet', 'Orders after the kitchen moves', world.mo
         'The book is right, but the phones don’t look at it. They use the address that they have kept.',
         'M24',
       )
-      .rightIf('phones look up the address for every order', world.keptNothing),
+      .rightIf('phones look up the address for every order', variants.keptNothing),
     option('thirty', 'For up to 30 s', numbers({ wrong: { atLeast: 1 }, last: { atMost: 30 } })).because(
       'Each phone goes to the old place until its 30 s are over. Then it asks the book again.',
     ),
     option('for-ever', 'Until somebody restarts the phones', run.counts('last', { atLeast: 31 }))
       .because('These phones forget an address after 30 s, and then they look it up again.', 'M32')
-      .rightIf('phones never forget an address', world.keptForEver),
+      .rightIf('phones never forget an address', variants.keptForEver),
   ],
 });
 
 export const quiz = [
-  ask.predict('looks-again', 'A new look-up after an error', world.asksAgain, {
+  ask.predict('looks-again', 'A new look-up after an error', variants.asksAgain, {
     question:
       'Now a phone that hears “no pizza here” forgets the address, and looks it up for its next order. Three phones order every 2 s. How many orders go to the hairdresser?',
     hints: [
@@ -95,16 +106,16 @@ export const quiz = [
     options: [
       option('none', 'None', run.counts('wrong', 0))
         .because('A phone learns that the address is wrong only by trying it.', 'M24')
-        .rightIf('the old kitchen stays open for 30 s', world.openLongEnough),
+        .rightIf('the old kitchen stays open for 30 s', variants.openLongEnough),
       option('three', '3, one per phone', run.counts('wrong', 3)).because(
         'Each phone sends one order to the old place, hears “no pizza here”, and asks the address book.',
       ),
       option('thirty-two', '32, as before', run.counts('wrong', 32))
         .because('A phone no longer waits until its 30 s are over.')
-        .rightIf('phones ignore the answer', world.moved),
+        .rightIf('phones ignore the answer', variants.moved),
     ],
   }),
-  ask.predict('book-down', 'The address book is down', world.bookDownNothingKept, {
+  ask.predict('book-down', 'The address book is down', variants.bookDownNothingKept, {
     question:
       'The kitchen stays where it is. Phones keep no address: they ask the address book for every order. The address book is down for 10 s. What happens to the 15 orders in that time?',
     hints: [
@@ -116,13 +127,13 @@ export const quiz = [
     options: [
       option('fine', 'Sam bakes them all: his kitchen is open.', numbers({ pizzas: 76 }))
         .because('No order reaches the kitchen, because the phones don’t know where to send it.')
-        .rightIf('phones keep an address for 30 s', world.bookDownKept),
+        .rightIf('phones keep an address for 30 s', variants.bookDownKept),
       option('none', 'Sam gets none of them.', numbers({ pizzas: 61 })).because(
         'Without an address, a phone can’t send its order. So a kept address also has its good side.',
       ),
     ],
   }),
-  ask.tune('twenty-seconds', 'How long to keep an address', world.openTooShort, {
+  ask.tune('twenty-seconds', 'How long to keep an address', variants.openTooShort, {
     question:
       'Sam’s landlord lets him keep the old kitchen open for only 20 s after the move. How long should phones keep an address, so that no order goes wrong and they need at most 9 look-ups?',
     hints: [
@@ -137,14 +148,14 @@ export const quiz = [
     },
     solution: { 'address-kept': 20 },
     decoys: [
-      tuned({ 'address-kept': 30 }).because('Some phones still go to the old place after it has closed.'),
-      tuned({ 'address-kept': 10 }).because('No order goes wrong, but the phones need 14 look-ups.'),
+      tuneDecoy({ 'address-kept': 30 }).because('Some phones still go to the old place after it has closed.'),
+      tuneDecoy({ 'address-kept': 10 }).because('No order goes wrong, but the phones need 14 look-ups.'),
     ],
     reason: 'The old place has to stay open at least as long as phones keep an address.',
   }),
 ];
 
-/** Caching less costs look-ups; overlapping costs nothing but rent. */
+/** Shorter caching costs lookups; keeping both kitchens open costs only rent. */
 export const challenge = ask.challenge('no-wrong-order', 'Move without losing an order', {
   goal: 'Move the kitchen so that no order goes to the hairdresser. The address book can answer at most 10 times.',
   hints: [
@@ -157,11 +168,11 @@ export const challenge = ask.challenge('no-wrong-order', 'Move without losing an
     'no order goes to the hairdresser': run.counts('wrong', 0),
     'the address book is asked at most 10 times': run.counts('lookUps', { atMost: 10 }),
   },
-  solution: [world.openLongEnough],
+  solution: [variants.openLongEnough],
   decoys: [
-    decoy(world.keptNothing).because('No order goes wrong, but the phones ask the address book 77 times.'),
-    decoy(world.keptShortly).because('5 orders go wrong, and the phones ask the address book 26 times.'),
-    decoy(world.openTooShort).because('Ivy’s phone has the old address for 29 s after the move.'),
+    decoy(variants.keptNothing).because('No order goes wrong, but the phones ask the address book 77 times.'),
+    decoy(variants.keptShortly).because('5 orders go wrong, and the phones ask the address book 26 times.'),
+    decoy(variants.openTooShort).because('Ivy’s phone has the old address for 29 s after the move.'),
     decoy({}).because('The kitchen has to move.'),
   ],
 });

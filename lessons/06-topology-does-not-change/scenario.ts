@@ -1,10 +1,13 @@
-/** The world of lesson 06: the kitchen moves at 20 s, and the phones find out later. A hairdresser takes over the old place. */
+/**
+ * The kitchen moves at 20 s, while the phones still cache its old address. A hairdresser takes over that
+ * address.
+ */
 
 import pizzaMoved from '#/catalogue/orders/scenarios/pizza-moved';
-import { adapt, crash, invoke, restart, second, type World } from '#/course/author';
+import { adapt, crash, invoke, restart, second, type Variant } from '#/course/author';
 
-/** After 40 s the run is over. */
-const seconds = { unit: 's', min: 0, max: 40, step: 1 } as const;
+/** The run ends 40 s after the move. */
+const secondsRange = { unit: 's', min: 0, max: 40, step: 1 } as const;
 
 export default adapt(pizzaMoved, {
   name: 'topology-does-not-change',
@@ -18,42 +21,45 @@ export default adapt(pizzaMoved, {
   ],
   stop: { atUs: 60 * second },
   knobs: {
-    'address-kept': { label: 'Address kept', kind: seconds },
-    'stays-open': { label: 'Old kitchen open', kind: seconds },
+    'address-kept': { label: 'Address kept', kind: secondsRange },
+    'stays-open': { label: 'Old kitchen open', kind: secondsRange },
   },
   results: { 'moved, none wrong': 'No order went wrong. It took {lookUps|look-up|look-ups}.' },
 });
 
-const MOVE = 20_000_000;
-const moving = (knobs: NonNullable<World['knobs']> = {}): World => ({
+const MOVE_AT_US = 20_000_000;
+const withMove = (knobs: NonNullable<Variant['knobs']> = {}): Variant => ({
   knobs,
   script: [
-    { at: MOVE, command: invoke('old', 'move out') },
-    { at: MOVE, command: invoke('book', 'move') },
+    { at: MOVE_AT_US, command: invoke('old', 'move out') },
+    { at: MOVE_AT_US, command: invoke('book', 'move') },
   ],
 });
 
-/** Phones keep an address for 30 s, and the old kitchen closes at once. */
-export const moved = moving();
-export const keptNothing = moving({ 'address-kept': 0 });
-export const keptShortly = moving({ 'address-kept': 5 });
-/** Longer than the run. */
-export const keptForEver: World = { ...moving(), params: { addressKeptUs: 3_600_000_000 } };
+/** Phones cache an address for 30 s, and the old kitchen closes immediately. */
+export const moved = withMove();
+export const keptNothing = withMove({ 'address-kept': 0 });
+export const keptShortly = withMove({ 'address-kept': 5 });
+/** The address is cached for longer than the run lasts. */
+export const keptForEver: Variant = { ...withMove(), params: { addressKeptUs: 3_600_000_000 } };
 
-export const openLongEnough = moving({ 'stays-open': 30 });
-export const openTooShort = moving({ 'stays-open': 20 });
-export const asksAgain = moving({ 'asks-again': true });
+export const openLongEnough = withMove({ 'stays-open': 30 });
+export const openTooShort = withMove({ 'stays-open': 20 });
+export const asksAgain = withMove({ 'asks-again': true });
 
-/** The phones begin whenever chance says. */
-export const anyStart: World = { ...moving(), params: { firstUs: 0, staggerUs: 0, spreadUs: 19_900_000 } };
+/** The phones start at random times. */
+export const anyStart: Variant = {
+  ...withMove(),
+  params: { firstUs: 0, staggerUs: 0, spreadUs: 19_900_000 },
+};
 
-const bookDown = (knobs: NonNullable<World['knobs']>): World => ({
+const withAddressBookOutage = (knobs: NonNullable<Variant['knobs']>): Variant => ({
   knobs,
   script: [
-    { at: MOVE, command: crash('book') },
-    { at: MOVE + 10_000_000, command: restart('book') },
+    { at: MOVE_AT_US, command: crash('book') },
+    { at: MOVE_AT_US + 10_000_000, command: restart('book') },
   ],
 });
-/** The kitchen stays where it is, and the address book is down for 10 s. */
-export const bookDownNothingKept = bookDown({ 'address-kept': 0 });
-export const bookDownKept = bookDown({ 'address-kept': 30 });
+/** The kitchen doesn't move, and the address book is down for 10 s. */
+export const bookDownNothingKept = withAddressBookOutage({ 'address-kept': 0 });
+export const bookDownKept = withAddressBookOutage({ 'address-kept': 30 });

@@ -1,12 +1,24 @@
-import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  candidate,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  numbers,
+  option,
+  run,
+  step,
+  tuneDecoy,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: everybody deploys in the same instant, and one order is on its way. */
-export const story = tell(world.atOnce, [
-  step('An order leaves', { type: 'sent', kind: 'order', from: 'phone', message: 7 }).says(
+/** All teams deploy at the same instant, while one order is in flight. */
+export const story = defineStory(variants.atOnce, [
+  step('An order leaves', { type: 'sent', kind: 'order', from: 'phone', message: 7 }).caption(
     'It is 1.75 s. The phone app writes the customer’s street under “address”, as always.',
   ),
-  step('Everybody deploys', { type: 'invoked', node: 'web' }).says(
+  step('Everybody deploys', { type: 'invoked', node: 'web' }).caption(
     'At 2 s, both apps and the kitchen switch to “deliverTo”. The order is still on its way.',
   ),
   step('Sam bakes a pizza for nowhere', {
@@ -14,7 +26,7 @@ export const story = tell(world.atOnce, [
     node: 'kitchen',
     key: 'ledger',
     holding: null,
-  }).says(
+  }).caption(
     'The kitchen looks under “deliverTo” and finds nothing. An empty field isn’t an error, so Sam bakes.',
   ),
   step('The phone app hears “confirmed”', {
@@ -22,25 +34,25 @@ export const story = tell(world.atOnce, [
     kind: 'confirmation',
     to: 'phone',
     message: 7,
-  }).says('The customer is told that the pizza is coming. It has no address.'),
+  }).caption('The customer is told that the pizza is coming. It has no address.'),
 ]);
 
-export const twins = {
-  both: compare('New name only', world.kitchenFirst, 'Both names for 5 s', world.expanded).differs(
+export const comparisons = {
+  both: compare('New name only', variants.kitchenFirst, 'Both names for 5 s', variants.expanded).difference(
     'in the second run, the kitchen reads both names for 5 s',
   ),
 };
 
-const lost = (is: number) => run.counts('lost', is);
+const expectLost = (expected: number) => run.counts('lost', expected);
 
 export const claims = [
-  claim.run('kitchen-first', world.kitchenFirst, {
+  claim.run('kitchen-first', variants.kitchenFirst, {
     text: 'If the kitchen deploys 4 s before the apps, 33 pizzas have no address.',
-    checks: [lost(33)],
+    checks: [expectLost(33)],
   }),
-  claim.run('apps-first', world.appsFirst, {
+  claim.run('apps-first', variants.appsFirst, {
     text: 'If the apps deploy 4 s before the kitchen, 31 pizzas have no address.',
-    checks: [lost(31)],
+    checks: [expectLost(31)],
   }),
   claim.sweep('no-order-is-safe', {
     text: 'Whichever side deploys first, and whichever last, some pizzas have no address.',
@@ -49,13 +61,13 @@ export const claims = [
   }),
   claim.sweep('both-names', {
     text: 'If the kitchen learns the new name first, and reads both until the last old order has come, no pizza is lost.',
-    variant: world.expanded,
+    variant: variants.expanded,
     knobs: { 'phone-deploys': [2, 3, 4, 5, 6], 'web-deploys': [2, 3, 4, 5, 6] },
-    checks: [lost(0)],
+    checks: [expectLost(0)],
   }),
 ];
 
-export const bet = ask.predict('bet', 'All teams deploy at once', world.atOnce, {
+export const prediction = ask.predict('bet', 'All teams deploy at once', variants.atOnce, {
   question:
     'The next Friday, both teams sit in one room and count down. The phone app, the web shop and the kitchen all deploy in the same instant. How many pizzas have no address?',
   hints: [
@@ -66,22 +78,22 @@ export const bet = ask.predict('bet', 'All teams deploy at once', world.atOnce, 
   reason:
     'You can deploy everything at once, but you can’t change the messages that are already on their way.',
   options: [
-    option('none', 'None. Old and new never meet.', lost(0))
+    option('none', 'None. Old and new never meet.', expectLost(0))
       .because('They do meet: one order left before the instant, and arrived after it.', 'M24')
-      .rightIf('the kitchen reads both names for 1 s', world.atOnceWithBoth),
-    option('one', 'One.', lost(1)).because(
+      .rightIf('the kitchen reads both names for 1 s', variants.atOnceWithBoth),
+    option('one', 'One.', expectLost(1)).because(
       'One order from the phone app was on its way. It used the old name.',
     ),
     option('as-before', 'About 30, as before.', numbers({ lost: { atLeast: 20 } }))
       .because(
         'The 33 pizzas came from the 4 s between the two deployments. Now there is no time between them.',
       )
-      .rightIf('the apps deploy 4 s after the kitchen', world.kitchenFirst),
+      .rightIf('the apps deploy 4 s after the kitchen', variants.kitchenFirst),
   ],
 });
 
 export const quiz = [
-  ask.predict('dropped-too-soon', 'Dropping the old name', world.droppedTooSoon, {
+  ask.predict('dropped-too-soon', 'Dropping the old name', variants.droppedTooSoon, {
     question:
       'The kitchen deploys at 2 s and reads both names for 4 s. The apps deploy at 6 s, in the instant in which the kitchen drops the old name. How many pizzas have no address?',
     hints: [
@@ -91,16 +103,18 @@ export const quiz = [
     ],
     reason: 'Drop the old name when the last old message has arrived, not when the last sender has changed.',
     options: [
-      option('none', 'None. No app writes the old name after 6 s.', lost(0))
+      option('none', 'None. No app writes the old name after 6 s.', expectLost(0))
         .because('That is true, but an order that was written before 6 s arrives after 6 s.', 'M24')
-        .rightIf('the kitchen reads both names for 5 s', world.expanded),
-      option('one', 'One.', lost(1)).because('The last old order from the phone app arrives 50 ms too late.'),
+        .rightIf('the kitchen reads both names for 5 s', variants.expanded),
+      option('one', 'One.', expectLost(1)).because(
+        'The last old order from the phone app arrives 50 ms too late.',
+      ),
       option('all', 'All orders from 2 s to 6 s.', numbers({ lost: { atLeast: 20 } }))
         .because('In those 4 s the kitchen reads both names, so the old one is fine.')
-        .rightIf('the kitchen reads only the new name', world.kitchenFirst),
+        .rightIf('the kitchen reads only the new name', variants.kitchenFirst),
     ],
   }),
-  ask.diagnose('what-the-app-team-sees', 'What an empty error log can hide', world.expanded, {
+  ask.diagnose('what-the-app-team-sees', 'What an empty error log can hide', variants.expanded, {
     question:
       'You are on the phone app’s team. You deployed at 6 s. Every order was confirmed, and your error log is empty. What may have happened?',
     hints: [
@@ -111,24 +125,26 @@ export const quiz = [
     reason:
       'A confirmation says that the kitchen took the order. It doesn’t say that the kitchen understood it. Count the pizzas without an address instead.',
     node: 'phone',
-    worlds: [
-      maybe('fine', 'Every pizza has an address.', world.expanded).because(
+    candidates: [
+      candidate('fine', 'Every pizza has an address.', variants.expanded).because(
         'The kitchen reads both names for long enough.',
       ),
-      maybe(
+      candidate(
         'kitchen-first',
         'The kitchen deployed 4 s before you, and 33 pizzas have no address.',
-        world.kitchenFirst,
+        variants.kitchenFirst,
       ).because('The kitchen confirmed those orders too.', 'M66'),
-      maybe('one', 'The kitchen dropped the old name a moment too soon.', world.droppedTooSoon).because(
-        'One pizza has no address, and its order was confirmed.',
-      ),
-      maybe('apps-first', 'You deployed at 2 s, not at 6 s.', world.appsFirst).because(
+      candidate(
+        'one',
+        'The kitchen dropped the old name a moment too soon.',
+        variants.droppedTooSoon,
+      ).because('One pizza has no address, and its order was confirmed.'),
+      candidate('apps-first', 'You deployed at 2 s, not at 6 s.', variants.appsFirst).because(
         'You would know that.',
       ),
     ],
   }),
-  ask.tune('a-late-partner', 'A partner who deploys late', world.partnerLate, {
+  ask.tune('a-late-partner', 'A partner who deploys late', variants.partnerLate, {
     question:
       'The web shop belongs to another company. It deploys at 8 s, two seconds after the phone app. Let every pizza have an address, and let the kitchen read both names for at most 2.5 s. When should the kitchen deploy, and how long should it read both names?',
     hints: [
@@ -143,13 +159,13 @@ export const quiz = [
     },
     solution: { 'kitchen-deploys': 6, 'reads-both': 2.5 },
     decoys: [
-      tuned({ 'kitchen-deploys': 6, 'reads-both': 1 }).because(
+      tuneDecoy({ 'kitchen-deploys': 6, 'reads-both': 1 }).because(
         'The web shop still writes the old name when the kitchen drops it.',
       ),
-      tuned({ 'kitchen-deploys': 2, 'reads-both': 7 }).because(
+      tuneDecoy({ 'kitchen-deploys': 2, 'reads-both': 7 }).because(
         'No pizza is lost, but the kitchen reads both names for much longer than it has to.',
       ),
-      tuned({ 'kitchen-deploys': 8, 'reads-both': 2.5 }).because(
+      tuneDecoy({ 'kitchen-deploys': 8, 'reads-both': 2.5 }).because(
         'The phone app writes the new name before the kitchen can read it.',
       ),
     ],
@@ -157,7 +173,7 @@ export const quiz = [
   }),
 ];
 
-/** Three deployments and one second in which both names are read. */
+/** Three deployments, with only one second in which both field names are accepted. */
 export const challenge = ask.challenge('one-second', 'Rename the field in one second', {
   goal: 'This time the kitchen may read both names for 1 s at most. Move all three sides to the new name, and let no pizza lose its address.',
   hints: [
@@ -169,11 +185,11 @@ export const challenge = ask.challenge('one-second', 'Rename the field in one se
     'every pizza has an address': run.counts('lost', 0),
     'the kitchen reads both names for at most 1 s': run.counts('both', { atMost: 1 }),
   },
-  solution: [world.closeTogether, world.atOnceWithBoth],
+  solution: [variants.closeTogether, variants.atOnceWithBoth],
   decoys: [
-    decoy(world.bothTooLong).because('No pizza is lost, but the kitchen reads both names for 5 s.'),
-    decoy(world.bothTooEarly).because('The kitchen drops the old name 3 s before the apps do.'),
-    decoy(world.bothTooLate).because('The apps write the new name 1 s before the kitchen can read it.'),
-    decoy(world.atOnce).because('One order was on its way, written the old way.'),
+    decoy(variants.bothTooLong).because('No pizza is lost, but the kitchen reads both names for 5 s.'),
+    decoy(variants.bothTooEarly).because('The kitchen drops the old name 3 s before the apps do.'),
+    decoy(variants.bothTooLate).because('The apps write the new name 1 s before the kitchen can read it.'),
+    decoy(variants.atOnce).because('One order was on its way, written the old way.'),
   ],
 });

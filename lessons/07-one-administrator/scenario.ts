@@ -1,14 +1,18 @@
-/** Two teams rename a field on a Friday: the kitchen's at 2 s, the apps' four seconds later. */
+/** Two teams rename a field. The kitchen deploys at 2 s, and the apps four seconds later. */
 
 import pizzaRenamed from '#/catalogue/orders/scenarios/pizza-renamed';
-import { adapt, range, second, type World } from '#/course/author';
+import { adapt, range, second, type Variant } from '#/course/author';
 
-/** In seconds. What is deployed late still has a second in which to show what it costs. */
-const deploys = (label: string, at: number) => ({ label, kind: range(1, 9, 0.25, 's'), default: at });
+/** A knob for a deployment time. Its maximum leaves one second of the run to show the effects. */
+const createDeployKnob = (label: string, defaultSeconds: number) => ({
+  label,
+  kind: range(1, 9, 0.25, 's'),
+  default: defaultSeconds,
+});
 
 export default adapt(pizzaRenamed, {
   name: 'one-administrator',
-  press: [],
+  primaryActions: [],
   nodes: [
     { id: 'phone', role: 'app', label: 'Phone app', x: 10, y: 50 },
     { id: 'kitchen', role: 'kitchen', label: 'Sam', x: 50, y: 50 },
@@ -16,9 +20,9 @@ export default adapt(pizzaRenamed, {
   ],
   stop: { atUs: 10 * second },
   knobs: {
-    'kitchen-deploys': deploys('Kitchen deploys', 2),
-    'phone-deploys': deploys('Phone deploys', 6),
-    'web-deploys': deploys('Web deploys', 6),
+    'kitchen-deploys': createDeployKnob('Kitchen deploys', 2),
+    'phone-deploys': createDeployKnob('Phone deploys', 6),
+    'web-deploys': createDeployKnob('Web deploys', 6),
     'reads-both': { label: 'Reads both for' },
   },
   results: {
@@ -27,22 +31,27 @@ export default adapt(pizzaRenamed, {
   },
 });
 
-const friday = (kitchen: number, phone: number, web: number, both = 0): World => ({
-  knobs: { 'kitchen-deploys': kitchen, 'phone-deploys': phone, 'web-deploys': web, 'reads-both': both },
+const withDeployTimes = (kitchen: number, phone: number, web: number, overlapSeconds = 0): Variant => ({
+  knobs: {
+    'kitchen-deploys': kitchen,
+    'phone-deploys': phone,
+    'web-deploys': web,
+    'reads-both': overlapSeconds,
+  },
 });
 
-export const kitchenFirst: World = {};
-export const appsFirst = friday(6, 2, 2);
-export const atOnce = friday(2, 2, 2);
-export const atOnceWithBoth = friday(2, 2, 2, 1);
-export const expanded = friday(2, 6, 6, 5);
-/** The kitchen drops the old name in the instant in which the apps do. */
-export const droppedTooSoon = friday(2, 6, 6, 4);
+export const kitchenFirst: Variant = {};
+export const appsFirst = withDeployTimes(6, 2, 2);
+export const atOnce = withDeployTimes(2, 2, 2);
+export const atOnceWithBoth = withDeployTimes(2, 2, 2, 1);
+export const expanded = withDeployTimes(2, 6, 6, 5);
+/** The kitchen drops the old name at the same instant as the apps. */
+export const droppedTooSoon = withDeployTimes(2, 6, 6, 4);
 
-export const closeTogether = friday(5.5, 6, 6, 1);
-export const bothTooEarly = friday(2, 6, 6, 1);
-export const bothTooLong = friday(2, 6, 6, 5);
-export const bothTooLate = friday(7, 6, 6, 1);
+export const closeTogether = withDeployTimes(5.5, 6, 6, 1);
+export const bothTooEarly = withDeployTimes(2, 6, 6, 1);
+export const bothTooLong = withDeployTimes(2, 6, 6, 5);
+export const bothTooLate = withDeployTimes(7, 6, 6, 1);
 
-/** The web shop belongs to another company, which deploys two seconds after the phone app. */
-export const partnerLate = friday(2, 6, 8);
+/** The web shop belongs to another company, which deploys two seconds after the phone app does. */
+export const partnerLate = withDeployTimes(2, 6, 8);

@@ -1,54 +1,69 @@
-import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  candidate,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  numbers,
+  option,
+  run,
+  step,
+  tuneDecoy,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: sixty answers, and three of them worth their price. */
-export const story = tell(world.asksEverySecond, [
-  step('The first answer', { type: 'delivered', kind: 'answer' }).says(
+/** Polling returns sixty replies, of which only three contain an update. */
+export const story = defineStory(variants.asksEverySecond, [
+  step('The first answer', { type: 'delivered', kind: 'answer' }).caption(
     'It says “not yet”. It has 20 kB, like every answer: the whole page with Nora’s order.',
   ),
-  step('Answer 12 brings news', { type: 'delivered', kind: 'answer', nth: 12 }).says(
+  step('Answer 12 brings news', { type: 'delivered', kind: 'answer', nth: 12 }).caption(
     'The pizza is on its way. Eleven answers said “not yet”, and each cost as much as this one.',
   ),
-  step('Answer 29 brings news', { type: 'delivered', kind: 'answer', nth: 29 }).says(
+  step('Answer 29 brings news', { type: 'delivered', kind: 'answer', nth: 29 }).caption(
     'The pizza is nearby. Since the last change, the tracker has sent 16 answers for nothing.',
   ),
-  step('The pizza is at the door', { type: 'delivered', kind: 'answer', nth: 49 }).says(
+  step('The pizza is at the door', { type: 'delivered', kind: 'answer', nth: 49 }).caption(
     'Nora’s phone learns it 0.9 s after the courier has reported it. Then it goes on asking.',
   ),
 ]);
 
-export const twins = {
-  lost: compare('Only told', world.toldLastLost, 'Told, and asks', world.toldAndAsksLastLost).differs(
-    'in the second run, the phone also asks every 5 s',
-  ),
+export const comparisons = {
+  lost: compare(
+    'Only told',
+    variants.toldLastLost,
+    'Told, and asks',
+    variants.toldAndAsksLastLost,
+  ).difference('in the second run, the phone also asks every 5 s'),
 };
 
 export const claims = [
-  claim.run('not-yet', world.asksEverySecond, {
+  claim.run('not-yet', variants.asksEverySecond, {
     text: 'Of 60 answers, 3 bring news. All 60 together cost $108 per million customers.',
     checks: numbers({ messages: 60, news: 3, dollars: 108, late: 0.9 }),
   }),
-  claim.run('ask-less', world.asksEvery(10), {
+  claim.run('ask-less', variants.asksEvery(10), {
     text: 'If the phone asks every 10 s, the bill is $10.80, and a change can wait for almost 9 s.',
     checks: numbers({ dollars: 10.8, late: 8.9 }),
   }),
-  claim.run('told', world.told, {
+  claim.run('told', variants.told, {
     text: 'If the tracker sends only changes, the bill is $5.40, and Nora knows after 0.1 s.',
     checks: numbers({ messages: 3, dollars: 5.4, late: 0.1 }),
   }),
-  claim.run('lost', world.toldLastLost, {
+  claim.run('lost', variants.toldLastLost, {
     text: 'If the last change gets lost and the phone never asks, Nora doesn’t learn that the pizza is there.',
-    checks: [run.counts('news', 2), run.breaks('news is shown within 5 s')],
+    checks: [run.counts('news', 2), run.violates('news is shown within 5 s')],
   }),
-  claim.run('both', world.toldAndAsksLastLost, {
+  claim.run('both', variants.toldAndAsksLastLost, {
     text: 'If the phone also asks every 5 s, and answers are small, Nora knows in time, for $7.56.',
-    checks: [run.counts('news', 3), run.counts('dollars', 7.56), run.keeps('news is shown within 5 s')],
+    checks: [run.counts('news', 3), run.counts('dollars', 7.56), run.satisfies('news is shown within 5 s')],
   }),
 ];
 
-const news = (is: number) => numbers({ news: is });
+const expectUpdates = (expected: number) => numbers({ news: expected });
 
-export const bet = ask.predict('bet', 'Sixty answers in a minute', world.asksEverySecond, {
+export const prediction = ask.predict('bet', 'Sixty answers in a minute', variants.asksEverySecond, {
   question:
     'Nora’s phone asks 60 times in a minute, and gets 60 answers. How many of them tell her something new?',
   hints: [
@@ -58,23 +73,23 @@ export const bet = ask.predict('bet', 'Sixty answers in a minute', world.asksEve
   ],
   reason: 'You can ask as often as you like. There is only as much news as there are changes.',
   options: [
-    option('all', 'All 60', news(60))
+    option('all', 'All 60', expectUpdates(60))
       .because(
         'The courier reported three times. The other 57 answers repeated what the phone already knew.',
         'M34',
       )
-      .rightIf('the courier reports every second', world.reportsEverySecond),
-    option('three', 'Three or so', news(3)).because(
+      .rightIf('the courier reports every second', variants.reportsEverySecond),
+    option('three', 'Three or so', expectUpdates(3)).because(
       'The pizza was on its way, then nearby, then at the door. The other 57 answers said “not yet”.',
     ),
-    option('last', 'Only the one that says “at the door”', news(1))
+    option('last', 'Only the one that says “at the door”', expectUpdates(1))
       .because('The courier also reported that the pizza was on its way, and that it was nearby.', 'M35')
-      .rightIf('the courier reports only the arrival', world.reportsArrivalOnly),
+      .rightIf('the courier reports only the arrival', variants.reportsArrivalOnly),
   ],
 });
 
 export const quiz = [
-  ask.predict('ask-less', 'Asking every ten seconds', world.asksEvery(10), {
+  ask.predict('ask-less', 'Asking every ten seconds', variants.asksEvery(10), {
     question:
       'Nora’s phone now asks every 10 s instead of every second. The bill falls from $108 to $10.80. What does Nora notice?',
     hints: [
@@ -86,18 +101,18 @@ export const quiz = [
     options: [
       option('nothing', 'Nothing. She knows as soon as before.', numbers({ late: { atMost: 1 } }))
         .because('A change that happens right after an answer waits for the next question, up to 10 s.')
-        .rightIf('the tracker tells the phone about each change', world.told),
+        .rightIf('the tracker tells the phone about each change', variants.told),
       option(
         'late',
         'She sees all three changes, some of them many seconds late.',
         numbers({ news: 3, late: { atLeast: 5 } }),
       ).because('The courier left at 11.2 s. The phone asked at 20 s, and heard it almost 9 s late.'),
-      option('missed', 'She never hears that the pizza is on its way.', news(2))
+      option('missed', 'She never hears that the pizza is on its way.', expectUpdates(2))
         .because('The phone asks at 20 s, before the next change. So it sees each of the three.')
-        .rightIf('the phone asks every 30 s', world.asksEvery(30)),
+        .rightIf('the phone asks every 30 s', variants.asksEvery(30)),
     ],
   }),
-  ask.diagnose('silence', 'Half a minute without an update', world.changeLost, {
+  ask.diagnose('silence', 'Half a minute without an update', variants.changeLost, {
     question:
       'You are Nora’s phone. You never ask, you only get told. The last you heard was “nearby”, half a minute ago. What may have happened?',
     hints: [
@@ -107,22 +122,26 @@ export const quiz = [
     ],
     reason: 'If you only get told, “nothing new” and “the message got lost” look the same.',
     node: 'phone',
-    worlds: [
-      maybe('under-way', 'The courier is still looking for the house.', world.stillUnderWay).because(
+    candidates: [
+      candidate('under-way', 'The courier is still looking for the house.', variants.stillUnderWay).because(
         'There is nothing new, so the tracker says nothing.',
       ),
-      maybe('lost', 'The pizza is at the door, and the message about it got lost.', world.changeLost).because(
-        'The tracker has sent the change. The phone can’t know that.',
-      ),
-      maybe('crashed', 'The tracker has crashed.', world.trackerCrashed).because(
+      candidate(
+        'lost',
+        'The pizza is at the door, and the message about it got lost.',
+        variants.changeLost,
+      ).because('The tracker has sent the change. The phone can’t know that.'),
+      candidate('crashed', 'The tracker has crashed.', variants.trackerCrashed).because(
         'The courier’s report reaches nobody, and the phone hears nothing.',
       ),
-      maybe('delivered', 'The pizza is at the door, and the message about it arrived.', world.told).because(
-        'Then the phone would have heard “at the door”.',
-      ),
+      candidate(
+        'delivered',
+        'The pizza is at the door, and the message about it arrived.',
+        variants.told,
+      ).because('Then the phone would have heard “at the door”.'),
     ],
   }),
-  ask.tune('how-often', 'How often to ask', world.asksEverySecond, {
+  ask.tune('how-often', 'How often to ask', variants.asksEverySecond, {
     question:
       'The phone can only ask, and each answer has 20 kB. How often should it ask, so that Nora knows within 5 s and the bill stays below $30?',
     hints: [
@@ -132,19 +151,19 @@ export const quiz = [
     ],
     knobs: ['ask-every'],
     must: {
-      'Nora knows within 5 s': run.keeps('news is shown within 5 s'),
+      'Nora knows within 5 s': run.satisfies('news is shown within 5 s'),
       'the bill is at most $30': run.counts('dollars', { atMost: 30 }),
     },
     solution: { 'ask-every': 4 },
     decoys: [
-      tuned({ 'ask-every': 2 }).because('Nora knows soon enough, but 30 answers cost $54.'),
-      tuned({ 'ask-every': 10 }).because('That costs only $10.80, but a change can wait for 10 s.'),
+      tuneDecoy({ 'ask-every': 2 }).because('Nora knows soon enough, but 30 answers cost $54.'),
+      tuneDecoy({ 'ask-every': 10 }).because('That costs only $10.80, but a change can wait for 10 s.'),
     ],
     reason: 'Ask as rarely as you can bear to be late.',
   }),
 ];
 
-/** Being told is cheap, and not enough when a change gets lost. */
+/** Pushing updates is cheap, but not sufficient when one is lost. */
 export const challenge = ask.challenge('cheap-and-sure', 'Get the pizza while it’s hot', {
   goal: 'The tracker tells Nora’s phone about each change, but the last message gets lost. Let her know within 5 s that the pizza is at the door, for at most $10 per million customers.',
   hints: [
@@ -152,15 +171,19 @@ export const challenge = ask.challenge('cheap-and-sure', 'Get the pizza while it
     'Let the phone ask as well. What makes an answer cheap?',
     'Set Nora’s phone to “is told, and asks”, Ask every to 5 s, and Answer to 2 kB.',
   ],
-  start: world.changeLost,
+  start: variants.changeLost,
   must: {
-    'Nora knows of every change within 5 s': run.keeps('news is shown within 5 s'),
+    'Nora knows of every change within 5 s': run.satisfies('news is shown within 5 s'),
     'the bill is at most $10': run.counts('dollars', { atMost: 10 }),
   },
-  solution: [world.toldAndAsksLastLost],
+  solution: [variants.toldAndAsksLastLost],
   decoys: [
-    decoy(world.changeLost).because('The message got lost, and Nora never learns that the pizza is there.'),
-    decoy(world.bigAnswersLastLost).because('Nora knows in time, but twelve answers of 20 kB cost too much.'),
-    decoy(world.asksRarelyLastLost).because('It’s cheap, but the pizza waits at the door for 12 s.'),
+    decoy(variants.changeLost).because(
+      'The message got lost, and Nora never learns that the pizza is there.',
+    ),
+    decoy(variants.bigAnswersLastLost).because(
+      'Nora knows in time, but twelve answers of 20 kB cost too much.',
+    ),
+    decoy(variants.asksRarelyLastLost).because('It’s cheap, but the pizza waits at the door for 12 s.'),
   ],
 });

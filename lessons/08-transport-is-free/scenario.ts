@@ -1,19 +1,19 @@
-/** Nora's phone, the shop's tracker and a courier. Every byte that the tracker sends is on the bill. */
+/** Nora's phone, the shop's tracker and a courier. Every byte that the tracker sends is billed. */
 
 import pizzaTracker from '#/catalogue/live-updates/scenarios/pizza-tracker';
-import { adapt, crash, lose, message, ms, type ScriptItem, second, type World } from '#/course/author';
+import { adapt, crash, lose, message, ms, type ScriptItem, second, type Variant } from '#/course/author';
 
-export const report = (at: number, what: string) => ({
+export const report = (at: number, status: string) => ({
   at,
   node: 'courier',
-  op: { f: 'report', value: what },
+  op: { f: 'report', value: status },
 });
 
 export default adapt(pizzaTracker, {
   name: 'transport-is-free',
-  press: [],
+  primaryActions: [],
   nodes: { phone: { label: 'Nora' } },
-  /** At moments for which no pause between two questions is lucky: it is late by most of that pause. */
+  /** Timed so that no polling interval lines up with the reports: each is late by most of an interval. */
   workload: [
     report(11_200_000, 'on its way'),
     report(28_200_000, 'nearby'),
@@ -25,36 +25,39 @@ export default adapt(pizzaTracker, {
 });
 
 const loseChange = (nth: number): ScriptItem => lose(message('tracker', 'phone', 'change', nth), 25 * ms);
-/** The third one, which says that the pizza is at the door. */
-const lastLost = [loseChange(3)];
+/** Loses the third update, "at the door". */
+const loseLastChange = [loseChange(3)];
 
-export const asksEverySecond: World = {};
-export const asksEvery = (seconds: number, answer = 20): World => ({
+export const asksEverySecond: Variant = {};
+export const asksEvery = (seconds: number, answer = 20): Variant => ({
   knobs: { 'ask-every': seconds, answer },
 });
-export const told: World = { knobs: { learns: 'is told' } };
-export const toldAndAsks: World = { knobs: { learns: 'both', 'ask-every': 5, answer: 2 } };
+export const told: Variant = { knobs: { learns: 'is told' } };
+export const toldAndAsks: Variant = { knobs: { learns: 'both', 'ask-every': 5, answer: 2 } };
 
-export const toldLastLost: World = {
+export const toldLastLost: Variant = {
   knobs: { learns: 'is told', 'ask-every': 5, answer: 2 },
-  script: lastLost,
+  script: loseLastChange,
 };
-export const toldAndAsksLastLost: World = { ...toldAndAsks, script: lastLost };
-export const bigAnswersLastLost: World = { knobs: { learns: 'both', 'ask-every': 5 }, script: lastLost };
-export const asksRarelyLastLost: World = {
+export const toldAndAsksLastLost: Variant = { ...toldAndAsks, script: loseLastChange };
+export const bigAnswersLastLost: Variant = {
+  knobs: { learns: 'both', 'ask-every': 5 },
+  script: loseLastChange,
+};
+export const asksRarelyLastLost: Variant = {
   knobs: { learns: 'both', 'ask-every': 30, answer: 2 },
-  script: lastLost,
+  script: loseLastChange,
 };
 
-export const reportsEverySecond: World = {
+export const reportsEverySecond: Variant = {
   workload: Array.from({ length: 60 }, (_, i) => report(i * 1_000_000 + 500_000, `${60 - i} s to go`)),
 };
-export const reportsArrivalOnly: World = { workload: [report(48_200_000, 'at the door')] };
+export const reportsArrivalOnly: Variant = { workload: [report(48_200_000, 'at the door')] };
 
-/** The phone is told, and the last that it hears is "nearby". */
-export const stillUnderWay: World = {
+/** Updates are pushed, and the last one is "nearby". */
+export const stillUnderWay: Variant = {
   ...told,
   workload: [report(11_200_000, 'on its way'), report(28_200_000, 'nearby')],
 };
-export const changeLost: World = { ...told, script: lastLost };
-export const trackerCrashed: World = { ...told, script: [{ at: 40 * second, command: crash('tracker') }] };
+export const changeLost: Variant = { ...told, script: loseLastChange };
+export const trackerCrashed: Variant = { ...told, script: [{ at: 40 * second, command: crash('tracker') }] };

@@ -3,44 +3,46 @@ import {
   claim,
   compare,
   decoy,
+  defineStory,
   event,
   numbers,
   option,
   row,
   run,
   step,
-  tell,
-  tuned,
+  tuneDecoy,
 } from '#/course/author';
-import * as world from './scenario';
+import * as variants from './scenario';
 
-/** The run of the story: a timeout that suits the office, and what the ferry makes of it. */
-export const story = tell(world.halfASecond, [
-  step('The office has its answer', { type: 'delivered', kind: 'confirmation', to: 'office' }).says(
+/** A timeout that suits the office network fails on the ferry. */
+export const story = defineStory(variants.halfASecond, [
+  step('The office has its answer', { type: 'delivered', kind: 'confirmation', to: 'office' }).caption(
     'All four have ordered at the same moment. The office gets its confirmation after 10 ms.',
   ),
-  step('The ferry reports a failure', { type: 'timer fired', node: 'ferry', name: 'wait for order 1' }).says(
-    'Its app has waited 500 ms. But the pizza has been in the oven for 200 ms.',
-  ),
-  step('Too late by 100 ms', { type: 'delivered', kind: 'confirmation', to: 'ferry' }).says(
+  step('The ferry reports a failure', {
+    type: 'timer fired',
+    node: 'ferry',
+    name: 'wait for order 1',
+  }).caption('Its app has waited 500 ms. But the pizza has been in the oven for 200 ms.'),
+  step('Too late by 100 ms', { type: 'delivered', kind: 'confirmation', to: 'ferry' }).caption(
     'Here comes the ferry’s confirmation. Nothing was broken. The same happens with each of its orders.',
   ),
-  step('The kitchen crashes', { type: 'crashed', node: 'kitchen' }).says(
+  step('The kitchen crashes', { type: 'crashed', node: 'kitchen' }).caption(
     'Nine seconds, nine false alarms. Now something is really broken.',
   ),
-  step('The office notices late', { type: 'timer fired', node: 'office', name: 'wait for order 10' }).says(
+  step('The office notices late', { type: 'timer fired', node: 'office', name: 'wait for order 10' }).caption(
     'Its answers take about 10 ms. It has waited 50 times as long before it reports the failure.',
   ),
 ]);
 
-export const twins = {
-  measured: compare('One timeout', world.halfASecond, 'Measured', world.measured).differs(
+export const comparisons = {
+  measured: compare('One timeout', variants.halfASecond, 'Measured', variants.measured).difference(
     'in the second run, each app measures its own link',
   ),
 };
 
 export const claims = [
-  claim.run('half-a-second', world.halfASecond, {
+  claim.run('half-a-second', variants.halfASecond, {
     text: 'With 500 ms for all, there are 9 false alarms, and the office notices the crash after 500 ms.',
     checks: numbers({ alarms: 9, noticed: 500 }),
   }),
@@ -53,20 +55,20 @@ export const claims = [
   claim.threshold('late-from', 'timeout', {
     text: 'From 60 ms on, the office notices the crash too late.',
     over: { from: 10, to: 100, step: 10 },
-    check: run.breaks('a crash is noticed within 50 ms'),
+    check: run.violates('a crash is noticed within 50 ms'),
     rows: [row('One timeout for all', {}).holdsFrom(60)],
   }),
-  claim.run('measured', world.measured, {
+  claim.run('measured', variants.measured, {
     text: 'If each app measures its link, there is no false alarm, and the office notices the crash after 14 ms.',
     checks: numbers({ alarms: 0, noticed: 14 }),
   }),
-  claim.run('fooled', world.confirmationLost, {
+  claim.run('fooled', variants.confirmationLost, {
     text: 'If one confirmation gets lost, an app that measures its link reports a failure too.',
     checks: numbers({ alarms: 1 }),
   }),
 ];
 
-export const bet = ask.predict('bet', 'One timeout for four networks', world.halfASecond, {
+export const prediction = ask.predict('bet', 'One timeout for four networks', variants.halfASecond, {
   question:
     'For the first 9 s, nothing is broken. Each app places 9 orders in that time, and reports a failure if it has no confirmation after 500 ms. How many failures do the four apps report?',
   hints: [
@@ -81,10 +83,10 @@ export const bet = ask.predict('bet', 'One timeout for four networks', world.hal
         'From the ferry, an order and its confirmation take 600 ms. Its app gives up after 500 ms.',
         'M36',
       )
-      .rightIf('the ferry’s network is as fast as the office’s', world.ferryInPort),
+      .rightIf('the ferry’s network is as fast as the office’s', variants.ferryInPort),
     option('one', 'One: then the ferry’s app knows that its network is slow', numbers({ alarms: 1 }))
       .because('These apps don’t learn. They wait 500 ms each time, and the ferry’s answers take 600 ms.')
-      .rightIf('the apps measure their links, and one confirmation gets lost', world.confirmationLost),
+      .rightIf('the apps measure their links, and one confirmation gets lost', variants.confirmationLost),
     option('nine', 'Nine: one for each order from the ferry', numbers({ alarms: 9 })).because(
       'Each confirmation needs 600 ms to reach the ferry, and the app gives up after 500 ms.',
     ),
@@ -92,7 +94,7 @@ export const bet = ask.predict('bet', 'One timeout for four networks', world.hal
 });
 
 export const quiz = [
-  ask.predict('be-generous', 'A long timeout for every app', world.waits(2000), {
+  ask.predict('be-generous', 'A long timeout for every app', variants.waits(2000), {
     question:
       'To be safe, you set the timeout to 2 s for everybody. The false alarms stop. Then the kitchen crashes. How long does the office wait before it knows?',
     hints: [
@@ -104,13 +106,13 @@ export const quiz = [
     options: [
       option('soon', 'Hardly longer than usual: its answers take 10 ms', numbers({ noticed: { atMost: 50 } }))
         .because('The app doesn’t know that 10 ms is usual. It waits for the whole 2 s.', 'M37')
-        .rightIf('each app measures its link', world.measured),
+        .rightIf('each app measures its link', variants.measured),
       option('all', '2 s', numbers({ noticed: 2000 })).because(
         'No answer comes, so the app waits until its timeout is over.',
       ),
     ],
   }),
-  ask.order('in-order', 'An order from the ferry', world.halfASecond, {
+  ask.order('in-order', 'An order from the ferry', variants.halfASecond, {
     question: 'The ferry orders a pizza, and the timeout is 500 ms. In which order do these things happen?',
     hints: [
       'Each way takes 300 ms.',
@@ -119,19 +121,19 @@ export const quiz = [
     ],
     reason: 'The pizza was baked before the app reported a failure. The app couldn’t know.',
     events: [
-      event('ordered', { type: 'sent', from: 'ferry', kind: 'order' }).says('The order leaves the ferry.'),
-      event('confirmed', { type: 'sent', to: 'ferry', kind: 'confirmation' }).says(
+      event('ordered', { type: 'sent', from: 'ferry', kind: 'order' }).label('The order leaves the ferry.'),
+      event('confirmed', { type: 'sent', to: 'ferry', kind: 'confirmation' }).label(
         'The kitchen sends the confirmation.',
       ),
-      event('gave-up', { type: 'timer fired', node: 'ferry', name: 'wait for order 1' }).says(
+      event('gave-up', { type: 'timer fired', node: 'ferry', name: 'wait for order 1' }).label(
         'The ferry’s app reports a failure.',
       ),
-      event('arrived', { type: 'delivered', to: 'ferry', kind: 'confirmation' }).says(
+      event('arrived', { type: 'delivered', to: 'ferry', kind: 'confirmation' }).label(
         'The confirmation arrives at the ferry.',
       ),
     ],
   }),
-  ask.tune('shortest', 'The shortest safe timeout', world.ferryCloser, {
+  ask.tune('shortest', 'The shortest safe timeout', variants.ferryCloser, {
     question:
       'All apps have to use the same timeout. What is the shortest one that causes no false alarm? The ferry’s messages take 200 ms each way today.',
     hints: [
@@ -146,10 +148,10 @@ export const quiz = [
     },
     solution: { timeout: 500 },
     decoys: [
-      tuned({ timeout: 400 }).because(
+      tuneDecoy({ timeout: 400 }).because(
         'That suits the ferry today, but some of the train’s answers take longer.',
       ),
-      tuned({ timeout: 1000 }).because(
+      tuneDecoy({ timeout: 1000 }).because(
         'There is no false alarm, but the office waits longer than it has to.',
       ),
     ],
@@ -157,7 +159,7 @@ export const quiz = [
   }),
 ];
 
-/** An app that measures its link can be fooled too: silence has more than one cause. */
+/** An adaptive timeout can be fooled too, because silence has more than one cause. */
 export const challenge = ask.challenge('fool-it', 'Fool an app that measures', {
   goal: 'Each app now measures its own link, and there are no false alarms. You are the network. Cause exactly one false alarm, and let the office still notice the crash within 50 ms.',
   hints: [
@@ -165,16 +167,16 @@ export const challenge = ask.challenge('fool-it', 'Fool an app that measures', {
     'What does an app see if only the confirmation gets lost?',
     'Pause while a confirmation is on its way back to the ferry, and drag it off its link.',
   ],
-  start: world.measured,
+  start: variants.measured,
   must: {
     'there is exactly one false alarm': run.counts('alarms', 1),
-    'the office notices the crash within 50 ms': run.keeps('a crash is noticed within 50 ms'),
+    'the office notices the crash within 50 ms': run.satisfies('a crash is noticed within 50 ms'),
   },
-  solution: [world.confirmationLost],
+  solution: [variants.confirmationLost],
   decoys: [
-    decoy(world.measured).because('Every confirmation comes in time.'),
-    decoy(world.orderLost).because('The order got lost, so no pizza was baked. The alarm is right.'),
-    decoy(world.waits(40)).because(
+    decoy(variants.measured).because('Every confirmation comes in time.'),
+    decoy(variants.orderLost).because('The order got lost, so no pizza was baked. The alarm is right.'),
+    decoy(variants.waits(40)).because(
       'The office notices soon, but the other three report one failure after another.',
     ),
   ],

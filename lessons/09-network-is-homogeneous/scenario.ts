@@ -1,8 +1,9 @@
-/** One app on four networks. The kitchen works for nine seconds, and then it crashes. */
+/** One app runs on four networks. The kitchen crashes after nine seconds. */
 
 import pizzaTimeout from '#/catalogue/orders/scenarios/pizza-timeout';
 import {
   adapt,
+  bothWays,
   choice,
   latency,
   lose,
@@ -10,14 +11,13 @@ import {
   param,
   range,
   slider,
-  type World,
-  ways,
+  type Variant,
 } from '#/course/author';
 
 export default adapt(pizzaTimeout, {
   name: 'network-is-homogeneous',
-  press: [],
-  // The kitchen in the middle, so that four links have room on a phone too.
+  primaryActions: [],
+  // The kitchen is centred so that four links fit on a phone screen.
   nodes: {
     office: { x: 14, y: 22, label: 'Office' },
     home: { x: 14, y: 78, label: 'Home' },
@@ -31,33 +31,35 @@ export default adapt(pizzaTimeout, {
       default: 500,
     }),
     choice('patience', 'Timeout is', param('patience'), {
-      of: { fixed: 'fixed', learned: 'measured' },
+      options: { fixed: 'fixed', learned: 'measured' },
       help: 'An app can measure how long confirmations take on its own link, and wait a little longer than that.',
       default: 'fixed',
     }),
-    slider('ferry-delay', 'Ferry’s delay', latency(ways('ferry', 'kitchen')), range(5, 450, 5, 'ms'), {
+    slider('ferry-delay', 'Ferry’s delay', latency(bothWays('ferry', 'kitchen')), range(5, 450, 5, 'ms'), {
       help: 'How long a message takes between the ferry and the kitchen, each way.',
       default: 300,
     }),
   ],
-  front: ['timeout', 'patience', 'ferry-delay'],
+  primaryKnobs: ['timeout', 'patience', 'ferry-delay'],
   verdicts: [
     { property: 'no false alarm', yes: 'No false alarm', no: 'False alarms' },
     { property: 'a crash is noticed within 50 ms', yes: 'No late alarm', no: 'Late alarm' },
   ],
 });
 
-const fifthLost = (from: string, to: string, kind: string) => [lose(message(from, to, kind, 5), 2_000)];
+const loseFifthMessage = (from: string, to: string, kind: string) => [
+  lose(message(from, to, kind, 5), 2_000),
+];
 
-export const halfASecond: World = {};
-export const waits = (ms: number): World => ({ knobs: { timeout: ms } });
-export const measured: World = { knobs: { patience: 'learned' } };
-export const ferryInPort: World = { knobs: { 'ferry-delay': 5 } };
+export const halfASecond: Variant = {};
+export const waits = (timeoutMs: number): Variant => ({ knobs: { timeout: timeoutMs } });
+export const measured: Variant = { knobs: { patience: 'learned' } };
+export const ferryInPort: Variant = { knobs: { 'ferry-delay': 5 } };
 
-export const confirmationLost: World = {
+export const confirmationLost: Variant = {
   ...measured,
-  script: fifthLost('kitchen', 'office', 'confirmation'),
+  script: loseFifthMessage('kitchen', 'office', 'confirmation'),
 };
-export const orderLost: World = { ...measured, script: fifthLost('office', 'kitchen', 'order') };
+export const orderLost: Variant = { ...measured, script: loseFifthMessage('office', 'kitchen', 'order') };
 
-export const ferryCloser: World = { knobs: { 'ferry-delay': 200, timeout: 300 } };
+export const ferryCloser: Variant = { knobs: { 'ferry-delay': 200, timeout: 300 } };

@@ -1,12 +1,12 @@
-import { border, cashMachines, take } from '#/catalogue/register/systems/cash-machines';
-import { adapt, crash, cut, ms, type ScriptItem, type World, ways } from '#/course/author';
+import { cashMachines, partitionLinks, withdrawal } from '#/catalogue/register/systems/cash-machines';
+import { adapt, bothWays, crash, cut, ms, type ScriptItem, type Variant } from '#/course/author';
 
 export default adapt(cashMachines, {
   name: 'cap',
   title: 'One account, two cash machines',
   summary:
     'Three replicas, A, B and C, each keep a copy of an account with 100 in it. Alice takes out 60 through A. 80 ms later Bob takes out 60 through B. Messages between replicas take 50 ms.',
-  front: ['cut', 'latency', 'policy'],
+  primaryKnobs: ['cut', 'latency', 'policy'],
   until: { type: 'completed', nth: 2 },
   opening: { atUs: 5 * ms },
   verdicts: [
@@ -16,50 +16,60 @@ export default adapt(cashMachines, {
   explore: {
     depth: 80,
     states: 400_000,
-    // Nobody gives up and nothing is told twice: what stays unanswered at the end is unanswered for ever.
+    // Disables timeouts and resends, so a call that is unanswered at the end stays unanswered forever.
     params: { timeoutUs: 0, giveUpUs: 0, resendUs: 0 },
   },
 });
 
-const AT = 15_000;
-const cutAt = (links: typeof border): ScriptItem => ({ at: AT, command: cut(links) });
+const FAULT_AT_US = 15_000;
+const cutLinks = (links: typeof partitionLinks): ScriptItem => ({ at: FAULT_AT_US, command: cut(links) });
 const majority = { policy: 'majority' };
 
-/** Any replica may approve, which is how the scenario begins. */
-export const uncut: World = {};
-export const anyReplica: World = { knobs: { cut: 1 } };
-export const neverRepaired: World = { script: [cutAt(border)] };
-export const byMajority: World = { knobs: { ...majority, cut: 1 } };
-export const byMajorityUncut: World = { knobs: majority };
-export const byMajorityInThree: World = { knobs: majority, script: [cutAt([...border, ...ways('A', 'C')])] };
-/** The update about Alice’s withdrawal reaches B just before the cut. */
-export const cutLater: World = { knobs: { cut: 1, 'cut-start': 80 } };
+/** The default: any replica may approve. */
+export const uncut: Variant = {};
+export const anyReplica: Variant = { knobs: { cut: 1 } };
+export const neverRepaired: Variant = { script: [cutLinks(partitionLinks)] };
+export const byMajority: Variant = { knobs: { ...majority, cut: 1 } };
+export const byMajorityUncut: Variant = { knobs: majority };
+export const byMajorityInThree: Variant = {
+  knobs: majority,
+  script: [cutLinks([...partitionLinks, ...bothWays('A', 'C')])],
+};
+/** The update for Alice's withdrawal reaches B just before the partition. */
+export const cutLater: Variant = { knobs: { cut: 1, 'cut-start': 80 } };
 
-const bobAlone = [{ id: 'bob-withdraws', at: 90 * ms, node: 'bob', op: take }];
-/** The same, but Alice asks for nothing. */
-export const neverRepairedBobAlone: World = { ...neverRepaired, workload: bobAlone };
+const bobOnlyWorkload = [{ id: 'bob-withdraws', at: 90 * ms, node: 'bob', op: withdrawal }];
+/** Like `neverRepaired`, but without Alice's withdrawal. */
+export const neverRepairedBobAlone: Variant = { ...neverRepaired, workload: bobOnlyWorkload };
 
-const alone = (...script: ScriptItem[]): World => ({ knobs: majority, workload: bobAlone, script });
-export const aloneCut = alone(cutAt(border));
-/** What A and C send to B is lost; what B sends arrives. */
-export const aloneOneWay = alone(
-  cutAt([
+const withBobOnly = (...script: ScriptItem[]): Variant => ({
+  knobs: majority,
+  workload: bobOnlyWorkload,
+  script,
+});
+export const aloneCut = withBobOnly(cutLinks(partitionLinks));
+/** Messages from A and C to B are lost; messages from B arrive. */
+export const aloneOneWay = withBobOnly(
+  cutLinks([
     { from: 'A', to: 'B' },
     { from: 'C', to: 'B' },
   ]),
 );
-export const aloneCrashed = alone({ at: AT, command: crash('A') });
+export const aloneCrashed = withBobOnly({ at: FAULT_AT_US, command: crash('A') });
 
-const look = { f: 'read' };
-/** A search of all runs keeps the order of each client's calls, and ignores their times. */
-const calls = (node: string, ...ops: (typeof look)[]) => ops.map((op, at) => ({ at, node, op }));
-export const twice = (policy: string): World => ({
+const readBalance = { f: 'read' };
+/** Exhaustive exploration preserves the order of each client's calls and ignores their times. */
+const createCalls = (node: string, ...ops: (typeof readBalance)[]) => ops.map((op, at) => ({ at, node, op }));
+export const twice = (policy: string): Variant => ({
   params: { policy },
-  workload: [...calls('alice', take), ...calls('bob', take)],
+  workload: [...createCalls('alice', withdrawal), ...createCalls('bob', withdrawal)],
 });
-export const busy = (policy: string, more: World['params'] = {}): World => ({
-  params: { policy, ...more },
-  workload: [...calls('alice', take, look), ...calls('bob', look, take)],
+export const busy = (policy: string, extraParams: Variant['params'] = {}): Variant => ({
+  params: { policy, ...extraParams },
+  workload: [
+    ...createCalls('alice', withdrawal, readBalance),
+    ...createCalls('bob', readBalance, withdrawal),
+  ],
 });
 export const anyReplicaReads = busy('leader', { followerReads: true });
 export const keepsBoth = busy('available', { merge: 'siblings' });

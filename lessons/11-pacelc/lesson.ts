@@ -1,49 +1,61 @@
-import { ask, claim, compare, decoy, numbers, option, row, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  numbers,
+  option,
+  row,
+  run,
+  step,
+  tuneDecoy,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: a change waits for two copies, and so do those who look. */
-export const story = tell(world.two, [
-  step('Singapore has the new price', { type: 'persisted', node: 'singapore' }).says(
+/** Both writes and reads wait for two replicas. */
+export const story = defineStory(variants.two, [
+  step('Singapore has the new price', { type: 'persisted', node: 'singapore' }).caption(
     'Two copies must have it before Leo hears “saved”. So Singapore sends it on, and waits.',
   ),
-  step('Leo waited for 200 ms', { type: 'completed', op: 'leo-saves' }).says(
+  step('Leo waited for 200 ms', { type: 'completed', op: 'leo-saves' }).caption(
     'Dublin has the price and has said so. That is a long way, there and back.',
   ),
-  step('Ann wants to know the price', { type: 'delivered', kind: 'read', to: 'york' }).says(
+  step('Ann wants to know the price', { type: 'delivered', kind: 'read', to: 'york' }).caption(
     'New York must see a second copy before it answers. Dublin is the nearest.',
   ),
-  step('Ann waited for 100 ms', { type: 'completed', node: 'ann' }).says(
+  step('Ann waited for 100 ms', { type: 'completed', node: 'ann' }).caption(
     'She sees $12. Of any two copies, at least one was among the two that Leo waited for.',
   ),
 ]);
 
-export const twins = {
-  wait: compare('One copy', world.fast, 'Two copies', world.two).differs(
+export const comparisons = {
+  wait: compare('One copy', variants.fast, 'Two copies', variants.two).difference(
     'in the second run, saving and reading each wait for two copies',
   ),
 };
 
 export const claims = [
-  claim.run('old-without-a-fault', world.fast, {
+  claim.run('old-without-a-fault', variants.fast, {
     text: 'No message is lost and no server fails, and two of two customers see an old price.',
-    checks: [run.counts('old', 2), run.has({ type: 'dropped' }, 0), run.breaks('linearizable')],
+    checks: [run.counts('old', 2), run.has({ type: 'dropped' }, 0), run.violates('linearizable')],
   }),
   claim.threshold('overlap', 'look', {
     text: 'If messages to New York are slow, saving to 2 copies and reading 2 shows everybody the new price. Reading only 1 doesn’t.',
     over: { from: 1, to: 3, step: 1 },
     check: run.counts('old', 0),
     rows: [
-      row('Saved to 1 copy', world.slowly(1, 1)).holdsFrom(3),
-      row('Saved to 2 copies', world.slowly(2, 1)).holdsFrom(2),
+      row('Saved to 1 copy', variants.slowly(1, 1)).holdsFrom(3),
+      row('Saved to 2 copies', variants.slowly(2, 1)).holdsFrom(2),
     ],
   }),
-  claim.run('both-two', world.two, {
+  claim.run('both-two', variants.two, {
     text: 'If saving and reading each wait for two copies, Leo waits for 200 ms, and Ann for 100 ms.',
     checks: numbers({ saved: 200, looked: 100, old: 0 }),
   }),
 ];
 
-export const bet = ask.predict('bet', 'Write one copy, read two', world.readTwo, {
+export const prediction = ask.predict('bet', 'Write one copy, read two', variants.readTwo, {
   question:
     'Leo’s change waits for only one copy again, as at the start. But now, when a customer looks at the price, the nearest server asks two copies and shows the latest price. What do Bob and Ann get?',
   hints: [
@@ -55,10 +67,10 @@ export const bet = ask.predict('bet', 'Write one copy, read two', world.readTwo,
   options: [
     option('fast', 'The new price, as fast as before', numbers({ old: 0, looked: { atMost: 20 } }))
       .because('The second copy is in another city, so asking it takes time.', 'M20')
-      .rightIf('Leo’s change waits for all copies, and customers read one', world.saveAll),
+      .rightIf('Leo’s change waits for all copies, and customers read one', variants.saveAll),
     option('slower', 'The new price, but slower', numbers({ old: 0, looked: { atLeast: 50 } }))
       .because('Dublin and New York ask each other, and neither has the new price yet.', 'M38')
-      .rightIf('Leo’s change waits for two copies as well', world.two),
+      .rightIf('Leo’s change waits for two copies as well', variants.two),
     option('old', 'The old price, and slower', numbers({ old: 2, looked: { atLeast: 50 } })).because(
       'They wait for a second copy, and that copy has the old price too.',
     ),
@@ -66,7 +78,7 @@ export const bet = ask.predict('bet', 'Write one copy, read two', world.readTwo,
 });
 
 export const quiz = [
-  ask.tune('fast-reads', 'Fast reads of a fresh price', world.slowly(1, 1), {
+  ask.tune('fast-reads', 'Fast reads of a fresh price', variants.slowly(1, 1), {
     question:
       'Thousands of customers look at the price, and it changes once a month. Choose settings so that everybody sees the new price, even if messages to New York take 400 ms. Nobody may wait longer than 20 ms to see the price.',
     hints: [
@@ -81,12 +93,12 @@ export const quiz = [
     },
     solution: { save: 3, look: 1 },
     decoys: [
-      tuned({ save: 2, look: 1 }).because('New York doesn’t have the new price yet.'),
-      tuned({ save: 2, look: 2 }).because('Everybody sees the new price, but the customers wait.'),
+      tuneDecoy({ save: 2, look: 1 }).because('New York doesn’t have the new price yet.'),
+      tuneDecoy({ save: 2, look: 2 }).because('Everybody sees the new price, but the customers wait.'),
     ],
     reason: 'You can choose who waits. If there are many reads and few changes, let the changes wait.',
   }),
-  ask.predict('slow-copy', 'A write and a slow copy', world.slowly(3, 1), {
+  ask.predict('slow-copy', 'A write and a slow copy', variants.slowly(3, 1), {
     question:
       'Leo’s change waits for all three copies. Then messages between Singapore and New York get slow: they take 400 ms. What happens?',
     hints: [
@@ -98,7 +110,7 @@ export const quiz = [
     options: [
       option('old', 'Ann sees the old price.', numbers({ old: { atLeast: 1 } }))
         .because('Leo hears “saved” only when New York has the new price, too.')
-        .rightIf('Leo’s change waits for only two copies', world.slowly(2, 1)),
+        .rightIf('Leo’s change waits for only two copies', variants.slowly(2, 1)),
       option('leo', 'Leo waits for more than 800 ms.', numbers({ saved: { atLeast: 800 } })).because(
         'His change waits for the slowest copy, there and back.',
       ),
@@ -108,10 +120,10 @@ export const quiz = [
         numbers({ saved: { atMost: 200 } }),
       )
         .because('He asked for three copies, and the third one is slow.')
-        .rightIf('his change waits for two copies', world.slowly(2, 2)),
+        .rightIf('his change waits for two copies', variants.slowly(2, 2)),
     ],
   }),
-  ask.predict('ask-all', 'A read that asks every copy', world.readAll, {
+  ask.predict('ask-all', 'A read that asks every copy', variants.readAll, {
     question:
       'Leo’s change waits for one copy. When a customer looks at the price, the nearest server asks all three copies. How long does Ann wait for the price in New York?',
     hints: [
@@ -123,10 +135,10 @@ export const quiz = [
     options: [
       option('one', '20 ms. New York has a copy of its own.', numbers({ looked: { atMost: 20 } }))
         .because('Its own copy isn’t enough. New York also waits for Dublin and Singapore.', 'M26')
-        .rightIf('only one copy is asked', world.fast),
+        .rightIf('only one copy is asked', variants.fast),
       option('near', '100 ms. Dublin is near.', numbers({ looked: 100 }))
         .because('Dublin answers first, but New York must also wait for Singapore.')
-        .rightIf('only two copies are asked', world.readTwo),
+        .rightIf('only two copies are asked', variants.readTwo),
       option('far', '240 ms. Singapore is far away.', numbers({ looked: 240 })).because(
         'The question travels to Singapore and back, which takes 220 ms. Ann’s own way takes 20 ms.',
       ),
@@ -134,7 +146,7 @@ export const quiz = [
   }),
 ];
 
-/** Fresh by luck, until a link gets slow. */
+/** Reads are fresh by luck, until a link slows down. */
 export const challenge = ask.challenge('luck', 'Show an old price after “saved”', {
   goal: 'Leo’s change must wait for at least two copies. Make a customer see the old price after it is saved.',
   hints: [
@@ -142,15 +154,15 @@ export const challenge = ask.challenge('luck', 'Show an old price after “saved
     'Leo waits for Singapore and Dublin. What if the update needs longer to New York?',
     'Set “Copies to save” to 2, “Copies to read” to 1 and “Singapore–NY” to 400 ms.',
   ],
-  start: world.saveTwo,
+  start: variants.saveTwo,
   must: {
     'Leo waits for a second copy': run.counts('saved', { atLeast: 200 }),
     'somebody sees the old price': run.counts('old', { atLeast: 1 }),
   },
-  solution: [world.slowly(2, 1)],
+  solution: [variants.slowly(2, 1)],
   decoys: [
-    decoy(world.fast).because('Leo doesn’t wait for a second copy.'),
-    decoy(world.slowly(2, 2)).because('New York asks Dublin, which has the new price.'),
-    decoy(world.slowly(3, 1)).because('Leo waits until New York has the new price, too.'),
+    decoy(variants.fast).because('Leo doesn’t wait for a second copy.'),
+    decoy(variants.slowly(2, 2)).because('New York asks Dublin, which has the new price.'),
+    decoy(variants.slowly(3, 1)).because('Leo waits until New York has the new price, too.'),
   ],
 });

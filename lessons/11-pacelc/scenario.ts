@@ -1,21 +1,25 @@
-import { farCopies } from '#/catalogue/register/systems/far-copies';
-import { adapt, ms, type World } from '#/course/author';
+import { geoReplicas } from '#/catalogue/register/systems/geo-replicas';
+import { adapt, ms, type Variant } from '#/course/author';
 
-export default adapt(farCopies, {
+export default adapt(geoReplicas, {
   name: 'pacelc',
   title: 'One price in three cities',
   summary:
     'A pizza chain keeps a copy of its price in Dublin, New York and Singapore. Leo, in Singapore, changes it from $10 to $12. 20 ms after it is saved, Bob looks at the price in Dublin, and Ann in New York.',
-  front: ['save', 'look', 'link'],
+  primaryKnobs: ['save', 'look', 'link'],
   opening: { atUs: 5 * ms },
 });
 
-/** How many copies a change waits for, and how many a customer's look asks. */
-export const copies = (save: number, look: number): World => ({ knobs: { save, look } });
+/** Sets how many replicas a write waits for, and how many a read queries. */
+export const copies = (writeQuorum: number, readQuorum: number): Variant => ({
+  knobs: { save: writeQuorum, look: readQuorum },
+});
 
-const slow = 400;
-/** The same, and messages between Singapore and New York take much longer than usual. */
-export const slowly = (save: number, look: number): World => ({ knobs: { save, look, link: slow } });
+const SLOW_LATENCY_MS = 400;
+/** Like `copies`, with a slow link between Singapore and New York. */
+export const slowly = (writeQuorum: number, readQuorum: number): Variant => ({
+  knobs: { save: writeQuorum, look: readQuorum, link: SLOW_LATENCY_MS },
+});
 
 export const fast = copies(1, 1);
 export const readTwo = copies(1, 2);

@@ -1,48 +1,48 @@
-import { ask, claim, compare, decoy, option, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import { ask, claim, compare, decoy, defineStory, option, run, step } from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: a write has ended, and a reader doesn’t see it. */
-export const story = tell(world.ownCopy, [
-  step('Alice starts to write 1', { type: 'invoked', op: 'alice-writes' }).says(
+/** A write has completed, but a later read doesn't see it. */
+export const story = defineStory(variants.ownCopy, [
+  step('Alice starts to write 1', { type: 'invoked', op: 'alice-writes' }).caption(
     'Her bar starts here. The write can take effect from now on.',
   ),
-  step('A stores the 1', { type: 'persisted', node: 'A' }).says(
+  step('A stores the 1', { type: 'persisted', node: 'A' }).caption(
     'A sends an answer to Alice and an update to B. The update takes longer.',
   ),
-  step('The write ends', { type: 'completed', op: 'alice-writes' }).says(
+  step('The write ends', { type: 'completed', op: 'alice-writes' }).caption(
     'Alice hears that 1 is written, and her bar ends. From now on, every new read should return 1.',
   ),
-  step('Bob reads 0', { type: 'completed', op: 'bob-reads' }).says(
+  step('Bob reads 0', { type: 'completed', op: 'bob-reads' }).caption(
     'Bob’s bar starts after Alice’s bar has ended. There is no moment in it at which a single copy would have said 0.',
   ),
 ]);
 
-export const twins = {
-  leader: compare('B answers itself', world.ownCopy, 'B asks A', world.throughA).differs(
+export const comparisons = {
+  leader: compare('B answers itself', variants.ownCopy, 'B asks A', variants.throughA).difference(
     'in the second run, B asks A before it answers Bob',
   ),
 };
 
 export const claims = [
-  claim.run('stale', world.ownCopy, {
+  claim.run('stale', variants.ownCopy, {
     text: 'Bob starts after Alice’s write of 1 has ended, and he reads 0. The run is not linearizable.',
     checks: [
       run.inOrder({ type: 'completed', op: 'alice-writes' }, { type: 'invoked', op: 'bob-reads' }),
-      run.ends('alice-writes', 'ok'),
-      run.answers('bob-reads', 0),
+      run.endsWith('alice-writes', 'ok'),
+      run.returns('bob-reads', 0),
       run.counts('stale', 1),
-      run.breaks('linearizable'),
+      run.violates('linearizable'),
     ],
   }),
-  claim.judged('beside', world.besideAWrite, {
+  claim.consistency('beside', variants.besideAWrite, {
     text: 'While a write is running, one read may return the old value and another the new one.',
     verdicts: { linearizable: 'ok' },
   }),
-  claim.judged('new-then-old', world.newThenOld, {
+  claim.consistency('new-then-old', variants.newThenOld, {
     text: 'After one read has returned the new value, no later read may return the old one.',
     verdicts: { linearizable: 'violated' },
   }),
-  claim.judged('unanswered', world.unanswered, {
+  claim.consistency('unanswered', variants.unanswered, {
     text: 'A write that never got an answer may take effect at any later time.',
     verdicts: { linearizable: 'ok' },
   }),
@@ -56,7 +56,7 @@ export const claims = [
   }),
 ];
 
-export const bet = ask.predict('bet', 'A read from B’s own copy', world.ownCopy, {
+export const prediction = ask.predict('bet', 'A read from B’s own copy', variants.ownCopy, {
   question:
     'At 30 ms, Alice hears that 1 is written. At 40 ms, Bob asks B, which answers from its own copy. What does Bob read?',
   hints: [
@@ -66,15 +66,15 @@ export const bet = ask.predict('bet', 'A read from B’s own copy', world.ownCop
   ],
   reason: 'A read is stale if it returns an old value after a newer write has ended.',
   options: [
-    option('new', 'He reads 1. The write is done.', run.answers('bob-reads', 1))
+    option('new', 'He reads 1. The write is done.', run.returns('bob-reads', 1))
       .because('The write is done at A. The update hasn’t reached B yet.', 'M24')
-      .rightIf('B asks A before it answers', world.throughA),
-    option('old', 'He reads 0. B doesn’t have the update yet.', run.answers('bob-reads', 0)).because(
+      .rightIf('B asks A before it answers', variants.throughA),
+    option('old', 'He reads 0. B doesn’t have the update yet.', run.returns('bob-reads', 0)).because(
       'B answers from its own copy, and the update is still on its way.',
     ),
-    option('refused', 'An error. B knows that its copy is old.', run.ends('bob-reads', 'failed'))
+    option('refused', 'An error. B knows that its copy is old.', run.endsWith('bob-reads', 'failed'))
       .because('B can’t know that. It has never heard of the write.', 'M24')
-      .rightIf('B must ask A, and the link between them is cut', world.cutOff),
+      .rightIf('B must ask A, and the link between them is cut', variants.cutOff),
   ],
 });
 
@@ -87,7 +87,7 @@ export const quiz = [
       'A read comes after the write whose value it returns, and before the next write.',
       'Put Carol’s read before the second write, and Bob’s read after it.',
     ],
-    subject: world.pointsFit,
+    subject: variants.pointsFit,
     expects: 'points',
     reason:
       'A bar shows when an operation can take effect. An operation that starts first can still come last.',
@@ -104,7 +104,7 @@ export const quiz = [
       'Bob’s read must come after the second write. Carol’s must come before it.',
       'Bob’s bar ends at 46, and Carol’s starts at 54. The second write would have to be before 46 and after 54.',
     ],
-    subject: world.noPoints,
+    subject: variants.noPoints,
     expects: 'none',
     reason: 'After one read has returned the new value, no later read may return the old one.',
     decoys: [
@@ -120,7 +120,7 @@ export const quiz = [
       'A newer write counts only if it ended before the read started.',
       'The write of 2 ends at 40, and the write of 3 ends at 64. Which reads start later and return something older?',
     ],
-    subject: world.whoIsBehind,
+    subject: variants.whoIsBehind,
     expects: [6],
     reason: 'A read that overlaps a write may miss it. A read that starts after the write has ended may not.',
     notes: [
@@ -140,7 +140,7 @@ export const quiz = [
       'It can take effect at any time after it started, or never. But here somebody has read the 1.',
       'The reads of 0 end by 34, and the read of 1 starts at 40. Put the write in between.',
     ],
-    subject: world.unanswered,
+    subject: variants.unanswered,
     expects: 'points',
     reason: 'A write without an answer may take effect much later, or never.',
     decoys: [
@@ -154,7 +154,7 @@ export const quiz = [
   }),
 ];
 
-/** An old value that is allowed. */
+/** Read an old value without violating linearizability. */
 export const challenge = ask.challenge('old-but-allowed', 'An old value that is allowed', {
   goal: 'Let Bob start his read after Alice has started her write. He must read 0, and the run must still be linearizable.',
   hints: [
@@ -167,13 +167,13 @@ export const challenge = ask.challenge('old-but-allowed', 'An old value that is 
       { type: 'invoked', op: 'alice-writes' },
       { type: 'invoked', op: 'bob-reads' },
     ),
-    'Bob reads 0': run.answers('bob-reads', 0),
-    'the run is linearizable': run.keeps('linearizable'),
+    'Bob reads 0': run.returns('bob-reads', 0),
+    'the run is linearizable': run.satisfies('linearizable'),
   },
-  solution: [world.besideTheWrite],
+  solution: [variants.besideTheWrite],
   decoys: [
-    decoy(world.ownCopy).because('Bob starts after the write has ended, so he may not read 0.'),
-    decoy(world.beforeTheWrite).because('Bob starts before Alice does.'),
-    decoy(world.afterTheUpdate).because('B already has the update, so Bob reads 1.'),
+    decoy(variants.ownCopy).because('Bob starts after the write has ended, so he may not read 0.'),
+    decoy(variants.beforeTheWrite).because('Bob starts before Alice does.'),
+    decoy(variants.afterTheUpdate).because('B already has the update, so Bob reads 1.'),
   ],
 });

@@ -1,72 +1,75 @@
-import { ask, claim, compare, decoy, event, option, row, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import { ask, claim, compare, decoy, defineStory, event, option, row, run, step } from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: a server in Lisbon numbers all buzzes, and Ann, who pressed first, comes second. */
-export const story = tell(world.lisbon, [
-  step('Ann presses first', { type: 'invoked', op: 'ann-buzzes' }).says(
+/** A server in Lisbon orders all buzzes, so Ann comes second although she pressed first. */
+export const story = defineStory(variants.lisbon, [
+  step('Ann presses first', { type: 'invoked', op: 'ann-buzzes' }).caption(
     'Oslo doesn’t show her name yet. It asks Lisbon for a number, and that takes 30 ms.',
   ),
-  step('Ben gets number 1', { type: 'completed', op: 'ben-buzzes' }).says(
+  step('Ben gets number 1', { type: 'completed', op: 'ben-buzzes' }).caption(
     'Ben presses 10 ms after Ann. Lisbon hasn’t heard of Ann yet, so it gives him number 1.',
   ),
-  step('Ann gets number 2', { type: 'persisted', node: 'Lisbon', holding: 'Ann' }).says(
+  step('Ann gets number 2', { type: 'persisted', node: 'Lisbon', holding: 'Ann' }).caption(
     'Now her buzz is in Lisbon. Oslo’s screen is still empty: it is late.',
   ),
-  step('Oslo shows Ben first', { type: 'persisted', node: 'Oslo', holding: 'Ben' }).says(
+  step('Oslo shows Ben first', { type: 'persisted', node: 'Oslo', holding: 'Ben' }).caption(
     'Oslo shows number 1, although Ann stands right there. Both screens agree.',
   ),
-  step('Ann sees her own name', { type: 'completed', op: 'ann-buzzes' }).says(
+  step('Ann sees her own name', { type: 'completed', op: 'ann-buzzes' }).caption(
     'That is 60 ms after she pressed: one trip to Lisbon and back.',
   ),
 ]);
 
-export const twins = {
-  order: compare('Nobody sets the order', world.nobody, 'Lisbon sets the order', world.lisbon).differs(
-    'in the second run, Lisbon gives every buzz its number',
-  ),
+export const comparisons = {
+  order: compare(
+    'Nobody sets the order',
+    variants.nobody,
+    'Lisbon sets the order',
+    variants.lisbon,
+  ).difference('in the second run, Lisbon gives every buzz its number'),
 };
 
-const oneOrder = 'all screens show one order';
+const SAME_ORDER = 'all screens show one order';
 
 export const claims = [
-  claim.run('two-winners', world.nobody, {
+  claim.run('two-winners', variants.nobody, {
     text: 'Ben presses 10 ms after Ann, and each screen shows its own player first.',
     checks: [
-      world.first('Oslo', 'Ann'),
-      world.first('Lisbon', 'Ben'),
+      variants.first('Oslo', 'Ann'),
+      variants.first('Lisbon', 'Ben'),
       run.counts('winners', 2),
-      run.breaks(oneOrder),
+      run.violates(SAME_ORDER),
     ],
   }),
   claim.threshold('gap', 'gap', {
     text: 'If nobody sets the order, the screens agree only if Ben presses after Ann’s buzz has reached Lisbon.',
     over: { from: 0, to: 100, step: 5 },
-    check: run.keeps(oneOrder),
+    check: run.satisfies(SAME_ORDER),
     rows: [
       row('Messages take 12 ms', { knobs: { latency: 12 } }).holdsFrom(15),
       row('Messages take 32 ms', { knobs: { latency: 32 } }).holdsFrom(35),
       row('Messages take 72 ms', { knobs: { latency: 72 } }).holdsFrom(75),
     ],
   }),
-  claim.always('one-order', oneOrder, {
+  claim.always('one-order', SAME_ORDER, {
     text: 'If Lisbon sets the order, both screens show the same order in every possible run of this small world.',
     params: { order: 'by the last' },
   }),
-  claim.notAlways('no-order', oneOrder, {
+  claim.notAlways('no-order', SAME_ORDER, {
     text: 'If nobody sets the order, the screens differ in some runs.',
     params: { order: 'as it arrives' },
   }),
-  claim.judged('late', world.late, {
+  claim.consistency('late', variants.late, {
     text: 'A late screen is allowed by sequential consistency, but not by linearizability.',
     verdicts: { sequential: 'ok', linearizable: 'violated' },
   }),
-  claim.run('waits', world.lisbon, {
+  claim.run('waits', variants.lisbon, {
     text: 'Ann waits 60 ms until she sees her own name.',
-    checks: [run.counts('waited', 60), world.first('Oslo', 'Ben'), world.first('Lisbon', 'Ben')],
+    checks: [run.counts('waited', 60), variants.first('Oslo', 'Ben'), variants.first('Lisbon', 'Ben')],
   }),
 ];
 
-export const bet = ask.predict('bet', 'One server sets the order', world.lisbon, {
+export const prediction = ask.predict('bet', 'One server sets the order', variants.lisbon, {
   question:
     'Now a server in Lisbon gives every buzz its number, and both screens follow the numbers. Ann presses first, and Ben 10 ms later. Who is first on the screens?',
   hints: [
@@ -78,23 +81,24 @@ export const bet = ask.predict('bet', 'One server sets the order', world.lisbon,
     'The numbers follow the order in which the buzzes reach Lisbon, not the order in which people press.',
   options: [
     option('ann', 'Ann, on both screens. She pressed first.', [
-      world.first('Oslo', 'Ann'),
-      world.first('Lisbon', 'Ann'),
+      variants.first('Oslo', 'Ann'),
+      variants.first('Lisbon', 'Ann'),
     ])
       .because('Lisbon can’t know that. When Ben presses, Ann’s buzz is still on its way.', 'M24')
-      .rightIf('the server that gives the numbers is in Oslo', world.oslo),
+      .rightIf('the server that gives the numbers is in Oslo', variants.oslo),
     option('own', 'On each screen, the player who is there', [
-      world.first('Oslo', 'Ann'),
-      world.first('Lisbon', 'Ben'),
+      variants.first('Oslo', 'Ann'),
+      variants.first('Lisbon', 'Ben'),
     ])
       .because(
         'Oslo doesn’t show Ann’s name until it has her number. By then it knows that Ben is number 1.',
         'M39',
       )
-      .rightIf('nobody sets the order', world.nobody),
-    option('ben', 'Ben, on both screens', [world.first('Oslo', 'Ben'), world.first('Lisbon', 'Ben')]).because(
-      'His buzz is in Lisbon first, so he gets number 1. Ann’s buzz needs 30 ms to get there.',
-    ),
+      .rightIf('nobody sets the order', variants.nobody),
+    option('ben', 'Ben, on both screens', [
+      variants.first('Oslo', 'Ben'),
+      variants.first('Lisbon', 'Ben'),
+    ]).because('His buzz is in Lisbon first, so he gets number 1. Ann’s buzz needs 30 ms to get there.'),
   ],
 });
 
@@ -107,7 +111,7 @@ export const quiz = [
       'Linearizability: after a write has ended, every new read must see it.',
       'Oslo reads “nobody” after Ben’s buzz has ended. Can you still find one order for all steps?',
     ],
-    subject: world.late,
+    subject: variants.late,
     expects: 'sequential',
     reason: 'A screen may be late. It only has to show the same order as the others.',
     options: [
@@ -130,7 +134,7 @@ export const quiz = [
       'Oslo needs Ann before Ben.',
       'Lisbon needs Ben before Ann. Can one order do both?',
     ],
-    subject: world.twoOrders,
+    subject: variants.twoOrders,
     expects: 'none',
     reason: 'Sequential consistency needs one order that fits all screens. Here there is none.',
     options: [
@@ -142,7 +146,7 @@ export const quiz = [
       },
     ],
   }),
-  ask.predict('near', 'Two buzzes on a fast network', world.nobodyNear, {
+  ask.predict('near', 'Two buzzes on a fast network', variants.nobodyNear, {
     question:
       'Nobody sets the order, and a message takes only 5 ms. Ben presses 10 ms after Ann. Who is first on the screens?',
     hints: [
@@ -154,18 +158,18 @@ export const quiz = [
       'Two changes can only be seen in different orders if both are made before either has reached the other side.',
     options: [
       option('ann', 'Ann, on both screens', [
-        world.first('Oslo', 'Ann'),
-        world.first('Lisbon', 'Ann'),
+        variants.first('Oslo', 'Ann'),
+        variants.first('Lisbon', 'Ann'),
       ]).because('Her name is on Lisbon’s screen before Ben presses.'),
       option('own', 'On each screen, the player who is there', [
-        world.first('Oslo', 'Ann'),
-        world.first('Lisbon', 'Ben'),
+        variants.first('Oslo', 'Ann'),
+        variants.first('Lisbon', 'Ben'),
       ])
         .because('Ann’s buzz is in Lisbon after 5 ms, before Ben presses.', 'M39')
-        .rightIf('a message takes 30 ms', world.nobody),
+        .rightIf('a message takes 30 ms', variants.nobody),
     ],
   }),
-  ask.order('order', 'How a buzz gets its number', world.lisbon, {
+  ask.order('order', 'How a buzz gets its number', variants.lisbon, {
     question: 'Lisbon sets the order. Ann presses first, and Ben 10 ms later. Put the events in order.',
     hints: [
       'Nobody sees a name before it has a number.',
@@ -174,14 +178,14 @@ export const quiz = [
     ],
     reason: 'Oslo shows Ben before Ann, because it follows Lisbon’s numbers.',
     events: [
-      event('ben', { type: 'persisted', node: 'Lisbon', nth: 1 }).says('Lisbon shows Ben'),
-      event('ann', { type: 'persisted', node: 'Lisbon', nth: 2 }).says('Lisbon shows Ann'),
-      event('oslo', { type: 'persisted', node: 'Oslo', nth: 2 }).says('Oslo shows Ann'),
+      event('ben', { type: 'persisted', node: 'Lisbon', nth: 1 }).label('Lisbon shows Ben'),
+      event('ann', { type: 'persisted', node: 'Lisbon', nth: 2 }).label('Lisbon shows Ann'),
+      event('oslo', { type: 'persisted', node: 'Oslo', nth: 2 }).label('Oslo shows Ann'),
     ],
   }),
 ];
 
-/** Ann can win in Lisbon, if her buzz is there in time. */
+/** Ann can win in Lisbon if her buzz arrives in time. */
 export const challenge = ask.challenge('ann-wins', 'Let Ann win in Lisbon', {
   goal: 'Lisbon sets the order, and Ben wins on both screens. Now make both screens show Ann first, while Lisbon still sets the order.',
   hints: [
@@ -189,16 +193,16 @@ export const challenge = ask.challenge('ann-wins', 'Let Ann win in Lisbon', {
     'Ann’s buzz must be in Lisbon before Ben presses. It needs 30 ms.',
     'Drag Ben buzzes after to 40 ms.',
   ],
-  start: world.lisbon,
+  start: variants.lisbon,
   must: {
     'Lisbon sets the order': run.has({ type: 'sent', kind: 'request', from: 'Oslo' }),
-    'Oslo shows Ann first': world.first('Oslo', 'Ann'),
-    'Lisbon shows Ann first': world.first('Lisbon', 'Ann'),
+    'Oslo shows Ann first': variants.first('Oslo', 'Ann'),
+    'Lisbon shows Ann first': variants.first('Lisbon', 'Ann'),
   },
-  solution: [world.lisbonLater, world.lisbonNear],
+  solution: [variants.lisbonLater, variants.lisbonNear],
   decoys: [
-    decoy(world.lisbon).because('Ben gets number 1 while Ann’s buzz is still on its way.'),
-    decoy(world.oslo).because('Ann is first, but now Oslo sets the order.'),
-    decoy(world.nobodyLater).because('Ann is first, but nobody sets the order.'),
+    decoy(variants.lisbon).because('Ben gets number 1 while Ann’s buzz is still on its way.'),
+    decoy(variants.oslo).because('Ann is first, but now Oslo sets the order.'),
+    decoy(variants.nobodyLater).because('Ann is first, but nobody sets the order.'),
   ],
 });

@@ -1,7 +1,7 @@
-/** A quiz show in two cities: two players press their buzzers, and each city has a screen of its own. */
+/** A quiz show in two cities: two players press their buzzers, and each city has its own screen. */
 
 import quizShow from '#/catalogue/ordered-broadcast/scenarios/quiz-show';
-import { adapt, drawn, run, type World } from '#/course/author';
+import { adapt, registerHistory, run, type Variant } from '#/course/author';
 
 export default adapt(quizShow, {
   name: 'sequential',
@@ -12,31 +12,31 @@ export default adapt(quizShow, {
   },
 });
 
-export const nobody: World = {};
-export const lisbon: World = { knobs: { order: 'by the last' } };
-export const oslo: World = { knobs: { order: 'by the first' } };
-export const nobodyNear: World = { knobs: { latency: 5 } };
-export const nobodyLater: World = { knobs: { gap: 40 } };
-export const lisbonLater: World = { knobs: { order: 'by the last', gap: 40 } };
-export const lisbonNear: World = { knobs: { order: 'by the last', latency: 5 } };
+export const nobody: Variant = {};
+export const lisbon: Variant = { knobs: { order: 'by the last' } };
+export const oslo: Variant = { knobs: { order: 'by the first' } };
+export const nobodyNear: Variant = { knobs: { latency: 5 } };
+export const nobodyLater: Variant = { knobs: { gap: 40 } };
+export const lisbonLater: Variant = { knobs: { order: 'by the last', gap: 40 } };
+export const lisbonNear: Variant = { knobs: { order: 'by the last', latency: 5 } };
 
-const shows = (node: string, name: string) =>
+const screenUpdate = (node: string, name: string) =>
   ({ type: 'persisted', node, key: 'screen', holding: name }) as const;
 
-/** Whose name a screen shows first. */
+/** Asserts that the screen at `node` shows `name` first. */
 export const first = (node: string, name: 'Ann' | 'Ben') =>
-  run.inOrder(shows(node, name), shows(node, name === 'Ann' ? 'Ben' : 'Ann'));
+  run.inOrder(screenUpdate(node, name), screenUpdate(node, name === 'Ann' ? 'Ben' : 'Ann'));
 
-/** Oslo’s screen is late, and catches up. */
-export const late = drawn('nobody', [
+/** Oslo's screen lags, then catches up. */
+export const late = registerHistory('nobody', [
   ['Ben', 'write', 'Ben', 0, 10],
   ['Lisbon', 'read', 'Ben', 14, 22],
   ['Oslo', 'read', 'nobody', 28, 36],
   ['Oslo', 'read', 'Ben', 44, 52],
 ]);
 
-/** Each screen shows both names, in an order of its own. */
-export const twoOrders = drawn('nobody', [
+/** Both screens show both names, in different orders. */
+export const twoOrders = registerHistory('nobody', [
   ['Ann', 'write', 'Ann', 0, 10],
   ['Ben', 'write', 'Ben', 4, 14],
   ['Oslo', 'read', 'Ann', 18, 26],

@@ -1,51 +1,56 @@
-import { ask, claim, compare, decoy, event, numbers, option, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import { ask, claim, compare, decoy, defineStory, event, numbers, option, run, step } from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: a “yes” without its question, and a table that is gone. */
-export const story = tell(world.atOnce, [
-  step('Ann asks back', { type: 'invoked', op: 'ann-asks' }).says(
+/** A "yes" arrives before its question, and a table is deleted. */
+export const story = defineStory(variants.atOnce, [
+  step('Ann asks back', { type: 'invoked', op: 'ann-asks' }).caption(
     'Do customers still use the table? Bob gets her question after 0.1 s. Cem will get it after 5 s.',
   ),
-  step('Bob answers', { type: 'sent', from: 'Bob', kind: 'post', holding: world.ANSWER }).says(
+  step('Bob answers', { type: 'sent', from: 'Bob', kind: 'post', holding: variants.ANSWER }).caption(
     'He has read Ann’s question, and writes “Yes.” to both of them.',
   ),
-  step('Cem sees a “Yes.”', world.shown(world.ANSWER)).says(
+  step('Cem sees a “Yes.”', variants.shown(variants.ANSWER)).caption(
     'His screen says: “Delete it? Yes.” Nothing tells him that a message is missing.',
   ),
-  step('Cem deletes the table', world.shown('Deleted.')).says(
+  step('Cem deletes the table', variants.shown('Deleted.')).caption(
     'He has waited 1 s. Customers were still using it.',
   ),
-  step('The question arrives', world.shown(world.QUESTION)).says(
+  step('The question arrives', variants.shown(variants.QUESTION)).caption(
     'It is 1.8 s too late. No message was lost, and no link changed the order of its messages.',
   ),
 ]);
 
-export const twins = {
-  held: compare('Shown at once', world.atOnce, 'Shown after the question', world.held).differs(
+export const comparisons = {
+  held: compare('Shown at once', variants.atOnce, 'Shown after the question', variants.held).difference(
     'in the second run, a reply waits for its question',
   ),
 };
 
-const replies = 'no reply comes first';
+const NO_REPLY_FIRST = 'no reply comes first';
 
 export const claims = [
-  claim.run('deleted', world.atOnce, {
+  claim.run('deleted', variants.atOnce, {
     text: 'Every message arrives and every link keeps its order, and still Cem sees the answer before the question.',
-    checks: [world.answerFirst, run.counts('acted', 1), run.breaks(replies), run.has({ type: 'dropped' }, 0)],
+    checks: [
+      variants.answerFirst,
+      run.counts('acted', 1),
+      run.violates(NO_REPLY_FIRST),
+      run.has({ type: 'dropped' }, 0),
+    ],
   }),
-  claim.run('held', world.held, {
+  claim.run('held', variants.held, {
     text: 'If replies wait, Bob’s “Yes.” comes up on Cem’s screen right after Ann’s question.',
     checks: [
-      run.inOrder(world.arrived(world.ANSWER), world.arrived(world.QUESTION)),
-      world.questionFirst,
+      run.inOrder(variants.arrived(variants.ANSWER), variants.arrived(variants.QUESTION)),
+      variants.questionFirst,
       run.counts('acted', 0),
     ],
   }),
-  claim.always('never-alone', replies, {
+  claim.always('never-alone', NO_REPLY_FIRST, {
     text: 'If replies wait, no possible order of events shows a reply before its question.',
     params: { order: 'causes first' },
   }),
-  claim.notAlways('alone', replies, {
+  claim.notAlways('alone', NO_REPLY_FIRST, {
     text: 'If everything is shown at once, some orders of events show a reply before its question.',
     params: { order: 'as it arrives' },
   }),
@@ -61,7 +66,7 @@ export const claims = [
   }),
 ];
 
-export const bet = ask.predict('bet', 'A question on a slow link', world.atOnce, {
+export const prediction = ask.predict('bet', 'A question on a slow link', variants.atOnce, {
   question:
     'Ann asks: “Still used?” Bob reads it and answers: “Yes.” Both write to everybody. Every link delivers its messages in the order in which they were sent, but Ann’s link to Cem takes 5 s. What does Cem see?',
   hints: [
@@ -72,25 +77,25 @@ export const bet = ask.predict('bet', 'A question on a slow link', world.atOnce,
   reason: 'The question and the answer take different links, and no link knows that they belong together.',
   options: [
     option('in-order', 'The question, then “Yes.”', [
-      world.questionFirst,
-      run.inOrder(world.arrived(world.QUESTION), world.arrived(world.ANSWER)),
+      variants.questionFirst,
+      run.inOrder(variants.arrived(variants.QUESTION), variants.arrived(variants.ANSWER)),
     ])
       .because('The links keep their order, but these are two links. Bob’s is faster.', 'M40')
-      .rightIf('Ann writes both messages', world.annSaysBoth),
+      .rightIf('Ann writes both messages', variants.annSaysBoth),
     option('together', 'Both at once, after 5 s. The “Yes.” waits for its question.', [
-      world.questionFirst,
-      run.inOrder(world.arrived(world.ANSWER), world.arrived(world.QUESTION)),
+      variants.questionFirst,
+      run.inOrder(variants.arrived(variants.ANSWER), variants.arrived(variants.QUESTION)),
     ])
       .because('Nobody has told Cem’s app to wait. It shows each message when it arrives.', 'M41')
-      .rightIf('replies are shown after their question', world.held),
-    option('answer', '“Yes.”, then the question', world.answerFirst).because(
+      .rightIf('replies are shown after their question', variants.held),
+    option('answer', '“Yes.”, then the question', variants.answerFirst).because(
       'Bob’s answer takes a fast link, and the question takes a slow one.',
     ),
   ],
 });
 
 export const quiz = [
-  ask.adversary('overtake', 'Making Cem delete the table', world.notDelayed, {
+  ask.adversary('overtake', 'Making Cem delete the table', variants.notDelayed, {
     question: 'Now every message takes 0.1 s. You are the network. Make Cem delete the table.',
     hints: [
       'Which message keeps Cem from deleting the table?',
@@ -99,10 +104,10 @@ export const quiz = [
     ],
     reason: 'Delaying a single message is enough. Nothing has to be lost or changed.',
     goal: numbers({ acted: 1 }),
-    solution: world.questionToCemDelayed,
-    decoys: [world.questionToBobDelayed, world.answerDelayed],
+    solution: variants.questionToCemDelayed,
+    decoys: [variants.questionToBobDelayed, variants.answerDelayed],
   }),
-  ask.predict('lost', 'A reply to a lost question', world.lostAndHeld, {
+  ask.predict('lost', 'A reply to a lost question', variants.lostAndHeld, {
     question:
       'Replies wait for their question. But Ann’s question to Cem gets lost, and nobody sends it again. What does Cem see of Bob’s “Yes.”?',
     hints: [
@@ -112,10 +117,10 @@ export const quiz = [
     ],
     reason: 'If replies wait, a lost message holds up everything that depends on it, until it is sent again.',
     options: [
-      option('later', 'He sees it, after a while.', run.has(world.shown(world.ANSWER)))
+      option('later', 'He sees it, after a while.', run.has(variants.shown(variants.ANSWER)))
         .because('The app has no time limit here. It waits for the question.')
-        .rightIf('replies are shown at once', world.lostAndAtOnce),
-      option('never', 'Nothing', run.has(world.shown(world.ANSWER), 0)).because(
+        .rightIf('replies are shown at once', variants.lostAndAtOnce),
+      option('never', 'Nothing', run.has(variants.shown(variants.ANSWER), 0)).because(
         'The answer is in Cem’s app, but the app doesn’t show it without its question.',
       ),
     ],
@@ -128,7 +133,7 @@ export const quiz = [
       'There isn’t. So look at what depends on what.',
       'Ann didn’t know of Ben’s buzz, and he didn’t know of hers. Neither is a reply to the other.',
     ],
-    subject: world.twoOrders,
+    subject: variants.twoOrders,
     expects: 'causal',
     reason: 'Causal consistency only orders what depends on each other. It allows two winners.',
     options: [
@@ -136,7 +141,7 @@ export const quiz = [
       { model: 'causal', because: 'Neither buzz is a reply to the other, so each screen may choose.' },
     ],
   }),
-  ask.order('order', 'How the messages reach Cem', world.atOnce, {
+  ask.order('order', 'How the messages reach Cem', variants.atOnce, {
     question: 'Replies are shown at once, and Ann’s question takes 5 s to Cem. Put the events in order.',
     hints: [
       'Bob can only answer what he has read.',
@@ -145,17 +150,17 @@ export const quiz = [
     ],
     reason: 'To Cem, the effect comes before its cause.',
     events: [
-      event('ask', { type: 'invoked', op: 'ann-asks' }).says('Ann asks'),
-      event('read', { type: 'persisted', node: 'Bob', holding: world.QUESTION }).says(
+      event('ask', { type: 'invoked', op: 'ann-asks' }).label('Ann asks'),
+      event('read', { type: 'persisted', node: 'Bob', holding: variants.QUESTION }).label(
         'Bob sees the question',
       ),
-      event('answer', world.shown(world.ANSWER)).says('Cem sees “Yes.”'),
-      event('question', world.shown(world.QUESTION)).says('Cem sees the question'),
+      event('answer', variants.shown(variants.ANSWER)).label('Cem sees “Yes.”'),
+      event('question', variants.shown(variants.QUESTION)).label('Cem sees the question'),
     ],
   }),
 ];
 
-/** The question is only 2 s late, and Bob has to be quick. */
+/** The question is delayed by only 2 s, so Bob has to reply quickly. */
 export const challenge = ask.challenge('quick-bob', 'A quick answer does harm', {
   goal: 'Now Ann’s messages to Cem take only 2 s, and the table is safe. Make Cem delete it anyway. Leave Ann to Cem at 2 s.',
   hints: [
@@ -163,15 +168,15 @@ export const challenge = ask.challenge('quick-bob', 'A quick answer does harm', 
     'The “Yes.” must be there more than 1 s before the question.',
     'Drag Bob answers after to 0.5 s.',
   ],
-  start: world.twoSecondsLate,
+  start: variants.twoSecondsLate,
   must: {
     'Ann’s messages to Cem take 2 s': run.counts('slowest', 2),
     'Cem deletes the table': run.counts('acted', 1),
   },
-  solution: [world.quickBob],
+  solution: [variants.quickBob],
   decoys: [
-    decoy(world.lessQuickBob).because('The question comes 0.2 s before Cem would delete the table.'),
-    decoy(world.quickBobHeld).because('Bob is quick, but his answer waits for the question.'),
-    decoy(world.atOnce).because('The table is gone, but Ann’s messages take 5 s.'),
+    decoy(variants.lessQuickBob).because('The question comes 0.2 s before Cem would delete the table.'),
+    decoy(variants.quickBobHeld).because('Bob is quick, but his answer waits for the question.'),
+    decoy(variants.atOnce).because('The table is gone, but Ann’s messages take 5 s.'),
   ],
 });

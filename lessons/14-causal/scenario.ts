@@ -1,18 +1,18 @@
-/** A question, an answer, and a colleague who sees only the answer. */
+/** Ann asks a question and Bob answers it, but Cem sees only the answer. */
 
 import oldTable from '#/catalogue/ordered-broadcast/scenarios/old-table';
 import {
   adapt,
   delay,
-  drawn,
+  inFlight,
   lose,
   message,
   ms,
-  onItsWay,
   pause,
+  registerHistory,
   run,
   second,
-  type World,
+  type Variant,
 } from '#/course/author';
 
 export default adapt(oldTable, {
@@ -28,15 +28,15 @@ export default adapt(oldTable, {
 export const QUESTION = 'Still used?';
 export const ANSWER = 'Yes.';
 
-const waits = { hold: 'causes first' };
+const causalDelivery = { hold: 'causes first' };
 
-/** Ann’s question takes 5 s to Cem, and Bob’s answer takes 0.1 s. */
-export const atOnce: World = {};
-export const held: World = { knobs: waits };
-export const notDelayed: World = { knobs: { 'ann-to-cem': 0.1 } };
+/** Ann's question takes 5 s to reach Cem, and Bob's answer takes 0.1 s. */
+export const atOnce: Variant = {};
+export const held: Variant = { knobs: causalDelivery };
+export const notDelayed: Variant = { knobs: { 'ann-to-cem': 0.1 } };
 
-/** Ann answers her own question, so both messages take the same link. */
-export const annSaysBoth: World = {
+/** Ann answers her own question, so both messages use the same link. */
+export const annSaysBoth: Variant = {
   workload: [
     { id: 'cem-asks', at: 200 * ms, node: 'Cem', op: { f: 'post', value: 'Delete it?' } },
     { id: 'ann-asks', at: second, node: 'Ann', op: { f: 'post', value: QUESTION } },
@@ -45,20 +45,21 @@ export const annSaysBoth: World = {
   script: [{ at: 500 * ms, command: pause('Bob') }],
 };
 
-const twoSeconds = { 'ann-to-cem': 2 };
-export const twoSecondsLate: World = { knobs: twoSeconds };
-export const quickBob: World = { knobs: { ...twoSeconds, reply: 0.5 } };
-export const lessQuickBob: World = { knobs: { ...twoSeconds, reply: 1 } };
-export const quickBobHeld: World = { knobs: { ...twoSeconds, ...waits, reply: 0.5 } };
+const twoSecondLatency = { 'ann-to-cem': 2 };
+export const twoSecondsLate: Variant = { knobs: twoSecondLatency };
+export const quickBob: Variant = { knobs: { ...twoSecondLatency, reply: 0.5 } };
+export const lessQuickBob: Variant = { knobs: { ...twoSecondLatency, reply: 1 } };
+export const quickBobHeld: Variant = { knobs: { ...twoSecondLatency, ...causalDelivery, reply: 0.5 } };
 
-const delayed = (from: string, to: string) => onItsWay(delay(message(from, to, 'post'), 5_000_000), 50 * ms);
-export const questionToCemDelayed: World = { ...notDelayed, script: [delayed('Ann', 'Cem')] };
-export const questionToBobDelayed: World = { ...notDelayed, script: [delayed('Ann', 'Bob')] };
-export const answerDelayed: World = { ...notDelayed, script: [delayed('Bob', 'Cem')] };
+const delayPost = (from: string, to: string) =>
+  inFlight(delay(message(from, to, 'post'), 5_000_000), 50 * ms);
+export const questionToCemDelayed: Variant = { ...notDelayed, script: [delayPost('Ann', 'Cem')] };
+export const questionToBobDelayed: Variant = { ...notDelayed, script: [delayPost('Ann', 'Bob')] };
+export const answerDelayed: Variant = { ...notDelayed, script: [delayPost('Bob', 'Cem')] };
 
-const lost = lose(message('Ann', 'Cem', 'post'), 50 * ms);
-export const lostAndHeld: World = { ...held, script: [lost] };
-export const lostAndAtOnce: World = { script: [lost] };
+const loseQuestion = lose(message('Ann', 'Cem', 'post'), 50 * ms);
+export const lostAndHeld: Variant = { ...held, script: [loseQuestion] };
+export const lostAndAtOnce: Variant = { script: [loseQuestion] };
 
 export const shown = (text: string) =>
   ({ type: 'persisted', node: 'Cem', key: 'screen', holding: text }) as const;
@@ -68,8 +69,8 @@ export const arrived = (text: string) =>
 export const questionFirst = run.inOrder(shown(QUESTION), shown(ANSWER));
 export const answerFirst = run.inOrder(shown(ANSWER), shown(QUESTION));
 
-/** The quiz show: two players who know nothing of one another, and two screens with an order each. */
-export const twoOrders = drawn('nobody', [
+/** The quiz show from lesson 13: two concurrent writes, seen in a different order on each screen. */
+export const twoOrders = registerHistory('nobody', [
   ['Ann', 'write', 'Ann', 0, 10],
   ['Ben', 'write', 'Ben', 4, 14],
   ['Oslo', 'read', 'Ann', 18, 26],

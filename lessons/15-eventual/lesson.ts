@@ -1,37 +1,49 @@
-import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  candidate,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  numbers,
+  option,
+  run,
+  step,
+  tuneDecoy,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: both lists are the same in the end, and the cheese is gone. */
-export const story = tell(world.offline, [
-  step('Kim goes into the cellar', { type: 'command', verb: 'cut' }).says(
+/** Both lists converge, but the cheese is lost. */
+export const story = defineStory(variants.offline, [
+  step('Kim goes into the cellar', { type: 'command', verb: 'cut' }).caption(
     'There is no signal, so her phone is offline. The list still works: the phone has a copy.',
   ),
-  step('Kim adds cheese', { type: 'completed', op: 'kim-adds' }).says(
+  step('Kim adds cheese', { type: 'completed', op: 'kim-adds' }).caption(
     'Her phone saves it, and says so. It can’t reach Sam’s phone, so it will try again every second.',
   ),
-  step('Sam adds ham', { type: 'completed', op: 'sam-adds' }).says(
+  step('Sam adds ham', { type: 'completed', op: 'sam-adds' }).caption(
     'There is no cheese on his copy. Now the two lists differ.',
   ),
-  step('Kim comes back', { type: 'command', verb: 'mend' }).says(
+  step('Kim comes back', { type: 'command', verb: 'mend' }).caption(
     'Her phone is online again. With the next try, the phones send each other their lists.',
   ),
-  step('The latest list wins', { type: 'persisted', node: 'K', nth: 2 }).says(
+  step('The latest list wins', { type: 'persisted', node: 'K', nth: 2 }).caption(
     'Sam changed his list at 3 s, and Kim changed hers at 1 s. So her phone replaces her list with his. The cheese is gone.',
   ),
 ]);
 
-export const twins = {
-  merge: compare('Latest list wins', world.offline, 'Join them', world.joined).differs(
+export const comparisons = {
+  merge: compare('Latest list wins', variants.offline, 'Join them', variants.joined).difference(
     'in the second run, the phones join two lists that differ',
   ),
 };
 
-const agree = run.keeps('replicas agree');
+const replicasAgree = run.satisfies('replicas agree');
 
 export const claims = [
-  claim.run('saved-and-gone', world.offline, {
+  claim.run('saved-and-gone', variants.offline, {
     text: 'Kim’s phone said that the cheese was saved. In the end both lists agree, and it is gone.',
-    checks: [run.answers('kim-adds', 'flour, cheese'), agree, run.counts('gone', 1)],
+    checks: [run.returns('kim-adds', 'flour, cheese'), replicasAgree, run.counts('gone', 1)],
   }),
   claim.always('agrees-in-every-order', 'replicas agree', {
     text: 'If every message arrives, both lists are the same in the end, in whatever order things happen.',
@@ -39,16 +51,16 @@ export const claims = [
   claim.sweep('joined-loses-nothing', {
     text: 'If the phones join the lists, nothing is lost, however long Kim’s phone is offline.',
     knobs: { merge: ['siblings'], offline: [0, 1, 2, 4, 6, 8], sam: [0.5, 1, 3, 6] },
-    checks: [agree, run.counts('gone', 0)],
+    checks: [replicasAgree, run.counts('gone', 0)],
   }),
   claim.sweep('agree-after-a-retry', {
     text: 'The lists agree again, however long Kim’s phone is offline.',
     knobs: { offline: [0, 1, 2, 3, 4, 5, 6, 7, 8], retry: [0.2, 1, 2] },
-    checks: [agree],
+    checks: [replicasAgree],
   }),
 ];
 
-export const bet = ask.predict('bet', 'The latest list wins', world.offline, {
+export const prediction = ask.predict('bet', 'The latest list wins', variants.offline, {
   question:
     'Kim adds cheese. Later Sam adds ham. Then Kim’s phone is online again. If the lists differ, the phones keep the list that was changed last. What do the lists say in the end?',
   hints: [
@@ -62,10 +74,10 @@ export const bet = ask.predict('bet', 'The latest list wins', world.offline, {
       { observed: 'K flour, cheese, ham, S flour, cheese, ham' },
     ])
       .because('It was saved on Kim’s phone. Then Sam’s list replaced her whole list.', 'M42')
-      .rightIf('Kim’s phone is offline for only 1 s', world.brieflyOffline),
-    option('apart', 'Kim’s list and Sam’s list still differ.', run.breaks('replicas agree'))
+      .rightIf('Kim’s phone is offline for only 1 s', variants.brieflyOffline),
+    option('apart', 'Kim’s list and Sam’s list still differ.', run.violates('replicas agree'))
       .because('The phones send their lists again until they arrive. Nobody has to repair anything.', 'M43')
-      .rightIf('her phone goes offline again at once, and stays so', world.neverBack),
+      .rightIf('her phone goes offline again at once, and stays so', variants.neverBack),
     option('lost', 'Flour, ham. The cheese is gone.', { observed: 'K flour, ham, S flour, ham' }).because(
       'Sam’s list is the latest, and there is no cheese on it.',
     ),
@@ -73,7 +85,7 @@ export const bet = ask.predict('bet', 'The latest list wins', world.offline, {
 });
 
 export const quiz = [
-  ask.predict('sam-first', 'Sam edits first', world.samFirst, {
+  ask.predict('sam-first', 'Sam edits first', variants.samFirst, {
     question:
       'Kim’s phone is offline from 0.5 s to 4.5 s. This time Sam adds ham first, at 0.5 s, and Kim adds cheese at 1 s. The phones keep the latest list. What is missing in the end?',
     hints: [
@@ -87,16 +99,16 @@ export const quiz = [
         { observed: 'K flour, ham, S flour, ham' },
       ])
         .because('It doesn’t matter who was offline. The latest list wins, and that is Kim’s.')
-        .rightIf('Sam adds the ham at 3 s', world.offline),
+        .rightIf('Sam adds the ham at 3 s', variants.offline),
       option('ham', 'The ham', { observed: 'K flour, cheese, S flour, cheese' }).because(
         'Kim changed her list last, so it replaces Sam’s list.',
       ),
       option('nothing', 'Nothing', numbers({ gone: 0 }))
         .because('The phones keep one of the two lists, and neither has all the items.', 'M42')
-        .rightIf('the phones join the lists', world.samFirstJoined),
+        .rightIf('the phones join the lists', variants.samFirstJoined),
     ],
   }),
-  ask.diagnose('what-sam-knows', 'What Sam’s list can hide', world.offline, {
+  ask.diagnose('what-sam-knows', 'What Sam’s list can hide', variants.offline, {
     question: 'You are Sam. You added ham, and your phone showed “flour, ham”. What may have happened?',
     hints: [
       'Look only at what Sam sees.',
@@ -105,21 +117,23 @@ export const quiz = [
     ],
     reason: 'A copy can’t show what it doesn’t know. It looks complete, even if something is missing.',
     node: 'sam',
-    worlds: [
-      maybe('alone', 'Kim added nothing.', world.samAlone).because('Then your list is complete.'),
-      maybe('offline', 'Kim added cheese, and her phone is offline.', world.offline).because(
+    candidates: [
+      candidate('alone', 'Kim added nothing.', variants.samAlone).because('Then your list is complete.'),
+      candidate('offline', 'Kim added cheese, and her phone is offline.', variants.offline).because(
         'Her list hasn’t reached your phone.',
       ),
-      maybe('joined', 'Kim added cheese, and the phones will join the lists later.', world.joined).because(
-        'That happens later. At this moment you see the same.',
-      ),
-      maybe('online', 'Kim added cheese, and her phone was online.', world.onlyJustOffline).because(
+      candidate(
+        'joined',
+        'Kim added cheese, and the phones will join the lists later.',
+        variants.joined,
+      ).because('That happens later. At this moment you see the same.'),
+      candidate('online', 'Kim added cheese, and her phone was online.', variants.onlyJustOffline).because(
         'Then the cheese would have been on your list.',
         'M24',
       ),
     ],
   }),
-  ask.tune('how-long', 'How long Kim may be offline', world.offline, {
+  ask.tune('how-long', 'How long Kim may be offline', variants.offline, {
     question:
       'Sam adds ham at 3 s, and the phones keep the latest list. How long may Kim’s phone be offline, so that nothing gets lost? It must still be offline when she adds the cheese, at 1 s.',
     hints: [
@@ -137,14 +151,14 @@ export const quiz = [
     },
     solution: { offline: 1 },
     decoys: [
-      tuned({ offline: 0 }).because('Nothing is missing, but Kim’s phone is never offline.'),
-      tuned({ offline: 3 }).because('Sam adds the ham before he sees the cheese.'),
+      tuneDecoy({ offline: 0 }).because('Nothing is missing, but Kim’s phone is never offline.'),
+      tuneDecoy({ offline: 3 }).because('Sam adds the ham before he sees the cheese.'),
     ],
     reason: 'A change is in danger until every other copy has it.',
   }),
 ];
 
-/** The same rule, and the other item is lost. */
+/** Lose the other item under the same merge rule. */
 export const challenge = ask.challenge('no-ham', 'Lose the ham instead', {
   goal: 'Keep the cheese, and make the ham disappear from both lists.',
   hints: [
@@ -155,10 +169,10 @@ export const challenge = ask.challenge('no-ham', 'Lose the ham instead', {
   must: {
     'both lists say flour and cheese, and nothing else': { observed: 'K flour, cheese, S flour, cheese' },
   },
-  solution: [world.samFirst],
+  solution: [variants.samFirst],
   decoys: [
-    decoy(world.offline).because('Sam’s list is the latest, so the cheese is lost.'),
-    decoy(world.samWaits).because('Sam has seen the cheese, so nothing is lost.'),
-    decoy(world.samFirstJoined).because('The phones join the two lists, so nothing is lost.'),
+    decoy(variants.offline).because('Sam’s list is the latest, so the cheese is lost.'),
+    decoy(variants.samWaits).because('Sam has seen the cheese, so nothing is lost.'),
+    decoy(variants.samFirstJoined).because('The phones join the two lists, so nothing is lost.'),
   ],
 });

@@ -1,24 +1,24 @@
-import { ask, claim, compare, decoy, option, row, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import { ask, claim, compare, decoy, defineStory, option, row, run, step, tuneDecoy } from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: the servers promise nothing, and three people plan two dinners. */
-export const story = tell(world.none, [
-  step('Two ideas at once', { type: 'invoked', op: 'bob-writes' }).says(
+/** With no consistency guarantee, three people plan two different dinners. */
+export const story = defineStory(variants.none, [
+  step('Two ideas at once', { type: 'invoked', op: 'bob-writes' }).caption(
     'Ann writes “Pizza?”, and Bob writes “Sushi?”. Neither has seen the other’s message.',
   ),
-  step('Ann sees both', { type: 'completed', op: 'ann-looks' }).says(
+  step('Ann sees both', { type: 'completed', op: 'ann-looks' }).caption(
     'Her chat says: “Pizza? Sushi?” She likes the last idea, sushi, and writes “OK.”',
   ),
-  step('Cem sees no sushi', { type: 'completed', op: 'cem-looks' }).says(
+  step('Cem sees no sushi', { type: 'completed', op: 'cem-looks' }).caption(
     'Bob’s message is still on its way to him. His chat says: “Pizza? OK.” “OK.” seems to answer “Pizza?”, so he goes for pizza.',
   ),
-  step('Bob sees another order', { type: 'completed', op: 'bob-looks' }).says(
+  step('Bob sees another order', { type: 'completed', op: 'bob-looks' }).caption(
     'His own message came first on his server. His chat says: “Sushi? Pizza? OK.” So he goes for pizza, too.',
   ),
 ]);
 
-export const twins = {
-  ends: compare('One copy', world.oneCopy, 'Causes first', world.causesFirst).differs(
+export const comparisons = {
+  ends: compare('One copy', variants.oneCopy, 'Causes first', variants.causesFirst).difference(
     'in the second run, the servers only promise that causes come first',
   ),
 };
@@ -26,36 +26,36 @@ export const twins = {
 export const claims = [
   claim.matrix('steps', {
     text: 'Each step down allows one more surprise, in all possible runs of this small chat.',
-    properties: [...world.PROMISES],
+    properties: [...variants.PROMISES],
     rows: [
       row('One copy', { params: { order: 'one copy' } }).holds([true, true, true]),
       row('One order', { params: { order: 'by the first' } }).holds([false, true, true]),
       row('Causes first', { params: { order: 'causes first' } }).holds([false, false, true]),
       row('No promise', { params: { order: 'as it arrives' } }).holds([false, false, false]),
     ],
-    haveAll: ['One copy'],
+    rowsSatisfyingAll: ['One copy'],
   }),
-  claim.run('one-copy', world.oneCopy, {
+  claim.run('one-copy', variants.oneCopy, {
     text: 'With one copy, Cem waits for 180 ms, and the run is linearizable.',
-    checks: [run.counts('surprises', 0), run.counts('waited', 180), run.keeps('linearizable')],
+    checks: [run.counts('surprises', 0), run.counts('waited', 180), run.satisfies('linearizable')],
   }),
-  claim.run('one-order', world.oneOrder, {
+  claim.run('one-order', variants.oneOrder, {
     text: 'With one order, Cem sees an old chat at once. The run is sequentially consistent, but not linearizable.',
-    checks: [run.counts('waited', 0), run.breaks('linearizable'), run.keeps('sequential')],
+    checks: [run.counts('waited', 0), run.violates('linearizable'), run.satisfies('sequential')],
   }),
-  claim.run('causes-first', world.causesFirst, {
+  claim.run('causes-first', variants.causesFirst, {
     text: 'If only causes come first, no single order fits what everybody saw.',
-    checks: [run.breaks('sequential'), run.keeps('no answer comes alone')],
+    checks: [run.violates('sequential'), run.satisfies('no answer comes alone')],
   }),
-  claim.run('luck', world.noneFast, {
+  claim.run('luck', variants.noneFast, {
     text: 'With fast messages, nobody sees an answer alone, although nothing is promised.',
-    checks: [run.keeps('no answer comes alone')],
+    checks: [run.satisfies('no answer comes alone')],
   }),
 ];
 
-const [old, orders, alone] = world.PROMISES;
+const [noStaleReads, sameOrder, causalOrder] = variants.PROMISES;
 
-export const bet = ask.predict('bet', 'From one order to causes first', world.causesFirst, {
+export const prediction = ask.predict('bet', 'From one order to causes first', variants.causesFirst, {
   question:
     'You go one step down, from “One order” to “Causes first”. Which surprise can happen now that couldn’t happen before?',
   hints: [
@@ -65,18 +65,18 @@ export const bet = ask.predict('bet', 'From one order to causes first', world.ca
   ],
   reason: '“Causes first” orders only messages that depend on each other.',
   options: [
-    option('alone', 'Somebody sees “OK.” without the message that it answers.', run.breaks(alone))
+    option('alone', 'Somebody sees “OK.” without the message that it answers.', run.violates(causalOrder))
       .because('That is the one surprise that this promise rules out.', 'M44')
-      .rightIf('the servers promise nothing', world.none),
+      .rightIf('the servers promise nothing', variants.none),
     option('old', 'None. Somebody may see an old chat, but that was possible before.', [
-      run.breaks(old),
-      run.keeps(orders),
+      run.violates(noStaleReads),
+      run.satisfies(sameOrder),
     ])
       .because('Ann’s and Bob’s servers don’t agree on which idea came first.', 'M41')
-      .rightIf('one server still gives out the order', world.oneOrder),
+      .rightIf('one server still gives out the order', variants.oneOrder),
     option('orders', 'Two people see the messages in different orders.', [
-      run.breaks(orders),
-      run.keeps(alone),
+      run.violates(sameOrder),
+      run.satisfies(causalOrder),
     ]).because('Ann sees “Pizza?” first, and Bob sees “Sushi?” first.'),
   ],
 });
@@ -90,7 +90,7 @@ export const quiz = [
       'It had, so he should see it if there were one copy.',
       'Is there one order that explains all answers, if times don’t matter?',
     ],
-    subject: world.oldNote,
+    subject: variants.oldNote,
     expects: 'sequential',
     reason: 'An old answer breaks linearizability, and nothing else.',
     options: [
@@ -107,7 +107,7 @@ export const quiz = [
       'So “Pizza?” comes before “OK.”, for everybody.',
       'Cem sees them the other way round.',
     ],
-    subject: world.answerFirst,
+    subject: variants.answerFirst,
     expects: 'none',
     reason: 'If an effect comes before its cause, not even causal consistency holds.',
     options: [
@@ -123,7 +123,7 @@ export const quiz = [
       },
     ],
   }),
-  ask.tune('weakest', 'A promise for your chat', world.none, {
+  ask.tune('weakest', 'A promise for your chat', variants.none, {
     question:
       'You build a chat. Nobody may see an answer without its question. And nobody may wait, neither to write nor to look at the chat. Which promise do you choose?',
     hints: [
@@ -133,14 +133,14 @@ export const quiz = [
     ],
     knobs: ['promise'],
     must: {
-      'no answer comes alone': run.keeps(alone),
+      'no answer comes alone': run.satisfies(causalOrder),
       'nobody waits to look': run.counts('waited', 0),
       'nobody waits to write': run.counts('wrote', 0),
     },
     solution: { promise: 'causes first' },
     decoys: [
-      tuned({ promise: 'one copy' }).because('Cem waits for 180 ms to see the chat.'),
-      tuned({ promise: 'by the first' }).because(
+      tuneDecoy({ promise: 'one copy' }).because('Cem waits for 180 ms to see the chat.'),
+      tuneDecoy({ promise: 'by the first' }).because(
         'Everybody can look at once, but Ann waits for 60 ms when she writes.',
       ),
     ],
@@ -148,7 +148,7 @@ export const quiz = [
   }),
 ];
 
-/** Which promise allows which surprise: a table that the learner's own runs fill. */
+/** The learner's runs fill in a table of which consistency model allows which anomaly. */
 export const challenge = ask.challenge('surprises', 'Which promise allows which surprise?', {
   goal: 'Each run fills the cells of all surprises that happen in it. Six cells can be filled. Six can’t: find them, and press “Never?”.',
   hints: [
@@ -156,12 +156,12 @@ export const challenge = ask.challenge('surprises', 'Which promise allows which 
     'All messages are fast now. What if Bob’s message to Cem takes longer?',
     'Drag Bob to Cem to 150 ms, and play a run with each promise again.',
   ],
-  start: world.oneCopyFast,
+  start: variants.oneCopyFast,
   target: {
     outcomes: 'all reachable',
     rows: ['One copy', 'One order', 'Causes first', 'No promise'],
     columns: ['old chat', 'two orders', 'answer alone'],
-    by: { param: 'order', values: [...world.ORDERS], breaks: [...world.PROMISES] },
+    by: { param: 'order', values: [...variants.ORDERS], properties: [...variants.PROMISES] },
     impossible: {
       'One copy, old chat': 'Everybody looks at the same copy, and it has every message that was sent.',
       'One copy, two orders': 'There is only one copy, so there is only one order.',
@@ -171,9 +171,9 @@ export const challenge = ask.challenge('surprises', 'Which promise allows which 
       'Causes first, answer alone': 'A server holds an answer back until the question is there.',
     },
   },
-  solution: [world.oneOrder, world.causesFirst, world.none],
+  solution: [variants.oneOrder, variants.causesFirst, variants.none],
   decoys: [
-    decoy(world.noneFast).because('If all messages are fast, every answer comes after its question.'),
-    decoy(world.oneOrderLater).because('When Cem looks, everything has arrived.'),
+    decoy(variants.noneFast).because('If all messages are fast, every answer comes after its question.'),
+    decoy(variants.oneOrderLater).because('When Cem looks, everything has arrived.'),
   ],
 });

@@ -1,66 +1,77 @@
-import { ask, claim, decoy, maybe, option, row, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  candidate,
+  claim,
+  decoy,
+  defineStory,
+  option,
+  row,
+  run,
+  step,
+  tuneDecoy,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: the replica with the right clock loses the newest write. */
-export const story = tell(world.aFast, [
-  step('A stores “on”', { type: 'persisted', node: 'A' }).says(
+/** The replica with the correct clock loses the newest write. */
+export const story = defineStory(variants.aFast, [
+  step('A stores “on”', { type: 'persisted', node: 'A' }).caption(
     'It is 420 ms. A’s clock is 120 ms fast, so “on” gets the timestamp 540.',
   ),
-  step('B receives the update', { type: 'persisted', node: 'B' }).says(
+  step('B receives the update', { type: 'persisted', node: 'B' }).caption(
     'B stores “on” too, with A’s timestamp. By B’s clock it is only 460 ms.',
   ),
-  step('“Off” reaches B', { type: 'delivered', kind: 'write', to: 'B' }).says(
+  step('“Off” reaches B', { type: 'delivered', kind: 'write', to: 'B' }).caption(
     'Ann’s “off” arrives. B’s clock is right and says 480. That is less than 540, so B keeps “on”.',
   ),
-  step('Ann hears “done”', { type: 'completed', op: 'ann-turns-it-off' }).says(
+  step('Ann hears “done”', { type: 'completed', op: 'ann-turns-it-off' }).caption(
     'B has followed its rule, and sees no error. So Ann doesn’t get one either.',
   ),
-  step('Bob looks', { type: 'completed', op: 'bob-looks' }).says(
+  step('Bob looks', { type: 'completed', op: 'bob-looks' }).caption(
     'He sees “on”. The newest write is gone from both replicas. No message was lost, and nothing crashed.',
   ),
 ]);
 
-const lost = run.breaks('no acknowledged write is lost');
-const kept = run.keeps('no acknowledged write is lost');
+const expectWriteLost = run.violates('no acknowledged write is lost');
+const expectNoWriteLost = run.satisfies('no acknowledged write is lost');
 
 export const claims = [
-  claim.run('acknowledged-and-gone', world.bSlow, {
+  claim.run('acknowledged-and-gone', variants.bSlow, {
     text: 'B’s clock is 120 ms slow. Ann hears “done” twice, no message is lost, both replicas agree, and “off” is gone.',
     checks: [
-      run.ends('ann-turns-it-on', 'ok'),
-      run.ends('ann-turns-it-off', 'ok'),
+      run.endsWith('ann-turns-it-on', 'ok'),
+      run.endsWith('ann-turns-it-off', 'ok'),
       run.inOrder({ type: 'completed', op: 'ann-turns-it-on' }, { type: 'invoked', op: 'ann-turns-it-off' }),
       run.has({ type: 'dropped' }, 0),
-      run.answers('bob-looks', 'on'),
-      run.keeps('replicas agree'),
-      lost,
+      run.returns('bob-looks', 'on'),
+      run.satisfies('replicas agree'),
+      expectWriteLost,
     ],
   }),
   claim.threshold('skew-against-gap', 'b-clock', {
     text: '“Off” is lost exactly when B’s clock is behind A’s by more than the time between the two writes.',
     over: { from: -300, to: 300, step: 10 },
-    check: kept,
+    check: expectNoWriteLost,
     rows: [
-      row('60 ms apart', world.withGap(world.right, 60)).holdsFrom(-60),
-      row('150 ms apart', world.withGap(world.right, 150)).holdsFrom(-150),
-      row('250 ms apart', world.withGap(world.right, 250)).holdsFrom(-250),
-      row('60 ms apart, A 120 ms fast', world.aFast).holdsFrom(60),
+      row('60 ms apart', variants.withGap(variants.right, 60)).holdsFrom(-60),
+      row('150 ms apart', variants.withGap(variants.right, 150)).holdsFrom(-150),
+      row('250 ms apart', variants.withGap(variants.right, 250)).holdsFrom(-250),
+      row('60 ms apart, A 120 ms fast', variants.aFast).holdsFrom(60),
       row('60 ms apart, A 120 ms slow', { knobs: { 'a-clock': -120 } }).holdsFrom(-180),
     ],
   }),
-  claim.run('ahead-is-harmless-here', world.bFast, {
+  claim.run('ahead-is-harmless-here', variants.bFast, {
     text: 'If B’s clock is 120 ms fast, “off” is kept.',
-    checks: [kept, run.answers('bob-looks', 'off')],
+    checks: [expectNoWriteLost, run.returns('bob-looks', 'off')],
   }),
-  claim.run('wrong-together', world.bothSlow, {
+  claim.run('wrong-together', variants.bothSlow, {
     text: 'If both clocks are 120 ms slow, “off” is kept.',
-    checks: [kept, run.answers('bob-looks', 'off')],
+    checks: [expectNoWriteLost, run.returns('bob-looks', 'off')],
   }),
 ];
 
-const bobSaw = (saw: string) => [run.answers('bob-looks', saw)];
+const expectBobReads = (value: string) => [run.returns('bob-looks', value)];
 
-export const bet = ask.predict('bet', 'A’s clock is fast', world.aFast, {
+export const prediction = ask.predict('bet', 'A’s clock is fast', variants.aFast, {
   question:
     'Now B’s clock is right, and A’s clock is 120 ms fast. Ann turns the lamp on at A, and 60 ms later off at B. What does Bob see when he looks at B?',
   hints: [
@@ -70,23 +81,23 @@ export const bet = ask.predict('bet', 'A’s clock is fast', world.aFast, {
   ],
   reason: 'The latest timestamp wins, not the latest write.',
   options: [
-    option('off', 'Off. B’s clock is right, so B knows which write is newer.', bobSaw('off'))
+    option('off', 'Off. B’s clock is right, so B knows which write is newer.', expectBobReads('off'))
       .because('B compares its timestamp with A’s. A’s is wrong, and it is later.', 'M6')
-      .rightIf('A’s clock is right too', world.right),
-    option('on', 'On. Ann’s “off” is gone.', bobSaw('on')).because(
+      .rightIf('A’s clock is right too', variants.right),
+    option('on', 'On. Ann’s “off” is gone.', expectBobReads('on')).because(
       '“On” has the timestamp 540, and “off” only 480. So B keeps “on”.',
     ),
     option('apart', 'Off at B, but A still says on. They never agree.', [
-      run.answers('bob-looks', 'off'),
-      run.breaks('replicas agree'),
+      run.returns('bob-looks', 'off'),
+      run.violates('replicas agree'),
     ])
       .because('Both replicas follow the same rule, so they soon agree. They agree on the wrong value.')
-      .rightIf('both clocks are right, and the link between A and B is cut', world.cutAndRight),
+      .rightIf('both clocks are right, and the link between A and B is cut', variants.cutAndRight),
   ],
 });
 
 export const quiz = [
-  ask.predict('fast-here', 'B’s clock is fast', world.bFast, {
+  ask.predict('fast-here', 'B’s clock is fast', variants.bFast, {
     question:
       'A’s clock is right, and B’s clock is 120 ms fast. Ann turns the lamp on at A, and 60 ms later off at B. What does Bob see at B?',
     hints: [
@@ -97,15 +108,15 @@ export const quiz = [
     reason:
       'A fast clock doesn’t lose its own writes. It hides the writes that other replicas take after it.',
     options: [
-      option('on', 'On. B’s clock is wrong, so B’s write is lost.', bobSaw('on'))
+      option('on', 'On. B’s clock is wrong, so B’s write is lost.', expectBobReads('on'))
         .because(
           'B’s clock is wrong in the other direction. “Off” gets a timestamp that is too late, and wins.',
         )
-        .rightIf('B’s clock is 120 ms slow', world.bSlow),
-      option('off', 'Off.', bobSaw('off')).because('“Off” has the later timestamp, 600 against 420.'),
+        .rightIf('B’s clock is 120 ms slow', variants.bSlow),
+      option('off', 'Off.', expectBobReads('off')).because('“Off” has the later timestamp, 600 against 420.'),
     ],
   }),
-  ask.diagnose('what-ann-knows', 'What “done” can hide', world.bSlow, {
+  ask.diagnose('what-ann-knows', 'What “done” can hide', variants.bSlow, {
     question:
       'You are Ann. You turned the lamp on, then off, and heard “done” both times. Which of these may be true?',
     hints: [
@@ -115,23 +126,23 @@ export const quiz = [
     ],
     reason: '“Done” means that a replica took your write. It doesn’t mean that your write is still there.',
     node: 'ann',
-    worlds: [
-      maybe('right', 'Both clocks are right, and the lamp is off.', world.right).because(
+    candidates: [
+      candidate('right', 'Both clocks are right, and the lamp is off.', variants.right).because(
         'You hear “done” twice.',
       ),
-      maybe('b-slow', 'B’s clock is 120 ms slow, and the lamp is still on.', world.bSlow).because(
+      candidate('b-slow', 'B’s clock is 120 ms slow, and the lamp is still on.', variants.bSlow).because(
         'You hear “done” twice, at the same moments.',
         'M6',
       ),
-      maybe('a-fast', 'A’s clock is 120 ms fast, and the lamp is still on.', world.aFast).because(
+      candidate('a-fast', 'A’s clock is 120 ms fast, and the lamp is still on.', variants.aFast).because(
         'You hear “done” twice, at the same moments.',
       ),
-      maybe('answer-lost', 'B’s answer to “off” was lost.', world.answerLost).because(
+      candidate('answer-lost', 'B’s answer to “off” was lost.', variants.answerLost).because(
         'Then you would have heard “done” only once.',
       ),
     ],
   }),
-  ask.tune('how-long-apart', 'Time between two writes', world.bSlower, {
+  ask.tune('how-long-apart', 'Time between two writes', variants.bSlower, {
     question:
       'B’s clock is 130 ms slow, and you can’t correct it. How soon after “on” may Ann turn the lamp off, so that “off” isn’t lost?',
     hints: [
@@ -141,19 +152,19 @@ export const quiz = [
     ],
     knobs: ['gap'],
     must: {
-      'no acknowledged write is lost': run.keeps('no acknowledged write is lost'),
+      'no acknowledged write is lost': run.satisfies('no acknowledged write is lost'),
       'Ann waits at most 140 ms': run.counts('between', { atMost: 140 }),
     },
     solution: { gap: 130 },
     decoys: [
-      tuned({ gap: 120 }).because('“Off” gets a timestamp 10 ms before the one of “on”.'),
-      tuned({ gap: 200 }).because('Nothing is lost, but Ann waits longer than she needs to.'),
+      tuneDecoy({ gap: 120 }).because('“Off” gets a timestamp 10 ms before the one of “on”.'),
+      tuneDecoy({ gap: 200 }).because('Nothing is lost, but Ann waits longer than she needs to.'),
     ],
     reason: 'Two clocks can put two writes in order only if the writes are further apart than the clocks.',
   }),
 ];
 
-/** Two clocks that are a little wrong, in opposite directions, are far apart. */
+/** Two small clock errors in opposite directions add up to a large skew. */
 export const challenge = ask.challenge('lost-to-a-clock', 'Lose a write that came 200 ms later', {
   goal: 'Ann now waits 200 ms before she turns the lamp off. Make her “off” disappear. No clock may be wrong by more than 120 ms.',
   hints: [
@@ -161,20 +172,22 @@ export const challenge = ask.challenge('lost-to-a-clock', 'Lose a write that cam
     '“Off” disappears if B’s clock is more than 200 ms behind A’s clock.',
     'Make A’s clock 120 ms fast and B’s clock 120 ms slow.',
   ],
-  start: world.withGap(world.right, 200),
+  start: variants.withGap(variants.right, 200),
   must: {
-    'an acknowledged write is lost': run.breaks('no acknowledged write is lost'),
+    'an acknowledged write is lost': run.violates('no acknowledged write is lost'),
     'the writes are at least 200 ms apart': run.counts('between', { atLeast: 200 }),
     'no clock is wrong by more than 120 ms': run.counts('wrong', { atMost: 120 }),
   },
-  solution: [world.withGap(world.pulledApart, 200)],
+  solution: [variants.withGap(variants.pulledApart, 200)],
   decoys: [
-    decoy(world.withGap(world.bSlow, 200)).because('B’s clock is 120 ms behind A’s. You need over 200.'),
-    decoy(world.withGap(world.bothSlow, 200)).because('Both clocks are slow, so they agree.'),
+    decoy(variants.withGap(variants.bSlow, 200)).because(
+      'B’s clock is 120 ms behind A’s. You need over 200.',
+    ),
+    decoy(variants.withGap(variants.bothSlow, 200)).because('Both clocks are slow, so they agree.'),
     decoy({ knobs: { 'a-clock': -120, 'b-clock': 120, gap: 200 } }).because(
       'B’s clock is ahead of A’s, so “off” gets the later timestamp.',
     ),
     decoy({ knobs: { 'b-clock': -250, gap: 200 } }).because('B’s clock is wrong by more than 120 ms.'),
-    decoy(world.pulledApart).because('The two writes are only 60 ms apart.'),
+    decoy(variants.pulledApart).because('The two writes are only 60 ms apart.'),
   ],
 });

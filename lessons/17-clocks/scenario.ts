@@ -1,30 +1,30 @@
 import { lamp } from '#/catalogue/time/systems/lamp';
-import { adapt, cut, lose, message, ms, type World, ways } from '#/course/author';
+import { adapt, bothWays, cut, lose, message, ms, type Variant } from '#/course/author';
 
 export default adapt(lamp, {
   name: 'clocks',
   title: 'One lamp, two clocks',
   summary:
     'Two replicas, A and B, store whether a lamp is on. Each gives a write the time of its own clock, and of two writes keeps the one with the later timestamp. Ann turns the lamp on at A, and 60 ms later off at B. Then Bob looks at B.',
-  front: ['b-clock', 'a-clock', 'gap'],
+  primaryKnobs: ['b-clock', 'a-clock', 'gap'],
   until: { type: 'completed', op: 'bob-looks' },
 });
 
-/** Both clocks are right. */
-export const right: World = {};
-export const bSlow: World = { knobs: { 'b-clock': -120 } };
-export const bFast: World = { knobs: { 'b-clock': 120 } };
-export const aFast: World = { knobs: { 'a-clock': 120 } };
-export const bothSlow: World = { knobs: { 'a-clock': -120, 'b-clock': -120 } };
-/** Each is wrong by 120 ms, and together they are 240 ms apart. */
-export const pulledApart: World = { knobs: { 'a-clock': 120, 'b-clock': -120 } };
+/** Both clocks are accurate. */
+export const right: Variant = {};
+export const bSlow: Variant = { knobs: { 'b-clock': -120 } };
+export const bFast: Variant = { knobs: { 'b-clock': 120 } };
+export const aFast: Variant = { knobs: { 'a-clock': 120 } };
+export const bothSlow: Variant = { knobs: { 'a-clock': -120, 'b-clock': -120 } };
+/** Each clock is off by 120 ms, so they are 240 ms apart. */
+export const pulledApart: Variant = { knobs: { 'a-clock': 120, 'b-clock': -120 } };
 
-export const withGap = (world: World, gap: number): World => ({ knobs: { ...world.knobs, gap } });
+export const withGap = (variant: Variant, gap: number): Variant => ({ knobs: { ...variant.knobs, gap } });
 
-const between = ways('A', 'B');
-export const cutAndRight: World = { script: [{ at: 300 * ms, command: cut(between) }] };
+const replicaLinks = bothWays('A', 'B');
+export const cutAndRight: Variant = { script: [{ at: 300 * ms, command: cut(replicaLinks) }] };
 
-/** Ann never hears that “off” is done. */
-export const answerLost: World = { script: [lose(message('B', 'ann', 'done'), 10 * ms)] };
+/** The acknowledgement of Ann's "off" is lost. */
+export const answerLost: Variant = { script: [lose(message('B', 'ann', 'done'), 10 * ms)] };
 
-export const bSlower: World = { knobs: { 'b-clock': -130 } };
+export const bSlower: Variant = { knobs: { 'b-clock': -130 } };

@@ -1,49 +1,49 @@
 import {
   ask,
+  candidate,
   claim,
   decoy,
+  defineStory,
   event,
-  maybe,
   numbers,
   option,
   row,
   run,
   step,
-  tell,
-  tuned,
+  tuneDecoy,
 } from '#/course/author';
-import * as world from './scenario';
+import * as variants from './scenario';
 
-/** The run of the story: the same pizzas, counted. */
-export const story = tell(world.byNumber, [
-  step('Pizza 1 is ordered', { type: 'persisted', node: 'shop' }).says(
+/** The same orders, with Lamport timestamps. */
+export const story = defineStory(variants.byNumber, [
+  step('Pizza 1 is ordered', { type: 'persisted', node: 'shop' }).caption(
     'Shop hasn’t seen any number yet, so its line gets number 1. The message to Payment carries that 1.',
   ),
-  step('Payment counts on from 1', { type: 'persisted', node: 'payment' }).says(
+  step('Payment counts on from 1', { type: 'persisted', node: 'payment' }).caption(
     'Payment has just seen 1, so its line gets number 2. Its clock is 200 ms slow, but that doesn’t matter here.',
   ),
-  step('The kitchen counts on from 2', { type: 'persisted', node: 'kitchen' }).says(
+  step('The kitchen counts on from 2', { type: 'persisted', node: 'kitchen' }).caption(
     'Its line gets number 3. Sorted by number, all three lines stand in the right order.',
   ),
-  step('Pizza 2 is ordered', { type: 'persisted', node: 'shop', nth: 2 }).says(
+  step('Pizza 2 is ordered', { type: 'persisted', node: 'shop', nth: 2 }).caption(
     'Shop has only seen its own 1. So this line gets number 2, although the kitchen is already at 3.',
   ),
-  step('The door opens', { type: 'persisted', node: 'door' }).says(
+  step('The door opens', { type: 'persisted', node: 'door' }).caption(
     'This happens last. But the door hasn’t received any message, so its line gets number 1 and stands near the top.',
   ),
 ]);
 
-const inOrder = 'every line stands below its cause';
+const CAUSAL_ORDER = 'every line stands below its cause';
 
 export const claims = [
-  claim.run('paid-before-ordered', world.byClock, {
+  claim.run('paid-before-ordered', variants.byClock, {
     text: 'Payment’s clock is 200 ms slow. Sorted by clock, both pizzas are paid for before they are ordered.',
     checks: numbers({ misplaced: 2, effects: 4 }),
   }),
   claim.threshold('more-than-a-message', 'payment-clock', {
     text: 'Sorted by clock, the log is wrong if Payment’s clock is slow by more than the message delay.',
     over: { from: -300, to: 0, step: 10 },
-    check: run.keeps(inOrder),
+    check: run.satisfies(CAUSAL_ORDER),
     rows: [10, 40, 100, 200].map((latency) =>
       row(`a message takes ${latency} ms`, { knobs: { latency } }).holdsFrom(-latency),
     ),
@@ -51,24 +51,24 @@ export const claims = [
   claim.threshold('fast-is-no-better', 'payment-clock', {
     text: 'If Payment’s clock is fast by more than the message delay, the pizza is in the oven before it is paid for.',
     over: { from: 0, to: 300, step: 10 },
-    check: run.breaks(inOrder),
+    check: run.violates(CAUSAL_ORDER),
     rows: [40, 100].map((latency) =>
       row(`a message takes ${latency} ms`, { knobs: { latency } }).holdsFrom(latency + 10),
     ),
   }),
   claim.sweep('never-above', {
     text: 'Sorted by Lamport number, no effect stands above its cause, however wrong Payment’s clock is.',
-    variant: world.byNumber,
+    variant: variants.byNumber,
     knobs: { 'payment-clock': [-500, -200, -50, 0, 50, 200, 500], latency: [10, 40, 200] },
     checks: numbers({ misplaced: 0, effects: 4 }),
   }),
   claim.survives('whatever-fails', {
     text: 'Messages get lost, late or copied, and clocks jump. A line still has a larger number than its cause.',
     properties: ['an effect has the larger number'],
-    storms: 200,
+    schedules: 200,
     seed: 18,
   }),
-  claim.run('last-and-first', world.byNumber, {
+  claim.run('last-and-first', variants.byNumber, {
     text: 'The door opens after everything else, and its line gets number 1.',
     checks: [
       run.inOrder({ type: 'persisted', node: 'kitchen', nth: 2 }, { type: 'persisted', node: 'door' }),
@@ -78,11 +78,11 @@ export const claims = [
   }),
 ];
 
-const doorGets = (is: number) => numbers({ 'number of door': is });
-const ordered = { type: 'persisted', node: 'shop', nth: 2 } as const;
-const inTheOven = { type: 'persisted', node: 'kitchen' } as const;
+const expectDoorTimestamp = (expected: number) => numbers({ 'number of door': expected });
+const secondOrderLogged = { type: 'persisted', node: 'shop', nth: 2 } as const;
+const bakingLogged = { type: 'persisted', node: 'kitchen' } as const;
 
-export const bet = ask.predict('bet', 'The door’s first number', world.byNumber, {
+export const prediction = ask.predict('bet', 'The door’s first number', variants.byNumber, {
   question:
     'The newest line is “pizza 2 in the oven”, with number 4. Now the door opens. It hasn’t received a single message. Which number does its line get?',
   hints: [
@@ -92,18 +92,20 @@ export const bet = ask.predict('bet', 'The door’s first number', world.byNumbe
   ],
   reason: 'A server counts on from the largest number it has seen, not from the largest there is.',
   options: [
-    option('more', '5, because it happens last', doorGets(5))
+    option('more', '5, because it happens last', expectDoorTimestamp(5))
       .because('The door can’t know that the kitchen is at 4. Nobody has told it.', 'M7')
-      .rightIf('the kitchen has sent the door a message before', world.unlocked),
-    option('same', '4, because nothing connects it with the other lines', doorGets(4))
+      .rightIf('the kitchen has sent the door a message before', variants.unlocked),
+    option('same', '4, because nothing connects it with the other lines', expectDoorTimestamp(4))
       .because('Each server counts for itself. Equal numbers are a coincidence.', 'M45')
-      .rightIf('the door has opened three times before', world.busyDoor),
-    option('one', '1', doorGets(1)).because('The door has seen no number, so its first line gets 1.'),
+      .rightIf('the door has opened three times before', variants.busyDoor),
+    option('one', '1', expectDoorTimestamp(1)).because(
+      'The door has seen no number, so its first line gets 1.',
+    ),
   ],
 });
 
 export const quiz = [
-  ask.predict('smaller-number', 'What a smaller number means', world.byNumber, {
+  ask.predict('smaller-number', 'What a smaller number means', variants.byNumber, {
     question:
       '“Pizza 2 ordered” has number 2. “Pizza 1 in the oven” has number 3. Can pizza 1 have been in the oven before pizza 2 was ordered?',
     hints: [
@@ -114,19 +116,19 @@ export const quiz = [
     reason: 'Without a message between two events, their numbers don’t tell you which came first.',
     options: [
       option('ordered', 'No. “Pizza 2 ordered” has the smaller number, so it came first.', [
-        run.inOrder(ordered, inTheOven),
+        run.inOrder(secondOrderLogged, bakingLogged),
       ])
         .because(
           'Pizza 1 was in the oven 420 ms earlier. Shop didn’t know that, and counted on from 1.',
           'M7',
         )
-        .rightIf('pizza 2 is ordered 20 ms after pizza 1', world.ordersTogether),
+        .rightIf('pizza 2 is ordered 20 ms after pizza 1', variants.ordersTogether),
       option('oven', 'Yes. The numbers don’t tell you which came first.', [
-        run.inOrder(inTheOven, ordered),
+        run.inOrder(bakingLogged, secondOrderLogged),
       ]).because('No message connects the two lines. Here, pizza 1 was in the oven 420 ms earlier.'),
     ],
   }),
-  ask.diagnose('what-the-door-knows', 'What the door knows', world.byNumber, {
+  ask.diagnose('what-the-door-knows', 'What the door knows', variants.byNumber, {
     question:
       'You are the door. You have just opened, and your line got number 1. What may have happened before?',
     hints: [
@@ -136,23 +138,24 @@ export const quiz = [
     ],
     reason: 'Number 1 says that no message has reached you. It doesn’t say that nothing has happened.',
     node: 'door',
-    worlds: [
-      maybe('nothing', 'Nothing. Nobody has ordered a pizza.', world.onlyTheDoor).because(
+    candidates: [
+      candidate('nothing', 'Nothing. Nobody has ordered a pizza.', variants.onlyTheDoor).because(
         'You haven’t heard anything, and there was nothing to hear.',
       ),
-      maybe('two-pizzas', 'Two pizzas were ordered, and both are in the oven.', world.byNumber).because(
-        'Six lines were written, and none of the messages went to you.',
-        'M7',
-      ),
-      maybe('lost', 'The kitchen sent you a message, and it got lost.', world.unlockLost).because(
+      candidate(
+        'two-pizzas',
+        'Two pizzas were ordered, and both are in the oven.',
+        variants.byNumber,
+      ).because('Six lines were written, and none of the messages went to you.', 'M7'),
+      candidate('lost', 'The kitchen sent you a message, and it got lost.', variants.unlockLost).because(
         'A lost message brings you no number.',
       ),
-      maybe('arrived', 'The kitchen sent you a message, and it arrived.', world.unlocked).because(
+      candidate('arrived', 'The kitchen sent you a message, and it arrived.', variants.unlocked).because(
         'Then you would have seen 4, and your line would have number 5.',
       ),
     ],
   }),
-  ask.order('possible-order', 'Five lines without numbers', world.byNumber, {
+  ask.order('possible-order', 'Five lines without numbers', variants.byNumber, {
     question: 'You find five lines without clocks or numbers. Put them in an order that can have happened.',
     hints: [
       'Which lines led to which other lines?',
@@ -160,15 +163,15 @@ export const quiz = [
       'Start with “pizza 1 ordered”. The door may stand anywhere.',
     ],
     events: [
-      event('oven-1', inTheOven).says('Kitchen: pizza 1 in the oven'),
-      event('door', { type: 'persisted', node: 'door' }).says('Door: opened'),
-      event('ordered-2', ordered).says('Shop: pizza 2 ordered'),
-      event('paid-1', { type: 'persisted', node: 'payment' }).says('Payment: pizza 1 paid'),
-      event('ordered-1', { type: 'persisted', node: 'shop' }).says('Shop: pizza 1 ordered'),
+      event('oven-1', bakingLogged).label('Kitchen: pizza 1 in the oven'),
+      event('door', { type: 'persisted', node: 'door' }).label('Door: opened'),
+      event('ordered-2', secondOrderLogged).label('Shop: pizza 2 ordered'),
+      event('paid-1', { type: 'persisted', node: 'payment' }).label('Payment: pizza 1 paid'),
+      event('ordered-1', { type: 'persisted', node: 'shop' }).label('Shop: pizza 1 ordered'),
     ],
     reason: 'Several orders are possible. All of them put causes before effects.',
   }),
-  ask.tune('slow-network', 'Message delay and a slow clock', world.withDelay(40, -100), {
+  ask.tune('slow-network', 'Message delay and a slow clock', variants.withDelay(40, -100), {
     question:
       'The log is sorted by clock, and Payment’s clock is 100 ms slow. Which message delay makes the log right, with pizza 1 in the oven at most 250 ms after its order?',
     hints: [
@@ -178,19 +181,19 @@ export const quiz = [
     ],
     knobs: ['latency'],
     must: {
-      'every line stands below its cause': run.keeps('every line stands below its cause'),
+      'every line stands below its cause': run.satisfies('every line stands below its cause'),
       'pizza 1 is in the oven within 250 ms': run.counts('took', { atMost: 250 }),
     },
     solution: { latency: 110 },
     decoys: [
-      tuned({ latency: 80 }).because('Payment’s line is 20 ms too early.'),
-      tuned({ latency: 150 }).because('The log is right, but the pizza waits for 300 ms.'),
+      tuneDecoy({ latency: 80 }).because('Payment’s line is 20 ms too early.'),
+      tuneDecoy({ latency: 150 }).because('The log is right, but the pizza waits for 300 ms.'),
     ],
     reason: 'The faster your network is, the better your clocks have to be.',
   }),
 ];
 
-/** A line gets to the end of the list only if a message connects it with the others. */
+/** A log line sorts last only if a message links it to the others. */
 export const challenge = ask.challenge('door-last', 'Put the door where it belongs', {
   goal: 'The door opens last, but its line stands near the top. Get it to the end of the list, sorted by Lamport number. If you press Unlock, the kitchen sends the door a message that unlocks it.',
   hints: [
@@ -198,16 +201,16 @@ export const challenge = ask.challenge('door-last', 'Put the door where it belon
     'The door has to see a large number before it opens.',
     'Let the kitchen send the door a message after pizza 2 has gone into the oven. Press Unlock.',
   ],
-  start: world.byNumber,
+  start: variants.byNumber,
   must: {
     'the door’s line is the last one': run.counts('below door', 0),
     'the list is sorted by Lamport number': run.counts('numbered', 1),
   },
-  solution: [world.unlocked],
+  solution: [variants.unlocked],
   decoys: [
-    decoy(world.opensLater).because('The door opens much later. But it still hasn’t seen any number.'),
-    decoy(world.doorClockAhead).because('Its clock is fast, but Lamport numbers don’t use clocks.'),
-    decoy(world.unlockedTooLate).because('The message reaches the door only after it has opened.'),
-    decoy(world.byClock).because('The door is last, but the list is sorted by clock.'),
+    decoy(variants.opensLater).because('The door opens much later. But it still hasn’t seen any number.'),
+    decoy(variants.doorClockAhead).because('Its clock is fast, but Lamport numbers don’t use clocks.'),
+    decoy(variants.unlockedTooLate).because('The message reaches the door only after it has opened.'),
+    decoy(variants.byClock).because('The door is last, but the list is sorted by clock.'),
   ],
 });

@@ -1,40 +1,52 @@
-import { ask, claim, compare, decoy, numbers, option, row, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  numbers,
+  option,
+  row,
+  run,
+  step,
+  tuneDecoy,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: two plans that don’t know each other, and somebody who has seen both. */
-export const story = tell(world.cemDecides, [
-  step('Ann chooses pizza', { type: 'persisted', node: 'A' }).says(
+/** Two concurrent plans, and a third person who has seen both. */
+export const story = defineStory(variants.cemDecides, [
+  step('Ann chooses pizza', { type: 'persisted', node: 'A' }).caption(
     'The version is A1: the first change on phone A. Phone A sends it to the others.',
   ),
-  step('Bob chooses sushi', { type: 'persisted', node: 'B' }).says(
+  step('Bob chooses sushi', { type: 'persisted', node: 'B' }).caption(
     'Ann’s message is still on its way. So Bob’s version is B1, and A1 isn’t in it.',
   ),
-  step('Phone A compares A1 and B1', { type: 'persisted', node: 'A', nth: 2 }).says(
+  step('Phone A compares A1 and B1', { type: 'persisted', node: 'A', nth: 2 }).caption(
     'Neither version contains the other. So neither plan is newer, and phone A keeps both.',
   ),
-  step('Cem sees both plans', { type: 'completed', op: 'cem-chooses' }).says(
+  step('Cem sees both plans', { type: 'completed', op: 'cem-chooses' }).caption(
     'He chooses tacos. His version is A1 B1 C1, because he knew both plans.',
   ),
-  step('Tacos for everybody', { type: 'delivered', kind: 'replicate', nth: 6 }).says(
+  step('Tacos for everybody', { type: 'delivered', kind: 'replicate', nth: 6 }).caption(
     'A1 B1 C1 contains A1 and B1. So the phones know that tacos is newer, and replace both plans.',
   ),
 ]);
 
-export const twins = {
-  version: compare('One number', world.oneNumber, 'One per phone', world.perPhone).differs(
+export const comparisons = {
+  version: compare('One number', variants.oneNumber, 'One per phone', variants.perPhone).difference(
     'in the second run, each phone has a counter of its own',
   ),
 };
 
 export const claims = [
-  claim.run('one-number-loses', world.oneNumber, {
+  claim.run('one-number-loses', variants.oneNumber, {
     text: 'With one number, the phones keep sushi. Pizza is gone, although Bob had never seen it.',
     checks: [
-      run.ends('ann-chooses', 'ok'),
-      run.answers('bob-chooses', 'no plan'),
+      run.endsWith('ann-chooses', 'ok'),
+      run.returns('bob-chooses', 'no plan'),
       run.counts('plans', 1),
       run.counts('gone', 1),
-      run.keeps('replicas agree'),
+      run.satisfies('replicas agree'),
     ],
   }),
   claim.threshold('conflict-until-seen', 'gap', {
@@ -43,8 +55,8 @@ export const claims = [
     check: run.counts('plans', 1),
     rows: [
       row('A message takes 50 ms', { knobs: { version: 'siblings', latency: 50 } }).holdsFrom(50),
-      row('A message takes 100 ms', world.perPhone).holdsFrom(100),
-      row('A message takes 200 ms', world.slowMessages).holdsFrom(200),
+      row('A message takes 100 ms', variants.perPhone).holdsFrom(100),
+      row('A message takes 200 ms', variants.slowMessages).holdsFrom(200),
     ],
   }),
   claim.sweep('one-number-always-one-plan', {
@@ -52,13 +64,13 @@ export const claims = [
     knobs: { gap: [10, 50, 90, 110, 300], latency: [50, 100, 200] },
     checks: numbers({ plans: 1 }),
   }),
-  claim.run('cem-replaces-both', world.cemDecides, {
+  claim.run('cem-replaces-both', variants.cemDecides, {
     text: 'Cem has seen both plans. His tacos replace them on every phone.',
-    checks: [run.answers('cem-chooses', ['pizza', 'sushi']), run.counts('plans', 1), run.counts('gone', 0)],
+    checks: [run.returns('cem-chooses', ['pizza', 'sushi']), run.counts('plans', 1), run.counts('gone', 0)],
   }),
 ];
 
-export const bet = ask.predict('bet', 'Two plans, 50 ms apart', world.perPhone, {
+export const prediction = ask.predict('bet', 'Two plans, 50 ms apart', variants.perPhone, {
   question:
     'Now each phone has its own counter. Ann chooses pizza, and 50 ms later Bob chooses sushi. A message takes 100 ms. What do the phones show at the end?',
   hints: [
@@ -68,20 +80,20 @@ export const bet = ask.predict('bet', 'Two plans, 50 ms apart', world.perPhone, 
   ],
   reason: 'If neither version contains the other, the two changes are in conflict.',
   options: [
-    option('sushi', 'Sushi. Bob chose last.', [run.counts('plans', 1), run.answers('bob-chooses', 'pizza')])
+    option('sushi', 'Sushi. Bob chose last.', [run.counts('plans', 1), run.returns('bob-chooses', 'pizza')])
       .because('Bob chose last, but he hadn’t seen Ann’s plan. So his plan doesn’t replace hers.', 'M24')
-      .rightIf('Bob waits for 300 ms, and sees pizza first', world.perPhoneLater),
+      .rightIf('Bob waits for 300 ms, and sees pizza first', variants.perPhoneLater),
     option('both', 'Pizza and sushi, on every phone.', numbers({ plans: 2 })).because(
       'Neither Ann nor Bob had seen the other plan. So the phones keep both.',
     ),
-    option('apart', 'Ann’s phone shows pizza, and Bob’s shows sushi.', run.breaks('replicas agree'))
+    option('apart', 'Ann’s phone shows pizza, and Bob’s shows sushi.', run.violates('replicas agree'))
       .because('The phones send each other every change. After 150 ms, each of them has both plans.', 'M43')
-      .rightIf('Bob’s phone has no connection', world.bobCutOff),
+      .rightIf('Bob’s phone has no connection', variants.bobCutOff),
   ],
 });
 
 export const quiz = [
-  ask.predict('later', 'Two plans, 300 ms apart', world.perPhoneLater, {
+  ask.predict('later', 'Two plans, 300 ms apart', variants.perPhoneLater, {
     question:
       'Each phone has its own counter. This time Bob waits for 300 ms before he chooses sushi. What do the phones show at the end?',
     hints: [
@@ -93,13 +105,13 @@ export const quiz = [
     options: [
       option('both', 'Pizza and sushi. No plan is ever dropped.', numbers({ plans: 2 }))
         .because('Bob had seen pizza, and replaced it on purpose. That isn’t a conflict.', 'M46')
-        .rightIf('Bob waits for only 50 ms', world.perPhone),
-      option('sushi', 'Only sushi', [run.counts('plans', 1), run.answers('bob-chooses', 'pizza')]).because(
+        .rightIf('Bob waits for only 50 ms', variants.perPhone),
+      option('sushi', 'Only sushi', [run.counts('plans', 1), run.returns('bob-chooses', 'pizza')]).because(
         'His version is A1 B1. It contains A1, so sushi replaces pizza.',
       ),
-      option('pizza', 'Only pizza. Ann was first.', run.answers('ann-chooses', 'sushi'))
+      option('pizza', 'Only pizza. Ann was first.', run.returns('ann-chooses', 'sushi'))
         .because('It doesn’t matter who was first. Bob knew Ann’s plan, and she didn’t know his.')
-        .rightIf('Ann chooses last, after she has seen sushi', world.bobFirst),
+        .rightIf('Ann chooses last, after she has seen sushi', variants.bobFirst),
     ],
   }),
   ask.fillClocks('fill', 'Filling in vector clocks', {
@@ -121,8 +133,8 @@ export const quiz = [
       { id: 'c1', node: 'C', kind: 'local' },
       { id: 'c2', node: 'C', kind: 'receive', message: 'n' },
     ],
-    given: ['a1', 'b1'],
-    worked: [
+    prefilled: ['a1', 'b1'],
+    expected: [
       [1, 0, 0],
       [1, 1, 0],
       [2, 0, 0],
@@ -131,7 +143,7 @@ export const quiz = [
       [1, 2, 2],
     ],
   }),
-  ask.tune('wait', 'How long Bob must wait', world.slowMessages, {
+  ask.tune('wait', 'How long Bob must wait', variants.slowMessages, {
     question:
       'Each phone has its own counter, and a message takes 200 ms today. How long must Bob wait at least, so that the phones show only one plan?',
     hints: [
@@ -146,14 +158,14 @@ export const quiz = [
     },
     solution: { gap: 200 },
     decoys: [
-      tuned({ gap: 150 }).because('Ann’s plan isn’t on Bob’s phone yet.'),
-      tuned({ gap: 300 }).because('There is no conflict, but Bob waits longer than he has to.'),
+      tuneDecoy({ gap: 150 }).because('Ann’s plan isn’t on Bob’s phone yet.'),
+      tuneDecoy({ gap: 300 }).because('There is no conflict, but Bob waits longer than he has to.'),
     ],
     reason: 'A conflict doesn’t need a failure. Two changes within one message delay are enough.',
   }),
 ];
 
-/** Three plans that don’t know each other. */
+/** Produce three concurrent plans. */
 export const challenge = ask.challenge('three-plans', 'Get three plans side by side', {
   goal: 'Make all phones show three plans at the end: pizza, sushi and tacos.',
   hints: [
@@ -162,10 +174,10 @@ export const challenge = ask.challenge('three-plans', 'Get three plans side by s
     'Choose “One per phone”. Press “Cem chooses tacos” at the very beginning, before you press Play.',
   ],
   must: { 'all phones show three plans': run.counts('plans', 3) },
-  solution: [world.threeAtOnce],
+  solution: [variants.threeAtOnce],
   decoys: [
-    decoy(world.cemBetween).because('Cem had seen pizza, so his tacos replace it. Two plans are left.'),
-    decoy(world.cemDecides).because('Cem had seen both plans, so his tacos replace both.'),
-    decoy(world.threeWithOneNumber).because('With one number, the phones keep only one plan.'),
+    decoy(variants.cemBetween).because('Cem had seen pizza, so his tacos replace it. Two plans are left.'),
+    decoy(variants.cemDecides).because('Cem had seen both plans, so his tacos replace both.'),
+    decoy(variants.threeWithOneNumber).because('With one number, the phones keep only one plan.'),
   ],
 });

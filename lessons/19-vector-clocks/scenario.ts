@@ -1,47 +1,56 @@
-import { choose, START, twoPlans } from '#/catalogue/register/systems/two-plans';
-import { adapt, cut, ms, type World, ways } from '#/course/author';
+import { choose, FIRST_CHOICE_US, twoPlans } from '#/catalogue/register/systems/two-plans';
+import { adapt, bothWays, cut, ms, type Variant } from '#/course/author';
 
 export default adapt(twoPlans, {
   name: 'vector-clocks',
   title: 'One dinner, three phones',
   summary:
     'Ann, Bob and Cem plan a dinner on their phones A, B and C. Ann chooses pizza. 50 ms later Bob chooses sushi. A message from phone to phone takes 100 ms.',
-  front: ['gap', 'version'],
-  press: ['cem'],
+  primaryKnobs: ['gap', 'version'],
+  primaryActions: ['cem'],
   opening: { atUs: 5 * ms },
 });
 
-type Calls = NonNullable<World['workload']>;
+type Workload = NonNullable<Variant['workload']>;
 
-const counters = { version: 'siblings' };
+const versionVectors = { version: 'siblings' };
 
-/** Who chooses what, so many milliseconds after Ann could. */
-const calls = (...of: readonly (readonly [ms: number, who: string, what: string])[]): Calls =>
-  of.map(([ms, node, what]) => ({ id: `${node}-chooses`, at: START + ms * 1000, node, op: choose(what) }));
+/** Builds a workload from choices, each timed relative to `FIRST_CHOICE_US`. */
+const createWorkload = (
+  ...choices: readonly (readonly [offsetMs: number, node: string, dish: string])[]
+): Workload =>
+  choices.map(([offsetMs, node, dish]) => ({
+    id: `${node}-chooses`,
+    at: FIRST_CHOICE_US + offsetMs * 1000,
+    node,
+    op: choose(dish),
+  }));
 
-export const oneNumber: World = {};
-export const perPhone: World = { knobs: counters };
-export const perPhoneLater: World = { knobs: { ...counters, gap: 300 } };
-export const bobFirst: World = {
-  knobs: counters,
-  workload: calls([0, 'bob', 'sushi'], [300, 'ann', 'pizza']),
+export const oneNumber: Variant = {};
+export const perPhone: Variant = { knobs: versionVectors };
+export const perPhoneLater: Variant = { knobs: { ...versionVectors, gap: 300 } };
+export const bobFirst: Variant = {
+  knobs: versionVectors,
+  workload: createWorkload([0, 'bob', 'sushi'], [300, 'ann', 'pizza']),
 };
-export const bobCutOff: World = {
-  knobs: counters,
-  script: [{ at: 10_000, command: cut([...ways('A', 'B'), ...ways('B', 'C')]) }],
+export const bobCutOff: Variant = {
+  knobs: versionVectors,
+  script: [{ at: 10_000, command: cut([...bothWays('A', 'B'), ...bothWays('B', 'C')]) }],
 };
 
-const cemChooses = (ms: number): World => ({
-  script: [{ at: START + ms * 1000, command: { verb: 'invoke', node: 'cem', op: choose('tacos') } }],
+const withCemChoosingAt = (offsetMs: number): Variant => ({
+  script: [
+    { at: FIRST_CHOICE_US + offsetMs * 1000, command: { verb: 'invoke', node: 'cem', op: choose('tacos') } },
+  ],
 });
-export const threeAtOnce: World = { knobs: counters, ...cemChooses(60) };
-export const threeWithOneNumber: World = cemChooses(60);
-/** Cem has Ann’s plan on his phone, and not yet Bob’s. */
-export const cemBetween: World = { knobs: counters, ...cemChooses(120) };
-/** Cem has both plans on his phone. */
-export const cemDecides: World = {
-  knobs: counters,
-  workload: calls([0, 'ann', 'pizza'], [50, 'bob', 'sushi'], [250, 'cem', 'tacos']),
+export const threeAtOnce: Variant = { knobs: versionVectors, ...withCemChoosingAt(60) };
+export const threeWithOneNumber: Variant = withCemChoosingAt(60);
+/** Cem has received Ann's plan, but not yet Bob's. */
+export const cemBetween: Variant = { knobs: versionVectors, ...withCemChoosingAt(120) };
+/** Cem has received both plans. */
+export const cemDecides: Variant = {
+  knobs: versionVectors,
+  workload: createWorkload([0, 'ann', 'pizza'], [50, 'bob', 'sushi'], [250, 'cem', 'tacos']),
 };
 
-export const slowMessages: World = { knobs: { version: 'siblings', latency: 200 } };
+export const slowMessages: Variant = { knobs: { version: 'siblings', latency: 200 } };

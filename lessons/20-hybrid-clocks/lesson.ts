@@ -1,67 +1,67 @@
-import { ask, claim, decoy, numbers, option, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import { ask, claim, decoy, defineStory, numbers, option, run, step, tuneDecoy } from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: the same pizzas, with hybrid timestamps. */
-export const story = tell(world.hybrid, [
-  step('Pizza 1 is ordered', { type: 'persisted', node: 'shop' }).says(
+/** The same orders, with hybrid timestamps. */
+export const story = defineStory(variants.hybrid, [
+  step('Pizza 1 is ordered', { type: 'persisted', node: 'shop' }).caption(
     'Shop’s clock shows 600 ms, so the line gets the timestamp 600 ms. The message to Payment carries it.',
   ),
-  step('Payment takes the larger time', { type: 'persisted', node: 'payment' }).says(
+  step('Payment takes the larger time', { type: 'persisted', node: 'payment' }).caption(
     'Its own clock shows 440 ms, but it has just heard of 600 ms. So it takes 600 ms, and sets the counter to 1.',
   ),
-  step('The kitchen uses its own clock', { type: 'persisted', node: 'kitchen' }).says(
+  step('The kitchen uses its own clock', { type: 'persisted', node: 'kitchen' }).caption(
     'Its clock shows 680 ms. That is later than anything it has heard of, so it needs no counter.',
   ),
-  step('Pizza 2 is ordered', { type: 'persisted', node: 'shop', nth: 2 }).says(
+  step('Pizza 2 is ordered', { type: 'persisted', node: 'shop', nth: 2 }).caption(
     'Its timestamp is 1,100 ms. That is too late for the backup.',
   ),
-  step('Pizza 2 is paid', { type: 'persisted', node: 'payment', nth: 2 }).says(
+  step('Pizza 2 is paid', { type: 'persisted', node: 'payment', nth: 2 }).caption(
     'Payment’s clock shows 940 ms, but the line gets 1,100 ms + 1. So the payment isn’t in the backup either.',
   ),
 ]);
 
-const whole = numbers({ broken: 0 });
+const expectConsistentBackup = numbers({ broken: 0 });
 
 export const claims = [
-  claim.run('paid-not-ordered', world.byClock, {
+  claim.run('paid-not-ordered', variants.byClock, {
     text: 'With timestamps from the clocks, the backup as of 1,000 ms has two payments and one order.',
     checks: numbers({ 'saved of payment': 2, 'saved of shop': 1, broken: 1 }),
   }),
   claim.sweep('always-whole', {
     text: 'With hybrid timestamps, no backup has a step without the step before it, however wrong Payment’s clock is.',
-    variant: world.hybrid,
+    variant: variants.hybrid,
     knobs: {
       backup: [460, 600, 640, 700, 940, 1000, 1100, 1140, 1200, 1400],
       'payment-clock': [-500, -200, -50, 0, 50, 200, 500],
     },
-    checks: whole,
+    checks: expectConsistentBackup,
   }),
   claim.survives('whatever-fails', {
     text: 'Messages get lost, late or copied, and clocks jump. A line still has a later timestamp than its cause.',
-    variant: world.hybrid,
+    variant: variants.hybrid,
     properties: ['an effect has the later timestamp'],
-    storms: 200,
+    schedules: 200,
     seed: 20,
   }),
   claim.sweep('close-to-the-clock', {
     text: 'If no two clocks are more than 200 ms apart, no timestamp is more than 200 ms ahead of its server’s clock.',
-    variant: world.hybrid,
+    variant: variants.hybrid,
     knobs: { 'payment-clock': [-200, -150, -100, -50, 0, 50, 100, 150, 200] },
     checks: numbers({ ahead: { atMost: 200 } }),
   }),
-  claim.run('pulled-ahead', world.withClock(400), {
+  claim.run('pulled-ahead', variants.withClock(400), {
     text: 'Payment’s clock is 400 ms fast. The kitchen’s clock is right, and its last timestamp is still 360 ms ahead.',
     checks: numbers({ 'time of kitchen': 1540, ahead: 360 }),
   }),
 ];
 
-const stamp = (time: number, count: number) =>
+const expectPaymentTimestamp = (time: number, count: number) =>
   numbers({ 'time of payment': time, 'count of payment': count });
-/** How many lines of Shop, Payment and the kitchen are in the backup. */
-const saved = (shop: number, payment: number, kitchen: number) =>
+/** Asserts how many log lines of Shop, Payment and the kitchen are in the backup. */
+const expectBackupLines = (shop: number, payment: number, kitchen: number) =>
   numbers({ 'saved of shop': shop, 'saved of payment': payment, 'saved of kitchen': kitchen });
 
-export const bet = ask.predict('bet', 'A hybrid timestamp on a slow clock', world.hybrid, {
+export const prediction = ask.predict('bet', 'A hybrid timestamp on a slow clock', variants.hybrid, {
   question:
     'Timestamps are hybrid. Pizza 2 is ordered at 1,100 ms, and the message to Payment says so. Payment’s slow clock shows 940 ms. Which timestamp does “pizza 2 paid” get?',
   hints: [
@@ -71,13 +71,13 @@ export const bet = ask.predict('bet', 'A hybrid timestamp on a slow clock', worl
   ],
   reason: 'A hybrid clock takes the largest time it knows. If that isn’t new, it adds a counter.',
   options: [
-    option('own', '940 ms, because that is what its clock shows', stamp(940, 0))
+    option('own', '940 ms, because that is what its clock shows', expectPaymentTimestamp(940, 0))
       .because('Then the payment would stand before its order again. A hybrid clock prevents that.', 'M6')
-      .rightIf('timestamps come from the clocks', world.byClock),
-    option('true', '1,140 ms, the right time', stamp(1140, 0))
+      .rightIf('timestamps come from the clocks', variants.byClock),
+    option('true', '1,140 ms, the right time', expectPaymentTimestamp(1140, 0))
       .because('Payment can’t know the right time. It knows its own clock and the message.', 'M47')
-      .rightIf('Payment’s clock is right', world.clocksAreRight),
-    option('larger', '1,100 ms, plus a counter', stamp(1100, 1)).because(
+      .rightIf('Payment’s clock is right', variants.clocksAreRight),
+    option('larger', '1,100 ms, plus a counter', expectPaymentTimestamp(1100, 1)).because(
       'It takes the larger time and counts, so the payment comes right after its order.',
     ),
   ],
@@ -102,8 +102,8 @@ export const quiz = [
       { id: 'b3', node: 'B', kind: 'send', message: 'n', wallMs: 120 },
       { id: 'a2', node: 'A', kind: 'receive', message: 'n', wallMs: 150 },
     ],
-    given: ['a1'],
-    worked: [
+    prefilled: ['a1'],
+    expected: [
       [100, 0],
       [100, 1],
       [100, 2],
@@ -111,28 +111,34 @@ export const quiz = [
       [150, 0],
     ],
   }),
-  ask.predict('fast-clock', 'A backup with a fast clock', world.asOf(700, world.withClock(200, 'clock')), {
-    question:
-      'Timestamps come from the clocks again, and Payment’s clock is 200 ms fast. What does a backup as of 700 ms say about pizza 1?',
-    hints: [
-      'The pizza is ordered at 600 ms, paid at 640 ms, and in the oven at 680 ms.',
-      'Which of these lines gets the wrong timestamp?',
-      'Payment’s clock shows 840 ms. That is too late for the backup.',
-    ],
-    reason: 'A slow clock puts effects into the backup without their cause. A fast clock leaves causes out.',
-    options: [
-      option('all', 'Ordered, paid and in the oven', saved(1, 1, 1))
-        .because('All of that has happened by 700 ms. But Payment’s line says 840 ms.', 'M6')
-        .rightIf('Payment’s clock is right', world.asOf(700, world.withClock(0, 'clock'))),
-      option('ordered', 'Only ordered', saved(1, 0, 0))
-        .because('The kitchen’s clock is right, so its line has 680 ms and is in the backup.')
-        .rightIf('timestamps are hybrid', world.asOf(700, world.withClock(200))),
-      option('unpaid', 'Ordered and in the oven, but not paid', saved(1, 0, 1)).because(
-        'Payment’s line has the timestamp 840 ms. So the backup has the effect without its cause.',
-      ),
-    ],
-  }),
-  ask.tune('right-moment', 'The moment for a backup', world.byClock, {
+  ask.predict(
+    'fast-clock',
+    'A backup with a fast clock',
+    variants.asOf(700, variants.withClock(200, 'clock')),
+    {
+      question:
+        'Timestamps come from the clocks again, and Payment’s clock is 200 ms fast. What does a backup as of 700 ms say about pizza 1?',
+      hints: [
+        'The pizza is ordered at 600 ms, paid at 640 ms, and in the oven at 680 ms.',
+        'Which of these lines gets the wrong timestamp?',
+        'Payment’s clock shows 840 ms. That is too late for the backup.',
+      ],
+      reason:
+        'A slow clock puts effects into the backup without their cause. A fast clock leaves causes out.',
+      options: [
+        option('all', 'Ordered, paid and in the oven', expectBackupLines(1, 1, 1))
+          .because('All of that has happened by 700 ms. But Payment’s line says 840 ms.', 'M6')
+          .rightIf('Payment’s clock is right', variants.asOf(700, variants.withClock(0, 'clock'))),
+        option('ordered', 'Only ordered', expectBackupLines(1, 0, 0))
+          .because('The kitchen’s clock is right, so its line has 680 ms and is in the backup.')
+          .rightIf('timestamps are hybrid', variants.asOf(700, variants.withClock(200))),
+        option('unpaid', 'Ordered and in the oven, but not paid', expectBackupLines(1, 0, 1)).because(
+          'Payment’s line has the timestamp 840 ms. So the backup has the effect without its cause.',
+        ),
+      ],
+    },
+  ),
+  ask.tune('right-moment', 'The moment for a backup', variants.byClock, {
     question:
       'Timestamps come from the clocks, and Payment’s clock is 200 ms slow. Take a backup in which pizza 2 is ordered and paid, but not in the oven.',
     hints: [
@@ -147,14 +153,14 @@ export const quiz = [
     },
     solution: { backup: 1140 },
     decoys: [
-      tuned({ backup: 960 }).because('The payment is there, but its order isn’t.', 'M6'),
-      tuned({ backup: 1200 }).because('Now pizza 2 is in the oven, too.'),
+      tuneDecoy({ backup: 960 }).because('The payment is there, but its order isn’t.', 'M6'),
+      tuneDecoy({ backup: 1200 }).because('Now pizza 2 is in the oven, too.'),
     ],
     reason: 'You can find a good moment if you know every cause. A hybrid clock makes every moment good.',
   }),
 ];
 
-/** A server with a right clock takes over the time of a fast one: its lines are too late for the backup. */
+/** A server with an accurate clock adopts the time of a fast one, so its lines miss the backup. */
 export const challenge = ask.challenge('missed-oven', 'Make the backup miss a pizza', {
   goal: 'Pizza 1 goes into the oven at 680 ms, and the kitchen’s clock is right. Make a backup as of 1,000 ms or later miss that line. Timestamps must be hybrid.',
   hints: [
@@ -162,19 +168,21 @@ export const challenge = ask.challenge('missed-oven', 'Make the backup miss a pi
     'It takes the larger time. So it must hear of a time after 1,000 ms.',
     'Payment tells the kitchen its time, at 640 ms. Make Payment’s clock fast by at least 370 ms.',
   ],
-  start: world.hybrid,
+  start: variants.hybrid,
   must: {
     'the backup has no line of the kitchen': run.counts('saved of kitchen', 0),
     'the backup is as of 1,000 ms or later': run.counts('as of', { atLeast: 1000 }),
     'timestamps are hybrid': run.counts('hybrid', 1),
   },
-  solution: [world.withClock(400)],
+  solution: [variants.withClock(400)],
   decoys: [
-    decoy(world.withClock(300)).because('Payment tells the kitchen 940 ms. That still is in the backup.'),
-    decoy(world.withClock(-500)).because('A slow clock pulls nobody ahead. The kitchen keeps its own time.'),
-    decoy(world.withClock(400, 'clock')).because(
+    decoy(variants.withClock(300)).because('Payment tells the kitchen 940 ms. That still is in the backup.'),
+    decoy(variants.withClock(-500)).because(
+      'A slow clock pulls nobody ahead. The kitchen keeps its own time.',
+    ),
+    decoy(variants.withClock(400, 'clock')).because(
       'With timestamps from the clocks, the kitchen doesn’t care what Payment’s clock shows.',
     ),
-    decoy(world.asOf(660, world.hybrid)).because('At 660 ms, the pizza isn’t in the oven yet.'),
+    decoy(variants.asOf(660, variants.hybrid)).because('At 660 ms, the pizza isn’t in the oven yet.'),
   ],
 });

@@ -1,12 +1,12 @@
-/** The pizza shop of lesson 18 without its door, and a backup of all its logs as of one moment. */
+/** The pizza shop from lesson 18 without its door, plus a point-in-time backup of all logs. */
 
 import pizzaLogs from '#/catalogue/logical-clocks/scenarios/pizza-logs';
-import { adapt, choice, param, range, slider, type World } from '#/course/author';
+import { adapt, choice, param, range, slider, type Variant } from '#/course/author';
 
 const { nodes, links, durable, workload, knobs, ...shop } = pizzaLogs;
-const isInside = (id: string): boolean => id !== 'door';
-/** Far enough apart that a message can show its timestamp on the way. */
-const places: Readonly<Record<string, { readonly x: number; readonly y: number }>> = {
+const isServer = (id: string): boolean => id !== 'door';
+/** Spaced so that a message in flight has room to show its timestamp. */
+const positions: Readonly<Record<string, { readonly x: number; readonly y: number }>> = {
   shop: { x: 14, y: 24 },
   payment: { x: 86, y: 24 },
   kitchen: { x: 14, y: 80 },
@@ -14,16 +14,16 @@ const places: Readonly<Record<string, { readonly x: number; readonly y: number }
 
 export default adapt(shop, {
   name: 'hybrid-clocks',
-  press: [],
+  primaryActions: [],
   title: 'A backup as of one moment',
   summary:
     'A pizza shop’s server passes each order on to Payment, and Payment to the kitchen. Each of them writes a line with a timestamp to its own log. Payment’s clock is 200 ms slow. A backup has all lines with a timestamp up to 1,000 ms.',
-  nodes: nodes.filter(({ id }) => isInside(id)).map((node) => ({ ...node, ...places[node.id] })),
-  links: links.filter(({ between }) => between.every(isInside)),
+  nodes: nodes.filter(({ id }) => isServer(id)).map((node) => ({ ...node, ...positions[node.id] })),
+  links: links.filter(({ between }) => between.every(isServer)),
   durable: { shop: durable?.shop ?? {}, payment: durable?.payment ?? {}, kitchen: durable?.kitchen ?? {} },
-  workload: (workload ?? []).filter(({ node }) => isInside(node)),
+  workload: (workload ?? []).filter(({ node }) => isServer(node)),
   params: { sort: 'timestamp' },
-  front: ['backup', 'payment-clock', 'timestamps'],
+  primaryKnobs: ['backup', 'payment-clock', 'timestamps'],
   until: { type: 'persisted', node: 'kitchen', nth: 2 },
   knobs: [
     slider('backup', 'Backup as of', param('backupUs'), range(100, 1400, 20, 'ms'), {
@@ -32,27 +32,29 @@ export default adapt(shop, {
     }),
     ...knobs.filter(({ id }) => id === 'payment-clock'),
     choice('timestamps', 'Timestamps', param('timestamps'), {
-      of: { clock: 'Clock', hybrid: 'Hybrid' },
+      options: { clock: 'Clock', hybrid: 'Hybrid' },
       help: 'Clock: what the server’s own clock shows. Hybrid: that, or more if the server has heard of a later timestamp.',
       default: 'clock',
     }),
   ],
   actions: [],
-  kinds: { job: { short: 'JOB', shape: 'square', words: 'order' } },
+  kinds: { job: { short: 'JOB', shape: 'square', label: 'order' } },
   moments: {
     ordered: { label: 'Pizza 2 is ordered', when: { type: 'persisted', node: 'shop', nth: 2 } },
     paid: { label: 'Pizza 2 is paid for', when: { type: 'persisted', node: 'payment', nth: 2 } },
   },
-  teller: 'backup',
+  summarizer: 'backup',
   checks: ['an effect has the larger number'],
 });
 
-/** Payment's clock is 200 ms slow, and every line has the time of its server's clock. */
-export const byClock: World = {};
-export const hybrid: World = { knobs: { timestamps: 'hybrid' } };
-export const clocksAreRight: World = { knobs: { timestamps: 'hybrid', 'payment-clock': 0 } };
+/** Payment's clock is 200 ms slow, and each line is timestamped by its server's wall clock. */
+export const byClock: Variant = {};
+export const hybrid: Variant = { knobs: { timestamps: 'hybrid' } };
+export const clocksAreRight: Variant = { knobs: { timestamps: 'hybrid', 'payment-clock': 0 } };
 
-export const withClock = (ms: number, timestamps: 'clock' | 'hybrid' = 'hybrid'): World => ({
-  knobs: { timestamps, 'payment-clock': ms },
+export const withClock = (offsetMs: number, timestamps: 'clock' | 'hybrid' = 'hybrid'): Variant => ({
+  knobs: { timestamps, 'payment-clock': offsetMs },
 });
-export const asOf = (ms: number, { knobs }: World = byClock): World => ({ knobs: { ...knobs, backup: ms } });
+export const asOf = (backupMs: number, { knobs }: Variant = byClock): Variant => ({
+  knobs: { ...knobs, backup: backupMs },
+});

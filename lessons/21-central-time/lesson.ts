@@ -1,73 +1,73 @@
-import { ask, claim, compare, decoy, option, row, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import { ask, claim, compare, decoy, defineStory, option, row, run, step, tuneDecoy } from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: the servers wait, and the order of the writes is right. */
-export const story = tell(world.waits, [
-  step('A gives “ordered” a timestamp', { type: 'delivered', kind: 'write', to: 'A' }).says(
+/** The servers wait out the clock uncertainty, so the writes are ordered correctly. */
+export const story = defineStory(variants.waits, [
+  step('A gives “ordered” a timestamp', { type: 'delivered', kind: 'write', to: 'A' }).caption(
     'It is 28 ms. A’s clock is 7 ms fast, so the timestamp is 35 ms. Now A waits for 14 ms.',
   ),
-  step('The shop hears “done”', { type: 'completed', op: 'shop-orders' }).says(
+  step('The shop hears “done”', { type: 'completed', op: 'shop-orders' }).caption(
     'It is 45 ms. By now, even B’s slow clock has passed 35 ms.',
   ),
-  step('The bank refuses', { type: 'invoked', node: 'bank' }).says(
+  step('The bank refuses', { type: 'invoked', node: 'bank' }).caption(
     'The shop has asked for the money, and there is none. So the shop’s billing service cancels the order at B.',
   ),
-  step('B gives “cancelled” a timestamp', { type: 'delivered', kind: 'write', to: 'B' }).says(
+  step('B gives “cancelled” a timestamp', { type: 'delivered', kind: 'write', to: 'B' }).caption(
     'It is 49 ms. B’s clock is 7 ms slow, so the timestamp is 42 ms. That is later than 35 ms.',
   ),
-  step('Both servers keep “cancelled”', { type: 'delivered', kind: 'news', nth: 2 }).says(
+  step('Both servers keep “cancelled”', { type: 'delivered', kind: 'news', nth: 2 }).caption(
     'It has the later timestamp. Nobody bakes the pizza.',
   ),
 ]);
 
-export const twins = {
-  price: compare('Wait', world.waits, 'Ask', world.asks).differs(
+export const comparisons = {
+  price: compare('Wait', variants.waits, 'Ask', variants.asks).difference(
     'in the second run, the servers ask for timestamps instead of waiting',
   ),
 };
 
-const cancelled = { observed: 'A cancelled, B cancelled' };
-const ordered = { observed: 'A ordered, B ordered' };
+const bothCancelled = { observed: 'A cancelled, B cancelled' };
+const bothOrdered = { observed: 'A ordered, B ordered' };
 
 export const claims = [
-  claim.run('unpaid', world.byClock, {
+  claim.run('unpaid', variants.byClock, {
     text: 'The order is cancelled after the shop has heard “done”, and still both servers keep “ordered”.',
     checks: [
-      ordered,
+      bothOrdered,
       run.inOrder({ type: 'completed', op: 'shop-orders' }, { type: 'invoked', node: 'bank' }),
     ],
   }),
-  claim.run('hybrid-is-blind', world.hybrid, {
+  claim.run('hybrid-is-blind', variants.hybrid, {
     text: 'With hybrid timestamps, both servers still keep “ordered”.',
-    checks: [ordered],
+    checks: [bothOrdered],
   }),
   claim.sweep('twice-the-error', {
     text: 'If no clock is off by more than 7 ms, a wait of 14 ms is always enough to keep “cancelled”.',
-    variant: world.waits,
+    variant: variants.waits,
     knobs: { error: [0, 1, 2, 3, 4, 5, 6, 7], news: [1, 40, 100] },
-    checks: [cancelled],
+    checks: [bothCancelled],
   }),
   claim.threshold('how-long', 'wait', {
     text: '“Cancelled” arrives 7 ms after “ordered”, plus the wait. That must be at least as long as the clocks are apart.',
     over: { from: 0, to: 40, step: 1 },
-    check: cancelled,
+    check: bothCancelled,
     rows: [5, 7, 10, 20].map((error) =>
-      row(`clocks are ${2 * error} ms apart`, world.withError(error)).holdsFrom(2 * error - 7),
+      row(`clocks are ${2 * error} ms apart`, variants.withError(error)).holdsFrom(2 * error - 7),
     ),
   }),
   claim.sweep('one-clock', {
     text: 'If all timestamps come from one server, both servers keep “cancelled”, however wrong the other clocks are.',
-    variant: world.asks,
+    variant: variants.asks,
     knobs: { error: [0, 7, 20, 30], distance: [1, 20, 50] },
-    checks: [cancelled],
+    checks: [bothCancelled],
   }),
-  claim.run('nothing-saved', world.cutOff, {
+  claim.run('nothing-saved', variants.cutOff, {
     text: 'If no server can reach the timestamp server, nothing is saved.',
-    checks: [run.has({ type: 'persisted' }, 0), run.ends('shop-orders', 'unknown')],
+    checks: [run.has({ type: 'persisted' }, 0), run.endsWith('shop-orders', 'unknown')],
   }),
 ];
 
-export const bet = ask.predict('bet', 'A message without a timestamp', world.hybrid, {
+export const prediction = ask.predict('bet', 'A message without a timestamp', variants.hybrid, {
   question:
     'Now the servers use hybrid timestamps, and don’t wait. The bank is another company, and its message to the billing service carries no timestamp. Which value do the servers keep?',
   hints: [
@@ -77,20 +77,20 @@ export const bet = ask.predict('bet', 'A message without a timestamp', world.hyb
   ],
   reason: 'A hybrid clock sees only causes that a message with a timestamp has brought.',
   options: [
-    option('causes', '“Cancelled”, because hybrid clocks put causes first', cancelled)
+    option('causes', '“Cancelled”, because hybrid clocks put causes first', bothCancelled)
       .because('They do that only if a message brings the timestamp. The bank’s message doesn’t.', 'M48')
-      .rightIf('A’s update reaches B before the order is cancelled', world.heardInTime),
-    option('later', '“Cancelled”, because it was saved 7 ms later', cancelled)
+      .rightIf('A’s update reaches B before the order is cancelled', variants.heardInTime),
+    option('later', '“Cancelled”, because it was saved 7 ms later', bothCancelled)
       .because('The two clocks are 14 ms apart. 7 ms don’t make up for that.', 'M6')
-      .rightIf('the clocks are off by only 2 ms', world.withError(2, world.hybrid)),
-    option('ordered', '“Ordered”', ordered).because(
+      .rightIf('the clocks are off by only 2 ms', variants.withError(2, variants.hybrid)),
+    option('ordered', '“Ordered”', bothOrdered).because(
       'B knows of no later timestamp. It uses its slow clock, just as before.',
     ),
   ],
 });
 
 export const quiz = [
-  ask.predict('worse-than-promised', 'Clocks that are worse than promised', world.badClocksWait, {
+  ask.predict('worse-than-promised', 'Clocks that are worse than promised', variants.badClocksWait, {
     question:
       'The servers wait for 14 ms, because no clock should be off by more than 7 ms. Today the clocks are off by 20 ms. What happens?',
     hints: [
@@ -100,21 +100,21 @@ export const quiz = [
     ],
     reason: 'The wait is only as good as your knowledge of the clocks. If that is wrong, you get no error.',
     options: [
-      option('right', 'The servers keep “cancelled”, because they have waited', cancelled)
+      option('right', 'The servers keep “cancelled”, because they have waited', bothCancelled)
         .because('They have waited for 14 ms. But the clocks are 40 ms apart.', 'M6')
-        .rightIf('the clocks are off by 7 ms', world.waits),
+        .rightIf('the clocks are off by 7 ms', variants.waits),
       option('error', 'The billing service gets an error', [
         run.has({ type: 'completed', node: 'bank', outcome: 'failed' }),
       ])
         .because('B doesn’t know that its clock is wrong, so it says “done”.')
         .neverRight('A server can’t see the error of its own clock.'),
       option('wrong', 'The servers keep “ordered”, and nobody gets an error', [
-        ordered,
+        bothOrdered,
         run.has({ type: 'completed', node: 'bank', outcome: 'ok' }, 1),
       ]).because('Both saves are done. The later one is gone.'),
     ],
   }),
-  ask.predict('server-unreachable', 'The timestamp server is cut off', world.cutOff, {
+  ask.predict('server-unreachable', 'The timestamp server is cut off', variants.cutOff, {
     question:
       'The servers ask for every timestamp. Now the network to the timestamp server is cut, and the shop saves “ordered” at A. What happens?',
     hints: [
@@ -124,16 +124,16 @@ export const quiz = [
     ],
     reason: 'If all timestamps come from one place, no write can do without it.',
     options: [
-      option('own-clock', 'A uses its own clock, and says “done”', run.ends('shop-orders', 'ok'))
+      option('own-clock', 'A uses its own clock, and says “done”', run.endsWith('shop-orders', 'ok'))
         .because('Then two clocks would be in use again, and the newer write could get lost.')
-        .rightIf('each server uses its own clock', world.byClock),
+        .rightIf('each server uses its own clock', variants.byClock),
       option('silence', 'A saves nothing, and the shop gets no answer', [
-        run.ends('shop-orders', 'unknown'),
+        run.endsWith('shop-orders', 'unknown'),
         run.has({ type: 'persisted' }, 0),
       ]).because('A can’t save the order without a timestamp.'),
     ],
   }),
-  ask.tune('good-clocks', 'Fast saves with good clocks', world.withError(5, world.asks), {
+  ask.tune('good-clocks', 'Fast saves with good clocks', variants.withError(5, variants.asks), {
     question: 'Your clocks are off by at most 5 ms. Get the order cancelled, with no save longer than 20 ms.',
     hints: [
       'You can wait, or you can ask. Which of them is quicker here?',
@@ -142,16 +142,16 @@ export const quiz = [
     ],
     knobs: ['stamps', 'wait'],
     must: {
-      'both servers keep “cancelled”': cancelled,
+      'both servers keep “cancelled”': bothCancelled,
       'no save takes longer than 20 ms': run.counts('took', { atMost: 20 }),
     },
     solution: { stamps: 'wall clock', wait: 10 },
     decoys: [
-      tuned({ stamps: 'wall clock', wait: 0 }).because(
+      tuneDecoy({ stamps: 'wall clock', wait: 0 }).because(
         'That is quick, but the clocks are 10 ms apart.',
         'M6',
       ),
-      tuned({ stamps: 'wall clock', wait: 20 }).because(
+      tuneDecoy({ stamps: 'wall clock', wait: 20 }).because(
         'The order is cancelled, but you wait longer than you need to.',
       ),
     ],
@@ -159,9 +159,10 @@ export const quiz = [
   }),
 ];
 
-const bad = (more: Parameters<typeof world.withError>[1]) => world.withError(30, more);
+const withLargeClockError = (variant: Parameters<typeof variants.withError>[1]) =>
+  variants.withError(30, variant);
 
-/** The clocks are so bad that waiting costs more than a round trip. */
+/** Clock error is so large that waiting costs more than a round trip. */
 export const challenge = ask.challenge('bad-clocks', 'Bad clocks, quick saves', {
   goal: 'Today each clock is off by 30 ms. Get the order cancelled, with no save longer than 50 ms.',
   hints: [
@@ -169,16 +170,22 @@ export const challenge = ask.challenge('bad-clocks', 'Bad clocks, quick saves', 
     'They are 60 ms apart. So a wait that is long enough takes too long.',
     'Asking the timestamp server takes 40 ms, however wrong the clocks are.',
   ],
-  start: bad(world.byClock),
+  start: withLargeClockError(variants.byClock),
   must: {
     'both servers keep “cancelled”': { observed: 'A cancelled, B cancelled' },
     'no save takes longer than 50 ms': run.counts('took', { atMost: 50 }),
     'the clocks are off by 30 ms': run.counts('wrong', { atLeast: 30 }),
   },
-  solution: [bad(world.asks)],
+  solution: [withLargeClockError(variants.asks)],
   decoys: [
-    decoy(bad({ knobs: { wait: 60 } })).because('The order is cancelled, but a save takes 66 ms.'),
-    decoy(bad({ knobs: { wait: 40 } })).because('That is too short. The clocks are 60 ms apart.'),
-    decoy(bad(world.hybrid)).because('B hasn’t heard of any timestamp when the order is cancelled.'),
+    decoy(withLargeClockError({ knobs: { wait: 60 } })).because(
+      'The order is cancelled, but a save takes 66 ms.',
+    ),
+    decoy(withLargeClockError({ knobs: { wait: 40 } })).because(
+      'That is too short. The clocks are 60 ms apart.',
+    ),
+    decoy(withLargeClockError(variants.hybrid)).because(
+      'B hasn’t heard of any timestamp when the order is cancelled.',
+    ),
   ],
 });

@@ -1,52 +1,57 @@
-/** The world of lesson 22: a crash, a freeze and an unplugged cable, and a monitor to which all three are the same silence. */
+/** A crash, a pause and an unplugged cable, which the monitor can't tell apart. */
 
 import heartbeats from '#/catalogue/failure-detector/scenarios/heartbeats';
 import {
   adapt,
+  bothWays,
   crash,
   cut,
-  mend,
+  heal,
   pause,
   restart,
   resume,
   type ScriptItem,
   second,
-  type World,
-  ways,
+  type Variant,
 } from '#/course/author';
 
 export default adapt(heartbeats, { name: 'partial-failure' });
 
 const at = 3 * second;
 
-/** A crashes, B freezes for 4 s, C is unplugged for 4 s, and the monitor allows 4 missed answers. */
-export const threeFaults: World = {};
-export const patient: World = { knobs: { limit: 10 } };
-export const shortFreeze: World = { knobs: { frozen: 1 } };
+/** A crashes, B pauses for 4 s, C is unplugged for 4 s, and the monitor allows 4 missed replies. */
+export const threeFaults: Variant = {};
+export const patient: Variant = { knobs: { limit: 10 } };
+export const shortFreeze: Variant = { knobs: { frozen: 1 } };
 
-/** Nothing is wrong until somebody says what is. */
-const well = { down: 0, frozen: 0, unplugged: 0 };
-const only = (...script: ScriptItem[]): World => ({ knobs: well, script });
-const cable = (server: string) => ways('monitor', server);
+/** Turns off the default faults, so that a script can inject its own. */
+const noFaults = { down: 0, frozen: 0, unplugged: 0 };
+const withOnlyFaults = (...script: ScriptItem[]): Variant => ({ knobs: noFaults, script });
+const getMonitorLinks = (server: string) => bothWays('monitor', server);
 
-export const crashed = only({ at, command: crash('B') });
-export const frozen = only({ at, command: pause('B') });
-export const unplugged = only({ at, command: cut(cable('B')) });
-export const answersLost = only({ at, command: cut([{ from: 'B', to: 'monitor' }]) });
-export const restarted = only({ at, command: crash('B') }, { at: at + 2 * second, command: restart('B') });
-
-const allCables = ['A', 'B', 'C'].flatMap(cable);
-export const monitorUnplugged = only(
-  { at, command: cut(allCables) },
-  { at: at + 4 * second, command: mend(allCables) },
+export const crashed = withOnlyFaults({ at, command: crash('B') });
+export const frozen = withOnlyFaults({ at, command: pause('B') });
+export const unplugged = withOnlyFaults({ at, command: cut(getMonitorLinks('B')) });
+export const answersLost = withOnlyFaults({ at, command: cut([{ from: 'B', to: 'monitor' }]) });
+export const restarted = withOnlyFaults(
+  { at, command: crash('B') },
+  { at: at + 2 * second, command: restart('B') },
 );
-export const monitorFrozen = only(
+
+const allMonitorLinks = ['A', 'B', 'C'].flatMap(getMonitorLinks);
+export const monitorUnplugged = withOnlyFaults(
+  { at, command: cut(allMonitorLinks) },
+  { at: at + 4 * second, command: heal(allMonitorLinks) },
+);
+export const monitorFrozen = withOnlyFaults(
   { at, command: pause('monitor') },
   { at: at + 4 * second, command: resume('monitor') },
 );
 
-/** A crashes, and B stops for so long that it is easily taken for dead. */
-export const longPause: World = { knobs: { frozen: 3, unplugged: 0 } };
+/** A crashes, and B pauses long enough to be mistaken for dead. */
+export const longPause: Variant = { knobs: { frozen: 3, unplugged: 0 } };
 
-/** Three answers in ten get lost, besides. */
-export const badNetwork = (limit: number): World => ({ knobs: { lost: 30, frozen: 2, unplugged: 0, limit } });
+/** Adds 30% loss of replies. */
+export const badNetwork = (limit: number): Variant => ({
+  knobs: { lost: 30, frozen: 2, unplugged: 0, limit },
+});

@@ -1,74 +1,76 @@
-import { ask, claim, compare, decoy, option, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import { ask, claim, compare, decoy, defineStory, option, run, step, tuneDecoy } from '#/course/author';
+import * as variants from './scenario';
 
-// Seconds of the run.
-const before = [1, 6] as const;
-/** The first second of the slow ten is left out: what was under way is answered in it. */
-const during = [7, 16] as const;
-const afterwards = [18, 38] as const;
+// Time windows, in seconds.
+const beforeSlowdown = [1, 6] as const;
+/** Skips the first second of the slowdown, in which earlier requests are still being answered. */
+const duringSlowdown = [7, 16] as const;
+const afterSlowdown = [18, 38] as const;
 
-/** The run of the story: ten seconds of a slow database, and no end of it. */
-export const story = tell(world.collapse, [
-  step('The database gets slow', { type: 'command', verb: 'set' }).says(
+/** The database is slow for ten seconds, but the overload persists. */
+export const story = defineStory(variants.collapse, [
+  step('The database gets slow', { type: 'command', verb: 'set' }).caption(
     'Until now, every user got an answer. Now the database can handle only 28 requests per second, and users make 50 calls.',
   ),
-  step('Its queue is full', { type: 'sent', kind: 'refusal', from: 'database' }).says(
+  step('Its queue is full', { type: 'sent', kind: 'refusal', from: 'database' }).caption(
     '50 requests are waiting, and the last one waits 1.8 s. Stock gives up after 400 ms and sends its request again.',
   ),
-  step('The database is fast again', { type: 'command', verb: 'set', nth: 2 }).says(
+  step('The database is fast again', { type: 'command', verb: 'set', nth: 2 }).caption(
     'It can handle 83 requests per second, as before. Users still make 50 calls. Nothing is broken any more.',
   ),
-  step('Ten seconds later', { type: 'sent', kind: 'request', from: 'users', message: 1340 }).says(
+  step('Ten seconds later', { type: 'sent', kind: 'request', from: 'users', message: 1340 }).caption(
     'Still nobody gets an answer. About four requests reach the database for every call, and that is more than it can handle.',
   ),
 ]);
 
-export const twins = {
-  budget: compare('No limit', world.collapse, 'Retry budget', world.withBudget).differs(
+export const comparisons = {
+  budget: compare('No limit', variants.collapse, 'Retry budget', variants.withBudget).difference(
     'in the second run, each service may send one retry for every ten requests',
   ),
 };
 
 export const claims = [
-  claim.run('collapse', world.collapse, {
+  claim.run('collapse', variants.collapse, {
     text: 'The database is fast again at 16 s. From 18 s to the end at 38 s, not one call is answered.',
     checks: [
-      run.measures('goodput', before, { atLeast: 45 }),
-      run.measures('goodput', during, { atMost: 0 }),
-      run.measures('goodput', afterwards, { atMost: 0 }),
-      run.measures('tries', afterwards, { node: 'database', atLeast: 3.5, atMost: 4.5 }),
+      run.measures('goodput', beforeSlowdown, { atLeast: 45 }),
+      run.measures('goodput', duringSlowdown, { atMost: 0 }),
+      run.measures('goodput', afterSlowdown, { atMost: 0 }),
+      run.measures('tries', afterSlowdown, { node: 'database', atLeast: 3.5, atMost: 4.5 }),
     ],
   }),
-  claim.run('at-first', world.noRetries, {
+  claim.run('at-first', variants.noRetries, {
     text: 'Without retries, the shop answers at least 45 calls per second again from 18 s on.',
     checks: [
-      run.measures('goodput', during, { atMost: 0 }),
-      run.measures('goodput', afterwards, { atLeast: 45 }),
+      run.measures('goodput', duringSlowdown, { atMost: 0 }),
+      run.measures('goodput', afterSlowdown, { atLeast: 45 }),
     ],
   }),
-  claim.run('product', world.oneCall, {
+  claim.run('product', variants.oneCall, {
     text: 'If the database’s answers get lost, one call from a user becomes 27 requests to the database.',
     checks: [run.has({ type: 'sent', kind: 'request', to: 'database' }, 27)],
   }),
-  claim.run('ended-by-less', world.allRejected, {
+  claim.run('ended-by-less', variants.allRejected, {
     text: 'If every call is rejected from 25 s to 30 s, the shop answers at least 45 calls per second afterwards.',
     checks: [
       run.measures('goodput', [18, 25], { atMost: 0 }),
       run.measures('goodput', [31, 38], { atLeast: 45 }),
     ],
   }),
-  claim.run('budget', world.withBudget, {
+  claim.run('budget', variants.withBudget, {
     text: 'With a retry budget, at least 45 calls per second are answered from 18 s on.',
     checks: [
-      run.measures('goodput', during, { atMost: 0 }),
-      run.measures('goodput', afterwards, { atLeast: 45 }),
+      run.measures('goodput', duringSlowdown, { atMost: 0 }),
+      run.measures('goodput', afterSlowdown, { atLeast: 45 }),
     ],
   }),
 ];
 
-const asked = (is: number) => [run.has({ type: 'sent', kind: 'request', to: 'database' }, is)];
+const expectDatabaseRequests = (expected: number) => [
+  run.has({ type: 'sent', kind: 'request', to: 'database' }, expected),
+];
 
-export const bet = ask.predict('bet', 'After ten slow seconds', world.collapse, {
+export const prediction = ask.predict('bet', 'After ten slow seconds', variants.collapse, {
   question: 'The database is slow from 6 s to 16 s. What do users get from 18 s on?',
   hints: [
     'What is waiting in the queues at 16 s?',
@@ -83,22 +85,22 @@ export const bet = ask.predict('bet', 'After ten slow seconds', world.collapse, 
       .because(
         'Each service tries three times, so the database stays busy with requests whose callers have given up.',
       )
-      .rightIf('nobody retries', world.noRetries),
+      .rightIf('nobody retries', variants.noRetries),
     option(
       'slowly',
       'Few answers for some seconds, until the queues are empty. Then answers to every call.',
       [run.measures('goodput', [18, 24], { atMost: 30 }), run.measures('goodput', [27, 38], { atLeast: 45 })],
     )
       .because('A queue gets shorter only if fewer requests arrive than leave. Retries keep it full.')
-      .rightIf('retries are limited, and the queues are three times as long', world.longQueue),
+      .rightIf('retries are limited, and the queues are three times as long', variants.longQueue),
     option('never', 'No answers at all, until the run ends at 38 s.', [
-      run.measures('goodput', afterwards, { atMost: 0 }),
+      run.measures('goodput', afterSlowdown, { atMost: 0 }),
     ]).because('The database is busy all the time, with requests whose callers have given up.'),
   ],
 });
 
 export const quiz = [
-  ask.predict('how-many', 'Retries in every service', world.userTriesTwice, {
+  ask.predict('how-many', 'Retries in every service', variants.userTriesTwice, {
     question:
       'One user makes one call, and the database’s answers get lost. Web, orders and stock each try three times. The user also tries a second time. How many requests does the database get?',
     hints: [
@@ -108,19 +110,21 @@ export const quiz = [
     ],
     reason: 'Tries multiply at every layer, and all of them reach the last service.',
     options: [
-      option('two', '2, one for each try of the user', asked(2))
+      option('two', '2, one for each try of the user', expectDatabaseRequests(2))
         .because('The services between them retry too.', 'M3')
-        .rightIf('no service retries', world.onlyUserRetries),
-      option('sum', '27', asked(27))
+        .rightIf('no service retries', variants.onlyUserRetries),
+      option('sum', '27', expectDatabaseRequests(27))
         .because('That is three times three times three. The user tries twice, so it happens twice.')
-        .rightIf('the user tries once', world.oneCall),
-      option('product', '54', asked(54)).because('Two, times three, times three, times three.'),
-      option('more', '81', asked(81))
+        .rightIf('the user tries once', variants.oneCall),
+      option('product', '54', expectDatabaseRequests(54)).because(
+        'Two, times three, times three, times three.',
+      ),
+      option('more', '81', expectDatabaseRequests(81))
         .because('The user tries twice, not three times.')
-        .rightIf('the user tries three times', world.userTriesThrice),
+        .rightIf('the user tries three times', variants.userTriesThrice),
     ],
   }),
-  ask.tune('at-most-ten', 'At most ten requests per call', world.oneCall, {
+  ask.tune('at-most-ten', 'At most ten requests per call', variants.oneCall, {
     question:
       'No answer from the database arrives. One call from a user may become at most 10 requests to the database. Allow as many retries as you can.',
     hints: [
@@ -137,12 +141,12 @@ export const quiz = [
     },
     solution: { retries: 1 },
     decoys: [
-      tuned({ retries: 0 }).because('The database gets 1 request. There is room for a retry.'),
-      tuned({ retries: 3 }).because('Four times four times four is 64 requests.', 'M3'),
+      tuneDecoy({ retries: 0 }).because('The database gets 1 request. There is room for a retry.'),
+      tuneDecoy({ retries: 3 }).because('Four times four times four is 64 requests.', 'M3'),
     ],
     reason: 'In a chain of services, one retry more at each of them multiplies the load on the last one.',
   }),
-  ask.predictChart('with-a-budget', 'A slowdown with a retry budget', world.withBudget, {
+  ask.predictChart('with-a-budget', 'A slowdown with a retry budget', variants.withBudget, {
     question:
       'Each service now has a retry budget: one retry for every ten requests. The database is slow from 6 s to 16 s. Which chart shows the calls answered per second?',
     hints: [
@@ -155,26 +159,26 @@ export const quiz = [
     options: [
       {
         id: 'recovers',
-        world: world.withBudget,
+        variant: variants.withBudget,
         because: 'Nobody gets an answer while the database is slow, and then the queues empty.',
       },
       {
         id: 'stays-down',
-        world: world.collapse,
-        differs: 'retries aren’t limited',
+        variant: variants.collapse,
+        difference: 'retries aren’t limited',
         because: 'With a budget, fewer requests arrive than the fast database can handle.',
       },
       {
         id: 'no-outage',
-        world: world.neverSlow,
-        differs: 'the database is never slow',
+        variant: variants.neverSlow,
+        difference: 'the database is never slow',
         because: 'A budget doesn’t make the database faster. While it is slow, calls still time out.',
       },
     ],
   }),
 ];
 
-/** The same ten slow seconds, and a shop that recovers by itself. */
+/** Make the shop recover by itself from the same slowdown. */
 export const challenge = ask.challenge('survive', 'Let the shop recover by itself', {
   goal: 'The database is three times slower from 6 s to 16 s. Change the services so that users get answers again from 18 s on. Keep two retries: they help when a message is lost.',
   hints: [
@@ -182,18 +186,22 @@ export const challenge = ask.challenge('survive', 'Let the shop recover by itsel
     'You need a limit on retries that depends on the number of requests.',
     'Open More settings and switch Retry budget on. Then play to the end.',
   ],
-  start: world.collapse,
+  start: variants.collapse,
   must: {
-    'at least 45 calls per second are answered before 6 s': run.measures('goodput', before, { atLeast: 45 }),
-    'the database is three times slower from 6 s to 16 s': run.measures('goodput', during, { atMost: 30 }),
-    'at least 45 calls per second are answered from 18 s on': run.measures('goodput', afterwards, {
+    'at least 45 calls per second are answered before 6 s': run.measures('goodput', beforeSlowdown, {
+      atLeast: 45,
+    }),
+    'the database is three times slower from 6 s to 16 s': run.measures('goodput', duringSlowdown, {
+      atMost: 30,
+    }),
+    'at least 45 calls per second are answered from 18 s on': run.measures('goodput', afterSlowdown, {
       atLeast: 45,
     }),
     'each service may retry twice': run.counts('retries', { atLeast: 2 }),
   },
-  solution: [world.withBudget],
+  solution: [variants.withBudget],
   decoys: [
-    decoy(world.noRetries).because('The shop recovers, but a single lost message now fails a call.'),
-    decoy(world.neverSlow).because('The database has to be slow for ten seconds.'),
+    decoy(variants.noRetries).because('The shop recovers, but a single lost message now fails a call.'),
+    decoy(variants.neverSlow).because('The database has to be slow for ten seconds.'),
   ],
 });

@@ -1,60 +1,60 @@
-import { ask, claim, compare, decoy, maybe, option, row, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import { ask, candidate, claim, compare, decoy, defineStory, option, row, run, step } from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: A says two different things, and neither B nor C can find out who is wrong. */
-export const story = tell(world.aLies, [
-  step('A says two different things', { type: 'sent', kind: 'order', nth: 2 }).says(
+/** A sends conflicting orders, and neither B nor C can tell who is lying. */
+export const story = defineStory(variants.aLies, [
+  step('A says two different things', { type: 'sent', kind: 'order', nth: 2 }).caption(
     'A has decided to pay Nora. It tells B to pay, and C not to pay.',
   ),
-  step('B and C compare', { type: 'delivered', kind: 'order', to: 'C' }).says(
+  step('B and C compare', { type: 'delivered', kind: 'order', to: 'C' }).caption(
     'Neither of them can see what A told the other. So each tells the other what it has heard.',
   ),
-  step('C hears two stories', { type: 'persisted', node: 'C', key: 'pays' }).says(
+  step('C hears two stories', { type: 'persisted', node: 'C', key: 'pays' }).caption(
     'A said “don’t pay”, and B says that A said “pay”. C can’t tell who is lying. So it does what A told it, and doesn’t pay.',
   ),
-  step('B does the opposite', { type: 'persisted', node: 'B', key: 'pays' }).says(
+  step('B does the opposite', { type: 'persisted', node: 'B', key: 'pays' }).caption(
     'B can’t tell either. It follows the same rule as C, and pays.',
   ),
 ]);
 
-export const twins = {
-  'who-lied': compare('A lies', world.aLies, 'C lies', world.cLies).differs(
+export const comparisons = {
+  'who-lied': compare('A lies', variants.aLies, 'C lies', variants.cLies).difference(
     'in the second run, A tells the truth, and C lies to B',
   ),
-  four: compare('Three servers', world.aLies, 'Four servers', world.fourALiesToC).differs(
+  four: compare('Three servers', variants.aLies, 'Four servers', variants.fourALiesToC).difference(
     'in the second run, there is a fourth server',
   ),
 };
 
-const split = run.breaks('honest servers agree');
+const disagreement = run.violates('honest servers agree');
 
 export const claims = [
-  claim.indistinguishable('b-cannot-tell', world.aLies, world.cLies, {
+  claim.indistinguishable('b-cannot-tell', variants.aLies, variants.cLies, {
     text: 'To B, both runs look the same: A lies, or C lies.',
     node: 'B',
-    differ: split,
+    distinguishedBy: disagreement,
   }),
-  claim.indistinguishable('c-cannot-tell', world.aLies, world.bLies, {
+  claim.indistinguishable('c-cannot-tell', variants.aLies, variants.bLies, {
     text: 'To C, it looks the same whether A lies or B lies.',
     node: 'C',
-    differ: split,
+    distinguishedBy: disagreement,
   }),
-  claim.run('careful-rule', world.carefulCLies, {
+  claim.run('careful-rule', variants.carefulCLies, {
     text: 'If servers don’t pay when in doubt, one lie from C is enough to stop a payment that A has ordered.',
-    checks: [run.breaks('an honest order is followed')],
+    checks: [run.violates('an honest order is followed')],
   }),
   claim.matrix('four-are-enough', {
     text: 'With four servers, or with signatures, one liar can’t divide the honest servers.',
     properties: ['honest servers agree', 'an honest order is followed'],
     rows: [
-      row('three servers, A lies', world.aLies).holds([false, true]),
-      row('four servers, A lies to C', world.fourALiesToC).holds([true, true]),
-      row('four servers, A lies to D', world.fourALiesToD).holds([true, true]),
-      row('four servers, C lies', world.fourCLies).holds([true, true]),
-      row('signatures, A lies', world.signedALies).holds([true, true]),
-      row('signatures, C lies', world.signedCLies).holds([true, true]),
+      row('three servers, A lies', variants.aLies).holds([false, true]),
+      row('four servers, A lies to C', variants.fourALiesToC).holds([true, true]),
+      row('four servers, A lies to D', variants.fourALiesToD).holds([true, true]),
+      row('four servers, C lies', variants.fourCLies).holds([true, true]),
+      row('signatures, A lies', variants.signedALies).holds([true, true]),
+      row('signatures, C lies', variants.signedCLies).holds([true, true]),
     ],
-    haveAll: [
+    rowsSatisfyingAll: [
       'four servers, A lies to C',
       'four servers, A lies to D',
       'four servers, C lies',
@@ -64,9 +64,9 @@ export const claims = [
   }),
 ];
 
-const paying = (is: number) => run.counts('paying', is);
+const expectPaying = (expected: number) => run.counts('paying', expected);
 
-export const bet = ask.predict('bet', 'A server tells two stories', world.aLies, {
+export const prediction = ask.predict('bet', 'A server tells two stories', variants.aLies, {
   question:
     'Server A tells B to pay, and C not to pay. Then B and C tell each other what A said. If the two stories differ, a server does what A told it. What happens?',
   hints: [
@@ -76,20 +76,21 @@ export const bet = ask.predict('bet', 'A server tells two stories', world.aLies,
   ],
   reason: 'B and C know that somebody is lying. But each of them has to suspect the other as well as A.',
   options: [
-    option('caught', 'They see that A lied, and neither of them pays.', paying(0))
+    option('caught', 'They see that A lied, and neither of them pays.', expectPaying(0))
       .because('For B, the liar may also be C. Only a proof that A said both things would help.', 'M51')
-      .rightIf('A signs its messages', world.signedALies),
-    option('ordered', 'Both pay, because A gives the orders.', paying(2))
+      .rightIf('A signs its messages', variants.signedALies),
+    option('ordered', 'Both pay, because A gives the orders.', expectPaying(2))
       .because('Both do follow A. But A has told them different things.', 'M52')
-      .rightIf('A tells both of them the truth', world.honest),
-    option('split', 'B pays, and C doesn’t.', [paying(1), run.breaks('honest servers agree')]).because(
-      'B was told to pay, and C wasn’t. Each of them follows A, because it can’t know that A lied.',
-    ),
+      .rightIf('A tells both of them the truth', variants.honest),
+    option('split', 'B pays, and C doesn’t.', [
+      expectPaying(1),
+      run.violates('honest servers agree'),
+    ]).because('B was told to pay, and C wasn’t. Each of them follows A, because it can’t know that A lied.'),
   ],
 });
 
 export const quiz = [
-  ask.diagnose('you-are-b', 'What server B can know', world.aLies, {
+  ask.diagnose('you-are-b', 'What server B can know', variants.aLies, {
     question:
       'You are server B. A told you to pay. C says that A told it not to pay. What may have happened?',
     hints: [
@@ -99,21 +100,23 @@ export const quiz = [
     ],
     reason: 'Two stories that differ prove that somebody lies. They don’t say who.',
     node: 'B',
-    worlds: [
-      maybe('a-lied', 'A lied to C, and C told you the truth.', world.aLies).because(
+    candidates: [
+      candidate('a-lied', 'A lied to C, and C told you the truth.', variants.aLies).because(
         'C repeats what it heard, and that was a lie.',
       ),
-      maybe('c-lied', 'A told C to pay, and C lied to you.', world.cLies).because(
+      candidate('c-lied', 'A told C to pay, and C lied to you.', variants.cLies).because(
         'You hear exactly the same, although A is honest.',
         'M52',
       ),
-      maybe('both-lied', 'A lied to C, and C lied to you.', world.bothLie).because(
+      candidate('both-lied', 'A lied to C, and C lied to you.', variants.bothLie).because(
         'Then C would say that A told it to pay, and you would notice nothing.',
       ),
-      maybe('nobody-lied', 'Nobody lied.', world.honest).because('Then both stories would be the same.'),
+      candidate('nobody-lied', 'Nobody lied.', variants.honest).because(
+        'Then both stories would be the same.',
+      ),
     ],
   }),
-  ask.predict('careful-rule', 'If in doubt, don’t pay', world.carefulCLies, {
+  ask.predict('careful-rule', 'If in doubt, don’t pay', variants.carefulCLies, {
     question:
       'The servers get a safer rule: if the two stories differ, don’t pay. This time A is honest, and tells both to pay. C tells B that A said “don’t pay”. What does B do?',
     hints: [
@@ -123,16 +126,16 @@ export const quiz = [
     ],
     reason: 'Now one liar can stop every payment. With three servers, each rule fails for some liar.',
     options: [
-      option('pays', 'B pays, as A said.', paying(1))
+      option('pays', 'B pays, as A said.', expectPaying(1))
         .because('That was the old rule. With the new one, B doesn’t pay when the stories differ.')
-        .rightIf('in doubt, a server does what A told it', world.cLies),
+        .rightIf('in doubt, a server does what A told it', variants.cLies),
       option('stopped', 'B doesn’t pay, although A said so.', [
-        paying(0),
-        run.breaks('an honest order is followed'),
+        expectPaying(0),
+        run.violates('an honest order is followed'),
       ]).because('C’s lie looks to B as if A had lied.'),
     ],
   }),
-  ask.predict('d-helps', 'A fourth server', world.fourCLies, {
+  ask.predict('d-helps', 'A fourth server', variants.fourCLies, {
     question:
       'Now there are four servers, and no signatures. A honestly tells B, C and D to pay. C tells B that A said “don’t pay”. Which of the honest servers pay?',
     hints: [
@@ -142,20 +145,20 @@ export const quiz = [
     ],
     reason: 'Two true stories outvote one lie. For that, you need four servers.',
     options: [
-      option('both', 'Both B and D', paying(2)).because(
+      option('both', 'Both B and D', expectPaying(2)).because(
         'B hears “pay” twice and “don’t pay” once. D hears only “pay”.',
       ),
-      option('only-d', 'Only D', paying(1))
+      option('only-d', 'Only D', expectPaying(1))
         .because('B asks D as well, and D tells the truth.', 'M51')
-        .rightIf('A lies to D', world.twoLiars),
-      option('none', 'Neither of them', paying(0))
+        .rightIf('A lies to D', variants.twoLiars),
+      option('none', 'Neither of them', expectPaying(0))
         .because('C lies to only one server, and that one hears the truth from A and from D.')
-        .rightIf('A has decided not to pay', world.fourNoPayment),
+        .rightIf('A has decided not to pay', variants.fourNoPayment),
     ],
   }),
 ];
 
-/** Four servers survive one liar. The learner finds out what two can do. */
+/** Four servers tolerate one liar. The learner finds out what two liars can do. */
 export const challenge = ask.challenge('two-liars', 'Split four servers', {
   goal: 'There are four servers, and nobody signs anything. A and C may lie. Make the honest servers do different things.',
   hints: [
@@ -163,16 +166,16 @@ export const challenge = ask.challenge('two-liars', 'Split four servers', {
     'Both A and C have to lie. Then only B and D are honest.',
     'B and D must hear different things from A, and different things from C.',
   ],
-  start: world.fourHonest,
+  start: variants.fourHonest,
   must: {
     'there are four servers': run.counts('servers', 4),
-    'the honest servers do different things': run.breaks('honest servers agree'),
+    'the honest servers do different things': run.violates('honest servers agree'),
   },
-  solution: [world.twoLiars],
+  solution: [variants.twoLiars],
   decoys: [
-    decoy(world.fourALiesToD).because('B, C and D compare what they heard, and the majority decides.'),
-    decoy(world.fourCLies).because('D tells B the truth, and outvotes C.'),
-    decoy(world.twoLiarsAgree).because('A tells B and D the same, so C can’t split them.'),
-    decoy(world.aLies).because('There are only three servers.'),
+    decoy(variants.fourALiesToD).because('B, C and D compare what they heard, and the majority decides.'),
+    decoy(variants.fourCLies).because('D tells B the truth, and outvotes C.'),
+    decoy(variants.twoLiarsAgree).because('A tells B and D the same, so C can’t split them.'),
+    decoy(variants.aLies).because('There are only three servers.'),
   ],
 });

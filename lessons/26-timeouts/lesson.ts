@@ -1,32 +1,43 @@
-import { ask, claim, compare, decoy, maybe, option, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  candidate,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  option,
+  run,
+  step,
+  tuneDecoy,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The database gets slow at 3 s, and its queue fills. */
-const before = [0, 3] as const;
-const atFirst = [3, 6] as const;
-const afterwards = [6, 13] as const;
+/** Time windows, in seconds. The database slows down at 3 s, and its queue fills. */
+const beforeSlowdown = [0, 3] as const;
+const whileQueueFills = [3, 6] as const;
+const afterQueueFills = [6, 13] as const;
 
-/** The run of the story: the database gets slow, and soon it works only for users who have left. */
-export const story = tell(world.slow, [
-  step('The database gets slow', { type: 'command', verb: 'set' }).says(
+/** The database slows down, and soon works only for users who have already left. */
+export const story = defineStory(variants.slow, [
+  step('The database gets slow', { type: 'command', verb: 'set' }).caption(
     'Until now, every user got an answer. Now the database can handle only 28 requests per second, and 50 arrive. The others wait in a queue.',
   ),
-  step('The first user gives up', { type: 'timer fired', node: 'users', name: 'time-out of 234' }).says(
+  step('The first user gives up', { type: 'timer fired', node: 'users', name: 'time-out of 234' }).caption(
     'This user has waited 1 s and leaves. The request stays in the queue, because nobody removes it.',
   ),
-  step('The database answers anyway', { type: 'sent', kind: 'answer', from: 'database', nth: 234 }).says(
+  step('The database answers anyway', { type: 'sent', kind: 'answer', from: 'database', nth: 234 }).caption(
     'It has done the work, and the answer is right. But the user has left.',
   ),
-  step('Its queue is full', { type: 'sent', kind: 'refusal', from: 'database' }).says(
+  step('Its queue is full', { type: 'sent', kind: 'refusal', from: 'database' }).caption(
     '100 requests are waiting. The next one has already waited 2 s, so its user has left too. That is now true of every request that the database starts.',
   ),
-  step('Always busy, always too late', { type: 'sent', kind: 'request', from: 'users', nth: 620 }).says(
+  step('Always busy, always too late', { type: 'sent', kind: 'request', from: 'users', nth: 620 }).caption(
     'The database hasn’t rested for a moment. No user has got an answer for 6 s.',
   ),
 ]);
 
-export const twins = {
-  'time-left': compare('Plain requests', world.slow, 'Deadline sent', world.timeLeft).differs(
+export const comparisons = {
+  'time-left': compare('Plain requests', variants.slow, 'Deadline sent', variants.timeLeft).difference(
     'in the second run, each request says how long its caller will still wait',
   ),
 };
@@ -37,32 +48,32 @@ export const claims = [
     knobs: {},
     seeds: 5,
     checks: [
-      run.measures('goodput', afterwards, { atMost: 0 }),
-      run.measures('saturation', afterwards, { node: 'database', atLeast: 0.99 }),
+      run.measures('goodput', afterQueueFills, { atMost: 0 }),
+      run.measures('saturation', afterQueueFills, { node: 'database', atLeast: 0.99 }),
     ],
   }),
   claim.sweep('no-timeout-helps', {
     text: 'Whether the web server waits 0.1 s, 5 s or something between, no user gets an answer from 6 s on.',
     knobs: { 'web-timeout': [0.1, 0.2, 0.3, 0.5, 0.8, 1, 2, 5] },
-    checks: [run.measures('goodput', afterwards, { atMost: 0 })],
+    checks: [run.measures('goodput', afterQueueFills, { atMost: 0 })],
   }),
   claim.sweep('time-left', {
     text: 'With the time left in each request, at least 24 users per second get an answer.',
-    variant: world.timeLeft,
+    variant: variants.timeLeft,
     knobs: {},
     seeds: 5,
-    checks: [run.measures('goodput', afterwards, { atLeast: 24 })],
+    checks: [run.measures('goodput', afterQueueFills, { atLeast: 24 })],
   }),
   claim.sweep('time-to-finish', {
     text: 'If the database also starts work that can’t end in time, at most 18 users per second get an answer.',
-    variant: world.noTimeToFinish,
+    variant: variants.noTimeToFinish,
     knobs: {},
     seeds: 5,
-    checks: [run.measures('goodput', afterwards, { atMost: 18 })],
+    checks: [run.measures('goodput', afterQueueFills, { atMost: 18 })],
   }),
 ];
 
-export const bet = ask.predict('bet', 'Users leave after one second', world.slow, {
+export const prediction = ask.predict('bet', 'Users leave after one second', variants.slow, {
   question:
     'The slow database can handle 28 requests per second, and 50 arrive. Users leave after 1 s. How many users per second get an answer, from 6 s on?',
   hints: [
@@ -72,25 +83,25 @@ export const bet = ask.predict('bet', 'Users leave after one second', world.slow
   ],
   reason: 'A timeout ends your waiting, not the work. The database works for users who have left.',
   options: [
-    option('all', 'All 50, only a little later', run.measures('goodput', afterwards, { atLeast: 45 }))
+    option('all', 'All 50, only a little later', run.measures('goodput', afterQueueFills, { atLeast: 45 }))
       .because(
         'More requests arrive than the database can handle, so each one waits longer than the last.',
         'M28',
       )
-      .rightIf('the database is only 1.5 times slower', world.aLittleSlow),
+      .rightIf('the database is only 1.5 times slower', variants.aLittleSlow),
     option('capacity', 'About 28, as many as the database can handle', [
-      run.measures('goodput', afterwards, { atLeast: 20, atMost: 35 }),
+      run.measures('goodput', afterQueueFills, { atLeast: 20, atMost: 35 }),
     ])
       .because('The database does handle 28 requests per second. But their users have already left.', 'M53')
-      .rightIf('each request says how long its caller will still wait', world.timeLeft),
-    option('none', 'None', run.measures('goodput', afterwards, { atMost: 0 })).because(
+      .rightIf('each request says how long its caller will still wait', variants.timeLeft),
+    option('none', 'None', run.measures('goodput', afterQueueFills, { atMost: 0 })).because(
       'Every request waits in the queue for more than 1 s, and by then its user has left.',
     ),
   ],
 });
 
 export const quiz = [
-  ask.predictChart('a-little-too-slow', 'A database that is slightly too slow', world.twiceAsSlow, {
+  ask.predictChart('a-little-too-slow', 'A database that is slightly too slow', variants.twiceAsSlow, {
     question:
       'This time the database is only twice as slow, from 3 s on. It can handle 42 of the 50 requests per second. Which chart shows the users who get an answer, per second?',
     hints: [
@@ -103,26 +114,26 @@ export const quiz = [
     options: [
       {
         id: 'later',
-        world: world.twiceAsSlow,
+        variant: variants.twiceAsSlow,
         because: 'All goes well while the queue is short. Then most requests are too late.',
       },
       {
         id: 'never',
-        world: world.aLittleSlow,
-        differs: 'the database is 1.5 times slower, and can handle 55 requests per second',
+        variant: variants.aLittleSlow,
+        difference: 'the database is 1.5 times slower, and can handle 55 requests per second',
         because: 'The database gets more requests than it can handle, so the queue grows every second.',
         misconception: 'M28',
       },
       {
         id: 'at-once',
-        world: world.slow,
-        differs: 'the database is three times slower',
+        variant: variants.slow,
+        difference: 'the database is three times slower',
         because:
           'The queue grows by only 8 requests per second, so it takes longer until users have to leave.',
       },
     ],
   }),
-  ask.tune('how-long-a-queue', 'How long a queue may be', world.slow, {
+  ask.tune('how-long-a-queue', 'How long a queue may be', variants.slow, {
     question:
       'The database gets three times slower, and no request says how much time is left. How many requests may wait in the queue, so that at least 24 users per second still get an answer? Before that, everybody should get one.',
     hints: [
@@ -132,23 +143,23 @@ export const quiz = [
     ],
     knobs: ['room'],
     must: {
-      'at least 50 users per second get an answer before 3 s': run.measures('goodput', before, {
+      'at least 50 users per second get an answer before 3 s': run.measures('goodput', beforeSlowdown, {
         atLeast: 50,
       }),
-      'at least 24 users per second get an answer from 6 s on': run.measures('goodput', afterwards, {
+      'at least 24 users per second get an answer from 6 s on': run.measures('goodput', afterQueueFills, {
         atLeast: 24,
       }),
     },
     solution: { room: 10 },
     decoys: [
-      tuned({ room: 0 }).because(
+      tuneDecoy({ room: 0 }).because(
         'Nobody waits. But even a fast database must let a request wait for a moment.',
       ),
-      tuned({ room: 200 }).because('A longer queue only makes every request wait longer.', 'M22'),
+      tuneDecoy({ room: 200 }).because('A longer queue only makes every request wait longer.', 'M22'),
     ],
     reason: 'A queue should be so short that callers are still there when their turn comes.',
   }),
-  ask.diagnose('what-is-it-doing', 'Your request after you give up', world.stillAtWork, {
+  ask.diagnose('what-is-it-doing', 'Your request after you give up', variants.stillAtWork, {
     question:
       'You have waited 1 s for an answer, and given up. You hear nothing more. What may the database be doing with your request?',
     hints: [
@@ -158,22 +169,24 @@ export const quiz = [
     ],
     reason: 'Your timeout tells you nothing about the work. It may still be going on.',
     node: 'users',
-    worlds: [
-      maybe('at-work', 'It is still working on it.', world.stillAtWork).because(
+    candidates: [
+      candidate('at-work', 'It is still working on it.', variants.stillAtWork).because(
         'Your timeout doesn’t stop the work.',
       ),
-      maybe('never-came', 'It never got the request.', world.requestLost).because(
+      candidate('never-came', 'It never got the request.', variants.requestLost).because(
         'If the request was lost, there was nothing to answer.',
       ),
-      maybe('done', 'It has done the work, and the answer got lost.', world.answerLost).because(
+      candidate('done', 'It has done the work, and the answer got lost.', variants.answerLost).because(
         'The work was done, but you can’t know it.',
       ),
-      maybe('rejected', 'It rejected the request.', world.rejected).because('Then you would have been told.'),
+      candidate('rejected', 'It rejected the request.', variants.rejected).because(
+        'Then you would have been told.',
+      ),
     ],
   }),
 ];
 
-/** The same slow database, and answers for as many users as it can serve. */
+/** With the same slow database, answer as many users as it can serve. */
 export const challenge = ask.challenge('useful-work', 'Make the database work for users who still wait', {
   goal: 'The database is three times slower, and you can’t repair it now. Users still wait only 1 s. Let at least 24 users per second get an answer from 6 s on.',
   hints: [
@@ -182,17 +195,17 @@ export const challenge = ask.challenge('useful-work', 'Make the database work fo
     'Switch Send deadline on, and play to the end.',
   ],
   must: {
-    'at least 24 users per second get an answer from 6 s on': run.measures('goodput', afterwards, {
+    'at least 24 users per second get an answer from 6 s on': run.measures('goodput', afterQueueFills, {
       atLeast: 24,
     }),
-    // A faster database answers more in these three seconds, whatever else is changed.
-    'the database is three times slower': run.measures('goodput', atFirst, { atMost: 31 }),
+    // A faster database would answer more in these three seconds, regardless of other settings.
+    'the database is three times slower': run.measures('goodput', whileQueueFills, { atMost: 31 }),
     'users wait at most 1 s': run.counts('patience', { atMost: 1 }),
   },
-  solution: [world.timeLeft, world.shortQueue],
+  solution: [variants.timeLeft, variants.shortQueue],
   decoys: [
-    decoy(world.shortWebTimeout).because('Web gives up after 0.3 s, but the requests stay in the queue.'),
-    decoy(world.patientUsers).because('Users who wait 4 s get answers, but these users leave after 1 s.'),
-    decoy(world.aLittleSlow).because('The database has to be three times slower.'),
+    decoy(variants.shortWebTimeout).because('Web gives up after 0.3 s, but the requests stay in the queue.'),
+    decoy(variants.patientUsers).because('Users who wait 4 s get answers, but these users leave after 1 s.'),
+    decoy(variants.aLittleSlow).because('The database has to be three times slower.'),
   ],
 });

@@ -1,27 +1,39 @@
-import { ask, claim, compare, decoy, event, numbers, option, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  event,
+  numbers,
+  option,
+  run,
+  step,
+  tuneDecoy,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: phones that were rejected together come back together. */
-export const story = tell(world.doubling, [
-  step('100 phones call at once', { type: 'sent', kind: 'request', nth: 100 }).says(
+/** Phones that are rejected together retry together. */
+export const story = defineStory(variants.doubling, [
+  step('100 phones call at once', { type: 'sent', kind: 'request', nth: 100 }).caption(
     'They lost their connection in the same moment, so they all try again in the same moment.',
   ),
-  step('89 phones are rejected', { type: 'sent', kind: 'refusal', nth: 89 }).says(
+  step('89 phones are rejected', { type: 'sent', kind: 'refusal', nth: 89 }).caption(
     'The service works for one phone, and 10 can wait. There is no room for the others.',
   ),
-  step('All 89 come back together', { type: 'sent', kind: 'request', nth: 189 }).says(
+  step('All 89 come back together', { type: 'sent', kind: 'request', nth: 189 }).caption(
     'Each of them has waited 200 ms. Only 11 find room, and 78 are rejected again.',
   ),
-  step('The waits grow, the crowd stays', { type: 'sent', kind: 'request', nth: 334 }).says(
+  step('The waits grow, the crowd stays', { type: 'sent', kind: 'request', nth: 334 }).caption(
     'After this try, the rejected phones will wait 1.6 s. The service could serve 160 phones in that time, but it will mostly be idle.',
   ),
-  step('The last phone is back', { type: 'completed', op: 'reconnect' }).says(
+  step('The last phone is back', { type: 'completed', op: 'reconnect' }).caption(
     'It has called ten times. The service could have served all 100 phones within 1 s.',
   ),
 ]);
 
-export const twins = {
-  random: compare('Doubling', world.doubling, 'Random', world.random).differs(
+export const comparisons = {
+  random: compare('Doubling', variants.doubling, 'Random', variants.random).difference(
     'in the second run, each phone waits a random time',
   ),
 };
@@ -34,18 +46,18 @@ export const claims = [
   }),
   claim.sweep('random', {
     text: 'With random waits, the phones need at most 320 calls, and the last one is back within 2.5 s.',
-    variant: world.random,
+    variant: variants.random,
     knobs: {},
     seeds: 5,
     checks: numbers({ calls: { atMost: 320 }, took: { atMost: 2.5 } }),
   }),
-  claim.run('down-fixed', world.downFixed, {
+  claim.run('down-fixed', variants.downFixed, {
     text: 'If the service is down for 3 s, phones with a fixed wait make 2,005 calls.',
     checks: numbers({ calls: 2_005 }),
   }),
 ];
 
-export const bet = ask.predict('bet', 'Each phone doubles its wait', world.doubling, {
+export const prediction = ask.predict('bet', 'Each phone doubles its wait', variants.doubling, {
   question:
     'With a fixed wait of 200 ms, the phones need 505 calls, and the last one is back after 1.9 s. Now each phone doubles its wait: 200 ms, 400 ms, 800 ms. What changes?',
   hints: [
@@ -60,10 +72,10 @@ export const bet = ask.predict('bet', 'Each phone doubles its wait', world.doubl
         'The phones call less often, but still all together. Each time, the service accepts only 11.',
         'M54',
       )
-      .rightIf('each phone waits a random time', world.random),
+      .rightIf('each phone waits a random time', variants.random),
     option('nothing', 'Almost nothing.', numbers({ calls: 505, took: { atMost: 3 } }))
       .because('The number of calls stays the same. But the phones wait much longer between them.', 'M55')
-      .rightIf('the wait doesn’t grow', world.fixed),
+      .rightIf('the wait doesn’t grow', variants.fixed),
     option(
       'later',
       'The phones need just as many calls as before, and the last one is back much later.',
@@ -73,7 +85,7 @@ export const bet = ask.predict('bet', 'Each phone doubles its wait', world.doubl
 });
 
 export const quiz = [
-  ask.predict('down-for-3-s', 'Random waits in an outage', world.downRandom, {
+  ask.predict('down-for-3-s', 'Random waits in an outage', variants.downRandom, {
     question:
       'This time the service is down for 3 s, and rejects every call. With a fixed wait of 200 ms, the 100 phones make 2,005 calls. Now each phone waits a random time, from a range that doubles. How many calls do they make?',
     hints: [
@@ -85,16 +97,16 @@ export const quiz = [
     options: [
       option('same', 'About 2,000', numbers({ calls: { atLeast: 1_800 } }))
         .because('The phones wait longer and longer, so each of them calls less often.', 'M55')
-        .rightIf('the phones always wait 200 ms', world.downFixed),
+        .rightIf('the phones always wait 200 ms', variants.downFixed),
       option('fewer', 'About 750', numbers({ calls: { atLeast: 650, atMost: 850 } })).because(
         'The waits grow, so each phone calls less and less often while the service is down.',
       ),
       option('as-before', 'About 300, as if it had never been down', numbers({ calls: { atMost: 350 } }))
         .because('Each phone calls several times before the service is back.')
-        .rightIf('the service is never down', world.random),
+        .rightIf('the service is never down', variants.random),
     ],
   }),
-  ask.tune('more-phones', 'Bringing 120 phones back', world.morePhones, {
+  ask.tune('more-phones', 'Bringing 120 phones back', variants.morePhones, {
     question:
       'Now there are 120 phones. How should they wait, so that the last one is back within 3 s, and they make at most 350 calls?',
     hints: [
@@ -109,18 +121,18 @@ export const quiz = [
     },
     solution: { wait: 'full jitter', 'first-wait': 400 },
     decoys: [
-      tuned({ wait: 'fixed', 'first-wait': 200 }).because(
+      tuneDecoy({ wait: 'fixed', 'first-wait': 200 }).because(
         'The phones are back in time, but they make 715 calls.',
         'M55',
       ),
-      tuned({ wait: 'exponential', 'first-wait': 800 }).because(
+      tuneDecoy({ wait: 'exponential', 'first-wait': 800 }).because(
         'A longer wait doesn’t spread the phones. They still come back together.',
         'M54',
       ),
     ],
     reason: 'Random waits spread the calls, so the service always has some work, and never too much.',
   }),
-  ask.order('waves', 'How 100 phones retry', world.doubling, {
+  ask.order('waves', 'How 100 phones retry', variants.doubling, {
     question: '100 phones call at once, and each doubles its wait. Put these events in order.',
     hints: [
       'A phone waits only after it has been rejected.',
@@ -129,16 +141,16 @@ export const quiz = [
     ],
     reason: 'Each wave is 11 phones smaller than the one before, because the service has room for 11.',
     events: [
-      event('first', { type: 'sent', kind: 'request', nth: 100 }).says('100 phones call.'),
-      event('rejected', { type: 'sent', kind: 'refusal', nth: 89 }).says('89 phones have been rejected.'),
-      event('second', { type: 'sent', kind: 'request', nth: 189 }).says('89 phones call again.'),
-      event('third', { type: 'sent', kind: 'request', nth: 267 }).says('78 phones call again.'),
-      event('last', { type: 'sent', kind: 'request', nth: 505 }).says('One phone is left, and calls.'),
+      event('first', { type: 'sent', kind: 'request', nth: 100 }).label('100 phones call.'),
+      event('rejected', { type: 'sent', kind: 'refusal', nth: 89 }).label('89 phones have been rejected.'),
+      event('second', { type: 'sent', kind: 'request', nth: 189 }).label('89 phones call again.'),
+      event('third', { type: 'sent', kind: 'request', nth: 267 }).label('78 phones call again.'),
+      event('last', { type: 'sent', kind: 'request', nth: 505 }).label('One phone is left, and calls.'),
     ],
   }),
 ];
 
-/** The same hundred phones, and a service that isn't stormed. */
+/** Reconnect the same hundred phones without a retry storm. */
 export const challenge = ask.challenge('everybody-back', 'Reconnect 100 phones within 3 s', {
   goal: 'Bring all 100 phones back within 3 s. Together, they may make fewer than 350 calls. The service stays as it is.',
   hints: [
@@ -152,9 +164,9 @@ export const challenge = ask.challenge('everybody-back', 'Reconnect 100 phones w
     'the last phone is back within 3 s': run.counts('took', { atMost: 3 }),
     'the phones make fewer than 350 calls': run.counts('calls', { atMost: 349 }),
   },
-  solution: [world.random],
+  solution: [variants.random],
   decoys: [
-    decoy(world.fixed).because('The phones are back after 1.9 s, but they need 505 calls.'),
-    decoy(world.doubling).because('The last phone is back after 11 s.'),
+    decoy(variants.fixed).because('The phones are back after 1.9 s, but they need 505 calls.'),
+    decoy(variants.doubling).because('The last phone is back after 11 s.'),
   ],
 });

@@ -1,26 +1,25 @@
-import { rush } from '#/catalogue/service/systems/rush';
-import { adapt, type World } from '#/course/author';
+import { reconnectStorm } from '#/catalogue/service/systems/reconnect-storm';
+import { adapt, type Variant } from '#/course/author';
 
-export default adapt(rush, {
+export default adapt(reconnectStorm, {
   name: 'retries',
   title: 'A hundred phones reconnect at once',
   summary:
     'A hundred phones lose their connection to a service at the same moment, and reconnect at once. The service needs 10 ms for each phone, and 10 can wait. It rejects the others, and they try again later.',
-  // The opening run takes 10 s to watch.
+  // The initial run plays for 10 s of real time.
   pace: 1_200_000,
-  front: ['wait', 'first-wait', 'phones', 'down'],
-  teller: 'allBack',
+  primaryKnobs: ['wait', 'first-wait', 'phones', 'down'],
+  summarizer: 'allBack',
   charts: ['arrivals', 'saturation'],
 });
 
-// A hundred phones, and a first wait of 200 ms, unless a world says otherwise.
-/** Each phone doubles its wait. */
-export const doubling: World = {};
-export const fixed: World = { knobs: { wait: 'fixed' } };
-export const random: World = { knobs: { wait: 'full jitter' } };
+/** The default: a hundred phones, each doubling its wait from an initial 200 ms. */
+export const doubling: Variant = {};
+export const fixed: Variant = { knobs: { wait: 'fixed' } };
+export const random: Variant = { knobs: { wait: 'full jitter' } };
 
-const down = { down: 3 };
-export const downFixed: World = { knobs: { wait: 'fixed', ...down } };
-export const downRandom: World = { knobs: { wait: 'full jitter', ...down } };
+const outage = { down: 3 };
+export const downFixed: Variant = { knobs: { wait: 'fixed', ...outage } };
+export const downRandom: Variant = { knobs: { wait: 'full jitter', ...outage } };
 
-export const morePhones: World = { knobs: { phones: 120 } };
+export const morePhones: Variant = { knobs: { phones: 120 } };

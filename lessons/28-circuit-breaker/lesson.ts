@@ -1,72 +1,72 @@
-import { ask, claim, compare, decoy, event, numbers, option, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import { ask, claim, compare, decoy, defineStory, event, numbers, option, run, step } from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: a breaker goes through all of its states, and back. */
-export const story = tell(world.withBreaker, [
-  step('Payments crashes', { type: 'crashed', node: 'payments' }).says(
+/** A breaker cycles through all of its states. */
+export const story = defineStory(variants.withBreaker, [
+  step('Payments crashes', { type: 'crashed', node: 'payments' }).caption(
     'Until now, every customer could pay. The breaker is closed: all calls go through.',
   ),
-  step('The breaker opens', { type: 'timer fired', node: 'shop', name: 'time-out of call 60' }).says(
+  step('The breaker opens', { type: 'timer fired', node: 'shop', name: 'time-out of call 60' }).caption(
     'Five customers have waited 0.5 s and got no reply. The breaker opens, and the shop stops calling payments. The chart counts the customers’ calls, which go on.',
   ),
-  step('One call may try', { type: 'sent', kind: 'request', from: 'shop', message: 68 }).says(
+  step('One call may try', { type: 'sent', kind: 'request', from: 'shop', message: 68 }).caption(
     'For one second, every customer saw an error at once. Now the breaker is half-open: it lets a single call through.',
   ),
-  step('Still dead', { type: 'timer fired', node: 'shop', name: 'time-out of call 92' }).says(
+  step('Still dead', { type: 'timer fired', node: 'shop', name: 'time-out of call 92' }).caption(
     'That call has timed out too. The breaker opens again, for another second.',
   ),
-  step('The breaker closes', { type: 'delivered', kind: 'answer', to: 'shop', message: 56 }).says(
+  step('The breaker closes', { type: 'delivered', kind: 'answer', to: 'shop', message: 56 }).caption(
     'Payments is back, and the next test call gets a reply. From now on, all calls go through again.',
   ),
 ]);
 
-export const twins = {
-  breaker: compare('No breaker', world.withoutBreaker, 'Circuit breaker', world.withBreaker).differs(
+export const comparisons = {
+  breaker: compare('No breaker', variants.withoutBreaker, 'Circuit breaker', variants.withBreaker).difference(
     'in the second run, the shop has a circuit breaker',
   ),
-  flaky: compare('No breaker', world.flakyWithout, 'Circuit breaker', world.flaky).differs(
+  flaky: compare('No breaker', variants.flakyWithout, 'Circuit breaker', variants.flaky).difference(
     'in the second run, the shop has a circuit breaker',
   ),
 };
 
-const toTheDead = { type: 'dropped', to: 'payments', reason: 'receiver down' } as const;
+const droppedAtCrashedService = { type: 'dropped', to: 'payments', reason: 'receiver down' } as const;
 
 export const claims = [
-  claim.run('everybody-waits', world.withoutBreaker, {
+  claim.run('everybody-waits', variants.withoutBreaker, {
     text: 'Without a breaker, 100 customers wait for an error, and the dead service gets 99 calls.',
     checks: [
       run.counts('failed after a wait', 100),
       run.counts('share', 63),
       run.counts('failed at once', 0),
-      run.has(toTheDead, 99),
+      run.has(droppedAtCrashedService, 99),
     ],
   }),
-  claim.run('few-wait', world.withBreaker, {
+  claim.run('few-wait', variants.withBreaker, {
     text: 'With the breaker, only 15 customers wait for an error, and the dead service gets 14 calls.',
     checks: [
       run.counts('failed after a wait', 15),
       run.counts('share', 55),
       run.counts('failed at once', 107),
-      run.has(toTheDead, 14),
+      run.has(droppedAtCrashedService, 14),
     ],
   }),
   claim.sweep('flaky-without', {
     text: 'If 40 % of the requests get lost, more than half of the customers can pay, in each of five runs.',
-    variant: world.flakyWithout,
+    variant: variants.flakyWithout,
     knobs: { breaker: [false] },
     seeds: 5,
     checks: numbers({ share: { atLeast: 51 } }),
   }),
   claim.sweep('flaky-with', {
     text: 'If 40 % of the requests get lost, the breaker lets at most 35 % of the customers pay, in each of five runs.',
-    variant: world.flaky,
+    variant: variants.flaky,
     knobs: { breaker: [true] },
     seeds: 5,
     checks: numbers({ share: { atMost: 35 } }),
   }),
 ];
 
-export const bet = ask.predict('bet', 'A breaker on a bad link', world.flaky, {
+export const prediction = ask.predict('bet', 'A breaker on a bad link', variants.flaky, {
   question:
     'Payments works, but 40 % of the shop’s requests get lost. Without a breaker, 61 % of the customers can pay. How many can pay if the breaker is on?',
   hints: [
@@ -79,14 +79,14 @@ export const bet = ask.predict('bet', 'A breaker on a bad link', world.flaky, {
   options: [
     option('more', 'More than 70 %. The breaker protects the customers.', numbers({ share: { atLeast: 70 } }))
       .because('A breaker only stops calls. It can’t bring back a request that got lost.', 'M56')
-      .rightIf('only 10 % of the requests get lost', world.hardlyFlaky),
+      .rightIf('only 10 % of the requests get lost', variants.hardlyFlaky),
     option(
       'same',
       'About 61 %, as before. It stops only calls that would fail anyway.',
       numbers({ share: { atLeast: 60, atMost: 69 } }),
     )
       .because('It can’t know which calls would fail. While it is open, it stops all of them.', 'M57')
-      .rightIf('the breaker opens only after 9 failures', world.flakyTolerant),
+      .rightIf('the breaker opens only after 9 failures', variants.flakyTolerant),
     option('fewer', 'Fewer than 40 %.', numbers({ share: { atMost: 40 } })).because(
       'Only 34 %. The breaker keeps opening, and then it stops the good calls too.',
     ),
@@ -94,7 +94,7 @@ export const bet = ask.predict('bet', 'A breaker on a bad link', world.flaky, {
 });
 
 export const quiz = [
-  ask.predict('overloaded', 'A breaker and an overloaded service', world.slow, {
+  ask.predict('overloaded', 'A breaker and an overloaded service', variants.slow, {
     question:
       'Now payments is 5× slower. It can handle 16 calls per second and gets 20. Without a breaker, only 13 % of the customers can pay in time. How many can pay if the breaker is on?',
     hints: [
@@ -106,16 +106,16 @@ export const quiz = [
     options: [
       option('everybody', 'Almost everybody', numbers({ share: { atLeast: 95 } }))
         .because('Payments still can’t handle 20 calls per second. The breaker stops the others.', 'M22')
-        .rightIf('payments is only 3× slower', world.slightlySlow),
+        .rightIf('payments is only 3× slower', variants.slightlySlow),
       option('hardly', 'Hardly more: less than 20 %', numbers({ share: { atMost: 20 } }))
         .because('While the breaker is open, the queue empties. After that, many calls are fast enough.')
-        .rightIf('the breaker stays open for 5 s each time', world.slowOpenLong),
+        .rightIf('the breaker stays open for 5 s each time', variants.slowOpenLong),
       option('a-third', 'About a third', numbers({ share: { atLeast: 25, atMost: 50 } })).because(
         '34 %. The breaker takes load away, and the queue gets a chance to empty.',
       ),
     ],
   }),
-  ask.predict('short-outage', 'A breaker after a short outage', world.longerThanTheOutage, {
+  ask.predict('short-outage', 'A breaker after a short outage', variants.longerThanTheOutage, {
     question:
       'Payments is down for only 1 s, from 3 s to 4 s. The breaker stays open for 5 s before it tries again. What happens between 5 s and 8 s?',
     hints: [
@@ -127,13 +127,13 @@ export const quiz = [
     options: [
       option('works', 'Customers can pay again.', [run.measures('goodput', [5, 8], { atLeast: 15 })])
         .because('Payments is back, but the shop doesn’t ask. The breaker is still open.')
-        .rightIf('the breaker tries again after 0.5 s', world.soonClosed),
+        .rightIf('the breaker tries again after 0.5 s', variants.soonClosed),
       option('nobody', 'Nobody can pay.', [run.measures('goodput', [5, 8], { atMost: 0 })]).because(
         'The breaker opened at about 3.5 s, so the next call goes through at about 8.5 s.',
       ),
     ],
   }),
-  ask.order('states', 'The states of a breaker', world.withBreaker, {
+  ask.order('states', 'The states of a breaker', variants.withBreaker, {
     question: 'Payments is down from 3 s to 8 s, and the breaker is on. Put these events in order.',
     hints: [
       'The breaker starts closed.',
@@ -142,23 +142,23 @@ export const quiz = [
     ],
     reason: 'Closed, open, half-open, open again, half-open, closed.',
     events: [
-      event('fifth', { type: 'timer fired', node: 'shop', name: 'time-out of call 60' }).says(
+      event('fifth', { type: 'timer fired', node: 'shop', name: 'time-out of call 60' }).label(
         'The fifth call times out.',
       ),
-      event('probe', { type: 'sent', kind: 'request', from: 'shop', message: 68 }).says(
+      event('probe', { type: 'sent', kind: 'request', from: 'shop', message: 68 }).label(
         'The breaker lets a single call through.',
       ),
-      event('failed', { type: 'timer fired', node: 'shop', name: 'time-out of call 92' }).says(
+      event('failed', { type: 'timer fired', node: 'shop', name: 'time-out of call 92' }).label(
         'That call times out too.',
       ),
-      event('answered', { type: 'delivered', kind: 'answer', to: 'shop', message: 56 }).says(
+      event('answered', { type: 'delivered', kind: 'answer', to: 'shop', message: 56 }).label(
         'A test call is answered.',
       ),
     ],
   }),
 ];
 
-/** One breaker for two troubles: it should stay closed for a service that sometimes fails, and open for a dead one. */
+/** One breaker must stay closed for a flaky service and open for a dead one. */
 export const challenge = ask.challenge('flaky-then-dead', 'First it fails sometimes, then it is dead', {
   goal: 'Until 5 s, 40 % of the requests get lost. Then payments is dead until 10 s. Set the breaker so that most customers can pay in the first part, and the dead service gets at most 20 calls.',
   hints: [
@@ -166,19 +166,19 @@ export const challenge = ask.challenge('flaky-then-dead', 'First it fails someti
     'The breaker should open only if almost all of the last 10 calls have failed.',
     'Drag Failures to open to 9.',
   ],
-  start: world.flakyThenDead({ breaker: true }),
+  start: variants.flakyThenDead({ breaker: true }),
   must: {
     'at least 11 customers per second can pay in the first 5 s': run.measures('goodput', [0, 5], {
       atLeast: 11,
     }),
-    'the dead service gets at most 20 calls': run.has(toTheDead, { atLeast: 1, atMost: 20 }),
+    'the dead service gets at most 20 calls': run.has(droppedAtCrashedService, { atLeast: 1, atMost: 20 }),
   },
-  solution: [world.flakyThenDead({ breaker: true, failures: 9 })],
+  solution: [variants.flakyThenDead({ breaker: true, failures: 9 })],
   decoys: [
-    decoy(world.flakyThenDead({ breaker: true, failures: 6 })).because(
+    decoy(variants.flakyThenDead({ breaker: true, failures: 6 })).because(
       'The breaker opens in the first part, although most calls succeed.',
     ),
-    decoy(world.flakyThenDead({})).because(
+    decoy(variants.flakyThenDead({})).because(
       'Without a breaker, the dead service gets 96 calls, and each of these customers waits.',
     ),
   ],

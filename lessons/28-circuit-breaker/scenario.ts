@@ -1,7 +1,7 @@
-/** The world of lesson 28: customers who pay by card, and a payment service that is down for five seconds. */
+/** Customers pay by card, and the payment service is down for five seconds. */
 
 import payments from '#/catalogue/service/scenarios/payments';
-import { adapt, crash, restart, rule, second, type World } from '#/course/author';
+import { adapt, crash, restart, rule, second, type Variant } from '#/course/author';
 
 export default adapt(payments, {
   name: 'circuit-breaker',
@@ -16,40 +16,43 @@ export default adapt(payments, {
   },
 });
 
-type Knobs = NonNullable<World['knobs']>;
+type Knobs = NonNullable<Variant['knobs']>;
 
-/** Payments is down from 3 s to 8 s. */
-export const withoutBreaker: World = {};
-export const withBreaker: World = { knobs: { breaker: true } };
+/** The payment service is down from 3 s to 8 s. */
+export const withoutBreaker: Variant = {};
+export const withBreaker: Variant = { knobs: { breaker: true } };
 
-/** Payments works, but many of the shop’s requests get lost. */
-const lossy = (knobs: Knobs): World => ({ knobs: { down: 0, lost: 40, ...knobs } });
-export const flakyWithout = lossy({});
-export const flaky = lossy({ breaker: true });
-export const hardlyFlaky = lossy({ breaker: true, lost: 10 });
-export const flakyTolerant = lossy({ breaker: true, failures: 9 });
+/** The payment service is up, but many of the shop's requests are lost. */
+const withLoss = (knobs: Knobs): Variant => ({ knobs: { down: 0, lost: 40, ...knobs } });
+export const flakyWithout = withLoss({});
+export const flaky = withLoss({ breaker: true });
+export const hardlyFlaky = withLoss({ breaker: true, lost: 10 });
+export const flakyTolerant = withLoss({ breaker: true, failures: 9 });
 
-/** Payments works, but takes longer. */
-const slower = (slowdown: number, knobs: Knobs = {}): World => ({
+/** The payment service is up, but slow. */
+const withSlowdown = (slowdown: number, knobs: Knobs = {}): Variant => ({
   knobs: { down: 0, breaker: true, slowdown, ...knobs },
 });
-export const slow = slower(5);
-export const slowOpenLong = slower(5, { open: 5 });
-export const slightlySlow = slower(3);
+export const slow = withSlowdown(5);
+export const slowOpenLong = withSlowdown(5, { open: 5 });
+export const slightlySlow = withSlowdown(3);
 
-/** Down for one second only. */
-const briefly = (open: number): World => ({ knobs: { breaker: true, down: 1, open } });
-export const longerThanTheOutage = briefly(5);
-export const soonClosed = briefly(0.5);
+/** The payment service is down for only one second. */
+const withShortOutage = (open: number): Variant => ({ knobs: { breaker: true, down: 1, open } });
+export const longerThanTheOutage = withShortOutage(5);
+export const soonClosed = withShortOutage(0.5);
 
-/** First flaky for five seconds, then dead for five. The script sets the loss too, so that the slider can’t solve the challenge. */
-const requests = [{ from: 'shop', to: 'payments' }];
-export const flakyThenDead = (knobs: Knobs): World => ({
+/**
+ * Flaky for five seconds, then down for five. The script sets the loss too, so that the slider can't solve
+ * the challenge.
+ */
+const requestLinks = [{ from: 'shop', to: 'payments' }];
+export const flakyThenDead = (knobs: Knobs): Variant => ({
   knobs: { down: 0, lost: 40, ...knobs },
   script: [
-    { at: 0, command: rule(requests, { loss: 0.4 }) },
+    { at: 0, command: rule(requestLinks, { loss: 0.4 }) },
     { at: 5 * second, command: crash('payments') },
-    { at: 10 * second, command: rule(requests, { loss: 0 }) },
+    { at: 10 * second, command: rule(requestLinks, { loss: 0 }) },
     { at: 10 * second, command: restart('payments') },
   ],
 });

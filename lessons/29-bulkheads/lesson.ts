@@ -1,27 +1,34 @@
-import { ask, claim, compare, decoy, numbers, option, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import { ask, claim, compare, decoy, defineStory, numbers, option, run, step } from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: within a third of a second, all six workers wait for reviews. */
-export const story = tell(world.shared, [
-  step('The reviews get slow', { type: 'command', verb: 'set' }).says(
+/** Within a third of a second, all six workers are blocked on reviews. */
+export const story = defineStory(variants.shared, [
+  step('The reviews get slow', { type: 'command', verb: 'set' }).caption(
     'Until now, the shop got its reviews in 50 ms, and some of its workers were always free. From now on, it takes 2 s.',
   ),
-  step('All six workers wait', { type: 'sent', kind: 'lookup', from: 'shop', nth: 81 }).says(
+  step('All six workers wait', { type: 'sent', kind: 'lookup', from: 'shop', nth: 81 }).caption(
     'Only 0.3 s have passed, and each worker is waiting for reviews. Look at the six boxes under the shop.',
   ),
-  step('Somebody orders a pizza', { type: 'sent', kind: 'request', from: 'customers', nth: 94 }).says(
+  step('Somebody orders a pizza', { type: 'sent', kind: 'request', from: 'customers', nth: 94 }).caption(
     'This order needs no reviews. But it needs a worker, and none is free.',
   ),
-  step('The customer gives up', { type: 'timer fired', node: 'customers', name: 'time-out of call 94' }).says(
+  step('The customer gives up', {
+    type: 'timer fired',
+    node: 'customers',
+    name: 'time-out of call 94',
+  }).caption(
     'Nobody has taken the order for 1 s. The queue has room for 20 requests, and the shop rejects new ones whenever it is full.',
   ),
-  step('Hardly any order gets through', { type: 'sent', kind: 'request', from: 'customers', nth: 340 }).says(
-    'When a worker is free again, a visitor is often next. Then that worker waits for another 2 s.',
-  ),
+  step('Hardly any order gets through', {
+    type: 'sent',
+    kind: 'request',
+    from: 'customers',
+    nth: 340,
+  }).caption('When a worker is free again, a visitor is often next. Then that worker waits for another 2 s.'),
 ]);
 
-export const twins = {
-  pools: compare('Shared', world.shared, 'Separate', world.separate).differs(
+export const comparisons = {
+  pools: compare('Shared', variants.shared, 'Separate', variants.separate).difference(
     'in the second run, three workers are only for reviews, and three only for orders',
   ),
 };
@@ -39,13 +46,13 @@ export const claims = [
     seeds: 5,
     checks: numbers({ orders: { atLeast: 300 }, unordered: 0 }),
   }),
-  claim.run('twice-the-workers', world.withWorkers(12), {
+  claim.run('twice-the-workers', variants.withWorkers(12), {
     text: 'With twelve shared workers, more than 200 orders still fail.',
     checks: numbers({ unordered: { atLeast: 201 } }),
   }),
 ];
 
-export const bet = ask.predict('bet', 'Orders while reviews are slow', world.shared, {
+export const prediction = ask.predict('bet', 'Orders while reviews are slow', variants.shared, {
   question:
     'Reviews get 40× slower at 3 s. An order needs a worker of the shop, but no reviews. How many orders fail?',
   hints: [
@@ -57,14 +64,14 @@ export const bet = ask.predict('bet', 'Orders while reviews are slow', world.sha
   options: [
     option('none', 'None. Orders don’t need reviews.', numbers({ unordered: 0 }))
       .because('They don’t need reviews, but they need the same workers.', 'M58')
-      .rightIf('orders have three workers of their own', world.separate),
+      .rightIf('orders have three workers of their own', variants.separate),
     option(
       'some',
       'A few. Everything gets a little slower.',
       numbers({ unordered: { atLeast: 1, atMost: 100 } }),
     )
       .because('The workers aren’t a little slower. They all wait for reviews, and do nothing else.', 'M59')
-      .rightIf('reviews get only 4× slower', world.slower(4)),
+      .rightIf('reviews get only 4× slower', variants.slower(4)),
     option('most', 'Almost all orders from then on', numbers({ unordered: { atLeast: 200 } })).because(
       'All six workers wait for reviews, so nobody is left to take an order.',
     ),
@@ -72,7 +79,7 @@ export const bet = ask.predict('bet', 'Orders while reviews are slow', world.sha
 });
 
 export const quiz = [
-  ask.predict('impatient', 'Customers who leave sooner', world.impatient, {
+  ask.predict('impatient', 'Customers who leave sooner', variants.impatient, {
     question:
       'Now customers and visitors wait only 0.3 s, and then they leave. Workers are shared, and reviews get 40× slower. Does that save the orders?',
     hints: [
@@ -88,13 +95,13 @@ export const quiz = [
         numbers({ unordered: { atMost: 20 } }),
       )
         .because('The visitors leave, but their workers go on waiting for the reviews.')
-        .rightIf('orders have workers of their own', world.impatientSeparate),
+        .rightIf('orders have workers of their own', variants.impatientSeparate),
       option('same', 'No. Most orders still fail.', numbers({ unordered: { atLeast: 200 } })).because(
         'All six workers still wait for reviews, even if nobody wants to read them any more.',
       ),
     ],
   }),
-  ask.predictChart('all-answers', 'Answers with separate workers', world.separate, {
+  ask.predictChart('all-answers', 'Answers with separate workers', variants.separate, {
     question:
       'Three workers are for reviews, and three for orders. Reviews get 40× slower at 3 s. Which chart shows the answers per second, to customers and visitors together?',
     hints: [
@@ -105,22 +112,26 @@ export const quiz = [
     measure: 'goodput',
     reason: 'A bulkhead doesn’t repair what is broken. It keeps the rest working.',
     options: [
-      { id: 'half', world: world.separate, because: 'Customers still get their answers. Visitors don’t.' },
+      {
+        id: 'half',
+        variant: variants.separate,
+        because: 'Customers still get their answers. Visitors don’t.',
+      },
       {
         id: 'nothing',
-        world: world.shared,
-        differs: 'all workers are shared',
+        variant: variants.shared,
+        difference: 'all workers are shared',
         because: 'Three workers never touch reviews, so they go on taking orders.',
       },
       {
         id: 'everything',
-        world: world.slower(1),
-        differs: 'reviews don’t get slow',
+        variant: variants.slower(1),
+        difference: 'reviews don’t get slow',
         because: 'The reviews are still slow, and visitors leave after 1 s.',
       },
     ],
   }),
-  ask.predict('good-day', 'Separate workers on a quiet day', world.calmSplit(3, 1), {
+  ask.predict('good-day', 'Separate workers on a quiet day', variants.calmSplit(3, 1), {
     question:
       'On a quiet day, nothing gets slow, and the shop has only 3 workers. Shared, they serve all customers and visitors. Now 2 of them take only orders, and 1 only reviews. What happens?',
     hints: [
@@ -132,7 +143,7 @@ export const quiz = [
     options: [
       option('nothing', 'Everybody is served, as before.', numbers({ unread: { atMost: 5 } }))
         .because('One worker has too much to do, and the other two can’t help.')
-        .rightIf('there are 6 workers, and 3 of them are for reviews', world.calmSplit(6, 3)),
+        .rightIf('there are 6 workers, and 3 of them are for reviews', variants.calmSplit(6, 3)),
       option('readers', 'Many visitors see no reviews.', numbers({ unread: { atLeast: 100 } })).because(
         'One worker can’t serve 30 visitors per second, and the other two may not help.',
       ),
@@ -140,7 +151,7 @@ export const quiz = [
   }),
 ];
 
-/** Few workers, and both orders and reviews to care for. */
+/** Serve both orders and reviews with few workers. */
 export const challenge = ask.challenge('four-workers', 'Four workers are enough', {
   goal: 'Sam pays for each worker, and can afford only 4. Reviews get 40× slower at 3 s. Let every order go through, and let visitors see reviews before 3 s.',
   hints: [
@@ -152,19 +163,21 @@ export const challenge = ask.challenge('four-workers', 'Four workers are enough'
     'the shop has at most 4 workers': run.counts('workers', { atMost: 4 }),
     'at least 300 orders arrive': run.counts('orders', { atLeast: 300 }),
     'no order fails': run.counts('unordered', 0),
-    // Whatever is done, slow reviews leave most visitors without any.
+    // With any settings, slow reviews leave most visitors without a review.
     'reviews are slow from 3 s on': run.counts('unread', { atLeast: 200 }),
     'at least 23 visitors per second see reviews before 3 s': run.measures('goodput', [0, 3], {
       node: 'readers',
       atLeast: 23,
     }),
   },
-  solution: [world.split(4, 2)],
+  solution: [variants.split(4, 2)],
   decoys: [
-    decoy(world.withWorkers(4)).because('Slow reviews take all four workers.'),
-    decoy(world.split(4, 1)).because('One worker can’t answer 30 visitors per second, even on a good day.'),
-    decoy(world.split(4, 3)).because('One worker can’t handle 30 orders per second.'),
-    decoy(world.calmSplit(4, 2)).because('The reviews have to get slow.'),
-    decoy(world.split(6, 3)).because('All orders go through, but Sam can’t afford six workers.'),
+    decoy(variants.withWorkers(4)).because('Slow reviews take all four workers.'),
+    decoy(variants.split(4, 1)).because(
+      'One worker can’t answer 30 visitors per second, even on a good day.',
+    ),
+    decoy(variants.split(4, 3)).because('One worker can’t handle 30 orders per second.'),
+    decoy(variants.calmSplit(4, 2)).because('The reviews have to get slow.'),
+    decoy(variants.split(6, 3)).because('All orders go through, but Sam can’t afford six workers.'),
   ],
 });

@@ -1,27 +1,39 @@
-import { ask, claim, compare, decoy, maybe, numbers, option, row, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  candidate,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  numbers,
+  option,
+  row,
+  run,
+  step,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: a crash between the charge and the key, and one receipt for two charges. */
-export const story = tell(world.crashBetween, [
-  step('The phone sends a key', { type: 'delivered', kind: 'order' }).says(
+/** A crash between charging and saving the key causes two charges with one receipt. */
+export const story = defineStory(variants.crashBetween, [
+  step('The phone sends a key', { type: 'delivered', kind: 'order' }).caption(
     'Nora’s purchase has key 1. This service charges the card first, and saves the key after that.',
   ),
-  step('Charged, then crashed', { type: 'crashed', node: 'till' }).says(
+  step('Charged, then crashed', { type: 'crashed', node: 'till' }).caption(
     'The card is charged 10 dollars. Then the service crashes, before it can save the key.',
   ),
-  step('The phone tries again', { type: 'sent', kind: 'order', nth: 2 }).says(
+  step('The phone tries again', { type: 'sent', kind: 'order', nth: 2 }).caption(
     'No receipt has come. So the phone sends the same request again, with the same key.',
   ),
-  step('Charged again', { type: 'persisted', key: 'ledger', nth: 2 }).says(
+  step('Charged again', { type: 'persisted', key: 'ledger', nth: 2 }).caption(
     'The service looks for key 1, and doesn’t find it. So it charges the card a second time.',
   ),
-  step('One receipt, two charges', { type: 'completed' }).says(
+  step('One receipt, two charges', { type: 'completed' }).caption(
     'The phone has a receipt for 10 dollars, and no error. Nora paid 20.',
   ),
 ]);
 
-export const twins = {
-  'one-write': compare('Two writes', world.crashBetween, 'One write', world.oneWrite).differs(
+export const comparisons = {
+  'one-write': compare('Two writes', variants.crashBetween, 'One write', variants.oneWrite).difference(
     'in the second run, the service saves the key and the charge in one write',
   ),
 };
@@ -36,26 +48,26 @@ export const claims = [
       row('before the charge', { knobs: { 'saves-key': 'before the work' } }).holds([true, false]),
       row('with the charge', { knobs: { 'saves-key': 'with the work' } }).holds([true, true]),
     ],
-    haveAll: ['with the charge'],
+    rowsSatisfyingAll: ['with the charge'],
   }),
   claim.notAlways('a-duplicate-is-enough', 'charged at most once', {
     text: 'If the key is saved after the charge, a duplicated request is enough to charge twice.',
     params: { memory: 'after the work', retries: 0 },
     bounds: { maxLost: 0, maxCrashes: 0, maxDuplicated: 1 },
   }),
-  claim.run('paid-twenty', world.receiptLost, {
+  claim.run('paid-twenty', variants.receiptLost, {
     text: 'The receipt gets lost, the phone tries again, and Nora pays 20 dollars.',
     checks: [{ observed: 'receipt, 20 dollars' }],
   }),
-  claim.run('paid-ten', world.recognised, {
+  claim.run('paid-ten', variants.recognised, {
     text: 'If the service knows the key, the phone still tries again, and Nora pays 10 dollars.',
     checks: [{ observed: 'receipt, 10 dollars' }, run.has({ type: 'sent', kind: 'order' }, 2)],
   }),
 ];
 
-const paid = (is: number) => numbers({ paid: is });
+const expectPaid = (expected: number) => numbers({ paid: expected });
 
-export const bet = ask.predict('bet', 'A crash between charge and key', world.crashBetween, {
+export const prediction = ask.predict('bet', 'A crash between charge and key', variants.crashBetween, {
   question:
     'The service charges the card, and then saves the key. This time it crashes between the two, and restarts. The phone tries again with the same key. How often is the card charged?',
   hints: [
@@ -65,26 +77,26 @@ export const bet = ask.predict('bet', 'A crash between charge and key', world.cr
   ],
   reason: 'The charge was saved, but the key wasn’t. So the retry looks like a new purchase.',
   options: [
-    option('none', 'Not at all', paid(0))
+    option('none', 'Not at all', expectPaid(0))
       .because('The first charge was saved before the crash. A crash doesn’t undo it.', 'M60')
       .rightIf(
         'the service saves the key first, and crashes before it charges the card',
-        world.keyFirstCrash,
+        variants.keyFirstCrash,
       ),
-    option('once', 'Once', paid(10))
+    option('once', 'Once', expectPaid(10))
       .because(
         'The phone does send the same key. But the service crashed before it could save that key.',
         'M3',
       )
-      .rightIf('the service saves the key and the charge in one write', world.oneWrite),
-    option('twice', 'Twice', paid(20)).because(
+      .rightIf('the service saves the key and the charge in one write', variants.oneWrite),
+    option('twice', 'Twice', expectPaid(20)).because(
       'The service doesn’t know the key, so it charges the card again.',
     ),
   ],
 });
 
 export const quiz = [
-  ask.predict('new-key', 'Paying again with a new key', world.newKey, {
+  ask.predict('new-key', 'Paying again with a new key', variants.newKey, {
     question:
       'The service saves the key and the charge in one write. The receipt gets lost. Nora reloads the payment page, which makes a new key, and pays again. How much does she pay in total?',
     hints: [
@@ -94,18 +106,18 @@ export const quiz = [
     ],
     reason: 'A new key means a new purchase. Make one key per purchase, and keep it for every try.',
     options: [
-      option('ten', '10 dollars: the service recognises the purchase.', paid(10))
+      option('ten', '10 dollars: the service recognises the purchase.', expectPaid(10))
         .because(
           'The service can recognise a purchase only by its key, and the page has made a new one.',
           'M3',
         )
-        .rightIf('the second request has the same key', world.recognised),
-      option('twenty', '20 dollars: each key is charged once.', paid(20)).because(
+        .rightIf('the second request has the same key', variants.recognised),
+      option('twenty', '20 dollars: each key is charged once.', expectPaid(20)).because(
         'The service did everything right. The page told it that these are two purchases.',
       ),
     ],
   }),
-  ask.diagnose('quick-answer', 'What a quick receipt can mean', world.oneWrite, {
+  ask.diagnose('quick-answer', 'What a quick receipt can mean', variants.oneWrite, {
     question:
       'You are Nora’s phone. A receipt usually takes 180 ms. Your first request got none. Your second request gets a receipt after only 100 ms. What may have happened to the first?',
     hints: [
@@ -116,27 +128,29 @@ export const quiz = [
     reason:
       'A quick receipt only says that the service knew the key. If it saves the key first, that doesn’t prove a charge.',
     node: 'phone',
-    worlds: [
-      maybe('request-lost', 'The first request got lost.', world.requestLost).because(
+    candidates: [
+      candidate('request-lost', 'The first request got lost.', variants.requestLost).because(
         'Then the service would charge the card for the second request, and that takes 180 ms.',
         'M1',
       ),
-      maybe('receipt-lost', 'The card was charged, and the receipt got lost.', world.recognised).because(
-        'The service knows the key, so it only sends the receipt again.',
-      ),
-      maybe(
+      candidate(
+        'receipt-lost',
+        'The card was charged, and the receipt got lost.',
+        variants.recognised,
+      ).because('The service knows the key, so it only sends the receipt again.'),
+      candidate(
         'crash-after',
         'The card was charged, and the service crashed before it sent the receipt.',
-        world.oneWrite,
+        variants.oneWrite,
       ).because('The charge and the key survive the crash.'),
-      maybe(
+      candidate(
         'crash-before',
         'The service saved the key first, and crashed before it charged the card.',
-        world.keyFirstCrash,
+        variants.keyFirstCrash,
       ).because('The phone sees the same quick receipt, but nothing was charged.'),
     ],
   }),
-  ask.adversary('free-pizza', 'A receipt without a charge', world.keyFirst, {
+  ask.adversary('free-pizza', 'A receipt without a charge', variants.keyFirst, {
     question:
       'This service saves the key before it charges the card. Get Nora a free pizza: her phone receives a receipt, and nothing is charged.',
     hints: [
@@ -147,12 +161,12 @@ export const quiz = [
     reason:
       'The key was saved, and the charge wasn’t. The service takes the key as proof that the card was charged.',
     goal: [{ observed: 'receipt, 0 dollars' }],
-    solution: world.keyFirstCrash,
-    decoys: [world.keyFirstLaterCrash, world.keyFirstRequestLost],
+    solution: variants.keyFirstCrash,
+    decoys: [variants.keyFirstLaterCrash, variants.keyFirstRequestLost],
   }),
 ];
 
-/** Two crashes and lost receipts: only one way to save the key survives them, and only with enough tries. */
+/** Two crashes and lost receipts: only one way of saving the key survives them, and only with enough retries. */
 export const challenge = ask.challenge('one-charge', 'Two crashes, one charge', {
   goal: 'The service crashes twice tonight: once before a charge, once after one. All receipts get lost for 0.7 s. Nora must pay exactly 10 dollars, and her phone must get a receipt. Leave the faults as they are, and look under More settings too.',
   hints: [
@@ -160,18 +174,18 @@ export const challenge = ask.challenge('one-charge', 'Two crashes, one charge', 
     'The service must never have a charge without its key, or a key without its charge.',
     'Set Key is saved to with charge. Then the phone needs one more try.',
   ],
-  start: world.badEvening,
+  start: variants.badEvening,
   must: {
     'Nora pays exactly 10 dollars': run.counts('paid', 10),
-    'her phone gets a receipt': run.ends('nora-pays', 'ok'),
+    'her phone gets a receipt': run.endsWith('nora-pays', 'ok'),
     'the service crashes': run.has({ type: 'crashed', node: 'till' }),
     'a receipt gets lost': run.has({ type: 'dropped', kind: 'confirmation' }),
   },
-  solution: [world.solved],
+  solution: [variants.solved],
   decoys: [
-    decoy(world.givenUp).because('Nora is charged once, but her phone gives up before a receipt arrives.'),
-    decoy(world.afterCharge).because('The second crash comes after a charge, before its key is saved.'),
-    decoy(world.beforeCharge).because('The first crash leaves a key without a charge. Nora pays nothing.'),
-    decoy(world.repaired).because('No receipt gets lost. You have repaired the network.'),
+    decoy(variants.givenUp).because('Nora is charged once, but her phone gives up before a receipt arrives.'),
+    decoy(variants.afterCharge).because('The second crash comes after a charge, before its key is saved.'),
+    decoy(variants.beforeCharge).because('The first crash leaves a key without a charge. Nora pays nothing.'),
+    decoy(variants.repaired).because('No receipt gets lost. You have repaired the network.'),
   ],
 });

@@ -1,47 +1,50 @@
-/** Nora pays for a pizza. The receipt gets lost, and the service doesn't recognise the retry. */
+/** Nora pays for a pizza. The receipt is lost, and the service doesn't recognise the retry. */
 
 import pizzaPaid from '#/catalogue/orders/scenarios/pizza-paid';
-import { adapt, crash, lose, message, ms, restart, type ScriptItem, type World } from '#/course/author';
+import { adapt, crash, lose, message, ms, restart, type ScriptItem, type Variant } from '#/course/author';
 
-const only = { param: 'memory', is: 'with the work' };
+const whenAtomic = { param: 'memory', is: 'with the work' };
 
 export default adapt(pizzaPaid, {
   name: 'idempotency-keys',
   checks: [
-    { property: 'charged at most once', only },
-    { property: 'a receipt means a charge', only },
+    { property: 'charged at most once', only: whenAtomic },
+    { property: 'a receipt means a charge', only: whenAtomic },
   ],
 });
 
-/** The `nth` crash, while it works on a request: 0 writes are done, or the first one. It is back before the next try. */
-const crashes = (writes: number, nth = 1): ScriptItem[] => [
+/**
+ * Schedules the `nth` crash after `writes` writes (0 or 1) of a request. The service restarts before the next
+ * retry.
+ */
+const crashAndRestart = (writes: number, nth = 1): ScriptItem[] => [
   { at: nth === 1 ? 5_000 : 300_000, command: crash('till', { afterEffect: writes, on: 'bake 1' }) },
   { when: { type: 'crashed', node: 'till', nth }, afterUs: 120 * ms, command: restart('till') },
 ];
 
-const saves = (memory: string) => ({ 'saves-key': memory, 'no-receipts': 0 });
-const after = saves('after the work');
-const before = saves('before the work');
-const together = saves('with the work');
+const createKeyKnobs = (keyTiming: string) => ({ 'saves-key': keyTiming, 'no-receipts': 0 });
+const keyAfterCharge = createKeyKnobs('after the work');
+const keyBeforeCharge = createKeyKnobs('before the work');
+const keyWithCharge = createKeyKnobs('with the work');
 
-export const receiptLost: World = {};
-export const recognised: World = { knobs: { 'saves-key': 'with the work' } };
+export const receiptLost: Variant = {};
+export const recognised: Variant = { knobs: { 'saves-key': 'with the work' } };
 
-/** Charged, and then down before the key is saved. */
-export const crashBetween: World = { knobs: after, script: crashes(1) };
-export const oneWrite: World = { knobs: together, script: crashes(1) };
+/** The service charges, then crashes before saving the key. */
+export const crashBetween: Variant = { knobs: keyAfterCharge, script: crashAndRestart(1) };
+export const oneWrite: Variant = { knobs: keyWithCharge, script: crashAndRestart(1) };
 
-/** The key is saved first. */
-export const keyFirst: World = { knobs: before };
-export const keyFirstCrash: World = { knobs: before, script: crashes(0) };
-export const keyFirstLaterCrash: World = { knobs: before, script: crashes(1) };
+/** The key is saved before the charge. */
+export const keyFirst: Variant = { knobs: keyBeforeCharge };
+export const keyFirstCrash: Variant = { knobs: keyBeforeCharge, script: crashAndRestart(0) };
+export const keyFirstLaterCrash: Variant = { knobs: keyBeforeCharge, script: crashAndRestart(1) };
 
 const loseRequest: ScriptItem[] = [lose(message('phone', 'till', 'order'), 25 * ms)];
-export const keyFirstRequestLost: World = { knobs: before, script: loseRequest };
-export const requestLost: World = { knobs: together, script: loseRequest };
+export const keyFirstRequestLost: Variant = { knobs: keyBeforeCharge, script: loseRequest };
+export const requestLost: Variant = { knobs: keyWithCharge, script: loseRequest };
 
-/** Nora reloads the page and pays again: to the service, that is another purchase. */
-export const newKey: World = {
+/** Nora reloads the page and pays again, which the service treats as a new purchase. */
+export const newKey: Variant = {
   knobs: { 'saves-key': 'with the work', retries: 0 },
   workload: [10_000, 400_000].map((at, i) => ({
     id: i === 0 ? 'nora-pays' : 'nora-pays-again',
@@ -51,15 +54,15 @@ export const newKey: World = {
   })),
 };
 
-/** Down before the first charge and after the second, and no receipt arrives for 0.7 s. */
-const evening = (memory: string, retries: number, lost = 0.7): World => ({
-  knobs: { 'saves-key': memory, retries, 'no-receipts': lost },
-  script: [...crashes(0), ...crashes(1, 2)],
+/** The service crashes before the first charge and after the second, and receipts are lost for 0.7 s. */
+const withTwoCrashes = (keyTiming: string, retries: number, receiptLossSeconds = 0.7): Variant => ({
+  knobs: { 'saves-key': keyTiming, retries, 'no-receipts': receiptLossSeconds },
+  script: [...crashAndRestart(0), ...crashAndRestart(1, 2)],
 });
-export const badEvening = evening('never', 2);
-export const solved = evening('with the work', 3);
-export const givenUp = evening('with the work', 2);
-export const afterCharge = evening('after the work', 3);
-/** The second request finds its key, so there is no second charge that a crash could follow. */
-export const beforeCharge: World = { ...evening('before the work', 3), script: crashes(0) };
-export const repaired = evening('with the work', 2, 0);
+export const badEvening = withTwoCrashes('never', 2);
+export const solved = withTwoCrashes('with the work', 3);
+export const givenUp = withTwoCrashes('with the work', 2);
+export const afterCharge = withTwoCrashes('after the work', 3);
+/** The second request finds its key, so there is no second charge to crash after. */
+export const beforeCharge: Variant = { ...withTwoCrashes('before the work', 3), script: crashAndRestart(0) };
+export const repaired = withTwoCrashes('with the work', 2, 0);

@@ -1,40 +1,40 @@
 import {
   ask,
+  candidate,
   claim,
   compare,
   decoy,
+  defineStory,
   event,
-  maybe,
   numbers,
   option,
   row,
   run,
   step,
-  tell,
 } from '#/course/author';
-import * as world from './scenario';
+import * as variants from './scenario';
 
-/** The run of the story: an order that the shop has saved and the warehouse never hears of. */
-export const story = tell(world.savesFirst, [
-  step('Ann’s lamp is on its way', { type: 'persisted', key: 'parcels' }).says(
+/** The shop saves an order that never reaches the warehouse. */
+export const story = defineStory(variants.savesFirst, [
+  step('Ann’s lamp is on its way', { type: 'persisted', key: 'parcels' }).caption(
     'Ann has paid. The shop has saved her order, and has told the warehouse about it.',
   ),
-  step('Saved, then crashed', { type: 'crashed', node: 'shop' }).says(
+  step('Saved, then crashed', { type: 'crashed', node: 'shop' }).caption(
     'Ben has paid too, and his order is saved. Then the server crashes, before it can tell the warehouse.',
   ),
-  step('The shop is back', { type: 'restarted', node: 'shop' }).says(
+  step('The shop is back', { type: 'restarted', node: 'shop' }).caption(
     'Ben’s order is still in the database. But the program starts from the beginning. It doesn’t know that it was in the middle of something.',
   ),
-  step('Cleo gets her lamp', { type: 'persisted', key: 'parcels', nth: 2 }).says(
+  step('Cleo gets her lamp', { type: 'persisted', key: 'parcels', nth: 2 }).caption(
     'The next order goes through as if nothing had happened.',
   ),
-  step('Four paid, three parcels', { type: 'completed', nth: 4 }).says(
+  step('Four paid, three parcels', { type: 'completed', nth: 4 }).caption(
     'The warehouse has never heard of Ben. His lamp stays on the shelf until he calls and complains.',
   ),
 ]);
 
-export const twins = {
-  outbox: compare('No outbox', world.savesFirst, 'Outbox', world.outbox).differs(
+export const comparisons = {
+  outbox: compare('No outbox', variants.savesFirst, 'Outbox', variants.outbox).difference(
     'in the second run, the message is saved together with the order',
   ),
 };
@@ -44,31 +44,31 @@ export const claims = [
     text: 'The shop crashes. If it has an outbox, and the warehouse ignores repeats, every order still gets exactly one parcel.',
     properties: ['every order has a parcel', 'every parcel has an order', 'no order has two parcels'],
     rows: [
-      row('save, then tell', world.design('after saving', false)).holds([false, true, true]),
-      row('tell, then save', world.design('before saving', false)).holds([true, false, true]),
-      row('outbox', world.design('outbox', false)).holds([true, true, false]),
-      row('outbox, repeats ignored', world.design('outbox', true)).holds([true, true, true]),
+      row('save, then tell', variants.design('after saving', false)).holds([false, true, true]),
+      row('tell, then save', variants.design('before saving', false)).holds([true, false, true]),
+      row('outbox', variants.design('outbox', false)).holds([true, true, false]),
+      row('outbox, repeats ignored', variants.design('outbox', true)).holds([true, true, true]),
     ],
-    haveAll: ['outbox, repeats ignored'],
+    rowsSatisfyingAll: ['outbox, repeats ignored'],
   }),
   claim.always('two-crashes-and-a-loss', 'every order has a parcel', {
     text: 'With an outbox, every order gets a parcel, even after two crashes and a lost message.',
     params: { tells: 'outbox', recognises: true },
     bounds: { maxLost: 1, maxCrashes: 2 },
   }),
-  claim.run('one-missing', world.savesFirst, {
+  claim.run('one-missing', variants.savesFirst, {
     text: 'The shop crashes after it has saved an order. It has four orders in the end, and the warehouse sends three parcels.',
     checks: numbers({ paid: 4, parcels: 3 }),
   }),
-  claim.run('one-too-many', world.tellsFirst, {
+  claim.run('one-too-many', variants.tellsFirst, {
     text: 'If the shop tells the warehouse first, the same crash sends a parcel for which the shop has no order.',
     checks: numbers({ paid: 3, parcels: 4 }),
   }),
 ];
 
-const totals = (paid: number, parcels: number) => numbers({ paid, parcels });
+const expectTotals = (paid: number, parcels: number) => numbers({ paid, parcels });
 
-export const bet = ask.predict('bet', 'A crash after saving an order', world.savesFirst, {
+export const prediction = ask.predict('bet', 'A crash after saving an order', variants.savesFirst, {
   question:
     'Four customers buy a lamp each. Ben is the second. The shop saves his order, and crashes before it tells the warehouse. A second later the server is back. What does Ben have in the end?',
   hints: [
@@ -78,23 +78,23 @@ export const bet = ask.predict('bet', 'A crash after saving an order', world.sav
   ],
   reason: 'The order survives the crash. The plan to tell the warehouse doesn’t: it was only in memory.',
   options: [
-    option('both', 'A paid order and a lamp', totals(4, 4))
+    option('both', 'A paid order and a lamp', expectTotals(4, 4))
       .because(
         'The restarted server doesn’t continue where it stopped. It waits for the next request.',
         'M61',
       )
-      .rightIf('the shop saves the message together with the order', world.outbox),
-    option('neither', 'No order and no lamp', totals(3, 3))
+      .rightIf('the shop saves the message together with the order', variants.outbox),
+    option('neither', 'No order and no lamp', expectTotals(3, 3))
       .because('The order was saved before the crash, and a crash doesn’t undo that.', 'M60')
-      .rightIf('the shop crashes before it saves the order', world.crashBeforeSaving),
-    option('order', 'A paid order, but no lamp', totals(4, 3)).because(
+      .rightIf('the shop crashes before it saves the order', variants.crashBeforeSaving),
+    option('order', 'A paid order, but no lamp', expectTotals(4, 3)).because(
       'His order is in the database, and the warehouse never hears of it.',
     ),
   ],
 });
 
 export const quiz = [
-  ask.predict('lost', 'A lost message without an outbox', world.lostForGood, {
+  ask.predict('lost', 'A lost message without an outbox', variants.lostForGood, {
     question:
       'This shop has no outbox, and it doesn’t crash. It saves the first order and tells the warehouse, but the message gets lost. What happens to that order?',
     hints: [
@@ -104,18 +104,18 @@ export const quiz = [
     ],
     reason: 'An outbox also helps without a crash: it keeps a message until somebody has confirmed it.',
     options: [
-      option('again', 'The shop sends the message again, and the lamp is shipped.', totals(4, 4))
+      option('again', 'The shop sends the message again, and the lamp is shipped.', expectTotals(4, 4))
         .because(
           'To send it again, the shop would have to keep the message until the warehouse answers.',
           'M65',
         )
-        .rightIf('the shop has an outbox', world.messageLost),
-      option('never', 'The lamp is never shipped.', totals(4, 3)).because(
+        .rightIf('the shop has an outbox', variants.messageLost),
+      option('never', 'The lamp is never shipped.', expectTotals(4, 3)).because(
         'The warehouse never hears of the order, and the shop thinks that all is done.',
       ),
     ],
   }),
-  ask.diagnose('two-messages', 'The same message arrives twice', world.answerLostOutbox, {
+  ask.diagnose('two-messages', 'The same message arrives twice', variants.answerLostOutbox, {
     question:
       'You are the warehouse. A message about order 1 arrives. You send the lamp, and you answer. Half a second later, the same message arrives again. What may have happened?',
     hints: [
@@ -125,23 +125,23 @@ export const quiz = [
     ],
     reason: 'You can’t tell why the shop repeats itself, and you don’t have to. Remember the order number.',
     node: 'warehouse',
-    worlds: [
-      maybe('answer-lost', 'Your answer got lost.', world.answerLostOutbox).because(
+    candidates: [
+      candidate('answer-lost', 'Your answer got lost.', variants.answerLostOutbox).because(
         'The shop has no answer, so it sends the message again.',
       ),
-      maybe('crashed', 'The shop crashed before it noted your answer.', world.backInTime).because(
+      candidate('crashed', 'The shop crashed before it noted your answer.', variants.backInTime).because(
         'After the restart, the message is still in the outbox.',
       ),
-      maybe('second-lamp', 'The customer has bought a second lamp.', world.twoOrders).because(
+      candidate('second-lamp', 'The customer has bought a second lamp.', variants.twoOrders).because(
         'That would be another order, with another number.',
       ),
-      maybe('message-lost', 'The first message got lost.', world.messageLost).because(
+      candidate('message-lost', 'The first message got lost.', variants.messageLost).because(
         'Then you would have seen only one message.',
         'M1',
       ),
     ],
   }),
-  ask.order('steps', 'The steps of an outbox', world.quietOutbox, {
+  ask.order('steps', 'The steps of an outbox', variants.quietOutbox, {
     question: 'Put the steps of an order in a shop with an outbox into a possible order.',
     hints: [
       'The shop must be able to crash after each step.',
@@ -150,15 +150,15 @@ export const quiz = [
     ],
     reason: 'Save, send, hear the answer, note it. A crash between two steps repeats a step, and skips none.',
     events: [
-      event('noted', { type: 'persisted', key: 'sent' }).says('The shop notes that the message has arrived'),
-      event('sent', { type: 'sent', kind: 'ship' }).says('The shop sends the message'),
-      event('shipped', { type: 'persisted', key: 'parcels' }).says('The warehouse sends the lamp'),
-      event('saved', { type: 'persisted', key: 'orders' }).says('The shop saves the order and the message'),
+      event('noted', { type: 'persisted', key: 'sent' }).label('The shop notes that the message has arrived'),
+      event('sent', { type: 'sent', kind: 'ship' }).label('The shop sends the message'),
+      event('shipped', { type: 'persisted', key: 'parcels' }).label('The warehouse sends the lamp'),
+      event('saved', { type: 'persisted', key: 'orders' }).label('The shop saves the order and the message'),
     ],
   }),
 ];
 
-/** The outbox works, and still somebody gets two lamps: the crash must come between two moments. */
+/** Even with an outbox, a crash in the right window ships two lamps. */
 export const challenge = ask.challenge('two-lamps', 'Two lamps for one order', {
   goal: 'This shop has an outbox, and it doesn’t crash by itself. Make the warehouse send two parcels for one order, with a single crash. Drop no message.',
   hints: [
@@ -166,19 +166,21 @@ export const challenge = ask.challenge('two-lamps', 'Two lamps for one order', {
     'When does the warehouse have the message, while the shop doesn’t know it yet?',
     'Pause when a parcel is sent, before the answer is back at the shop. Press Crash the shop, and play on.',
   ],
-  start: world.quietOutbox,
+  start: variants.quietOutbox,
   must: {
     'somebody gets two parcels': run.counts('extra', { atLeast: 1 }),
     'the shop crashes once': run.has({ type: 'crashed', node: 'shop' }, 1),
     'you drop no message': run.has({ type: 'dropped', reason: 'dropped by hand' }, 0),
   },
-  solution: [world.crashBeforeNoting],
+  solution: [variants.crashBeforeNoting],
   decoys: [
-    decoy(world.crashAfterNoting).because('The shop had already noted that the warehouse has the message.'),
-    decoy(world.outbox).because(
+    decoy(variants.crashAfterNoting).because(
+      'The shop had already noted that the warehouse has the message.',
+    ),
+    decoy(variants.outbox).because(
       'The shop crashed before it sent the message. So it sent it once, after the crash.',
     ),
-    decoy(world.messageLost).because(
+    decoy(variants.messageLost).because(
       'The first message never arrived. The second one is the first that the warehouse sees.',
     ),
   ],

@@ -1,27 +1,30 @@
-/** The world of lesson 31: the shop's server crashes after it has saved an order, and before it has told the warehouse. */
+/** The shop's server crashes after saving an order and before notifying the warehouse. */
 
 import lampShop from '#/catalogue/checkout/scenarios/lamp-shop';
-import { adapt, crash, lose, message, ms, restart, type ScriptItem, type World } from '#/course/author';
+import { adapt, crash, lose, message, ms, restart, type ScriptItem, type Variant } from '#/course/author';
 
 export default adapt(lampShop, { name: 'outbox' });
 
-/** The shop crashes during the second order, between its two steps. */
-export const savesFirst: World = {};
-export const tellsFirst: World = { knobs: { tells: 'before saving' } };
-export const outbox: World = { knobs: { tells: 'outbox' } };
+/** The shop crashes between the two steps of the second order. */
+export const savesFirst: Variant = {};
+export const tellsFirst: Variant = { knobs: { tells: 'before saving' } };
+export const outbox: Variant = { knobs: { tells: 'outbox' } };
 
-const ships = (nth: number) => ({ from: 'shop', to: 'warehouse', kind: 'ship', nth });
+const shipMessage = (nth: number) => ({ from: 'shop', to: 'warehouse', kind: 'ship', nth });
 
-/** The shop is down for a second, from so long after it has sent its first message to the warehouse. */
+/** Crashes the shop for one second, `afterUs` after its first message to the warehouse. */
 const crashAfterSending = (afterUs: number): ScriptItem[] => [
   { when: { type: 'sent', kind: 'ship' }, afterUs, command: crash('shop') },
   { when: { type: 'sent', kind: 'ship' }, afterUs: afterUs + 1_000_000, command: restart('shop') },
 ];
 
-const calm = (tells: string, script: ScriptItem[] = []): World => ({ knobs: { tells, down: 0 }, script });
+const withoutDefaultCrash = (notifyMode: string, script: ScriptItem[] = []): Variant => ({
+  knobs: { tells: notifyMode, down: 0 },
+  script,
+});
 
-/** Before anything has arrived: the order is lost with the customer's patience, and nothing was saved. */
-export const crashBeforeSaving: World = {
+/** The shop crashes before its first write, so the order is lost and nothing is saved. */
+export const crashBeforeSaving: Variant = {
   knobs: { down: 0 },
   script: [
     { at: 2500 * ms, command: crash('shop', { afterEffect: 0, on: 'order' }) },
@@ -29,24 +32,24 @@ export const crashBeforeSaving: World = {
   ],
 };
 
-export const quietOutbox = calm('outbox');
-export const crashBeforeNoting = calm('outbox', crashAfterSending(60_000));
-export const crashAfterNoting = calm('outbox', crashAfterSending(120_000));
-export const messageLost = calm('outbox', [lose(ships(1), 25 * ms)]);
+export const quietOutbox = withoutDefaultCrash('outbox');
+export const crashBeforeNoting = withoutDefaultCrash('outbox', crashAfterSending(60_000));
+export const crashAfterNoting = withoutDefaultCrash('outbox', crashAfterSending(120_000));
+export const messageLost = withoutDefaultCrash('outbox', [lose(shipMessage(1), 25 * ms)]);
 
-export const lostForGood = calm('after saving', messageLost.script as ScriptItem[]);
+export const lostForGood = withoutDefaultCrash('after saving', messageLost.script as ScriptItem[]);
 
-const answerLost: ScriptItem[] = [lose(message('warehouse', 'shop', 'shipped'), 25 * ms)];
-export const answerLostOutbox = calm('outbox', answerLost);
+const loseReply: ScriptItem[] = [lose(message('warehouse', 'shop', 'shipped'), 25 * ms)];
+export const answerLostOutbox = withoutDefaultCrash('outbox', loseReply);
 
-/** Back at the moment at which a shop that was up all the time would send the message again. */
-export const backInTime = calm('outbox', [
+/** The shop restarts just when it would have resent the message had it stayed up. */
+export const backInTime = withoutDefaultCrash('outbox', [
   { when: { type: 'sent', kind: 'ship' }, afterUs: 60 * ms, command: crash('shop') },
   { when: { type: 'sent', kind: 'ship' }, afterUs: 500 * ms, command: restart('shop') },
 ]);
 
-/** Ann buys a second lamp half a second later. */
-export const twoOrders: World = {
+/** Ann buys a second lamp half a second after the first. */
+export const twoOrders: Variant = {
   ...quietOutbox,
   workload: [500_000, 1_000_000, 2_500_000, 4_500_000, 6_500_000].map((at) => ({
     at,
@@ -55,4 +58,6 @@ export const twoOrders: World = {
   })),
 };
 
-export const design = (tells: string, recognises: boolean): World => ({ knobs: { tells, recognises } });
+export const design = (notifyMode: string, isDeduplicating: boolean): Variant => ({
+  knobs: { tells: notifyMode, recognises: isDeduplicating },
+});

@@ -1,30 +1,44 @@
-import { ask, claim, compare, decoy, event, maybe, option, row, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  candidate,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  event,
+  option,
+  row,
+  run,
+  step,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: a cancellation overtakes its request, and a flight is left over. */
-export const story = tell(world.late, [
-  step('The request gets stuck', { type: 'held' }).says(
+/** A cancellation overtakes its request, which leaves a flight booked. */
+export const story = defineStory(variants.late, [
+  step('The request gets stuck', { type: 'held' }).caption(
     'The travel site asks the airline for a flight. The request is stuck in the network for 2 s.',
   ),
-  step('The site gives up', { type: 'sent', kind: 'compensation' }).says(
+  step('The site gives up', { type: 'sent', kind: 'compensation' }).caption(
     'After 1 s there is still no answer. Perhaps the flight is booked, perhaps not. So the site cancels it.',
   ),
-  step('There is nothing to cancel', { type: 'delivered', kind: 'compensation' }).says(
+  step('There is nothing to cancel', { type: 'delivered', kind: 'compensation' }).caption(
     'The airline has never heard of this trip. It does nothing, and says that all is done.',
   ),
-  step('Nora is told: cancelled', { type: 'completed' }).says('Right now this is true. Nothing is booked.'),
-  step('The request arrives', { type: 'persisted', node: 'flight' }).says(
+  step('Nora is told: cancelled', { type: 'completed' }).caption(
+    'Right now this is true. Nothing is booked.',
+  ),
+  step('The request arrives', { type: 'persisted', node: 'flight' }).caption(
     'The airline doesn’t know that it belongs to a cancelled trip. It books the flight, and nobody will cancel it.',
   ),
 ]);
 
-export const twins = {
-  remembers: compare('Undo forgotten', world.late, 'Undo remembered', world.lateRemembered).differs(
+export const comparisons = {
+  remembers: compare('Undo forgotten', variants.late, 'Undo remembered', variants.lateRemembered).difference(
     'in the second run, the airline remembers which trips were cancelled',
   ),
 };
 
-const careful = { fails: true, remembers: true };
+const compensationWithMemory = { fails: true, remembers: true };
 
 export const claims = [
   claim.notAlways('late-is-enough', 'all or nothing', {
@@ -36,26 +50,29 @@ export const claims = [
     text: 'With undo, a log, and an airline that remembers cancelled trips, Nora never keeps half a trip. If one is missing, she can.',
     properties: ['all or nothing', 'the customer is told the truth'],
     rows: [
-      row('no undo', { knobs: { ...careful, fails: false } }).holds([false, false]),
-      row('airline forgets', { knobs: { ...careful, remembers: false } }).holds([false, false]),
-      row('no log', { knobs: { ...careful, log: false } }).holds([false, true]),
-      row('all three', { knobs: { ...careful } }).holds([true, true]),
+      row('no undo', { knobs: { ...compensationWithMemory, fails: false } }).holds([false, false]),
+      row('airline forgets', { knobs: { ...compensationWithMemory, remembers: false } }).holds([
+        false,
+        false,
+      ]),
+      row('no log', { knobs: { ...compensationWithMemory, log: false } }).holds([false, true]),
+      row('all three', { knobs: { ...compensationWithMemory } }).holds([true, true]),
     ],
-    haveAll: ['all three'],
+    rowsSatisfyingAll: ['all three'],
   }),
-  claim.run('no-hotel', world.stops, {
+  claim.run('no-hotel', variants.stops, {
     text: 'The hotel is full, and Nora has a flight but no hotel.',
     checks: [{ observed: 'told left halfway, flight booked' }],
   }),
-  claim.run('undone', world.undoes, {
+  claim.run('undone', variants.undoes, {
     text: 'If the site undoes its steps, Nora has neither.',
     checks: [{ observed: 'told cancelled, nothing booked' }],
   }),
 ];
 
-const has = (observed: string) => [{ observed }];
+const expectObserved = (observed: string) => [{ observed }];
 
-export const bet = ask.predict('bet', 'A booking stuck in the network', world.late, {
+export const prediction = ask.predict('bet', 'A booking stuck in the network', variants.late, {
   question:
     'The request for the flight is stuck in the network for 2 s. After 1 s, the site gives up and cancels the flight. Then it tells Nora “cancelled”. What is booked in the end?',
   hints: [
@@ -65,20 +82,20 @@ export const bet = ask.predict('bet', 'A booking stuck in the network', world.la
   ],
   reason: 'An undo can arrive before the step that it should undo.',
   options: [
-    option('nothing', 'Nothing', has('told cancelled, nothing booked'))
+    option('nothing', 'Nothing', expectObserved('told cancelled, nothing booked'))
       .because('The cancellation was sent later, but it arrived first. It found nothing to cancel.', 'M5')
-      .rightIf('the airline remembers which trips were cancelled', world.lateRemembered),
-    option('flight', 'A flight', has('told cancelled, flight booked')).because(
+      .rightIf('the airline remembers which trips were cancelled', variants.lateRemembered),
+    option('flight', 'A flight', expectObserved('told cancelled, flight booked')).because(
       'The request arrives after its cancellation, and the airline books the flight.',
     ),
-    option('both', 'A flight and a hotel', has('told completed, flight and hotel booked'))
+    option('both', 'A flight and a hotel', expectObserved('told completed, flight and hotel booked'))
       .because('The site has given up. It never asks the hotel.', 'M62')
-      .rightIf('the site waits 3 s, and the hotel has a room', world.latePatient),
+      .rightIf('the site waits 3 s, and the hotel has a room', variants.latePatient),
   ],
 });
 
 export const quiz = [
-  ask.predict('lost-cancellation', 'A lost cancellation', world.cancellationLost, {
+  ask.predict('lost-cancellation', 'A lost cancellation', variants.cancellationLost, {
     question:
       'The airline has booked the flight, but the hotel is full. So the site cancels the flight, and this cancellation gets lost. What is booked in the end?',
     hints: [
@@ -88,15 +105,17 @@ export const quiz = [
     ],
     reason: 'Repeat an undo until it is confirmed. So it must be safe to run it twice.',
     options: [
-      option('nothing', 'Nothing: the site cancels again.', has('told cancelled, nothing booked')).because(
-        'The site hears nothing, so it sends the cancellation again.',
-      ),
-      option('flight', 'The flight: its cancellation is lost.', has('told nothing, flight booked'))
+      option(
+        'nothing',
+        'Nothing: the site cancels again.',
+        expectObserved('told cancelled, nothing booked'),
+      ).because('The site hears nothing, so it sends the cancellation again.'),
+      option('flight', 'The flight: its cancellation is lost.', expectObserved('told nothing, flight booked'))
         .because('Only that message is lost. The site gets no reply, so it sends another one.')
-        .rightIf('the site sends a cancellation only once', world.cancellationLostForGood),
+        .rightIf('the site sends a cancellation only once', variants.cancellationLostForGood),
     ],
   }),
-  ask.order('undo-order', 'Undoing a trip', world.hotelFull, {
+  ask.order('undo-order', 'Undoing a trip', variants.hotelFull, {
     question: 'The hotel is full, and the site undoes its steps. Put the events in order.',
     hints: [
       'The site takes one step at a time.',
@@ -105,17 +124,17 @@ export const quiz = [
     ],
     reason: 'First the steps, one by one. After a failure, the site undoes them, the last one first.',
     events: [
-      event('booked', { type: 'persisted', node: 'flight', holding: 'done' }).says(
+      event('booked', { type: 'persisted', node: 'flight', holding: 'done' }).label(
         'The airline books the flight',
       ),
-      event('refused', { type: 'sent', kind: 'refused' }).says('The hotel says that it is full'),
-      event('undone', { type: 'persisted', node: 'flight', holding: 'compensated' }).says(
+      event('refused', { type: 'sent', kind: 'refused' }).label('The hotel says that it is full'),
+      event('undone', { type: 'persisted', node: 'flight', holding: 'compensated' }).label(
         'The airline cancels the flight',
       ),
-      event('told', { type: 'completed' }).says('Nora is told “cancelled”'),
+      event('told', { type: 'completed' }).label('Nora is told “cancelled”'),
     ],
   }),
-  ask.diagnose('what-happened', 'What a confirmed cancellation can mean', world.requestLost, {
+  ask.diagnose('what-happened', 'What a confirmed cancellation can mean', variants.requestLost, {
     question:
       'You are the travel site. You asked the airline for a flight, and waited 1 s for nothing. So you cancelled it, and the airline confirmed that. What may have happened to your request?',
     hints: [
@@ -125,23 +144,30 @@ export const quiz = [
     ],
     reason: 'You can’t tell these cases apart. So the undo must work in all of them.',
     node: 'site',
-    worlds: [
-      maybe('request-lost', 'It got lost.', world.requestLost).because('Then there was nothing to cancel.'),
-      maybe('reply-lost', 'The airline booked the flight, and its reply got lost.', world.replyLost).because(
-        'Then the airline really cancelled a flight.',
+    candidates: [
+      candidate('request-lost', 'It got lost.', variants.requestLost).because(
+        'Then there was nothing to cancel.',
       ),
-      maybe('late', 'It is late, and will arrive after the cancellation.', world.lateRemembered).because(
-        'The airline remembers the cancelled trip, and ignores the request when it comes.',
-        'M1',
-      ),
-      maybe('hotel-full', 'The airline booked the flight, but the hotel was full.', world.hotelFull).because(
-        'Then you would have an answer from the airline after 100 ms.',
-      ),
+      candidate(
+        'reply-lost',
+        'The airline booked the flight, and its reply got lost.',
+        variants.replyLost,
+      ).because('Then the airline really cancelled a flight.'),
+      candidate(
+        'late',
+        'It is late, and will arrive after the cancellation.',
+        variants.lateRemembered,
+      ).because('The airline remembers the cancelled trip, and ignores the request when it comes.', 'M1'),
+      candidate(
+        'hotel-full',
+        'The airline booked the flight, but the hotel was full.',
+        variants.hotelFull,
+      ).because('Then you would have an answer from the airline after 100 ms.'),
     ],
   }),
 ];
 
-/** A site without a log forgets what it has to undo. */
+/** Without a log, the site forgets what it has to compensate. */
 export const challenge = ask.challenge('forgotten-flight', 'Leave Nora with half a trip', {
   goal: 'This site undoes its steps, and the airline remembers cancelled trips. But the site keeps no log. Leave Nora with a flight and no hotel.',
   hints: [
@@ -149,16 +175,16 @@ export const challenge = ask.challenge('forgotten-flight', 'Leave Nora with half
     'Without a log, the site forgets everything when it crashes.',
     'Pause after the airline has booked the flight, and before it is cancelled. Then press Crash site.',
   ],
-  start: world.noLog,
+  start: variants.noLog,
   must: {
     'Nora has a flight and no hotel': { observed: 'told nothing, flight booked' },
     'the site crashes': run.has({ type: 'crashed', node: 'site' }),
   },
-  solution: [world.noLogCrash],
+  solution: [variants.noLogCrash],
   decoys: [
-    decoy(world.noLog).because('The hotel is full, so the site cancels the flight.'),
-    decoy(world.noLogEarlyCrash).because('The site crashes before it books anything, and then starts.'),
-    decoy(world.noLogLateCrash).because('The site has cancelled the flight before it crashes.'),
-    decoy(world.logCrash).because('The site has a log. After the restart, it cancels the flight.'),
+    decoy(variants.noLog).because('The hotel is full, so the site cancels the flight.'),
+    decoy(variants.noLogEarlyCrash).because('The site crashes before it books anything, and then starts.'),
+    decoy(variants.noLogLateCrash).because('The site has cancelled the flight before it crashes.'),
+    decoy(variants.logCrash).because('The site has a log. After the restart, it cancels the flight.'),
   ],
 });

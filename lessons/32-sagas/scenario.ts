@@ -1,41 +1,51 @@
-/** Nora books a trip. The hotel is full, and the site doesn't undo what it has booked. */
+/** Nora books a trip. The hotel is full, and the site doesn't undo its other bookings. */
 
 import trip from '#/catalogue/saga/scenarios/trip';
-import { adapt, crash, lose, message, ms, restart, type ScriptItem, type World } from '#/course/author';
+import { adapt, crash, lose, message, ms, restart, type ScriptItem, type Variant } from '#/course/author';
 
 export default adapt(trip, {
   name: 'sagas',
   knobs: { fails: { default: false }, remembers: { default: false } },
-  // It opens with what goes wrong.
+  // No checks, because the initial run shows the failure.
   checks: [],
 });
 
-const undo = { fails: true };
-const both = { fails: true, remembers: true };
+const compensation = { fails: true };
+const compensationWithMemory = { fails: true, remembers: true };
 
-export const stops: World = {};
-export const undoes: World = { knobs: undo };
+export const stops: Variant = {};
+export const undoes: Variant = { knobs: compensation };
 
-/** The request for the flight is stuck for 2 s, and the site waits for 1 s. */
-export const late: World = { knobs: { ...undo, late: 2 } };
-export const lateRemembered: World = { knobs: { ...both, late: 2 } };
-export const latePatient: World = { knobs: { ...undo, late: 2, waits: 3, 'hotel-full': false } };
+/** The flight request is delayed by 2 s, and the site times out after 1 s. */
+export const late: Variant = { knobs: { ...compensation, late: 2 } };
+export const lateRemembered: Variant = { knobs: { ...compensationWithMemory, late: 2 } };
+export const latePatient: Variant = { knobs: { ...compensation, late: 2, waits: 3, 'hotel-full': false } };
 
-const lost = (from: string, to: string, kind: string): ScriptItem => lose(message(from, to, kind), 25 * ms);
-export const cancellationLost: World = { knobs: both, script: [lost('site', 'flight', 'compensation')] };
-export const cancellationLostForGood: World = { ...cancellationLost, params: { compensationTries: 1 } };
-export const requestLost: World = { knobs: both, script: [lost('site', 'flight', 'transaction')] };
-export const replyLost: World = { knobs: both, script: [lost('flight', 'site', 'done')] };
-export const hotelFull: World = { knobs: both };
+const loseMessage = (from: string, to: string, kind: string): ScriptItem =>
+  lose(message(from, to, kind), 25 * ms);
+export const cancellationLost: Variant = {
+  knobs: compensationWithMemory,
+  script: [loseMessage('site', 'flight', 'compensation')],
+};
+export const cancellationLostForGood: Variant = { ...cancellationLost, params: { compensationTries: 1 } };
+export const requestLost: Variant = {
+  knobs: compensationWithMemory,
+  script: [loseMessage('site', 'flight', 'transaction')],
+};
+export const replyLost: Variant = {
+  knobs: compensationWithMemory,
+  script: [loseMessage('flight', 'site', 'done')],
+};
+export const hotelFull: Variant = { knobs: compensationWithMemory };
 
-const down = (at: number): World['script'] => [
+const crashAndRestart = (at: number): Variant['script'] => [
   { at, command: crash('site') },
   { at: at + 500_000, command: restart('site') },
 ];
 
-/** The site cancels, the airline remembers, and after a crash nobody knows of the trip any more. */
-export const noLog: World = { knobs: { ...both, log: false } };
-export const noLogCrash: World = { ...noLog, script: down(80_000) };
-export const noLogEarlyCrash: World = { ...noLog, script: down(5_000) };
-export const noLogLateCrash: World = { ...noLog, script: down(400_000) };
-export const logCrash: World = { knobs: both, script: down(80_000) };
+/** The site cancels and the airline remembers cancellations, but a crash makes the site forget the trip. */
+export const noLog: Variant = { knobs: { ...compensationWithMemory, log: false } };
+export const noLogCrash: Variant = { ...noLog, script: crashAndRestart(80_000) };
+export const noLogEarlyCrash: Variant = { ...noLog, script: crashAndRestart(5_000) };
+export const noLogLateCrash: Variant = { ...noLog, script: crashAndRestart(400_000) };
+export const logCrash: Variant = { knobs: compensationWithMemory, script: crashAndRestart(80_000) };

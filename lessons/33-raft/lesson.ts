@@ -1,15 +1,15 @@
-import { ask, claim, compare, decoy, event, option, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import { ask, claim, compare, decoy, defineStory, event, option, run, step } from '#/course/author';
+import * as variants from './scenario';
 
-/** An election, a write, and the election after which the write is still there. */
-export const story = tell(world.threeHaveIt, [
-  step('S1 asks for votes', { type: 'sent', kind: 'RequestVote' }).says(
+/** An election, a write, and a second election that the write survives. */
+export const story = defineStory(variants.threeHaveIt, [
+  step('S1 asks for votes', { type: 'sent', kind: 'RequestVote' }).caption(
     'No server leads yet. S1’s timeout is the first to end. S1 starts term 1, votes for itself, and asks the others.',
   ),
-  step('S1 leads term 1', { type: 'persisted', node: 'S1', key: 'led' }).says(
+  step('S1 leads term 1', { type: 'persisted', node: 'S1', key: 'led' }).caption(
     'Three of five servers have voted for S1. Each server votes only once per term, so no other server can win this term.',
   ),
-  step('Alice writes “red”', { type: 'persisted', node: 'S1', key: 'log', nth: 2 }).says(
+  step('Alice writes “red”', { type: 'persisted', node: 'S1', key: 'log', nth: 2 }).caption(
     'S1 writes “red” to its log and sends it on. The messages to S4 and S5 are lost. Alice has no answer yet.',
   ),
   step('Three of five have stored it', {
@@ -18,89 +18,89 @@ export const story = tell(world.threeHaveIt, [
     from: 'S3',
     to: 'S1',
     message: 6,
-  }).says('S1, S2 and S3 are a majority. That makes “red” committed, and S1 answers Alice.'),
-  step('Alice has her answer, and S1 crashes', { type: 'crashed', node: 'S1' }).says(
+  }).caption('S1, S2 and S3 are a majority. That makes “red” committed, and S1 answers Alice.'),
+  step('Alice has her answer, and S1 crashes', { type: 'crashed', node: 'S1' }).caption(
     '“Red” is still committed, but only S1 knew that. So S2 and S3 show it as only stored. S4 and S5 have never heard of “red”.',
   ),
-  step('S4 asks for votes', { type: 'sent', from: 'S4', kind: 'RequestVote' }).says(
+  step('S4 asks for votes', { type: 'sent', from: 'S4', kind: 'RequestVote' }).caption(
     'S4’s timeout ends first. It starts term 2. Its request says how its log ends: after entry 1.',
   ),
-  step('Two servers say no', { type: 'delivered', kind: 'Vote', from: 'S5', to: 'S4' }).says(
+  step('Two servers say no', { type: 'delivered', kind: 'Vote', from: 'S5', to: 'S4' }).caption(
     'S2 and S3 have “red” in their logs and S4 doesn’t, so they refuse. S4 gets two votes of five: its own and S5’s.',
   ),
-  step('S3 leads term 3', { type: 'persisted', node: 'S3', key: 'led' }).says(
+  step('S3 leads term 3', { type: 'persisted', node: 'S3', key: 'led' }).caption(
     'S3 has “red”, so nobody has a reason to refuse. S3 now sends S4 and S5 what they missed.',
   ),
-  step('Bob reads “red”', { type: 'completed', op: 'bob-reads' }).says(
+  step('Bob reads “red”', { type: 'completed', op: 'bob-reads' }).caption(
     'The leader that answered Alice is gone. Her write isn’t.',
   ),
 ]);
 
-export const twins = {
-  stored: compare('Three have “red”', world.threeHaveIt, 'Two have “red”', world.twoHaveIt).differs(
+export const comparisons = {
+  stored: compare('Three have “red”', variants.threeHaveIt, 'Two have “red”', variants.twoHaveIt).difference(
     'in the second run, S2 misses the write too',
   ),
 };
 
-/** Seven servers with the logs of Figure 7 of the paper. */
-export const stages = ['raft-figure-7'];
+/** Seven servers with the logs from Figure 7 of the Raft paper. */
+export const extraScenarios = ['raft-figure-7'];
 
-const isSafe = [
-  run.keeps('election safety'),
-  run.keeps('log matching'),
-  run.keeps('leader completeness'),
-  run.keeps('state-machine safety'),
-  run.keeps('linearizable'),
+const safetyChecks = [
+  run.satisfies('election safety'),
+  run.satisfies('log matching'),
+  run.satisfies('leader completeness'),
+  run.satisfies('state-machine safety'),
+  run.satisfies('linearizable'),
 ] as const;
 
 export const claims = [
-  claim.run('kept-by-voters', world.threeHaveIt, {
+  claim.run('kept-by-voters', variants.threeHaveIt, {
     text: 'S4 lacks “red” and isn’t elected. S3 has “red” and is.',
     checks: [
-      run.ends('alice-writes-red', 'ok'),
+      run.endsWith('alice-writes-red', 'ok'),
       run.inOrder(
         { type: 'sent', from: 'S4', kind: 'RequestVote' },
         { type: 'sent', from: 'S3', kind: 'RequestVote' },
       ),
       run.has({ type: 'persisted', node: 'S4', key: 'led' }, 0),
-      run.answers('bob-reads', 'red'),
-      ...isSafe,
+      run.returns('bob-reads', 'red'),
+      ...safetyChecks,
     ],
   }),
-  claim.run('any-log', world.anyLogWins, {
+  claim.run('any-log', variants.anyLogWins, {
     text: 'If servers vote without comparing logs, S4 is elected and “red” is lost, although Alice had her answer.',
     checks: [
-      run.ends('alice-writes-red', 'ok'),
+      run.endsWith('alice-writes-red', 'ok'),
       run.has({ type: 'persisted', node: 'S4', key: 'led' }, 1),
-      run.answers('bob-reads', 0),
-      run.breaks('leader completeness'),
+      run.returns('bob-reads', 0),
+      run.violates('leader completeness'),
     ],
   }),
-  claim.run('two-are-too-few', world.twoHaveIt, {
+  claim.run('two-are-too-few', variants.twoHaveIt, {
     text: 'With “red” on two servers only, S4 is elected and “red” is lost. Alice never had an answer.',
     checks: [
-      run.ends('alice-writes-red', 'unknown'),
+      run.endsWith('alice-writes-red', 'unknown'),
       run.has({ type: 'persisted', node: 'S4', key: 'led' }, 1),
-      run.answers('bob-reads', 0),
-      ...isSafe,
+      run.returns('bob-reads', 0),
+      ...safetyChecks,
     ],
   }),
-  claim.run('same-timeouts', world.sameTimeouts, {
+  claim.run('same-timeouts', variants.sameTimeouts, {
     text: 'If all five servers have the same election timeout, none of them is ever elected.',
     checks: [run.has({ type: 'persisted', key: 'led' }, 0)],
   }),
-  claim.run('seven-votes', world.calm, {
-    stage: 'raft-figure-7',
+  claim.run('seven-votes', variants.calm, {
+    extraScenario: 'raft-figure-7',
     text: 'The new leader makes all six followers’ logs equal to its own.',
     checks: [
       run.has({ type: 'persisted', key: 'led' }, 1),
       ...['leader', 'a', 'b', 'c', 'd', 'e', 'f'].map((node) => ({ node, list: 'log', length: 11 })),
-      ...isSafe.slice(0, 4),
+      ...safetyChecks.slice(0, 4),
     ],
   }),
 ];
 
-export const bet = ask.predict('bet', 'The leader answers and crashes', world.threeHaveIt, {
+export const prediction = ask.predict('bet', 'The leader answers and crashes', variants.threeHaveIt, {
   question:
     'S1 leads. Three servers store Alice’s “red”: S1, S2 and S3. S1 answers her and crashes. S4, which missed “red”, is the first to ask for votes. Later Bob reads the value, which was 0 before. What does he get?',
   hints: [
@@ -111,24 +111,28 @@ export const bet = ask.predict('bet', 'The leader answers and crashes', world.th
   reason:
     'Any two majorities share a server. That server has the committed entry, and refuses a candidate that lacks it.',
   options: [
-    option('nothing', 'He reads 0. S4 asks first, so it becomes the leader.', run.answers('bob-reads', 0))
+    option('nothing', 'He reads 0. S4 asks first, so it becomes the leader.', run.returns('bob-reads', 0))
       .because('Asking first isn’t enough. S2 and S3 have “red” in their logs and refuse to vote for S4.')
-      .rightIf('servers vote without comparing logs', world.anyLogWins),
+      .rightIf('servers vote without comparing logs', variants.anyLogWins),
     option('red', '“red”. A server that has it becomes the leader.', [
-      run.answers('bob-reads', 'red'),
+      run.returns('bob-reads', 'red'),
       run.has({ type: 'persisted', node: 'S4', key: 'led' }, 0),
     ]).because('S4 gets only two votes. S3 asks next, has “red”, and is elected.'),
-    option('silence', 'No answer. Only S1 knew that “red” was committed.', run.ends('bob-reads', 'unknown'))
+    option(
+      'silence',
+      'No answer. Only S1 knew that “red” was committed.',
+      run.endsWith('bob-reads', 'unknown'),
+    )
       .because(
         'The others don’t need S1. “red” is in the logs of S2 and S3, and four servers are still up.',
         'M17',
       )
-      .rightIf('S2 and S3 crash as well', world.threeDown),
+      .rightIf('S2 and S3 crash as well', variants.threeDown),
   ],
 });
 
 export const quiz = [
-  ask.order('one-write', 'The steps of one write', world.calm, {
+  ask.order('one-write', 'The steps of one write', variants.calm, {
     question:
       'Nothing fails, and S1 leads. Alice writes “red”. Put these events in an order that can happen.',
     hints: [
@@ -137,24 +141,24 @@ export const quiz = [
       'S1 stores “red”, S2 stores it, S1 hears of that and answers. S2 learns the rest from the next message.',
     ],
     events: [
-      event('stores', { type: 'persisted', node: 'S1', key: 'log', nth: 2 }).says(
+      event('stores', { type: 'persisted', node: 'S1', key: 'log', nth: 2 }).label(
         'S1 writes “red” to its log.',
       ),
-      event('follows', { type: 'persisted', node: 'S2', key: 'log', nth: 2 }).says(
+      event('follows', { type: 'persisted', node: 'S2', key: 'log', nth: 2 }).label(
         'S2 writes “red” to its log.',
       ),
-      event('acknowledged', { type: 'delivered', from: 'S2', to: 'S1', kind: 'Appended', message: 6 }).says(
+      event('acknowledged', { type: 'delivered', from: 'S2', to: 'S1', kind: 'Appended', message: 6 }).label(
         'S1 hears that S2 has stored it.',
       ),
-      event('answered', { type: 'completed', op: 'alice-writes-red' }).says('Alice gets her answer.'),
-      event('heard', { type: 'delivered', from: 'S1', to: 'S2', kind: 'AppendEntries', message: 7 }).says(
+      event('answered', { type: 'completed', op: 'alice-writes-red' }).label('Alice gets her answer.'),
+      event('heard', { type: 'delivered', from: 'S1', to: 'S2', kind: 'AppendEntries', message: 7 }).label(
         'S2 hears that “red” is committed.',
       ),
     ],
     reason:
       'An entry is committed when its leader has stored it on a majority. Alice may know that before most of the servers do.',
   }),
-  ask.predict('three-down', 'Three of five servers crash', world.threeDown, {
+  ask.predict('three-down', 'Three of five servers crash', variants.threeDown, {
     question:
       'Three servers have “red”: S1, S2 and S3. Alice has her answer. Then all three crash. S4 and S5 are still up. What does Bob get when he reads?',
     hints: [
@@ -164,19 +168,19 @@ export const quiz = [
     ],
     reason: 'Without a majority, Raft gives no answer. It never gives a wrong one instead.',
     options: [
-      option('old', 'He reads 0. S4 and S5 agree with each other.', run.answers('bob-reads', 0))
+      option('old', 'He reads 0. S4 and S5 agree with each other.', run.returns('bob-reads', 0))
         .because('Crashed servers still count. S4 can get two votes of five, so it never leads.')
-        .rightIf('only S1 crashes, and S2 never got “red”', world.twoHaveIt),
-      option('none', 'No answer.', run.ends('bob-reads', 'unknown')).because(
+        .rightIf('only S1 crashes, and S2 never got “red”', variants.twoHaveIt),
+      option('none', 'No answer.', run.endsWith('bob-reads', 'unknown')).because(
         'S4 and S5 can’t elect a leader, so nobody answers Bob.',
       ),
-      option('red', '“red”. It was committed.', run.answers('bob-reads', 'red'))
+      option('red', '“red”. It was committed.', run.returns('bob-reads', 'red'))
         .because('“red” is safe on three disks, but no running server has it.', 'M20')
-        .rightIf('S2 and S3 stay up', world.threeHaveIt),
+        .rightIf('S2 and S3 stay up', variants.threeHaveIt),
     ],
   }),
-  ask.fillLog('figure-7', 'Logs after an election', world.calm, {
-    stage: 'raft-figure-7',
+  ask.fillLog('figure-7', 'Logs after an election', variants.calm, {
+    extraScenario: 'raft-figure-7',
     question:
       'Seven servers with different logs. The one called leader has just been elected in term 8 and sends its first entry. What is in the logs of d and f when d has stored that entry?',
     hints: [
@@ -184,12 +188,12 @@ export const quiz = [
       'A follower that has it stores the new entry after it, and deletes whatever stood there.',
       'd has entry 10 of term 6, so its two entries of term 7 go. f has an entry of term 3 there, and refuses.',
     ],
-    shown: { type: 'persisted', node: 'leader', key: 'led' },
+    pauseAt: { type: 'persisted', node: 'leader', key: 'led' },
     at: { type: 'persisted', node: 'd', key: 'log', nth: 2 },
     when: 'd has the first entry of term 8',
     nodes: ['d', 'f'],
     entries: 12,
-    worked: {
+    expected: {
       d: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8] },
       f: { terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3] },
     },
@@ -198,25 +202,25 @@ export const quiz = [
         rows: { d: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7] } },
         because:
           'd has more entries than the leader, but it must follow the leader’s log. Its entries of term 7 go.',
-        elsewhere: { none: 'a follower always takes over the leader’s log.' },
+        counterfactual: { none: 'a follower always takes over the leader’s log.' },
       },
       {
         rows: { f: { terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 8] } },
         because: 'f would have the new entry after a different one. That is why f refuses.',
-        elsewhere: { none: 'a follower stores an entry only after the same one as the leader.' },
+        counterfactual: { none: 'a follower stores an entry only after the same one as the leader.' },
       },
       {
         rows: { f: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8] } },
         because:
           'f will have that log soon. First the leader has to find the place where the two logs differ.',
-        elsewhere: { none: 'the leader learns what f lacks only from f’s refusals.' },
+        counterfactual: { none: 'the leader learns what f lacks only from f’s refusals.' },
       },
     ],
     reason: 'A follower stores an entry only if the entry before it is the same as the leader’s.',
   }),
 ];
 
-/** An entry disappears, and nobody was promised that it would stay. */
+/** An uncommitted entry can disappear without violating any guarantee. */
 export const challenge = ask.challenge('lose-red', 'Make “red” disappear', {
   goal: 'Alice writes “red” at 400 ms. Let S1 store it, but make Bob read 0. You may lose messages and crash servers, but their disks survive.',
   hints: [
@@ -226,12 +230,14 @@ export const challenge = ask.challenge('lose-red', 'Make “red” disappear', {
   ],
   must: {
     'S1 stores “red”': run.has({ type: 'persisted', node: 'S1', key: 'log', holding: 'red' }),
-    'Bob reads 0': run.answers('bob-reads', 0),
+    'Bob reads 0': run.returns('bob-reads', 0),
   },
-  solution: [world.twoHaveIt, world.caughtInTime],
+  solution: [variants.twoHaveIt, variants.caughtInTime],
   decoys: [
-    decoy(world.leaderCrashes).because('All five servers had stored “red” before S1 crashed.'),
-    decoy(world.threeHaveIt).because('Three servers have “red”, and no server can lead without one of them.'),
-    decoy(world.sentAgain).because('S1 still leads, and sends “red” again until it arrives.'),
+    decoy(variants.leaderCrashes).because('All five servers had stored “red” before S1 crashed.'),
+    decoy(variants.threeHaveIt).because(
+      'Three servers have “red”, and no server can lead without one of them.',
+    ),
+    decoy(variants.sentAgain).because('S1 still leads, and sends “red” again until it arrives.'),
   ],
 });

@@ -1,27 +1,38 @@
-import { ask, claim, compare, decoy, event, maybe, option, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  candidate,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  event,
+  option,
+  run,
+  step,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: Ann's server and Bob's server have one storage server in common, and that is enough. */
-export const story = tell(world.oneInCommon, [
-  step('Ann’s server asks', { type: 'delivered', to: 'ann', kind: 'promise', nth: 2 }).says(
+/** The quorums of Ann's and Bob's servers overlap in one storage server, which is enough. */
+export const story = defineStory(variants.oneInCommon, [
+  step('Ann’s server asks', { type: 'delivered', to: 'ann', kind: 'promise', nth: 2 }).caption(
     'It can reach only S1 and S2. Both say that they have stored nothing, so the seat is free.',
   ),
-  step('Two store “Ann”', { type: 'persisted', node: 'S2', key: 'accepted' }).says(
+  step('Two store “Ann”', { type: 'persisted', node: 'S2', key: 'accepted' }).caption(
     'Two of three is a majority. From now on, the seat is Ann’s. But no server knows that yet.',
   ),
-  step('Ann’s server crashes', { type: 'crashed', node: 'ann' }).says(
+  step('Ann’s server crashes', { type: 'crashed', node: 'ann' }).caption(
     'The replies arrive too late. Ann doesn’t know that she has a seat.',
   ),
-  step('Bob’s server asks', { type: 'delivered', to: 'bob', kind: 'promise', nth: 2 }).says(
+  step('Bob’s server asks', { type: 'delivered', to: 'bob', kind: 'promise', nth: 2 }).caption(
     'It can reach only S2 and S3. S3 has nothing. But S2 says: “Ann”.',
   ),
-  step('Bob’s server writes “Ann”', { type: 'completed', op: 'bob-books' }).says(
+  step('Bob’s server writes “Ann”', { type: 'completed', op: 'bob-books' }).caption(
     'It has found a name, so it doesn’t write “Bob”. It finishes Ann’s booking, and tells Bob that the seat is taken.',
   ),
 ]);
 
-export const twins = {
-  asking: compare('Ask first', world.crashed, 'Just write', world.withoutAsking).differs(
+export const comparisons = {
+  asking: compare('Ask first', variants.crashed, 'Just write', variants.withoutAsking).difference(
     'in the second run, the servers write without asking',
   ),
 };
@@ -34,9 +45,9 @@ export const claims = [
     text: 'If the storage servers answer but don’t keep their promise, two attempts are enough to sell the seat twice.',
     params: { mutant: 'promises-nothing', maxNumber: 2 },
   }),
-  claim.run('sold-twice', world.withoutAsking, {
+  claim.run('sold-twice', variants.withoutAsking, {
     text: 'If nobody asks first, Ann and Bob are both told that the seat is theirs.',
-    checks: [run.answers('ann-books', 'Ann'), run.answers('bob-books', 'Bob')],
+    checks: [run.returns('ann-books', 'Ann'), run.returns('bob-books', 'Bob')],
   }),
   claim.sweep('for-ever', {
     text: 'If Bob’s server starts 110 to 140 ms after Ann’s, nobody gets the seat in 10 s.',
@@ -51,7 +62,7 @@ export const claims = [
   }),
 ];
 
-export const bet = ask.predict('bet', 'A crash in the middle of a booking', world.crashed, {
+export const prediction = ask.predict('bet', 'A crash in the middle of a booking', variants.crashed, {
   question:
     'All three storage servers have stored “Ann”. Her server crashes before it hears that. Then Bob’s server wants the same seat. Who gets it?',
   hints: [
@@ -61,22 +72,22 @@ export const bet = ask.predict('bet', 'A crash in the middle of a booking', worl
   ],
   reason: 'What a majority has stored stays, even if nobody has heard of it yet.',
   options: [
-    option('bob', 'Bob. Nobody has confirmed Ann’s booking.', run.answers('bob-books', 'Bob'))
+    option('bob', 'Bob. Nobody has confirmed Ann’s booking.', run.returns('bob-books', 'Bob'))
       .because('Ann’s server got no reply, but her name is stored. Bob’s server finds it there.', 'M1')
-      .rightIf('Bob’s server asks before “Ann” is stored', world.bobEarly),
-    option('ann', 'Ann.', run.answers('bob-books', 'Ann')).because(
+      .rightIf('Bob’s server asks before “Ann” is stored', variants.bobEarly),
+    option('ann', 'Ann.', run.returns('bob-books', 'Ann')).because(
       'Bob’s server finds “Ann”, finishes her booking, and tells Bob that the seat is taken.',
     ),
     option('nobody', 'Nobody. The seat stays blocked until Ann’s server is back.', [
-      run.ends('bob-books', 'open'),
+      run.endsWith('bob-books', 'open'),
     ])
       .because('Ann’s server holds no lock. Any other server can finish what it began.', 'M63')
-      .rightIf('two storage servers crash as well', world.twoDown),
+      .rightIf('two storage servers crash as well', variants.twoDown),
   ],
 });
 
 export const quiz = [
-  ask.diagnose('is-it-taken', 'What Bob’s server can know', world.twoStored, {
+  ask.diagnose('is-it-taken', 'What Bob’s server can know', variants.twoStored, {
     question:
       'You are Bob’s server. S1 has stored nothing. S2 has stored “Ann”. You can’t reach S3. What may have happened?',
     hints: [
@@ -87,24 +98,24 @@ export const quiz = [
     reason:
       'Perhaps the seat is Ann’s, and perhaps it isn’t yet. You can’t know, so you write “Ann”. That is right in every case.',
     node: 'bob',
-    worlds: [
-      maybe('only-one', 'Only S2 has stored “Ann”. The seat was still free.', world.oneStored).because(
+    candidates: [
+      candidate('only-one', 'Only S2 has stored “Ann”. The seat was still free.', variants.oneStored).because(
         'One of three isn’t a majority. But from your side, it looks the same.',
       ),
-      maybe('two', 'S2 and S3 have stored “Ann”, and her server crashed.', world.twoStored).because(
+      candidate('two', 'S2 and S3 have stored “Ann”, and her server crashed.', variants.twoStored).because(
         'Then the seat is Ann’s, and nobody knows it.',
       ),
-      maybe(
+      candidate(
         'told',
         'S2 and S3 have stored “Ann”, and Ann was told that she has the seat.',
-        world.annWasTold,
+        variants.annWasTold,
       ).because('If you wrote “Bob” now, two people would have the same seat.'),
-      maybe('none', 'No storage server has stored “Ann”.', world.noneStored).because(
+      candidate('none', 'No storage server has stored “Ann”.', variants.noneStored).because(
         'Then S2 would have nothing to report.',
       ),
     ],
   }),
-  ask.order('overtaken', 'Two servers want one seat', world.overtaken, {
+  ask.order('overtaken', 'Two servers want one seat', variants.overtaken, {
     question:
       'Nothing fails. Ann’s server asks first, and Bob’s server asks 50 ms later. Put these events in an order that can happen.',
     hints: [
@@ -113,23 +124,23 @@ export const quiz = [
       'S2 answers Ann’s server, then Bob’s. After that, it refuses Ann’s attempt 1.',
     ],
     events: [
-      event('first', { type: 'persisted', node: 'S2', key: 'promised' }).says(
+      event('first', { type: 'persisted', node: 'S2', key: 'promised' }).label(
         'S2 promises Ann’s server to refuse attempts below 1.',
       ),
-      event('second', { type: 'persisted', node: 'S2', key: 'promised', nth: 2 }).says(
+      event('second', { type: 'persisted', node: 'S2', key: 'promised', nth: 2 }).label(
         'S2 promises Bob’s server to refuse attempts below 2.',
       ),
-      event('refused', { type: 'sent', from: 'S2', to: 'ann', kind: 'refusal' }).says(
+      event('refused', { type: 'sent', from: 'S2', to: 'ann', kind: 'refusal' }).label(
         'S2 refuses to store “Ann”.',
       ),
-      event('stored', { type: 'persisted', node: 'S2', key: 'accepted' }).says('S2 stores “Bob”.'),
-      event('learned', { type: 'delivered', from: 'S2', to: 'ann', kind: 'promise', nth: 2 }).says(
+      event('stored', { type: 'persisted', node: 'S2', key: 'accepted' }).label('S2 stores “Bob”.'),
+      event('learned', { type: 'delivered', from: 'S2', to: 'ann', kind: 'promise', nth: 2 }).label(
         'Ann’s server asks again, and finds “Bob”.',
       ),
     ],
     reason: 'Ann’s server was first to ask, but Bob’s newer attempt made S2 refuse the older one.',
   }),
-  ask.adversary('bob-wins', 'Getting the seat for Bob', world.crashed, {
+  ask.adversary('bob-wins', 'Getting the seat for Bob', variants.crashed, {
     question:
       'You are the network. Let Bob get the seat, although one storage server has stored “Ann”. Only lose messages.',
     hints: [
@@ -138,13 +149,13 @@ export const quiz = [
       'When Ann’s server asks S1 and S2 to store “Ann”, drag these two messages off their links.',
     ],
     reason: 'One copy of three isn’t a majority. If Bob’s server doesn’t see that copy, “Bob” wins.',
-    goal: [run.has({ type: 'persisted', key: 'accepted', holding: 'Ann' }), run.answers('bob-books', 'Bob')],
-    solution: world.onlyLast,
-    decoys: [world.onlyFirst, world.twoHaveIt],
+    goal: [run.has({ type: 'persisted', key: 'accepted', holding: 'Ann' }), run.returns('bob-books', 'Bob')],
+    solution: variants.onlyLast,
+    decoys: [variants.onlyFirst, variants.twoHaveIt],
   }),
 ];
 
-/** Two polite servers that refuse each other for ever. */
+/** Livelock: two correct proposers preempt each other forever. */
 export const challenge = ask.challenge('nobody-gets-it', 'Keep the seat empty', {
   goal: 'Nothing is broken tonight. Both servers work, and every message arrives. Choose when Bob’s server starts, so that nobody gets the seat in 10 s.',
   hints: [
@@ -152,19 +163,19 @@ export const challenge = ask.challenge('nobody-gets-it', 'Keep the seat empty', 
     'Bob’s server must ask after Ann’s has asked, and before “Ann” is stored. And then the same must happen to Bob.',
     'Set Bob starts after to 120 ms.',
   ],
-  start: world.calm,
+  start: variants.calm,
   must: {
     'nobody gets the seat': { observed: 'nothing' },
     'no server crashes': run.has({ type: 'crashed' }, 0),
     'no server is paused': run.has({ type: 'paused' }, 0),
     'every message arrives': run.has({ type: 'dropped' }, 0),
   },
-  solution: [world.endless],
+  solution: [variants.endless],
   decoys: [
-    decoy(world.overtaken).because(
+    decoy(variants.overtaken).because(
       'Bob’s server asks so early that it is done before Ann’s server can try again.',
     ),
-    decoy(world.inTime).because('Bob’s server asks too late: “Ann” is already stored.'),
-    decoy(world.randomWaits).because('The servers wait for random times, so one of them gets through.'),
+    decoy(variants.inTime).because('Bob’s server asks too late: “Ann” is already stored.'),
+    decoy(variants.randomWaits).because('The servers wait for random times, so one of them gets through.'),
   ],
 });

@@ -1,44 +1,58 @@
-/** Two servers want the same seat for two people. One crashes before it hears that it got the seat. */
+/** Two servers propose different people for one seat. One crashes before learning that it won. */
 
 import paxos from '#/catalogue/paxos/scenarios/paxos';
-import { adapt, crash, cut, drop, message, ms, type ScriptItem, type World, ways } from '#/course/author';
+import {
+  adapt,
+  bothWays,
+  crash,
+  cut,
+  drop,
+  message,
+  ms,
+  type ScriptItem,
+  type Variant,
+} from '#/course/author';
 
 export default adapt(paxos, { name: 'one-seat' });
 
-/** No message gets from one of these to the other. */
-const apart = (server: string, storage: string): ScriptItem => ({
+/** Cuts the link in both directions from the start. */
+const disconnect = (server: string, storage: string): ScriptItem => ({
   at: 0,
-  command: cut(ways(server, storage)),
+  command: cut(bothWays(server, storage)),
 });
-/** The message in which Ann's server asks to store “Ann” is dragged off its link. */
-const neverStored = (...storage: string[]): ScriptItem[] =>
+/** Drops the accept messages from Ann's server to the given storage servers. */
+const dropAccepts = (...storage: string[]): ScriptItem[] =>
   storage.map((to) => ({ at: 170 * ms, command: drop(message('ann', to, 'accept')) }));
-const dies = (node: string): ScriptItem => ({ at: 300 * ms, command: crash(node) });
+const crashNode = (node: string): ScriptItem => ({ at: 300 * ms, command: crash(node) });
 
-export const crashed: World = {};
-export const bobEarly: World = { knobs: { 'bob-starts': 100 } };
-export const twoDown: World = { script: [dies('S1'), dies('S2')] };
-export const withoutAsking: World = { knobs: { asks: 'writes-without-asking' } };
+export const crashed: Variant = {};
+export const bobEarly: Variant = { knobs: { 'bob-starts': 100 } };
+export const twoDown: Variant = { script: [crashNode('S1'), crashNode('S2')] };
+export const withoutAsking: Variant = { knobs: { asks: 'writes-without-asking' } };
 
-/** Each server reaches only two of the three, and S2 is the one that both reach. */
-export const oneInCommon: World = { script: [apart('ann', 'S3'), apart('bob', 'S1')] };
+/** Each proposer reaches only two of the three storage servers, and only S2 is reached by both. */
+export const oneInCommon: Variant = { script: [disconnect('ann', 'S3'), disconnect('bob', 'S1')] };
 
-/** Nobody crashes. Bob's server begins while Ann's is still asking. */
-const race = (ms: number, wait = 0): World => ({ knobs: { crashes: false, 'bob-starts': ms, wait } });
-export const calm: World = { knobs: { crashes: false } };
-export const overtaken = race(50);
-export const endless = race(120);
-export const inTime = race(200);
-export const randomWaits = race(120, 200);
+/** No crashes. Bob's server starts while Ann's is still proposing. */
+const withRace = (bobStartMs: number, wait = 0): Variant => ({
+  knobs: { crashes: false, 'bob-starts': bobStartMs, wait },
+});
+export const calm: Variant = { knobs: { crashes: false } };
+export const overtaken = withRace(50);
+export const endless = withRace(120);
+export const inTime = withRace(200);
+export const randomWaits = withRace(120, 200);
 
-/** Bob's server hears from S1 and S2 only. What S3 has, it can't know. */
-const blind = (...missing: string[]): World => ({ script: [apart('bob', 'S3'), ...neverStored(...missing)] });
-export const twoStored = blind('S1');
-export const oneStored = blind('S1', 'S3');
-export const noneStored = blind('S1', 'S2', 'S3');
-export const annWasTold: World = { ...blind('S1'), knobs: { crashes: false } };
+/** Bob's server reaches only S1 and S2, so it can't know what S3 has accepted. */
+const withS3Unreachable = (...serversMissingAccept: string[]): Variant => ({
+  script: [disconnect('bob', 'S3'), ...dropAccepts(...serversMissingAccept)],
+});
+export const twoStored = withS3Unreachable('S1');
+export const oneStored = withS3Unreachable('S1', 'S3');
+export const noneStored = withS3Unreachable('S1', 'S2', 'S3');
+export const annWasTold: Variant = { ...withS3Unreachable('S1'), knobs: { crashes: false } };
 
-/** One storage server has “Ann”. Whether Bob's server hears from it decides. */
-export const onlyLast: World = { script: neverStored('S1', 'S2') };
-export const onlyFirst: World = { script: neverStored('S2', 'S3') };
-export const twoHaveIt: World = { script: neverStored('S1') };
+/** Only one storage server has accepted "Ann". The outcome depends on whether Bob's server hears from it. */
+export const onlyLast: Variant = { script: dropAccepts('S1', 'S2') };
+export const onlyFirst: Variant = { script: dropAccepts('S2', 'S3') };
+export const twoHaveIt: Variant = { script: dropAccepts('S1') };

@@ -1,27 +1,27 @@
-import { ask, claim, compare, decoy, option, row, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import { ask, claim, compare, decoy, defineStory, option, row, run, step } from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: the latest list replaces the other, and brings the cheese back. */
-export const story = tell(world.latest, [
-  step('Both phones are offline', { type: 'command', verb: 'cut' }).says(
+/** The latest list overwrites the other and brings the cheese back. */
+export const story = defineStory(variants.latest, [
+  step('Both phones are offline', { type: 'command', verb: 'cut' }).caption(
     'Kim and Sam can still use their lists. Each phone has a copy.',
   ),
-  step('Kim deletes the cheese', { type: 'completed', op: 'kim-deletes' }).says(
+  step('Kim deletes the cheese', { type: 'completed', op: 'kim-deletes' }).caption(
     'She has bought it. Her list is empty now, but Sam’s phone doesn’t know.',
   ),
-  step('Sam adds ham', { type: 'completed', op: 'sam-adds' }).says(
+  step('Sam adds ham', { type: 'completed', op: 'sam-adds' }).caption(
     'His list still has the cheese. Now it says cheese and ham.',
   ),
-  step('The phones are online again', { type: 'command', verb: 'mend' }).says(
+  step('The phones are online again', { type: 'command', verb: 'mend' }).caption(
     'With the next try, they send each other their lists.',
   ),
-  step('One list replaces the other', { type: 'persisted', node: 'kim', nth: 2 }).says(
+  step('One list replaces the other', { type: 'persisted', node: 'kim', nth: 2 }).caption(
     'Sam’s list is the latest, so Kim’s phone takes it. The cheese is back, and Sam will buy it again.',
   ),
 ]);
 
-export const twins = {
-  changes: compare('Keep the latest list', world.latest, 'Keep changes', world.remembered).differs(
+export const comparisons = {
+  changes: compare('Keep the latest list', variants.latest, 'Keep changes', variants.remembered).difference(
     'in the second run, the phones keep all changes',
   ),
 };
@@ -31,12 +31,12 @@ export const claims = [
     text: 'With each rule, both phones show the same list in the end. If they keep all changes, nothing gets lost, and nothing comes back.',
     properties: ['the lists agree', 'nothing added gets lost', 'nothing deleted comes back'],
     rows: [
-      row('latest list', world.latest).holds([true, false, false]),
-      row('both lists', world.joined).holds([true, true, false]),
-      row('all changes', world.remembered).holds([true, true, true]),
+      row('latest list', variants.latest).holds([true, false, false]),
+      row('both lists', variants.joined).holds([true, true, false]),
+      row('all changes', variants.remembered).holds([true, true, true]),
     ],
-    haveAll: ['all changes'],
-    // Kim makes two changes, so that either list can be the latest.
+    rowsSatisfyingAll: ['all changes'],
+    // Kim makes two changes, so that either list can be the latest one.
     bounds: {
       maxCrashes: 0,
       workload: [
@@ -46,7 +46,7 @@ export const claims = [
       ],
     },
   }),
-  claim.run('cheese-is-back', world.latest, {
+  claim.run('cheese-is-back', variants.latest, {
     text: 'Kim deletes the cheese, and in the end it is on both lists.',
     checks: [{ observed: 'kim cheese, ham; sam cheese, ham' }, run.counts('items back', 1)],
   }),
@@ -57,9 +57,9 @@ export const claims = [
   }),
 ];
 
-const both = (list: string) => [{ observed: `kim ${list}; sam ${list}` }];
+const expectBothLists = (list: string) => [{ observed: `kim ${list}; sam ${list}` }];
 
-export const bet = ask.predict('bet', 'Two offline edits', world.latest, {
+export const prediction = ask.predict('bet', 'Two offline edits', variants.latest, {
   question:
     'Both phones are offline. Kim deletes the cheese. Later, Sam adds ham. Then the phones are online again, and keep the latest list. What do both lists say in the end?',
   hints: [
@@ -69,20 +69,20 @@ export const bet = ask.predict('bet', 'Two offline edits', world.latest, {
   ],
   reason: 'The latest list replaces the other one, and everything that happened there.',
   options: [
-    option('ham', 'Ham', both('ham'))
+    option('ham', 'Ham', expectBothLists('ham'))
       .because('Kim’s deletion was saved on her phone. Then Sam’s list replaced her whole list.', 'M42')
-      .rightIf('the phones remember changes', world.remembered),
-    option('nothing', 'Nothing: both lists are empty.', both('empty'))
+      .rightIf('the phones remember changes', variants.remembered),
+    option('nothing', 'Nothing: both lists are empty.', expectBothLists('empty'))
       .because('Kim’s list is empty, but it isn’t the latest one.', 'M64')
-      .rightIf('Sam adds the ham before Kim deletes the cheese', world.kimLast),
-    option('both', 'Cheese and ham', both('cheese, ham')).because(
+      .rightIf('Sam adds the ham before Kim deletes the cheese', variants.kimLast),
+    option('both', 'Cheese and ham', expectBothLists('cheese, ham')).because(
       'Sam’s list is the latest, and it still has the cheese.',
     ),
   ],
 });
 
 export const quiz = [
-  ask.predict('online-deletion', 'A deletion when lists are joined', world.joinedOnline, {
+  ask.predict('online-deletion', 'A deletion when lists are joined', variants.joinedOnline, {
     question:
       'The phones keep both lists: every item that is on either of them. This time they are online. Kim deletes the cheese at 1 s. Is it still gone at the end?',
     hints: [
@@ -92,15 +92,15 @@ export const quiz = [
     ],
     reason: 'A missing item can mean “deleted” or “never heard of it”. A list alone can’t say which.',
     options: [
-      option('gone', 'Yes. The phones are online, so there is no conflict.', both('ham'))
+      option('gone', 'Yes. The phones are online, so there is no conflict.', expectBothLists('ham'))
         .because('Sam’s phone doesn’t see a deletion. It sees a list on which the cheese is missing.')
-        .rightIf('the phones remember changes', world.rememberedOnline),
-      option('back', 'No. The cheese comes back.', both('cheese, ham')).because(
+        .rightIf('the phones remember changes', variants.rememberedOnline),
+      option('back', 'No. The cheese comes back.', expectBothLists('cheese, ham')).because(
         'Sam’s phone puts the cheese back, and Kim’s phone takes that over.',
       ),
     ],
   }),
-  ask.predict('cheese-again', 'Deleted, then added again', world.cheeseAgain, {
+  ask.predict('cheese-again', 'Deleted, then added again', variants.cheeseAgain, {
     question:
       'The phones remember changes, and they are online. Kim deletes the cheese. Half a second later she needs cheese again, and adds it. What do both lists say after Sam has added ham?',
     hints: [
@@ -110,15 +110,15 @@ export const quiz = [
     ],
     reason: 'Give each addition its own number. Then a deletion can’t hit a later addition.',
     options: [
-      option('ham', 'Ham. The cheese is deleted.', both('ham'))
+      option('ham', 'Ham. The cheese is deleted.', expectBothLists('ham'))
         .because('Only the first cheese is deleted. The second one is another addition.', 'M64')
-        .rightIf('the phones remember only the names of deleted items', world.cheeseForEver),
-      option('both', 'Cheese and ham', both('cheese, ham')).because(
+        .rightIf('the phones remember only the names of deleted items', variants.cheeseForEver),
+      option('both', 'Cheese and ham', expectBothLists('cheese, ham')).because(
         'The new cheese has a new number, and nobody has deleted that one.',
       ),
     ],
   }),
-  ask.adversary('lose-the-ham', 'Making the ham disappear', world.latest, {
+  ask.adversary('lose-the-ham', 'Making the ham disappear', variants.latest, {
     question: 'These phones keep the latest list. Make Sam’s ham disappear from both lists.',
     hints: [
       'Whose list must be the latest?',
@@ -126,13 +126,13 @@ export const quiz = [
       'Set Sam adds at to 0.6 s.',
     ],
     reason: 'The latest list wins, even if its last change was about something else.',
-    goal: both('empty'),
-    solution: world.kimLast,
-    decoys: [world.online, world.kimLastRemembered],
+    goal: expectBothLists('empty'),
+    solution: variants.kimLast,
+    decoys: [variants.online, variants.kimLastRemembered],
   }),
 ];
 
-/** A deletion deletes only the additions that it has seen. */
+/** A deletion removes only the additions that it has observed. */
 export const challenge = ask.challenge('cheese-stays', 'Deleted last, and still there', {
   goal: 'The phones keep changes, and this time Sam adds cheese, not ham. Kim deletes the cheese at 1 s. Make her deletion the last change, and keep cheese on both lists.',
   hints: [
@@ -140,7 +140,7 @@ export const challenge = ask.challenge('cheese-stays', 'Deleted last, and still 
     'Kim deletes only the cheese that she can see.',
     'Set Sam adds at to 0.6 s, and Offline for to 2 s. Then Kim can’t see Sam’s cheese.',
   ],
-  start: world.twoCheeses,
+  start: variants.twoCheeses,
   must: {
     'both lists say cheese': { observed: 'kim cheese; sam cheese' },
     'Kim deletes after Sam adds': run.inOrder(
@@ -148,10 +148,10 @@ export const challenge = ask.challenge('cheese-stays', 'Deleted last, and still 
       { type: 'completed', op: 'kim-deletes' },
     ),
   },
-  solution: [world.unseen],
+  solution: [variants.unseen],
   decoys: [
-    decoy(world.seen).because('The phones are online. Kim sees Sam’s cheese, and deletes it too.'),
-    decoy(world.tooLate).because('Sam adds his cheese after Kim’s deletion.'),
-    decoy(world.unseenLatest).because('The phones keep the latest list. That is Kim’s, and it is empty.'),
+    decoy(variants.seen).because('The phones are online. Kim sees Sam’s cheese, and deletes it too.'),
+    decoy(variants.tooLate).because('Sam adds his cheese after Kim’s deletion.'),
+    decoy(variants.unseenLatest).because('The phones keep the latest list. That is Kim’s, and it is empty.'),
   ],
 });

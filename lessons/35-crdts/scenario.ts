@@ -1,54 +1,57 @@
-/** Two phones that keep the latest list: an item that was deleted is back. */
+/** Two phones merge their lists by last-writer-wins, so a deleted item reappears. */
 
 import phones from '#/catalogue/or-set/scenarios/two-phones';
-import { adapt, ms, second, type World } from '#/course/author';
+import { adapt, ms, second, type Variant } from '#/course/author';
 
 export default adapt(phones, {
   name: 'crdts',
   knobs: { merge: { default: 'last writer wins' } },
-  // It opens with what goes wrong.
+  // Checks only convergence, because the initial run shows the anomaly.
   checks: ['the lists agree'],
 });
 
-type Call = NonNullable<World['workload']>[number]['op'];
+type Operation = NonNullable<Variant['workload']>[number]['op'];
 
-const changes = { merge: 'observed-remove set' };
-const bothLists = { merge: 'grow-only set' };
+const orSet = { merge: 'observed-remove set' };
+const growOnlySet = { merge: 'grow-only set' };
 
-export const latest: World = {};
-export const remembered: World = { knobs: changes };
-export const joined: World = { knobs: bothLists };
-export const joinedOnline: World = { knobs: { ...bothLists, offline: 0 } };
-export const rememberedOnline: World = { knobs: { ...changes, offline: 0 } };
-export const online: World = { knobs: { offline: 0 } };
+export const latest: Variant = {};
+export const remembered: Variant = { knobs: orSet };
+export const joined: Variant = { knobs: growOnlySet };
+export const joinedOnline: Variant = { knobs: { ...growOnlySet, offline: 0 } };
+export const rememberedOnline: Variant = { knobs: { ...orSet, offline: 0 } };
+export const online: Variant = { knobs: { offline: 0 } };
 
-/** Kim's deletion is the last change. */
-export const kimLast: World = { knobs: { sam: 0.6 } };
-export const kimLastRemembered: World = { knobs: { ...changes, sam: 0.6 } };
+/** Kim's deletion is the latest change. */
+export const kimLast: Variant = { knobs: { sam: 0.6 } };
+export const kimLastRemembered: Variant = { knobs: { ...orSet, sam: 0.6 } };
 
-const cheese = { f: 'add', value: 'cheese' } satisfies Call;
+const addCheese = { f: 'add', value: 'cheese' } satisfies Operation;
 
-/** Kim needs cheese again, and nobody is offline. */
-export const cheeseAgain: World = {
+/** Kim adds cheese again, with both phones online. */
+export const cheeseAgain: Variant = {
   ...rememberedOnline,
-  script: [{ at: 1500 * ms, command: { verb: 'invoke', node: 'kim', op: cheese } }],
+  script: [{ at: 1500 * ms, command: { verb: 'invoke', node: 'kim', op: addCheese } }],
 };
-export const cheeseForEver: World = {
+export const cheeseForEver: Variant = {
   ...cheeseAgain,
   params: { merge: 'two-phase set' },
   knobs: { offline: 0 },
 };
 
-/** Sam adds cheese instead of ham: after Kim's deletion, or before it, and then she has seen it or not. */
-const samAddsCheese = (knobs: NonNullable<World['knobs']>): World => ({
-  knobs: { ...changes, ...knobs },
+/**
+ * Sam adds cheese instead of ham. The knobs decide whether he does so before Kim's deletion, and whether she
+ * has seen it.
+ */
+const samAddsCheese = (knobs: NonNullable<Variant['knobs']>): Variant => ({
+  knobs: { ...orSet, ...knobs },
   workload: [
     { id: 'kim-deletes', at: second, node: 'kim', op: { f: 'remove', value: 'cheese' } },
-    { id: 'sam-adds', at: 2 * second, node: 'sam', op: cheese },
+    { id: 'sam-adds', at: 2 * second, node: 'sam', op: addCheese },
   ],
 });
-export const twoCheeses: World = samAddsCheese({ offline: 0 });
-export const unseen: World = samAddsCheese({ offline: 2, sam: 0.6 });
-export const seen: World = samAddsCheese({ offline: 0, sam: 0.6 });
-export const tooLate: World = samAddsCheese({ offline: 2, sam: 2 });
-export const unseenLatest: World = samAddsCheese({ offline: 2, sam: 0.6, merge: 'last writer wins' });
+export const twoCheeses: Variant = samAddsCheese({ offline: 0 });
+export const unseen: Variant = samAddsCheese({ offline: 2, sam: 0.6 });
+export const seen: Variant = samAddsCheese({ offline: 0, sam: 0.6 });
+export const tooLate: Variant = samAddsCheese({ offline: 2, sam: 2 });
+export const unseenLatest: Variant = samAddsCheese({ offline: 2, sam: 0.6, merge: 'last writer wins' });

@@ -1,27 +1,38 @@
-import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  candidate,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  numbers,
+  option,
+  run,
+  step,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: a comment gets lost, then an answer, and your phone says the same about both. */
-export const story = tell(world.tenComments, [
-  step('Your second comment gets lost', { type: 'dropped', kind: 'order' }).says(
+/** First a comment is lost, then a reply, and the phone shows the same status for both. */
+export const story = defineStory(variants.tenComments, [
+  step('Your second comment gets lost', { type: 'dropped', kind: 'order' }).caption(
     'The first comment got an answer, so your phone says “sent”. The second never reaches the server.',
   ),
-  step('“Not sent”, and that’s true', { type: 'completed', seen: 'timeout' }).says(
+  step('“Not sent”, and that’s true', { type: 'completed', seen: 'timeout' }).caption(
     'After 1 s, no answer has come. Your phone guesses that the comment got lost. This time it’s right.',
   ),
-  step('Now an answer gets lost', { type: 'dropped', kind: 'confirmation' }).says(
+  step('Now an answer gets lost', { type: 'dropped', kind: 'confirmation' }).caption(
     'Your third comment reaches the server, and your friends see it. Only the answer gets lost.',
   ),
-  step('“Not sent”, and that’s a lie', { type: 'completed', seen: 'timeout', nth: 2 }).says(
+  step('“Not sent”, and that’s a lie', { type: 'completed', seen: 'timeout', nth: 2 }).caption(
     'Again, no answer has come. To your phone, both cases look the same, so it says the same.',
   ),
-  step('Two of five are wrong', { type: 'completed', nth: 10 }).says(
+  step('Two of five are wrong', { type: 'completed', nth: 10 }).caption(
     'Your phone marks 5 comments as “not sent”. Your friends see 2 of them.',
   ),
 ]);
 
-export const twins = {
-  numbers: compare('Repeats shown', world.keptTrying, 'Repeats ignored', world.recognised).differs(
+export const comparisons = {
+  numbers: compare('Repeats shown', variants.keptTrying, 'Repeats ignored', variants.recognised).difference(
     'in the second run, the server recognises the comment’s number, and shows it once',
   ),
 };
@@ -29,7 +40,7 @@ export const twins = {
 export const claims = [
   claim.sweep('always-once', {
     text: 'In 100 runs with different losses, all 10 comments end as “sent”, and your friends see each once.',
-    variant: world.tenRecognised,
+    variant: variants.tenRecognised,
     knobs: { memory: ['with the work'] },
     seeds: 100,
     checks: numbers({ sent: 10, shown: 10, twice: 0 }),
@@ -37,24 +48,24 @@ export const claims = [
   claim.reachable('beside-not-sent', {
     text: 'When your phone says “not sent”, your friends may see the comment anyway. If you sent it again, perhaps twice.',
     outcomes: {
-      'not sent, 0 shown': world.commentDropped,
-      'not sent, 1 shown': world.answerDropped,
-      'not sent, 2 shown': world.twoAnswersLost,
-      'sent, 1 shown': world.allWell,
-      'sent, 2 shown': world.triedAgain,
+      'not sent, 0 shown': variants.commentDropped,
+      'not sent, 1 shown': variants.answerDropped,
+      'not sent, 2 shown': variants.twoAnswersLost,
+      'sent, 1 shown': variants.allWell,
+      'sent, 2 shown': variants.triedAgain,
     },
   }),
-  claim.run('four-in-ten', world.thousandComments, {
+  claim.run('four-in-ten', variants.thousandComments, {
     text: 'Of 1,000 comments, about half are marked “not sent”. Friends see about 4 in 10 of those.',
     checks: numbers({ unsent: { atLeast: 470, atMost: 550 }, wrong: { atLeast: 170, atMost: 250 } }),
   }),
-  claim.run('tried-again', world.triedAgain, {
+  claim.run('tried-again', variants.triedAgain, {
     text: 'The phone says “not sent”, you send the comment again, and your friends see it twice.',
     checks: [{ observed: 'sent, 2 shown' }],
   }),
 ];
 
-export const bet = ask.predict('bet', 'Five comments marked “not sent”', world.tenComments, {
+export const prediction = ask.predict('bet', 'Five comments marked “not sent”', variants.tenComments, {
   question:
     'You write 10 comments on a bad connection. It loses 3 in 10 messages, comments and answers alike. In the end, your phone marks 5 of them as “not sent”. How many of these 5 do your friends see?',
   hints: [
@@ -66,7 +77,7 @@ export const bet = ask.predict('bet', 'Five comments marked “not sent”', wor
   options: [
     option('none', 'None of them', numbers({ wrong: 0 }))
       .because('Some comments did reach the server. Only its answers got lost.', 'M1')
-      .rightIf('only comments get lost, and no answers', world.onlyCommentsLost),
+      .rightIf('only comments get lost, and no answers', variants.onlyCommentsLost),
     option(
       'some',
       'Some of them',
@@ -74,12 +85,12 @@ export const bet = ask.predict('bet', 'Five comments marked “not sent”', wor
     ).because('Sometimes the comment gets lost, sometimes only the answer.'),
     option('all', 'All of them', numbers({ right: 0 }))
       .because('Some comments got lost on their way to the server.', 'M65')
-      .rightIf('only answers get lost, and no comments', world.onlyAnswersLost),
+      .rightIf('only answers get lost, and no comments', variants.onlyAnswersLost),
   ],
 });
 
 export const quiz = [
-  ask.diagnose('what-happened', 'What “not sent” can mean', world.answerDropped, {
+  ask.diagnose('what-happened', 'What “not sent” can mean', variants.answerDropped, {
     question: 'Your phone says “not sent”. What may have happened?',
     hints: [
       'What has your phone heard from the server?',
@@ -88,26 +99,28 @@ export const quiz = [
     ],
     reason: 'Your phone only knows that no answer has come.',
     node: 'phone',
-    worlds: [
-      maybe('comment-lost', 'Your comment got lost.', world.commentDropped).because(
+    candidates: [
+      candidate('comment-lost', 'Your comment got lost.', variants.commentDropped).because(
         'Then no answer comes, and your friends see nothing.',
       ),
-      maybe(
+      candidate(
         'answer-lost',
         'Your friends see the comment, and the answer got lost.',
-        world.answerDropped,
+        variants.answerDropped,
       ).because('The server has the comment. Your phone hears nothing of it.', 'M1'),
-      maybe('refused', 'The server refused the comment, and your phone heard that.', world.refused).because(
-        'A refusal is an answer. Then your phone can say “refused”.',
-      ),
-      maybe(
+      candidate(
+        'refused',
+        'The server refused the comment, and your phone heard that.',
+        variants.refused,
+      ).because('A refusal is an answer. Then your phone can say “refused”.'),
+      candidate(
         'refusal-lost',
         'The server refused the comment, and the refusal got lost.',
-        world.refusalLost,
+        variants.refusalLost,
       ).because('A lost refusal is silence, too.'),
     ],
   }),
-  ask.predict('comments-closed', 'The server refuses a comment', world.refusedWhileTrying, {
+  ask.predict('comments-closed', 'The server refuses a comment', variants.refusedWhileTrying, {
     question:
       'Nora has closed the comments, so the server refuses yours. Your phone keeps trying after a timeout. The connection is good. What does your phone say in the end?',
     hints: [
@@ -122,13 +135,13 @@ export const quiz = [
       ),
       option('sending', '“Sending”: it tries again and again.', { observed: 'sending, 0 shown' })
         .because('It tries again only if no answer comes. A refusal is an answer.')
-        .rightIf('the train never leaves the tunnel', world.tunnelWithoutEnd),
+        .rightIf('the train never leaves the tunnel', variants.tunnelWithoutEnd),
       option('sent', '“Sent”', { observed: 'sent, 1 shown' })
         .because('The server doesn’t show the comment, and says so.')
-        .rightIf('Nora hasn’t closed the comments', world.openWhileTrying),
+        .rightIf('Nora hasn’t closed the comments', variants.openWhileTrying),
     ],
   }),
-  ask.adversary('make-it-lie', 'Making the phone get it wrong', world.allWell, {
+  ask.adversary('make-it-lie', 'Making the phone get it wrong', variants.allWell, {
     question:
       'The connection is good, and your phone doesn’t try again by itself. You are the network. Your friends must see the comment, and your phone must say “not sent”.',
     hints: [
@@ -138,12 +151,12 @@ export const quiz = [
     ],
     reason: 'One lost message is enough to make “not sent” a lie.',
     goal: [{ observed: 'not sent, 1 shown' }],
-    solution: world.answerDropped,
-    decoys: [world.commentDropped, world.refusalLost],
+    solution: variants.answerDropped,
+    decoys: [variants.commentDropped, variants.refusalLost],
   }),
 ];
 
-/** Ten comments on a bad connection: the phone must keep trying, and the server must recognise what it has. */
+/** Ten comments over a lossy link: the phone must retry, and the server must deduplicate. */
 export const challenge = ask.challenge('ten-comments', 'Ten comments, no lies', {
   goal: 'You write 10 comments. The connection loses 3 in 10 messages, comments and answers alike. Your phone must end with “sent” for all of them, and your friends must see each comment once. Don’t repair the connection.',
   hints: [
@@ -151,16 +164,16 @@ export const challenge = ask.challenge('ten-comments', 'Ten comments, no lies', 
     'A phone that gives up doesn’t know what your friends see. So it must keep trying.',
     'Then comments arrive more than once. The server must recognise them.',
   ],
-  start: world.tenComments,
+  start: variants.tenComments,
   must: {
     'all 10 comments are marked “sent”': run.counts('sent', { atLeast: 10 }),
     'your friends see none twice': run.counts('twice', 0),
     'answers get lost': run.has({ type: 'dropped', kind: 'confirmation' }),
   },
-  solution: [world.tenRecognised],
+  solution: [variants.tenRecognised],
   decoys: [
-    decoy(world.tenKeptTrying).because('All comments are sent, but the server shows some of them twice.'),
-    decoy(world.tenPatient).because('A lost answer never arrives, however long your phone waits.'),
-    decoy(world.tenRepaired).because('No answer gets lost. You have repaired the connection.'),
+    decoy(variants.tenKeptTrying).because('All comments are sent, but the server shows some of them twice.'),
+    decoy(variants.tenPatient).because('A lost answer never arrives, however long your phone waits.'),
+    decoy(variants.tenRepaired).because('No answer gets lost. You have repaired the connection.'),
   ],
 });

@@ -1,47 +1,49 @@
-/** You write a comment on a train. The server's answer gets lost in a tunnel, and your phone says “not sent”. */
+/** You post a comment on a train. The server's reply is lost in a tunnel, and the phone shows "not sent". */
 
 import birthday from '#/catalogue/orders/scenarios/birthday';
-import { adapt, cut, invoke, lose, message, ms, rule, type World, ways } from '#/course/author';
+import { adapt, bothWays, cut, invoke, lose, message, ms, rule, type Variant } from '#/course/author';
 
 export default adapt(birthday, { name: 'optimistic-ui' });
 
-const keepsTrying = { 'after-timeout': 'until confirmed' };
-const remembers = { memory: 'with the work' };
+const autoRetry = { 'after-timeout': 'until confirmed' };
+const deduplication = { memory: 'with the work' };
 const goodSignal = { 'no-signal': 0 };
 
-/** The answer gets lost. You try again as soon as your phone says “not sent”. */
-export const triedAgain: World = { script: [{ at: 1500 * ms, command: invoke('phone', 'again') }] };
-/** The second answer gets lost, too. */
-export const twoAnswersLost: World = {
+/** The reply is lost, and the user retries as soon as the phone shows "not sent". */
+export const triedAgain: Variant = { script: [{ at: 1500 * ms, command: invoke('phone', 'again') }] };
+/** The second reply is lost too. */
+export const twoAnswersLost: Variant = {
   script: [...(triedAgain.script ?? []), lose(message('server', 'phone', 'confirmation', 2), 75 * ms)],
 };
 
-/** The phone tries again by itself. */
-export const keptTrying: World = { knobs: keepsTrying };
-export const recognised: World = { knobs: { ...keepsTrying, ...remembers } };
+/** The phone retries automatically. */
+export const keptTrying: Variant = { knobs: autoRetry };
+export const recognised: Variant = { knobs: { ...autoRetry, ...deduplication } };
 
-/** One message is lost, and the signal is good. */
-const lost = (kind: string, from: string, to: string) => [lose(message(from, to, kind), 75 * ms)];
-export const allWell: World = { knobs: goodSignal };
-export const commentDropped: World = { knobs: goodSignal, script: lost('order', 'phone', 'server') };
-export const answerDropped: World = { knobs: goodSignal, script: lost('confirmation', 'server', 'phone') };
-
-/** The server takes no new comments. */
-const refusing = [{ at: 0, command: invoke('server', 'move out') }];
-export const refused: World = { knobs: goodSignal, script: refusing };
-export const refusalLost: World = {
+const loseMessage = (kind: string, from: string, to: string) => [lose(message(from, to, kind), 75 * ms)];
+export const allWell: Variant = { knobs: goodSignal };
+export const commentDropped: Variant = { knobs: goodSignal, script: loseMessage('order', 'phone', 'server') };
+export const answerDropped: Variant = {
   knobs: goodSignal,
-  script: [...refusing, ...lost('wrong address', 'server', 'phone')],
-};
-export const refusedWhileTrying: World = { knobs: { ...goodSignal, ...keepsTrying }, script: refusing };
-export const openWhileTrying: World = { knobs: { ...goodSignal, ...keepsTrying } };
-export const tunnelWithoutEnd: World = {
-  knobs: { ...goodSignal, ...keepsTrying },
-  script: [{ at: 0, command: cut(ways('phone', 'server')) }],
+  script: loseMessage('confirmation', 'server', 'phone'),
 };
 
-/** Ten comments, one after another, and three messages in ten get lost. */
-const badSignal = (knobs: World['knobs'] = {}): World => ({
+/** The server rejects new comments. */
+const rejectComments = [{ at: 0, command: invoke('server', 'move out') }];
+export const refused: Variant = { knobs: goodSignal, script: rejectComments };
+export const refusalLost: Variant = {
+  knobs: goodSignal,
+  script: [...rejectComments, ...loseMessage('wrong address', 'server', 'phone')],
+};
+export const refusedWhileTrying: Variant = { knobs: { ...goodSignal, ...autoRetry }, script: rejectComments };
+export const openWhileTrying: Variant = { knobs: { ...goodSignal, ...autoRetry } };
+export const tunnelWithoutEnd: Variant = {
+  knobs: { ...goodSignal, ...autoRetry },
+  script: [{ at: 0, command: cut(bothWays('phone', 'server')) }],
+};
+
+/** Ten comments in sequence, with 30% loss. */
+const withBadSignal = (knobs: Variant['knobs'] = {}): Variant => ({
   knobs: { ...goodSignal, lost: 30, ...knobs },
   workload: Array.from({ length: 10 }, (_, i) => ({
     id: `comment-${i + 1}`,
@@ -50,21 +52,21 @@ const badSignal = (knobs: World['knobs'] = {}): World => ({
     op: { f: 'comment' },
   })),
 });
-export const tenComments = badSignal();
-export const tenKeptTrying = badSignal(keepsTrying);
-export const tenRecognised = badSignal({ ...keepsTrying, ...remembers });
-export const tenPatient = badSignal({ ...remembers, timeout: 5000 });
-export const tenRepaired = badSignal({ lost: 0 });
+export const tenComments = withBadSignal();
+export const tenKeptTrying = withBadSignal(autoRetry);
+export const tenRecognised = withBadSignal({ ...autoRetry, ...deduplication });
+export const tenPatient = withBadSignal({ ...deduplication, timeout: 5000 });
+export const tenRepaired = withBadSignal({ lost: 0 });
 
-const losing = (from: string, to: string): World => ({
+const withOneWayLoss = (from: string, to: string): Variant => ({
   ...tenRepaired,
   script: [{ at: 0, command: rule([{ from, to }], { loss: 0.3 }) }],
 });
-export const onlyCommentsLost = losing('phone', 'server');
-export const onlyAnswersLost = losing('server', 'phone');
+export const onlyCommentsLost = withOneWayLoss('phone', 'server');
+export const onlyAnswersLost = withOneWayLoss('server', 'phone');
 
-/** So many comments that chance evens out. */
-export const thousandComments: World = {
+/** Enough comments for the random losses to average out. */
+export const thousandComments: Variant = {
   knobs: { ...goodSignal, lost: 30 },
   params: { orders: 1000, everyUs: 10_000 },
   workload: [],

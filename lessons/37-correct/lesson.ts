@@ -1,41 +1,53 @@
-import { ask, claim, compare, decoy, maybe, numbers, option, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  candidate,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  numbers,
+  option,
+  run,
+  step,
+  tuneDecoy,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: messages to the warehouse get lost, and every customer is thanked. */
-export const story = tell(world.green, [
-  step('All is well', { type: 'delivered', kind: 'thanks', nth: 5 }).says(
+/** Messages to the warehouse are lost, yet every customer sees a success. */
+export const story = defineStory(variants.green, [
+  step('All is well', { type: 'delivered', kind: 'thanks', nth: 5 }).caption(
     'Customers pay, the shop tells the warehouse, and thanks them. A few workers do it all.',
   ),
-  step('The link is full', { type: 'command', verb: 'rule' }).says(
+  step('The link is full', { type: 'command', verb: 'rule' }).caption(
     'The link between the shop and the warehouse has too much to carry. This will last for 5 s.',
   ),
-  step('The warehouse doesn’t answer', { type: 'note', node: 'shop' }).says(
+  step('The warehouse doesn’t answer', { type: 'note', node: 'shop' }).caption(
     'The shop waits for 1 s. It has the money, so it thanks the customer anyway. Without an outbox, it doesn’t tell the warehouse again.',
   ),
-  step('An order gets lost', { type: 'dropped', kind: 'ship' }).says(
+  step('An order gets lost', { type: 'dropped', kind: 'ship' }).caption(
     'Some messages are only late. This one is gone, and the warehouse will never hear of the order.',
   ),
-  step('Count the parcels', { type: 'timer fired', name: 'next page', nth: 180 }).says(
+  step('Count the parcels', { type: 'timer fired', name: 'next page', nth: 180 }).caption(
     'The dashboard has seen no error, and answers were fast. Only a count of parcels shows the damage.',
   ),
 ]);
 
-export const twins = {
-  outbox: compare('No outbox', world.green, 'Outbox', world.outbox).differs(
+export const comparisons = {
+  outbox: compare('No outbox', variants.green, 'Outbox', variants.outbox).difference(
     'in the second run, the shop keeps each message until the warehouse confirms it',
   ),
 };
 
 export const claims = [
-  claim.run('green', world.green, {
+  claim.run('green', variants.green, {
     text: 'No customer sees an error, and answers are fast. At least 5 customers have paid and get no parcel.',
     checks: [
-      run.keeps('nobody sees an error'),
-      run.keeps('answers are fast'),
+      run.satisfies('nobody sees an error'),
+      run.satisfies('answers are fast'),
       run.counts('missing', { atLeast: 5 }),
     ],
   }),
-  claim.run('red', world.paymentsDown, {
+  claim.run('red', variants.paymentsDown, {
     text: 'Payments is down. Customers see errors, and this shop still keeps every promise.',
     checks: numbers({ errors: { atLeast: 5 }, survived: 1 }),
   }),
@@ -43,16 +55,16 @@ export const claims = [
     text: 'In 10 runs with other losses, the dashboard is green each time, and parcels are missing each time.',
     knobs: { outbox: [false] },
     seeds: 10,
-    checks: [run.keeps('nobody sees an error'), run.counts('missing', { atLeast: 1 })],
+    checks: [run.satisfies('nobody sees an error'), run.counts('missing', { atLeast: 1 })],
   }),
 ];
 
-const fails = (property: string) => [run.breaks(property)];
-const ERRORS = 'nobody sees an error';
-const FAST = 'answers are fast';
-const PARCELS = 'one parcel per payment';
+const expectViolation = (property: string) => [run.violates(property)];
+const NO_ERRORS = 'nobody sees an error';
+const FAST_ANSWERS = 'answers are fast';
+const ONE_PARCEL_PER_PAYMENT = 'one parcel per payment';
 
-export const bet = ask.predict('bet', 'Which check notices lost messages', world.green, {
+export const prediction = ask.predict('bet', 'Which check notices lost messages', variants.green, {
   question:
     'The link from the shop to the warehouse is full for a while, and messages get lost. The shop has no outbox. Which of these checks turns red?',
   hints: [
@@ -62,20 +74,22 @@ export const bet = ask.predict('bet', 'Which check notices lost messages', world
   ],
   reason: 'Nothing fails and nothing is slow. Only the promise itself shows that it is broken.',
   options: [
-    option('errors', 'No customer sees an error', fails(ERRORS))
+    option('errors', 'No customer sees an error', expectViolation(NO_ERRORS))
       .because('Every customer is thanked. The shop doesn’t know that anything is wrong.', 'M66')
-      .rightIf('payments is down instead', world.paymentsDown),
-    option('fast', 'Answers are fast', fails(FAST))
+      .rightIf('payments is down instead', variants.paymentsDown),
+    option('fast', 'Answers are fast', expectViolation(FAST_ANSWERS))
       .because('The shop waits for the warehouse for 1 s at most, and only while the link is full.', 'M67')
-      .rightIf('payments is slow, and the shop has no timeouts', world.stuck),
-    option('parcels', 'Everybody who has paid gets one parcel', fails(PARCELS)).because(
-      'The lost messages were orders. Nobody sends them again.',
-    ),
+      .rightIf('payments is slow, and the shop has no timeouts', variants.stuck),
+    option(
+      'parcels',
+      'Everybody who has paid gets one parcel',
+      expectViolation(ONE_PARCEL_PER_PAYMENT),
+    ).because('The lost messages were orders. Nobody sends them again.'),
   ],
 });
 
 export const quiz = [
-  ask.predict('good-shop', 'A good shop without payments', world.paymentsDown, {
+  ask.predict('good-shop', 'A good shop without payments', variants.paymentsDown, {
     question:
       'This shop has an outbox too, and every other good habit. Payments is down, twice for 5 s. What happens?',
     hints: [
@@ -86,15 +100,15 @@ export const quiz = [
     reason: 'An honest error breaks no promise. If your only check is “no errors”, it wakes you for nothing.',
     options: [
       option('harmless', 'Some customers see an error, and nobody loses money or a parcel.', [
-        ...fails(ERRORS),
+        ...expectViolation(NO_ERRORS),
         run.counts('survived', 1),
       ]).because('The shop says no, and charges nothing.'),
-      option('nothing', 'Nobody sees an error.', run.keeps(ERRORS))
+      option('nothing', 'Nobody sees an error.', run.satisfies(NO_ERRORS))
         .because('Without payments, the shop can’t sell. Good habits don’t change that.')
-        .rightIf('payments is up', world.goodCalm),
+        .rightIf('payments is up', variants.goodCalm),
     ],
   }),
-  ask.diagnose('customers-view', 'What “thank you” can hide', world.green, {
+  ask.diagnose('customers-view', 'What “thank you” can hide', variants.green, {
     question:
       'You are the customers. Everybody was thanked, though some had to wait for a second. What may have happened to your orders?',
     hints: [
@@ -104,20 +118,26 @@ export const quiz = [
     ],
     reason: 'Customers can’t see the difference until a parcel is missing. Your checks have to see it first.',
     node: 'customers',
-    worlds: [
-      maybe('lost', 'The link to the warehouse was full, and some orders got lost.', world.green).because(
-        'The shop thanked you after 1 s without an answer from the warehouse.',
-      ),
-      maybe('kept', 'The link was full, and the shop told the warehouse again later.', world.outbox).because(
-        'The outbox works after you were thanked. You can’t see it.',
-      ),
-      maybe('down', 'Payments was down.', world.paymentsDown).because(
+    candidates: [
+      candidate(
+        'lost',
+        'The link to the warehouse was full, and some orders got lost.',
+        variants.green,
+      ).because('The shop thanked you after 1 s without an answer from the warehouse.'),
+      candidate(
+        'kept',
+        'The link was full, and the shop told the warehouse again later.',
+        variants.outbox,
+      ).because('The outbox works after you were thanked. You can’t see it.'),
+      candidate('down', 'Payments was down.', variants.paymentsDown).because(
         'Then some of you would have seen an error.',
       ),
-      maybe('calm', 'Nothing was wrong.', world.calm).because('Then nobody would have waited for a second.'),
+      candidate('calm', 'Nothing was wrong.', variants.calm).because(
+        'Then nobody would have waited for a second.',
+      ),
     ],
   }),
-  ask.tune('repair', 'Repairing double payments', world.paidTwice, {
+  ask.tune('repair', 'Repairing double payments', variants.paidTwice, {
     question:
       'Another shop, another storm: replies from payments get lost, and customers pay twice. Repair it with as few settings as you need.',
     hints: [
@@ -133,14 +153,14 @@ export const quiz = [
     },
     solution: { retries: true, timeouts: true },
     decoys: [
-      tuned({ retries: false, timeouts: false }).because(
+      tuneDecoy({ retries: false, timeouts: false }).because(
         'Without timeouts, the shop doesn’t call again. But its workers wait for ever.',
       ),
     ],
   }),
 ];
 
-/** The other way round: errors on the dashboard, and no promise broken. */
+/** The opposite case: the dashboard shows errors, but no invariant is violated. */
 export const challenge = ask.challenge('honest-errors', 'Errors that harm nobody', {
   goal: 'You have seen a green dashboard and missing parcels. Now find the opposite. At least five customers see an error, but everybody who pays does so once and gets one parcel.',
   hints: [
@@ -150,13 +170,13 @@ export const challenge = ask.challenge('honest-errors', 'Errors that harm nobody
   ],
   must: {
     'five customers see an error': run.counts('errors', { atLeast: 5 }),
-    'nobody pays too much': run.keeps('everybody pays once'),
-    'everybody who has paid gets one parcel': run.keeps('one parcel per payment'),
+    'nobody pays too much': run.satisfies('everybody pays once'),
+    'everybody who has paid gets one parcel': run.satisfies('one parcel per payment'),
   },
-  solution: [world.paymentsDown],
+  solution: [variants.paymentsDown],
   decoys: [
-    decoy(world.outbox).because('All promises are kept, but nobody sees an error.'),
-    decoy(world.paidTwice).because('Customers pay twice.'),
-    decoy(world.green).because('Parcels are missing.'),
+    decoy(variants.outbox).because('All promises are kept, but nobody sees an error.'),
+    decoy(variants.paidTwice).because('Customers pay twice.'),
+    decoy(variants.green).because('Parcels are missing.'),
   ],
 });

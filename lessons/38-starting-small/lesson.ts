@@ -1,24 +1,36 @@
-import { ask, claim, compare, decoy, event, numbers, option, run, step, tell, tuned } from '#/course/author';
-import * as world from './scenario';
+import {
+  ask,
+  claim,
+  compare,
+  decoy,
+  defineStory,
+  event,
+  numbers,
+  option,
+  run,
+  step,
+  tuneDecoy,
+} from '#/course/author';
+import * as variants from './scenario';
 
-/** The run of the story: timeouts alone turn a shop that stops into a shop that charges twice. */
-export const story = tell(world.timeouts, [
-  step('A receipt gets lost', { type: 'dropped', kind: 'receipt' }).says(
+/** Adding only timeouts turns a shop that hangs into one that charges twice. */
+export const story = defineStory(variants.timeouts, [
+  step('A receipt gets lost', { type: 'dropped', kind: 'receipt' }).caption(
     'Payments has charged a customer. The shop doesn’t know, because the receipt never arrives.',
   ),
-  step('The timeout helps', { type: 'note' }).says(
+  step('The timeout helps', { type: 'note' }).caption(
     'After 1 s, the shop stops waiting. Its worker is free again, so the shop stays open.',
   ),
-  step('The retry does harm', { type: 'note', node: 'payments' }).says(
+  step('The retry does harm', { type: 'note', node: 'payments' }).caption(
     'The shop has called payments again. Payments doesn’t recognise the order, and charges the card again.',
   ),
-  step('Open, and wrong', { type: 'timer fired', name: 'next page', nth: 180 }).says(
+  step('Open, and wrong', { type: 'timer fired', name: 'next page', nth: 180 }).caption(
     'Without timeouts, this shop would have stopped. With timeouts and unsafe retries, it takes money that isn’t its own.',
   ),
 ]);
 
-export const twins = {
-  retries: compare('Timeouts', world.timeouts, 'And safe retries', world.timeoutsAndRetries).differs(
+export const comparisons = {
+  retries: compare('Timeouts', variants.timeouts, 'And safe retries', variants.timeoutsAndRetries).difference(
     'in the second run, payments recognises an order that it has charged',
   ),
 };
@@ -26,25 +38,25 @@ export const twins = {
 export const claims = [
   claim.grid('habits', {
     text: 'In this shop, the best four further habits are timeouts, safe retries, circuit breakers and an outbox.',
-    says: 'Your shop survives {met} of {all} storms.',
-    switches: [...world.habits],
-    worlds: { knob: 'storm', values: [...world.storms] },
+    scoreTemplate: 'Your shop survives {met} of {all} storms.',
+    switches: [...variants.habits],
+    variants: { knob: 'storm', values: [...variants.storms] },
     properties: [
       { property: 'everybody pays once', short: 'Paid once' },
       { property: 'one parcel per payment', short: 'One parcel' },
       { property: 'the shop is open', short: 'Open' },
       { property: 'no needless calls', short: 'Fair bill' },
     ],
-    best: [0, 1, 2, 4, 6, 7],
-    choice: ['timeouts', 'retries', 'breaker', 'outbox'],
+    bestScores: [0, 1, 2, 4, 6, 7],
+    bestChoice: ['timeouts', 'retries', 'breaker', 'outbox'],
   }),
 ];
 
-const survived = numbers({ survived: 1 });
-const twice = numbers({ twice: { atLeast: 1 } });
-const closed = [run.breaks('the shop is open')];
+const expectSurvived = numbers({ survived: 1 });
+const expectDoubleCharge = numbers({ twice: { atLeast: 1 } });
+const expectClosed = [run.violates('the shop is open')];
 
-export const bet = ask.predict('bet', 'A timeout as the only habit', world.timeouts, {
+export const prediction = ask.predict('bet', 'A timeout as the only habit', variants.timeouts, {
   question:
     'Some answers from payments get lost, and this shop has no habit but its metrics. You have time for one. You give each call a timeout, after which the shop calls once more. How does the shop do?',
   hints: [
@@ -54,20 +66,20 @@ export const bet = ask.predict('bet', 'A timeout as the only habit', world.timeo
   ],
   reason: 'A timeout makes retries possible. Without safe retries, it swaps one problem for another.',
   options: [
-    option('well', 'Well: everybody pays once and gets a lamp.', survived)
+    option('well', 'Well: everybody pays once and gets a lamp.', expectSurvived)
       .because('The shop stays open, but it charges some customers again.', 'M68')
-      .rightIf('payments also recognises orders', world.timeoutsAndRetries),
-    option('closed', 'It stops: all workers wait for payments.', closed)
+      .rightIf('payments also recognises orders', variants.timeoutsAndRetries),
+    option('closed', 'It stops: all workers wait for payments.', expectClosed)
       .because('The timeouts free the workers. That is what they are for.')
-      .rightIf('the calls have no timeouts', world.nothing),
-    option('twice', 'It stays open, and some customers pay twice.', twice).because(
+      .rightIf('the calls have no timeouts', variants.nothing),
+    option('twice', 'It stays open, and some customers pay twice.', expectDoubleCharge).because(
       'The second call charges the card again.',
     ),
   ],
 });
 
 export const quiz = [
-  ask.predict('phones', 'Customers on a train', world.phonesRetries, {
+  ask.predict('phones', 'Customers on a train', variants.phonesRetries, {
     question:
       'Some customers are on a train. Each message takes 2.5 s, so they tap “Buy” again after 4 s. Which single habit is enough here?',
     hints: [
@@ -77,15 +89,15 @@ export const quiz = [
     ],
     reason: 'Retries don’t come only from your code. People retry too.',
     options: [
-      option('retries', 'Safe retries: the shop recognises the second tap.', survived).because(
+      option('retries', 'Safe retries: the shop recognises the second tap.', expectSurvived).because(
         'Both taps carry the same order number.',
       ),
-      option('none', 'None: customers will pay twice whatever you do.', twice)
+      option('none', 'None: customers will pay twice whatever you do.', expectDoubleCharge)
         .because('With safe retries, the second tap charges nothing.')
-        .rightIf('the shop has no safe retries', world.phonesNothing),
+        .rightIf('the shop has no safe retries', variants.phonesNothing),
     ],
   }),
-  ask.tune('replies', 'Surviving lost replies', world.nothing, {
+  ask.tune('replies', 'Surviving lost replies', variants.nothing, {
     question: 'Back to the lost replies. Turn on what the shop needs to survive them, and nothing else.',
     hints: [
       'Without timeouts, the shop stops.',
@@ -100,15 +112,15 @@ export const quiz = [
     },
     solution: { timeouts: true, retries: true, breaker: false, outbox: false },
     decoys: [
-      tuned({ timeouts: true, retries: false, breaker: true, outbox: false }).because(
+      tuneDecoy({ timeouts: true, retries: false, breaker: true, outbox: false }).because(
         'Customers still pay twice.',
       ),
-      tuned({ timeouts: true, retries: true, breaker: true, outbox: true }).because(
+      tuneDecoy({ timeouts: true, retries: true, breaker: true, outbox: true }).because(
         'It works, but you had time for only two.',
       ),
     ],
   }),
-  ask.order('first', 'How a customer pays twice', world.timeouts, {
+  ask.order('first', 'How a customer pays twice', variants.timeouts, {
     question: 'A customer pays twice in a shop that has only timeouts. Put the events in order.',
     hints: [
       'The card must be charged before a receipt can get lost.',
@@ -117,16 +129,16 @@ export const quiz = [
     ],
     reason: 'No step is a mistake by itself. Together they take money that isn’t yours.',
     events: [
-      event('lost', { type: 'dropped', kind: 'receipt' }).says('The receipt gets lost'),
-      event('again', { type: 'note', node: 'payments' }).says(
+      event('lost', { type: 'dropped', kind: 'receipt' }).label('The receipt gets lost'),
+      event('again', { type: 'note', node: 'payments' }).label(
         'Payments charges an order that it has charged before',
       ),
-      event('first', { type: 'persisted', key: 'charges' }).says('Payments charges its first card'),
+      event('first', { type: 'persisted', key: 'charges' }).label('Payments charges its first card'),
     ],
   }),
 ];
 
-/** One storm, and as few habits as possible. */
+/** Survive one fault schedule with as few safeguards as possible. */
 export const challenge = ask.challenge('three-habits', 'Three habits against a full link', {
   goal: 'The link to the warehouse is full. Half of the messages get lost, and the others are 3 s late. Get the shop through this storm with at most three habits.',
   hints: [
@@ -134,15 +146,15 @@ export const challenge = ask.challenge('three-habits', 'Three habits against a f
     'There is one habit against each of them.',
     'Turn on Timeouts, Safe retries and Outbox.',
   ],
-  start: world.link,
+  start: variants.link,
   must: {
     'the shop keeps its four promises': run.counts('survived', 1),
     'at most three habits are on': run.counts('habits', { atMost: 3 }),
     'messages to the warehouse get lost': run.has({ type: 'dropped', kind: 'ship' }),
   },
-  solution: [world.linkSolved],
+  solution: [variants.linkSolved],
   decoys: [
-    decoy(world.linkNoRetries).because('Some orders arrive twice, and the warehouse sends two parcels.'),
-    decoy(world.linkNoTimeouts).because('Workers wait for the warehouse for ever, and the shop stops.'),
+    decoy(variants.linkNoRetries).because('Some orders arrive twice, and the warehouse sends two parcels.'),
+    decoy(variants.linkNoTimeouts).because('Workers wait for the warehouse for ever, and the shop stops.'),
   ],
 });

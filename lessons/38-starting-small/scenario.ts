@@ -1,7 +1,7 @@
-/** The world of lesson 38: a shop without habits, and eight storms, one for each fallacy. */
+/** A shop with no safeguards, and eight fault schedules, one for each fallacy. */
 
 import busyShop from '#/catalogue/checkout/scenarios/busy-shop';
-import { adapt, type World } from '#/course/author';
+import { adapt, type Variant } from '#/course/author';
 
 export default adapt(busyShop, {
   name: 'starting-small',
@@ -9,7 +9,7 @@ export default adapt(busyShop, {
 });
 
 export const habits = ['timeouts', 'retries', 'breaker', 'outbox', 'review'] as const;
-type Habit = (typeof habits)[number];
+type Safeguard = (typeof habits)[number];
 
 export const storms = [
   'replies lost',
@@ -21,19 +21,22 @@ export const storms = [
   'no payments',
   'slow phones',
 ] as const;
-type Storm = (typeof storms)[number];
+type FaultScheduleName = (typeof storms)[number];
 
-const shop = (storm: Storm, ...on: readonly Habit[]): World => ({
-  knobs: { storm, ...Object.fromEntries(habits.map((habit) => [habit, on.includes(habit)])) },
+const withSafeguards = (fault: FaultScheduleName, ...enabled: readonly Safeguard[]): Variant => ({
+  knobs: {
+    storm: fault,
+    ...Object.fromEntries(habits.map((safeguard) => [safeguard, enabled.includes(safeguard)])),
+  },
 });
 
-export const nothing = shop('replies lost');
-export const timeouts = shop('replies lost', 'timeouts');
-export const timeoutsAndRetries = shop('replies lost', 'timeouts', 'retries');
-export const phonesNothing = shop('slow phones');
-export const phonesRetries = shop('slow phones', 'retries');
+export const nothing = withSafeguards('replies lost');
+export const timeouts = withSafeguards('replies lost', 'timeouts');
+export const timeoutsAndRetries = withSafeguards('replies lost', 'timeouts', 'retries');
+export const phonesNothing = withSafeguards('slow phones');
+export const phonesRetries = withSafeguards('slow phones', 'retries');
 
-export const link = shop('full link');
-export const linkSolved = shop('full link', 'timeouts', 'retries', 'outbox');
-export const linkNoRetries = shop('full link', 'timeouts', 'outbox', 'breaker');
-export const linkNoTimeouts = shop('full link', 'retries', 'outbox');
+export const link = withSafeguards('full link');
+export const linkSolved = withSafeguards('full link', 'timeouts', 'retries', 'outbox');
+export const linkNoRetries = withSafeguards('full link', 'timeouts', 'outbox', 'breaker');
+export const linkNoTimeouts = withSafeguards('full link', 'retries', 'outbox');

@@ -1,55 +1,55 @@
-/** The page on the screen, inside the shell. It is drawn again, not navigated: `entry.tsx` hands it each next page. */
+/** The root component: renders the current page inside the shell. `entry.tsx` re-renders it on navigation. */
 
 import { useEffect, useLayoutEffect, useMemo } from 'react';
-import { TrustStampProvider } from '#/figure';
+import { FuzzReportProvider } from '#/figure';
 import { ErrorBoundary, type Failure } from '#/ui';
-import { whole } from './later/whole';
-import { keepLesson } from './offline/download';
-import type { Page } from './page';
-import { type Here, hrefTo, RouteContext } from './router';
+import { markHydrated } from './deferred-hydration';
+import type { Page } from './load-page';
+import { cacheLesson } from './offline/lesson-download';
+import { hrefTo, RouteContext, type RouteContextValue } from './router';
 import { PageFailure } from './shell/PageFailure';
 import { Shell } from './shell/Shell';
 
 interface Props {
   page: Page;
-  go?: Here['go'];
-  /** Called when the document shows the page. */
-  onShown?: (() => void) | undefined;
+  navigate?: RouteContextValue['navigate'];
+  /** Called after the page has been committed to the DOM. */
+  onRendered?: (() => void) | undefined;
 }
 
-const stay = () => {};
-const failed = (failure: Failure) => <PageFailure {...failure} />;
+const noop = () => {};
+const renderFailure = (failure: Failure) => <PageFailure {...failure} />;
 
-/** What the test run stamped beside the pages, `null` where there was none; and where what it found opens. */
-const stampFor = (path: string) => ({
-  load: async () => (await fetch(hrefTo(path, '/trust.json'))).json(),
-  lab: hrefTo(path, '/lab/'),
+/** Loads the fuzz reports that the build published (null if there are none), and links to the lab. */
+const createReportSource = (path: string) => ({
+  load: async () => (await fetch(hrefTo(path, '/fuzz-reports.json'))).json(),
+  labUrl: hrefTo(path, '/lab/'),
 });
 
-export function App({ page, go = stay, onShown }: Props) {
-  const here = useMemo(() => ({ path: page.path, go }), [page.path, go]);
-  const stamp = useMemo(() => stampFor(page.path), [page.path]);
+export function App({ page, navigate = noop, onRendered }: Props) {
+  const routeContext = useMemo(() => ({ path: page.path, navigate }), [page.path, navigate]);
+  const reportSource = useMemo(() => createReportSource(page.path), [page.path]);
   useLayoutEffect(() => {
     document.title = page.title;
-    onShown?.();
-  }, [page, onShown]);
-  // What is still to come says so itself.
+    onRendered?.();
+  }, [page, onRendered]);
+  // A page with deferred content reports hydration itself.
   useEffect(() => {
-    if (!page.partly) whole();
-    if (page.route.page === 'lesson') keepLesson(page.route.slug);
+    if (!page.hasDeferredContent) markHydrated();
+    if (page.route.page === 'lesson') cacheLesson(page.route.slug);
   }, [page]);
   return (
-    <RouteContext value={here}>
-      <TrustStampProvider value={stamp}>
-        {/* Where a page fails, what surrounds it still leads elsewhere; where that fails, its sentence is all there is. */}
-        <ErrorBoundary of={page.path} fallback={failed}>
+    <RouteContext value={routeContext}>
+      <FuzzReportProvider value={reportSource}>
+        {/* The inner boundary keeps navigation working if a page throws. The outer one catches errors in the shell. */}
+        <ErrorBoundary resetKey={page.path} fallback={renderFailure}>
           <Shell bare={page.route.page === 'embed'}>
             <div key={page.path} className="page">
-              <ErrorBoundary fallback={failed}>{page.element}</ErrorBoundary>
+              <ErrorBoundary fallback={renderFailure}>{page.element}</ErrorBoundary>
             </div>
           </Shell>
         </ErrorBoundary>
-      </TrustStampProvider>
+      </FuzzReportProvider>
     </RouteContext>
   );
 }

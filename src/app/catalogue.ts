@@ -1,38 +1,41 @@
 /**
- * Everything the app can show by name: the lessons' scenarios and those that belong to no lesson. It is loaded by
- * the pages that offer all of them, and by no lesson. It needs no lesson's text, so it works offline without them.
+ * Loads every scenario, with or without a lesson, for the pages that list them all. Needs no lesson text, so
+ * it works offline.
  */
-import { ofLessons } from 'virtual:lesson-scenarios';
+import { lessonScenarios } from 'virtual:lesson-scenarios';
 import { scenarioLoaders } from '#/catalogue/loaders';
-import { type Catalogue, readCatalogue } from '#/course/catalogue/read';
+import { type Catalogue, parseCatalogue } from '#/course/parse-catalogue';
 import type { Scenario } from '#/scenario/schema/scenario';
 
-let found: Promise<Catalogue> | null = null;
+let cached: Promise<Catalogue> | null = null;
 
-async function read(): Promise<Catalogue> {
+async function readCatalogue(): Promise<Catalogue> {
   const scenarios = await Promise.all(
-    Object.entries(scenarioLoaders).map(async ([from, load]) => ({ from, data: await load() })),
+    Object.entries(scenarioLoaders).map(async ([source, load]) => ({ source, data: await load() })),
   );
-  const { catalogue, wrong } = readCatalogue({ lessons: [], scenarios: [...ofLessons, ...scenarios] });
-  if (wrong.length > 0) throw new Error(wrong.join('\n'));
-  const lessons = ofLessons.map(({ from, data }) => ({
-    slug: from,
+  const { catalogue, errors } = parseCatalogue({
+    lessons: [],
+    scenarios: [...lessonScenarios, ...scenarios],
+  });
+  if (errors.length > 0) throw new Error(errors.join('\n'));
+  const lessons = lessonScenarios.map(({ source, data }) => ({
+    slug: source,
     data: { scenario: catalogue.scenarios[data.name] as Scenario },
   }));
   return { ...catalogue, lessons };
 }
 
-/** The whole catalogue, read once. Throws what is wrong with it, in sentences. */
+/** Loads and caches the catalogue. Throws if a scenario is invalid. */
 export function loadCatalogue(): Promise<Catalogue> {
-  found ??= read();
-  return found;
+  cached ??= readCatalogue();
+  return cached;
 }
 
-export async function scenarioNames(): Promise<string[]> {
+export async function loadScenarioNames(): Promise<string[]> {
   return Object.keys((await loadCatalogue()).scenarios);
 }
 
-/** The scenario with this name, or undefined if the lab has none. */
+/** Returns undefined for an unknown name. */
 export async function loadScenario(name: string): Promise<Scenario | undefined> {
   return (await loadCatalogue()).scenarios[name];
 }

@@ -1,27 +1,27 @@
-/** Where the browser begins: finds the base, takes over the prerendered page, and starts the router. */
+/** The browser entry point: finds the base path, hydrates the prerendered page and starts the router. */
 import { type ReactElement, startTransition } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
 import { App } from './App';
-import { somebody } from './later/somebody';
-import { keepOffline } from './offline/update';
-import { loadPage, notDownloaded, type Page } from './page';
+import { waitForInteraction } from './deferred-hydration';
+import { loadNotDownloadedPage, loadPage, type Page } from './load-page';
+import { registerServiceWorker } from './offline/app-update';
 import { canonicalPath, startRouter } from './router';
 import { installTranslationGuard } from './translation-guard';
 import './styles';
 
-// One build serves every base: this chunk lies one folder below it. While developing, the base is the root.
+// One build works under any base path, because this chunk is always one folder below it.
 const base = import.meta.env.DEV ? '/' : new URL(/* @vite-ignore */ '../', import.meta.url).pathname;
 
 async function start(): Promise<void> {
-  // An address such as //other.example/ would lead to another host once it is corrected.
+  // Strip leading slashes, or redirecting //other.example/ would lead to another host.
   const path = location.pathname.slice(base.length).replace(/^\/+/, '');
-  const exact = canonicalPath(path);
-  if (exact !== path) {
-    location.replace(base + exact + location.search + location.hash);
+  const canonical = canonicalPath(path);
+  if (canonical !== path) {
+    location.replace(base + canonical + location.search + location.hash);
     return;
   }
-  // Relative links in the head would change their meaning at the first navigation. A style sheet is there already, and would
-  // be asked for again.
+  // Make icon and manifest links absolute, since client-side navigation would change what they resolve to.
+  // Style sheets are left alone, because changing their href would refetch them.
   for (const link of document.querySelectorAll<HTMLLinkElement>(
     'head link:is([rel*=icon], [rel=manifest])',
   )) {
@@ -31,50 +31,53 @@ async function start(): Promise<void> {
   installTranslationGuard();
   const container = document.getElementById('root');
   if (container === null) throw new Error('The page has no element with the id "root".');
-  // What the server drew is read before anybody does anything: its figures wait for somebody.
-  const drawn = container.dataset.path === path;
-  const page = await loadPage(path, drawn ? somebody : undefined).catch((error: unknown) => {
-    // The service worker answers with `shell.html`, which has this path, only when the server doesn't answer.
-    if (container.dataset.path === '-/-/') return notDownloaded(path);
-    throw error;
-  });
-  // The router is there before the page answers: hydration must not be interrupted by a second first render.
-  const go = startRouter<Page>({
+  // A prerendered page is readable as it is, so its figures load on the first interaction.
+  const isPrerendered = container.dataset.path === path;
+  const page = await loadPage(path, isPrerendered ? waitForInteraction : undefined).catch(
+    (error: unknown) => {
+      // The service worker answers with `shell.html`, which has this path, only when the server doesn't answer.
+      if (container.dataset.path === '-/-/') return loadNotDownloadedPage(path);
+      throw error;
+    },
+  );
+  // Start the router first, so that a second initial render doesn't interrupt hydration.
+  const navigate = startRouter<Page>({
     base,
     load: (next) => loadPage(next),
-    show: (next, drawn) => startTransition(() => root.render(<App page={next} go={go} onShown={drawn} />)),
+    show: (next, isPrerendered) =>
+      startTransition(() => root.render(<App page={next} navigate={navigate} onRendered={isPrerendered} />)),
   });
   const root = mount(
     container,
-    drawn && page.route.page !== 'notFound',
-    <App page={page} go={go} onShown={ready} />,
+    isPrerendered && page.route.page !== 'notFound',
+    <App page={page} navigate={navigate} onRendered={markReady} />,
   );
 }
 
-/** Takes over what the server drew, if it drew this page; a 404 page or a development server did not. */
-function mount(container: HTMLElement, drawn: boolean, first: ReactElement): Root {
-  if (drawn) {
-    return hydrateRoot(container, first, {
-      onRecoverableError: (error) => console.error('The page differs from its prerendered self.', error),
+/** Hydrates a prerendered page, or renders from scratch on a 404 page and the development server. */
+function mount(container: HTMLElement, isPrerendered: boolean, element: ReactElement): Root {
+  if (isPrerendered) {
+    return hydrateRoot(container, element, {
+      onRecoverableError: (error) => console.error('Hydration mismatch.', error),
     });
   }
   container.replaceChildren();
   const root = createRoot(container);
-  root.render(first);
+  root.render(element);
   return root;
 }
 
-/** For tests and styles: from here on the page answers, but for what comes later. */
-function ready(): void {
+/** Tells tests and styles that the shell is interactive. Deferred content may still be loading. */
+function markReady(): void {
   document.documentElement.dataset.ready = '';
 }
 
 /**
- * A page that is left while it starts has its requests cancelled; that is nobody's fault, and nothing to report. So a
- * failure is told only if, a moment later, the page is still here. Its text is, either way.
+ * Leaving a page during startup cancels its requests. Report an error only if the page is still open a moment
+ * later.
  */
 start()
-  .then(() => (import.meta.env.PROD ? keepOffline(base) : undefined))
+  .then(() => (import.meta.env.PROD ? registerServiceWorker(base) : undefined))
   .catch((error: unknown) => {
     setTimeout(() => reportError(error), 1000);
   });

@@ -1,15 +1,27 @@
-/** What loading a lesson gives: the chunk the build makes of its folder. */
+/** The exports of the virtual module that the build generates for each lesson. */
 import type { ComponentType } from 'react';
 import type { LessonData } from '#/course/schema/lesson';
 
 export interface LessonModule {
-  /** The author's page; it needs the vocabulary for its components. */
+  /** The compiled MDX page. */
   Body: ComponentType<{ components: Record<string, unknown> }>;
   data: LessonData;
-  /** What the reader can say at the end. */
-  say: readonly string[];
-  /** Whether the page begins with the prediction, for which Play waits. */
-  asks: boolean;
-  /** What the prover said of each claim when this was built; empty while an author writes. */
-  proofs: Readonly<Record<string, { readonly verdict: string; readonly detail: string }>>;
+  /** The three lines of "What you can now say". */
+  takeaways: readonly string[];
+  startsWithPrediction: boolean;
+  /** The verification result of each claim at build time. Empty in development. */
+  claimResults: Readonly<Record<string, { readonly verdict: string; readonly detail: string }>>;
+}
+
+/** The part of a lesson's front matter that every page loads. Keep it small. */
+export interface ListedLesson {
+  slug: string;
+  number: number;
+  part: number;
+  title: string;
+  term: string;
+  point: string;
+  /** The teaser shown at the end of the previous lesson. */
+  next: string;
+  minutes: number;
 }

@@ -1,37 +1,32 @@
-/**
- * The same app, drawn by Node while building. Built as a second bundle and run once by `build/prerender.ts`;
- * nothing of it reaches a browser.
- */
+/** The server entry point. `tooling/vite/prerender.ts` bundles it and runs it at build time. */
 import { lessons } from 'virtual:lessons';
 import { renderToString } from 'react-dom/server';
-import { kindModules, logQuestions, sampleQuestions } from '#/lesson';
 import { preloadedFonts } from '#/ui';
 import { App } from './App';
-import { loadPage } from './page';
-import { drawStills } from './stills';
+import { renderLessonImages } from './lesson-images';
+import { loadPage } from './load-page';
 import './styles';
 
-export interface DrawnPage {
+export interface RenderedPage {
   html: string;
   title: string;
   description: string;
-  /** The modules that the browser will load for this page, besides the entry, as the bundler names them. */
+  /** The IDs of the modules that the browser should preload, besides the entry. */
   modules: string[];
 }
 
-export { drawStills, preloadedFonts };
+export { preloadedFonts, renderLessonImages };
 
 export const slugs = lessons.map(({ slug }) => slug);
 
-/** Every path that gets a file of its own. */
-export async function paths(): Promise<string[]> {
-  const { scenarioNames } = await import('./catalogue');
-  const scenarios = await scenarioNames();
+/** Returns every path that is prerendered to a file. */
+export async function listPaths(): Promise<string[]> {
+  const { loadScenarioNames } = await import('./catalogue');
+  const scenarios = await loadScenarioNames();
   return [
     '',
     'course/',
     'lab/',
-    'gallery/',
     'history/',
     'chaos/',
     ...lessons.map((lesson) => `learn/${lesson.slug}/`),
@@ -39,12 +34,11 @@ export async function paths(): Promise<string[]> {
   ];
 }
 
-/** Draws one page. A path that names nothing gives the 404 page. */
-export async function draw(path: string): Promise<DrawnPage> {
+/** Renders a page to HTML. An unknown path gives the 404 page. */
+export async function renderPage(path: string): Promise<RenderedPage> {
   const page = await loadPage(path);
   const file = page.route.page.replace(/^./, (letter) => letter.toUpperCase());
   const modules = [`/src/app/pages/${file}.tsx`];
-  if (page.route.page === 'gallery') modules.push(...kindModules([...sampleQuestions, ...logQuestions]));
   return {
     html: renderToString(<App page={page} />),
     title: page.title,

@@ -1,3 +1,3 @@
-/** The styles every page has, in order: the design system, then what pages add. */
+/** The global styles, in cascade order. */
 import '#/ui/global.css';
 import './page.css';

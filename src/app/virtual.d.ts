@@ -1,13 +1,14 @@
-/** The modules the build makes out of `lessons/`; see `build/lesson-index.ts`. */
+/** The virtual modules that `tooling/vite/lesson-modules.ts` generates from `lessons/`. */
 declare module 'virtual:lessons' {
-  export const lessons: import('#/tooling/vite/front-matter').ListedLesson[];
+  export type ListedLesson = import('./lesson-module').ListedLesson;
+  export const lessons: ListedLesson[];
 }
 
-declare module 'virtual:lesson-folders' {
-  export const folders: Record<string, () => Promise<import('./lesson-module').LessonModule>>;
+declare module 'virtual:lesson-loaders' {
+  export const lessonLoaders: Record<string, () => Promise<import('./lesson-module').LessonModule>>;
 }
 
 declare module 'virtual:lesson-scenarios' {
-  /** The scenario of each lesson as it is written; `from` is the lesson's slug. */
-  export const ofLessons: { from: string; data: { name: string } }[];
+  /** Each lesson's unvalidated scenario. `source` is the lesson's slug. */
+  export const lessonScenarios: { source: string; data: { name: string } }[];
 }

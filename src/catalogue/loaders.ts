@@ -1,4 +1,9 @@
-/** The scenarios that belong to no lesson, as data nobody has checked yet: read them with the schema. */
+import type { Scenario } from '#/scenario/schema/scenario';
+
+/**
+ * Lazy loaders of the standalone scenarios, by name. The data is unvalidated: parse it with the scenario
+ * schema.
+ */
 export const scenarioLoaders = {
   bank: () => import('./register/scenarios/bank').then((m) => m.default),
   birthday: () => import('./orders/scenarios/birthday').then((m) => m.default),
@@ -49,3 +54,14 @@ export const scenarioLoaders = {
   'two-phones': () => import('./or-set/scenarios/two-phones').then((m) => m.default),
   'two-phase-commit': () => import('./two-phase-commit/scenarios/two-phase-commit').then((m) => m.default),
 } satisfies Readonly<Record<string, () => Promise<unknown>>>;
+
+export type ScenariosByName = Readonly<Record<string, Scenario>>;
+
+/** Loads the named scenarios without validating them (the tests do), and skips unknown names. */
+export async function loadScenarios(names: readonly string[] = []): Promise<ScenariosByName> {
+  const known = names.filter((name): name is keyof typeof scenarioLoaders =>
+    Object.hasOwn(scenarioLoaders, name),
+  );
+  const loaded = known.map(async (name) => [name, (await scenarioLoaders[name]()) as Scenario] as const);
+  return Object.fromEntries(await Promise.all(loaded));
+}

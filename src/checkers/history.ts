@@ -1,49 +1,49 @@
 /**
- * A history: what clients asked of a shared object, when, and what came back. It is all a judge may look at.
- * The names are those of the operations an object knows: see `objects/`.
+ * The input of every checker: the operations that clients ran on a shared object, with their times and
+ * results. Operation types are defined in `object-specs/`.
  */
 
 import type { Json } from '#/sim';
 
 export interface HistoryOperation {
-  /** Operations of one process follow one another; one that never ended is the last of its process. */
+  /** The client. Its operations are sequential, and one that never ended is its last. */
   readonly process: string;
-  /** What was asked, in the object's own word: `read`, `write`, `cas`, `enqueue`, … */
+  /** The operation name: `read`, `write`, `cas`, `enqueue`, … */
   readonly type: string;
-  /** Which of several independent objects; absent where there is only one. */
+  /** Selects one of several independent objects. Omitted if there is only one. */
   readonly key?: string;
   /**
-   * What was written, or what a completed `read` or `get` came back with (null: empty); for `cas` the pair
-   * [expected, new]; for `dequeue` and `pop` what came out; for `txn` a list of ["read" | "write", key, value].
+   * The value written, or the value returned by a completed `read`, `get`, `dequeue` or `pop` (null means
+   * empty). For `cas`, the pair [expected, new]. For `txn`, a list of ["read" | "write", key, value].
    */
   readonly value?: Json;
-  /** Of a `cas`: whether the comparison held. */
+  /** For `cas`: whether the comparison succeeded. */
   readonly result?: Json;
-  /** Any unit, as long as it is one: only the order counts. */
+  /** Invocation time, in any consistent unit. Only the order of times matters. */
   readonly start: number;
-  /** Null: no reply was ever seen. */
+  /** Completion time, or null if there was no response. */
   readonly end: number | null;
   /**
-   * `failed`: it certainly did not happen, and judges pass over it. `unknown`, or no end: it may take effect at any
-   * later time, or never, and orders nothing after it.
+   * `failed` operations certainly had no effect, and checkers ignore them. An `unknown` operation, or one
+   * without an end, may take effect at any later time or never, and doesn't precede any other operation.
    */
   readonly outcome: 'ok' | 'failed' | 'unknown';
-  /** The line of the file where it began, from 1. */
+  /** The 1-based line of the invocation in the source file. */
   readonly line?: number;
 }
 
 export interface History {
   readonly name: string;
-  /** What the object holds at first, the same for every key; null: nothing. Of `multi-register` an object. */
+  /** The initial value of every key; null means empty. For `multi-register`, an object of values by key. */
   readonly initial: Json;
   readonly operations: readonly HistoryOperation[];
-  /** What each replica holds at the end, when nothing is on its way any more; absent where nobody looked. */
+  /** The final value of each replica at quiescence, if recorded. */
   readonly replicas?: Readonly<Record<string, Json>>;
 }
 
-/** Whether an operation is known to have taken effect with the value it names. */
+/** Returns true if the operation completed successfully. */
 export const isOk = (op: HistoryOperation): boolean => op.outcome === 'ok' && op.end !== null;
 
-/** Whether nobody knows if an operation took effect. */
+/** Returns true if the operation is open: its outcome is indeterminate, like Jepsen's `:info`. */
 export const isOpen = (op: HistoryOperation): boolean =>
   op.outcome === 'unknown' || (op.outcome === 'ok' && op.end === null);

@@ -1,10 +1,14 @@
-/** Judges: each takes a history and answers ok, violated, unknown or not-applicable, with a reason. Pure. */
+/** Consistency checkers: pure functions from a history to a verdict and an explanation. */
 
-export { type Anomaly, anomalies, type Example, examples } from './examples';
+export { checkHistory } from './check-history';
+export type { Budget, CheckOptions, CheckResult, CheckVerdict } from './check-result';
+export { DEFAULT_BUDGET } from './check-result';
+export { anomalies, examples } from './examples';
 export { type History, type HistoryOperation, isOk, isOpen } from './history';
-export { judge } from './judge';
-export type { Budget, Judged, Judgement, JudgeOptions } from './judgement';
-export { usualBudget } from './judgement';
-export { type Condition, conditions, conditionsOf, type Implication, implications, implied } from './lattice';
+export {
+  getConditions,
+  getImpliedModels,
+  implications,
+} from './lattice';
 export { type ModelName, modelNames, type ObjectName, objectNames } from './names';
-export { objectCalled, type SequentialObject, same } from './objects';
+export { getSequentialObject, jsonEquals } from './object-specs';

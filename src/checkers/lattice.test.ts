@@ -1,67 +1,70 @@
-/** The lattice has an example for each of its steps down, and the judges say so. */
 import { describe, expect, it } from 'vitest';
+import { checkHistory } from './check-history';
 import { anomalies, examples } from './examples';
 import type { History } from './history';
-import { judge } from './judge';
-import { conditionsOf, implications, implied } from './lattice';
+import { getConditions, getImpliedModels, implications } from './lattice';
 import { type ModelName, modelNames } from './names';
 
-const holds = (history: History, model: ModelName): boolean => {
-  const { verdict } = judge(history, 'register', model);
+const satisfies = (history: History, model: ModelName): boolean => {
+  const { verdict } = checkHistory(history, 'register', model);
   expect(['ok', 'violated']).toContain(verdict);
   return verdict === 'ok';
 };
-const always = implications.filter(({ condition }) => condition === null);
+const unconditional = implications.filter(({ condition }) => condition === null);
 
-describe('an example of each step', () => {
-  it('there is one for each two neighbours, and no other', () => {
-    const pair = ({ weaker, stronger }: { weaker: ModelName; stronger: ModelName }) =>
+describe('examples', () => {
+  it('has exactly one example per unconditional implication', () => {
+    const formatEdge = ({ weaker, stronger }: { weaker: ModelName; stronger: ModelName }) =>
       `${stronger} > ${weaker}`;
-    expect(examples.map(pair).sort()).toEqual(always.map(pair).sort());
+    expect(examples.map(formatEdge).sort()).toEqual(unconditional.map(formatEdge).sort());
   });
-  it.each(examples)('$name: $weaker and not $stronger', ({ weaker, stronger, history, caption }) => {
-    expect(holds(history, weaker)).toBe(true);
-    expect(holds(history, stronger)).toBe(false);
+  it.each(examples)('$name satisfies $weaker but not $stronger', ({ weaker, stronger, history, caption }) => {
+    expect(satisfies(history, weaker)).toBe(true);
+    expect(satisfies(history, stronger)).toBe(false);
     expect(caption).toMatch(/^[A-Z].*\.$/);
   });
-  it('an example is as small as it can be: without any one operation nothing is left to see', () => {
+  it('contains no operations beyond the counterexample', () => {
     for (const { history, stronger } of examples) {
-      const { operations } = judge(history, 'register', stronger);
-      const idle = history.operations.length - operations.length;
+      const { operations } = checkHistory(history, 'register', stronger);
+      const extraCount = history.operations.length - operations.length;
       // The stale read is followed by a fresh one, to show that the write did arrive.
-      expect([history.name, idle]).toEqual([history.name, history.name === 'stale read' ? 1 : 0]);
+      expect([history.name, extraCount]).toEqual([history.name, history.name === 'stale read' ? 1 : 0]);
     }
   });
 });
 
-const session: readonly ModelName[] = [
+const sessionGuarantees: readonly ModelName[] = [
   'read-your-writes',
   'monotonic-reads',
   'monotonic-writes',
   'writes-follow-reads',
 ];
 
-it.each(anomalies)('$name breaks $broken and no other session guarantee', ({ broken, history }) => {
-  expect(session.filter((model) => !holds(history, model))).toEqual([broken]);
-});
+it.each(anomalies)(
+  '$name violates $violatedModel and no other session guarantee',
+  ({ violatedModel, history }) => {
+    expect(sessionGuarantees.filter((model) => !satisfies(history, model))).toEqual([violatedModel]);
+  },
+);
 
-describe('what a model implies', () => {
-  it('linearizability: everything about reads', () => {
-    expect(implied('linearizable')).toEqual(modelNames.filter((name) => name !== 'convergent'));
+describe('getImpliedModels', () => {
+  it('derives every model except convergence from linearizability', () => {
+    expect(getImpliedModels('linearizable')).toEqual(modelNames.filter((name) => name !== 'convergent'));
   });
-  it('no session guarantee implies another', () => {
-    for (const model of session) expect(implied(model)).toEqual([model]);
+  it('derives no session guarantee from another', () => {
+    for (const model of sessionGuarantees) expect(getImpliedModels(model)).toEqual([model]);
   });
-  it('with one writer a key the three readings of causal are one', () => {
-    expect(implied('causal')).not.toContain('causal-convergence');
-    const one = (model: ModelName) => implied(model, ['one-writer']);
-    expect(one('causal')).toEqual(one('causal-convergence'));
-    expect(one('weak-causal')).toEqual(one('causal-convergence'));
-    expect(one('pram')).not.toContain('weak-causal');
+  it('treats the three causal models as equivalent with one writer per key', () => {
+    expect(getImpliedModels('causal')).not.toContain('causal-convergence');
+    const impliedWithOneWriter = (model: ModelName) => getImpliedModels(model, ['one-writer']);
+    expect(impliedWithOneWriter('causal')).toEqual(impliedWithOneWriter('causal-convergence'));
+    expect(impliedWithOneWriter('weak-causal')).toEqual(impliedWithOneWriter('causal-convergence'));
+    expect(impliedWithOneWriter('pram')).not.toContain('weak-causal');
   });
-  it('a history says itself whether each of its keys has one writer', () => {
-    const of = (name: string) => conditionsOf(examples.find((one) => one.name === name)?.history as History);
-    expect(of('store buffering')).toEqual(['one-writer']);
-    expect(of('crossed writes')).toEqual([]);
+  it('detects whether a history has one writer per key', () => {
+    const getExampleConditions = (name: string) =>
+      getConditions(examples.find((example) => example.name === name)?.history as History);
+    expect(getExampleConditions('store buffering')).toEqual(['one-writer']);
+    expect(getExampleConditions('crossed writes')).toEqual([]);
   });
 });

@@ -1,11 +1,11 @@
 /**
- * Which model implies which, by the definitions judged here: whatever history satisfies the stronger satisfies the weaker.
- * Neighbours only; the rest follows. `convergent` stands beside them all: it is about replicas at rest, and no promise
- * about reads implies it, nor does it imply one.
+ * The implications between consistency models: a history that satisfies the stronger model also satisfies the
+ * weaker. Only direct edges are listed. `convergent` has none, because it constrains final replica states and
+ * not reads.
  *
- * The session guarantees take one order of the writes of a key for all processes (Viotti and Vukolić 2016), where causal
- * memory and PRAM let each process have its own. That is why neither implies "read your writes" or "monotonic reads"
- * as soon as two processes write one key.
+ * The session guarantees assume one global order of the writes to a key (Viotti and Vukolić 2016), whereas
+ * causal memory and PRAM allow one order per process. So if two processes write the same key, neither implies
+ * read-your-writes or monotonic reads.
  */
 
 import type { History } from './history';
@@ -17,13 +17,9 @@ export type Condition = 'one-writer';
 export interface Implication {
   readonly stronger: ModelName;
   readonly weaker: ModelName;
-  /** Null: always. */
+  /** Null if the implication is unconditional. */
   readonly condition: Condition | null;
 }
-
-export const conditions: Readonly<Record<Condition, string>> = {
-  'one-writer': 'where each key has one writer',
-};
 
 const always = (stronger: ModelName, weaker: ModelName): Implication => ({
   stronger,
@@ -36,7 +32,10 @@ const withOneWriter = (stronger: ModelName, weaker: ModelName): Implication => (
   condition: 'one-writer',
 });
 
-/** From strong to weak. Of objects other than registers and key-value reads and writes, only the first applies. */
+/**
+ * Ordered from strong to weak. For objects other than read/write registers and key-value stores, only the
+ * first applies.
+ */
 export const implications: readonly Implication[] = [
   always('linearizable', 'sequential'),
   always('sequential', 'causal'),
@@ -49,28 +48,31 @@ export const implications: readonly Implication[] = [
   always('pram', 'monotonic-writes'),
   always('weak-causal', 'monotonic-writes'),
   always('weak-causal', 'writes-follow-reads'),
-  // Then nothing is left for processes to disagree about, and the readings of "causal" are one.
+  // With one writer, processes cannot disagree on the write order, so the three causal models coincide.
   withOneWriter('weak-causal', 'causal'),
   withOneWriter('weak-causal', 'causal-convergence'),
   withOneWriter('pram', 'read-your-writes'),
   withOneWriter('pram', 'monotonic-reads'),
 ];
 
-/** Everything that a model implies, itself included, from strong to weak. */
-export function implied(model: ModelName, holding: readonly Condition[] = []): readonly ModelName[] {
-  const found = new Set([model]);
-  for (const stronger of found) {
+/** Returns the model and all models that it implies under the given conditions, from strong to weak. */
+export function getImpliedModels(
+  model: ModelName,
+  conditions: readonly Condition[] = [],
+): readonly ModelName[] {
+  const implied = new Set([model]);
+  for (const stronger of implied) {
     for (const { condition, ...edge } of implications) {
-      if (edge.stronger === stronger && (condition === null || holding.includes(condition))) {
-        found.add(edge.weaker);
+      if (edge.stronger === stronger && (condition === null || conditions.includes(condition))) {
+        implied.add(edge.weaker);
       }
     }
   }
-  return modelNames.filter((name) => found.has(name));
+  return modelNames.filter((name) => implied.has(name));
 }
 
-/** The conditions that a history meets. */
-export function conditionsOf({ operations }: History): readonly Condition[] {
+/** Returns the conditions that a history meets. */
+export function getConditions({ operations }: History): readonly Condition[] {
   const writers = new Map<string | undefined, string>();
   for (const { type, key, process, outcome } of operations) {
     if (outcome === 'failed' || type === 'read' || type === 'get') continue;

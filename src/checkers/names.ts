@@ -1,6 +1,5 @@
-/** The names of what can be judged, and of what it can be judged to be. */
+/** The names of the supported object types and consistency models. */
 
-/** Objects whose operations a history may hold. */
 export const objectNames = [
   'register',
   'cas-register',
@@ -14,7 +13,7 @@ export const objectNames = [
 ] as const;
 export type ObjectName = (typeof objectNames)[number];
 
-/** Consistency models, from strong to weak; `convergent` stands beside them. */
+/** Ordered from strong to weak, except `convergent`, which is not comparable to the others. */
 export const modelNames = [
   'linearizable',
   'sequential',

@@ -1,15 +1,15 @@
 /**
- * Histories out of a hat, the same for the same seed: clients use an object that takes each operation at one moment,
- * and then some of the answers are falsified. For tests and benchmarks.
+ * Seeded random histories for tests and benchmarks. Clients run against a linearizable object, and then some
+ * of the results are falsified.
  */
 
 import type { Json } from '#/sim';
 import type { History, HistoryOperation } from './history';
 import type { ObjectName } from './names';
-import { objectCalled, type State, same } from './objects';
+import { getSequentialObject, jsonEquals, type State } from './object-specs';
 
-/** Whole numbers from 0 up to, but without, a limit (mulberry32). */
-export function dice(seed: number): (limit: number) => number {
+/** Creates a mulberry32 generator of integers in [0, limit). */
+export function createRng(seed: number): (limit: number) => number {
   let state = seed | 0;
   return (limit) => {
     state = (state + 0x6d2b79f5) | 0;
@@ -19,39 +19,38 @@ export function dice(seed: number): (limit: number) => number {
   };
 }
 
-export interface Shape {
+export interface HistoryShape {
   readonly operations: number;
   readonly processes: number;
-  /** Different values in use; 0: each is used once. */
+  /** The number of distinct values; 0 makes every value unique. */
   readonly values: number;
-  /** Different keys in use; 0: none is named. */
+  /** The number of distinct keys; 0 omits keys. */
   readonly keys: number;
-  /** In a hundred: operations whose outcome stays unknown, that fail, and whose answer is falsified. */
-  readonly unknown: number;
-  readonly failed: number;
-  readonly false: number;
-  /** In a hundred: moments that fall together with the one before. */
-  readonly together: number;
-  /** In a hundred: operations that read, where an object has both kinds; what is left writes. */
-  readonly reads: number;
-  /** What the object holds at first, if not nothing. */
+  /** The shares of operations that stay open, fail, or have a falsified result. */
+  readonly unknownPercent: number;
+  readonly failedPercent: number;
+  readonly falsifiedPercent: number;
+  /** The share of events that have the same time as the previous one. */
+  readonly tiePercent: number;
+  /** The share of reads; the rest are writes. */
+  readonly readPercent: number;
+  /** The initial value. Defaults to null. */
   readonly initial?: Json;
 }
 
-export const small: Shape = {
+const DEFAULT_SHAPE: HistoryShape = {
   operations: 8,
   processes: 3,
   values: 3,
   keys: 0,
-  unknown: 15,
-  failed: 5,
-  false: 35,
-  together: 10,
-  reads: 45,
+  unknownPercent: 15,
+  failedPercent: 5,
+  falsifiedPercent: 35,
+  tiePercent: 10,
+  readPercent: 45,
 };
 
-/** For each object something to begin with that is not nothing. */
-export const filled: Readonly<Record<ObjectName, Json>> = {
+export const nonEmptyInitialValues: Readonly<Record<ObjectName, Json>> = {
   register: 1,
   'cas-register': 1,
   kv: 'a',
@@ -63,10 +62,10 @@ export const filled: Readonly<Record<ObjectName, Json>> = {
   counter: 1,
 };
 
-type Dice = ReturnType<typeof dice>;
-type Asked = Pick<HistoryOperation, 'type' | 'key' | 'value'>;
+type Rng = ReturnType<typeof createRng>;
+type Invocation = Pick<HistoryOperation, 'type' | 'key' | 'value'>;
 
-const reading: Readonly<Record<ObjectName, readonly string[]>> = {
+const readTypes: Readonly<Record<ObjectName, readonly string[]>> = {
   register: ['read'],
   'cas-register': ['read'],
   kv: ['get'],
@@ -77,7 +76,7 @@ const reading: Readonly<Record<ObjectName, readonly string[]>> = {
   set: ['read'],
   counter: ['read'],
 };
-const writing: Readonly<Record<ObjectName, readonly string[]>> = {
+const writeTypes: Readonly<Record<ObjectName, readonly string[]>> = {
   register: ['write'],
   'cas-register': ['write', 'cas'],
   kv: ['put', 'append'],
@@ -89,33 +88,36 @@ const writing: Readonly<Record<ObjectName, readonly string[]>> = {
   counter: ['add'],
 };
 
-/** `nth`: how many were asked before, for values that are all different. */
-function ask(object: ObjectName, shape: Shape, nth: number, roll: Dice): Asked {
-  const reads = roll(100) < shape.reads;
-  const types = (reads ? reading : writing)[object];
-  const type = types[roll(types.length)] as string;
-  const value = (): Json => {
-    const number = shape.values === 0 ? nth : roll(shape.values);
+/**
+ * Generates an invocation.
+ * @param nth A sequence number, used to make values unique.
+ */
+function randomInvocation(object: ObjectName, shape: HistoryShape, nth: number, rng: Rng): Invocation {
+  const isRead = rng(100) < shape.readPercent;
+  const types = (isRead ? readTypes : writeTypes)[object];
+  const type = types[rng(types.length)] as string;
+  const randomValue = (): Json => {
+    const number = shape.values === 0 ? nth : rng(shape.values);
     if (object !== 'kv') return 1 + number;
     return shape.values === 0 ? `x${number}y` : 'abcdefgh'.charAt(number);
   };
-  const step = (): Json => {
-    const key = 'xyz'.charAt(roll(3));
-    return reads || roll(2) === 0 ? ['read', key, null] : ['write', key, value()];
+  const randomStep = (): Json => {
+    const key = 'xyz'.charAt(rng(3));
+    return isRead || rng(2) === 0 ? ['read', key, null] : ['write', key, randomValue()];
   };
-  const key = shape.keys > 0 ? { key: `k${roll(shape.keys)}` } : {};
-  if (type === 'cas') return { type, ...key, value: [value(), value()] };
-  if (type === 'txn') return { type, value: Array.from({ length: 1 + roll(2) }, step) };
+  const key = shape.keys > 0 ? { key: `k${rng(shape.keys)}` } : {};
+  if (type === 'cas') return { type, ...key, value: [randomValue(), randomValue()] };
+  if (type === 'txn') return { type, value: Array.from({ length: 1 + rng(2) }, randomStep) };
   if (['write', 'put', 'append', 'enqueue', 'push', 'add'].includes(type))
-    return { type, ...key, value: value() };
+    return { type, ...key, value: randomValue() };
   return { type, ...key };
 }
 
-/** What an operation comes back with, by a state; as part of the operation. */
-function answer(object: ObjectName, state: State, { type, value }: Asked): Partial<HistoryOperation> {
+/** Returns the result fields of an operation that runs in `state`. */
+function getResult(object: ObjectName, state: State, { type, value }: Invocation): Partial<HistoryOperation> {
   const list = state as readonly Json[];
   if (type === 'read' || type === 'get') return { value: state };
-  if (type === 'cas') return { result: same((value as readonly Json[])[0], state) };
+  if (type === 'cas') return { result: jsonEquals((value as readonly Json[])[0], state) };
   if (type === 'length') return { value: list.length };
   if (type === 'dequeue') return { value: list[0] ?? null };
   if (type === 'pop') return { value: list.at(-1) ?? null };
@@ -128,30 +130,36 @@ function answer(object: ObjectName, state: State, { type, value }: Asked): Parti
   return { value: steps };
 }
 
-/** The answer of another time, or of a time that never was; not always a wrong one. */
-function falsified(
+/** Replaces the result with one from an earlier or invented state. It may still happen to be legal. */
+function falsifyResult(
   object: ObjectName,
   op: HistoryOperation,
-  past: readonly State[],
-  roll: Dice,
+  pastStates: readonly State[],
+  rng: Rng,
 ): HistoryOperation {
   if (op.type === 'cas') return { ...op, result: op.result !== true };
   if (op.type === 'read' && object === 'counter') return { ...op, value: (op.value as number) + 1 };
-  const state = past[roll(past.length)] as State;
+  const state = pastStates[rng(pastStates.length)] as State;
   if (object === 'multi-register') {
     const torn = Object.fromEntries(
-      ['x', 'y', 'z'].map((key) => [key, (past[roll(past.length)] as Record<string, Json>)[key] ?? null]),
+      ['x', 'y', 'z'].map((key) => [
+        key,
+        (pastStates[rng(pastStates.length)] as Record<string, Json>)[key] ?? null,
+      ]),
     );
-    return { ...op, ...answer(object, torn, op) };
+    return { ...op, ...getResult(object, torn, op) };
   }
-  const changer = writing[object][0] as string;
-  const never: HistoryOperation = { ...op, type: changer, value: roll(2) === 0 ? 1 : 'a' };
-  const other = roll(3) > 0 ? state : objectCalled(object).apply(state, never);
-  return { ...op, ...answer(object, other ?? state, op) };
+  const writeType = writeTypes[object][0] as string;
+  const inventedWrite: HistoryOperation = { ...op, type: writeType, value: rng(2) === 0 ? 1 : 'a' };
+  const other = rng(3) > 0 ? state : getSequentialObject(object).apply(state, inventedWrite);
+  return { ...op, ...getResult(object, other ?? state, op) };
 }
 
-/** Who holds a lock lets go of it before it asks again. */
-const nextTurn = (operations: readonly HistoryOperation[], process: string): Pick<Asked, 'type'> => ({
+/** Alternates acquire and release for each process. */
+const nextLockOperation = (
+  operations: readonly HistoryOperation[],
+  process: string,
+): Pick<Invocation, 'type'> => ({
   type:
     operations.findLast((op) => op.process === process && op.outcome !== 'failed')?.type === 'acquire'
       ? 'release'
@@ -160,130 +168,171 @@ const nextTurn = (operations: readonly HistoryOperation[], process: string): Pic
 
 interface Client {
   readonly process: string;
-  asked: Asked | null;
+  invocation: Invocation | null;
   start: number;
-  applied: Partial<HistoryOperation> | null;
+  result: Partial<HistoryOperation> | null;
 }
 
-export function randomHistory(name: ObjectName, seed: number, change: Partial<Shape> = {}): History {
-  const shape = { ...small, ...change };
-  const roll = dice(Math.imul(seed, 0x9e3779b1) ^ name.length);
-  const object = objectCalled(name);
+export function randomHistory(
+  name: ObjectName,
+  seed: number,
+  overrides: Partial<HistoryShape> = {},
+): History {
+  const shape = { ...DEFAULT_SHAPE, ...overrides };
+  const rng = createRng(Math.imul(seed, 0x9e3779b1) ^ name.length);
+  const object = getSequentialObject(name);
   const initial = shape.initial ?? null;
   const states = new Map<string | undefined, State>();
-  const past = new Map<string | undefined, State[]>();
-  const stateOf = (key?: string) => states.get(key) ?? object.initial(initial);
+  const pastStates = new Map<string | undefined, State[]>();
+  const getState = (key?: string) => states.get(key) ?? object.createState(initial);
   const operations: HistoryOperation[] = [];
-  let names = 0;
-  let begun = 0;
+  let clientCount = 0;
+  let invokedCount = 0;
   let now = 0;
-  const fresh = (): Client => ({ process: `C${++names}`, asked: null, start: 0, applied: null });
-  const clients = Array.from({ length: shape.processes }, fresh);
+  const createClient = (): Client => ({
+    process: `C${++clientCount}`,
+    invocation: null,
+    start: 0,
+    result: null,
+  });
+  const clients = Array.from({ length: shape.processes }, createClient);
 
-  /** One more thing that a client does: ask, have it take effect, or hear of it. */
-  const act = (at: number) => {
-    const client = clients[at] as Client;
-    if (roll(100) >= shape.together) now++;
-    if (client.asked === null) {
-      if (begun++ < shape.operations) {
-        const asked = ask(name, shape, begun, roll);
-        const turn = name === 'mutex' ? nextTurn(operations, client.process) : {};
-        Object.assign(client, { asked: { ...asked, ...turn }, start: now });
+  /** Advances one client by one phase: invoke, take effect or complete. */
+  const advanceClient = (clientIndex: number) => {
+    const client = clients[clientIndex] as Client;
+    if (rng(100) >= shape.tiePercent) now++;
+    if (client.invocation === null) {
+      if (invokedCount++ < shape.operations) {
+        const invocation = randomInvocation(name, shape, invokedCount, rng);
+        const turn = name === 'mutex' ? nextLockOperation(operations, client.process) : {};
+        Object.assign(client, { invocation: { ...invocation, ...turn }, start: now });
       }
       return;
     }
-    const { asked, start, process } = client;
-    const base = { process, ...asked, start };
-    const fate = roll(100);
-    const lost = client.applied === null && fate < shape.unknown;
-    const state = stateOf(asked.key);
-    const answered = answer(name, state, asked);
-    const next = object.apply(state, { ...base, ...answered, end: now, outcome: 'ok' });
-    if (client.applied === null && !(lost && roll(2) === 0) && fate < 100 - shape.failed) {
-      const lie = roll(100) < shape.false;
-      // A lock that is held: the client waits, or is told that it has it, or nobody hears of it any more.
-      if (next === undefined && asked.type === 'acquire' && !lost && !lie) return;
-      client.applied = answered;
-      if (next !== undefined && !(lie && roll(3) === 0)) states.set(asked.key, next);
-      past.set(asked.key, [...(past.get(asked.key) ?? [object.initial(initial)]), stateOf(asked.key)]);
-      if (!lost) return;
+    const { invocation, start, process } = client;
+    const base = { process, ...invocation, start };
+    const outcomeRoll = rng(100);
+    const isLost = client.result === null && outcomeRoll < shape.unknownPercent;
+    const state = getState(invocation.key);
+    const result = getResult(name, state, invocation);
+    const next = object.apply(state, { ...base, ...result, end: now, outcome: 'ok' });
+    if (client.result === null && !(isLost && rng(2) === 0) && outcomeRoll < 100 - shape.failedPercent) {
+      const isFalsified = rng(100) < shape.falsifiedPercent;
+      // The lock is held, so the client waits, unless its result is falsified or its response is lost.
+      if (next === undefined && invocation.type === 'acquire' && !isLost && !isFalsified) return;
+      client.result = result;
+      if (next !== undefined && !(isFalsified && rng(3) === 0)) states.set(invocation.key, next);
+      pastStates.set(invocation.key, [
+        ...(pastStates.get(invocation.key) ?? [object.createState(initial)]),
+        getState(invocation.key),
+      ]);
+      if (!isLost) return;
     }
-    if (lost) {
+    if (isLost) {
       operations.push({ ...base, end: null, outcome: 'unknown' });
-      clients[at] = fresh();
+      clients[clientIndex] = createClient();
       return;
     }
-    const failed = client.applied === null;
-    const ok: HistoryOperation = { ...base, ...client.applied, end: now, outcome: failed ? 'failed' : 'ok' };
-    const lie = !failed && roll(100) < shape.false;
-    operations.push(lie ? falsified(name, ok, past.get(asked.key) ?? [], roll) : ok);
-    Object.assign(client, { asked: null, applied: null });
+    const hasFailed = client.result === null;
+    const completed: HistoryOperation = {
+      ...base,
+      ...client.result,
+      end: now,
+      outcome: hasFailed ? 'failed' : 'ok',
+    };
+    const isFalsified = !hasFailed && rng(100) < shape.falsifiedPercent;
+    operations.push(
+      isFalsified ? falsifyResult(name, completed, pastStates.get(invocation.key) ?? [], rng) : completed,
+    );
+    Object.assign(client, { invocation: null, result: null });
   };
-  for (let turn = 0; begun < shape.operations && turn < 50 * shape.operations; turn++)
-    act(roll(clients.length));
-  for (let turn = 0; turn < 4; turn++) for (const at of clients.keys()) if (clients[at]?.asked) act(at);
-  for (const { process, asked, start } of clients) {
-    if (asked) operations.push({ process, ...asked, start, end: null, outcome: 'unknown' });
+  for (let turn = 0; invokedCount < shape.operations && turn < 50 * shape.operations; turn++)
+    advanceClient(rng(clients.length));
+  for (let turn = 0; turn < 4; turn++)
+    for (const clientIndex of clients.keys())
+      if (clients[clientIndex]?.invocation) advanceClient(clientIndex);
+  for (const { process, invocation, start } of clients) {
+    if (invocation) operations.push({ process, ...invocation, start, end: null, outcome: 'unknown' });
   }
   operations.sort((x, y) => x.start - y.start);
   return { name: `${name} ${seed}`, initial, operations };
 }
 
-/** The shape of porcupine's recordings of etcd: a compare-and-set register, five clients, many replies lost. */
-export const etcdShaped = (seed: number, operations = 86): History =>
+/** Mimics porcupine's etcd histories: a compare-and-set register, five clients and many lost responses. */
+export const etcdLikeHistory = (seed: number, operations = 86): History =>
   randomHistory('cas-register', seed, {
     operations,
     processes: 5,
     values: 5,
-    unknown: 18,
-    failed: 0,
-    false: seed % 4 === 0 ? 0 : 6,
-    together: 0,
-    reads: 36,
+    unknownPercent: 18,
+    failedPercent: 0,
+    falsifiedPercent: seed % 4 === 0 ? 0 : 6,
+    tiePercent: 0,
+    readPercent: 36,
   });
 
-/** Twenty clients at once and every fifth reply lost: more orders than anybody can try. */
-export const hard = (name: ObjectName, seed: number, operations = 200): History =>
+/** Generates a history too large to search exhaustively: 20 clients, with a fifth of the responses lost. */
+export const hardHistory = (name: ObjectName, seed: number, operations = 200): History =>
   randomHistory(name, seed, {
     operations,
     processes: 20,
     values: 8,
-    unknown: 20,
-    failed: 2,
-    false: 2,
-    together: 5,
-    reads: 40,
+    unknownPercent: 20,
+    failedPercent: 2,
+    falsifiedPercent: 2,
+    tiePercent: 5,
+    readPercent: 40,
   });
 
-/**
- * Clients that all append to one text, each part once, and read it now and then; at the end somebody reads it all. `puts`
- * of a hundred operations begin another text.
- */
-export function appends(seed: number, clients: number, operations: number, reads: number, puts = 0): History {
-  const roll = dice(seed);
-  const done: HistoryOperation[] = [];
-  const busy = Array.from({ length: clients }, () => ({ type: '', value: '', start: 0, applied: false }));
-  let [text, now, begun] = ['', 0, 0];
-  while (begun < operations || busy.some(({ type }) => type !== '')) {
+/** Generates a history in which clients append unique strings to one key, followed by a final read. */
+export function appendHistory(
+  seed: number,
+  clients: number,
+  operations: number,
+  readPercent: number,
+  putPercent = 0,
+): History {
+  const rng = createRng(seed);
+  const completed: HistoryOperation[] = [];
+  const clientStates = Array.from({ length: clients }, () => ({
+    type: '',
+    value: '',
+    start: 0,
+    isApplied: false,
+  }));
+  let [text, now, invokedCount] = ['', 0, 0];
+  while (invokedCount < operations || clientStates.some(({ type }) => type !== '')) {
     now++;
-    const at = roll(clients);
-    const client = busy[at] as (typeof busy)[number];
+    const clientIndex = rng(clients);
+    const client = clientStates[clientIndex] as (typeof clientStates)[number];
     if (client.type === '') {
-      if (begun === operations) continue;
-      const kind = roll(100);
-      const type = kind < reads ? 'get' : kind < reads + puts ? 'put' : 'append';
-      Object.assign(client, { type, value: `x ${at} ${begun++} y`, start: now, applied: false });
-    } else if (!client.applied) {
-      client.applied = true;
+      if (invokedCount === operations) continue;
+      const kind = rng(100);
+      const type = kind < readPercent ? 'get' : kind < readPercent + putPercent ? 'put' : 'append';
+      Object.assign(client, {
+        type,
+        value: `x ${clientIndex} ${invokedCount++} y`,
+        start: now,
+        isApplied: false,
+      });
+    } else if (!client.isApplied) {
+      client.isApplied = true;
       if (client.type === 'get') client.value = text;
       else text = client.type === 'put' ? client.value : text + client.value;
     } else {
       const { type, value, start } = client;
-      done.push({ process: `${at}`, type, value, start, end: now, outcome: 'ok' });
+      completed.push({ process: `${clientIndex}`, type, value, start, end: now, outcome: 'ok' });
       client.type = '';
     }
   }
-  done.sort((x, y) => x.start - y.start);
-  done.push({ process: 'reader', type: 'get', value: text, start: now + 1, end: now + 2, outcome: 'ok' });
-  return { name: `${operations} by ${clients} clients`, initial: '', operations: done };
+  completed.sort((x, y) => x.start - y.start);
+  completed.push({
+    process: 'reader',
+    type: 'get',
+    value: text,
+    start: now + 1,
+    end: now + 2,
+    outcome: 'ok',
+  });
+  return { name: `${operations} by ${clients} clients`, initial: '', operations: completed };
 }

@@ -1,24 +1,25 @@
 /**
- * A script of events for `lab clock`: `{"nodes": […], "events": [{"id", "node", "kind", "message"?, "wallMs"?}]}`, each
- * cause before its effect. A message is sent once and may be received any number of times, as copies are. Members
- * that are not named here are let be. Whatever is wrong is said with its line and column.
+ * Parses the input of `lab clock`: `{"nodes": […], "events": [{"id", "node", "kind", "message"?,
+ * "wallMs"?}]}`.
+ * Events are listed in causal order. A message is sent once and may be received any number of times. Unknown
+ * fields are ignored.
  */
 
-import { type Path, readRecorded } from '#/history/json';
-import { reading, Stop, type Unreadable } from '#/history/place';
+import { type JsonPath, parseJsonDocument } from '#/history/json-parser';
+import { ParseError, type ParseFailure, tryParse } from '#/history/source-text';
 import type { Json } from '#/sim';
 
-const MOST_EVENTS = 20_000;
-const MOST_NODES = 100;
+const MAX_EVENTS = 20_000;
+const MAX_NODES = 100;
 const KINDS = ['local', 'send', 'receive'] as const;
 
-export interface ScriptEvent {
+interface ScriptEvent {
   readonly id: string | number;
   readonly node: string;
   readonly kind: (typeof KINDS)[number];
-  /** Of a send and a receive; null of a local event. */
+  /** Null for a local event. */
   readonly message: string | null;
-  /** What the wall clock of the node reads, in milliseconds; null where the script does not say. */
+  /** The node's wall clock in milliseconds, or null if the script omits it. */
   readonly wallMs: number | null;
 }
 
@@ -28,103 +29,108 @@ export interface ClockScript {
   readonly events: readonly ScriptEvent[];
 }
 
-type Members = Readonly<Record<string, Json>>;
-type Refuse = (path: Path, reason: string) => Stop;
+type JsonObject = Readonly<Record<string, Json>>;
+type CreateError = (path: JsonPath, reason: string) => ParseError;
 
-const shown = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
+const formatValue = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
 const isName = (value: Json | undefined): value is string => typeof value === 'string' && value !== '';
 const isId = (value: Json | undefined): value is string | number => isName(value) || Number.isFinite(value);
 
-const isObject = (value: Json | undefined): value is Members =>
+const isObject = (value: Json | undefined): value is JsonObject =>
   value !== null && typeof value === 'object' && !Array.isArray(value);
 
-function nodesOf(value: Json | undefined, refuse: Refuse): readonly string[] {
-  if (!Array.isArray(value)) throw refuse(['nodes'], 'nodes is a list of names, and is missing here.');
-  if (value.length === 0) throw refuse(['nodes'], 'There are no nodes.');
-  if (value.length > MOST_NODES) throw refuse(['nodes'], `There are at most ${MOST_NODES} nodes.`);
+function parseNodes(value: Json | undefined, errorAt: CreateError): readonly string[] {
+  if (!Array.isArray(value)) throw errorAt(['nodes'], 'nodes must be a list of names.');
+  if (value.length === 0) throw errorAt(['nodes'], 'There are no nodes.');
+  if (value.length > MAX_NODES) throw errorAt(['nodes'], `There may be at most ${MAX_NODES} nodes.`);
   value.forEach((name: Json, i) => {
-    if (!isName(name))
-      throw refuse(['nodes', i], `A node has a name in quotation marks, not ${shown(name)}.`);
-    if (value.indexOf(name) < i) throw refuse(['nodes', i], `Two nodes are called ${name}.`);
+    if (!isName(name)) throw errorAt(['nodes', i], `A node name must be a string, not ${formatValue(name)}.`);
+    if (value.indexOf(name) < i) throw errorAt(['nodes', i], `Two nodes are called ${name}.`);
   });
   return value as string[];
 }
 
-function eventOf(value: Json, i: number, nodes: ReadonlySet<string>, refuse: Refuse): ScriptEvent {
-  const at = (member: string): Path => ['events', i, member];
-  if (!isObject(value)) throw refuse(['events', i], 'An event is an object, {"id", "node", "kind"}.');
+function parseEvent(value: Json, i: number, nodes: ReadonlySet<string>, errorAt: CreateError): ScriptEvent {
+  const pathTo = (member: string): JsonPath => ['events', i, member];
+  if (!isObject(value)) throw errorAt(['events', i], 'An event must be an object, {"id", "node", "kind"}.');
   const { id, node, kind, message = null, wallMs = null } = value;
-  if (!isId(id)) throw refuse(at('id'), 'An event has an id, a text or a number.');
+  if (!isId(id)) throw errorAt(pathTo('id'), 'An event needs an id, as a string or a number.');
   const name = `The event ${id}`;
-  if (!isName(node)) throw refuse(at('node'), `${name} does not say at which node it happens.`);
+  if (!isName(node)) throw errorAt(pathTo('node'), `${name} has no node.`);
   if (!nodes.has(node)) {
-    throw refuse(
-      at('node'),
+    throw errorAt(
+      pathTo('node'),
       `${name} happens at ${node}, which is not a node. There are: ${[...nodes].join(', ')}.`,
     );
   }
-  const known = KINDS.find((word) => word === kind);
-  if (known === undefined) {
-    const said = kind === undefined ? 'does not say what it is' : `is called ${shown(kind)}`;
-    throw refuse(at('kind'), `${name} ${said}: its kind is one of ${KINDS.join(', ')}.`);
+  const eventKind = KINDS.find((candidate) => candidate === kind);
+  if (eventKind === undefined) {
+    const problem = kind === undefined ? 'has no kind' : `has the unknown kind ${formatValue(kind)}`;
+    throw errorAt(pathTo('kind'), `${name} ${problem}. Expected one of ${KINDS.join(', ')}.`);
   }
-  if (known === 'local' ? message !== null : !isId(message)) {
-    const why = known === 'local' ? 'is local, and names a message' : `is a ${known}, and names no message`;
-    throw refuse(at('message'), `${name} ${why}.`);
+  if (eventKind === 'local' ? message !== null : !isId(message)) {
+    const problem =
+      eventKind === 'local' ? 'is local, but has a message' : `is a ${eventKind}, but has no message`;
+    throw errorAt(pathTo('message'), `${name} ${problem}.`);
   }
   if (typeof wallMs === 'string' && /^\d{16,}$/.test(wallMs)) {
-    throw refuse(
-      at('wallMs'),
-      `The wallMs of event ${id} has more digits than a time in milliseconds. If it counts nanoseconds, leave off the last six.`,
+    throw errorAt(
+      pathTo('wallMs'),
+      `The wallMs of event ${id} is too large for milliseconds. If it is in nanoseconds, remove the last six digits.`,
     );
   }
   if (wallMs !== null && !(typeof wallMs === 'number' && wallMs >= 0)) {
-    throw refuse(at('wallMs'), `The wallMs of event ${id} is no number of milliseconds, 0 or more.`);
+    throw errorAt(pathTo('wallMs'), `The wallMs of event ${id} must be a non-negative number.`);
   }
-  return { id, node, kind: known, message: message === null ? null : String(message), wallMs };
+  return { id, node, kind: eventKind, message: message === null ? null : String(message), wallMs };
 }
 
-/** Throws at an id that is there twice, and at a message whose sending does not come before. */
-function checkOrder(events: readonly ScriptEvent[], refuse: Refuse): void {
+/** Throws on a duplicate event id, a message sent twice, or a receive without an earlier send. */
+function checkOrder(events: readonly ScriptEvent[], errorAt: CreateError): void {
   const ids = new Set<string>();
   const sentBy = new Map<string, ScriptEvent>();
   for (const [i, event] of events.entries()) {
     const { id, kind, message } = event;
-    if (ids.has(String(id))) throw refuse(['events', i, 'id'], `Two events are called ${id}.`);
+    if (ids.has(String(id))) throw errorAt(['events', i, 'id'], `Two events are called ${id}.`);
     ids.add(String(id));
     if (message === null) continue;
     const sender = sentBy.get(message);
     const path = ['events', i, 'message'];
     if (kind === 'send') {
-      if (sender) throw refuse(path, `${message} is sent twice, by ${sender.id} and by ${id}.`);
+      if (sender) throw errorAt(path, `${message} is sent twice, by ${sender.id} and by ${id}.`);
       sentBy.set(message, event);
     } else if (!sender) {
-      const later = events.find((e) => e.kind === 'send' && e.message === message);
-      const why = later ? `which is sent only later, by ${later.id}` : 'which nobody sends';
-      throw refuse(path, `The event ${id} receives ${message}, ${why}.`);
+      const laterSend = events.find((e) => e.kind === 'send' && e.message === message);
+      const problem = laterSend ? `which is sent only later, by ${laterSend.id}` : 'which is never sent';
+      throw errorAt(path, `The event ${id} receives ${message}, ${problem}.`);
     }
   }
 }
 
-/** Never throws. `wantsWall`: every event has to say what the wall clock of its node reads. */
-export function readClockScript(given: string, wantsWall: boolean): ClockScript | Unreadable {
-  return reading(given, (text) => {
-    const { value: script, offsetOf } = readRecorded(text);
-    const refuse: Refuse = (path, reason) => new Stop(offsetOf(path), reason);
-    if (!isObject(script)) throw new Stop(0, 'A script is an object, {"nodes": […], "events": […]}.');
-    const nodes = nodesOf(script.nodes, refuse);
-    const { events: list } = script;
-    if (!Array.isArray(list)) throw refuse(['events'], 'events is a list, and is missing here.');
-    if (list.length > MOST_EVENTS) throw refuse(['events'], `There are at most ${MOST_EVENTS} events.`);
-    const known = new Set(nodes);
-    const events = list.map((value: Json, i) => eventOf(value, i, known, refuse));
-    checkOrder(events, refuse);
-    const without = wantsWall ? events.findIndex(({ wallMs }) => wallMs === null) : -1;
-    if (without >= 0) {
-      const { id } = events[without] as ScriptEvent;
-      throw refuse(
-        ['events', without],
-        `The event ${id} has no wallMs, and a hybrid clock reads the wall clock.`,
+/**
+ * Returns the script, or a failure with its line and column. Never throws.
+ * @param requiresWallClock Whether every event must have `wallMs`.
+ */
+export function parseClockScript(input: string, requiresWallClock: boolean): ClockScript | ParseFailure {
+  return tryParse(input, (text) => {
+    const { value: script, getOffset } = parseJsonDocument(text);
+    const errorAt: CreateError = (path, reason) => new ParseError(getOffset(path), reason);
+    if (!isObject(script))
+      throw new ParseError(0, 'A script must be an object, {"nodes": […], "events": […]}.');
+    const nodes = parseNodes(script.nodes, errorAt);
+    const { events: rawEvents } = script;
+    if (!Array.isArray(rawEvents)) throw errorAt(['events'], 'events must be a list.');
+    if (rawEvents.length > MAX_EVENTS)
+      throw errorAt(['events'], `There may be at most ${MAX_EVENTS} events.`);
+    const nodeSet = new Set(nodes);
+    const events = rawEvents.map((value: Json, i) => parseEvent(value, i, nodeSet, errorAt));
+    checkOrder(events, errorAt);
+    const indexWithoutWallClock = requiresWallClock ? events.findIndex(({ wallMs }) => wallMs === null) : -1;
+    if (indexWithoutWallClock >= 0) {
+      const { id } = events[indexWithoutWallClock] as ScriptEvent;
+      throw errorAt(
+        ['events', indexWithoutWallClock],
+        `The event ${id} has no wallMs, which a hybrid clock needs.`,
       );
     }
     return { ok: true, nodes, events };

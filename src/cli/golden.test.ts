@@ -4,35 +4,35 @@
  */
 
 import { describe, expect, it } from 'vitest';
-import { readCatalogue } from '#/course/catalogue/read';
-import { worldConfig } from '#/scenario/build';
+import { parseCatalogue } from '#/course/parse-catalogue';
+import { buildConfig } from '#/scenario/build-config';
+import { simulateFullRun } from '#/scenario/full-run';
+import { encodeLink } from '#/scenario/link/codec';
 import { openLink } from '#/scenario/link/open';
-import { payloadOf } from '#/scenario/link/payload';
-import { encodeLink } from '#/scenario/link/text';
-import { wholeRun } from '#/scenario/metrics/whole-run';
+import { createPayload } from '#/scenario/link/payload';
 import { loadProtocol } from '#/scenario/protocol';
-import { resultAt } from '#/scenario/result';
+import { getResult } from '#/scenario/result';
 import { type Scenario, type Variant, variant as variantSchema } from '#/scenario/schema/scenario';
-import { type Command, digestText, nodeId, Recording } from '#/sim';
-import { findOnDisk } from './disk';
+import { type Command, formatDigest, nodeId, Recording } from '#/sim';
+import { loadRawCatalogue } from './load-catalogue';
 
 const EVENTS_BETWEEN_FAULTS = 15;
 const MAX_TIME_US = 60_000_000;
 
-const sources = await findOnDisk();
-const { catalogue } = readCatalogue(sources);
+const sources = await loadRawCatalogue();
+const { catalogue } = parseCatalogue(sources);
 
 async function describeRun(scenario: Scenario, variant: Variant = {}): Promise<string> {
   const module = await loadProtocol(scenario.protocol);
-  const run = wholeRun(scenario, module, variant);
-  const result = resultAt(scenario, module, run)?.says ?? 'no result';
-  return `${digestText(run.view.digest)}, ${run.view.index} events: ${result}`;
+  const run = simulateFullRun(scenario, module, variant);
+  const result = getResult(scenario, module, run)?.text ?? 'no result';
+  return `${formatDigest(run.view.digest)}, ${run.view.index} events: ${result}`;
 }
 
 /** Returns a link to a run in which the last node crashes and restarts, so that recovery is pinned too. */
 async function createShareLink(scenario: Scenario): Promise<string> {
   const module = await loadProtocol(scenario.protocol);
-  const recording = new Recording(worldConfig(scenario, module), module.protocol);
+  const recording = new Recording(buildConfig(scenario, module), module.protocol);
   const advance = () => {
     recording.advance(0, MAX_TIME_US, EVENTS_BETWEEN_FAULTS);
     const index = recording.frontier(0);
@@ -45,9 +45,9 @@ async function createShareLink(scenario: Scenario): Promise<string> {
   ];
   for (const fault of faults) {
     const { index, at } = advance();
-    recording.act(0, index, at, fault);
+    recording.applyCommand(0, index, at, fault);
   }
-  return encodeLink(payloadOf({ scenario, module, recording, branch: 0, ...advance() })) ?? '';
+  return encodeLink(createPayload({ scenario, module, recording, branch: 0, ...advance() })) ?? '';
 }
 
 describe('golden files', () => {
@@ -64,7 +64,7 @@ describe('golden files', () => {
   it('match the run of every lesson variant', async () => {
     const lines: string[] = [];
     for (const { slug, data } of catalogue.lessons) {
-      const exports = sources.lessons.find((lesson) => lesson.slug === slug)?.worlds ?? {};
+      const exports = sources.lessons.find((lesson) => lesson.slug === slug)?.variants ?? {};
       for (const [name, value] of Object.entries(exports)) {
         const parsed = variantSchema.safeParse(value);
         if (parsed.success) lines.push(`${slug}/${name}: ${await describeRun(data.scenario, parsed.data)}\n`);

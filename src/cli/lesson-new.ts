@@ -1,23 +1,19 @@
-/** `npm run lesson:new -- <slug> "<title>"`: makes a lesson that runs, with a note in each place where its author writes. */
+/** Entry point of `npm run lesson:new`. */
 
 import process from 'node:process';
-import { BadInput } from './answer';
-import { projectRoot } from './disk';
-import { newLesson } from './new-lesson';
+import { ExitCode, getCommanderExitCode, UsageError } from './command';
+import { createLesson } from './create-lesson';
+import { projectRoot } from './load-catalogue';
 
 try {
-  const folder = newLesson(projectRoot, process.argv.slice(2));
+  const folder = createLesson(projectRoot, process.argv.slice(2));
   const slug = folder.slice('lessons/NN-'.length);
-  process.stdout.write(
-    [
-      `${folder} is there, and it runs. To see it: npm start, then open /learn/${slug}/.`,
-      `Replace each text that begins with WRITE. This says what is left: npm run lesson -- ${slug}`,
-      'It begins with the protocol rpc. To choose another: npm run -s lab -- list',
-      '',
-    ].join('\n'),
-  );
+  console.log(`Created ${folder}. To see it, run npm start and open /learn/${slug}/.`);
+  console.log(`Replace each text that starts with WRITE. To list what is left: npm run lesson -- ${slug}`);
+  console.log('The lesson uses the rpc protocol. To list the others: npm run -s lab -- list');
 } catch (error) {
-  if (!(error instanceof BadInput)) throw error;
-  process.stderr.write(`${error.message}\n`);
-  process.exitCode = 2;
+  const commanderExitCode = getCommanderExitCode(error);
+  if (error instanceof UsageError) console.error(error.message);
+  else if (commanderExitCode === null) throw error;
+  process.exitCode = commanderExitCode ?? ExitCode.invalidInput;
 }

@@ -1,12 +1,9 @@
-/** `npm run -s lab -- …`: the lab at a prompt. */
+/** Entry point of `npm run lab`. */
 
 import process from 'node:process';
-import { findOnDisk, projectRoot } from './disk';
-import { textOf } from './file';
-import { keptProofs } from './kept-proofs';
-import { prompt } from './prompt';
+import { runCli } from './run-cli';
 
-const { out, err, exit } = await prompt(process.argv.slice(2), findOnDisk, textOf, keptProofs(projectRoot));
-process.stdout.write(out);
-process.stderr.write(err);
-process.exitCode = exit;
+const { stdout, stderr, exitCode } = await runCli(process.argv.slice(2), { useVerificationCache: true });
+process.stdout.write(stdout);
+process.stderr.write(stderr);
+process.exitCode = exitCode;

@@ -1,15 +1,14 @@
 /**
- * The course as it is planned: eight parts, thirty-eight lessons, in reading order.
- * Which of them can be opened today is not said here: a lesson is there when its folder is.
- * A lesson that is there speaks for itself (its front matter wins over the line below).
+ * The course outline: eight parts and 38 lessons, in reading order. A lesson is available if its folder
+ * exists, and its front matter then overrides the entry here.
  */
-export interface PlannedLesson {
-  /** 1 to 38; the folder is named after it. */
+interface PlannedLesson {
+  /** 1 to 38; the prefix of the lesson's folder. */
   number: number;
   slug: string;
-  /** The word that people search for. */
+  /** The standard technical term. */
   term: string;
-  /** What the lesson is remembered by. */
+  /** The headline. */
   title: string;
 }
 
@@ -20,22 +19,22 @@ export interface Part {
   lessons: PlannedLesson[];
 }
 
-function part(
+function definePart(
   number: number,
   title: string,
-  first: number,
+  firstNumber: number,
   lessons: [slug: string, term: string, title: string][],
 ): Part {
   return {
     number,
     title,
-    lessons: lessons.map(([slug, term, name], i) => ({ number: first + i, slug, term, title: name })),
+    lessons: lessons.map(([slug, term, name], i) => ({ number: firstNumber + i, slug, term, title: name })),
   };
 }
 
 export const curriculum: Part[] = [
-  part(0, 'The one sentence', 1, [['neither', 'Unknown outcomes', 'Succeed, throw, or neither']]),
-  part(1, 'The eight fallacies', 2, [
+  definePart(0, 'The one sentence', 1, [['neither', 'Unknown outcomes', 'Succeed, throw, or neither']]),
+  definePart(1, 'The eight fallacies', 2, [
     ['network-is-reliable', 'The network is reliable', 'Twenty orders. How many pizzas?'],
     ['latency-is-zero', 'Latency is zero', 'A menu, loaded from Sydney'],
     ['bandwidth-is-infinite', 'Bandwidth is infinite', 'The oven camera that burnt the pizza'],
@@ -45,31 +44,31 @@ export const curriculum: Part[] = [
     ['transport-is-free', 'Transport is free', 'A hundred dollars for “not yet”'],
     ['network-is-homogeneous', 'The network is homogeneous', 'It works in the office'],
   ]),
-  part(2, 'CAP and what it leaves out', 10, [
+  definePart(2, 'CAP and what it leaves out', 10, [
     ['cap', 'CAP', 'One account, two cash machines'],
     ['pacelc', 'PACELC', 'Fresh or fast, even on a good day'],
   ]),
-  part(3, 'Consistency models', 12, [
+  definePart(3, 'Consistency models', 12, [
     ['linearizability', 'Linearizability', 'One moment for every operation'],
     ['sequential', 'Sequential consistency', 'Everyone agrees who was first'],
     ['causal', 'Causal consistency', 'No answer before its question'],
     ['eventual', 'Eventual consistency', 'The same in the end, but the same what?'],
     ['spectrum', 'Models compared', 'Which surprises can you live with?'],
   ]),
-  part(4, 'Time is a lie', 17, [
+  definePart(4, 'Time is a lie', 17, [
     ['clocks', 'Wall clocks', 'Two writes and a slow clock'],
     ['lamport', 'Lamport clocks', 'Sort a log without a clock'],
     ['vector-clocks', 'Vector clocks', 'Newer, or in conflict?'],
     ['hybrid-clocks', 'Hybrid clocks', 'A backup that makes sense'],
     ['central-time', 'Timestamp servers', 'The right order costs time'],
   ]),
-  part(5, 'Failure modes', 22, [
+  definePart(5, 'Failure modes', 22, [
     ['partial-failure', 'Failure detection', 'Dead, or just slow?'],
     ['split-brain', 'Split brain', 'Two servers in charge'],
     ['cascading', 'Cascading failure', 'Why it stays down'],
     ['byzantine', 'Byzantine faults', 'When a node lies'],
   ]),
-  part(6, 'The patterns that help', 26, [
+  definePart(6, 'The patterns that help', 26, [
     ['timeouts', 'Timeouts', 'Your timeout doesn’t stop the work'],
     ['retries', 'Retries', 'Don’t all retry at once'],
     ['circuit-breaker', 'Circuit breakers', 'Stop calling a dead service'],
@@ -82,7 +81,7 @@ export const curriculum: Part[] = [
     ['crdts', 'CRDTs', 'Two offline edits, one list'],
     ['optimistic-ui', 'Optimistic interfaces', '“Not sent” may be a lie'],
   ]),
-  part(7, 'Correct, and starting small', 37, [
+  definePart(7, 'Correct, and starting small', 37, [
     ['correct', 'What “correct” means', 'No errors, twelve missing parcels'],
     ['starting-small', 'Starting small', 'What should you fix first?'],
   ]),

@@ -1,36 +1,37 @@
 import { expect, it } from 'vitest';
-import { bestOf, choices, gridWith, spec } from './busy-shop.fixture';
+import { choices, createGrid, findBestChoices, spec } from './grid.fixture';
 
 it.each([true, false])(
-  'a run for each of the 256 cells says the same as the shared ones; metrics: %s',
+  'gives the same 256 cells with shared and with exhaustive runs (metrics: %s)',
   (metrics) => {
-    const [shared, whole] = [gridWith({ metrics }), gridWith({ metrics }, true)];
-    for (const storm of spec.worlds.values)
-      for (const choice of choices) expect(shared.cell(choice, storm)).toEqual(whole.cell(choice, storm));
-    expect(whole.runs).toBe(256);
+    const [shared, exhaustive] = [createGrid({ metrics }), createGrid({ metrics }, true)];
+    for (const variant of spec.variants.values)
+      for (const choice of choices)
+        expect(shared.cell(choice, variant)).toEqual(exhaustive.cell(choice, variant));
+    expect(exhaustive.runs).toBe(256);
   },
 );
 
-const s = 1_000_000;
+const SECOND_US = 1_000_000;
 const settings = {
-  'as it is': {},
-  'repairs in 4 s': { measuredRepairUs: 4 * s, blindRepairUs: 12 * s },
-  'repairs in 6 s': { measuredRepairUs: 6 * s },
-  'timeout 0.5 s': { timeoutUs: 0.5 * s },
-  'timeout 2 s': { timeoutUs: 2 * s },
+  defaults: {},
+  'repairs in 4 s': { measuredRepairUs: 4 * SECOND_US, blindRepairUs: 12 * SECOND_US },
+  'repairs in 6 s': { measuredRepairUs: 6 * SECOND_US },
+  'timeout 0.5 s': { timeoutUs: 0.5 * SECOND_US },
+  'timeout 2 s': { timeoutUs: 2 * SECOND_US },
   '3 tries': { tries: 3 },
   '1 try': { tries: 1 },
   '3 workers': { workers: 3 },
   '8 workers': { workers: 8 },
   'breaker after 3': { openAfter: 3 },
   'breaker after 10': { openAfter: 10 },
-  'breaker open for 2 s': { openUs: 2 * s },
-  'customers wait for 8 s': { tapAgainUs: 8 * s },
+  'breaker open for 2 s': { openUs: 2 * SECOND_US },
+  'customers wait for 8 s': { tapAgainUs: 8 * SECOND_US },
   'pages take 50 ms': { pageUs: 50_000 },
   'payments takes 200 ms': { chargeUs: 200_000 },
-  'outbox waits for 1 s': { againUs: s },
+  'outbox waits for 1 s': { againUs: SECOND_US },
 } as const;
 
-it.each(Object.entries(settings))('the best four habits stay the same: %s', (_, params) => {
-  expect(bestOf(gridWith(params), 4).choices).toContain('timeouts retries breaker outbox');
+it.each(Object.entries(settings))('keeps the same four best safeguards with: %s', (_, params) => {
+  expect(findBestChoices(createGrid(params), 4).choices).toContain('timeouts retries breaker outbox');
 });

@@ -1,18 +1,22 @@
 import { expect, it } from 'vitest';
-import { bestOf, busy, choices, gridWith, module, spec } from './busy-shop.fixture';
-import { scenarioProblems } from './catalogue/sense';
+import { busyShop, choices, createGrid, findBestChoices, module, spec } from './grid.fixture';
+import { validateScenario } from './validate';
 
-it('is well formed', () => expect(scenarioProblems(busy, module)).toEqual([]));
+it('uses a valid scenario', () => expect(validateScenario(busyShop, module)).toEqual([]));
 
-it('each storm wants habits of its own', () => {
-  const grid = gridWith();
-  const smallest = (storm: string) => {
-    const enough = choices.filter((choice) => grid.cell(choice, storm).broken.length === 0);
-    const isSmallest = (choice: readonly string[]) =>
-      !enough.some((other) => other.length < choice.length && other.every((habit) => choice.includes(habit)));
-    return enough.filter(isSmallest).map((choice) => choice.join(' '));
+it('needs different safeguards for each variant', () => {
+  const grid = createGrid();
+  const findMinimalChoices = (variant: string) => {
+    const passing = choices.filter((choice) => grid.cell(choice, variant).violated.length === 0);
+    const isMinimal = (choice: readonly string[]) =>
+      !passing.some(
+        (other) => other.length < choice.length && other.every((safeguard) => choice.includes(safeguard)),
+      );
+    return passing.filter(isMinimal).map((choice) => choice.join(' '));
   };
-  expect(Object.fromEntries(spec.worlds.values.map((storm) => [storm, smallest(storm)]))).toEqual({
+  expect(
+    Object.fromEntries(spec.variants.values.map((variant) => [variant, findMinimalChoices(variant)])),
+  ).toEqual({
     'replies lost': ['timeouts retries'],
     'slow charges': ['timeouts retries breaker'],
     'full link': ['timeouts retries outbox'],
@@ -22,12 +26,12 @@ it('each storm wants habits of its own', () => {
     'no payments': ['breaker'],
     'slow phones': ['retries'],
   });
-  expect([0, 1, 2, 3, 4, 5].map((size) => bestOf(grid, size).storms)).toEqual([0, 1, 2, 4, 6, 7]);
+  expect([0, 1, 2, 3, 4, 5].map((size) => findBestChoices(grid, size).score)).toEqual([0, 1, 2, 4, 6, 7]);
   expect(grid.runs).toBeLessThan(45);
 });
 
-it('survives calm weather without any habit', () => {
-  expect(gridWith().cell([], 'none').broken).toEqual([]);
+it('passes without safeguards when there are no faults', () => {
+  expect(createGrid().cell([], 'none').violated).toEqual([]);
 });
 
 it.each([
@@ -36,7 +40,7 @@ it.each([
   ['breaker', 'no payments', 'no needless calls'],
   ['outbox', 'full link', 'one parcel per payment'],
   ['review', 'new address', 'the shop is open'],
-])('without %s alone, the storm “%s” does what the checklist says', (habit, storm, broken) => {
-  const others = spec.switches.filter((other) => other !== habit);
-  expect(gridWith().cell(others, storm).broken).toContain(broken);
+])('without %s, the variant “%s” violates the expected property', (safeguard, variant, property) => {
+  const others = spec.switches.filter((other) => other !== safeguard);
+  expect(createGrid().cell(others, variant).violated).toContain(property);
 });

@@ -1,6 +1,6 @@
 /**
- * What people often believe and what is not so, one sentence each. A wrong answer names the one that it comes from, and
- * the page says it. Numbers are never used again for another sentence: notes and links may name them.
+ * Common misconceptions, which wrong answers refer to by id. Never reuse an id: notes and links may refer to
+ * it.
  */
 
 export const misconceptions = {
@@ -78,5 +78,5 @@ export const misconceptions = {
 export type MisconceptionId = keyof typeof misconceptions;
 export const misconceptionIds = Object.keys(misconceptions) as readonly MisconceptionId[];
 
-/** The belief as a sentence, to stand after "A common belief:". */
-export const misconception = (id: MisconceptionId): string => misconceptions[id];
+/** Returns the sentence shown after "A common belief:". */
+export const getMisconception = (id: MisconceptionId): string => misconceptions[id];

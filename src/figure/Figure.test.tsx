@@ -4,55 +4,55 @@ import { hydrateRoot } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Player } from '#/player';
+import { ManualTicker } from '#/player/manual-ticker.fixture';
 import { loadProtocol } from '#/scenario/protocol';
+import { preloadPanels } from './drawer-tabs';
 import { Figure, type FigureProps } from './Figure';
-import { Frames } from './frames.fixture';
-import { fetchPanels } from './LaterPanel';
 import type { Run } from './run';
-import { sample } from './sample.fixture';
+import { sampleScenario } from './sample-scenario.fixture';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 
 const module = await loadProtocol('rpc');
-const both = [
+const bothDirections = [
   { from: 'browser', to: 'payment' },
   { from: 'payment', to: 'browser' },
 ];
 
-/** The head of time; the knobs are sliders as well. */
-const TIME = 'input[type=range][aria-label=Time]';
+/** The playhead. Knobs are range inputs too. */
+const PLAYHEAD = 'input[type=range][aria-label=Time]';
 
-const frames = new Frames();
-const newPlayer = (scenario = sample): Player & Run => new Player({ scenario, module, ticker: frames });
+const ticker = new ManualTicker();
+const createPlayer = (scenario = sampleScenario) => new Player({ scenario, module, ticker });
 
 let unmount = () => {};
 afterEach(() => unmount());
 beforeEach(() => {
-  // happy-dom has no popovers; their being open is not the business of these tests.
+  // happy-dom has no popovers.
   HTMLElement.prototype.showPopover ??= () => {};
   HTMLElement.prototype.hidePopover ??= () => {};
 });
 
-function mounted(run: Run, props: Partial<FigureProps> = {}, rendered: () => void = () => {}) {
+function mount(run: Run, props: Partial<FigureProps> = {}, onRender: () => void = () => {}) {
   const page = (
-    <Profiler id="figure" onRender={rendered}>
+    <Profiler id="figure" onRender={onRender}>
       <Figure run={run} {...props} />
     </Profiler>
   );
   const container = document.createElement('div');
   container.innerHTML = renderToString(page);
   document.body.append(container);
-  const problems: unknown[] = [];
+  const hydrationErrors: unknown[] = [];
   let root: ReturnType<typeof hydrateRoot> | undefined;
   act(() => {
-    root = hydrateRoot(container, page, { onRecoverableError: (error) => problems.push(error) });
+    root = hydrateRoot(container, page, { onRecoverableError: (error) => hydrationErrors.push(error) });
   });
   unmount = () => {
     act(() => root?.unmount());
     container.remove();
     unmount = () => {};
   };
-  const one = <E extends Element = HTMLElement>(selector: string): E => {
+  const query = <E extends Element = HTMLElement>(selector: string): E => {
     const found = container.querySelector<E>(selector);
     if (!found) throw new Error(`Nothing matches ${selector}.`);
     return found;
@@ -69,15 +69,15 @@ function mounted(run: Run, props: Partial<FigureProps> = {}, rendered: () => voi
       element.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...extra }));
     });
   const click = (element: HTMLElement) => act(() => element.click());
-  return { container, problems, one, button, press, click };
+  return { container, hydrationErrors, query, button, press, click };
 }
 
-describe('a figure', () => {
-  test('is written by a server without styles, and taken over without a change', () => {
+describe('Figure', () => {
+  test('renders on the server without inline styles and hydrates without errors', () => {
     for (const size of ['small', 'lesson', 'lab'] as const) {
-      const { container, problems } = mounted(newPlayer(), { size });
-      expect(problems).toEqual([]);
-      const html = renderToString(<Figure run={newPlayer()} size={size} />);
+      const { container, hydrationErrors } = mount(createPlayer(), { size });
+      expect(hydrationErrors).toEqual([]);
+      const html = renderToString(<Figure run={createPlayer()} size={size} />);
       expect(html).not.toMatch(/\sstyle=/);
       expect(html).toContain('charge 10');
       expect(container.querySelectorAll('[data-part=play]')).toHaveLength(1);
@@ -85,79 +85,79 @@ describe('a figure', () => {
     }
   });
 
-  test('moves the head, the cursor and the message on each frame without a render', () => {
-    const run = newPlayer();
+  test('animates the playhead and messages without re-rendering', () => {
+    const run = createPlayer();
     let renders = 0;
-    const { one } = mounted(run, {}, () => renders++);
-    const token = () => one<SVGGElement>('[data-tokens] > *').outerHTML;
-    const clip = () => one<SVGRectElement>('[data-part=lanes] clipPath rect').getAttribute('width');
+    const { query } = mount(run, {}, () => renders++);
+    const token = () => query<SVGGElement>('[data-tokens] > *').outerHTML;
+    const clip = () => query<SVGRectElement>('[data-part=lanes] clipPath rect').getAttribute('width');
     act(() => run.play());
-    act(() => frames.next());
+    act(() => ticker.next());
     renders = 0;
-    const seen = new Set<string>();
-    // 110 ms are watched in five seconds: in a quarter of a second from 34 to 40 ms, before anything happens.
+    const snapshots = new Set<string>();
+    // 110 ms play in five seconds, so 15 frames cover 34 to 40 ms, which contain no event.
     for (let i = 0; i < 15; i++) {
-      act(() => frames.next());
-      seen.add(`${token()} ${clip()} ${one<HTMLInputElement>(TIME).value}`);
+      act(() => ticker.next());
+      snapshots.add(`${token()} ${clip()} ${query<HTMLInputElement>(PLAYHEAD).value}`);
     }
-    expect(seen.size).toBe(15);
+    expect(snapshots.size).toBe(15);
     expect(renders).toBe(0);
-    // The canary: the delivery at 60 ms is passed within the next second, and that is drawn by React.
-    for (let i = 0; i < 60; i++) act(() => frames.next());
+    // Control: the delivery at 60 ms comes within the next second, and does cause a render.
+    for (let i = 0; i < 60; i++) act(() => ticker.next());
     expect(renders).toBeGreaterThan(0);
     expect(run.store.getState().index).toBeGreaterThan(1);
   });
 
-  test('renders at most once for each event, however many frames pass', () => {
-    const run = newPlayer();
+  test('renders at most once per event', () => {
+    const run = createPlayer();
     let renders = 0;
-    mounted(run, {}, () => renders++);
+    mount(run, {}, () => renders++);
     act(() => run.play());
-    act(() => frames.next());
+    act(() => ticker.next());
     renders = 0;
     const from = run.store.getState().index;
-    for (let i = 0; i < 120; i++) act(() => frames.next());
+    for (let i = 0; i < 120; i++) act(() => ticker.next());
     const events = run.store.getState().index - from;
     expect(events).toBeGreaterThan(0);
     expect(renders).toBeLessThanOrEqual(events + 1);
   });
 
-  test('leaves out what it is told to, and with it what locked hands could do', () => {
-    const { container } = mounted(newPlayer(), { locked: true, hide: ['tape', 'log'] });
+  test('omits hidden parts, and fault controls when locked', () => {
+    const { container } = mount(createPlayer(), { locked: true, hide: ['tape', 'log'] });
     expect(container.querySelector('[data-part=lanes]')).toBeNull();
     expect(container.textContent).not.toContain('Cut the link');
     expect(container.textContent).not.toContain('Make it fail');
     expect(container.textContent).not.toContain('Messages');
   });
 
-  test('has one obvious thing to press', () => {
-    const primaries = (props: Partial<FigureProps>) => {
-      const { container } = mounted(newPlayer(), props);
+  test('has at most one primary button', () => {
+    const getPrimaryButtons = (props: Partial<FigureProps>) => {
+      const { container } = mount(createPlayer(), props);
       const found = [...container.querySelectorAll('button')]
         .filter((b) => /primary/.test(b.className))
         .map((b) => b.textContent);
       unmount();
       return found;
     };
-    expect(primaries({})).toEqual(['Play']);
-    // Where the text beside it has the one thing to press, the figure has none.
-    expect(primaries({ told: true })).toEqual([]);
+    expect(getPrimaryButtons({})).toEqual(['Play']);
+    // With a story, the primary button is in the text next to the figure.
+    expect(getPrimaryButtons({ hasStory: true })).toEqual([]);
   });
 });
 
-describe('the time bar', () => {
-  test('steps, goes back, plays and says where the head is', () => {
-    const run = newPlayer();
-    const { one, button, click } = mounted(run);
-    const range = one<HTMLInputElement>(TIME);
+describe('playback controls', () => {
+  test('step, play and pause, and show the current time', () => {
+    const run = createPlayer();
+    const { query, button, click } = mount(run);
+    const range = query<HTMLInputElement>(PLAYHEAD);
     expect(range.getAttribute('aria-valuetext')).toBe(
       '34 milliseconds. The browser has asked for a charge of 10.',
     );
     click(button('Step'));
     expect(run.now()).toBe(60_000);
-    // Of the five seconds in which 110 ms are watched.
+    // Playback milliseconds, out of the 5000 that 110 ms take.
     expect(range.value).toBe('2727');
-    expect(one('[data-part=readout]').textContent).toBe('60 ms');
+    expect(query('[data-part=readout]').textContent).toBe('60 ms');
     click(button('Back'));
     expect(run.now()).toBe(10_000);
     click(button('Play'));
@@ -166,10 +166,10 @@ describe('the time bar', () => {
     expect(run.store.getState().mode).toBe('paused');
   });
 
-  test('the line of time goes event by event, ten at a time, and to the ends', () => {
-    const run = newPlayer();
-    const { one, press } = mounted(run);
-    const range = one(TIME);
+  test('move the playhead by one event, by ten and to either end with the keyboard', () => {
+    const run = createPlayer();
+    const { query, press } = mount(run);
+    const range = query(PLAYHEAD);
     press(range, 'ArrowRight');
     expect(run.now()).toBe(60_000);
     press(range, 'Home');
@@ -182,44 +182,44 @@ describe('the time bar', () => {
     expect(run.now()).toBe(110_000);
   });
 
-  test('the head goes where it is moved', () => {
-    const run = newPlayer();
-    const { one } = mounted(run);
-    const range = one<HTMLInputElement>(TIME);
-    const set = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set;
+  test('seek when the playhead is dragged', () => {
+    const run = createPlayer();
+    const { query } = mount(run);
+    const range = query<HTMLInputElement>(PLAYHEAD);
+    const setValue = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set;
     act(() => {
-      set?.call(range, '2500');
+      setValue?.call(range, '2500');
       range.dispatchEvent(new Event('input', { bubbles: true }));
     });
     expect(run.now()).toBe(55_000);
   });
 
-  test('keys work inside the figure and nowhere else', () => {
-    const run = newPlayer();
-    const { one, press, button } = mounted(run);
+  test('handle shortcuts only inside the figure', () => {
+    const run = createPlayer();
+    const { query, press, button } = mount(run);
     press(document.body, 'ArrowRight');
     expect(run.now()).toBe(34_000);
-    press(one('[data-part=figure]'), 'ArrowRight');
+    press(query('[data-part=figure]'), 'ArrowRight');
     expect(run.now()).toBe(60_000);
     press(button('Back'), ' ');
     expect(run.store.getState().mode).toBe('paused');
-    press(one('[data-part=figure]'), ' ');
+    press(query('[data-part=figure]'), ' ');
     expect(run.store.getState().mode).toBe('playing');
     act(() => run.pause());
-    act(() => void run.act({ verb: 'cut', links: both } as never));
-    press(one('[data-part=figure]'), 'z', { ctrlKey: true });
+    act(() => void run.dispatch({ verb: 'cut', links: bothDirections } as never));
+    press(query('[data-part=figure]'), 'z', { ctrlKey: true });
     expect(run.view().links.some((l) => l.cut)).toBe(false);
   });
 });
 
-describe('what is beside the picture', () => {
-  test('the log is a way back to each moment, and is silent by itself', async () => {
-    await act(fetchPanels);
-    const run = newPlayer();
+describe('drawer', () => {
+  test('seeks to a clicked log line, and does not announce the log', async () => {
+    await act(preloadPanels);
+    const run = createPlayer();
     act(() => run.runUntil('end'));
-    const { one, container, click, button } = mounted(run);
+    const { query, container, click, button } = mount(run);
     click(button('Log'));
-    const log = one('[role=log]');
+    const log = query('[role=log]');
     expect(log.getAttribute('aria-live')).toBe('off');
     const lines = [...log.querySelectorAll('button')].map((b) => b.textContent);
     expect(lines.at(-1)).toBe('110 ms browser’s charge of 10: the reply is 10.');
@@ -230,58 +230,58 @@ describe('what is beside the picture', () => {
     expect(container.querySelector('[role=log] [aria-pressed=true]')).not.toBeNull();
   });
 
-  test('the ledger adds up on both sides', async () => {
-    await act(fetchPanels);
-    const run = newPlayer();
-    const { one, click, button } = mounted(run);
+  test('balances the message counts at every step', async () => {
+    await act(preloadPanels);
+    const run = createPlayer();
+    const { query, click, button } = mount(run);
     click(button('Log'));
-    const of = (key: string) => Number(one(`[data-ledger=${key}]`).textContent);
+    const getCount = (key: string) => Number(query(`[data-ledger=${key}]`).textContent);
     for (let i = 0; i < 4; i++) {
-      expect(of('sent') + of('duplicated')).toBe(
-        of('delivered') + of('inFlight') + of('held') + of('dropped'),
+      expect(getCount('sent') + getCount('duplicated')).toBe(
+        getCount('delivered') + getCount('inFlight') + getCount('held') + getCount('dropped'),
       );
       act(() => run.step());
     }
-    expect(of('sent')).toBe(2);
+    expect(getCount('sent')).toBe(2);
   });
 
-  test('acting in the past makes a branch that is named, kept and compared', async () => {
-    const run = newPlayer();
+  test('lists, compares and switches branches after a command in the past', async () => {
+    const run = createPlayer();
     act(() => run.runUntil('end'));
     act(() => run.seek(84_000));
-    act(() => void run.act({ verb: 'cut', links: both } as never));
+    act(() => void run.dispatch({ verb: 'cut', links: bothDirections } as never));
     act(() => run.runUntil('end'));
-    const { container, button, click, one } = mounted(run);
+    const { container, button, click, query } = mount(run);
     click(button('Branches'));
-    await act(fetchPanels);
-    const list = one('[data-part=branches] ol');
+    await act(preloadPanels);
+    const list = query('[data-part=branches] ol');
     expect(list.textContent).toContain('Cut browser–payment at 84 ms');
     expect(list.querySelector('[aria-current]')?.textContent).toContain('Cut browser');
     click(button('Compare with: The first run'));
     act(() => run.seek(200_000));
-    const parted = one('[data-parted]');
-    expect(parted.textContent).toContain('84 ms');
+    const divergenceNote = query('[data-diverged]');
+    expect(divergenceNote.textContent).toContain('84 ms');
     expect(container.querySelector('[data-part=compare] [data-parting]')).not.toBeNull();
     click(button('Show: The first run'));
     expect(run.store.getState().branch).toBe(0);
   });
 
-  test('the table holds every entry so far', async () => {
-    const run = newPlayer();
+  test('lists every entry so far in the table', async () => {
+    const run = createPlayer();
     act(() => run.runUntil('end'));
-    const { container, click, button } = mounted(run);
+    const { container, click, button } = mount(run);
     expect(container.querySelector('[data-part=events]')).toBeNull();
     click(button('Table'));
-    await act(fetchPanels);
+    await act(preloadPanels);
     expect(container.querySelectorAll('[data-part=events] tbody tr')).toHaveLength(run.trace().length);
   });
 });
 
-describe('the tape', () => {
-  test('selects what is pressed, and dims what has nothing to do with it', () => {
-    const run = newPlayer();
+describe('timeline', () => {
+  test('selects a clicked message and marks its causal future', () => {
+    const run = createPlayer();
     act(() => run.runUntil('end'));
-    const { one, container, click, button } = mounted(run);
+    const { query, container, click, button } = mount(run);
     click(button('Log'));
     const arrow = container.querySelector('[data-part=lanes] g[data-entry] path') as SVGPathElement;
     act(() => void arrow.dispatchEvent(new MouseEvent('click', { bubbles: true })));
@@ -292,51 +292,51 @@ describe('the tape', () => {
     );
     expect(classes.some((c) => c?.includes('self'))).toBe(true);
     expect(classes.some((c) => c?.includes('future'))).toBe(true);
-    expect(one('[role=log]').innerHTML).toContain('future');
+    expect(query('[role=log]').innerHTML).toContain('future');
   });
 
-  test('shows nothing that has not happened', () => {
-    const run = newPlayer();
-    const { container } = mounted(run);
-    expect(one(container, '[data-part=lanes] [data-heads]').getAttribute('data-heads')).toBe('1');
-    expect(one(container, '[data-part=lanes]').textContent).not.toContain('1 charge');
+  test('shows nothing after the cursor', () => {
+    const run = createPlayer();
+    const { container } = mount(run);
+    expect(query(container, '[data-part=lanes] [data-heads]').getAttribute('data-heads')).toBe('1');
+    expect(query(container, '[data-part=lanes]').textContent).not.toContain('1 charge');
     act(() => run.step());
-    expect(one(container, '[data-part=lanes]').textContent).toContain('1 charge');
-    act(() => run.back());
-    expect(one(container, '[data-part=lanes]').textContent).not.toContain('1 charge');
+    expect(query(container, '[data-part=lanes]').textContent).toContain('1 charge');
+    act(() => run.stepBack());
+    expect(query(container, '[data-part=lanes]').textContent).not.toContain('1 charge');
   });
 });
 
-const one = (within: Element, selector: string) => within.querySelector(selector) as Element;
+const query = (container: Element, selector: string) => container.querySelector(selector) as Element;
 
-describe('a figure that can’t go on', () => {
-  test('says why the engine stopped beside play, and undoing the last change cures it', () => {
-    const run = newPlayer();
-    const { one, button, click } = mounted(run);
-    expect(one('[data-part="stopped"]').textContent).toBe('');
-    // Such a latency is refused by whoever checks; the engine itself stops.
-    act(() => void run.act({ verb: 'set', param: 'workUs', value: -1 }));
+describe('errors', () => {
+  test('shows a simulation error in the playback bar, and clears it on undo', () => {
+    const run = createPlayer();
+    const { query, button, click } = mount(run);
+    expect(query('[data-part="stopped"]').textContent).toBe('');
+    // Validation normally rejects a negative duration. Here it reaches the simulator, which throws.
+    act(() => void run.dispatch({ verb: 'set', param: 'workUs', value: -1 }));
     act(() => run.runUntil('end'));
-    expect(one('[data-part="play"]').textContent).toContain('wants whole microseconds');
+    expect(query('[data-part="play"]').textContent).toContain('must be whole microseconds');
     expect(button('Play again').textContent).toBe('Play again');
     click(button('Undo the last change'));
-    expect(one('[data-part="stopped"]').textContent).toBe('');
+    expect(query('[data-part="stopped"]').textContent).toBe('');
   });
 
-  test('that fails is replaced by a sentence, and is there again when it is reloaded', () => {
+  test('replaces a figure that throws with an alert, and recovers on reload', () => {
     const error = vi.spyOn(console, 'error').mockImplementation(() => {});
-    const run = newPlayer();
-    const { container, one, button, click } = mounted(run);
+    const run = createPlayer();
+    const { container, query, button, click } = mount(run);
     const view = vi.spyOn(run, 'view').mockImplementation(() => {
       throw new Error('Nothing can be seen.');
     });
     act(() => run.step());
-    expect(one('[role="alert"]').textContent).toMatch(/This figure stopped working.*Nothing can be seen\./);
+    expect(query('[role="alert"]').textContent).toMatch(/This figure stopped working.*Nothing can be seen\./);
     expect(container.querySelector('[data-part="play"]')).toBeNull();
     view.mockRestore();
     click(button('Reload the figure'));
     expect(container.querySelector('[role="alert"]')).toBeNull();
-    expect(one('[data-part="play"]').textContent).toContain('Play');
+    expect(query('[data-part="play"]').textContent).toContain('Play');
     error.mockRestore();
   });
 });

@@ -1,95 +1,99 @@
 /**
- * The figure, in one order on every screen: the network, which is what is; what makes it fail; what it has come to, in a
- * sentence; the lanes, which are why; and the row that plays it. All else stands behind one row of names. It is never
- * taller than the window and never scrolls inside.
+ * An interactive view of one run. From top to bottom: the network, the primary controls, the result text, the
+ * timeline, the playback bar and a drawer with further tabs. It is never taller than the window and never
+ * scrolls inside.
  */
 
-import { type KeyboardEvent, type ReactNode, type RefObject, useId, useRef, useState } from 'react';
-import { cx, ErrorBoundary } from '#/ui';
-import { Front } from './controls/Front';
-import { PlayRow, type Waits } from './controls/PlayRow';
-import { clicked, shortcut } from './controls/shortcuts';
-import { drawerParts, type FigurePart } from './drawer-parts';
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  type RefObject,
+  useEffect,
+  useId,
+  useRef,
+  useState,
+} from 'react';
+import { Button, cx, ErrorBoundary, type Failure, FullScreenIcon, IconButton, Notice } from '#/ui';
+import { PlaybackBar, type PlayGate } from './controls/PlaybackBar';
+import { PrimaryControls } from './controls/PrimaryControls';
+import { handleRemoteKey, handleShortcut } from './controls/shortcuts';
+import { Diagrams } from './Diagrams';
+import { type FigurePart, getDrawerTabs } from './drawer-tabs';
 import styles from './Figure.module.css';
-import { FigureFailure } from './FigureFailure';
-import { useOnScreen } from './network/use-on-screen';
-import { Pictures } from './Pictures';
-import type { StripNews } from './panels/consistency/LaterVerdicts';
-import { Drawer, type DrawerPart } from './panels/Drawer';
+import { useReportVisibility } from './network/use-report-visibility';
+import type { ConsistencyStatus } from './panels/consistency/ConsistencyPanel';
+import { Drawer, type DrawerTab } from './panels/Drawer';
 import { Narration } from './panels/Narration';
-import { Says } from './panels/Says';
-import { PresentButton, PresentHead, usePresenting } from './present';
+import { ResultLine } from './panels/ResultLine';
 import { type Run, RunProvider, useRun, useRunState } from './run';
 import { type Share, ShareMenu } from './ShareMenu';
-import type { StampChoice } from './timeline/stamps/StampControl';
-import { type ShownStamps, StampsProvider } from './timeline/stamps/stamping';
+import type { TimestampChoice } from './timeline/stamps/TimestampControl';
+import { TimestampsProvider, type VisibleTimestamps } from './timeline/tape/timestamp-context';
 
 export interface FigureProps {
   run: Run;
-  /** `lab`: with all that the lab has besides. `small`: the pictures and what they came to, such as on the home page. */
+  /** `lab` adds the advanced controls. `small` omits the drawer, as on the home page. Defaults to `lesson`. */
   size?: 'lesson' | 'lab' | 'small' | undefined;
-  /** Ids of the knobs in front, where they are others than the scenario's. */
-  front?: readonly string[] | undefined;
-  /** A few words beside "Make it fail". */
+  /** The ids of the primary knobs. Defaults to the scenario's. */
+  primaryKnobs?: readonly string[] | undefined;
+  /** A short hint next to "Make it fail". */
   hint?: ReactNode;
-  /** Stands in the place of the knobs, such as a choice between two runs. */
-  instead?: ReactNode;
-  /** What it does without. */
+  /** Replaces the primary controls. */
+  controls?: ReactNode;
   hide?: readonly FigurePart[] | undefined;
-  /** Faults, knobs and hands off: the run can be watched and scrubbed. */
+  /** Disables faults, knobs and gestures. The run can still be played and scrubbed. */
   locked?: boolean | undefined;
-  /** The text beside it tells the run in steps. */
-  told?: boolean | undefined;
-  /** An answer that Play would give away. */
-  waits?: Waits | undefined;
-  /** Something else on the screen is the one thing to press. */
-  aside?: boolean | undefined;
-  /** The clock whose stamps it shows first; else what the scenario says. */
-  stamps?: StampChoice | undefined;
-  /** The virtual time at which a promise is broken. */
-  breaksAt?: number | undefined;
-  /** Virtual times to be marked on the axis, besides the story's. */
+  /** True if the text next to the figure steps through a story. */
+  hasStory?: boolean | undefined;
+  /** Disables Play until a question is answered. */
+  playGate?: PlayGate | undefined;
+  /** True if the primary button on the screen is outside this figure. */
+  isSecondary?: boolean | undefined;
+  /** The clock whose timestamps are shown initially. Defaults to the scenario's. */
+  clock?: TimestampChoice | undefined;
+  /** The virtual time at which a property is violated. */
+  violationAt?: number | undefined;
+  /** Virtual times to mark on the axis, instead of the story steps. */
   marks?: readonly number[] | undefined;
   share?: Share | undefined;
-  /** Further parts of the drawer. */
-  more?: readonly DrawerPart[] | undefined;
-  /** Names the figure for those who cannot see it; the scenario's title where absent. */
+  extraTabs?: readonly DrawerTab[] | undefined;
+  /** The accessible name. Defaults to the scenario's title. */
   label?: string | undefined;
   caption?: ReactNode;
   className?: string | undefined;
 }
 
 export function Figure({ run, label, caption, className, ...rest }: FigureProps) {
-  const box = useRef<HTMLElement>(null);
+  const figureRef = useRef<HTMLElement>(null);
   const id = useId();
-  useOnScreen(box, run);
-  const presenting = usePresenting(box);
+  useReportVisibility(figureRef, run);
+  const isPresenting = useIsPresenting(figureRef);
   const onKeyDown = (event: KeyboardEvent) => {
-    if (box.current?.contains(event.target as Node)) shortcut(event, run);
+    if (figureRef.current?.contains(event.target as Node)) handleShortcut(event, run);
   };
   return (
     <RunProvider value={run}>
       <figure
-        ref={box}
-        // The figure itself takes the keys of a clicker while it fills the screen.
-        tabIndex={presenting ? -1 : undefined}
+        ref={figureRef}
+        // In full screen, the figure itself takes focus to receive a presentation remote's keys.
+        tabIndex={isPresenting ? -1 : undefined}
         className={cx(
           styles.figure,
           styles[rest.size ?? 'lesson'],
-          presenting && styles.presenting,
+          isPresenting && styles.presenting,
           className,
         )}
         aria-label={label ?? run.scenario.title}
         aria-describedby={`${id}about`}
         data-part="figure"
-        onKeyDownCapture={presenting ? (event) => clicked(event, run) : undefined}
+        onKeyDownCapture={isPresenting ? (event) => handleRemoteKey(event, run) : undefined}
         onKeyDown={onKeyDown}
       >
         <p id={`${id}about`} className="visually-hidden">
           {run.scenario.summary}
         </p>
-        <ErrorBoundary fallback={(failure) => <FigureFailure run={run} {...failure} />}>
-          <Inside {...rest} box={box} presenting={presenting} />
+        <ErrorBoundary fallback={(failure) => <FigureError run={run} {...failure} />}>
+          <FigureContent {...rest} figureRef={figureRef} isPresenting={isPresenting} />
         </ErrorBoundary>
         {caption && <figcaption className={styles.caption}>{caption}</figcaption>}
       </figure>
@@ -97,76 +101,140 @@ export function Figure({ run, label, caption, className, ...rest }: FigureProps)
   );
 }
 
-interface InsideProps extends Omit<FigureProps, 'run' | 'label' | 'caption' | 'className'> {
-  box: RefObject<HTMLElement | null>;
-  presenting: boolean;
+interface FigureContentProps extends Omit<FigureProps, 'run' | 'label' | 'caption' | 'className'> {
+  figureRef: RefObject<HTMLElement | null>;
+  isPresenting: boolean;
 }
 
-function Inside({
-  box,
-  presenting,
+function FigureContent({
+  figureRef,
+  isPresenting,
   size = 'lesson',
-  front,
+  primaryKnobs,
   hint,
-  instead,
+  controls,
   hide = [],
   locked = false,
-  told = false,
-  waits,
-  aside = false,
-  stamps,
-  breaksAt,
+  hasStory = false,
+  playGate,
+  isSecondary = false,
+  clock: initialClock,
+  violationAt,
   marks,
   share,
-  more = [],
-}: InsideProps) {
+  extraTabs = [],
+}: FigureContentProps) {
   const run = useRun();
-  const fault = useRunState((s) => s.fault ?? null);
-  if (fault !== null) throw fault;
-  const [opened, setOpen] = useState<string | null>(null);
-  const open = presenting ? null : opened;
-  const [news, setNews] = useState<StripNews>();
-  const [shown, setShown] = useState<ShownStamps | null>(null);
-  const [clock, setClock] = useState<StampChoice>(stamps ?? run.scenario.stamps ?? 'none');
-  const shows = (part: FigurePart) => !hide.includes(part);
-  const small = size === 'small';
-  const parts = small
+  const paintError = useRunState((s) => s.paintError);
+  if (paintError !== null) throw paintError;
+  const [selectedTab, setSelectedTab] = useState<string | null>(null);
+  const openTab = isPresenting ? null : selectedTab;
+  const [consistency, setConsistency] = useState<ConsistencyStatus>();
+  const [timestamps, setTimestamps] = useState<VisibleTimestamps | null>(null);
+  const [clock, setClock] = useState<TimestampChoice>(initialClock ?? run.scenario.timestamps ?? 'none');
+  const isShown = (part: FigurePart) => !hide.includes(part);
+  const isSmall = size === 'small';
+  const tabs = isSmall
     ? []
     : [
-        ...drawerParts({
+        ...getDrawerTabs({
           run,
-          shows,
+          isShown,
           locked,
-          front,
-          lab: size === 'lab',
+          primaryKnobs,
+          isLab: size === 'lab',
           clock,
           setClock,
-          setShown,
-          setNews,
+          setTimestamps,
+          setConsistency,
         }),
-        ...more,
+        ...extraTabs,
       ];
   return (
-    <StampsProvider value={shown}>
-      {presenting && <PresentHead />}
-      <Pictures
-        {...{ shows, locked, breaksAt, marks, small }}
-        lab={size === 'lab'}
-        opened={open !== null}
-        overlay={news?.overlay}
-        stamped={clock !== 'none' && !small}
+    <TimestampsProvider value={timestamps}>
+      {isPresenting && <PresentationHeader />}
+      <Diagrams
+        {...{ isShown, locked, violationAt, marks, isSmall }}
+        isLab={size === 'lab'}
+        overlay={consistency?.overlay}
+        hasTimestamps={clock !== 'none' && !isSmall}
       >
-        {instead ?? (!locked && shows('front') && <Front knobs={front} hint={hint} lab={size === 'lab'} />)}
-        <Says />
-      </Pictures>
-      {shows('timebar') && <PlayRow primary={!aside} told={told} waits={waits} lab={size === 'lab'} />}
-      {parts.length > 0 && (
-        <Drawer parts={parts} open={open} onOpen={setOpen}>
+        {controls ??
+          (!locked && isShown('front') && (
+            <PrimaryControls knobs={primaryKnobs} hint={hint} isLab={size === 'lab'} />
+          ))}
+        <ResultLine />
+      </Diagrams>
+      {isShown('timebar') && (
+        <PlaybackBar isPrimary={!isSecondary} hasStory={hasStory} gate={playGate} isLab={size === 'lab'} />
+      )}
+      {tabs.length > 0 && (
+        <Drawer tabs={tabs} open={openTab} onOpen={setSelectedTab}>
           {share && <ShareMenu share={share} />}
-          <PresentButton box={box} />
+          <FullScreenButton figureRef={figureRef} />
         </Drawer>
       )}
-      <Narration standing={news?.standing} />
-    </StampsProvider>
+      <Narration verdicts={consistency?.verdictLabels} />
+    </TimestampsProvider>
+  );
+}
+
+/** Returns true while the figure is in full-screen presentation mode. */
+function useIsPresenting(figureRef: RefObject<HTMLElement | null>): boolean {
+  const [isPresenting, setIsPresenting] = useState(false);
+  const wasPresenting = useRef(false);
+  useEffect(() => {
+    const onChange = () =>
+      setIsPresenting(figureRef.current !== null && document.fullscreenElement === figureRef.current);
+    document.addEventListener('fullscreenchange', onChange);
+    return () => document.removeEventListener('fullscreenchange', onChange);
+  }, [figureRef]);
+  // Focus the figure on entering full screen, and the full-screen button on leaving it.
+  useEffect(() => {
+    const focusTarget = isPresenting
+      ? figureRef.current
+      : figureRef.current?.querySelector<HTMLElement>('[data-present]');
+    if (isPresenting || wasPresenting.current) focusTarget?.focus({ preventScroll: true });
+    wasPresenting.current = isPresenting;
+  }, [isPresenting, figureRef]);
+  return isPresenting;
+}
+
+function FullScreenButton({ figureRef }: { figureRef: RefObject<HTMLElement | null> }) {
+  // The browser may refuse, for example in an iframe.
+  const present = () => void figureRef.current?.requestFullscreen?.().catch(() => {});
+  return <IconButton label="Full screen" icon={<FullScreenIcon />} data-present="" onClick={present} />;
+}
+
+function PresentationHeader() {
+  const { scenario } = useRun();
+  return (
+    <div className={styles.presentationHeader}>
+      <b>{scenario.title}</b>
+      <span>Space: play</span>
+      <span>← →: step</span>
+      <Button variant="quiet" onClick={() => void document.exitFullscreen()}>
+        Leave full screen
+      </Button>
+    </div>
+  );
+}
+
+/** The error boundary's fallback, with a button that resets the run. */
+function FigureError({ run, message, retry }: Failure & { run: Run }) {
+  const reload = () => {
+    run.reset();
+    retry();
+  };
+  return (
+    <Notice
+      tone="error"
+      live="assertive"
+      title="This figure stopped working"
+      actions={<Button onClick={reload}>Reload the figure</Button>}
+    >
+      <p>This is a fault in the lab, not something you did. The rest of the page still works.</p>
+      <p>The error says: {message}</p>
+    </Notice>
   );
 }

@@ -1,5 +1,4 @@
 // @vitest-environment happy-dom
-/** What a press on "Copy link" comes to: the link, or a sentence that says why there is none. */
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
@@ -17,8 +16,8 @@ beforeEach(() => {
 });
 afterEach(() => vi.unstubAllGlobals());
 
-/** The words on the page after the link was asked for. */
-async function pressed(link: string | null): Promise<string> {
+/** Clicks "Copy link" and returns the text of the page. */
+async function clickCopyLink(link: string | null): Promise<string> {
   const page = document.createElement('div');
   document.body.append(page);
   const root = createRoot(page);
@@ -30,23 +29,25 @@ async function pressed(link: string | null): Promise<string> {
       </ToastProvider>,
     ),
   );
-  // happy-dom has no popovers; a browser says that one is open by this event.
-  const opened = Object.assign(new Event('toggle'), { newState: 'open' });
-  await act(async () => void page.querySelector('[popover]')?.dispatchEvent(opened));
-  const copy = [...page.querySelectorAll('button')].find((each) => each.textContent?.trim() === 'Copy link');
-  await act(async () => copy?.click());
-  const words = page.textContent ?? '';
+  // happy-dom has no popovers, so send the event that a browser would.
+  const toggleEvent = Object.assign(new Event('toggle'), { newState: 'open' });
+  await act(async () => void page.querySelector('[popover]')?.dispatchEvent(toggleEvent));
+  const copyButton = [...page.querySelectorAll('button')].find(
+    (button) => button.textContent?.trim() === 'Copy link',
+  );
+  await act(async () => copyButton?.click());
+  const text = page.textContent ?? '';
   act(() => root.unmount());
   page.remove();
-  return words;
+  return text;
 }
 
-it('a run that a link can hold is copied', async () => {
-  expect(await pressed('#s=v1.run')).toContain('Link copied.');
+it('copies the link', async () => {
+  expect(await clickCopyLink('#s=v1.run')).toContain('Link copied.');
   expect(copied).toEqual(['#s=v1.run']);
 });
 
-it('a run with more steps than a link can hold says so, and copies nothing', async () => {
-  expect(await pressed(null)).toContain('This run has more steps than a link can hold.');
+it('shows an error and copies nothing if the run is too long for a link', async () => {
+  expect(await clickCopyLink(null)).toContain('This run has more steps than a link can hold.');
   expect(copied).toEqual([]);
 });

@@ -1,24 +1,24 @@
-/** Copies a link to this very run at this very moment, or code that puts the same figure into another page. */
+/** Copies a link to the current run and position, or the code to embed it in another page. */
 
 import { LinkIcon, Menu, useToast } from '#/ui';
 
 export interface Share {
-  /** Null where a link cannot hold the run. */
+  /** Resolves to null if the run is too long for a link. */
   readonly link: () => Promise<string | null>;
   readonly embed: () => Promise<string | null>;
 }
 
-const TOO_LONG =
+const TOO_LONG_MESSAGE =
   'This run has more steps than a link can hold. Start over, do less by hand, and copy it then.';
 
 export function ShareMenu({ share }: { share: Share }) {
   const toast = useToast();
-  async function copy(make: () => Promise<string | null>, done: string): Promise<void> {
-    const text = await make();
-    if (text === null) return toast({ text: TOO_LONG });
+  async function copy(createText: () => Promise<string | null>, successMessage: string): Promise<void> {
+    const text = await createText();
+    if (text === null) return toast({ text: TOO_LONG_MESSAGE });
     try {
       await navigator.clipboard.writeText(text);
-      toast({ text: done });
+      toast({ text: successMessage });
     } catch {
       toast({ text: `Your browser did not let the page copy. Here it is: ${text}` });
     }

@@ -1,103 +1,113 @@
 /**
- * Events that come as maps: `{:process 1, :type :invoke, :f :read, :value nil}` in EDN, `{"process": 1, "type":
- * "invoke", "f": "read", "value": null}` in JSON. Keywords may have their colon or not. What the nemesis did is passed
- * over.
+ * Parses Jepsen events given as maps: `{:process 1, :type :invoke, :f :read, :value nil}` in EDN, or the
+ * equivalent JSON object. The colon of a keyword is optional. Nemesis events are skipped.
  */
 
 import type { Json } from '#/sim';
-import { timeLine } from './exact';
-import { eventTypes, type HistoryEvent } from './pairing';
-import { Stop } from './place';
-import type { Remark } from './wishes';
+import { eventTypes, type HistoryEvent } from './pair-events';
+import type { ParseRemark } from './parse-options';
+import { normalizeTimes } from './precise-time';
+import { ParseError } from './source-text';
 
-type Members = { readonly [name: string]: Json };
+type JsonObject = { readonly [name: string]: Json };
 
-export const isMap = (value: Json | undefined): value is Members =>
+export const isMap = (value: Json | undefined): value is JsonObject =>
   value !== null && typeof value === 'object' && !Array.isArray(value);
 
-/** A keyword without its colon; undefined where it is none. */
-export const word = (value: Json | undefined): string | undefined =>
+/** Strips a keyword's colon. Returns undefined for non-strings. */
+const stripColon = (value: Json | undefined): string | undefined =>
   typeof value === 'string' ? value.replace(/^:/, '') : undefined;
 
-const typeOf = (value: Json | undefined) => eventTypes.find((known) => known === word(value)?.toLowerCase());
+const getEventType = (value: Json | undefined) =>
+  eventTypes.find((eventType) => eventType === stripColon(value)?.toLowerCase());
 
-/** Whether a map is an event and not an operation, which says when it began and ended. */
+/** Returns true for an event, as opposed to a whole operation, which has a `start`. */
 export const isEvent = (value: Json | undefined): boolean =>
-  isMap(value) && typeOf(value.type) !== undefined && !('start' in value);
+  isMap(value) && getEventType(value.type) !== undefined && !('start' in value);
 
 const VERBS: Readonly<Record<string, string>> = { r: 'read', w: 'write' };
 
-/** The steps of a transaction in the lab's words; any other value as it is. */
-export function inOurWords(f: string, value: Json | undefined): Json | undefined {
+/** Normalizes the steps of a transaction (`:r` to `read`, keys to strings). Other values are unchanged. */
+export function normalizeValue(f: string, value: Json | undefined): Json | undefined {
   if (f !== 'txn' || !Array.isArray(value)) return value;
   return (value as readonly Json[]).map((step) => {
     if (!Array.isArray(step)) return step;
-    const [verb, key, ...of] = step as readonly Json[];
+    const [verb, key, ...rest] = step as readonly Json[];
     const name = typeof key === 'number' ? String(key) : (key ?? null);
-    const called = word(verb) ?? verb ?? null;
-    return [VERBS[String(called)] ?? called, name, ...of];
+    const verbName = stripColon(verb) ?? verb ?? null;
+    return [VERBS[String(verbName)] ?? verbName, name, ...rest];
   });
 }
 
-/** One map with its place: an offset in the text, and the line of that. */
+/** A map with its position in the text. */
 export interface EventMap {
   readonly map: Json;
-  readonly at: number;
+  readonly offset: number;
   readonly line: number;
 }
 
-/** `doing`: what the process began last, for an end that does not say it again. */
-function eventOf({ map, at, line }: EventMap, time: number, doing: Map<string, string>): HistoryEvent {
-  if (!isMap(map)) throw new Stop(at, 'Expected a map, {:process …, :type …, :f …, :value …}.');
+/** @param lastFunctions The last `f` of each process, for completions that omit it. */
+function toEvent(
+  { map, offset, line }: EventMap,
+  time: number,
+  lastFunctions: Map<string, string>,
+): HistoryEvent {
+  if (!isMap(map)) throw new ParseError(offset, 'Expected a map, {:process …, :type …, :f …, :value …}.');
   const { process, type, f, key, value, error } = map;
   if (typeof process !== 'number' && typeof process !== 'string') {
-    throw new Stop(at, 'This map names no :process.');
+    throw new ParseError(offset, 'This map names no :process.');
   }
-  const known = typeOf(type);
-  if (!known) throw new Stop(at, 'The :type of an event is :invoke, :ok, :fail or :info.');
-  const name = word(f) ?? (known === 'invoke' ? undefined : doing.get(String(process)));
-  if (name === undefined) throw new Stop(at, 'This map names no function, as :f :read.');
-  doing.set(String(process), name);
+  const eventType = getEventType(type);
+  if (!eventType) throw new ParseError(offset, 'The :type of an event is :invoke, :ok, :fail or :info.');
+  const name = stripColon(f) ?? (eventType === 'invoke' ? undefined : lastFunctions.get(String(process)));
+  if (name === undefined) throw new ParseError(offset, 'This map names no function, as :f :read.');
+  lastFunctions.set(String(process), name);
   return {
     process: String(process),
-    type: known,
+    type: eventType,
     f: name,
     ...(key === undefined || key === null ? {} : { key: String(key) }),
-    value: inOurWords(name, value),
-    ...(error === undefined || error === null ? {} : { excused: true }),
+    value: normalizeValue(name, value),
+    ...(error === undefined || error === null ? {} : { hasError: true }),
     time,
     line,
-    at,
+    offset,
   };
 }
 
 const isNemesis = ({ map }: EventMap): boolean =>
   isMap(map) && typeof map.process === 'string' && /^(?::.*|nemesis)$/i.test(map.process);
 
-/** Their places in the order that the events themselves give, by their index or else by their time. */
-function inOrder(maps: readonly EventMap[]): { order: readonly number[]; by: string | null } {
+/**
+ * Returns the maps' indices sorted by `index`, or else by `time`, and the field used if they were out of
+ * order.
+ */
+function sortEvents(maps: readonly EventMap[]): { order: readonly number[]; sortedBy: string | null } {
   const order = [...maps.keys()];
   for (const name of ['index', 'time']) {
-    const { times } = timeLine(maps.map(({ map }) => (isMap(map) ? (map[name] ?? null) : null)));
+    const { times } = normalizeTimes(maps.map(({ map }) => (isMap(map) ? (map[name] ?? null) : null)));
     if (times.some((time) => time === null)) continue;
-    const at = (place: number) => times[place] as number;
-    if (order.every((place) => place === 0 || at(place) >= at(place - 1))) break;
-    return { order: order.sort((x, y) => at(x) - at(y) || x - y), by: name };
+    const getTime = (position: number) => times[position] as number;
+    if (order.every((position) => position === 0 || getTime(position) >= getTime(position - 1))) break;
+    return { order: order.sort((x, y) => getTime(x) - getTime(y) || x - y), sortedBy: name };
   }
-  return { order, by: null };
+  return { order, sortedBy: null };
 }
 
-/** The events of clients, in their order. Throws a Stop. */
-export function eventsOfMaps(maps: readonly EventMap[]): {
+/**
+ * Returns the client events in order.
+ * @throws {ParseError}
+ */
+export function parseEventMaps(maps: readonly EventMap[]): {
   readonly events: readonly HistoryEvent[];
-  readonly remarks: readonly Remark[];
+  readonly remarks: readonly ParseRemark[];
 } {
-  const { order, by } = inOrder(maps);
-  const doing = new Map<string, string>();
-  const events = order.flatMap((place, i) => {
-    const map = maps[place] as EventMap;
-    return isNemesis(map) ? [] : eventOf(map, i + 1, doing);
+  const { order, sortedBy } = sortEvents(maps);
+  const lastFunctions = new Map<string, string>();
+  const events = order.flatMap((position, i) => {
+    const map = maps[position] as EventMap;
+    return isNemesis(map) ? [] : toEvent(map, i + 1, lastFunctions);
   });
-  const text = `The events of this file were not in order, and were put in the order of their ${by}.`;
-  return { events, remarks: by === null ? [] : [{ text }] };
+  const text = `The events of this file were not in order, and were put in the order of their ${sortedBy}.`;
+  return { events, remarks: sortedBy === null ? [] : [{ text }] };
 }

@@ -1,8 +1,8 @@
-/** Tools that are no lessons: the sandbox, and one scenario in a frame. */
+/** The labs: the sandbox, the history lab and the chaos search, and the development gallery. */
 
-export { Chaos, type ChaosProps } from './fuzz/Chaos';
-export { Gallery, type GalleryProps } from './gallery/Gallery';
+export { Chaos } from './chaos/Chaos';
+export { Gallery } from './gallery/Gallery';
 export { HistoryLab } from './history/HistoryLab';
-export { Bench, type BenchProps } from './sandbox/Bench';
 export { openLinkInWorker } from './sandbox/open-link';
-export { Sandbox, type SandboxProps, type Shelf } from './sandbox/Sandbox';
+export { Sandbox, type SavedRunStore } from './sandbox/Sandbox';
+export { ScenarioFigure } from './sandbox/ScenarioFigure';

@@ -1,8 +1,11 @@
-/** Lesson 01 as its folder exports it: the fixture of this room's tests. */
+/** Lesson 01, parsed from its folder, as a test fixture. */
 
 import { lessonData } from '#/course/schema/lesson';
 
 const files = import.meta.glob<Record<string, unknown>>('/lessons/01-neither/*.ts', { eager: true });
-const file = (name: string) => files[`/lessons/01-neither/${name}.ts`];
+const getModule = (name: string) => files[`/lessons/01-neither/${name}.ts`];
 
-export const lesson01 = lessonData.parse({ ...file('lesson'), scenario: file('scenario')?.default });
+export const lesson01 = lessonData.parse({
+  ...getModule('lesson'),
+  scenario: getModule('scenario')?.default,
+});

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { scenarioLoaders } from '#/catalogue/loaders';
-import { wholeRun } from '#/scenario/metrics/whole-run';
+import { simulateFullRun } from '#/scenario/full-run';
 import { loadProtocol } from '#/scenario/protocol';
 import { scenario as schema } from '#/scenario/schema/scenario';
 import * as jobs from '#/workers/simulation-jobs';
@@ -13,19 +13,19 @@ const module = await loadProtocol('service');
 it('computes the requested variant in a worker', async () => {
   const variant = { seed: 7, knobs: { workers: 4 } };
   const run = await computeWholeRun({ scenario, variant }, createTestClient(jobs).client);
-  expect(run).toEqual(structuredClone(wholeRun(scenario, module, variant)));
+  expect(run).toEqual(structuredClone(simulateFullRun(scenario, module, variant)));
 });
 
 it('reports prefixes of the final metrics while it runs on the main thread', async () => {
   const updates: RunProgress[] = [];
   const run = await computeWholeRun({ scenario, onProgress: (update) => updates.push(update) });
-  expect(run).toEqual(wholeRun(scenario, module));
-  expect(updates.at(-1)?.metrics?.stretches.length).toBeGreaterThan(1);
-  for (const { share, metrics } of updates) {
-    expect(share).toBeLessThan(1);
+  expect(run).toEqual(simulateFullRun(scenario, module));
+  expect(updates.at(-1)?.metrics?.buckets.length).toBeGreaterThan(1);
+  for (const { fraction, metrics } of updates) {
+    expect(fraction).toBeLessThan(1);
     expect(metrics).toEqual({
       ...run.metrics,
-      stretches: run.metrics?.stretches.slice(0, metrics?.stretches.length),
+      buckets: run.metrics?.buckets.slice(0, metrics?.buckets.length),
     });
   }
 });

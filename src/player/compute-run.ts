@@ -1,14 +1,14 @@
 /** Computes complete runs and their metrics in the background. */
 
-import { usualWidth } from '#/scenario/metrics/fold';
-import type { Metrics, Stretch } from '#/scenario/metrics/series';
-import type { WholeRun } from '#/scenario/metrics/whole-run';
+import type { FullRun } from '#/scenario/full-run';
+import type { Bucket, Metrics } from '#/scenario/metrics/buckets';
+import { getDefaultBucketWidth } from '#/scenario/metrics/fold';
 import { createSimulationClient } from '#/workers/clients';
 import type { RunRequest } from '#/workers/simulation-jobs';
 
 export interface RunProgress {
   /** The fraction of virtual time that has been simulated, from 0 to 1. */
-  readonly share: number;
+  readonly fraction: number;
   readonly metrics: Metrics | null;
 }
 
@@ -23,17 +23,17 @@ const sharedClient = createSimulationClient();
 export function computeWholeRun(
   { onProgress, signal, ...request }: ComputeOptions,
   client = sharedClient,
-): Promise<WholeRun> {
-  const widthUs = usualWidth(request.scenario.stop.atUs);
+): Promise<FullRun> {
+  const widthUs = getDefaultBucketWidth(request.scenario.stop.atUs);
   const nodes = request.scenario.nodes.map(({ id }) => id);
-  let buckets: readonly Stretch[] = [];
+  let buckets: readonly Bucket[] = [];
   return client.run('simulate', request, {
     signal,
     timeoutMs: 120_000,
     fallback: async () => (await import('#/workers/simulation-jobs')).simulate,
-    onProgress({ share, newBuckets }) {
+    onProgress({ fraction, newBuckets }) {
       buckets = buckets.concat(newBuckets ?? []);
-      onProgress?.({ share, metrics: newBuckets && { widthUs, nodes, stretches: buckets } });
+      onProgress?.({ fraction, metrics: newBuckets && { widthUs, nodes, buckets } });
     },
   });
 }

@@ -1,15 +1,17 @@
-/** Playback: a mode, a cursor and a selection on a recording. No React. */
+/** Plays, seeks and edits a recorded run. Independent of React. */
 
+export { coalesceSteps } from './coalesce-steps';
 export { computeWholeRun } from './compute-run';
-export type { Ticker } from './drive';
-export type { Film, Piece } from './film';
-export { type KeptRun, keptRunOf, replay } from './kept-run';
-export { linkOf } from './link';
-export type { PlayerOptions } from './options';
-export { type Mode, playback } from './playback';
+export { animationTicker, nullTicker, type Ticker } from './frame-loop';
+export type { LiveChecker, Verdicts } from './live-checker';
+export type { ModelLimits, PropertyStatus } from './model-limits';
 export { Player } from './player';
-export { settled } from './settling';
-export { NORMAL_SPEED, type PlayerState, type Selection, SPEEDS, type Speed } from './state';
-export type { StopAt } from './stops';
-export { frames, stillness } from './ticker';
-export { Twin } from './twin';
+export { PlayerPair } from './player-pair';
+export type { StopCondition } from './run-navigator';
+export type { CausalCones } from './run-reader';
+export type { RunTimestamps } from './run-timestamps';
+export { loadSavedRun, type SavedRun, toSavedRun } from './saved-run';
+export type { KnobValues, PlayerOptions } from './session';
+export { createShareLink } from './share-link';
+export type { Painter, PlayerState, Selection, Speed } from './store';
+export type { TimeScale } from './time-scale';

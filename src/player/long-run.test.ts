@@ -1,4 +1,4 @@
-/** Runs with more events than a frame can take: played, jumped about in, and kept only at their end. */
+/** Tests runs that have more events than one frame can simulate. */
 
 import { beforeAll, describe, expect, it } from 'vitest';
 import { scenarioLoaders } from '#/catalogue/loaders';
@@ -6,33 +6,12 @@ import type { ProtocolModule } from '#/protocols';
 import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
 import { nodeId } from '#/sim';
-import { Player, stillness, type Ticker, Twin } from './index';
-
-/** Frames a test makes by hand. */
-function handFrames(): Ticker & { frame(ms: number): void; pending(): boolean } {
-  let next: ((ms: number) => void) | null = null;
-  let now = 0;
-  return {
-    request(callback) {
-      next = callback;
-      return 1;
-    },
-    cancel() {
-      next = null;
-    },
-    frame(ms) {
-      now += ms;
-      const callback = next;
-      next = null;
-      callback?.(now);
-    },
-    pending: () => next !== null,
-  };
-}
+import { nullTicker, Player, PlayerPair, type Ticker } from './index';
+import { ManualTicker } from './manual-ticker.fixture';
 
 const [a, b] = [nodeId('a'), nodeId('b')];
 
-/** A message every 100 µs each way: 40,000 entries a second and more. */
+/** Sends a message every 100 µs in each direction, which makes over 40,000 entries per second. */
 const module: ProtocolModule = {
   protocol: {
     name: 'pulse',
@@ -42,21 +21,21 @@ const module: ProtocolModule = {
       peer: {
         init(ctx) {
           ctx.after('beat', 100);
-          return { heard: 0 };
+          return { received: 0 };
         },
         onTimer(ctx) {
           ctx.send(ctx.self === a ? b : a, 'beat', null);
           ctx.after('beat', 100);
         },
-        onMessage(_, state) {
-          state.heard++;
+        onMessage(_, state: { received: number }) {
+          state.received++;
         },
       },
     },
   },
   observers: {},
   properties: {},
-  leavesOut: [],
+  limitations: [],
   choices: {},
 };
 const scenario: Scenario = {
@@ -78,257 +57,267 @@ const scenario: Scenario = {
   kinds: {},
   moments: {},
 };
-const player = (ticker: Ticker, more: { keep?: number; over?: Partial<Scenario> } = {}) =>
+const createPlayer = (
+  ticker: Ticker,
+  options: { traceWindow?: number; overrides?: Partial<Scenario> } = {},
+) =>
   new Player({
-    scenario: { ...scenario, ...more.over },
+    scenario: { ...scenario, ...options.overrides },
     module,
     ticker,
-    ...(more.keep ? { keep: more.keep } : {}),
+    ...(options.traceWindow ? { traceWindow: options.traceWindow } : {}),
   });
 
-describe('jumping far', () => {
-  it('takes the run on a slice a frame, says where to, and arrives', () => {
-    const ticker = handFrames();
-    const p = player(ticker);
-    p.seek(1_500_000);
-    expect(p.store.getState()).toMatchObject({ mode: 'seeking', towards: 1_500_000 });
-    expect(p.now()).toBeLessThan(1_500_000);
-    const seen: number[] = [];
-    for (let i = 0; i < 200 && p.store.getState().towards !== null; i++) {
-      ticker.frame(16);
-      seen.push(p.now());
+describe('a long seek', () => {
+  it('simulates one slice per frame until it reaches the target', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    player.seek(1_500_000);
+    expect(player.store.getState()).toMatchObject({ mode: 'seeking', seekTarget: 1_500_000 });
+    expect(player.now()).toBeLessThan(1_500_000);
+    const positions: number[] = [];
+    for (let i = 0; i < 200 && player.store.getState().seekTarget !== null; i++) {
+      ticker.next(16);
+      positions.push(player.now());
     }
-    expect(seen.length).toBeGreaterThan(3);
-    expect(seen).toEqual([...seen].sort((x, y) => x - y));
-    expect(p.store.getState()).toMatchObject({ mode: 'paused', towards: null, at: 1_500_000 });
-    expect(ticker.pending()).toBe(false);
-    const still = player(stillness);
-    still.recording.advance(0, 1_500_000);
-    expect(p.view().digest).toBe(still.recording.viewAt(0, still.recording.frontier(0)).digest);
+    expect(positions.length).toBeGreaterThan(3);
+    expect(positions).toEqual([...positions].sort((x, y) => x - y));
+    expect(player.store.getState()).toMatchObject({ mode: 'paused', seekTarget: null, at: 1_500_000 });
+    expect(ticker.isPending).toBe(false);
+    const reference = createPlayer(nullTicker);
+    reference.recording.advance(0, 1_500_000);
+    expect(player.view().digest).toBe(reference.recording.viewAt(0, reference.recording.frontier(0)).digest);
   });
 
-  it('ends where it is when something else is asked for, and what is done there is done there', () => {
-    const ticker = handFrames();
-    const p = player(ticker);
-    p.seek(1_900_000);
-    ticker.frame(16);
-    ticker.frame(16);
-    p.pause();
-    expect(p.store.getState()).toMatchObject({ mode: 'paused', towards: null });
-    expect(ticker.pending()).toBe(false);
-    const { index, at, frontier } = p.store.getState();
-    expect(p.now()).toBe(at);
+  it('stops at its current position on pause or a command', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    player.seek(1_900_000);
+    ticker.next(16);
+    ticker.next(16);
+    player.pause();
+    expect(player.store.getState()).toMatchObject({ mode: 'paused', seekTarget: null });
+    expect(ticker.isPending).toBe(false);
+    const { index, at, frontier } = player.store.getState();
+    expect(player.now()).toBe(at);
     expect(index).toBe(frontier);
-    p.seek(1_900_000);
-    ticker.frame(16);
-    p.toggle();
-    expect(p.store.getState()).toMatchObject({ mode: 'paused', towards: null });
-    p.seek(1_900_000);
-    ticker.frame(16);
-    expect(p.act({ verb: 'pause', node: b })).toBeNull();
-    expect(p.store.getState()).toMatchObject({ branch: 0, towards: null });
-    expect(p.view().nodes[1]?.status).toBe('paused');
-    p.undo();
-    expect(p.view().nodes[1]?.status).toBe('running');
-    expect(p.store.getState().branch).toBe(1);
+    player.seek(1_900_000);
+    ticker.next(16);
+    player.toggle();
+    expect(player.store.getState()).toMatchObject({ mode: 'paused', seekTarget: null });
+    player.seek(1_900_000);
+    ticker.next(16);
+    expect(player.dispatch({ verb: 'pause', node: b })).toBeNull();
+    expect(player.store.getState()).toMatchObject({ branch: 0, seekTarget: null });
+    expect(player.view().nodes[1]?.status).toBe('paused');
+    player.undo();
+    expect(player.view().nodes[1]?.status).toBe('running');
+    expect(player.store.getState().branch).toBe(1);
   });
 
-  it('rests out of sight, and goes on', () => {
-    const ticker = handFrames();
-    const p = player(ticker);
-    p.seek(1_900_000);
-    p.setVisible(false);
-    expect(ticker.pending()).toBe(false);
-    expect(p.store.getState().towards).toBe(1_900_000);
-    p.setVisible(true);
-    expect(ticker.pending()).toBe(true);
+  it('is suspended while off screen', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    player.seek(1_900_000);
+    player.setVisible(false);
+    expect(ticker.isPending).toBe(false);
+    expect(player.store.getState().seekTarget).toBe(1_900_000);
+    player.setVisible(true);
+    expect(ticker.isPending).toBe(true);
   });
 
-  it('with the head in hand stays so until the head is let go', () => {
-    const ticker = handFrames();
-    const p = player(ticker);
-    p.seek(1_000_000, true);
-    p.settled();
-    expect(p.store.getState().mode).toBe('seeking');
-    for (let i = 0; i < 100; i++) ticker.frame(16);
-    expect(p.store.getState().mode).toBe('paused');
-    p.seek(1_900_000, true);
-    for (let i = 0; i < 100; i++) ticker.frame(16);
-    expect(p.store.getState()).toMatchObject({ mode: 'seeking', towards: null });
-    p.settled();
-    expect(p.store.getState().mode).toBe('paused');
+  it('stays in seeking mode until the playhead is released', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    player.seek(1_000_000, true);
+    player.endSeek();
+    expect(player.store.getState().mode).toBe('seeking');
+    for (let i = 0; i < 100; i++) ticker.next(16);
+    expect(player.store.getState().mode).toBe('paused');
+    player.seek(1_900_000, true);
+    for (let i = 0; i < 100; i++) ticker.next(16);
+    expect(player.store.getState()).toMatchObject({ mode: 'seeking', seekTarget: null });
+    player.endSeek();
+    expect(player.store.getState().mode).toBe('paused');
   });
 
-  it('to the end is a jump as well', () => {
-    const ticker = handFrames();
-    const p = player(ticker);
-    p.runUntil('end');
-    expect(p.store.getState().towards).toBe(2_000_000);
-    for (let i = 0; i < 200; i++) ticker.frame(16);
-    expect(p.store.getState()).toMatchObject({ over: true, mode: 'paused', at: 2_000_000 });
+  it('is also used to run to the end', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    player.runUntil('end');
+    expect(player.store.getState().seekTarget).toBe(2_000_000);
+    for (let i = 0; i < 200; i++) ticker.next(16);
+    expect(player.store.getState()).toMatchObject({ isComplete: true, mode: 'paused', at: 2_000_000 });
   });
 });
 
-describe('playing what is too busy to follow', () => {
-  it('tells React now and then, moves the cursor on each frame, and loses nothing', () => {
-    const ticker = handFrames();
-    const p = player(ticker);
-    let [told, painted] = [0, 0];
-    p.store.subscribe((now, before) => {
-      if (now.index !== before.index) told++;
+describe('playback of a busy run', () => {
+  it('throttles store updates, paints every frame and catches up on pause', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    let [notifications, paints] = [0, 0];
+    player.store.subscribe((now, before) => {
+      if (now.index !== before.index) notifications++;
     });
-    p.onPaint(() => painted++);
-    p.play();
-    for (let i = 0; i < 60; i++) ticker.frame(16);
-    expect(painted).toBeGreaterThanOrEqual(60);
-    expect(told).toBeGreaterThan(5);
-    expect(told).toBeLessThan(20);
-    p.pause();
-    const { index, at } = p.store.getState();
-    expect(at).toBe(Math.round(p.now()));
-    expect(index).toBe(p.recording.indexAt(0, at));
-    expect(p.act({ verb: 'pause', node: b })).toBeNull();
-    expect(p.store.getState().branch).toBe(0);
+    player.onPaint(() => paints++);
+    player.play();
+    for (let i = 0; i < 60; i++) ticker.next(16);
+    expect(paints).toBeGreaterThanOrEqual(60);
+    expect(notifications).toBeGreaterThan(5);
+    expect(notifications).toBeLessThan(20);
+    player.pause();
+    const { index, at } = player.store.getState();
+    expect(at).toBe(Math.round(player.now()));
+    expect(index).toBe(player.recording.indexAt(0, at));
+    expect(player.dispatch({ verb: 'pause', node: b })).toBeNull();
+    expect(player.store.getState().branch).toBe(0);
   });
 
-  it('does not run ahead of what has been computed', () => {
-    const ticker = handFrames();
-    const p = player(ticker, { over: { pace: 40_000_000, stop: { atUs: 4_000_000 } } });
-    p.play();
-    ticker.frame(16);
-    ticker.frame(50);
-    const { recording } = p;
-    expect(p.now()).toBeLessThanOrEqual(recording.nextAt(0) ?? 0);
-    expect(p.now()).toBeLessThan(2_000_000);
+  it('never moves the cursor past the simulated frontier', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker, { overrides: { pace: 40_000_000, stop: { atUs: 4_000_000 } } });
+    player.play();
+    ticker.next(16);
+    ticker.next(50);
+    const { recording } = player;
+    expect(player.now()).toBeLessThanOrEqual(recording.nextAt(0) ?? 0);
+    expect(player.now()).toBeLessThan(2_000_000);
   });
 });
 
-describe('a trace of which only the end is kept', () => {
-  it('shows the same at any time, and says from where on it is kept', () => {
-    const whole = player(stillness, { over: { stop: { atUs: 300_000 } } });
-    const part = player(stillness, { keep: 500, over: { stop: { atUs: 300_000 } } });
-    whole.recording.advance(0);
-    part.recording.advance(0);
+describe('a truncated trace', () => {
+  it('matches the end of the full trace at any position', () => {
+    const full = createPlayer(nullTicker, { overrides: { stop: { atUs: 300_000 } } });
+    const truncated = createPlayer(nullTicker, { traceWindow: 500, overrides: { stop: { atUs: 300_000 } } });
+    full.recording.advance(0);
+    truncated.recording.advance(0);
     for (const at of [250_000, 299_000, 100, 40_000, 250_000, 251_000, 0]) {
-      whole.seek(at);
-      part.seek(at);
-      const [all, some] = [whole.trace(), part.trace()];
-      expect(some.length).toBeGreaterThanOrEqual(Math.min(500, all.length));
-      expect(some.length).toBeLessThanOrEqual(4_000);
-      expect(some).toEqual(all.slice(all.length - some.length));
-      expect(part.view()).toEqual(whole.view());
+      full.seek(at);
+      truncated.seek(at);
+      const [all, tail] = [full.trace(), truncated.trace()];
+      expect(tail.length).toBeGreaterThanOrEqual(Math.min(500, all.length));
+      expect(tail.length).toBeLessThanOrEqual(4_000);
+      expect(tail).toEqual(all.slice(all.length - tail.length));
+      expect(truncated.view()).toEqual(full.view());
     }
-    expect(part.recording.branch(0).trace.length).toBeLessThanOrEqual(1_000);
+    expect(truncated.recording.branch(0).trace.length).toBeLessThanOrEqual(1_000);
   });
 
-  it('leads to the moment of an entry that is no longer kept', () => {
-    const p = player(stillness, { keep: 500, over: { stop: { atUs: 300_000 } } });
-    p.recording.advance(0);
-    p.seek(300_000);
-    p.visit(1_234);
-    expect(p.trace().at(-1)?.event).toBe(p.store.getState().index);
-    expect(p.trace().some(({ id }) => id === 1_234)).toBe(true);
-    expect(p.cones()?.past.size).toBeGreaterThan(0);
-    const before = p.store.getState();
-    p.visit(9_999_999);
-    expect(p.store.getState()).toEqual(before);
+  it('can go to an evicted entry', () => {
+    const player = createPlayer(nullTicker, { traceWindow: 500, overrides: { stop: { atUs: 300_000 } } });
+    player.recording.advance(0);
+    player.seek(300_000);
+    player.goToEntry(1_234);
+    expect(player.trace().at(-1)?.event).toBe(player.store.getState().index);
+    expect(player.trace().some(({ id }) => id === 1_234)).toBe(true);
+    expect(player.causalCones()?.past.size).toBeGreaterThan(0);
+    const before = player.store.getState();
+    player.goToEntry(9_999_999);
+    expect(player.store.getState()).toEqual(before);
   });
 
-  it('stops at a thing of a kind, also in the past', () => {
-    const p = player(stillness, { keep: 500, over: { stop: { atUs: 300_000 } } });
-    p.recording.advance(0);
-    p.seek(20_000);
-    p.runUntil('delivery');
-    expect(p.recording.entriesOf(0, p.store.getState().index).some((e) => e.type === 'delivered')).toBe(true);
-    expect(p.runTo({ type: 'delivered', node: b, nth: 30 })).toBe(true);
-    expect(p.trace().filter((e) => e.type === 'delivered' && e.node === b)).toHaveLength(30);
+  it('can run to an event type or pattern in the evicted part', () => {
+    const player = createPlayer(nullTicker, { traceWindow: 500, overrides: { stop: { atUs: 300_000 } } });
+    player.recording.advance(0);
+    player.seek(20_000);
+    player.runUntil('delivery');
+    expect(
+      player.recording
+        .entriesAt(0, player.store.getState().index)
+        .some((entry) => entry.type === 'delivered'),
+    ).toBe(true);
+    expect(player.runTo({ type: 'delivered', node: b, nth: 30 })).toBe(true);
+    expect(player.trace().filter((entry) => entry.type === 'delivered' && entry.node === b)).toHaveLength(30);
   });
 
-  it('parts from another run where it does, whenever one looks', () => {
-    const make = (script: Scenario['script']) =>
-      player(stillness, { keep: 500, over: { stop: { atUs: 300_000 }, ...(script ? { script } : {}) } });
-    const left = make(undefined);
-    const right = make([{ at: 100_050, command: { verb: 'cut', links: [{ from: a, to: b }] } }]);
+  it('reports the same divergence from any later position', () => {
+    const createRun = (script: Scenario['script']) =>
+      createPlayer(nullTicker, {
+        traceWindow: 500,
+        overrides: { stop: { atUs: 300_000 }, ...(script ? { script } : {}) },
+      });
+    const left = createRun(undefined);
+    const right = createRun([{ at: 100_050, command: { verb: 'cut', links: [{ from: a, to: b }] } }]);
     const at = (us: number) => {
       left.follow(us);
       right.follow(us);
-      return left.parting(right);
+      return left.findDivergence(right);
     };
     for (let us = 0; us < 100_000; us += 5_000) expect(at(us)).toBeNull();
-    const found = at(105_000);
-    expect(found?.right).toMatchObject({ type: 'dropped', reason: 'cut' });
-    expect(at(250_000)).toBe(found);
+    const divergence = at(105_000);
+    expect(divergence?.right).toMatchObject({ type: 'dropped', reason: 'cut' });
+    expect(at(250_000)).toBe(divergence);
     expect(at(50_000)).toBeNull();
-    expect(at(120_000)).toBe(found);
+    expect(at(120_000)).toBe(divergence);
   });
 });
 
-it('twins in a busy run are heard of together, and part only where they do', () => {
-  const ticker = handFrames();
-  const lead = player(ticker);
-  const second = player(stillness, {
-    over: { script: [{ at: 600_050, command: { verb: 'cut', links: [{ from: a, to: b }] } }] },
+it('keeps a busy pair in sync and reports no false divergence', () => {
+  const ticker = new ManualTicker();
+  const leader = createPlayer(ticker);
+  const follower = createPlayer(nullTicker, {
+    overrides: { script: [{ at: 600_050, command: { verb: 'cut', links: [{ from: a, to: b }] } }] },
   });
-  const twin = new Twin(lead, second);
-  twin.shared.play();
+  const pair = new PlayerPair(leader, follower);
+  pair.combined.play();
   for (let i = 0; i < 35; i++) {
-    ticker.frame(16);
-    expect(twin.parting()).toBeNull();
+    ticker.next(16);
+    expect(pair.findDivergence()).toBeNull();
   }
-  expect(second.store.getState().at).toBe(lead.store.getState().at);
-  for (let i = 0; i < 20; i++) ticker.frame(16);
-  expect(twin.parting()?.right).toMatchObject({ type: 'dropped', reason: 'cut' });
-  twin.shared.pause();
-  expect(second.now()).toBe(lead.now());
-  expect(second.store.getState().index).toBe(second.recording.indexAt(0, second.now()));
-  twin.destroy();
+  expect(follower.store.getState().at).toBe(leader.store.getState().at);
+  for (let i = 0; i < 20; i++) ticker.next(16);
+  expect(pair.findDivergence()?.right).toMatchObject({ type: 'dropped', reason: 'cut' });
+  pair.combined.pause();
+  expect(follower.now()).toBe(leader.now());
+  expect(follower.store.getState().index).toBe(follower.recording.indexAt(0, follower.now()));
+  pair.destroy();
 });
 
-describe('what is measured', () => {
+describe('metrics', () => {
   let service: { scenario: Scenario; module: ProtocolModule };
   beforeAll(async () => {
     const loaded = await (scenarioLoaders.service as () => Promise<unknown>)();
     service = { scenario: schema.parse(loaded) as Scenario, module: await loadProtocol('service') };
   });
 
-  it('is nothing in the first render, and the stretches that are over at the cursor from then on', async () => {
-    const p = new Player({ ...service, ticker: stillness, opening: { atUs: 3_000_000 } });
-    expect(p.metrics()).toBeNull();
-    const { measured } = await p.measuring();
-    expect(p.store.getState().measured).toBe(true);
-    const opened = p.metrics();
-    expect(opened?.stretches.at(-1)?.toUs).toBe(3_000_000);
-    expect(measured(opened as never, 'rate', 0, 3_000_000)).toBeGreaterThan(0);
-    p.seek(6_000_000);
-    const later = p.metrics();
-    expect(later?.stretches.at(-1)?.toUs).toBe(6_000_000);
-    p.seek(6_000_001);
-    expect(p.metrics()).toBe(later);
-    p.seek(3_000_000);
-    expect(p.metrics()).toEqual(opened);
+  it('are null until loaded, then cover the buckets completed at the cursor', async () => {
+    const player = new Player({ ...service, ticker: nullTicker, opening: { atUs: 3_000_000 } });
+    expect(player.metrics()).toBeNull();
+    const { computeMeasure } = await player.loadMetrics();
+    expect(player.store.getState().hasMetrics).toBe(true);
+    const opened = player.metrics();
+    expect(opened?.buckets.at(-1)?.toUs).toBe(3_000_000);
+    expect(opened && computeMeasure(opened, 'rate', 0, 3_000_000)).toBeGreaterThan(0);
+    player.seek(6_000_000);
+    const later = player.metrics();
+    expect(later?.buckets.at(-1)?.toUs).toBe(6_000_000);
+    player.seek(6_000_001);
+    expect(player.metrics()).toBe(later);
+    player.seek(3_000_000);
+    expect(player.metrics()).toEqual(opened);
   });
 
-  it('is of the branch that is shown, and begins anew with the run', async () => {
-    const p = new Player({ ...service, ticker: stillness, opening: { atUs: 3_000_000 } });
-    await p.measuring();
-    p.seek(6_000_000);
-    const first = p.metrics();
-    p.seek(3_000_000);
-    const server = p.scenario.nodes.find((n) => n.role !== 'client')?.id as typeof a;
-    expect(p.act({ verb: 'crash', node: server, disk: 'kept' })).toBeNull();
-    p.seek(6_000_000);
-    expect(p.store.getState().branch).toBe(1);
-    expect(p.metrics()).not.toEqual(first);
-    expect(p.glimpse(0).metrics()).toEqual(first);
-    p.reset();
-    expect(p.metrics()).toBeNull();
-    await p.measuring();
-    expect(p.metrics()?.stretches.at(-1)?.toUs).toBe(3_000_000);
+  it('follow the current branch and are reloaded after a reset', async () => {
+    const player = new Player({ ...service, ticker: nullTicker, opening: { atUs: 3_000_000 } });
+    await player.loadMetrics();
+    player.seek(6_000_000);
+    const first = player.metrics();
+    player.seek(3_000_000);
+    const server = player.scenario.nodes.find((node) => node.role !== 'client')?.id as typeof a;
+    expect(player.dispatch({ verb: 'crash', node: server, disk: 'kept' })).toBeNull();
+    player.seek(6_000_000);
+    expect(player.store.getState().branch).toBe(1);
+    expect(player.metrics()).not.toEqual(first);
+    expect(player.createBranchView(0).metrics()).toEqual(first);
+    player.reset();
+    expect(player.metrics()).toBeNull();
+    await player.loadMetrics();
+    expect(player.metrics()?.buckets.at(-1)?.toUs).toBe(3_000_000);
   });
 
-  it('is nothing where nobody works', async () => {
-    const p = player(stillness);
-    await p.measuring();
-    expect(p.metrics()).toBeNull();
+  it('are null for a protocol without a meter', async () => {
+    const player = createPlayer(nullTicker);
+    await player.loadMetrics();
+    expect(player.metrics()).toBeNull();
   });
 });

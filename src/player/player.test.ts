@@ -1,37 +1,15 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import type { Beat } from '#/course/schema/lesson';
+import type { StoryStep } from '#/course/schema/lesson';
 import type { ProtocolModule } from '#/protocols';
 import { loadProtocol } from '#/scenario/protocol';
 import type { Scenario } from '#/scenario/schema/scenario';
 import { nodeId } from '#/sim';
 import { Player, type Ticker } from './index';
-
-/** Frames a test makes by hand. */
-function handFrames(): Ticker & { frame(ms: number): void; asked(): number } {
-  let next: ((ms: number) => void) | null = null;
-  let now = 0;
-  let asked = 0;
-  return {
-    request(callback) {
-      next = callback;
-      return ++asked;
-    },
-    cancel() {
-      next = null;
-    },
-    frame(ms) {
-      now += ms;
-      const callback = next;
-      next = null;
-      callback?.(now);
-    },
-    asked: () => asked,
-  };
-}
+import { ManualTicker } from './manual-ticker.fixture';
 
 const browser = nodeId('browser');
 const payment = nodeId('payment');
-const both = [
+const bothDirections = [
   { from: browser, to: payment },
   { from: payment, to: browser },
 ];
@@ -62,214 +40,214 @@ beforeAll(async () => {
   module = await loadProtocol('rpc');
 });
 
-const player = (ticker: Ticker, beats?: readonly Beat[]) =>
-  new Player({ scenario, module, ticker, ...(beats ? { beats } : {}) });
-const outcome = (p: Player) => module.observers.outcome?.(p.view());
+const createPlayer = (ticker: Ticker, story?: readonly StoryStep[]) =>
+  new Player({ scenario, module, ticker, ...(story ? { story } : {}) });
+const getOutcome = (player: Player) => module.observers.outcome?.(player.view());
 
-describe('playing', () => {
-  it('moves the cursor by the film of the run, takes the events it passes, and ends by itself', () => {
-    const ticker = handFrames();
-    const p = player(ticker);
-    p.play();
-    ticker.frame(16);
-    ticker.frame(100);
-    // 110 ms are watched in five seconds.
-    expect(p.now()).toBeCloseTo(2_200);
-    expect(p.store.getState().index).toBe(0);
-    for (let i = 0; i < 4; i++) ticker.frame(100);
-    expect(p.now()).toBeCloseTo(11_000);
-    expect(p.store.getState().index).toBe(1);
-    for (let i = 0; i < 50; i++) ticker.frame(100);
-    expect(p.store.getState()).toMatchObject({ ended: true, at: 110_000 });
-    expect(p.store.getState().mode).toBe('paused');
-    expect(outcome(p)).toBe('receipt, 1 charge');
+describe('playback', () => {
+  it('moves the cursor along the time scale, simulates events and pauses at the end', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    player.play();
+    ticker.next(16);
+    ticker.next(100);
+    // 110 ms of virtual time play in five seconds.
+    expect(player.now()).toBeCloseTo(2_200);
+    expect(player.store.getState().index).toBe(0);
+    for (let i = 0; i < 4; i++) ticker.next(100);
+    expect(player.now()).toBeCloseTo(11_000);
+    expect(player.store.getState().index).toBe(1);
+    for (let i = 0; i < 50; i++) ticker.next(100);
+    expect(player.store.getState()).toMatchObject({ hasEnded: true, at: 110_000 });
+    expect(player.store.getState().mode).toBe('paused');
+    expect(getOutcome(player)).toBe('receipt, 1 charge');
   });
 
-  it('comes to the same run at any frame rate', () => {
+  it('produces the same run at any frame rate', () => {
     const digests = [3, 16, 90].map((ms) => {
-      const ticker = handFrames();
-      const p = player(ticker);
-      p.play();
-      for (let i = 0; i < 4_000 / ms; i++) ticker.frame(ms);
-      return p.view().digest;
+      const ticker = new ManualTicker();
+      const player = createPlayer(ticker);
+      player.play();
+      for (let i = 0; i < 4_000 / ms; i++) ticker.next(ms);
+      return player.view().digest;
     });
     expect(new Set(digests).size).toBe(1);
   });
 
-  it('asks for no frames while paused or off screen', () => {
-    const ticker = handFrames();
-    const p = player(ticker);
-    expect(ticker.asked()).toBe(0);
-    p.play();
-    ticker.frame(16);
-    p.setVisible(false);
-    const before = ticker.asked();
-    ticker.frame(16);
-    expect(ticker.asked()).toBe(before);
-    p.setVisible(true);
-    expect(ticker.asked()).toBe(before + 1);
+  it('requests no frames while paused or off screen', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    expect(ticker.requestCount).toBe(0);
+    player.play();
+    ticker.next(16);
+    player.setVisible(false);
+    const before = ticker.requestCount;
+    ticker.next(16);
+    expect(ticker.requestCount).toBe(before);
+    player.setVisible(true);
+    expect(ticker.requestCount).toBe(before + 1);
   });
 
-  it('does not jump when a page has been asleep', () => {
-    const ticker = handFrames();
-    const p = player(ticker);
-    p.play();
-    ticker.frame(16);
-    ticker.frame(60_000);
-    expect(p.now()).toBeCloseTo(2_200);
+  it('does not jump after the tab was in the background', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    player.play();
+    ticker.next(16);
+    ticker.next(60_000);
+    expect(player.now()).toBeCloseTo(2_200);
   });
 
-  it('tells React nothing between events', () => {
-    const ticker = handFrames();
-    const p = player(ticker);
-    p.play();
-    let told = 0;
-    p.store.subscribe(() => told++);
-    ticker.frame(16);
-    for (let i = 0; i < 5; i++) ticker.frame(16);
-    expect(told).toBe(0);
-    // The request leaves at 10 ms, after 455 ms of watching.
-    for (let i = 0; i < 4; i++) ticker.frame(100);
-    expect(told).toBe(1);
-  });
-});
-
-describe('scrubbing', () => {
-  it('stands after all events at or before a time, and goes back as it came', () => {
-    const p = player(handFrames());
-    p.seek(60_000);
-    expect(p.view().messages.map((m) => m.kind)).toEqual(['receipt']);
-    p.back();
-    expect(p.view().messages.map((m) => m.kind)).toEqual(['charge']);
-    p.seek(59_999);
-    expect(p.view().messages.map((m) => m.kind)).toEqual(['charge']);
-  });
-
-  it('shows nothing of what is still to come', () => {
-    const p = player(handFrames());
-    p.runUntil('end');
-    p.seek(30_000);
-    expect(p.trace().some((e) => e.type === 'delivered')).toBe(false);
-  });
-
-  it('runs to the next delivery and the end', () => {
-    const p = player(handFrames());
-    p.runUntil('delivery');
-    expect(p.trace().at(-1)?.type).toBe('sent');
-    expect(p.view().nodes[1]?.words).toBe('1 charge');
-    p.runUntil('end');
-    expect(p.store.getState().over).toBe(true);
+  it('does not notify the store between events', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    player.play();
+    let notifications = 0;
+    player.store.subscribe(() => notifications++);
+    ticker.next(16);
+    for (let i = 0; i < 5; i++) ticker.next(16);
+    expect(notifications).toBe(0);
+    // The request is sent at 10 ms, after 455 ms of playback.
+    for (let i = 0; i < 4; i++) ticker.next(100);
+    expect(notifications).toBe(1);
   });
 });
 
-describe('acting', () => {
-  it('goes on with the run at the frontier and branches in the past, keeping the old future', () => {
-    const p = player(handFrames());
-    p.seek(20_000);
-    expect(p.act({ verb: 'cut', links: both })).toBeNull();
-    expect(p.branches).toHaveLength(1);
-    p.runUntil('end');
-    expect(outcome(p)).toBe('time-out, 0 charges');
-    p.seek(80_000);
-    p.act({ verb: 'mend', links: both });
-    expect(p.branches).toHaveLength(2);
-    p.showBranch(0);
-    p.runUntil('end');
-    expect(outcome(p)).toBe('time-out, 0 charges');
+describe('seeking', () => {
+  it('includes all events up to the target time, in both directions', () => {
+    const player = createPlayer(new ManualTicker());
+    player.seek(60_000);
+    expect(player.view().messages.map((message) => message.kind)).toEqual(['receipt']);
+    player.stepBack();
+    expect(player.view().messages.map((message) => message.kind)).toEqual(['charge']);
+    player.seek(59_999);
+    expect(player.view().messages.map((message) => message.kind)).toEqual(['charge']);
   });
 
-  it('undoes to the run in which it was never done, and redoes', () => {
-    const p = player(handFrames());
-    p.seek(20_000);
-    p.act({ verb: 'cut', links: both });
-    p.runUntil('end');
-    p.undo();
-    expect(p.now()).toBe(20_000);
-    p.runUntil('end');
-    expect(outcome(p)).toBe('receipt, 1 charge');
-    p.redo();
-    expect(outcome(p)).toBe('time-out, 0 charges');
+  it('hides entries after the cursor', () => {
+    const player = createPlayer(new ManualTicker());
+    player.runUntil('end');
+    player.seek(30_000);
+    expect(player.trace().some((entry) => entry.type === 'delivered')).toBe(false);
   });
 
-  it('says why a thing cannot be done, and records nothing', () => {
-    const p = player(handFrames());
+  it('runs to the next delivery and to the end', () => {
+    const player = createPlayer(new ManualTicker());
+    player.runUntil('delivery');
+    expect(player.trace().at(-1)?.type).toBe('sent');
+    expect(player.view().nodes[1]?.label).toBe('1 charge');
+    player.runUntil('end');
+    expect(player.store.getState().isComplete).toBe(true);
+  });
+});
+
+describe('commands', () => {
+  it('extend the branch at the frontier, and fork it in the past', () => {
+    const player = createPlayer(new ManualTicker());
+    player.seek(20_000);
+    expect(player.dispatch({ verb: 'cut', links: bothDirections })).toBeNull();
+    expect(player.branches).toHaveLength(1);
+    player.runUntil('end');
+    expect(getOutcome(player)).toBe('time-out, 0 charges');
+    player.seek(80_000);
+    player.dispatch({ verb: 'mend', links: bothDirections });
+    expect(player.branches).toHaveLength(2);
+    player.showBranch(0);
+    player.runUntil('end');
+    expect(getOutcome(player)).toBe('time-out, 0 charges');
+  });
+
+  it('can be undone and redone', () => {
+    const player = createPlayer(new ManualTicker());
+    player.seek(20_000);
+    player.dispatch({ verb: 'cut', links: bothDirections });
+    player.runUntil('end');
+    player.undo();
+    expect(player.now()).toBe(20_000);
+    player.runUntil('end');
+    expect(getOutcome(player)).toBe('receipt, 1 charge');
+    player.redo();
+    expect(getOutcome(player)).toBe('time-out, 0 charges');
+  });
+
+  it('are rejected with a reason and not recorded if invalid', () => {
+    const player = createPlayer(new ManualTicker());
     const message = { from: payment, to: browser, kind: 'receipt', nth: 1 };
-    expect(p.act({ verb: 'drop', message })).toMatch(/not in flight/);
-    expect(p.store.getState().refused).toMatch(/not in flight/);
-    expect(p.branches[0]?.steps).toHaveLength(0);
+    expect(player.dispatch({ verb: 'drop', message })).toMatch(/not in flight/);
+    expect(player.store.getState().rejection).toMatch(/not in flight/);
+    expect(player.branches[0]?.steps).toHaveLength(0);
   });
 
-  it('may act while playing, between two events', () => {
-    const ticker = handFrames();
-    const p = player(ticker);
-    p.play();
-    ticker.frame(16);
-    for (let i = 0; i < 4; i++) ticker.frame(77);
-    expect(p.act({ verb: 'cut', links: both })).toBeNull();
-    for (let i = 0; i < 60; i++) ticker.frame(100);
-    expect(outcome(p)).toBe('time-out, 0 charges');
+  it('can be dispatched between two events during playback', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker);
+    player.play();
+    ticker.next(16);
+    for (let i = 0; i < 4; i++) ticker.next(77);
+    expect(player.dispatch({ verb: 'cut', links: bothDirections })).toBeNull();
+    for (let i = 0; i < 60; i++) ticker.next(100);
+    expect(getOutcome(player)).toBe('time-out, 0 charges');
   });
 });
 
-describe('a story', () => {
-  const beats: Beat[] = [
+describe('stories', () => {
+  const story: StoryStep[] = [
     { until: { type: 'sent', kind: 'charge' }, caption: 'Asked.' },
     { until: { type: 'completed' }, caption: 'Answered.' },
   ];
 
-  it('pauses at each beat and waits for the learner', () => {
-    const ticker = handFrames();
-    const p = player(ticker, beats);
-    p.nextBeat();
-    for (let i = 0; i < 60; i++) ticker.frame(100);
-    expect(p.store.getState()).toMatchObject({ mode: 'at a beat', beat: 0 });
-    p.nextBeat();
-    for (let i = 0; i < 60; i++) ticker.frame(100);
-    expect(p.store.getState()).toMatchObject({ mode: 'at a beat', beat: 1 });
+  it('pause at each step', () => {
+    const ticker = new ManualTicker();
+    const player = createPlayer(ticker, story);
+    player.nextStoryStep();
+    for (let i = 0; i < 60; i++) ticker.next(100);
+    expect(player.store.getState()).toMatchObject({ mode: 'at-story-step', storyStep: 0 });
+    player.nextStoryStep();
+    for (let i = 0; i < 60; i++) ticker.next(100);
+    expect(player.store.getState()).toMatchObject({ mode: 'at-story-step', storyStep: 1 });
   });
 
-  it('can jump from beat to beat, for those who want no motion', () => {
-    const p = player(handFrames(), beats);
-    p.nextBeat(true);
-    p.nextBeat(true);
-    expect(p.store.getState().beat).toBe(1);
-    expect(outcome(p)).toBe('receipt, 1 charge');
+  it('can jump to the next step without animation', () => {
+    const player = createPlayer(new ManualTicker(), story);
+    player.nextStoryStep(true);
+    player.nextStoryStep(true);
+    expect(player.store.getState().storyStep).toBe(1);
+    expect(getOutcome(player)).toBe('receipt, 1 charge');
   });
 });
 
-describe('two branches side by side', () => {
-  it('shows another branch at the same cursor, without moving this one', () => {
-    const p = player(handFrames());
-    p.runUntil('end');
-    p.seek(20_000);
-    p.act({ verb: 'cut', links: both });
-    p.runUntil('end');
-    const first = p.glimpse(0);
-    expect(p.store.getState().branch).toBe(1);
+describe('createBranchView', () => {
+  it('shows another branch without moving the original player', () => {
+    const player = createPlayer(new ManualTicker());
+    player.runUntil('end');
+    player.seek(20_000);
+    player.dispatch({ verb: 'cut', links: bothDirections });
+    player.runUntil('end');
+    const first = player.createBranchView(0);
+    expect(player.store.getState().branch).toBe(1);
     first.follow(150_000);
-    expect(outcome(first)).toBe('receipt, 1 charge');
-    expect(p.parting(first)?.left).toMatchObject({ type: 'dropped', reason: 'cut' });
-    expect(p.parting(p.glimpse(1))).toBeNull();
+    expect(getOutcome(first)).toBe('receipt, 1 charge');
+    expect(player.findDivergence(first)?.left).toMatchObject({ type: 'dropped', reason: 'cut' });
+    expect(player.findDivergence(player.createBranchView(1))).toBeNull();
   });
 });
 
-describe('selecting', () => {
-  it('lights what led to the last thing that happened at a node, on a link or to a message', () => {
-    const p = player(handFrames());
-    p.runUntil('end');
-    const last = p.trace().at(-1);
-    p.select({ on: 'node', id: browser });
+describe('selection', () => {
+  it('gives the causal past of the last entry at a node or on a link', () => {
+    const player = createPlayer(new ManualTicker());
+    player.runUntil('end');
+    const last = player.trace().at(-1);
+    player.select({ on: 'node', id: browser });
     expect(last?.node).toBe(browser);
-    const past = p.cones()?.past ?? new Set();
+    const past = player.causalCones()?.past ?? new Set();
     expect(
-      p
+      player
         .trace()
-        .filter((e) => past.has(e.id))
-        .some((e) => e.type === 'persisted'),
+        .filter((entry) => past.has(entry.id))
+        .some((entry) => entry.type === 'persisted'),
     ).toBe(true);
-    p.select({ on: 'link', link: { from: payment, to: browser } });
-    expect(p.cones()?.past.size).toBeGreaterThan(0);
-    p.select(null);
-    expect(p.cones()).toBeNull();
+    player.select({ on: 'link', link: { from: payment, to: browser } });
+    expect(player.causalCones()?.past.size).toBeGreaterThan(0);
+    player.select(null);
+    expect(player.causalCones()).toBeNull();
   });
 });

@@ -1,25 +1,20 @@
-/** The protocols, loaded by name, each in a chunk of its own. */
+/** The protocol registry. Each protocol is loaded lazily, as a separate chunk. */
 
 import type { ProtocolModule } from './module';
 
-export type { Gauge } from './gauge';
-export type { LaneWords } from './lane-words';
-export type { MergedLog } from './merged';
-export type { Meter, NewMeter, Readings } from './metering';
-export type { Mutant, Property, ProtocolModule } from './module';
-export type { HeldMachine, Statechart, StateGraph, Way } from './statechart';
-export {
-  type LoadSoFar,
-  type Moment,
-  type Outcome,
-  type Reading,
-  type Teller,
-  type Tone,
-  tones,
-} from './telling';
+export type { Gauge, LoadListener, Meter } from './meter';
+export type { LaneLabels, MergedLog, Property, ProtocolModule } from './module';
+export type { MachineInstance, Statechart, StateGraph, Transition } from './statechart';
+export type {
+  LoadMetrics,
+  Outcome,
+  Summarizer,
+  Summary,
+  Tone,
+} from './summarizer';
 
 const loaders: Readonly<Record<string, () => Promise<ProtocolModule>>> = {
-  ask: () => import('./failure-detector').then((m) => m.ask),
+  ask: () => import('./failure-detector').then((m) => m.failureDetector),
   bank: () => import('./register').then((m) => m.bank),
   'bank-and-feed': () => import('./register').then((m) => m.bankAndFeed),
   cascade: () => import('./cascade').then((m) => m.cascade),
@@ -30,36 +25,39 @@ const loaders: Readonly<Record<string, () => Promise<ProtocolModule>>> = {
   'dinner-plan': () => import('./register').then((m) => m.dinnerPlan),
   generals: () => import('./generals').then((m) => m.generals),
   lease: () => import('./lease').then((m) => m.lease),
-  menu: () => import('./round-trips').then((m) => m.menu),
-  news: () => import('./live-updates').then((m) => m.news),
+  menu: () => import('./round-trips').then((m) => m.roundTrips),
+  news: () => import('./live-updates').then((m) => m.liveUpdates),
   ntp: () => import('./time').then((m) => m.ntp),
   orders: () => import('./orders').then((m) => m.orders),
   paxos: () => import('./paxos').then((m) => m.paxos),
   payments: () => import('./orders/payments').then((m) => m.payments),
-  posts: () => import('./ordered-broadcast').then((m) => m.posts),
+  posts: () => import('./ordered-broadcast').then((m) => m.orderedBroadcast),
   price: () => import('./register').then((m) => m.price),
   raft: () => import('./raft').then((m) => m.raft),
   register: () => import('./register').then((m) => m.register),
-  relay: () => import('./logical-clocks').then((m) => m.relay),
+  relay: () => import('./logical-clocks').then((m) => m.logicalClocks),
   rpc: () => import('./rpc').then((m) => m.rpc),
   saga: () => import('./saga').then((m) => m.saga),
   service: () => import('./service').then((m) => m.service),
-  'shared-list': () => import('./or-set').then((m) => m.sharedList),
+  'shared-list': () => import('./or-set').then((m) => m.orSet),
   'shopping-list': () => import('./register').then((m) => m.shoppingList),
   'two-phase-commit': () => import('./two-phase-commit').then((m) => m.twoPhaseCommit),
 };
 
 export const protocolNames: readonly string[] = Object.keys(loaders);
 
-/** Where the mistakes that can be built into a protocol are large, and a page that only runs it can do without them. */
-const withoutMistakes: typeof loaders = {
-  raft: () => import('./raft/itself').then((m) => m.itself),
+/** Smaller builds without mutants, for pages that only run the protocol. */
+const runOnlyLoaders: typeof loaders = {
+  raft: () => import('./raft/core').then((m) => m.raftCore),
 };
 
-/** `only`: to run it, and not to search for its mistakes. Throws a sentence when there is no such protocol. */
-export function loadProtocol(name: string, only?: 'to run'): Promise<ProtocolModule> {
-  const from = only && Object.hasOwn(withoutMistakes, name) ? withoutMistakes : loaders;
-  const load = Object.hasOwn(from, name) ? from[name] : undefined;
+/**
+ * Loads a protocol by name. Rejects if the name is unknown.
+ * @param variant `'without-mutants'` loads a smaller build, if the protocol has one.
+ */
+export function loadProtocol(name: string, variant?: 'without-mutants'): Promise<ProtocolModule> {
+  const table = variant && Object.hasOwn(runOnlyLoaders, name) ? runOnlyLoaders : loaders;
+  const load = Object.hasOwn(table, name) ? table[name] : undefined;
   if (!load) return Promise.reject(new Error(`There is no protocol called ${name}.`));
   return load();
 }

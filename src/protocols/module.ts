@@ -1,115 +1,167 @@
-/** What the folder of a protocol hands out: the protocol itself, and how to judge and sum up its runs. */
+/**
+ * The interface that each protocol folder exports: the protocol, its properties, and how to summarize and
+ * display its runs.
+ */
 
-import type { Entry, Json, OperationRecord, Params, Protocol, Verb, View } from '#/sim';
-import type { GaugeOf } from './gauge';
-import type { LaneWords } from './lane-words';
-import type { MergedLog } from './merged';
-import type { NewMeter } from './metering';
+import type { Entry, Json, NodeId, Observation, OperationRecord, Params, Protocol, Verb, View } from '#/sim';
+import type { GetGauge, MeterFactory } from './meter';
 import type { Statechart } from './statechart';
-import type { Teller } from './telling';
+import type { Summarizer } from './summarizer';
 
-export interface Property {
-  /** What it promises, in a sentence. */
-  readonly words: string;
-  readonly holds: (view: View, operations: readonly OperationRecord[]) => boolean;
-  /** It is about the nodes, and promised for every moment: searches ask it all along, and not only of the end. */
-  readonly always?: boolean;
-  /** It is about operations, and once broken stays so whatever happens later. What is promised `always` does anyway. */
-  readonly lasting?: boolean;
-  /** Of a run that breaks it: who does, and by what, in a sentence. Null where there is no more to say than `words`. */
-  readonly tells?: (view: View, operations: readonly OperationRecord[]) => string | null;
+/** The logs of several nodes in one list, sorted by one of the timestamps on each line. */
+export interface MergedLog {
+  /** A one-word name for each kind of timestamp. */
+  readonly columns: readonly string[];
+  /** An index into `columns`. */
+  readonly sortColumn: number;
+  readonly lines: readonly {
+    readonly node: NodeId;
+    readonly timestamps: readonly string[];
+    readonly text: string;
+    /** True if the line is sorted above the line that caused it. */
+    readonly isBeforeCause: boolean;
+  }[];
+  /** A divider across the list. `text` names the lines above it. */
+  readonly cut?: { readonly after: number; readonly text: string };
 }
 
-/** A state that ought to be in reach from wherever a run has come to; exploring decides whether it is. */
+interface Call {
+  readonly f: string;
+  readonly value: Json;
+}
+
+interface DiskWrite {
+  readonly key: string;
+  readonly value: Json;
+}
+
+/** Short labels for a node's timeline lane, in addition to its messages. Null means no label. */
+export interface LaneLabels {
+  /** Labels an operation, including its result once known: "gets 60". */
+  readonly call?: (call: Call, seen: Observation | null) => string | null;
+  /** Labels a change that clients can see: "100 → 40". `before` is the previous value of the key. */
+  readonly change?: (write: DiskWrite, before: Json | undefined) => string | null;
+  /** Labels the start of leadership: "leads term 1". Returns null if leadership ends, undefined if unchanged. */
+  readonly leads?: (write: DiskWrite) => string | null | undefined;
+}
+
+export interface Property {
+  /** One sentence that states the property. */
+  readonly description: string;
+  readonly holds: (view: View, operations: readonly OperationRecord[]) => boolean;
+  /** True for a property of node state that must hold after every event, not only at the end of a run. */
+  readonly isInvariant?: boolean;
+  /** True for a property of operations that stays violated once it is violated. Implied by `isInvariant`. */
+  readonly isMonotonic?: boolean;
+  /** Explains a violation in one sentence: which node, and how. Returns null if `description` says it all. */
+  readonly explainViolation?: (view: View, operations: readonly OperationRecord[]) => string | null;
+}
+
+/** A state that must remain reachable from every state of a run. Verified by the model checker. */
 export interface Goal {
-  /** What can still happen, in a sentence. */
-  readonly words: string;
-  /** Asked of what nodes are and have on disk. */
+  /** One sentence that states what must remain possible. */
+  readonly description: string;
+  /** May read only node states and disks. */
   readonly holds: (view: View) => boolean;
-  /** The states from which it must be in reach; all, if it does not say. */
+  /** Selects the states from which the goal must be reachable. Defaults to all states. */
   readonly from?: (view: View) => boolean;
 }
 
-/** A small world of the protocol in which searching finds a mistake soon, and what it finds is easy to follow. */
-export interface Instance {
-  /** A scenario by name. */
+/** A small configuration in which fuzzing catches a mutant quickly and the counterexample is easy to follow. */
+interface MutantSetup {
+  /** The name of a catalogue scenario. */
   readonly scenario: string;
-  /** Parameters besides those that the mistake needs. */
+  /** Parameters in addition to the mutant's own. */
   readonly params?: Readonly<Record<string, string | number | boolean>>;
   /**
-   * Within which the same world without time is explored for the shortest way to break it, where they differ from the
-   * scenario's. Absent: it cannot be told without time, or about no moment.
+   * Overrides of the scenario's bounds for model checking, which finds the shortest counterexample. Omitted
+   * if the bug needs timing or does not violate an invariant.
    */
   readonly bounds?: Readonly<Record<string, unknown>>;
 }
 
-/** A protocol got wrong on purpose, as people do: a value of the parameter `mutant`. */
+/** A realistic bug that can be injected into a protocol, selected by the `mutant` parameter. */
 export interface Mutant {
-  /** What one believes who builds it so, in a sentence. */
-  readonly belief: string;
-  /** A property that it breaks: one of the protocol's, or `linearizable`. */
+  /** The false belief that leads to this bug, in one sentence. */
+  readonly misconception: string;
+  /** The property it violates: one of the protocol's, or `linearizable`. */
   readonly breaks: string;
-  /** Faults under which it does; all of them are among what the protocol assumes. */
-  readonly under: readonly Verb[];
-  /** Parameters without which it is not in force. */
+  /** The faults that expose it. A subset of the protocol's `assumes`. */
+  readonly faults: readonly Verb[];
+  /** Parameters that the mutant needs in order to take effect. */
   readonly params?: Readonly<Record<string, string | number | boolean>>;
-  /** Where to look for it, unless somebody says otherwise. */
-  readonly hunt?: Instance;
+  /** The default configuration for fuzzing this mutant. */
+  readonly setup?: MutantSetup;
 }
+
+/**
+ * Creates a parameter getter for protocols whose mutants are sets of parameter values, which lets a lesson
+ * combine several. The active mutant's value overrides the run's own.
+ */
+export const createParamGetter =
+  (mutants: Readonly<Record<string, Mutant>>) =>
+  ({ params }: { readonly params: Params }, name: string): Params[string] | undefined =>
+    mutants[String(params.mutant)]?.params?.[name] ?? params[name];
 
 export interface ProtocolModule {
   readonly protocol: Protocol;
   /**
-   * The switches among its parameters that any node has looked at in a run. Runs that agree on those are the same, whatever
-   * the others are. Absent: nobody keeps count.
+   * Returns the feature flags (parameter names) that any node read during a run. Runs that agree on these are
+   * identical, whatever the other flags are.
    */
-  readonly looksAt?: (trace: readonly Entry[]) => readonly string[];
-  /** Short names for the state a run has come to; they read node states and disks only, never the trace. */
+  readonly getUsedFlags?: (trace: readonly Entry[]) => readonly string[];
+  /**
+   * Functions that label the current state of a run. They may read only node states and disks, never the
+   * trace.
+   */
   readonly observers: Readonly<Record<string, (view: View) => string>>;
-  /** Who says what a run has come to, by name; a scenario that names none has the first. */
-  readonly tellers?: Readonly<Record<string, Teller>>;
-  /** What a message says, in at most three short words, such as "charge 10" or "no"; null where its kind says enough. */
-  readonly token?: (message: { readonly kind: string; readonly body: Json }) => string | null;
-  /** Whether a message is routine, such as a heartbeat with nothing new: time in which there is only that is folded. */
-  readonly routine?: (message: { readonly kind: string; readonly body: Json }) => boolean;
-  /** What stands on the lanes of its nodes besides messages. */
-  readonly laneWords?: LaneWords;
+  /** Summarizers by name. A scenario that names none uses the first. */
+  readonly summarizers?: Readonly<Record<string, Summarizer>>;
+  /** Labels a message in at most three short words, such as "charge 10". Returns null if the kind is enough. */
+  readonly formatMessage?: (message: { readonly kind: string; readonly body: Json }) => string | null;
+  /** Returns true for background traffic, such as an empty heartbeat. Playback skips periods with nothing else. */
+  readonly isRoutine?: (message: { readonly kind: string; readonly body: Json }) => boolean;
+  readonly laneLabels?: LaneLabels;
   readonly properties: Readonly<Record<string, Property>>;
-  /** By what they promise, as in "the transaction can still end". */
+  /** Reachability goals, keyed by a phrase such as "the transaction can still end". */
   readonly goals?: Readonly<Record<string, Goal>>;
   /**
-   * Roles whose nodes take each other's names for nothing but names, so that they may be taken for interchangeable when
-   * a world is explored, which checks it. `sets`: the members of their states that are lists of names without an order.
+   * Enables symmetry reduction in the model checker, which validates the claim. `roles`: roles whose nodes
+   * treat each other's IDs as opaque. `sets`: state fields that are unordered lists of node IDs.
    */
   readonly symmetric?: { readonly roles: readonly string[]; readonly sets?: readonly string[] };
-  /** What real systems have and this model has not, in short sentences that whoever sees a run of it can ask for. */
-  readonly leavesOut: readonly string[];
-  /** The words that a text parameter may take; others are refused. */
+  /** Short sentences about what real systems have and this model omits. Shown to the user. */
+  readonly limitations: readonly string[];
+  /** The allowed values of each string parameter. */
   readonly choices: Readonly<Record<string, readonly string[]>>;
-  /** The least that a number may be where 0 makes no sense, such as the pause between two questions. */
-  readonly least?: Readonly<Record<string, number>>;
+  /** Lower bounds of numeric parameters for which 0 makes no sense, such as a polling interval. */
+  readonly minimums?: Readonly<Record<string, number>>;
   /**
-   * The object its clients share, by the name the judges know it by, and what it holds at first. A call's name is the
-   * operation's, and its value the operand, or `{key, value}`; what was seen is the result. Absent: no such object.
-   * `keys`: the objects, where there are several that somebody may want judged one by one. `others`: calls that are not
-   * about it and change nothing of it, whatever became of them.
+   * Describes the shared object for the consistency checkers, if there is one. An operation's value is its
+   * operand, or `{key, value}`, and what the client saw is its result.
+   * `object`: the checkers' name for the data type.
+   * `keys`: the objects, if there are several that can be checked separately.
+   * `ignoredOps`: operations that never read or change the object.
    */
   readonly history?: {
     readonly object: string;
     readonly initial: Json;
     readonly keys?: readonly string[];
-    readonly others?: readonly string[];
+    readonly ignoredOps?: readonly string[];
   };
-  /** Reads its traces for what they say about load. Absent: its nodes have no workers, and no charts. */
-  readonly meter?: NewMeter;
-  /** How full its nodes with workers are, for the picture. */
-  readonly gauge?: GaugeOf;
-  /** The state machines its nodes hold, to be drawn beside them. */
+  /** Derives load metrics from the trace. Omitted if the nodes have no workers; there are then no charts. */
+  readonly meter?: MeterFactory;
+  /** Reports worker and queue occupancy for the figure. */
+  readonly gauge?: GetGauge;
+  /** State machines to draw beside the nodes. */
   readonly statecharts?: readonly Statechart[];
-  /** The logs of its nodes in one list, to be drawn beside them. Absent: people don't merge them. */
-  readonly merged?: (view: View) => MergedLog;
-  /** How far clocks may drift, in parts per million, where its promises rest on that. Absent or 0: they do not. */
-  readonly driftsPpm?: (params: Params) => number;
-  /** What it can be told to get wrong, by the words of its parameter `mutant`, `none` left out. */
+  /** Merges the nodes' logs into one list, to be drawn beside them. */
+  readonly mergeLogs?: (view: View) => MergedLog;
+  /**
+   * Returns the clock drift that the properties tolerate, in parts per million. Omitted or 0 if they do not
+   * depend on it.
+   */
+  readonly getMaxDriftPpm?: (params: Params) => number;
+  /** Mutants by value of the `mutant` parameter, excluding `none`. */
   readonly mutants?: Readonly<Record<string, Mutant>>;
 }

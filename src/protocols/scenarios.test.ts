@@ -1,4 +1,4 @@
-/** The scenarios that belong to no lesson: each is well formed, and runs to what it is there to show. */
+/** Checks that the catalogue's standalone scenarios are valid and show what they are meant to show. */
 
 import { expect, it } from 'vitest';
 import cascading from '#/catalogue/cascade/scenarios/cascading';
@@ -8,17 +8,17 @@ import bank from '#/catalogue/register/scenarios/bank';
 import register from '#/catalogue/register/scenarios/register';
 import call from '#/catalogue/rpc/scenarios/call';
 import service from '#/catalogue/service/scenarios/service';
-import { scenarioProblems } from '#/course/catalogue/sense';
+import { validateScenario } from '#/course/validate';
 import { exploreScenario } from '#/scenario/explore';
-import { finish } from '#/scenario/finish';
+import { runToEnd } from '#/scenario/finished-run';
 import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
 
-const read = (data: unknown): Scenario => schema.parse(data);
+const parse = (data: unknown): Scenario => schema.parse(data);
 
-it('hands each out under its own name', async () => {
+it('registers each scenario under its own name', async () => {
   for (const [name, load] of Object.entries(scenarioLoaders)) {
-    expect(read(await load()).name).toBe(name);
+    expect(parse(await load()).name).toBe(name);
   }
 });
 
@@ -30,59 +30,59 @@ it.each([
   ['service', service],
   ['cascading', cascading],
 ])('%s is well formed', async (name, data) => {
-  const scenario = read(data);
+  const scenario = parse(data);
   expect(scenario.name).toBe(name);
-  expect(scenarioProblems(scenario, await loadProtocol(scenario.protocol))).toEqual([]);
+  expect(validateScenario(scenario, await loadProtocol(scenario.protocol))).toEqual([]);
 });
 
 it.each([
   ['register', register],
   ['bank', bank],
-])('%s says how to show every message of every policy', async (_, data) => {
-  const scenario = read(data);
+])('%s defines a style for every message kind of every policy', async (_, data) => {
+  const scenario = parse(data);
   const module = await loadProtocol(scenario.protocol);
   for (const policy of module.choices.policy ?? []) {
-    const { trace } = finish(scenario, module, { knobs: { policy } });
+    const { trace } = runToEnd(scenario, module, { knobs: { policy } });
     const sent = new Set(trace.flatMap((entry) => (entry.type === 'sent' ? [entry.kind] : [])));
     expect([...sent].filter((kind) => !Object.hasOwn(scenario.kinds, kind))).toEqual([]);
   }
 });
 
-it.each(['cut', 'crash', 'slow'])('home: A sees the same silence, whatever broke: %s', async (id) => {
-  const scenario = read(home);
+it.each(['cut', 'crash', 'slow'])('home: A cannot distinguish the fault %s from a cut link', async (id) => {
+  const scenario = parse(home);
   const module = await loadProtocol('ask');
-  const seenByA = (variant: Parameters<typeof finish>[2]) => {
-    const { trace, view } = finish(scenario, module, variant);
+  const observeFromA = (variant: Parameters<typeof runToEnd>[2]) => {
+    const { trace, view } = runToEnd(scenario, module, variant);
     const events = trace.flatMap((e) =>
       e.node === 'A' && e.type !== 'command' ? [`${e.at} ${e.type}`] : [],
     );
-    return { words: view.nodes[0]?.words, events };
+    return { label: view.nodes[0]?.label, events };
   };
-  const with_ = (name: string) => {
+  const observeWithAction = (name: string) => {
     const command = scenario.actions.find((action) => action.id === name)?.command as never;
-    return seenByA({ script: [{ at: 40_000, command }] });
+    return observeFromA({ script: [{ at: 40_000, command }] });
   };
-  expect(seenByA({}).words).toBe('heard “yes”');
-  expect(with_(id).words).toBe('hears nothing');
-  expect(with_(id)).toEqual(with_('cut'));
+  expect(observeFromA({}).label).toBe('heard “yes”');
+  expect(observeWithAction(id).label).toBe('hears nothing');
+  expect(observeWithAction(id)).toEqual(observeWithAction('cut'));
 });
 
-it('call: its bounds are wide enough to explore it all', async () => {
-  const found = exploreScenario(read(call), await loadProtocol('rpc'), { properties: call.checks });
-  expect(found.complete).toBe(true);
-  expect(found.violations).toEqual({});
+it('call: is explored completely within its bounds', async () => {
+  const result = exploreScenario(parse(call), await loadProtocol('rpc'), { properties: call.checks });
+  expect(result.complete).toBe(true);
+  expect(result.violations).toEqual({});
 });
 
 it.each([
   ['register', register, 'linearizable'],
   ['bank', bank, 'nobody overdraws'],
-])('%s: its bounds are wide enough, and what it is there to show is found', async (_, data, property) => {
-  const scenario = read(data);
-  const found = exploreScenario(scenario, await loadProtocol(scenario.protocol), {
+])('%s: is explored completely and violates the expected property', async (_, data, property) => {
+  const scenario = parse(data);
+  const result = exploreScenario(scenario, await loadProtocol(scenario.protocol), {
     properties: [property],
     variant: { params: { followerReads: true, policy: scenario.name === 'bank' ? 'available' : 'leader' } },
   });
-  expect(found.complete).toBe(true);
-  expect(found.states).toBeLessThan(5000);
-  expect(Object.keys(found.violations)).toEqual([property]);
+  expect(result.complete).toBe(true);
+  expect(result.states).toBeLessThan(5000);
+  expect(Object.keys(result.violations)).toEqual([property]);
 });

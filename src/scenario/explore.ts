@@ -1,75 +1,113 @@
-/** Exploring a scenario: its own bounds, its protocol's observer, and the properties one asks about. */
+/** Model-checks a scenario within its bounds, and formats the results. */
 
 import type { ProtocolModule } from '#/protocols';
 import {
   type Exploration,
   type ExploreOptions,
+  type ExploreProgress,
   explore,
-  exploring,
+  exploreIncrementally,
   type Goal,
-  type Judge,
-  type Reach,
-  type SoFar,
+  type GoalResult,
+  type StatePredicate,
   type Symmetry,
 } from '#/search';
-import { insteadOf, KernelError, type NodeId, type UntimedWorld } from '#/sim';
-import { worldConfig } from './build';
-import { wantKnown } from './known-names';
-import { PartitionedWorld } from './partitioned';
+import {
+  type Choice,
+  formatSuggestion,
+  type HandlerStats,
+  type LinkRef,
+  type NodeId,
+  SimulationError,
+  UntimedSimulation,
+} from '#/sim';
+import { assertKnown, buildConfig } from './build-config';
 import type { Bounds, Scenario, Variant } from './schema/scenario';
 
-/** `symmetry`: one of all states that differ only in names. `order`: ends only, whoever's turn comes first. */
+/** An untimed simulation with a permanent partition: messages on cut links are dropped. */
+export class PartitionedSimulation extends UntimedSimulation {
+  /**
+   * Cuts the links. Call it before the first choice.
+   * @throws {SimulationError} If a link doesn't exist.
+   */
+  cutLinks(links: readonly LinkRef[]): this {
+    const error = this.apply({ verb: 'cut', links });
+    if (error !== null) throw new SimulationError(error);
+    return this;
+  }
+
+  override take(choice: Choice): HandlerStats {
+    const taken = super.take(choice);
+    const { core } = this;
+    const remaining = core.state.queue.filter((p) => p.type !== 'arrive' || !this.isCut(p.from, p.to));
+    core.state.counts.dropped += core.state.queue.length - remaining.length;
+    core.state.queue = remaining;
+    return taken;
+  }
+
+  private isCut(from: number, to: number): boolean {
+    return this.core.state.links[from * this.core.nodeCount + to]?.cut === true;
+  }
+}
+
+/**
+ * State-space reductions. `symmetry` merges states that differ only in node names. `order` is partial-order
+ * reduction, which preserves only final states.
+ */
 export const reductions = ['symmetry', 'order'] as const;
 export type Reduction = (typeof reductions)[number];
 
 export interface ExploreScenarioOptions {
-  /** Where the bounds differ from the scenario's. */
+  /** Overrides the scenario's bounds. */
   readonly bounds?: { readonly [K in keyof Bounds]?: Bounds[K] | undefined };
-  /** What differs in the world itself; it wins over the bounds' parameters. */
+  /** Its parameters override those of the bounds. */
   readonly variant?: Variant;
-  /** Properties of the protocol, asked of every end, or of every state if they are to hold at every moment. */
+  /** Property names. Invariants are checked in every state, other properties in final states. */
   readonly properties?: readonly string[];
-  /** Goals of the protocol: whether they can still be reached, from every state, when nothing more goes wrong. */
+  /** Names of goals, which must be reachable from every state without further faults. */
   readonly goals?: readonly string[];
-  /** On the way to a goal whoever is down stays down. */
+  /** If true, crashed nodes don't restart on the way to a goal. */
   readonly staysDown?: boolean;
-  /** How to explore fewer states than there are. Throws a sentence where it cannot be had for what is asked. */
+  /** Exploration throws if the reduction doesn't apply. */
   readonly reduce?: Reduction;
-  /** Stops at the first state in which one of them fails, which is one of those nearest to the start. */
-  readonly untilBroken?: boolean;
+  /** Stops at the first violation, which is a shortest one. */
+  readonly stopAtViolation?: boolean;
 }
 
-/** Throws a sentence when the scenario has no bounds, names an observer, a property or a goal that is not there. */
+/**
+ * Explores all schedules of a scenario within its bounds.
+ * @throws {SimulationError} If the scenario has no bounds, or an observer, property or goal is unknown.
+ */
 export function exploreScenario(
   scenario: Scenario,
   module: ProtocolModule,
   options: ExploreScenarioOptions = {},
 ): Exploration {
-  return explore(...asked(scenario, module, options));
+  return explore(...prepareExploration(scenario, module, options));
 }
 
-/** As `exploreScenario`, and yields every few milliseconds how far it has come, so that it may be stopped. */
-export const exploringScenario = (
+/** Like `exploreScenario`, but yields progress every few milliseconds so that it can be cancelled. */
+export const exploreScenarioSteps = (
   scenario: Scenario,
   module: ProtocolModule,
   options: ExploreScenarioOptions = {},
-): Generator<SoFar, Exploration> => exploring(...asked(scenario, module, options));
+): Generator<ExploreProgress, Exploration> =>
+  exploreIncrementally(...prepareExploration(scenario, module, options));
 
-/** The world, and what is asked of it. */
-function asked(
+function prepareExploration(
   scenario: Scenario,
   module: ProtocolModule,
   options: ExploreScenarioOptions,
-): [UntimedWorld, ExploreOptions] {
-  if (!scenario.explore) throw new KernelError(`${scenario.name} sets no bounds to explore within.`);
+): [UntimedSimulation, ExploreOptions] {
+  if (!scenario.explore) throw new SimulationError(`${scenario.name} sets no bounds to explore within.`);
   const bounds = { ...scenario.explore, ...options.bounds } as Bounds;
   const nodes = scenario.nodes.map(({ id }) => id as string);
-  for (const name of bounds.mayCrash ?? []) wantKnown('node', name, nodes);
+  for (const name of bounds.mayCrash ?? []) assertKnown('node', name, nodes);
   const { variant = {} } = options;
   const params = { ...bounds.params, ...variant.params };
   const workload = variant.workload ?? bounds.workload;
-  const world = new PartitionedWorld(
-    worldConfig(scenario, module, { ...variant, params, ...(workload ? { workload } : {}) }),
+  const simulation = new PartitionedSimulation(
+    buildConfig(scenario, module, { ...variant, params, ...(workload ? { workload } : {}) }),
     module.protocol,
     {
       maxLost: bounds.maxLost,
@@ -80,90 +118,136 @@ function asked(
     },
     { trace: null },
   );
-  if (bounds.cut) world.cutOff(bounds.cut);
+  if (bounds.cut) simulation.cutLinks(bounds.cut);
   const properties = options.properties ?? [];
-  const observe = scenario.observe === undefined ? undefined : observer(module, scenario.observe);
-  const questions: ExploreOptions = {
+  const observe = scenario.observe === undefined ? undefined : getObserver(module, scenario.observe);
+  const exploreOptions: ExploreOptions = {
     depth: bounds.depth,
     states: bounds.states,
     ...(observe ? { observe } : {}),
-    judges: judges(module, properties, false),
-    always: judges(module, properties, true),
-    goals: goals(module, options.goals ?? []),
+    terminalChecks: getPredicates(module, properties, false),
+    invariants: getPredicates(module, properties, true),
+    goals: getGoals(module, options.goals ?? []),
     ...(options.staysDown ? { staysDown: true } : {}),
-    ...(options.reduce === 'symmetry' ? { symmetry: symmetry(scenario, module, bounds) } : {}),
-    ...(options.reduce === 'order' ? { order: true } : {}),
-    ...(options.untilBroken ? { untilBroken: true } : {}),
+    ...(options.reduce === 'symmetry' ? { symmetry: getSymmetry(scenario, module, bounds) } : {}),
+    ...(options.reduce === 'order' ? { partialOrder: true } : {}),
+    ...(options.stopAtViolation ? { stopAtViolation: true } : {}),
   };
-  return [world, questions];
+  return [simulation, exploreOptions];
 }
 
-function observer(module: ProtocolModule, name: string) {
-  const found = Object.hasOwn(module.observers, name) ? module.observers[name] : undefined;
-  if (!found) throw new KernelError(`Protocol ${module.protocol.name} has no observer called ${name}.`);
-  return found;
+function getObserver(module: ProtocolModule, name: string) {
+  const observe = Object.hasOwn(module.observers, name) ? module.observers[name] : undefined;
+  if (!observe) throw new SimulationError(`Protocol ${module.protocol.name} has no observer called ${name}.`);
+  return observe;
 }
 
-const goals = (module: ProtocolModule, names: readonly string[]): Readonly<Record<string, Goal>> =>
+const getGoals = (module: ProtocolModule, names: readonly string[]): Readonly<Record<string, Goal>> =>
   Object.fromEntries(
     names.map((name) => {
       const goal = Object.hasOwn(module.goals ?? {}, name) ? module.goals?.[name] : undefined;
       if (!goal)
-        throw new KernelError(
-          `Protocol ${module.protocol.name} has no goal "${name}".${insteadOf(name, Object.keys(module.goals ?? {}))}`,
+        throw new SimulationError(
+          `Protocol ${module.protocol.name} has no goal "${name}".${formatSuggestion(name, Object.keys(module.goals ?? {}))}`,
         );
       return [name, goal];
     }),
   );
 
-/** The nodes that the protocol declares alike; who may crash is not like who may not. */
-function symmetry(scenario: Scenario, { protocol, symmetric }: ProtocolModule, bounds: Bounds): Symmetry {
+/** Groups interchangeable nodes. Nodes that may crash are not interchangeable with nodes that may not. */
+function getSymmetry(scenario: Scenario, { protocol, symmetric }: ProtocolModule, bounds: Bounds): Symmetry {
   if (!symmetric)
-    throw new KernelError(`Symmetry refused: ${protocol.name} says of no nodes that they are alike.`);
+    throw new SimulationError(
+      `Symmetry reduction failed: ${protocol.name} declares no interchangeable nodes.`,
+    );
   const mayCrash = (id: NodeId) => bounds.mayCrash === undefined || bounds.mayCrash.includes(id);
-  const alike = symmetric.roles.flatMap((role) =>
+  const groups = symmetric.roles.flatMap((role) =>
     [true, false].map((crashes) =>
       scenario.nodes.flatMap((n, i) => (n.role === role && mayCrash(n.id) === crashes ? [i] : [])),
     ),
   );
-  return { alike, ...(symmetric.sets ? { sets: symmetric.sets } : {}) };
+  return { groups, ...(symmetric.sets ? { setKeys: symmetric.sets } : {}) };
 }
 
-/** Those of the properties that are to hold at every moment, or those that are asked of ends. */
-function judges(
+/** Returns the predicates of either the invariants or the other properties among `names`. */
+function getPredicates(
   module: ProtocolModule,
   names: readonly string[],
-  always: boolean,
-): Readonly<Record<string, Judge>> {
+  isInvariant: boolean,
+): Readonly<Record<string, StatePredicate>> {
   return Object.fromEntries(
     names.flatMap((name) => {
       const property = Object.hasOwn(module.properties, name) ? module.properties[name] : undefined;
       if (!property)
-        throw new KernelError(
-          `Protocol ${module.protocol.name} has no property "${name}".${insteadOf(name, Object.keys(module.properties))}`,
+        throw new SimulationError(
+          `Protocol ${module.protocol.name} has no property "${name}".${formatSuggestion(name, Object.keys(module.properties))}`,
         );
-      return (property.always === true) === always ? [[name, property.holds] as const] : [];
+      return (property.isInvariant === true) === isInvariant ? [[name, property.holds] as const] : [];
     }),
   );
 }
 
-/** Whether a world could not be explored because it asks what time it is: then only runs with time can say anything. */
-export const wantsTime = (error: unknown): boolean =>
-  error instanceof KernelError && /no time to read/.test(error.message);
+/** True if exploration failed because the protocol reads a clock, which untimed simulations don't have. */
+export const isClockRequiredError = (error: unknown): boolean =>
+  error instanceof SimulationError && /untimed simulation has no clocks/.test(error.message);
 
-/** How far it went, as the pages and the prompt say it. */
-export const reachText = ({ states, depth, complete }: Exploration): string =>
+/** Describes how much of the state space was explored. */
+export const formatCoverage = ({ states, depth, complete }: Exploration): string =>
   complete
     ? `all ${states} states, up to ${depth} steps deep`
     : `${states} states, ${depth} steps deep, then a bound was met`;
 
-/** What is known of a goal, in a sentence without its full stop. */
-export function goalText({ holds, asked, stuck, undecided }: Reach): string {
-  const of = asked === 1 ? 'the one state' : `${asked} states`;
-  if (holds === true) return `in reach from ${asked === 1 ? of : `all ${of}`} that are asked`;
+/** Describes a goal's reachability, as a clause. */
+export function formatGoalResult({ holds, checked, stuck, undecided }: GoalResult): string {
+  const stateCount = checked === 1 ? 'the one state' : `${checked} states`;
+  if (holds === true)
+    return `in reach from ${checked === 1 ? stateCount : `all ${stateCount}`} that are asked`;
   const rest = undecided > 0 ? `; not decided for ${undecided} at the bound` : '';
-  if (holds === false) return `out of reach from ${stuck} of ${of} that are asked${rest}`;
+  if (holds === false) return `out of reach from ${stuck} of ${stateCount} that are asked${rest}`;
   return undecided > 0
-    ? `not decided: from ${undecided} of ${of} that are asked every way on leads past the bound`
-    : `not decided: in reach from ${of} that are asked, and a bound was met`;
+    ? `not decided: from ${undecided} of ${stateCount} that are asked every way on leads past the bound`
+    : `not decided: in reach from ${stateCount} that are asked, and a bound was met`;
 }
+
+type Labels = Pick<Scenario, 'nodes' | 'kinds'>;
+
+/** Descriptions of timers, by name prefix. */
+const TIMER_DESCRIPTIONS: readonly (readonly [RegExp, string])[] = [
+  [/^(?:work|job|bake|answer|request) /, 'has done its work'],
+  [/^(?:time-out|give up|wait)/, 'stops waiting'],
+];
+
+function formatTimer(timer: string, node: string): string {
+  const description = TIMER_DESCRIPTIONS.find(([prefix]) => prefix.test(timer))?.[1];
+  return description ? `${node} ${description}` : `the ${timer} timer of ${node} goes off`;
+}
+
+function formatChoice(choice: Choice, scenario: Labels | undefined): string {
+  const getLabel = (id: string) => scenario?.nodes.find((node) => node.id === id)?.label ?? id;
+  const formatMessage = (m: { kind: string; nth: number; copy?: number }): string =>
+    `${scenario?.kinds[m.kind]?.label ?? m.kind} ${m.nth}${m.copy ? `, copy ${m.copy}` : ''}`;
+  const hasCrash = 'crashAfter' in choice && choice.crashAfter !== undefined;
+  const crashNote = hasCrash ? `, and it crashes after ${choice.crashAfter} effects` : '';
+  const choiceNote = 'chose' in choice && choice.chose ? `, choosing ${choice.chose.join(', ')}` : '';
+  switch (choice.do) {
+    case 'deliver':
+      return `${getLabel(choice.message.to)} gets ${formatMessage(choice.message)} from ${getLabel(choice.message.from)}${choiceNote}${crashNote}`;
+    case 'lose':
+      return `${formatMessage(choice.message)} to ${getLabel(choice.message.to)} is lost`;
+    case 'duplicate':
+      return `${formatMessage(choice.message)} to ${getLabel(choice.message.to)} is copied`;
+    case 'fire':
+      return `${formatTimer(choice.timer, getLabel(choice.node))}${choiceNote}${crashNote}`;
+    case 'invoke':
+      return `${getLabel(choice.node)} begins a call${choiceNote}${crashNote}`;
+    case 'restart':
+      return `${getLabel(choice.node)} restarts`;
+  }
+}
+
+/**
+ * Describes a schedule. With a scenario, it uses display labels ("Payments gets payment request 1 from
+ * Nora"), otherwise ids.
+ */
+export const formatPath = (path: readonly Choice[], scenario?: Labels): string =>
+  path.map((choice) => formatChoice(choice, scenario)).join('; ');

@@ -1,21 +1,21 @@
-/** Knobs: what a slider's value means to the engine, at the start of a run or in the middle of one. */
+/** Translates knob values to simulator settings and commands, and back. */
 
 import {
   type Command,
-  KernelError,
   type Latency,
   type LinkRef,
   type LinkRules,
   type Micros,
   type NodeId,
+  SimulationError,
   type View,
 } from '#/sim';
 import type { Knob } from './schema/scenario';
 
 export type Scalar = string | number | boolean;
 
-/** A latency whose mean is about `us`, in the profile's own shape. */
-function latencyOf(profile: Latency['profile'], us: number): Latency {
+/** Creates a latency with the given profile and a mean of about `us`. */
+function createLatency(profile: Latency['profile'], us: number): Latency {
   switch (profile) {
     case 'constant':
       return { profile, us };
@@ -24,12 +24,12 @@ function latencyOf(profile: Latency['profile'], us: number): Latency {
     case 'exponential':
       return { profile, minUs: Math.round(us / 4), meanUs: us - Math.round(us / 4) };
     case 'long-tailed':
-      // The mean of a Pareto with shape 1.5 is three times its least value.
+      // A Pareto distribution with shape 1.5 has a mean of three times its minimum.
       return { profile, minUs: Math.round(us / 3) };
   }
 }
 
-export function latencyMean(latency: Latency): number {
+function getMeanLatency(latency: Latency): number {
   switch (latency.profile) {
     case 'constant':
       return latency.us;
@@ -42,8 +42,8 @@ export function latencyMean(latency: Latency): number {
   }
 }
 
-/** Why a value cannot be given to a knob, in a sentence, or null. */
-export function refuseKnob(knob: Knob, value: Scalar): string | null {
+/** Returns why a knob can't take a value, or null. */
+export function validateKnobValue(knob: Knob, value: Scalar): string | null {
   const { kind } = knob;
   if (kind === 'switch') return typeof value === 'boolean' ? null : `${knob.id} is on or off.`;
   if (Array.isArray(kind)) {
@@ -54,19 +54,27 @@ export function refuseKnob(knob: Knob, value: Scalar): string | null {
   return `${knob.id} is a number from ${kind.min} to ${kind.max}${kind.unit ? ` ${kind.unit}` : ''}.`;
 }
 
-const scaled = (value: Scalar, scale: number): number => Math.round(Number(value) * scale);
+const scaleValue = (value: Scalar, scale: number): number => Math.round(Number(value) * scale);
 
-/** The command that turns a knob in the middle of a run; `view` is the run there, if there is one yet. */
-export function knobCommand(knob: Knob, value: Scalar, view?: View): Command {
+/**
+ * Returns the command that sets a knob during a run.
+ * @param view The current state, for settings that depend on the existing link rules.
+ * @throws {SimulationError} If the knob adjusts the script, which is fixed once the run starts.
+ */
+export function createKnobCommand(knob: Knob, value: Scalar, view?: View): Command {
   const { bind } = knob;
   if ('param' in bind) {
-    const given = typeof value === 'number' ? scaled(value, bind.scale ?? 1) : value;
-    return { verb: 'set', param: bind.param, value: given };
+    const scaledValue = typeof value === 'number' ? scaleValue(value, bind.scale ?? 1) : value;
+    return { verb: 'set', param: bind.param, value: scaledValue };
   }
-  if ('clock' in bind) return { verb: 'clock', node: bind.node, ...settingOf(bind, value) };
+  if ('clock' in bind) return { verb: 'clock', node: bind.node, ...toClockSetting(bind, value) };
   if ('scripted' in bind)
-    throw new KernelError(`${knob.label} belongs to the whole run: set it before the run starts.`);
-  return { verb: 'rule', links: bind.links, rules: ruleOf(bind, value, view && rulesIn(bind.links, view)) };
+    throw new SimulationError(`${knob.label} belongs to the whole run: set it before the run starts.`);
+  return {
+    verb: 'rule',
+    links: bind.links,
+    rules: toLinkRules(bind, value, view && getLinkRules(bind.links, view)),
+  };
 }
 
 type ClockBinding = Extract<Knob['bind'], { clock: string }>;
@@ -74,78 +82,83 @@ type ScriptBinding = Extract<Knob['bind'], { scripted: string }>;
 type LinkBinding = Exclude<Knob['bind'], { param: string } | ClockBinding | ScriptBinding>;
 type ClockSetting = { readonly offsetUs: Micros } | { readonly driftPpm: number };
 
-/** A new offset is a step; a new drift leaves what the clock reads at that moment. */
-function settingOf(bind: ClockBinding, value: Scalar, scale = bind.scale ?? 1): ClockSetting {
-  // Adding 0 turns −0 into 0, which is what JSON would make of it.
-  const given = scaled(value, scale) + 0;
-  return bind.clock === 'offset' ? { offsetUs: given } : { driftPpm: given };
+/** A new offset steps the clock. A new drift keeps its current reading. */
+function toClockSetting(bind: ClockBinding, value: Scalar, scale = bind.scale ?? 1): ClockSetting {
+  // Adding 0 turns −0 into 0, as a JSON round trip would.
+  const scaledValue = scaleValue(value, scale) + 0;
+  return bind.clock === 'offset' ? { offsetUs: scaledValue } : { driftPpm: scaledValue };
 }
 
-const rulesIn = (links: LinkBinding['links'], view: View): LinkRules | undefined =>
+const getLinkRules = (links: LinkBinding['links'], view: View): LinkRules | undefined =>
   view.links.find((l) => l.from === links[0]?.from && l.to === links[0]?.to)?.rules;
 
-function ruleOf(bind: LinkBinding, value: Scalar, now: LinkRules | undefined): Partial<LinkRules> {
+function toLinkRules(bind: LinkBinding, value: Scalar, current: LinkRules | undefined): Partial<LinkRules> {
   if ('latency' in bind) {
-    const profile = bind.latency === 'as it is' ? (now?.latency.profile ?? 'constant') : bind.latency;
-    return { latency: latencyOf(profile, scaled(value, bind.scale)) };
+    const profile = bind.latency === 'current' ? (current?.latency.profile ?? 'constant') : bind.latency;
+    return { latency: createLatency(profile, scaleValue(value, bind.scale)) };
   }
   if ('shape' in bind) {
-    const mean = now ? latencyMean(now.latency) : 10_000;
-    return { latency: latencyOf(String(value) as Latency['profile'], Math.round(mean)) };
+    const mean = current ? getMeanLatency(current.latency) : 10_000;
+    return { latency: createLatency(String(value) as Latency['profile'], Math.round(mean)) };
   }
   if ('order' in bind) return { fifo: value === true };
   if ('bandwidth' in bind) {
-    const bytesPerSecond = scaled(value, bind.scale);
-    const queueLimit = now?.bandwidth?.queueLimit ?? bind.queueLimit;
+    const bytesPerSecond = scaleValue(value, bind.scale);
+    const queueLimit = current?.bandwidth?.queueLimit ?? bind.queueLimit;
     return { bandwidth: bytesPerSecond === 0 ? null : { bytesPerSecond, queueLimit } };
   }
-  // A link without a limit has no queue to set.
+  // A link without a bandwidth limit has no queue.
   if ('queue' in bind) {
-    return now?.bandwidth ? { bandwidth: { ...now.bandwidth, queueLimit: Number(value) } } : {};
+    return current?.bandwidth ? { bandwidth: { ...current.bandwidth, queueLimit: Number(value) } } : {};
   }
-  // Chances keep six digits, so that a slider's 0.1 % and its inverse meet exactly.
+  // Round to six digits, so that a slider's value survives the conversion to a probability and back.
   return { [bind.rule]: Math.round(Number(value) * bind.scale * 1e6) / 1e6 };
 }
 
-/** What knobs can change of a world that has not started. */
+/** The settings that knobs collect before a run starts. */
 export interface Preset {
   readonly params: Record<string, Scalar>;
   readonly rules: { readonly links: readonly LinkRef[]; readonly rules: Partial<LinkRules> }[];
-  /** How many messages may wait for links, whatever their bandwidth is set to. */
+  /** Queue limits, applied after all bandwidth settings. */
   readonly queues: { readonly links: readonly LinkRef[]; readonly limit: number }[];
   readonly clocks: { readonly node: NodeId; readonly setting: ClockSetting }[];
-  /** What of the script and the workload is moved, by id, and to which moment, length or value. */
-  readonly moved: { readonly id: string; readonly moves: ScriptBinding['moves']; readonly to: number }[];
+  /** New start times, durations and values for calls and timed faults, by id. */
+  readonly adjustments: {
+    readonly id: string;
+    readonly adjusts: ScriptBinding['adjusts'];
+    readonly to: number;
+  }[];
 }
 
-/** Turns a knob before the run starts. */
-export function presetKnob(start: Preset, knob: Knob, value: Scalar): void {
+/** Records a knob's value in `preset`. */
+export function applyKnobToPreset(preset: Preset, knob: Knob, value: Scalar): void {
   const { bind } = knob;
   if ('clock' in bind) {
-    start.clocks.push({ node: bind.node, setting: settingOf(bind, value) });
+    preset.clocks.push({ node: bind.node, setting: toClockSetting(bind, value) });
     for (const { node, scale } of bind.and ?? []) {
-      start.clocks.push({ node, setting: settingOf(bind, value, scale) });
+      preset.clocks.push({ node, setting: toClockSetting(bind, value, scale) });
     }
     return;
   }
   if ('scripted' in bind) {
     const scale = bind.scale ?? 1;
-    // A moment is a whole number of microseconds; a value, such as 1.5 times, need not be whole.
-    const to = bind.moves === 'value' ? Number(value) * scale : (bind.fromUs ?? 0) + scaled(value, scale);
-    start.moved.push({ id: bind.scripted, moves: bind.moves, to });
+    // Times are rounded to whole microseconds. Values, such as a factor of 1.5, are not.
+    const to =
+      bind.adjusts === 'value' ? Number(value) * scale : (bind.fromUs ?? 0) + scaleValue(value, scale);
+    preset.adjustments.push({ id: bind.scripted, adjusts: bind.adjusts, to });
     return;
   }
   if ('queue' in bind) {
-    start.queues.push({ links: bind.links, limit: Number(value) });
+    preset.queues.push({ links: bind.links, limit: Number(value) });
     return;
   }
-  const command = knobCommand(knob, value);
-  if (command.verb === 'set') start.params[command.param] = command.value;
-  else if (command.verb === 'rule') start.rules.push(command);
+  const command = createKnobCommand(knob, value);
+  if (command.verb === 'set') preset.params[command.param] = command.value;
+  else if (command.verb === 'rule') preset.rules.push(command);
 }
 
-/** Where a knob stands in a run, read back from the world itself. */
-export function knobValue(knob: Knob, view: View): Scalar {
+/** Reads a knob's current value from a view. */
+export function readKnobValue(knob: Knob, view: View): Scalar {
   const { bind } = knob;
   if ('param' in bind) {
     const value = view.params[bind.param] ?? knob.default;
@@ -154,14 +167,14 @@ export function knobValue(knob: Knob, view: View): Scalar {
   if ('clock' in bind) {
     const node = view.nodes.find((n) => n.id === bind.node);
     if (!node) return knob.default;
-    const stands = bind.clock === 'offset' ? node.offsetUs : node.driftPpm;
-    return knob.kind === 'switch' ? stands !== 0 : stands / (bind.scale ?? 1);
+    const current = bind.clock === 'offset' ? node.offsetUs : node.driftPpm;
+    return knob.kind === 'switch' ? current !== 0 : current / (bind.scale ?? 1);
   }
-  // A view does not say what the script would have been.
+  // A view doesn't include the script.
   if ('scripted' in bind) return knob.default;
-  const rules = rulesIn(bind.links, view);
+  const rules = getLinkRules(bind.links, view);
   if (!rules) return knob.default;
-  if ('latency' in bind) return Math.round((latencyMean(rules.latency) / bind.scale) * 1e3) / 1e3;
+  if ('latency' in bind) return Math.round((getMeanLatency(rules.latency) / bind.scale) * 1e3) / 1e3;
   if ('shape' in bind) return rules.latency.profile;
   if ('order' in bind) return rules.fifo;
   if ('queue' in bind) return rules.bandwidth?.queueLimit ?? knob.default;
@@ -169,6 +182,8 @@ export function knobValue(knob: Knob, view: View): Scalar {
   return Math.round((rules[bind.rule] / bind.scale) * 1e6) / 1e6;
 }
 
-/** Where a knob stands in a world that has not started. */
-export const knobIn = (knob: Knob, knobs: Readonly<Record<string, Scalar>> | undefined): Scalar =>
-  knobs && Object.hasOwn(knobs, knob.id) ? (knobs[knob.id] as Scalar) : knob.default;
+/** Returns a knob's value in `knobs`, or its default. */
+export const getInitialKnobValue = (
+  knob: Knob,
+  knobs: Readonly<Record<string, Scalar>> | undefined,
+): Scalar => (knobs && Object.hasOwn(knobs, knob.id) ? (knobs[knob.id] as Scalar) : knob.default);

@@ -1,19 +1,20 @@
-/** A protocol as everyone above wants it: with what can be said of its clients' history among its properties. */
-
 import { loadProtocol as load, type ProtocolModule } from '#/protocols';
 
-const loaded = new Map<string, Promise<ProtocolModule>>();
+const cache = new Map<string, Promise<ProtocolModule>>();
 
-/** The judges are fetched only for a protocol that has something to judge. Throws a sentence when there is none. */
-export function loadProtocol(name: string, only?: 'to run'): Promise<ProtocolModule> {
-  const key = only ? `${name}, ${only}` : name;
-  const known = loaded.get(key);
-  if (known) return known;
-  const made = load(name, only).then(async (module) =>
-    module.history ? (await import('./models')).withModels(module) : module,
+/**
+ * Loads and caches a protocol, adding consistency properties if it has a history. The checkers are only
+ * fetched in that case. Rejects if the protocol is unknown.
+ */
+export function loadProtocol(name: string, variant?: 'without-mutants'): Promise<ProtocolModule> {
+  const key = variant ? `${name}, ${variant}` : name;
+  const cached = cache.get(key);
+  if (cached) return cached;
+  const loading = load(name, variant).then(async (module) =>
+    module.history ? (await import('./consistency-properties')).withConsistencyProperties(module) : module,
   );
-  loaded.set(key, made);
-  // One that failed to load may load the next time.
-  made.catch(() => loaded.delete(key));
-  return made;
+  cache.set(key, loading);
+  // Don't cache failures, so that a later call can retry.
+  loading.catch(() => cache.delete(key));
+  return loading;
 }

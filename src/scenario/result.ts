@@ -1,80 +1,83 @@
-/** The sentence that says what a run has come to, from what the protocol's teller reads and the scenario's own words. */
+/** Builds a run's result sentence from the protocol's summarizer and the scenario's templates. */
 
-import type { LoadSoFar, Outcome, ProtocolModule, Reading, Teller, Tone } from '#/protocols';
+import type { LoadMetrics, Outcome, ProtocolModule, Summarizer, Summary, Tone } from '#/protocols';
 import type { OperationRecord, View } from '#/sim';
+import type { Metrics } from './metrics/buckets';
 import { type MeasureName, measureNames } from './metrics/measures';
-import type { Metrics } from './metrics/series';
-import { measured } from './metrics/totals';
+import { computeMeasure } from './metrics/totals';
 import type { Scenario } from './schema/scenario';
 
 export interface Result {
   readonly outcome: string;
-  readonly says: string;
+  readonly text: string;
   readonly tone: Tone;
 }
 
-/** The teller a scenario is told by; null where its protocol has none. */
-export function tellerOf(scenario: Pick<Scenario, 'teller'>, module: ProtocolModule): Teller | null {
-  const tellers = module.tellers ?? {};
-  const name = scenario.teller ?? Object.keys(tellers)[0];
-  return name !== undefined && Object.hasOwn(tellers, name) ? (tellers[name] ?? null) : null;
+/** Returns the scenario's summarizer, or null if the protocol has none. */
+export function getSummarizer(
+  scenario: Pick<Scenario, 'summarizer'>,
+  module: ProtocolModule,
+): Summarizer | null {
+  const summarizers = module.summarizers ?? {};
+  const name = scenario.summarizer ?? Object.keys(summarizers)[0];
+  return name !== undefined && Object.hasOwn(summarizers, name) ? (summarizers[name] ?? null) : null;
 }
 
-function loadSoFar(metrics: Metrics | null): LoadSoFar | null {
+function toLoadMetrics(metrics: Metrics | null): LoadMetrics | null {
   if (!metrics) return null;
   return {
-    of: (name, from, to, node) =>
+    measure: (name, from, to, node) =>
       from < to && (measureNames as readonly string[]).includes(name)
-        ? measured(metrics, name as MeasureName, from, to, node)
+        ? computeMeasure(metrics, name as MeasureName, from, to, node)
         : null,
-    until: metrics.stretches.at(-1)?.toUs ?? 0,
+    untilUs: metrics.buckets.at(-1)?.toUs ?? 0,
   };
 }
 
-/** `{name}` is the number itself, `{name|charge|charges}` the number with its noun. */
-export function resultText(says: string, numbers: Reading['numbers'] = {}): string {
-  return says.replace(
+/** Fills in a template. `{name}` is a number, and `{name|charge|charges}` adds the singular or plural noun. */
+export function formatResult(template: string, numbers: Summary['numbers'] = {}): string {
+  return template.replace(
     /\{([^{}|]+)(?:\|([^{}|]*)\|([^{}|]*))?\}/g,
-    (whole, name: string, one?: string, many?: string) => {
+    (placeholder, name: string, singular?: string, plural?: string) => {
       const value = Object.hasOwn(numbers, name) ? numbers[name] : undefined;
-      if (value === undefined) return whole;
-      return one === undefined ? String(value) : `${value} ${value === 1 ? one : many}`;
+      if (value === undefined) return placeholder;
+      return singular === undefined ? String(value) : `${value} ${value === 1 ? singular : plural}`;
     },
   );
 }
 
-interface RunAt {
+interface RunState {
   readonly view: View;
   readonly operations: readonly OperationRecord[];
   readonly metrics: Metrics | null;
 }
 
-const readAt = (teller: Teller, { view, operations, metrics }: RunAt): Reading =>
-  teller.read({ view, operations, load: loadSoFar(metrics) });
+const summarize = (summarizer: Summarizer, { view, operations, metrics }: RunState): Summary =>
+  summarizer.summarize({ view, operations, load: toLoadMetrics(metrics) });
 
-/** The numbers that the sentence about the run is made of, by their names; none where nobody tells. */
-export function numbersAt(
+/** Returns the summarizer's numbers by name, or an empty object if there is no summarizer. */
+export function getResultNumbers(
   scenario: Scenario,
   module: ProtocolModule,
-  run: RunAt,
-): NonNullable<Reading['numbers']> {
-  const teller = tellerOf(scenario, module);
-  return (teller && readAt(teller, run).numbers) ?? {};
+  run: RunState,
+): NonNullable<Summary['numbers']> {
+  const summarizer = getSummarizer(scenario, module);
+  return (summarizer && summarize(summarizer, run).numbers) ?? {};
 }
 
-/** What the run has come to at a moment; null where nobody tells. */
-export function resultAt(scenario: Scenario, module: ProtocolModule, run: RunAt): Result | null {
-  const teller = tellerOf(scenario, module);
-  if (!teller) return null;
-  const { outcome, numbers } = readAt(teller, run);
-  const known: Outcome | undefined = Object.hasOwn(teller.outcomes, outcome)
-    ? teller.outcomes[outcome]
+/** Returns the result of a run so far, or null if there is no summarizer. */
+export function getResult(scenario: Scenario, module: ProtocolModule, run: RunState): Result | null {
+  const summarizer = getSummarizer(scenario, module);
+  if (!summarizer) return null;
+  const { outcome, numbers } = summarize(summarizer, run);
+  const definition: Outcome | undefined = Object.hasOwn(summarizer.outcomes, outcome)
+    ? summarizer.outcomes[outcome]
     : undefined;
-  const own =
+  const override =
     scenario.results && Object.hasOwn(scenario.results, outcome) ? scenario.results[outcome] : undefined;
   return {
     outcome,
-    says: resultText(own ?? known?.says ?? outcome, numbers),
-    tone: known?.tone ?? 'plain',
+    text: formatResult(override ?? definition?.text ?? outcome, numbers),
+    tone: definition?.tone ?? 'plain',
   };
 }

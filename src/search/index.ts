@@ -1,17 +1,15 @@
-/** Search: looks through the schedules of a world for one that reaches, or breaks, something. */
+/** Searches for runs that violate a property, by fuzzing or by exhaustive model checking. */
 
+export { type Counterexample, type FuzzProgress, fuzz } from './fuzz/fuzz';
 export {
   type Exploration,
   type ExploreOptions,
+  type ExploreProgress,
   explore,
-  exploring,
-  type Judge,
-  type SoFar,
-} from './explore';
-export type { Goal, Reach } from './goals';
-export type { Grounds } from './grounds';
-export { type Caught, type Hunted, type HuntOptions, hunt, type Progress } from './hunt';
-export type { Symmetry } from './orbits';
-export type { CommandStep, Promised } from './ordeal';
-export type { Trial } from './shrink';
-export type { Ends } from './tally';
+  exploreIncrementally,
+  type StatePredicate,
+} from './model-check/explore';
+export type { Goal, GoalResult } from './model-check/goals';
+export type { Symmetry } from './model-check/symmetry';
+
+export type { Property, Trial } from './trial';

@@ -1,19 +1,19 @@
-/** What a world is made from: plain data, handed in by a scenario. */
+/** The configuration of a simulation, as plain data built from a scenario. */
 
-import type { Command, LinkRules, OperationCall } from './command';
-import type { Pattern } from './pattern';
+import type { Command, LinkRules, OperationCall } from './faults/command';
+import type { Pattern } from './trace/pattern';
 import type { Json, Micros, NodeId } from './values';
 
 export interface NodeConfig {
   readonly id: NodeId;
   readonly role: string;
-  /** How far the wall clock is ahead at the start, in microseconds. */
+  /** The wall clock's initial offset. */
   readonly offsetUs?: Micros;
-  /** How fast the clock runs: parts per million too fast. */
+  /** How much too fast the clock runs, in parts per million. */
   readonly driftPpm?: number;
 }
 
-/** A link joins two nodes both ways; `back` overrides the rules of the way from the second to the first. */
+/** A bidirectional link. `back` overrides `rules` from the second node to the first. */
 export interface LinkConfig {
   readonly between: readonly [NodeId, NodeId];
   readonly rules?: Partial<LinkRules>;
@@ -21,39 +21,39 @@ export interface LinkConfig {
 }
 
 export interface Invocation {
-  /** What checks and patterns call it, however many other calls its client makes. No two have the same. */
+  /** A unique id by which checks and patterns refer to this call. */
   readonly id?: string;
   readonly at: Micros;
   readonly node: NodeId;
   readonly op: OperationCall;
 }
 
-/** A command of the scenario's own: at a time, or some time after a pattern first fits. */
+/** A scripted command, run at a fixed time or `afterUs` after a pattern matches. */
 export type ScriptItem =
   | { readonly at: Micros; readonly command: Command }
   | { readonly when: Pattern; readonly afterUs?: Micros; readonly command: Command };
 
-/** How much a search may break. */
+/** Limits on the faults that the model checker may inject. */
 export interface Budgets {
   readonly maxLost: number;
   readonly maxDuplicated: number;
   readonly maxCrashes: number;
-  /** The nodes that may crash; absent: any. */
+  /** The nodes that may crash. Defaults to all. */
   readonly mayCrash?: readonly NodeId[];
-  /** Whatever was sent may arrive again and again, as often as one likes. */
+  /** Whether a sent message can be delivered any number of times. */
   readonly redelivers?: boolean;
 }
 
-export interface WorldConfig {
+export interface SimulationConfig {
   readonly seed: number;
   readonly nodes: readonly NodeConfig[];
   readonly links: readonly LinkConfig[];
   readonly params?: Readonly<Record<string, string | number | boolean>>;
-  /** What is on each node's disk before the start. */
+  /** The initial disk contents, by node id. */
   readonly durable?: Readonly<Record<string, Readonly<Record<string, Json>>>>;
   readonly workload?: readonly Invocation[];
   readonly script?: readonly ScriptItem[];
-  /** Where the run ends, if it does not end by itself. */
+  /** Stops the run at a virtual time or after a number of events. */
   readonly stop?: { readonly atUs?: Micros; readonly events?: number };
 }
 

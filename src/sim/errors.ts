@@ -1,4 +1,4 @@
-/** A mistake in a protocol or a scenario, told in a sentence. It stops the run that made it. */
-export class KernelError extends Error {
-  override name = 'KernelError';
+/** An error in a protocol or scenario. It stops the run, and its message is suitable for display. */
+export class SimulationError extends Error {
+  override name = 'SimulationError';
 }

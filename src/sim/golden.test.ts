@@ -1,57 +1,57 @@
-/** Runs that must never change by accident. The browsers compute the same digests in e2e/golden.spec.ts. */
+/** Runs that must never change by accident. e2e/golden.spec.ts checks the same digests in browsers. */
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import type { Command } from './command';
+import type { Command } from './faults/command';
 import type { Protocol, Role } from './protocol';
+import { Simulation } from './runtime/simulation';
 import { GOLDEN, goldenDigests } from './testing/golden';
 import { ring, ringConfig } from './testing/ring';
+import { formatEntry } from './testing/scripted-run';
 import { shop, shopConfig } from './testing/shop';
-import { line } from './testing/story';
 import { nodeId } from './values';
-import { World } from './world';
 
-it('every golden run ends in its digest', () => {
+it('every golden run has its expected digest', () => {
   expect(goldenDigests()).toEqual(GOLDEN);
 });
 
-it('no two of them are the same run', () => {
+it('the golden digests are distinct', () => {
   expect(new Set(Object.values(GOLDEN)).size).toBe(Object.keys(GOLDEN).length);
 });
 
-it('a digest shows a change of seed, of one latency, and of one command', () => {
+it('the digest changes with the seed, a latency or a command', () => {
   const base = ringConfig(1);
-  const digest = (config = base) => new World(config, ring).run().digest;
+  const digest = (config = base) => new Simulation(config, ring).run().digest;
   const [first, ...rest] = base.links;
-  const later = {
+  const slowerLink = {
     ...first,
     rules: { ...first?.rules, latency: { profile: 'uniform', minUs: 2_000, maxUs: 12_001 } },
   };
   const command: Command = { verb: 'clock', node: nodeId('ann'), stepUs: 1 };
   const others = [
     digest({ ...base, seed: 2 }),
-    digest({ ...base, links: [later as (typeof rest)[number], ...rest] }),
+    digest({ ...base, links: [slowerLink as (typeof rest)[number], ...rest] }),
     digest({ ...base, script: [{ at: 30_000, command }] }),
   ];
   expect(new Set([digest(), ...others]).size).toBe(4);
 });
 
-it('the wording of a note is no part of what happened', () => {
+it('the digest ignores the text of notes', () => {
   const player = ring.roles.player as Role;
-  const worded = (text: string): Protocol => {
+  const withNote = (text: string): Protocol => {
     const init: Role['init'] = (ctx) => {
       ctx.note(text);
       return player.init(ctx);
     };
     return { ...ring, roles: { player: { ...player, init } } };
   };
-  expect(new World(ringConfig(1), worded('one')).run().digest).toBe(
-    new World(ringConfig(1), worded('other')).run().digest,
+  expect(new Simulation(ringConfig(1), withNote('one')).run().digest).toBe(
+    new Simulation(ringConfig(1), withNote('other')).run().digest,
   );
 });
 
-/** A short run with some of everything, as a person would review it. UPDATE_GOLDEN=1 writes it again. */
-it('tells the story in testing/golden-trace.txt, line by line', () => {
+/** A short, varied run in readable form. UPDATE_GOLDEN=1 regenerates the file. */
+it('the trace matches testing/golden-trace.txt', () => {
   const [shopNode, ida] = [nodeId('shop'), nodeId('ida')];
   const script = [
     { at: 25_000, command: { verb: 'crash', node: shopNode, disk: 'kept', afterEffect: 1, on: 'ask' } },
@@ -61,9 +61,9 @@ it('tells the story in testing/golden-trace.txt, line by line', () => {
     { at: 130_000, command: { verb: 'cut', links: [{ from: shopNode, to: ida }] } },
     { at: 150_000, command: { verb: 'mend', links: [{ from: shopNode, to: ida }] } },
   ] as const;
-  const world = new World({ ...shopConfig(11, 2), script }, shop).run();
-  const told = `${world.trace.map((entry) => `${entry.event}: ${line(entry)}`).join('\n')}\n`;
+  const simulation = new Simulation({ ...shopConfig(11, 2), script }, shop).run();
+  const actual = `${simulation.trace.map((entry) => `${entry.event}: ${formatEntry(entry)}`).join('\n')}\n`;
   const file = new URL('./testing/golden-trace.txt', import.meta.url);
-  if (process.env.UPDATE_GOLDEN === '1') writeFileSync(file, told);
-  expect(told).toBe(readFileSync(file, 'utf8'));
+  if (process.env.UPDATE_GOLDEN === '1') writeFileSync(file, actual);
+  expect(actual).toBe(readFileSync(file, 'utf8'));
 });

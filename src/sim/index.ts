@@ -1,48 +1,68 @@
-/** The kernel: virtual time, chance, the network, faults, traces and recordings. It imports nothing. */
+/** The deterministic simulator: virtual time, networking, faults, traces and replay. Depends on no other layer. */
 
-export { type Branch, indexAt, type Step } from './branch';
-export { future, past, predecessors, type Relation, relation } from './causes';
-export { ChoiceGraph, type Edges, type Move } from './choice-graph';
-export { Column, type Numbers } from './column';
-export * from './command';
-export { type Parting, parting, partingFrom } from './compare';
-export * from './config';
-export { digestText } from './digest';
-export { KernelError } from './errors';
-export type { Exchange } from './exchange';
-export type { Fold } from './fold';
-export { glance } from './glance';
-export { type OperationRecord, operationsOf } from './history';
-export { insteadOf } from './instead';
-export { inverse } from './inverse';
-export { entriesTo, entryOf, firstId } from './kept';
-export { type Latency, sample } from './latency';
-export { balances, type Ledger } from './ledger';
-export { LAST_MOMENT } from './limits';
-export { count, find, fits, type Pattern } from './pattern';
-export * from './protocol';
-export { type Acted, Recording, type RecordingOptions } from './recording';
-export { GrowingStamps } from './stamps/growing';
-export { type Hybrid, hybridClock } from './stamps/hybrid';
 export {
-  commitStamp,
-  commitWait,
-  compareIntervals,
-  epsilonAfter,
-  hasPassed,
-  type Interval,
-  intervalAt,
-  isToCome,
-  mayShow,
-  type Uncertainty,
-} from './stamps/interval';
-export { lamportClock, lamportTotal } from './stamps/lamport';
-export { type StampKind, type StampOf, type StampOptions, stamper, stampsOf } from './stamps/of-trace';
-export { newOracle, nextStamp, type Oracle, recoveredOracle } from './stamps/oracle';
-export type { EventPlace, LogicalClock, StampOrder } from './stamps/rules';
-export { type Counts, changedSlots, concurrent, vectorClock } from './stamps/vector';
-export type { DropReason, Entry, EntryOf, EntryType, MessageName, Outcome, Seen } from './trace';
-export { type Choice, type Course, type Taken, UntimedWorld } from './untimed';
-export { canonical, clonePlain, type Json, type Micros, type NodeId, nodeId } from './values';
-export type { LinkView, MessageView, NodeView, TimerView, View } from './view';
-export { World } from './world';
+  areConcurrent,
+  findChangedSlots,
+  type HybridTimestamp,
+  hybridClock,
+  type LogicalClock,
+  lamportClock,
+  type VectorTimestamp,
+  vectorClock,
+} from './clocks/logical-clocks';
+export {
+  computeTimestamps,
+  type Timestamp,
+  TimestampCache,
+  type TimestampKind,
+} from './clocks/trace-timestamps';
+export type { TimeInterval } from './clocks/true-time';
+export * from './config';
+export { SimulationError } from './errors';
+export * from './faults/command';
+export { invertCommand } from './faults/invert-command';
+export { type Latency, sampleLatency } from './faults/latency';
+export { MAX_TIME_US } from './faults/validation';
+export * from './protocol';
+export type { Branch, Step } from './replay/branch';
+export { type CommandResult, Recording, type RecordingOptions } from './replay/recording';
+export type { NumberList } from './replay/sorted-column';
+export { createLiveView } from './runtime/live-view';
+export { Simulation } from './runtime/simulation';
+export { formatSuggestion } from './suggestion';
+export {
+  causalFuture,
+  causalPast,
+  findPredecessors,
+} from './trace/causality';
+export { formatDigest } from './trace/digest';
+export { type Divergence, findDivergence, findDivergenceFrom } from './trace/divergence';
+export {
+  type Entry,
+  type EntryOf,
+  type EntryType,
+  type Fold,
+  firstEntryId,
+  getEntry,
+  type MessageName,
+  type Observation,
+  type Outcome,
+  totalEntryCount,
+} from './trace/entry';
+export { extractOperations, type OperationRecord } from './trace/operations';
+export { countMatches, findMatch, matchesPattern, type Pattern } from './trace/pattern';
+export { ChoiceGraph, type EdgeVisitor, type Move } from './untimed/choice-graph';
+export type { NodeSwap } from './untimed/node-swap';
+export {
+  type Choice,
+  type HandlerStats,
+  UntimedSimulation,
+} from './untimed/untimed-simulation';
+export { canonicalJson, clonePlain, type Json, type Micros, type NodeId, nodeId } from './values';
+export {
+  isBalanced,
+  type LinkView,
+  type MessageView,
+  type NodeView,
+  type View,
+} from './view';

@@ -1,72 +1,95 @@
 /**
- * What a protocol is: a set of roles, each a set of handlers over plain data. A handler changes its own state
- * and calls its context; it reaches no clock, chance or network in any other way.
+ * The protocol API. A protocol is a set of roles, and a role is a set of handlers over plain data. Handlers
+ * reach time, randomness and the network only through their context.
  */
 
-import type { Verb } from './command';
-import type { NoteData, Outcome, Seen } from './trace';
+import type { Verb } from './faults/command';
+import type { NoteData, Observation, Outcome } from './trace/entry';
 import type { Json, Micros, NodeId } from './values';
-
-/** What a node keeps in memory: plain data, lost in a crash. */
-// biome-ignore lint/suspicious/noExplicitAny: each role narrows its own state; the kernel only carries it.
-export type RoleState = any;
 
 export type Params = Readonly<Record<string, string | number | boolean>>;
 
-export interface Message {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly kind: string;
-  readonly body: Json;
-}
+/** Untyped values by name: the default for a protocol's message bodies and disk contents. */
+export type JsonRecord = Readonly<Record<string, Json>>;
+
+/**
+ * A received message, as a union that `kind` narrows.
+ * @typeParam Messages The body type of each message kind, such as `{ charge: { amount: number } }`.
+ */
+export type Message<Messages = JsonRecord> = {
+  [Kind in keyof Messages & string]: {
+    readonly from: NodeId;
+    readonly to: NodeId;
+    readonly kind: Kind;
+    readonly body: Messages[Kind];
+  };
+}[keyof Messages & string];
+
+type ListItem<List> = List extends readonly (infer Item)[] ? Item : never;
 
 export interface Operation {
-  /** Unique in the run: the client's name and a count, as in `browser/1`. */
+  /** Unique within a run: the client's name and a counter, as in `browser/1`. */
   readonly id: string;
   readonly f: string;
   readonly value: Json;
 }
 
-/** A list that a node has persisted, as it is now. It is no value: it may not be sent or persisted again. */
-export interface ListOnDisk {
+/** A live, read-only view of a persisted list. It must not be sent, persisted or retained. */
+export interface DurableList<Item = Json> {
   readonly length: number;
-  readonly [place: number]: Json;
-  slice(from: number, to?: number): readonly Json[];
+  readonly [index: number]: Item;
+  slice(from: number, to?: number): readonly Item[];
 }
 
-/** What a handler may do. Effects take place in the order of the calls, and a crash may cut them after any. */
-export interface Context {
+/**
+ * A handler's interface to the simulator. Effects apply in call order, and a crash can occur after any of
+ * them.
+ */
+export interface Context<Messages = JsonRecord, P = Params, Disk = JsonRecord> {
   readonly self: NodeId;
   readonly role: string;
-  readonly params: Params;
-  /** All nodes, in the scenario's order; of one role if it is given. */
+  readonly params: P;
+  /** Returns all node ids in configuration order, optionally filtered by role. */
   nodes(role?: string): readonly NodeId[];
-  send(to: NodeId, kind: string, body?: Json, bytes?: number): void;
-  /** Sets the timer `name`, replacing one of that name, `delayUs` of the node's monotonic clock from now. */
+  send<Kind extends keyof Messages & string>(
+    to: NodeId,
+    kind: Kind,
+    ...payload: null extends Messages[Kind]
+      ? [body?: Messages[Kind], bytes?: number]
+      : [body: Messages[Kind], bytes?: number]
+  ): void;
+  /** Sets a timer to fire after `delayUs` on the monotonic clock, replacing any timer with the same name. */
   after(name: string, delayUs: Micros, data?: Json): void;
   cancel(name: string): void;
-  /** The node's own wall clock, possibly wrong. An error in an untimed world. */
+  /**
+   * Reads the node's wall clock, which may be wrong.
+   * @throws {SimulationError} In an untimed simulation.
+   */
   now(): Micros;
-  /** The node's monotonic clock: it may drift, it never jumps. An error in an untimed world. */
+  /**
+   * Reads the node's monotonic clock, which may drift but never jumps.
+   * @throws {SimulationError} In an untimed simulation.
+   */
   monotonic(): Micros;
   /**
-   * Moves the node's own wall clock: at once by `stepUs`, or by `slewUs`, a little at a time (`slewPpm` parts per
-   * million, 500 where absent). The monotonic clock and the timers stay. An error in an untimed world.
+   * Steps the wall clock by `stepUs`, or slews it by `slewUs` at `slewPpm` (default 500). The monotonic clock
+   * and timers are unaffected.
+   * @throws {SimulationError} In an untimed simulation.
    */
   adjustClock(
     change: { readonly stepUs: Micros } | { readonly slewUs: Micros; readonly slewPpm?: number },
   ): void;
-  /** Chance that matters to meaning: an integer from 0 to n − 1, enumerated by a search. */
+  /** Returns a random integer from 0 to n − 1, for n up to 2^20. The model checker explores every result. */
   choose(n: number): number;
-  /** What this node has persisted under a key; undefined when nothing. */
-  durable(key: string): Json | undefined;
-  /** The same of a key that only lists are kept under, to look into and not to keep: it grows with the next `append`. */
-  list(key: string): ListOnDisk | undefined;
-  persist(key: string, value: Json): void;
-  /** Adds one value to the list persisted under a key. */
-  append(key: string, value: Json): void;
-  /** Ends an operation once; a second end of the same one is recorded as late. */
-  complete(op: string, outcome: Outcome, seen: Seen): void;
+  /** Reads a persisted value, or undefined if there is none. */
+  durable<Key extends keyof Disk & string>(key: Key): Disk[Key] | undefined;
+  /** Reads a persisted list without forcing the next `append` to copy it. */
+  list<Key extends keyof Disk & string>(key: Key): DurableList<ListItem<Disk[Key]>> | undefined;
+  persist<Key extends keyof Disk & string>(key: Key, value: Disk[Key]): void;
+  /** Appends a value to a persisted list. */
+  append<Key extends keyof Disk & string>(key: Key, value: ListItem<Disk[Key]>): void;
+  /** Completes an operation. Further completions are recorded as late replies. */
+  complete(op: string, outcome: Outcome, seen: Observation): void;
   /**
    * Adds a line to the event log. Notes are not part of the digest.
    * @param text For display only; never parse it.
@@ -75,48 +98,66 @@ export interface Context {
   note(text: string, data?: NoteData): void;
 }
 
-/** A replicated log as it is drawn: a row of cells, from the first entry that is still there. */
-export interface LogPicture {
+/** A replicated log for display, starting at the first retained entry. */
+export interface LogView {
   /** The index of the first cell. */
   readonly from: number;
   readonly cells: readonly {
     readonly term: number;
-    /** The command, in a word or two. */
-    readonly words: string;
+    /** A short label for the command. */
+    readonly label: string;
     readonly committed: boolean;
   }[];
-  /** What is kept beside it, in a word each: a term, a vote. The same names at every moment. */
-  readonly beside?: readonly { readonly name: string; readonly value: string }[];
+  /** Short values shown next to the log, such as the term and vote. The names must not change during a run. */
+  readonly metadata?: readonly { readonly name: string; readonly value: string }[];
 }
 
-/** What a person should see of a node at a moment. */
+/** How to display a node's current state. */
 export interface Description {
-  /** The state in a few words, as under the node: "waiting, 1 of 2 tries". */
-  readonly words: string;
+  /** A short status shown under the node, such as "waiting, 1 of 2 tries". */
+  readonly label: string;
   readonly facts: readonly { readonly name: string; readonly value: string }[];
-  /** How the disc is drawn, where it matters. */
+  /** The style of the node's circle. Defaults to `outline`. */
   readonly emphasis?: 'filled' | 'ring' | 'outline';
-  /** Its replicated log, if it keeps one. */
-  readonly log?: LogPicture;
+  /** The node's replicated log, if it has one. */
+  readonly log?: LogView;
 }
 
-export interface Role {
-  init(ctx: Context): RoleState;
-  onMessage?(ctx: Context, state: RoleState, message: Message): void;
-  onTimer?(ctx: Context, state: RoleState, timer: { readonly name: string; readonly data: Json }): void;
-  onInvoke?(ctx: Context, state: RoleState, op: Operation): void;
-  /** The state after a restart, given what was persisted; absent: as `init`. */
-  onRecover?(ctx: Context, durable: Readonly<Record<string, Json>>): RoleState;
-  describe?(state: RoleState, durable: Readonly<Record<string, Json>>): Description;
-  /** What is left to be seen of a node that is down: all it has is its disk. Absent: nothing. */
-  describeDisk?(durable: Readonly<Record<string, Json>>): Pick<Description, 'log'>;
+/**
+ * The behaviour of one kind of node. Handlers mutate `state` in place and cause effects only through `ctx`.
+ * @typeParam State In-memory state: plain JSON data, lost in a crash.
+ * @typeParam Messages The body type of each message kind.
+ * @typeParam P The protocol's parameters.
+ * @typeParam Disk The value type of each durable key.
+ */
+export interface Role<State = unknown, Messages = JsonRecord, P = Params, Disk = JsonRecord> {
+  init(ctx: Context<Messages, P, Disk>): State;
+  onMessage?(ctx: Context<Messages, P, Disk>, state: State, message: Message<Messages>): void;
+  onTimer?(
+    ctx: Context<Messages, P, Disk>,
+    state: State,
+    timer: { readonly name: string; readonly data: Json },
+  ): void;
+  onInvoke?(ctx: Context<Messages, P, Disk>, state: State, op: Operation): void;
+  /** Rebuilds the state from disk after a restart. Defaults to `init`. */
+  onRecover?(ctx: Context<Messages, P, Disk>, durable: Partial<Disk>): State;
+  describe?(state: State, durable: Partial<Disk>): Description;
+  /** Describes a crashed node from its disk contents. */
+  describeDisk?(durable: Partial<Disk>): Pick<Description, 'log'>;
 }
 
-export interface Protocol {
+export interface Protocol<Messages = JsonRecord, P = Params, Disk = JsonRecord> {
   readonly name: string;
-  readonly roles: Readonly<Record<string, Role>>;
-  /** The faults under which it promises what it promises; outside them a counterexample is expected. */
+  readonly roles: Readonly<Record<string, Role<unknown, Messages, P, Disk>>>;
+  /** The fault model: the faults under which the protocol's properties are meant to hold. */
   readonly assumes: readonly Verb[];
-  /** Parameters and their defaults; `set` refuses a name that is not here. */
-  readonly params: Params;
+  /** The default parameters. A `set` command for any other name is rejected. */
+  readonly params: P;
+}
+
+/** Checks that a protocol's roles and default parameters agree on their types, then erases the types for the simulator. */
+export function defineProtocol<Messages, P, Disk = JsonRecord>(
+  protocol: Protocol<Messages, P, Disk>,
+): Protocol {
+  return protocol as unknown as Protocol;
 }

@@ -1,68 +1,66 @@
-/** Plain data: copies share nothing, and one value has one text. */
-
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { digestText } from './digest';
-import { foldValue } from './digest-values';
-import { canonical, clonePlain, type Json } from './values';
+import { formatDigest, hashValue } from './trace/digest';
+import { canonicalJson, clonePlain, type Json } from './values';
 
 const json = fc.jsonValue({ maxDepth: 4 }) as fc.Arbitrary<Json>;
 
-/** The same value with the keys of every object the other way round. */
-function reversed(value: Json): Json {
-  if (Array.isArray(value)) return value.map(reversed);
+/** Reverses the key order of every object in a value. */
+function reverseKeys(value: Json): Json {
+  if (Array.isArray(value)) return value.map(reverseKeys);
   if (value === null || typeof value !== 'object') return value;
   return Object.fromEntries(
     Object.entries(value)
       .reverse()
-      .map(([key, v]) => [key, reversed(v as Json)]),
+      .map(([key, v]) => [key, reverseKeys(v as Json)]),
   );
 }
 
-function shares(x: unknown, y: unknown): boolean {
+function sharesObjects(x: unknown, y: unknown): boolean {
   if (x === null || typeof x !== 'object') return false;
-  return x === y || Object.keys(x).some((key) => shares((x as never)[key], (y as never)[key]));
+  return x === y || Object.keys(x).some((key) => sharesObjects((x as never)[key], (y as never)[key]));
 }
 
-it('a copy keeps a member that is named like the prototype', () => {
-  const odd = JSON.parse('{"a":{"__proto__":{"b":1}}}') as { a: object };
-  const copy = clonePlain(odd);
+it('clonePlain preserves a property named __proto__', () => {
+  const value = JSON.parse('{"a":{"__proto__":{"b":1}}}') as { a: object };
+  const copy = clonePlain(value);
   expect(JSON.stringify(copy)).toBe('{"a":{"__proto__":{"b":1}}}');
   expect(Object.getPrototypeOf(copy.a)).toBe(Object.prototype);
 });
 
-it('a copy is equal and shares nothing', () => {
+it('clonePlain returns an equal value that shares no objects', () => {
   fc.assert(
     fc.property(json, (value) => {
       const copy = clonePlain(value);
       expect(copy).toEqual(value);
-      expect(shares(copy, value)).toBe(false);
+      expect(sharesObjects(copy, value)).toBe(false);
     }),
   );
 });
 
-it('a copy that shares an inner list would be noticed', () => {
+it('the sharing check detects a shallow copy', () => {
   const value = { list: [1] };
-  expect(shares({ ...value }, value)).toBe(true);
+  expect(sharesObjects({ ...value }, value)).toBe(true);
 });
 
-it('equal values have one text, whatever the order of their keys, and others have another', () => {
+it('canonicalJson is equal exactly for equal values, regardless of key order', () => {
   fc.assert(
     fc.property(json, json, (x, y) => {
-      expect(canonical(reversed(x))).toBe(canonical(x));
-      expect(canonical(JSON.parse(JSON.stringify(x)))).toBe(canonical(x));
-      const same = JSON.stringify(JSON.parse(canonical(x))) === JSON.stringify(JSON.parse(canonical(y)));
-      expect(canonical(x) === canonical(y)).toBe(same);
+      expect(canonicalJson(reverseKeys(x))).toBe(canonicalJson(x));
+      expect(canonicalJson(JSON.parse(JSON.stringify(x)))).toBe(canonicalJson(x));
+      const same =
+        JSON.stringify(JSON.parse(canonicalJson(x))) === JSON.stringify(JSON.parse(canonicalJson(y)));
+      expect(canonicalJson(x) === canonicalJson(y)).toBe(same);
     }),
   );
 });
 
-it('−0 is 0, and a member that is undefined is not there', () => {
-  expect(canonical({ n: -0, left: undefined })).toBe('{"n":0}');
-  expect(foldValue(1, -0)).toBe(foldValue(1, 0));
+it('canonicalJson normalizes −0 and omits undefined properties', () => {
+  expect(canonicalJson({ n: -0, left: undefined })).toBe('{"n":0}');
+  expect(hashValue(1, -0)).toBe(hashValue(1, 0));
 });
 
-it('a digest tells types and nesting apart, and is shown as eight digits', () => {
+it('hashValue distinguishes types and nesting, and formats as eight digits', () => {
   const values: Json[] = [
     0,
     '0',
@@ -80,7 +78,7 @@ it('a digest tells types and nesting apart, and is shown as eight digits', () =>
     0.5,
     2 ** 40,
   ];
-  const digests = values.map((value) => digestText(foldValue(0x811c9dc5 | 0, value)));
+  const digests = values.map((value) => formatDigest(hashValue(0x811c9dc5 | 0, value)));
   expect(new Set(digests).size).toBe(values.length);
   for (const digest of digests) expect(digest).toMatch(/^[0-9a-f]{8}$/);
 });

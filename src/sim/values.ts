@@ -1,23 +1,23 @@
 /**
- * Plain data: what protocols keep, send and persist. It survives a JSON round trip, which is what makes
- * checkpoints, links and searches possible.
+ * Plain JSON data, the only kind that protocols may store, send or persist. Checkpoints, share links and
+ * model checking rely on it surviving a JSON round trip.
  */
 
-import { KernelError } from './errors';
+import { SimulationError } from './errors';
 
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json };
 
 /** Integer microseconds of virtual time, counted from the start of the run. */
 export type Micros = number;
 
-/** A named participant. Branded so that a role or a message kind is never passed for a node. */
+/** A node's name. Branded so that a role or message kind cannot be passed by mistake. */
 export type NodeId = string & { readonly __brand: 'NodeId' };
 
 export const nodeId = (name: string): NodeId => name as NodeId;
 
-const OWN = { enumerable: true, configurable: true, writable: true } as const;
+const DATA_PROPERTY = { enumerable: true, configurable: true, writable: true } as const;
 
-/** Copies plain data all the way down. Anything that JSON cannot hold is a mistake of the caller's. */
+/** Deep-copies JSON data. Other values are not supported. */
 export function clonePlain<T>(value: T): T {
   if (value === null || typeof value !== 'object') return value;
   if (Array.isArray(value)) {
@@ -28,14 +28,15 @@ export function clonePlain<T>(value: T): T {
   const copy: Record<string, unknown> = {};
   const source = value as Record<string, unknown>;
   for (const key of Object.keys(source)) {
-    // Written as a member, this one name would be taken for the object's prototype, and be lost.
-    if (key === '__proto__') Object.defineProperty(copy, key, { ...OWN, value: clonePlain(source[key]) });
+    // Assigning this key would set the prototype instead of creating a property.
+    if (key === '__proto__')
+      Object.defineProperty(copy, key, { ...DATA_PROPERTY, value: clonePlain(source[key]) });
     else copy[key] = clonePlain(source[key]);
   }
   return copy as T;
 }
 
-/** How many values a plain value is made of: about how long it takes to copy it, and how much room it needs. */
+/** Counts the values in JSON data, as an estimate of its size and copying cost. */
 export function sizeOf(value: unknown): number {
   if (value === null || typeof value !== 'object') return 1;
   let size = 1;
@@ -45,18 +46,18 @@ export function sizeOf(value: unknown): number {
 }
 
 /**
- * Freezes plain data all the way down; used in tests to show that what was sent is never changed.
- * Throws a KernelError at anything that JSON would change: an instance of a class, a function, a NaN.
+ * Deep-freezes JSON data, so that tests can detect mutation.
+ * @throws {SimulationError} On class instances, functions and non-finite numbers.
  */
 export function freezeDeep<T>(value: T): T {
   if (value === null || typeof value !== 'object') {
-    const odd = typeof value === 'function' || (typeof value === 'number' && !Number.isFinite(value));
-    if (odd) throw new KernelError(`${String(value)} is not plain data: JSON cannot hold it.`);
+    const isInvalid = typeof value === 'function' || (typeof value === 'number' && !Number.isFinite(value));
+    if (isInvalid) throw new SimulationError(`${String(value)} is not plain data: JSON cannot hold it.`);
     return value;
   }
   const prototype = Object.getPrototypeOf(value);
   if (prototype !== Object.prototype && prototype !== Array.prototype && prototype !== null) {
-    throw new KernelError(`An instance of ${prototype.constructor?.name} is not plain data.`);
+    throw new SimulationError(`An instance of ${prototype.constructor?.name} is not plain data.`);
   }
   Object.freeze(value);
   for (const key of Object.keys(value)) freezeDeep((value as Record<string, unknown>)[key]);
@@ -64,24 +65,24 @@ export function freezeDeep<T>(value: T): T {
 }
 
 /**
- * One text for one value: keys sorted, no −0, undefined members left out. Two states are the same state
- * exactly when these texts are equal, so a search may compare them whole.
+ * Serializes a value with sorted keys, −0 as 0, and undefined properties omitted. Equal values give equal
+ * strings.
  */
-export function canonical(value: unknown): string {
+export function canonicalJson(value: unknown): string {
   if (value === null || value === undefined) return 'null';
   if (typeof value === 'number') return value === 0 ? '0' : String(value);
   if (typeof value === 'string') return JSON.stringify(value);
   if (typeof value === 'boolean') return value ? 'true' : 'false';
   if (Array.isArray(value)) {
     let text = '[';
-    for (let i = 0; i < value.length; i++) text += (i > 0 ? ',' : '') + canonical(value[i]);
+    for (let i = 0; i < value.length; i++) text += (i > 0 ? ',' : '') + canonicalJson(value[i]);
     return `${text}]`;
   }
   const source = value as Record<string, unknown>;
   let text = '{';
   for (const key of Object.keys(source).sort()) {
     if (source[key] === undefined) continue;
-    text += `${text.length > 1 ? ',' : ''}${JSON.stringify(key)}:${canonical(source[key])}`;
+    text += `${text.length > 1 ? ',' : ''}${JSON.stringify(key)}:${canonicalJson(source[key])}`;
   }
   return `${text}}`;
 }

@@ -1,56 +1,64 @@
-/** A plain snapshot of a run at one position: all that a view, a prover or a test may see of a world. */
+/** A plain-data snapshot of a run at one position, as seen by the UI, checkers and tests. */
 
-import { monotonicAt, offsetAt, slewLeft, wallAt, whenTicks } from './clock';
-import type { DiskFate, LinkRules } from './command';
-import type { Core } from './core';
-import type { Ledger } from './ledger';
-import { ledgerOf } from './ledger';
-import { placeOf } from './network';
-import type { Description, LogPicture, Params } from './protocol';
-import { type InFlight, isMessage, type NodeState } from './state';
-import { clonePlain, type Json, type Micros, type NodeId } from './values';
+import type { DiskOutcome, LinkRules } from './faults/command';
+import type { LogView, Params } from './protocol';
+import type { Json, Micros, NodeId } from './values';
 
-export interface TimerView {
+/** Message counts. Invariant: sent + duplicated = delivered + inFlight + held + dropped. */
+export interface MessageLedger {
+  readonly sent: number;
+  readonly duplicated: number;
+  readonly delivered: number;
+  readonly inFlight: number;
+  readonly held: number;
+  readonly dropped: number;
+}
+
+export const isBalanced = (ledger: MessageLedger): boolean =>
+  ledger.sent + ledger.duplicated === ledger.delivered + ledger.inFlight + ledger.held + ledger.dropped;
+
+interface TimerView {
   readonly name: string;
   readonly setAt: Micros;
-  /** When it falls due if nothing changes, in virtual time. */
+  /** The virtual time at which it fires, unless the clock changes. */
   readonly dueAt: Micros;
 }
 
 export interface NodeView {
   readonly id: NodeId;
   readonly role: string;
-  readonly status: NodeState['status'];
-  /** Whether a crash is armed for something it will handle. */
+  readonly status: 'running' | 'paused' | 'crashed';
+  /** The crash armed for an upcoming handler, if any. */
   readonly armed: {
-    readonly disk: DiskFate;
+    readonly disk: DiskOutcome;
     readonly afterEffect: number;
     readonly on: string | null;
   } | null;
-  readonly words: string;
+  readonly label: string;
   readonly emphasis: 'filled' | 'ring' | 'outline';
   readonly facts: readonly { readonly name: string; readonly value: string }[];
-  /** Its replicated log, if it keeps one. Of a crashed node, what its disk has: nobody there knows what is committed. */
-  readonly log?: LogPicture;
+  /** The replicated log, if any. For a crashed node it is read from disk, where the commit index is unknown. */
+  readonly log?: LogView;
   readonly state: Json;
   readonly durable: Readonly<Record<string, Json>>;
   readonly timers: readonly TimerView[];
   readonly wall: Micros;
   readonly monotonic: Micros;
-  /** The wall clock less the monotonic one, now. */
+  /** The wall clock minus the monotonic clock. */
   readonly offsetUs: Micros;
   readonly driftPpm: number;
-  /** While the wall clock is being bent: how much is left, and how fast it goes. */
+  /** The remaining correction and rate of a slew in progress. */
   readonly slew?: { readonly leftUs: Micros; readonly ppm: number };
-  readonly factor: number;
-  /** The operation it has open, and how many wait behind it. */
+  /** The factor by which its timers are slowed; 1 is full speed. */
+  readonly slowdown: number;
+  /** The operation in progress. */
   readonly open: {
     readonly id: string;
     readonly f: string;
     readonly value: Json;
     readonly invokedAt: Micros;
   } | null;
-  readonly waiting: number;
+  readonly queuedCalls: number;
 }
 
 export interface LinkView {
@@ -67,112 +75,28 @@ export interface MessageView {
   readonly nth: number;
   readonly copy: number;
   readonly body: Json;
-  /** The entry that put it on the link: `sent` or `duplicated`. */
+  /** The id of its `sent` or `duplicated` entry. */
   readonly entry: number;
   readonly sentAt: Micros;
   readonly leftAt: Micros;
   readonly arrivesAt: Micros;
-  /** `waiting`: it has reached a paused node, which has not looked at it. */
+  /** `waiting` means that it is in a paused node's inbox. */
   readonly status: 'in flight' | 'held' | 'waiting';
-  /** Where it is parked when held, from 0 at the sender to 1. */
-  readonly place: number;
+  /** Progress along the link, from 0 at the sender to 1 at the receiver. */
+  readonly progress: number;
 }
 
 export interface View {
   readonly index: number;
   readonly at: Micros;
-  /** How many trace entries this position has. */
+  /** The number of trace entries up to this position. */
   readonly entries: number;
   readonly digest: number;
   readonly nodes: readonly NodeView[];
-  /** One per direction, in the order of the scenario's nodes. */
+  /** One per direction, in node order. */
   readonly links: readonly LinkView[];
-  /** In the order in which they were put on their links. */
+  /** In the order they were sent or duplicated. */
   readonly messages: readonly MessageView[];
   readonly params: Params;
-  readonly ledger: Ledger;
-}
-
-function slewView({ clock }: NodeState, now: Micros): Pick<NodeView, 'slew'> {
-  const leftUs = slewLeft(clock, now);
-  return leftUs === 0 || clock.slew === null ? {} : { slew: { leftUs, ppm: clock.slew.ppm } };
-}
-
-function nodeView(core: Core, i: number): NodeView {
-  const n = core.s.nodes[i] as NodeState;
-  const config = core.config.nodes[i] as { id: NodeId; role: string };
-  const { now } = core.s;
-  const role = core.roles[i];
-  const said: Partial<Description> | undefined =
-    n.status === 'crashed' ? role?.describeDisk?.(n.durable) : role?.describe?.(n.state, n.durable);
-  return {
-    id: config.id,
-    role: config.role,
-    status: n.status,
-    armed: n.armed && { disk: n.armed.disk, afterEffect: n.armed.afterEffect, on: n.armed.on },
-    words: n.status === 'crashed' ? 'down' : (said?.words ?? config.role),
-    emphasis: said?.emphasis ?? 'outline',
-    facts: said?.facts ?? [],
-    ...(said?.log && { log: said.log }),
-    state: clonePlain(n.state),
-    // What is on a disk is a value: whoever looks at it may share it.
-    durable: { ...n.durable },
-    timers: n.timers.map((t) => ({
-      name: t.name,
-      setAt: t.setAt,
-      dueAt: core.untimed ? now : whenTicks(n.clock, t.deadline, 0),
-    })),
-    wall: wallAt(n.clock, now),
-    monotonic: monotonicAt(n.clock, now),
-    offsetUs: offsetAt(n.clock, now),
-    driftPpm: n.clock.driftPpm,
-    ...slewView(n, now),
-    factor: n.clock.factor,
-    open: n.open && { id: n.open.id, f: n.open.f, value: n.open.value, invokedAt: n.open.invokedAt },
-    waiting: n.waiting.length,
-  };
-}
-
-function messageView(core: Core, m: InFlight, status: MessageView['status']): MessageView {
-  return {
-    from: core.names[m.from] as NodeId,
-    to: core.names[m.to] as NodeId,
-    kind: m.kind,
-    nth: m.nth,
-    copy: m.copy,
-    body: m.body,
-    entry: m.sentEntry,
-    sentAt: m.sentAt,
-    leftAt: m.leftAt,
-    arrivesAt: m.arrivesAt,
-    status,
-    place: placeOf(m, core.s.now),
-  };
-}
-
-export function viewOf(core: Core): View {
-  const { s } = core;
-  const links: LinkView[] = [];
-  core.names.forEach((from, i) => {
-    core.names.forEach((to, j) => {
-      const link = core.link(i, j);
-      if (link) links.push({ from, to, cut: link.cut, rules: link.rules });
-    });
-  });
-  const messages = [
-    ...s.queue.filter(isMessage).map((m) => messageView(core, m, 'in flight')),
-    ...s.held.map((m) => messageView(core, m, 'held')),
-    ...s.nodes.flatMap((n) => n.inbox.filter(isMessage).map((m) => messageView(core, m, 'waiting'))),
-  ].sort((a, b) => a.entry - b.entry);
-  return {
-    index: s.index,
-    at: s.now,
-    entries: s.entries,
-    digest: s.digest,
-    nodes: core.names.map((_, i) => nodeView(core, i)),
-    links,
-    messages,
-    params: s.params,
-    ledger: ledgerOf(s),
-  };
+  readonly ledger: MessageLedger;
 }

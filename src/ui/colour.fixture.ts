@@ -1,8 +1,4 @@
-/**
- * Measures of colour: WCAG contrast, CIEDE2000 difference, and a simulation of the three dichromacies.
- *
- * Only the palette's tests use it; nothing here runs in the page, so transcendental functions are fine.
- */
+/** Colour metrics for the palette tests: WCAG contrast, CIEDE2000 difference and dichromacy simulation. */
 
 /** Red, green, blue in linear light, 0 to 1. */
 type LinearRgb = readonly [number, number, number];
@@ -10,11 +6,11 @@ type LinearRgb = readonly [number, number, number];
 /** CIE L*a*b* under D65. */
 type Lab = readonly [number, number, number];
 
-/** How a reader sees: with all cones, or missing one kind. */
+/** Normal vision, or one missing cone type. */
 export type Vision = 'normal' | 'deutan' | 'protan' | 'tritan';
 
 /** Machado, Oliveira and Fernandes 2009, severity 1.0, applied in linear light; rows give red, green, blue. */
-const simulation: Record<Exclude<Vision, 'normal'>, readonly [LinearRgb, LinearRgb, LinearRgb]> = {
+const VISION_MATRICES: Record<Exclude<Vision, 'normal'>, readonly [LinearRgb, LinearRgb, LinearRgb]> = {
   protan: [
     [0.152286, 1.052583, -0.204868],
     [0.114503, 0.786281, 0.099216],
@@ -32,9 +28,9 @@ const simulation: Record<Exclude<Vision, 'normal'>, readonly [LinearRgb, LinearR
   ],
 };
 
-function linear(hex: string): LinearRgb {
-  const channel = (at: number): number => {
-    const value = Number.parseInt(hex.slice(at, at + 2), 16) / 255;
+function toLinearRgb(hex: string): LinearRgb {
+  const channel = (offset: number): number => {
+    const value = Number.parseInt(hex.slice(offset, offset + 2), 16) / 255;
     return value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4;
   };
   return [channel(1), channel(3), channel(5)];
@@ -45,19 +41,19 @@ const dot = (a: LinearRgb, b: LinearRgb): number => a[0] * b[0] + a[1] * b[1] + 
 /** WCAG 2 contrast ratio of two `#rrggbb` colours, 1 to 21. */
 export function contrast(first: string, second: string): number {
   const weights: LinearRgb = [0.2126, 0.7152, 0.0722];
-  const a = dot(linear(first), weights) + 0.05;
-  const b = dot(linear(second), weights) + 0.05;
+  const a = dot(toLinearRgb(first), weights) + 0.05;
+  const b = dot(toLinearRgb(second), weights) + 0.05;
   return Math.max(a, b) / Math.min(a, b);
 }
 
-function seenBy(rgb: LinearRgb, vision: Vision): LinearRgb {
+function simulateVision(rgb: LinearRgb, vision: Vision): LinearRgb {
   if (vision === 'normal') return rgb;
-  const [r, g, b] = simulation[vision];
+  const [r, g, b] = VISION_MATRICES[vision];
   const clip = (value: number): number => Math.min(1, Math.max(0, value));
   return [clip(dot(r, rgb)), clip(dot(g, rgb)), clip(dot(b, rgb))];
 }
 
-function lab(rgb: LinearRgb): Lab {
+function toLab(rgb: LinearRgb): Lab {
   const f = (t: number): number => (t > 216 / 24389 ? Math.cbrt(t) : (24389 / 27) * (t / 116) + 16 / 116);
   const x = f(dot(rgb, [0.4124564, 0.3575761, 0.1804375]) / 0.95047);
   const y = f(dot(rgb, [0.2126729, 0.7151522, 0.072175]));
@@ -79,11 +75,23 @@ export function ciede2000([l1, a1, b1]: Lab, [l2, a2, b2]: Lab): number {
     a === 0 && b === 0 ? 0 : ((Math.atan2(b, a) * 180) / Math.PI + 360) % 360;
   const h1 = hue(p1, b1);
   const h2 = hue(p2, b2);
-  const grey = c1 * c2 === 0;
-  const turn = h2 - h1;
-  const dh = grey ? 0 : Math.abs(turn) <= 180 ? turn : turn > 180 ? turn - 360 : turn + 360;
+  const isGrey = c1 * c2 === 0;
+  const hueDelta = h2 - h1;
+  const dh = isGrey
+    ? 0
+    : Math.abs(hueDelta) <= 180
+      ? hueDelta
+      : hueDelta > 180
+        ? hueDelta - 360
+        : hueDelta + 360;
   const sum = h1 + h2;
-  const meanH = grey ? sum : Math.abs(turn) <= 180 ? sum / 2 : sum < 360 ? (sum + 360) / 2 : (sum - 360) / 2;
+  const meanH = isGrey
+    ? sum
+    : Math.abs(hueDelta) <= 180
+      ? sum / 2
+      : sum < 360
+        ? (sum + 360) / 2
+        : (sum - 360) / 2;
   const dL = l2 - l1;
   const dC = c2 - c1;
   const dH = 2 * Math.sqrt(c1 * c2) * Math.sin(radians(dh / 2));
@@ -107,5 +115,8 @@ export function ciede2000([l1, a1, b1]: Lab, [l2, a2, b2]: Lab): number {
 
 /** CIEDE2000 difference of two `#rrggbb` colours as a reader with the given vision sees them. */
 export function difference(first: string, second: string, vision: Vision): number {
-  return ciede2000(lab(seenBy(linear(first), vision)), lab(seenBy(linear(second), vision)));
+  return ciede2000(
+    toLab(simulateVision(toLinearRgb(first), vision)),
+    toLab(simulateVision(toLinearRgb(second), vision)),
+  );
 }

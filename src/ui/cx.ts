@@ -1,4 +1,4 @@
-/** Joins class names, leaving out what is absent; `undefined` when nothing is left, so React prints no attribute. */
+/** Joins the truthy class names. Returns undefined if there are none, so React omits the attribute. */
 export function cx(...names: (string | false | null | undefined)[]): string | undefined {
   return names.filter(Boolean).join(' ') || undefined;
 }

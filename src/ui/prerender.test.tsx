@@ -1,23 +1,23 @@
-/** Every component as the server writes it: no style attribute, which the content policy would refuse. */
+/** Server-rendered components must have no style attribute, because the CSP forbids it. */
 import type { ReactNode } from 'react';
 import { renderToString } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import * as ui from './index';
 
-const nothing = () => {};
+const noop = () => {};
 const options = [
   { value: 'a', label: 'A', hint: 'first' },
   { value: 'b', label: 'B' },
 ];
 
-const everything: Record<string, ReactNode> = {
+const samples: Record<string, ReactNode> = {
   buttons: (
     <ui.ButtonRow label="Playback">
       <ui.Button variant="primary" icon={<ui.PlayIcon />} pressed>
         Play
       </ui.Button>
       <ui.ButtonLink href="../">Home</ui.ButtonLink>
-      <ui.CopyButton text={() => ''} copied="Copied.">
+      <ui.CopyButton text={() => ''} successMessage="Copied.">
         Copy
       </ui.CopyButton>
       <ui.IconButton label="Undo" icon={<ui.UndoIcon />} unavailable />
@@ -25,28 +25,28 @@ const everything: Record<string, ReactNode> = {
   ),
   slider: <ui.Slider label="Loss" value={30} min={0} max={100} unit="%" defaultValue={10} hint="Chance" />,
   range: <ui.Range min={0} max={9} defaultValue={3} aria-label="Time" />,
-  switch: <ui.Switch label="Retry" checked onChange={nothing} hint="h" />,
-  checkbox: <ui.Checkbox label="Show" checked={false} onChange={nothing} />,
-  radios: <ui.RadioGroup legend="Which" value="a" options={options} onChange={nothing} />,
+  switch: <ui.Switch label="Retry" checked onChange={noop} hint="h" />,
+  checkbox: <ui.Checkbox label="Show" checked={false} onChange={noop} />,
+  radios: <ui.RadioGroup legend="Which" value="a" options={options} onChange={noop} />,
   segments: (
-    <ui.RadioGroup legend="Which" value={null} options={options} onChange={nothing} variant="segmented" />
+    <ui.RadioGroup legend="Which" value={null} options={options} onChange={noop} variant="segmented" />
   ),
-  theme: <ui.ThemeSwitch value="system" onChange={nothing} />,
-  select: <ui.Select label="Preset" value="a" options={options} onChange={nothing} />,
-  number: <ui.NumberField label="Seed" value={1} min={0} max={9} unit="ms" onCommit={nothing} />,
+  theme: <ui.ThemeSwitch value="system" onChange={noop} />,
+  select: <ui.Select label="Preset" value="a" options={options} onChange={noop} />,
+  number: <ui.NumberField label="Seed" value={1} min={0} max={9} unit="ms" onCommit={noop} />,
   text: <ui.TextField label="Link" value="x" error="Damaged." mono />,
   area: <ui.TextField label="Link" value="x" rows={3} hint="h" readOnly />,
   dialog: (
-    <ui.Dialog open={false} onClose={nothing} title="T">
+    <ui.Dialog open={false} onClose={noop} title="T">
       x
     </ui.Dialog>
   ),
   sheet: (
-    <ui.BottomSheet open onClose={nothing} title="T" actions={<ui.Button>OK</ui.Button>}>
+    <ui.BottomSheet open onClose={noop} title="T" actions={<ui.Button>OK</ui.Button>}>
       x
     </ui.BottomSheet>
   ),
-  menu: <ui.Menu label="Node" items={[{ heading: 'h' }, { id: 'x', label: 'X', onSelect: nothing }]} />,
+  menu: <ui.Menu label="Node" items={[{ heading: 'h' }, { id: 'x', label: 'X', onSelect: noop }]} />,
   popover: <ui.Popover label="More">{(close) => <ui.Button onClick={close}>Close</ui.Button>}</ui.Popover>,
   disclosure: <ui.Disclosure summary="More">x</ui.Disclosure>,
   boundary: <ui.ErrorBoundary fallback={() => 'y'}>x</ui.ErrorBoundary>,
@@ -66,7 +66,7 @@ const everything: Record<string, ReactNode> = {
     />
   ),
   chips: ui.chipShapes.map((shape) => (
-    <ui.Chip key={shape} shape={shape} hue="blue" onClick={nothing} lit>
+    <ui.Chip key={shape} shape={shape} hue="blue" onClick={noop} highlighted>
       {shape} <ui.Kbd>K</ui.Kbd>
       <ui.VisuallyHidden>x</ui.VisuallyHidden>
     </ui.Chip>
@@ -74,32 +74,34 @@ const everything: Record<string, ReactNode> = {
   icons: Object.entries(ui)
     .filter(([name]) => name.endsWith('Icon'))
     .map(([name, Icon]) => {
-      const Drawn = Icon as typeof ui.PlayIcon;
-      return <Drawn key={name} />;
+      const Component = Icon as typeof ui.PlayIcon;
+      return <Component key={name} />;
     }),
 };
 
-const styled = (node: ReactNode): boolean => / style=/.test(renderToString(node));
+const hasStyleAttribute = (node: ReactNode): boolean => / style=/.test(renderToString(node));
 
-test.each(Object.keys(everything))('%s prints no style attribute', (name) => {
-  expect(styled(everything[name])).toBe(false);
+test.each(Object.keys(samples))('%s renders no style attribute', (name) => {
+  expect(hasStyleAttribute(samples[name])).toBe(false);
 });
 
-test('the check would see one', () => {
-  expect(styled(<p style={{ top: 1 }}>x</p>)).toBe(true);
+test('detects a style attribute', () => {
+  expect(hasStyleAttribute(<p style={{ top: 1 }}>x</p>)).toBe(true);
 });
 
-test('every component of the room is in the list', () => {
-  const drawn = JSON.stringify(Object.values(everything), (_, value) =>
+test('covers every exported component', () => {
+  const rendered = JSON.stringify(Object.values(samples), (_, value) =>
     typeof value === 'function' ? value.name : value,
   );
   const components = Object.entries(ui)
-    .filter(([name, value]) => /^[A-Z]/.test(name) && typeof value === 'function' && name !== 'ChipMark')
+    .filter(
+      ([name, value]) => /^[A-Z]/.test(name) && typeof value === 'function' && !/ChipMark|Icon$/.test(name),
+    )
     .map(([name]) => name);
-  expect(components.filter((name) => !drawn.includes(`"${name}"`))).toEqual([]);
+  expect(components.filter((name) => !rendered.includes(`"${name}"`))).toEqual([]);
 });
 
 test('icons are hidden from assistive technology', () => {
-  const html = renderToString(everything.icons);
+  const html = renderToString(samples.icons);
   expect(html.match(/<svg/g)?.length).toBe(html.match(/aria-hidden="true"/g)?.length);
 });

@@ -1,12 +1,12 @@
-/** Puts an element on a page of its own, for tests. Not used by the lab. */
+/** Minimal helpers for rendering React components in tests. */
 import { act, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 
 export interface Rendered {
   container: HTMLElement;
-  /** The one element that matches. Throws if there is none. */
-  one: <E extends HTMLElement = HTMLElement>(selector: string) => E;
-  again: (node: ReactNode) => void;
+  /** Returns the first matching element. Throws if there is none. */
+  get: <E extends HTMLElement = HTMLElement>(selector: string) => E;
+  rerender: (node: ReactNode) => void;
   unmount: () => void;
 }
 
@@ -18,12 +18,12 @@ export function render(node: ReactNode): Rendered {
   act(() => root.render(node));
   return {
     container,
-    one: (selector) => {
+    get: (selector) => {
       const found = container.querySelector(selector);
       if (!found) throw new Error(`Nothing matches ${selector}.`);
       return found as never;
     },
-    again: (next) => act(() => root.render(next)),
+    rerender: (next) => act(() => root.render(next)),
     unmount: () => {
       act(() => root.unmount());
       container.remove();
@@ -42,11 +42,15 @@ export function click(element: Element): void {
   act(() => (element as HTMLElement).click());
 }
 
-/** Sets a control as a person would: React only listens to the browser's own setter. */
-export function enter(input: HTMLInputElement, value: string, ...events: ('input' | 'change')[]): void {
-  const set = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(input), 'value')?.set;
+/** Simulates user input. React only detects values that are set through the native setter. */
+export function setInputValue(
+  input: HTMLInputElement,
+  value: string,
+  ...events: ('input' | 'change')[]
+): void {
+  const nativeSetter = Object.getOwnPropertyDescriptor(Object.getPrototypeOf(input), 'value')?.set;
   act(() => {
-    set?.call(input, value);
+    nativeSetter?.call(input, value);
     for (const type of events) input.dispatchEvent(new Event(type, { bubbles: true }));
   });
 }

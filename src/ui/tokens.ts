@@ -1,12 +1,5 @@
-/**
- * The palette, spaces and radii as data.
- *
- * The browser reads these values from `tokens.css`; a test keeps the two files equal, so a measurement made
- * here (contrast, colour-blind difference) holds for what is on screen. Type sizes are fluid and live in
- * `base.css` only.
- */
+/** Design tokens as data, for contrast and colour-blindness tests. A test keeps them equal to `tokens.css`. */
 
-/** The two themes, each drawn for itself: dark is not light inverted. */
 export type ThemeName = 'light' | 'dark';
 
 /** Hex colours, keyed by the name of the custom property without its leading dashes. */
@@ -71,13 +64,11 @@ export const palette = {
   },
 } as const satisfies Record<ThemeName, Record<string, `#${string}`>>;
 
-/** A colour of the palette. */
 export type ColourName = keyof (typeof palette)['light'];
 
-/** What anything may be drawn on. */
-export const grounds = ['paper', 'surface', 'sunk'] as const satisfies readonly ColourName[];
+export const backgrounds = ['paper', 'surface', 'sunk'] as const satisfies readonly ColourName[];
 
-/** Colours words may be set in: 4.5 to 1 on every ground. */
+/** Text colours, with a contrast of at least 4.5:1 on every background. */
 export const textColours = [
   'ink',
   'ink-2',
@@ -91,7 +82,7 @@ export const textColours = [
   'slate-text',
 ] as const satisfies readonly ColourName[];
 
-/** The six hues with one meaning each. Their meaning is the business of whoever draws with them. */
+/** The six categorical colours. */
 export const hues = [
   'blue',
   'teal',
@@ -101,10 +92,9 @@ export const hues = [
   'slate',
 ] as const satisfies readonly ColourName[];
 
-/** A hue name. */
 export type Hue = (typeof hues)[number];
 
-/** Colours shapes may be drawn in: 3 to 1 on every ground. */
+/** Colours for shapes, with a contrast of at least 3:1 on every background. */
 export const graphicColours = [...hues, 'edge', 'link', 'ink'] as const satisfies readonly ColourName[];
 
 /** CSS pixels, keyed by the name of the custom property without its leading dashes. */

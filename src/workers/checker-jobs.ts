@@ -2,13 +2,13 @@
 
 import {
   type Budget,
+  type CheckResult,
+  checkHistory,
   type History,
-  type Judgement,
-  judge,
   type ModelName,
   type ObjectName,
 } from '#/checkers';
-import { judgeRecorded } from '#/history/judge-recorded';
+import { checkRecordedHistory } from '#/history/check-recorded-history';
 import type { JobContext } from './jobs';
 
 export interface CheckRequest {
@@ -24,30 +24,30 @@ export interface CheckRequest {
 }
 
 export type CheckProgress =
-  | { readonly type: 'BEGUN'; readonly model: ModelName }
+  | { readonly type: 'STARTED'; readonly model: ModelName }
   | { readonly type: 'STEPS'; readonly model: ModelName; readonly steps: number }
-  | { readonly type: 'JUDGED'; readonly model: ModelName; readonly judgement: Judgement };
+  | { readonly type: 'CHECKED'; readonly model: ModelName; readonly result: CheckResult };
 
 /** Returns one result per model. A checker that throws yields `unknown`, and the remaining models are still checked. */
 export async function checkModels(
   request: CheckRequest,
   { report, yieldToPage }: JobContext<CheckProgress>,
-): Promise<Judgement[]> {
+): Promise<CheckResult[]> {
   const budget = (yieldToPage && request.mainThreadBudget) ?? request.budget;
-  const check = request.isUserSupplied ? judgeRecorded : judge;
-  const results: Judgement[] = [];
+  const check = request.isUserSupplied ? checkRecordedHistory : checkHistory;
+  const results: CheckResult[] = [];
   for (const model of request.models) {
     await yieldToPage?.();
-    report({ type: 'BEGUN', model });
-    let result: Judgement;
+    report({ type: 'STARTED', model });
+    let result: CheckResult;
     try {
       const progress = (steps: number) => report({ type: 'STEPS', model, steps });
-      result = check(request.history, request.object, model, { budget, progress });
+      result = check(request.history, request.object, model, { budget, onProgress: progress });
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
       result = { verdict: 'unknown', reason: `The checker failed: ${message}`, operations: [], steps: 0 };
     }
-    report({ type: 'JUDGED', model, judgement: result });
+    report({ type: 'CHECKED', model, result });
     results.push(result);
   }
   return results;

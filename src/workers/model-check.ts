@@ -1,104 +1,122 @@
-/** Every schedule of a scenario within its bounds: what is asked of a worker, and what of its answer can be said. */
+/** Model-checks a scenario within its bounds, and formats the result for the fuzz lab. */
 
 import type { ProtocolModule } from '#/protocols';
-import { exploringScenario, goalText, wantsTime } from '#/scenario/explore';
-import { pathText } from '#/scenario/path-text';
+import { exploreScenarioSteps, formatGoalResult, formatPath, isClockRequiredError } from '#/scenario/explore';
+import { getDefaultProperties } from '#/scenario/fuzz';
 import { loadProtocol } from '#/scenario/protocol';
 import type { Bounds, Scenario } from '#/scenario/schema/scenario';
-import { searchedProperties } from '#/scenario/search';
 import type { Exploration } from '#/search';
 
-export interface EveryQuestion {
+export interface ModelCheckRequest {
   readonly scenario: Scenario;
-  /** Absent: as it should be. */
+  /** Omit to check the correct protocol. */
   readonly mutant?: string;
-  /** Absent: what the mutant is said to break; without one, all that it promises. */
+  /**
+   * Defaults to the properties that the mutant should violate or, without a mutant, to all guaranteed
+   * properties.
+   */
   readonly property?: string;
 }
 
-export interface Every {
-  /** What was asked of every state, or of every end. */
+export interface ModelCheckResult {
+  /** The properties that were checked. */
   readonly properties: readonly string[];
   readonly states: number;
   readonly depth: number;
-  /** False when a bound cut something off. */
-  readonly complete: boolean;
-  /** The first promise that broke, and a shortest way to where it does. */
-  readonly broken: { readonly property: string; readonly steps: readonly string[] } | null;
+  /** False if a bound cut the search short. */
+  readonly isComplete: boolean;
+  /** The first violated property and a shortest path to the violation. */
+  readonly violation: { readonly property: string; readonly steps: readonly string[] } | null;
   readonly goals: readonly { readonly name: string; readonly text: string; readonly holds: boolean | null }[];
 }
 
-/** More states than these are not waited for by anybody with a page open. */
-const MOST_STATES = 500_000;
+/** Keeps the search short enough to wait for in a browser. */
+const MAX_STATES = 500_000;
 
-/** The bounds, and what is told to the protocol: a mistake that is looked for at home may have its own. */
-export function worldOf({ mutants }: ProtocolModule, scenario: Scenario, mutant: string | undefined) {
-  const wrong = mutant === undefined ? undefined : mutants?.[mutant];
-  const home = wrong?.hunt?.scenario === scenario.name ? wrong.hunt : undefined;
-  const params = mutant === undefined ? {} : { ...wrong?.params, ...home?.params, mutant };
-  const bounds = (home?.bounds ?? {}) as Partial<Bounds>;
-  const own = { ...scenario.explore, ...bounds };
-  return { bounds: { ...own, params: { ...scenario.explore?.params, ...bounds.params } }, params };
+/**
+ * Returns the bounds and protocol parameters. A mutant may override both for the scenario that is known to
+ * expose it.
+ */
+export function resolveModelCheckConfig(
+  { mutants }: ProtocolModule,
+  scenario: Scenario,
+  mutant: string | undefined,
+) {
+  const mutation = mutant === undefined ? undefined : mutants?.[mutant];
+  const overrides = mutation?.setup?.scenario === scenario.name ? mutation.setup : undefined;
+  const params = mutant === undefined ? {} : { ...mutation?.params, ...overrides?.params, mutant };
+  const bounds = (overrides?.bounds ?? {}) as Partial<Bounds>;
+  const mergedBounds = { ...scenario.explore, ...bounds };
+  return { bounds: { ...mergedBounds, params: { ...scenario.explore?.params, ...bounds.params } }, params };
 }
 
-/** Throws a sentence when the scenario has no bounds, or is asked for what is not there. `hear`: how many states so far. */
-export async function exploreEvery(
-  { mutant, property, scenario }: EveryQuestion,
-  hear: (states: number) => void = () => {},
-): Promise<Every> {
+/**
+ * Explores every schedule within the scenario's bounds.
+ * @param onProgress Receives the number of states visited so far.
+ * @throws If the scenario has no bounds, the mutant or property is unknown, or the protocol reads a clock.
+ */
+export async function runModelCheck(
+  { mutant, property, scenario }: ModelCheckRequest,
+  onProgress: (states: number) => void = () => {},
+): Promise<ModelCheckResult> {
   const module = await loadProtocol(scenario.protocol);
-  const { bounds, params } = worldOf(module, scenario, mutant);
-  const properties = property === undefined ? searchedProperties(scenario, module, mutant) : [property];
+  const { bounds, params } = resolveModelCheckConfig(module, scenario, mutant);
+  const properties = property === undefined ? getDefaultProperties(scenario, module, mutant) : [property];
   try {
-    const exploring = exploringScenario(scenario, module, {
-      bounds: { ...bounds, states: Math.min(bounds.states ?? MOST_STATES, MOST_STATES) },
+    const search = exploreScenarioSteps(scenario, module, {
+      bounds: { ...bounds, states: Math.min(bounds.states ?? MAX_STATES, MAX_STATES) },
       variant: { params },
       properties,
       goals: Object.keys(module.goals ?? {}),
-      untilBroken: true,
+      stopAtViolation: true,
     });
     for (;;) {
-      const next = exploring.next();
-      if (next.done) return told(next.value, properties);
-      hear(next.value.states);
+      const next = search.next();
+      if (next.done) return toModelCheckResult(next.value, properties);
+      onProgress(next.value.states);
     }
   } catch (error) {
-    if (!wantsTime(error)) throw error;
+    if (!isClockRequiredError(error)) throw error;
     throw new Error(
-      'This one asks its clock. Every schedule is tried without time, in which no clock says anything; storms have time.',
+      'This protocol reads its clock, but model checking has no notion of time. Use fuzzing instead.',
     );
   }
 }
 
-export function told(found: Exploration, properties: readonly string[]): Every {
-  const [first] = Object.entries(found.violations);
+function toModelCheckResult(exploration: Exploration, properties: readonly string[]): ModelCheckResult {
+  const [firstViolation] = Object.entries(exploration.violations);
   return {
     properties,
-    states: found.states,
-    depth: found.depth,
-    complete: found.complete,
-    broken: first ? { property: first[0], steps: first[1].path.map((choice) => pathText([choice])) } : null,
-    goals: first
+    states: exploration.states,
+    depth: exploration.depth,
+    isComplete: exploration.complete,
+    violation: firstViolation
+      ? { property: firstViolation[0], steps: firstViolation[1].path.map((choice) => formatPath([choice])) }
+      : null,
+    goals: firstViolation
       ? []
-      : Object.entries(found.goals).map(([name, reach]) => ({
+      : Object.entries(exploration.goals).map(([name, reach]) => ({
           name,
-          text: goalText(reach),
+          text: formatGoalResult(reach),
           holds: reach.holds,
         })),
   };
 }
 
-const thousands = (n: number): string => n.toLocaleString('en-GB');
+const formatCount = (n: number): string => n.toLocaleString('en-GB');
 
-/** The verdict, which claims no more than was looked at. `named`: what a promise is called. */
-export function everyText(every: Every, named: (property: string) => string): string {
-  const { broken, complete, depth, properties, states } = every;
-  if (broken) {
-    return `“${named(broken.property)}” is broken after ${broken.steps.length} steps; ${thousands(states)} states had been visited by then.`;
+/** Describes the result, and says so if the search was incomplete. */
+export function formatModelCheckResult(
+  result: ModelCheckResult,
+  getPropertyLabel: (property: string) => string,
+): string {
+  const { violation, isComplete, depth, properties, states } = result;
+  if (violation) {
+    return `“${getPropertyLabel(violation.property)}” is broken after ${violation.steps.length} steps; ${formatCount(states)} states had been visited by then.`;
   }
-  const what = properties.map((name) => `“${named(name)}”`).join(', ');
-  const kept = what === '' ? '' : ` In each of them it keeps ${what}.`;
-  return complete
-    ? `These are all: ${thousands(states)} states, up to ${depth} steps deep.${kept}`
-    : `A bound was met after ${thousands(states)} states.${kept} States beyond that were not searched.`;
+  const labels = properties.map((name) => `“${getPropertyLabel(name)}”`).join(', ');
+  const guarantee = labels === '' ? '' : ` In each of them it keeps ${labels}.`;
+  return isComplete
+    ? `These are all: ${formatCount(states)} states, up to ${depth} steps deep.${guarantee}`
+    : `A bound was met after ${formatCount(states)} states.${guarantee} States beyond that were not searched.`;
 }

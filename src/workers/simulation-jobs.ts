@@ -1,16 +1,21 @@
 /** Every job that runs a protocol. They share one worker bundle, because each bundle contains all protocols. */
 
-import { type IdleQuestion, IdleSettings } from '#/scenario/idle/idle';
+import { type FullRun, IncrementalRun } from '#/scenario/full-run';
+import {
+  type FuzzScenarioOptions,
+  type FuzzScenarioResult,
+  fuzzScenario,
+  type SearchProgress,
+} from '#/scenario/fuzz';
+import { type KnobAnalysisRequest, KnobAnalyzer } from '#/scenario/knob-analyzer';
 import { openRun } from '#/scenario/link/open';
 import type { RunPayload } from '#/scenario/link/payload';
-import type { Stretch } from '#/scenario/metrics/series';
-import { Computation, type WholeRun } from '#/scenario/metrics/whole-run';
+import type { Bucket } from '#/scenario/metrics/buckets';
 import { loadProtocol } from '#/scenario/protocol';
 import type { Scenario, Variant } from '#/scenario/schema/scenario';
-import { type Searched, type SearchOptions, type SearchProgress, searchScenario } from '#/scenario/search';
 import type { Step } from '#/sim';
 import type { JobContext } from './jobs';
-import { type EveryQuestion, exploreEvery } from './model-check';
+import { type ModelCheckRequest, runModelCheck } from './model-check';
 
 export interface RunRequest {
   readonly scenario: Scenario;
@@ -22,9 +27,9 @@ export interface RunRequest {
 
 interface RunUpdate {
   /** The fraction of virtual time that has been simulated, from 0 to 1. */
-  readonly share: number;
+  readonly fraction: number;
   /** Metric buckets completed since the previous update; null if the protocol has no load metrics. */
-  readonly newBuckets: readonly Stretch[] | null;
+  readonly newBuckets: readonly Bucket[] | null;
 }
 
 /**
@@ -34,15 +39,15 @@ interface RunUpdate {
 export async function simulate(
   { scenario, variant = {}, steps = [], maxEvents = 20_000_000 }: RunRequest,
   { report, yieldToPage }: JobContext<RunUpdate>,
-): Promise<WholeRun> {
-  const computation = new Computation(scenario, await loadProtocol(scenario.protocol), variant, steps);
+): Promise<FullRun> {
+  const computation = new IncrementalRun(scenario, await loadProtocol(scenario.protocol), variant, steps);
   const eventsPerSlice = yieldToPage ? 500 : 40_000;
   let reportedCount = 0;
-  while (computation.go(eventsPerSlice)) {
+  while (computation.advance(eventsPerSlice)) {
     if (computation.events > maxEvents)
       throw new Error(`This run was stopped after ${maxEvents.toLocaleString('en-GB')} events.`);
-    const buckets = computation.metrics()?.stretches;
-    report({ share: computation.share, newBuckets: buckets?.slice(reportedCount) ?? null });
+    const buckets = computation.metrics()?.buckets;
+    report({ fraction: computation.progress, newBuckets: buckets?.slice(reportedCount) ?? null });
     reportedCount = buckets?.length ?? 0;
     await yieldToPage?.();
   }
@@ -51,23 +56,23 @@ export async function simulate(
 
 export interface FuzzRequest {
   readonly scenario: Scenario;
-  readonly options: SearchOptions & { readonly schedules: number; readonly seed: number };
+  readonly options: FuzzScenarioOptions & { readonly schedules: number; readonly seed: number };
 }
 
 /** Tries random fault schedules and shrinks the first that violates a property. */
 export async function fuzz(
   { scenario, options }: FuzzRequest,
   { report, yieldToPage }: JobContext<SearchProgress>,
-): Promise<Searched> {
-  const search = searchScenario(scenario, await loadProtocol(scenario.protocol), options);
+): Promise<FuzzScenarioResult> {
+  const search = fuzzScenario(scenario, await loadProtocol(scenario.protocol), options);
   const sliceMs = yieldToPage ? 8 : 80;
   let deadline = 0;
   let previous: SearchProgress | undefined;
   for (let next = search.next(); ; next = search.next()) {
     if (next.done) return next.value;
     // The page lists every size that shrinking reaches, which must not depend on the machine's speed.
-    const { doing, steps } = next.value;
-    const hasShrunk = doing === 'shrinking' && (doing !== previous?.doing || steps !== previous.steps);
+    const { phase, steps } = next.value;
+    const hasShrunk = phase === 'shrinking' && (phase !== previous?.phase || steps !== previous.steps);
     previous = next.value;
     if (!hasShrunk && performance.now() < deadline) continue;
     report(next.value);
@@ -77,8 +82,8 @@ export async function fuzz(
 }
 
 /** Explores every schedule within the scenario's bounds, reporting the number of states visited. */
-export const modelCheck = (request: EveryQuestion, { report }: JobContext<number>) =>
-  exploreEvery(request, report);
+export const modelCheck = (request: ModelCheckRequest, { report }: JobContext<number>) =>
+  runModelCheck(request, report);
 
 /** Replays a shared run. The result omits the protocol module, which cannot be cloned. */
 export async function replayLink({ payload, scenario }: { payload: RunPayload; scenario: Scenario }) {
@@ -90,15 +95,16 @@ export async function replayLink({ payload, scenario }: { payload: RunPayload; s
 
 /** Reports which knobs have no effect on a run and then, more slowly, what would give each one an effect. */
 export async function findIneffectiveKnobs(
-  { knobId, ...run }: IdleQuestion & { readonly knobId: string | undefined },
-  { report }: JobContext<{ id: string; idle: boolean; first?: string | null }>,
+  { knobId, ...run }: KnobAnalysisRequest & { readonly knobId: string | undefined },
+  { report }: JobContext<{ id: string; isIneffective: boolean; prerequisite?: string | null }>,
 ): Promise<void> {
-  const analysis = new IdleSettings(run, await loadProtocol(run.scenario.protocol));
+  const analysis = new KnobAnalyzer(run, await loadProtocol(run.scenario.protocol));
   const ineffective = [];
   for (const knob of analysis.knobs.filter(({ id }) => knobId === undefined || id === knobId)) {
-    const idle = analysis.isIdle(knob);
-    report({ id: knob.id, idle });
-    if (idle) ineffective.push(knob);
+    const isIneffective = analysis.isIneffective(knob);
+    report({ id: knob.id, isIneffective });
+    if (isIneffective) ineffective.push(knob);
   }
-  for (const knob of ineffective) report({ id: knob.id, idle: true, first: analysis.first(knob) });
+  for (const knob of ineffective)
+    report({ id: knob.id, isIneffective: true, prerequisite: analysis.findPrerequisite(knob) });
 }

@@ -1,26 +1,27 @@
-// Runs before the first paint, inside the head of every page: the theme the reader chose, whether they come back
-// to a lesson, and the promise to fetch the scripts once the text has been painted. Everything else waits. It is inlined, so it must stay small and old.
+// Inlined in the head of every page, and run before the first paint. Applies the saved theme, detects a
+// returning visitor, and loads the bundle after the text has been painted. Keep it small and free of new
+// syntax.
 (() => {
-  const me = document.currentScript;
+  const currentScript = document.currentScript;
   const root = document.documentElement;
-  // What a lesson keeps once somebody has done something in it; see `hasBegun`.
-  const begun = /"(touched|told|done)":true|"beats":[1-9]|"bet":\{/;
+  // Matches saved progress in which any lesson has been started.
+  const hasProgress = /"(touched|told|done)":true|"beats":[1-9]|"bet":\{/;
   let theme = null;
   try {
     theme = localStorage.getItem('faultline.theme');
-    const kept = ['faultline.progress', 'faultline.progress.2'].map((name) => localStorage.getItem(name));
-    if (begun.test(kept.join())) root.dataset.visitor = 'returning';
+    const saved = ['faultline.progress', 'faultline.progress.2'].map((name) => localStorage.getItem(name));
+    if (hasProgress.test(saved.join())) root.dataset.visitor = 'returning';
     // Hides the prerendered default run if the lab is about to restore another one.
     const snapshot = sessionStorage.getItem(`faultline.entry.${history.state?.key}`);
-    if (snapshot && location.pathname.endsWith('/lab/')) root.dataset.sent = '';
+    if (snapshot && location.pathname.endsWith('/lab/')) root.dataset.pendingRun = '';
   } catch {
-    // Storage may be forbidden, as in some frames: then the system's theme it is.
+    // Storage may be blocked, for example in a frame. The system theme then applies.
   }
   if (theme === 'light' || theme === 'dark') root.dataset.theme = theme;
   root.dataset.scripts = 'on';
-  // What the server drew is not what the address asks for; see page.css.
-  if (/\/(lab|embed\/[^/#]+)\/[^/#]*#(s|scenario)=/.test(location.href)) root.dataset.sent = '';
-  const { entry, chunks = '' } = me?.dataset ?? {};
+  // The URL names a different run than the prerendered one; see page.css.
+  if (/\/(lab|embed\/[^/#]+)\/[^/#]*#(s|scenario)=/.test(location.href)) root.dataset.pendingRun = '';
+  const { entry, chunks = '' } = currentScript?.dataset ?? {};
   if (!entry) return;
   const fetchScripts = () => {
     for (const href of chunks.split(' ').filter(Boolean)) {
@@ -34,18 +35,17 @@
     script.src = entry;
     document.head.append(script);
   };
-  // The browser says when the first text is on the screen. A page that is hidden is never painted, and a browser may
-  // not say; so this waits no longer than it takes to notice.
+  // A hidden page is never painted, and some browsers don't report paints, so there is also a short timeout.
   const afterPaint = () => {
-    let asked = false;
-    const once = () => {
-      if (asked) return;
-      asked = true;
+    let isLoading = false;
+    const loadOnce = () => {
+      if (isLoading) return;
+      isLoading = true;
       fetchScripts();
     };
-    if (document.hidden) once();
-    else new PerformanceObserver(once).observe({ type: 'paint', buffered: true });
-    setTimeout(once, 300);
+    if (document.hidden) loadOnce();
+    else new PerformanceObserver(loadOnce).observe({ type: 'paint', buffered: true });
+    setTimeout(loadOnce, 300);
   };
   if (document.readyState === 'complete') afterPaint();
   else addEventListener('load', afterPaint);

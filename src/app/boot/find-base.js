@@ -1,19 +1,19 @@
-// Only in 404.html, which a server shows at any depth: its relative links mean nothing there. So it looks for the lab
-// in each folder above the missing address, nearest first, by the file that only the lab's own folder has.
+// Inlined in 404.html, which can be served at any depth, so its relative URLs are useless. Finds the app's
+// base by looking for the web manifest in each parent folder.
 (() => {
   const { entry, styles = '' } = document.currentScript?.dataset ?? {};
-  // Two slashes at the beginning would be another host's address.
+  // A leading double slash would be a protocol-relative URL to another host.
   const folders = location.pathname
     .replace(/\/{2,}/g, '/')
     .split('/')
     .slice(0, -1);
-  const look = async (/** @type {number} */ depth) => {
+  const findBase = async (/** @type {number} */ depth) => {
     if (depth === 0) return;
     const base = `${folders.slice(0, depth).join('/')}/`;
-    const answer = await fetch(`${base}manifest.webmanifest`).catch(() => undefined);
-    const found = answer?.ok ? await answer.json().catch(() => undefined) : undefined;
-    if (found?.short_name !== 'Faultline') {
-      await look(depth - 1);
+    const response = await fetch(`${base}manifest.webmanifest`).catch(() => undefined);
+    const manifest = response?.ok ? await response.json().catch(() => undefined) : undefined;
+    if (manifest?.short_name !== 'Faultline') {
+      await findBase(depth - 1);
       return;
     }
     for (const href of styles.split(' ')) {
@@ -27,5 +27,5 @@
     script.src = base + entry;
     document.head.append(script);
   };
-  look(folders.length);
+  findBase(folders.length);
 })();

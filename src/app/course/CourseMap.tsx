@@ -1,22 +1,22 @@
-/** All lessons by part: the word people search for, what the lesson is remembered by, and one status. */
-import { progressOf, standingIn, useAllProgress } from '#/lesson';
+/** Lists all lessons by part, each with its topic, title and status. */
+import { getLessonProgress, summarizeLesson, useAllProgress } from '#/lesson';
 import { Link } from '../router';
 import styles from './CourseMap.module.css';
-import type { MapLesson, MapPart } from './course-map';
-import { lengthOf } from './learning-paths';
-import { Status } from './Status';
+import type { OutlineLesson, OutlinePart } from './course-outline';
+import { LessonStatusLabel } from './LessonStatusLabel';
+import { formatTotalDuration } from './learning-paths';
 
-export function CourseMap({ parts }: { parts: MapPart[] }) {
+export function CourseMap({ parts }: { parts: OutlinePart[] }) {
   return (
     <div className={styles.map}>
       {parts.map((part) => (
         <section key={part.number} className={styles.part} aria-labelledby={`part-${part.number}`}>
           <h3 id={`part-${part.number}`} className={styles.title}>
-            {part.title} <span>{lengthIn(part)}</span>
+            {part.title} <span>{formatPartDuration(part)}</span>
           </h3>
           <ol className={styles.lessons}>
             {part.lessons.map((lesson) => (
-              <Row key={lesson.slug} lesson={lesson} />
+              <LessonRow key={lesson.slug} lesson={lesson} />
             ))}
           </ol>
         </section>
@@ -25,25 +25,26 @@ export function CourseMap({ parts }: { parts: MapPart[] }) {
   );
 }
 
-const lengthIn = ({ lessons }: MapPart): string | null =>
-  lengthOf(
+const formatPartDuration = ({ lessons }: OutlinePart): string | null =>
+  formatTotalDuration(
     lessons.map(({ slug }) => slug),
-    lessons.flatMap((lesson) => (lesson.state === 'here' ? lesson : [])),
+    lessons.flatMap((lesson) => (lesson.state === 'available' ? lesson : [])),
   );
 
-function Row({ lesson }: { lesson: MapLesson }) {
-  const all = useAllProgress();
+function LessonRow({ lesson }: { lesson: OutlineLesson }) {
+  const progress = useAllProgress();
   const { slug, number, term, title } = lesson;
-  const minutes = lesson.state === 'here' ? lesson.minutes : null;
-  const standing = all && minutes !== null ? standingIn(progressOf(all, slug), minutes) : null;
+  const minutes = lesson.state === 'available' ? lesson.minutes : null;
+  const summary =
+    progress && minutes !== null ? summarizeLesson(getLessonProgress(progress, slug), minutes) : null;
   return (
-    <li className={styles.lesson} data-mark={standing?.mark}>
+    <li className={styles.lesson} data-mark={summary?.status}>
       <span className={styles.number}>{number}</span>
       <div>
         <p className={styles.term}>{minutes === null ? term : <Link to={`/learn/${slug}/`}>{term}</Link>}</p>
         <p className={styles.name}>{title}</p>
       </div>
-      <Status minutes={minutes} standing={standing} />
+      <LessonStatusLabel minutes={minutes} summary={summary} />
     </li>
   );
 }

@@ -1,29 +1,29 @@
-/** The ways through the course for people who come with a need. They name lessons by slug, so that renumbering breaks none. */
+/** Suggested paths through the course. They refer to lessons by slug, so renumbering doesn't break them. */
 import { curriculum } from '#/course/curriculum';
 
-interface Written {
+interface TimedLesson {
   readonly slug: string;
   readonly minutes: number;
 }
 
-const everything = curriculum.flatMap((part) => part.lessons.map(({ slug }) => slug));
+const allSlugs = curriculum.flatMap((part) => part.lessons.map(({ slug }) => slug));
 
-/** Those that can be followed: each decides what "next" means at the end of a lesson. */
-export const routes: Readonly<Record<string, readonly string[]>> = {
-  /** Only the first screens. */
+/** The lessons of each path that a learner can follow. */
+export const learningPaths: Readonly<Record<string, readonly string[]>> = {
+  /** Only the opening of each lesson. */
   minutes: ['neither', 'network-is-reliable', 'cap', 'clocks', 'cascading'],
   interview: ['neither', 'cap', 'spectrum', 'split-brain', 'retries', 'idempotency-keys', 'outbox', 'raft'],
-  semester: everything,
+  semester: allSlugs,
 };
 
-/** How those are called that leave lessons out, where somebody goes on with one. */
-export const routeNames: Readonly<Record<string, string>> = {
+/** Display names of the paths that skip lessons. */
+export const pathNames: Readonly<Record<string, string>> = {
   minutes: 'ten minutes',
   interview: 'before an interview',
 };
 
-/** What an outage looked like, and the lesson that explains it. */
-export const symptoms: readonly (readonly [slug: string, says: string])[] = [
+/** Outage symptoms, each with the lesson that explains it. */
+export const symptoms: readonly (readonly [slug: string, symptom: string])[] = [
   ['idempotency-keys', 'Customers paid twice'],
   ['cascading', 'It stayed down after the fix'],
   ['bulkheads', 'One slow service stopped the rest'],
@@ -34,7 +34,7 @@ export const symptoms: readonly (readonly [slug: string, says: string])[] = [
   ['one-administrator', 'One team’s deploy broke the other'],
 ];
 
-export const weeks: readonly (readonly [weeks: string, about: string])[] = [
+export const weeks: readonly (readonly [weeks: string, topic: string])[] = [
   ['1–3', 'The eight fallacies'],
   ['4', 'CAP'],
   ['5–6', 'Consistency'],
@@ -44,48 +44,54 @@ export const weeks: readonly (readonly [weeks: string, about: string])[] = [
   ['14', 'Starting small'],
 ];
 
-/** The lesson after this one: on the chosen route, or in reading order where that has none. `lessons`: those there are, in order. */
-export function nextAfter<L extends { readonly slug: string }>(
+/**
+ * Returns the next lesson on the selected path, or else in course order.
+ * @param lessons The available lessons, in course order.
+ */
+export function findNextLesson<L extends { readonly slug: string }>(
   slug: string,
-  route: string | null,
+  path: string | null,
   lessons: readonly L[],
 ): L | null {
-  const chosen = (route !== null && Object.hasOwn(routes, route) && routes[route]) || [];
-  for (const order of [chosen, lessons.map((lesson) => lesson.slug)]) {
-    const at = order.indexOf(slug);
-    const written =
-      at < 0 ? [] : order.slice(at + 1).flatMap((each) => lessons.find((l) => l.slug === each) ?? []);
-    if (written[0]) return written[0];
+  const pathSlugs = (path !== null && Object.hasOwn(learningPaths, path) && learningPaths[path]) || [];
+  for (const order of [pathSlugs, lessons.map((lesson) => lesson.slug)]) {
+    const index = order.indexOf(slug);
+    const following =
+      index < 0 ? [] : order.slice(index + 1).flatMap((item) => lessons.find((l) => l.slug === item) ?? []);
+    if (following[0]) return following[0];
   }
   return null;
 }
 
-/** A length as people say it: "1 h 45 min". Rounded to five minutes from an hour on. */
-export function lengthText(minutes: number): string {
+/** Formats minutes as "1 h 45 min", rounded to five minutes from an hour up. */
+export function formatMinutes(minutes: number): string {
   if (minutes < 60) return `${minutes} min`;
   const rounded = Math.round(minutes / 5) * 5;
   const rest = rounded % 60;
   return `${Math.floor(rounded / 60)} h${rest === 0 ? '' : ` ${rest} min`}`;
 }
 
-/** How long lessons take together; null as long as one of them is unwritten. */
-export function lengthOf(slugs: readonly string[], lessons: readonly Written[]): string | null {
-  const known = lessons.filter(({ slug }) => slugs.includes(slug));
-  return known.length < slugs.length
+/** Formats the total duration of lessons. Returns null if one of them doesn't exist yet. */
+export function formatTotalDuration(
+  slugs: readonly string[],
+  lessons: readonly TimedLesson[],
+): string | null {
+  const available = lessons.filter(({ slug }) => slugs.includes(slug));
+  return available.length < slugs.length
     ? null
-    : lengthText(known.reduce((sum, { minutes }) => sum + minutes, 0));
+    : formatMinutes(available.reduce((sum, { minutes }) => sum + minutes, 0));
 }
 
-/** "8 lessons, 1 h 45 min", or without the time as long as nobody can know it. */
-export const sizeOf = (route: string, lessons: readonly Written[]): string => {
-  const slugs = routes[route] ?? [];
-  return [`${slugs.length} lessons`, lengthOf(slugs, lessons) ?? []].flat().join(', ');
+/** Returns "8 lessons, 1 h 45 min", without the duration if that is unknown. */
+export const formatPathSize = (path: string, lessons: readonly TimedLesson[]): string => {
+  const slugs = learningPaths[path] ?? [];
+  return [`${slugs.length} lessons`, formatTotalDuration(slugs, lessons) ?? []].flat().join(', ');
 };
 
-/** The four ways in, as the front page names them; each is a place on the course page. */
-export const waysIn = (lessons: readonly Written[]) => [
-  { slug: 'minutes', title: 'I have ten minutes', says: 'break five things' },
-  { slug: 'interview', title: 'I have an interview', says: sizeOf('interview', lessons) },
-  { slug: 'outage', title: 'We had an outage', says: 'find the one like yours' },
-  { slug: 'semester', title: 'I have a semester', says: sizeOf('semester', lessons) },
+/** Returns the paths as the home page lists them. Each slug is an anchor on the course page. */
+export const listPaths = (lessons: readonly TimedLesson[]) => [
+  { slug: 'minutes', title: 'I have ten minutes', description: 'break five things' },
+  { slug: 'interview', title: 'I have an interview', description: formatPathSize('interview', lessons) },
+  { slug: 'outage', title: 'We had an outage', description: 'find the one like yours' },
+  { slug: 'semester', title: 'I have a semester', description: formatPathSize('semester', lessons) },
 ];

@@ -1,14 +1,14 @@
-/** Home for somebody who has not begun: a question, a system to break, and the way into the course. */
+/** The home page for new visitors: a question, the fault demo and links into the course. */
 import { lessons } from 'virtual:lessons';
 import type { ProtocolModule } from '#/protocols';
 import type { Scenario } from '#/scenario/schema/scenario';
 import { ButtonLink } from '#/ui';
-import { waysIn } from '../course/learning-paths';
-import { hrefTo, Link, useHere } from '../router';
+import { listPaths } from '../course/learning-paths';
+import { hrefTo, Link, useRouteContext } from '../router';
 import { PageTitle } from '../shell/PageTitle';
-import { BreakIt } from './BreakIt';
-import { useBreaking } from './breaking';
+import { FaultDemo } from './FaultDemo';
 import styles from './FirstVisit.module.css';
+import { useFaultDemo } from './use-fault-demo';
 
 interface Props {
   scenario: Scenario;
@@ -16,9 +16,9 @@ interface Props {
 }
 
 export function FirstVisit({ scenario, module }: Props) {
-  const { path } = useHere();
-  const breaking = useBreaking(scenario, module);
-  const { all } = breaking;
+  const { path } = useRouteContext();
+  const demo = useFaultDemo(scenario, module);
+  const { isComplete } = demo;
   const [first] = lessons;
   return (
     <div className={styles.visit}>
@@ -27,17 +27,17 @@ export function FirstVisit({ scenario, module }: Props) {
           A asks B: are you there? Nothing comes back. Is B down?
         </PageTitle>
         <p className={styles.answer}>
-          {all
+          {isComplete
             ? 'A can’t tell. A crash, a cut link and a slow server all look like silence.'
             : 'Faultline teaches distributed systems by letting you break small ones.'}
         </p>
       </div>
       <div className={styles.figure}>
-        <BreakIt {...breaking} />
+        <FaultDemo {...demo} />
       </div>
-      <div className={styles.on}>
+      <div className={styles.next}>
         <p className={styles.about}>
-          {all ? (
+          {isComplete ? (
             'Most of this course grows out of this one problem. Lesson 1 shows what it does to a payment.'
           ) : (
             <>
@@ -49,17 +49,17 @@ export function FirstVisit({ scenario, module }: Props) {
         {first && (
           <ButtonLink
             href={hrefTo(path, `/learn/${first.slug}/`)}
-            variant={all ? 'primary' : 'plain'}
+            variant={isComplete ? 'primary' : 'plain'}
             className={styles.start}
           >
             Start with lesson {first.number} <small>{first.minutes} min</small>
           </ButtonLink>
         )}
-        <h2 className={styles.need}>Or start with what you need</h2>
-        <ul className={styles.ways}>
-          {waysIn(lessons).map(({ slug, title, says }) => (
+        <h2 className={styles.pathsTitle}>Or start with what you need</h2>
+        <ul className={styles.paths}>
+          {listPaths(lessons).map(({ slug, title, description: text }) => (
             <li key={slug}>
-              <Link to={`/course/#${slug}`}>{title}</Link> <span>{says}</span>
+              <Link to={`/course/#${slug}`}>{title}</Link> <span>{text}</span>
             </li>
           ))}
         </ul>

@@ -1,39 +1,54 @@
-/**
- * The author's page, drawn with the vocabulary. This is the one seam between the shell and `#/teach`:
- * what a lesson may say is decided there, what surrounds it here.
- */
+/** Renders a lesson's MDX page with the components of `#/lesson`, followed by the footer. */
 
-import { LessonProvider, LessonText, type PreparedLesson, vocabulary } from '#/lesson';
-import type { ListedLesson } from '#/tooling/vite/front-matter';
+import type { ListedLesson } from 'virtual:lessons';
+import type { AnchorHTMLAttributes } from 'react';
+import { LessonProvider, LessonText, mdxComponents, type PreparedLesson } from '#/lesson';
 import type { LessonModule } from '../lesson-module';
-import { Ending } from './Ending';
-import { LiveProofs } from './LiveProofs';
-import { ProseLink } from './ProseLink';
+import { Link } from '../router';
+import { LessonFooter } from './LessonFooter';
+import { LiveVerification } from './LiveVerification';
 
-interface Props extends Pick<LessonModule, 'Body' | 'proofs' | 'say' | 'asks'> {
-  front: ListedLesson;
-  /** The lesson's data with its protocol, loaded, so that the first render has its figures. */
+/** A link in lesson prose. Absolute paths are resolved against the app's base. */
+function ProseLink({ href = '', ...rest }: AnchorHTMLAttributes<HTMLAnchorElement>) {
+  return href.startsWith('/') ? <Link to={href} {...rest} /> : <a href={href} {...rest} />;
+}
+
+interface Props extends Pick<LessonModule, 'Body' | 'claimResults' | 'takeaways' | 'startsWithPrediction'> {
+  frontMatter: ListedLesson;
+  /** The lesson's data with its protocol loaded, so that the first render includes the figures. */
   prepared: PreparedLesson;
 }
 
-const components = { ...vocabulary, a: ProseLink };
+const components = { ...mdxComponents, a: ProseLink };
 
-export function LessonBody({ front, Body, proofs, say, asks, prepared }: Props) {
-  const text = (proved: Props['proofs']) => (
-    <LessonProvider lesson={prepared} slug={front.slug} proofs={proved} asks={asks}>
+export function LessonBody({
+  frontMatter,
+  Body,
+  claimResults,
+  takeaways,
+  startsWithPrediction,
+  prepared,
+}: Props) {
+  const renderText = (results: Props['claimResults']) => (
+    <LessonProvider
+      lesson={prepared}
+      slug={frontMatter.slug}
+      claimResults={results}
+      startsWithPrediction={startsWithPrediction}
+    >
       <LessonText Body={Body} components={components} />
     </LessonProvider>
   );
   return (
     <>
       {import.meta.hot ? (
-        <LiveProofs key={front.slug} slug={front.slug}>
-          {text}
-        </LiveProofs>
+        <LiveVerification key={frontMatter.slug} slug={frontMatter.slug}>
+          {renderText}
+        </LiveVerification>
       ) : (
-        text(proofs)
+        renderText(claimResults)
       )}
-      <Ending front={front} say={say} />
+      <LessonFooter frontMatter={frontMatter} takeaways={takeaways} />
     </>
   );
 }

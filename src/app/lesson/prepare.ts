@@ -1,2 +1,2 @@
-/** The one thing of the visual half that is needed before a lesson's page is drawn: by itself, or all would come. */
+/** A narrow entry point for `import()`. Importing `#/lesson` dynamically would defeat tree shaking. */
 export { prepareLesson } from '#/lesson';

@@ -1,23 +1,23 @@
-/** Says that a new version is here, and waits. */
+/** Tells the user that a new version is available. */
 import { Button } from '#/ui';
+import { applyUpdate, useUpdate } from './app-update';
 import styles from './UpdateNotice.module.css';
-import { takeUpdate, useUpdate } from './update';
 
-const words = {
-  waiting: ['A new version is ready.', 'Take it'],
-  taken: ['Another tab took a new version. This page still runs the old one.', 'Reload this page'],
+const MESSAGES = {
+  waiting: ['A new version is ready.', 'Update'],
+  activated: ['Another tab has updated the app. This page still runs the old one.', 'Reload this page'],
 } as const;
 
 export function UpdateNotice() {
   const update = useUpdate();
-  // The live region is there from the start, so that what appears in it is announced.
+  // The live region is always rendered, so that its content is announced when it appears.
   return (
     <div role="status" className={styles.region}>
       {update !== 'none' && (
         <div className={styles.notice}>
-          <span>{words[update][0]}</span>
-          <Button variant="primary" onClick={takeUpdate}>
-            {words[update][1]}
+          <span>{MESSAGES[update][0]}</span>
+          <Button variant="primary" onClick={applyUpdate}>
+            {MESSAGES[update][1]}
           </Button>
         </div>
       )}

@@ -1,9 +1,9 @@
-/** The chaos search: storms over a system until one breaks what it promises. */
-import type { Catalogue } from '#/course/catalogue/read';
+/** The chaos search page: fuzzes a scenario until a property is violated. */
+import type { Catalogue } from '#/course/parse-catalogue';
 import { Chaos as Search } from '#/labs';
 import type { ProtocolModule } from '#/protocols';
 import type { Scenario } from '#/scenario/schema/scenario';
-import { hrefTo, useHere } from '../router';
+import { hrefTo, useRouteContext } from '../router';
 import { PageTitle } from '../shell/PageTitle';
 import styles from './Page.module.css';
 
@@ -13,17 +13,17 @@ interface ChaosProps {
 }
 
 export function Chaos({ first, catalogue }: ChaosProps) {
-  const { path } = useHere();
+  const { path } = useRouteContext();
   return (
     <div className={styles.page}>
       <PageTitle>Chaos search</PageTitle>
-      <p className="dek">
-        Pick a system and something it promises. The lab tries storm after storm, crashes, cuts, losses,
-        delays, all of them among what the system is built for, until one breaks the promise; then it takes
-        away from that run whatever is not needed. Where it finds nothing it says how far it looked, which is
-        no proof.
+      <p className="subtitle">
+        Pick a system and a property. The lab fuzzes it: it tries random fault schedules with the crashes,
+        partitions, losses and delays that the system is built to survive. When a schedule violates the
+        property, the lab shrinks it to the steps that matter. Finding nothing is no proof, so the lab also
+        says how much it tried.
       </p>
-      <Search first={first} catalogue={catalogue} lab={hrefTo(path, '/lab/')} />
+      <Search first={first} catalogue={catalogue} labUrl={hrefTo(path, '/lab/')} />
     </div>
   );
 }

@@ -1,12 +1,12 @@
 /**
- * One scenario in a frame on somebody else's page, or the run that the address holds after `#s=`. The address's `?hide=log,knobs` says which parts to leave out,
- * `?lock` that nothing may be done to the run. A word that is no part of a figure is passed over.
+ * A figure for embedding in an iframe. Shows a scenario, or the run in `#s=`. `?hide=log,knobs` hides parts
+ * of the figure (unknown names are ignored), and `?lock` disables faults.
  */
 import { useEffect, useMemo, useState } from 'react';
-import { type FigurePart, figureParts } from '#/figure';
-import { Bench, openLinkInWorker } from '#/labs';
+import { FIGURE_PARTS, type FigurePart } from '#/figure';
+import { openLinkInWorker, ScenarioFigure } from '#/labs';
 import type { ProtocolModule } from '#/protocols';
-import type { Opened } from '#/scenario/link/open';
+import type { OpenLinkResult } from '#/scenario/link/open';
 import type { Scenario } from '#/scenario/schema/scenario';
 import { Notice } from '#/ui';
 import { useHash, useSearch } from '../router';
@@ -19,22 +19,22 @@ interface EmbedProps {
 
 export function Embed({ scenario, module }: EmbedProps) {
   const search = useSearch();
-  const { hide, locked } = useMemo(() => flagsOf(search), [search]);
-  const sent = useSent(scenario);
-  const run = sent !== 'none' && sent !== 'opening' && sent.ok ? sent : null;
+  const { hide, locked } = useMemo(() => parseFlags(search), [search]);
+  const linkResult = useSharedRun(scenario);
+  const run = linkResult !== 'none' && linkResult !== 'opening' && linkResult.ok ? linkResult : null;
   return (
     <>
       <PageTitle className="visually-hidden">{scenario.title}</PageTitle>
-      {sent !== 'none' && sent !== 'opening' && !sent.ok && (
+      {linkResult !== 'none' && linkResult !== 'opening' && !linkResult.ok && (
         <Notice tone="warning" title="The run in this link cannot be shown">
-          {sent.reason} Here is the scenario from its beginning.
+          {linkResult.reason} Here is the scenario from its beginning.
         </Notice>
       )}
-      {sent === 'opening' ? (
-        // Not the untouched scenario: it would be taken for the run that was sent.
+      {linkResult === 'opening' ? (
+        // Don't show the default run, which could be mistaken for the shared one.
         <p role="status">Opening the run from the link…</p>
       ) : (
-        <Bench
+        <ScenarioFigure
           key={run?.payload.digest}
           scenario={scenario}
           module={module}
@@ -44,7 +44,7 @@ export function Embed({ scenario, module }: EmbedProps) {
           {...(run && {
             steps: run.payload.steps,
             opening: run.payload.cursor,
-            variant: run.payload.variant ?? NONE,
+            variant: run.payload.variant ?? DEFAULT_VARIANT,
           })}
         />
       )}
@@ -52,28 +52,28 @@ export function Embed({ scenario, module }: EmbedProps) {
   );
 }
 
-const NONE = {};
+const DEFAULT_VARIANT = {};
 
-/** The run of this scenario that the address holds, if it holds one. */
-function useSent(scenario: Scenario): Opened | 'none' | 'opening' {
+/** Opens the run in the URL hash, if there is one. */
+function useSharedRun(scenario: Scenario): OpenLinkResult | 'none' | 'opening' {
   const hash = useHash();
-  const [sent, setSent] = useState<{ hash: string; opened: Opened } | null>(null);
-  const asked = hash.includes('s=');
+  const [linkResult, setLinkResult] = useState<{ hash: string; result: OpenLinkResult } | null>(null);
+  const hasLink = hash.includes('s=');
   useEffect(() => {
-    if (!asked) return;
-    let gone = false;
+    if (!hasLink) return;
+    let isCancelled = false;
     const catalogue = { lessons: [], scenarios: { [scenario.name]: scenario } };
-    void openLinkInWorker(hash, catalogue).then((opened) => gone || setSent({ hash, opened }));
+    void openLinkInWorker(hash, catalogue).then((result) => isCancelled || setLinkResult({ hash, result }));
     return () => {
-      gone = true;
+      isCancelled = true;
     };
-  }, [asked, hash, scenario]);
-  if (!asked) return 'none';
-  return sent?.hash === hash ? sent.opened : 'opening';
+  }, [hasLink, hash, scenario]);
+  if (!hasLink) return 'none';
+  return linkResult?.hash === hash ? linkResult.result : 'opening';
 }
 
-export function flagsOf(search: string): { hide: readonly FigurePart[]; locked: boolean } {
+function parseFlags(search: string): { hide: readonly FigurePart[]; locked: boolean } {
   const flags = new URLSearchParams(search);
-  const wanted = (flags.get('hide') ?? '').split(',').slice(0, 40);
-  return { hide: figureParts.filter((part) => wanted.includes(part)), locked: flags.has('lock') };
+  const names = (flags.get('hide') ?? '').split(',').slice(0, 40);
+  return { hide: FIGURE_PARTS.filter((part) => names.includes(part)), locked: flags.has('lock') };
 }

@@ -1,6 +1,6 @@
-/** Every figure, sign and control in every state, from fixtures. */
-import type { Catalogue } from '#/course/catalogue/read';
-import { Gallery as Signs } from '#/labs';
+/** A development-only page that shows figures, controls and question kinds in each of their states. */
+import type { Catalogue } from '#/course/parse-catalogue';
+import { Gallery as FigureGallery } from '#/labs';
 import { type PreparedLesson, QuestionSamples } from '#/lesson';
 import type { ProtocolModule } from '#/protocols';
 import { PageTitle } from '../shell/PageTitle';
@@ -9,7 +9,7 @@ import styles from './Page.module.css';
 export interface GalleryProps {
   catalogue: Catalogue;
   modules: Readonly<Record<string, ProtocolModule>>;
-  /** The kinds of questions that few lessons ask, on scenarios of their own. */
+  /** Samples of the question kinds that few lessons use. */
   questions: readonly PreparedLesson[];
 }
 
@@ -17,10 +17,10 @@ export function Gallery({ catalogue, modules, questions }: GalleryProps) {
   return (
     <div className={styles.page}>
       <PageTitle>Gallery</PageTitle>
-      <p className="dek">
-        What the figures are made of. Each stands at the moment that shows its sign; play it, and it goes on.
+      <p className="subtitle">
+        The building blocks of figures. Each sample is paused at a moment that shows it.
       </p>
-      <Signs catalogue={catalogue} modules={modules} />
+      <FigureGallery catalogue={catalogue} modules={modules} />
       <h2 id="questions">Questions</h2>
       {questions.map((lesson) => (
         <QuestionSamples key={lesson.data.scenario.name} lesson={lesson} />

@@ -1,4 +1,4 @@
-/** The history lab: what clients saw of a shared object, and which promises that keeps. */
+/** The history lab's page: checks histories against consistency models. */
 import { HistoryLab } from '#/labs';
 import { useHash } from '../router';
 import { PageTitle } from '../shell/PageTitle';
@@ -8,10 +8,10 @@ export function History() {
   return (
     <div className={styles.page}>
       <PageTitle>History lab</PageTitle>
-      <p className="dek">
-        A history is what clients asked of a shared object, when each asked, and what came back. Draw one here
-        or open one from a file, and see at once which promises about consistency it keeps. Each verdict shows
-        its grounds: an order that explains what everybody saw, or the operations that no order explains.
+      <p className="subtitle">
+        A history is what clients asked of a shared object, when they asked, and what came back. Draw a
+        history or open a file, and see which consistency models it satisfies. Each verdict shows its
+        evidence: an order that explains every result, or the operations that no order can explain.
       </p>
       <HistoryLab hash={useHash()} />
     </div>

@@ -1,10 +1,10 @@
 /**
- * The front door, in two versions: a question for those who have not begun, the way back for those who have. Both are
- * in the page; `boot/boot.js` says which is shown before anything is painted.
+ * The home page. It contains the versions for new and for returning visitors, and `boot/boot.js` selects one
+ * before the first paint.
  */
 import { type ReactNode, useEffect } from 'react';
-import { useBegun } from '#/lesson';
-import { Returning } from '../home/Returning';
+import { useHasStartedCourse } from '#/lesson';
+import { ReturnVisit } from '../home/ReturnVisit';
 import styles from './Home.module.css';
 
 export interface HomeProps {
@@ -13,18 +13,18 @@ export interface HomeProps {
 }
 
 export function Home({ first }: HomeProps) {
-  const begun = useBegun();
+  const hasStarted = useHasStartedCourse();
   useEffect(() => {
-    // Unknown as long as what is kept has not been read: then what the boot script saw stands.
-    if (begun === null) return;
-    if (begun) document.documentElement.dataset.visitor = 'returning';
+    // Keep the boot script's choice until progress has loaded.
+    if (hasStarted === null) return;
+    if (hasStarted) document.documentElement.dataset.visitor = 'returning';
     else delete document.documentElement.dataset.visitor;
-  }, [begun]);
+  }, [hasStarted]);
   return (
     <>
       <div className={styles.first}>{first}</div>
       <div className={styles.returning}>
-        <Returning />
+        <ReturnVisit />
       </div>
     </>
   );

@@ -1,7 +1,7 @@
-/** The whole bench: any scenario or shared run in a full-page figure. */
-import type { Catalogue } from '#/course/catalogue/read';
-import { Sandbox, type Shelf } from '#/labs';
-import { keptRunOf, learnersProgress, useKeptRuns } from '#/lesson';
+/** The lab page: any scenario or shared run in a full-page figure. */
+import type { Catalogue } from '#/course/parse-catalogue';
+import { Sandbox, type SavedRunStore } from '#/labs';
+import { getProgressStore, toSavedRun, useSavedRuns } from '#/lesson';
 import type { ProtocolModule } from '#/protocols';
 import type { Scenario } from '#/scenario/schema/scenario';
 import { useHash } from '../router';
@@ -13,18 +13,19 @@ interface LabProps {
   catalogue: Catalogue;
 }
 
-const save: Shelf['save'] = (scenario, player) => learnersProgress().saveRun(scenario, keptRunOf(player));
+const save: SavedRunStore['save'] = (scenario, player) =>
+  getProgressStore().saveRun(scenario, toSavedRun(player));
 
 export function Lab({ first, catalogue }: LabProps) {
-  const runs = useKeptRuns();
+  const runs = useSavedRuns();
   return (
     <div className={styles.page}>
       <PageTitle>Lab</PageTitle>
-      <p className="dek">
+      <p className="subtitle">
         Any scenario, every fault and every knob the engine has. What you do here is a run, and a run fits in
         a link.
       </p>
-      <Sandbox first={first} catalogue={catalogue} hash={useHash()} shelf={{ runs, save }} />
+      <Sandbox first={first} catalogue={catalogue} hash={useHash()} savedRuns={{ runs, save }} />
     </div>
   );
 }

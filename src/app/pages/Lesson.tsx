@@ -1,29 +1,29 @@
-/** A lesson: its head from the front matter, and its body from the author. */
+/** A lesson page: the header from the front matter, followed by the body. */
+
+import type { ListedLesson } from 'virtual:lessons';
 import { lessons } from 'virtual:lessons';
 import type { ReactNode } from 'react';
-import { ProgressTrouble } from '#/lesson';
-import type { ListedLesson } from '#/tooling/vite/front-matter';
+import { ProgressWarning } from '#/lesson';
 import { cx } from '#/ui';
 import { PageTitle } from '../shell/PageTitle';
 import styles from './Lesson.module.css';
 
 interface Props {
-  front: ListedLesson;
-  /** The author's page with its figures, and the way on. */
+  frontMatter: ListedLesson;
   body: ReactNode;
 }
 
-export function Lesson({ front, body }: Props) {
+export function Lesson({ frontMatter, body }: Props) {
   return (
     <article className={styles.lesson}>
       <header className={styles.head}>
         <p className={styles.kicker}>
-          Lesson {front.number} of {lessons.length} · {front.minutes} min
+          Lesson {frontMatter.number} of {lessons.length} · {frontMatter.minutes} min
         </p>
-        <PageTitle>{front.title}</PageTitle>
-        <p className={cx('dek', styles.summary)}>{front.point}</p>
+        <PageTitle>{frontMatter.title}</PageTitle>
+        <p className={cx('subtitle', styles.summary)}>{frontMatter.point}</p>
       </header>
-      <ProgressTrouble spoken />
+      <ProgressWarning isLive />
       {body}
     </article>
   );

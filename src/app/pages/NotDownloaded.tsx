@@ -1,4 +1,4 @@
-/** What a lesson shows without a network, if it was never opened or downloaded. */
+/** Shown offline for a lesson that isn't cached. */
 import { Button } from '#/ui';
 import { Link } from '../router';
 import { PageTitle } from '../shell/PageTitle';

@@ -1,4 +1,4 @@
-/** What an address that names nothing shows. */
+/** The 404 page. */
 import { Link } from '../router';
 import { PageTitle } from '../shell/PageTitle';
 

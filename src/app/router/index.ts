@@ -1,5 +1,10 @@
-export { useHash, useSearch } from './address';
-export { Link } from './Link';
-export { type Here, RouteContext, useHere } from './RouteContext';
 export { canonicalPath, hrefTo, matchRoute, type Route } from './route';
+export {
+  Link,
+  RouteContext,
+  type RouteContextValue,
+  useHash,
+  useRouteContext,
+  useSearch,
+} from './route-context';
 export { startRouter } from './router';

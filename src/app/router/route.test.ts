@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { canonicalPath, hrefTo, matchRoute } from './route';
 
 describe('matchRoute', () => {
-  it('knows the kinds of page', () => {
+  it('matches each kind of page', () => {
     expect(matchRoute('')).toEqual({ page: 'home' });
     expect(matchRoute('course/')).toEqual({ page: 'course' });
     expect(matchRoute('learn/neither/')).toEqual({ page: 'lesson', slug: 'neither' });
@@ -14,7 +14,7 @@ describe('matchRoute', () => {
   });
 
   it.each(['learn/', 'learn/Neither/', 'learn/a/b/', 'lab', 'embed/../', 'learn/..%2f/', 'x'])(
-    'has no page for %s',
+    'does not match %s',
     (path) => {
       expect(matchRoute(path)).toEqual({ page: 'notFound' });
     },
@@ -22,13 +22,13 @@ describe('matchRoute', () => {
 });
 
 describe('canonicalPath', () => {
-  it('adds the slash that a folder has, and removes the file that stands for it', () => {
+  it('adds a trailing slash and removes index.html', () => {
     expect(canonicalPath('learn/neither')).toBe('learn/neither/');
     expect(canonicalPath('lab/index.html')).toBe('lab/');
     expect(canonicalPath('index.html')).toBe('');
   });
 
-  it('leaves what is no page alone', () => {
+  it('leaves unknown paths unchanged', () => {
     expect(canonicalPath('missing')).toBe('missing');
     expect(canonicalPath('learn/a/b')).toBe('learn/a/b');
   });

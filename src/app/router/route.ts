@@ -1,6 +1,6 @@
 /**
- * The addresses of the lab, as pure functions over a path inside the base: '' is home, 'learn/neither/' a lesson.
- * Every address ends in a slash, because each is a folder with an index.html on a server that knows nothing of us.
+ * Pure functions on paths relative to the base: '' is home, 'learn/neither/' is a lesson. Every path ends in
+ * a slash, because it is a folder with an index.html on a static server.
  */
 export type Route =
   | { page: 'home' }
@@ -13,11 +13,11 @@ export type Route =
   | { page: 'embed'; scenario: string }
   | { page: 'notFound' };
 
-const name = '([a-z0-9]+(?:-[a-z0-9]+)*)';
-const lesson = new RegExp(`^learn/${name}/$`);
-const embed = new RegExp(`^embed/${name}/$`);
+const SLUG_PATTERN = '([a-z0-9]+(?:-[a-z0-9]+)*)';
+const lesson = new RegExp(`^learn/${SLUG_PATTERN}/$`);
+const embed = new RegExp(`^embed/${SLUG_PATTERN}/$`);
 
-/** Which page a path inside the base names. The names themselves are checked by whoever loads the page. */
+/** Returns the route for a path. It doesn't check that a slug or scenario exists. */
 export function matchRoute(path: string): Route {
   if (path === '' || path === 'index.html') return { page: 'home' };
   if (path === 'course/') return { page: 'course' };
@@ -32,17 +32,19 @@ export function matchRoute(path: string): Route {
   return { page: 'notFound' };
 }
 
-/** The one spelling of an address: 'lab' and 'lab/index.html' are both 'lab/'. */
+/** Normalizes a path: 'lab' and 'lab/index.html' both become 'lab/'. */
 export function canonicalPath(path: string): string {
-  const bare = path.replace(/(^|\/)index\.html$/, '$1');
-  return bare === '' || bare.endsWith('/') || matchRoute(`${bare}/`).page === 'notFound' ? bare : `${bare}/`;
+  const stripped = path.replace(/(^|\/)index\.html$/, '$1');
+  return stripped === '' || stripped.endsWith('/') || matchRoute(`${stripped}/`).page === 'notFound'
+    ? stripped
+    : `${stripped}/`;
 }
 
 /**
- * A relative link from one path to an address such as `/lab/#s=v1.…`.
- * It depends on the depth of `from` alone, so that prerendered pages and the app write the same one.
+ * Returns a relative href from one path to another, such as `/lab/#s=v1.…`. It depends only on the depth of
+ * `from`, so the server and the client render the same value.
  */
 export function hrefTo(from: string, to: string): string {
-  const up = '../'.repeat(from.split('/').length - 1);
-  return (up || './') + to.replace(/^\//, '');
+  const toBase = '../'.repeat(from.split('/').length - 1);
+  return (toBase || './') + to.replace(/^\//, '');
 }

@@ -1,84 +1,106 @@
 /**
- * Takes plain clicks on links into the lab, loads the page they name and hands it over.
- * It keeps no page and draws nothing. What it cannot do, it leaves to the browser: a modified click, a download,
- * another site, a page whose chunk does not load.
+ * A client-side router. It intercepts plain clicks on internal links, loads the page and passes it to `show`.
+ * Modified clicks, downloads, external links and failed loads are left to the browser.
  */
-import { pushEntry } from '#/ui';
+import { entryKey, pushEntry } from '#/ui';
 import { matchRoute } from './route';
-import { restoreScroll, watchScroll } from './scroll';
 
-interface Options<Page> {
-  /** The path of the lab on its server, with both slashes. */
-  base: string;
-  /** Loads the page at a path inside the base. */
-  load(path: string): Promise<Page>;
-  /** Draws it, then calls `drawn` once the document shows it. */
-  show(page: Page, drawn: () => void): void;
+const scrollPositions = new Map<string, number>();
+
+/** The history entry on screen. It lags behind the URL while the next page loads. */
+let visibleEntry = '';
+
+/** Records the scroll position of each history entry. The browser restores it only for full page loads. */
+function watchScroll(): void {
+  visibleEntry = entryKey();
+  history.scrollRestoration = 'manual';
+  addEventListener('scroll', () => scrollPositions.set(visibleEntry, scrollY), { passive: true });
+  addEventListener('pagehide', () => {
+    history.scrollRestoration = 'auto';
+  });
+  addEventListener('pageshow', () => {
+    history.scrollRestoration = 'manual';
+  });
 }
 
-/** Starts listening. Returns the way for a program to go to an address such as '/lab/'. */
-export function startRouter<Page>({ base, load, show }: Options<Page>): (to: string) => void {
-  let latest = 0;
-  let shown = location.pathname + location.search;
-  // The address changes before the new page is drawn. Until then, links that can be pressed are those of the old page.
-  let drawnPath = location.pathname;
+/** Scrolls to the current entry's saved position, or to the top. Call it after the page has rendered. */
+function restoreScroll(): void {
+  visibleEntry = entryKey();
+  scrollTo({ top: scrollPositions.get(visibleEntry) ?? 0, behavior: 'instant' });
+}
 
-  /** Shows the page at `url`; a page asked for later wins, however slowly this one loads. */
-  async function arrive(url: URL, isNew: boolean): Promise<void> {
-    latest += 1;
-    const turn = latest;
+interface Options<Page> {
+  /** The app's path on its server, with leading and trailing slashes. */
+  base: string;
+  /** Loads the page for a path relative to the base. */
+  load(path: string): Promise<Page>;
+  /** Renders the page, and calls `onRendered` once it is in the DOM. */
+  show(page: Page, onRendered: () => void): void;
+}
+
+/** Starts the router. Returns a function that navigates to a path such as '/lab/'. */
+export function startRouter<Page>({ base, load, show }: Options<Page>): (to: string) => void {
+  let latestNavigation = 0;
+  let currentUrl = location.pathname + location.search;
+  // The URL changes before the new page renders. Until then, links resolve against the old path.
+  let renderedPath = location.pathname;
+
+  /** Loads and shows `url`, unless a later navigation has started in the meantime. */
+  async function navigate(url: URL, isNew: boolean): Promise<void> {
+    latestNavigation += 1;
+    const navigation = latestNavigation;
     try {
       const page = await load(url.pathname.slice(base.length));
-      if (turn !== latest) return;
+      if (navigation !== latestNavigation) return;
       if (isNew) pushEntry(url.href);
-      shown = url.pathname + url.search;
+      currentUrl = url.pathname + url.search;
       show(page, () => {
-        drawnPath = url.pathname;
+        renderedPath = url.pathname;
         restoreScroll();
-        focusPlace(isNew ? url.hash : '');
+        moveFocus(isNew ? url.hash : '');
       });
     } catch {
-      // The chunk is gone, or the network is: a full load says so better than we could.
-      if (turn === latest) location.assign(url);
+      // The chunk or the network is unavailable. A full page load reports that best.
+      if (navigation === latestNavigation) location.assign(url);
     }
   }
 
   document.addEventListener('click', (event) => {
-    const url = clickedPage(event, base, drawnPath);
-    if (url === undefined || (url.pathname + url.search === shown && url.hash !== '')) return;
+    const url = getClickedUrl(event, base, renderedPath);
+    if (url === undefined || (url.pathname + url.search === currentUrl && url.hash !== '')) return;
     event.preventDefault();
-    void arrive(url, true);
+    void navigate(url, true);
   });
 
   addEventListener('popstate', () => {
     const url = new URL(location.href);
-    if (url.pathname + url.search === shown) restoreScroll();
-    else void arrive(url, false);
+    if (url.pathname + url.search === currentUrl) restoreScroll();
+    else void navigate(url, false);
   });
 
   watchScroll();
-  return (to) => void arrive(new URL(base + to.replace(/^\//, ''), location.href), true);
+  return (to) => void navigate(new URL(base + to.replace(/^\//, ''), location.href), true);
 }
 
-/** The page of ours that a click asks for, if it asks for one. Links are relative to the page that is drawn. */
-function clickedPage(event: MouseEvent, base: string, drawnPath: string): URL | undefined {
+/** Returns the internal URL that a click should navigate to, if any. */
+function getClickedUrl(event: MouseEvent, base: string, renderedPath: string): URL | undefined {
   if (event.defaultPrevented || event.button !== 0) return undefined;
   if (event.metaKey || event.ctrlKey || event.shiftKey || event.altKey) return undefined;
   const anchor = event.target instanceof Element ? event.target.closest('a[href]') : null;
   if (!(anchor instanceof HTMLAnchorElement) || anchor.target !== '' || anchor.hasAttribute('download'))
     return undefined;
-  const from = drawnPath === location.pathname ? location.href : location.origin + drawnPath;
+  const from = renderedPath === location.pathname ? location.href : location.origin + renderedPath;
   const url = new URL(anchor.getAttribute('href') ?? '', from);
   if (url.origin !== location.origin || !url.pathname.startsWith(base)) return undefined;
   return matchRoute(url.pathname.slice(base.length)).page === 'notFound' ? undefined : url;
 }
 
-/** Moves focus to the place a hash names, else to the page's heading, so that a screen reader says where it is. */
-function focusPlace(hash: string): void {
-  const place = document.getElementById(hash.slice(1));
-  place?.scrollIntoView();
-  // A page may hold two versions of itself, of which one is shown.
+/** Focuses the hash's target, or else the page heading, so that screen readers announce the new page. */
+function moveFocus(hash: string): void {
+  const anchor = document.getElementById(hash.slice(1));
+  anchor?.scrollIntoView();
+  // The home page has two versions, of which one is visible.
   const titles = [...document.querySelectorAll<HTMLElement>('main h1')];
-  const target = place ?? titles.find((title) => title.getClientRects().length > 0);
+  const target = anchor ?? titles.find((title) => title.getClientRects().length > 0);
   target?.focus({ preventScroll: true });
 }

@@ -3,30 +3,30 @@ import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, expect, it, vi } from 'vitest';
 import { App } from '../App';
-import type { Page } from '../page';
+import type { Page } from '../load-page';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 afterEach(() => vi.restoreAllMocks());
 
 const Broken = () => {
-  throw new Error('The ink has run out.');
+  throw new Error('Render failed.');
 };
 const page = (path: string, element: Page['element']): Page => ({
-  ...{ path, element, route: { page: 'lab' }, title: path, description: '', partly: false },
+  ...{ path, element, route: { page: 'lab' }, title: path, description: '', hasDeferredContent: false },
 });
 
-it('a page that fails says so, leads on, and offers the progress; the next page is drawn', () => {
+it('shows an error with recovery actions, and renders the next page normally', () => {
   vi.spyOn(console, 'error').mockImplementation(() => {});
   const container = document.createElement('div');
   document.body.append(container);
   const root = createRoot(container);
   act(() => root.render(<App page={page('lab/', <Broken />)} />));
   const main = () => container.querySelector('main')?.textContent ?? '';
-  expect(main()).toMatch(/This page stopped working.*The ink has run out\./);
+  expect(main()).toMatch(/This page stopped working.*Render failed\./);
   const buttons = [...container.querySelectorAll('main button')].map((button) => button.textContent);
-  expect(buttons).toEqual(['Open the page fresh', 'Download your progress']);
+  expect(buttons).toEqual(['Reload the page', 'Download your progress']);
   expect(container.querySelector('header a')).not.toBeNull();
-  act(() => root.render(<App page={page('chaos/', <h1>Storms</h1>)} />));
-  expect(main()).toBe('Storms');
+  act(() => root.render(<App page={page('chaos/', <h1>Chaos</h1>)} />));
+  expect(main()).toBe('Chaos');
   act(() => root.unmount());
 });

@@ -1,10 +1,10 @@
-/** Stands in for a page that failed while it was drawn: what happened, the way on, and a copy of what the reader has done. */
+/** The error boundary's fallback for a page: the error, a reload button and a progress download. */
 import { downloadProgress } from '#/lesson';
 import { Button, type Failure, Notice } from '#/ui';
 import styles from './Shell.module.css';
 
-/** The same page without what the address carries after its path: a run in a link may be what it failed on. */
-const openFresh = () => {
+/** Reloads without the query and hash, since a shared run may have caused the error. */
+const reloadWithoutRun = () => {
   history.replaceState(null, '', location.pathname);
   location.reload();
 };
@@ -18,8 +18,8 @@ export function PageFailure({ message }: Pick<Failure, 'message'>) {
       title="This page stopped working"
       actions={
         <>
-          <Button variant="primary" onClick={openFresh}>
-            Open the page fresh
+          <Button variant="primary" onClick={reloadWithoutRun}>
+            Reload the page
           </Button>
           <Button onClick={downloadProgress}>Download your progress</Button>
         </>

@@ -1,18 +1,52 @@
 /**
- * What surrounds every page: skip link, header, footer, and the notice of a new version. An embed gets none of it. On a
- * phone, the header is one row, and the places stand in a menu, which opens without scripts too.
+ * The page shell: skip link, header, footer and update notice. Embeds (`bare`) get none of these. On a phone,
+ * navigation is in a popover menu, which works without JavaScript.
  */
 import type { ReactNode } from 'react';
 import { ProgressPanel } from '#/lesson';
 import { IconButton, MenuIcon, ThemeSwitch } from '#/ui';
+import { OfflineStatus } from '../offline/OfflineStatus';
 import { UpdateNotice } from '../offline/UpdateNotice';
-import { Link, useHere } from '../router';
-import { Footer } from './Footer';
-import { Mark } from './Mark';
+import { Link, useRouteContext } from '../router';
 import styles from './Shell.module.css';
-import { chooseTheme, useTheme } from './theme';
+import { setTheme, useTheme } from './theme';
 
-const places = [
+/** The logo: two nodes and a broken link. Matches `public/icon.svg`. */
+function Logo() {
+  return (
+    <svg viewBox="6 16 51 32" width="41" height="26" aria-hidden="true" fill="none" stroke="currentColor">
+      <path d="M13 32h16M36 32h7" strokeWidth="3.5" />
+      <circle cx="15" cy="32" r="7.5" fill="var(--blue)" stroke="none" />
+      <circle cx="49" cy="32" r="6" strokeWidth="3.5" />
+      <path d="M37 19L28 45" stroke="var(--vermilion)" strokeWidth="4" />
+    </svg>
+  );
+}
+
+/** `progress` holds the controls for exporting and importing progress. */
+function Footer({ progress }: { progress?: ReactNode }) {
+  return (
+    <footer className={styles.footer}>
+      <OfflineStatus />
+      {progress}
+      <p>
+        Nothing leaves your browser. Code: MIT. Lessons:{' '}
+        <a href="https://creativecommons.org/licenses/by/4.0/" rel="license">
+          CC BY 4.0
+        </a>
+        . <Link to="/licences.txt">Licences of the packages</Link>.
+        {import.meta.env.DEV && (
+          <>
+            {' '}
+            <Link to="/gallery/">Gallery</Link>
+          </>
+        )}
+      </p>
+    </footer>
+  );
+}
+
+const NAV_LINKS = [
   ['/course/', 'Course'],
   ['/lab/', 'Lab'],
   ['/history/', 'Histories'],
@@ -20,7 +54,7 @@ const places = [
 ] as const;
 
 export function Shell({ bare, children }: { bare: boolean; children: ReactNode }) {
-  const { path } = useHere();
+  const { path } = useRouteContext();
   const theme = useTheme();
   if (bare) return <main id="main">{children}</main>;
   return (
@@ -29,19 +63,19 @@ export function Shell({ bare, children }: { bare: boolean; children: ReactNode }
         Skip to the text
       </a>
       <header className={styles.header}>
-        <Link to="/" className={styles.name}>
-          <Mark />
+        <Link to="/" className={styles.brand}>
+          <Logo />
           Faultline
         </Link>
-        <IconButton label="Menu" icon={<MenuIcon />} popoverTarget="menu" className={styles.opener} />
-        {/* Another page begins with its menu closed. */}
+        <IconButton label="Menu" icon={<MenuIcon />} popoverTarget="menu" className={styles.menuButton} />
+        {/* The key closes the menu on navigation. */}
         <div key={path} id="menu" popover="auto" className={styles.menu}>
           <nav aria-label="Main" className={styles.nav}>
-            {places.map(([to, label]) => (
+            {NAV_LINKS.map(([to, label]) => (
               <Link
                 key={to}
                 to={to}
-                className={styles.place}
+                className={styles.navLink}
                 aria-current={`/${path}` === to ? 'page' : undefined}
               >
                 {label}
@@ -49,7 +83,7 @@ export function Shell({ bare, children }: { bare: boolean; children: ReactNode }
             ))}
           </nav>
           <div className={styles.theme}>
-            <ThemeSwitch value={theme} onChange={chooseTheme} />
+            <ThemeSwitch value={theme} onChange={setTheme} />
           </div>
         </div>
       </header>

@@ -1,37 +1,37 @@
 /**
- * Light, dark, or whatever the system says. The choice is an attribute of the root, which the tokens read;
- * `boot/boot.js` sets it before the first paint under the same key.
+ * The theme setting, stored as `data-theme` on the root. `boot/boot.js` reads the same storage key before the
+ * first paint.
  */
 import { useSyncExternalStore } from 'react';
 import type { ThemeChoice } from '#/ui';
 
-const key = 'faultline.theme';
+const STORAGE_KEY = 'faultline.theme';
 const listeners = new Set<() => void>();
 
-function current(): ThemeChoice {
-  const chosen = document.documentElement.dataset.theme;
-  return chosen === 'light' || chosen === 'dark' ? chosen : 'system';
+function getTheme(): ThemeChoice {
+  const theme = document.documentElement.dataset.theme;
+  return theme === 'light' || theme === 'dark' ? theme : 'system';
 }
 
-/** Shows the theme at once, and remembers it where storage allows. */
-export function chooseTheme(theme: ThemeChoice): void {
+/** Applies the theme, and saves it if storage is available. */
+export function setTheme(theme: ThemeChoice): void {
   if (theme === 'system') delete document.documentElement.dataset.theme;
   else document.documentElement.dataset.theme = theme;
   try {
-    if (theme === 'system') localStorage.removeItem(key);
-    else localStorage.setItem(key, theme);
+    if (theme === 'system') localStorage.removeItem(STORAGE_KEY);
+    else localStorage.setItem(STORAGE_KEY, theme);
   } catch {
-    // The choice then lasts as long as the page, which is what the reader sees anyway.
+    // The choice then lasts until the page is reloaded.
   }
-  for (const changed of listeners) changed();
+  for (const listener of listeners) listener();
 }
 
-function subscribe(changed: () => void): () => void {
-  listeners.add(changed);
-  return () => listeners.delete(changed);
+function subscribe(listener: () => void): () => void {
+  listeners.add(listener);
+  return () => listeners.delete(listener);
 }
 
-/** 'system' on the first render, which must equal the prerendered page. */
+/** Returns 'system' in the first render, to match the prerendered page. */
 export function useTheme(): ThemeChoice {
-  return useSyncExternalStore(subscribe, current, () => 'system');
+  return useSyncExternalStore(subscribe, getTheme, () => 'system');
 }

@@ -1,15 +1,15 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
 
-import { faults, toNodes } from '#/course/author';
+import { faults, nodeFaults } from '#/course/author';
 
 export const cascade = {
   protocol: 'cascade',
-  faults: faults(toNodes, 'cut', 'mend', 'rule', 'set', 'invoke'),
+  faults: faults(nodeFaults, 'cut', 'mend', 'rule', 'set', 'invoke'),
   kinds: {
-    request: { short: 'REQ', shape: 'square', words: 'request' },
-    answer: { short: 'ANS', shape: 'circle', words: 'answer' },
-    refusal: { short: 'REF', shape: 'diamond', words: 'refusal' },
-    failure: { short: 'FAIL', shape: 'hexagon', words: 'failure' },
+    request: { short: 'REQ', shape: 'square', label: 'request' },
+    answer: { short: 'ANS', shape: 'circle', label: 'answer' },
+    refusal: { short: 'REF', shape: 'diamond', label: 'refusal' },
+    failure: { short: 'FAIL', shape: 'hexagon', label: 'failure' },
   },
   observe: 'tally',
   checks: [

@@ -1,13 +1,13 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
 
-import { faults, toMessages, toNodes } from '#/course/author';
+import { faults, networkFaults, nodeFaults } from '#/course/author';
 
-export const ask = {
+export const failureDetector = {
   protocol: 'ask',
-  faults: faults(toMessages, toNodes, 'set'),
+  faults: faults(networkFaults, nodeFaults, 'set'),
   kinds: {
-    question: { short: '?', shape: 'square', words: 'question' },
-    answer: { short: 'YES', shape: 'circle', words: 'answer' },
+    question: { short: '?', shape: 'square', label: 'question' },
+    answer: { short: 'YES', shape: 'circle', label: 'answer' },
   },
   observe: 'verdicts',
 } as const;

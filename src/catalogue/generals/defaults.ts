@@ -1,13 +1,13 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults: message styles, available faults and the observer. */
 
-import { faults, toMessages, toNodes } from '#/course/author';
+import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const generals = {
   protocol: 'generals',
-  faults: faults(toMessages, toNodes, 'set', 'invoke'),
+  faults: faults(networkFaults, nodeFaults, 'set', 'invoke'),
   kinds: {
-    order: { short: 'A', shape: 'square', words: 'order' },
-    report: { short: 'SAID', shape: 'circle', words: 'report' },
+    order: { short: 'A', shape: 'square', label: 'order' },
+    report: { short: 'SAID', shape: 'circle', label: 'report' },
   },
   observe: 'payments',
 } as const;

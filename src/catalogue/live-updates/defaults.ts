@@ -1,13 +1,13 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
 
-import { faults, toMessages } from '#/course/author';
+import { faults, networkFaults } from '#/course/author';
 
-export const news = {
+export const liveUpdates = {
   protocol: 'news',
-  faults: faults(toMessages, 'set'),
+  faults: faults(networkFaults, 'set'),
   kinds: {
-    picture: { short: 'PIC', shape: 'square', words: 'picture' },
-    'take out': { short: 'OUT', shape: 'circle', words: 'take it out' },
+    picture: { short: 'PIC', shape: 'square', label: 'picture' },
+    'take out': { short: 'OUT', shape: 'circle', label: 'take it out' },
   },
   observe: 'heard',
   checks: ['news is counted once'],

@@ -1,13 +1,13 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
 
-import { faults, toMessages } from '#/course/author';
+import { faults, networkFaults } from '#/course/author';
 
-export const relay = {
+export const logicalClocks = {
   protocol: 'relay',
-  faults: faults(toMessages, 'pause', 'resume', 'slow', 'clock', 'set', 'invoke'),
+  faults: faults(networkFaults, 'pause', 'resume', 'slow', 'clock', 'set', 'invoke'),
   kinds: {
-    job: { short: 'JOB', shape: 'square', words: 'order' },
-    tell: { short: 'KEY', shape: 'circle', words: 'unlock message' },
+    job: { short: 'JOB', shape: 'square', label: 'order' },
+    tell: { short: 'KEY', shape: 'circle', label: 'unlock message' },
   },
   observe: 'log',
   checks: ['an effect has the larger number'],

@@ -1,13 +1,13 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults: message styles, available faults and the observer. */
 
-import { faults, toMessages, toNodes } from '#/course/author';
+import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const sharedList = {
   protocol: 'shared-list',
-  faults: faults(toMessages, toNodes, 'clock', 'set', 'invoke'),
+  faults: faults(networkFaults, nodeFaults, 'clock', 'set', 'invoke'),
   kinds: {
-    list: { short: 'LIST', shape: 'diamond', words: 'list' },
-    merged: { short: 'BOTH', shape: 'circle', words: 'merged list' },
+    list: { short: 'LIST', shape: 'diamond', label: 'list' },
+    merged: { short: 'BOTH', shape: 'circle', label: 'merged list' },
   },
   observe: 'lists',
 } as const;

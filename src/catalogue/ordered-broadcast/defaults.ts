@@ -1,26 +1,26 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
 
-import { faults, toMessages } from '#/course/author';
+import { faults, networkFaults } from '#/course/author';
 
 export const chat = {
   protocol: 'chat',
-  faults: faults(toMessages, 'set'),
+  faults: faults(networkFaults, 'set'),
   kinds: {
-    post: { short: 'MSG', shape: 'square', words: 'message' },
-    request: { short: 'NEW', shape: 'square', words: 'new message' },
-    saved: { short: 'OK', shape: 'circle', words: 'confirmation' },
-    look: { short: '?', shape: 'hexagon', words: 'request for the chat' },
-    chat: { short: 'CHAT', shape: 'circle', words: 'chat' },
+    post: { short: 'MSG', shape: 'square', label: 'message' },
+    request: { short: 'NEW', shape: 'square', label: 'new message' },
+    saved: { short: 'OK', shape: 'circle', label: 'confirmation' },
+    look: { short: '?', shape: 'hexagon', label: 'request for the chat' },
+    chat: { short: 'CHAT', shape: 'circle', label: 'chat' },
   },
   observe: 'shown',
 } as const;
 
-export const posts = {
+export const orderedBroadcast = {
   protocol: 'posts',
-  faults: faults(toMessages, 'set', 'invoke'),
+  faults: faults(networkFaults, 'set', 'invoke'),
   kinds: {
-    post: { short: 'BUZZ', shape: 'diamond', words: 'buzz' },
-    request: { short: 'NO?', shape: 'square', words: 'request for a number' },
+    post: { short: 'BUZZ', shape: 'diamond', label: 'buzz' },
+    request: { short: 'NO?', shape: 'square', label: 'request for a number' },
   },
   observe: 'shown',
 } as const;

@@ -1,34 +1,34 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
 
-import { faults, toMessages, toNodes } from '#/course/author';
+import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const comments = {
   protocol: 'comments',
-  faults: faults(toMessages, toNodes, 'disarm', 'set', 'invoke'),
+  faults: faults(networkFaults, nodeFaults, 'disarm', 'set', 'invoke'),
   kinds: {
-    order: { short: 'NEW', shape: 'square', words: 'comment' },
-    confirmation: { short: 'OK', shape: 'circle', words: 'answer' },
-    'wrong address': { short: 'NO', shape: 'circle', words: 'refusal' },
+    order: { short: 'NEW', shape: 'square', label: 'comment' },
+    confirmation: { short: 'OK', shape: 'circle', label: 'answer' },
+    'wrong address': { short: 'NO', shape: 'circle', label: 'refusal' },
   },
   observe: 'label',
 } as const;
 
 export const orders = {
   protocol: 'orders',
-  faults: faults(toMessages, toNodes, 'disarm', 'set', 'invoke'),
+  faults: faults(networkFaults, nodeFaults, 'disarm', 'set', 'invoke'),
   kinds: {
-    order: { short: 'ORD', shape: 'square', words: 'order' },
-    confirmation: { short: 'OK', shape: 'circle', words: 'confirmation' },
+    order: { short: 'ORD', shape: 'square', label: 'order' },
+    confirmation: { short: 'OK', shape: 'circle', label: 'confirmation' },
   },
   observe: 'tally',
 } as const;
 
 export const payments = {
   protocol: 'payments',
-  faults: faults(toMessages, toNodes, 'disarm', 'set', 'invoke'),
+  faults: faults(networkFaults, nodeFaults, 'disarm', 'set', 'invoke'),
   kinds: {
-    order: { short: 'PAY', shape: 'square', words: 'payment request' },
-    confirmation: { short: 'RCP', shape: 'circle', words: 'receipt' },
+    order: { short: 'PAY', shape: 'square', label: 'payment request' },
+    confirmation: { short: 'RCP', shape: 'circle', label: 'receipt' },
   },
   observe: 'ending',
 } as const;

@@ -1,16 +1,16 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults: message styles, available faults and the observer. */
 
-import { faults, toMessages, toNodes } from '#/course/author';
+import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const paxos = {
   protocol: 'paxos',
-  faults: faults(toMessages, toNodes, 'disarm', 'set'),
+  faults: faults(networkFaults, nodeFaults, 'disarm', 'set'),
   kinds: {
-    prepare: { short: 'ASK', shape: 'hexagon', words: 'prepare request' },
-    promise: { short: 'PROM', shape: 'circle', words: 'promise' },
-    accept: { short: 'ACC', shape: 'square', words: 'accept request' },
-    accepted: { short: 'OK', shape: 'circle', words: 'accept reply' },
-    refusal: { short: 'NO', shape: 'diamond', words: 'refusal' },
+    prepare: { short: 'ASK', shape: 'hexagon', label: 'prepare request' },
+    promise: { short: 'PROM', shape: 'circle', label: 'promise' },
+    accept: { short: 'ACC', shape: 'square', label: 'accept request' },
+    accepted: { short: 'OK', shape: 'circle', label: 'accept reply' },
+    refusal: { short: 'NO', shape: 'diamond', label: 'refusal' },
   },
   observe: 'chosen',
 } as const;

@@ -1,9 +1,9 @@
-/** What scenarios of Raft begin with: how messages look, what can go wrong, and what must never happen. */
+/** Defaults for Raft scenarios: message styles, available faults and checks. */
 
-import { faults, toMessages, toNodes } from '#/course/author';
+import { faults, networkFaults, nodeFaults } from '#/course/author';
 
-/** What no run of Raft may break, as the scenarios promise it. */
-export const safety = [
+/** The safety properties of Figure 3. */
+export const safetyProperties = [
   'election safety',
   'log matching',
   'leader completeness',
@@ -12,21 +12,21 @@ export const safety = [
 
 export const raft = {
   protocol: 'raft',
-  checks: safety,
+  checks: safetyProperties,
   pace: 100_000,
-  faults: faults(toMessages, toNodes, 'disarm', 'clock', 'set', 'invoke'),
+  faults: faults(networkFaults, nodeFaults, 'disarm', 'clock', 'set', 'invoke'),
   kinds: {
-    RequestVote: { short: 'VOTE', shape: 'hexagon', words: 'vote request' },
-    Vote: { short: 'V', shape: 'circle', words: 'vote reply' },
-    PreVote: { short: 'PRE', shape: 'hexagon', words: 'pre-vote request' },
-    PreVoted: { short: 'PV', shape: 'circle', words: 'pre-vote reply' },
-    AppendEntries: { short: 'APP', shape: 'diamond', words: 'AppendEntries' },
-    Appended: { short: 'ACK', shape: 'circle', words: 'AppendEntries reply' },
-    InstallSnapshot: { short: 'SNAP', shape: 'diamond', words: 'snapshot' },
-    Installed: { short: 'ACK', shape: 'circle', words: 'acknowledgement of a snapshot' },
-    request: { short: 'REQ', shape: 'square', words: 'client request' },
-    answer: { short: 'ANS', shape: 'circle', words: 'reply to a client' },
-    redirect: { short: 'ELSE', shape: 'circle', words: 'redirect to the leader' },
-    refusal: { short: 'NO', shape: 'circle', words: 'refusal' },
+    RequestVote: { short: 'VOTE', shape: 'hexagon', label: 'vote request' },
+    Vote: { short: 'V', shape: 'circle', label: 'vote reply' },
+    PreVote: { short: 'PRE', shape: 'hexagon', label: 'pre-vote request' },
+    PreVoted: { short: 'PV', shape: 'circle', label: 'pre-vote reply' },
+    AppendEntries: { short: 'APP', shape: 'diamond', label: 'AppendEntries' },
+    Appended: { short: 'ACK', shape: 'circle', label: 'AppendEntries reply' },
+    InstallSnapshot: { short: 'SNAP', shape: 'diamond', label: 'snapshot' },
+    Installed: { short: 'ACK', shape: 'circle', label: 'acknowledgement of a snapshot' },
+    request: { short: 'REQ', shape: 'square', label: 'client request' },
+    answer: { short: 'ANS', shape: 'circle', label: 'reply to a client' },
+    redirect: { short: 'ELSE', shape: 'circle', label: 'redirect to the leader' },
+    refusal: { short: 'NO', shape: 'circle', label: 'refusal' },
   },
 } as const;

@@ -1,13 +1,13 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
 
-import { faults, toMessages } from '#/course/author';
+import { faults, networkFaults } from '#/course/author';
 
-export const menu = {
+export const roundTrips = {
   protocol: 'menu',
-  faults: faults(toMessages, 'slow', 'set', 'invoke'),
+  faults: faults(networkFaults, 'slow', 'set', 'invoke'),
   kinds: {
-    request: { short: 'ASK', shape: 'square', words: 'request' },
-    answer: { short: 'ANS', shape: 'circle', words: 'answer' },
+    request: { short: 'ASK', shape: 'square', label: 'request' },
+    answer: { short: 'ANS', shape: 'circle', label: 'answer' },
   },
   observe: 'menu',
   checks: ['no dish comes twice'],

@@ -1,14 +1,14 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
 
-import { faults, toMessages, toNodes } from '#/course/author';
+import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const rpc = {
   protocol: 'rpc',
-  faults: faults(toMessages, toNodes, 'disarm', 'set', 'invoke'),
+  faults: faults(networkFaults, nodeFaults, 'disarm', 'set', 'invoke'),
   kinds: {
-    charge: { short: 'CHG', shape: 'square', words: 'charge' },
-    receipt: { short: 'RCP', shape: 'circle', words: 'receipt' },
-    error: { short: 'ERR', shape: 'circle', words: 'error reply' },
+    charge: { short: 'CHG', shape: 'square', label: 'charge' },
+    receipt: { short: 'RCP', shape: 'circle', label: 'receipt' },
+    error: { short: 'ERR', shape: 'circle', label: 'error reply' },
   },
   observe: 'outcome',
   checks: ['a receipt means a charge', 'failed means nothing happened'],

@@ -1,16 +1,16 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
 
-import { faults, toMessages, toNodes } from '#/course/author';
+import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const saga = {
   protocol: 'saga',
-  faults: faults(toMessages, toNodes, 'set', 'invoke'),
+  faults: faults(networkFaults, nodeFaults, 'set', 'invoke'),
   kinds: {
-    transaction: { short: 'BOOK', shape: 'square', words: 'booking request' },
-    compensation: { short: 'UNDO', shape: 'diamond', words: 'cancellation' },
-    done: { short: 'OK', shape: 'circle', words: 'confirmation' },
-    refused: { short: 'NO', shape: 'circle', words: 'refusal' },
-    compensated: { short: 'GONE', shape: 'circle', words: 'reply to a cancellation' },
+    transaction: { short: 'BOOK', shape: 'square', label: 'booking request' },
+    compensation: { short: 'UNDO', shape: 'diamond', label: 'cancellation' },
+    done: { short: 'OK', shape: 'circle', label: 'confirmation' },
+    refused: { short: 'NO', shape: 'circle', label: 'refusal' },
+    compensated: { short: 'GONE', shape: 'circle', label: 'reply to a cancellation' },
   },
   observe: 'ending',
 } as const;

@@ -1,26 +1,26 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults: message styles, available faults and the observer. */
 
-import { faults, toMessages, toNodes } from '#/course/author';
+import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const clockStore = {
   protocol: 'clock-store',
-  faults: faults(toMessages, 'pause', 'resume', 'slow', 'clock', 'set', 'invoke'),
+  faults: faults(networkFaults, 'pause', 'resume', 'slow', 'clock', 'set', 'invoke'),
   kinds: {
-    read: { short: 'R?', shape: 'square', words: 'read' },
-    write: { short: 'W', shape: 'square', words: 'write' },
-    done: { short: 'ACK', shape: 'circle', words: 'done' },
-    value: { short: 'VAL', shape: 'circle', words: 'value' },
-    news: { short: 'UPD', shape: 'hexagon', words: 'update' },
+    read: { short: 'R?', shape: 'square', label: 'read' },
+    write: { short: 'W', shape: 'square', label: 'write' },
+    done: { short: 'ACK', shape: 'circle', label: 'done' },
+    value: { short: 'VAL', shape: 'circle', label: 'value' },
+    news: { short: 'UPD', shape: 'hexagon', label: 'update' },
   },
   observe: 'values',
 } as const;
 
 export const ntp = {
   protocol: 'ntp',
-  faults: faults(toMessages, toNodes, 'clock', 'set', 'invoke'),
+  faults: faults(networkFaults, nodeFaults, 'clock', 'set', 'invoke'),
   kinds: {
-    ask: { short: 'ASK', shape: 'square', words: 'time request' },
-    time: { short: 'TIME', shape: 'circle', words: 'time reply' },
+    ask: { short: 'ASK', shape: 'square', label: 'time request' },
+    time: { short: 'TIME', shape: 'circle', label: 'time reply' },
   },
   observe: 'errors',
 } as const;

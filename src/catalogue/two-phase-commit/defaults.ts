@@ -1,14 +1,14 @@
-/** What a scenario begins with, unless it says otherwise: how messages look, what can go wrong, and how a run is summed up. */
+/** Scenario defaults: message styles, available faults and the observer. */
 
-import { faults, toMessages, toNodes } from '#/course/author';
+import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const twoPhaseCommit = {
   protocol: 'two-phase-commit',
-  faults: faults(toMessages, toNodes, 'disarm', 'set'),
+  faults: faults(networkFaults, nodeFaults, 'disarm', 'set'),
   kinds: {
-    prepared: { short: 'PREP', shape: 'square', words: 'Prepared message' },
-    commit: { short: 'COMM', shape: 'circle', words: 'commit order' },
-    abort: { short: 'ABRT', shape: 'diamond', words: 'abort order' },
+    prepared: { short: 'PREP', shape: 'square', label: 'Prepared message' },
+    commit: { short: 'COMM', shape: 'circle', label: 'commit order' },
+    abort: { short: 'ABRT', shape: 'diamond', label: 'abort order' },
   },
   observe: 'decision',
   checks: ['consistent'],

@@ -1,95 +1,103 @@
 /**
- * An object's behaviour as a table of whole numbers: states and distinct operations are numbered when they are first
- * met, and each transition is worked out once. The search itself then never looks at a value again.
+ * A lazily built transition table for an object. States and operation classes are interned as integers, and
+ * each transition is computed once, so the search never compares values.
  */
 
 import type { Json } from '#/sim';
+import type { MemoryAccount } from '../budget-tracker';
 import { type HistoryOperation, isOk } from '../history';
-import type { SequentialObject, State } from '../objects';
-import type { Account } from './purse';
+import type { SequentialObject, State } from '../object-specs';
 
 export const IMPOSSIBLE = -1;
 
-/** A guess at what the engine spends on a state and its key, rather too much than too little; a text is one thing. */
-const stateBytes = (state: State, key: string): number =>
+/** Overestimates the heap size of a state and its key. String states are cheaper, being a single allocation. */
+const estimateStateBytes = (state: State, key: string): number =>
   480 + (typeof state === 'string' ? 4 : 12) * key.length;
 
 const CLASS_BYTES = 64;
 
 export class Automaton {
   readonly #object: SequentialObject;
-  readonly #account: Account;
+  readonly #account: MemoryAccount;
   readonly #states: State[] = [];
   readonly #stateIds = new Map<string, number>();
   readonly #classes: HistoryOperation[] = [];
-  readonly #leads = new Map<number, boolean>();
-  #mayGrow: (state: State, found: HistoryOperation) => boolean = () => true;
-  #isUnseen: (state: State) => boolean = () => false;
-  /** The first state met from which nothing grows that anybody finds, for all of them. */
-  #unseen = IMPOSSIBLE;
+  readonly #reachabilityCache = new Map<number, boolean>();
+  #canReach: (state: State, reader: HistoryOperation) => boolean = () => true;
+  #isUnobservable: (state: State) => boolean = () => false;
+  /** The id shared by all states that cannot lead to any observed value. */
+  #unobservableId = IMPOSSIBLE;
   readonly #classIds = new Map<number, number>();
-  /** Open addressing; three words a transition: state + 1 (0: free), class, next state. */
+  /**
+   * An open-addressing hash table with three words per transition: state + 1 (0 means free), class, next
+   * state.
+   */
   #table = new Int32Array(3 * 64);
   #mask = 63;
   #count = 0;
 
-  constructor(object: SequentialObject, account: Account) {
+  constructor(object: SequentialObject, account: MemoryAccount) {
     this.#object = object;
     this.#account = account;
-    account.take(this.#table.byteLength);
+    account.allocate(this.#table.byteLength);
   }
 
   initial(initial: Json): number {
-    return this.#stateId(this.#object.initial(initial));
+    return this.#getStateId(this.#object.createState(initial));
   }
 
-  /** The same number for operations that ask the same, as the number `asked` says, and say as much of the answer. */
-  classId(op: HistoryOperation, asked: number): number {
-    const said = isOk(op) ? 1 + (op.value === undefined ? 1 : 0) + (op.result === false ? 2 : 0) : 0;
-    const key = 8 * asked + said;
-    const known = this.#classIds.get(key);
-    if (known !== undefined) return known;
+  /** Returns the class of an operation. Operations with the same invocation and kind of result share a class. */
+  getClassId(op: HistoryOperation, invocationId: number): number {
+    const resultKind = isOk(op) ? 1 + (op.value === undefined ? 1 : 0) + (op.result === false ? 2 : 0) : 0;
+    const key = 8 * invocationId + resultKind;
+    const existing = this.#classIds.get(key);
+    if (existing !== undefined) return existing;
     this.#classIds.set(key, this.#classes.length);
-    this.#account.take(CLASS_BYTES);
+    this.#account.allocate(CLASS_BYTES);
     return this.#classes.push(op) - 1;
   }
 
-  /** The state after an operation of a class, or `IMPOSSIBLE`. */
+  /** Returns the state after an operation of the given class, or `IMPOSSIBLE`. */
   next(state: number, operation: number): number {
     const table = this.#table;
     const mask = this.#mask;
     for (let slot = hash(state, operation) & mask; ; slot = (slot + 1) & mask) {
-      const at = 3 * slot;
-      const found = table[at] as number;
-      if (found === 0) return this.#learn(state, operation);
-      if (found === state + 1 && table[at + 1] === operation) return table[at + 2] as number;
+      const offset = 3 * slot;
+      const entry = table[offset] as number;
+      if (entry === 0) return this.#computeTransition(state, operation);
+      if (entry === state + 1 && table[offset + 1] === operation) return table[offset + 2] as number;
     }
   }
 
-  /** Says which operations there are, and so what somebody will find. */
-  expect(operations: readonly HistoryOperation[], initial: Json): void {
-    const { growth } = this.#object;
-    if (growth) this.#mayGrow = growth.leads(operations, initial);
-    if (growth?.unseen) this.#isUnseen = growth.unseen(operations.filter(growth.finds));
+  /** Prepares the lookahead predicates for the operations that will be searched. */
+  prepareLookahead(operations: readonly HistoryOperation[], initial: Json): void {
+    const { lookahead } = this.#object;
+    if (lookahead) this.#canReach = lookahead.createReachabilityTest(operations, initial);
+    if (lookahead?.findUnobservable)
+      this.#isUnobservable = lookahead.findUnobservable(operations.filter(lookahead.isReader));
   }
 
-  /** Whether a state may grow into what an operation of a class found. */
-  leads(state: number, operation: number): boolean {
+  /** Returns true if `state` can still lead to the value observed by an operation of the given class. */
+  canReach(state: number, operation: number): boolean {
     const key = state * 0x200000 + operation;
-    const known = this.#leads.get(key);
-    if (known !== undefined) return known;
-    const found = this.#classes[operation] as HistoryOperation;
-    const leads = this.#mayGrow(this.#states[state] as State, found);
-    this.#account.take(CLASS_BYTES);
-    this.#leads.set(key, leads);
-    return leads;
+    const existing = this.#reachabilityCache.get(key);
+    if (existing !== undefined) return existing;
+    const reader = this.#classes[operation] as HistoryOperation;
+    const isReachable = this.#canReach(this.#states[state] as State, reader);
+    this.#account.allocate(CLASS_BYTES);
+    this.#reachabilityCache.set(key, isReachable);
+    return isReachable;
   }
 
-  #learn(state: number, operation: number): number {
+  #computeTransition(state: number, operation: number): number {
     const op = this.#classes[operation] as HistoryOperation;
     const next = this.#object.apply(this.#states[state] as State, op);
     const id =
-      next === undefined ? IMPOSSIBLE : this.#isUnseen(next) ? this.#unseenId(next) : this.#stateId(next);
+      next === undefined
+        ? IMPOSSIBLE
+        : this.#isUnobservable(next)
+          ? this.#getUnobservableId(next)
+          : this.#getStateId(next);
     if (2 * ++this.#count > this.#mask) this.#grow();
     this.#put(state + 1, operation, id);
     return id;
@@ -104,24 +112,25 @@ export class Automaton {
   #grow(): void {
     const old = this.#table;
     this.#mask = 2 * this.#mask + 1;
-    this.#account.take(8 * old.length);
+    this.#account.allocate(8 * old.length);
     this.#table = new Int32Array(2 * old.length);
-    for (let at = 0; at < old.length; at += 3) {
-      if (old[at] !== 0) this.#put(old[at] as number, old[at + 1] as number, old[at + 2] as number);
+    for (let offset = 0; offset < old.length; offset += 3) {
+      if (old[offset] !== 0)
+        this.#put(old[offset] as number, old[offset + 1] as number, old[offset + 2] as number);
     }
-    this.#account.give(4 * old.length);
+    this.#account.release(4 * old.length);
   }
 
-  #unseenId(state: State): number {
-    if (this.#unseen === IMPOSSIBLE) this.#unseen = this.#stateId(state);
-    return this.#unseen;
+  #getUnobservableId(state: State): number {
+    if (this.#unobservableId === IMPOSSIBLE) this.#unobservableId = this.#getStateId(state);
+    return this.#unobservableId;
   }
 
-  #stateId(state: State): number {
-    const key = this.#object.stateKey(state);
-    const known = this.#stateIds.get(key);
-    if (known !== undefined) return known;
-    this.#account.take(stateBytes(state, key));
+  #getStateId(state: State): number {
+    const key = this.#object.getStateKey(state);
+    const existing = this.#stateIds.get(key);
+    if (existing !== undefined) return existing;
+    this.#account.allocate(estimateStateBytes(state, key));
     this.#stateIds.set(key, this.#states.length);
     return this.#states.push(state) - 1;
   }

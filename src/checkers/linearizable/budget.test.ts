@@ -1,40 +1,43 @@
-/** What is too hard ends in time, inside its memory, and does not hide what is easy. */
 import { describe, expect, it } from 'vitest';
+import { BudgetTracker } from '../budget-tracker';
 import type { History, HistoryOperation } from '../history';
 import { objectNames } from '../names';
-import { objectCalled } from '../objects';
-import { etcdShaped, hard, randomHistory } from '../random-histories.fixture';
-import { linearizable } from '.';
-import { decide } from './decide';
-import { Purse } from './purse';
+import { getSequentialObject } from '../object-specs';
+import { etcdLikeHistory, hardHistory, randomHistory } from '../random-histories.fixture';
+import { checkLinearizable } from './check-linearizable';
+import { findLinearization } from './find-linearization';
 import { wingGong } from './wing-gong.fixture';
 
-const tooHard = hard('kv', 2);
-const stale: readonly HistoryOperation[] = [
+const tooHard = hardHistory('kv', 2);
+const staleRead: readonly HistoryOperation[] = [
   { process: 'S', type: 'put', value: 'new', start: 5_000, end: 5_001, outcome: 'ok' },
   { process: 'S', type: 'get', value: null, start: 5_002, end: 5_003, outcome: 'ok' },
 ];
-const onKey = (operations: readonly HistoryOperation[], key: string) =>
+const withKey = (operations: readonly HistoryOperation[], key: string) =>
   operations.map((op): HistoryOperation => ({ ...op, key }));
-const together = (...operations: HistoryOperation[]): History => ({ name: '', initial: null, operations });
+const createHistory = (...operations: HistoryOperation[]): History => ({
+  name: '',
+  initial: null,
+  operations,
+});
 
-describe.each(objectNames)('twenty clients and lost replies on a %s', (name) => {
-  it('end inside a budget, whatever the answer', () => {
+describe.each(objectNames)('a %s with 20 clients and lost responses', (name) => {
+  it('stays within the budget, whatever the verdict', () => {
     const budget = { steps: 100_000, bytes: 8 * 2 ** 20 };
     for (let seed = 0; seed < 3; seed++) {
-      const purse = new Purse(budget);
-      const raced = decide(hard(name, seed), objectCalled(name), purse);
-      // A step in hand is finished: it may look through a long chain of what was tried.
-      expect(purse.steps).toBeLessThan(1.1 * budget.steps);
-      expect(purse.bytes).toBe(0);
-      if (raced.found === 'out-of-steps') expect(purse.steps).toBeGreaterThanOrEqual(budget.steps);
+      const tracker = new BudgetTracker({ budget });
+      const outcome = findLinearization(hardHistory(name, seed), getSequentialObject(name), tracker);
+      // The current step always finishes, and it may scan a long memo chain.
+      expect(tracker.steps).toBeLessThan(1.1 * budget.steps);
+      expect(tracker.bytes).toBe(0);
+      if (outcome.status === 'out-of-steps') expect(tracker.steps).toBeGreaterThanOrEqual(budget.steps);
     }
   });
 });
 
-describe('a history that is too hard', () => {
-  it('names the budget that ran out: steps', () => {
-    const { verdict, reason, steps } = linearizable(tooHard, 'kv', { budget: { steps: 20_000 } });
+describe('a history that exceeds the budget', () => {
+  it('reports an exhausted step budget', () => {
+    const { verdict, reason, steps } = checkLinearizable(tooHard, 'kv', { budget: { steps: 20_000 } });
     expect({ verdict, reason }).toEqual({
       verdict: 'unknown',
       reason:
@@ -42,21 +45,24 @@ describe('a history that is too hard', () => {
     });
     expect(steps).toBeLessThan(22_000);
   });
-  it('names the budget that ran out: memory', () => {
-    const { verdict, reason } = linearizable(tooHard, 'kv', { budget: { bytes: 2 ** 20 } });
+  it('reports an exhausted memory budget', () => {
+    const { verdict, reason } = checkLinearizable(tooHard, 'kv', { budget: { bytes: 2 ** 20 } });
     expect(verdict).toBe('unknown');
     expect(reason).toMatch(/^The memory budget of 1 MB ran out before every order of the 177 operations/);
   });
-  it('tells how far it is, again and again', () => {
-    const told: number[] = [];
-    linearizable(tooHard, 'kv', { budget: { steps: 300_000 }, progress: (steps) => told.push(steps) });
-    expect(told.length).toBeGreaterThan(5);
-    expect(told).toEqual([...told].sort((x, y) => x - y));
+  it('reports progress repeatedly', () => {
+    const reports: number[] = [];
+    checkLinearizable(tooHard, 'kv', {
+      budget: { steps: 300_000 },
+      onProgress: (steps) => reports.push(steps),
+    });
+    expect(reports.length).toBeGreaterThan(5);
+    expect(reports).toEqual([...reports].sort((x, y) => x - y));
   });
-  it('does not hide a violation on another key, wherever that stands', () => {
-    const [hardly, easily] = [onKey(tooHard.operations, 'a'), onKey(stale, 'b')];
-    for (const history of [together(...hardly, ...easily), together(...easily, ...hardly)]) {
-      const { verdict, reason, steps } = linearizable(history, 'kv');
+  it('does not hide a violation on another key, in either order', () => {
+    const [hardOps, easyOps] = [withKey(tooHard.operations, 'a'), withKey(staleRead, 'b')];
+    for (const history of [createHistory(...hardOps, ...easyOps), createHistory(...easyOps, ...hardOps)]) {
+      const { verdict, reason, steps } = checkLinearizable(history, 'kv');
       expect({ verdict, reason }).toEqual({
         verdict: 'violated',
         reason: 'On b: S got nothing at 5002–5003, although it had itself put "new" at 5000–5001.',
@@ -64,14 +70,14 @@ describe('a history that is too hard', () => {
       expect(steps).toBeLessThan(10_000);
     }
   });
-  it('does not hide it for want of memory', () => {
-    const history = together(...onKey(tooHard.operations, 'a'), ...onKey(stale, 'b'));
-    expect(linearizable(history, 'kv', { budget: { bytes: 2 ** 18 } }).verdict).toBe('violated');
+  it('does not hide a violation on another key when memory runs out', () => {
+    const history = createHistory(...withKey(tooHard.operations, 'a'), ...withKey(staleRead, 'b'));
+    expect(checkLinearizable(history, 'kv', { budget: { bytes: 2 ** 18 } }).verdict).toBe('violated');
   });
-  it('may still show a violation in a few of its operations', () => {
-    const easily = onKey(stale, 'a').map((op) => ({ ...op, value: op.value === null ? 'zz' : 'new' }));
-    const history = together(...onKey(tooHard.operations, 'a'), ...easily);
-    const { verdict, reason } = linearizable(history, 'kv', { budget: { steps: 20_000 } });
+  it('still reveals a violation that involves few operations', () => {
+    const easyOps = withKey(staleRead, 'a').map((op) => ({ ...op, value: op.value === null ? 'zz' : 'new' }));
+    const history = createHistory(...withKey(tooHard.operations, 'a'), ...easyOps);
+    const { verdict, reason } = checkLinearizable(history, 'kv', { budget: { steps: 20_000 } });
     expect({ verdict, reason }).toMatchObject({
       verdict: 'violated',
       reason: 'S got "zz" at 5002–5003, but nobody had put "zz" there.',
@@ -79,30 +85,30 @@ describe('a history that is too hard', () => {
   });
 });
 
-it('agrees with the search as it is usually written on histories of the size of real ones', () => {
-  const right = { ok: 0, violated: 0 };
+it('agrees with the reference Wing-Gong search on etcd-like histories', () => {
+  const counts = { ok: 0, violated: 0 };
   for (let seed = 0; seed < 150; seed++) {
-    const history = etcdShaped(seed, 60);
-    const usual = wingGong(history, objectCalled('cas-register'), 20_000);
-    if (usual === undefined) continue;
-    const { verdict } = linearizable(history, 'cas-register');
-    expect(verdict).toBe(usual ? 'ok' : 'violated');
-    right[usual ? 'ok' : 'violated']++;
+    const history = etcdLikeHistory(seed, 60);
+    const expected = wingGong(history, getSequentialObject('cas-register'), 20_000);
+    if (expected === undefined) continue;
+    const { verdict } = checkLinearizable(history, 'cas-register');
+    expect(verdict).toBe(expected ? 'ok' : 'violated');
+    counts[expected ? 'ok' : 'violated']++;
   }
-  expect(Math.min(right.ok, right.violated)).toBeGreaterThan(30);
+  expect(Math.min(counts.ok, counts.violated)).toBeGreaterThan(30);
 });
 
-it('judges two thousand operations of a few clients at once', () => {
+it('checks 2,000 operations from five clients in few steps', () => {
   const history = randomHistory('kv', 1, {
     operations: 2_000,
     processes: 5,
     keys: 3,
     values: 0,
-    false: 0,
-    failed: 0,
-    unknown: 1,
+    falsifiedPercent: 0,
+    failedPercent: 0,
+    unknownPercent: 1,
   });
-  const { verdict, steps, witness } = linearizable(history, 'kv');
+  const { verdict, steps, witness } = checkLinearizable(history, 'kv');
   expect(verdict).toBe('ok');
   expect(steps).toBeLessThan(20_000);
   expect(witness?.[0]?.order.length).toBeGreaterThan(1_500);

@@ -1,128 +1,174 @@
 /**
- * The operations on one object, laid out for the search: who is pending when, in whole numbers.
+ * Preprocesses the operations on one key into typed arrays for the search.
  *
- * Completed operations are numbered in the order in which they ended. The search stands at a frontier: the first of
- * them that it has not linearized. Pending there are those that began before the frontier ended; since everything
- * before the frontier is linearized and everything after is not, one bit for each pending operation says it all, in
- * a slot that is given to another operation once its own lies behind the frontier.
+ * Completed operations are numbered by end time. The frontier is the first one that is not linearized yet,
+ * and an operation is pending if it started before the frontier ended. Everything before the frontier is
+ * linearized, so a configuration needs only one bit per pending operation. A bit slot is reused once its
+ * operation is behind the frontier.
  */
 
 import { type History, type HistoryOperation, isOpen } from '../history';
-import { keyOf, type SequentialObject } from '../objects';
+import { canonicalJson, type SequentialObject } from '../object-specs';
 import type { Automaton } from './automaton';
-import { type Growing, growing } from './growing';
 
-/** Pending operations at each frontier: those of frontier `f` are `ops[from[f]]` up to `ops[from[f + 1]]`. */
-export interface Pending {
+/**
+ * An index of future reads, used to prune states that cannot lead to their results. For example, a value
+ * written once must not be overwritten before all its readers are linearized.
+ */
+interface LookaheadIndex {
+  /** The completed operations that observed a value, ordered by end time. */
+  readonly readers: Int32Array;
+  /** For each frontier, the position in `readers` of the first reader at or after it. */
+  readonly nextReaderAt: Int32Array;
+  /**
+   * For each reader, the writes that its value may originate from. No pruning happens until all are
+   * linearized.
+   */
+  readonly readerOrigins: readonly (readonly number[])[];
+  /** For each operation, the position in `readers` of a reader that it is an origin of, or -1. */
+  readonly readerByOrigin: Int32Array;
+}
+
+/** With more origins than this, one is nearly always outstanding, so the reader would prune nothing. */
+const MAX_ORIGINS = 4;
+
+function buildLookaheadIndex(
+  ops: readonly HistoryOperation[],
+  completedCount: number,
+  { lookahead }: SequentialObject,
+): LookaheadIndex | null {
+  if (!lookahead) return null;
+  const getOrigins = lookahead.indexOrigins(ops);
+  const readers: number[] = [];
+  const readerOrigins: (readonly number[])[] = [];
+  const nextReaderAt = new Int32Array(completedCount + 1);
+  const readerByOrigin = new Int32Array(ops.length).fill(-1);
+  for (let op = 0; op < completedCount; op++) {
+    nextReaderAt[op] = readers.length;
+    const operation = ops[op] as HistoryOperation;
+    const origins = lookahead.isReader(operation) ? getOrigins(operation) : null;
+    if (origins === null || origins.length > MAX_ORIGINS) continue;
+    for (const origin of origins) readerByOrigin[origin] = readers.length;
+    readers.push(op);
+    readerOrigins.push(origins);
+  }
+  nextReaderAt[completedCount] = readers.length;
+  return readers.length === 0
+    ? null
+    : { readers: Int32Array.from(readers), nextReaderAt, readerOrigins, readerByOrigin };
+}
+
+/** The operations pending at frontier `f` are `ops[from[f]]` up to, but excluding, `ops[from[f + 1]]`. */
+interface PendingIndex {
   readonly from: Int32Array;
   readonly ops: Int32Array;
-  /** Slots in use at once, at most. */
-  readonly slots: number;
+  /** The maximum number of slots in use at once. */
+  readonly slotCount: number;
 }
 
 export interface Partition {
-  /** Indices into the history: completed operations by end, then open ones by group and start. */
+  /** History indices: completed operations by end time, then open ones by group and start time. */
   readonly indices: readonly number[];
-  readonly completed: number;
+  readonly completedCount: number;
   readonly initialState: number;
-  /** Of each operation, its class in the automaton. */
+  /** The automaton class of each operation. */
   readonly classes: Int32Array;
-  /** Of each completed operation, its slot. */
+  /** The bit slot of each completed operation. */
   readonly slots: Int32Array;
-  /** Completed operations that may change the state, and those that cannot. */
-  readonly changers: Pending;
-  readonly observers: Pending;
-  /** Of each completed operation, 1 for an observer. */
-  readonly observing: Uint8Array;
-  /** Open operations that could not be told apart: `groups[g]` up to `groups[g + 1]`. */
+  /** Completed operations that may change the state (mutators), and read-only ones (observers). */
+  readonly mutators: PendingIndex;
+  readonly observers: PendingIndex;
+  /** 1 for each completed operation that is an observer. */
+  readonly observerFlags: Uint8Array;
+  /** Groups of interchangeable open operations. Group `g` spans `groups[g]` up to `groups[g + 1]`. */
   readonly groups: Int32Array;
-  /** Of each open operation, by its place among them, the first frontier at which it has begun. */
-  readonly begins: Int32Array;
-  /** Of each operation, the one that must come first though their times touch (same process); -1: none. */
-  readonly after: Int32Array;
-  /** Of each completed operation, the first frontier at which it is pending. */
-  readonly enters: Int32Array;
-  /** Of each completed operation, 1 for one that waits until it is the frontier. */
-  readonly patient: Uint8Array;
-  /** Whether every change replaces what was there, so that an open one is worth nothing unless it is seen at once. */
-  readonly replacing: boolean;
-  /** Answers of which it is known what they grew from, by frontier; null where nothing grows. */
-  readonly growth: Growing | null;
+  /** For each open operation, the first frontier at which it has started. */
+  readonly openStartFrontiers: Int32Array;
+  /** For each operation, the previous one of its process if that ends exactly when it starts; otherwise -1. */
+  readonly predecessors: Int32Array;
+  /** For each completed operation, the first frontier at which it is pending. */
+  readonly startFrontiers: Int32Array;
+  /** 1 for each completed operation that can be deferred until it is the frontier. */
+  readonly deferrableFlags: Uint8Array;
+  /** True if every mutator overwrites the state, so that an open one matters only if it is observed next. */
+  readonly isOverwriteOnly: boolean;
+  /** Null if the object or the history allows no lookahead. */
+  readonly lookahead: LookaheadIndex | null;
   /**
-   * Completed operations with the same number can be exchanged for one another; an open operation that carries it
-   * can always stand in for a completed one. Numbers below zero are nobody else's.
+   * Completed operations with the same id are interchangeable, and an open operation with that id can replace
+   * a completed one. Negative ids are unique.
    */
-  readonly twins: Int32Array;
+  readonly symmetryIds: Int32Array;
 }
 
-/** What the search asks of operations again and again, by their numbers. */
+/** Start and end times, by operation number. */
 interface Times {
   readonly starts: Float64Array;
-  /** Of completed operations only. */
+  /** Completed operations only. */
   readonly ends: Float64Array;
 }
 
-function pendingOf(
+function buildPendingIndex(
   byStart: Int32Array,
   { starts, ends }: Times,
   kind: number,
-  of: Uint8Array,
+  kinds: Uint8Array,
   slots: Int32Array,
-): Pending {
-  const completed = ends.length;
-  const from = new Int32Array(completed + 1);
-  const found: number[] = [];
-  const free: number[] = [];
+): PendingIndex {
+  const completedCount = ends.length;
+  const from = new Int32Array(completedCount + 1);
+  const pendingOps: number[] = [];
+  const freeSlots: number[] = [];
   const window: number[] = [];
-  let used = 0;
-  let entered = 0;
-  for (let frontier = 0; frontier < completed; frontier++) {
+  let slotCount = 0;
+  let startedCount = 0;
+  for (let frontier = 0; frontier < completedCount; frontier++) {
     const end = ends[frontier] as number;
-    for (; entered < completed; entered++) {
-      const index = byStart[entered] as number;
+    for (; startedCount < completedCount; startedCount++) {
+      const index = byStart[startedCount] as number;
       if ((starts[index] as number) > end) break;
-      if (of[index] !== kind) continue;
-      slots[index] = free.pop() ?? used++;
-      let place = window.length;
-      for (; place > 0 && (window[place - 1] as number) > index; place--)
-        window[place] = window[place - 1] as number;
-      window[place] = index;
+      if (kinds[index] !== kind) continue;
+      slots[index] = freeSlots.pop() ?? slotCount++;
+      let position = window.length;
+      for (; position > 0 && (window[position - 1] as number) > index; position--)
+        window[position] = window[position - 1] as number;
+      window[position] = index;
     }
-    from[frontier] = found.length;
-    for (let place = 0; place < window.length; place++) found.push(window[place] as number);
+    from[frontier] = pendingOps.length;
+    for (let position = 0; position < window.length; position++) pendingOps.push(window[position] as number);
     if (window[0] === frontier) {
-      free.push(slots[frontier] as number);
+      freeSlots.push(slots[frontier] as number);
       window.shift();
     }
   }
-  from[completed] = found.length;
-  return { from, ops: Int32Array.from(found), slots: used };
+  from[completedCount] = pendingOps.length;
+  return { from, ops: Int32Array.from(pendingOps), slotCount };
 }
 
-/** Links operations of one process whose times touch, where the times alone would leave their order open. */
-function touching(
+/** Links consecutive operations of a process where one ends exactly when the next starts. */
+function findPredecessors(
   ops: readonly HistoryOperation[],
   indices: readonly number[],
-  completed: number,
+  completedCount: number,
 ): Int32Array {
-  const after = new Int32Array(ops.length).fill(-1);
+  const predecessors = new Int32Array(ops.length).fill(-1);
   const ends = new Set<number | null>();
-  for (let index = 0; index < completed; index++) ends.add((ops[index] as HistoryOperation).end);
-  if (!ops.some((op) => ends.has(op.start))) return after;
+  for (let index = 0; index < completedCount; index++) ends.add((ops[index] as HistoryOperation).end);
+  if (!ops.some((op) => ends.has(op.start))) return predecessors;
   const last = new Map<string, number>();
-  const inOrder = ops.map((_, index) => index);
-  const of = (index: number) => ops[index] as HistoryOperation;
-  inOrder.sort((x, y) => of(x).start - of(y).start || (indices[x] as number) - (indices[y] as number));
-  for (const index of inOrder) {
-    const previous = last.get(of(index).process);
-    if (previous !== undefined && of(previous).end === of(index).start) after[index] = previous;
-    if (index < completed) last.set(of(index).process, index);
+  const byStart = ops.map((_, index) => index);
+  const getOp = (index: number) => ops[index] as HistoryOperation;
+  byStart.sort((x, y) => getOp(x).start - getOp(y).start || (indices[x] as number) - (indices[y] as number));
+  for (const index of byStart) {
+    const previous = last.get(getOp(index).process);
+    if (previous !== undefined && getOp(previous).end === getOp(index).start) predecessors[index] = previous;
+    if (index < completedCount) last.set(getOp(index).process, index);
   }
-  return after;
+  return predecessors;
 }
 
-/** The first frontier that ends no sooner than an operation starts. */
-function frontierAt(start: number, ends: Float64Array): number {
+/** Returns the first frontier that ends at or after `start`. */
+function findFrontier(start: number, ends: Float64Array): number {
   let [low, high] = [0, ends.length - 1];
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -132,97 +178,103 @@ function frontierAt(start: number, ends: Float64Array): number {
   return low;
 }
 
-/** Completed operations by end, then open ones by what they ask and by start, as far as they have a part in it. */
-function inOrder(
+/** Orders completed operations by end time, then the relevant open ones by invocation and start time. */
+function sortOperations(
   operations: readonly HistoryOperation[],
-  of: readonly number[],
+  keyIndices: readonly number[],
   object: SequentialObject,
-  asked: ReadonlyMap<number, string>,
-): { indices: number[]; completed: number } {
-  const at = (index: number) => operations[index] as HistoryOperation;
-  const done = of.filter((index) => !isOpen(at(index)));
-  done.sort((x, y) => (at(x).end as number) - (at(y).end as number) || at(x).start - at(y).start || x - y);
-  const lastEnd = done.length === 0 ? Number.NEGATIVE_INFINITY : (at(done.at(-1) as number).end as number);
-  // An open operation that only observes says nothing; one that began after all answers were in changes none.
-  const open = of.filter(
-    (index) => isOpen(at(index)) && at(index).start <= lastEnd && !object.observes(at(index)),
+  invocations: ReadonlyMap<number, string>,
+): { indices: number[]; completedCount: number } {
+  const getOp = (index: number) => operations[index] as HistoryOperation;
+  const completedIndices = keyIndices.filter((index) => !isOpen(getOp(index)));
+  completedIndices.sort(
+    (x, y) => (getOp(x).end as number) - (getOp(y).end as number) || getOp(x).start - getOp(y).start || x - y,
+  );
+  const lastEnd =
+    completedIndices.length === 0
+      ? Number.NEGATIVE_INFINITY
+      : (getOp(completedIndices.at(-1) as number).end as number);
+  // An open operation is irrelevant if it is read-only or starts after the last response.
+  const open = keyIndices.filter(
+    (index) => isOpen(getOp(index)) && getOp(index).start <= lastEnd && !object.isReadOnly(getOp(index)),
   );
   open.sort((x, y) => {
-    const [one, other] = [asked.get(x) as string, asked.get(y) as string];
-    return one < other ? -1 : one > other ? 1 : at(x).start - at(y).start || x - y;
+    const [a, b] = [invocations.get(x) as string, invocations.get(y) as string];
+    return a < b ? -1 : a > b ? 1 : getOp(x).start - getOp(y).start || x - y;
   });
-  return { indices: [...done, ...open], completed: done.length };
+  return { indices: [...completedIndices, ...open], completedCount: completedIndices.length };
 }
 
-export function partition(
+export function buildPartition(
   { operations, initial }: History,
-  of: readonly number[],
+  keyIndices: readonly number[],
   object: SequentialObject,
   automaton: Automaton,
 ): Partition {
-  const asked = new Map<number, string>();
-  for (const index of of) {
+  const invocations = new Map<number, string>();
+  for (const index of keyIndices) {
     const { type, value } = operations[index] as HistoryOperation;
-    asked.set(index, `${type} ${keyOf(value ?? null)}`);
+    invocations.set(index, `${type} ${canonicalJson(value ?? null)}`);
   }
-  const { indices, completed } = inOrder(operations, of, object, asked);
+  const { indices, completedCount } = sortOperations(operations, keyIndices, object, invocations);
   const ops = indices.map((index) => operations[index] as HistoryOperation);
-  const after = touching(ops, indices, completed);
+  const predecessors = findPredecessors(ops, indices, completedCount);
   const linked = new Set<number>();
-  for (let index = 0; index < after.length; index++) {
-    if (after[index] !== -1) linked.add(index).add(after[index] as number);
+  for (let index = 0; index < predecessors.length; index++) {
+    if (predecessors[index] !== -1) linked.add(index).add(predecessors[index] as number);
   }
 
-  const numbers = new Map<string, number>();
-  const twins = new Int32Array(ops.length);
+  const invocationIds = new Map<string, number>();
+  const symmetryIds = new Int32Array(ops.length);
   const classes = new Int32Array(ops.length);
   const starts = new Float64Array(ops.length);
-  const ends = new Float64Array(completed);
-  const observing = new Uint8Array(completed);
+  const ends = new Float64Array(completedCount);
+  const observerFlags = new Uint8Array(completedCount);
   for (let index = 0; index < ops.length; index++) {
     const op = ops[index] as HistoryOperation;
-    const key = asked.get(indices[index] as number) as string;
-    const number = numbers.get(key) ?? numbers.size;
-    numbers.set(key, number);
-    twins[index] = linked.has(index) ? -1 - index : number;
-    classes[index] = automaton.classId(op, number);
+    const key = invocations.get(indices[index] as number) as string;
+    const invocationId = invocationIds.get(key) ?? invocationIds.size;
+    invocationIds.set(key, invocationId);
+    symmetryIds[index] = linked.has(index) ? -1 - index : invocationId;
+    classes[index] = automaton.getClassId(op, invocationId);
     starts[index] = op.start;
-    if (index >= completed) continue;
+    if (index >= completedCount) continue;
     ends[index] = op.end as number;
-    observing[index] = object.observes(op) ? 1 : 0;
+    observerFlags[index] = object.isReadOnly(op) ? 1 : 0;
   }
   const groups: number[] = [];
-  for (let bit = 0; completed + bit < ops.length; bit++) {
-    if (bit === 0 || twins[completed + bit] !== twins[completed + bit - 1]) groups.push(bit);
+  for (let bit = 0; completedCount + bit < ops.length; bit++) {
+    if (bit === 0 || symmetryIds[completedCount + bit] !== symmetryIds[completedCount + bit - 1])
+      groups.push(bit);
   }
-  groups.push(ops.length - completed);
+  groups.push(ops.length - completedCount);
 
   const byStart = Int32Array.from(ends.keys());
   byStart.sort((x, y) => (starts[x] as number) - (starts[y] as number) || x - y);
-  const growth = growing(ops, completed, object);
-  automaton.expect(ops, initial);
-  const isPatient = object.patient?.(ops) ?? (() => false);
-  const slots = new Int32Array(completed);
-  const frontiers = Int32Array.from(starts, (start) => frontierAt(start, ends));
+  const lookahead = buildLookaheadIndex(ops, completedCount, object);
+  automaton.prepareLookahead(ops, initial);
+  const isDeferrable = object.findDeferrable?.(ops) ?? (() => false);
+  const slots = new Int32Array(completedCount);
+  const frontiers = Int32Array.from(starts, (start) => findFrontier(start, ends));
   return {
     indices,
-    completed,
+    completedCount,
     initialState: automaton.initial(initial),
     classes,
     slots,
-    changers: pendingOf(byStart, { starts, ends }, 0, observing, slots),
-    observers: pendingOf(byStart, { starts, ends }, 1, observing, slots),
-    observing,
+    mutators: buildPendingIndex(byStart, { starts, ends }, 0, observerFlags, slots),
+    observers: buildPendingIndex(byStart, { starts, ends }, 1, observerFlags, slots),
+    observerFlags,
     groups: Int32Array.from(groups),
-    begins: frontiers.subarray(completed),
-    enters: frontiers.subarray(0, completed),
-    // One that another of its process must follow at the same moment may have to come sooner.
-    patient: Uint8Array.from(ops.slice(0, completed), (op, index) =>
-      !linked.has(index) && isPatient(op) ? 1 : 0,
+    openStartFrontiers: frontiers.subarray(completedCount),
+    startFrontiers: frontiers.subarray(0, completedCount),
+    // A linked operation may have to be linearized early, to let its successor go.
+    deferrableFlags: Uint8Array.from(ops.slice(0, completedCount), (op, index) =>
+      !linked.has(index) && isDeferrable(op) ? 1 : 0,
     ),
-    replacing: object.replaces?.(ops) ?? false,
-    growth,
-    after,
-    twins,
+    isOverwriteOnly: object.isOverwriteOnly?.(ops) ?? false,
+    lookahead,
+    predecessors,
+    symmetryIds,
   };
 }

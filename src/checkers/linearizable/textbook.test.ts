@@ -1,11 +1,11 @@
-/** Histories of the textbooks, written down again: what their authors say of them, and why, in our words. */
+/** Histories from the literature, with their published verdicts and our explanations. */
 import { describe, expect, it } from 'vitest';
 import type { Json } from '#/sim';
 import type { HistoryOperation } from '../history';
 import type { ObjectName } from '../names';
-import { linearizable } from '.';
+import { checkLinearizable } from './check-linearizable';
 
-/** One line an operation: process, type, value, start, end; an end of -1 was never seen. */
+/** One operation. An end of -1 means that it is open. */
 type Line = readonly [
   process: string,
   type: string,
@@ -15,8 +15,8 @@ type Line = readonly [
   result?: boolean,
 ];
 
-const judged = (object: ObjectName, lines: readonly Line[], initial: Json = null) =>
-  linearizable(
+const check = (object: ObjectName, lines: readonly Line[], initial: Json = null) =>
+  checkLinearizable(
     {
       name: 'textbook',
       initial,
@@ -37,9 +37,9 @@ const judged = (object: ObjectName, lines: readonly Line[], initial: Json = null
 
 type Case = readonly [title: string, object: ObjectName, lines: readonly Line[], initial?: Json];
 
-const lawful: readonly Case[] = [
+const legalCases: readonly Case[] = [
   [
-    'Herlihy & Wing 1990, H1: a queue that gives out of two at once the later one first',
+    'Herlihy & Wing 1990, H1: concurrent enqueues may take effect in either order',
     'queue',
     [
       ['A', 'enqueue', 'x', 0, 10],
@@ -60,7 +60,7 @@ const lawful: readonly Case[] = [
     ],
   ],
   [
-    'MIT 6.5840: a read may already see a write that goes on',
+    'MIT 6.5840: a read may already see a write in progress',
     'register',
     [
       ['C1', 'write', 1, 2, 8],
@@ -98,7 +98,7 @@ const lawful: readonly Case[] = [
     ],
   ],
   [
-    'two comparisons, one of which came too late',
+    'two concurrent compare-and-sets, of which one fails',
     'cas-register',
     [
       ['A', 'cas', [0, 1], 0, 10, true],
@@ -107,7 +107,7 @@ const lawful: readonly Case[] = [
     0,
   ],
   [
-    'a stack whose top changes hands',
+    'a pop of a concurrently pushed value',
     'stack',
     [
       ['A', 'push', 1, 0, 1],
@@ -119,7 +119,7 @@ const lawful: readonly Case[] = [
   ],
 ];
 
-const unlawful: readonly (readonly [
+const violationCases: readonly (readonly [
   title: string,
   object: ObjectName,
   lines: readonly Line[],
@@ -218,7 +218,7 @@ const unlawful: readonly (readonly [
     'A changed 0 to 1 at 0–10 and B changed 0 to 2 at 0–10, but 0 was there only once in that time.',
   ],
   [
-    'a comparison that ought to have held',
+    'a compare-and-set that should have succeeded',
     'cas-register',
     [['A', 'cas', [0, 1], 0, 10, false]],
     0,
@@ -263,7 +263,7 @@ const unlawful: readonly (readonly [
     'A and B both held the lock at 4: A acquired the lock at 0–2, B acquired the lock at 3–4.',
   ],
   [
-    'an element that is gone again',
+    'an element that disappears',
     'set',
     [
       ['A', 'add', 1, 0, 9],
@@ -274,7 +274,7 @@ const unlawful: readonly (readonly [
     'C read [] at 3–4, without 1, although B had already read [1] at 1–2, and nothing is ever taken out.',
   ],
   [
-    'a sum that nothing makes',
+    'a sum that no subset of the adds produces',
     'counter',
     [
       ['A', 'add', 2, 0, 1],
@@ -297,54 +297,53 @@ const unlawful: readonly (readonly [
   ],
 ];
 
-describe('lawful', () => {
-  it.each(lawful.map(([title, object, lines, initial = null]) => [title, object, lines, initial] as const))(
-    '%s',
-    (_title, object, lines, initial) => {
-      const { verdict, witness } = judged(object, lines, initial);
-      expect(verdict).toBe('ok');
-      expect(witness).toHaveLength(1);
-    },
-  );
-});
-
-describe('not lawful, and why', () => {
-  it.each(unlawful)('%s', (_title, object, lines, initial, reason) => {
-    expect(judged(object, lines, initial)).toMatchObject({ verdict: 'violated', reason });
+describe('linearizable histories', () => {
+  it.each(
+    legalCases.map(([title, object, lines, initial = null]) => [title, object, lines, initial] as const),
+  )('%s', (_title, object, lines, initial) => {
+    const { verdict, witness } = check(object, lines, initial);
+    expect(verdict).toBe('ok');
+    expect(witness).toHaveLength(1);
   });
 });
 
-describe('not to be judged', () => {
+describe('violations and their explanations', () => {
+  it.each(violationCases)('%s', (_title, object, lines, initial, reason) => {
+    expect(check(object, lines, initial)).toMatchObject({ verdict: 'violated', reason });
+  });
+});
+
+describe('malformed histories', () => {
   it.each<readonly [string, ObjectName, readonly Line[], Json, string]>([
     [
-      'an operation the object does not know',
+      'an unsupported operation',
       'queue',
       [['A', 'read', 1, 0, 1]],
       null,
-      'Operation 1 (read by A) cannot be judged: a queue has no operation "read", only "enqueue", "dequeue" and "length".',
+      'Operation 1 (read by A) cannot be checked: a queue has no operation "read", only "enqueue", "dequeue" and "length".',
     ],
     [
       'a cas without a pair',
       'cas-register',
       [['A', 'cas', 3, 0, 1]],
       null,
-      'Operation 1 (cas by A) cannot be judged: a cas needs the pair [expected, new].',
+      'Operation 1 (cas by A) cannot be checked: a cas needs the pair [expected, new].',
     ],
     [
       'an end before the start',
       'register',
       [['A', 'read', 3, 5, 1]],
       null,
-      'Operation 1 (read by A) cannot be judged: it ends before it starts.',
+      'Operation 1 (read by A) cannot be checked: it ends before it starts.',
     ],
     [
-      'a counter that begins with a word',
+      'a counter with a string as its initial value',
       'counter',
       [],
       'x',
       'A counter begins with a whole number, or with null for 0.',
     ],
   ])('%s', (_title, object, lines, initial, reason) => {
-    expect(judged(object, lines, initial)).toMatchObject({ verdict: 'not-applicable', reason });
+    expect(check(object, lines, initial)).toMatchObject({ verdict: 'not-applicable', reason });
   });
 });

@@ -1,38 +1,38 @@
 /**
- * The search as it is usually written: Wing & Gong with a memo, after Lowe, step by step what porcupine's `checker.go`
- * does. A list of calls and returns in time; a call may be lifted out of it when the object allows its answer, and is
- * put back when a return stands first. For benchmarks and tests, and for one object.
+ * A reference implementation for tests and benchmarks: Wing and Gong's search with Lowe's memoization,
+ * following porcupine's `checker.go`. Calls and returns form a linked list in time order. A call is lifted
+ * out if its result is legal, and put back when the search hits a return. Supports a single key.
  */
 
 import { type History, type HistoryOperation, isOpen } from '../history';
-import type { SequentialObject, State } from '../objects';
+import type { SequentialObject, State } from '../object-specs';
 
 interface Entry {
   readonly op: HistoryOperation;
   readonly id: number;
-  /** Of a call, its return; of a return nothing. */
+  /** The matching return of a call; null for a return. */
   readonly match: Entry | null;
   previous: Entry | null;
   next: Entry | null;
 }
 
-/** Of calls and returns at one moment, calls first; what never returned returns at the very end. */
-function listOf(operations: readonly HistoryOperation[]): Entry {
-  const moments = operations.flatMap((op, id) => {
-    const back: Entry = { op, id, match: null, previous: null, next: null };
-    const call: Entry = { op, id, match: back, previous: null, next: null };
+/** Builds the list. Calls precede returns at equal times, and open operations return last. */
+function buildEntryList(operations: readonly HistoryOperation[]): Entry {
+  const events = operations.flatMap((op, id) => {
+    const returnEntry: Entry = { op, id, match: null, previous: null, next: null };
+    const call: Entry = { op, id, match: returnEntry, previous: null, next: null };
     const end = isOpen(op) || op.end === null ? Number.POSITIVE_INFINITY : op.end;
     return [
-      { at: op.start, entry: call },
-      { at: end, entry: back },
+      { time: op.start, entry: call },
+      { time: end, entry: returnEntry },
     ];
   });
-  moments.sort(
-    (x, y) => (x.at === y.at ? 0 : x.at - y.at) || (x.entry.match ? 0 : 1) - (y.entry.match ? 0 : 1),
+  events.sort(
+    (x, y) => (x.time === y.time ? 0 : x.time - y.time) || (x.entry.match ? 0 : 1) - (y.entry.match ? 0 : 1),
   );
   const head: Entry = { op: {} as HistoryOperation, id: -1, match: null, previous: null, next: null };
   let last = head;
-  for (const { entry } of moments) {
+  for (const { entry } of events) {
     last.next = entry;
     entry.previous = last;
     last = entry;
@@ -40,56 +40,64 @@ function listOf(operations: readonly HistoryOperation[]): Entry {
   return head;
 }
 
-function cut(entry: Entry): void {
+function unlink(entry: Entry): void {
   if (entry.previous) entry.previous.next = entry.next;
   if (entry.next) entry.next.previous = entry.previous;
 }
 
-function mend(entry: Entry): void {
+function relink(entry: Entry): void {
   if (entry.previous) entry.previous.next = entry;
   if (entry.next) entry.next.previous = entry;
 }
 
-/** Open operations may answer anything, and what they cannot do they did not do: the state stays as it is. */
-function after(object: SequentialObject, state: State, op: HistoryOperation): State | undefined {
+/** Applies an operation. An open one that is illegal in this state is treated as a no-op. */
+function applyOperation(object: SequentialObject, state: State, op: HistoryOperation): State | undefined {
   const next = object.apply(state, op);
   return next === undefined && isOpen(op) ? state : next;
 }
 
-/** Whether a history of one object is linearizable; undefined after too many steps. */
-export function wingGong(history: History, object: SequentialObject, most = 50_000_000): boolean | undefined {
+/** Returns whether the history is linearizable, or undefined after `maxSteps`. */
+export function wingGong(
+  history: History,
+  object: SequentialObject,
+  maxSteps = 50_000_000,
+): boolean | undefined {
   const operations = history.operations.filter((op) => op.outcome !== 'failed');
-  const head = listOf(operations);
+  const head = buildEntryList(operations);
   const linearized = new Uint32Array((operations.length + 31) >> 5);
-  const tried = new Map<number, { readonly set: Uint32Array; readonly key: string }[]>();
+  const cache = new Map<number, { readonly set: Uint32Array; readonly key: string }[]>();
   const lifted: { readonly call: Entry; readonly state: State }[] = [];
   const flip = (id: number) => {
     linearized[id >> 5] = (linearized[id >> 5] as number) ^ (1 << (id & 31));
   };
   const isNew = (state: State): boolean => {
     const hash = linearized.reduce((mixed, word) => (Math.imul(mixed, 31) + word) | 0, 0);
-    const key = object.stateKey(state);
-    const bucket = tried.get(hash);
-    if (bucket?.some((seen) => seen.key === key && seen.set.every((word, at) => word === linearized[at])))
+    const key = object.getStateKey(state);
+    const bucket = cache.get(hash);
+    if (
+      bucket?.some(
+        (cached) => cached.key === key && cached.set.every((word, index) => word === linearized[index]),
+      )
+    )
       return false;
-    const seen = { set: linearized.slice(), key };
-    if (bucket) bucket.push(seen);
-    else tried.set(hash, [seen]);
+    const cached = { set: linearized.slice(), key };
+    if (bucket) bucket.push(cached);
+    else cache.set(hash, [cached]);
     return true;
   };
-  let state = object.initial(history.initial);
+  let state = object.createState(history.initial);
   let entry = head.next;
   for (let steps = 0; head.next !== null; steps++) {
-    if (steps > most) return undefined;
+    if (steps > maxSteps) return undefined;
     if (entry?.match) {
-      const next = after(object, state, entry.op);
+      const next = applyOperation(object, state, entry.op);
       if (next !== undefined) {
         flip(entry.id);
         if (isNew(next)) {
           lifted.push({ call: entry, state });
           state = next;
-          cut(entry);
-          cut(entry.match);
+          unlink(entry);
+          unlink(entry.match);
           entry = head.next;
           continue;
         }
@@ -98,11 +106,11 @@ export function wingGong(history: History, object: SequentialObject, most = 50_0
       entry = entry.next;
       continue;
     }
-    // A return stands first, or nothing is left but what was never heard of again.
+    // Backtrack: the search hit a return or the end of the list.
     const last = lifted.pop();
     if (last === undefined) return false;
-    mend(last.call.match as Entry);
-    mend(last.call);
+    relink(last.call.match as Entry);
+    relink(last.call);
     flip(last.call.id);
     state = last.state;
     entry = last.call.next;

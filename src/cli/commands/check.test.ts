@@ -3,23 +3,23 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { z } from 'zod';
-import { BadInput } from '../answer';
-import { outputs } from '../output';
-import { prompt } from '../prompt';
+import { UsageError } from '../command';
+import { outputSchemas } from '../output-schemas';
+import { runCli } from '../run-cli';
 
 type Op = readonly [process: string, type: string, value: unknown, start: number, end: number | null];
 
-const own = (name: string, ...ops: Op[]) => ({
+const createHistory = (name: string, ...ops: Op[]) => ({
   name,
   initial: null,
   ops: ops.map(([process, type, value, start, end]) => ({ process, type, value, start, end })),
 });
 
-const fresh = own('fresh', ['a', 'write', 1, 0, 1], ['b', 'read', 1, 2, 3]);
-const stale = own('stale', ['a', 'write', 1, 0, 1], ['b', 'read', null, 2, 3]);
-const thinAir = own('thin air', ['b', 'read', 7, 2, 3]);
-/** Whoever looks for its order needs more than one step. */
-const crowd = own(
+const fresh = createHistory('fresh', ['a', 'write', 1, 0, 1], ['b', 'read', 1, 2, 3]);
+const stale = createHistory('stale', ['a', 'write', 1, 0, 1], ['b', 'read', null, 2, 3]);
+const unwrittenRead = createHistory('thin air', ['b', 'read', 7, 2, 3]);
+/** A history whose linearization takes more than one search step. */
+const concurrentStack = createHistory(
   'crowd',
   ...Array.from({ length: 9 }, (_, i): Op => [`in ${i}`, 'push', i, 0, 10]),
   ...Array.from({ length: 9 }, (_, i): Op => [`out ${i}`, 'pop', (4 * i) % 9, 11, 12 + i]),
@@ -34,10 +34,11 @@ const log = [
 const files: Readonly<Record<string, string>> = {
   'fresh.json': JSON.stringify(fresh),
   'stale.json': JSON.stringify(stale),
-  'many.json': JSON.stringify([fresh, stale, thinAir]),
-  'thin.json': JSON.stringify(own('thin', ['b', 'pop', 7, 2, 3])),
-  'crowd.json': JSON.stringify(crowd),
+  'many.json': JSON.stringify([fresh, stale, unwrittenRead]),
+  'thin.json': JSON.stringify(createHistory('thin', ['b', 'pop', 7, 2, 3])),
+  'crowd.json': JSON.stringify(concurrentStack),
   'none.json': '[]',
+  'empty.edn': '',
   'escapes.json': String.raw`{"name":"\u001b[2J\u001b[31mOWNED\u001b]0;title\u0007","ops":[{"process":"\u001b[5mx","type":"write","value":1,"start":0,"end":1},{"process":"b","type":"read","value":2,"start":2,"end":3}]}`,
   'endless.log': [
     String.raw`(?<host>\S*) (?<clock>{.*}).*.*.*.*.*.*.*.*.*.*.*.*X(?<event>Y)`,
@@ -47,37 +48,38 @@ const files: Readonly<Record<string, string>> = {
   'stale.log': log,
   'bad.json': '{"name": "bad",\n "ops": [{]}',
   'worse.log': `${log}\nINFO  jepsen.util - 0\t:done\t:read\tnil`,
-  'queue.json': JSON.stringify(own('queue', ['a', 'enqueue', 1, 0, 1], ['b', 'dequeue', 1, 2, 3])),
+  'queue.json': JSON.stringify(createHistory('queue', ['a', 'enqueue', 1, 0, 1], ['b', 'dequeue', 1, 2, 3])),
 };
 
-const ask = (line: string) =>
-  prompt(
-    line.split(' '),
-    () => Promise.reject(new Error('What lies on the disk is not asked for.')),
-    (path) => {
+const lab = (line: string) =>
+  runCli(line.split(' '), {
+    readFile: (path) => {
       const text = files[path];
-      if (text === undefined) throw new BadInput(`There is no file ${path}.`);
+      if (text === undefined) throw new UsageError(`There is no file ${path}.`);
       return text;
     },
-  );
+  });
 
-async function json(line: string) {
-  const { out, err, exit } = await ask(`${line} --json`);
-  expect(err).toBe('');
-  return { data: outputs.check.parse(JSON.parse(out)) as z.infer<typeof outputs.check>, exit };
+async function labJson(line: string) {
+  const { stdout, stderr, exitCode } = await lab(`${line} --json`);
+  expect(stderr).toBe('');
+  return {
+    data: outputSchemas.check.parse(JSON.parse(stdout)) as z.infer<typeof outputSchemas.check>,
+    exitCode,
+  };
 }
 
-describe('verdicts', () => {
-  it('exits with 0 when all is well', async () => {
-    const { data, exit } = await json('check fresh.json --models linearizable');
-    expect(exit).toBe(0);
+describe('lab check verdicts', () => {
+  it('exits with 0 when every model is satisfied', async () => {
+    const { data, exitCode } = await labJson('check fresh.json --models linearizable');
+    expect(exitCode).toBe(0);
     expect(data).toMatchObject([
       { name: 'fresh', results: { linearizable: { verdict: 'ok', operations: [], lines: [] } } },
     ]);
   });
-  it('exits with 1 when a model is violated, and names the operations to blame', async () => {
-    const { data, exit } = await json('check stale.json --models linearizable,sequential');
-    expect(exit).toBe(1);
+  it('exits with 1 when a model is violated, and lists the offending operations', async () => {
+    const { data, exitCode } = await labJson('check stale.json --models linearizable,sequential');
+    expect(exitCode).toBe(1);
     expect(data).toMatchObject([
       {
         name: 'stale',
@@ -88,144 +90,178 @@ describe('verdicts', () => {
       },
     ]);
   });
-  it('names the lines of a log', async () => {
-    const { data } = await json('check stale.log --models linearizable');
+  it('reports line numbers for a log', async () => {
+    const { data } = await labJson('check stale.log --models linearizable');
     expect(data).toMatchObject([
       { name: 'stale.log', results: { linearizable: { operations: [0, 1], lines: [1, 3] } } },
     ]);
   });
   it('exits with 3 when a budget ran out and nothing is violated', async () => {
-    const { data, exit } = await json('check crowd.json --models linearizable --steps 1');
-    expect(exit).toBe(3);
+    const { data, exitCode } = await labJson('check crowd.json --models linearizable --steps 1');
+    expect(exitCode).toBe(3);
     expect(data[0]?.results.linearizable?.verdict).toBe('unknown');
-    expect((await json('check crowd.json --models linearizable')).exit).toBe(0);
-    const both = await json('check crowd.json thin.json --models linearizable --steps 1');
+    expect((await labJson('check crowd.json --models linearizable')).exitCode).toBe(0);
+    const both = await labJson('check crowd.json thin.json --models linearizable --steps 1');
     expect(both.data.map(({ results }) => results.linearizable?.verdict)).toEqual(['unknown', 'violated']);
-    expect(both.exit).toBe(1);
+    expect(both.exitCode).toBe(1);
   });
-  it('judges many files and many histories of a file, in their order', async () => {
-    const { data, exit } = await json('check many.json fresh.json --models pram');
-    expect(exit).toBe(1);
+  it('checks several files, and several histories per file, in order', async () => {
+    const { data, exitCode } = await labJson('check many.json fresh.json --models pram');
+    expect(exitCode).toBe(1);
     expect(data.map(({ name, results }) => [name, results.pram?.verdict])).toEqual([
       ['fresh', 'ok'],
       ['stale', 'ok'],
       ['thin air', 'violated'],
       ['fresh', 'ok'],
     ]);
-    expect(await json('check none.json')).toEqual({ data: [], exit: 0 });
+    expect(await labJson('check none.json')).toEqual({ data: [], exitCode: 0 });
   });
-  it('judges alone what it judges together, in whatever order', async () => {
-    const { data: all } = await json('check many.json');
+  it('gives the same results for any subset and order of --models', async () => {
+    const { data: all } = await labJson('check many.json');
     const models = Object.keys(all[0]?.results ?? {});
     expect(models[0]).toBe('linearizable');
-    const turned = await ask(`check many.json --models ${[...models].reverse().join(',')} --json`);
-    expect(turned.out).toBe(`${JSON.stringify(all, null, 2)}\n`);
+    const reversed = await lab(`check many.json --models ${[...models].reverse().join(',')} --json`);
+    expect(reversed.stdout).toBe(`${JSON.stringify(all, null, 2)}\n`);
     for (const model of models) {
-      const { data } = await json(`check many.json --models ${model}`);
-      const same = all.map(({ name, results }) => ({ name, results: { [model]: results[model as 'pram'] } }));
-      expect(data).toEqual(same);
+      const { data } = await labJson(`check many.json --models ${model}`);
+      const expected = all.map(({ name, results }) => ({
+        name,
+        results: { [model]: results[model as 'pram'] },
+      }));
+      expect(data).toEqual(expected);
     }
   });
-  it('leaves out what does not apply, unless it is asked for', async () => {
-    const { data, exit } = await json('check queue.json');
-    expect(exit).toBe(0);
+  it('omits inapplicable models unless they are requested', async () => {
+    const { data, exitCode } = await labJson('check queue.json');
+    expect(exitCode).toBe(0);
     expect(Object.keys(data[0]?.results ?? {})).not.toContain('pram');
-    const asked = await json('check queue.json --models pram,linearizable');
-    expect(asked.exit).toBe(0);
-    expect(asked.data).toMatchObject([{ results: { pram: { verdict: 'not-applicable' } } }]);
+    const explicit = await labJson('check queue.json --models pram,linearizable');
+    expect(explicit.exitCode).toBe(0);
+    expect(explicit.data).toMatchObject([{ results: { pram: { verdict: 'not-applicable' } } }]);
   });
-  it('takes the initial value as JSON, and else as a text', async () => {
-    const seven = await json('check many.json --initial 7 --models linearizable');
+  it('parses --initial as JSON, or else as a string', async () => {
+    const seven = await labJson('check many.json --initial 7 --models linearizable');
     expect(seven.data[2]?.results.linearizable?.verdict).toBe('ok');
-    const text = await json('check many.json --initial seven --models linearizable');
+    const text = await labJson('check many.json --initial seven --models linearizable');
     expect(text.data[2]?.results.linearizable?.verdict).toBe('violated');
   });
-  it('takes the operations for those of the object that is asked for', async () => {
-    const { data } = await json('check fresh.json --model cas-register --models linearizable,causal');
+  it('uses the data type given by --model', async () => {
+    const { data } = await labJson('check fresh.json --model cas-register --models linearizable,causal');
     expect(data).toMatchObject([{ results: { linearizable: { verdict: 'ok' } } }]);
   });
-  it('judges hundreds of histories in one call', async () => {
+  it('checks hundreds of histories in one call', async () => {
     const many = Array.from({ length: 400 }, (_, i) => ({ ...(i % 2 === 0 ? fresh : stale), name: `${i}` }));
-    const printed = await prompt(
-      ['check', 'x', '--json', '--models', 'linearizable,sequential'],
-      () => Promise.reject(new Error('not asked for')),
-      () => JSON.stringify(many),
-    );
-    const data = outputs.check.parse(JSON.parse(printed.out));
+    const output = await runCli(['check', 'x', '--json', '--models', 'linearizable,sequential'], {
+      readFile: () => JSON.stringify(many),
+    });
+    const data = outputSchemas.check.parse(JSON.parse(output.stdout));
     expect(data.filter(({ results }) => results.linearizable?.verdict === 'violated')).toHaveLength(200);
   });
 });
 
-describe('what people read', () => {
-  it('says what the object was taken for, and spells out the operations to blame', async () => {
-    const { out } = await ask('check stale.json --models linearizable,sequential');
-    expect(out).toContain(
-      'stale: 2 operations on a register (guessed from the operations; --model names another)',
+describe('lab check text output', () => {
+  it('shows the data type and the offending operations', async () => {
+    const { stdout } = await lab('check stale.json --models linearizable,sequential');
+    expect(stdout).toContain(
+      'stale: 2 operations on a register (inferred from the operations; override with --model)',
     );
-    expect(out).toMatch(/^ {2}linearizable {2}VIOLATED {2}\S/m);
-    expect(out).toMatch(/^ {6}ops\[0\] {2}a {2}write\(1\) {3,}from 0 to 1$/m);
-    expect(out).toMatch(/^ {2}sequential {4}ok {8}\S/m);
-    expect((await ask('check stale.log')).out).toMatch(/^ {6}line 3 {2}1 {2}read\(null\) {2}from 3 to 4$/m);
-    expect((await ask('check fresh.json --model register')).out).toContain('(as --model says)');
-    expect((await ask('check none.json')).out).toBe('No histories.\n');
+    expect(stdout).toMatch(/^ {2}linearizable {2}VIOLATED {2}\S/m);
+    expect(stdout).toMatch(/^ {6}ops\[0\] {2}a {2}write\(1\) {3,}from 0 to 1$/m);
+    expect(stdout).toMatch(/^ {2}sequential {4}ok {8}\S/m);
+    expect((await lab('check stale.log')).stdout).toMatch(
+      /^ {6}line 3 {2}1 {2}read\(null\) {2}from 3 to 4$/m,
+    );
+    expect((await lab('check fresh.json --model register')).stdout).toContain('(set by --model)');
+    expect((await lab('check none.json')).stdout).toBe('No histories.\n');
   });
 });
 
-describe('bad input gets a sentence and exit 2', () => {
+describe('invalid input', () => {
   it.each([
-    ['check', /^Which file\? npm run -s lab -- check <file>/],
+    ['check', /missing required argument 'files'/],
     ['check nowhere.json', /^There is no file nowhere\.json\.$/m],
     ['check bad.json', /^bad\.json:2:11: Expected a name in quotation marks, found \]\.$/m],
-    ['check fresh.json worse.log bad.json', /^worse\.log:5:23: Expected :invoke.*\nbad\.json:2:11: /],
-    ['check fresh.json --models linear', /^--models is one of linearizable, sequential,.* not linear\.$/m],
-    ['check fresh.json --model table', /^--model is one of register, .* not table\.$/m],
+    ['check worse.log bad.json', /^worse\.log:5:23: Expected :invoke.*\nbad\.json:2:11: /],
+    [
+      'check fresh.json --models linear',
+      /'linear' is invalid. Allowed choices are linearizable, sequential,/,
+    ],
+    ['check fresh.json --model table', /'table' is invalid. Allowed choices are register,/],
     ['check fresh.json --model queue', /^fresh\.json:1:\d+: A queue has no operation "write"/],
     ['check queue.json --initial 3', /^queue\.json:1:\d+: A queue begins with a list/],
-    ['check fresh.json --steps 0', /--steps wants a whole number from 1/],
-    ['check fresh.json --fast 1', /There is no --fast here/],
-  ])('%s', async (line, said) => {
-    const { out, err, exit } = await ask(line);
-    expect([exit, out]).toEqual([2, '']);
-    expect(err).toMatch(said);
+    ['check fresh.json --steps 0', /--steps.*Expected an integer from 1/],
+    ['check fresh.json --fast 1', /unknown option '--fast'/],
+  ])('%s', async (line, expected) => {
+    const { stdout, stderr, exitCode } = await lab(line);
+    expect([exitCode, stdout]).toEqual([2, '']);
+    expect(stderr).toMatch(expected);
   });
 });
 
-describe('files', () => {
+describe('lab check with an unreadable file in a batch', () => {
+  const line = 'check fresh.json empty.edn nowhere.json bad.json stale.json --models linearizable';
+
+  it('reports it on stderr, checks the other files and exits with 2', async () => {
+    const { stdout, stderr, exitCode } = await lab(line);
+    expect(exitCode).toBe(2);
+    expect(stderr).toMatch(/^empty\.edn:1:1: .*\nThere is no file nowhere\.json\.\nbad\.json:2:11: /);
+    expect(stdout).toMatch(/^fresh: .*\n {2}linearizable {2}ok/);
+    expect(stdout).toMatch(/^stale: .*\n {2}linearizable {2}VIOLATED/m);
+  });
+
+  it('includes the error in the JSON output, in input order', async () => {
+    const { stdout, exitCode } = await lab(`${line} --json`);
+    expect(exitCode).toBe(2);
+    expect(outputSchemas.check.parse(JSON.parse(stdout))).toMatchObject([
+      { name: 'fresh', results: { linearizable: { verdict: 'ok' } } },
+      { name: 'empty.edn', results: {}, error: expect.stringMatching(/^empty\.edn:1:1: /) },
+      { name: 'nowhere.json', results: {}, error: 'There is no file nowhere.json.' },
+      { name: 'bad.json', results: {}, error: expect.stringMatching(/^bad\.json:2:11: /) },
+      { name: 'stale', results: { linearizable: { verdict: 'violated' } } },
+    ]);
+  });
+});
+
+describe('lab check with real files', () => {
   const folder = mkdtempSync(join(tmpdir(), 'faultline-check-'));
   afterAll(() => rmSync(folder, { recursive: true }));
-  const real = (name: string, bytes?: string | Uint8Array) => {
+  const checkRealFile = (name: string, bytes?: string | Uint8Array) => {
     if (bytes !== undefined) writeFileSync(join(folder, name), bytes);
-    return prompt(['check', join(folder, name)], () => Promise.reject(new Error('not asked for')));
+    return runCli(['check', join(folder, name)]);
   };
-  it('reads text from the disk, whatever it begins with', async () => {
-    expect((await real('a.json', `\uFEFF${JSON.stringify(fresh)}`)).exit).toBe(0);
+  it('reads a file that starts with a byte order mark', async () => {
+    expect((await checkRealFile('a.json', `\uFEFF${JSON.stringify(fresh)}`)).exitCode).toBe(0);
   });
-  it('says what is not there or is no text', async () => {
-    expect(await real('none.json')).toMatchObject({
-      exit: 2,
-      err: expect.stringMatching(/^There is no file /),
+  it('reports a missing file, a folder and invalid UTF-8', async () => {
+    expect(await checkRealFile('none.json')).toMatchObject({
+      exitCode: 2,
+      stderr: expect.stringMatching(/^There is no file /),
     });
-    expect(await real('')).toMatchObject({ exit: 2, err: expect.stringMatching(/is a folder, not a file/) });
-    const odd = await real('odd.json', new Uint8Array([0x5b, 0x0a, 0x22, 0xff, 0x22, 0x5d]));
-    expect(odd).toMatchObject({
-      exit: 2,
-      err: expect.stringMatching(/odd\.json:2:2: This is not text in UTF-8\.\n$/),
+    expect(await checkRealFile('')).toMatchObject({
+      exitCode: 2,
+      stderr: expect.stringMatching(/is a folder, not a file/),
+    });
+    const invalidUtf8 = await checkRealFile('odd.json', new Uint8Array([0x5b, 0x0a, 0x22, 0xff, 0x22, 0x5d]));
+    expect(invalidUtf8).toMatchObject({
+      exitCode: 2,
+      stderr: expect.stringMatching(/odd\.json:2:2: The file is not valid UTF-8\.\n$/),
     });
   });
 });
 
-describe('a file that means harm', () => {
-  it('tells the terminal nothing but text', async () => {
-    const plain = await ask('check escapes.json');
-    expect(plain.out).toContain('\\u001b[2J\\u001b[31mOWNED');
-    const data = await ask('check escapes.json --json');
-    const missing = await ask('check \u001b[2J');
-    for (const { out, err } of [plain, data, missing]) expect(out + err).not.toMatch(/(?!\n)\p{Cc}/u);
-    expect(JSON.parse(data.out)[0].name).toContain('OWNED');
+describe('lab check with malicious input', () => {
+  it('escapes terminal control characters', async () => {
+    const plain = await lab('check escapes.json');
+    expect(plain.stdout).toContain('\\u001b[2J\\u001b[31mOWNED');
+    const data = await lab('check escapes.json --json');
+    const missing = await lab('check \u001b[2J');
+    for (const { stdout, stderr } of [plain, data, missing])
+      expect(stdout + stderr).not.toMatch(/(?!\n)\p{Cc}/u);
+    expect(JSON.parse(data.stdout)[0].name).toContain('OWNED');
   });
-  it('is left alone when its pattern would search for ever', async () => {
-    const { err, exit } = await ask('check endless.log');
-    expect(err).toMatch(/^endless\.log:1:1: Reading this takes too long\./);
-    expect(exit).toBe(2);
+  it('times out on a pattern with catastrophic backtracking', async () => {
+    const { stderr, exitCode } = await lab('check endless.log');
+    expect(stderr).toMatch(/^endless\.log:1:1: Parsing timed out\./);
+    expect(exitCode).toBe(2);
   });
 });

@@ -1,170 +1,247 @@
 /**
- * `lab check <file> …`: which consistency models the histories in some files satisfy, and which operations are to
- * blame where they do not. Exit 1 if a model is violated, 3 if none is and something could not be judged.
+ * `lab check`: checks the histories in files against consistency models.
+ * Exits with 2 if a file cannot be read, otherwise with 1 if a model is violated, otherwise with 3 if a result is
+ * unknown. An unreadable file does not stop the others from being checked.
  */
 
-import type { z } from 'zod';
-import { type Budget, type Judgement, type ModelName, modelNames, objectNames } from '#/checkers';
-import { judgeRecorded } from '#/history/judge-recorded';
-import { openText } from '#/history/open';
-import type { Unreadable } from '#/history/place';
-import type { ReadHistory } from '#/history/sense';
-import { lamport, orderedPairs, type SpaceTime } from '#/history/shiviz/diagram';
-import { casWishes, keyWishes, nilWishes, type Wishes } from '#/history/wishes';
+import { runInNewContext } from 'node:vm';
+import { InvalidArgumentError, Option } from 'commander';
+import {
+  type Budget,
+  type CheckResult,
+  type HistoryOperation,
+  type ModelName,
+  modelNames,
+  type ObjectName,
+  objectNames,
+} from '#/checkers';
+import { checkRecordedHistory } from '#/history/check-recorded-history';
+import { parseInput } from '#/history/parse-input';
+import { casModes, keyModes, nilModes, type ParseChoice, type ParseOptions } from '#/history/parse-options';
+import { countOrderedPairs, getLamportTimestamps, type SpaceTime } from '#/history/shiviz/space-time';
+import type { ParsedHistory } from '#/history/validate-history';
 import type { Json } from '#/sim';
-import { type Answer, BadInput } from '../answer';
-import { type Asked, onlyFlags, wholeFlag } from '../asked';
-import { inTime } from '../in-time';
-import type { checkOutput } from '../output';
-import { choiceText, linesOfClocks, linesOfHistory, linesOfUnjudged, type Results } from './check-lines';
+import {
+  type ConfigureCommand,
+  type Environment,
+  ExitCode,
+  formatTable,
+  getExitCode,
+  integerBetween,
+  UsageError,
+} from '../command';
+import type { JsonOutput } from '../output-schemas';
 
-type Checked = z.infer<typeof checkOutput>[number];
-
-/** What a file turned out to hold. */
-type Held =
-  | { readonly name: string; readonly told: ReadHistory }
-  | { readonly name: string; readonly log: SpaceTime }
-  | { readonly name: string; readonly unjudged: Unreadable };
-
-/** The text of a file by its path; throws where there is none. */
-export type ReadText = (path: string) => string;
-
-export function check(asked: Asked, readText: ReadText): Answer {
-  onlyFlags(asked, ['model', 'models', 'initial', 'keys', 'nil', 'cas', 'steps', 'megabytes']);
-  const files = asked.words.slice(1);
-  if (files.length === 0) throw new BadInput('Which file? npm run -s lab -- check <file> …');
-  const models = modelsOf(asked);
-  const budget = budgetOf(asked);
-  const parts = readAll(files, wishesOf(asked), readText).map((held) => partOf(held, models, budget));
-  const verdicts = parts.flatMap(({ json }) => Object.values(json.results).map(({ verdict }) => verdict));
-  const isUnsure = verdicts.includes('unknown') || parts.some(({ json }) => json.notJudged !== undefined);
-  return {
-    json: parts.map(({ json }) => json),
-    lines: parts.length === 0 ? ['No histories.'] : parts.flatMap(({ lines }) => lines),
-    exit: verdicts.includes('violated') ? 1 : isUnsure ? 3 : 0,
-  };
+interface CheckOptions extends Pick<ParseOptions, 'keys' | 'nil' | 'cas'> {
+  readonly model?: ObjectName;
+  readonly models?: readonly ModelName[];
+  readonly initial?: string;
+  readonly steps?: number;
+  readonly megabytes?: number;
 }
 
-/** One element of what is printed, for machines and for people. */
-function partOf(
-  held: Held,
-  models: readonly ModelName[] | null,
-  budget: Partial<Budget>,
-): { readonly json: Checked; readonly lines: readonly string[] } {
-  const { name } = held;
-  if ('unjudged' in held) {
-    const { unjudged } = held;
-    return {
-      json: { name, results: {}, notJudged: unjudged.reason },
-      lines: linesOfUnjudged(name, unjudged),
-    };
+/** The output for one history, vector clock log or unreadable file. */
+interface Report {
+  readonly json: JsonOutput<'check'>[number];
+  readonly lines: readonly string[];
+}
+
+export const configure: ConfigureCommand = (command, { readFile, print, warn }) => {
+  command
+    .argument('<files...>', 'histories as JSON, EDN or Jepsen logs, or ShiViz logs')
+    .addOption(new Option('--model <type>', 'the data type (default: inferred)').choices(objectNames))
+    .option(
+      '--models <a,b>',
+      `consistency models (default: all that apply): ${modelNames.join(', ')}`,
+      parseModels,
+    )
+    .option('--initial <value>', 'the initial value, as JSON or a plain string')
+    .addOption(new Option('--keys <mode>', 'whether values are [key value] pairs').choices(keyModes))
+    .addOption(new Option('--nil <mode>', 'what a read of nil means').choices(nilModes))
+    .addOption(new Option('--cas <mode>', 'what a failed compare-and-set means').choices(casModes))
+    .option('--steps <n>', 'the search budget', integerBetween(1, 1_000_000_000_000))
+    .option('--megabytes <n>', 'the memory budget', integerBetween(1, 4096))
+    .action((files: string[], options: CheckOptions) => {
+      const reports = files.flatMap((file) => checkFile(file, options, readFile));
+      const json = reports.map((report) => report.json);
+      const errors = json.flatMap(({ error }) => error ?? []);
+      for (const error of errors) warn(error);
+
+      const verdicts = json.flatMap(({ results }) => Object.values(results).map(({ verdict }) => verdict));
+      const isUnknown =
+        verdicts.includes('unknown') || json.some(({ notChecked }) => notChecked !== undefined);
+      print({
+        json,
+        lines: reports.length === 0 ? ['No histories.'] : reports.flatMap(({ lines }) => lines),
+        exitCode:
+          errors.length > 0 ? ExitCode.invalidInput : getExitCode(verdicts.includes('violated'), isUnknown),
+      });
+    });
+};
+
+/** Returns the named models from strongest to weakest, whatever their order in `text`. */
+function parseModels(text: string): readonly ModelName[] {
+  const names = text.split(',').map((name) => name.trim());
+  if (names.some((name) => !modelNames.some((model) => model === name))) {
+    throw new InvalidArgumentError(`Allowed choices are ${modelNames.join(', ')}.`);
   }
-  if ('log' in held) {
-    const { log } = held;
-    const clocks = {
-      hosts: log.hosts.length,
-      events: log.events.length,
-      ...orderedPairs(log),
-      longestChain: lamport(log).reduce((most, stamp) => Math.max(most, stamp), 0),
-      missing: log.missing.reduce((sum, run) => sum + run.count, 0),
-    };
-    return { json: { name, results: {}, clocks }, lines: linesOfClocks(name, clocks) };
-  }
-  const { told } = held;
-  const results = resultsOf(told, models, budget);
-  const remarks = told.remarks.map(({ text }) => text);
-  const json = {
-    name,
-    results: Object.fromEntries([...results].map(([model, found]) => [model, shown(told, found)])),
-    ...(remarks.length === 0 ? {} : { remarks }),
-  };
-  return { json, lines: linesOfHistory(told, results) };
+  return modelNames.filter((model) => names.includes(model));
 }
 
-function oneOf<T extends string>(flag: string, text: string, known: readonly T[]): T {
-  const found = known.find((word) => word === text);
-  if (found === undefined) throw new BadInput(`--${flag} is one of ${known.join(', ')}, not ${text}.`);
-  return found;
-}
-
-/** The models asked for, from strong to weak whatever their order was; null: all that apply. */
-function modelsOf({ flags }: Asked): readonly ModelName[] | null {
-  const text = flags.get('models');
-  if (text === undefined) return null;
-  const asked = text.split(',').map((word) => oneOf('models', word.trim(), modelNames));
-  return modelNames.filter((model) => asked.includes(model));
-}
-
-function budgetOf(asked: Asked): Partial<Budget> {
-  const steps = wholeFlag(asked, 'steps', 1, 1_000_000_000_000);
-  const megabytes = wholeFlag(asked, 'megabytes', 1, 4096);
-  return {
-    ...(steps === undefined ? {} : { steps }),
-    ...(megabytes === undefined ? {} : { bytes: megabytes * 1024 * 1024 }),
-  };
-}
-
-/** What is no JSON is a text, so that `--initial a` needs no quotation marks. */
-function asValue(text: string): Json {
+/** Falls back to a string, so that `--initial a` needs no quotes. */
+function parseInitialValue(text: string): Json {
   try {
-    return JSON.parse(text) as Json;
+    return JSON.parse(text);
   } catch {
     return text;
   }
 }
 
-function wishesOf({ flags }: Asked): Wishes {
-  const [model, initial, keys, nil, cas] = ['model', 'initial', 'keys', 'nil', 'cas'].map((name) =>
-    flags.get(name),
+function checkFile(file: string, options: CheckOptions, readFile: Environment['readFile']): Report[] {
+  const reportError = (error: string): Report[] => [{ json: { name: file, results: {}, error }, lines: [] }];
+  let text: string;
+  try {
+    text = readFile(file);
+  } catch (error) {
+    if (error instanceof UsageError) return reportError(error.message);
+    throw error;
+  }
+
+  const { model, initial, keys, nil, cas } = options;
+  const parseOptions: ParseOptions = {
+    ...(model && { object: model }),
+    ...(initial !== undefined && { initial: parseInitialValue(initial) }),
+    ...(keys && { keys }),
+    ...(nil && { nil }),
+    ...(cas && { cas }),
+  };
+  const input = runWithTimeout(
+    () => parseInput(text, { name: file, ...parseOptions }),
+    800 + text.length / 100,
   );
+  if (input === null) {
+    return reportError(
+      `${file}:1:1: Parsing timed out. If the file starts with a pattern, use fewer .* in it.`,
+    );
+  }
+  if (input.ok) {
+    return 'histories' in input
+      ? input.histories.map((history) => reportHistory(history, options))
+      : input.executions.map((log) => reportClockLog(log.name === '' ? file : `${file} ${log.name}`, log));
+  }
+
+  const hints = (input.choices ?? []).map((choice) => `  ${formatChoice(choice)}`);
+  if (!input.isUnsupported) {
+    return reportError([`${file}:${input.line}:${input.column}: ${input.reason}`, ...hints].join('\n'));
+  }
+  const json = { name: file, results: {}, notChecked: input.reason };
+  return [{ json, lines: [`${file}: not checked`, `  ${input.reason}`, ...hints, ''] }];
+}
+
+/** Returns null on timeout. Unlike a timer, `node:vm` can interrupt a regular expression that is backtracking. */
+function runWithTimeout<T>(action: () => T, timeoutMs: number): T | null {
+  try {
+    return runInNewContext('action()', { action }, { timeout: Math.ceil(timeoutMs) });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return null;
+    throw error;
+  }
+}
+
+const DATA_TYPE_SOURCES: Readonly<Record<ParsedHistory['objectFrom'], string>> = {
+  options: 'set by --model',
+  file: 'declared in the file',
+  operations: 'inferred from the operations; override with --model',
+};
+
+function reportHistory(
+  { history, object, objectFrom, remarks }: ParsedHistory,
+  { models, steps, megabytes }: CheckOptions,
+): Report {
+  const budget: Partial<Budget> = {
+    ...(steps !== undefined && { steps }),
+    ...(megabytes !== undefined && { bytes: megabytes * 1024 * 1024 }),
+  };
+  const results = (models ?? modelNames)
+    .map((model) => [model, checkRecordedHistory(history, object, model, { budget })] as const)
+    .filter(([, { verdict }]) => models !== undefined || verdict !== 'not-applicable');
+
+  const { name, initial, operations } = history;
+  const toJson = ({ verdict, reason, operations: indices }: CheckResult) => ({
+    verdict,
+    reason,
+    operations: [...indices],
+    lines: indices.flatMap((index) => operations[index]?.line ?? []),
+  });
+  const verdictRows = formatTable(
+    results.map(([model, { verdict, reason }]) => [
+      `  ${model}`,
+      verdict === 'violated' ? 'VIOLATED' : verdict,
+      reason,
+    ]),
+  );
+  const size = `${operations.length} ${operations.length === 1 ? 'operation' : 'operations'}`;
   return {
-    ...(model === undefined ? {} : { object: oneOf('model', model, objectNames) }),
-    ...(initial === undefined ? {} : { initial: asValue(initial) }),
-    ...(keys === undefined ? {} : { keys: oneOf('keys', keys, keyWishes) }),
-    ...(nil === undefined ? {} : { nil: oneOf('nil', nil, nilWishes) }),
-    ...(cas === undefined ? {} : { cas: oneOf('cas', cas, casWishes) }),
+    json: {
+      name,
+      results: Object.fromEntries(results.map(([model, result]) => [model, toJson(result)])),
+      ...(remarks.length > 0 && { remarks: remarks.map(({ text }) => text) }),
+    },
+    lines: [
+      `${name}: ${size} on a ${object} (${DATA_TYPE_SOURCES[objectFrom]}), initially ${JSON.stringify(initial)}`,
+      ...remarks.map(({ text, choice }) => `  ${text}${choice ? ` ${formatChoice(choice)}` : ''}`),
+      ...results.flatMap(([, result], i) => [
+        verdictRows[i] ?? '',
+        ...formatOperations(operations, result.operations),
+      ]),
+      '',
+    ],
   };
 }
 
-/** Throws a sentence for every file that cannot be read. */
-function readAll(files: readonly string[], wishes: Wishes, readText: ReadText): readonly Held[] {
-  const wrong: string[] = [];
-  const found = files.flatMap((file): readonly Held[] => {
-    const text = readText(file);
-    const read = inTime(() => openText(text, { name: file, ...wishes }), 800 + text.length / 100);
-    if (read === null) {
-      const why = 'Reading this takes too long. If it begins with a pattern, write that with fewer .* in it.';
-      wrong.push(`${file}:1:1: ${why}`);
-      return [];
-    }
-    if (read.ok) {
-      if ('histories' in read) return read.histories.map((told) => ({ name: told.history.name, told }));
-      return read.executions.map((log) => ({ name: log.name === '' ? file : `${file} ${log.name}`, log }));
-    }
-    if (read.notJudged) return [{ name: file, unjudged: read }];
-    const others = (read.choices ?? []).map(choiceText);
-    wrong.push([`${file}:${read.line}:${read.column}: ${read.reason}`, ...others].join('\n  '));
-    return [];
-  });
-  if (wrong.length > 0) throw new BadInput(wrong.join('\n'));
-  return found;
+function reportClockLog(name: string, log: SpaceTime): Report {
+  const clocks = {
+    hosts: log.hosts.length,
+    events: log.events.length,
+    ...countOrderedPairs(log),
+    longestChain: getLamportTimestamps(log).reduce((max, timestamp) => Math.max(max, timestamp), 0),
+    missing: log.missing.reduce((sum, gap) => sum + gap.count, 0),
+  };
+  const { hosts, events, ordered, concurrent, longestChain, missing } = clocks;
+  return {
+    json: { name, results: {}, clocks },
+    lines: [
+      `${name}: a vector clock log with ${hosts} hosts and ${events} events`,
+      `  ${ordered} pairs of events are ordered by happens-before, and ${concurrent} are concurrent.`,
+      `  The longest causal chain has ${missing > 0 ? 'at least ' : ''}${longestChain} events.`,
+      ...(missing > 0 ? [`  The clocks count ${missing} events that are missing from the log.`] : []),
+      '',
+    ],
+  };
 }
 
-function resultsOf(
-  { history, object }: ReadHistory,
-  models: readonly ModelName[] | null,
-  budget: Partial<Budget>,
-): Results {
-  const all = (models ?? modelNames).map(
-    (model) => [model, judgeRecorded(history, object, model, { budget })] as const,
+/** Formats an alternative way to parse the file, with the options that select it. */
+function formatChoice({ label, options }: ParseChoice): string {
+  const flags = Object.entries(options).map(
+    ([name, value]) => `--${name === 'object' ? 'model' : name} ${value}`,
   );
-  return new Map(models ? all : all.filter(([, { verdict }]) => verdict !== 'not-applicable'));
+  return `${label}: ${flags.join(' ')}`;
 }
 
-function shown(
-  { history }: ReadHistory,
-  { verdict, reason, operations }: Judgement,
-): NonNullable<Checked['results'][ModelName]> {
-  const lines = operations.flatMap((index) => history.operations[index]?.line ?? []);
-  return { verdict, reason, operations: [...operations], lines };
+function formatOperations(
+  operations: readonly HistoryOperation[],
+  indices: readonly number[],
+): readonly string[] {
+  return formatTable(
+    indices.map((index) => {
+      const { line, process, type, key, value, result, start, end } = operations[index] as HistoryOperation;
+      const args = `${key === undefined ? '' : `${key}, `}${value === undefined ? '?' : JSON.stringify(value)}`;
+      return [
+        `      ${line === undefined ? `ops[${index}]` : `line ${line}`}`,
+        process,
+        `${type}(${args})${result === undefined ? '' : `: ${JSON.stringify(result)}`}`,
+        `from ${start} to ${end ?? 'unknown'}`,
+      ];
+    }),
+  );
 }

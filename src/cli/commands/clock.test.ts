@@ -3,12 +3,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { BadInput } from '../answer';
-import { projectRoot } from '../disk';
-import { outputs } from '../output';
-import { prompt } from '../prompt';
+import { UsageError } from '../command';
+import { projectRoot } from '../load-catalogue';
+import { outputSchemas } from '../output-schemas';
+import { runCli } from '../run-cli';
 
-/** Worked by hand: A sends to B, B to C; C's clock is behind, B's ahead; D minds its own business. */
+/**
+ * The expected timestamps were computed by hand. A sends to B, and B to C. C's clock is behind, B's is ahead,
+ * and D is isolated.
+ */
 const script = {
   nodes: ['A', 'B', 'C', 'D'],
   events: [
@@ -25,27 +28,26 @@ const script = {
 };
 type Script = { nodes: unknown; events: unknown };
 
-async function ask(line: string, given: unknown = script) {
-  const text = typeof given === 'string' ? given : JSON.stringify(given);
-  return prompt(
-    line.split(' '),
-    () => Promise.reject(new Error('What lies on the disk is not asked for.')),
-    (path) => {
-      if (path !== 's.json') throw new BadInput(`There is no file ${path}.`);
+async function lab(line: string, input: unknown = script) {
+  const text = typeof input === 'string' ? input : JSON.stringify(input);
+  return runCli(line.split(' '), {
+    readFile: (path) => {
+      if (path !== 's.json') throw new UsageError(`There is no file ${path}.`);
       return text;
     },
-  );
+  });
 }
 
-async function stamps(kind: string, given: unknown = script) {
-  const { out, err, exit } = await ask(`clock --kind ${kind} s.json --json`, given);
-  expect([err, exit]).toEqual(['', 0]);
-  return outputs.clock.parse(JSON.parse(out));
+async function getEntries(kind: string, input: unknown = script) {
+  const { stdout, stderr, exitCode } = await lab(`clock --kind ${kind} s.json --json`, input);
+  expect([stderr, exitCode]).toEqual(['', 0]);
+  return outputSchemas.clock.parse(JSON.parse(stdout));
 }
-const only = async (kind: string, given?: unknown) => (await stamps(kind, given)).map(({ stamp }) => stamp);
+const getTimestamps = async (kind: string, input?: unknown) =>
+  (await getEntries(kind, input)).map(({ timestamp }) => timestamp);
 
-describe('a message from a clock that is far ahead', () => {
-  const ahead = {
+describe('lab clock, with a sender whose clock is far ahead', () => {
+  const driftScript = {
     nodes: ['A', 'B'],
     events: [
       { id: 'b1', node: 'B', kind: 'send', message: 'm', wallMs: 31_536_000_000 },
@@ -53,43 +55,47 @@ describe('a message from a clock that is far ahead', () => {
       { id: 'a2', node: 'A', kind: 'local', wallMs: 2000 },
     ],
   };
-  const told = async (flags: string) => {
-    const { out } = await ask(`clock --kind hlc s.json${flags} --json`, ahead);
-    return outputs.clock.parse(JSON.parse(out)).map(({ stamp, refused }) => [stamp, refused ?? false]);
+  const runHybridClock = async (flags: string) => {
+    const { stdout } = await lab(`clock --kind hlc s.json${flags} --json`, driftScript);
+    return outputSchemas.clock
+      .parse(JSON.parse(stdout))
+      .map(({ timestamp, rejected }) => [timestamp, rejected ?? false]);
   };
-  it('drags the hybrid clock along, unless there is a limit', async () => {
-    const far = { l: 31_536_000_000, c: 0 };
-    expect(await told('')).toEqual([
-      [far, false],
-      [{ ...far, c: 1 }, false],
-      [{ ...far, c: 2 }, false],
+  it('advances the hybrid clock, unless the drift exceeds --max-drift-ms', async () => {
+    const farTimestamp = { l: 31_536_000_000, c: 0 };
+    expect(await runHybridClock('')).toEqual([
+      [farTimestamp, false],
+      [{ ...farTimestamp, c: 1 }, false],
+      [{ ...farTimestamp, c: 2 }, false],
     ]);
-    expect(await told(' --max-drift-ms 500')).toEqual([
-      [far, false],
+    expect(await runHybridClock(' --max-drift-ms 500')).toEqual([
+      [farTimestamp, false],
       [{ l: 1000, c: 0 }, true],
       [{ l: 2000, c: 0 }, false],
     ]);
-    expect((await ask('clock --kind hlc s.json --max-drift-ms 500', ahead)).out).toContain('message refused');
-    expect((await ask('clock --kind vector s.json --max-drift-ms 500', ahead)).exit).toBe(2);
+    expect((await lab('clock --kind hlc s.json --max-drift-ms 500', driftScript)).stdout).toContain(
+      'message rejected',
+    );
+    expect((await lab('clock --kind vector s.json --max-drift-ms 500', driftScript)).exitCode).toBe(2);
   });
-  it('is told of a time that is too long to be kept', async () => {
+  it('rejects a wall clock time in nanoseconds', async () => {
     const text = '{"nodes":["A"],"events":[{"id":1,"node":"A","kind":"local","wallMs":1767348000000000123}]}';
-    const { err, exit } = await ask('clock --kind hlc s.json', text);
-    expect([exit, err]).toEqual([2, expect.stringMatching(/nanoseconds, leave off the last six/)]);
+    const { stderr, exitCode } = await lab('clock --kind hlc s.json', text);
+    expect([exitCode, stderr]).toEqual([2, expect.stringMatching(/nanoseconds, remove the last six digits/)]);
   });
 });
 
-describe('every event gets its stamp, in the order of the script', () => {
-  it('lamport: a number', async () => {
-    expect(await stamps('lamport')).toEqual(
-      [1, 2, 1, 3, 4, 5, 6, 1, 7].map((stamp, i) => ({
+describe('lab clock timestamps', () => {
+  it('gives each event a Lamport timestamp, in script order', async () => {
+    expect(await getEntries('lamport')).toEqual(
+      [1, 2, 1, 3, 4, 5, 6, 1, 7].map((timestamp, i) => ({
         id: script.events[i]?.id,
         node: script.events[i]?.node,
-        stamp,
+        timestamp,
       })),
     );
   });
-  it('vector: a count for every node', async () => {
+  it('gives each event a vector with an entry for every node', async () => {
     const rows = [
       [1, 0, 0, 0],
       [2, 0, 0, 0],
@@ -101,9 +107,9 @@ describe('every event gets its stamp, in the order of the script', () => {
       [0, 0, 0, 1],
       [2, 3, 3, 0],
     ];
-    expect(await only('vector')).toEqual(rows.map(([A, B, C, D]) => ({ A, B, C, D })));
+    expect(await getTimestamps('vector')).toEqual(rows.map(([A, B, C, D]) => ({ A, B, C, D })));
   });
-  it('hlc: l in milliseconds, and c', async () => {
+  it('gives each event a hybrid timestamp', async () => {
     const rows = [
       [10, 0],
       [11, 0],
@@ -115,113 +121,119 @@ describe('every event gets its stamp, in the order of the script', () => {
       [7, 0],
       [60, 0],
     ];
-    expect(await only('hlc')).toEqual(rows.map(([l, c]) => ({ l, c })));
+    expect(await getTimestamps('hlc')).toEqual(rows.map(([l, c]) => ({ l, c })));
   });
-  it('a wall clock may step back, and l does not', async () => {
-    const back = [100, 40, 99, 101].map((wallMs, id) => ({ id, node: 'A', kind: 'local', wallMs }));
-    expect(await only('hlc', { nodes: ['A'], events: back })).toEqual([
+  it('keeps hybrid timestamps monotonic when the wall clock steps back', async () => {
+    const events = [100, 40, 99, 101].map((wallMs, id) => ({ id, node: 'A', kind: 'local', wallMs }));
+    expect(await getTimestamps('hlc', { nodes: ['A'], events })).toEqual([
       { l: 100, c: 0 },
       { l: 100, c: 1 },
       { l: 100, c: 2 },
       { l: 101, c: 0 },
     ]);
   });
-  it('of no events there are none', async () => {
-    expect(await stamps('vector', { nodes: ['A'], events: [] })).toEqual([]);
+  it('returns an empty list for an empty script', async () => {
+    expect(await getEntries('vector', { nodes: ['A'], events: [] })).toEqual([]);
   });
-  it('takes names for what they are', async () => {
+  it('accepts node names that are also property names', async () => {
     const names = ['constructor', 'l', 'c'];
     const events = names.map((node) => ({ id: node, node, kind: 'local' }));
-    expect(await only('vector', { nodes: names, events })).toEqual([
+    expect(await getTimestamps('vector', { nodes: names, events })).toEqual([
       { constructor: 1, l: 0, c: 0 },
       { constructor: 0, l: 1, c: 0 },
       { constructor: 0, l: 0, c: 1 },
     ]);
-    const { out } = await ask('clock --kind vector s.json', { nodes: names, events });
-    expect(out.split('\n')[1]).toBe('l            l            local  constructor 0, l 1, c 0');
+    const { stdout } = await lab('clock --kind vector s.json', { nodes: names, events });
+    expect(stdout.split('\n')[1]).toBe('l            l            local  constructor 0, l 1, c 0');
   });
 });
 
-it('people read a table', async () => {
-  const rows = async (kind: string) => (await ask(`clock --kind ${kind} s.json`)).out.split('\n').slice(4, 6);
+it('prints a table without --json', async () => {
+  const rows = async (kind: string) =>
+    (await lab(`clock --kind ${kind} s.json`)).stdout.split('\n').slice(4, 6);
   expect(await rows('lamport')).toEqual(['b3  B  sends n     4', 'c1  C  receives n  5']);
   expect((await rows('vector'))[1]).toBe('c1  C  receives n  A 2, B 3, C 1, D 0');
   expect((await rows('hlc'))[1]).toBe('c1  C  receives n  l 41 ms, c 2');
-  expect((await ask('clock --kind hlc s.json', { nodes: ['A'], events: [] })).out).toBe('No events.\n');
+  expect((await lab('clock --kind hlc s.json', { nodes: ['A'], events: [] })).stdout).toBe('No events.\n');
 });
 
-describe('bad input gets a sentence and exit 2', () => {
-  const but = (change: (copy: { nodes: string[]; events: Record<string, unknown>[] }) => void): Script => {
+describe('invalid input', () => {
+  const modifyScript = (
+    change: (copy: { nodes: string[]; events: Record<string, unknown>[] }) => void,
+  ): Script => {
     const copy = JSON.parse(JSON.stringify(script));
     change(copy);
     return copy;
   };
-  const event = (i: number, change: Record<string, unknown>) =>
-    but(({ events }) => {
+  const withEvent = (i: number, change: Record<string, unknown>) =>
+    modifyScript(({ events }) => {
       events[i] = { ...events[i], ...change };
     });
   it.each([
-    ['clock s.json', /Which clock\? --kind is one of lamport, vector, hlc\./],
-    ['clock --kind matrix s.json', /--kind is one of lamport, vector, hlc, not matrix/],
-    ['clock --kind toString s.json', /not toString/],
-    ['clock --kind hlc', /Which script\?/],
+    ['clock s.json', /required option '--kind <kind>' not specified/],
+    ['clock --kind matrix s.json', /'matrix' is invalid. Allowed choices are lamport, vector, hlc/],
+    ['clock --kind toString s.json', /'toString' is invalid/],
+    ['clock --kind hlc', /missing required argument 'script'/],
     ['clock --kind hlc none.json', /There is no file none\.json/],
-    ['clock --kind hlc s.json s.json', /One script at a time/],
-    ['clock --kind hlc --seed 3 s.json', /There is no --seed here/],
-  ])('%s', async (line, said) => {
-    const { out, err, exit } = await ask(line);
-    expect([exit, out]).toEqual([2, '']);
-    expect(err).toMatch(said);
+    ['clock --kind hlc s.json s.json', /too many arguments/],
+    ['clock --kind hlc --seed 3 s.json', /unknown option '--seed'/],
+  ])('%s', async (line, expected) => {
+    const { stdout, stderr, exitCode } = await lab(line);
+    expect([exitCode, stdout]).toEqual([2, '']);
+    expect(stderr).toMatch(expected);
   });
   it.each([
     ['', /^s\.json:1:1: There is nothing in it/],
     ['{"nodes": ["A"],\n "events": [}', /^s\.json:2:13: Expected a value, found }/],
-    ['[]', /1:1: A script is an object/],
-    [{ events: [] }, /nodes is a list of names, and is missing/],
+    ['[]', /1:1: A script must be an object/],
+    [{ events: [] }, /nodes must be a list of names/],
     [{ nodes: [], events: [] }, /There are no nodes/],
-    [{ nodes: ['A', 1], events: [] }, /A node has a name in quotation marks, not 1/],
+    [{ nodes: ['A', 1], events: [] }, /A node name must be a string, not 1/],
     [{ nodes: ['A', 'B', 'A'], events: [] }, /:1:19: Two nodes are called A/],
-    [{ nodes: ['A'] }, /events is a list, and is missing/],
-    [{ nodes: ['A'], events: [3] }, /An event is an object/],
-    [event(0, { id: null }), /An event has an id/],
-    [event(2, { id: 'a2' }), /Two events are called a2/],
-    [event(2, { node: 'E' }), /The event b1 happens at E, which is not a node\. There are: A, B, C, D\./],
-    [event(2, { node: undefined }), /b1 does not say at which node/],
-    [event(2, { kind: 'sned' }), /The event b1 is called sned: its kind is one of local, send, receive/],
-    [event(2, { kind: undefined }), /b1 does not say what it is/],
-    [event(2, { message: 'm' }), /b1 is local, and names a message/],
-    [event(3, { message: undefined }), /b2 is a receive, and names no message/],
-    [event(1, { message: undefined }), /a2 is a send, and names no message/],
-    [event(3, { message: 'z' }), /b2 receives z, which nobody sends/],
-    [event(3, { message: 'n' }), /b2 receives n, which is sent only later, by b3/],
-    [event(4, { message: 'm' }), /m is sent twice, by a2 and by b3/],
-    [event(4, { wallMs: undefined }), /The event b3 has no wallMs, and a hybrid clock reads the wall clock/],
-    [event(4, { wallMs: -1 }), /The wallMs of event b3 is no number of milliseconds/],
-    [event(4, { wallMs: '7' }), /The wallMs of event b3 is no number of milliseconds/],
-  ])('%#', async (given, said) => {
-    const { out, err, exit } = await ask('clock --kind hlc s.json --json', given);
-    expect([exit, out]).toEqual([2, '']);
-    expect(err).toMatch(said);
+    [{ nodes: ['A'] }, /events must be a list/],
+    [{ nodes: ['A'], events: [3] }, /An event must be an object/],
+    [withEvent(0, { id: null }), /An event needs an id/],
+    [withEvent(2, { id: 'a2' }), /Two events are called a2/],
+    [withEvent(2, { node: 'E' }), /The event b1 happens at E, which is not a node\. There are: A, B, C, D\./],
+    [withEvent(2, { node: undefined }), /b1 has no node/],
+    [
+      withEvent(2, { kind: 'sned' }),
+      /The event b1 has the unknown kind sned. Expected one of local, send, receive/,
+    ],
+    [withEvent(2, { kind: undefined }), /b1 has no kind/],
+    [withEvent(2, { message: 'm' }), /b1 is local, but has a message/],
+    [withEvent(3, { message: undefined }), /b2 is a receive, but has no message/],
+    [withEvent(1, { message: undefined }), /a2 is a send, but has no message/],
+    [withEvent(3, { message: 'z' }), /b2 receives z, which is never sent/],
+    [withEvent(3, { message: 'n' }), /b2 receives n, which is sent only later, by b3/],
+    [withEvent(4, { message: 'm' }), /m is sent twice, by a2 and by b3/],
+    [withEvent(4, { wallMs: undefined }), /The event b3 has no wallMs, which a hybrid clock needs/],
+    [withEvent(4, { wallMs: -1 }), /The wallMs of event b3 must be a non-negative number/],
+    [withEvent(4, { wallMs: '7' }), /The wallMs of event b3 must be a non-negative number/],
+  ])('%#', async (input, expected) => {
+    const { stdout, stderr, exitCode } = await lab('clock --kind hlc s.json --json', input);
+    expect([exitCode, stdout]).toEqual([2, '']);
+    expect(stderr).toMatch(expected);
   });
-  it('but only a hybrid clock asks for the time', async () => {
-    expect(await only('lamport', event(4, { wallMs: undefined }))).toHaveLength(9);
+  it('requires wallMs only for a hybrid clock', async () => {
+    expect(await getTimestamps('lamport', withEvent(4, { wallMs: undefined }))).toHaveLength(9);
   });
 });
 
-describe('at a real prompt', () => {
+describe('as a process', () => {
   const folder = mkdtempSync(join(tmpdir(), 'clock-'));
   afterAll(() => rmSync(folder, { recursive: true }));
-  it('prints data alone, and exits as it says', () => {
+  it('prints only JSON to stdout and sets the exit code', () => {
     const file = join(folder, 's.json');
     writeFileSync(file, JSON.stringify(script));
-    const at = (...line: string[]) =>
+    const spawnCli = (...line: string[]) =>
       spawnSync(process.execPath, ['--import', 'tsx', 'src/cli/main.ts', 'clock', ...line], {
         cwd: projectRoot,
         encoding: 'utf8',
       });
-    const good = at('--kind', 'hlc', file, '--json');
-    expect([good.status, good.stderr]).toEqual([0, '']);
-    expect(outputs.clock.parse(JSON.parse(good.stdout))).toHaveLength(9);
-    expect(at('--kind', 'hlc', join(folder, 'none.json')).status).toBe(2);
+    const result = spawnCli('--kind', 'hlc', file, '--json');
+    expect([result.status, result.stderr]).toEqual([0, '']);
+    expect(outputSchemas.clock.parse(JSON.parse(result.stdout))).toHaveLength(9);
+    expect(spawnCli('--kind', 'hlc', join(folder, 'none.json')).status).toBe(2);
   }, 60_000);
 });

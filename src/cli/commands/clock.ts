@@ -1,85 +1,106 @@
-/**
- * `lab clock --kind lamport|vector|hlc <script.json>`: the stamp of every event of a script, in the script's order.
- * What a script is, `../clock-script.ts` says; the rules of each clock are the kernel's own.
- */
+/** `lab clock`: assigns a Lamport, vector or hybrid timestamp to each event of a script. */
 
-import type { z } from 'zod';
-import { stampings } from '#/course/clocks/stamp-script';
-import { type Counts, type Hybrid, hybridClock, type LogicalClock, lamportClock, vectorClock } from '#/sim';
-import { type Answer, BadInput, columns } from '../answer';
-import { type Asked, onlyFlags, wholeFlag } from '../asked';
-import { type ClockScript, readClockScript, type ScriptEvent } from '../clock-script';
-import type { clockOutput } from '../output';
-import type { ReadText } from './check';
+import { Option } from 'commander';
+import { runClockScript } from '#/course/paper-clocks';
+import {
+  type HybridTimestamp,
+  hybridClock,
+  type LogicalClock,
+  lamportClock,
+  type VectorTimestamp,
+  vectorClock,
+} from '#/sim';
+import { type ClockScript, parseClockScript } from '../clock-script';
+import { type ConfigureCommand, ExitCode, formatTable, integerBetween, UsageError } from '../command';
+import type { JsonOutput } from '../output-schemas';
 
-interface Stamped {
-  readonly stamp: number | Counts | Hybrid;
-  readonly text: string;
-  /** The message came from too far ahead, and the clock did not follow it. */
-  readonly refused?: true;
+const CLOCK_KINDS = ['lamport', 'vector', 'hlc'] as const;
+
+interface ClockOptions {
+  readonly kind: (typeof CLOCK_KINDS)[number];
+  readonly maxDriftMs?: number;
 }
 
-const by =
-  <S extends Stamped['stamp']>(rules: LogicalClock<S>, text: (stamp: S) => string) =>
-  (script: ClockScript): readonly Stamped[] =>
-    stampings(rules, script.nodes, script.events).map(({ stamp }) => ({ stamp, text: text(stamp) }));
+interface ClockReading {
+  readonly timestamp: number | VectorTimestamp | HybridTimestamp;
+  readonly text: string;
+  /** True if the sender's clock was too far ahead, so the receiver's clock ignored it. */
+  readonly isRejected?: boolean;
+}
 
-const countsText = (counts: Counts): string =>
-  Object.entries(counts)
-    .map(([node, count]) => `${node} ${count}`)
-    .join(', ');
+export const configure: ConfigureCommand = (command, { readFile, print }) => {
+  command
+    .argument(
+      '<script>',
+      'a JSON file: {"nodes": […], "events": [{"id", "node", "kind", "message", "wallMs"}]}',
+    )
+    .addOption(new Option('--kind <kind>', 'the logical clock').choices(CLOCK_KINDS).makeOptionMandatory())
+    .option(
+      '--max-drift-ms <n>',
+      'with hlc, ignore timestamps that are further ahead of the wall clock',
+      integerBetween(0, Number.MAX_SAFE_INTEGER),
+    )
+    .action((file: string, options: ClockOptions) => {
+      const script = parseClockScript(readFile(file), options.kind === 'hlc');
+      if (!script.ok) throw new UsageError(`${file}:${script.line}:${script.column}: ${script.reason}`);
+      if (options.maxDriftMs !== undefined && options.kind !== 'hlc') {
+        throw new UsageError('--max-drift-ms requires --kind hlc.');
+      }
 
-/**
- * A hybrid clock follows whoever is ahead. With a limit it does not follow a message from further ahead of the wall
- * clock than that: to the clock the receipt is then a local event.
- */
-const hybrid = (script: ClockScript, driftMsMax: number): readonly Stamped[] => {
-  const isAhead = (heard: Hybrid, wallMs: number) => heard.l - wallMs > driftMsMax;
-  const rules: LogicalClock<Hybrid> = {
-    ...hybridClock,
-    receive: (own, heard, place) =>
-      isAhead(heard, place.wall) ? hybridClock.local(own, place) : hybridClock.receive(own, heard, place),
-  };
-  return stampings(rules, script.nodes, script.events).map(({ stamp, heard }, i) => {
-    const text = `l ${stamp.l} ms, c ${stamp.c}`;
-    const ahead = (heard?.l ?? 0) - (script.events[i]?.wallMs ?? 0);
-    return heard !== null && ahead > driftMsMax
-      ? { stamp, text: `${text}; message refused, ${ahead} ms ahead`, refused: true }
-      : { stamp, text };
-  });
+      const readings = runClock(script, options);
+      const rows = script.events.map((event, i) => ({ ...event, ...(readings[i] as ClockReading) }));
+      const json: JsonOutput<'clock'> = rows.map(({ id, node, timestamp, isRejected }) => ({
+        id,
+        node,
+        timestamp,
+        ...(isRejected && { rejected: true }),
+      }));
+      const lines = formatTable(
+        rows.map(({ id, node, kind, message, text }) => [
+          `${id}`,
+          node,
+          message === null ? kind : `${kind}s ${message}`,
+          text,
+        ]),
+      );
+      print({ json, lines: lines.length === 0 ? ['No events.'] : lines, exitCode: ExitCode.ok });
+    });
 };
 
-const CLOCKS = { lamport: by(lamportClock, String), vector: by(vectorClock, countsText), hlc: hybrid };
-
-export function clock(asked: Asked, readText: ReadText): Answer {
-  onlyFlags(asked, ['kind', 'max-drift-ms']);
-  const [, file, more] = asked.words;
-  const kind = asked.flags.get('kind');
-  const all = Object.keys(CLOCKS).join(', ');
-  if (kind === undefined) throw new BadInput(`Which clock? --kind is one of ${all}.`);
-  if (!isKind(kind)) throw new BadInput(`--kind is one of ${all}, not ${kind}.`);
-  if (file === undefined) throw new BadInput('Which script? npm run -s lab -- clock --kind … <script.json>');
-  if (more !== undefined) throw new BadInput(`One script at a time: what is ${more} for?`);
-  const script = readClockScript(readText(file), kind === 'hlc');
-  if (!script.ok) throw new BadInput(`${file}:${script.line}:${script.column}: ${script.reason}`);
-  const driftMsMax = wholeFlag(asked, 'max-drift-ms', 0, Number.MAX_SAFE_INTEGER);
-  if (driftMsMax !== undefined && kind !== 'hlc')
-    throw new BadInput('--max-drift-ms is for --kind hlc: no other clock reads the wall clock.');
-  const stamped = CLOCKS[kind](script, driftMsMax ?? Number.POSITIVE_INFINITY);
-  const json: z.infer<typeof clockOutput> = script.events.map(({ id, node }, i) => ({
-    id,
-    node,
-    stamp: (stamped[i] as Stamped).stamp,
-    ...(stamped[i]?.refused ? { refused: true } : {}),
-  }));
-  return { json, lines: lines(script, stamped), exit: 0 };
+function runClock(script: ClockScript, { kind, maxDriftMs }: ClockOptions): readonly ClockReading[] {
+  const { nodes, events } = script;
+  switch (kind) {
+    case 'lamport':
+      return runClockScript(lamportClock, nodes, events).map(({ timestamp }) => ({
+        timestamp,
+        text: `${timestamp}`,
+      }));
+    case 'vector':
+      return runClockScript(vectorClock, nodes, events).map(({ timestamp }) => ({
+        timestamp,
+        text: Object.entries(timestamp)
+          .map(([node, count]) => `${node} ${count}`)
+          .join(', '),
+      }));
+    case 'hlc':
+      return runHybridClock(script, maxDriftMs ?? Number.POSITIVE_INFINITY);
+  }
 }
 
-const isKind = (kind: string): kind is keyof typeof CLOCKS => Object.hasOwn(CLOCKS, kind);
-
-const what = ({ kind, message }: ScriptEvent): string => (message === null ? kind : `${kind}s ${message}`);
-
-function lines({ events }: ClockScript, stamped: readonly Stamped[]): readonly string[] {
-  if (events.length === 0) return ['No events.'];
-  return columns(events.map((event, i) => [`${event.id}`, event.node, what(event), stamped[i]?.text ?? '']));
+/** Treats a receive as a local event if its timestamp is more than `maxDriftMs` ahead of the wall clock. */
+function runHybridClock({ nodes, events }: ClockScript, maxDriftMs: number): readonly ClockReading[] {
+  const boundedClock: LogicalClock<HybridTimestamp> = {
+    ...hybridClock,
+    receive: (current, received, context) =>
+      received.l - context.wall > maxDriftMs
+        ? hybridClock.local(current, context)
+        : hybridClock.receive(current, received, context),
+  };
+  return runClockScript(boundedClock, nodes, events).map(({ timestamp, received }, i) => {
+    const text = `l ${timestamp.l} ms, c ${timestamp.c}`;
+    const driftMs = (received?.l ?? 0) - (events[i]?.wallMs ?? 0);
+    return received !== null && driftMs > maxDriftMs
+      ? { timestamp, text: `${text}; message rejected, ${driftMs} ms ahead`, isRejected: true }
+      : { timestamp, text };
+  });
 }

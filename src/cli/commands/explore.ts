@@ -1,162 +1,188 @@
 /**
- * `lab explore <scenario>`: every schedule within the scenario's bounds, or within those given. Exit 1 if a promise is
- * broken or a goal that is asked about is out of reach, 3 if a bound was met before the end.
+ * `lab explore`: model-checks every schedule of a scenario within bounds.
+ * Exits with 1 if a property is violated or a goal is unreachable, and with 3 if a bound was reached.
  */
 
-import type { z } from 'zod';
+import { Option } from 'commander';
+import { findScenario } from '#/course/parse-catalogue';
 import type { ProtocolModule } from '#/protocols';
-import { checksOf } from '#/scenario/checks';
-import { exploreScenario, goalText, type Reduction, reductions } from '#/scenario/explore';
-import { pathText } from '#/scenario/path-text';
-import type { Variant } from '#/scenario/schema/scenario';
-import type { Reach } from '#/search';
-import { insteadOf } from '#/sim';
-import { type Answer, BadInput, columns } from '../answer';
-import { type Asked, knobFlags, mutantFlag, namesFlag, switchFlag, wholeFlag } from '../asked';
-import { type House, scenarioOf } from '../house';
-import type { exploreOutput } from '../output';
+import {
+  type ExploreScenarioOptions,
+  exploreScenario,
+  formatGoalResult,
+  formatPath,
+  type Reduction,
+  reductions,
+} from '#/scenario/explore';
+import type { Scalar } from '#/scenario/knobs';
+import { getScenarioChecks } from '#/scenario/properties';
+import type { Scenario, Variant } from '#/scenario/schema/scenario';
+import { type Choice, formatSuggestion } from '#/sim';
+import {
+  type CommandResult,
+  type ConfigureCommand,
+  formatTable,
+  getExitCode,
+  integerBetween,
+  mapValues,
+  parseSwitch,
+  UsageError,
+  withUsageErrors,
+} from '../command';
+import type { JsonOutput } from '../output-schemas';
+import {
+  addKnobOptions,
+  getProtocol,
+  getScenario,
+  loadValidCatalogue,
+  validateMutant,
+} from '../scenario-options';
 
-type Ends = Readonly<Record<string, { readonly count: number; readonly path: readonly never[] }>>;
+interface ExploreOptions {
+  readonly mutant?: string;
+  readonly maxDepth?: number;
+  readonly maxStates?: number;
+  readonly maxLost?: number;
+  readonly maxDuplicated?: number;
+  readonly maxCrashes?: number;
+  readonly mayCrash?: string[];
+  readonly redelivers?: boolean;
+  readonly goal?: string;
+  readonly staysDown?: boolean;
+  readonly reduce?: Reduction;
+}
 
-const BOUNDS = [
-  'max-depth',
-  'max-states',
-  'max-lost',
-  'max-duplicated',
-  'max-crashes',
-  'may-crash',
-  'redelivers',
-];
-const FLAGS = [...BOUNDS, 'goal', 'stays-down', 'reduce', 'mutant'];
+export const configure: ConfigureCommand = async (command, context) => {
+  const { catalogue } = await loadValidCatalogue(context);
+  command
+    .argument('[scenario]', 'see `lab list`; it sets the default bounds')
+    .option('--mutant <name>', 'explore a deliberately broken version of the protocol')
+    .option('--max-depth <n>', 'the maximum schedule length', integerBetween(0, 1_000_000))
+    .option('--max-states <n>', 'the maximum number of states', integerBetween(1, 50_000_000))
+    .option('--max-lost <n>', 'the maximum number of lost messages', integerBetween(0, 100))
+    .option('--max-duplicated <n>', 'the maximum number of duplicated messages', integerBetween(0, 100))
+    .option('--max-crashes <n>', 'the maximum number of crashes', integerBetween(0, 100))
+    .option('--may-crash <a,b>', 'the nodes that may crash', (text) => text.split(','))
+    .option('--redelivers <on|off>', 'whether any sent message can be delivered again', parseSwitch)
+    .option('--goal <name|all>', 'check that a goal is reachable from every state')
+    .option('--stays-down <on|off>', 'whether crashed nodes stay down on the way to a goal', parseSwitch)
+    .addOption(new Option('--reduce <kind>', 'use symmetry or partial-order reduction').choices(reductions));
+  const knobs = addKnobOptions(command, findScenario(catalogue, context.firstOperand ?? ''));
+  command.action(async (name: string | undefined, options: ExploreOptions) => {
+    const scenario = getScenario(catalogue, name);
+    context.print(explore(scenario, await getProtocol(scenario.protocol), knobs, options));
+  });
+};
 
-export async function explore(house: House, asked: Asked): Promise<Answer> {
-  const { scenario, module } = await scenarioOf(house, asked.words[1]);
-  const mutant = mutantFlag(asked, module);
-  const knobs = knobFlags(asked, scenario, FLAGS);
+function explore(
+  scenario: Scenario,
+  module: ProtocolModule,
+  knobs: Readonly<Record<string, Scalar>>,
+  options: ExploreOptions,
+): CommandResult {
+  const { mutant, reduce, staysDown = false } = options;
+  validateMutant(mutant, module);
   const variant: Variant =
     mutant === undefined ? { knobs } : { knobs, params: { ...module.mutants?.[mutant]?.params, mutant } };
-  const bounds = boundsOf(asked);
-  const goals = goalsOf(asked, module);
-  const staysDown = switchFlag(asked, 'stays-down') ?? false;
-  const reduced = reduceOf(asked);
-  const within = { bounds, variant, ...reduced };
-  // In one order only ends are all found: what is asked of other states is asked of all of them.
-  const whole = reduced.reduce === 'order' ? { bounds, variant } : within;
-  const before = performance.now();
-  const found = attempt(() => exploreScenario(scenario, module, within));
-  const seconds = Math.max(0.001, (performance.now() - before) / 1000);
-  const properties = checksOf(scenario, module, variant);
-  // Judged on its own, since a judge sees operations, and with them there are more states to tell apart.
-  const judged =
-    properties.length > 0 ? attempt(() => exploreScenario(scenario, module, { ...whole, properties })) : null;
-  const hoped =
-    goals.length > 0
-      ? attempt(() => exploreScenario(scenario, module, { ...whole, goals, staysDown }))
-      : null;
-  const json: z.infer<typeof exploreOutput> = {
+  const goals = selectGoals(options.goal, module);
+  const bounds = getBoundOverrides(options);
+  const runExplorer = (extraOptions: ExploreScenarioOptions) =>
+    withUsageErrors(() => exploreScenario(scenario, module, { bounds, variant, ...extraOptions }));
+
+  const startMs = performance.now();
+  const result = runExplorer(reduce ? { reduce } : {});
+  const seconds = Math.max(0.001, (performance.now() - startMs) / 1000);
+
+  // Partial-order reduction preserves only terminal states, so properties and goals are checked without it.
+  const safeReduction = reduce && reduce !== 'order' ? { reduce } : {};
+  // Properties get their own pass, because they read operations, which makes more states distinct.
+  const properties = getScenarioChecks(scenario, module, variant);
+  const propertyResult = properties.length > 0 ? runExplorer({ ...safeReduction, properties }) : null;
+  const goalResults = goals.length > 0 ? runExplorer({ ...safeReduction, goals, staysDown }).goals : {};
+
+  const json: JsonOutput<'explore'> = {
     scenario: scenario.name,
-    states: found.states,
-    standsFor: found.standsFor,
-    interchangeable: found.interchangeable.map((group) => [...group]),
-    depth: found.depth,
-    complete: found.complete,
-    outcomes: shown(found.outcomes as Ends),
-    statesPerSecond: Math.round(found.states / seconds),
-    edges: found.edges,
-    violations: shown((judged?.violations ?? {}) as Ends),
-    goals: Object.fromEntries(
-      Object.entries(hoped?.goals ?? {}).map(([name, reach]) => [
-        name,
-        { ...reach, path: reach.path?.map((choice) => pathText([choice])) ?? null },
-      ]),
-    ),
+    states: result.states,
+    representedStates: result.representedStates,
+    interchangeable: result.interchangeable.map((group) => [...group]),
+    depth: result.depth,
+    complete: result.complete,
+    outcomes: mapValues(result.outcomes, toTerminalStatesJson),
+    statesPerSecond: Math.round(result.states / seconds),
+    edges: result.edges,
+    violations: mapValues(propertyResult?.violations ?? {}, toTerminalStatesJson),
+    goals: mapValues(goalResults, (goal) => ({ ...goal, path: goal.path && formatSteps(goal.path) })),
   };
-  const reaches = Object.values(json.goals).map(({ holds }) => holds);
-  const broken = Object.keys(json.violations).length > 0 || reaches.includes(false);
-  const complete = found.complete && (judged?.complete ?? true) && !reaches.includes(null);
-  return { json, lines: lines(json), exit: broken ? 1 : complete ? 0 : 3 };
-}
+  const goalLines = Object.entries(goalResults).map(([name, goal]) => {
+    const status = goal.holds === null ? 'Unknown' : goal.holds ? 'Holds' : 'FAILS';
+    const path = goal.path ? ` ${formatShortestPath(formatSteps(goal.path))}` : '';
+    return `${status}: ${name}: ${formatGoalResult(goal)}.${path}`;
+  });
 
-/** What differs from the scenario's own bounds. */
-function boundsOf(asked: Asked) {
-  const given = {
-    depth: wholeFlag(asked, 'max-depth', 0, 1_000_000),
-    states: wholeFlag(asked, 'max-states', 1, 50_000_000),
-    maxLost: wholeFlag(asked, 'max-lost', 0, 100),
-    maxDuplicated: wholeFlag(asked, 'max-duplicated', 0, 100),
-    maxCrashes: wholeFlag(asked, 'max-crashes', 0, 100),
-    mayCrash: namesFlag(asked, 'may-crash'),
-    redelivers: switchFlag(asked, 'redelivers'),
+  const goalVerdicts = Object.values(goalResults).map(({ holds }) => holds);
+  const isViolated = Object.keys(json.violations).length > 0 || goalVerdicts.includes(false);
+  const isComplete = result.complete && (propertyResult?.complete ?? true) && !goalVerdicts.includes(null);
+  return {
+    json,
+    lines: [...formatSummary(json), ...goalLines],
+    exitCode: getExitCode(isViolated, !isComplete),
   };
-  return Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined));
 }
 
-/** Fewer states than there are, if one asks for that. */
-function reduceOf({ flags }: Asked): { readonly reduce?: Reduction } {
-  const name = flags.get('reduce');
-  if (name === undefined) return {};
-  if (reductions.includes(name as Reduction)) return { reduce: name as Reduction };
-  throw new BadInput(`--reduce is ${reductions.join(' or ')}, not ${name}.`);
+function getBoundOverrides(options: ExploreOptions) {
+  const {
+    maxDepth: depth,
+    maxStates: states,
+    maxLost,
+    maxDuplicated,
+    maxCrashes,
+    mayCrash,
+    redelivers,
+  } = options;
+  const bounds = { depth, states, maxLost, maxDuplicated, maxCrashes, mayCrash, redelivers };
+  return Object.fromEntries(Object.entries(bounds).filter(([, value]) => value !== undefined));
 }
 
-function goalsOf(asked: Asked, { goals = {}, protocol }: ProtocolModule): readonly string[] {
-  const name = asked.flags.get('goal');
+function selectGoals(name: string | undefined, { goals = {}, protocol }: ProtocolModule): readonly string[] {
   if (name === undefined) return [];
-  const known = Object.keys(goals);
-  if (name === 'all') return known;
-  if (known.includes(name)) return [name];
-  throw new BadInput(`${protocol.name} has no goal "${name}".${insteadOf(name, known)}`);
+  const names = Object.keys(goals);
+  if (name === 'all') return names;
+  if (names.includes(name)) return [name];
+  throw new UsageError(`${protocol.name} has no goal "${name}".${formatSuggestion(name, names)}`);
 }
 
-/** What keeps a world from being explored at all is the asker's to mend. */
-function attempt<T>(how: () => T): T {
-  try {
-    return how();
-  } catch (error) {
-    throw new BadInput(error instanceof Error ? error.message : String(error));
-  }
-}
+const formatSteps = (path: readonly Choice[]) => path.map((choice) => formatPath([choice]));
 
-const shown = (found: Ends) =>
-  Object.fromEntries(
-    Object.entries(found).map(([name, { count, path }]) => [
-      name,
-      { ends: count, path: path.map((choice) => pathText([choice])) },
-    ]),
-  );
+const toTerminalStatesJson = ({ count, path }: { count: number; path: readonly Choice[] }) => ({
+  ends: count,
+  path: formatSteps(path),
+});
 
-function lines(json: z.infer<typeof exploreOutput>): readonly string[] {
-  const { scenario, states, edges, depth, complete, outcomes, violations, statesPerSecond } = json;
-  const goals = Object.entries(
-    json.goals as Readonly<Record<string, Reach & { path: readonly string[] | null }>>,
-  );
-  const rows = Object.entries(outcomes).map(([name, { ends, path }]) => [
-    `  ${name}`,
-    `${ends} ends`,
-    `first after ${path.length} steps`,
-  ]);
+const formatShortestPath = (steps: readonly string[]) =>
+  `Shortest path (${steps.length} steps): ${steps.join('; ') || 'the initial state'}.`;
+
+function formatSummary(json: JsonOutput<'explore'>): readonly string[] {
+  const { scenario, states, edges, depth, complete, statesPerSecond, representedStates } = json;
   const groups = json.interchangeable.map((group) => group.join(', '));
   return [
-    `${scenario}: ${states} states, ${edges} edges, ${depth} steps deep, ${complete ? 'all of it' : 'then a bound was met'}; ${statesPerSecond} states a second.`,
-    ...(json.standsFor === null
-      ? [
-          'Those of one order of what nodes do that have nothing to do with each other: every end is among them.',
-        ]
+    `${scenario}: ${states} states, ${edges} edges, depth ${depth}, ${complete ? 'complete' : 'stopped at a bound'}; ${statesPerSecond} states per second.`,
+    ...(representedStates === null
+      ? ['Partial-order reduction explored one order of independent steps. It reaches every terminal state.']
       : []),
     ...(groups.length > 0
-      ? [`They stand for ${json.standsFor}, since nodes are interchangeable: ${groups.join('; ')}.`]
+      ? [
+          `They represent ${representedStates} states, because these nodes are symmetric: ${groups.join('; ')}.`,
+        ]
       : []),
-    ...columns(rows),
-    ...Object.entries(violations).map(
-      ([name, { ends, path }]) =>
-        `FAILS in ${ends} states: ${name}. A shortest way to one, of ${path.length} steps: ${path.join('; ')}.`,
+    ...formatTable(
+      Object.entries(json.outcomes).map(([name, { ends, path }]) => [
+        `  ${name}`,
+        `${ends} terminal states`,
+        `first after ${path.length} steps`,
+      ]),
     ),
-    ...goals.map(([name, reach]) => {
-      const word = reach.holds === true ? 'Holds' : reach.holds === false ? 'FAILS' : 'Unknown';
-      const way = reach.path
-        ? ` A shortest way to where it is, of ${reach.path.length} steps: ${reach.path.join('; ') || 'none, it is so at the start'}.`
-        : '';
-      return `${word}: ${name}: ${goalText(reach)}.${way}`;
-    }),
+    ...Object.entries(json.violations).map(
+      ([name, { ends, path }]) => `FAILS in ${ends} states: ${name}. ${formatShortestPath(path)}`,
+    ),
   ];
 }

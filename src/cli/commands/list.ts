@@ -1,32 +1,29 @@
-/** `lab list`: which protocols, lessons and scenarios there are. */
+/** `lab list`: lists protocols, lessons and scenarios. */
 
-import type { z } from 'zod';
 import { protocolNames } from '#/protocols';
-import { type Answer, columns } from '../answer';
-import type { House } from '../house';
-import type { listOutput } from '../output';
+import { type ConfigureCommand, ExitCode, formatTable } from '../command';
+import type { JsonOutput } from '../output-schemas';
+import { loadValidCatalogue } from '../scenario-options';
 
-export function list({ catalogue }: House): Answer {
-  const json: z.infer<typeof listOutput> = {
-    lessons: catalogue.lessons.map(({ slug, data }) => ({ slug, scenarios: [data.scenario.name] })),
-    scenarios: Object.keys(catalogue.scenarios).sort(),
-  };
-  const lessons = json.lessons.map(({ slug, scenarios }) => [`  ${slug}`, scenarios.join(', ')]);
-  const scenarios = json.scenarios.map((name) => [`  ${name}`, catalogue.scenarios[name]?.title ?? '']);
-  const example = (name: string) => Object.values(catalogue.scenarios).find((it) => it.protocol === name);
-  const protocols = protocolNames.map((name) => [`  ${name}`, example(name)?.title ?? '']);
-  return {
-    json,
-    lines: [
-      'Protocols, each with an example (`lab protocol <name>` says more):',
-      ...columns(protocols),
+export const configure: ConfigureCommand = (command, context) => {
+  command.action(async () => {
+    const { catalogue } = await loadValidCatalogue(context);
+    const json: JsonOutput<'list'> = {
+      lessons: catalogue.lessons.map(({ slug, data }) => ({ slug, scenarios: [data.scenario.name] })),
+      scenarios: Object.keys(catalogue.scenarios).sort(),
+    };
+    const findExample = (name: string) =>
+      Object.values(catalogue.scenarios).find(({ protocol }) => protocol === name);
+    const lines = [
+      'Protocols, each with an example (see `lab protocol <name>`):',
+      ...formatTable(protocolNames.map((name) => [`  ${name}`, findExample(name)?.title ?? ''])),
       '',
       'Lessons, with their scenarios:',
-      ...columns(lessons),
+      ...formatTable(json.lessons.map(({ slug, scenarios }) => [`  ${slug}`, scenarios.join(', ')])),
       '',
       'Scenarios:',
-      ...columns(scenarios),
-    ],
-    exit: 0,
-  };
-}
+      ...formatTable(json.scenarios.map((name) => [`  ${name}`, catalogue.scenarios[name]?.title ?? ''])),
+    ];
+    context.print({ json, lines, exitCode: ExitCode.ok });
+  });
+};

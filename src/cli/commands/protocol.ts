@@ -1,61 +1,57 @@
-/** `lab protocol <name>`: what a protocol can be told and asked, in the words that scenarios, claims and questions use for it. */
+/** `lab protocol`: a reference of the names that scenarios, claims and questions can use with a protocol. */
 
-import type { z } from 'zod';
 import { type ProtocolModule, protocolNames } from '#/protocols';
-import { wholeRun } from '#/scenario/metrics/whole-run';
-import { numbersAt, tellerOf } from '#/scenario/result';
+import { simulateFullRun } from '#/scenario/full-run';
+import { getResultNumbers, getSummarizer } from '#/scenario/result';
 import type { Scenario } from '#/scenario/schema/scenario';
-import { insteadOf } from '#/sim';
-import { type Answer, BadInput, columns } from '../answer';
-import type { Asked } from '../asked';
-import { systemsOf, usualOf } from '../disk';
-import { type House, protocolOf } from '../house';
-import type { protocolOutput } from '../output';
+import { type ConfigureCommand, ExitCode, formatTable, mapValues } from '../command';
+import { findProtocolDefaults, findSystemImports } from '../load-catalogue';
+import type { JsonOutput } from '../output-schemas';
+import { createNotFoundError, getProtocol, loadValidCatalogue } from '../scenario-options';
 
-export async function protocol({ catalogue }: House, asked: Asked): Promise<Answer> {
-  const [, name = ''] = asked.words;
-  if (!protocolNames.includes(name)) {
-    const which = name === '' ? 'Which protocol?' : `There is no protocol called ${name}.`;
-    throw new BadInput(`${which}${insteadOf(name, protocolNames)}`);
-  }
-  const module = await protocolOf(name);
-  // Only those who use it know what its clients can be asked, and how its messages are shown.
-  const users = Object.values(catalogue.scenarios).filter((each) => each.protocol === name);
-  const usual = await usualOf(name);
-  const json: z.infer<typeof protocolOutput> = {
-    protocol: name,
-    roles: Object.keys(module.protocol.roles),
-    usual: usual?.line ?? null,
-    systems: await systemsOf(name),
-    params: Object.entries(module.protocol.params).map(([param, usual]) => ({
-      name: param,
-      usual,
-      choices: [...(module.choices[param] ?? [])],
-    })),
-    properties: words(module.properties),
-    goals: words(module.goals ?? {}),
-    calls: [...new Set(users.flatMap(callsIn))].sort(),
-    kinds: Object.fromEntries(
-      [usual?.kinds ?? {}, ...users.map(({ kinds }) => kinds)]
-        .flatMap((kinds) => Object.entries(kinds))
-        .sort(byName),
-    ),
-    scenarios: users.map((each) => each.name).sort(),
-    observers: Object.keys(module.observers),
-    tellers: Object.fromEntries(
-      Object.entries(module.tellers ?? {}).map(([teller, { outcomes }]) => [
-        teller,
-        Object.fromEntries(Object.entries(outcomes).map(([outcome, { says }]) => [outcome, says])),
-      ]),
-    ),
-    numbers: numbersOf(users, module),
-  };
-  const guide = usual ? [`How it works: ${usual.readme}`] : [];
-  return { json, lines: [...guide, ...lines(json)], exit: 0 };
-}
+export const configure: ConfigureCommand = (command, context) => {
+  command.argument('<name>', protocolNames.join(', ')).action(async (name: string) => {
+    if (!protocolNames.includes(name)) throw createNotFoundError('protocol', name, protocolNames);
+    const { catalogue } = await loadValidCatalogue(context);
+    const module = await getProtocol(name);
+    // A protocol declares neither its operations nor how its messages are drawn, so these come from its scenarios.
+    const scenarios = Object.values(catalogue.scenarios).filter(({ protocol }) => protocol === name);
+    const defaults = await findProtocolDefaults(name);
+    const messageKinds = [defaults?.kinds ?? {}, ...scenarios.map(({ kinds }) => kinds)]
+      .flatMap((kinds) => Object.entries(kinds))
+      .sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
 
-/** What clients are asked for: by the workload, by what happens by itself, and by buttons. */
-function callsIn({ workload = [], script = [], actions }: Scenario): readonly string[] {
+    const json: JsonOutput<'protocol'> = {
+      protocol: name,
+      roles: Object.keys(module.protocol.roles),
+      defaults: defaults?.importStatement ?? null,
+      systems: await findSystemImports(name),
+      params: Object.entries(module.protocol.params).map(([param, defaultValue]) => ({
+        name: param,
+        default: defaultValue,
+        choices: [...(module.choices[param] ?? [])],
+      })),
+      properties: mapValues(module.properties, (property) => property.description),
+      goals: mapValues(module.goals ?? {}, (goal) => goal.description),
+      calls: [...new Set(scenarios.flatMap(getOperationNames))].sort(),
+      kinds: Object.fromEntries(messageKinds),
+      scenarios: scenarios.map((scenario) => scenario.name).sort(),
+      observers: Object.keys(module.observers),
+      summarizers: mapValues(module.summarizers ?? {}, ({ outcomes }) =>
+        mapValues(outcomes, ({ text }) => text),
+      ),
+      numbers: getExampleValues(scenarios, module),
+    };
+    const lines = [
+      ...(defaults?.readme ? [`Documentation: ${defaults.readme}`] : []),
+      ...formatReference(json),
+    ];
+    context.print({ json, lines, exitCode: ExitCode.ok });
+  });
+};
+
+/** Returns the operations that a scenario invokes in its workload, script and actions. */
+function getOperationNames({ workload = [], script = [], actions }: Scenario): readonly string[] {
   const commands = [...script, ...actions].flatMap(({ command }) => (command ? [command] : []));
   return [
     ...workload.map(({ op }) => op.f),
@@ -63,71 +59,59 @@ function callsIn({ workload = [], script = [], actions }: Scenario): readonly st
   ];
 }
 
-/** What each teller counts, as it stands at the end of the first scenario that has this teller. */
-function numbersOf(users: readonly Scenario[], module: ProtocolModule) {
+/** Returns each summarizer's values at the end of the first scenario that uses it. */
+function getExampleValues(scenarios: readonly Scenario[], module: ProtocolModule) {
   return Object.fromEntries(
-    Object.entries(module.tellers ?? {}).flatMap(([name, teller]) => {
-      const scenario = users.find((each) => tellerOf(each, module) === teller);
-      return scenario ? [[name, numbersAt(scenario, module, wholeRun(scenario, module))]] : [];
+    Object.entries(module.summarizers ?? {}).flatMap(([name, summarizer]) => {
+      const scenario = scenarios.find((candidate) => getSummarizer(candidate, module) === summarizer);
+      return scenario ? [[name, getResultNumbers(scenario, module, simulateFullRun(scenario, module))]] : [];
     }),
   );
 }
 
-const byName = ([a]: [string, unknown], [b]: [string, unknown]): number => (a < b ? -1 : a > b ? 1 : 0);
+/** Formats a titled, indented table. Returns no lines if there are no rows. */
+function formatSection(title: string, rows: readonly (string | readonly string[])[]): readonly string[] {
+  if (rows.length === 0) return [];
+  return ['', title, ...formatTable(rows.map((row) => [row].flat())).map((line) => `  ${line}`)];
+}
 
-const words = (of: Readonly<Record<string, { readonly words: string }>>): Record<string, string> =>
-  Object.fromEntries(Object.entries(of).map(([name, each]) => [name, each.words]));
-
-function lines(it: z.infer<typeof protocolOutput>): readonly string[] {
-  const table = (title: string, rows: readonly (readonly string[])[]) =>
-    rows.length === 0 ? [] : ['', title, ...columns(rows.map(([first, ...rest]) => [`  ${first}`, ...rest]))];
-  const params = it.params.map(({ name, usual, choices }) => [name, String(usual), choices.join(', ')]);
-  const kinds = Object.entries(it.kinds).map(([kind, { short, shape, words }]) => [
-    kind,
-    short,
-    shape,
-    words,
-  ]);
+function formatReference(json: JsonOutput<'protocol'>): readonly string[] {
   return [
-    `${it.protocol}. Roles: ${it.roles.join(', ')}. Observers: ${it.observers.join(', ') || 'none'}.`,
-    ...(it.usual === null ? [] : ['', 'Scenarios begin with what is usual for it:', `  ${it.usual}`]),
-    ...table(
-      'Or with a whole system, which has nodes, knobs and buttons:',
-      it.systems.map((line) => [line]),
+    `${json.protocol}. Roles: ${json.roles.join(', ')}. Observers: ${json.observers.join(', ') || 'none'}.`,
+    ...formatSection('Start a scenario from the defaults:', json.defaults === null ? [] : [json.defaults]),
+    ...formatSection('Or from a system, which also has nodes, knobs and actions:', json.systems),
+    ...formatSection(
+      'Parameters, with defaults and choices:',
+      json.params.map((param) => [param.name, String(param.default), param.choices.join(', ')]),
     ),
-    ...table('Parameters, with what they are if nobody sets them:', params),
-    ...table(
-      'Calls that clients make, for `workload`:',
-      it.calls.map((call) => [call]),
+    ...formatSection('Client operations, for `workload`:', json.calls),
+    ...formatSection(
+      'Messages, for `kinds`:',
+      Object.entries(json.kinds).map(([kind, { short, shape, label }]) => [kind, short, shape, label]),
     ),
-    ...table('Messages, for `kinds`:', kinds),
-    ...table('Properties, for `checks` and claims:', Object.entries(it.properties)),
-    ...table('Goals, for `lab explore --goal`:', Object.entries(it.goals)),
-    ...Object.entries(it.tellers).flatMap(([teller, outcomes]) =>
-      table(`Outcomes that teller ${teller} names, for \`results\`:`, Object.entries(outcomes)),
+    ...formatSection('Properties, for `checks` and claims:', Object.entries(json.properties)),
+    ...formatSection('Goals, for `lab explore --goal`:', Object.entries(json.goals)),
+    ...Object.entries(json.summarizers).flatMap(([summarizer, outcomes]) =>
+      formatSection(`Outcomes of summarizer ${summarizer}, for \`results\`:`, Object.entries(outcomes)),
     ),
-    ...Object.entries(it.numbers).flatMap(([teller, numbers]) => {
-      const ofType = (type: string) =>
-        Object.entries(numbers).flatMap(([name, value]) =>
+    ...Object.entries(json.numbers).flatMap(([summarizer, values]) => {
+      const getRows = (type: 'number' | 'string') =>
+        Object.entries(values).flatMap(([name, value]) =>
           typeof value === type ? [[name, String(value)]] : [],
         );
       return [
-        ...table(
-          `What teller ${teller} counts, for checks and \`results\`, with an example:`,
-          ofType('number'),
+        ...formatSection(
+          `Numeric values of summarizer ${summarizer}, for checks and \`results\`, with examples:`,
+          getRows('number'),
         ),
-        ...table(
-          `Its words, for \`results\` only. Check words with \`observed\` or \`run.answers\`:`,
-          ofType('string'),
+        ...formatSection(
+          'String values, for `results` only. Check strings with `observed` or `run.answers`:',
+          getRows('string'),
         ),
       ];
     }),
-    ...(it.scenarios.length > 0
-      ? []
-      : ['', 'No scenario uses it yet. Once yours does, this also lists its calls and what it counts.']),
-    ...table(
-      'Scenarios that use it:',
-      it.scenarios.map((each) => [each]),
-    ),
+    ...(json.scenarios.length > 0
+      ? formatSection('Scenarios that use it:', json.scenarios)
+      : ['', 'No scenario uses it yet. Operations and summarizer values are listed once one does.']),
   ];
 }

@@ -1,65 +1,77 @@
-/** The metrics of a run as `lab run` gives them: totals and stretches with units in their names, and a table for people. */
+/** Converts a run's load metrics into the JSON and the table that `lab run` prints. */
 
-import type { z } from 'zod';
+import type { Metrics } from '#/scenario/metrics/buckets';
 import { type MeasureName, measureNames } from '#/scenario/metrics/measures';
-import type { Metrics } from '#/scenario/metrics/series';
-import { type Measured, type Total, totalsOf } from '#/scenario/metrics/totals';
-import { columns } from '../answer';
-import type { runOutput } from '../output';
+import { computeTotals, type MeasureValues, type Total } from '#/scenario/metrics/totals';
+import { formatTable, mapValues } from '../command';
+import type { JsonOutput } from '../output-schemas';
 
-type Output = NonNullable<z.infer<typeof runOutput>['metrics']>;
-type TotalOutput = Output['users'];
-type MeasuredOutput = TotalOutput['measured'];
+type MetricsJson = NonNullable<JsonOutput<'run'>['metrics']>;
+type TotalJson = MetricsJson['users'];
+type MeasuresJson = TotalJson['measured'];
 
-const KEYS = {
-  rate: 'ratePerSecond',
-  errors: 'errorShare',
-  saturation: 'saturationShare',
-  p50: 'p50Ms',
-  p99: 'p99Ms',
-  'p99.9': 'p999Ms',
-  'queue depth': 'queueDepthMean',
-  goodput: 'goodputPerSecond',
-  'wasted work': 'wastedWorkShare',
-  tries: 'triesPerCall',
-} as const satisfies Record<MeasureName, keyof MeasuredOutput>;
+interface Column {
+  readonly key: keyof MeasuresJson;
+  readonly heading: string;
+  readonly isPercent?: boolean;
+}
 
-const ms = (us: number): number => us / 1000;
+const COLUMNS: Readonly<Record<MeasureName, Column>> = {
+  rate: { key: 'ratePerSecond', heading: 'rate /s' },
+  errors: { key: 'errorShare', heading: 'errors %', isPercent: true },
+  saturation: { key: 'saturationShare', heading: 'busy %', isPercent: true },
+  p50: { key: 'p50Ms', heading: 'p50 ms' },
+  p99: { key: 'p99Ms', heading: 'p99 ms' },
+  'p99.9': { key: 'p999Ms', heading: 'p99.9 ms' },
+  'queue depth': { key: 'queueDepthMean', heading: 'queue' },
+  goodput: { key: 'goodputPerSecond', heading: 'goodput /s' },
+  'wasted work': { key: 'wastedWorkShare', heading: 'wasted %', isPercent: true },
+  tries: { key: 'triesPerCall', heading: 'tries /call' },
+};
 
-const shownMeasured = (measured: Measured): MeasuredOutput =>
-  Object.fromEntries(measureNames.map((name) => [KEYS[name], measured[name]])) as MeasuredOutput;
+const toMs = (us: number): number => us / 1000;
 
-const shownTotal = (total: Total): TotalOutput => ({
-  ...{ calls: total.called, ok: total.ok, failed: total.failed, unknown: total.unknown },
-  ...{ requestsSent: total.tries, retriesSent: total.retries, requestsArrived: total.arrived },
-  ...{ refused: total.refused, started: total.started, finished: total.finished, wasted: total.wasted },
-  ...{ workedMs: ms(total.workedUs), wastedMs: ms(total.wastedUs) },
-  ...{ busyMs: ms(total.busyUs), staffedMs: ms(total.staffedUs) },
-  queueDepthMost: total.queueMost,
-  measured: shownMeasured(total.measured),
+const toMeasuresJson = (values: MeasureValues): MeasuresJson =>
+  Object.fromEntries(measureNames.map((name) => [COLUMNS[name].key, values[name]])) as MeasuresJson;
+
+const toTotalJson = (total: Total): TotalJson => ({
+  calls: total.callsStarted,
+  ok: total.ok,
+  failed: total.failed,
+  unknown: total.unknown,
+  requestsSent: total.tries,
+  retriesSent: total.retries,
+  requestsArrived: total.arrived,
+  rejected: total.rejected,
+  started: total.started,
+  finished: total.finished,
+  wasted: total.wasted,
+  workedMs: toMs(total.workedUs),
+  wastedMs: toMs(total.wastedUs),
+  busyMs: toMs(total.busyUs),
+  capacityMs: toMs(total.capacityUs),
+  queueDepthMax: total.queueMax,
+  measured: toMeasuresJson(total.values),
 });
 
-const each = <T, U>(all: Readonly<Record<string, T>>, show: (one: T, name: string) => U): Record<string, U> =>
-  Object.fromEntries(Object.entries(all).map(([name, one]) => [name, show(one, name)]));
-
-export function shownMetrics(metrics: Metrics): Output {
-  const { stretches, widthUs } = metrics;
-  const whole = totalsOf(metrics, 0, Number.MAX_SAFE_INTEGER);
+export function toMetricsJson(metrics: Metrics): MetricsJson {
+  const runTotals = computeTotals(metrics, 0, Number.MAX_SAFE_INTEGER);
   return {
-    stretchMs: ms(widthUs),
-    fromMs: ms(whole.fromUs),
-    toMs: ms(whole.toUs),
-    users: shownTotal(whole.users),
-    nodes: each(whole.nodes, shownTotal),
-    stretches: stretches.map(({ fromUs, toUs, nodes }) => {
-      const totals = totalsOf({ ...metrics, stretches: [{ fromUs, toUs, nodes }] }, fromUs, toUs);
+    bucketMs: toMs(metrics.widthUs),
+    fromMs: toMs(runTotals.fromUs),
+    toMs: toMs(runTotals.toUs),
+    users: toTotalJson(runTotals.users),
+    nodes: mapValues(runTotals.nodes, toTotalJson),
+    buckets: metrics.buckets.map((bucket) => {
+      const { fromUs, toUs, nodes } = bucket;
+      const totals = computeTotals({ ...metrics, buckets: [bucket] }, fromUs, toUs);
       return {
-        fromMs: ms(fromUs),
-        toMs: ms(toUs),
-        users: shownMeasured(totals.users.measured),
-        nodes: each(totals.nodes, ({ measured, queueMost }, name) => ({
-          measured: shownMeasured(measured),
-          queueDepthMost: queueMost,
+        fromMs: toMs(fromUs),
+        toMs: toMs(toUs),
+        users: toMeasuresJson(totals.users.values),
+        nodes: mapValues(totals.nodes, ({ values, queueMax }, name) => ({
+          measured: toMeasuresJson(values),
+          queueDepthMax: queueMax,
           breakers: nodes[name as keyof typeof nodes]?.breakers ?? {},
         })),
       };
@@ -67,47 +79,26 @@ export function shownMetrics(metrics: Metrics): Output {
   };
 }
 
-const HEADS: Readonly<Record<keyof MeasuredOutput, string>> = {
-  ratePerSecond: 'rate /s',
-  errorShare: 'errors %',
-  saturationShare: 'at work %',
-  p50Ms: 'p50 ms',
-  p99Ms: 'p99 ms',
-  p999Ms: 'p99.9 ms',
-  queueDepthMean: 'queue',
-  goodputPerSecond: 'goodput /s',
-  wastedWorkShare: 'wasted %',
-  triesPerCall: 'tries /call',
-};
-
-const HUNDREDFOLD = new Set<string>(['errorShare', 'saturationShare', 'wastedWorkShare']);
-
-/** Four figures at most, and no more than two after the point. */
-function text(key: string, value: number | null): string {
+/** Uses two decimals below 10, one below 100, and none above. */
+function formatMeasure(measures: MeasuresJson, { key, isPercent }: Column): string {
+  const value = measures[key];
   if (value === null) return '–';
-  const number = HUNDREDFOLD.has(key) ? value * 100 : value;
-  return number.toFixed(number >= 100 ? 0 : number >= 10 ? 1 : 2);
+  const scaled = isPercent ? value * 100 : value;
+  return scaled.toFixed(scaled >= 100 ? 0 : scaled >= 10 ? 1 : 2);
 }
 
-export function metricsLines({
-  fromMs,
-  toMs,
-  stretchMs,
-  users,
-  nodes,
-  stretches,
-}: Output): readonly string[] {
-  const keys = Object.keys(HEADS) as (keyof MeasuredOutput)[];
-  const row = (name: string, { measured }: TotalOutput) => [
+export function formatMetrics(metrics: MetricsJson): readonly string[] {
+  const columns = Object.values(COLUMNS);
+  const toRow = (name: string, { measured }: TotalJson) => [
     `  ${name}`,
-    ...keys.map((key) => text(key, measured[key])),
+    ...columns.map((column) => formatMeasure(measured, column)),
   ];
   return [
-    `From ${fromMs} to ${toMs} ms (${stretches.length} stretches of ${stretchMs} ms):`,
-    ...columns([
-      ['', ...keys.map((key) => HEADS[key])],
-      row('all', users),
-      ...Object.entries(nodes).map(([name, total]) => row(name, total)),
+    `From ${metrics.fromMs} to ${metrics.toMs} ms (${metrics.buckets.length} buckets of ${metrics.bucketMs} ms):`,
+    ...formatTable([
+      ['', ...columns.map(({ heading }) => heading)],
+      toRow('all', metrics.users),
+      ...Object.entries(metrics.nodes).map(([name, total]) => toRow(name, total)),
     ]),
   ];
 }

@@ -1,114 +1,152 @@
-/**
- * `lab run <scenario> [--seed N] [--<knob> <value> …]`: one run, to its end. Exit 1 if a promise is broken.
- * `lab run <lesson> --world NAME`: the run of a world that the lesson speaks of, by its name in `scenario.ts`.
- */
+/** `lab run`: simulates one run of a scenario, or of a lesson's variant. Exits with 1 if a property is violated. */
 
-import type { z } from 'zod';
-import { worldConfig } from '#/scenario/build';
-import { checksOf } from '#/scenario/checks';
-import { wholeRun } from '#/scenario/metrics/whole-run';
-import { numbersAt, resultAt } from '#/scenario/result';
-import type { Variant } from '#/scenario/schema/scenario';
-import { balances, digestText, type OperationRecord } from '#/sim';
-import { type Answer, BadInput, columns } from '../answer';
-import { type Asked, knobFlags, wholeFlag } from '../asked';
-import { type House, scenarioOf, worldOf } from '../house';
-import type { runOutput } from '../output';
-import { metricsLines, shownMetrics } from './run-metrics';
+import { findScenario, type RawCatalogue, type RawLesson } from '#/course/parse-catalogue';
+import { buildConfig } from '#/scenario/build-config';
+import { simulateFullRun } from '#/scenario/full-run';
+import { getScenarioChecks } from '#/scenario/properties';
+import { getResult, getResultNumbers } from '#/scenario/result';
+import { type Scenario, type Variant, variant as variantSchema } from '#/scenario/schema/scenario';
+import { formatDigest, formatSuggestion, isBalanced, type OperationRecord } from '#/sim';
+import {
+  type CommandResult,
+  type ConfigureCommand,
+  formatTable,
+  getExitCode,
+  parseSeed,
+  UsageError,
+  withUsageErrors,
+} from '../command';
+import type { JsonOutput } from '../output-schemas';
+import {
+  addKnobOptions,
+  createNotFoundError,
+  getProtocol,
+  getScenario,
+  loadValidCatalogue,
+} from '../scenario-options';
+import { formatMetrics, toMetricsJson } from './run-metrics';
 
-type RunOutput = z.infer<typeof runOutput>;
+type RunJson = JsonOutput<'run'>;
+type OperationJson = RunJson['operations'][number];
 
-export async function run(house: House, asked: Asked): Promise<Answer> {
-  const name = asked.flags.get('world');
-  const whole = { scenario: asked.words[1], world: {} as Variant };
-  const { scenario: which, world } = name === undefined ? whole : worldOf(house, asked.words[1], name);
-  const { scenario, module } = await scenarioOf(house, which);
-  const seed = wholeFlag(asked, 'seed', 0, 4_294_967_295) ?? world.seed ?? scenario.seed;
-  const knobs = { ...world.knobs, ...knobFlags(asked, scenario, ['seed', 'world']) };
-  const variant: Variant = { ...world, seed, knobs };
-  try {
-    worldConfig(scenario, module, variant);
-  } catch (error) {
-    throw new BadInput(error instanceof Error ? error.message : String(error));
+export const configure: ConfigureCommand = async (command, context) => {
+  const { catalogue, rawCatalogue } = await loadValidCatalogue(context);
+  command
+    .argument('[scenario]', 'see `lab list`; with --variant, a lesson’s slug')
+    .option('--seed <n>', 'the random seed (default: that of the scenario)', parseSeed)
+    .option('--variant <name>', 'run a variant that the lesson’s scenario.ts exports');
+  const { firstOperand = '' } = context;
+  const namedLesson = rawCatalogue.lessons.find(({ slug }) => slug === firstOperand);
+  const knobs = addKnobOptions(
+    command,
+    findScenario(catalogue, getScenarioName(namedLesson) ?? firstOperand),
+  );
+
+  command.action(async (name: string | undefined, options: { seed?: number; variant?: string }) => {
+    const { scenarioName, variant } =
+      options.variant === undefined
+        ? { scenarioName: name, variant: undefined }
+        : getLessonVariant(rawCatalogue, name, options.variant);
+    const scenario = getScenario(catalogue, scenarioName);
+    const seed = options.seed ?? variant?.seed ?? scenario.seed;
+    context.print(await run(scenario, { ...variant, seed, knobs: { ...variant?.knobs, ...knobs } }));
+  });
+};
+
+const getScenarioName = (lesson: RawLesson | undefined) =>
+  (lesson?.data as { scenario?: { name?: string } } | undefined)?.scenario?.name;
+
+/** Reads the unvalidated lesson, so that an author can run variants before the rest of the lesson exists. */
+function getLessonVariant({ lessons }: RawCatalogue, slug: string | undefined, name: string) {
+  const lesson = lessons.find((candidate) => candidate.slug === slug);
+  if (!lesson) {
+    const slugs = lessons.map((candidate) => candidate.slug);
+    throw slug === undefined
+      ? new UsageError(`Which lesson?${formatSuggestion('', slugs)}`)
+      : createNotFoundError('lesson', slug, slugs);
   }
-  const { view, operations, metrics } = wholeRun(scenario, module, variant);
-  const checks = checksOf(scenario, module, variant).map((property) => ({
+  const variants = new Map<string, Variant>();
+  for (const [exportName, value] of Object.entries(lesson.variants ?? {})) {
+    const parsed = variantSchema.safeParse(value);
+    if (parsed.success) variants.set(exportName, parsed.data);
+  }
+  const variant = variants.get(name);
+  if (variant) return { scenarioName: getScenarioName(lesson), variant };
+  throw new UsageError(
+    `Lesson ${slug} has no variant called ${name}.${formatSuggestion(name, [...variants.keys()])}`,
+  );
+}
+
+async function run(scenario: Scenario, variant: Variant & { seed: number }): Promise<CommandResult> {
+  const module = await getProtocol(scenario.protocol);
+  // Validate the knobs first, so that a bad value exits with 2 and an error during the run with 1.
+  withUsageErrors(() => buildConfig(scenario, module, variant));
+
+  const { view, operations, metrics } = simulateFullRun(scenario, module, variant);
+  const checks = getScenarioChecks(scenario, module, variant).map((property) => ({
     property,
     holds: module.properties[property]?.holds(view, operations) ?? false,
   }));
-  const json: RunOutput = {
+  const json: RunJson = {
     scenario: scenario.name,
-    seed,
-    digest: digestText(view.digest),
+    seed: variant.seed,
+    digest: formatDigest(view.digest),
     events: view.index,
     virtualMs: view.at / 1000,
     ledger: view.ledger,
-    operations: operations.map(shown),
+    operations: operations.map(toOperationJson),
     outcome: module.observers[scenario.observe ?? '']?.(view) ?? null,
-    result: resultAt(scenario, module, { view, operations, metrics })?.says ?? null,
-    numbers: numbersAt(scenario, module, { view, operations, metrics }),
+    result: getResult(scenario, module, { view, operations, metrics })?.text ?? null,
+    numbers: getResultNumbers(scenario, module, { view, operations, metrics }),
     checks,
-    metrics: metrics && shownMetrics(metrics),
+    metrics: metrics && toMetricsJson(metrics),
   };
-  const holds = balances(view.ledger) && checks.every((c) => c.holds);
-  return { json, lines: lines(json), exit: holds ? 0 : 1 };
+  const isViolated = !isBalanced(view.ledger) || checks.some(({ holds }) => !holds);
+  return { json, lines: formatRun(json), exitCode: getExitCode(isViolated) };
 }
 
-const shown = (op: OperationRecord): RunOutput['operations'][number] => ({
-  id: op.id,
-  call: op.call ?? null,
-  node: op.node,
-  f: op.f,
-  value: op.value as never,
-  invokedMs: op.invokedAt / 1000,
-  completedMs: op.completedAt === null ? null : op.completedAt / 1000,
-  outcome: op.outcome,
-  seen: op.seen as RunOutput['operations'][number]['seen'],
-  late: op.late.length,
+/** The casts only drop `readonly`, which zod's JSON type lacks. */
+const toOperationJson = (operation: OperationRecord): OperationJson => ({
+  id: operation.id,
+  call: operation.call ?? null,
+  node: operation.node,
+  f: operation.f,
+  value: operation.value as OperationJson['value'],
+  invokedMs: operation.invokedAt / 1000,
+  completedMs: operation.completedAt === null ? null : operation.completedAt / 1000,
+  outcome: operation.outcome,
+  response: operation.seen as OperationJson['response'],
+  late: operation.late.length,
 });
 
-/** What whoever called saw: a value as it is, and else in what way it ended. */
-function sawText({ seen, late }: RunOutput['operations'][number]): string {
-  if (seen === null) return 'saw nothing yet';
-  const value = seen.value ?? null;
-  const what =
-    seen.as === 'value' ? (value === null ? 'answered' : `saw ${JSON.stringify(value)}`) : `saw a ${seen.as}`;
-  return `${what}${late > 0 ? `, ${late} late` : ''}`;
+function formatResponse({ response, late }: OperationJson): string {
+  if (response === null) return 'pending';
+  const value = response.value ?? null;
+  const text =
+    response.as !== 'value' ? response.as : `returned${value === null ? '' : ` ${JSON.stringify(value)}`}`;
+  return late > 0 ? `${text}, ${late} late` : text;
 }
 
-function lines({
-  scenario,
-  seed,
-  digest,
-  events,
-  virtualMs,
-  ledger,
-  operations,
-  outcome,
-  result,
-  numbers,
-  checks,
-  metrics,
-}: RunOutput) {
-  const said = operations.map((op) => [
-    `  ${op.call ?? op.id}`,
-    op.value === null ? op.f : `${op.f} ${JSON.stringify(op.value)}`,
-    `${op.invokedMs} to ${op.completedMs ?? '?'} ms`,
-    op.outcome,
-    sawText(op),
+function formatRun(json: RunJson): readonly string[] {
+  const { scenario, seed, events, virtualMs, digest, ledger, result, outcome, metrics } = json;
+  const operationRows = json.operations.map((operation) => [
+    `  ${operation.call ?? operation.id}`,
+    operation.value === null ? operation.f : `${operation.f} ${JSON.stringify(operation.value)}`,
+    `${operation.invokedMs} to ${operation.completedMs ?? '?'} ms`,
+    operation.outcome,
+    formatResponse(operation),
   ]);
-  const counted = Object.entries(numbers)
+  const values = Object.entries(json.numbers)
     .filter(([, value]) => value !== '')
-    .map(([number, value]) => `${number} ${value}`)
-    .join(', ');
+    .map(([name, value]) => `${name} ${value}`);
   return [
     `${scenario}, seed ${seed}: ${events} events in ${virtualMs} ms of virtual time, digest ${digest}.`,
     `${ledger.sent} sent + ${ledger.duplicated} duplicated = ${ledger.delivered} delivered + ${ledger.inFlight} in flight + ${ledger.held} held + ${ledger.dropped} dropped`,
-    ...(result === null ? [] : [`The page says: ${result}`]),
-    ...(outcome === null ? [] : [`Its observer says: ${outcome}`]),
-    ...(counted === '' ? [] : [`It counts: ${counted}`]),
-    ...(metrics === null ? [] : metricsLines(metrics)),
-    ...(said.length > 0 ? ['Operations:', ...columns(said)] : []),
-    ...checks.map((c) => `${c.holds ? 'holds' : 'FAILS'}: ${c.property}`),
+    ...(result === null ? [] : [`Result: ${result}`]),
+    ...(outcome === null ? [] : [`Observed: ${outcome}`]),
+    ...(values.length === 0 ? [] : [`Values: ${values.join(', ')}`]),
+    ...(metrics === null ? [] : formatMetrics(metrics)),
+    ...(operationRows.length === 0 ? [] : ['Operations:', ...formatTable(operationRows)]),
+    ...json.checks.map(({ holds, property }) => `${holds ? 'holds' : 'FAILS'}: ${property}`),
   ];
 }

@@ -1,16 +1,15 @@
-/** `lab schema <command>`: the JSON schema of what a command prints with `--json`. */
+/** `lab schema`: prints the JSON Schema of a command's `--json` output. */
 
+import { Argument } from 'commander';
 import { z } from 'zod';
-import { type Answer, BadInput } from '../answer';
-import type { Asked } from '../asked';
-import { outputs } from '../output';
+import { type ConfigureCommand, ExitCode } from '../command';
+import { outputSchemas } from '../output-schemas';
 
-export function schema(asked: Asked): Answer {
-  const [, name] = asked.words;
-  const known = Object.keys(outputs).join(', ');
-  if (name === undefined || !Object.hasOwn(outputs, name)) {
-    throw new BadInput(`The schema of which command? There are: ${known}.`);
-  }
-  const json = z.toJSONSchema(outputs[name as keyof typeof outputs]);
-  return { json, lines: JSON.stringify(json, null, 2).split('\n'), exit: 0 };
-}
+export const configure: ConfigureCommand = (command, { print }) => {
+  command
+    .addArgument(new Argument('<command>', 'a command name').choices(Object.keys(outputSchemas)))
+    .action((name: keyof typeof outputSchemas) => {
+      const json = z.toJSONSchema(outputSchemas[name]);
+      print({ json, lines: [JSON.stringify(json, null, 2)], exitCode: ExitCode.ok });
+    });
+};

@@ -5,7 +5,7 @@ import { adapt } from './index';
 
 const base = scenario.parse(await scenarioLoaders.call?.());
 
-it('changes the knob that you name, and nothing else', () => {
+it('updates only the named knob', () => {
   const { knobs, nodes } = adapt(base, { knobs: { timeout: { label: 'Patience' } } });
   const timeout = base.knobs.find(({ id }) => id === 'timeout');
   expect(knobs.filter(({ label }) => label === 'Patience')).toEqual([{ ...timeout, label: 'Patience' }]);
@@ -14,11 +14,11 @@ it('changes the knob that you name, and nothing else', () => {
   expect(nodes).toEqual(base.nodes);
 });
 
-it('takes a list instead of the old one, even an empty list', () => {
+it('replaces the list when given an array, even an empty one', () => {
   expect(adapt(base, { knobs: [] }).knobs).toEqual([]);
 });
 
-it('refuses a misspelled id, and says which ids there are', () => {
+it('rejects an unknown id and lists the valid ones', () => {
   expect(() => adapt(base, { knobs: { timout: { default: 1 } } })).toThrow(
     /no timout .* There are: .*timeout/,
   );

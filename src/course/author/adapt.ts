@@ -1,18 +1,18 @@
-/** A lesson's scenario: what a protocol has ready, and what the lesson changes about it. */
-
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Authored } from '../schema/lesson';
 
-type Whole = Authored<Scenario>;
-type Named = { readonly id: string };
-type Listed = 'nodes' | 'knobs';
-/** A new list, or changes to some of its items, by their ids. */
+type AuthoredScenario = Authored<Scenario>;
+type HasId = { readonly id: string };
+type ListField = 'nodes' | 'knobs';
+/** A replacement list, or partial updates keyed by item id. */
 type Edit<Item> = readonly Item[] | Readonly<Record<string, Partial<Item>>>;
-type Changes = Omit<Whole, Listed> & { readonly [K in Listed]: Edit<Whole[K][number]> };
+type Changes = Omit<AuthoredScenario, ListField> & {
+  readonly [K in ListField]: Edit<AuthoredScenario[K][number]>;
+};
 
-const usual = { seed: 1, actions: [], moments: {} };
+const DEFAULTS = { seed: 1, actions: [], moments: {} };
 
-function edited(items: readonly Named[] = [], edit: Edit<Named> = {}): readonly Named[] {
+function applyEdit(items: readonly HasId[] = [], edit: Edit<HasId> = {}): readonly HasId[] {
   if (Array.isArray(edit)) return edit;
   const ids = items.map(({ id }) => id);
   const changes = new Map(Object.entries(edit));
@@ -23,22 +23,23 @@ function edited(items: readonly Named[] = [], edit: Edit<Named> = {}): readonly 
 }
 
 /**
- * `adapt(pizzaPaid, { name: 'keys', knobs: { retries: { default: 3 } } })`. Each member replaces that of `base`, and
- * the types ask for what `base` lacks. Throws if you change a node or a knob that `base` doesn't have.
+ * Derives a scenario from a base: `adapt(pizzaPaid, { name: 'keys', knobs: { retries: { default: 3 } } })`.
+ * Each field of `changes` replaces the one in `base`. The types require any field that `base` lacks.
+ * @throws If `changes` updates a node or knob that `base` doesn't have.
  */
-export function adapt<Base extends Partial<Whole>>(
+export function adapt<Base extends Partial<AuthoredScenario>>(
   base: Base,
-  changes: Partial<Changes> & Omit<Changes, keyof Base | keyof typeof usual>,
-): Whole;
+  changes: Partial<Changes> & Omit<Changes, keyof Base | keyof typeof DEFAULTS>,
+): AuthoredScenario;
 export function adapt(
-  base: Partial<Record<Listed, readonly Named[]>>,
-  changes: Partial<Record<Listed, Edit<Named>>>,
+  base: Partial<Record<ListField, readonly HasId[]>>,
+  changes: Partial<Record<ListField, Edit<HasId>>>,
 ): object {
   return {
-    ...usual,
+    ...DEFAULTS,
     ...base,
     ...changes,
-    nodes: edited(base.nodes, changes.nodes),
-    knobs: edited(base.knobs, changes.knobs),
+    nodes: applyEdit(base.nodes, changes.nodes),
+    knobs: applyEdit(base.knobs, changes.knobs),
   };
 }

@@ -1,55 +1,83 @@
-/** What a lesson's text says about the lab. The prover decides each claim. */
+/** Builders for claims: statements in a lesson's text that verification checks by simulation. */
 
 import type { Claim } from '../schema/claim';
-import type { Authored, World } from '../schema/lesson';
+import type { Authored, Variant } from '../schema/lesson';
 
 type Kind = Claim['kind'];
-type Rest<K extends Kind, Given extends string = never> = Omit<
+type ClaimFields<K extends Kind, Omitted extends string = never> = Omit<
   Authored<Extract<Claim, { kind: K }>>,
-  'kind' | 'id' | Given
+  'kind' | 'id' | Omitted
 >;
-type Steps = 'from' | 'to' | 'step';
+type RangeKey = 'from' | 'to' | 'step';
 
-const ofKind =
+const createBuilder =
   <K extends Kind>(kind: K) =>
-  (id: string, rest: Rest<K>) => ({ kind, id, ...rest });
+  (id: string, fields: ClaimFields<K>) => ({ kind, id, ...fields });
 
-const inEveryRun =
-  (holds: boolean) => (id: string, property: string, rest: Rest<'always', 'property' | 'holds'>) =>
-    ofKind('always')(id, { property, holds, ...rest });
+const createAlwaysBuilder =
+  (holds: boolean) => (id: string, property: string, fields: ClaimFields<'always', 'property' | 'holds'>) =>
+    createBuilder('always')(id, { property, holds, ...fields });
 
-/** One word for each kind of claim: `claim.run('paid-twice', world.replyLost, { text, checks })`. */
+/** One builder per kind of claim: `claim.run('paid-twice', variants.replyLost, { text, checks })`. */
 export const claim = {
-  run: (id: string, variant: World, rest: Rest<'run', 'variant'>) => ofKind('run')(id, { variant, ...rest }),
+  run: (id: string, variant: Variant, fields: ClaimFields<'run', 'variant'>) =>
+    createBuilder('run')(id, { variant, ...fields }),
   /** The property holds in every possible run. */
-  always: inEveryRun(true),
-  /** At least one possible run breaks it. */
-  notAlways: inEveryRun(false),
-  reachable: ofKind('reachable'),
-  matrix: ofKind('matrix'),
-  judged: (id: string, subject: Rest<'judged'>['subject'], rest: Rest<'judged', 'subject'>) =>
-    ofKind('judged')(id, { subject, ...rest }),
+  always: createAlwaysBuilder(true),
+  /** At least one possible run violates the property. */
+  notAlways: createAlwaysBuilder(false),
+  reachable: createBuilder('reachable'),
+  matrix: createBuilder('matrix'),
+  consistency: (
+    id: string,
+    subject: ClaimFields<'consistency'>['subject'],
+    fields: ClaimFields<'consistency', 'subject'>,
+  ) => createBuilder('consistency')(id, { subject, ...fields }),
   indistinguishable: (
     id: string,
-    left: World,
-    right: World,
-    rest: Rest<'indistinguishable', 'left' | 'right'>,
-  ) => ofKind('indistinguishable')(id, { left, right, ...rest }),
-  sweep: ofKind('sweep'),
+    left: Variant,
+    right: Variant,
+    fields: ClaimFields<'indistinguishable', 'left' | 'right'>,
+  ) => createBuilder('indistinguishable')(id, { left, right, ...fields }),
+  sweep: createBuilder('sweep'),
   threshold: (
     id: string,
     knob: string,
-    { over, ...rest }: Rest<'threshold', 'knob' | Steps> & { readonly over: Record<Steps, number> },
-  ) => ofKind('threshold')(id, { knob, ...over, ...rest }),
-  frequency: ofKind('frequency'),
-  survives: ofKind('survives'),
-  grid: ofKind('grid'),
+    {
+      over,
+      ...fields
+    }: ClaimFields<'threshold', 'knob' | RangeKey> & { readonly over: Record<RangeKey, number> },
+  ) => createBuilder('threshold')(id, { knob, ...over, ...fields }),
+  frequency: createBuilder('frequency'),
+  survives: createBuilder('survives'),
+  grid: createBuilder('grid'),
 };
 
-/** One of the `rows` of a claim: `row('A majority', world.byMajority).holds([false, true])`. */
-export const row = (label: string, variant: World) => ({
-  /** For `claim.matrix`: whether each of its properties holds. */
+/** Builds one of a claim's `rows`: `row('A majority', variants.byMajority).holds([false, true])`. */
+export const row = (label: string, variant: Variant) => ({
+  /** For `claim.matrix`: whether each property holds. */
   holds: (holds: readonly boolean[]) => ({ label, variant, holds }),
-  /** For `claim.threshold`: the knob's value from which the check holds. */
-  holdsFrom: (holdsFrom: Rest<'threshold'>['rows'][number]['holdsFrom']) => ({ label, variant, holdsFrom }),
+  /** For `claim.threshold`: the lowest knob value at which the check holds. */
+  holdsFrom: (holdsFrom: ClaimFields<'threshold'>['rows'][number]['holdsFrom']) => ({
+    label,
+    variant,
+    holdsFrom,
+  }),
+});
+
+type Value = number | string;
+/** Times are in arbitrary units. `end` is null for a call that never returned. */
+type Call = readonly [
+  process: string,
+  type: 'read' | 'write',
+  value: Value,
+  start: number,
+  end: number | null,
+];
+
+/** Builds a register history: `registerHistory(0, [['Alice', 'write', 1, 0, 40], ['Bob', 'read', 0, 6, 16]])`. */
+export const registerHistory = (initial: Value, calls: readonly Call[]) => ({
+  object: 'register' as const,
+  initial,
+  operations: calls.map(([process, type, value, start, end]) => ({ process, type, value, start, end })),
 });

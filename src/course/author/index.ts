@@ -1,32 +1,39 @@
-/** The few words in which scenarios and lessons are written. Each gives plain data, which the schemas check. */
+/** The authoring API for scenarios and lessons. Every builder returns plain data, which the schemas validate. */
 
-export type { ScriptItem, World } from '../schema/lesson';
+export type { ScriptItem, Variant } from '../schema/lesson';
 export { adapt } from './adapt';
 export { numbers, run } from './checks';
-export { claim, row } from './claims';
+export { claim, registerHistory, row } from './claims';
 export {
+  bothWays,
+  constantLatency,
   crash,
   cut,
   delay,
   drop,
   duplicate,
+  faults,
+  heal,
+  inFlight,
   invoke,
-  mend,
+  link,
+  lose,
   message,
+  networkFaults,
+  nodeFaults,
   pause,
   restart,
   resume,
   rule,
   set,
+  timedFault,
 } from './commands';
-export { faults, toMessages, toNodes } from './faults';
-export { drawn } from './history';
 export {
   choice,
-  clockOf,
+  clockOffsetOf,
   duplicates,
+  durationOf,
   latency,
-  lengthOf,
   loss,
   param,
   range,
@@ -34,8 +41,6 @@ export {
   startOf,
   toggle,
 } from './knobs';
-export { link, steady, ways } from './links';
-export { ask, decoy, event, maybe, option, tuned } from './questions';
-export { lasting, lose, onItsWay } from './script';
-export { compare, step, tell } from './story';
+export { ask, candidate, decoy, event, option, tuneDecoy } from './questions';
+export { compare, defineStory, step } from './story';
 export { ms, second } from './units';

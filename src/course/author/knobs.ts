@@ -1,29 +1,29 @@
-/** The settings of a figure: sliders, switches and choices, and what each of them sets. */
+/** Builders for knobs (sliders, toggles and choices) and their bindings. */
 
 import type { Knob } from '#/scenario/schema/scenario';
 import type { Authored } from '../schema/lesson';
-import type { Link } from './links';
+import type { Link } from './commands';
 import { ms, second } from './units';
 
-type Setting = Authored<Knob>;
-type Range = Extract<Setting['kind'], { unit: string }>;
-type Rest<Value> = Pick<Setting, 'help' | 'more' | 'only'> & { readonly default: Value };
+type AuthoredKnob = Authored<Knob>;
+type Range = Extract<AuthoredKnob['kind'], { unit: string }>;
+type KnobFields<Value> = Pick<AuthoredKnob, 'help' | 'advanced' | 'only'> & { readonly default: Value };
 type Unscaled<Bind> = Bind extends unknown ? Omit<Bind, 'scale'> & { readonly scale?: number } : never;
 
-/** A parameter of the protocol. `lab protocol <name>` lists them. */
+/** Binds to a protocol parameter. `lab protocol <name>` lists them. */
 export const param = (name: string) => ({ param: name });
-/** How long every message takes on these links. */
+/** Binds to the constant latency of these links. */
 export const latency = (links: readonly Link[]) => ({ latency: 'constant', links }) as const;
-/** The percentage of messages that these links lose. */
+/** Binds to the loss rate of these links, in percent. */
 export const loss = (links: readonly Link[]) => ({ rule: 'loss', links, scale: 0.01 }) as const;
-/** The percentage of messages that these links deliver twice. */
+/** Binds to the duplication rate of these links, in percent. */
 export const duplicates = (links: readonly Link[]) => ({ rule: 'duplicate', links, scale: 0.01 }) as const;
-/** When the call or the fault with this id starts. */
-export const startOf = (id: string) => ({ scripted: id, moves: 'start' }) as const;
-/** How long the fault with this id lasts. */
-export const lengthOf = (id: string) => ({ scripted: id, moves: 'length' }) as const;
-/** How far a node's clock is off. */
-export const clockOf = (node: string) => ({ clock: 'offset', node }) as const;
+/** Binds to the start time of the call or fault with this id. */
+export const startOf = (id: string) => ({ scripted: id, adjusts: 'start' }) as const;
+/** Binds to the duration of the fault with this id. */
+export const durationOf = (id: string) => ({ scripted: id, adjusts: 'length' }) as const;
+/** Binds to a node's clock offset. */
+export const clockOffsetOf = (node: string) => ({ clock: 'offset', node }) as const;
 
 export const range = (min: number, max: number, step: number, unit: Range['unit'] = ''): Range => ({
   unit,
@@ -32,7 +32,7 @@ export const range = (min: number, max: number, step: number, unit: Range['unit'
   step,
 });
 
-/** The engine counts in microseconds and bytes. */
+/** Factors from display units to the simulator's units, microseconds and bytes. */
 const SCALES: Partial<Record<Range['unit'], number>> = {
   ms,
   s: second,
@@ -42,37 +42,52 @@ const SCALES: Partial<Record<Range['unit'], number>> = {
 };
 
 /**
- * `slider('timeout', 'Timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 })`. Times and sizes are
- * converted by their unit, unless `sets` has a `scale` of its own.
+ * Builds a slider. Times and sizes are scaled by their unit, unless the binding has its own `scale`.
+ * @example slider('timeout', 'Timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 })
  */
 export function slider(
   id: string,
   label: string,
-  sets: Unscaled<Setting['bind']>,
+  binding: Unscaled<AuthoredKnob['bind']>,
   kind: Range,
-  rest: Rest<number>,
-): Setting {
+  fields: KnobFields<number>,
+): AuthoredKnob {
   const scale = SCALES[kind.unit];
-  return { id, label, bind: (scale ? { scale, ...sets } : sets) as Setting['bind'], kind, ...rest };
+  return {
+    id,
+    label,
+    bind: (scale ? { scale, ...binding } : binding) as AuthoredKnob['bind'],
+    kind,
+    ...fields,
+  };
 }
 
-/** `toggle('budget', 'Retry budget', param('budget'), { default: false })`. */
-export function toggle(id: string, label: string, bind: Setting['bind'], rest: Rest<boolean>): Setting {
-  return { id, label, bind, kind: 'switch', ...rest };
+/** Builds an on/off knob: `toggle('budget', 'Retry budget', param('budget'), { default: false })`. */
+export function toggle(
+  id: string,
+  label: string,
+  bind: AuthoredKnob['bind'],
+  fields: KnobFields<boolean>,
+): AuthoredKnob {
+  return { id, label, bind, kind: 'switch', ...fields };
 }
 
-/** `choice('policy', 'Who approves?', param('policy'), { of: { leader: 'Only A', … }, default: 'leader' })`. */
+/**
+ * Builds a menu.
+ * @example
+ * choice('policy', 'Who approves?', param('policy'), { options: { leader: 'Only A' }, default: 'leader' })
+ */
 export function choice(
   id: string,
   label: string,
-  bind: Setting['bind'],
-  { of, ...rest }: Rest<string> & { readonly of: Readonly<Record<string, string>> },
-): Setting {
+  bind: AuthoredKnob['bind'],
+  { options, ...fields }: KnobFields<string> & { readonly options: Readonly<Record<string, string>> },
+): AuthoredKnob {
   return {
     id,
     label,
     bind,
-    kind: Object.entries(of).map(([value, says]) => ({ value, label: says })),
-    ...rest,
+    kind: Object.entries(options).map(([value, optionLabel]) => ({ value, label: optionLabel })),
+    ...fields,
   };
 }

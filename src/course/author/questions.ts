@@ -1,116 +1,145 @@
-/** Questions, their options and the challenge. What is short stands on the first line, and the sentences stand under it. */
+/** Builders for questions, their options and the challenge. */
 
 import type { Challenge } from '../schema/challenge';
 import type { Check } from '../schema/claim';
-import type { Authored, World } from '../schema/lesson';
+import type { Authored, Variant } from '../schema/lesson';
 import type { Option, Question } from '../schema/quiz';
 
 type Kind = Question['kind'];
-type Of<K extends Kind> = Authored<Extract<Question, { kind: K }>>;
-type Rest<K extends Kind> = Omit<Of<K>, 'kind' | 'id' | 'name' | 'variant'>;
-type Belief = NonNullable<Option['misconception']>;
+type AuthoredQuestion<K extends Kind> = Authored<Extract<Question, { kind: K }>>;
+type QuestionFields<K extends Kind> = Omit<AuthoredQuestion<K>, 'kind' | 'id' | 'name' | 'variant'>;
+type MisconceptionId = NonNullable<Option['misconception']>;
 
-/** A question about the run of one world. */
-const aboutRun =
+/** Creates the builder for a kind of question about a variant's run. */
+const createRunBuilder =
   <K extends Kind>(kind: K) =>
-  (id: string, name: string, variant: World, rest: Rest<K>) => ({ kind, id, name, variant, ...rest });
+  (id: string, name: string, variant: Variant, fields: QuestionFields<K>) => ({
+    kind,
+    id,
+    name,
+    variant,
+    ...fields,
+  });
 
-/** A question that brings its own history or events. */
-const onPaper =
+/** Creates the builder for a kind of question that carries its own history or events. */
+const createStaticBuilder =
   <K extends Kind>(kind: K) =>
-  (id: string, name: string, rest: Rest<K>) => ({ kind, id, name, ...rest });
+  (id: string, name: string, fields: QuestionFields<K>) => ({ kind, id, name, ...fields });
 
-/** What a run must show. Each check stands after the clause that readers see: `{ 'Nora pays 10': run.counts('paid', 10) }`. */
+/** The goal of a run, as checks keyed by their labels: `{ 'Nora pays 10': run.counts('paid', 10) }`. */
 interface Conditions {
   readonly must: Readonly<Record<string, Authored<Check>>>;
 }
 
-/** A question in which readers change a run until it meets some conditions. */
-const withGoal =
+/** Creates the builder for a kind of question in which the learner changes a run to meet a goal. */
+const createGoalBuilder =
   <K extends Kind>(kind: K) =>
   (
     id: string,
     name: string,
-    variant: World,
-    rest: Rest<K> | (Omit<Rest<K>, 'goal' | 'says'> & Conditions),
+    variant: Variant,
+    fields: QuestionFields<K> | (Omit<QuestionFields<K>, 'goal' | 'labels'> & Conditions),
   ) => {
-    if (!('must' in rest)) return aboutRun(kind)(id, name, variant, rest);
-    const { must, ...others } = rest;
-    return { kind, id, name, variant, ...others, goal: Object.values(must), says: Object.keys(must) };
+    if (!('must' in fields)) return createRunBuilder(kind)(id, name, variant, fields);
+    const { must, ...others } = fields;
+    return { kind, id, name, variant, ...others, goal: Object.values(must), labels: Object.keys(must) };
   };
 
-interface Offered {
+interface BuiltOption {
   readonly option: Authored<Option>;
 }
 
 /**
- * One word for each kind of question: `ask.order('steps', 'The steps of an order', world.calm, { question, … })`.
- * Progress is kept by the id, so never change it. The name has at most eight words.
+ * One builder per kind of question. Saved progress refers to the id, so never change it. The name has at
+ * most eight words.
+ * @example ask.order('steps', 'The steps of an order', variants.calm, { question, … })
  */
 export const ask = {
   predict: (
     id: string,
     name: string,
-    variant: World,
-    rest: Omit<Rest<'predict'>, 'options'> & { readonly options: readonly Offered[] },
-  ) => aboutRun('predict')(id, name, variant, { ...rest, options: rest.options.map((it) => it.option) }),
-  order: aboutRun('order'),
-  diagnose: aboutRun('diagnose'),
-  adversary: withGoal('adversary'),
-  tune: withGoal('tune'),
-  placePartition: withGoal('place-partition'),
-  predictChart: aboutRun('predict-chart'),
-  fillLog: aboutRun('fill-log'),
-  fillClocks: onPaper('fill-clocks'),
-  staleReads: onPaper('stale-reads'),
-  strongestModel: onPaper('strongest-model'),
-  linearizationPoints: onPaper('linearization-points'),
+    variant: Variant,
+    fields: Omit<QuestionFields<'predict'>, 'options'> & { readonly options: readonly BuiltOption[] },
+  ) =>
+    createRunBuilder('predict')(id, name, variant, {
+      ...fields,
+      options: fields.options.map((built) => built.option),
+    }),
+  order: createRunBuilder('order'),
+  diagnose: createRunBuilder('diagnose'),
+  adversary: createGoalBuilder('adversary'),
+  tune: createGoalBuilder('tune'),
+  placePartition: createGoalBuilder('place-partition'),
+  predictChart: createRunBuilder('predict-chart'),
+  fillLog: createRunBuilder('fill-log'),
+  fillClocks: createStaticBuilder('fill-clocks'),
+  staleReads: createStaticBuilder('stale-reads'),
+  strongestModel: createStaticBuilder('strongest-model'),
+  linearizationPoints: createStaticBuilder('linearization-points'),
   challenge,
 };
 
-const feedback = (because: string, misconception?: Belief) =>
+const createFeedback = (because: string, misconception?: MisconceptionId) =>
   misconception ? { because, misconception } : { because };
 
 /**
- * An option of a prediction. It is the right one if its checks hold. A wrong one names the belief behind it, and the
- * world in which it would be right: `option('none', 'Not at all', paid(0)).because('…', 'M1').rightIf('…', world.lost)`.
+ * Builds an option of a prediction, which is correct if its checks hold. A wrong option names its
+ * misconception and a variant in which it would be correct.
+ * @example option('none', 'Not at all', paid(0)).because('…', 'M1').rightIf('…', variants.lost)
  */
 export const option = (id: string, text: string, checks: Authored<Check> | readonly Authored<Check>[]) => ({
-  because(why: string, belief?: Belief) {
-    const said = { id, text, asserts: [checks].flat(), ...feedback(why, belief) };
+  because(explanation: string, misconception?: MisconceptionId) {
+    const base = { id, text, checks: [checks].flat(), ...createFeedback(explanation, misconception) };
     return {
-      option: said,
-      rightIf: (differs: string, world: World): Offered => ({
-        option: { ...said, elsewhere: { world, differs } },
+      option: base,
+      rightIf: (difference: string, variant: Variant): BuiltOption => ({
+        option: { ...base, counterfactual: { variant, difference } },
       }),
-      neverRight: (none: string): Offered => ({ option: { ...said, elsewhere: { none } } }),
+      neverRight: (none: string): BuiltOption => ({ option: { ...base, counterfactual: { none } } }),
     };
   },
 });
 
-/** What may have happened, for `ask.diagnose`: `maybe('lost', 'The request was lost.', world.lost).because('…')`. */
-export const maybe = (id: string, text: string, world: World) => ({
-  because: (why: string, belief?: Belief) => ({ id, text, world, ...feedback(why, belief) }),
+/**
+ * Builds a possible explanation for `ask.diagnose`.
+ * @example candidate('lost', 'The request was lost.', variants.lost).because('…')
+ */
+export const candidate = (id: string, text: string, variant: Variant) => ({
+  because: (explanation: string, misconception?: MisconceptionId) => ({
+    id,
+    text,
+    variant,
+    ...createFeedback(explanation, misconception),
+  }),
 });
 
-/** One of the `events` of `ask.order`: `event('lost', { type: 'dropped' }).says('The reply is lost.')`. */
-export const event = (id: string, when: Of<'order'>['events'][number]['when']) => ({
-  says: (text: string) => ({ id, text, when }),
+/** Builds an event for `ask.order`: `event('lost', { type: 'dropped' }).label('The reply is lost.')`. */
+export const event = (id: string, when: AuthoredQuestion<'order'>['events'][number]['when']) => ({
+  label: (text: string) => ({ id, text, when }),
 });
 
-/** A try at a challenge that comes close and must fail: `decoy(world.repaired).because('…')`. */
-export const decoy = (variant: World) => ({ because: (why: string) => ({ variant, why }) });
-
-/** The same for `ask.tune`, where a try is a setting of knobs: `tuned({ latency: 80 }).because('…', 'M7')`. */
-export const tuned = (knobs: NonNullable<World['knobs']>) => ({
-  because: (why: string, belief?: Belief) => ({ knobs, ...feedback(why, belief) }),
+/** Builds a near miss that must not solve the challenge: `decoy(variants.repaired).because('…')`. */
+export const decoy = (variant: Variant) => ({
+  because: (explanation: string) => ({ variant, why: explanation }),
 });
 
-type Task = Omit<Authored<Challenge>, 'id' | 'title'>;
+/** Builds a near miss for `ask.tune`: `tuneDecoy({ latency: 80 }).because('…', 'M7')`. */
+export const tuneDecoy = (knobs: NonNullable<Variant['knobs']>) => ({
+  because: (explanation: string, misconception?: MisconceptionId) => ({
+    knobs,
+    ...createFeedback(explanation, misconception),
+  }),
+});
 
-/** Something that readers make happen in a run of their own. It has conditions (`must`), or a table to fill (`target`). */
-function challenge(id: string, title: string, rest: Task | (Omit<Task, 'target'> & Conditions)) {
-  if (!('must' in rest)) return { id, title, ...rest };
-  const { must, ...others } = rest;
-  return { id, title, ...others, target: { checks: Object.values(must), says: Object.keys(must) } };
+type ChallengeFields = Omit<Authored<Challenge>, 'id' | 'title'>;
+
+/** Builds a challenge, which has either conditions (`must`) or an outcome table to fill (`target`). */
+function challenge(
+  id: string,
+  title: string,
+  fields: ChallengeFields | (Omit<ChallengeFields, 'target'> & Conditions),
+) {
+  if (!('must' in fields)) return { id, title, ...fields };
+  const { must, ...others } = fields;
+  return { id, title, ...others, target: { checks: Object.values(must), labels: Object.keys(must) } };
 }

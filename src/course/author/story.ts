@@ -1,16 +1,28 @@
-/** The runs that a page shows: one told in steps, or two side by side. */
+import type { Authored, StoryStep, Variant } from '../schema/lesson';
 
-import type { Authored, Beat, World } from '../schema/lesson';
-
-/** The story: one world's run, told in steps. */
-export const tell = (variant: World, beats: readonly Authored<Beat>[]) => ({ variant, beats });
-
-/** The run plays until this happens: `step('The receipt is lost', { type: 'dropped' }).says('…')`. */
-export const step = (title: string, until: Authored<Beat>['until']) => ({
-  says: (caption: string) => ({ title, until, caption }),
+/** Defines a lesson's story: one variant's run, narrated in steps. */
+export const defineStory = (variant: Variant, steps: readonly Authored<StoryStep>[]) => ({
+  variant,
+  steps,
 });
 
-/** `compare('No retry', world.lost, 'One retry', world.retried).differs('in the second run, the browser asks again')`. */
-export const compare = (leftName: string, left: World, rightName: string, right: World) => ({
-  differs: (differs: string) => ({ left, right, names: { left: leftName, right: rightName }, differs }),
+/**
+ * Builds a story step, which plays until the pattern matches.
+ * @example step('The receipt is lost', { type: 'dropped' }).caption('…')
+ */
+export const step = (title: string, until: Authored<StoryStep>['until']) => ({
+  caption: (caption: string) => ({ title, until, caption }),
+});
+
+/**
+ * Builds a side-by-side comparison.
+ * @example compare('No retry', variants.lost, 'One retry', variants.retried).difference('…')
+ */
+export const compare = (leftName: string, left: Variant, rightName: string, right: Variant) => ({
+  difference: (difference: string) => ({
+    left,
+    right,
+    names: { left: leftName, right: rightName },
+    difference,
+  }),
 });

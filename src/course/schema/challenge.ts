@@ -1,38 +1,41 @@
-/** A challenge: make something happen. The learner's runs decide when it is met, never a button. */
+/** The schema of a lesson's challenge, which learners solve by producing runs that meet a target. */
 
 import { variant } from '#/scenario/schema/scenario';
-import { micros, name, scalar, words, z } from '#/scenario/schema/zod';
+import { micros, name, scalar, shortText, z } from '#/scenario/schema/zod';
 import { check } from './claim';
 
 export const challenge = z.strictObject({
   id: name,
-  title: words,
-  goal: words,
-  hints: z.array(words).check(z.length(3)),
-  /** The world the learner begins in; the scenario's own where left out. Solutions and decoys are whole worlds of their own. */
+  title: shortText,
+  goal: shortText,
+  hints: z.array(shortText).check(z.length(3)),
+  /**
+   * The variant that the learner starts in. Defaults to the scenario itself. Solutions and decoys don't
+   * inherit from it.
+   */
   start: z.optional(variant),
-  /** Where the figure stands at first, where that is not the scenario's opening. */
+  /** Overrides the scenario's opening position. */
   opening: z.optional(z.strictObject({ atUs: micros })),
   target: z.union([
-    /** One run at the end of which all of these hold. `says`: each as a clause, in the same order: "a write is lost". */
-    z.strictObject({ checks: z.array(check), says: z.optional(z.array(words)) }),
-    /** Runs that together reach every outcome the exploration finds, laid out as a table. */
+    /** One run in which all checks hold. `labels` describes each check, in order: "a write is lost". */
+    z.strictObject({ checks: z.array(check), labels: z.optional(z.array(shortText)) }),
+    /** A table of outcomes. The learner's runs must together reach every reachable cell. */
     z.strictObject({
       outcomes: z.literal('all reachable'),
       rows: z.array(name),
       columns: z.array(name),
       /**
-       * Where each row is a value of a parameter, and each column a promise that runs break: those values, and the properties
-       * of the protocol. A run fills the cell of every promise that it breaks. Absent: it fills the one its observer names.
+       * Makes each row a parameter value and each column a property. A run then fills the cell of every
+       * property that it violates. By default, a run fills the cell that the scenario's observer names.
        */
-      by: z.optional(z.strictObject({ param: name, values: z.array(scalar), breaks: z.array(name) })),
-      /** Cells of the table no schedule reaches, each with the reason. */
-      impossible: z.record(name, words),
+      by: z.optional(z.strictObject({ param: name, values: z.array(scalar), properties: z.array(name) })),
+      /** Unreachable cells, each with an explanation. */
+      impossible: z.record(name, shortText),
     }),
   ]),
-  /** Worlds whose ends meet the target. */
+  /** Variants that meet the target. */
   solution: z.array(variant).check(z.minLength(1)),
-  /** Worlds that come near and do not. */
-  decoys: z.array(z.strictObject({ variant, why: words })).check(z.minLength(1)),
+  /** Near misses, which must not meet it. */
+  decoys: z.array(z.strictObject({ variant, why: shortText })).check(z.minLength(1)),
 });
 export type Challenge = z.infer<typeof challenge>;

@@ -1,93 +1,176 @@
-/** The claims of a lesson: what the lab asserts of its own runs, made of checks. */
+/** The schemas of claims: statements in a lesson that verification checks by simulation. */
 
 import { check } from '#/scenario/schema/check';
-import { changedBounds, variant } from '#/scenario/schema/scenario';
-import { name, scalar, words, z } from '#/scenario/schema/zod';
-import { grid } from './grid';
+import { boundsOverrides, variant } from '#/scenario/schema/scenario';
+import { name, scalar, shortText, z } from '#/scenario/schema/zod';
 import { modelName, subject } from './history';
-import { frequency, survives, sweep, threshold } from './many-runs';
+
+const claimFields = { id: name, text: shortText };
+
+/**
+ * The checks hold for every combination of these knob values, and for every seed. Values in between are not
+ * checked.
+ */
+const sweep = z.strictObject({
+  ...claimFields,
+  kind: z.literal('sweep'),
+  variant: z.optional(variant),
+  /** The values to try, by knob id. */
+  knobs: z.record(name, z.array(scalar).check(z.minLength(1), z.maxLength(200))),
+  /** Runs seeds 1 to this number. Defaults to the scenario's seed only. */
+  seeds: z.optional(z.int().check(z.minimum(2), z.maximum(1000))),
+  checks: z.array(check).check(z.minLength(1)),
+});
+
+/** As a knob increases in steps, a check starts to hold at one value and holds from there on. */
+const threshold = z.strictObject({
+  ...claimFields,
+  kind: z.literal('threshold'),
+  knob: name,
+  from: z.number(),
+  to: z.number(),
+  step: z.number().check(z.gt(0)),
+  check,
+  rows: z
+    .array(z.strictObject({ label: shortText, variant, holdsFrom: z.number() }))
+    .check(z.minLength(1), z.maxLength(12)),
+});
+
+/** A probability, as a number or in closed form. */
+const expectedProbability = z.union([
+  /** The birthday problem: the probability that two of `items` fall into the same one of `buckets`. */
+  z.strictObject({ birthday: z.strictObject({ items: z.int(), buckets: z.int() }) }),
+  z.number().check(z.gt(0), z.lt(1)),
+]);
+export type Probability = z.infer<typeof expectedProbability>;
+
+/** Over seeds 1 to `seeds`, a check holds with the expected probability, within the confidence interval. */
+const frequency = z.strictObject({
+  ...claimFields,
+  kind: z.literal('frequency'),
+  check,
+  seeds: z.int().check(z.minimum(100), z.maximum(2000)),
+  confidence: z.enum(['95 %', '99 %']),
+  rows: z
+    .array(z.strictObject({ label: shortText, variant, probability: expectedProbability }))
+    .check(z.minLength(1), z.maxLength(6)),
+});
+
+/** No random fault schedule violates these properties. The page notes that this is not a proof. */
+const survives = z.strictObject({
+  ...claimFields,
+  kind: z.literal('survives'),
+  variant: z.optional(variant),
+  properties: z.array(name).check(z.minLength(1), z.maxLength(8)),
+  schedules: z.int().check(z.minimum(20), z.maximum(5000)),
+  /** The seed of the fault schedules. */
+  seed: z.int().check(z.minimum(1)),
+});
+
+/**
+ * A table of runs: every combination of some switches, in each of several variants. A cell passes if all
+ * properties hold at its end. The page draws the same table and can open any cell in the figure.
+ */
+const grid = z.strictObject({
+  id: name,
+  text: shortText,
+  kind: z.literal('grid'),
+  /** The score sentence, with the placeholders `{met}` and `{all}`. */
+  scoreTemplate: shortText,
+  /** Ids of on/off knobs. */
+  switches: z.array(name).check(z.minLength(2), z.maxLength(7)),
+  /** The knob that selects the variant, and its values. */
+  variants: z.strictObject({ knob: name, values: z.array(name).check(z.minLength(2), z.maxLength(12)) }),
+  /** `short` is the column heading. */
+  properties: z
+    .array(z.strictObject({ property: name, short: shortText }))
+    .check(z.minLength(1), z.maxLength(6)),
+  /** At index n: the most variants that any choice of n switches passes. */
+  bestScores: z.array(z.int()),
+  /** The unique best choice of its size. */
+  bestChoice: z.array(name),
+});
+export type GridSpec = Omit<z.infer<typeof grid>, 'id' | 'text' | 'kind'>;
 
 export { type Check, check } from '#/scenario/schema/check';
 
 export const claim = z.union([
-  /** In this world, this is what happens. `stage`: one of the lesson's, where it is not of its own scenario. */
+  /**
+   * The checks hold at the end of this variant's run. `extraScenario` selects one of the lesson's extra
+   * scenarios.
+   */
   z.strictObject({
     id: name,
-    text: words,
+    text: shortText,
     kind: z.literal('run'),
-    stage: z.optional(name),
+    extraScenario: z.optional(name),
     variant,
     checks: z.array(check),
   }),
-  /**
-   * The schedules within the scenario's bounds end in exactly these outcomes. For each outcome you name a world that
-   * ends in it.
-   */
+  /** Exactly these outcomes are reachable within the scenario's bounds. Each has a variant that reaches it. */
   z.strictObject({
     id: name,
-    text: words,
+    text: shortText,
     kind: z.literal('reachable'),
     outcomes: z.record(name, variant),
-    /** Where they differ from the scenario's. */
-    bounds: z.optional(changedBounds),
+    /** Overrides the scenario's exploration bounds. */
+    bounds: z.optional(boundsOverrides),
   }),
-  /**
-   * In every schedule, this property holds at the end. With `holds: false`: there is a schedule in which it doesn't.
-   */
+  /** The property holds in every schedule. With `holds: false`, some schedule violates it. */
   z.strictObject({
     id: name,
-    text: words,
+    text: shortText,
     kind: z.literal('always'),
     property: name,
     holds: z.boolean(),
     params: z.optional(z.record(name, scalar)),
-    bounds: z.optional(changedBounds),
+    bounds: z.optional(boundsOverrides),
   }),
   /**
-   * Several worlds side by side, and which properties hold in every schedule of each. Use it to claim that none of
-   * these worlds has all the properties.
+   * For each of several variants, which properties hold in every schedule. Use it to show that no variant has
+   * them all.
    */
   z.strictObject({
     id: name,
-    text: words,
+    text: shortText,
     kind: z.literal('matrix'),
     properties: z.array(name).check(z.minLength(2), z.maxLength(4)),
     rows: z
       .array(
         z.strictObject({
-          label: words,
+          label: shortText,
           variant,
-          /** For each property, in their order: true, it holds at every end; false, it fails at some. */
+          /** One entry per property: true if it holds in every final state. */
           holds: z.array(z.boolean()),
         }),
       )
       .check(z.minLength(2), z.maxLength(12)),
-    /** The labels of the rows that have all of the properties; empty for none. */
-    haveAll: z.array(words),
-    /** Where they differ from the scenario's, for every row. */
-    bounds: z.optional(changedBounds),
+    /** Labels of the rows that satisfy all properties. */
+    rowsSatisfyingAll: z.array(shortText),
+    /** Overrides the scenario's exploration bounds for every row. */
+    bounds: z.optional(boundsOverrides),
   }),
   /**
-   * What the judges say of a history. If it violates a model, they name the operations to blame. The prover takes
-   * away each of them, and checks that the violation is gone.
+   * The consistency checkers' verdicts on a history. For a violation, verification also checks that removing
+   * any one of the reported operations removes the violation.
    */
   z.strictObject({
     id: name,
-    text: words,
-    kind: z.literal('judged'),
+    text: shortText,
+    kind: z.literal('consistency'),
     subject,
     verdicts: z.partialRecord(modelName, z.enum(['ok', 'violated', 'not-applicable'])),
   }),
-  /** Two worlds in which one node lives through exactly the same, and which differ all the same. */
+  /** Two different runs that look the same to one node. */
   z.strictObject({
     id: name,
-    text: words,
+    text: shortText,
     kind: z.literal('indistinguishable'),
     node: name,
     left: variant,
     right: variant,
-    /** Holds at the end of the left world and not of the right one. */
-    differ: check,
+    /** Holds in the left run but not in the right one. */
+    distinguishedBy: check,
   }),
   sweep,
   threshold,

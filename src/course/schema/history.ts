@@ -1,42 +1,42 @@
-/** A history as data: what a question about consistency shows, drawn by its author or made by a run. */
+/** The schema of the histories that consistency questions and claims are about. */
 
 import { modelNames, objectNames } from '#/checkers';
 import { variant } from '#/scenario/schema/scenario';
 import { json, name, z } from '#/scenario/schema/zod';
 
-/** One operation as it is drawn. Its number, by which words speak of it, is its place in the list, from 1. */
-const drawnOperation = z.strictObject({
+/** A hand-written operation. Its number is its position in the list, from 1. */
+const historyOperation = z.strictObject({
   process: name,
-  /** In the object's own word: `read`, `write`, `cas`, `enqueue`, … */
+  /** The operation name: `read`, `write`, `cas`, `enqueue`, … */
   type: name,
   key: z.optional(name),
-  /** What was written, or what came back; see `HistoryOperation.value`. */
+  /** The argument or return value; see `HistoryOperation.value`. */
   value: z.optional(json),
   result: z.optional(json),
-  /** Any unit, as long as it is one; whole numbers from 0 to about 100 are easiest on the eye. */
+  /** Any consistent unit. Integers from 0 to about 100 display best. */
   start: z.number(),
-  /** Null: no reply was ever seen. */
+  /** Null if the call never returned. */
   end: z.nullable(z.number()),
-  /** Left out: `ok`, or `unknown` where there is no end. */
+  /** Defaults to `ok`, or to `unknown` if `end` is null. */
   outcome: z.optional(z.enum(['ok', 'failed', 'unknown'])),
 });
 
 /**
- * The history a question is about: drawn here, or that of a run of the lesson's scenario, whose protocol then says
- * what object it is. At most twelve operations, so that it can be read, and worked on by keyboard.
+ * A history, either hand-written or taken from a run of the lesson's scenario. It has at most twelve
+ * operations, to stay readable and usable by keyboard.
  */
 export const subject = z.union([
   z.strictObject({ run: variant }),
   z.strictObject({
     object: z.enum(objectNames),
-    /** What the object holds at first; null: nothing. */
+    /** The object's initial value, or null. */
     initial: json,
-    operations: z.array(drawnOperation).check(z.minLength(2), z.maxLength(12)),
+    operations: z.array(historyOperation).check(z.minLength(2), z.maxLength(12)),
   }),
 ]);
 export type Subject = z.infer<typeof subject>;
 
 export const modelName = z.enum(modelNames);
 
-/** An operation of the question's history, by its number: the first is 1. */
+/** An operation's position in the history, from 1. */
 export const operationNumber = z.int().check(z.minimum(1), z.maximum(99));

@@ -1,67 +1,66 @@
-/** The headless half of a lesson, as its folder exports it. */
+/** The schema of a lesson's data, as exported by its `scenario.ts` and `lesson.ts`. */
 
 import { pattern } from '#/scenario/schema/command';
 import { scenario, variant } from '#/scenario/schema/scenario';
-import { name, words, z } from '#/scenario/schema/zod';
+import { name, shortText, z } from '#/scenario/schema/zod';
 import type { Json, NodeId } from '#/sim';
 import { challenge } from './challenge';
 import { claims } from './claim';
 import { question, quiz } from './quiz';
 
-/** One authored step of a run: play on until the pattern fits, pause, and say the caption. */
-const beat = z.strictObject({
+/** A story step: plays until the pattern matches, then pauses and shows the caption. */
+const storyStep = z.strictObject({
   until: pattern,
   /** At most six words: "The receipt is lost". */
-  title: z.optional(words),
-  caption: words,
+  title: z.optional(shortText),
+  caption: shortText,
 });
-export type Beat = z.infer<typeof beat>;
+export type StoryStep = z.infer<typeof storyStep>;
 
-const twinWorlds = z.strictObject({
+const comparison = z.strictObject({
   left: variant,
   right: variant,
-  /** What the two are called: "No retry", "One retry". */
-  names: z.optional(z.strictObject({ left: words, right: words })),
-  /** The one thing changed, as a clause: "in the second run, the browser asks once more". */
-  differs: words,
+  /** Labels of the two runs: "No retry", "One retry". */
+  names: z.optional(z.strictObject({ left: shortText, right: shortText })),
+  /** The one thing that differs, as a clause: "in the second run, the browser asks once more". */
+  difference: shortText,
 });
-export type TwinWorlds = z.infer<typeof twinWorlds>;
 
-/** A lesson's files, put together. */
+/** The combined exports of a lesson's data files. */
 export const lessonData = z.strictObject({
   scenario,
   claims,
   quiz,
   challenge,
-  /** The opening question: one of kind `predict`. */
-  bet: question,
-  /** The run that the page tells in steps. */
-  story: z.strictObject({ variant, beats: z.array(beat).check(z.minLength(1), z.maxLength(12)) }),
-  /** Scenarios of the library, of the same protocol, that questions, claims and figures of the lesson may speak of. */
-  stages: z.optional(z.array(name).check(z.maxLength(3))),
-  /** Single worlds that the page shows with `<World>`, by the names that it uses. */
+  /** The opening question, of kind `predict`. */
+  prediction: question,
+  /** The run that the page narrates in steps. */
+  story: z.strictObject({ variant, steps: z.array(storyStep).check(z.minLength(1), z.maxLength(12)) }),
+  /** Names of other catalogue scenarios, with the same protocol, that the lesson's questions and claims use. */
+  extraScenarios: z.optional(z.array(name).check(z.maxLength(3))),
+  /** Variants that the page shows with `<Variant>`, by name. */
   figures: z.optional(z.record(name, variant)),
-  /** Pairs of worlds with one switch changed, played side by side; the page names them. */
-  twins: z.optional(z.record(name, twinWorlds)),
+  /** Pairs of variants that the page shows with `<Comparison>`, by name. */
+  comparisons: z.optional(z.record(name, comparison)),
 });
 export type LessonData = z.infer<typeof lessonData>;
 
-/** What the schema adds where an author leaves it out. */
-type Usual = 'pace' | 'maxLost' | 'maxDuplicated' | 'maxCrashes';
+/** Fields that have a default in the schema. */
+type DefaultedKeys = 'pace' | 'maxLost' | 'maxDuplicated' | 'maxCrashes';
 
-/** The same as an author writes it: node names are plain words until the schema has read them. */
+/** The input form of a parsed type: node ids are plain strings, and fields with defaults are optional. */
 export type Authored<T> = [Json] extends [T]
   ? T
   : T extends NodeId
     ? string
     : T extends { readonly pace: number } | { readonly maxLost: number }
-      ? Authored<Omit<T, Usual>> & { readonly [K in keyof T & Usual]?: number }
+      ? Authored<Omit<T, DefaultedKeys>> & { readonly [K in keyof T & DefaultedKeys]?: number }
       : T extends readonly unknown[]
         ? { readonly [K in keyof T]: Authored<T[K]> }
         : T extends object
           ? { [K in keyof T]: Authored<T[K]> }
           : T;
 
-/** A world that a lesson speaks of, and something that goes wrong in it by itself, as `scenario.ts` writes them. */
-export type World = Authored<z.infer<typeof variant>>;
-export type ScriptItem = NonNullable<World['script']>[number];
+/** A variant as authors write it in `scenario.ts`. */
+export type Variant = Authored<z.infer<typeof variant>>;
+export type ScriptItem = NonNullable<Variant['script']>[number];

@@ -1,24 +1,27 @@
-/** Proving a challenge: the start does not meet it, the stored solution does, each decoy does not. */
+/**
+ * Tracks progress on a challenge's outcome table, and verifies challenges: the solution must meet the target,
+ * while the start and the decoys must not.
+ */
 
 import type { ProtocolModule } from '#/protocols';
-import { reachText } from '#/scenario/explore';
-import type { Finished } from '#/scenario/finish';
+import { formatCoverage } from '#/scenario/explore';
+import type { FinishedRun } from '#/scenario/finished-run';
 import type { Scalar } from '#/scenario/knobs';
 import type { Scenario, Variant } from '#/scenario/schema/scenario';
 import type { Challenge } from '../schema/challenge';
-import type { Lab } from './lab';
-import { type Finding, failed, unknown, unless } from './verdict';
+import type { ScenarioRunner } from './scenario-runner';
+import { type Finding, failed, failIfAny, unknown } from './verdict';
 
 type Table = Extract<Challenge['target'], { outcomes: unknown }>;
 
-/** The outcomes a table has a cell for, row by row. */
-export const cellsOf = (table: Pick<Table, 'rows' | 'columns'>): readonly string[] =>
+/** Returns the outcome of each cell, row by row. */
+export const listCells = (table: Pick<Table, 'rows' | 'columns'>): readonly string[] =>
   table.rows.flatMap((row) => table.columns.map((column) => `${row}, ${column}`));
 
-/** The cells that a run fills, by its end. */
-export function cellsFilled(
+/** Returns the cells that a finished run fills. */
+export function getFilledCells(
   table: Pick<Table, 'rows' | 'columns' | 'by'>,
-  run: Pick<Finished, 'view' | 'operations'>,
+  run: Pick<FinishedRun, 'view' | 'operations'>,
   scenario: Pick<Scenario, 'observe'>,
   module: ProtocolModule,
 ): readonly string[] {
@@ -26,122 +29,134 @@ export function cellsFilled(
     const outcome = module.observers[scenario.observe ?? '']?.(run.view);
     return outcome === undefined ? [] : [outcome];
   }
-  const { param, values, breaks } = table.by;
+  const { param, values, properties } = table.by;
   const row = table.rows[values.indexOf(run.view.params[param] as Scalar)];
   if (row === undefined) return [];
-  const broken = table.columns.filter((_, i) => {
-    const promise = module.properties[breaks[i] ?? ''];
-    return promise && !promise.holds(run.view, run.operations);
+  const violated = table.columns.filter((_, i) => {
+    const property = module.properties[properties[i] ?? ''];
+    return property && !property.holds(run.view, run.operations);
   });
-  return broken.map((column) => `${row}, ${column}`);
+  return violated.map((column) => `${row}, ${column}`);
 }
 
-/** Every cell that some schedule fills, and how far the schedules were looked into. */
-function reachableOf(
-  lab: Lab,
+/** Explores the scenario and returns the cells that some schedule fills. */
+function findReachableCells(
+  runner: ScenarioRunner,
   { rows, columns, by }: Table,
-): { readonly cells: readonly string[]; readonly complete: boolean; readonly reach: string } {
+): { readonly cells: readonly string[]; readonly complete: boolean; readonly coverage: string } {
   if (!by) {
-    const found = lab.explore();
-    return { cells: Object.keys(found.outcomes), complete: found.complete, reach: reachText(found) };
+    const exploration = runner.explore();
+    return {
+      cells: Object.keys(exploration.outcomes),
+      complete: exploration.complete,
+      coverage: formatCoverage(exploration),
+    };
   }
-  const found = by.values.map((value) =>
-    lab.explore({ properties: by.breaks, variant: { params: { [by.param]: value } } }),
+  const exploration = by.values.map((value) =>
+    runner.explore({ properties: by.properties, variant: { params: { [by.param]: value } } }),
   );
   return {
-    cells: found.flatMap(({ violations }, i) =>
+    cells: exploration.flatMap(({ violations }, i) =>
       columns.flatMap((column, j) =>
-        Object.hasOwn(violations, by.breaks[j] ?? '') ? [`${rows[i]}, ${column}`] : [],
+        Object.hasOwn(violations, by.properties[j] ?? '') ? [`${rows[i]}, ${column}`] : [],
       ),
     ),
-    complete: found.every(({ complete }) => complete),
-    reach: found.map((one, i) => `${rows[i]}: ${reachText(one)}`).join('; '),
+    complete: exploration.every(({ complete }) => complete),
+    coverage: exploration
+      .map((rowExploration, i) => `${rows[i]}: ${formatCoverage(rowExploration)}`)
+      .join('; '),
   };
 }
 
-/** Where a learner stands: each cell of the table, and whether all that can be seen has been. */
-export function tableProgress(
+/** Returns the status of each cell, and whether all reachable cells are filled. */
+export function getTableProgress(
   table: Table,
   seen: ReadonlySet<string>,
 ): {
-  readonly cells: readonly { readonly outcome: string; readonly is: 'seen' | 'open' | 'impossible' }[];
-  readonly met: boolean;
+  readonly cells: readonly { readonly outcome: string; readonly status: 'seen' | 'open' | 'impossible' }[];
+  readonly isMet: boolean;
 } {
-  const cells = cellsOf(table).map((outcome) => {
+  const cells = listCells(table).map((outcome) => {
     const impossible = Object.hasOwn(table.impossible, outcome);
-    return { outcome, is: seen.has(outcome) ? 'seen' : impossible ? 'impossible' : 'open' } as const;
+    return { outcome, status: seen.has(outcome) ? 'seen' : impossible ? 'impossible' : 'open' } as const;
   });
-  return { cells, met: cells.every((cell) => cell.is !== 'open') };
+  return { cells, isMet: cells.every((cell) => cell.status !== 'open') };
 }
 
-export function proveChallenge(lab: Lab, challenge: Challenge): Finding {
+export function verifyChallenge(runner: ScenarioRunner, challenge: Challenge): Finding {
   const { target } = challenge;
-  return 'checks' in target ? proveChecks(lab, challenge, target) : proveTable(lab, challenge, target);
+  return 'checks' in target
+    ? verifyChecksTarget(runner, challenge, target)
+    : verifyTableTarget(runner, challenge, target);
 }
 
-function proveChecks(
-  lab: Lab,
+function verifyChecksTarget(
+  runner: ScenarioRunner,
   challenge: Challenge,
-  { checks, says }: Extract<Challenge['target'], { checks: unknown }>,
+  { checks, labels }: Extract<Challenge['target'], { checks: unknown }>,
 ): Finding {
-  const wrong: string[] = [];
-  if (says && says.length !== checks.length) {
-    wrong.push(`It has ${checks.length} checks, and ${says.length} clauses say them.`);
+  const errors: string[] = [];
+  if (labels && labels.length !== checks.length) {
+    errors.push(`It has ${checks.length} checks, and ${labels.length} labels.`);
   }
-  const meets = (variant: Variant) => lab.wrong(checks, variant).length === 0;
-  if (meets(challenge.start ?? {})) wrong.push('The start meets the challenge already.');
+  const meetsTarget = (variant: Variant) => runner.getFailures(checks, variant).length === 0;
+  if (meetsTarget(challenge.start ?? {})) errors.push('The start meets the challenge already.');
   challenge.solution.forEach((variant, i) => {
-    const missed = lab.wrong(checks, variant);
-    if (missed.length > 0) wrong.push(`Solution ${i + 1} does not meet it. ${missed.join(' ')}`);
+    const failures = runner.getFailures(checks, variant);
+    if (failures.length > 0) errors.push(`Solution ${i + 1} does not meet it. ${failures.join(' ')}`);
   });
   challenge.decoys.forEach(({ variant }, i) => {
-    if (meets(variant)) wrong.push(`Decoy ${i + 1} meets it.`);
+    if (meetsTarget(variant)) errors.push(`Decoy ${i + 1} meets it.`);
   });
   const decoys = challenge.decoys.length;
-  return unless(wrong, `The start does not meet it, the solution does, and ${decoys} decoys do not.`);
+  return failIfAny(errors, `The start does not meet it, the solution does, and ${decoys} decoys do not.`);
 }
 
-const quoted = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(', ');
+const quoteAll = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(', ');
 
-function proveTable(lab: Lab, challenge: Challenge, table: Table): Finding {
-  const { cells: reachable, complete, reach } = reachableOf(lab, table);
-  const cells = cellsOf(table);
+function verifyTableTarget(runner: ScenarioRunner, challenge: Challenge, table: Table): Finding {
+  const { cells: reachable, complete, coverage } = findReachableCells(runner, table);
+  const cells = listCells(table);
   const impossible = Object.keys(table.impossible);
-  const seen = (variants: readonly Variant[]) =>
-    new Set(variants.flatMap((variant) => cellsFilled(table, lab.run(variant), lab.scenario, lab.module)));
-  const solved = seen(challenge.solution);
-  const left = reachable.filter((name) => !solved.has(name));
-  const wrong: string[] = [];
-  const say = (names: readonly string[], sentence: string) => {
-    if (names.length > 0) wrong.push(sentence.replace('%', quoted(names)));
+  const collectCells = (variants: readonly Variant[]) =>
+    new Set(
+      variants.flatMap((variant) =>
+        getFilledCells(table, runner.run(variant), runner.scenario, runner.module),
+      ),
+    );
+  const solved = collectCells(challenge.solution);
+  const unreached = reachable.filter((name) => !solved.has(name));
+  const errors: string[] = [];
+  const report = (names: readonly string[], template: string) => {
+    if (names.length > 0) errors.push(template.replace('%', quoteAll(names)));
   };
-  say(
+  report(
     reachable.filter((name) => !cells.includes(name)),
     'The table has no cell for %, which can be reached.',
   );
-  say(
+  report(
     impossible.filter((name) => !cells.includes(name)),
     'Called impossible, and no cell of the table: %.',
   );
-  say(
+  report(
     impossible.filter((name) => reachable.includes(name)),
     'Called impossible, and reached: %.',
   );
-  say(left, 'The solution does not reach %.');
+  report(unreached, 'The solution does not reach %.');
   if (complete) {
-    const silent = cells.filter((name) => !reachable.includes(name) && !impossible.includes(name));
-    say(silent, 'No schedule reaches %, and the table does not say why.');
+    const unexplained = cells.filter((name) => !reachable.includes(name) && !impossible.includes(name));
+    report(unexplained, 'No schedule reaches %, and the table does not say why.');
   }
-  const meets = (variants: readonly Variant[]) => {
-    const some = seen(variants);
-    return reachable.every((name) => some.has(name));
+  const meetsTarget = (variants: readonly Variant[]) => {
+    const filled = collectCells(variants);
+    return reachable.every((name) => filled.has(name));
   };
-  if (meets([challenge.start ?? {}])) wrong.push('The start meets the challenge already.');
-  if (meets(challenge.decoys.map((d) => d.variant))) wrong.push('The decoys together meet it.');
-  if (wrong.length > 0) return failed(wrong.join(' '));
-  if (!complete) return unknown(`Explored ${reach}; more cells may be reachable.`);
-  return unless(
+  if (meetsTarget([challenge.start ?? {}])) errors.push('The start meets the challenge already.');
+  if (meetsTarget(challenge.decoys.map((d) => d.variant))) errors.push('The decoys together meet it.');
+  if (errors.length > 0) return failed(errors.join(' '));
+  if (!complete) return unknown(`Explored ${coverage}; more cells may be reachable.`);
+  return failIfAny(
     [],
-    `Explored ${reach}: ${reachable.length} of ${cells.length} cells can be reached, and the solution reaches them all.`,
+    `Explored ${coverage}: ${reachable.length} of ${cells.length} cells can be reached, and the solution reaches them all.`,
   );
 }

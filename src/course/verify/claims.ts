@@ -1,129 +1,335 @@
-/** Proving claims: what happens in a world, what can happen at all, what always holds, what nobody can tell apart. */
+/** Verifies a lesson's claims by simulation, exploration, fuzzing or consistency checking. */
 
-import { reachText } from '#/scenario/explore';
-import { holds } from '#/scenario/finish';
-import { pathText } from '#/scenario/path-text';
+import {
+  type CheckResult,
+  checkHistory,
+  getSequentialObject,
+  type History,
+  type ModelName,
+  modelNames,
+} from '#/checkers';
+import { formatCoverage, formatPath } from '#/scenario/explore';
+import { evaluateCheck } from '#/scenario/finished-run';
+import { capitalize, formatCheck, formatChecks } from '#/scenario/format-check';
+import { fuzzScenario } from '#/scenario/fuzz';
 import type { Exploration } from '#/search';
+import { findLocalDivergence, getObservations } from '../grading/answer-key';
+import { getQuestionHistory, type QuestionHistory } from '../grading/question-history';
+import { type Choice, Grid, listChoices } from '../grid';
 import type { Claim } from '../schema/claim';
-import { checksText, checkText } from './check-text';
-import { proveGrid } from './grid';
-import { proveJudged } from './judged';
-import type { Lab } from './lab';
-import { proveFrequency, proveSweep, proveThreshold } from './many-runs';
-import { proveMatrix } from './matrix';
-import { nodeParting, nodeSide } from './node-side';
-import { proveSurvives } from './survives';
-import { type Finding, failed, held, unknown, unless } from './verdict';
+import { verifyFrequency, verifySweep, verifyThreshold } from './multi-run-claims';
+import type { ScenarioRunner } from './scenario-runner';
+import { type Finding, failed, failIfAny, held, unknown } from './verdict';
+
+type SurvivesClaim = Extract<Claim, { kind: 'survives' }>;
+
+/** Keeps shrinking short: the author can minimize a counterexample with `lab fuzz`. */
+const MAX_SHRINK_RUNS = 50;
+
+export function verifySurvives({ scenario, module }: ScenarioRunner, claim: SurvivesClaim): Finding {
+  const { properties, schedules: requested, seed, variant = {} } = claim;
+  const fuzzer = fuzzScenario(scenario, module, {
+    variant,
+    properties,
+    schedules: requested,
+    seed,
+    maxShrinkRuns: MAX_SHRINK_RUNS,
+  });
+  let step = fuzzer.next();
+  while (!step.done) step = fuzzer.next();
+  const { counterexample, schedules, undecided } = step.value;
+  if (counterexample) {
+    const where =
+      counterexample.scheduleNumber === 0
+        ? 'without faults'
+        : `in fault schedule ${counterexample.scheduleNumber}`;
+    return failed(`“${counterexample.property}” is broken ${where}. ${counterexample.explanation.sentence}`);
+  }
+  if (undecided[0] !== undefined) return unknown(`Some runs could not be checked: ${undecided[0]}`);
+  if (schedules < requested) return unknown(`${schedules} of ${requested} fault schedules were tried.`);
+  return held(
+    `Tried ${schedules} runs with random faults, from seed ${seed}: lost and late messages, cuts, crashes and the like, as far as the protocol allows for them. The claim held in all of them. That is no proof.`,
+  );
+}
+
+type MatrixClaim = Extract<Claim, { kind: 'matrix' }>;
+type MatrixRow = MatrixClaim['rows'][number];
+
+/** The result of one matrix row. */
+interface RowResult {
+  readonly errors: readonly string[];
+  readonly isUndecided: boolean;
+  readonly text: string;
+}
+
+function checkRow(
+  { scenario }: ScenarioRunner,
+  { properties }: MatrixClaim,
+  row: MatrixRow,
+  exploration: Exploration,
+): RowResult {
+  if (row.holds.length !== properties.length) {
+    const errors = [`${row.label} answers ${row.holds.length} of ${properties.length} questions.`];
+    return { errors, isUndecided: false, text: '' };
+  }
+  // Without final states, every property would hold vacuously.
+  if (exploration.terminalStates === 0) {
+    const text = `${row.label}: no end in ${formatCoverage(exploration)}`;
+    return { errors: exploration.complete ? [`${text}.`] : [], isUndecided: !exploration.complete, text };
+  }
+  const errors: string[] = [];
+  let isUndecided = false;
+  const summaries = properties.map((property, i) => {
+    const violation = exploration.violations[property];
+    const expected = row.holds[i];
+    if (violation && expected) {
+      errors.push(
+        `${row.label}: "${property}" fails at ${violation.count} of ${exploration.terminalStates} ends; first: ${formatPath(violation.path, scenario)}.`,
+      );
+    }
+    if (!violation && !exploration.complete) isUndecided = true;
+    else if (!violation && !expected)
+      errors.push(`${row.label}: "${property}" holds at all ${exploration.terminalStates} ends.`);
+    return violation
+      ? `“${property}” doesn’t hold in ${violation.count} of ${exploration.terminalStates} ways the run can end`
+      : `“${property}” always holds`;
+  });
+  return {
+    errors,
+    isUndecided,
+    text: `${row.label}: ${summaries.join(', ')}`,
+  };
+}
+
+const formatLabels = (rows: readonly MatrixRow[]): string => rows.map((row) => row.label).join(', ');
+
+/** Checks `rowsSatisfyingAll` against the claim's own rows. */
+function checkRowsSatisfyingAll({ rows, rowsSatisfyingAll }: MatrixClaim): readonly string[] {
+  const satisfying = rows.filter((row) => row.holds.every((holds) => holds));
+  const isMatch =
+    satisfying.length === rowsSatisfyingAll.length &&
+    satisfying.every((row) => rowsSatisfyingAll.includes(row.label));
+  return isMatch ? [] : [`By its own table these have all of them: ${formatLabels(satisfying) || 'none'}.`];
+}
+
+function verifyMatrix(runner: ScenarioRunner, claim: MatrixClaim): Finding {
+  const results: RowResult[] = [];
+  let states = 0;
+  for (const row of claim.rows) {
+    const exploration = runner.explore({
+      properties: claim.properties,
+      variant: row.variant,
+      ...(claim.bounds ? { bounds: claim.bounds } : {}),
+    });
+    states += exploration.states;
+    results.push(checkRow(runner, claim, row, exploration));
+  }
+  const errors = [...checkRowsSatisfyingAll(claim), ...results.flatMap((row) => row.errors)];
+  if (errors.length > 0) return failed(errors.join(' '));
+  const table = results.map((row) => row.text).join('; ');
+  if (results.some((row) => row.isUndecided))
+    return unknown(`Explored ${states} states, and a bound was met: ${table}.`);
+  return held(`Explored all ${states} states that these settings can lead to. ${capitalize(table)}.`);
+}
+
+type ConsistencyClaim = Extract<Claim, { kind: 'consistency' }>;
+
+function verifyConsistency(runner: ScenarioRunner, claim: ConsistencyClaim): Finding {
+  const subject = getQuestionHistory(claim.subject, runner.module, (variant) => runner.run(variant));
+  const models = modelNames.filter((model) => claim.verdicts[model] !== undefined);
+  if (models.length === 0) return failed('The claim lists no consistency model.');
+  const errors: string[] = [];
+  const summaries: string[] = [];
+  for (const model of models) {
+    const result = checkHistory(subject.history, subject.object, model);
+    if (result.verdict === 'unknown') return unknown(`${model}: ${result.reason}`);
+    const expected = claim.verdicts[model];
+    if (result.verdict !== expected) {
+      errors.push(`${model}: wanted ${expected}, and it is ${result.verdict}. ${result.reason}`);
+    } else if (expected === 'violated') errors.push(...verifyBlame(subject, model, result));
+    summaries.push(`${model}: ${result.verdict === 'ok' ? 'yes' : 'no'}${formatBlame(result)}`);
+  }
+  return errors.length > 0
+    ? failed(errors.join(' '))
+    : held(`Is this history allowed? ${summaries.map(capitalize).join('. ')}.`);
+}
+
+const formatBlame = ({ operations }: CheckResult): string =>
+  operations.length === 0
+    ? ''
+    : `, because of operation${operations.length === 1 ? '' : 's'} ${operations.map((index) => index + 1).join(' and ')}`;
+
+/** Reports each blamed operation whose removal doesn't fix the violation. */
+function verifyBlame(
+  { history, object }: QuestionHistory,
+  model: ModelName,
+  { operations }: CheckResult,
+): readonly string[] {
+  if (operations.length === 0) return [`${model} is violated, and nothing is to blame.`];
+  return operations.flatMap((index) => {
+    const reduced = checkHistory(removeOperation(history, object, index), object, model);
+    return reduced.verdict === 'ok'
+      ? []
+      : [`${model}: without operation ${index + 1}, which is blamed, it is still ${reduced.verdict}.`];
+  });
+}
+
+/** Removes an operation, and transitively the operations whose results may depend on it. */
+function removeOperation(history: History, object: QuestionHistory['object'], index: number): History {
+  const { operations, initial } = history;
+  const dependencies = getSequentialObject(object).getDependencies(operations, initial);
+  const removed = new Set([index]);
+  for (const removedIndex of removed) {
+    dependencies.forEach((others, op) => {
+      if (others.includes(removedIndex)) removed.add(op);
+    });
+  }
+  return { ...history, operations: operations.filter((_, i) => !removed.has(i)) };
+}
+
+type GridClaim = Extract<Claim, { kind: 'grid' }>;
+
+const formatChoice = (choice: Choice): string => choice.join(', ') || 'none';
+
+function verifyGrid({ scenario, module }: ScenarioRunner, claim: GridClaim): Finding {
+  const grid = new Grid(scenario, module, claim);
+  const scores = listChoices(claim.switches).map((choice) => ({ choice, score: grid.countPassing(choice) }));
+  const getBySize = (size: number) => scores.filter(({ choice }) => choice.length === size);
+  const getBestScore = (size: number) => Math.max(...getBySize(size).map(({ score: variants }) => variants));
+  const best = Array.from({ length: claim.switches.length + 1 }, (_, size) => getBestScore(size));
+  const { length } = claim.bestChoice;
+  const winners = getBySize(length).filter(({ score: variants }) => variants === best[length]);
+  const isOnlyWinner =
+    winners.length === 1 && winners[0]?.choice.every((id) => claim.bestChoice.includes(id)) === true;
+  const errors = [
+    ...(best.join() === claim.bestScores.join()
+      ? []
+      : [`The best choices pass ${best.join(', ')} variants.`]),
+    ...(isOnlyWinner
+      ? []
+      : [
+          `Of ${length} switches, these do best: ${winners.map(({ choice }) => formatChoice(choice)).join('; ')}.`,
+        ]),
+  ];
+  const cells = scores.length * claim.variants.values.length;
+  return failIfAny(
+    errors,
+    `${grid.runs} runs decide ${cells} cells. From no switch to all of them, the best choices are met in ${best.join(', ')} of ${claim.variants.values.length} cases.`,
+  );
+}
 
 type ClaimOf<K extends Claim['kind']> = Extract<Claim, { kind: K }>;
 
-export function proveClaim(lab: Lab, claim: Claim): Finding {
+/** Verifies one claim. The finding's `detail` is shown to learners as evidence. */
+export function verifyClaim(runner: ScenarioRunner, claim: Claim): Finding {
   switch (claim.kind) {
     case 'run':
-      return proveRun(lab, claim);
+      return verifyRun(runner, claim);
     case 'reachable':
-      return proveReachable(lab, claim);
+      return verifyReachable(runner, claim);
     case 'always':
-      return proveAlways(lab, claim);
+      return verifyAlways(runner, claim);
     case 'matrix':
-      return proveMatrix(lab, claim);
-    case 'judged':
-      return proveJudged(lab, claim);
+      return verifyMatrix(runner, claim);
+    case 'consistency':
+      return verifyConsistency(runner, claim);
     case 'indistinguishable':
-      return proveIndistinguishable(lab, claim);
+      return verifyIndistinguishable(runner, claim);
     case 'sweep':
-      return proveSweep(lab, claim);
+      return verifySweep(runner, claim);
     case 'threshold':
-      return proveThreshold(lab, claim);
+      return verifyThreshold(runner, claim);
     case 'frequency':
-      return proveFrequency(lab, claim);
+      return verifyFrequency(runner, claim);
     case 'survives':
-      return proveSurvives(lab, claim);
+      return verifySurvives(runner, claim);
     case 'grid':
-      return proveGrid(lab, claim);
+      return verifyGrid(runner, claim);
   }
 }
 
-function proveRun(lab: Lab, claim: ClaimOf<'run'>): Finding {
-  const wrong = lab.wrong(claim.checks, claim.variant);
-  return unless(wrong, `Checked in this run: ${checksText(claim.checks)}.`);
+function verifyRun(runner: ScenarioRunner, claim: ClaimOf<'run'>): Finding {
+  const errors = runner.getFailures(claim.checks, claim.variant);
+  return failIfAny(errors, `Checked in this run: ${formatChecks(claim.checks)}.`);
 }
 
-const quoted = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(', ');
+const quoteAll = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(', ');
 
-function proveReachable(lab: Lab, claim: ClaimOf<'reachable'>): Finding {
-  if (lab.scenario.observe === undefined) {
+function verifyReachable(runner: ScenarioRunner, claim: ClaimOf<'reachable'>): Finding {
+  if (runner.scenario.observe === undefined) {
     return failed('The scenario names no observer, so no outcome has a name.');
   }
-  const found = lab.explore(claim.bounds ? { bounds: claim.bounds } : {});
+  const exploration = runner.explore(claim.bounds ? { bounds: claim.bounds } : {});
   const claimed = Object.keys(claim.outcomes);
-  const extra = Object.keys(found.outcomes).filter((name) => !Object.hasOwn(claim.outcomes, name));
-  const missing = claimed.filter((name) => !Object.hasOwn(found.outcomes, name));
-  const wrong = claimed.flatMap((name) => {
-    const said = lab.outcome(claim.outcomes[name] ?? {});
-    return said === name ? [] : [`The world stored for "${name}" ends in "${said}".`];
+  const extra = Object.keys(exploration.outcomes).filter((name) => !Object.hasOwn(claim.outcomes, name));
+  const missing = claimed.filter((name) => !Object.hasOwn(exploration.outcomes, name));
+  const errors = claimed.flatMap((name) => {
+    const actual = runner.getOutcome(claim.outcomes[name] ?? {});
+    return actual === name ? [] : [`The variant given for "${name}" ends in "${actual}".`];
   });
   for (const name of extra) {
-    const path = found.outcomes[name]?.path ?? [];
-    wrong.push(`"${name}" can be reached as well: ${pathText(path, lab.scenario)}.`);
+    const path = exploration.outcomes[name]?.path ?? [];
+    errors.push(`"${name}" can be reached as well: ${formatPath(path, runner.scenario)}.`);
   }
-  if (found.complete && missing.length > 0) wrong.push(`No schedule reaches ${quoted(missing)}.`);
-  if (wrong.length > 0) return failed(wrong.join(' '));
-  const reach = reachText(found);
-  if (!found.complete) {
-    const rest = missing.length > 0 ? ` Not met so far: ${quoted(missing)}.` : '';
-    return unknown(`Explored ${reach}.${rest}`);
+  if (exploration.complete && missing.length > 0) errors.push(`No schedule reaches ${quoteAll(missing)}.`);
+  if (errors.length > 0) return failed(errors.join(' '));
+  const coverage = formatCoverage(exploration);
+  if (!exploration.complete) {
+    const note = missing.length > 0 ? ` Not met so far: ${quoteAll(missing)}.` : '';
+    return unknown(`Explored ${coverage}.${note}`);
   }
-  return held(`Explored ${reach}: exactly these ${claimed.length}, each with a run that reaches it.`);
+  return held(`Explored ${coverage}: exactly these ${claimed.length}, each with a run that reaches it.`);
 }
 
-function proveAlways(lab: Lab, claim: ClaimOf<'always'>): Finding {
-  const found: Exploration = lab.explore({
+function verifyAlways(runner: ScenarioRunner, claim: ClaimOf<'always'>): Finding {
+  const exploration: Exploration = runner.explore({
     properties: [claim.property],
     ...(claim.params ? { variant: { params: claim.params } } : {}),
     ...(claim.bounds ? { bounds: claim.bounds } : {}),
   });
-  const broken = found.violations[claim.property];
-  const reach = reachText(found);
-  // What is promised for every moment is asked of every state, and a world that delivers again and again has no ends.
-  const always = lab.module.properties[claim.property]?.always;
-  const of = always ? found.states : found.ends;
-  const asked = always ? 'states' : 'ways the run can end';
-  if (broken) {
-    const how = `${pathText(broken.path, lab.scenario)}.`;
+  const violation = exploration.violations[claim.property];
+  const coverage = formatCoverage(exploration);
+  // Invariants are checked in every state. This also covers runs with redelivery, which have no final states.
+  const isInvariant = runner.module.properties[claim.property]?.isInvariant;
+  const total = isInvariant ? exploration.states : exploration.terminalStates;
+  const unit = isInvariant ? 'states' : 'ways the run can end';
+  if (violation) {
+    const example = `${formatPath(violation.path, runner.scenario)}.`;
     return claim.holds
-      ? failed(`It fails in ${broken.count} of ${of} ${asked}; first: ${how}`)
+      ? failed(`It fails in ${violation.count} of ${total} ${unit}; first: ${example}`)
       : held(
-          `Explored ${reach}. “${claim.property}” doesn’t hold in ${broken.count} of the ${of} ${asked}. For example: ${how}`,
+          `Explored ${coverage}. “${claim.property}” doesn’t hold in ${violation.count} of the ${total} ${unit}. For example: ${example}`,
         );
   }
-  if (!found.complete) return unknown(`Explored ${reach}; no violation so far.`);
-  const everywhere = `Explored ${reach}. “${claim.property}” holds in ${of === 1 ? `the only one of the ${asked}` : `all ${of} ${asked}`}.`;
-  return claim.holds ? held(everywhere) : failed(everywhere);
+  if (!exploration.complete) return unknown(`Explored ${coverage}; no violation so far.`);
+  const detail = `Explored ${coverage}. “${claim.property}” holds in ${total === 1 ? `the only one of the ${unit}` : `all ${total} ${unit}`}.`;
+  return claim.holds ? held(detail) : failed(detail);
 }
 
-function proveIndistinguishable(lab: Lab, claim: ClaimOf<'indistinguishable'>): Finding {
-  const [left, right] = [lab.run(claim.left), lab.run(claim.right)];
-  const wrong: string[] = [];
-  const felt = nodeSide(left.trace, claim.node).length;
-  if (felt === 0) wrong.push(`Nothing happens at ${claim.node}.`);
-  const parts = nodeParting(left.trace, right.trace, claim.node);
-  if (parts) {
-    const said = (entry: typeof parts.left) =>
+function verifyIndistinguishable(runner: ScenarioRunner, claim: ClaimOf<'indistinguishable'>): Finding {
+  const [left, right] = [runner.run(claim.left), runner.run(claim.right)];
+  const errors: string[] = [];
+  const eventCount = getObservations(left.trace, claim.node).length;
+  if (eventCount === 0) errors.push(`Nothing happens at ${claim.node}.`);
+  const divergence = findLocalDivergence(left.trace, right.trace, claim.node);
+  if (divergence) {
+    const formatEntry = (entry: typeof divergence.left) =>
       entry ? `${entry.type} at ${entry.local} µs` : 'nothing more';
-    wrong.push(`${claim.node} can tell: ${said(parts.left)} in one, ${said(parts.right)} in the other.`);
+    errors.push(
+      `${claim.node} can tell: ${formatEntry(divergence.left)} in one, ${formatEntry(divergence.right)} in the other.`,
+    );
   }
-  for (const [run, want, name] of [
+  for (const [run, expected, name] of [
     [left, true, 'left'],
     [right, false, 'right'],
   ] as const) {
-    const { holds: is, said } = holds(claim.differ, run, lab.scenario, lab.module);
-    if (is !== want) {
-      wrong.push(`“${checkText(claim.differ)}” is ${is ? 'so' : 'not so'} in the ${name} world: ${said}.`);
+    const { holds, actual } = evaluateCheck(claim.distinguishedBy, run, runner.scenario, runner.module);
+    if (holds !== expected) {
+      errors.push(`“${formatCheck(claim.distinguishedBy)}”  is ${holds} in the ${name} variant: ${actual}.`);
     }
   }
-  return unless(
-    wrong,
-    `In both runs, ${claim.node} sees the same ${felt} events. Only in one of the runs ${checkText(claim.differ)}.`,
+  return failIfAny(
+    errors,
+    `In both runs, ${claim.node} sees the same ${eventCount} events. Only in one of the runs ${formatCheck(claim.distinguishedBy)}.`,
   );
 }

@@ -1,46 +1,53 @@
 import { describe, expect, it } from 'vitest';
-import { loadStages } from '#/catalogue/stages';
+import { loadScenarios } from '#/catalogue/loaders';
 import { loadProtocol, type ProtocolModule } from '#/protocols';
-import { proveLesson } from './lesson';
-import { calm, changed, receiptLost, requestLost, type Small, small } from './small.fixture';
-import type { Verdict, VerdictWord } from './verdict';
+import {
+  modifyLesson,
+  noFaults,
+  receiptLost,
+  requestLost,
+  type SmallLesson,
+  smallLesson,
+} from '../small-lesson.fixture';
+import { verifyLesson } from './lesson';
+import type { Verdict, VerdictStatus } from './verdict';
 
 const rpc = await loadProtocol('rpc');
 
-// biome-ignore lint/suspicious/noExplicitAny: a broken lesson is not of a lesson's type, which is the point.
-type Broken = any;
+// biome-ignore lint/suspicious/noExplicitAny: The tests deliberately build invalid lessons.
+type Untyped = any;
 
-const verdicts = (lesson: Small, module: ProtocolModule = rpc) => proveLesson('small', lesson, module);
+const verify = (lesson: SmallLesson, module: ProtocolModule = rpc) => verifyLesson('small', lesson, module);
 
 function expectVerdict(
-  all: readonly Verdict[],
+  verdicts: readonly Verdict[],
   kind: Verdict['kind'],
   id: string,
-  word: VerdictWord,
+  status: VerdictStatus,
   detail: RegExp,
 ) {
-  const found = all.find((v) => v.kind === kind && v.id === id);
-  expect(found, `${kind} ${id} among ${all.map((v) => v.detail).join('\n')}`).toMatchObject({
+  const match = verdicts.find((v) => v.kind === kind && v.id === id);
+  expect(match, `${kind} ${id} among ${verdicts.map((v) => v.detail).join('\n')}`).toMatchObject({
     lesson: 'small',
-    verdict: word,
+    verdict: status,
   });
-  expect(found?.detail).toMatch(detail);
+  expect(match?.detail).toMatch(detail);
 }
 
-it('holds a lesson that is right, with one verdict for each thing it says', () => {
-  const all = verdicts(small);
-  expect(all.filter((v) => v.verdict !== 'held')).toEqual([]);
-  expect(all.map((v) => `${v.kind} ${v.id}`)).toEqual([
+it('returns one passing verdict per item of a valid lesson', () => {
+  const verdicts = verify(smallLesson);
+  expect(verdicts.filter((v) => v.verdict !== 'held')).toEqual([]);
+  expect(verdicts.map((v) => `${v.kind} ${v.id}`)).toEqual([
     'schema lesson',
     'replay twice',
     'replay seek',
     'replay steps',
     'replay scripts',
     'replay checks',
-    'bet bet',
-    'story beats',
+    'prediction opening',
+    'story steps',
     'story results',
-    'story twins retry',
+    'story comparison retry',
     'claim lost',
     'claim three',
     'claim proof',
@@ -53,67 +60,84 @@ it('holds a lesson that is right, with one verdict for each thing it says', () =
   ]);
 });
 
-const stages = await loadStages(['call', 'nowhere']);
+const extraScenarios = await loadScenarios(['call', 'nowhere']);
 
-describe('a stage', () => {
-  const staged = (atMost: number) =>
-    changed((l: Broken) => {
-      l.stages = ['call'];
+describe('extra scenario', () => {
+  const createLesson = (atMost: number) =>
+    modifyLesson((l: Untyped) => {
+      l.extraScenarios = ['call'];
       l.claims[0] = {
         id: 'there',
-        text: 'It is claimed of the stage.',
+        text: 'A claim about the extra scenario.',
         kind: 'run',
-        stage: 'call',
+        extraScenario: 'call',
         variant: {},
         checks: [{ count: { type: 'started' }, atMost }],
       };
     });
-  const there = (atMost: number) => proveLesson('small', staged(atMost), rpc, stages);
-  it('is what a claim on it is proved by', () => {
-    expectVerdict(there(9), 'claim', 'there', 'held', /Checked in this run/);
-    expectVerdict(there(0), 'claim', 'there', 'failed', /the run says: (?:once|twice|\d+ times)/);
-    expectVerdict(there(9), 'replay', 'twice on call', 'held', /1 worlds/);
+  const verifyWithLimit = (atMost: number) =>
+    verifyLesson('small', createLesson(atMost), rpc, extraScenarios);
+  it('is used for the claims that name it', () => {
+    expectVerdict(verifyWithLimit(9), 'claim', 'there', 'held', /Checked in this run/);
+    expectVerdict(verifyWithLimit(0), 'claim', 'there', 'failed', /the run says: (?:once|twice|\d+ times)/);
+    expectVerdict(verifyWithLimit(9), 'replay', 'twice on call', 'held', /1 variants/);
   });
 });
 
-it('says how far it explored', () => {
-  expectVerdict(verdicts(small), 'claim', 'three', 'held', /all \d+ states, up to \d+ steps deep/);
+it('reports the exploration coverage', () => {
+  expectVerdict(verify(smallLesson), 'claim', 'three', 'held', /all \d+ states, up to \d+ steps deep/);
 });
 
-const schema: [string, (lesson: Broken) => void, RegExp][] = [
+const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
   ['a part is missing', (l) => delete l.challenge, /challenge: must be/],
-  ['a member nobody knows', (l) => (l.scenario.colour = 'red'), /no member called colour/],
-  ['an entry type nobody knows', (l) => (l.claims[0].checks[1].count.type = 'dropd'), /claims\.0\.checks/],
-  ['two hints', (l) => l.bet.hints.pop(), /bet\.hints: must be at least 3 items/],
+  ['an unknown field', (l) => (l.scenario.colour = 'red'), /no member called colour/],
+  ['an unknown entry type', (l) => (l.claims[0].checks[1].count.type = 'dropd'), /claims\.0\.checks/],
+  ['two hints', (l) => l.prediction.hints.pop(), /prediction\.hints: must be at least 3 items/],
   ['two nodes of one name', (l) => (l.scenario.nodes[1].id = 'browser'), /Two nodes are called browser/],
   ['a link to nowhere', (l) => (l.scenario.links[0].between[1] = 'bank'), /not a node/],
-  ['a role nobody plays', (l) => (l.scenario.nodes[0].role = 'king'), /no role king/],
-  ['an observer nobody is', (l) => (l.scenario.observe = 'mood'), /no observer called mood/],
-  ['a promise nobody checks', (l) => l.scenario.checks.push('luck'), /no property "luck"/],
-  ['a knob past its end', (l) => (l.scenario.knobs[0].default = 9), /retries is a number from 0 to 3/],
+  ['an unknown role', (l) => (l.scenario.nodes[0].role = 'king'), /no role king/],
+  ['an unknown observer', (l) => (l.scenario.observe = 'mood'), /no observer called mood/],
+  ['an unknown property in checks', (l) => l.scenario.checks.push('luck'), /no property "luck"/],
+  [
+    'a knob default out of range',
+    (l) => (l.scenario.knobs[0].default = 9),
+    /retries is a number from 0 to 3/,
+  ],
   ['a knob for no parameter', (l) => (l.scenario.knobs[0].bind.param = 'tries'), /no parameter tries/],
   ['an opening at no moment', (l) => (l.scenario.opening.moment = 'noon'), /not a moment/],
   ['an action on no link', (l) => (l.scenario.actions[0].command.links[0].to = 'x'), /no node called x/],
-  ['a message without a look', (l) => delete l.scenario.kinds.receipt, /how to show receipt/],
-  ['a workload for nobody', (l) => (l.scenario.workload[0].node = 'phone'), /phone, which is not a node/],
+  ['an undeclared message kind', (l) => delete l.scenario.kinds.receipt, /how to show receipt/],
+  [
+    'a workload on an unknown node',
+    (l) => (l.scenario.workload[0].node = 'phone'),
+    /phone, which is not a node/,
+  ],
   ['two claims of one name', (l) => (l.claims[1].id = 'lost'), /Two claims are called lost/],
-  ['two options of one name', (l) => (l.bet.options[1].id = 'none'), /Two parts of bet/],
-  ['a stage that the library does not have', (l) => (l.stages = ['attic']), /library is called attic/],
-  ['a claim on no stage', (l) => (l.claims[0].stage = 'attic'), /lost is on attic, which is not a stage/],
+  ['two options of one name', (l) => (l.prediction.options[1].id = 'none'), /Two parts of opening/],
+  ['an unknown extra scenario', (l) => (l.extraScenarios = ['attic']), /library is called attic/],
+  [
+    'a claim on an unlisted extra scenario',
+    (l) => (l.claims[0].extraScenario = 'attic'),
+    /lost is on attic, which is not in extraScenarios/,
+  ],
   ['two questions', (l) => l.quiz.pop(), /at least three questions/],
-  ['questions of one kind', (l) => (l.quiz = [0, 1, 2].map((i) => ({ ...l.bet, id: `q${i}` }))), /two kinds/],
+  [
+    'questions of one kind',
+    (l) => (l.quiz = [0, 1, 2].map((i) => ({ ...l.prediction, id: `q${i}` }))),
+    /two kinds/,
+  ],
 ];
 
-describe('rejects a lesson that is not one', () => {
-  it.each(schema)('%s', (_, change, detail) => {
-    const all = verdicts(changed(change));
-    expect(all).toHaveLength(1);
-    expectVerdict(all, 'schema', 'lesson', 'failed', detail);
+describe('invalid lesson data', () => {
+  it.each(schemaCases)('%s', (_, change, detail) => {
+    const verdicts = verify(modifyLesson(change));
+    expect(verdicts).toHaveLength(1);
+    expectVerdict(verdicts, 'schema', 'lesson', 'failed', detail);
   });
 });
 
-const wrong: [string, (lesson: Broken) => void, Verdict['kind'], string, RegExp][] = [
-  // Runs.
+const contentCases: [string, (lesson: Untyped) => void, Verdict['kind'], string, RegExp][] = [
+  // Replay.
   [
     'a command for a message that is not there',
     (l) => (l.claims[0].variant.script[0].command.message.nth = 7),
@@ -129,28 +153,34 @@ const wrong: [string, (lesson: Broken) => void, Verdict['kind'], string, RegExp]
     /the story: 1 of 1 commands of its script are never given/,
   ],
   [
-    'a world that breaks a promise',
+    'a variant that violates a property',
     (l) => l.scenario.checks.push('charged at most once'),
     'replay',
     'checks',
-    /twins retry, right: "charged at most once" should hold/,
+    /comparison retry, right: "charged at most once" should hold/,
   ],
   [
-    'a knob that a world turns too far',
-    (l) => (l.twins.retry.right.knobs.retries = 12),
+    'a knob value out of range',
+    (l) => (l.comparisons.retry.right.knobs.retries = 12),
     'story',
-    'twins retry',
+    'comparison retry',
     /retries is a number from 0 to 3/,
   ],
   // Claims.
-  ['a wrong end', (l) => (l.claims[0].variant = calm), 'claim', 'lost', /the run says: receipt, 1 charge/],
+  [
+    'a wrong end',
+    (l) => (l.claims[0].variant = noFaults),
+    'claim',
+    'lost',
+    /the run says: receipt, 1 charge/,
+  ],
   ['a wrong count', (l) => (l.claims[0].checks[1].is = 2), 'claim', 'lost', /twice; the run says: once/],
   [
     'an outcome too many',
-    (l) => (l.claims[1].outcomes['receipt, 9 charges'] = calm),
+    (l) => (l.claims[1].outcomes['receipt, 9 charges'] = noFaults),
     'claim',
     'three',
-    /stored for "receipt, 9 charges" ends in "receipt, 1 charge"\. No schedule reaches "receipt, 9 charges"/,
+    /given for "receipt, 9 charges" ends in "receipt, 1 charge"\. No schedule reaches "receipt, 9 charges"/,
   ],
   [
     'an outcome too few',
@@ -164,7 +194,7 @@ const wrong: [string, (lesson: Broken) => void, Verdict['kind'], string, RegExp]
     (l) => (l.claims[1].outcomes['time-out, 0 charges'] = receiptLost),
     'claim',
     'three',
-    /The world stored for "time-out, 0 charges" ends in "time-out, 1 charge"/,
+    /The variant given for "time-out, 0 charges" ends in "time-out, 1 charge"/,
   ],
   [
     'a property that some schedule breaks',
@@ -180,65 +210,71 @@ const wrong: [string, (lesson: Broken) => void, Verdict['kind'], string, RegExp]
     'proof',
     /“.+” holds in all \d+ ways the run can end/,
   ],
-  ['a property nobody knows', (l) => (l.claims[2].property = 'luck'), 'claim', 'proof', /no property "luck"/],
+  ['an unknown property', (l) => (l.claims[2].property = 'luck'), 'claim', 'proof', /no property "luck"/],
   [
-    'worlds that a node can tell apart',
-    (l) => (l.claims[4].right = calm),
+    'variants that a node can tell apart',
+    (l) => (l.claims[4].right = noFaults),
     'claim',
     'alike',
     /browser can tell: timer fired at 210000 µs in one, delivered at 110000 µs in the other/,
   ],
   [
-    'worlds that do not differ',
+    'variants that do not differ',
     (l) => (l.claims[4].right = receiptLost),
     'claim',
     'alike',
-    /is so in the right world/,
+    /is true in the right variant/,
   ],
   ['a node where nothing happens', (l) => (l.claims[4].node = 'moon'), 'claim', 'alike', /Nothing happens/],
   // Questions.
   [
-    'a bet of another kind',
-    (l) => (l.bet = { ...l.quiz[0], id: 'bet' }),
-    'bet',
-    'bet',
-    /A bet is a prediction/,
+    'a prediction of another kind',
+    (l) => (l.prediction = { ...l.quiz[0], id: 'opening' }),
+    'prediction',
+    'opening',
+    /must be of kind predict/,
   ],
   [
-    'a key that the run denies',
-    (l) => (l.bet.variant = requestLost),
-    'bet',
-    'bet',
+    'a variant that changes the answer',
+    (l) => (l.prediction.variant = requestLost),
+    'prediction',
+    'opening',
     /once is wrong here and names/,
   ],
   [
     'two right options',
-    (l) => (l.bet.options[0].asserts = [{ count: { type: 'dropped' }, is: 1 }]),
-    'bet',
-    'bet',
+    (l) => (l.prediction.options[0].checks = [{ count: { type: 'dropped' }, is: 1 }]),
+    'prediction',
+    'opening',
     /the run makes it none and once/,
   ],
-  ['no right option', (l) => l.bet.options.splice(1, 1), 'bet', 'bet', /the run makes it none/],
   [
-    'a distractor that is wrong in its own world',
-    (l) => (l.bet.options[0].elsewhere.world = calm),
-    'bet',
-    'bet',
-    /none is not right in its own world either.*1 in ledger/,
+    'no right option',
+    (l) => l.prediction.options.splice(1, 1),
+    'prediction',
+    'opening',
+    /the run makes it none/,
   ],
   [
-    'a distractor without a world',
-    (l) => delete l.bet.options[0].elsewhere,
-    'bet',
-    'bet',
-    /none is wrong here and names no world/,
+    'a distractor that is wrong in its counterfactual',
+    (l) => (l.prediction.options[0].counterfactual.variant = noFaults),
+    'prediction',
+    'opening',
+    /none is not right in its counterfactual either.*1 in ledger/,
   ],
   [
-    'a world said not to be, and there',
-    (l) => (l.bet.options[0].elsewhere = { none: 'No world does that.' }),
-    'bet',
-    'bet',
-    /one of the lesson's own does/,
+    'a distractor without a counterfactual',
+    (l) => delete l.prediction.options[0].counterfactual,
+    'prediction',
+    'opening',
+    /none is wrong here and names no variant/,
+  ],
+  [
+    'a false claim that no counterfactual exists',
+    (l) => (l.prediction.options[0].counterfactual = { none: 'No variant does that.' }),
+    'prediction',
+    'opening',
+    /is right in one of the lesson's/,
   ],
   [
     'an event that does not happen',
@@ -252,7 +288,7 @@ const wrong: [string, (lesson: Broken) => void, Verdict['kind'], string, RegExp]
     (l) => (l.quiz[0].events[1].when = { type: 'sent' }),
     'quiz',
     'order',
-    /one and the same/,
+    /match the same entry/,
   ],
   [
     'events that nothing orders',
@@ -268,18 +304,24 @@ const wrong: [string, (lesson: Broken) => void, Verdict['kind'], string, RegExp]
     'order',
     /Nothing orders any two/,
   ],
-  ['no world that fits', (l) => l.quiz[1].worlds.splice(0, 2), 'quiz', 'which', /None of the worlds fits/],
-  ['worlds that all fit', (l) => l.quiz[1].worlds.pop(), 'quiz', 'which', /nothing to find out/],
+  [
+    'no consistent candidate',
+    (l) => l.quiz[1].candidates.splice(0, 2),
+    'quiz',
+    'which',
+    /No candidate is consistent/,
+  ],
+  ['only consistent candidates', (l) => l.quiz[1].candidates.pop(), 'quiz', 'which', /question is trivial/],
   ['a start that meets the goal', (l) => (l.quiz[2].variant = receiptLost), 'quiz', 'break', /start meets/],
   [
     'a solution that does not',
-    (l) => (l.quiz[2].solution = calm),
+    (l) => (l.quiz[2].solution = noFaults),
     'quiz',
     'break',
     /solution does not meet the goal.*receipt, 1 charge/,
   ],
   ['a decoy that does', (l) => l.quiz[2].decoys.push(receiptLost), 'quiz', 'break', /Decoy 2 meets/],
-  // The challenge.
+  // Challenge.
   [
     'a solution that misses a cell',
     (l) => l.challenge.solution.pop(),
@@ -310,7 +352,7 @@ const wrong: [string, (lesson: Broken) => void, Verdict['kind'], string, RegExp]
   ],
   [
     'decoys that meet it together',
-    (l) => l.challenge.decoys.push(...[calm, receiptLost].map((variant) => ({ variant, why: 'x' }))),
+    (l) => l.challenge.decoys.push(...[noFaults, receiptLost].map((variant) => ({ variant, why: 'x' }))),
     'challenge',
     'table',
     /decoys together meet it/,
@@ -332,47 +374,53 @@ const wrong: [string, (lesson: Broken) => void, Verdict['kind'], string, RegExp]
     'table',
     /Decoy 1 meets it/,
   ],
-  // The story.
-  ['a beat that never comes', (l) => (l.story.variant = calm), 'story', 'beats', /beat 2 never comes/],
-  ['beats out of order', (l) => l.story.beats.reverse(), 'story', 'beats', /beat 2 does not come after/],
+  // Story.
+  ['a step that never occurs', (l) => (l.story.variant = noFaults), 'story', 'steps', /step 2 never occurs/],
+  ['steps out of order', (l) => l.story.steps.reverse(), 'story', 'steps', /step 2 does not come after/],
   [
-    'two beats at one event',
-    (l) => l.story.beats.splice(1, 0, { until: { type: 'timer set' }, caption: 'A timer.' }),
+    'two steps at one event',
+    (l) => l.story.steps.splice(1, 0, { until: { type: 'timer set' }, caption: 'A timer.' }),
     'story',
-    'beats',
-    /beat 2 does not come after/,
+    'steps',
+    /step 2 does not come after/,
   ],
-  ['twins that are alike', (l) => (l.twins.retry.right = receiptLost), 'story', 'twins retry', /run alike/],
+  [
+    'a comparison of identical runs',
+    (l) => (l.comparisons.retry.right = receiptLost),
+    'story',
+    'comparison retry',
+    /are identical/,
+  ],
 ];
 
-describe('rejects a lesson that says what is not so', () => {
-  it.each(wrong)('%s', (_, change, kind, id, detail) => {
-    expectVerdict(verdicts(changed(change)), kind, id, 'failed', detail);
+describe('incorrect lesson content', () => {
+  it.each(contentCases)('%s', (_, change, kind, id, detail) => {
+    expectVerdict(verify(modifyLesson(change)), kind, id, 'failed', detail);
   });
 });
 
-describe('does not decide what a budget kept it from seeing', () => {
-  const short = (l: Broken) => (l.scenario.explore.depth = 3);
+describe('exhausted exploration budget', () => {
+  const limitDepth = (l: Untyped) => (l.scenario.explore.depth = 3);
   it.each([
     ['claim', 'three', /3 steps deep, then a bound was met/],
     ['claim', 'proof', /no violation so far/],
     ['claim', 'twice', /no violation so far/],
     ['challenge', 'table', /more cells may be reachable/],
-  ] as const)('%s %s', (kind, id, detail) => {
-    expectVerdict(verdicts(changed(short)), kind, id, 'unknown', detail);
+  ] as const)('makes %s %s unknown', (kind, id, detail) => {
+    expectVerdict(verify(modifyLesson(limitDepth)), kind, id, 'unknown', detail);
   });
-  it('and still says what it did see', () => {
-    const change = (l: Broken) => {
+  it('still reports the errors found so far', () => {
+    const change = (l: Untyped) => {
       l.scenario.explore.states = 12;
-      l.claims[1].outcomes = { 'receipt, 1 charge': calm };
+      l.claims[1].outcomes = { 'receipt, 1 charge': noFaults };
     };
-    expectVerdict(verdicts(changed(change)), 'claim', 'three', 'failed', /can be reached as well/);
+    expectVerdict(verify(modifyLesson(change)), 'claim', 'three', 'failed', /can be reached as well/);
   });
 });
 
-describe('rejects a protocol that is not a function of its run', () => {
-  /** The protocol with a memory outside its state. */
-  function leaky(): ProtocolModule {
+describe('nondeterministic protocol', () => {
+  /** Returns a protocol that keeps state outside the simulation. */
+  function createLeakyProtocol(): ProtocolModule {
     let calls = 0;
     const { client } = rpc.protocol.roles;
     const roles = {
@@ -380,7 +428,7 @@ describe('rejects a protocol that is not a function of its run', () => {
       client: {
         ...client,
         init: client?.init as never,
-        onInvoke: (ctx: Broken, state: Broken, op: Broken) => {
+        onInvoke: (ctx: Untyped, state: Untyped, op: Untyped) => {
           client?.onInvoke?.(ctx, state, op);
           ctx.persist('calls', ++calls);
         },
@@ -388,7 +436,51 @@ describe('rejects a protocol that is not a function of its run', () => {
     };
     return { ...rpc, protocol: { ...rpc.protocol, roles } };
   }
-  it.each(['twice', 'seek', 'steps'])('%s', (id) => {
-    expectVerdict(verdicts(small, leaky()), 'replay', id, 'failed', /differ|is not what it was|replay/);
+  it.each(['twice', 'seek', 'steps'])('fails the replay check "%s"', (id) => {
+    expectVerdict(
+      verify(smallLesson, createLeakyProtocol()),
+      'replay',
+      id,
+      'failed',
+      /differ|is not what it was|replay/,
+    );
   });
+});
+
+/** Verifies the fixture lesson with overrides and returns the failure messages. */
+const getFailures = (overrides: object): string =>
+  verifyLesson('small', { ...smallLesson, ...overrides }, rpc)
+    .flatMap(({ verdict, detail }) => (verdict === 'held' ? [] : [detail]))
+    .join(' ');
+
+it.each([
+  ['retries', 0, /^$/],
+  ['retries', 1, /comparison retry, right: "charged at most once" should hold/],
+  ['retrys', 0, /No variant of the lesson has the setting/],
+])('applies a conditional property only where %s is %d', (param, is, expected) => {
+  const checks = [{ property: 'charged at most once', only: { param, is } }];
+  expect(getFailures({ scenario: { ...smallLesson.scenario, checks } })).toMatch(expected);
+});
+
+it('runs variants that only a figure uses', () => {
+  expect(getFailures({ figures: { eager: { knobs: { retries: 12 } } } })).toMatch(
+    /retries is a number from 0 to 3/,
+  );
+});
+
+it.each([undefined, 'What happens to the card when a reply is lost'])(
+  'rejects the question name %s',
+  (name) => {
+    expect(getFailures({ prediction: { ...smallLesson.prediction, name } })).toMatch(/prediction.name/);
+  },
+);
+
+it.each([
+  ['fits after substitution', `{charges}${'x'.repeat(59)}`, 'held', /at most 60/],
+  ['is too long', 'x'.repeat(61), 'failed', /has 61 characters/],
+  ['misspells a number', '{chargs} charges.', 'failed', /needs \{chargs\}/],
+])('checks a result sentence that %s', (_, template, verdict, detail) => {
+  const scenario = { ...smallLesson.scenario, results: { 'charged, unknown': template } };
+  const finding = verifyLesson('small', { ...smallLesson, scenario }, rpc).find(({ id }) => id === 'results');
+  expect(finding).toMatchObject({ verdict, detail: expect.stringMatching(detail) });
 });

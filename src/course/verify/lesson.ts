@@ -1,100 +1,170 @@
-/** Proving a whole lesson: its schema, its runs, its claims, its questions, its challenge, its story. */
+/** Verifies a whole lesson: schema, page, determinism, story, claims, questions and challenge. */
 
-import type { Stages } from '#/catalogue/stages';
 import type { ProtocolModule } from '#/protocols';
-import { problems } from '#/scenario/schema/problems';
-import { lessonProblems, scenarioProblems, stageProblems } from '../catalogue/sense';
+import { getResult } from '#/scenario/result';
+import { formatIssues } from '#/scenario/schema/format-issues';
+import type { Scenario } from '#/scenario/schema/scenario';
 import { type LessonData, lessonData } from '../schema/lesson';
-import { proveChallenge } from './challenge';
-import { proveClaim } from './claims';
-import { Lab } from './lab';
-import { type Placed, provePage } from './page';
-import { proveQuestion } from './quiz';
-import { proveChecks, proveScripts, proveSeek, proveSteps, proveTwice } from './replay';
-import { proveResults } from './results';
-import { proveStory, proveTwins } from './story';
-import { attempt, type Finding, failed, held, type Verdict } from './verdict';
-import { worldsOf } from './worlds';
+import { validateExtraScenarios, validateLesson, validateScenario } from '../validate';
+import { verifyChallenge } from './challenge';
+import { verifyClaim } from './claims';
+import { collectVariants, type LabeledVariant, validateEach } from './collect-variants';
+import { findFirstMatches } from './find-first-matches';
+import { type ComponentUsage, verifyPage } from './page';
+import { verifyQuestion } from './questions';
+import {
+  verifyActionReplay,
+  verifyDeterminism,
+  verifyProperties,
+  verifyScripts,
+  verifySeeking,
+} from './replay';
+import { ScenarioRunner } from './scenario-runner';
+import { type Finding, failed, failIfAny, failOnThrow, held, type Verdict } from './verdict';
+
+/** Checks that the events of the story's steps occur, in order. */
+export function verifyStory(runner: ScenarioRunner, story: LessonData['story']): Finding {
+  const matches = findFirstMatches(
+    runner,
+    story.variant,
+    story.steps.map(({ until }) => until),
+  );
+  const errors: string[] = [];
+  let last = -1;
+  matches.forEach((entry, i) => {
+    if (!entry) errors.push(`The event of step ${i + 1} never occurs.`);
+    else if (entry.event <= last) {
+      errors.push(`The event of step ${i + 1} does not come after the previous step's.`);
+    } else last = entry.event;
+  });
+  return failIfAny(errors, `All ${story.steps.length} steps occur in order.`);
+}
+
+/** Checks that the two runs of a comparison differ. */
+function verifyComparison(
+  runner: ScenarioRunner,
+  comparison: NonNullable<LessonData['comparisons']>[string],
+): Finding {
+  const [left, right] = [runner.run(comparison.left), runner.run(comparison.right)];
+  const isIdentical = left.view.digest === right.view.digest;
+  return failIfAny(isIdentical ? ['The two runs are identical.'] : [], 'The two runs diverge.');
+}
+
+const MAX_RESULT_LENGTH = 60;
+
+/** Checks that each variant's final result sentence fits the figure and has no unresolved placeholder. */
+function verifyResults(runner: ScenarioRunner, variants: readonly LabeledVariant[]): Finding {
+  const errors = validateEach(variants, (variant) => {
+    const result = getResult(runner.scenario, runner.module, runner.run(variant));
+    if (!result) return null;
+    const { outcome, text } = result;
+    const [placeholder] = /\{.*?\}/.exec(text) ?? [];
+    if (placeholder)
+      return `the result "${outcome}" needs ${placeholder}, and the protocol doesn't count that.`;
+    return text.length > MAX_RESULT_LENGTH
+      ? `"${text}" has ${text.length} characters. In \`results\`, say "${outcome}" in at most ${MAX_RESULT_LENGTH}.`
+      : null;
+  });
+  return failIfAny(
+    errors,
+    `${variants.length} variants, each with a result of at most ${MAX_RESULT_LENGTH} characters.`,
+  );
+}
 
 /**
- * One verdict for each thing the lesson says, in the order in which a reader meets them. `raw` is what the
- * lesson's folder exports; if its schema does not fit, that is the one verdict. Wants the protocol that
- * `raw.scenario` names, and the stages that `raw.stages` does. `page`: what `lesson.mdx` places, where somebody has read it.
+ * Returns one verdict per item of a lesson, in reading order. Invalid data gives a single failed verdict.
+ * @param raw The exports of the lesson's data files.
+ * @param module The protocol of the lesson's scenario.
+ * @param extraScenarios The scenarios that the lesson lists under that name.
+ * @param page The components used in `lesson.mdx`, if available.
  */
-export function proveLesson(
+export function verifyLesson(
   lesson: string,
   raw: unknown,
   module: ProtocolModule,
-  stages: Stages = {},
-  page?: readonly Placed[],
+  extraScenarios: Readonly<Record<string, Scenario>> = {},
+  page?: readonly ComponentUsage[],
 ): readonly Verdict[] {
-  const read = lessonData.safeParse(raw);
-  if (!read.success) {
-    return [verdict(lesson, 'schema', 'lesson', failed(`${problems(read.error).join('; ')}.`))];
+  const parsed = lessonData.safeParse(raw);
+  if (!parsed.success) {
+    return [createVerdict(lesson, 'schema', 'lesson', failed(`${formatIssues(parsed.error).join('; ')}.`))];
   }
-  const data = read.data;
-  const strange = [
-    ...scenarioProblems(data.scenario, module),
-    ...lessonProblems(data),
-    ...stageProblems(data, stages, module),
+  const data = parsed.data;
+  const errors = [
+    ...validateScenario(data.scenario, module),
+    ...validateLesson(data),
+    ...validateExtraScenarios(data, extraScenarios, module),
   ];
-  if (strange.length > 0) return [verdict(lesson, 'schema', 'lesson', failed(strange.join(' ')))];
-  const parts = `${data.claims.length} claims, ${data.quiz.length} questions, ${data.story.beats.length} beats`;
+  if (errors.length > 0) return [createVerdict(lesson, 'schema', 'lesson', failed(errors.join(' ')))];
+  const counts = `${data.claims.length} claims, ${data.quiz.length} questions, ${data.story.steps.length} story steps`;
   return [
-    verdict(
+    createVerdict(
       lesson,
       'schema',
       'lesson',
-      held(`A scenario, ${parts}, a bet and a challenge, all well formed.`),
+      held(`A scenario, ${counts}, a prediction and a challenge, all well formed.`),
     ),
-    ...(page ? [verdict(lesson, 'page', 'lesson.mdx', provePage(page, data))] : []),
-    ...proveParts(lesson, data, new Lab(data.scenario, module), labsOf(stages, module)),
+    ...(page ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, data))] : []),
+    ...verifyContent(
+      lesson,
+      data,
+      new ScenarioRunner(data.scenario, module),
+      createRunners(extraScenarios, module),
+    ),
   ];
 }
 
-const labsOf = (stages: Stages, module: ProtocolModule): ReadonlyMap<string, Lab> =>
-  new Map(Object.entries(stages).map(([name, scenario]) => [name, new Lab(scenario, module)]));
+const createRunners = (
+  extraScenarios: Readonly<Record<string, Scenario>>,
+  module: ProtocolModule,
+): ReadonlyMap<string, ScenarioRunner> =>
+  new Map(
+    Object.entries(extraScenarios).map(([name, scenario]) => [name, new ScenarioRunner(scenario, module)]),
+  );
 
-function proveParts(
+function verifyContent(
   lesson: string,
   data: LessonData,
-  lab: Lab,
-  labs: ReadonlyMap<string, Lab>,
+  runner: ScenarioRunner,
+  extraRunners: ReadonlyMap<string, ScenarioRunner>,
 ): readonly Verdict[] {
-  const worlds = worldsOf(data);
-  const variants = worlds.map((w) => w.variant);
-  /** Where something is proved: on its stage, or in the lesson's own world. */
-  const on = (one: object): Lab => ('stage' in one ? labs.get(String(one.stage)) : null) ?? lab;
-  const prove = (kind: Verdict['kind'], id: string, how: () => Finding) =>
-    verdict(lesson, kind, id, attempt(how));
+  const labeled = collectVariants(data);
+  const allVariants = labeled.map((w) => w.variant);
+  /** Claims and questions may run on one of the extra scenarios. */
+  const getRunner = (item: object): ScenarioRunner =>
+    ('extraScenario' in item ? extraRunners.get(String(item.extraScenario)) : null) ?? runner;
+  const verifyItem = (kind: Verdict['kind'], id: string, verify: () => Finding) =>
+    createVerdict(lesson, kind, id, failOnThrow(verify));
   return [
-    prove('replay', 'twice', () => proveTwice(lab, worlds)),
-    prove('replay', 'seek', () => proveSeek(lab, worlds)),
-    prove('replay', 'steps', () => proveSteps(lab)),
-    prove('replay', 'scripts', () => proveScripts(lab, worlds)),
-    prove('replay', 'checks', () => proveChecks(lab, worlds)),
-    ...[...labs].map(([name, stage]) =>
-      prove('replay', `twice on ${name}`, () => proveTwice(stage, worldsOf(data, name))),
+    verifyItem('replay', 'twice', () => verifyDeterminism(runner, labeled)),
+    verifyItem('replay', 'seek', () => verifySeeking(runner, labeled)),
+    verifyItem('replay', 'steps', () => verifyActionReplay(runner)),
+    verifyItem('replay', 'scripts', () => verifyScripts(runner, labeled)),
+    verifyItem('replay', 'checks', () => verifyProperties(runner, labeled)),
+    ...[...extraRunners].map(([name, extraRunner]) =>
+      verifyItem('replay', `twice on ${name}`, () =>
+        verifyDeterminism(extraRunner, collectVariants(data, name)),
+      ),
     ),
-    prove('bet', data.bet.id, () =>
-      data.bet.kind === 'predict'
-        ? proveQuestion(lab, data.bet, variants)
-        : failed(`A bet is a prediction, and this is of kind ${data.bet.kind}.`),
+    verifyItem('prediction', data.prediction.id, () =>
+      data.prediction.kind === 'predict'
+        ? verifyQuestion(runner, data.prediction, allVariants)
+        : failed(`The prediction must be of kind predict, not ${data.prediction.kind}.`),
     ),
-    prove('story', 'beats', () => proveStory(lab, data.story)),
-    prove('story', 'results', () => proveResults(lab, worlds)),
-    ...Object.entries(data.twins ?? {}).map(([id, twins]) =>
-      prove('story', `twins ${id}`, () => proveTwins(lab, twins)),
+    verifyItem('story', 'steps', () => verifyStory(runner, data.story)),
+    verifyItem('story', 'results', () => verifyResults(runner, labeled)),
+    ...Object.entries(data.comparisons ?? {}).map(([id, comparison]) =>
+      verifyItem('story', `comparison ${id}`, () => verifyComparison(runner, comparison)),
     ),
-    ...data.claims.map((claim) => prove('claim', claim.id, () => proveClaim(on(claim), claim))),
+    ...data.claims.map((claim) => verifyItem('claim', claim.id, () => verifyClaim(getRunner(claim), claim))),
     ...data.quiz.map((question) =>
-      prove('quiz', question.id, () => proveQuestion(on(question), question, variants)),
+      verifyItem('quiz', question.id, () => verifyQuestion(getRunner(question), question, allVariants)),
     ),
-    prove('challenge', data.challenge.id, () => proveChallenge(lab, data.challenge)),
+    verifyItem('challenge', data.challenge.id, () => verifyChallenge(runner, data.challenge)),
   ];
 }
 
-const verdict = (lesson: string, kind: Verdict['kind'], id: string, finding: Finding): Verdict => ({
+const createVerdict = (lesson: string, kind: Verdict['kind'], id: string, finding: Finding): Verdict => ({
   lesson,
   kind,
   id,

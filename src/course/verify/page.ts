@@ -1,21 +1,18 @@
-/**
- * Whether what a lesson's page places is there to be placed: each component is in the vocabulary, and each name given to
- * one is the name of something in the data beside the page. Reading the page is for others.
- */
+/** Verifies that every component on a lesson's page exists, and that its attributes refer to the lesson's data. */
 
-import { insteadOf } from '#/sim';
+import { formatSuggestion } from '#/sim';
 import type { LessonData } from '../schema/lesson';
-import { type Finding, unless } from './verdict';
+import { type Finding, failIfAny } from './verdict';
 
-/** A component on a page, as its author wrote it. */
-export interface Placed {
+/** A component as it appears in `lesson.mdx`. */
+export interface ComponentUsage {
   readonly component: string;
   readonly attributes: Readonly<Record<string, string>>;
   readonly line: number;
 }
 
-/** The signs that every lesson's figure has; a scenario adds its kinds of message. */
-const signNames = [
+/** The legend symbols that every figure has, in addition to the scenario's message kinds. */
+const symbolNames = [
   'dropped',
   'held',
   'duplicate',
@@ -32,53 +29,55 @@ const signNames = [
   'unknown',
   'stale',
 ] as const;
-export type SignName = (typeof signNames)[number];
+export type SymbolName = (typeof symbolNames)[number];
 
-type Names = (data: LessonData) => readonly string[];
+type GetNames = (data: LessonData) => readonly string[];
 
-/** The components that a page may place, each with its attributes that name something, and what there is to name. */
+/** The available components. Each lists its reference attributes with a function that returns the valid names. */
 const components = {
-  Hook: {},
-  Bet: {},
-  Beats: {},
-  Chip: { kind: ({ scenario }) => [...Object.keys(scenario.kinds), ...signNames] },
+  Intro: {},
+  Prediction: {},
+  Story: {},
+  Chip: { kind: ({ scenario }) => [...Object.keys(scenario.kinds), ...symbolNames] },
   Term: {},
   Claims: { only: ({ claims }) => claims.map(({ id }) => id) },
-  Twin: { name: ({ twins }) => Object.keys(twins ?? {}) },
-  World: { name: ({ figures }) => Object.keys(figures ?? {}) },
-  Puzzle: {},
+  Comparison: { name: ({ comparisons }) => Object.keys(comparisons ?? {}) },
+  Variant: { name: ({ figures }) => Object.keys(figures ?? {}) },
+  Challenge: {},
   Grid: { claim: ({ claims }) => claims.flatMap(({ kind, id }) => (kind === 'grid' ? [id] : [])) },
   Checklist: {},
-  Bites: {},
-  Model: {},
+  Pitfalls: {},
+  Limitations: {},
   Quiz: {},
   Sources: {},
-} satisfies Readonly<Record<string, Readonly<Record<string, Names>>>>;
-export type PageWord = keyof typeof components;
+} satisfies Readonly<Record<string, Readonly<Record<string, GetNames>>>>;
+export type PageComponentName = keyof typeof components;
 
-/** Without it, the component shows everything there is. */
-const mayBeLeftOut = 'only';
+/** Without this attribute, the component shows everything. */
+const OPTIONAL_ATTRIBUTE = 'only';
 
-export function provePage(placed: readonly Placed[], data: LessonData): Finding {
-  const wrong = placed.flatMap((part) => problems(part, data).map((what) => `Line ${part.line}: ${what}`));
-  return unless(wrong, `It places ${placed.length} parts, and every name on it is the name of something.`);
+export function verifyPage(usages: readonly ComponentUsage[], data: LessonData): Finding {
+  const errors = usages.flatMap((usage) =>
+    validateUsage(usage, data).map((error) => `Line ${usage.line}: ${error}`),
+  );
+  return failIfAny(errors, `The page uses ${usages.length} components, and all their references resolve.`);
 }
 
-function problems({ component, attributes }: Placed, data: LessonData): readonly string[] {
+function validateUsage({ component, attributes }: ComponentUsage, data: LessonData): readonly string[] {
   if (!Object.hasOwn(components, component)) {
-    return [`there is no <${component}>.${insteadOf(component, Object.keys(components))}`];
+    return [`there is no <${component}>.${formatSuggestion(component, Object.keys(components))}`];
   }
-  const naming: Readonly<Record<string, Names>> = components[component as PageWord];
-  return Object.entries(naming).flatMap(([attribute, names]) => {
-    const given = attributes[attribute];
-    if (given === undefined) {
-      return attribute === mayBeLeftOut ? [] : [`<${component}> has no ${attribute}="…".`];
+  const references: Readonly<Record<string, GetNames>> = components[component as PageComponentName];
+  return Object.entries(references).flatMap(([attribute, getNames]) => {
+    const value = attributes[attribute];
+    if (value === undefined) {
+      return attribute === OPTIONAL_ATTRIBUTE ? [] : [`<${component}> has no ${attribute}="…".`];
     }
-    const known = names(data);
-    return given
+    const known = getNames(data);
+    return value
       .split(',')
       .map((name) => name.trim())
       .filter((name) => !known.includes(name))
-      .map((name) => `<${component} ${attribute}="${name}"> names nothing.${insteadOf(name, known)}`);
+      .map((name) => `<${component} ${attribute}="${name}"> names nothing.${formatSuggestion(name, known)}`);
   });
 }

@@ -1,150 +1,158 @@
 /**
- * Proving that runs are runs: the same every time, the same after seeking back and forth, the same from their
- * steps; that a script did what it says; and that what the scenario promises holds at every end.
+ * Verifies determinism (reruns, seeking and replay from steps), that scripts take effect, and that the
+ * scenario's properties hold.
  */
 
-import { worldConfig } from '#/scenario/build';
-import { checksOf } from '#/scenario/checks';
-import { holds } from '#/scenario/finish';
+import { buildConfig } from '#/scenario/build-config';
+import { evaluateCheck } from '#/scenario/finished-run';
+import { getScenarioChecks } from '#/scenario/properties';
 import type { Scenario, Variant } from '#/scenario/schema/scenario';
-import { canonical, type Entry, Recording, type Step, type View, World } from '#/sim';
-import { firstFits } from './first-fits';
-import type { Lab } from './lab';
-import { attempt, type Finding, held, unless } from './verdict';
-import { inEach, type Named } from './worlds';
+import { canonicalJson, type Entry, Recording, Simulation, type Step, type View } from '#/sim';
+import { type LabeledVariant, validateEach } from './collect-variants';
+import { findFirstMatches } from './find-first-matches';
+import type { ScenarioRunner } from './scenario-runner';
+import { type Finding, failIfAny, failOnThrow, held } from './verdict';
 
-/** Long runs are looked at here and there, at this many positions. */
-const LOOKS = 48;
-/** Of a run with more entries than this only so many events are sought in: seeking is the same everywhere, and takes its time. */
-const MOST_ENTRIES = 20_000;
-const SOUGHT = 4_000;
-/** Of a lesson’s worlds only so many are sought in, spread over all of them: they differ in settings, and seeking is the dearest proof. */
-const WORLDS_SOUGHT = 3;
+/** The approximate number of positions sampled per run. */
+const SAMPLE_POSITIONS = 48;
+/** In runs with more entries than this, seeking is only tested on a prefix, because it is slow. */
+const MAX_FULL_SEEK_ENTRIES = 20_000;
+const PREFIX_EVENTS = 4_000;
+/** Seeking is the most expensive check, so it runs on this many evenly spaced variants. */
+const MAX_SEEK_VARIANTS = 3;
 
-const worldOf = (lab: Lab, variant: Variant, trace: Entry[] | null = null) =>
-  new World(worldConfig(lab.scenario, lab.module, variant), lab.module.protocol, { trace });
+const createSimulation = (runner: ScenarioRunner, variant: Variant, trace: Entry[] | null = null) =>
+  new Simulation(buildConfig(runner.scenario, runner.module, variant), runner.module.protocol, { trace });
 
-/** Every world run twice, from nothing: the same trace, byte for byte. */
-export const proveTwice = (lab: Lab, worlds: readonly Named[]): Finding =>
-  attempt(() =>
-    unless(
-      inEach(worlds, (variant) => {
-        const once = lab.run(variant);
-        const again = worldOf(lab, variant, once.isShort ? [] : null).run();
-        if (!once.isShort) return once.view.digest === again.digest ? null : 'two runs of it differ.';
-        const same = JSON.stringify(once.trace) === JSON.stringify(again.trace);
-        return same && once.view.digest === again.digest ? null : 'two runs of it differ.';
+/** Runs each variant twice and compares the traces byte for byte. */
+export const verifyDeterminism = (runner: ScenarioRunner, variants: readonly LabeledVariant[]): Finding =>
+  failOnThrow(() =>
+    failIfAny(
+      validateEach(variants, (variant) => {
+        const first = runner.run(variant);
+        const second = createSimulation(runner, variant, first.hasTrace ? [] : null).run();
+        if (!first.hasTrace) return first.view.digest === second.digest ? null : 'two runs of it differ.';
+        const isIdentical = JSON.stringify(first.trace) === JSON.stringify(second.trace);
+        return isIdentical && first.view.digest === second.digest ? null : 'two runs of it differ.';
       }),
-      `${worlds.length} worlds, each run twice, byte for byte the same.`,
+      `${variants.length} variants, each run twice, byte for byte the same.`,
     ),
   );
 
-/** Positions in an order that goes back and forth, ends first, at most `LOOKS` of them. */
-function backAndForth(last: number): readonly number[] {
-  const stride = Math.max(1, Math.ceil(last / LOOKS));
+/** Returns sample positions that alternate between the two ends of the run. */
+function getSeekPositions(last: number): readonly number[] {
+  const stride = Math.max(1, Math.ceil(last / SAMPLE_POSITIONS));
   const positions: number[] = [];
   for (let low = 0, high = last; low <= high; low += stride, high -= stride) positions.push(high, low);
   return positions;
 }
 
-/** A recording looked at back and forth shows what a run that never looked back has at each position. */
-export const proveSeek = (lab: Lab, all: readonly Named[]): Finding =>
-  attempt(() => {
-    const stride = Math.ceil(all.length / WORLDS_SOUGHT);
-    const worlds = all.filter((_, i) => i % stride === 0);
-    return unless(
-      inEach(worlds, (variant) => {
-        const recording = new Recording(worldConfig(lab.scenario, lab.module, variant), lab.module.protocol);
-        const run = lab.run(variant);
-        const isShort = run.isShort && run.trace.length <= MOST_ENTRIES;
-        const last = recording.advance(0, undefined, isShort ? undefined : SOUGHT);
-        const looks = backAndForth(last);
-        const wanted = new Map<number, string>();
-        const world = worldOf(lab, variant);
-        for (let index = 0; index <= last; index++) {
-          if (looks.includes(index)) wanted.set(index, canonical(world.view()));
-          world.next();
-        }
-        const off = looks.find(
-          (index) => canonical(recording.viewAt(0, index) as View) !== wanted.get(index),
+/** Checks that seeking back and forth in a recording gives the same views as a straight run. */
+export const verifySeeking = (runner: ScenarioRunner, allVariants: readonly LabeledVariant[]): Finding =>
+  failOnThrow(() => {
+    const stride = Math.ceil(allVariants.length / MAX_SEEK_VARIANTS);
+    const variants = allVariants.filter((_, i) => i % stride === 0);
+    return failIfAny(
+      validateEach(variants, (variant) => {
+        const recording = new Recording(
+          buildConfig(runner.scenario, runner.module, variant),
+          runner.module.protocol,
         );
-        if (off !== undefined) return `after seeking, position ${off} is not what it was.`;
-        if (!isShort) return null;
-        const same = JSON.stringify(recording.branch(0).trace) === JSON.stringify(run.trace);
-        return same ? null : 'seeking changed the trace.';
+        const run = runner.run(variant);
+        const isComplete = run.hasTrace && run.trace.length <= MAX_FULL_SEEK_ENTRIES;
+        const last = recording.advance(0, undefined, isComplete ? undefined : PREFIX_EVENTS);
+        const positions = getSeekPositions(last);
+        const expected = new Map<number, string>();
+        const simulation = createSimulation(runner, variant);
+        for (let index = 0; index <= last; index++) {
+          if (positions.includes(index)) expected.set(index, canonicalJson(simulation.view()));
+          simulation.next();
+        }
+        const mismatch = positions.find(
+          (index) => canonicalJson(recording.viewAt(0, index) as View) !== expected.get(index),
+        );
+        if (mismatch !== undefined) return `after seeking, position ${mismatch} is not what it was.`;
+        if (!isComplete) return null;
+        const isIdentical = JSON.stringify(recording.branch(0).trace) === JSON.stringify(run.trace);
+        return isIdentical ? null : 'seeking changed the trace.';
       }),
-      `${worlds.length} of ${all.length} worlds, each the same after seeking back and forth.`,
+      `${variants.length} of ${allVariants.length} variants, each the same after seeking back and forth.`,
     );
   });
 
-/** Each of the scenario's actions, done by hand at the opening, replays from its step. */
-export function proveSteps(lab: Lab): Finding {
-  return attempt(() => {
-    const { scenario, module } = lab;
+/** Checks that each action, performed at the opening position, replays from its recorded step. */
+export function verifyActionReplay(runner: ScenarioRunner): Finding {
+  return failOnThrow(() => {
+    const { scenario, module } = runner;
     if (scenario.actions.length === 0) return held('The scenario offers no actions.');
-    const config = worldConfig(scenario, module);
-    const wrong = scenario.actions.flatMap(({ id, command }) => {
+    const config = buildConfig(scenario, module);
+    const errors = scenario.actions.flatMap(({ id, command }) => {
       if (!command) return [];
       const recording = new Recording(config, module.protocol);
-      const at = openingOf(scenario, lab);
+      const at = getOpeningTime(scenario, runner);
       const index = recording.advance(0, at);
-      recording.act(0, index, at, command);
-      const { isShort } = lab.run();
-      const end = recording.advance(0, undefined, isShort ? undefined : SOUGHT);
+      recording.applyCommand(0, index, at, command);
+      const { hasTrace } = runner.run();
+      const end = recording.advance(0, undefined, hasTrace ? undefined : PREFIX_EVENTS);
       const { steps, trace } = recording.branch(0);
-      const again = new Recording(config, module.protocol, {
+      const second = new Recording(config, module.protocol, {
         steps: JSON.parse(JSON.stringify(steps)) as Step[],
       });
-      again.advance(0, undefined, end - again.frontier(0));
-      return JSON.stringify(again.branch(0).trace) === JSON.stringify(trace)
+      second.advance(0, undefined, end - second.frontier(0));
+      return JSON.stringify(second.branch(0).trace) === JSON.stringify(trace)
         ? []
         : [`The action ${id} does not replay from its step.`];
     });
-    return unless(wrong, `${scenario.actions.length} actions, each done by hand and replayed from its step.`);
+    return failIfAny(
+      errors,
+      `${scenario.actions.length} actions, each performed and replayed from its step.`,
+    );
   });
 }
 
-function openingOf(scenario: Scenario, lab: Lab): number {
+function getOpeningTime(scenario: Scenario, runner: ScenarioRunner): number {
   const { opening } = scenario;
   if (opening === undefined) return 0;
   if ('atUs' in opening) return opening.atUs;
   const when = scenario.moments[opening.moment]?.when;
-  return when ? (firstFits(lab, {}, [{ type: when.type }])[0]?.at ?? 0) : 0;
+  return when ? (findFirstMatches(runner, {}, [{ type: when.type }])[0]?.at ?? 0) : 0;
 }
 
-/** Every command a world's script holds was given and did something: none waits for a moment that never comes. */
-export const proveScripts = (lab: Lab, worlds: readonly Named[]): Finding =>
-  attempt(() =>
-    unless(
-      inEach(worlds, (variant) => {
-        // A fault that lasts is two commands, or none where a knob has taken it away.
-        const wanted = worldConfig(lab.scenario, lab.module, variant).script?.length ?? 0;
-        const given = lab.run(variant).commands ?? [];
-        const refused = given.find((entry) => entry.refused !== null);
-        if (refused) return `a command of its script is refused. ${refused.refused}`;
-        const left = wanted - given.length;
-        return left === 0 ? null : `${left} of ${wanted} commands of its script are never given.`;
+/** Checks that every scripted command is triggered and accepted. */
+export const verifyScripts = (runner: ScenarioRunner, variants: readonly LabeledVariant[]): Finding =>
+  failOnThrow(() =>
+    failIfAny(
+      validateEach(variants, (variant) => {
+        // Count in the built config: a timed fault expands to two commands, or none if a knob disables it.
+        const expected = buildConfig(runner.scenario, runner.module, variant).script?.length ?? 0;
+        const applied = runner.run(variant).commands ?? [];
+        const rejected = applied.find((entry) => entry.rejection !== null);
+        if (rejected) return `a command of its script is refused. ${rejected.rejection}`;
+        const missing = expected - applied.length;
+        return missing === 0 ? null : `${missing} of ${expected} commands of its script are never given.`;
       }),
-      `${worlds.length} worlds, in which every scripted command is given and takes effect.`,
+      `${variants.length} variants, in which every scripted command is given and takes effect.`,
     ),
   );
 
-/** What the scenario promises holds at the end of every world of the lesson that it is promised for. */
-export const proveChecks = (lab: Lab, worlds: readonly Named[]): Finding =>
-  attempt(() => {
-    const promised = lab.scenario.checks ?? [];
-    if (promised.length === 0) return held('The scenario promises nothing of every run.');
-    const wrong = promised.flatMap((promise) => {
-      const property = typeof promise === 'string' ? promise : promise.property;
-      const alone = { ...lab.scenario, checks: [promise] };
-      const bound = worlds.filter(({ variant }) => checksOf(alone, lab.module, variant).length > 0);
-      if (bound.length === 0)
-        return [`No world of the lesson has the setting that "${property}" depends on.`];
-      return inEach(bound, (variant) => {
+/** Checks the scenario's properties at the end of every variant that they apply to. */
+export const verifyProperties = (runner: ScenarioRunner, variants: readonly LabeledVariant[]): Finding =>
+  failOnThrow(() => {
+    const checks = runner.scenario.checks ?? [];
+    if (checks.length === 0) return held('The scenario lists no properties.');
+    const errors = checks.flatMap((scenarioCheck) => {
+      const property = typeof scenarioCheck === 'string' ? scenarioCheck : scenarioCheck.property;
+      const isolated = { ...runner.scenario, checks: [scenarioCheck] };
+      const applicable = variants.filter(
+        ({ variant }) => getScenarioChecks(isolated, runner.module, variant).length > 0,
+      );
+      if (applicable.length === 0)
+        return [`No variant of the lesson has the setting that "${property}" depends on.`];
+      return validateEach(applicable, (variant) => {
         const check = { property, holds: true };
-        const { holds: is, said } = holds(check, lab.run(variant), lab.scenario, lab.module);
-        return is ? null : `"${property}" should hold, and ${said}.`;
+        const { holds, actual } = evaluateCheck(check, runner.run(variant), runner.scenario, runner.module);
+        return holds ? null : `"${property}" should hold, and ${actual}.`;
       });
     });
-    return unless(wrong, `${promised.length} promises kept at the end of ${worlds.length} worlds.`);
+    return failIfAny(errors, `${checks.length} properties hold at the end of ${variants.length} variants.`);
   });

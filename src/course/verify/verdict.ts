@@ -1,6 +1,6 @@
-/** What the prover says of each thing it was asked to prove. */
+/** The results of lesson verification. */
 
-export type VerdictWord = 'held' | 'failed' | 'unknown';
+export type VerdictStatus = 'held' | 'failed' | 'unknown';
 
 export const verdictKinds = [
   'placeholder',
@@ -10,25 +10,25 @@ export const verdictKinds = [
   'claim',
   'quiz',
   'challenge',
-  'bet',
+  'prediction',
   'story',
 ] as const;
-export type VerdictKind = (typeof verdictKinds)[number];
+type VerdictKind = (typeof verdictKinds)[number];
 
 export interface Verdict {
   /** The lesson's slug. */
   readonly lesson: string;
   readonly kind: VerdictKind;
   readonly id: string;
-  /** `unknown`: a budget ran out before it could be decided. */
-  readonly verdict: VerdictWord;
-  /** A sentence: how it is known, or what is wrong. */
+  /** `unknown` if a budget ran out first. */
+  readonly verdict: VerdictStatus;
+  /** The evidence, or what is wrong. */
   readonly detail: string;
 }
 
-/** A verdict before it knows whose it is. */
+/** A verdict without the item that it applies to. */
 export interface Finding {
-  readonly verdict: VerdictWord;
+  readonly verdict: VerdictStatus;
   readonly detail: string;
 }
 
@@ -36,14 +36,14 @@ export const held = (detail: string): Finding => ({ verdict: 'held', detail });
 export const failed = (detail: string): Finding => ({ verdict: 'failed', detail });
 export const unknown = (detail: string): Finding => ({ verdict: 'unknown', detail });
 
-/** Held if nothing is wrong; else failed, saying everything that is. */
-export const unless = (wrong: readonly string[], detail: string): Finding =>
-  wrong.length === 0 ? held(detail) : failed(wrong.join(' '));
+/** Fails with all `errors` joined, or holds with `detail` if there are none. */
+export const failIfAny = (errors: readonly string[], detail: string): Finding =>
+  errors.length === 0 ? held(detail) : failed(errors.join(' '));
 
-/** Something that throws has failed, and what it threw says why. */
-export function attempt(prove: () => Finding): Finding {
+/** Runs `verify` and turns an exception into a failed finding. */
+export function failOnThrow(verify: () => Finding): Finding {
   try {
-    return prove();
+    return verify();
   } catch (error) {
     return failed(error instanceof Error ? error.message : String(error));
   }

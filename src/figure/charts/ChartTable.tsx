@@ -1,35 +1,80 @@
-/** A chart as a table: the whole run so far, with units. Worked out only while it is open. */
+/** Text alternatives to a chart: a table of the run so far, and a one-sentence summary. */
 
+import type { Micros } from '#/sim';
 import { type Column, Table } from '#/ui';
-import { timeText } from '../format/time';
-import { linesOf, type Side } from './curve';
-import type { ChartKind } from './measures';
-import { longestOf, perRow, type Row, rowsOf } from './rows';
+import { formatTime } from '../format/time';
+import type { ChartDefinition } from './chart-definitions';
+import { type ChartRun, computeValue, getLines } from './series';
 
-export interface ChartTableProps {
-  sides: readonly Side[];
-  chart: ChartKind;
+export const MAX_TABLE_ROWS = 60;
+
+interface TableRow {
+  readonly fromUs: Micros;
+  readonly toUs: Micros;
+  /** One value per line. */
+  readonly values: readonly (number | null)[];
 }
 
-export function ChartTable({ sides, chart }: ChartTableProps) {
-  const [first, second] = longestOf(sides);
-  const width = first === undefined || second === undefined ? 0 : second - first;
-  const together = perRow(longestOf(sides).length - 1);
-  const columns: Column<Row>[] = [
+const getBucketsPerRow = (count: number): number => Math.max(1, Math.ceil(count / MAX_TABLE_ROWS));
+
+/** Groups adjacent buckets into at most `MAX_TABLE_ROWS` rows. */
+export function getTableRows(runs: readonly ChartRun[], chart: ChartDefinition): readonly TableRow[] {
+  const [lines, edges] = [getLines(runs, chart), getLongestEdges(runs)];
+  const count = Math.max(0, edges.length - 1);
+  const bucketsPerRow = getBucketsPerRow(count);
+  const rows: TableRow[] = [];
+  for (let from = 0; from < count; from += bucketsPerRow) {
+    const [fromUs, toUs] = [edges[from] ?? 0, edges[Math.min(count, from + bucketsPerRow)] ?? 0];
+    const values = lines.map(({ line, run }) => computeValue(run.data, chart, line, fromUs, toUs));
+    rows.push({ fromUs, toUs, values });
+  }
+  return rows;
+}
+
+const getLongestEdges = (runs: readonly ChartRun[]): readonly Micros[] =>
+  runs.reduce<readonly Micros[]>(
+    (longest, { data }) => (data.edges.length > longest.length ? data.edges : longest),
+    [],
+  );
+
+/** Summarizes the latest bucket: "Latency in the 500 ms up to 6,000 ms: p50 84 ms, p99 412 ms, p99.9 412 ms." */
+export function formatChartSummary({ data, name }: ChartRun, chart: ChartDefinition): string {
+  const { metrics, bucketCount, tiers, callers } = data;
+  const last = metrics.buckets[bucketCount - 1];
+  const title = name === null ? chart.title : `${chart.title}, ${name},`;
+  if (!last) return `${title}: nothing has been measured yet.`;
+  const parts = chart.getLines(tiers, callers).map((line) => {
+    const value = computeValue(data, chart, line, last.fromUs, last.toUs);
+    return `${line.name} ${value === null ? 'not measured' : chart.format(value)}`;
+  });
+  const summary = parts.length === 0 ? 'nothing to measure yet' : parts.join(', ');
+  return `${title} in the ${formatTime(metrics.widthUs)} up to ${formatTime(last.toUs)}: ${summary}.`;
+}
+
+interface ChartTableProps {
+  runs: readonly ChartRun[];
+  chart: ChartDefinition;
+}
+
+export function ChartTable({ runs, chart }: ChartTableProps) {
+  const [first, second] = getLongestEdges(runs);
+  const bucketWidthUs = first === undefined || second === undefined ? 0 : second - first;
+  const bucketsPerRow = getBucketsPerRow(getLongestEdges(runs).length - 1);
+  const columns: Column<TableRow>[] = [
     {
       id: 'time',
       header: 'From, to',
-      cell: ({ fromUs, toUs }) => `${timeText(fromUs)} – ${timeText(toUs)}`,
+      cell: ({ fromUs, toUs }) => `${formatTime(fromUs)} – ${formatTime(toUs)}`,
       rowHeader: true,
     },
-    ...linesOf(sides, chart).map(
-      ({ line: { id, name } }, i): Column<Row> => ({
+    ...getLines(runs, chart).map(
+      ({ line: { id, name } }, i): Column<TableRow> => ({
         id,
         header: name,
         align: 'end',
         cell: ({ values }) => {
           const value = values[i] ?? null;
-          return value === null ? '–' : chart.text(value);
+          return value === null ? '–' : chart.format(value);
         },
       }),
     ),
@@ -38,15 +83,16 @@ export function ChartTable({ sides, chart }: ChartTableProps) {
     <Table
       caption={
         <>
-          {chart.title}: {chart.unit}.{width > 0 && ` Each row is ${timeText(width * together)} of the run.`}
+          {chart.title}: {chart.unit}.
+          {bucketWidthUs > 0 && ` Each row is ${formatTime(bucketWidthUs * bucketsPerRow)} of the run.`}
           {chart.id === 'latency' &&
-            ' Of fewer than a thousand calls in a row, p99.9 is the slowest; of fewer than a hundred, p99 is too.'}
+            ' In a row with fewer than 1,000 calls, p99.9 is the slowest call. With fewer than 100, so is p99.'}
         </>
       }
       columns={columns}
-      rows={rowsOf(sides, chart)}
+      rows={getTableRows(runs, chart)}
       rowKey={(row) => row.fromUs}
-      empty="No stretch of the run is over yet."
+      empty="No measurements yet."
     />
   );
 }

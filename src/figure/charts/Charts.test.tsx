@@ -5,11 +5,11 @@ import { renderToString } from 'react-dom/server';
 import { afterEach, describe, expect, test } from 'vitest';
 import { scenarioLoaders } from '#/catalogue/loaders';
 import { Player } from '#/player';
+import { ManualTicker } from '#/player/manual-ticker.fixture';
 import { loadProtocol } from '#/scenario/protocol';
 import { scenario as schema } from '#/scenario/schema/scenario';
+import { preloadCharts } from '../drawer-tabs';
 import { Figure } from '../Figure';
-import { Frames } from '../frames.fixture';
-import { fetchCharts } from './LaterCharts';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 
@@ -20,111 +20,111 @@ const hide = ['network', 'tape', 'log'] as const;
 let unmount = () => {};
 afterEach(() => unmount());
 
-async function mounted(atUs: number, charts?: typeof service.charts) {
-  const frames = new Frames();
+async function mount(atUs: number, charts?: typeof service.charts) {
+  const ticker = new ManualTicker();
   const run = new Player({
     scenario: { ...service, ...(charts ? { charts } : {}) },
     module,
     opening: { atUs },
-    ticker: frames,
+    ticker,
   });
   const container = document.createElement('div');
   document.body.append(container);
   const root = createRoot(container);
   let renders = 0;
   await act(async () => {
-    await fetchCharts();
-    await run.measuring();
+    await preloadCharts();
+    await run.loadMetrics();
     root.render(
       <Profiler id="figure" onRender={() => renders++}>
         <Figure run={run} hide={hide} />
       </Profiler>,
     );
   });
-  // What measures comes with a promise of its own.
-  await act(async () => void (await run.measuring()));
-  const [opener] = [...container.querySelectorAll('button')].filter((b) => b.textContent === 'Charts');
-  await act(async () => opener?.click());
+  // Let the charts' own `loadMetrics` call resolve.
+  await act(async () => void (await run.loadMetrics()));
+  const [tab] = [...container.querySelectorAll('button')].filter((b) => b.textContent === 'Charts');
+  await act(async () => tab?.click());
   unmount = () => {
     act(() => root.unmount());
     run.destroy();
     container.remove();
     unmount = () => {};
   };
-  const shown = () =>
+  const getVisibleCharts = () =>
     [...container.querySelectorAll('[data-drawer] [data-chart]')].map((e) => e.getAttribute('data-chart'));
-  const one = <E extends Element = HTMLElement>(selector: string): E => {
-    const found = container.querySelector<E>(selector);
-    if (!found) throw new Error(`Nothing matches ${selector}.`);
-    return found;
+  const query = <E extends Element = HTMLElement>(selector: string): E => {
+    const element = container.querySelector<E>(selector);
+    if (!element) throw new Error(`Nothing matches ${selector}.`);
+    return element;
   };
-  return { run, frames, container, shown, one, rendered: () => renders };
+  return { run, ticker, container, getVisibleCharts, query, getRenderCount: () => renders };
 }
 
-describe('the charts of a figure', () => {
-  test('are behind a name, and stand nowhere without load', async () => {
-    const run = new Player({ scenario: service, module, ticker: new Frames() });
-    const written = renderToString(<Figure run={run} hide={hide} />);
-    expect(written).not.toContain('data-chart');
-    expect(written).toContain('>Charts<');
-    expect(written).not.toMatch(/\sstyle=/);
+describe('Charts', () => {
+  test('sit behind a tab, which only metered runs have', async () => {
+    const run = new Player({ scenario: service, module, ticker: new ManualTicker() });
+    const html = renderToString(<Figure run={run} hide={hide} />);
+    expect(html).not.toContain('data-chart');
+    expect(html).toContain('>Charts<');
+    expect(html).not.toMatch(/\sstyle=/);
     const rpc = await loadProtocol('rpc');
     const call = schema.parse(await scenarioLoaders.call());
-    const other = renderToString(
-      <Figure run={new Player({ scenario: call, module: rpc, ticker: new Frames() })} hide={hide} />,
+    const unmeteredHtml = renderToString(
+      <Figure run={new Player({ scenario: call, module: rpc, ticker: new ManualTicker() })} hide={hide} />,
     );
-    expect(other).not.toContain('>Charts<');
+    expect(unmeteredHtml).not.toContain('>Charts<');
   });
 
-  test('are those that the scenario names, and then those that the learner wants; never none', async () => {
-    const { shown, one } = await mounted(6_000_000, ['queue', 'wasted']);
-    expect(shown()).toEqual(['queue', 'wasted']);
-    const press = (name: string) => act(() => one<HTMLButtonElement>(`[data-pick=${name}]`).click());
-    press('rate');
-    expect(shown()).toEqual(['rate', 'queue', 'wasted']);
-    for (const name of ['rate', 'queue', 'wasted']) press(name);
-    expect(shown()).toEqual(['wasted']);
-    expect(one('[data-pick=wasted]').getAttribute('aria-disabled')).toBe('true');
+  test('start with the scenario’s charts, can be toggled, and always show at least one', async () => {
+    const { getVisibleCharts, query } = await mount(6_000_000, ['queue', 'wasted']);
+    expect(getVisibleCharts()).toEqual(['queue', 'wasted']);
+    const toggle = (name: string) => act(() => query<HTMLButtonElement>(`[data-pick=${name}]`).click());
+    toggle('rate');
+    expect(getVisibleCharts()).toEqual(['rate', 'queue', 'wasted']);
+    for (const name of ['rate', 'queue', 'wasted']) toggle(name);
+    expect(getVisibleCharts()).toEqual(['wasted']);
+    expect(query('[data-pick=wasted]').getAttribute('aria-disabled')).toBe('true');
   });
 
-  test('move their cursor with each frame, and are drawn anew only when a stretch is over', async () => {
-    const { run, frames, one } = await mounted(6_010_000);
-    const cursor = () => one('[data-chart=rate] [data-cursor]').getAttribute('transform');
-    const drawn = () => one('[data-chart=rate] [data-line=called]').getAttribute('d');
+  test('move the cursor on every frame, but redraw only when a bucket completes', async () => {
+    const { run, ticker, query } = await mount(6_010_000);
+    const getCursor = () => query('[data-chart=rate] [data-cursor]').getAttribute('transform');
+    const getPath = () => query('[data-chart=rate] [data-line=called]').getAttribute('d');
     act(() => run.play());
-    act(() => frames.next());
-    const first = drawn();
-    const [cursors, lines] = [new Set<string | null>(), new Set<string | null>()];
-    // A frame is a hundred and twentieth of a second of this run, a stretch a fifth.
+    act(() => ticker.next());
+    const initialPath = getPath();
+    const [cursors, paths] = [new Set<string | null>(), new Set<string | null>()];
+    // A frame is 1/120 s of virtual time and a bucket is 1/5 s.
     for (let i = 0; i < 18; i++) {
-      act(() => frames.next());
-      cursors.add(cursor());
-      lines.add(drawn());
+      act(() => ticker.next());
+      cursors.add(getCursor());
+      paths.add(getPath());
     }
     expect(run.now()).toBeLessThan(6_200_000);
     expect(cursors.size).toBe(18);
-    expect([...lines]).toEqual([first]);
-    for (let i = 0; i < 40; i++) act(() => frames.next());
+    expect([...paths]).toEqual([initialPath]);
+    for (let i = 0; i < 40; i++) act(() => ticker.next());
     expect(run.now()).toBeGreaterThan(6_200_000);
-    expect(drawn()).not.toBe(first);
+    expect(getPath()).not.toBe(initialPath);
   });
 
-  test('show nothing of what is still to come, also when one has been there', async () => {
-    const { run, one } = await mounted(6_000_000);
-    const drawn = () => one('[data-chart=queue] [data-line=service]').getAttribute('d');
-    const early = drawn();
+  test('hide data after the cursor, even after seeking back', async () => {
+    const { run, query } = await mount(6_000_000);
+    const getPath = () => query('[data-chart=queue] [data-line=service]').getAttribute('d');
+    const earlyPath = getPath();
     act(() => run.seek(6_900_000));
-    expect(drawn()?.startsWith(early ?? '?')).toBe(true);
-    expect(drawn()).not.toBe(early);
+    expect(getPath()?.startsWith(earlyPath ?? '?')).toBe(true);
+    expect(getPath()).not.toBe(earlyPath);
     act(() => run.seek(6_000_000));
-    expect(drawn()).toBe(early);
+    expect(getPath()).toBe(earlyPath);
   });
 
-  test('say where they stand, and each is a table at a press', async () => {
-    const { run, one, container } = await mounted(6_000_000);
-    const chart = one('[data-chart=saturation]');
+  test('provide a text summary and a table for each chart', async () => {
+    const { run, query, container } = await mount(6_000_000);
+    const chart = query('[data-chart=saturation]');
     expect(chart.textContent).toMatch(/Saturation in the 200 ms up to 6,000 ms: service \d+ %\./);
-    expect(container.textContent).toContain('Done to the world so far: The service slows down, at 5,000 ms.');
+    expect(container.textContent).toContain('Changes so far: The service slows down, at 5,000 ms.');
     expect(container.querySelector('table')).toBeNull();
     const button = chart.querySelector('button') as HTMLButtonElement;
     act(() => button.click());
@@ -136,26 +136,26 @@ describe('the charts of a figure', () => {
     expect(chart.querySelector('caption')?.textContent).toContain('Each row is 400 ms');
   });
 
-  test('are a way to any moment: a press goes there, a drag takes the cursor along', async () => {
-    const { run, one } = await mounted(6_000_000);
-    const plot = one<SVGSVGElement>('[data-chart=rate] [data-plot]');
+  test('seek on a click and scrub on a drag', async () => {
+    const { run, query } = await mount(6_000_000);
+    const plot = query<SVGSVGElement>('[data-chart=rate] [data-plot]');
     const stack = plot.closest('[data-part=charts] > div') as HTMLElement;
     plot.getBoundingClientRect = () => ({ left: 0, width: 640 }) as DOMRect;
     stack.setPointerCapture = () => {};
-    const point = (type: string, x: number) =>
+    const firePointer = (type: string, x: number) =>
       act(() => {
         plot.dispatchEvent(new PointerEvent(type, { bubbles: true, clientX: x, pointerId: 1, button: 0 }));
       });
-    point('pointerdown', 300);
-    point('pointerup', 300);
-    const pressed = run.now();
-    expect(pressed).not.toBe(6_000_000);
+    firePointer('pointerdown', 300);
+    firePointer('pointerup', 300);
+    const clickedUs = run.now();
+    expect(clickedUs).not.toBe(6_000_000);
     expect(run.store.getState().mode).toBe('paused');
-    point('pointerdown', 300);
-    point('pointermove', 340);
-    expect(run.now()).toBeGreaterThan(pressed);
+    firePointer('pointerdown', 300);
+    firePointer('pointermove', 340);
+    expect(run.now()).toBeGreaterThan(clickedUs);
     expect(run.store.getState().mode).toBe('seeking');
-    point('pointercancel', 340);
-    expect(run.now()).toBe(pressed);
+    firePointer('pointercancel', 340);
+    expect(run.now()).toBe(clickedUs);
   });
 });

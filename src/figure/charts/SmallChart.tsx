@@ -1,49 +1,49 @@
 /**
- * A chart of one measure that nobody plays: small, on an axis that is given, so that several can be compared. Made of
- * what a label may contain. A table beside it has to say the same.
+ * A static chart of one measure with a fixed y-axis, so that several can be compared. It uses only phrasing
+ * content, so it fits in a `<label>`. The caller must provide a table as a text alternative.
  */
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Micros } from '#/sim';
-import { axisTicks, frameOf } from '../timeline/tape/frame';
-import { ChartPicture } from './ChartPicture';
-import { looks } from './looks';
-import { planOf } from './plan';
-import styles from './SmallChart.module.css';
+import { axisTicks, createFrame } from '../timeline/tape/frame';
+import styles from './Chart.module.css';
+import { ChartPlot } from './ChartPlot';
+import { layoutChart } from './chart-layout';
+import { LINE_STYLES } from './line-styles';
 
 export interface SmallLine {
   readonly name: string;
-  /** This run's own, or another that is held against it. */
-  readonly look: 'own' | 'other';
+  /** `secondary` is a line shown for comparison. */
+  readonly look: 'primary' | 'secondary';
   readonly points: readonly {
     readonly fromUs: Micros;
     readonly toUs: Micros;
-    /** In the unit of the axis. */
+    /** In axis units. */
     readonly value: number | null;
   }[];
 }
 
 export interface SmallChartProps {
-  /** Over the same times. */
+  /** All lines must cover the same intervals. */
   lines: readonly SmallLine[];
-  /** The greatest value of the axis. */
-  most: number;
-  text: (value: number) => string;
-  /** A moment to look at. */
+  /** The top of the y-axis. */
+  max: number;
+  format: (value: number) => string;
+  /** A time to highlight. */
   mark?: Micros | undefined;
 }
 
-const LEFT = 44;
-const NARROWEST = 220;
-const LOOKS = { own: looks.good, other: looks.bad } as const;
+const LEFT_MARGIN = 44;
+const MIN_WIDTH = 220;
+const STYLE_BY_LOOK = { primary: LINE_STYLES.good, secondary: LINE_STYLES.bad } as const;
 
-export function SmallChart({ lines, most, text, mark }: SmallChartProps) {
-  const box = useRef<HTMLSpanElement>(null);
-  const [width, setWidth] = useState(NARROWEST);
+export function SmallChart({ lines, max, format, mark }: SmallChartProps) {
+  const containerRef = useRef<HTMLSpanElement>(null);
+  const [width, setWidth] = useState(MIN_WIDTH);
   useLayoutEffect(() => {
-    const element = box.current;
+    const element = containerRef.current;
     if (!element) return;
-    const measure = () => setWidth(Math.max(NARROWEST, Math.round(element.clientWidth)));
+    const measure = () => setWidth(Math.max(MIN_WIDTH, Math.round(element.clientWidth)));
     measure();
     if (typeof ResizeObserver === 'undefined') return;
     const observer = new ResizeObserver(measure);
@@ -51,31 +51,31 @@ export function SmallChart({ lines, most, text, mark }: SmallChartProps) {
     return () => observer.disconnect();
   }, []);
 
-  const drawn = useMemo(() => {
+  const geometry = useMemo(() => {
     const times = lines[0]?.points ?? [];
     const from = times[0]?.fromUs ?? 0;
     const length = Math.max(1, (times.at(-1)?.toUs ?? 0) - from);
-    const frame = frameOf(width, LEFT, { from, length });
-    const curves = lines.map(({ name, look, points }) => ({
+    const frame = createFrame(width, LEFT_MARGIN, { from, length });
+    const series = lines.map(({ name, look, points }) => ({
       id: look,
       name,
-      look: LOOKS[look],
+      lineStyle: STYLE_BY_LOOK[look],
       values: points.map(({ value }) => value),
     }));
     const edges = times.length === 0 ? [] : [from, ...times.map(({ toUs }) => toUs)];
-    const axis = { scale: 'linear', whole: most > 0 ? most : 1, text } as const;
+    const axis = { scale: 'linear', max: max > 0 ? max : 1, format } as const;
     return {
       frame,
-      plan: planOf({ edges, curves }, axis, frame),
+      layout: layoutChart({ edges, series }, axis, frame),
       times: axisTicks(frame).map((tick) => ({ x: frame.x(tick.at), text: tick.text })),
     };
-  }, [lines, most, text, width]);
+  }, [lines, max, format, width]);
 
-  const { frame, plan, times } = drawn;
+  const { frame, layout, times } = geometry;
   const marks = useMemo(() => (mark === undefined ? [] : [frame.x(mark)]), [frame, mark]);
   return (
-    <span ref={box} className={styles.small}>
-      <ChartPicture plan={plan} frame={frame} times={times} marks={marks} dated />
+    <span ref={containerRef} className={styles.small}>
+      <ChartPlot layout={layout} frame={frame} times={times} marks={marks} hasTimeLabels />
     </span>
   );
 }

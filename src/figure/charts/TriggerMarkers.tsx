@@ -1,17 +1,17 @@
-/** The words over the charts: what was done to the world, each at its moment. What finds no room is in the list below. */
+/** Labels the triggers above the charts. A label that doesn't fit is omitted. */
 
 import { memo } from 'react';
-import { timeText } from '../format/time';
+import { formatTime } from '../format/time';
 import type { Frame } from '../timeline/tape/frame';
 import { textWidth } from '../timeline/tape/text-width';
 import styles from './Charts.module.css';
-import { SMALL } from './end-labels';
+import { FONT_SIZE } from './chart-layout';
 import type { Trigger } from './triggers';
 
-const ROW = 18;
-const MOST_ROWS = 2;
+const ROW_HEIGHT = 18;
+const MAX_ROWS = 2;
 
-interface Placed {
+interface PlacedLabel {
   readonly trigger: Trigger;
   readonly x: number;
   readonly textX: number;
@@ -19,54 +19,54 @@ interface Placed {
   readonly row: number;
 }
 
-/** Later ones choose first: they are what the cursor has just passed. */
-export function placed(triggers: readonly Trigger[], frame: Frame): readonly Placed[] {
-  const taken: { row: number; from: number; to: number }[] = [];
-  const found: Placed[] = [];
+/** Places labels in up to two rows. Later triggers take priority, because the cursor has just passed them. */
+export function placeTriggerLabels(triggers: readonly Trigger[], frame: Frame): readonly PlacedLabel[] {
+  const occupied: { row: number; from: number; to: number }[] = [];
+  const labels: PlacedLabel[] = [];
   for (const trigger of [...triggers].reverse()) {
     const x = frame.x(trigger.at);
     if (x < frame.left || x > frame.right) continue;
-    const width = textWidth(trigger.words, SMALL) + 8;
+    const width = textWidth(trigger.label, FONT_SIZE) + 8;
     const [from, anchor] =
       x + width <= frame.width ? [x, 'start' as const] : [Math.max(0, x - width), 'end' as const];
-    const free = (row: number) =>
-      taken.every((other) => other.row !== row || from + width < other.from || other.to < from);
-    const row = Array.from({ length: MOST_ROWS }, (_, i) => i).find(free);
+    const isFree = (row: number) =>
+      occupied.every((other) => other.row !== row || from + width < other.from || other.to < from);
+    const row = Array.from({ length: MAX_ROWS }, (_, i) => i).find(isFree);
     if (row === undefined) continue;
-    taken.push({ row, from, to: from + width });
-    found.push({ trigger, x, textX: anchor === 'start' ? x + 5 : Math.max(x - 5, width - 5), anchor, row });
+    occupied.push({ row, from, to: from + width });
+    labels.push({ trigger, x, textX: anchor === 'start' ? x + 5 : Math.max(x - 5, width - 5), anchor, row });
   }
-  return found.reverse();
+  return labels.reverse();
 }
 
-export const TriggerStrip = memo(function TriggerStrip({
+export const TriggerMarkers = memo(function TriggerMarkers({
   triggers,
   frame,
 }: {
   triggers: readonly Trigger[];
   frame: Frame;
 }) {
-  const all = placed(triggers, frame);
-  // As high whatever was done, so that nothing below moves when something is.
-  const height = MOST_ROWS * ROW;
+  const labels = placeTriggerLabels(triggers, frame);
+  // A fixed height prevents layout shift when a trigger appears.
+  const height = MAX_ROWS * ROW_HEIGHT;
   return (
     <svg
-      className={styles.strip}
+      className={styles.triggers}
       aria-hidden="true"
       focusable="false"
       height={height}
       viewBox={`0 0 ${frame.width} ${height}`}
       preserveAspectRatio="xMinYMin slice"
-      fontSize={SMALL}
+      fontSize={FONT_SIZE}
       data-plot=""
     >
-      {all.map(({ trigger, x, textX, anchor, row }) => {
-        const y = (MOST_ROWS - row) * ROW;
+      {labels.map(({ trigger, x, textX, anchor, row }) => {
+        const y = (MAX_ROWS - row) * ROW_HEIGHT;
         return (
           <g key={trigger.entry} data-trigger={trigger.entry}>
-            <path d={`M${x} ${y - ROW + 3}V${height}`} />
+            <path d={`M${x} ${y - ROW_HEIGHT + 3}V${height}`} />
             <text x={textX} y={y - 5} textAnchor={anchor}>
-              {trigger.words}
+              {trigger.label}
             </text>
           </g>
         );
@@ -75,13 +75,13 @@ export const TriggerStrip = memo(function TriggerStrip({
   );
 });
 
-/** For those who do not see the marks. */
+/** Lists the latest triggers for screen readers. */
 export function TriggerList({ triggers }: { triggers: readonly Trigger[] }) {
   if (triggers.length === 0) return null;
-  const last = triggers.slice(-8);
+  const latest = triggers.slice(-8);
   return (
     <p className="visually-hidden">
-      Done to the world so far: {last.map(({ words, at }) => `${words}, at ${timeText(at)}`).join('; ')}.
+      Changes so far: {latest.map(({ label, at }) => `${label}, at ${formatTime(at)}`).join('; ')}.
     </p>
   );
 }

@@ -1,43 +1,47 @@
-/**
- * What was done to the world, and when: the moments that charts are read against. A moment that the scenario names is
- * called what it calls it; anything else what the command does.
- */
+/** Finds the triggers of a run: the faults and parameter changes that are marked on its charts. */
 
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Command, Entry, Micros } from '#/sim';
-import { commandWords } from '../format/command-words';
-import { capital } from '../format/names';
+import { formatCommand } from '../format/commands';
+import { capitalize } from '../format/names';
 
 export interface Trigger {
   readonly entry: number;
   readonly at: Micros;
-  readonly words: string;
+  readonly label: string;
   readonly command: Command;
 }
 
-/** The scenario's word for the n-th command of a verb, both counted as its moments count them. */
-function named(scenario: Scenario, verb: Command['verb'], nth: number): string | undefined {
+/** Returns the label of the scenario moment that matches the `nth` command with this verb, counting from 1. */
+function findMomentLabel(scenario: Scenario, verb: Command['verb'], nth: number): string | undefined {
   return Object.values(scenario.moments).find(
     ({ when }) => when.type === 'command' && when.verb === verb && (when.nth ?? 1) === nth,
   )?.label;
 }
 
-function wordsOf(command: Command, scenario: Scenario, nth: number): string {
-  const same = JSON.stringify(command);
-  const action = scenario.actions.find((a) => JSON.stringify(a.command) === same);
-  return named(scenario, command.verb, nth) ?? action?.label ?? capital(commandWords(command, scenario));
+function getTriggerLabel(command: Command, scenario: Scenario, nth: number): string {
+  const commandJson = JSON.stringify(command);
+  const action = scenario.actions.find((a) => JSON.stringify(a.command) === commandJson);
+  return (
+    findMomentLabel(scenario, command.verb, nth) ??
+    action?.label ??
+    capitalize(formatCommand(command, scenario))
+  );
 }
 
-/** All that took effect, but for calls somebody made: those are the load itself. Of entries from the run's start. */
-export function triggersOf(trace: readonly Entry[], scenario: Scenario): readonly Trigger[] {
-  const found: Trigger[] = [];
+/**
+ * Returns the accepted commands, except `invoke`, which is part of the load.
+ * @param trace Must contain every command since the start of the run.
+ */
+export function findTriggers(trace: readonly Entry[], scenario: Scenario): readonly Trigger[] {
+  const triggers: Trigger[] = [];
   const counts = new Map<string, number>();
   for (const entry of trace) {
-    if (entry.type !== 'command' || entry.refused !== null || entry.command.verb === 'invoke') continue;
+    if (entry.type !== 'command' || entry.rejection !== null || entry.command.verb === 'invoke') continue;
     const { command, at, id } = entry;
     const nth = (counts.get(command.verb) ?? 0) + 1;
     counts.set(command.verb, nth);
-    found.push({ entry: id, at, words: capital(wordsOf(command, scenario, nth)), command });
+    triggers.push({ entry: id, at, label: capitalize(getTriggerLabel(command, scenario, nth)), command });
   }
-  return found;
+  return triggers;
 }

@@ -1,53 +1,55 @@
-/** A node's clock by form: its offset and drift as they stand, and by how much to step or slew it. */
+/** A form to set a node's clock offset and drift, or to step or slew its clock. */
 
 import { useState } from 'react';
 import type { NodeView } from '#/sim';
 import { Button, ButtonRow, NumberField } from '#/ui';
-import { nodeName } from '../format/names';
-import { skewText } from '../format/time';
+import { formatNode } from '../format/names';
+import { formatSkew } from '../format/time';
 import { useRun } from '../run';
-import css from './ClockForm.module.css';
+import styles from './ClockForm.module.css';
 
-/** How far a form goes either way: two minutes, and a tenth of a clock's speed. */
-const MOST_MS = 120_000;
-const MOST_PPM = 100_000;
+/** Two minutes, and 10 % of the clock's rate, in either direction. */
+const MAX_OFFSET_MS = 120_000;
+const MAX_DRIFT_PPM = 100_000;
 
-/** Bends by so much at first that it can be watched. */
-const SLEW_PPM = 50_000;
+/** Fast enough to be visible during playback. */
+const DEFAULT_SLEW_PPM = 50_000;
 
 export function ClockForm({ node }: { node: NodeView }) {
   const run = useRun();
-  const [byMs, setByMs] = useState(-100);
-  const [slewPpm, setSlewPpm] = useState(SLEW_PPM);
-  const name = nodeName(run.scenario, node.id);
-  const us = Math.round(byMs * 1000);
+  const [adjustmentMs, setAdjustmentMs] = useState(-100);
+  const [slewPpm, setSlewPpm] = useState(DEFAULT_SLEW_PPM);
+  const name = formatNode(run.scenario, node.id);
+  const adjustmentUs = Math.round(adjustmentMs * 1000);
   return (
-    <fieldset className={css.form}>
-      <legend className={css.legend}>The clock of {name}</legend>
-      <div className={css.fields}>
+    <fieldset className={styles.form}>
+      <legend className={styles.legend}>The clock of {name}</legend>
+      <div className={styles.fields}>
         <NumberField
           label="Offset"
           unit="ms"
           value={node.offsetUs / 1000}
-          min={-MOST_MS}
-          max={MOST_MS}
-          onCommit={(ms) => run.act({ verb: 'clock', node: node.id, offsetUs: Math.round(ms * 1000) })}
+          min={-MAX_OFFSET_MS}
+          max={MAX_OFFSET_MS}
+          onCommit={(ms) => run.dispatch({ verb: 'clock', node: node.id, offsetUs: Math.round(ms * 1000) })}
         />
         <NumberField
           label="Drift"
           unit="ppm"
           value={node.driftPpm}
-          min={-MOST_PPM}
-          max={MOST_PPM}
-          onCommit={(driftPpm) => run.act({ verb: 'clock', node: node.id, driftPpm: Math.round(driftPpm) })}
+          min={-MAX_DRIFT_PPM}
+          max={MAX_DRIFT_PPM}
+          onCommit={(driftPpm) =>
+            run.dispatch({ verb: 'clock', node: node.id, driftPpm: Math.round(driftPpm) })
+          }
         />
         <NumberField
           label="Move it by"
           unit="ms"
-          value={byMs}
-          min={-MOST_MS}
-          max={MOST_MS}
-          onCommit={setByMs}
+          value={adjustmentMs}
+          min={-MAX_OFFSET_MS}
+          max={MAX_OFFSET_MS}
+          onCommit={setAdjustmentMs}
         />
         <NumberField
           label="Slew at"
@@ -59,14 +61,17 @@ export function ClockForm({ node }: { node: NodeView }) {
         />
       </div>
       <ButtonRow label={`Move the clock of ${name}`}>
-        <Button unavailable={us === 0} onClick={() => run.act({ verb: 'clock', node: node.id, stepUs: us })}>
-          Step by {skewText(us)}
+        <Button
+          unavailable={adjustmentUs === 0}
+          onClick={() => run.dispatch({ verb: 'clock', node: node.id, stepUs: adjustmentUs })}
+        >
+          Step by {formatSkew(adjustmentUs)}
         </Button>
         <Button
-          unavailable={us === 0}
-          onClick={() => run.act({ verb: 'clock', node: node.id, slewUs: us, slewPpm })}
+          unavailable={adjustmentUs === 0}
+          onClick={() => run.dispatch({ verb: 'clock', node: node.id, slewUs: adjustmentUs, slewPpm })}
         >
-          Slew by {skewText(us)}
+          Slew by {formatSkew(adjustmentUs)}
         </Button>
       </ButtonRow>
     </fieldset>

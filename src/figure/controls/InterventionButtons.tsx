@@ -1,31 +1,31 @@
-/** Interventions as a row of buttons, for the inspector and the lists. */
+/** Shows interventions as a row of buttons. */
 
 import { Button, ButtonRow } from '#/ui';
 import { useRun } from '../run';
-import css from './Interventions.module.css';
+import styles from './Interventions.module.css';
 import type { Intervention } from './interventions';
 
 export interface InterventionButtonsProps {
-  /** Names the group: "What to do with payment". */
+  /** The accessible name of the group, such as "What to do with payment". */
   label: string;
-  offers: readonly Intervention[];
-  /** Put before each button's name for those who hear it out of its place, as in "charge request 1: ". */
-  about?: string | undefined;
+  interventions: readonly Intervention[];
+  /** Appended to the accessible name of each button, such as "charge request 1". */
+  subject?: string | undefined;
 }
 
-export function InterventionButtons({ label, offers, about }: InterventionButtonsProps) {
+export function InterventionButtons({ label, interventions, subject }: InterventionButtonsProps) {
   const run = useRun();
-  if (offers.length === 0) return <p className={css.none}>Nothing can be done to it here.</p>;
+  if (interventions.length === 0) return <p className={styles.empty}>Nothing can be done to it here.</p>;
   return (
     <ButtonRow label={label}>
-      {offers.map((offer) => (
+      {interventions.map((intervention) => (
         <Button
-          key={offer.id}
-          icon={offer.icon}
-          {...(about === undefined ? {} : { 'aria-label': `${offer.label}: ${about}` })}
-          onClick={() => run.act(offer.command)}
+          key={intervention.id}
+          icon={intervention.icon}
+          {...(subject === undefined ? {} : { 'aria-label': `${intervention.label}: ${subject}` })}
+          onClick={() => run.dispatch(intervention.command)}
         >
-          {offer.label}
+          {intervention.label}
         </Button>
       ))}
     </ButtonRow>

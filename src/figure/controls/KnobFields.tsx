@@ -1,26 +1,32 @@
-/** Knobs as fields, of which somebody else keeps where they stand. */
+/** Controlled form fields for a list of knobs. */
 
 import type { Scalar } from '#/scenario/knobs';
 import type { Knob } from '#/scenario/schema/scenario';
 import { Select, Slider, Switch } from '#/ui';
-import css from './Knobs.module.css';
+import styles from './KnobPanel.module.css';
 
-interface OneProps {
+interface KnobFieldProps {
   readonly knob: Knob;
   readonly value: Scalar;
-  readonly set: (value: Scalar) => void;
+  readonly onChange: (value: Scalar) => void;
   readonly hint: string | undefined;
   readonly disabled: boolean;
 }
 
-function One({ knob, value, set, hint, disabled }: OneProps) {
+function KnobField({ knob, value, onChange, hint, disabled }: KnobFieldProps) {
   const { kind, label } = knob;
   if (kind === 'switch') {
-    return <Switch label={label} checked={value === true} onChange={set} {...{ hint, disabled }} />;
+    return <Switch label={label} checked={value === true} onChange={onChange} {...{ hint, disabled }} />;
   }
   if (Array.isArray(kind)) {
     return (
-      <Select label={label} value={String(value)} options={kind} onChange={set} {...{ hint, disabled }} />
+      <Select
+        label={label}
+        value={String(value)}
+        options={kind}
+        onChange={onChange}
+        {...{ hint, disabled }}
+      />
     );
   }
   const { unit, min, max, step } = kind;
@@ -31,29 +37,35 @@ function One({ knob, value, set, hint, disabled }: OneProps) {
       {...{ min, max, step, hint, disabled }}
       {...(typeof knob.default === 'number' ? { defaultValue: knob.default } : {})}
       {...(unit === '' ? {} : { unit })}
-      onCommit={set}
+      onCommit={onChange}
     />
   );
 }
 
 export interface KnobFieldsProps {
   knobs: readonly Knob[];
-  standing: (knob: Knob) => Scalar;
-  onSet: (id: string, value: Scalar) => void;
-  /** What is to be said of a knob besides its own help. */
+  getValue: (knob: Knob) => Scalar;
+  onChange: (id: string, value: Scalar) => void;
+  /** Returns text to show after the knob's own help. */
   hint?: (knob: Knob) => string | null;
   disabled?: boolean;
 }
 
-export function KnobFields({ knobs, standing, onSet, hint = () => null, disabled = false }: KnobFieldsProps) {
+export function KnobFields({
+  knobs,
+  getValue,
+  onChange,
+  hint = () => null,
+  disabled = false,
+}: KnobFieldsProps) {
   return (
-    <div className={css.column}>
+    <div className={styles.grid}>
       {knobs.map((knob) => (
-        <One
+        <KnobField
           key={knob.id}
           knob={knob}
-          value={standing(knob)}
-          set={(value) => onSet(knob.id, value)}
+          value={getValue(knob)}
+          onChange={(value) => onChange(knob.id, value)}
           hint={[knob.help, hint(knob)].filter(Boolean).join(' ') || undefined}
           disabled={disabled}
         />

@@ -1,66 +1,65 @@
-/** Partitions by ticking boxes: who is on one side, which way is cut, and what is cut now. */
+/** A form to partition the network: choose one side and a direction, or repair the links that are cut. */
 
 import { useId, useState } from 'react';
 import type { NodeId, View } from '#/sim';
-import { Button, Checkbox, MendIcon, PartitionIcon, Select } from '#/ui';
-import { linksShort } from '../format/link-words';
-import { nodeName } from '../format/names';
-import { useRun } from '../run';
-import css from './PartitionForm.module.css';
-import { useView } from './use-view';
+import { Button, Checkbox, HealIcon, PartitionIcon, Select } from '#/ui';
+import { formatLinks } from '../format/links';
+import { formatNode } from '../format/names';
+import { useRun, useView } from '../run';
+import styles from './PartitionForm.module.css';
 
-interface Ref {
+interface Link {
   readonly from: NodeId;
   readonly to: NodeId;
 }
 
-const WAYS = [
+const DIRECTIONS = [
   { value: 'both', label: 'Both ways' },
   { value: 'out', label: 'Only from the ticked side' },
   { value: 'in', label: 'Only towards the ticked side' },
 ] as const;
-type Ways = (typeof WAYS)[number]['value'];
+type Direction = (typeof DIRECTIONS)[number]['value'];
 
-/** The directions between two sides that are still whole. */
-export function between(view: View, side: ReadonlySet<NodeId>, ways: Ways): readonly Ref[] {
+/** Returns the uncut links that cross between `side` and the other nodes. */
+function findCrossingLinks(view: View, side: ReadonlySet<NodeId>, direction: Direction): readonly Link[] {
   return view.links
     .filter(({ from, to, cut }) => {
       if (cut || side.has(from) === side.has(to)) return false;
-      return ways === 'both' || (ways === 'out') === side.has(from);
+      return direction === 'both' || (direction === 'out') === side.has(from);
     })
     .map(({ from, to }) => ({ from, to }));
 }
 
-/** The cut directions, a pair of them together. */
-function cutGroups(view: View): readonly (readonly Ref[])[] {
-  const groups: Ref[][] = [];
+/** Returns the cut links, with the two directions of a link grouped together. */
+function groupCutLinks(view: View): readonly (readonly Link[])[] {
+  const groups: Link[][] = [];
   for (const { from, to, cut } of view.links) {
     if (!cut) continue;
-    const back = groups.find((g) => g.some((l) => l.from === to && l.to === from));
-    if (back) back.push({ from, to });
+    const reverseGroup = groups.find((g) => g.some((l) => l.from === to && l.to === from));
+    if (reverseGroup) reverseGroup.push({ from, to });
     else groups.push([{ from, to }]);
   }
   return groups;
 }
 
-function Sides({ side, setSide }: { side: ReadonlySet<NodeId>; setSide: (next: Set<NodeId>) => void }) {
+function SidePicker({ side, setSide }: { side: ReadonlySet<NodeId>; setSide: (next: Set<NodeId>) => void }) {
   const { scenario } = useRun();
   const others = scenario.nodes.filter((n) => !side.has(n.id as NodeId));
-  const title = useId();
+  const titleId = useId();
   return (
-    <div className={css.sides}>
+    <div className={styles.sides}>
       <fieldset>
-        <legend className={css.legend}>One side</legend>
+        <legend className={styles.legend}>One side</legend>
         {scenario.nodes.map((node) => {
           const id = node.id as NodeId;
           return (
             <Checkbox
               key={id}
-              label={nodeName(scenario, id)}
+              label={formatNode(scenario, id)}
               checked={side.has(id)}
-              onChange={(on) => {
+              onChange={(isChecked) => {
                 const next = new Set(side);
-                if (on) next.add(id);
+                if (isChecked) next.add(id);
                 else next.delete(id);
                 setSide(next);
               }}
@@ -68,14 +67,14 @@ function Sides({ side, setSide }: { side: ReadonlySet<NodeId>; setSide: (next: S
           );
         })}
       </fieldset>
-      <section aria-labelledby={title}>
-        <p id={title} className={css.legend}>
+      <section aria-labelledby={titleId}>
+        <p id={titleId} className={styles.legend}>
           The other side
         </p>
-        <ul className={css.others}>
+        <ul className={styles.otherSide}>
           {others.map((node) => (
             <li key={node.id} translate="no">
-              {nodeName(scenario, node.id)}
+              {formatNode(scenario, node.id)}
             </li>
           ))}
           {others.length === 0 && <li>nobody</li>}
@@ -90,42 +89,42 @@ export function PartitionForm() {
   const view = useView();
   const { scenario } = run;
   const [side, setSide] = useState<ReadonlySet<NodeId>>(new Set());
-  const [ways, setWays] = useState<Ways>('both');
-  const links = between(view, side, ways);
-  const cuts = cutGroups(view);
-  const mends = scenario.faults.includes('mend');
+  const [direction, setDirection] = useState<Direction>('both');
+  const links = findCrossingLinks(view, side, direction);
+  const cuts = groupCutLinks(view);
+  const canRepair = scenario.faults.includes('mend');
   return (
-    <div className={css.form}>
+    <div className={styles.form}>
       {scenario.faults.includes('cut') && (
         <>
-          <Sides side={side} setSide={setSide} />
-          <Select label="What is cut" value={ways} options={WAYS} onChange={setWays} />
+          <SidePicker side={side} setSide={setSide} />
+          <Select label="What is cut" value={direction} options={DIRECTIONS} onChange={setDirection} />
           <Button
             icon={<PartitionIcon />}
             unavailable={links.length === 0}
-            onClick={() => run.act({ verb: 'cut', links })}
+            onClick={() => run.dispatch({ verb: 'cut', links })}
           >
-            {links.length === 0 ? 'Cut between them' : `Cut ${linksShort(scenario, links)}`}
+            {links.length === 0 ? 'Cut between them' : `Cut ${formatLinks(scenario, links)}`}
           </Button>
         </>
       )}
-      <p className={css.legend}>Cut now</p>
+      <p className={styles.legend}>Cut now</p>
       {cuts.length === 0 ? (
-        <p className={css.none}>Every link is whole.</p>
+        <p className={styles.empty}>Every link is whole.</p>
       ) : (
-        <ul className={css.cuts}>
+        <ul className={styles.cuts}>
           {cuts.map((group) => {
-            const name = linksShort(scenario, group);
+            const name = formatLinks(scenario, group);
             return (
-              <li key={name} className={css.cut}>
+              <li key={name} className={styles.cut}>
                 <span>{name}</span>
-                {mends && (
+                {canRepair && (
                   <Button
-                    icon={<MendIcon />}
-                    aria-label={`Mend ${name}`}
-                    onClick={() => run.act({ verb: 'mend', links: group })}
+                    icon={<HealIcon />}
+                    aria-label={`Repair ${name}`}
+                    onClick={() => run.dispatch({ verb: 'mend', links: group })}
                   >
-                    Mend
+                    Repair
                   </Button>
                 )}
               </li>
@@ -133,9 +132,9 @@ export function PartitionForm() {
           })}
         </ul>
       )}
-      {mends && cuts.length > 1 && (
-        <Button icon={<MendIcon />} onClick={() => run.act({ verb: 'mend', links: cuts.flat() })}>
-          Mend all
+      {canRepair && cuts.length > 1 && (
+        <Button icon={<HealIcon />} onClick={() => run.dispatch({ verb: 'mend', links: cuts.flat() })}>
+          Repair all
         </Button>
       )}
     </div>

@@ -1,7 +1,6 @@
 /**
- * What can be done to a node, a link or a message right now, as commands with words, an icon and a letter. The
- * menus in the picture, the inspector and the lists all offer these, so that no way of doing things knows more
- * than another. Only the verbs that a scenario allows are offered.
+ * The commands that can be applied to a node, link or message in its current state, limited to the faults
+ * that the scenario allows. Menus, the inspector and lists share them, so that all offer the same.
  */
 
 import type { ReactNode } from 'react';
@@ -13,9 +12,9 @@ import {
   DelayIcon,
   DropIcon,
   DuplicateIcon,
+  HealIcon,
   HoldIcon,
   Kbd,
-  MendIcon,
   type MenuAction,
   PauseIcon,
   PlayIcon,
@@ -23,115 +22,121 @@ import {
   RestartIcon,
   UndoIcon,
 } from '#/ui';
-import { nodeName } from '../format/names';
-import { skewText, timeText } from '../format/time';
+import { formatNode } from '../format/names';
+import { formatSkew, formatTime } from '../format/time';
 import type { Run } from '../run';
 
 export interface Intervention {
   readonly id: string;
   readonly label: string;
   readonly icon: ReactNode;
-  /** The letter that does it while the thing has the focus. */
+  /** The shortcut key while the target has focus. */
   readonly letter?: string;
   readonly command: Command;
 }
 
-const SIZE = 18;
+const ICON_SIZE = 18;
 
-function allowed(scenario: Scenario, offers: readonly (Intervention | false)[]): readonly Intervention[] {
-  return offers.filter((o): o is Intervention => o !== false && scenario.faults.includes(o.command.verb));
+function filterAllowed(
+  scenario: Scenario,
+  interventions: readonly (Intervention | false)[],
+): readonly Intervention[] {
+  return interventions.filter(
+    (intervention): intervention is Intervention =>
+      intervention !== false && scenario.faults.includes(intervention.command.verb),
+  );
 }
 
-/** The step of 1, 2 or 5 times a power of ten that is nearest below. */
-function roundedDown(us: number): number {
+/** Rounds down to 1, 2 or 5 times a power of ten. */
+function roundDown(us: number): number {
   let step = 1;
   while (step * 10 <= us) step *= 10;
   return us >= step * 5 ? step * 5 : us >= step * 2 ? step * 2 : step;
 }
 
-/** Lengths of time that can be seen at the pace of a scenario: a short one and a long one. */
-const noticeable = (scenario: Scenario): readonly [number, number] => [
-  roundedDown(scenario.pace * 0.65),
-  roundedDown(scenario.pace * 2.6),
+/** Returns a short and a long duration that are noticeable at the scenario's pace. */
+const getVisibleDurations = (scenario: Scenario): readonly [number, number] => [
+  roundDown(scenario.pace * 0.65),
+  roundDown(scenario.pace * 2.6),
 ];
 
-const SLOW = 4;
+const SLOWDOWN = 4;
 
-export function nodeInterventions(node: NodeView, scenario: Scenario): readonly Intervention[] {
+export function getNodeInterventions(node: NodeView, scenario: Scenario): readonly Intervention[] {
   const { id, status } = node;
-  const [, far] = noticeable(scenario);
-  const up = status !== 'crashed';
-  return allowed(scenario, [
-    up && {
+  const [, clockStepUs] = getVisibleDurations(scenario);
+  const isUp = status !== 'crashed';
+  return filterAllowed(scenario, [
+    isUp && {
       id: 'crash',
       label: 'Crash',
-      icon: <CrashIcon size={SIZE} />,
+      icon: <CrashIcon size={ICON_SIZE} />,
       letter: 'c',
       command: { verb: 'crash', node: id, disk: 'kept' },
     },
-    up && {
+    isUp && {
       id: 'crash-lost',
       label: 'Crash and lose the disk',
-      icon: <CrashIcon size={SIZE} />,
+      icon: <CrashIcon size={ICON_SIZE} />,
       command: { verb: 'crash', node: id, disk: 'lost' },
     },
     node.armed !== null && {
       id: 'disarm',
       label: 'Call off the crash',
-      icon: <UndoIcon size={SIZE} />,
+      icon: <UndoIcon size={ICON_SIZE} />,
       command: { verb: 'disarm', node: id },
     },
-    !up && {
+    !isUp && {
       id: 'restart',
       label: 'Restart',
-      icon: <RestartIcon size={SIZE} />,
+      icon: <RestartIcon size={ICON_SIZE} />,
       letter: 'r',
       command: { verb: 'restart', node: id },
     },
     status === 'running' && {
       id: 'pause',
       label: 'Pause',
-      icon: <PauseIcon size={SIZE} />,
+      icon: <PauseIcon size={ICON_SIZE} />,
       letter: 'p',
       command: { verb: 'pause', node: id },
     },
     status === 'paused' && {
       id: 'resume',
       label: 'Resume',
-      icon: <PlayIcon size={SIZE} />,
+      icon: <PlayIcon size={ICON_SIZE} />,
       letter: 'p',
       command: { verb: 'resume', node: id },
     },
-    up &&
-      node.factor === 1 && {
+    isUp &&
+      node.slowdown === 1 && {
         id: 'slow',
-        label: `Slow down ${SLOW} times`,
-        icon: <DelayIcon size={SIZE} />,
-        command: { verb: 'slow', node: id, factor: SLOW },
+        label: `Slow down ${SLOWDOWN} times`,
+        icon: <DelayIcon size={ICON_SIZE} />,
+        command: { verb: 'slow', node: id, factor: SLOWDOWN },
       },
-    up &&
-      node.factor !== 1 && {
+    isUp &&
+      node.slowdown !== 1 && {
         id: 'full-speed',
         label: 'Full speed',
-        icon: <DelayIcon size={SIZE} />,
+        icon: <DelayIcon size={ICON_SIZE} />,
         command: { verb: 'slow', node: id, factor: 1 },
       },
-    up && {
+    isUp && {
       id: 'clock-on',
-      label: `Step its clock by ${skewText(far)}`,
-      icon: <DelayIcon size={SIZE} />,
-      command: { verb: 'clock', node: id, stepUs: far },
+      label: `Step its clock by ${formatSkew(clockStepUs)}`,
+      icon: <DelayIcon size={ICON_SIZE} />,
+      command: { verb: 'clock', node: id, stepUs: clockStepUs },
     },
-    up && {
+    isUp && {
       id: 'clock-back',
-      label: `Step its clock by ${skewText(-far)}`,
-      icon: <DelayIcon size={SIZE} />,
-      command: { verb: 'clock', node: id, stepUs: -far },
+      label: `Step its clock by ${formatSkew(-clockStepUs)}`,
+      icon: <DelayIcon size={ICON_SIZE} />,
+      command: { verb: 'clock', node: id, stepUs: -clockStepUs },
     },
   ]);
 }
 
-const refOf = ({ from, to, kind, nth, copy }: MessageView): MessageRef => ({
+const toMessageRef = ({ from, to, kind, nth, copy }: MessageView): MessageRef => ({
   from,
   to,
   kind,
@@ -139,111 +144,110 @@ const refOf = ({ from, to, kind, nth, copy }: MessageView): MessageRef => ({
   ...(copy > 0 ? { copy } : {}),
 });
 
-export function messageInterventions(m: MessageView, scenario: Scenario): readonly Intervention[] {
-  const message = refOf(m);
-  const held = m.status === 'held';
-  const delays = noticeable(scenario).map(
+export function getMessageInterventions(m: MessageView, scenario: Scenario): readonly Intervention[] {
+  const message = toMessageRef(m);
+  const isHeld = m.status === 'held';
+  const delays = getVisibleDurations(scenario).map(
     (byUs, i): Intervention => ({
       id: `delay-${i}`,
-      label: `Delay by ${timeText(byUs)}`,
-      icon: <DelayIcon size={SIZE} />,
+      label: `Delay by ${formatTime(byUs)}`,
+      icon: <DelayIcon size={ICON_SIZE} />,
       ...(i === 0 ? { letter: 'l' } : {}),
       command: { verb: 'delay', message, byUs },
     }),
   );
-  return allowed(scenario, [
+  return filterAllowed(scenario, [
     {
       id: 'drop',
       label: 'Drop',
-      icon: <DropIcon size={SIZE} />,
+      icon: <DropIcon size={ICON_SIZE} />,
       letter: 'd',
       command: { verb: 'drop', message },
     },
-    held
+    isHeld
       ? {
           id: 'release',
           label: 'Release',
-          icon: <ReleaseIcon size={SIZE} />,
+          icon: <ReleaseIcon size={ICON_SIZE} />,
           letter: 'h',
           command: { verb: 'release', message },
         }
       : {
           id: 'hold',
           label: 'Hold',
-          icon: <HoldIcon size={SIZE} />,
+          icon: <HoldIcon size={ICON_SIZE} />,
           letter: 'h',
           command: { verb: 'hold', message },
         },
-    ...(held ? [] : delays),
+    ...(isHeld ? [] : delays),
     {
       id: 'duplicate',
       label: 'Duplicate',
-      icon: <DuplicateIcon size={SIZE} />,
+      icon: <DuplicateIcon size={ICON_SIZE} />,
       letter: 'u',
       command: { verb: 'duplicate', message },
     },
   ]);
 }
 
-/** The whole link first, which is what a click on it does; then each direction. */
-export function linkInterventions(
+/** The first one affects the whole link and is the click action. Those for each direction follow. */
+export function getLinkInterventions(
   link: { readonly a: NodeId; readonly b: NodeId },
   view: View,
   scenario: Scenario,
 ): readonly Intervention[] {
   const { a, b } = link;
-  const ways = [
+  const directions = [
     { from: a, to: b },
     { from: b, to: a },
   ] as const;
   const isCut = (from: NodeId, to: NodeId) => view.links.some((l) => l.from === from && l.to === to && l.cut);
-  const cut = ways.filter((w) => isCut(w.from, w.to));
-  const whole = ways.filter((w) => !isCut(w.from, w.to));
-  const name = (id: NodeId) => nodeName(scenario, id);
+  const cut = directions.filter((direction) => isCut(direction.from, direction.to));
+  const intact = directions.filter((direction) => !isCut(direction.from, direction.to));
+  const name = (id: NodeId) => formatNode(scenario, id);
   const path = ({ from, to }: { from: NodeId; to: NodeId }) => `${name(from)} to ${name(to)}`;
-  return allowed(scenario, [
+  return filterAllowed(scenario, [
     cut.length > 0 && {
       id: 'mend',
       label: cut.length === 2 ? 'Repair, both ways' : 'Repair',
-      icon: <MendIcon size={SIZE} />,
+      icon: <HealIcon size={ICON_SIZE} />,
       command: { verb: 'mend', links: cut },
     },
-    whole.length > 0 && {
+    intact.length > 0 && {
       id: 'cut',
-      label: whole.length === 2 ? 'Cut, both ways' : 'Cut the other way too',
-      icon: <CutIcon size={SIZE} />,
-      command: { verb: 'cut', links: whole },
+      label: intact.length === 2 ? 'Cut, both ways' : 'Cut the other way too',
+      icon: <CutIcon size={ICON_SIZE} />,
+      command: { verb: 'cut', links: intact },
     },
-    ...(whole.length === 2
-      ? whole.map(
-          (way): Intervention => ({
-            id: `cut ${way.from}`,
-            label: `Cut only ${path(way)}`,
-            icon: <CutIcon size={SIZE} />,
-            command: { verb: 'cut', links: [way] },
+    ...(intact.length === 2
+      ? intact.map(
+          (direction): Intervention => ({
+            id: `cut ${direction.from}`,
+            label: `Cut only ${path(direction)}`,
+            icon: <CutIcon size={ICON_SIZE} />,
+            command: { verb: 'cut', links: [direction] },
           }),
         )
       : []),
     ...(cut.length === 2
       ? cut.map(
-          (way): Intervention => ({
-            id: `mend ${way.from}`,
-            label: `Repair only ${path(way)}`,
-            icon: <MendIcon size={SIZE} />,
-            command: { verb: 'mend', links: [way] },
+          (direction): Intervention => ({
+            id: `mend ${direction.from}`,
+            label: `Repair only ${path(direction)}`,
+            icon: <HealIcon size={ICON_SIZE} />,
+            command: { verb: 'mend', links: [direction] },
           }),
         )
       : []),
   ]);
 }
 
-/** As lines of a menu, with their letters. */
-export function asMenu(offers: readonly Intervention[], run: Run): readonly MenuAction[] {
-  return offers.map(({ id, label, icon, letter, command }) => ({
+export function toMenuItems(interventions: readonly Intervention[], run: Run): readonly MenuAction[] {
+  return interventions.map(({ id, label, icon, letter, command }) => ({
     id,
     label,
     icon,
     ...(letter === undefined ? {} : { aside: <Kbd>{letter.toUpperCase()}</Kbd> }),
-    onSelect: () => void run.act(command),
+    onSelect: () => void run.dispatch(command),
   }));
 }

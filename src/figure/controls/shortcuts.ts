@@ -1,40 +1,45 @@
-/** Keys that work while focus is in the figure, and what they do. */
+/** Keyboard shortcuts that work while focus is inside a figure. */
 
 import type { KeyboardEvent } from 'react';
 import { shortcutKey } from '#/ui';
 import type { Run } from '../run';
 
-export const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly does: string }[] = [
-  { keys: ['Space'], does: 'play or pause' },
-  { keys: ['←', '→'], does: 'one event back or on' },
-  { keys: ['Page Down', 'Page Up'], does: 'on or back, as a presenter’s clicker does' },
-  { keys: ['Home', 'End'], does: 'the start, the end of the run' },
-  { keys: ['Esc'], does: 'stop a long run on its way to a moment' },
-  { keys: ['Ctrl Z'], does: 'undo' },
-  { keys: ['Ctrl Y'], does: 'redo' },
+export const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly description: string }[] = [
+  { keys: ['Space'], description: 'play or pause' },
+  { keys: ['←', '→'], description: 'one event back or on' },
+  { keys: ['Page Down', 'Page Up'], description: 'on or back, as a presenter’s clicker does' },
+  { keys: ['Home', 'End'], description: 'the start, the end of the run' },
+  { keys: ['Esc'], description: 'stop a long run on its way to a moment' },
+  { keys: ['Ctrl Z'], description: 'undo' },
+  { keys: ['Ctrl Y'], description: 'redo' },
 ];
 
-/** Where a key already means something else. */
-const BUSY =
+/** Elements that handle keys themselves. */
+const KEY_HANDLING_SELECTOR =
   'input, select, textarea, [contenteditable], [role="menuitem"], [role="tab"], [role="log"], dialog';
-const PRESSED = 'button, a, summary';
+const BUTTON_SELECTOR = 'button, a, summary';
 
-/** Carries out a shortcut; false when the key is nobody's here. */
-export function shortcut(event: KeyboardEvent, run: Run): boolean {
+/** Runs the shortcut for a key event. Returns false if there is none. */
+export function handleShortcut(event: KeyboardEvent, run: Run): boolean {
   const target = event.target as Element;
-  // A slider has no use for these two; everything else it does with keys is its own.
-  const takesBack = (event.ctrlKey || event.metaKey) && target.matches('input[type="range"]');
-  // What scrolls takes the arrows itself.
-  const scrolls = target.matches('section[tabindex]');
-  if (event.defaultPrevented || scrolls || (!takesBack && target.closest(BUSY))) return false;
-  const act = actionOf(event, run, target.closest(PRESSED) !== null);
-  if (!act) return false;
+  // Sliders don't use undo and redo, so those still apply.
+  const isModifiedKeyOnSlider = (event.ctrlKey || event.metaKey) && target.matches('input[type="range"]');
+  // A scrollable region needs the arrow keys.
+  const isScrollable = target.matches('section[tabindex]');
+  if (
+    event.defaultPrevented ||
+    isScrollable ||
+    (!isModifiedKeyOnSlider && target.closest(KEY_HANDLING_SELECTOR))
+  )
+    return false;
+  const action = findAction(event, run, target.closest(BUTTON_SELECTOR) !== null);
+  if (!action) return false;
   event.preventDefault();
-  act();
+  action();
   return true;
 }
 
-function actionOf(event: KeyboardEvent, run: Run, onButton: boolean): (() => void) | undefined {
+function findAction(event: KeyboardEvent, run: Run, isOnButton: boolean): (() => void) | undefined {
   if (event.altKey) return undefined;
   if (event.ctrlKey || event.metaKey) {
     const key = shortcutKey(event);
@@ -43,44 +48,44 @@ function actionOf(event: KeyboardEvent, run: Run, onButton: boolean): (() => voi
   }
   switch (event.key) {
     case ' ':
-      // On a button, Space presses the button.
-      return onButton ? undefined : () => run.toggle();
+      // On a button, Space activates the button.
+      return isOnButton ? undefined : () => run.toggle();
     case 'Escape':
-      return (run.store.getState().towards ?? null) === null ? undefined : () => run.pause();
+      return (run.store.getState().seekTarget ?? null) === null ? undefined : () => run.pause();
     case 'ArrowRight':
       return () => run.step();
     case 'ArrowLeft':
-      return () => run.back();
+      return () => run.stepBack();
     case 'PageDown':
-      return () => onward(run);
+      return () => goForward(run);
     case 'PageUp':
-      return () => backward(run);
+      return () => goBackward(run);
     case 'Home':
-      return () => run.start();
+      return () => run.rewind();
     case 'End':
-      return () => run.seek(run.film().end);
+      return () => run.seek(run.timeScale().end);
     default:
       return undefined;
   }
 }
 
-/** Goes on and back with a presenter’s clicker, also where what has the focus would take its keys, as sliders do. */
-export function clicked(event: KeyboardEvent, run: Run): void {
+/** Handles a presentation remote's keys in the capture phase, so that a focused slider doesn't take them. */
+export function handleRemoteKey(event: KeyboardEvent, run: Run): void {
   if (event.key !== 'PageDown' && event.key !== 'PageUp') return;
   event.preventDefault();
   event.stopPropagation();
-  if (event.key === 'PageDown') onward(run);
-  else backward(run);
+  if (event.key === 'PageDown') goForward(run);
+  else goBackward(run);
 }
 
-/** The next step of a story, where one is told; else the next event. */
-function onward(run: Run): void {
-  if (run.store.getState().beat === null) run.step();
-  else run.nextBeat(run.store.getState().mode === 'playing');
+/** Goes to the next story step or, without a story, to the next event. */
+function goForward(run: Run): void {
+  if (run.store.getState().storyStep === null) run.step();
+  else run.nextStoryStep(run.store.getState().mode === 'playing');
 }
 
-function backward(run: Run): void {
-  const { beat } = run.store.getState();
-  if (beat === null) run.back();
-  else run.toBeat(beat - 1);
+function goBackward(run: Run): void {
+  const { storyStep } = run.store.getState();
+  if (storyStep === null) run.stepBack();
+  else run.goToStoryStep(storyStep - 1);
 }

@@ -4,12 +4,12 @@ import type { View } from '#/sim';
 import { useRun } from '../run';
 import { disturbance } from './boxes';
 import css from './DragHint.module.css';
-import { useHandsKnown } from './hands-known';
+import { useHasLearnedGestures } from './gestures-learned';
 import { saidIn } from './labels';
 import { discsOf, type Layout, TOKEN_HEIGHT } from './layout';
-import { boxOf } from './rest';
+import { boxOf } from './paused-tokens';
 import type { Token } from './scene';
-import { textWidth } from './type-setting';
+import { textWidth } from './text-metrics';
 
 const WORDS = 'drag it off to lose it';
 const SIZE = 14;
@@ -23,7 +23,7 @@ interface DragHintProps {
 
 export function DragHint({ layout, tokens, view }: DragHintProps) {
   const run = useRun();
-  const known = useHandsKnown();
+  const known = useHasLearnedGestures();
   const token = tokens.find(({ status }) => status === 'in flight');
   // Only where there is nothing below the link but room.
   if (known || !token || !layout.row) return null;

@@ -1,14 +1,14 @@
 /** Links, the cuts across them, the trays of what is held, and where a link can be taken hold of. */
 
+import type { Selection } from '#/player';
 import type { View } from '#/sim';
 import { cx } from '#/ui';
-import type { Selected } from '../run';
 import { type CutMark, cutOf } from './cuts';
+import { type ElementRegistry, getLinkKey } from './element-registry';
+import type { LinkHitTarget } from './hit-target-layout';
 import css from './Links.module.css';
 import { type Layout, type LinkPlace, type Way, wayKey } from './layout';
-import { linkPiece, type Pieces } from './pieces';
 import { trayStep } from './scene';
-import type { LinkSpot } from './spot-places';
 import type { Point } from './track';
 
 const through = (points: readonly Point[]): string => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`;
@@ -21,8 +21,8 @@ const pathOf = ({ line, bend }: LinkPlace): string => {
 interface LinksProps {
   layout: Layout;
   view: View;
-  selection: Selected;
-  pieces: Pieces;
+  selection: Selection;
+  pieces: ElementRegistry;
 }
 
 export function Links({ layout, view, selection, pieces }: LinksProps) {
@@ -36,7 +36,7 @@ export function Links({ layout, view, selection, pieces }: LinksProps) {
     return (
       <g
         key={link.key}
-        ref={pieces.ref(linkPiece(link.key))}
+        ref={pieces.ref(getLinkKey(link.key))}
         className={cx(
           css.link,
           link.faint && cut === null && !chosen && css.faint,
@@ -51,7 +51,7 @@ export function Links({ layout, view, selection, pieces }: LinksProps) {
 }
 
 const CUT_HERE = 'M-6.5 0h3.5M3 0h3.5M1.6 -5l-3.2 10';
-const MEND_HERE = 'M-6.5 0h13M-3 -3l-3 3l3 3M3 -3l3 3l-3 3';
+const HEAL_HERE = 'M-6.5 0h13M-3 -3l-3 3l3 3M3 -3l3 3l-3 3';
 
 /** More handles that are always there would hide what the picture says. */
 const FEW = 2;
@@ -61,7 +61,7 @@ export function Handles({
   handles,
   view,
   selection,
-}: Pick<LinksProps, 'view' | 'selection'> & { handles: readonly LinkSpot[] }) {
+}: Pick<LinksProps, 'view' | 'selection'> & { handles: readonly LinkHitTarget[] }) {
   const at = selection?.on === 'link' ? selection.link : null;
   return handles
     .filter(({ link }) => !link.faint || (at?.from === link.a && at.to === link.b))
@@ -72,7 +72,7 @@ export function Handles({
         transform={`translate(${x} ${y})`}
       >
         <circle r={10} />
-        <path d={cutOf(view, link) === null ? CUT_HERE : MEND_HERE} />
+        <path d={cutOf(view, link) === null ? CUT_HERE : HEAL_HERE} />
       </g>
     ));
 }

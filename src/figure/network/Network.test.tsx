@@ -4,23 +4,22 @@ import { hydrateRoot } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Player } from '#/player';
+import { ManualTicker } from '#/player/manual-ticker.fixture';
 import { loadProtocol } from '#/scenario/protocol';
-import { Actions } from '../controls/Actions';
-import { InFlight } from '../controls/InFlight';
-import { Knobs } from '../controls/Knobs';
+import { KnobPanel } from '../controls/KnobPanel';
+import { MessageList } from '../controls/MessageList';
 import { PartitionForm } from '../controls/PartitionForm';
-import { Frames } from '../frames.fixture';
 import { Inspector } from '../panels/inspector/Inspector';
 import { type Run, RunProvider } from '../run';
-import { sample } from '../sample.fixture';
+import { sampleScenario } from '../sample-scenario.fixture';
 import { Network } from './Network';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 
 const module = await loadProtocol('rpc');
-const scenario = sample;
+const scenario = sampleScenario;
 
-const frames = new Frames();
+const frames = new ManualTicker();
 const newPlayer = (): Player & Run => new Player({ scenario, module, ticker: frames });
 
 function page(run: Run, rendered: () => void = () => {}) {
@@ -29,10 +28,9 @@ function page(run: Run, rendered: () => void = () => {}) {
       <Profiler id="figure" onRender={rendered}>
         <Network />
         <Inspector />
-        <InFlight />
+        <MessageList />
         <PartitionForm />
-        <Actions />
-        <Knobs knobs={scenario.knobs} />
+        <KnobPanel knobs={scenario.knobs} />
       </Profiler>
     </RunProvider>
   );
@@ -159,7 +157,7 @@ describe('playing', () => {
     const run = newPlayer();
     const { tokens } = mounted(run);
     const message = { from: 'browser', to: 'payment', kind: 'charge', nth: 1 };
-    for (let i = 0; i < 30; i++) act(() => void run.act({ verb: 'duplicate', message } as never));
+    for (let i = 0; i < 30; i++) act(() => void run.dispatch({ verb: 'duplicate', message } as never));
     expect(tokens()).toHaveLength(31);
     // The last one stays where it arrived, since nothing has happened after it.
     act(() => run.seek(1_900_000));
@@ -168,7 +166,7 @@ describe('playing', () => {
 });
 
 describe('hands', () => {
-  test('a press on a link cuts it, another mends it, and the button says which', () => {
+  test('a press on a link cuts it, another heals it, and the button says which', () => {
     const run = newPlayer();
     const { button } = mounted(run);
     act(() => button(/^Cut the link between browser and payment/).click());
@@ -224,7 +222,7 @@ describe('hands', () => {
     const run = newPlayer();
     const { container } = mounted(run);
     const message = { from: 'browser', to: 'payment', kind: 'charge', nth: 7 };
-    act(() => void run.act({ verb: 'drop', message } as never));
+    act(() => void run.dispatch({ verb: 'drop', message } as never));
     expect(container.querySelector('[role=status]')?.textContent).toContain('is not in flight now.');
   });
 

@@ -14,42 +14,70 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
-import type { NodeId } from '#/sim';
+import type { CausalCones } from '#/player';
+import type { NodeId, View } from '#/sim';
 import { cx, Menu, type MenuAction, type MenuHandle } from '#/ui';
 import {
-  asMenu,
-  linkInterventions,
-  messageInterventions,
-  nodeInterventions,
+  getLinkInterventions,
+  getMessageInterventions,
+  getNodeInterventions,
+  toMenuItems,
 } from '../controls/interventions';
-import { Refusal } from '../controls/Refusal';
-import { nodeName } from '../format/names';
-import { type Cones, type Run, useRun, useRunState } from '../run';
-import { useMeasured } from '../use-measured';
+import { RejectionNotice } from '../controls/RejectionNotice';
+import { formatNode } from '../format/names';
+import { type Run, useRun, useRunState } from '../run';
+import { useElementSize } from '../use-element-size';
+import { isClockSkewed } from './clocks';
 import { DragHint } from './DragHint';
-import { type EarlyHeights, EarlyPictures } from './EarlyPictures';
-import { attachHands } from './hands';
-import { type LinkPlace, layoutOf } from './layout';
+import { ElementRegistry } from './element-registry';
+import { attachGestures } from './gestures';
+import { getMessageAriaLabel, HitTargets, type MenuTarget } from './HitTargets';
+import { type LinkHitTarget, layoutHitTargets } from './hit-target-layout';
+import { computeLayout, getMapDistanceKm, getQueueNodes, type LinkPlace } from './layout';
 import css from './Network.module.css';
 import { Picture } from './Picture';
 import { Painter } from './painter';
-import { Pieces } from './pieces';
-import { resting } from './rest';
-import { type MenuTarget, Spots } from './Spots';
+import { placePausedTokens } from './paused-tokens';
+import { ResponsiveFallbacks, type ResponsiveHeights } from './ResponsiveFallbacks';
 import { oneIn, type Token } from './scene';
-import { kmIn, servedIn } from './seen';
-import { messageSpotName } from './spot-names';
-import { type LinkSpot, spotPlaces } from './spot-places';
-import { useSteadyView } from './steady';
 import type { Light } from './Tokens';
-import { usePin } from './use-pin';
-import { useStill } from './use-still';
+import { usePinnedSelection } from './use-pinned-selection';
+import { useReducedMotion } from './use-reduced-motion';
+
+/** Everything in a view that is drawn or named and is no message on its way, as a text. */
+function getViewSignature(view: View, run: Pick<Run, 'gauge'>): string {
+  const nodes = view.nodes.map((node) => {
+    const { status, armed, label, emphasis, slowdown, timers, facts } = node;
+    const votes = emphasis === 'ring' ? facts.find((f) => f.name === 'votes')?.value : '';
+    const gauge = run.gauge?.(node.id);
+    const clock = isClockSkewed(node, view.at) ? `${node.offsetUs} ${node.driftPpm} ${node.slew?.ppm}` : '';
+    const names = timers.map((timer) => timer.name).join('+');
+    return [status, armed !== null, label, emphasis, votes, slowdown, names, gauge?.waiting, clock].join();
+  });
+  const cut = view.links.map((link) => (link.cut ? 1 : 0)).join('');
+  const held = view.messages.filter((m) => m.status === 'held').map((m) => `${m.from} ${m.to}`);
+  return [...nodes, cut, ...held, oneIn(view)].join('|');
+}
+
+/** Redrawn at each event while time stands still, and only when something else than messages moved while it does not. */
+function useStableView(): View {
+  const run = useRun();
+  const last = useRef<{ sign: string; view: View } | null>(null);
+  const sign = useRunState((s) => {
+    const place = `${s.recordingId} ${s.branch}`;
+    return s.mode === 'playing'
+      ? `${place} ${getViewSignature(run.view(), run)}`
+      : `${place} ${s.index} at rest`;
+  });
+  if (last.current?.sign !== sign) last.current = { sign, view: run.view() };
+  return last.current.view;
+}
 
 export interface NetworkProps {
   /** In CSS pixels, which it keeps to; by the scenario where absent. */
   height?: number | undefined;
   /** Where the window decides: its height on a phone, and in a low window, for the time until scripts have measured. */
-  early?: EarlyHeights | undefined;
+  early?: ResponsiveHeights | undefined;
   /** Draws and tells, and leaves hands off: for a run beside another, or an embedding that locks its faults. */
   readOnly?: boolean | undefined;
   /** In a comparison: the run that moves this one. */
@@ -58,7 +86,7 @@ export interface NetworkProps {
 }
 
 /** The nodes that the selection's causes and effects touch. */
-function nodesOf(run: Run, cones: Cones | null): { past: Set<string>; future: Set<string> } {
+function nodesOf(run: Run, cones: CausalCones | null): { past: Set<string>; future: Set<string> } {
   const at = (ids: ReadonlySet<number> | undefined) => {
     const nodes = new Set<string>();
     if (!ids || ids.size === 0) return nodes;
@@ -69,7 +97,7 @@ function nodesOf(run: Run, cones: Cones | null): { past: Set<string>; future: Se
 }
 
 const NARROWEST = 260;
-const NO_HANDLES: readonly LinkSpot[] = [];
+const NO_HANDLES: readonly LinkHitTarget[] = [];
 const NO_TOKENS: readonly Token[] = [];
 
 const targetOf = (spot: HTMLElement): MenuTarget => ({
@@ -80,7 +108,7 @@ const targetOf = (spot: HTMLElement): MenuTarget => ({
 export function Network({ height, early, readOnly = false, leader, className }: NetworkProps) {
   const run = useRun();
   const { scenario } = run;
-  const view = useSteadyView();
+  const view = useStableView();
   const selection = useRunState((s) => s.selection);
   const restsAt = useRestsAt(run, leader);
   const box = useRef<HTMLDivElement>(null);
@@ -89,32 +117,32 @@ export function Network({ height, early, readOnly = false, leader, className }: 
   const menu = useRef<MenuHandle>(null);
   const [target, setTarget] = useState<MenuTarget | null>(null);
   const [menuOpen, setMenuOpen] = useState(false);
-  const [pieces] = useState(() => new Pieces());
-  const still = useStill();
-  const width = useMeasured(box, 'clientWidth', NARROWEST);
+  const [pieces] = useState(() => new ElementRegistry());
+  const still = useReducedMotion();
+  const width = useElementSize(box, 'clientWidth', NARROWEST);
   // Looked up once, since of a node that is down nobody can say.
-  const served = useMemo(() => servedIn(run), [run]);
-  const km = kmIn(run);
+  const served = useMemo(() => getQueueNodes(run), [run]);
+  const km = getMapDistanceKm(run);
   const seen = useMemo(() => ({ served, km }), [served, km]);
   const layout = useMemo(
-    () => layoutOf(scenario, width || undefined, height, seen),
+    () => computeLayout(scenario, width || undefined, height, seen),
     [scenario, width, height, seen],
   );
-  const pin = usePin(run);
+  const pin = usePinnedSelection(run);
 
   const rest = useMemo(
     () =>
       restsAt === null
         ? null
-        : { at: restsAt, index: view.index, tokens: resting(run, layout, view, restsAt) },
+        : { at: restsAt, index: view.index, tokens: placePausedTokens(run, layout, view, restsAt) },
     [layout, view, restsAt, run],
   );
   const tokens = useMemo(
     () => rest?.tokens.filter(({ status }) => status !== 'dropped' && status !== 'arrived') ?? NO_TOKENS,
     [rest],
   );
-  const places = useMemo(() => spotPlaces(layout, tokens), [layout, tokens]);
-  const cones = run.cones();
+  const places = useMemo(() => layoutHitTargets(layout, tokens), [layout, tokens]);
+  const cones = run.causalCones();
   const lit = useMemo(() => nodesOf(run, cones), [run, cones]);
   const lightOf = useMemo(
     () =>
@@ -127,7 +155,7 @@ export function Network({ height, early, readOnly = false, leader, className }: 
   );
 
   useLayoutEffect(() => {
-    const drawn = new Painter(picture.current as SVGSVGElement, pieces, run, layoutOf(scenario));
+    const drawn = new Painter(picture.current as SVGSVGElement, pieces, run, computeLayout(scenario));
     painter.current = drawn;
     return () => {
       painter.current = null;
@@ -156,9 +184,9 @@ export function Network({ height, early, readOnly = false, leader, className }: 
   }
 
   function toggleLink(link: LinkPlace): void {
-    const [first] = linkInterventions(link, run.view(), scenario);
+    const [first] = getLinkInterventions(link, run.view(), scenario);
     pin.pin({ on: 'link', link: { from: link.a, to: link.b } });
-    if (first && !readOnly) run.act(first.command);
+    if (first && !readOnly) run.dispatch(first.command);
   }
 
   const spotOf = (what: MenuTarget['what'], name: string): HTMLElement | null =>
@@ -183,7 +211,7 @@ export function Network({ height, early, readOnly = false, leader, className }: 
 
   useEffect(() => {
     if (readOnly || !box.current) return;
-    return attachHands({
+    return attachGestures({
       box: box.current,
       run,
       painter: () => painter.current,
@@ -215,7 +243,7 @@ export function Network({ height, early, readOnly = false, leader, className }: 
           // Until a browser would come to draw them, it has measured, and they are gone.
           <Suspense>
             {import.meta.env.SSR && (
-              <EarlyPictures {...drawn} {...{ scenario, seen, height, early }} handled={cuttable} />
+              <ResponsiveFallbacks {...drawn} {...{ scenario, seen, height, early }} handled={cuttable} />
             )}
           </Suspense>
         )}
@@ -225,7 +253,10 @@ export function Network({ height, early, readOnly = false, leader, className }: 
         {!readOnly && (
           // biome-ignore lint/a11y/useSemanticElements: a page with several figures would have as many landmarks of one name.
           <section role="group" className={css.spots} aria-label="The network">
-            <Spots {...{ layout, view, places, pin, openMenu, toggleLink }} open={menuOpen ? target : null} />
+            <HitTargets
+              {...{ layout, view, places, pin, openMenu, toggleLink }}
+              open={menuOpen ? target : null}
+            />
           </section>
         )}
       </div>
@@ -239,7 +270,7 @@ export function Network({ height, early, readOnly = false, leader, className }: 
             renderTrigger={() => null}
             onOpenChange={setMenuOpen}
           />
-          <Refusal />
+          <RejectionNotice />
         </>
       )}
     </div>
@@ -261,13 +292,13 @@ const messageOf = (run: Run, key: string) =>
 const endsOf = (key: string) => key.split('~') as [NodeId, NodeId];
 
 function menuName(run: Run, target: MenuTarget | null): string {
-  if (target?.what === 'node') return nodeName(run.scenario, target.name);
+  if (target?.what === 'node') return formatNode(run.scenario, target.name);
   if (target?.what === 'link')
     return endsOf(target.name)
-      .map((id) => nodeName(run.scenario, id))
+      .map((id) => formatNode(run.scenario, id))
       .join('–');
   const message = target && messageOf(run, target.name);
-  return message ? messageSpotName(message, run.scenario) : 'What to do';
+  return message ? getMessageAriaLabel(message, run.scenario) : 'What to do';
 }
 
 function menuItems(run: Run, target: MenuTarget | null): readonly MenuAction[] {
@@ -275,14 +306,14 @@ function menuItems(run: Run, target: MenuTarget | null): readonly MenuAction[] {
   const view = run.view();
   if (target?.what === 'node') {
     const node = view.nodes.find((n) => n.id === target.name);
-    return node ? asMenu(nodeInterventions(node, scenario), run) : [];
+    return node ? toMenuItems(getNodeInterventions(node, scenario), run) : [];
   }
   if (target?.what === 'link') {
     const [a, b] = endsOf(target.name);
-    return asMenu(linkInterventions({ a, b }, view, scenario), run);
+    return toMenuItems(getLinkInterventions({ a, b }, view, scenario), run);
   }
   const message = target && messageOf(run, target.name);
-  return message ? asMenu(messageInterventions(message, scenario), run) : [];
+  return message ? toMenuItems(getMessageInterventions(message, scenario), run) : [];
 }
 
 /** A message that goes takes its button with it; the focus moves to the next, or to a node, and is not lost. */

@@ -1,5 +1,5 @@
 /**
- * A node with its name. Whoever asks or leads is filled, a replica has a double edge, others an outline; one with a queue is
+ * A node with its name. A client or leader is filled, a replica has a double edge, others an outline; one with a queue is
  * a box with a bar under it. A timer is an arc that runs out; one that is due at a paused node, which does not look at it, is
  * a ring of dots. Around a candidate stand the votes that it has, of those there are.
  */
@@ -7,12 +7,12 @@
 import { useState } from 'react';
 import type { NodeView } from '#/sim';
 import { cx } from '#/ui';
+import { type ElementRegistry, getTimerKey } from './element-registry';
 import type { TimerArc } from './frame';
-import { QueueBar } from './Gauge';
 import type { NodePlace } from './layout';
 import css from './NodeMark.module.css';
 import { arcDash } from './painter';
-import { type Pieces, timerPiece } from './pieces';
+import { QueueBar } from './QueueBar';
 import type { Light } from './Tokens';
 
 interface NodeMarkProps {
@@ -20,7 +20,7 @@ interface NodeMarkProps {
   node: NodeView;
   light: Light;
   timers: readonly TimerArc[];
-  pieces: Pieces;
+  pieces: ElementRegistry;
   /** The id of the hatch of this figure. */
   hatch: string;
 }
@@ -94,12 +94,12 @@ function Arc({
   timer: TimerArc;
   radius: number;
   due: boolean;
-  pieces: Pieces;
+  pieces: ElementRegistry;
 }) {
   const [first] = useState(() => arcDash(timer.left));
   return (
     <circle
-      ref={pieces.ref(timerPiece(timer.node, timer.name))}
+      ref={pieces.ref(getTimerKey(timer.node, timer.name))}
       className={cx(css.timer, due && css.overdue)}
       r={radius}
       pathLength={100}
@@ -118,7 +118,7 @@ export function NodeMark({ place, node, light, timers, pieces, hatch }: NodeMark
   const arcs = place.form === 'box' || votes || timers.length > MOST_ARCS ? [] : timers;
   return (
     <g
-      className={cx(css.node, !crashed && css[node.emphasis], paused && css.paused, light && css[light])}
+      className={cx(!crashed && css[node.emphasis], paused && css.paused, light && css[light])}
       transform={`translate(${place.x} ${place.y})`}
     >
       <circle className={css.halo} r={place.up + (arcs.length > 0 ? 12 : 7)} />

@@ -4,31 +4,32 @@
  */
 
 import { type ComponentType, memo, type RefObject, useId, useMemo } from 'react';
+import type { Selection } from '#/player';
 import type { View } from '#/sim';
 import { cx } from '#/ui';
-import { type Selected, useRun } from '../run';
+import { useRun } from '../run';
+import type { ElementRegistry } from './element-registry';
 import { timersOf } from './frame';
+import type { LinkHitTarget } from './hit-target-layout';
 import { Cuts, Handles, Links, Shades, Trays } from './Links';
 import { saidIn } from './labels';
 import type { Layout } from './layout';
-import { LaterLand } from './map/LaterLand';
+import { MessageGhosts } from './MessageGhosts';
+import { LazyLand } from './map/LazyLand';
+import { NetworkLabels } from './NetworkLabels';
 import { NodeMark } from './NodeMark';
 import css from './Picture.module.css';
-import type { Pieces } from './pieces';
-import { Stills } from './Stills';
-import type { LinkSpot } from './spot-places';
 import { type Light, Tokens } from './Tokens';
-import { Words } from './Words';
 
 export interface PictureProps {
   layout: Layout;
   view: View;
-  pieces: Pieces;
-  selection: Selected;
+  pieces: ElementRegistry;
+  selection: Selection;
   /** How the selection lights each node. */
   lightOf: (node: string) => Light;
   /** Where links can be taken hold of; none where they cannot. */
-  handles: readonly LinkSpot[];
+  handles: readonly LinkHitTarget[];
   /** Steps instead of motion. */
   still: boolean;
   /** What stands behind the nodes of a map, where a page isn't there to fetch it. */
@@ -76,14 +77,14 @@ function Drawing(props: PictureProps) {
           <path className={css.arrowHead} d="M0 0L8 4L0 8z" />
         </marker>
       </defs>
-      {layout.map && <LaterLand place={layout.map} now={land} />}
+      {layout.map && <LazyLand place={layout.map} now={land} />}
       <Shades marks={marks} />
       <Links layout={layout} view={view} selection={selection} pieces={pieces} />
       {layout.nodes.map(
         ({ id, spot }) => spot && <circle key={id} className={css.spot} cx={spot.x} cy={spot.y} r={4} />,
       )}
       <Trays layout={layout} view={view} />
-      {still && <Stills layout={layout} arrow={`${id}-arrow`} />}
+      {still && <MessageGhosts layout={layout} arrow={`${id}-arrow`} />}
       <Cuts marks={marks} />
       {view.nodes.map((node) => {
         const place = layout.nodes.find((n) => n.id === node.id);
@@ -99,7 +100,7 @@ function Drawing(props: PictureProps) {
         );
       })}
       <Handles handles={handles} view={view} selection={selection} />
-      <Words labels={labels} view={view} pace={run.scenario.pace} pieces={pieces} />
+      <NetworkLabels labels={labels} view={view} pace={run.scenario.pace} pieces={pieces} />
       <Tokens layout={layout} />
       <g data-hand="" className={css.hand} />
     </svg>

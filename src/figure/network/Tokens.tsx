@@ -6,11 +6,10 @@
 import { memo, useState } from 'react';
 import { useRun } from '../run';
 import type { Layout } from './layout';
-import { resting } from './rest';
+import { placePausedTokens } from './paused-tokens';
 import type { Token } from './scene';
 import css from './Tokens.module.css';
-import { TOKEN_TEXT } from './token-looks';
-import { tokenPath } from './token-shape';
+import { TOKEN_TEXT, tokenPath } from './token-style';
 
 /** Slots drawn at first; the painter clones more when a run needs them. */
 const POOL = 12;
@@ -71,7 +70,7 @@ function Slot({ token }: { token: Token | undefined }) {
 function Pool({ layout }: { layout: Layout }) {
   const run = useRun();
   // Only ever the first frame: the painter owns the tokens from then on.
-  const [tokens] = useState(() => resting(run, layout, run.view(), run.now()));
+  const [tokens] = useState(() => placePausedTokens(run, layout, run.view(), run.now()));
   const slots = Array.from({ length: POOL }, (_, i) => tokens[i]);
   const threads = slots.map((token) => (token?.thread ? { from: token, to: token.thread } : null));
   return (

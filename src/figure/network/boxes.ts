@@ -18,7 +18,7 @@ export const overlap = (a: Box, b: Box, gap = 0): boolean =>
 export const within = (box: Box, width: number, height: number): boolean =>
   box.x >= 0 && box.y >= 0 && box.x + box.width <= width && box.y + box.height <= height;
 
-export function touchesDisc(box: Box, centre: Point, radius: number): boolean {
+function touchesDisc(box: Box, centre: Point, radius: number): boolean {
   const dx = centre.x - Math.min(box.x + box.width, Math.max(box.x, centre.x));
   const dy = centre.y - Math.min(box.y + box.height, Math.max(box.y, centre.y));
   return dx * dx + dy * dy < radius * radius;
@@ -46,7 +46,7 @@ export function shareIn(a: Point, b: Point, box: Box): number {
 }
 
 /** Whether a line passes through a box. */
-export const touchesLine = (box: Box, line: readonly Point[]): boolean =>
+const touchesLine = (box: Box, line: readonly Point[]): boolean =>
   line.some((p, i) => i > 0 && shareIn(line[i - 1] as Point, p, box) > 0);
 
 /** What most messages measure. */

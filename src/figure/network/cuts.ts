@@ -6,8 +6,8 @@
 import type { NodeId, View } from '#/sim';
 import { middleOf } from './frame';
 import type { Layout, LinkPlace } from './layout';
+import { LINE_HEIGHT } from './text-metrics';
 import { beside, crosses, type Point, type Stand } from './track';
-import { LINE } from './type-setting';
 
 export interface CutMark {
   readonly key: string;
@@ -71,7 +71,7 @@ function clipped({ width, height }: Layout, through: Point, along: Point): [Poin
   for (const [start, step, low, high] of [
     [through.x, along.x, 8, width - 8],
     // Its name stands at its upper end.
-    [through.y, along.y, LINE + 6, height - 8],
+    [through.y, along.y, LINE_HEIGHT + 6, height - 8],
   ] as const) {
     if (Math.abs(step) < 1e-9) {
       if (start < low || start > high) return null;

@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { worldConfig } from '#/scenario/build';
+import { buildConfig } from '#/scenario/build-config';
 import { loadProtocol } from '#/scenario/protocol';
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Command, Entry, Micros } from '#/sim';
 import { nodeId, Recording } from '#/sim';
-import { sample } from '../sample.fixture';
+import { sampleScenario } from '../sample-scenario.fixture';
 import { frame } from './frame';
-import { layoutOf, wayKey } from './layout';
-import { recentOf, stillSeen } from './recent';
+import { computeLayout, wayKey } from './layout';
+import { recentOf, stillSeen } from './recent-messages';
 import { shareAt } from './scene';
 import { distance, distanceTo } from './track';
 
@@ -15,28 +15,28 @@ const module = await loadProtocol('rpc');
 const request = { from: 'browser', to: 'payment', kind: 'charge', nth: 1 };
 
 /** As many milliseconds of watching as the sample's pace makes of it. */
-const watched = (from: Micros, to: Micros) => ((to - from) * 1_000) / sample.pace;
+const watched = (from: Micros, to: Micros) => ((to - from) * 1_000) / sampleScenario.pace;
 
 function scene(changes: Partial<Scenario> = {}) {
-  const scenario = { ...sample, ...changes };
-  const recording = new Recording(worldConfig(scenario, module), module.protocol);
-  const layout = layoutOf(scenario, 640);
+  const scenario = { ...sampleScenario, ...changes };
+  const recording = new Recording(buildConfig(scenario, module), module.protocol);
+  const layout = computeLayout(scenario, 640);
   const act = (at: Micros, command: unknown) => {
     recording.advance(0, at);
-    return recording.act(0, recording.indexAt(0, at), at, command as Command);
+    return recording.applyCommand(0, recording.indexAt(0, at), at, command as Command);
   };
   const see = (at: Micros) => {
     recording.advance(0, at);
     const index = recording.indexAt(0, at);
-    const { trace, ends } = recording.branch(0);
-    const past = trace.slice(0, ends.at(index)) as readonly Entry[];
+    const { trace, entryCounts } = recording.branch(0);
+    const past = trace.slice(0, entryCounts.at(index)) as readonly Entry[];
     const recent = recentOf(past, index, at, watched);
     return {
       index,
       recent,
       view: recording.viewAt(0, index),
       at,
-      picture: frame(recording.viewAt(0, index), at, layout, recent.ended, module.token),
+      picture: frame(recording.viewAt(0, index), at, layout, recent.ended, module.formatMessage),
     };
   };
   return { scenario, layout, act, see };
@@ -112,7 +112,7 @@ describe('a message on its way', () => {
     const { recent } = see(60_000);
     expect(recent.trails).toEqual([]);
     const { scenario } = scene();
-    const recording = new Recording(worldConfig(scenario, module), module.protocol);
+    const recording = new Recording(buildConfig(scenario, module), module.protocol);
     recording.advance(0, 60_000);
     const { trace } = recording.branch(0);
     const fast = (from: Micros, to: Micros) => watched(from, to) / 10;
@@ -149,7 +149,7 @@ describe('a message on its way', () => {
 describe('a message that hands were laid on', () => {
   test('lies in the tray while held, tied to its place, and stays there as time passes', () => {
     const { act, see, layout } = scene();
-    expect(act(34_000, { verb: 'hold', message: request }).refused).toBeNull();
+    expect(act(34_000, { verb: 'hold', message: request }).rejection).toBeNull();
     const held = only(see(34_000).picture.tokens);
     const way = layout.ways.get(wayKey('browser', 'payment'));
     if (!way) throw new Error('There is no way from browser to payment.');

@@ -5,9 +5,9 @@
 
 import type { Micros, NodeId, View } from '#/sim';
 import type { Layout, LinkPlace } from './layout';
-import type { Ended } from './recent';
+import type { Ended } from './recent-messages';
 import { Scene, type Token } from './scene';
-import type { Says } from './token-looks';
+import type { MessageLabeler } from './token-style';
 import { type Stand, standAt } from './track';
 
 /** How much of a timer is left, from 1 to 0. */
@@ -31,7 +31,7 @@ export function frame(
   at: Micros,
   layout: Layout,
   ended: readonly Ended[] = [],
-  says: Says = () => null,
+  says: MessageLabeler = () => null,
 ): Frame {
   const scene = new Scene(view, layout, ended, says);
   scene.moveTo(at);

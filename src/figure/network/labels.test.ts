@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { MessageView, NodeView, View } from '#/sim';
-import { sample } from '../sample.fixture';
+import { sampleScenario } from '../sample-scenario.fixture';
 import { overlap, within } from './boxes';
 import { cutMarks } from './cuts';
 import { labelsOf } from './labels';
-import { layoutOf } from './layout';
+import { computeLayout } from './layout';
+import { textWidth, wrapText } from './text-metrics';
 import { distance } from './track';
-import { textWidth, wrapped } from './type-setting';
 
 const ids = (n: number) => 'ABCDEFG'.slice(0, n).split('');
 type Shape = 'ring' | 'row';
@@ -24,7 +24,7 @@ function scenarioOf(n: number, shape: Shape): Scenario {
       .slice(i + 1)
       .map((b) => ({ between: [a, b] })),
   );
-  return { ...sample, nodes, links } as unknown as Scenario;
+  return { ...sampleScenario, nodes, links } as unknown as Scenario;
 }
 
 function viewOf(scenario: Scenario, words: string, cut: (from: string, to: string) => boolean): View {
@@ -32,8 +32,16 @@ function viewOf(scenario: Scenario, words: string, cut: (from: string, to: strin
     (n, i) =>
       ({
         ...{ id: n.id, role: n.role, status: i === 1 ? 'crashed' : i === 2 ? 'paused' : 'running' },
-        ...{ armed: null, words, emphasis: 'outline', facts: [], state: null, durable: {}, timers: [] },
-        ...{ wall: i === 0 ? 12_000 : 0, monotonic: 0, offsetUs: 0, driftPpm: 0, factor: i === 0 ? 4 : 1 },
+        ...{
+          armed: null,
+          label: words,
+          emphasis: 'outline',
+          facts: [],
+          state: null,
+          durable: {},
+          timers: [],
+        },
+        ...{ wall: i === 0 ? 12_000 : 0, monotonic: 0, offsetUs: 0, driftPpm: 0, slowdown: i === 0 ? 4 : 1 },
         ...{ open: null, waiting: 0 },
       }) as unknown as NodeView,
   );
@@ -75,7 +83,7 @@ const layouts = [2, 3, 4, 5, 6, 7].flatMap((n) =>
 
 describe.each(layouts)('$n nodes in a $shape, $width by $height', ({ n, shape, width, height }) => {
   const scenario = scenarioOf(n, shape);
-  const layout = layoutOf(scenario, width, height);
+  const layout = computeLayout(scenario, width, height);
 
   test('discs stand apart and in the picture', () => {
     layout.nodes.forEach((a, i) => {
@@ -101,7 +109,7 @@ describe.each(layouts)('$n nodes in a $shape, $width by $height', ({ n, shape, w
 
   test('nor do they where names are long', () => {
     const long = longNames(scenario);
-    const wide = layoutOf(long, width, height);
+    const wide = computeLayout(long, width, height);
     const view = viewOf(long, 'waiting for the second answer of three', () => false);
     const labels = labelsOf(wide, view, []);
     labels.forEach((a, i) => {
@@ -121,9 +129,9 @@ test('boxes that overlap are seen to overlap', () => {
 
 describe('words', () => {
   test('break between words, and end in an ellipsis when there is too much', () => {
-    expect(wrapped('leader, term 3', 200, 2)).toEqual(['leader, term 3']);
-    expect(wrapped('leader, term 3', 60, 2)).toEqual(['leader,', 'term 3']);
-    const [, last] = wrapped('waiting for the second answer of three', 80, 2);
+    expect(wrapText('leader, term 3', 200, 2)).toEqual(['leader, term 3']);
+    expect(wrapText('leader, term 3', 60, 2)).toEqual(['leader,', 'term 3']);
+    const [, last] = wrapText('waiting for the second answer of three', 80, 2);
     expect(last).toMatch(/…$/);
     expect(textWidth(last ?? '')).toBeLessThanOrEqual(80);
   });
@@ -131,7 +139,7 @@ describe('words', () => {
 
 describe('cuts', () => {
   const scenario = scenarioOf(5, 'ring');
-  const layout = layoutOf(scenario, 640);
+  const layout = computeLayout(scenario, 640);
   const marksFor = (name: string) => cutMarks(layout, viewOf(scenario, 'ok', cuts[name] ?? (() => false)));
 
   test('that part the network are one line that says so', () => {

@@ -5,16 +5,16 @@
 
 import type { Gauge } from '#/protocols';
 import type { NodeId, NodeView, View } from '#/sim';
-import { grouped } from '../format/grouped';
-import { skewText } from '../format/time';
+import { groupDigits } from '../format/group-digits';
+import { formatSkew } from '../format/time';
 import type { Run } from '../run';
 import { type Box, leastDisturbing, type Surroundings } from './boxes';
-import { isOff, skewAt } from './clocks';
+import { getSkewAt, isClockSkewed } from './clocks';
 import { type CutMark, cutMarks } from './cuts';
 import { discsOf, type Layout, type NodePlace } from './layout';
-import { ARC, BAR } from './places';
+import { ARC, BAR } from './node-placement';
+import { LINE_HEIGHT, textWidth, wrapText } from './text-metrics';
 import { distance, type Point } from './track';
-import { LINE, textWidth, wrapped } from './type-setting';
 
 export interface Label {
   readonly key: string;
@@ -35,7 +35,7 @@ export interface Label {
 const SMALL = 13;
 
 export function nodeWords(node: NodeView): string {
-  const words = grouped(node.words);
+  const words = groupDigits(node.label);
   return node.status === 'paused' ? `paused, ${words}` : words;
 }
 
@@ -54,10 +54,10 @@ const widthOf = ({ what, lines, size, named }: Pick<Label, 'what' | 'lines' | 's
 function textAt(middle: Point, label: Omit<Label, 'x' | 'y' | 'box'>, penalty: number): Candidate {
   const { lines, size, anchor } = label;
   const width = widthOf(label);
-  const height = lines.length * LINE;
+  const height = lines.length * LINE_HEIGHT;
   const box = { x: middle.x - width / 2, y: middle.y - height / 2, width, height };
   const x = { start: box.x, middle: middle.x, end: box.x + width }[anchor];
-  return { ...label, x, y: box.y + LINE / 2 + size * 0.34, box, penalty };
+  return { ...label, x, y: box.y + LINE_HEIGHT / 2 + size * 0.34, box, penalty };
 }
 
 const GAP = 4;
@@ -76,7 +76,7 @@ function around(
   label: Omit<Label, 'x' | 'y' | 'box' | 'anchor'>,
 ): Candidate[] {
   const width = widthOf(label);
-  const height = label.lines.length * LINE;
+  const height = label.lines.length * LINE_HEIGHT;
   const under = place.form === 'box' ? BAR : ARC;
   const inside = Math.min(layout.width - width / 2 - 3, Math.max(width / 2 + 3, place.x));
   // A bottom row may push its words out of the picture: a few pixels of the space between are theirs.
@@ -105,7 +105,7 @@ function around(
 /** Neighbours in a row share the room between them. Those in a column have none between them to share. */
 function roomAt(place: NodePlace, { nodes, width }: Layout): number {
   const beside = nodes.filter(
-    (n) => Math.abs(n.x - place.x) > 2 * place.across && Math.abs(n.y - place.y) < 3 * LINE,
+    (n) => Math.abs(n.x - place.x) > 2 * place.across && Math.abs(n.y - place.y) < 3 * LINE_HEIGHT,
   );
   return Math.min(170, width - 6, ...beside.map((n) => Math.abs(n.x - place.x) - 8));
 }
@@ -135,12 +135,12 @@ function nodeLabel(
     [150, 2],
     [Math.min(room, 80), 1],
   ] as const) {
-    const words = said === '' ? [] : wrapped(said, width, most, size);
+    const words = said === '' ? [] : wrapText(said, width, most, size);
     // A text that is cut short comes after all that say everything.
-    const lines = name === null ? words : [...wrapped(name, Math.max(room, width), 1, size), ...words];
+    const lines = name === null ? words : [...wrapText(name, Math.max(room, width), 1, size), ...words];
     if (lines.length > 0) tries.push(lines);
   }
-  if (name !== null) tries.push(wrapped(name, room, 1, size));
+  if (name !== null) tries.push(wrapText(name, room, 1, size));
   const whole = tries.filter((lines) => !lines.some((line) => line.endsWith('…')));
   for (const lines of new Set([...whole, ...tries])) {
     const label = { key: `words ${place.id}`, what: 'words', lines, size, named: name !== null } as const;
@@ -168,7 +168,7 @@ function cutLabels(mark: CutMark, words: string, size: number): Candidate[] {
   } as const;
   /** A box that touches a point from the direction (nx, ny). */
   const off = (p: Point, nx: number, ny: number, gap: number, penalty: number): Candidate => {
-    const by = Math.abs(nx) * (width / 2) + Math.abs(ny) * (LINE / 2) + gap;
+    const by = Math.abs(nx) * (width / 2) + Math.abs(ny) * (LINE_HEIGHT / 2) + gap;
     return textAt({ x: p.x + nx * by, y: p.y + ny * by }, { ...label, size }, penalty);
   };
   const along = (t: number): Point => ({ x: a.x + (b.x - a.x) * t, y: a.y + (b.y - a.y) * t });
@@ -242,9 +242,9 @@ export function labelsOf(
       };
       put(leastDisturbing(around(place, layout, label), free));
     };
-    if (clocks || isOff(node, view.at))
-      beside('clock', skewText(skewAt(node, { from: view.at, at: view.at })));
-    if (node.factor !== 1) beside('slow', `${node.factor}× slower`);
+    if (clocks || isClockSkewed(node, view.at))
+      beside('clock', formatSkew(getSkewAt(node, { from: view.at, at: view.at })));
+    if (node.slowdown !== 1) beside('slow', `${node.slowdown}× slower`);
   }
   return labels;
 }

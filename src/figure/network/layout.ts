@@ -5,13 +5,69 @@
 
 import type { MessageKind, Scenario } from '#/scenario/schema/scenario';
 import type { NodeId } from '#/sim';
-import { nodeName } from '../format/names';
+import { formatNode } from '../format/names';
+import type { Run } from '../run';
 import type { Box, Surroundings } from './boxes';
-import { type MapPlace, onMap } from './map/fitted';
-import { ARC, clusterOf, isRow, type Placed, placesOf, radiusIn, rim } from './places';
-import { distance, distanceToSegment, measured, type Point, shortened, type Track, trackOf } from './track';
-import { trayBox, trayOf } from './trays';
-import { textWidth } from './type-setting';
+import { leastDisturbing, overlap } from './boxes';
+import { type MapPlace, onMap } from './map/projection';
+import { ARC, clusterOf, isSingleRow, type Placed, placeNodes, radiusIn, rim } from './node-placement';
+import { textWidth } from './text-metrics';
+import {
+  beside,
+  distance,
+  distanceToSegment,
+  measured,
+  type Point,
+  type Stand,
+  shortened,
+  standAt,
+  type Track,
+  trackOf,
+} from './track';
+
+/** A place on a track as one comes to it in a direction. */
+export function standOn(track: Track, backwards: boolean, share: number): Stand {
+  const stand = standAt(track, backwards ? 1 - share : share);
+  return backwards ? { ...stand, tx: -stand.tx, ty: -stand.ty } : stand;
+}
+
+const WIDTH = 56;
+const HEIGHT = 34;
+/** From the lane of messages to the middle of their tray. */
+const OFF = 36;
+
+const trayBox = (p: Point): Box => ({
+  x: p.x - WIDTH / 2,
+  y: p.y - HEIGHT / 2,
+  width: WIDTH,
+  height: HEIGHT,
+});
+
+/**
+ * The middle of the link and the direction's own side first, then further along, then the other side. Trays that
+ * stand already are avoided where that is possible.
+ */
+function trayOf(
+  track: Track,
+  lane: number,
+  backwards: boolean,
+  around: Surroundings,
+  trays: readonly Box[],
+): Point {
+  const keep = (p: Point): Point => ({
+    x: Math.min(around.width - WIDTH / 2 - 2, Math.max(WIDTH / 2 + 2, p.x)),
+    y: Math.min(around.height - HEIGHT / 2 - 2, Math.max(HEIGHT / 2 + 2, p.y)),
+  });
+  const candidates = [1, -1].flatMap((side, far) =>
+    [0.5, 0.4, 0.6, 0.3, 0.7].map((share, i) => {
+      const at = keep(beside(standOn(track, backwards, share), side * (lane + OFF)));
+      const box = trayBox(at);
+      const met = trays.filter((other) => overlap(box, other)).length;
+      return { at, box, penalty: far * 2 + i * 0.3 + met * 3 };
+    }),
+  );
+  return leastDisturbing(candidates, around)?.at ?? keep(beside(standOn(track, backwards, 0.5), lane + OFF));
+}
 
 export interface NodePlace extends Placed {
   /** What stands in the node, and its size. */
@@ -22,7 +78,7 @@ export interface NodePlace extends Placed {
 }
 
 /** What a run adds to its scenario. */
-export interface Seen {
+export interface LayoutInputs {
   /** The nodes that have a queue. */
   readonly served?: ReadonlySet<string>;
   /** On a map, how far away the node is that moves. */
@@ -73,7 +129,7 @@ export interface Layout {
 }
 
 /** The widths that pages are prerendered at: a figure beside its text, and a telephone. */
-export const USUAL_WIDTH = 672;
+const DEFAULT_WIDTH = 672;
 export const SLIM_WIDTH = 358;
 export const TOKEN_HEIGHT = 28;
 const TOKEN_WIDTH = 40;
@@ -83,9 +139,9 @@ const NARROW = 480;
 export const wayKey = (from: string, to: string): string => `${from}→${to}`;
 
 /** Of a picture that nobody gave a height. */
-export function heightOf(scenario: Pick<Scenario, 'nodes' | 'links'>, width = USUAL_WIDTH): number {
+export function getDefaultHeight(scenario: Pick<Scenario, 'nodes' | 'links'>, width = DEFAULT_WIDTH): number {
   const narrow = width < NARROW;
-  if (isRow(scenario)) return narrow ? 124 : scenario.nodes.length > 2 ? 148 : 206;
+  if (isSingleRow(scenario)) return narrow ? 124 : scenario.nodes.length > 2 ? 148 : 206;
   return narrow && clusterOf(scenario).size === 0 ? 190 : 248;
 }
 
@@ -98,7 +154,7 @@ function sizeInside(name: string, { across, form }: Placed): number | null {
 /** Two letters where one is the name of another node: Billing beside B. */
 function initialOf(name: string, scenario: Scenario): string {
   const first = name.charAt(0).toUpperCase();
-  return scenario.nodes.some(({ id }) => nodeName(scenario, id) === first) ? first + name.charAt(1) : first;
+  return scenario.nodes.some(({ id }) => formatNode(scenario, id) === first) ? first + name.charAt(1) : first;
 }
 
 /** Away from nodes that a straight link would run through; null when there is none. */
@@ -147,29 +203,29 @@ export function placeOnLine({ line, lean }: LinkPlace, width: number, share: num
 
 const NOBODY: ReadonlySet<string> = new Set();
 
-export function layoutOf(
+export function computeLayout(
   scenario: Scenario,
-  width = USUAL_WIDTH,
-  height = heightOf(scenario, width),
-  { served = NOBODY, km = 0 }: Seen = {},
+  width = DEFAULT_WIDTH,
+  height = getDefaultHeight(scenario, width),
+  { served = NOBODY, km = 0 }: LayoutInputs = {},
 ): Layout {
   const size = { width, height };
   const map = scenario.map ? onMap(scenario.map, km, size, radiusIn(scenario, size)) : null;
-  const placed = map ? map.places(scenario.nodes) : placesOf(scenario, size, served);
+  const placed = map ? map.places(scenario.nodes) : placeNodes(scenario, size, served);
   const crowded = clusterOf(scenario).size > 0;
   const links: LinkPlace[] = [];
   for (const { between } of scenario.links) {
     const [a, b] = between.map((id) => placed.find((p) => p.id === id));
     if (a && b) links.push(linkOf(a, b, placed, crowded));
   }
-  const sizes = new Map(placed.map((p) => [p.id, sizeInside(nodeName(scenario, p.id), p)]));
+  const sizes = new Map(placed.map((p) => [p.id, sizeInside(formatNode(scenario, p.id), p)]));
   const roleOf = (id: string) => scenario.nodes.find((n) => n.id === id)?.role;
   // Where a name hardly fits and that of another node of its kind doesn't, both stand beside their nodes.
   const isAlone = ({ id }: Placed) =>
     sizes.get(id) === NAME_SIZES.at(-1) &&
     placed.some((p) => sizes.get(p.id) === null && roleOf(p.id) === roleOf(id));
   const nodes = placed.map((place): NodePlace => {
-    const name = nodeName(scenario, place.id);
+    const name = formatNode(scenario, place.id);
     const size = isAlone(place) ? null : (sizes.get(place.id) ?? null);
     return {
       ...place,
@@ -192,7 +248,7 @@ export function layoutOf(
   }
   return {
     ...{ width, height, nodes, links, ways, kinds: scenario.kinds },
-    row: isRow(scenario),
+    row: isSingleRow(scenario),
     map: map?.place ?? null,
     radius: Math.max(...nodes.map((n) => n.up)),
     textSize: width < NARROW || height < 170 ? 14 : 15,
@@ -203,5 +259,13 @@ export function layoutOf(
 export const discsOf = (nodes: readonly Placed[]): Surroundings['discs'] =>
   nodes.map((centre) => ({ centre, radius: centre.up + ARC }));
 
-export const placeOf = (layout: Layout, id: string): NodePlace | undefined =>
-  layout.nodes.find((n) => n.id === id);
+/** The nodes with a queue: they are drawn as boxes, and need the room for it. Of one that is down nobody can say. */
+export function getQueueNodes(run: Run): ReadonlySet<NodeId> {
+  const { nodes } = run.scenario;
+  const roles = new Set(nodes.filter((n) => run.gauge?.(n.id as NodeId)).map((n) => n.role));
+  return new Set(nodes.filter((n) => roles.has(n.role)).map((n) => n.id as NodeId));
+}
+
+/** How far away the knob puts the one who moves on a map, in km; undefined without a map. */
+export const getMapDistanceKm = (run: Run): number | undefined =>
+  run.scenario.map ? Number(run.getKnob(run.scenario.map.knob)) : undefined;

@@ -3,16 +3,17 @@
  * one to the tokens, the timer arcs, the clocks and the links that are in use. It reads nothing from the page.
  */
 
+import type { PlayerState, Selection } from '#/player';
 import type { Micros, View } from '#/sim';
-import type { Run, RunState, Selected } from '../run';
-import { handAngle, runningSkew, skewAt } from './clocks';
+import type { Run } from '../run';
+import { getDialAngle, getSkewAt, runningSkew } from './clocks';
+import { type ElementRegistry, getClockKey, getLinkKey, getTimerKey } from './element-registry';
 import { type Frame, timersOf } from './frame';
 import { type Layout, wayKey } from './layout';
-import { clockPiece, linkPiece, type Pieces, timerPiece } from './pieces';
-import { type Recent, recentOf, stillSeen, type Trail } from './recent';
+import { type Recent, recentOf, stillSeen, type Trail } from './recent-messages';
 import { Scene, type Token } from './scene';
 import { copyText, type Light, tokenClass, tokenMiddle } from './Tokens';
-import { tokenPath } from './token-shape';
+import { tokenPath } from './token-style';
 import type { Point } from './track';
 
 /** A message in the learner's hand. */
@@ -69,7 +70,7 @@ export class Painter {
 
   constructor(
     picture: SVGSVGElement,
-    private readonly pieces: Pieces,
+    private readonly pieces: ElementRegistry,
     private readonly run: Run,
     layout: Layout,
   ) {
@@ -84,7 +85,7 @@ export class Painter {
   }
 
   /** Which tokens the selection lights, from now on. */
-  select(selection: Selected, past: ReadonlySet<number> | null, future: ReadonlySet<number> | null): void {
+  select(selection: Selection, past: ReadonlySet<number> | null, future: ReadonlySet<number> | null): void {
     this.dressed = null;
     this.light = (token) => {
       if (selection?.on === 'message' && token.entry === selection.entry) return 'selected';
@@ -110,7 +111,7 @@ export class Painter {
     for (let i = 0; i < tokens.length; i++) this.put(this.dressed[i] as Slot, tokens[i] as Token);
     this.writeThreads(tokens);
     for (const { node, name, left } of this.latest.timers) {
-      const arc = this.pieces.get(timerPiece(node, name));
+      const arc = this.pieces.get(getTimerKey(node, name));
       if (arc) this.tell(arc, 'stroke-dasharray', arcDash(left));
     }
     this.writeClocks(view, at);
@@ -120,7 +121,7 @@ export class Painter {
   private sceneOf(view: View, ended: Recent['ended']): Scene {
     const { scene, layout, run } = this;
     if (scene?.view === view && scene.layout === layout && scene.ended === ended) return scene;
-    this.scene = new Scene(view, layout, ended, run.token);
+    this.scene = new Scene(view, layout, ended, run.messageLabel);
     return this.scene;
   }
 
@@ -131,16 +132,16 @@ export class Painter {
   }
 
   private readonly watched = (from: Micros, to: Micros): number => {
-    const film = this.run.film();
-    return film.msAt(to) - film.msAt(from);
+    const timeScale = this.run.timeScale();
+    return timeScale.msAt(to) - timeScale.msAt(from);
   };
 
-  private recentAt({ run, branch, index }: RunState, at: number): Recent {
+  private recentAt({ recordingId, branch, index }: PlayerState, at: number): Recent {
     let { seen } = this;
     // Looking back through the trace is for each event, not for each frame.
-    if (!seen || seen.run !== run || seen.branch !== branch || seen.index !== index) {
+    if (!seen || seen.run !== recordingId || seen.branch !== branch || seen.index !== index) {
       const recent = recentOf(this.run.trace(), index, at, this.watched);
-      this.seen = seen = { run, branch, index, recent, now: recent };
+      this.seen = seen = { run: recordingId, branch, index, recent, now: recent };
     }
     const now = stillSeen(seen.recent, index, at, this.watched);
     // They go in the order in which they came: as many are the same ones.
@@ -256,10 +257,10 @@ export class Painter {
       if (link) now.set(link.key, 'trail');
     }
     for (const key of this.lit.keys()) {
-      if (!now.has(key)) this.pieces.get(linkPiece(key))?.removeAttribute('data-use');
+      if (!now.has(key)) this.pieces.get(getLinkKey(key))?.removeAttribute('data-use');
     }
     for (const [key, use] of now) {
-      if (this.lit.get(key) !== use) this.pieces.get(linkPiece(key))?.setAttribute('data-use', use);
+      if (this.lit.get(key) !== use) this.pieces.get(getLinkKey(key))?.setAttribute('data-use', use);
     }
     this.lit = now;
   }
@@ -269,14 +270,14 @@ export class Painter {
     const { pace } = this.run.scenario;
     const since = { from: view.at, at: Math.max(at, view.at) };
     for (const node of view.nodes) {
-      const group = this.pieces.get(clockPiece(node.id));
+      const group = this.pieces.get(getClockKey(node.id));
       if (!group) continue;
       const text = runningSkew(node, since, pace);
       if (this.told.get(group) === text) continue;
       this.told.set(group, text);
       const [dial, digits] = group.children;
       if (digits) digits.textContent = text;
-      const turn = `rotate(${handAngle(skewAt(node, since), pace)})`;
+      const turn = `rotate(${getDialAngle(getSkewAt(node, since), pace)})`;
       dial?.lastElementChild?.setAttribute('transform', turn);
     }
   }

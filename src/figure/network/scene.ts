@@ -5,13 +5,12 @@
  */
 
 import type { MessageView, Micros, NodeId, View } from '#/sim';
-import { type Layout, type LinkPlace, placeOnLine, TOKEN_HEIGHT, type Way, wayKey } from './layout';
-import type { Ended } from './recent';
-import { type Looks, looksOf, type Says, wordless } from './token-looks';
+import { type Layout, type LinkPlace, placeOnLine, standOn, TOKEN_HEIGHT, type Way, wayKey } from './layout';
+import type { Ended } from './recent-messages';
+import { getTokenStyle, type MessageLabeler, type TokenStyle, wordless } from './token-style';
 import { beside, type Point, type Stand } from './track';
-import { standOn } from './trays';
 
-export interface Token extends Point, Looks {
+export interface Token extends Point, TokenStyle {
   /** Names the message across frames. */
   readonly key: string;
   /** The entry that put it on its link. */
@@ -39,7 +38,7 @@ export function shareAt(m: Pick<MessageView, 'leftAt' | 'arrivesAt'>, at: Micros
 }
 
 /** More messages than this are not drawn each, */
-export const MOST_TOKENS = 300;
+const MOST_TOKENS = 300;
 
 /** but one in so many: told apart by when they left, so that those that are drawn stay so. */
 export const oneIn = ({ messages }: Pick<View, 'messages'>): number =>
@@ -60,7 +59,7 @@ function pointOn({ link, backwards }: Way, share: number): Point {
 }
 
 /** Its cross stands beside its words, or in their place where the shape has no corners to spare. */
-function lost(looks: Looks): Looks {
+function lost(looks: TokenStyle): TokenStyle {
   if (looks.label === '') return looks;
   const long = looks.shape === 'square' || looks.shape === 'circle';
   return long ? { ...looks, width: looks.width + 18 } : { ...looks, label: '', width: 32 };
@@ -118,7 +117,7 @@ export class Scene {
     readonly view: View,
     readonly layout: Layout,
     readonly ended: readonly Ended[],
-    private readonly says: Says,
+    private readonly says: MessageLabeler,
   ) {
     for (const one of ended) this.addEnded(one);
     this.addMessages();
@@ -134,7 +133,7 @@ export class Scene {
     const way = layout.ways.get(wayKey(one.from, one.to));
     if (!way) return;
     const { from, to, kind, nth, copy, id, status } = one;
-    const looks = looksOf(layout, way, one, this.says, wordless(layout, view.messages.length));
+    const looks = getTokenStyle(layout, way, one, this.says, wordless(layout, view.messages.length));
     const token: Draft = {
       ...{ x: 0, y: 0, key: `${status} ${id}`, entry: id, from, to, kind, nth, copy, status, thread: null },
       ...(status === 'dropped' ? lost(looks) : looks),
@@ -159,7 +158,7 @@ export class Scene {
       const { from, to, kind, nth, copy, entry, status } = m;
       const token: Draft = {
         ...{ x: 0, y: 0, key: nameKey(m), entry, from, to, kind, nth, copy, status, thread: null },
-        ...looksOf(layout, way, m, this.says, bare),
+        ...getTokenStyle(layout, way, m, this.says, bare),
       };
       this.drafts.push(token);
       const left = `${name} ${m.leftAt}`;
@@ -171,7 +170,7 @@ export class Scene {
         doors.set(way, rank + 1);
         this.queue(token, way, rank);
       } else {
-        token.thread = pointOn(way, m.place);
+        token.thread = pointOn(way, m.progress);
         trays.set(way, [...(trays.get(way) ?? []), token]);
       }
       const named = `${name} ${kind} ${nth}`;

@@ -2,17 +2,17 @@
 
 import { expect, test } from 'vitest';
 import { scenarioLoaders } from '#/catalogue/loaders';
-import { worldConfig } from '#/scenario/build';
+import { buildConfig } from '#/scenario/build-config';
 import { loadProtocol } from '#/scenario/protocol';
 import { scenario as schema } from '#/scenario/schema/scenario';
 import type { Command } from '#/sim';
 import { Recording } from '#/sim';
 import { frame } from './frame';
-import { layoutOf } from './layout';
+import { computeLayout } from './layout';
 
 const scenario = schema.parse(await scenarioLoaders['raft-three']?.());
 const module = await loadProtocol('raft');
-const layout = layoutOf(scenario, 640);
+const layout = computeLayout(scenario, 640);
 const END = 1_200_000;
 
 interface Order {
@@ -21,11 +21,11 @@ interface Order {
 }
 
 function under(orders: readonly Order[]) {
-  const recording = new Recording(worldConfig(scenario, module), module.protocol);
+  const recording = new Recording(buildConfig(scenario, module), module.protocol);
   for (const { at, command } of orders) {
     recording.advance(0, at);
-    const { refused } = recording.act(0, recording.indexAt(0, at), at, command as Command);
-    expect(refused).toBeNull();
+    const { rejection } = recording.applyCommand(0, recording.indexAt(0, at), at, command as Command);
+    expect(rejection).toBeNull();
   }
   recording.advance(0, END);
   /** What is left of each timer at a moment; `index`: as it stands after that event, before the next. */

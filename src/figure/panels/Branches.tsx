@@ -1,47 +1,127 @@
-/** The branches of a run: every future that was made, named by what made it, and a comparison of any two. */
+/** Lists the branches of a run, and lets the user switch to one or compare it with the current one. */
 
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
+import type { Entry } from '#/sim';
 import { Button } from '#/ui';
-import { branchName } from '../format/branch-name';
-import { timeText } from '../format/time';
-import { useRun, useRunState } from '../run';
+import { formatBranch } from '../format/commands';
+import { formatEntryClause } from '../format/entries';
+import { formatTime } from '../format/time';
+import { type BranchView, type Run, RunProvider, useRun, useRunState, useStateOfRun } from '../run';
+import { EventTimeline } from '../timeline/tape/EventTimeline';
+import { TimeWindowProvider } from '../timeline/tape/TimeWindowProvider';
 import styles from './Branches.module.css';
-import { Compare } from './Compare';
+
+interface FirstDifferenceProps {
+  left: Run;
+  right: Run;
+  names: { readonly left: string; readonly right: string };
+}
+
+/** Describes the first event at which two runs differ. */
+function FirstDifference({ left, right, names }: FirstDifferenceProps) {
+  useStateOfRun(left, (s) => `${s.recordingId} ${s.branch} ${s.index}`);
+  useStateOfRun(right, (s) => `${s.recordingId} ${s.branch} ${s.index}`);
+  const divergence = left.findDivergence(right);
+  const describeEntry = (entry: Entry | null) =>
+    entry
+      ? `at ${formatTime(entry.at)} ${formatEntryClause(entry, left.scenario)}`
+      : 'nothing more has happened';
+  if (divergence === null) {
+    return (
+      <p className={styles.divergence} data-diverged="no">
+        Up to here the two runs are the same.
+      </p>
+    );
+  }
+  return (
+    <dl className={styles.divergence} data-diverged="yes">
+      <dt>First difference</dt>
+      <dd>
+        <b>{names.left}</b>: {describeEntry(divergence.left)}.
+      </dd>
+      <dd>
+        <b>{names.right}</b>: {describeEntry(divergence.right)}.
+      </dd>
+    </dl>
+  );
+}
+
+/** Shows two branches with a shared time scale and cursor, and their first difference. */
+function BranchComparison({ otherBranch }: { otherBranch: number }) {
+  const run = useRun();
+  const current = useRunState((s) => s.branch);
+  useRunState((s) => s.index);
+  const [otherView, setOtherView] = useState<BranchView | null>(null);
+
+  useEffect(() => {
+    const view = run.createBranchView(otherBranch);
+    const unsubscribe = run.onPaint((at) => view.follow(at));
+    setOtherView(view);
+    return () => {
+      unsubscribe();
+      view.destroy();
+    };
+  }, [run, otherBranch]);
+
+  if (!otherView) return null;
+  const getName = (id: number) => getBranchName(run.branches, id, run.scenario);
+  const divergence = run.findDivergence(otherView);
+  const times = [divergence?.left, divergence?.right].flatMap((entry) => (entry ? [entry.at] : []));
+  const divergenceUs = times.length > 0 ? Math.min(...times) : null;
+  const names = { left: getName(current), right: getName(otherBranch) };
+  return (
+    <div className={styles.compare} data-part="compare">
+      <p className={styles.branchName}>{names.left}</p>
+      <TimeWindowProvider dense>
+        <EventTimeline divergenceUs={divergenceUs} />
+      </TimeWindowProvider>
+      <p className={styles.branchName}>{names.right}</p>
+      <RunProvider value={otherView}>
+        <TimeWindowProvider dense>
+          <EventTimeline divergenceUs={divergenceUs} />
+        </TimeWindowProvider>
+      </RunProvider>
+      <FirstDifference left={run} right={otherView} names={names} />
+    </div>
+  );
+}
 
 export function Branches() {
   const run = useRun();
   const current = useRunState((s) => s.branch);
-  useRunState((s) => `${s.run} ${s.frontier}`);
-  const [beside, setBeside] = useState<number | null>(null);
+  useRunState((s) => `${s.recordingId} ${s.frontier}`);
+  const [comparedId, setComparedId] = useState<number | null>(null);
   const { branches, scenario } = run;
-  const compared = branches.find((b) => b.id === beside && b.id !== current);
+  const compared = branches.find((b) => b.id === comparedId && b.id !== current);
 
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a page with several figures would have as many landmarks of one name.
+    // biome-ignore lint/a11y/useSemanticElements: avoids duplicate landmarks across figures.
     <section role="group" className={styles.branches} data-part="branches" aria-label="Branches of the run">
       {branches.length < 2 && (
         <p className={styles.hint}>
-          One run so far. Go back and do something there: the old future is kept, and the new one appears
+          One run so far. Go back and do something there: the original run is kept, and a new branch appears
           here.
         </p>
       )}
       <ol className={styles.list}>
         {branches.map((branch) => {
-          const name = branchName(branch, scenario);
-          const here = branch.id === current;
+          const name = formatBranch(branch, scenario);
+          const isCurrent = branch.id === current;
           return (
-            <li key={branch.id} aria-current={here || undefined} data-branch={branch.id}>
+            <li key={branch.id} aria-current={isCurrent || undefined} data-branch={branch.id}>
               <span className={styles.name}>
                 {name}
                 <span className={styles.meta}>
-                  {branch.parent === null ? '' : `, from “${nameOf(branches, branch.parent, scenario)}”`}
-                  {`, run to ${timeText(branch.times.at(-1) ?? 0)}`}
+                  {branch.parent === null
+                    ? ''
+                    : `, from “${getBranchName(branches, branch.parent, scenario)}”`}
+                  {`, run to ${formatTime(branch.times.at(-1) ?? 0)}`}
                 </span>
               </span>
-              {here ? (
-                <span className={styles.shown}>shown</span>
+              {isCurrent ? (
+                <span className={styles.currentLabel}>shown</span>
               ) : (
-                <span className={styles.hands}>
+                <span className={styles.actions}>
                   <Button
                     variant="quiet"
                     aria-label={`Show: ${name}`}
@@ -53,7 +133,7 @@ export function Branches() {
                     variant="quiet"
                     aria-label={`Compare with: ${name}`}
                     pressed={compared?.id === branch.id}
-                    onClick={() => setBeside(compared?.id === branch.id ? null : branch.id)}
+                    onClick={() => setComparedId(compared?.id === branch.id ? null : branch.id)}
                   >
                     Compare
                   </Button>
@@ -63,16 +143,12 @@ export function Branches() {
           );
         })}
       </ol>
-      {compared && <Compare key={`${current} ${compared.id}`} with={compared.id} />}
+      {compared && <BranchComparison key={`${current} ${compared.id}`} otherBranch={compared.id} />}
     </section>
   );
 }
 
-function nameOf(
-  branches: ReturnType<typeof useRun>['branches'],
-  id: number,
-  scenario: ReturnType<typeof useRun>['scenario'],
-): string {
+function getBranchName(branches: Run['branches'], id: number, scenario: Run['scenario']): string {
   const branch = branches.find((b) => b.id === id);
-  return branch ? branchName(branch, scenario) : '';
+  return branch ? formatBranch(branch, scenario) : '';
 }

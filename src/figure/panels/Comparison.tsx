@@ -1,74 +1,74 @@
 /**
- * Two runs of one world with one thing changed, side by side and on one time axis. It says the one difference and what came
- * of each, and opens at the end; played again, it begins just before the runs part.
+ * Shows two runs that differ in one setting side by side, on a shared time axis. It opens at the end;
+ * replaying starts just before the runs diverge.
  */
 
 import { useRef } from 'react';
 import type { Micros } from '#/sim';
-import { LaterLaneChart } from '../charts/LaterCharts';
-import { PlayRow } from '../controls/PlayRow';
-import { nodeName } from '../format/names';
-import { timeText } from '../format/time';
+import { LazyLaneChart } from '../charts/LazyLaneChart';
+import { PlaybackBar } from '../controls/PlaybackBar';
+import { formatNode } from '../format/names';
+import { formatTime } from '../format/time';
 import { Network } from '../network/Network';
-import { isRow } from '../network/places';
-import { useOnScreen } from '../network/use-on-screen';
+import { isSingleRow } from '../network/node-placement';
+import { useReportVisibility } from '../network/use-report-visibility';
 import { type Run, RunProvider } from '../run';
 import { useTimeAxis } from '../timeline/lanes/AxisPicture';
 import { Lanes } from '../timeline/lanes/Lanes';
-import { LanesPicture } from '../timeline/lanes/LanesPicture';
+import { LanesDiagram } from '../timeline/lanes/LanesDiagram';
 import { namesWidth } from '../timeline/lanes/rows';
 import { TimeAxis } from '../timeline/lanes/TimeAxis';
 import styles from './Comparison.module.css';
-import { Says } from './Says';
+import { ResultLine } from './ResultLine';
 
 export interface ComparisonProps {
   left: Run;
   right: Run;
-  /** The one that moves both. */
+  /** The run whose playback drives both. */
   leading: Run;
-  /** The one difference, as a clause: "in the second run, the browser asks once more". */
-  differs: string;
+  /** A clause that describes the difference: "in the second run, the browser asks once more". */
+  difference: string;
   names: { readonly left: string; readonly right: string };
-  /** When the runs part. */
-  partsAt: Micros | null;
+  /** The time at which the runs diverge, or null if they don't. */
+  divergenceUs: Micros | null;
 }
 
-export function Comparison({ left, right, leading, differs, names, partsAt }: ComparisonProps) {
-  const box = useRef<HTMLElement>(null);
-  useOnScreen(box, leading);
+export function Comparison({ left, right, leading, difference, names, divergenceUs }: ComparisonProps) {
+  const figureRef = useRef<HTMLElement>(null);
+  useReportVisibility(figureRef, leading);
   return (
     <RunProvider value={leading}>
       <figure
-        ref={box}
+        ref={figureRef}
         className={styles.comparison}
         aria-label={`${names.left} and ${names.right}`}
-        data-part="twin"
+        data-part="comparison"
       >
-        <p className={styles.differs}>
-          <b>One difference:</b> {differs}.
+        <p className={styles.difference}>
+          <b>One difference:</b> {difference}.
         </p>
         <div className={styles.panes}>
           <Pane run={left} leader={leading} number="1" name={names.left} />
           <Pane run={right} leader={leading} number="2" name={names.right} />
         </div>
-        <div className={styles.time}>
-          {left.metered ? (
-            <Lanes height={CHART} film={leading.film()}>
+        <div className={styles.timeline}>
+          {left.isMetered ? (
+            <Lanes height={CHART_HEIGHT} timeScale={leading.timeScale()}>
               <RunProvider value={left}>
-                <LaterLaneChart twin={{ run: right, names: [names.left, names.right] }} />
+                <LazyLaneChart comparison={{ run: right, names: [names.left, names.right] }} />
               </RunProvider>
             </Lanes>
           ) : (
-            <div className={styles.both}>
+            <div className={styles.stackedLanes}>
               <div className={styles.numbers} aria-hidden="true">
                 <i>1</i>
                 <i>2</i>
               </div>
-              <Both left={left} right={right} leading={leading} partsAt={partsAt} />
+              <StackedLanes left={left} right={right} leading={leading} divergenceUs={divergenceUs} />
             </div>
           )}
         </div>
-        <PlayRow primary={false} both />
+        <PlaybackBar isPrimary={false} isComparison />
       </figure>
     </RunProvider>
   );
@@ -77,86 +77,90 @@ export function Comparison({ left, right, leading, differs, names, partsAt }: Co
 function Pane({ run, leader, number, name }: { run: Run; leader: Run; number: string; name: string }) {
   return (
     <RunProvider value={run}>
-      {/* biome-ignore lint/a11y/useSemanticElements: one landmark a run would be too many. */}
+      {/* biome-ignore lint/a11y/useSemanticElements: avoids one landmark per run. */}
       <section role="group" className={styles.pane} aria-label={`${number}: ${name}`}>
         <p className={styles.name}>
           <i>{number}</i>
           {name}
         </p>
-        <Network height={isRow(run.scenario) ? NETWORK.row : NETWORK.spread} leader={leader} readOnly />
-        <Says />
+        <Network
+          height={isSingleRow(run.scenario) ? NETWORK_HEIGHT.row : NETWORK_HEIGHT.spread}
+          leader={leader}
+          readOnly
+        />
+        <ResultLine />
       </section>
     </RunProvider>
   );
 }
 
-const NETWORK = { row: 140, spread: 180 };
-const CHART = 260;
-const FOOT = 52;
-const GAP = 26;
+const NETWORK_HEIGHT = { row: 140, spread: 180 };
+const CHART_HEIGHT = 260;
+const AXIS_HEIGHT = 52;
+const RUN_GAP = 26;
 
-function Both({
+function StackedLanes({
   left,
   right,
   leading,
-  partsAt,
-}: Pick<ComparisonProps, 'left' | 'right' | 'leading' | 'partsAt'>) {
+  divergenceUs,
+}: Pick<ComparisonProps, 'left' | 'right' | 'leading' | 'divergenceUs'>) {
   const { scenario } = left;
-  const each = scenario.truth ? 92 : Math.min(150, 34 * scenario.nodes.length);
-  const names = [...scenario.nodes.map(({ id }) => nodeName(scenario, id)), 'knows'];
-  const height = 2 * each + GAP + FOOT;
+  const runHeight = scenario.groundTruth ? 92 : Math.min(150, 34 * scenario.nodes.length);
+  const names = [...scenario.nodes.map(({ id }) => formatNode(scenario, id)), 'knows'];
+  const height = 2 * runHeight + RUN_GAP + AXIS_HEIGHT;
   return (
     <TimeAxis
       height={height}
       left={(width) => namesWidth(names, width)}
-      film={leading.film()}
-      marks={partsAt === null ? undefined : [partsAt]}
-      over={partsAt !== null && <SameUntil at={partsAt} middle={each + GAP / 2} />}
+      timeScale={leading.timeScale()}
+      marks={divergenceUs === null ? undefined : [divergenceUs]}
+      over={divergenceUs !== null && <DivergenceLabel at={divergenceUs} middle={runHeight + RUN_GAP / 2} />}
     >
-      {partsAt !== null && <Same at={partsAt} />}
+      {divergenceUs !== null && <CommonPrefix at={divergenceUs} />}
       <RunProvider value={left}>
-        <LanesPicture top={4} bottom={each} />
+        <LanesDiagram top={4} bottom={runHeight} />
       </RunProvider>
       <RunProvider value={right}>
-        <LanesPicture top={each + GAP} bottom={2 * each + GAP} />
+        <LanesDiagram top={runHeight + RUN_GAP} bottom={2 * runHeight + RUN_GAP} />
       </RunProvider>
     </TimeAxis>
   );
 }
 
-/** What “the same until 1,100 ms” needs, in pixels. */
-const ROOM = 170;
+/** The approximate width of “the same until 1,100 ms”, in pixels. */
+const DIVERGENCE_LABEL_WIDTH = 170;
 
-/** What is the same in both runs lies on a ground of its own, up to the line at which they part. */
-function Same({ at }: { at: Micros }) {
+/** Shades the time before the divergence and marks its end with a line. */
+function CommonPrefix({ at }: { at: Micros }) {
   const { frame, top, bottom } = useTimeAxis();
   const x = frame.x(at);
   return (
     <g>
       <rect
-        className={styles.same}
+        className={styles.commonPrefix}
         x={frame.left}
         y={top}
         width={Math.max(0, x - frame.left)}
         height={bottom - top}
       />
-      <path className={styles.parts} d={`M${x} ${top}V${bottom + 14}`} />
+      <path className={styles.divergenceLine} d={`M${x} ${top}V${bottom + 14}`} />
     </g>
   );
 }
 
-function SameUntil({ at, middle }: { at: Micros; middle: number }) {
+function DivergenceLabel({ at, middle }: { at: Micros; middle: number }) {
   const { frame } = useTimeAxis();
   const x = frame.x(at);
-  const isBefore = x - frame.left > ROOM || frame.right - x < ROOM;
+  const isBefore = x - frame.left > DIVERGENCE_LABEL_WIDTH || frame.right - x < DIVERGENCE_LABEL_WIDTH;
   return (
     <text
-      className={styles.until}
-      x={isBefore ? Math.max(ROOM, x) - 10 : x + 10}
+      className={styles.divergenceLabel}
+      x={isBefore ? Math.max(DIVERGENCE_LABEL_WIDTH, x) - 10 : x + 10}
       y={middle + 5}
       textAnchor={isBefore ? 'end' : 'start'}
     >
-      the same until {timeText(at)}
+      the same until {formatTime(at)}
     </text>
   );
 }

@@ -1,59 +1,56 @@
-/**
- * What there is to know and to do besides what is in front: one row of names, and what stands behind one of them once it
- * is pressed. Pressed again, it is closed.
- */
+/** A row of tabs below a figure, with at most one open panel. Clicking the open tab closes it. */
 
 import { type ReactNode, useId } from 'react';
 import { cx } from '#/ui';
 import styles from './Drawer.module.css';
 
-export interface DrawerPart {
+export interface DrawerTab {
   readonly id: string;
   readonly label: string;
   readonly panel: ReactNode;
 }
 
 export interface DrawerProps {
-  parts: readonly DrawerPart[];
+  tabs: readonly DrawerTab[];
   open: string | null;
   onOpen: (id: string | null) => void;
-  /** At the end of the row: full screen, and what makes links. */
+  /** Controls at the end of the row, such as full screen and sharing. */
   children?: ReactNode;
 }
 
-export function Drawer({ parts, open, onOpen, children }: DrawerProps) {
+export function Drawer({ tabs, open, onOpen, children }: DrawerProps) {
   const id = useId();
-  const shown = parts.find((part) => part.id === open);
+  const openTab = tabs.find((tab) => tab.id === open);
   return (
     <div className={styles.drawer} data-part="drawer">
       <div className={styles.row}>
         {/* biome-ignore lint/a11y/useSemanticElements: a fieldset would put its legend on the row. */}
-        <div role="group" aria-label="More about this run" className={styles.names}>
-          {parts.map((part) => (
+        <div role="group" aria-label="More about this run" className={styles.tabs}>
+          {tabs.map((tab) => (
             <button
-              key={part.id}
+              key={tab.id}
               type="button"
-              className={cx(styles.name, part.id === open && styles.open)}
-              aria-expanded={part.id === open}
-              aria-controls={part.id === open ? `${id}panel` : undefined}
-              onClick={() => onOpen(part.id === open ? null : part.id)}
+              className={cx(styles.tab, tab.id === open && styles.open)}
+              aria-expanded={tab.id === open}
+              aria-controls={tab.id === open ? `${id}panel` : undefined}
+              onClick={() => onOpen(tab.id === open ? null : tab.id)}
             >
-              {part.label}
+              {tab.label}
             </button>
           ))}
         </div>
         {children}
       </div>
-      {shown && (
+      {openTab && (
         <section
           id={`${id}panel`}
           className={styles.panel}
-          aria-label={shown.label}
-          data-drawer={shown.id}
-          // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls is scrolled by key as well.
+          aria-label={openTab.label}
+          data-drawer={openTab.id}
+          // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable region must be focusable.
           tabIndex={0}
         >
-          {shown.panel}
+          {openTab.panel}
         </section>
       )}
     </div>

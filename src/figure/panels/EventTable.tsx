@@ -1,50 +1,52 @@
-/** Every event of the figure as a table. A long run is shown a page at a time. */
+/** A paginated table of all events up to the cursor. */
 
 import { useState } from 'react';
-import type { Entry } from '#/sim';
+import { type Entry, totalEntryCount } from '#/sim';
 import { Button, ButtonRow, type Column, Table } from '#/ui';
-import { nodeName } from '../format/names';
-import { clause } from '../format/sentence';
-import { timeText } from '../format/time';
-import { entriesTo, useRun } from '../run';
-import { useStamps } from '../timeline/stamps/stamping';
-import { usePlaceAtLeisure } from '../use-at-leisure';
+import { formatEntryClause } from '../format/entries';
+import { formatNode } from '../format/names';
+import { formatTime } from '../format/time';
+import { useRun } from '../run';
+import { useTimestamps } from '../timeline/tape/timestamp-context';
+import { useThrottledPosition } from '../use-throttled-position';
 import styles from './EventTable.module.css';
 
-const PAGE = 50;
+const PAGE_SIZE = 50;
 
 export function EventTable() {
   const run = useRun();
-  usePlaceAtLeisure();
+  useThrottledPosition();
   const [page, setPage] = useState<number | 'last'>('last');
   const { scenario } = run;
   const trace = run.trace();
-  const pages = Math.max(1, Math.ceil(trace.length / PAGE));
-  const shown = page === 'last' ? pages - 1 : Math.min(page, pages - 1);
-  const stamps = useStamps();
-  const skewed = run.view().nodes.some((n) => n.offsetUs !== 0 || n.driftPpm !== 0);
+  const pageCount = Math.max(1, Math.ceil(trace.length / PAGE_SIZE));
+  const pageIndex = page === 'last' ? pageCount - 1 : Math.min(page, pageCount - 1);
+  const timestamps = useTimestamps();
+  const hasClockSkew = run.view().nodes.some((n) => n.offsetUs !== 0 || n.driftPpm !== 0);
 
   const columns: Column<Entry>[] = [
-    { id: 'time', header: 'Time', align: 'end', cell: (e) => timeText(e.at) },
+    { id: 'time', header: 'Time', align: 'end', cell: (e) => formatTime(e.at) },
     {
       id: 'node',
       header: 'Where',
       rowHeader: true,
-      cell: (e) => (e.node === null ? 'the network' : nodeName(scenario, e.node)),
+      cell: (e) => (e.node === null ? 'the network' : formatNode(scenario, e.node)),
     },
-    ...(skewed
-      ? [{ id: 'clock', header: 'Its clock', align: 'end' as const, cell: (e: Entry) => timeText(e.local) }]
+    ...(hasClockSkew
+      ? [{ id: 'clock', header: 'Its clock', align: 'end' as const, cell: (e: Entry) => formatTime(e.local) }]
       : []),
-    ...(stamps
+    ...(timestamps
       ? [
           {
             id: 'stamp',
-            header: stamps.name,
-            cell: (e: Entry) => <span className={styles.stamp}>{stamps.words(e, trace) ?? 'none'}</span>,
+            header: timestamps.name,
+            cell: (e: Entry) => (
+              <span className={styles.timestamp}>{timestamps.words(e, trace) ?? 'none'}</span>
+            ),
           },
         ]
       : []),
-    { id: 'what', header: 'What happened', cell: (e) => `${clause(e, scenario)}.` },
+    { id: 'what', header: 'What happened', cell: (e) => `${formatEntryClause(e, scenario)}.` },
     {
       id: 'cause',
       header: 'Because of',
@@ -54,20 +56,20 @@ export function EventTable() {
   return (
     <div className={styles.table} data-part="events">
       <Table
-        caption={captionOf(trace, shown)}
+        caption={formatCaption(trace, pageIndex)}
         columns={[{ id: 'number', header: '#', align: 'end', cell: (e) => e.id + 1 }, ...columns]}
-        rows={trace.slice(shown * PAGE, (shown + 1) * PAGE)}
+        rows={trace.slice(pageIndex * PAGE_SIZE, (pageIndex + 1) * PAGE_SIZE)}
         rowKey={(e) => e.id}
         empty="Nothing has happened yet."
       />
-      {pages > 1 && (
+      {pageCount > 1 && (
         <ButtonRow label="Pages of the table">
-          <Button unavailable={shown === 0} onClick={() => setPage(Math.max(0, shown - 1))}>
+          <Button unavailable={pageIndex === 0} onClick={() => setPage(Math.max(0, pageIndex - 1))}>
             Earlier
           </Button>
           <Button
-            unavailable={shown === pages - 1}
-            onClick={() => setPage(shown + 1 >= pages - 1 ? 'last' : shown + 1)}
+            unavailable={pageIndex === pageCount - 1}
+            onClick={() => setPage(pageIndex + 1 >= pageCount - 1 ? 'last' : pageIndex + 1)}
           >
             Later
           </Button>
@@ -77,10 +79,10 @@ export function EventTable() {
   );
 }
 
-/** Of a long run the first events are no longer kept; the rest go by their own numbers. */
-function captionOf(trace: readonly Entry[], page: number): string {
-  const before = trace[0]?.id ?? 0;
-  const last = Math.min(trace.length, (page + 1) * PAGE);
-  const words = `Events ${before + page * PAGE + 1} to ${before + last} of ${entriesTo(trace)}`;
-  return before === 0 ? words : `${words}; those before ${before + 1} are no longer kept`;
+/** Event numbers stay absolute even if the start of a long trace has been evicted. */
+function formatCaption(trace: readonly Entry[], page: number): string {
+  const evictedCount = trace[0]?.id ?? 0;
+  const last = Math.min(trace.length, (page + 1) * PAGE_SIZE);
+  const caption = `Events ${evictedCount + page * PAGE_SIZE + 1} to ${evictedCount + last} of ${totalEntryCount(trace)}`;
+  return evictedCount === 0 ? caption : `${caption}; those before ${evictedCount + 1} are no longer kept`;
 }

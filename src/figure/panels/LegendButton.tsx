@@ -1,18 +1,15 @@
-/**
- * A small button in the corner of the lanes. What it opens is fetched when it is first opened, and leaves the lines in
- * sight that it explains.
- */
+/** Opens the legend in a popover that doesn't cover the timeline. The legend's code loads on first use. */
 
 import { Popover } from '#/ui';
-import { later } from '../later';
+import { clientLazy } from '../client-lazy';
 import styles from './LegendButton.module.css';
 
-const legend = later<object>(() => import('./Legend').then((m) => m.Legend));
+const lazyLegend = clientLazy<object>(() => import('./Legend').then((m) => m.Legend));
 
-export const fetchLegend = legend.fetch;
+export const preloadLegend = lazyLegend.preload;
 
-function LaterLegend() {
-  const Legend = legend.useIt();
+function LazyLegend() {
+  const Legend = lazyLegend.useComponent();
   return Legend && <Legend />;
 }
 
@@ -21,12 +18,12 @@ export function LegendButton() {
     <Popover
       label="?"
       variant="quiet"
-      clear
+      avoidParent
       className={styles.button}
       aria-label="What the lines mean"
       title="What the lines mean"
     >
-      {(_, open) => open && <LaterLegend />}
+      {(_, isOpen) => isOpen && <LazyLegend />}
     </Popover>
   );
 }

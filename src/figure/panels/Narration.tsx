@@ -1,102 +1,117 @@
 /**
- * The voice of a figure: what is new, for those who listen. While playing, at most one merged, polite update in
- * two seconds; after a step or a jump, at once. Nothing is said of a run that nobody has touched.
+ * A live region that announces new events to screen readers: at most every two seconds during playback, and
+ * promptly after a step or seek. It stays silent until the cursor first moves.
  */
 
 import { useEffect, useRef, useState } from 'react';
 import type { Scenario } from '#/scenario/schema/scenario';
-import type { Entry } from '#/sim';
-import { capital } from '../format/names';
-import { clause } from '../format/sentence';
-import { tells } from '../format/telling';
-import { timeText } from '../format/time';
-import { entriesTo, entryOf, useRun, useRunState } from '../run';
+import { type Entry, getEntry, totalEntryCount } from '#/sim';
+import { formatEntryClause, isNotable } from '../format/entries';
+import { capitalize } from '../format/names';
+import { formatTime } from '../format/time';
+import { useRun, useRunState } from '../run';
 
-const QUIET_MS = 2_000;
-/** More than this in one breath is summed up. */
-const MOST_SENTENCES = 4;
+const PLAYBACK_THROTTLE_MS = 2_000;
+/** Earlier events in one announcement are only counted. */
+const MAX_SENTENCES = 4;
 
-/** How things stand that are no events, by name, in words: the verdict on each model. */
-type Standing = Readonly<Record<string, string>>;
-const NOTHING: Standing = {};
+/** Verdict labels by model name. */
+type VerdictLabels = Readonly<Record<string, string>>;
+const NO_VERDICTS: VerdictLabels = {};
 
-export function Narration({ standing = NOTHING }: { standing?: Standing | undefined }) {
+export function Narration({ verdicts = NO_VERDICTS }: { verdicts?: VerdictLabels | undefined }) {
   const run = useRun();
-  const place = useRunState((s) => `${s.run} ${s.branch} ${s.index}`);
-  const playing = useRunState((s) => s.mode === 'playing');
-  const [said, setSaid] = useState('');
-  const heard = useRef<{ entries: number; last: Entry | undefined; standing: Standing } | null>(null);
-  const latest = useRef(standing);
-  const opened = useRef<string | null>(place);
-  const waiting = useRef<ReturnType<typeof setTimeout> | null>(null);
+  const position = useRunState((s) => `${s.recordingId} ${s.branch} ${s.index}`);
+  const isPlaying = useRunState((s) => s.mode === 'playing');
+  const [announcement, setAnnouncement] = useState('');
+  const announced = useRef<{ entryCount: number; last: Entry | undefined; verdicts: VerdictLabels } | null>(
+    null,
+  );
+  const latestVerdicts = useRef(verdicts);
+  const initialPosition = useRef<string | null>(position);
+  const timer = useRef<ReturnType<typeof setTimeout> | null>(null);
 
   useEffect(() => {
-    if (heard.current === null) {
-      heard.current = { entries: entriesTo(run.trace()), last: run.trace().at(-1), standing };
+    if (announced.current === null) {
+      announced.current = { entryCount: totalEntryCount(run.trace()), last: run.trace().at(-1), verdicts };
       return;
     }
-    latest.current = standing;
-    if (opened.current === place) {
-      heard.current = { ...heard.current, standing };
+    latestVerdicts.current = verdicts;
+    if (initialPosition.current === position) {
+      announced.current = { ...announced.current, verdicts };
       return;
     }
-    opened.current = null;
-    const speak = () => {
-      waiting.current = null;
-      const before = heard.current;
+    initialPosition.current = null;
+    const announce = () => {
+      timer.current = null;
+      const previous = announced.current;
       const { at } = run.store.getState();
       const trace = run.trace();
-      heard.current = { entries: entriesTo(trace), last: trace.at(-1), standing: latest.current };
-      if (!before) return;
-      const changed = turned(before.standing, latest.current);
-      setSaid([news(trace, before, run.scenario, at), changed].filter(Boolean).join(' '));
+      announced.current = {
+        entryCount: totalEntryCount(trace),
+        last: trace.at(-1),
+        verdicts: latestVerdicts.current,
+      };
+      if (!previous) return;
+      const verdictChanges = formatVerdictChanges(previous.verdicts, latestVerdicts.current);
+      setAnnouncement(
+        [formatTraceChanges(trace, previous, run.scenario, at), verdictChanges].filter(Boolean).join(' '),
+      );
     };
-    if (waiting.current !== null && playing) return;
-    if (waiting.current !== null) clearTimeout(waiting.current);
-    waiting.current = setTimeout(speak, playing ? QUIET_MS : 150);
-  }, [run, place, playing, standing]);
+    if (timer.current !== null && isPlaying) return;
+    if (timer.current !== null) clearTimeout(timer.current);
+    timer.current = setTimeout(announce, isPlaying ? PLAYBACK_THROTTLE_MS : 150);
+  }, [run, position, isPlaying, verdicts]);
 
   useEffect(
     () => () => {
-      if (waiting.current !== null) clearTimeout(waiting.current);
+      if (timer.current !== null) clearTimeout(timer.current);
     },
     [],
   );
 
   return (
     <p className="visually-hidden" aria-live="polite" data-part="narration">
-      {said}
+      {announcement}
     </p>
   );
 }
 
-/** "Linearizable: violated." Of what was not known before only what is broken is news. */
-export function turned(before: Standing, now: Standing): string {
-  return Object.entries(now)
-    .filter(([name, words]) => words !== (before[name] ?? (words === 'violated' ? '' : words)))
-    .map(([name, words]) => `${capital(name)}: ${words}.`)
+/**
+ * Formats changed verdicts: "Linearizable: violated." A model's first verdict is announced only if it is a
+ * violation.
+ */
+export function formatVerdictChanges(previous: VerdictLabels, current: VerdictLabels): string {
+  return Object.entries(current)
+    .filter(([name, label]) => label !== (previous[name] ?? (label === 'violated' ? '' : label)))
+    .map(([name, label]) => `${capitalize(name)}: ${label}.`)
     .join(' ');
 }
 
-/** The same entry, also where it was told again because it was no longer kept. */
-const isSame = (a: Entry | undefined, b: Entry | undefined): boolean =>
+/** Compares by value, because evicted entries are recreated by replay. */
+const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
   a === b || (a !== undefined && b !== undefined && JSON.stringify(a) === JSON.stringify(b));
 
-/** What to say of a trace after another has been told up to its last entry; entries are shared between branches. */
-export function news(
+/**
+ * Describes how the trace has changed since the last announcement: new events, a seek backwards or another
+ * branch.
+ */
+export function formatTraceChanges(
   trace: readonly Entry[],
-  heard: { readonly entries: number; readonly last: Entry | undefined },
+  announced: { readonly entryCount: number; readonly last: Entry | undefined },
   scenario: Scenario,
   at: number,
 ): string {
-  if (entriesTo(trace) < heard.entries) return `Back at ${timeText(at)}.`;
-  const last = entryOf(trace, heard.entries - 1);
+  if (totalEntryCount(trace) < announced.entryCount) return `Back at ${formatTime(at)}.`;
+  const last = getEntry(trace, announced.entryCount - 1);
   const first = trace[0]?.id ?? 0;
-  if (first < heard.entries && !isSame(last, heard.last)) return `On another branch, at ${timeText(at)}.`;
-  const fresh = trace.slice(Math.max(0, heard.entries - first)).filter(tells);
-  if (fresh.length === 0) return '';
-  const left = fresh.length - MOST_SENTENCES;
-  const told = fresh.slice(-MOST_SENTENCES).map((entry) => `${clause(entry, scenario)}.`);
-  const skipped = left > 0 ? [`${left} more ${left === 1 ? 'event' : 'events'}, then:`] : [];
-  return [`At ${timeText(at)}:`, ...skipped, ...told].join(' ');
+  if (first < announced.entryCount && !isSameEntry(last, announced.last))
+    return `On another branch, at ${formatTime(at)}.`;
+  const newEntries = trace.slice(Math.max(0, announced.entryCount - first)).filter(isNotable);
+  if (newEntries.length === 0) return '';
+  const skippedCount = newEntries.length - MAX_SENTENCES;
+  const sentences = newEntries.slice(-MAX_SENTENCES).map((entry) => `${formatEntryClause(entry, scenario)}.`);
+  const skipped =
+    skippedCount > 0 ? [`${skippedCount} more ${skippedCount === 1 ? 'event' : 'events'}, then:`] : [];
+  return [`At ${formatTime(at)}:`, ...skipped, ...sentences].join(' ');
 }

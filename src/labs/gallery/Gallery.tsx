@@ -1,11 +1,100 @@
-/** The gallery: every sign of the figure, standing at the moment that shows it, and the pieces pages are made of. */
+/** The development gallery: a paused figure for each visual state, and the UI components. */
 
-import type { Catalogue } from '#/course/catalogue/read';
+import { useState } from 'react';
+import type { Catalogue } from '#/course/parse-catalogue';
 import type { ProtocolModule } from '#/protocols';
-import { Bench } from '../sandbox/Bench';
-import { fixtures } from './fixtures';
+import {
+  Button,
+  ButtonRow,
+  Checkbox,
+  Chip,
+  chipShapes,
+  Disclosure,
+  hues,
+  Notice,
+  NumberField,
+  PlayIcon,
+  RadioGroup,
+  Select,
+  Slider,
+  Switch,
+} from '#/ui';
+import { ScenarioFigure } from '../sandbox/ScenarioFigure';
+import { figureSamples } from './figure-samples';
 import styles from './Gallery.module.css';
-import { Pieces } from './Pieces';
+
+/** Buttons, fields, chips and notices in their various states. */
+const OPTIONS = [
+  { value: 'once', label: 'Once' },
+  { value: 'twice', label: 'Twice' },
+];
+
+function ComponentSamples() {
+  const [level, setLevel] = useState(50);
+  const [isOn, setOn] = useState(true);
+  const [choice, setChoice] = useState('once');
+  return (
+    <div className={styles.components}>
+      <section aria-label="Buttons">
+        <h3>Buttons</h3>
+        <ButtonRow label="Buttons">
+          <Button variant="primary" icon={<PlayIcon />}>
+            Play
+          </Button>
+          <Button>Step</Button>
+          <Button variant="quiet">Hint</Button>
+          <Button pressed>Pressed</Button>
+          <Button unavailable>Not now</Button>
+        </ButtonRow>
+      </section>
+      <section aria-label="Fields">
+        <h3>Fields</h3>
+        <Slider
+          label="Latency, each way"
+          value={level}
+          min={0}
+          max={400}
+          step={5}
+          defaultValue={50}
+          unit="ms"
+          valueText={(value) => `${value} milliseconds`}
+          onCommit={setLevel}
+        />
+        <NumberField label="Seed" value={level} min={0} max={400} onCommit={setLevel} />
+        <Select label="How often" value={choice} options={OPTIONS} onChange={setChoice} />
+        <RadioGroup legend="How often" value={choice} options={OPTIONS} onChange={setChoice} />
+        <Switch label="Retry" checked={isOn} onChange={setOn} />
+        <Checkbox label="Disk lost" checked={isOn} onChange={setOn} />
+      </section>
+      <section aria-label="Chips">
+        <h3>Chips</h3>
+        <p>
+          {chipShapes.map((shape, i) => (
+            <span key={shape}>
+              <Chip shape={shape} hue={hues[i % hues.length]}>
+                {shape}
+              </Chip>{' '}
+            </span>
+          ))}
+        </p>
+      </section>
+      <section aria-label="Notices">
+        <h3>Notices</h3>
+        <Notice tone="info" title="For your information">
+          A branch was made.
+        </Notice>
+        <Notice tone="warning" title="That run cannot be shown">
+          The scenario has changed since this link was made.
+        </Notice>
+        <Notice tone="error" title="Progress cannot be saved">
+          This browser lets the page store nothing.
+        </Notice>
+        <Notice tone="done">Link copied.</Notice>
+        <Disclosure summary="What the model leaves out">One client and one service.</Disclosure>
+      </section>
+    </div>
+  );
+}
 
 export interface GalleryProps {
   catalogue: Catalogue;
@@ -15,18 +104,18 @@ export interface GalleryProps {
 export function Gallery({ catalogue, modules }: GalleryProps) {
   return (
     <div className={styles.gallery}>
-      <h2>Signs</h2>
+      <h2>Figures</h2>
       <div className={styles.figures}>
-        {fixtures.map(({ id, title, says, scenario, variant, atUs, hide }) => {
-          const world = catalogue.scenarios[scenario];
-          const module = world && modules[world.protocol];
-          if (!world || !module) return null;
+        {figureSamples.map(({ id, title, description, scenario, variant, atUs, hide }) => {
+          const sampleScenario = catalogue.scenarios[scenario];
+          const module = sampleScenario && modules[sampleScenario.protocol];
+          if (!sampleScenario || !module) return null;
           return (
             <section key={id} id={id} aria-labelledby={`${id}-title`}>
               <h3 id={`${id}-title`}>{title}</h3>
-              <p>{says}</p>
-              <Bench
-                scenario={world}
+              <p>{description}</p>
+              <ScenarioFigure
+                scenario={sampleScenario}
                 module={module}
                 variant={variant}
                 opening={openings[id] ?? { atUs }}
@@ -36,13 +125,13 @@ export function Gallery({ catalogue, modules }: GalleryProps) {
           );
         })}
       </div>
-      <h2>Pieces</h2>
-      <Pieces />
+      <h2>Components</h2>
+      <ComponentSamples />
     </div>
   );
 }
 
-/** The same objects at each render, so that a figure is not made anew. */
+/** Stable objects, so that re-rendering doesn't recreate the players. */
 const openings: Readonly<Record<string, { readonly atUs: number }>> = Object.fromEntries(
-  fixtures.map(({ id, atUs }) => [id, { atUs }]),
+  figureSamples.map(({ id, atUs }) => [id, { atUs }]),
 );

@@ -4,7 +4,7 @@ import { createRoot, type Root } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { modelNames } from '#/checkers';
-import { KEY, says } from './document/shelf';
+import { STORAGE_KEY, STORAGE_WARNINGS } from './editor/draft-store';
 import { HistoryLab } from './HistoryLab';
 
 let root: Root;
@@ -25,24 +25,24 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-const show = () => act(() => root.render(<HistoryLab hash="" />));
+const renderLab = () => act(() => root.render(<HistoryLab hash="" />));
 const bars = () => [...page.querySelectorAll<HTMLElement>('[data-operation]')];
 const names = () => bars().map((bar) => bar.getAttribute('aria-label'));
-const named = (words: string): HTMLElement => {
-  const found = [...page.querySelectorAll<HTMLElement>('button')].find((b) => b.textContent === words);
-  if (!found) throw new Error(`No button is called ${words}.`);
+const findButton = (label: string): HTMLElement => {
+  const found = [...page.querySelectorAll<HTMLElement>('button')].find((b) => b.textContent === label);
+  if (!found) throw new Error(`No button is called ${label}.`);
   return found;
 };
-const press = (key: string, more: KeyboardEventInit = {}) =>
+const press = (key: string, init: KeyboardEventInit = {}) =>
   act(() => {
-    const event = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...more });
+    const event = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...init });
     document.activeElement?.dispatchEvent(event);
   });
 const verdict = (model: string) =>
   page.querySelector(`[data-model="${model}"]`)?.getAttribute('data-verdict');
 
-describe('the history lab', () => {
-  it('is drawn by a server with every verdict on its example, and no inline style', () => {
+describe('HistoryLab', () => {
+  it('renders all verdicts on the server, without inline styles', () => {
     const html = renderToString(<HistoryLab hash="" />);
     expect(html).not.toContain('style=');
     for (const model of modelNames) expect(html).toContain(`data-model="${model}" data-verdict=`);
@@ -50,20 +50,20 @@ describe('the history lab', () => {
     expect(html).toContain('C2: read, which gave 1, from 14 to 17, blamed');
   });
 
-  it('has one stop for Tab among the bars, and goes from bar to bar by arrows', () => {
-    show();
-    const stops = () => bars().filter((bar) => bar.tabIndex === 0);
-    expect(stops()).toHaveLength(1);
-    act(() => stops()[0]?.focus());
+  it('has one tab stop among the operations, and moves between them with arrow keys', () => {
+    renderLab();
+    const getTabStops = () => bars().filter((bar) => bar.tabIndex === 0);
+    expect(getTabStops()).toHaveLength(1);
+    act(() => getTabStops()[0]?.focus());
     press('End');
     expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^C2: read, which gave 1, from 14/);
-    expect(stops()).toEqual([document.activeElement]);
+    expect(getTabStops()).toEqual([document.activeElement]);
     press('ArrowDown');
     expect(document.activeElement?.getAttribute('aria-label')).toMatch(/^C3/);
   });
 
-  it('puts back by Escape what was taken up, and keeps by Enter where it was put', () => {
-    show();
+  it('cancels a keyboard move on Escape and commits it on Enter', () => {
+    renderLab();
     act(() => bars()[0]?.focus());
     press('Enter');
     press('ArrowRight');
@@ -73,49 +73,52 @@ describe('the history lab', () => {
     press('ArrowRight');
     press('Enter');
     expect(names()).toContainEqual(expect.stringMatching(/^C1: write 1, from 2 to 5/));
-    act(() => named('Undo').click());
+    act(() => findButton('Undo').click());
     expect(names()[0]).toMatch(/^C1: write 1, from 1 to 4/);
   });
 
-  it('leaves every other key, and the arrows of the fields, to the browser', () => {
-    show();
+  it('does not handle other keys', () => {
+    renderLab();
     act(() => bars()[0]?.focus());
     const event = new KeyboardEvent('keydown', { key: 'Tab', bubbles: true, cancelable: true });
     act(() => void document.activeElement?.dispatchEvent(event));
     expect(event.defaultPrevented).toBe(false);
   });
 
-  it('judges what was changed', async () => {
-    show();
+  it('checks the history again after an edit', async () => {
+    renderLab();
     expect(verdict('linearizable')).toBe('violated');
-    const stale = bars().find((bar) => /from 14/.test(bar.getAttribute('aria-label') ?? ''));
-    act(() => stale?.focus());
+    const isStale = bars().find((bar) => /from 14/.test(bar.getAttribute('aria-label') ?? ''));
+    act(() => isStale?.focus());
     press('Delete');
-    await act(() => vi.advanceTimersByTimeAsync(5_000));
+    await vi.waitFor(async () => {
+      await act(() => vi.advanceTimersByTimeAsync(1_000));
+      expect(page.querySelector('[data-mode=done]')).not.toBeNull();
+    }, 60_000);
     expect(verdict('linearizable')).toBe('ok');
-    expect(page.textContent).toContain('Strongest promises kept: linearizable.');
+    expect(page.textContent).toContain('Strongest models satisfied: linearizable.');
   });
 
-  it('keeps what was changed, and says so where it cannot', () => {
-    show();
-    act(() => named('Add operation').click());
+  it('saves edits, and warns if storage is full', () => {
+    renderLab();
+    act(() => findButton('Add operation').click());
     act(() => vi.advanceTimersByTime(1_000));
-    expect(localStorage.getItem(KEY)).toContain('"drawn"');
-    const full = () => {
+    expect(localStorage.getItem(STORAGE_KEY)).toContain('"drawn"');
+    const throwQuotaError = () => {
       throw Object.assign(new Error('full'), { name: 'QuotaExceededError' });
     };
     vi.spyOn(window, 'localStorage', 'get').mockReturnValue({
       ...localStorage,
       getItem: () => null,
-      setItem: full,
+      setItem: throwQuotaError,
     });
-    act(() => named('Add process').click());
+    act(() => findButton('Add process').click());
     act(() => vi.advanceTimersByTime(1_000));
-    expect(page.textContent).toContain(says.full);
+    expect(page.textContent).toContain(STORAGE_WARNINGS.full);
   });
 
-  it('offers all its operations in a table, with what the verdict says of each', () => {
-    show();
+  it('lists all operations in a table with their part in the verdict', () => {
+    renderLab();
     const rows = [...page.querySelectorAll('tbody tr')].map((row) => row.textContent);
     expect(rows).toHaveLength(5);
     expect(rows[4]).toContain('blamed');

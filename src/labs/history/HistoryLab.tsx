@@ -1,144 +1,148 @@
 /**
- * The history lab: a history one draws or opens, every model's verdict on it, and for each verdict the order that
- * explains it or the operations to blame. It begins with an example and with what was left here last time.
+ * The history lab: an editor for histories, with each consistency model's verdict and its evidence. It opens
+ * the saved draft, or an example.
  */
 
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
-import { conditionsOf, type ModelName } from '#/checkers';
+import { getConditions, type ModelName } from '#/checkers';
 import { cx, Notice, useEntrySnapshot } from '#/ui';
-import { createDesk } from './document/desk';
-import { type Drawn, historyOfDrawn, operationOf } from './document/drawn';
-import { KeptDrawings } from './document/KeptDrawings';
-import { OperationForm } from './document/OperationForm';
-import { shelfOn } from './document/shelf';
-import { useDeskState } from './document/use-desk';
-import { example, exampleVerdicts } from './example';
+import { type Draft, draftToHistory, findOperation } from './editor/draft';
+import { createDraftStore } from './editor/draft-store';
+import { createEditorStore, useEditorState } from './editor/editor-store';
+import { OperationForm } from './editor/OperationForm';
+import { SavedDrafts } from './editor/SavedDrafts';
+import { example, getExampleVerdicts } from './example';
+import { ExportPanel } from './files/ExportPanel';
 import { type OpenHandle, OpenPanel } from './files/OpenPanel';
-import { TakeAway } from './files/TakeAway';
 import { useFileDrop } from './files/use-file-drop';
 import styles from './HistoryLab.module.css';
-import { JobLine } from './judging/JobLine';
-import { useJudging } from './judging/use-judging';
 import { OperationTable } from './OperationTable';
 import { Toolbar } from './Toolbar';
-import { Tape } from './tape/Tape';
+import { TimelineEditor } from './timeline/TimelineEditor';
+import { getAnnotations } from './verdicts/annotations';
+import { CheckStatus } from './verdicts/CheckStatus';
 import { Examples } from './verdicts/Examples';
 import { Lattice } from './verdicts/Lattice';
-import { marksOf } from './verdicts/marks';
-import { Reason } from './verdicts/Reason';
+import { useDraftCheck } from './verdicts/use-draft-check';
+import { VerdictDetails } from './verdicts/VerdictDetails';
 
-const deskWithExample = () =>
-  createDesk(
+const createDefaultEditor = () =>
+  createEditorStore(
     example,
-    shelfOn(() => window.localStorage),
+    createDraftStore(() => window.localStorage),
   );
 
-/** Reads and writes are what this is about; of other objects nothing is said. */
-const isOneWriter = (drawn: Drawn): boolean =>
-  (drawn.object === 'register' || drawn.object === 'kv') &&
-  drawn.operations.length > 0 &&
-  conditionsOf(historyOfDrawn(drawn)).includes('one-writer');
+/** True for a read/write object on which each key has a single writer. */
+const isOneWriter = (draft: Draft): boolean =>
+  (draft.object === 'register' || draft.object === 'kv') &&
+  draft.operations.length > 0 &&
+  getConditions(draftToHistory(draft)).includes('one-writer');
 
-/** `hash` is the end of the address, from `#`; empty on the first render. */
+/** `hash` is the URL hash, which is empty in the first render. */
 export function HistoryLab({ hash }: { hash: string }) {
-  const [desk] = useState(deskWithExample);
+  const [editor] = useState(createDefaultEditor);
   const [step, setStep] = useState(1);
   const [model, setModel] = useState<ModelName>('linearizable');
   const [process, setProcess] = useState<string | null>(null);
-  const top = useRef<HTMLHeadingElement>(null);
-  const drawn = useDeskState(desk, (state) => state.drawn);
-  const selected = useDeskState(desk, (state) => state.selected);
-  const trouble = useDeskState(desk, (state) => state.trouble);
-  const judging = useJudging(desk, exampleVerdicts());
+  const heading = useRef<HTMLHeadingElement>(null);
+  const draft = useEditorState(editor, (state) => state.draft);
+  const selected = useEditorState(editor, (state) => state.selected);
+  const warning = useEditorState(editor, (state) => state.warning);
+  const check = useDraftCheck(editor, getExampleVerdicts());
 
   useEffect(() => {
-    desk.restore();
-    const leave = () => desk.flush();
-    const hear = ({ key }: StorageEvent) => desk.heard(key);
-    addEventListener('pagehide', leave);
-    addEventListener('storage', hear);
+    editor.restore();
+    const flush = () => editor.flush();
+    const handleStorage = ({ key }: StorageEvent) => editor.handleStorageEvent(key);
+    addEventListener('pagehide', flush);
+    addEventListener('storage', handleStorage);
     return () => {
-      removeEventListener('pagehide', leave);
-      removeEventListener('storage', hear);
-      leave();
+      removeEventListener('pagehide', flush);
+      removeEventListener('storage', handleStorage);
+      flush();
     };
-  }, [desk]);
+  }, [editor]);
 
-  const restored = useEntrySnapshot(() => ({ model, preview: desk.preview() }));
+  const restored = useEntrySnapshot(() => ({ model, preview: editor.preview() }));
   useEffect(() => {
     if (!restored) return;
     setModel(restored.model);
-    if (restored.preview) desk.open(restored.preview, 'to look at');
-  }, [restored, desk]);
+    if (restored.preview) editor.open(restored.preview, 'preview');
+  }, [restored, editor]);
 
-  const verdict = judging.verdicts[model];
-  const stale = !judging.fresh.includes(model);
-  const marks = useMemo(() => marksOf(drawn, verdict, process), [drawn, verdict, process]);
-  const oneWriter = useMemo(() => isOneWriter(drawn), [drawn]);
-  const op = operationOf(drawn, selected);
+  const verdict = check.verdicts[model];
+  const isStale = !check.currentModels.includes(model);
+  const annotations = useMemo(() => getAnnotations(draft, verdict, process), [draft, verdict, process]);
+  const hasOneWriter = useMemo(() => isOneWriter(draft), [draft]);
+  const op = findOperation(draft, selected);
   const onStep = useCallback((next: number) => setStep(next), []);
-  const show = (shown: ModelName) => {
-    setModel(shown);
-    top.current?.scrollIntoView({ block: 'start' });
-    top.current?.focus({ preventScroll: true });
+  const showModel = (next: ModelName) => {
+    setModel(next);
+    heading.current?.scrollIntoView({ block: 'start' });
+    heading.current?.focus({ preventScroll: true });
   };
-  const files = useRef<OpenHandle>(null);
-  const dropping = useFileDrop((file) => files.current?.take(file));
+  const importPanel = useRef<OpenHandle>(null);
+  const isDropping = useFileDrop((file) => importPanel.current?.openFile(file));
   return (
-    <div className={styles.lab} data-dropping={dropping || undefined}>
-      {trouble && (
+    <div className={styles.lab} data-dropping={isDropping || undefined}>
+      {warning && (
         <Notice tone="warning" title="Your drawing" live="polite">
-          {trouble}
+          {warning}
         </Notice>
       )}
-      <div className={styles.bench}>
+      <div className={styles.workspace}>
         <section className={styles.drawing} aria-labelledby="drawing-title">
-          <h2 id="drawing-title" ref={top} tabIndex={-1}>
+          <h2 id="drawing-title" ref={heading} tabIndex={-1}>
             The history
           </h2>
-          <Toolbar desk={desk} step={step} />
-          <figure className={styles.figure} aria-label={`The history: ${drawn.name}`}>
-            <Tape desk={desk} marks={marks} stale={stale} onStep={onStep} />
+          <Toolbar editor={editor} step={step} />
+          <figure className={styles.figure} aria-label={`The history: ${draft.name}`}>
+            <TimelineEditor editor={editor} annotations={annotations} isStale={isStale} onStep={onStep} />
             {op ? (
-              <OperationForm key={op.id} desk={desk} drawn={drawn} op={op} step={step} />
+              <OperationForm key={op.id} editor={editor} draft={draft} op={op} step={step} />
             ) : (
-              <p className={styles.none}>Choose a bar to edit what it did, when, and how it ended.</p>
+              <p className={styles.placeholder}>Choose a bar to edit what it did, when, and how it ended.</p>
             )}
           </figure>
         </section>
         <section className={styles.verdicts} aria-labelledby="verdicts-title">
-          <h2 id="verdicts-title">What it keeps</h2>
-          <JobLine judging={judging} operations={drawn.operations.length} />
-          {oneWriter && (
-            <p className={styles.aside}>
-              Each key here has one writer, so the three readings of causal consistency are one.
+          <h2 id="verdicts-title">Consistency models</h2>
+          <CheckStatus check={check} operations={draft.operations.length} />
+          {hasOneWriter && (
+            <p className={styles.note}>
+              Each key here has one writer, so the three definitions of causal consistency agree.
             </p>
           )}
-          <Lattice verdicts={judging.verdicts} fresh={judging.fresh} chosen={model} onChoose={setModel} />
-          <Reason
-            desk={desk}
+          <Lattice
+            verdicts={check.verdicts}
+            currentModels={check.currentModels}
+            selected={model}
+            onSelect={setModel}
+          />
+          <VerdictDetails
+            editor={editor}
             model={model}
             verdict={verdict}
-            marks={marks}
-            stale={stale}
+            annotations={annotations}
+            isStale={isStale}
             process={process}
             onProcess={setProcess}
           />
         </section>
         <section className={styles.files} aria-labelledby="files-title">
           <h2 id="files-title">Open and save</h2>
-          <OpenPanel desk={desk} hash={hash} ref={files} />
-          <TakeAway desk={desk} />
-          <KeptDrawings desk={desk} />
+          <OpenPanel editor={editor} hash={hash} ref={importPanel} />
+          <ExportPanel editor={editor} />
+          <SavedDrafts editor={editor} />
         </section>
       </div>
-      <section className={cx(styles.table, styles.screen)} aria-labelledby="examples-title">
+      <section className={cx(styles.table, styles.screenOnly)} aria-labelledby="examples-title">
         <h2 id="examples-title">Show me a history that is …</h2>
-        <Examples desk={desk} onShow={show} />
+        <Examples editor={editor} onShow={showModel} />
       </section>
       <section className={styles.table} aria-labelledby="table-title">
         <h2 id="table-title">The same as a table</h2>
-        <OperationTable desk={desk} marks={marks} />
+        <OperationTable editor={editor} annotations={annotations} />
       </section>
     </div>
   );

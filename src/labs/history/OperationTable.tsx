@@ -1,51 +1,56 @@
-/** Every operation in a table, a page of it at a time, each with a way to the form. */
+/** A paginated table of all operations. Clicking one selects it. */
 
 import { useState } from 'react';
 import { isOpen } from '#/checkers';
 import { Button, ButtonRow, type Column, Table } from '#/ui';
-import type { Desk } from './document/desk';
-import type { DrawnOperation } from './document/drawn';
-import { useDeskState } from './document/use-desk';
-import { deed, momentText } from './document/words';
+import type { DraftOperation } from './editor/draft';
+import type { EditorStore } from './editor/editor-store';
+import { useEditorState } from './editor/editor-store';
+import { formatAction, formatHistoryTime } from './editor/format-operation';
 import styles from './OperationTable.module.css';
-import type { Marks } from './verdicts/marks';
+import type { Annotations } from './verdicts/annotations';
 
-const A_PAGE = 25;
+const PAGE_SIZE = 25;
 
-const ending = (op: DrawnOperation): string =>
+const formatOutcome = (op: DraftOperation): string =>
   op.outcome === 'failed' ? 'failed' : isOpen(op) ? 'unknown' : 'answered';
 
-export function OperationTable({ desk, marks }: { desk: Desk; marks: Marks }) {
-  const drawn = useDeskState(desk, (state) => state.drawn);
-  const selected = useDeskState(desk, (state) => state.selected);
+export function OperationTable({ editor, annotations }: { editor: EditorStore; annotations: Annotations }) {
+  const draft = useEditorState(editor, (state) => state.draft);
+  const selected = useEditorState(editor, (state) => state.selected);
   const [page, setPage] = useState(0);
-  const { length } = drawn.operations;
-  const pages = Math.max(1, Math.ceil(length / A_PAGE));
-  const shown = Math.min(page, pages - 1);
-  const rows = drawn.operations.slice(shown * A_PAGE, (shown + 1) * A_PAGE);
-  const columns: readonly Column<DrawnOperation>[] = [
+  const { length } = draft.operations;
+  const pages = Math.max(1, Math.ceil(length / PAGE_SIZE));
+  const pageIndex = Math.min(page, pages - 1);
+  const rows = draft.operations.slice(pageIndex * PAGE_SIZE, (pageIndex + 1) * PAGE_SIZE);
+  const columns: readonly Column<DraftOperation>[] = [
     {
-      id: 'deed',
+      id: 'operation',
       header: 'Operation',
       rowHeader: true,
       cell: (op) => (
-        <button type="button" className={styles.pick} onClick={() => desk.select(op.id)}>
-          {deed(op, drawn.object)}
+        <button type="button" className={styles.pick} onClick={() => editor.select(op.id)}>
+          {formatAction(op, draft.object)}
         </button>
       ),
     },
     { id: 'process', header: 'Process', cell: (op) => op.process },
-    { id: 'start', header: 'Start', align: 'end', cell: (op) => momentText(op.start) },
-    { id: 'end', header: 'End', align: 'end', cell: (op) => (op.end === null ? 'none' : momentText(op.end)) },
-    { id: 'outcome', header: 'Outcome', cell: ending },
+    { id: 'start', header: 'Start', align: 'end', cell: (op) => formatHistoryTime(op.start) },
+    {
+      id: 'end',
+      header: 'End',
+      align: 'end',
+      cell: (op) => (op.end === null ? 'none' : formatHistoryTime(op.end)),
+    },
+    { id: 'outcome', header: 'Outcome', cell: formatOutcome },
     {
       id: 'verdict',
       header: 'In the verdict',
       cell: (op) =>
-        marks.blamed.has(op.id)
+        annotations.blamed.has(op.id)
           ? 'blamed'
-          : marks.places.has(op.id)
-            ? `number ${marks.places.get(op.id)?.place}`
+          : annotations.ranks.has(op.id)
+            ? `number ${annotations.ranks.get(op.id)?.rank}`
             : '',
     },
   ];
@@ -54,8 +59,8 @@ export function OperationTable({ desk, marks }: { desk: Desk; marks: Marks }) {
       <Table
         caption={
           pages === 1
-            ? `The operations of ${drawn.name}`
-            : `The operations of ${drawn.name}, ${shown * A_PAGE + 1} to ${shown * A_PAGE + rows.length} of ${length}`
+            ? `The operations of ${draft.name}`
+            : `The operations of ${draft.name}, ${pageIndex * PAGE_SIZE + 1} to ${pageIndex * PAGE_SIZE + rows.length} of ${length}`
         }
         columns={columns}
         rows={rows}
@@ -65,10 +70,10 @@ export function OperationTable({ desk, marks }: { desk: Desk; marks: Marks }) {
       />
       {pages > 1 && (
         <ButtonRow label="Pages of the table">
-          <Button unavailable={shown === 0} onClick={() => setPage(shown - 1)}>
+          <Button unavailable={pageIndex === 0} onClick={() => setPage(pageIndex - 1)}>
             Earlier operations
           </Button>
-          <Button unavailable={shown === pages - 1} onClick={() => setPage(shown + 1)}>
+          <Button unavailable={pageIndex === pages - 1} onClick={() => setPage(pageIndex + 1)}>
             Later operations
           </Button>
         </ButtonRow>

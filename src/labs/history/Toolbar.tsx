@@ -1,49 +1,58 @@
-/** What can be done to the drawing as a whole, and to which object it is about. */
+/** Controls for the whole history: object type, initial value, adding operations and processes, undo and redo. */
 
 import { type ObjectName, objectNames } from '#/checkers';
 import { Button, ButtonRow, PlusIcon, RedoIcon, Select, UndoIcon } from '#/ui';
-import type { Desk } from './document/desk';
-import { operationOf } from './document/drawn';
-import { add, addProcess, removeProcess, setInitial, setObject, spaceEvenly } from './document/edits';
-import { Typed } from './document/OperationForm';
-import { objectTitles } from './document/objects';
-import { useDeskState } from './document/use-desk';
-import { typedValue, valueText } from './document/values';
+import { findOperation } from './editor/draft';
+import type { EditorStore } from './editor/editor-store';
+import { useEditorState } from './editor/editor-store';
+import {
+  addProcess,
+  appendOperation,
+  removeProcess,
+  setInitial,
+  setObject,
+  spaceEvenly,
+} from './editor/edits';
+import { LiveTextField } from './editor/OperationForm';
+import { objectTitles } from './editor/operation-kinds';
+import { formatValue, parseValue } from './editor/value-syntax';
 import styles from './HistoryLab.module.css';
 
-export function Toolbar({ desk, step }: { desk: Desk; step: number }) {
-  const drawn = useDeskState(desk, (state) => state.drawn);
-  const selected = useDeskState(desk, (state) => state.selected);
-  const undoable = useDeskState(desk, (state) => state.past.length > 0);
-  const redoable = useDeskState(desk, (state) => state.future.length > 0);
-  const own = operationOf(drawn, selected)?.process;
-  // Beside what is selected, else wherever there is still room.
-  const process = [...(own === undefined ? [] : [own]), ...drawn.processes].find((each) =>
-    add(drawn, each, step),
+export function Toolbar({ editor, step }: { editor: EditorStore; step: number }) {
+  const draft = useEditorState(editor, (state) => state.draft);
+  const selected = useEditorState(editor, (state) => state.selected);
+  const canUndo = useEditorState(editor, (state) => state.past.length > 0);
+  const canRedo = useEditorState(editor, (state) => state.future.length > 0);
+  const selectedProcess = findOperation(draft, selected)?.process;
+  // Prefer the selected operation's process, and otherwise the first one with space.
+  const process = [...(selectedProcess === undefined ? [] : [selectedProcess]), ...draft.processes].find(
+    (item) => appendOperation(draft, item, step),
   );
-  const idle = drawn.processes.filter((each) => !drawn.operations.some((op) => op.process === each)).at(-1);
+  const emptyProcess = draft.processes
+    .filter((item) => !draft.operations.some((op) => op.process === item))
+    .at(-1);
 
   function addOperation(): void {
-    const added = process === undefined ? null : add(drawn, process, step);
-    if (added) desk.edit(() => added.drawn, added.id);
+    const added = process === undefined ? null : appendOperation(draft, process, step);
+    if (added) editor.edit(() => added.draft, added.id);
   }
 
   return (
     <div className={styles.toolbar}>
-      <div className={styles.about}>
+      <div className={styles.objectFields}>
         <Select
           label="Object"
-          value={drawn.object}
+          value={draft.object}
           options={objectNames.map((value: ObjectName) => ({ value, label: objectTitles[value] }))}
-          onChange={(object) => desk.edit((d) => setObject(d, object))}
+          onChange={(object) => editor.edit((d) => setObject(d, object))}
         />
-        <Typed
-          desk={desk}
-          label="Holds at first"
+        <LiveTextField
+          editor={editor}
+          label="Initial value"
           hint="Leave it blank for nothing."
-          text={valueText(drawn.initial)}
+          text={formatValue(draft.initial)}
           onText={(text) => {
-            desk.edit((d) => setInitial(d, typedValue(text)));
+            editor.edit((d) => setInitial(d, parseValue(text)));
             return null;
           }}
         />
@@ -52,32 +61,34 @@ export function Toolbar({ desk, step }: { desk: Desk; step: number }) {
         <Button icon={<PlusIcon size={18} />} unavailable={process === undefined} onClick={addOperation}>
           Add operation
         </Button>
-        <Button onClick={() => desk.edit((d) => addProcess(d)?.drawn ?? d)}>Add process</Button>
-        {idle !== undefined && (
-          <Button onClick={() => desk.edit((d) => removeProcess(d, idle))}>Remove {idle}</Button>
+        <Button onClick={() => editor.edit((d) => addProcess(d)?.draft ?? d)}>Add process</Button>
+        {emptyProcess !== undefined && (
+          <Button onClick={() => editor.edit((d) => removeProcess(d, emptyProcess))}>
+            Remove {emptyProcess}
+          </Button>
         )}
-        <Button icon={<UndoIcon size={18} />} unavailable={!undoable} onClick={desk.undo}>
+        <Button icon={<UndoIcon size={18} />} unavailable={!canUndo} onClick={editor.undo}>
           Undo
         </Button>
-        <Button icon={<RedoIcon size={18} />} unavailable={!redoable} onClick={desk.redo}>
+        <Button icon={<RedoIcon size={18} />} unavailable={!canRedo} onClick={editor.redo}>
           Redo
         </Button>
-        <Button variant="quiet" onClick={() => desk.edit(spaceEvenly)}>
+        <Button variant="quiet" onClick={() => editor.edit(spaceEvenly)}>
           Space evenly
         </Button>
         <Button
           variant="quiet"
           onClick={() =>
-            desk.open({
+            editor.open({
               name: 'my history',
-              object: drawn.object,
-              initial: drawn.initial,
+              object: draft.object,
+              initial: draft.initial,
               processes: ['C1', 'C2', 'C3'],
               operations: [],
             })
           }
         >
-          Start anew
+          New history
         </Button>
       </ButtonRow>
     </div>

@@ -1,8 +1,8 @@
-/** What the page begins with: a read that comes too late for the value it returns. */
+/** The history that the lab starts with: a stale read. */
 
-import { type History, judge, modelNames, usualBudget } from '#/checkers';
-import { type Drawn, drawnOf } from './document/drawn';
-import type { Verdicts } from './judging/job';
+import { checkHistory, DEFAULT_BUDGET, type History, modelNames } from '#/checkers';
+import { createDraft, type Draft } from './editor/draft';
+import type { Verdicts } from './verdicts/check-machine';
 
 const staleRead: History = {
   name: 'a stale read',
@@ -16,20 +16,20 @@ const staleRead: History = {
   ],
 };
 
-export const example: Drawn = drawnOf(staleRead, 'register');
+export const example: Draft = createDraft(staleRead, 'register');
 
-let seen: Verdicts | null = null;
+let cached: Verdicts | null = null;
 
-/** Small enough to be judged while the page is drawn, on a server as in a browser: the same sentences come out. */
-export function exampleVerdicts(): Verdicts {
-  seen ??= Object.fromEntries(
+/** Checks the example synchronously, which is fast enough for rendering on the server and the client. */
+export function getExampleVerdicts(): Verdicts {
+  cached ??= Object.fromEntries(
     modelNames.map((model) => [
       model,
       {
-        judgement: judge(staleRead, example.object, model, { budget: usualBudget }),
+        result: checkHistory(staleRead, example.object, model, { budget: DEFAULT_BUDGET }),
         ids: example.operations.map(({ id }) => id),
       },
     ]),
   );
-  return seen;
+  return cached;
 }

@@ -1,20 +1,21 @@
 /**
- * The sandbox: any scenario, or any run that somebody sent, on the whole bench. Its address holds the run; what is
- * wrong with an address is said in a sentence, with the nearest thing that can be shown.
+ * The sandbox: any scenario or shared run, with every fault and setting. An invalid link gets an explanation
+ * and, if possible, a fallback.
  */
 
 import { useCallback, useEffect, useRef, useState } from 'react';
-import { type Offered, offered } from '#/course/catalogue/offered';
-import { type Catalogue, scenarioNamed } from '#/course/catalogue/read';
-import { commandWords, timeText } from '#/figure';
-import { type KeptRun, linkOf, type Player, replay } from '#/player';
+import { listScenarios, type ScenarioListing } from '#/course/list-scenarios';
+import { type Catalogue, findScenario } from '#/course/parse-catalogue';
+import { formatCommand, formatTime } from '#/figure';
+import { createShareLink, loadSavedRun, type Player, type SavedRun } from '#/player';
 import type { ProtocolModule } from '#/protocols';
-import { asScenario, scenarioText } from '#/scenario/copy';
-import { MOST_STEPS } from '#/scenario/link/most-steps';
-import { type Nearest, unknownScenario } from '#/scenario/link/open';
+import { branchToScenario, serializeScenario } from '#/scenario/branch-to-scenario';
+import { MAX_STEPS } from '#/scenario/link/constants';
+import { type LinkFallback, rejectUnknownScenario } from '#/scenario/link/open';
 import type { RunPayload } from '#/scenario/link/payload';
 import { loadProtocol } from '#/scenario/protocol';
 import type { Scenario, Variant } from '#/scenario/schema/scenario';
+import { formatDigest } from '#/sim';
 import {
   Button,
   ButtonRow,
@@ -28,21 +29,56 @@ import {
   TextField,
   useEntrySnapshot,
 } from '#/ui';
-import { Bench } from './Bench';
-import { ExportRun } from './ExportRun';
-import { OtherRun } from './OtherRun';
+import { ExportMenu } from './ExportMenu';
 import { openLinkInWorker } from './open-link';
 import styles from './Sandbox.module.css';
+import { ScenarioFigure } from './ScenarioFigure';
 
-/** As the course counts its lessons, so that the list has an order that people know. */
-const choice = ({ scenario: { name, title }, lesson }: Offered) => ({
+interface DigestMismatchNoticeProps {
+  player: Player | null;
+  payload: RunPayload | null;
+}
+
+/**
+ * Warns if a shared run's digest differs from the link's. A long run is checked once it has been computed
+ * that far.
+ */
+function DigestMismatchNotice({ player, payload }: DigestMismatchNoticeProps) {
+  const [isMismatch, setMismatch] = useState(false);
+  useEffect(() => {
+    setMismatch(false);
+    if (!player || !payload) return;
+    const { cursor, digest } = payload;
+    const compareDigests = () => {
+      const { recordingId, frontier } = player.store.getState();
+      if (recordingId !== 0 || frontier < cursor.index) return;
+      unsubscribe();
+      setMismatch(formatDigest(player.recording.viewAt(0, cursor.index).digest) !== digest);
+    };
+    const unsubscribe = player.store.subscribe(compareDigests);
+    compareDigests();
+    return unsubscribe;
+  }, [player, payload]);
+  if (!isMismatch) return null;
+  return (
+    <Notice tone="warning" title="This run came out differently here" live="polite">
+      <p>
+        It has the same start and the same steps as the run in the link, but other things happened. The link
+        was probably made with another version of the lab.
+      </p>
+    </Notice>
+  );
+}
+
+/** Numbers scenarios by their lesson. */
+const toOption = ({ scenario: { name, title }, lesson }: ScenarioListing) => ({
   value: name,
   label: lesson === null ? title : `${lesson}. ${title}`,
   group: lesson === null ? 'More systems' : 'From the lessons',
 });
 
-/** What is on the bench. A new object is a new run. */
-export interface OnBench {
+/** The loaded run. A new object creates a new player. */
+export interface LoadedRun {
   readonly scenario: Scenario;
   readonly module: ProtocolModule;
   readonly payload: RunPayload | null;
@@ -50,185 +86,195 @@ export interface OnBench {
 }
 
 export interface SandboxProps {
-  /** What the page is prerendered with. */
+  /** The system that the page is prerendered with. */
   first: { readonly scenario: Scenario; readonly module: ProtocolModule };
   catalogue: Catalogue;
-  /** The end of the address, from `#`; empty on the first render. */
+  /** The URL hash, which is empty in the first render. */
   hash: string;
-  /** Where runs are kept on this device, and how one is kept; they are kept as they come to their end. */
-  shelf?: Shelf | undefined;
+  /** Stores each run with faults when it reaches its end. */
+  savedRuns?: SavedRunStore | undefined;
 }
 
-export interface Shelf {
-  /** The runs kept of each scenario, oldest first. */
-  readonly runs: Readonly<Record<string, readonly KeptRun[]>>;
+export interface SavedRunStore {
+  /** The saved runs by scenario name, oldest first. */
+  readonly runs: Readonly<Record<string, readonly SavedRun[]>>;
   save(scenario: string, player: Player): void;
 }
 
-const NONE: Variant = {};
+const DEFAULT_VARIANT: Variant = {};
 
-/** The scenario that an address names, as lessons do: `#scenario=raft-figure-8`. */
-const scenarioIn = (hash: string): string | null => /^#scenario=([a-z0-9-]{1,60})$/.exec(hash)?.[1] ?? null;
+/** Parses a hash such as `#scenario=raft-figure-8`. */
+const parseScenarioHash = (hash: string): string | null =>
+  /^#scenario=([a-z0-9-]{1,60})$/.exec(hash)?.[1] ?? null;
 
-function refusalOf(name: string, catalogue: Catalogue): { reason: string; nearest: null } | null {
-  const refused = unknownScenario(name, catalogue);
-  return refused.ok ? null : { reason: refused.reason, nearest: null };
+function getUnknownScenarioError(
+  name: string,
+  catalogue: Catalogue,
+): { reason: string; fallback: null } | null {
+  const rejection = rejectUnknownScenario(name, catalogue);
+  return rejection.ok ? null : { reason: rejection.reason, fallback: null };
 }
 
-export function Sandbox({ first, catalogue, hash: urlHash, shelf }: SandboxProps) {
-  const [bench, setBench] = useState<OnBench>({ ...first, payload: null, variant: NONE });
-  const [initialBench] = useState(bench);
+export function Sandbox({ first, catalogue, hash: urlHash, savedRuns }: SandboxProps) {
+  const [loaded, setLoaded] = useState<LoadedRun>({ ...first, payload: null, variant: DEFAULT_VARIANT });
+  const [initialRun] = useState(loaded);
   const [player, setPlayer] = useState<Player | null>(null);
-  const [wrong, setWrong] = useState<{ reason: string; nearest: Nearest | null } | null>(null);
+  const [error, setError] = useState<{ reason: string; fallback: LinkFallback | null } | null>(null);
   const [pasted, setPasted] = useState('');
-  const [opening, setOpening] = useState(false);
-  /** The end of the address for which there is a run by now, or a reason why there is none. */
-  const [answered, setAnswered] = useState('');
-  const latest = useRef(0);
+  const [isOpening, setOpening] = useState(false);
+  /** The last hash that has been opened or rejected. */
+  const [resolvedHash, setResolvedHash] = useState('');
+  const latestRequest = useRef(0);
 
-  const open = useCallback(
+  const openLink = useCallback(
     async (text: string) => {
-      const asked = ++latest.current;
+      const requestId = ++latestRequest.current;
       setOpening(true);
-      const opened = await openLinkInWorker(text, catalogue);
-      // Somebody has chosen something else since.
-      if (asked !== latest.current) return;
+      const result = await openLinkInWorker(text, catalogue);
+      // A newer request has replaced this one.
+      if (requestId !== latestRequest.current) return;
       setOpening(false);
-      if (!opened.ok) return setWrong(opened);
-      const { scenario, module, payload } = opened;
-      setWrong(null);
-      setBench({ scenario, module, payload, variant: payload.variant ?? NONE });
+      if (!result.ok) return setError(result);
+      const { scenario, module, payload } = result;
+      setError(null);
+      setLoaded({ scenario, module, payload, variant: payload.variant ?? DEFAULT_VARIANT });
     },
     [catalogue],
   );
 
-  const choose = useCallback(
-    async (name: string, variant: Variant = NONE) => {
-      const asked = ++latest.current;
+  const selectScenario = useCallback(
+    async (name: string, variant: Variant = DEFAULT_VARIANT) => {
+      const requestId = ++latestRequest.current;
       setOpening(false);
-      const scenario = scenarioNamed(catalogue, name);
-      if (!scenario) return setWrong(refusalOf(name, catalogue));
+      const scenario = findScenario(catalogue, name);
+      if (!scenario) return setError(getUnknownScenarioError(name, catalogue));
       const module = await loadProtocol(scenario.protocol);
-      if (asked !== latest.current) return;
-      setWrong(null);
-      setBench({ scenario, module, payload: null, variant });
+      if (requestId !== latestRequest.current) return;
+      setError(null);
+      setLoaded({ scenario, module, payload: null, variant });
     },
     [catalogue],
   );
 
   const defaultHash = useRef<string | null>(null);
   useEffect(() => {
-    defaultHash.current ??= player && linkOf(player);
+    defaultHash.current ??= player && createShareLink(player);
   }, [player]);
   const restoredHash = useEntrySnapshot((): string | null | undefined => {
-    if (!player || waits) return undefined;
-    const runHash = linkOf(player) ?? `#scenario=${bench.scenario.name}`;
+    if (!player || isPending) return undefined;
+    const runHash = createShareLink(player) ?? `#scenario=${loaded.scenario.name}`;
     // The default run is prerendered and needs no snapshot.
-    return bench === initialBench && runHash === defaultHash.current ? null : runHash;
+    return loaded === initialRun && runHash === defaultHash.current ? null : runHash;
   });
   // The snapshot includes what the user did after opening the link in the URL.
   const hash = restoredHash ?? urlHash;
 
-  const asks = scenarioIn(hash) !== null || hash.includes('s=');
+  const hasRunInHash = parseScenarioHash(hash) !== null || hash.includes('s=');
   useEffect(() => {
-    if (!asks) return;
-    let gone = false;
-    const name = scenarioIn(hash);
-    void (name === null ? open(hash) : choose(name)).finally(() => gone || setAnswered(hash));
+    if (!hasRunInHash) return;
+    let isCancelled = false;
+    const name = parseScenarioHash(hash);
+    void (name === null ? openLink(hash) : selectScenario(name)).finally(
+      () => isCancelled || setResolvedHash(hash),
+    );
     return () => {
-      gone = true;
+      isCancelled = true;
     };
-  }, [asks, hash, open, choose]);
-  // Until then the scenario on the bench would be taken for what was sent.
-  const waits = asks && answered !== hash;
+  }, [hasRunInHash, hash, openLink, selectScenario]);
+  // Hide the current run meanwhile, since it could be mistaken for the shared one.
+  const isPending = hasRunInHash && resolvedHash !== hash;
 
-  async function take({ scenario, payload }: Nearest): Promise<void> {
-    setWrong(null);
+  async function openFallback({ scenario, payload }: LinkFallback): Promise<void> {
+    setError(null);
     const module = await loadProtocol(scenario.protocol);
-    setBench({ scenario, module, payload, variant: payload?.variant ?? NONE });
+    setLoaded({ scenario, module, payload, variant: payload?.variant ?? DEFAULT_VARIANT });
   }
 
-  useKeeping(player, (p) => shelf?.save(bench.scenario.name, p));
+  useAutoSave(player, (p) => savedRuns?.save(loaded.scenario.name, p));
 
-  function again(run: KeptRun): void {
-    const refused = player && replay(player, run);
-    setWrong(refused ? { reason: refused, nearest: null } : null);
+  function restoreRun(run: SavedRun): void {
+    const rejection = player && loadSavedRun(player, run);
+    setError(rejection ? { reason: rejection, fallback: null } : null);
   }
 
-  const { scenario, module, variant, payload } = bench;
-  const link = () => {
-    const end = player && linkOf(player);
+  const { scenario, module, variant, payload } = loaded;
+  const getLink = () => {
+    const end = player && createShareLink(player);
     return end && `${window.location.href.split('#')[0]}${end}`;
   };
   const copyScenario = () => {
     if (!player) return null;
     const { branch } = player.store.getState();
-    return scenarioText(asScenario(scenario, player.variant, player.recording.branch(branch)));
+    return serializeScenario(branchToScenario(scenario, player.variant, player.recording.branch(branch)));
   };
 
-  const saved = shelf?.runs[scenario.name] ?? [];
+  const saved = savedRuns?.runs[scenario.name] ?? [];
   return (
     <div className={styles.sandbox}>
-      <div className={cx(styles.head, waits && styles.waits)} data-part="on-bench">
+      <div className={cx(styles.header, isPending && styles.pending)} data-part="run-header">
         <Select
           label="Scenario"
           value={scenario.name}
-          options={offered(catalogue, scenario.name).map(choice)}
-          onChange={(name) => void choose(name)}
+          options={listScenarios(catalogue, scenario.name).map(toOption)}
+          onChange={(name) => void selectScenario(name)}
         />
         <NumberField
           label="Seed"
           value={variant.seed ?? scenario.seed}
           min={0}
           max={4_294_967_295}
-          onCommit={(seed) => void choose(scenario.name, { ...variant, seed })}
+          onCommit={(seed) => void selectScenario(scenario.name, { ...variant, seed })}
         />
         <CopyButton
           icon={<LinkIcon />}
-          text={link}
-          copied="Link copied. It opens this run."
-          failed={`This run is too long: a link holds at most ${MOST_STEPS} steps. Copy it as a scenario instead.`}
+          text={getLink}
+          successMessage="Link copied. It opens this run."
+          failureMessage={`This run is too long: a link holds at most ${MAX_STEPS} steps. Copy it as a scenario instead.`}
         >
           Copy link to this run
         </CopyButton>
-        <CopyButton icon={<CopyIcon />} text={copyScenario} copied="Copied: the run as a scenario, in JSON.">
+        <CopyButton
+          icon={<CopyIcon />}
+          text={copyScenario}
+          successMessage="Copied: the run as a scenario, in JSON."
+        >
           Copy as scenario
         </CopyButton>
-        <ExportRun player={player} />
+        <ExportMenu player={player} />
       </div>
       <p role="status" className={styles.opening}>
-        {(opening || waits) && 'Opening the run from the link…'}
+        {(isOpening || isPending) && 'Opening the run from the link…'}
       </p>
-      <OtherRun player={player} payload={payload} />
-      {wrong && (
+      <DigestMismatchNotice player={player} payload={payload} />
+      {error && (
         <Notice tone="warning" title="That run cannot be shown" live="assertive">
-          {wrong.reason}
-          {wrong.nearest && (
+          {error.reason}
+          {error.fallback && (
             <ButtonRow label="Instead">
-              <Button onClick={() => wrong.nearest && void take(wrong.nearest)}>
-                Show {wrong.nearest.words}
+              <Button onClick={() => error.fallback && void openFallback(error.fallback)}>
+                Show {error.fallback.description}
               </Button>
             </ButtonRow>
           )}
         </Notice>
       )}
-      {!waits && (
-        <Bench
+      {!isPending && (
+        <ScenarioFigure
           key={`${scenario.name} ${payload?.digest ?? ''} ${variant.seed ?? ''}`}
           scenario={scenario}
           module={module}
           variant={variant}
           {...(payload ? { steps: payload.steps, opening: payload.cursor } : {})}
-          all
+          isSandbox
           onPlayer={setPlayer}
         />
       )}
-      <div className={styles.other}>
+      <div className={styles.extras}>
         <form
           className={styles.paste}
           onSubmit={(event) => {
             event.preventDefault();
-            void open(pasted);
+            void openLink(pasted);
           }}
         >
           <TextField label="Open a shared link" value={pasted} onChange={setPasted} />
@@ -240,8 +286,8 @@ export function Sandbox({ first, catalogue, hash: urlHash, shelf }: SandboxProps
             <ol className={styles.saved}>
               {saved.map((run) => (
                 <li key={JSON.stringify(run)}>
-                  <Button variant="quiet" onClick={() => again(run)}>
-                    {told(run.steps, scenario)}
+                  <Button variant="quiet" onClick={() => restoreRun(run)}>
+                    {formatSavedRun(run.steps, scenario)}
                   </Button>
                 </li>
               ))}
@@ -253,25 +299,25 @@ export function Sandbox({ first, catalogue, hash: urlHash, shelf }: SandboxProps
   );
 }
 
-/** What was done in a run, as its name. */
-const told = (steps: KeptRun['steps'], scenario: Scenario): string =>
+/** Names a run by its first commands. */
+const formatSavedRun = (steps: SavedRun['steps'], scenario: Scenario): string =>
   steps
     .slice(0, 4)
-    .map((step) => `${commandWords(step.command, scenario)} at ${timeText(step.at)}`)
+    .map((step) => `${formatCommand(step.command, scenario)} at ${formatTime(step.at)}`)
     .join(', ') + (steps.length > 4 ? ` and ${steps.length - 4} more` : '');
 
-/** Keeps a run when it comes to its end, if anything was done in it. */
-function useKeeping(player: Player | null, keep: (player: Player) => void): void {
-  const latest = useRef(keep);
+/** Calls `save` when a run with at least one command reaches its end. */
+function useAutoSave(player: Player | null, save: (player: Player) => void): void {
+  const latest = useRef(save);
   useEffect(() => {
-    latest.current = keep;
+    latest.current = save;
   });
   useEffect(() => {
     if (!player) return;
     let last = '';
-    return player.store.subscribe(({ over, index, frontier, branch, run }) => {
-      const end = `${run} ${branch} ${index}`;
-      if (!over || index < frontier || end === last) return;
+    return player.store.subscribe(({ isComplete, index, frontier, branch, recordingId }) => {
+      const end = `${recordingId} ${branch} ${index}`;
+      if (!isComplete || index < frontier || end === last) return;
       last = end;
       if (player.recording.branch(branch).steps.length > 0) latest.current(player);
     });

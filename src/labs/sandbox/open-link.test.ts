@@ -1,29 +1,31 @@
 import { expect, it } from 'vitest';
 import { scenarioLoaders } from '#/catalogue/loaders';
-import { readCatalogue } from '#/course/catalogue/read';
-import { Player, stillness } from '#/player';
-import { payloadOf } from '#/scenario/link/payload';
-import { encodeLink } from '#/scenario/link/text';
+import { parseCatalogue } from '#/course/parse-catalogue';
+import { nullTicker, Player } from '#/player';
+import { encodeLink } from '#/scenario/link/codec';
+import { createPayload } from '#/scenario/link/payload';
 import { loadProtocol } from '#/scenario/protocol';
 import * as jobs from '#/workers/simulation-jobs';
 import { createTestClient } from '#/workers/test-client.fixture';
 import { openLinkInWorker } from './open-link';
 
-const { catalogue } = readCatalogue({
+const { catalogue } = parseCatalogue({
   lessons: [],
-  scenarios: [{ from: 'home', data: await scenarioLoaders.home() }],
+  scenarios: [{ source: 'home', data: await scenarioLoaders.home() }],
 });
 const scenario = catalogue.scenarios.home as NonNullable<typeof catalogue.scenarios.home>;
 const module = await loadProtocol('ask');
-const { recording } = new Player({ scenario, module, ticker: stillness });
+const { recording } = new Player({ scenario, module, ticker: nullTicker });
 recording.advance(0, 500_000);
 const index = recording.frontier(0);
-const link = encodeLink(payloadOf({ scenario, module, recording, branch: 0, index, at: 500_000 })) as string;
+const link = encodeLink(
+  createPayload({ scenario, module, recording, branch: 0, index, at: 500_000 }),
+) as string;
 
 it('opens a link with or without a worker', async () => {
   for (const client of [createTestClient(jobs).client, undefined]) {
     const result = await openLinkInWorker(link, catalogue, client);
-    expect(result).toMatchObject({ ok: true, whole: true, payload: { cursor: { index } } });
+    expect(result).toMatchObject({ ok: true, isFullyReplayed: true, payload: { cursor: { index } } });
     expect(result.ok && result.module).toBe(module);
   }
 });
@@ -32,7 +34,7 @@ it('rejects a damaged link without starting a worker', async () => {
   const { client, workers } = createTestClient(jobs);
   expect(await openLinkInWorker('#s=v1.AAAA', catalogue, client)).toMatchObject({
     ok: false,
-    why: 'damaged',
+    code: 'damaged',
   });
   expect(workers).toEqual([]);
 });

@@ -1,6 +1,6 @@
-import { type Catalogue, scenarioNamed } from '#/course/catalogue/read';
-import { type Opened, unknownScenario } from '#/scenario/link/open';
-import { readLink } from '#/scenario/link/text';
+import { type Catalogue, findScenario } from '#/course/parse-catalogue';
+import { decodeLink } from '#/scenario/link/codec';
+import { type OpenLinkResult, rejectUnknownScenario } from '#/scenario/link/open';
 import { loadProtocol } from '#/scenario/protocol';
 import { createSimulationClient } from '#/workers/clients';
 import { JobTimeoutError } from '#/workers/worker-client';
@@ -15,12 +15,12 @@ export async function openLinkInWorker(
   text: string,
   catalogue: Catalogue,
   client = sharedClient,
-): Promise<Opened> {
-  const parsed = readLink(text);
-  if (!parsed.ok) return { ...parsed, nearest: null };
+): Promise<OpenLinkResult> {
+  const parsed = decodeLink(text);
+  if (!parsed.ok) return { ...parsed, fallback: null };
   const { payload } = parsed;
-  const scenario = scenarioNamed(catalogue, payload.scenario);
-  if (!scenario) return unknownScenario(payload.scenario, catalogue);
+  const scenario = findScenario(catalogue, payload.scenario);
+  if (!scenario) return rejectUnknownScenario(payload.scenario, catalogue);
   const fallback = async () => (await import('#/workers/simulation-jobs')).replayLink;
   try {
     const result = await client.run('replayLink', { payload, scenario }, { timeoutMs: TIMEOUT_MS, fallback });
@@ -30,6 +30,6 @@ export async function openLinkInWorker(
       error instanceof JobTimeoutError
         ? 'This run takes too long to compute, so the lab does not open it.'
         : 'This run could not be loaded. Check your connection and reload the page.';
-    return { ok: false, why: 'does not replay', reason, nearest: null };
+    return { ok: false, code: 'does not replay', reason, fallback: null };
   }
 }

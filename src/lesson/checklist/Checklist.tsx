@@ -1,75 +1,83 @@
-/** What a learner takes home: their own calls, by six questions. Each “no” says what to do first, and why. */
+/** The take-home checklist: six questions about each remote call in the learner's own system. */
 
 import { useEffect, useState } from 'react';
 import { Button, ButtonRow, CopyButton, CopyIcon, PlusIcon, TextField } from '#/ui';
 import { useLesson } from '../page/LessonContext';
-import { learnersProgress, useAllProgress } from '../progress/use-progress';
-import styles from './Checklist.module.css';
 import {
-  type Answer,
-  answers,
   type Call,
+  type ChecklistAnswer,
+  type Checklist as ChecklistData,
+  checklistAnswers,
   emptyCall,
   emptyChecklist,
-  type Checklist as List,
-  LONGEST_LINE,
-  LONGEST_NAME,
-  MOST_CALLS,
-} from './checklist-state';
-import { type Item, items } from './items';
-import { markdownOf, nameOf, tasksOf } from './to-do';
+  MAX_CALL_NAME_LENGTH,
+  MAX_CALLS,
+  MAX_CUSTOM_ITEM_LENGTH,
+} from '../progress/checklist';
+import { getProgressStore, useAllProgress } from '../progress/use-progress';
+import styles from './Checklist.module.css';
+import {
+  type ChecklistItem,
+  checklistItems,
+  formatChecklist,
+  getCallName,
+  getTasks,
+} from './checklist-items';
 
-const change = (make: (list: List) => List) => learnersProgress().changeChecklist(make);
+const updateChecklist = (update: (list: ChecklistData) => ChecklistData) =>
+  getProgressStore().updateChecklist(update);
 
-const put = (list: List, place: number, changed: Partial<Call>): List => ({
+const updateCall = (list: ChecklistData, index: number, patch: Partial<Call>): ChecklistData => ({
   ...list,
-  calls: list.calls.map((call, i) => (i === place ? { ...call, ...changed } : call)),
+  calls: list.calls.map((call, i) => (i === index ? { ...call, ...patch } : call)),
 });
 
-const withCall = (list: List): List =>
-  list.calls.length < MOST_CALLS ? { ...list, calls: [...list.calls, emptyCall] } : list;
+const addCall = (list: ChecklistData): ChecklistData =>
+  list.calls.length < MAX_CALLS ? { ...list, calls: [...list.calls, emptyCall] } : list;
 
 export function Checklist() {
   const progress = useAllProgress();
   const checklist = progress?.checklist ?? emptyChecklist;
   const { base } = useLesson();
-  const { calls, own } = checklist;
-  const [monday] = tasksOf(checklist);
+  const { calls, own: customItem } = checklist;
+  const [firstTask] = getTasks(checklist);
 
   return (
-    // What is written before the kept list has been read would take its place.
+    // Inert until the saved checklist has loaded, because an earlier edit would overwrite it.
     <section
       className={styles.checklist}
       data-part="checklist"
       aria-label="Your checklist"
       inert={progress === null}
     >
-      {calls.map((call, place) => (
-        <OneCall
+      {calls.map((call, index) => (
+        <CallFieldset
           // biome-ignore lint/suspicious/noArrayIndexKey: calls are only added at the end, and never move.
-          key={place}
-          {...{ call, place }}
-          monday={monday?.place === place ? monday.item : null}
-          onChange={(changed) => change((list) => put(list, place, changed))}
+          key={index}
+          {...{ call, index }}
+          firstItem={firstTask?.index === index ? firstTask.item : null}
+          onChange={(patch) => updateChecklist((list) => updateCall(list, index, patch))}
         />
       ))}
       <TextField
         label="A line of your own"
         hint="What did your last incident teach you?"
-        value={own}
-        maxLength={LONGEST_LINE}
-        onChange={(text) => change((list) => ({ ...list, own: text }))}
+        value={customItem}
+        maxLength={MAX_CUSTOM_ITEM_LENGTH}
+        onChange={(text) => updateChecklist((list) => ({ ...list, own: text }))}
       />
-      <ButtonRow className={styles.acts}>
-        {calls.length < MOST_CALLS && (
-          <Button icon={<PlusIcon size={16} />} onClick={() => change(withCall)}>
+      <ButtonRow className={styles.actions}>
+        {calls.length < MAX_CALLS && (
+          <Button icon={<PlusIcon size={16} />} onClick={() => updateChecklist(addCall)}>
             Add a call
           </Button>
         )}
         <CopyButton
           icon={<CopyIcon size={16} />}
-          copied="Copied."
-          text={() => markdownOf(checklist, (slug) => new URL(`${base}learn/${slug}/`, location.href).href)}
+          successMessage="Copied."
+          text={() =>
+            formatChecklist(checklist, (slug) => new URL(`${base}learn/${slug}/`, location.href).href)
+          }
         >
           Copy as Markdown
         </CopyButton>
@@ -79,46 +87,46 @@ export function Checklist() {
   );
 }
 
-interface OneCallProps {
+interface CallFieldsetProps {
   call: Call;
-  place: number;
-  /** The item to begin with, if it is one of this call. */
-  monday: Item | null;
-  onChange: (changed: Partial<Call>) => void;
+  index: number;
+  /** The highest-priority item, if it belongs to this call. */
+  firstItem: ChecklistItem | null;
+  onChange: (patch: Partial<Call>) => void;
 }
 
-function OneCall({ call, place, monday, onChange }: OneCallProps) {
-  const answer = (item: Item, value: string) => {
+function CallFieldset({ call, index, firstItem, onChange }: CallFieldsetProps) {
+  const setAnswer = (item: ChecklistItem, value: string) => {
     const { [item.id]: _, ...others } = call.answers;
-    onChange({ answers: value === '' ? others : { ...others, [item.id]: value as Answer } });
+    onChange({ answers: value === '' ? others : { ...others, [item.id]: value as ChecklistAnswer } });
   };
   return (
     <fieldset className={styles.call}>
-      <legend className="visually-hidden">{nameOf(call, place)}</legend>
+      <legend className="visually-hidden">{getCallName(call, index)}</legend>
       <TextField
-        label={`Call ${place + 1}`}
+        label={`Call ${index + 1}`}
         placeholder="Payments, database, mail …"
         value={call.name}
-        maxLength={LONGEST_NAME}
+        maxLength={MAX_CALL_NAME_LENGTH}
         onChange={(name) => onChange({ name })}
       />
       <ul className={styles.items}>
-        {items.map((item) => (
+        {checklistItems.map((item) => (
           <li key={item.id}>
             <label className={styles.item}>
-              {item.asks}
+              {item.statement}
               <select
                 className={styles.answer}
                 value={call.answers[item.id] ?? ''}
-                onChange={(event) => answer(item, event.target.value)}
+                onChange={(event) => setAnswer(item, event.target.value)}
               >
                 <option value="">?</option>
-                {answers.map((each) => (
-                  <option key={each}>{each}</option>
+                {checklistAnswers.map((choice) => (
+                  <option key={choice}>{choice}</option>
                 ))}
               </select>
             </label>
-            {call.answers[item.id] === 'no' && <FirstStep item={item} isForMonday={item === monday} />}
+            {call.answers[item.id] === 'no' && <FirstStep item={item} isFirstTask={item === firstItem} />}
           </li>
         ))}
       </ul>
@@ -126,24 +134,24 @@ function OneCall({ call, place, monday, onChange }: OneCallProps) {
   );
 }
 
-function FirstStep({ item, isForMonday }: { item: Item; isForMonday: boolean }) {
+function FirstStep({ item, isFirstTask }: { item: ChecklistItem; isFirstTask: boolean }) {
   const { base } = useLesson();
-  const { without, first, code, lesson } = item;
+  const { risk, firstStep, code, lesson } = item;
   return (
-    <div className={styles.step} data-monday={isForMonday}>
+    <div className={styles.step} data-first-task={isFirstTask}>
       <p>
-        {without} <a href={`${base}learn/${lesson}/`}>What helps</a>
+        {risk} <a href={`${base}learn/${lesson}/`}>What helps</a>
       </p>
       <p>
-        <strong>{isForMonday ? 'Start here on Monday:' : 'First step:'}</strong> {first}
+        <strong>{isFirstTask ? 'Start here on Monday:' : 'First step:'}</strong> {firstStep}
       </p>
       {code && (
         <>
           <pre translate="no" className={styles.code}>
             <code>{code.text}</code>
           </pre>
-          <div className={styles.acts}>
-            <CopyButton icon={<CopyIcon size={16} />} copied="Copied." text={() => code.text}>
+          <div className={styles.actions}>
+            <CopyButton icon={<CopyIcon size={16} />} successMessage="Copied." text={() => code.text}>
               {code.language === 'sql' ? 'Copy the query' : 'Copy the code'}
             </CopyButton>
           </div>
@@ -153,15 +161,15 @@ function FirstStep({ item, isForMonday }: { item: Item; isForMonday: boolean }) 
   );
 }
 
-/** Prints the checklist and nothing else of the page. */
+/** Prints only the checklist. */
 function PrintButton() {
-  const [isPrinting, print] = useState(false);
+  const [isPrinting, setIsPrinting] = useState(false);
   useEffect(() => {
     if (!isPrinting) return;
-    document.documentElement.dataset.prints = 'checklist';
+    document.documentElement.dataset.print = 'checklist';
     window.print();
-    delete document.documentElement.dataset.prints;
-    print(false);
+    delete document.documentElement.dataset.print;
+    setIsPrinting(false);
   }, [isPrinting]);
-  return <Button onClick={() => print(true)}>Print</Button>;
+  return <Button onClick={() => setIsPrinting(true)}>Print</Button>;
 }

@@ -1,26 +1,65 @@
-/**
- * What the parts of a lesson share: its data, its lab, its two lasting players, where the learner stands, and the
- * figures that are on the page.
- */
+/** The state shared by all components of a lesson page. */
 
-import { createContext, type ReactNode, useContext, useEffect, useState } from 'react';
+import {
+  type ComponentType,
+  createContext,
+  type ReactNode,
+  useContext,
+  useEffect,
+  useState,
+  useSyncExternalStore,
+} from 'react';
 import { type Actor, createActor } from 'xstate';
 import type { LessonData } from '#/course/schema/lesson';
+import type { Question } from '#/course/schema/quiz';
+import type { PlayGate } from '#/figure';
 import type { Player } from '#/player';
-import { Figures } from '../players/figures';
-import { createPlayer, createTeller } from '../players/use-player';
+import type { ProtocolModule } from '#/protocols';
+import type { Scenario } from '#/scenario/schema/scenario';
+import { PlayerRegistry } from '../players/player-registry';
+import { createPlayer, createStoryPlayer } from '../players/use-player';
 import type { LessonProgress } from '../progress/progress';
-import { learnersProgress, useLessonProgress } from '../progress/use-progress';
-import type { LoadedKinds } from '../questions/kinds/load';
-import { Desk } from './desk';
-import { type FlowEvent, flow } from './flow';
-import { createLab, type Lab } from './lab';
-import type { PreparedLesson } from './prepare';
-import { reachedIn } from './reached';
-import { waitsFor } from './waits';
+import { getProgressStore, useLessonProgress } from '../progress/use-progress';
+import { FigureController } from './figure-controller';
+import { type FlowEvent, getPartState, getRestoredStates, type LessonPart, lessonFlow } from './flow';
+import { createLessonSimulator, type LessonSimulator } from './lesson-simulator';
 
-/** What the prover found out about one claim, as its stamp says. */
-export interface Proof {
+const playGateReasons = {
+  answer: 'What do you think will happen? Answer first.',
+  confidence: 'Say how sure you are first.',
+};
+
+/**
+ * Blocks Play until the prediction is made. The default `skip` is for the first render, before the intro has
+ * mounted.
+ */
+export const createPlayGate = (missing: keyof typeof playGateReasons, skip = () => {}): PlayGate => ({
+  reason: playGateReasons[missing],
+  skip,
+});
+
+export type QuestionComponent = ComponentType<{ question: never }>;
+
+export interface LazyQuestionComponent {
+  /** Null until loaded. */
+  readonly current: QuestionComponent | null;
+  readonly promise: Promise<QuestionComponent>;
+  /** Starts loading, unless it already has. Can be called again after a failure. */
+  load(): void;
+}
+
+export type QuestionComponents = Partial<Readonly<Record<Question['kind'], LazyQuestionComponent>>>;
+
+/** A lesson with everything loaded that its first render needs. See `prepareLesson`. */
+export interface PreparedLesson {
+  readonly data: LessonData;
+  readonly module: ProtocolModule;
+  readonly extraScenarios: Readonly<Record<string, Scenario>>;
+  readonly questionComponents: QuestionComponents;
+}
+
+/** The verification result of one claim. */
+export interface ClaimResult {
   readonly verdict: string;
   readonly detail: string;
 }
@@ -28,47 +67,51 @@ export interface Proof {
 export interface Lesson {
   readonly slug: string;
   readonly data: LessonData;
-  readonly lab: Lab;
-  /** The lab of a stage; the lesson's own where none is named. */
-  labOn(stage: string | undefined): Lab;
-  /** The kinds of questions that were loaded for this lesson. */
-  readonly kinds: LoadedKinds;
-  /** The run of the opening figure: the learner's own. */
-  readonly main: Player;
-  /** The run that the beats tell. */
-  readonly story: Player;
-  /** The lesson's one figure, and whose turn it is in it. */
-  readonly desk: Desk;
-  readonly flow: Actor<typeof flow>;
-  /** The players whose figures are on the page; the prose points at them. */
-  readonly figures: Figures;
-  /** From this page to the top of the lab: `../../`. */
+  readonly simulator: LessonSimulator;
+  /**
+   * Returns the simulator for one of the lesson's extra scenarios, or for its main scenario if `name` is
+   * undefined.
+   * @throws If the lesson has no such scenario.
+   */
+  getSimulator(name: string | undefined): LessonSimulator;
+  /** The lazily loaded question components that this lesson uses. */
+  readonly questionComponents: QuestionComponents;
+  /** The intro's player, which the learner controls. */
+  readonly introPlayer: Player;
+  /** The story's player, created on first use. */
+  readonly storyPlayer: Player;
+  /** Decides which run the lesson's figure shows. */
+  readonly figure: FigureController;
+  readonly flow: Actor<typeof lessonFlow>;
+  /** The players currently on the page, for chips to highlight events in. */
+  readonly players: PlayerRegistry;
+  /** Relative URL of the site root, such as `../../`. */
   readonly base: string;
-  /** Something was done: the flow goes on, and what it left behind is kept. */
-  did(event: FlowEvent, change?: (lesson: LessonProgress) => LessonProgress): void;
-  keep(change: (lesson: LessonProgress) => LessonProgress): void;
-  /** What has been kept of this lesson, now. */
-  keptLesson(): LessonProgress;
+  /** Sends an event to the flow machine, and optionally updates the stored progress. */
+  dispatch(event: FlowEvent, update?: (lesson: LessonProgress) => LessonProgress): void;
+  updateProgress(update: (lesson: LessonProgress) => LessonProgress): void;
+  /** Returns this lesson's current progress, without subscribing to it. */
+  getProgress(): LessonProgress;
 }
 
 const LessonContext = createContext<Lesson | null>(null);
 
-/** By claim; empty where nothing was proved. Apart from the lesson, because they change while its author writes. */
-export const Proofs = createContext<Readonly<Record<string, Proof>>>({});
+/** Verification results by claim id. A separate context, because they update live during authoring. */
+export const ClaimResultsContext = createContext<Readonly<Record<string, ClaimResult>>>({});
 
 export function useLesson(): Lesson {
   const lesson = useContext(LessonContext);
-  if (!lesson) throw new Error('This part stands outside a lesson: wrap the page in a LessonProvider.');
+  if (!lesson) throw new Error('useLesson must be used inside a LessonProvider.');
   return lesson;
 }
 
 export interface LessonProviderProps {
   lesson: PreparedLesson;
   slug: string;
-  proofs?: Readonly<Record<string, Proof>> | undefined;
-  /** Whether the page begins with the prediction: then Play waits for it from the first moment. */
-  asks?: boolean | undefined;
-  /** From this page to the top of the lab. A lesson lies two folders deep. */
+  claimResults?: Readonly<Record<string, ClaimResult>> | undefined;
+  /** True if the intro contains the prediction, so that Play is blocked from the first render. */
+  startsWithPrediction?: boolean | undefined;
+  /** Relative URL of the site root. Defaults to `../../`. */
   base?: string | undefined;
   children: ReactNode;
 }
@@ -76,79 +119,95 @@ export interface LessonProviderProps {
 export function LessonProvider({
   lesson,
   slug,
-  proofs = {},
-  asks = false,
+  claimResults = {},
+  startsWithPrediction = false,
   base = '../../',
   children,
 }: LessonProviderProps) {
-  const [shared] = useState(() => createLesson(lesson, slug, base, asks));
+  const [context] = useState(() => createLesson(lesson, slug, base, startsWithPrediction));
   const progress = useLessonProgress(slug);
-  const { flow: actor, data } = shared;
+  const { flow: actor, data } = context;
 
   useEffect(() => {
-    actor.send({ type: 'RESTORE', reached: reachedIn(progress, data) });
+    actor.send({ type: 'RESTORE', states: getRestoredStates(progress, data) });
   }, [actor, data, progress]);
 
   useEffect(() => {
-    const watching = actor.subscribe(({ value }) => {
-      if (value === 'done') shared.keep((kept) => (kept.done ? kept : { ...kept, done: true }));
+    const subscription = actor.subscribe(({ value }) => {
+      if (value === 'done')
+        context.updateProgress((current) => (current.done ? current : { ...current, done: true }));
     });
     return () => {
-      watching.unsubscribe();
-      shared.main.pause();
-      shared.story.pause();
+      subscription.unsubscribe();
+      context.introPlayer.pause();
+      context.storyPlayer.pause();
     };
-  }, [actor, shared]);
+  }, [actor, context]);
 
   return (
-    <LessonContext value={shared}>
-      <Proofs value={proofs}>{children}</Proofs>
+    <LessonContext value={context}>
+      <ClaimResultsContext value={claimResults}>{children}</ClaimResultsContext>
     </LessonContext>
   );
 }
 
 function createLesson(
-  { data, module, stages, kinds }: PreparedLesson,
+  { data, module, extraScenarios, questionComponents }: PreparedLesson,
   slug: string,
   base: string,
-  asks: boolean,
+  startsWithPrediction: boolean,
 ): Lesson {
   const { scenario } = data;
-  const actor = createActor(flow).start();
-  const keep: Lesson['keep'] = (change) => learnersProgress().update(slug, change);
-  const lab = createLab(scenario, module);
-  const labs = new Map<string, Lab>();
-  const main = createPlayer({ scenario, module });
-  let told: Player | undefined;
+  const actor = createActor(lessonFlow).start();
+  const updateProgress: Lesson['updateProgress'] = (update) => getProgressStore().update(slug, update);
+  const simulator = createLessonSimulator(scenario, module);
+  const simulators = new Map<string, LessonSimulator>();
+  const introPlayer = createPlayer({ scenario, module });
+  let storyPlayer: Player | undefined;
   return {
-    main,
-    desk: new Desk({ player: main, waits: asks ? waitsFor('answer') : undefined }),
+    introPlayer,
+    figure: new FigureController({
+      player: introPlayer,
+      playGate: startsWithPrediction ? createPlayGate('answer') : undefined,
+    }),
     slug,
     data,
-    lab,
-    labOn(stage) {
-      if (stage === undefined) return lab;
-      const known = labs.get(stage);
-      if (known) return known;
-      const there = stages[stage];
-      if (!there) throw new Error(`This lesson has no stage called ${stage}.`);
-      const made = createLab(there, module);
-      labs.set(stage, made);
-      return made;
+    simulator,
+    getSimulator(name) {
+      if (name === undefined) return simulator;
+      const cached = simulators.get(name);
+      if (cached) return cached;
+      const extraScenario = extraScenarios[name];
+      if (!extraScenario) throw new Error(`This lesson has no extra scenario called ${name}.`);
+      const created = createLessonSimulator(extraScenario, module);
+      simulators.set(name, created);
+      return created;
     },
-    kinds,
-    get story() {
-      told ??= createTeller(data, module);
-      return told;
+    questionComponents,
+    get storyPlayer() {
+      storyPlayer ??= createStoryPlayer(data, module);
+      return storyPlayer;
     },
     flow: actor,
-    figures: new Figures(),
+    players: new PlayerRegistry(),
     base,
-    did(event, change) {
+    dispatch(event, update) {
       actor.send(event);
-      if (change) keep(change);
+      if (update) updateProgress(update);
     },
-    keep,
-    keptLesson: () => learnersProgress().lesson(slug),
+    updateProgress,
+    getProgress: () => getProgressStore().getLesson(slug),
   };
+}
+
+/** Returns the current flow state of one part of the lesson. */
+export function usePartState(part: LessonPart): string {
+  const { flow } = useLesson();
+  const getSnapshot = () => getPartState(flow.getSnapshot().value, part);
+  return useSyncExternalStore((listener) => subscribeToFlow(flow, listener), getSnapshot, getSnapshot);
+}
+
+function subscribeToFlow(flow: ReturnType<typeof useLesson>['flow'], listener: () => void): () => void {
+  const subscription = flow.subscribe(listener);
+  return () => subscription.unsubscribe();
 }

@@ -1,102 +1,157 @@
 /**
- * The place of the lesson's one figure: beside the text on a wide screen; on a narrow one after the title, and once it has
- * been scrolled past, folded into a strip at the top of the window that shows the network and what the run came to.
+ * The lesson's single figure. It sits beside the text on wide screens. On narrow ones it follows the title,
+ * and collapses into a strip pinned to the top once scrolled past.
  */
 
-import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
-import { cx } from '#/ui';
-import { RunFigure } from '../players/RunFigure';
+import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
+import { Figure, type FigureProps, formatCommand, formatTime } from '#/figure';
+import type { Player } from '#/player';
+import { Button, cx } from '#/ui';
+import { loadSavedRun } from '../players/on-run-end';
+import { createShare } from '../players/share';
+import type { SavedRun } from '../progress/answer';
+import { useSavedRuns } from '../progress/use-progress';
 import { useLesson } from './LessonContext';
 import styles from './LessonFigure.module.css';
 
-/** Parts that are about other runs than the figure's. The strip makes way while one of them is read. */
-const OF_OTHER_RUNS = '[data-part=twin], section > [data-part=bet]:not([data-in-figure])';
+/** Lists the learner's saved runs, newest first, each with a replay button. */
+function SavedRuns({ player, runs }: { player: Player; runs: readonly SavedRun[] }) {
+  const { scenario } = player;
+  const getKnobLabel = (id: string) => scenario.knobs.find((knob) => knob.id === id)?.label ?? id;
+  return (
+    <ol reversed>
+      {[...runs].reverse().map((run) => (
+        <li key={JSON.stringify(run)}>
+          {[
+            ...Object.entries(run.knobs ?? {}).map(([id, value]) => `${getKnobLabel(id)}: ${value}`),
+            ...run.steps.map((step) => `${formatCommand(step.command, scenario)} at ${formatTime(step.at)}`),
+          ].join(', ')}{' '}
+          <Button
+            variant="quiet"
+            onClick={() => {
+              if (loadSavedRun(player, run) === null) player.play();
+            }}
+          >
+            Play again
+          </Button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+interface RunFigureProps extends Omit<FigureProps, 'run' | 'share' | 'more'> {
+  player: Player;
+  /** Relative URL of the site root. */
+  base?: string | undefined;
+}
+
+/** A figure with sharing and saved runs. Registers its player so that chips can highlight events in it. */
+function RunFigure({ player, base = '../../', ...rest }: RunFigureProps) {
+  const { players } = useLesson();
+  useEffect(() => players.add(player), [players, player]);
+  const share = useMemo(() => createShare(player, base), [player, base]);
+  const runs = useSavedRuns()[player.scenario.name] ?? [];
+  const extraTabs =
+    runs.length > 0
+      ? [{ id: 'runs', label: 'Your runs', panel: <SavedRuns player={player} runs={runs} /> }]
+      : undefined;
+  return <Figure run={player} share={share} extraTabs={extraTabs} {...rest} />;
+}
+
+/** Elements about a different run than the figure's. The pinned strip hides while one of them is being read. */
+const OTHER_RUN_SELECTOR = '[data-part=comparison], section > [data-part=prediction]:not([data-in-figure])';
 
 /** Single-column windows that are tall enough to read below the strip. The strip is shorter on phones. */
 const PINNED_STRIP_QUERY =
   '(max-width: 699px) and (min-height: 540px), (max-width: 1079px) and (min-height: 600px)';
 
-function isRead(part: Element): boolean {
-  const { top, bottom } = part.getBoundingClientRect();
+function crossesViewportMiddle(element: Element): boolean {
+  const { top, bottom } = element.getBoundingClientRect();
   return top < window.innerHeight / 2 && bottom > window.innerHeight / 2;
 }
 
 export function LessonFigure() {
-  const { desk, base } = useLesson();
-  const { id, turn } = useSyncExternalStore(desk.subscribe, desk.current, desk.current);
-  const place = useRef<HTMLDivElement>(null);
-  const folded = useFolded(place);
-  const [away, setAway] = useState(false);
+  const { figure, base } = useLesson();
+  const { id, run } = useSyncExternalStore(figure.subscribe, figure.getActive, figure.getActive);
+  const containerRef = useRef<HTMLDivElement>(null);
+  const isPinned = useIsPinned(containerRef);
+  const [isHidden, setIsHidden] = useState(false);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run may bring the strip back, without a scroll.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run may unhide the strip without a scroll.
   useEffect(() => {
-    desk.isHeld = () => {
-      const { mode } = desk.current().turn.player.store.getState();
-      const focused = place.current?.contains(document.activeElement) ?? false;
-      return mode === 'playing' || mode === 'seeking' || (focused && !folded);
+    figure.isInUse = () => {
+      const { mode } = figure.getActive().run.player.store.getState();
+      const hasFocus = containerRef.current?.contains(document.activeElement) ?? false;
+      return mode === 'playing' || mode === 'seeking' || (hasFocus && !isPinned);
     };
-    let asked = 0;
-    const scrolled = () => {
-      cancelAnimationFrame(asked);
-      asked = requestAnimationFrame(() => {
-        desk.passed(window.innerHeight / 2);
-        setAway([...document.querySelectorAll(OF_OTHER_RUNS)].some(isRead));
+    let frameId = 0;
+    const onScroll = () => {
+      cancelAnimationFrame(frameId);
+      frameId = requestAnimationFrame(() => {
+        figure.handleScroll(window.innerHeight / 2);
+        setIsHidden([...document.querySelectorAll(OTHER_RUN_SELECTOR)].some(crossesViewportMiddle));
       });
     };
-    window.addEventListener('scroll', scrolled, { passive: true });
-    // Folding may have cancelled the look that the same scroll asked for.
-    if (folded) scrolled();
+    window.addEventListener('scroll', onScroll, { passive: true });
+    // Pinning may have cancelled the frame that the same scroll requested.
+    if (isPinned) onScroll();
     return () => {
-      cancelAnimationFrame(asked);
-      window.removeEventListener('scroll', scrolled);
+      cancelAnimationFrame(frameId);
+      window.removeEventListener('scroll', onScroll);
     };
-  }, [desk, folded, id]);
+  }, [figure, isPinned, id]);
 
-  const { player, ...rest } = turn;
+  const { player, ...rest } = run;
   return (
-    <div ref={place} className={styles.place} data-lesson-figure={id === 'opening' ? 'opening' : 'section'}>
-      <div className={cx(styles.figure, folded && styles.folded, folded && away && styles.away)}>
+    <div
+      ref={containerRef}
+      className={styles.container}
+      data-lesson-figure={id === 'opening' ? 'opening' : 'section'}
+    >
+      <div className={cx(styles.figure, isPinned && styles.pinned, isPinned && isHidden && styles.hidden)}>
         <RunFigure key={id} player={player} base={base} {...rest} />
       </div>
     </div>
   );
 }
 
-/** Whether the figure has been scrolled past. What it leaves keeps its height, so that nothing jumps. */
-function useFolded(place: React.RefObject<HTMLDivElement | null>): boolean {
-  const [folded, setFolded] = useState(false);
+/** Returns true once the figure has been scrolled past. Its container keeps its height to avoid layout shift. */
+function useIsPinned(containerRef: React.RefObject<HTMLDivElement | null>): boolean {
+  const [isPinned, setIsPinned] = useState(false);
   useEffect(() => {
-    const element = place.current;
+    const element = containerRef.current;
     if (!element || typeof IntersectionObserver === 'undefined') return;
-    const narrow = window.matchMedia(PINNED_STRIP_QUERY);
-    const seen = new IntersectionObserver(([entry]) => {
-      // On the whole screen it leaves its place empty.
+    const narrowScreen = window.matchMedia(PINNED_STRIP_QUERY);
+    const observer = new IntersectionObserver(([entry]) => {
+      // In fullscreen the container is empty.
       if (!entry || document.fullscreenElement) return;
-      const past = narrow.matches && !entry.isIntersecting && entry.boundingClientRect.bottom < 60;
-      if (past) element.style.minHeight = `${element.offsetHeight}px`;
-      setFolded(past);
+      const isScrolledPast =
+        narrowScreen.matches && !entry.isIntersecting && entry.boundingClientRect.bottom < 60;
+      if (isScrolledPast) element.style.minHeight = `${element.offsetHeight}px`;
+      setIsPinned(isScrolledPast);
     });
-    seen.observe(element);
+    observer.observe(element);
     // Zooming or rotating need not change the intersection. Observing again forces a callback.
     const refresh = () => {
-      seen.unobserve(element);
-      seen.observe(element);
+      observer.unobserve(element);
+      observer.observe(element);
     };
-    narrow.addEventListener('change', refresh);
+    narrowScreen.addEventListener('change', refresh);
     return () => {
-      narrow.removeEventListener('change', refresh);
-      seen.disconnect();
+      narrowScreen.removeEventListener('change', refresh);
+      observer.disconnect();
     };
-  }, [place]);
+  }, [containerRef]);
   useEffect(() => {
-    if (!folded && place.current) place.current.style.minHeight = '';
-    if (!folded) return;
-    // What is scrolled to, or gets the focus, must not end up under the strip.
+    if (!isPinned && containerRef.current) containerRef.current.style.minHeight = '';
+    if (!isPinned) return;
+    // Keeps scroll and focus targets from ending up under the strip.
     const { style } = document.documentElement;
-    style.scrollPaddingTop = `${place.current?.firstElementChild?.clientHeight ?? 0}px`;
+    style.scrollPaddingTop = `${containerRef.current?.firstElementChild?.clientHeight ?? 0}px`;
     return () => {
       style.scrollPaddingTop = '';
     };
-  }, [folded, place]);
-  return folded;
+  }, [isPinned, containerRef]);
+  return isPinned;
 }

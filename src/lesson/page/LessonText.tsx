@@ -1,7 +1,4 @@
-/**
- * An author's page: the lesson's figure, and the text in sections, from one heading to the next. On a wide screen the
- * figure stands beside them; a comparison is as wide as the page and passes over it.
- */
+/** Lays out a lesson's MDX page: the figure, and the text split into sections. */
 
 import {
   Children,
@@ -14,18 +11,27 @@ import {
 import { cx } from '#/ui';
 import { LessonFigure } from './LessonFigure';
 import styles from './LessonText.module.css';
-import { sections } from './sections';
+
+/** Splits nodes into sections at each second-level heading. */
+function splitIntoSections(nodes: readonly ReactNode[]): ReactNode[][] {
+  const sections: ReactNode[][] = [[]];
+  for (const node of nodes) {
+    if (isValidElement(node) && node.type === 'h2') sections.push([]);
+    sections.at(-1)?.push(node);
+  }
+  return sections.filter((section) => section.length > 0);
+}
 
 export interface LessonTextProps {
-  /** The compiled page. */
+  /** The compiled MDX page. */
   Body: ComponentType<{ components: Record<string, unknown> }>;
-  /** The vocabulary, and what the shell adds for links. */
+  /** The MDX components, plus the app's link component. */
   components: Record<string, unknown>;
 }
 
 /**
- * The page is mounted as any component is, so that it can be replaced while its author writes; what it consists of goes
- * through `Sections`.
+ * Mounts the page as a normal component, so that hot reloading works, and splits its content through the MDX
+ * `wrapper`.
  */
 export function LessonText({ Body, components }: LessonTextProps) {
   return (
@@ -36,13 +42,13 @@ export function LessonText({ Body, components }: LessonTextProps) {
   );
 }
 
-/** What a compiled page hands to its wrapper: one element, and a function that gives all the others. */
-type Page = ReactElement<object, (props: object) => ReactNode>;
+/** The element that MDX passes to its wrapper. Calling its type yields the page's content. */
+type MdxContent = ReactElement<object, (props: object) => ReactNode>;
 
-function Sections({ children }: { readonly children: Page }) {
-  return sections(topLevel(children.type(children.props))).map((nodes, i) => (
+function Sections({ children }: { readonly children: MdxContent }) {
+  return splitIntoSections(getTopLevelNodes(children.type(children.props))).map((nodes, i) => (
     <section
-      // biome-ignore lint/suspicious/noArrayIndexKey: the sections of a page never change places.
+      // biome-ignore lint/suspicious/noArrayIndexKey: sections are never reordered.
       key={i}
       className={cx('prose', styles.section)}
     >
@@ -51,8 +57,7 @@ function Sections({ children }: { readonly children: Page }) {
   ));
 }
 
-/** The elements a page consists of, in order. */
-function topLevel(tree: ReactNode): ReactNode[] {
+function getTopLevelNodes(tree: ReactNode): ReactNode[] {
   const isFragment = isValidElement(tree) && tree.type === Fragment;
   const children = isFragment ? (tree as ReactElement<{ children: ReactNode }>).props.children : tree;
   return (Array.isArray(children) ? children : [children]).filter((node) => node !== '\n');

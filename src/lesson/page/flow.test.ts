@@ -1,73 +1,76 @@
 import { describe, expect, it } from 'vitest';
 import { initialTransition, transition } from 'xstate';
 import { getShortestPaths } from 'xstate/graph';
-import { type FlowEvent, flow, left, standing } from './flow';
+import { type FlowEvent, getPartState, getUnfinishedParts, lessonFlow } from './flow';
 
 const events: FlowEvent[] = [
   { type: 'TOUCH' },
   { type: 'LOCK' },
-  { type: 'RECONCILE' },
-  { type: 'BEAT' },
-  { type: 'LAST_BEAT' },
-  { type: 'CELL' },
-  { type: 'MET' },
+  { type: 'REVEAL' },
+  { type: 'STORY_STEP' },
+  { type: 'LAST_STORY_STEP' },
+  { type: 'RESOLVE_CELL' },
+  { type: 'SOLVE' },
   { type: 'ANSWER' },
   { type: 'LAST_ANSWER' },
 ];
 
-function walk(...sent: FlowEvent[]) {
-  let [at] = initialTransition(flow);
-  for (const event of sent) [at] = transition(flow, at, event);
-  return at;
+function applyEvents(...sequence: FlowEvent[]) {
+  let [snapshot] = initialTransition(lessonFlow);
+  for (const event of sequence) [snapshot] = transition(lessonFlow, snapshot, event);
+  return snapshot;
 }
 
-describe('the way through a lesson', () => {
-  const paths = getShortestPaths(flow, { events, limit: 20_000 });
+describe('lesson flow', () => {
+  const paths = getShortestPaths(lessonFlow, { events, limit: 20_000 });
 
-  it('reaches every state of every part, in every combination, and the end', () => {
+  it('reaches every combination of part states', () => {
     const combinations = new Set(paths.map((path) => JSON.stringify(path.state.value)));
-    // 2 × 3 × 3 × 3 × 3 ways to stand, of which the one with every part ended is called done.
+    // 2 × 3 × 3 × 3 × 3 combinations, one of which is `done`.
     expect(combinations.size).toBe(162);
     expect(combinations).toContain('"done"');
   });
 
-  it('blocks nothing: whatever has been done, each part can still be ended', () => {
+  it('can reach done from every state', () => {
     for (const path of paths) {
-      let at = path.state;
-      for (const event of events) [at] = transition(flow, at, event);
-      expect(at.value).toBe('done');
+      let snapshot = path.state;
+      for (const event of events) [snapshot] = transition(lessonFlow, snapshot, event);
+      expect(snapshot.value).toBe('done');
     }
   });
 
-  it('is done only when every part is', () => {
-    const all = events.filter((event) => event.type !== 'RECONCILE');
-    expect(left(walk(...all).value)).toEqual(['bet']);
-    expect(walk(...events).value).toBe('done');
-    expect(left(walk(...events).value)).toEqual([]);
+  it('is done only when every part is finished', () => {
+    const withoutReveal = events.filter((event) => event.type !== 'REVEAL');
+    expect(getUnfinishedParts(applyEvents(...withoutReveal).value)).toEqual(['prediction']);
+    expect(applyEvents(...events).value).toBe('done');
+    expect(getUnfinishedParts(applyEvents(...events).value)).toEqual([]);
   });
 
-  it('does not reconcile a bet that was never locked', () => {
-    expect(standing(walk({ type: 'RECONCILE' }).value, 'bet')).toBe('open');
+  it('does not reveal a prediction that was never locked', () => {
+    expect(getPartState(applyEvents({ type: 'REVEAL' }).value, 'prediction')).toBe('open');
   });
 
-  it('takes up where an earlier visit left', () => {
-    const back = walk({ type: 'RESTORE', reached: { bet: 'locked', story: 'told', puzzle: 'started' } });
-    expect(standing(back.value, 'bet')).toBe('locked');
-    expect(standing(back.value, 'story')).toBe('told');
-    expect(standing(back.value, 'puzzle')).toBe('started');
-    expect(left(back.value)).toEqual(['hook', 'bet', 'puzzle', 'recall']);
-    const reached = {
-      hook: 'touched',
-      bet: 'reconciled',
-      story: 'told',
-      puzzle: 'met',
-      recall: 'answered',
+  it('restores the state of an earlier visit', () => {
+    const restored = applyEvents({
+      type: 'RESTORE',
+      states: { prediction: 'locked', story: 'finished', challenge: 'started' },
+    });
+    expect(getPartState(restored.value, 'prediction')).toBe('locked');
+    expect(getPartState(restored.value, 'story')).toBe('finished');
+    expect(getPartState(restored.value, 'challenge')).toBe('started');
+    expect(getUnfinishedParts(restored.value)).toEqual(['intro', 'prediction', 'challenge', 'quiz']);
+    const states = {
+      intro: 'touched',
+      prediction: 'revealed',
+      story: 'finished',
+      challenge: 'solved',
+      quiz: 'answered',
     } as const;
-    expect(walk({ type: 'RESTORE', reached }).value).toBe('done');
+    expect(applyEvents({ type: 'RESTORE', states }).value).toBe('done');
   });
 
-  it('never goes back', () => {
-    const met = walk({ type: 'MET' }, { type: 'RESTORE', reached: { puzzle: 'started' } });
-    expect(standing(met.value, 'puzzle')).toBe('met');
+  it('never moves a part backwards on restore', () => {
+    const solved = applyEvents({ type: 'SOLVE' }, { type: 'RESTORE', states: { challenge: 'started' } });
+    expect(getPartState(solved.value, 'challenge')).toBe('solved');
   });
 });

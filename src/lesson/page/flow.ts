@@ -1,162 +1,180 @@
 /**
- * The way through a lesson: hook, bet, story, puzzle, recall, each a region of its own. They stand side by side
- * because reading is never blocked: whoever solves the puzzle before betting has solved it. The order is only what
- * is suggested next.
+ * The state machine of a lesson. Its five parts are parallel regions because they can be completed in any
+ * order.
  */
 
 import { setup } from 'xstate';
+import type { LessonData } from '#/course/schema/lesson';
+import type { LessonProgress } from '../progress/progress';
 
-/** How far each part had come on an earlier visit. */
-export interface Reached {
-  readonly hook?: 'touched';
-  readonly bet?: 'locked' | 'reconciled';
-  readonly story?: 'telling' | 'told';
-  readonly puzzle?: 'started' | 'met';
-  readonly recall?: 'started' | 'answered';
+/** How far each part got on an earlier visit. */
+export interface RestoredStates {
+  readonly intro?: 'touched';
+  readonly prediction?: 'locked' | 'revealed';
+  readonly story?: 'started' | 'finished';
+  readonly challenge?: 'started' | 'solved';
+  readonly quiz?: 'started' | 'answered';
 }
 
 export type FlowEvent =
-  /** The figure was touched for the first time. */
+  /** The first interaction with the figure. */
   | { type: 'TOUCH' }
   | { type: 'LOCK' }
-  /** Prediction and run have been shown side by side. */
-  | { type: 'RECONCILE' }
-  | { type: 'BEAT' }
-  | { type: 'LAST_BEAT' }
-  | { type: 'CELL' }
-  | { type: 'MET' }
+  /** The prediction has been compared with the run. */
+  | { type: 'REVEAL' }
+  | { type: 'STORY_STEP' }
+  | { type: 'LAST_STORY_STEP' }
+  | { type: 'RESOLVE_CELL' }
+  | { type: 'SOLVE' }
   | { type: 'ANSWER' }
   | { type: 'LAST_ANSWER' }
-  | { type: 'RESTORE'; reached: Reached };
+  | { type: 'RESTORE'; states: RestoredStates };
 
-const restoring = (event: FlowEvent): Reached => (event.type === 'RESTORE' ? event.reached : {});
+const getRestored = (event: FlowEvent): RestoredStates => (event.type === 'RESTORE' ? event.states : {});
 
-export const flow = setup({
+export const lessonFlow = setup({
   types: { events: {} as FlowEvent },
   guards: {
-    'was touched': ({ event }) => restoring(event).hook === 'touched',
-    'was locked': ({ event }) => restoring(event).bet === 'locked',
-    'was reconciled': ({ event }) => restoring(event).bet === 'reconciled',
-    'was being told': ({ event }) => restoring(event).story === 'telling',
-    'was told': ({ event }) => restoring(event).story === 'told',
-    'was started': ({ event }) => restoring(event).puzzle === 'started',
-    'was met': ({ event }) => restoring(event).puzzle === 'met',
-    'was begun': ({ event }) => restoring(event).recall === 'started',
-    'was answered': ({ event }) => restoring(event).recall === 'answered',
+    wasIntroTouched: ({ event }) => getRestored(event).intro === 'touched',
+    wasPredictionLocked: ({ event }) => getRestored(event).prediction === 'locked',
+    wasPredictionRevealed: ({ event }) => getRestored(event).prediction === 'revealed',
+    wasStoryStarted: ({ event }) => getRestored(event).story === 'started',
+    wasStoryFinished: ({ event }) => getRestored(event).story === 'finished',
+    wasChallengeStarted: ({ event }) => getRestored(event).challenge === 'started',
+    wasChallengeSolved: ({ event }) => getRestored(event).challenge === 'solved',
+    wasQuizStarted: ({ event }) => getRestored(event).quiz === 'started',
+    wasQuizAnswered: ({ event }) => getRestored(event).quiz === 'answered',
   },
 }).createMachine({
   id: 'lesson',
-  initial: 'underway',
+  initial: 'inProgress',
   states: {
-    underway: {
+    inProgress: {
       type: 'parallel',
       onDone: 'done',
       states: {
-        hook: {
+        intro: {
           initial: 'untouched',
           states: {
-            untouched: { on: { TOUCH: 'touched', RESTORE: { guard: 'was touched', target: 'touched' } } },
+            untouched: { on: { TOUCH: 'touched', RESTORE: { guard: 'wasIntroTouched', target: 'touched' } } },
             touched: { type: 'final' },
           },
         },
-        bet: {
+        prediction: {
           initial: 'open',
           states: {
             open: {
               on: {
                 LOCK: 'locked',
                 RESTORE: [
-                  { guard: 'was reconciled', target: 'reconciled' },
-                  { guard: 'was locked', target: 'locked' },
+                  { guard: 'wasPredictionRevealed', target: 'revealed' },
+                  { guard: 'wasPredictionLocked', target: 'locked' },
                 ],
               },
             },
             locked: {
-              on: { RECONCILE: 'reconciled', RESTORE: { guard: 'was reconciled', target: 'reconciled' } },
+              on: { REVEAL: 'revealed', RESTORE: { guard: 'wasPredictionRevealed', target: 'revealed' } },
             },
-            reconciled: { type: 'final' },
+            revealed: { type: 'final' },
           },
         },
         story: {
-          initial: 'untold',
+          initial: 'notStarted',
           states: {
-            untold: {
+            notStarted: {
               on: {
-                BEAT: 'telling',
-                LAST_BEAT: 'told',
+                STORY_STEP: 'started',
+                LAST_STORY_STEP: 'finished',
                 RESTORE: [
-                  { guard: 'was told', target: 'told' },
-                  { guard: 'was being told', target: 'telling' },
-                ],
-              },
-            },
-            telling: { on: { LAST_BEAT: 'told', RESTORE: { guard: 'was told', target: 'told' } } },
-            told: { type: 'final' },
-          },
-        },
-        puzzle: {
-          initial: 'untouched',
-          states: {
-            untouched: {
-              on: {
-                CELL: 'started',
-                MET: 'met',
-                RESTORE: [
-                  { guard: 'was met', target: 'met' },
-                  { guard: 'was started', target: 'started' },
-                ],
-              },
-            },
-            started: { on: { MET: 'met', RESTORE: { guard: 'was met', target: 'met' } } },
-            met: { type: 'final' },
-          },
-        },
-        recall: {
-          initial: 'unasked',
-          states: {
-            unasked: {
-              on: {
-                ANSWER: 'started',
-                LAST_ANSWER: 'answered',
-                RESTORE: [
-                  { guard: 'was answered', target: 'answered' },
-                  { guard: 'was begun', target: 'started' },
+                  { guard: 'wasStoryFinished', target: 'finished' },
+                  { guard: 'wasStoryStarted', target: 'started' },
                 ],
               },
             },
             started: {
-              on: { LAST_ANSWER: 'answered', RESTORE: { guard: 'was answered', target: 'answered' } },
+              on: { LAST_STORY_STEP: 'finished', RESTORE: { guard: 'wasStoryFinished', target: 'finished' } },
+            },
+            finished: { type: 'final' },
+          },
+        },
+        challenge: {
+          initial: 'untouched',
+          states: {
+            untouched: {
+              on: {
+                RESOLVE_CELL: 'started',
+                SOLVE: 'solved',
+                RESTORE: [
+                  { guard: 'wasChallengeSolved', target: 'solved' },
+                  { guard: 'wasChallengeStarted', target: 'started' },
+                ],
+              },
+            },
+            started: { on: { SOLVE: 'solved', RESTORE: { guard: 'wasChallengeSolved', target: 'solved' } } },
+            solved: { type: 'final' },
+          },
+        },
+        quiz: {
+          initial: 'notStarted',
+          states: {
+            notStarted: {
+              on: {
+                ANSWER: 'started',
+                LAST_ANSWER: 'answered',
+                RESTORE: [
+                  { guard: 'wasQuizAnswered', target: 'answered' },
+                  { guard: 'wasQuizStarted', target: 'started' },
+                ],
+              },
+            },
+            started: {
+              on: { LAST_ANSWER: 'answered', RESTORE: { guard: 'wasQuizAnswered', target: 'answered' } },
             },
             answered: { type: 'final' },
           },
         },
       },
     },
-    /** Every part has been gone through; each can be gone through again. */
+    /** Every part is finished, but can still be repeated. */
     done: {},
   },
 });
 
-export type Part = 'hook' | 'bet' | 'story' | 'puzzle' | 'recall';
+export type LessonPart = 'intro' | 'prediction' | 'story' | 'challenge' | 'quiz';
 
-const ends: readonly (readonly [Part, string])[] = [
-  ['hook', 'touched'],
-  ['bet', 'reconciled'],
-  ['story', 'told'],
-  ['puzzle', 'met'],
-  ['recall', 'answered'],
+const finalStates: readonly (readonly [LessonPart, string])[] = [
+  ['intro', 'touched'],
+  ['prediction', 'revealed'],
+  ['story', 'finished'],
+  ['challenge', 'solved'],
+  ['quiz', 'answered'],
 ];
 
-/** The value of the machine while a lesson is under way. */
-type Underway = { readonly underway: Readonly<Record<Part, string>> };
+type InProgressValue = { readonly inProgress: Readonly<Record<LessonPart, string>> };
 
-/** Where one part stands; its end once the lesson is done. */
-export function standing(value: unknown, part: Part): string {
-  if (value === 'done') return ends.find(([name]) => name === part)?.[1] ?? '';
-  return (value as Underway).underway[part];
+/** Returns the state of one part, which is its final state once the lesson is done. */
+export function getPartState(value: unknown, part: LessonPart): string {
+  if (value === 'done') return finalStates.find(([name]) => name === part)?.[1] ?? '';
+  return (value as InProgressValue).inProgress[part];
 }
 
-/** The parts not yet gone through, in the suggested order. */
-export function left(value: unknown): readonly Part[] {
-  return ends.filter(([part, end]) => standing(value, part) !== end).map(([part]) => part);
+/** Returns the unfinished parts in their suggested order. */
+export function getUnfinishedParts(value: unknown): readonly LessonPart[] {
+  return finalStates
+    .filter(([part, finalState]) => getPartState(value, part) !== finalState)
+    .map(([part]) => part);
+}
+
+/** Derives the state of each part from stored progress. */
+export function getRestoredStates(progress: LessonProgress, data: LessonData): RestoredStates {
+  const states: { -readonly [Part in keyof RestoredStates]: RestoredStates[Part] } = {};
+  if (progress.touched) states.intro = 'touched';
+  if (progress.bet) states.prediction = progress.reconciled ? 'revealed' : 'locked';
+  if (progress.told) states.story = 'finished';
+  else if (progress.beats > 0) states.story = 'started';
+  if (progress.puzzle.met) states.challenge = 'solved';
+  else if (Object.keys(progress.puzzle.cells).length > 0) states.challenge = 'started';
+  const answeredCount = data.quiz.filter(({ id }) => progress.answers[id]?.length).length;
+  if (answeredCount > 0) states.quiz = answeredCount === data.quiz.length ? 'answered' : 'started';
+  return states;
 }

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** A lesson walked through as a learner would, without a browser's layout: what is drawn, kept, said and focused. */
+/** Tests a lesson page without layout: what is rendered, stored, announced and focused. */
 
 import { act, type ReactNode } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
@@ -7,63 +7,63 @@ import { renderToString } from 'react-dom/server';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Player } from '#/player';
 import { lesson01 } from '../lesson-01.fixture';
-import { learnersProgress } from '../progress/use-progress';
-import { vocabulary } from '../vocabulary';
+import { mdxComponents } from '../mdx-components';
+import { prepareLesson } from '../prepare-lesson';
+import { getProgressStore } from '../progress/use-progress';
 import { type Lesson, LessonProvider, useLesson } from './LessonContext';
 import { LessonFigure } from './LessonFigure';
-import { prepareLesson } from './prepare';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 const prepared = await prepareLesson(lesson01);
-const { Hook, Bet, Beats, Puzzle, Quiz, Claims, Twin, Chip } = vocabulary;
+const { Intro, Prediction, Story, Challenge, Quiz, Claims, Comparison, Chip } = mdxComponents;
 
 let root: Root;
 let page: HTMLElement;
 let lesson: Lesson;
 
-function Reach() {
+function CaptureContext() {
   lesson = useLesson();
   return null;
 }
 
 const Page = ({ children }: { children: ReactNode }) => (
   <LessonProvider lesson={prepared} slug="neither">
-    <Reach />
+    <CaptureContext />
     <LessonFigure />
     {children}
   </LessonProvider>
 );
 
-function show(...parts: ReactNode[]): void {
+function render(...parts: ReactNode[]): void {
   page = document.createElement('div');
   document.body.append(page);
   root = createRoot(page);
   act(() => root.render(<Page>{parts}</Page>));
 }
 
-const all = (selector: string) => [...page.querySelectorAll<HTMLElement>(selector)];
-const button = (name: string | RegExp, within: ParentNode = page) => {
-  const named = [...within.querySelectorAll('button')].filter((each) => {
-    const said = each.getAttribute('aria-label') ?? each.textContent ?? '';
-    return typeof name === 'string' ? said === name : name.test(said);
+const queryAll = (selector: string) => [...page.querySelectorAll<HTMLElement>(selector)];
+const getButton = (name: string | RegExp, within: ParentNode = page) => {
+  const matches = [...within.querySelectorAll('button')].filter((element) => {
+    const accessibleName = element.getAttribute('aria-label') ?? element.textContent ?? '';
+    return typeof name === 'string' ? accessibleName === name : name.test(accessibleName);
   });
-  const [first] = named;
+  const [first] = matches;
   if (!first) throw new Error(`There is no button called ${name}.`);
   return first;
 };
-const press = (name: string | RegExp, within?: ParentNode) => act(() => button(name, within).click());
+const press = (name: string | RegExp, within?: ParentNode) => act(() => getButton(name, within).click());
 const choose = (text: string | RegExp, within: ParentNode = page) => {
-  const label = [...within.querySelectorAll('label')].find((each) => each.textContent?.match(text));
+  const label = [...within.querySelectorAll('label')].find((element) => element.textContent?.match(text));
   if (!label) throw new Error(`Nothing to choose is called ${text}.`);
   act(() => label.click());
 };
-const kept = () => learnersProgress().lesson('neither');
-const part = (name: string) => page.querySelector(`[data-part=${name}]`) as HTMLElement;
-const focused = () => document.activeElement?.textContent;
+const getProgress = () => getProgressStore().getLesson('neither');
+const getPart = (name: string) => page.querySelector(`[data-part=${name}]`) as HTMLElement;
+const getFocusedText = () => document.activeElement?.textContent;
 const runToEnd = (player: Player) => act(() => player.runUntil('end'));
 
 beforeEach(() => {
-  learnersProgress().forget();
+  getProgressStore().reset();
   vi.stubGlobal('matchMedia', () => ({ matches: true, addEventListener() {}, removeEventListener() {} }));
 });
 afterEach(() => {
@@ -72,22 +72,22 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-describe('a page of a lesson', () => {
+describe('lesson page', () => {
   const parts = (
     <>
-      <Hook>Cut it.</Hook>
-      <Bet />
-      <Beats />
+      <Intro>Cut it.</Intro>
+      <Prediction />
+      <Story />
       <Chip kind="dropped">lost</Chip>
       <Claims />
-      <Twin name="retry" />
-      <Puzzle />
+      <Comparison name="retry" />
+      <Challenge />
       <Quiz />
     </>
   );
 
-  it('is drawn on a server without a style, whatever has been done, and taken over as it is', () => {
-    learnersProgress().update('neither', (lesson) => ({
+  it('renders on the server without inline styles or saved progress, and hydrates cleanly', () => {
+    getProgressStore().update('neither', (lesson) => ({
       ...lesson,
       bet: { option: 'none', confidence: 'certain' },
     }));
@@ -106,97 +106,97 @@ describe('a page of a lesson', () => {
     expect(page.textContent).toContain('Your prediction is locked');
   });
 
-  it('refuses a sign, a claim or twins that nobody made', () => {
-    const fails = (wrong: ReactNode) => expect(() => renderToString(<Page>{wrong}</Page>));
-    fails(<Chip kind="unicorn">it</Chip>).toThrow(/no sign called unicorn/);
-    fails(<Claims only="nonsense" />).toThrow(/no claim called nonsense/);
-    fails(<Twin name="nobody" />).toThrow(/no twins called nobody/);
-    show(<p key="a">Text.</p>);
+  it('throws for an unknown chip kind, claim or comparison', () => {
+    const expectRender = (element: ReactNode) => expect(() => renderToString(<Page>{element}</Page>));
+    expectRender(<Chip kind="unicorn">it</Chip>).toThrow(/no chip kind called unicorn/);
+    expectRender(<Claims only="nonsense" />).toThrow(/no claim called nonsense/);
+    expectRender(<Comparison name="nobody" />).toThrow(/no comparison called nobody/);
+    render(<p key="a">Text.</p>);
   });
 });
 
-describe('a prediction', () => {
-  it('is locked by saying how sure you are, takes the focus along, and cannot be changed', () => {
-    show(<Bet key="bet" />);
-    expect(part('bet').textContent).not.toContain('How sure are you?');
+describe('Prediction', () => {
+  it('locks when a confidence is chosen, and moves focus to the confirmation', () => {
+    render(<Prediction key="prediction" />);
+    expect(getPart('prediction').textContent).not.toContain('How sure are you?');
     choose(/^Not at all/);
     press('Certain');
-    expect(focused()).toBe('Your prediction is locked. You were certain.');
-    expect(kept().bet).toEqual({ option: 'none', confidence: 'certain' });
-    expect([...part('bet').querySelectorAll('input')].every(({ disabled }) => disabled)).toBe(true);
+    expect(getFocusedText()).toBe('Your prediction is locked. You were certain.');
+    expect(getProgress().bet).toEqual({ option: 'none', confidence: 'certain' });
+    expect([...getPart('prediction').querySelectorAll('input')].every(({ disabled }) => disabled)).toBe(true);
   });
 
-  it('is answered by the story: right or not, why, and the rule', () => {
-    show(<Bet key="bet" />, <Beats key="beats" />);
+  it('shows the verdict and explanation when the story ends', () => {
+    render(<Prediction key="prediction" />, <Story key="story" />);
     choose(/^Not at all/);
     press('Certain');
-    expect(part('beats').textContent).toContain('You predicted: Not at all');
-    expect(part('reconcile').textContent).toBe('');
-    for (const _ of lesson01.story.beats) press('Next');
-    expect(kept()).toMatchObject({ told: true, beats: 4, reconciled: true });
-    expect(part('reconcile').textContent).toMatch(
+    expect(getPart('story').textContent).toContain('You predicted: Not at all');
+    expect(getPart('verdict').textContent).toBe('');
+    for (const _ of lesson01.story.steps) press('Next');
+    expect(getProgress()).toMatchObject({ told: true, beats: 4, reconciled: true });
+    expect(getPart('verdict').textContent).toMatch(
       /^Not quite\.The right answer: OnceThe reply was lost, not the request\./,
     );
   });
 
-  it('can keep Play waiting, until it is answered or skipped', () => {
-    show(
-      <Hook key="hook" asks>
+  it('blocks Play in the intro until it is answered or skipped', () => {
+    render(
+      <Intro key="intro" withPrediction>
         <p>A browser asks.</p>
-      </Hook>,
+      </Intro>,
     );
     const figure = page.querySelector('figure') as HTMLElement;
-    expect(button('Play', figure).getAttribute('aria-disabled')).toBe('true');
+    expect(getButton('Play', figure).getAttribute('aria-disabled')).toBe('true');
     press('Skip the question', figure);
     press('Play', figure);
-    expect(lesson.main.store.getState().mode).toBe('playing');
-    act(() => lesson.main.pause());
+    expect(lesson.introPlayer.store.getState().mode).toBe('playing');
+    act(() => lesson.introPlayer.pause());
   });
 });
 
-describe('the story', () => {
-  it('moves text and run together, forth, back and to any step', () => {
-    show(<Beats key="beats" />);
-    const now = () => page.querySelector('[aria-current=step]')?.textContent;
+describe('Story', () => {
+  it('keeps the text and the run in sync when stepping or seeking', () => {
+    render(<Story key="story" />);
+    const getCurrentStep = () => page.querySelector('[aria-current=step]')?.textContent;
     press('Next');
     press('Next');
-    expect(now()).toBe('The service charges the card60 ms');
-    expect(lesson.story.now()).toBe(60_000);
-    press('Back', part('beats'));
-    expect(now()).toBe('The browser asks10 ms');
+    expect(getCurrentStep()).toBe('The service charges the card60 ms');
+    expect(lesson.storyPlayer.now()).toBe(60_000);
+    press('Back', getPart('story'));
+    expect(getCurrentStep()).toBe('The browser asks10 ms');
     press(/^The receipt is lost/);
-    expect(lesson.story.view().nodes[1]?.words).toBe('1 charge');
-    act(() => lesson.story.seek(61_000));
-    expect(now()).toBe('The service charges the card60 ms');
-    expect(kept().beats).toBe(3);
+    expect(lesson.storyPlayer.view().nodes[1]?.label).toBe('1 charge');
+    act(() => lesson.storyPlayer.seek(61_000));
+    expect(getCurrentStep()).toBe('The service charges the card60 ms');
+    expect(getProgress().beats).toBe(3);
   });
 
-  it('lets somebody make a run of their own, and leads back', () => {
-    show(<Beats key="beats" />);
+  it('returns to the story after the learner changes a knob', () => {
+    render(<Story key="story" />);
     press('Next');
-    act(() => void lesson.story.set({ 'replies-lost': 0 }));
+    act(() => void lesson.storyPlayer.setKnobs({ 'replies-lost': 0 }));
     press('Back to the story');
-    expect(lesson.story.knob('replies-lost')).toBe(100);
-    button('Next');
+    expect(lesson.storyPlayer.getKnob('replies-lost')).toBe(100);
+    getButton('Next');
   });
 });
 
-describe('the one figure', () => {
-  it('shows the run of the text that is asked for, and keeps each as it was', () => {
-    show(<Hook key="hook">Play.</Hook>, <Beats key="beats" />);
-    const named = () => page.querySelector('figure')?.getAttribute('aria-label');
-    runToEnd(lesson.main);
-    expect(named()).toBe(lesson01.scenario.title);
+describe('LessonFigure', () => {
+  it('switches between runs and preserves their state', () => {
+    render(<Intro key="intro">Play.</Intro>, <Story key="story" />);
+    const getFigureLabel = () => page.querySelector('figure')?.getAttribute('aria-label');
+    runToEnd(lesson.introPlayer);
+    expect(getFigureLabel()).toBe(lesson01.scenario.title);
     press('Next');
-    expect(named()).toBe('The run, step by step');
-    act(() => lesson.desk.show('opening'));
-    expect(named()).toBe(lesson01.scenario.title);
-    expect(lesson.main.isAtEnd()).toBe(true);
+    expect(getFigureLabel()).toBe('The run, step by step');
+    act(() => lesson.figure.show('intro'));
+    expect(getFigureLabel()).toBe(lesson01.scenario.title);
+    expect(lesson.introPlayer.isAtEnd()).toBe(true);
   });
 
-  it('has what to try ticked once it has been done', () => {
-    show(
-      <Hook key="hook">
+  it('ticks off intro tasks as they are completed', () => {
+    render(
+      <Intro key="intro">
         <ol>
           <li>
             Press <strong>Play</strong>.
@@ -205,113 +205,119 @@ describe('the one figure', () => {
             Drag <strong>Requests lost</strong>.
           </li>
         </ol>
-      </Hook>,
+      </Intro>,
     );
-    const done = () => all('[data-part=hook] li').map((line) => line.textContent?.startsWith('Done:'));
-    expect(done()).toEqual([false, false]);
-    runToEnd(lesson.main);
-    expect(done()).toEqual([true, false]);
-    act(() => void lesson.main.set({ 'requests-lost': 100 }));
-    expect(done()).toEqual([true, true]);
+    const getTaskStates = () =>
+      queryAll('[data-part=intro] li').map((line) => line.textContent?.startsWith('Done:'));
+    expect(getTaskStates()).toEqual([false, false]);
+    runToEnd(lesson.introPlayer);
+    expect(getTaskStates()).toEqual([true, false]);
+    act(() => void lesson.introPlayer.setKnobs({ 'requests-lost': 100 }));
+    expect(getTaskStates()).toEqual([true, true]);
   });
 });
 
-describe('the puzzle', () => {
-  it('is filled by runs in any figure, takes claims that are true, and says which are not', () => {
-    show(<Hook key="hook">Cut it.</Hook>, <Puzzle key="puzzle" />);
-    runToEnd(lesson.main);
-    expect(Object.keys(kept().puzzle.cells)).toEqual(['receipt, 1 charge']);
+describe('Challenge', () => {
+  it('fills cells from runs in any figure, and only rules out impossible cells', () => {
+    render(<Intro key="intro">Cut it.</Intro>, <Challenge key="challenge" />);
+    runToEnd(lesson.introPlayer);
+    expect(Object.keys(getProgress().puzzle.cells)).toEqual(['receipt, 1 charge']);
     press('Say that no run can end in time-out, 2 charges');
-    expect(kept().puzzle.ruledOut).toEqual([]);
-    expect(part('puzzle').textContent).toContain('Some run does end there');
+    expect(getProgress().puzzle.ruledOut).toEqual([]);
+    expect(getPart('challenge').textContent).toContain('Some run does end there');
     press('Say that no run can end in receipt, 0 charges');
-    expect(kept().puzzle.ruledOut).toEqual(['receipt, 0 charges']);
-    expect(part('puzzle').textContent).toContain('a receipt always means a charge');
-    button('Play again the run that ended in receipt, 1 charge');
+    expect(getProgress().puzzle.ruledOut).toEqual(['receipt, 0 charges']);
+    expect(getPart('challenge').textContent).toContain('a receipt always means a charge');
+    getButton('Play again the run that ended in receipt, 1 charge');
   });
 
-  it('keeps what is done in the opening figure, and remembers that it was touched', () => {
-    show(<Hook key="hook">Cut it.</Hook>);
-    expect(kept().touched).toBe(false);
+  it('saves the intro run and marks the lesson as touched', () => {
+    render(<Intro key="intro">Cut it.</Intro>);
+    expect(getProgress().touched).toBe(false);
     const cut = lesson.data.scenario.actions.find((action) => action.id === 'cut');
-    act(() => void (cut?.command && lesson.main.act(cut.command)));
-    expect(kept().touched).toBe(true);
-    expect(learnersProgress().store.getState().progress.runs.neither).toMatchObject([
+    act(() => void (cut?.command && lesson.introPlayer.dispatch(cut.command)));
+    expect(getProgress().touched).toBe(true);
+    expect(getProgressStore().store.getState().progress.runs.neither).toMatchObject([
       { steps: [{ command: { verb: 'cut' } }] },
     ]);
   });
 });
 
-describe('the questions', () => {
-  const question = (id: string) => page.querySelector(`[data-question=${id}]`) as HTMLElement;
+describe('Quiz', () => {
+  const getQuestion = (id: string) => page.querySelector(`[data-question=${id}]`) as HTMLElement;
 
-  it('predict: the focus goes to the verdict, and a right answer has its reason', () => {
-    show(<Quiz key="quiz" />);
-    const asked = question('retry');
-    press('Certain', asked);
-    expect(asked.dataset.state).toBe('unanswered');
-    choose(/^Twice/, asked);
-    press('Certain', asked);
-    expect(asked.dataset.state).toBe('right');
-    expect(focused()).toBe('Right.');
-    expect(asked.textContent).toContain('Two requests arrived');
-    expect(kept().answers.retry).toEqual([
+  it('predict: focuses the verdict and explains a correct answer', () => {
+    render(<Quiz key="quiz" />);
+    const card = getQuestion('retry');
+    press('Certain', card);
+    expect(card.dataset.state).toBe('unanswered');
+    choose(/^Twice/, card);
+    press('Certain', card);
+    expect(card.dataset.state).toBe('right');
+    expect(getFocusedText()).toBe('Right.');
+    expect(card.textContent).toContain('Two requests arrived');
+    expect(getProgress().answers.retry).toEqual([
       { answer: { kind: 'predict', option: 'two' }, right: true, hints: 0, confidence: 'certain' },
     ]);
   });
 
-  it('asks again what has changed since it was answered, and keeps what was answered', () => {
+  it('asks a changed question again and keeps the old attempts', () => {
     const old = [
       { answer: { kind: 'predict', option: 'gone' }, right: true, hints: 0 },
       { answer: { kind: 'strongest-model', model: 'causal' }, right: false, hints: 0 },
     ] as const;
-    learnersProgress().update('neither', (lesson) => ({ ...lesson, answers: { retry: old } }));
-    show(<Quiz key="quiz" />);
-    const asked = question('retry');
-    expect(asked.dataset.state).toBe('unanswered');
-    choose(/^Twice/, asked);
-    press('Certain', asked);
-    expect(asked.dataset.state).toBe('right');
-    expect(kept().answers.retry).toHaveLength(3);
+    getProgressStore().update('neither', (lesson) => ({ ...lesson, answers: { retry: old } }));
+    render(<Quiz key="quiz" />);
+    const card = getQuestion('retry');
+    expect(card.dataset.state).toBe('unanswered');
+    choose(/^Twice/, card);
+    press('Certain', card);
+    expect(card.dataset.state).toBe('right');
+    expect(getProgress().answers.retry).toHaveLength(3);
   });
 
-  it('diagnose: names each world that was missed, and calls a hinted answer practice', () => {
-    show(<Quiz key="quiz" />);
-    const asked = question('which-world');
-    press('Hint', asked);
-    choose(/^The request was lost/, asked);
-    press('Certain', asked);
-    expect(asked.dataset.state).toBe('wrong');
-    expect(asked.textContent).toMatch(/The receipt was lost\. It fits\..*You left it out/);
-    expect(kept().answers['which-world']?.[0]).toMatchObject({ right: false, hints: 1 });
-    press('Try again', asked);
-    for (const world of [/^The request was/, /^The receipt was/, /before it charged/, /after it charged/]) {
-      choose(world, asked);
+  it('diagnose: lists missed variants and counts a hinted answer as practice', () => {
+    render(<Quiz key="quiz" />);
+    const card = getQuestion('which-world');
+    press('Hint', card);
+    choose(/^The request was lost/, card);
+    press('Certain', card);
+    expect(card.dataset.state).toBe('wrong');
+    expect(card.textContent).toMatch(/The receipt was lost\. It fits\..*You left it out/);
+    expect(getProgress().answers['which-world']?.[0]).toMatchObject({ right: false, hints: 1 });
+    press('Try again', card);
+    for (const optionText of [
+      /^The request was/,
+      /^The receipt was/,
+      /before it charged/,
+      /after it charged/,
+    ]) {
+      choose(optionText, card);
     }
-    press('Certain', asked);
-    expect(asked.dataset.state).toBe('right');
-    expect(asked.textContent).toContain('counts as practice');
+    press('Certain', card);
+    expect(card.dataset.state).toBe('right');
+    expect(card.textContent).toContain('counts as practice');
   });
 
-  it('adversary: can be shown, which is not the same as having done it', () => {
-    show(<Quiz key="quiz" />);
-    const asked = question('two-for-one');
-    press('Begin', asked);
-    press('Show me a run that does it', asked);
-    expect(asked.dataset.state).toBe('wrong');
-    expect(kept().answers['two-for-one']).toEqual([
+  it('adversary: counts asking for the solution as a wrong answer', () => {
+    render(<Quiz key="quiz" />);
+    const card = getQuestion('two-for-one');
+    press('Begin', card);
+    press('Show me a run that does it', card);
+    expect(card.dataset.state).toBe('wrong');
+    expect(getProgress().answers['two-for-one']).toEqual([
       { answer: { kind: 'adversary', run: null }, right: false, hints: 0 },
     ]);
   });
 
-  it('are there, answered, on the next visit', () => {
-    learnersProgress().update('neither', (before) => ({
+  it('restores answers on the next visit', () => {
+    getProgressStore().update('neither', (before) => ({
       ...before,
       answers: { retry: [{ answer: { kind: 'predict', option: 'one' }, right: false, hints: 2 }] },
     }));
-    show(<Quiz key="quiz" />);
-    expect(question('retry').dataset.state).toBe('wrong');
-    expect(question('retry').textContent).toContain('Not quite.');
-    expect(focused()).not.toBe('Not quite.');
+    render(<Quiz key="quiz" />);
+    expect(getQuestion('retry').dataset.state).toBe('wrong');
+    expect(getQuestion('retry').textContent).toContain('Not quite.');
+    expect(getFocusedText()).not.toBe('Not quite.');
   });
 });

@@ -1,29 +1,31 @@
-/** A run as a link: the end of an address, from `#` on. */
-
 import type { Share } from '#/figure';
 import type { Player } from '#/player';
 
-/** `#s=…` for the branch that is shown, seen from its cursor; null where a link cannot hold it. */
-export async function linkHash(player: Player): Promise<string | null> {
-  const { linkOf } = await import('./encode');
-  return linkOf(player);
+/** Returns the `#s=…` fragment for the current branch and position, or null if the run doesn't fit into a link. */
+async function createLinkHash(player: Player): Promise<string | null> {
+  const { createShareLink } = await import('./encode-link');
+  return createShareLink(player);
 }
 
-/** A link into the lab and code for a frame, each with the very run and moment. `base`: from this page to the top of the lab. */
-export function sharing(player: Player, base: string): Share {
-  const address = async (page: string): Promise<string | null> => {
-    const hash = await linkHash(player);
-    const here = window.location.href.split('#')[0];
-    return hash === null ? null : `${new URL(`${base}${page}/`, here).href}${hash}`;
+/**
+ * Creates the share link and embed code for a player's run.
+ * @param base Relative URL of the site root.
+ */
+export function createShare(player: Player, base: string): Share {
+  const createUrl = async (page: string): Promise<string | null> => {
+    const hash = await createLinkHash(player);
+    const pageUrl = window.location.href.split('#')[0];
+    return hash === null ? null : `${new URL(`${base}${page}/`, pageUrl).href}${hash}`;
   };
   const { name, title } = player.scenario;
   return {
-    link: () => address('lab'),
+    link: () => createUrl('lab'),
     embed: async () => {
-      const src = await address(`embed/${name}`);
-      const named = title.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
+      const src = await createUrl(`embed/${name}`);
+      const escapedTitle = title.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
       return (
-        src && `<iframe src="${src}" title="${named}" width="700" height="720" allowfullscreen></iframe>`
+        src &&
+        `<iframe src="${src}" title="${escapedTitle}" width="700" height="720" allowfullscreen></iframe>`
       );
     },
   };

@@ -1,33 +1,47 @@
-/** Players as React sees them: made once, still while a page is being prerendered, silent when it has gone. */
+/** Creates players for React components. They don't tick during prerendering and pause on unmount. */
 
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import type { LessonData } from '#/course/schema/lesson';
-import { frames, Player, type PlayerOptions, type PlayerState, stillness, type Ticker } from '#/player';
+import {
+  animationTicker,
+  nullTicker,
+  Player,
+  type PlayerOptions,
+  type PlayerState,
+  type Ticker,
+} from '#/player';
 import type { ProtocolModule } from '#/protocols';
 
-/** The browser's frames; none where there is no browser. */
-export const ticker = (): Ticker => (typeof window === 'undefined' ? stillness : frames);
+const getTicker = (): Ticker => (typeof window === 'undefined' ? nullTicker : animationTicker);
 
-export type Wanted = Omit<PlayerOptions, 'ticker'>;
+export type CreatePlayerOptions = Omit<PlayerOptions, 'ticker'>;
 
-export const createPlayer = (wanted: Wanted): Player => new Player({ ...wanted, ticker: ticker() });
+export const createPlayer = (options: CreatePlayerOptions): Player =>
+  new Player({ ...options, ticker: getTicker() });
 
-/** A player of a lesson's story, before its first step. */
-export const createTeller = (
+/** Creates a player for a lesson's story, positioned before its first step. */
+export const createStoryPlayer = (
   { scenario, story }: Pick<LessonData, 'scenario' | 'story'>,
   module: ProtocolModule,
-) => createPlayer({ scenario, module, variant: story.variant, beats: story.beats, opening: { atUs: 0 } });
+) => createPlayer({ scenario, module, variant: story.variant, story: story.steps, opening: { atUs: 0 } });
 
-/** A player for as long as the component lives. Later options are not looked at: give the component a key. */
-export function usePlayer(wanted: Wanted): Player {
-  const [player] = useState(() => createPlayer(wanted));
-  // Paused and not destroyed: a component that is refreshed in place runs its effects again and needs it.
+/**
+ * Creates a player for the lifetime of the component. Later option changes are ignored; change the
+ * component's key instead.
+ */
+export function usePlayer(options: CreatePlayerOptions): Player {
+  const [player] = useState(() => createPlayer(options));
+  // Pause rather than destroy: Fast Refresh re-runs effects and reuses the player.
   useEffect(() => () => player.pause(), [player]);
   return player;
 }
 
-/** What `pick` takes from a player's state; renders when that changes, never once a frame. */
-export function usePlayerState<T>(player: Player, pick: (state: PlayerState) => T): T {
-  const read = () => pick(player.store.getState());
-  return useSyncExternalStore(player.store.subscribe, read, read);
+/** Subscribes to a slice of the player's state. */
+export function usePlayerState<T>(player: Player, selector: (state: PlayerState) => T): T {
+  const getSnapshot = () => selector(player.store.getState());
+  return useSyncExternalStore(player.store.subscribe, getSnapshot, getSnapshot);
+}
+
+export function prefersReducedMotion(): boolean {
+  return window.matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

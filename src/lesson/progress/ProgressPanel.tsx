@@ -1,75 +1,73 @@
-/** What a learner can do with their progress: take it along, bring it back, forget it. It never leaves by itself. */
-
 import { type ChangeEvent, useRef, useState } from 'react';
 import { Button, ButtonRow, Dialog } from '#/ui';
-import { downloadProgress } from './download';
 import styles from './ProgressPanel.module.css';
-import { ProgressTrouble } from './ProgressTrouble';
-import type { Read } from './reading';
-import { learnersProgress, useProgressRemark } from './use-progress';
+import { downloadProgress, ProgressWarning } from './ProgressWarning';
+import type { ParseResult } from './parse-progress';
+import { getProgressStore, useProgressNotice } from './use-progress';
 
+/** Lets the learner export, import or delete their progress. */
 export function ProgressPanel() {
-  const [said, say] = useState('');
-  const [asking, ask] = useState(false);
-  const remark = useProgressRemark();
-  const file = useRef<HTMLInputElement>(null);
+  const [status, setStatus] = useState('');
+  const [isConfirming, setIsConfirming] = useState(false);
+  const notice = useProgressNotice();
+  const fileInput = useRef<HTMLInputElement>(null);
 
-  function save(): void {
+  function exportFile(): void {
     downloadProgress();
-    say('Your progress is in the file faultline-progress.json.');
+    setStatus('Your progress is in the file faultline-progress.json.');
   }
 
-  async function load(event: ChangeEvent<HTMLInputElement>): Promise<void> {
-    const chosen = event.target.files?.[0];
-    if (!chosen) return;
+  async function importFile(event: ChangeEvent<HTMLInputElement>): Promise<void> {
+    const file = event.target.files?.[0];
+    if (!file) return;
     event.target.value = '';
     try {
-      say(whatCameOf(await learnersProgress().imported(await chosen.text()), chosen.name));
+      setStatus(formatImportResult(await getProgressStore().importJson(await file.text()), file.name));
     } catch {
-      say(`Nothing was changed. The browser could not read ${chosen.name}.`);
+      setStatus(`Nothing was changed. The browser could not read ${file.name}.`);
     }
   }
 
-  function forget(): void {
-    learnersProgress().forget();
-    ask(false);
-    say('Your progress has been forgotten.');
+  function deleteProgress(): void {
+    getProgressStore().reset();
+    setIsConfirming(false);
+    setStatus('Your progress has been forgotten.');
   }
 
   return (
     <section className={styles.panel} aria-label="Your progress">
-      <ProgressTrouble />
+      <ProgressWarning />
       <ButtonRow className={styles.row}>
         <span aria-hidden="true">Your progress:</span>
-        <Button variant="quiet" onClick={save}>
+        <Button variant="quiet" onClick={exportFile}>
           Save as a file
         </Button>
-        <Button variant="quiet" onClick={() => file.current?.click()}>
+        <Button variant="quiet" onClick={() => fileInput.current?.click()}>
           Open a file
         </Button>
-        <Button variant="quiet" onClick={() => ask(true)}>
+        <Button variant="quiet" onClick={() => setIsConfirming(true)}>
           Forget it
         </Button>
       </ButtonRow>
       <input
-        ref={file}
+        ref={fileInput}
         type="file"
         accept="application/json,.json"
         aria-label="A file with progress"
         hidden
-        onChange={(event) => void load(event)}
+        onChange={(event) => void importFile(event)}
       />
-      <p role="status" className={styles.said}>
-        {said || remark}
+      <p role="status" className={styles.status}>
+        {status || notice}
       </p>
       <Dialog
-        open={asking}
-        onClose={() => ask(false)}
+        open={isConfirming}
+        onClose={() => setIsConfirming(false)}
         title="Forget your progress?"
         actions={
           <>
-            <Button onClick={() => ask(false)}>Keep it</Button>
-            <Button variant="primary" onClick={forget}>
+            <Button onClick={() => setIsConfirming(false)}>Keep it</Button>
+            <Button variant="primary" onClick={deleteProgress}>
               Delete my progress
             </Button>
           </>
@@ -84,12 +82,13 @@ export function ProgressPanel() {
   );
 }
 
-const SHOWN = 3;
+const MAX_LISTED_PATHS = 3;
 
-function whatCameOf(read: Read, file: string): string {
-  if (!read.ok) return `Nothing was changed. ${file} could not be imported: ${read.why}`;
-  const { lost } = read;
-  if (lost.length === 0) return 'What the file holds has been added to your progress.';
-  const more = lost.length > SHOWN ? ` and ${lost.length - SHOWN} more` : '';
-  return `What could be read of the file has been added to your progress. These parts could not be read: ${lost.slice(0, SHOWN).join(', ')}${more}.`;
+function formatImportResult(result: ParseResult, fileName: string): string {
+  if (!result.ok) return `Nothing was changed. ${fileName} could not be imported: ${result.reason}`;
+  const { invalidPaths } = result;
+  if (invalidPaths.length === 0) return 'What the file holds has been added to your progress.';
+  const suffix =
+    invalidPaths.length > MAX_LISTED_PATHS ? ` and ${invalidPaths.length - MAX_LISTED_PATHS} more` : '';
+  return `What could be read of the file has been added to your progress. These parts could not be read: ${invalidPaths.slice(0, MAX_LISTED_PATHS).join(', ')}${suffix}.`;
 }

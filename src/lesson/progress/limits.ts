@@ -1,82 +1,84 @@
 /**
- * How much is kept. What is written goes through here, and what is read back is held to the same: nothing is kept that
- * could not be read again.
+ * Size limits for stored progress. They apply to both writing and parsing, so whatever is written can be read
+ * back.
  */
 
-import { settled } from '#/player';
-import { MOST_STEPS } from '#/scenario/link/most-steps';
-import { type Answer, type Attempt, type KeptRun, MOST_ATTEMPTS } from '../questions/answer';
-import type { LessonProgress, OwnRun } from './progress';
+import { coalesceSteps } from '#/player';
+import { MAX_STEPS } from '#/scenario/link/constants';
+import { type Answer, type Attempt, MAX_ATTEMPTS, type SavedRun } from './answer';
+import type { LessonProgress, StoredRun } from './progress';
 
-/** Runs kept of each scenario; the oldest goes first. */
-export const MOST_RUNS = 30;
+/** Runs stored per scenario. The oldest is dropped first. */
+export const MAX_RUNS = 30;
 
-/** Of a text with progress: twice what browsers keep for one address. */
-export const MOST_CHARACTERS = 10_000_000;
-/** Where there is more than this, no further run is kept, so that there is always room for answers. */
-export const ENOUGH_CHARACTERS = 8_000_000;
+/** Maximum length of serialized progress: twice the usual browser quota per origin. */
+export const MAX_CHARACTERS = 10_000_000;
+/** Above this length no more runs are saved, which leaves space for answers. */
+export const SOFT_MAX_CHARACTERS = 8_000_000;
 
-/** The same list where nothing in it changes, so that nothing is drawn again. */
-function each<T>(list: readonly T[], change: (value: T) => T): readonly T[] {
-  const next = list.map(change);
+/** Like `map`, but returns the same array if nothing changed, to avoid re-renders. */
+function mapStable<T>(list: readonly T[], transform: (value: T) => T): readonly T[] {
+  const next = list.map(transform);
   return next.some((value, i) => value !== list[i]) ? next : list;
 }
 
-function eachOf<T>(
+function mapValuesStable<T>(
   record: Readonly<Record<string, T>>,
-  change: (value: T) => T,
+  transform: (value: T) => T,
 ): Readonly<Record<string, T>> {
-  const next = Object.entries(record).map(([name, value]) => [name, change(value)] as const);
+  const next = Object.entries(record).map(([name, value]) => [name, transform(value)] as const);
   return next.some(([name, value]) => value !== record[name]) ? Object.fromEntries(next) : record;
 }
 
-/** A run without needless steps, and of one that is still too long its beginning. */
-export function fittingRun<R extends KeptRun>(run: R): R {
-  const steps = settled(run.steps);
-  if (steps.length > MOST_STEPS) return { ...run, steps: steps.slice(0, MOST_STEPS) };
+/** Removes redundant steps, and truncates the run if it is still too long. */
+export function trimRun<R extends SavedRun>(run: R): R {
+  const steps = coalesceSteps(run.steps);
+  if (steps.length > MAX_STEPS) return { ...run, steps: steps.slice(0, MAX_STEPS) };
   return steps === run.steps ? run : { ...run, steps };
 }
 
-const isLong = ({ steps }: KeptRun): boolean =>
-  steps.length > MOST_STEPS && settled(steps).length > MOST_STEPS;
+const isRunTooLong = ({ steps }: SavedRun): boolean =>
+  steps.length > MAX_STEPS && coalesceSteps(steps).length > MAX_STEPS;
 
-const isLongAnswer = ({ answer }: Attempt): boolean =>
-  answer.kind === 'adversary' && answer.run !== null && isLong(answer.run);
+const isAttemptTooLong = ({ answer }: Attempt): boolean =>
+  answer.kind === 'adversary' && answer.run !== null && isRunTooLong(answer.run);
 
-export const tooManyRuns = (runs: readonly OwnRun[]): boolean => runs.length > MOST_RUNS || runs.some(isLong);
+export const exceedsRunLimits = (runs: readonly StoredRun[]): boolean =>
+  runs.length > MAX_RUNS || runs.some(isRunTooLong);
 
-/** Whether there is more in a lesson than is kept of one, so that something of it would go. */
-export const tooMuch = ({ answers, puzzle }: LessonProgress): boolean =>
-  Object.values(answers).some((tries) => tries.length > MOST_ATTEMPTS || tries.some(isLongAnswer)) ||
-  Object.values(puzzle.cells).some(({ run }) => isLong(run));
+/** Returns true if `trimLesson` would drop data. */
+export const exceedsLessonLimits = ({ answers, puzzle }: LessonProgress): boolean =>
+  Object.values(answers).some(
+    (attempts) => attempts.length > MAX_ATTEMPTS || attempts.some(isAttemptTooLong),
+  ) || Object.values(puzzle.cells).some(({ run }) => isRunTooLong(run));
 
-function fittingAnswer(answer: Answer): Answer {
+function trimAnswer(answer: Answer): Answer {
   if (answer.kind !== 'adversary' || !answer.run) return answer;
-  const run = fittingRun(answer.run);
+  const run = trimRun(answer.run);
   return run === answer.run ? answer : { ...answer, run };
 }
 
-const fittingAttempt = (attempt: Attempt): Attempt => {
-  const answer = fittingAnswer(attempt.answer);
+const trimAttempt = (attempt: Attempt): Attempt => {
+  const answer = trimAnswer(attempt.answer);
   return answer === attempt.answer ? attempt : { ...attempt, answer };
 };
 
-const fittingAttempts = (attempts: readonly Attempt[]): readonly Attempt[] =>
-  each(attempts.length > MOST_ATTEMPTS ? attempts.slice(0, MOST_ATTEMPTS) : attempts, fittingAttempt);
+const trimAttempts = (attempts: readonly Attempt[]): readonly Attempt[] =>
+  mapStable(attempts.length > MAX_ATTEMPTS ? attempts.slice(0, MAX_ATTEMPTS) : attempts, trimAttempt);
 
-export const fittingRuns = (runs: readonly OwnRun[]): readonly OwnRun[] =>
-  each(runs.length > MOST_RUNS ? runs.slice(-MOST_RUNS) : runs, fittingRun);
+export const trimRuns = (runs: readonly StoredRun[]): readonly StoredRun[] =>
+  mapStable(runs.length > MAX_RUNS ? runs.slice(-MAX_RUNS) : runs, trimRun);
 
-/** A lesson as it can be kept. */
-export function fitting(lesson: LessonProgress): LessonProgress {
+/** Trims a lesson's attempts and runs to the limits. */
+export function trimLesson(lesson: LessonProgress): LessonProgress {
   const { puzzle } = lesson;
-  const cells = eachOf(puzzle.cells, (cell) => {
-    const run = fittingRun(cell.run);
+  const cells = mapValuesStable(puzzle.cells, (cell) => {
+    const run = trimRun(cell.run);
     return run === cell.run ? cell : { ...cell, run };
   });
   return {
     ...lesson,
-    answers: eachOf(lesson.answers, fittingAttempts),
+    answers: mapValuesStable(lesson.answers, trimAttempts),
     puzzle: cells === puzzle.cells ? puzzle : { ...puzzle, cells },
   };
 }

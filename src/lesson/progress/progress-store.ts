@@ -1,179 +1,191 @@
 /**
- * The learner's progress while the page is open. It is read once, written at each change, and put together with what
- * other tabs have written before anything is written over that. Every trouble is a sentence somebody can read.
+ * The in-memory store of the learner's progress. Loads once, writes on every change, and merges other tabs'
+ * changes before writing.
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import type { Cupboard } from '#/storage/cupboard';
-import type { Checklist } from '../checklist/checklist-state';
-import type { KeptRun } from '../questions/answer';
-import { Keeper, type LoadReader, type Reader } from './keeper';
-import { fitting, MOST_RUNS } from './limits';
-import { broughtIn, merge } from './merge';
-import { withRun } from './own-runs';
-import { KEY, OLD_KEY } from './places';
-import { type LessonProgress, nothing, own, type Progress, progressOf } from './progress';
-import type { Read } from './reading';
-import { allWell, type Keeping, troubleOf } from './troubles';
+import type { SafeStorage } from '#/storage/safe-storage';
+import type { SavedRun } from './answer';
+import type { Checklist } from './checklist';
+import { MAX_RUNS, trimLesson } from './limits';
+import { addRun, mergeProgress, prepareImport } from './merge-progress';
+import type { ParseResult } from './parse-progress';
+import {
+  emptyProgress,
+  getLessonProgress,
+  getOwn,
+  LEGACY_KEY,
+  type LessonProgress,
+  PROGRESS_KEY,
+  type Progress,
+} from './progress';
+import { type LoadParser, type ProgressParser, ProgressSync } from './progress-sync';
+import { formatStorageWarning, healthyStatus, type StorageStatus } from './storage-status';
 
 export interface ProgressState {
   readonly progress: Progress;
-  readonly keeping: Keeping;
-  /** What a learner should know about how their progress is kept, or null. */
-  readonly trouble: string | null;
-  /** Something that was let go, said once, or null. */
-  readonly remark: string | null;
+  readonly storageStatus: StorageStatus;
+  /** A storage problem to show to the learner. */
+  readonly warning: string | null;
+  /** A one-time message about deleted data. */
+  readonly notice: string | null;
 }
 
 export interface ProgressStore {
   readonly store: StoreApi<ProgressState>;
-  /** Done when what was kept has been read. Until then changes are held in memory, and written with it. */
+  /** Resolves once stored progress has loaded. Earlier changes stay in memory until then. */
   readonly ready: Promise<void>;
-  lesson(slug: string): LessonProgress;
-  update(slug: string, change: (lesson: LessonProgress) => LessonProgress): void;
-  /** Which way through the course "next" follows from now on; null for none. */
+  getLesson(slug: string): LessonProgress;
+  update(slug: string, updateProgress: (lesson: LessonProgress) => LessonProgress): void;
+  /** Selects the route that "next" links follow, or none. */
   chooseRoute(name: string | null): void;
-  /** The change is made to what is kept now, so that two tabs add to each other's work. */
-  changeChecklist(make: (checklist: Checklist) => Checklist): void;
-  /** Keeps a run of the learner's, by the name of its scenario; the oldest goes when there are too many. */
-  saveRun(scenario: string, run: KeptRun): void;
-  /** Makes room. What was answered stays. */
+  /** Applies `update` to the latest checklist, so that edits from two tabs combine. */
+  updateChecklist(update: (checklist: Checklist) => Checklist): void;
+  /** Saves a run under its scenario's name, evicting the oldest if there are too many. */
+  saveRun(scenario: string, run: SavedRun): void;
+  /** Deletes saved runs to free space. Answers are kept. */
   deleteRuns(): void;
-  exported(): string;
-  /** Adds what a file holds to what is here. A file that cannot be read changes nothing. */
-  imported(text: string): Promise<Read>;
-  /** A text that could not be read whole, as it was. */
-  asideText(name: string): string | null;
-  deleteAside(name: string): void;
-  /** Reads again what could not be read. */
-  tryAgain(): Promise<void>;
-  forget(): void;
-  /** Follows what other tabs of the same browser write. Returns how to stop. */
+  exportJson(): string;
+  /** Merges an exported file into the current progress. An unreadable file changes nothing. */
+  importJson(text: string): Promise<ParseResult>;
+  /** Returns a quarantined value verbatim. */
+  readQuarantined(name: string): string | null;
+  deleteQuarantined(name: string): void;
+  /** Parses quarantined values again. */
+  retryQuarantined(): Promise<void>;
+  reset(): void;
+  /** Subscribes to changes from other tabs. Returns an unsubscribe function. */
   listen(target: Pick<Window, 'addEventListener' | 'removeEventListener'>): () => void;
 }
 
-/** The day where the learner is, as 2026-03-09. */
-function dayOf(ms: number): string {
-  const at = new Date(ms);
-  const two = (n: number) => String(n).padStart(2, '0');
-  return `${at.getFullYear()}-${two(at.getMonth() + 1)}-${two(at.getDate())}`;
+/** Formats a timestamp as a local date, such as 2026-03-09. */
+function formatLocalDate(ms: number): string {
+  const date = new Date(ms);
+  const pad = (n: number) => String(n).padStart(2, '0');
+  return `${date.getFullYear()}-${pad(date.getMonth() + 1)}-${pad(date.getDate())}`;
 }
 
 export function createProgressStore(
-  cupboard: Cupboard,
-  load: LoadReader = () => import('./reading'),
+  storage: SafeStorage,
+  loadParser: LoadParser = () => import('./parse-progress'),
   now: () => number = Date.now,
 ): ProgressStore {
   const store = createStore<ProgressState>(() => ({
-    progress: nothing,
-    keeping: allWell,
-    trouble: null,
-    remark: null,
+    progress: emptyProgress,
+    storageStatus: healthyStatus,
+    warning: null,
+    notice: null,
   }));
   const get = () => store.getState().progress;
-  const keeper = new Keeper(cupboard, load, {
+  const sync = new ProgressSync(storage, loadParser, {
     get,
     set: (progress) => store.setState({ progress }),
-    tell: (keeping) => store.setState({ keeping, trouble: troubleOf(keeping) }),
+    setStatus: (storageStatus) =>
+      store.setState({ storageStatus, warning: formatStorageWarning(storageStatus) }),
   });
 
-  function change(make: (progress: Progress) => Progress, remark: () => string | null = () => null): void {
-    void keeper.catchUp();
+  function updateProgress(
+    update: (progress: Progress) => Progress,
+    getNotice: () => string | null = () => null,
+  ): void {
+    void sync.sync();
     const before = get();
-    const progress = make(before);
+    const progress = update(before);
     if (progress === before) return;
-    store.setState({ progress, remark: remark() });
-    keeper.write();
+    store.setState({ progress, notice: getNotice() });
+    sync.write();
   }
 
-  function changeLesson(slug: string, make: (lesson: LessonProgress) => LessonProgress): void {
-    change((progress) => {
-      const before = progressOf(progress, slug);
-      const after = make(before);
+  function updateLesson(slug: string, update: (lesson: LessonProgress) => LessonProgress): void {
+    updateProgress((progress) => {
+      const before = getLessonProgress(progress, slug);
+      const after = update(before);
       if (after === before) return progress;
       const at = now();
-      const finishedOn = after.finishedOn ?? (after.done && !before.done ? dayOf(at) : null);
-      const lesson = fitting({ ...after, at, finishedOn });
+      const finishedOn = after.finishedOn ?? (after.done && !before.done ? formatLocalDate(at) : null);
+      const lesson = trimLesson({ ...after, at, finishedOn });
       return { ...progress, lessons: { ...progress.lessons, [slug]: lesson } };
     });
   }
 
   return {
     store,
-    ready: keeper.catchUpWithAll(),
-    lesson: (slug) => progressOf(get(), slug),
-    update: changeLesson,
+    ready: sync.syncAll(),
+    getLesson: (slug) => getLessonProgress(get(), slug),
+    update: updateLesson,
     chooseRoute: (name) =>
-      change((progress) =>
+      updateProgress((progress) =>
         progress.route.name === name ? progress : { ...progress, route: { name, at: now() } },
       ),
-    changeChecklist: (make) =>
-      change((progress) => {
+    updateChecklist: (update) =>
+      updateProgress((progress) => {
         const at = Math.max(now(), progress.checklist.at + 1);
-        return { ...progress, checklist: { ...make(progress.checklist), at } };
+        return { ...progress, checklist: { ...update(progress.checklist), at } };
       }),
     saveRun(scenario, run) {
-      if (keeper.isFullOfRuns) return;
-      let gone = 0;
-      change(
+      if (sync.isAtRunLimit) return;
+      let evictedCount = 0;
+      updateProgress(
         (progress) => {
-          const before = own(progress.runs, scenario) ?? [];
-          const kept = withRun(before, run, now());
-          gone = kept.gone;
-          return kept.runs === before
+          const before = getOwn(progress.runs, scenario) ?? [];
+          const result = addRun(before, run, now());
+          evictedCount = result.evictedCount;
+          return result.runs === before
             ? progress
-            : { ...progress, runs: { ...progress.runs, [scenario]: kept.runs } };
+            : { ...progress, runs: { ...progress.runs, [scenario]: result.runs } };
         },
-        () => (gone > 0 ? `The lab keeps ${MOST_RUNS} runs of a scenario; the oldest was let go.` : null),
+        () =>
+          evictedCount > 0 ? `The lab keeps ${MAX_RUNS} runs of a scenario; the oldest was let go.` : null,
       );
     },
     deleteRuns() {
-      change(
-        (progress) => merge({ ...progress, runsDeleted: now() }, progress),
+      updateProgress(
+        (progress) => mergeProgress({ ...progress, runsDeleted: now() }, progress),
         () => 'Your saved runs were deleted.',
       );
     },
-    exported: () => `${JSON.stringify(get())}\n`,
-    async imported(text) {
-      let reader: Reader;
+    exportJson: () => `${JSON.stringify(get())}\n`,
+    async importJson(text) {
+      let parser: ProgressParser;
       try {
-        reader = await keeper.fetchReader();
+        parser = await sync.getParser();
       } catch {
         return {
           ok: false,
-          why: 'What reads it could not be fetched. Reload the page and try again.',
-          newer: false,
+          reason: 'The code that reads it could not be fetched. Reload the page and try again.',
+          isNewerVersion: false,
         };
       }
-      await keeper.catchUpWithAll();
-      const read = reader.readProgress(text);
-      if (read.ok) change((mine) => merge(mine, broughtIn(read.progress, mine)));
-      return read;
+      await sync.syncAll();
+      const result = parser.parseProgress(text);
+      if (result.ok)
+        updateProgress((current) => mergeProgress(current, prepareImport(result.progress, current)));
+      return result;
     },
-    asideText: (name) => keeper.textOf(name),
-    deleteAside: (name) => keeper.deleteAside(name),
-    tryAgain: () => keeper.tryAgain(),
-    forget() {
+    readQuarantined: (name) => sync.readRaw(name),
+    deleteQuarantined: (name) => sync.deleteQuarantined(name),
+    retryQuarantined: () => sync.retry(),
+    reset() {
       const forgotten = Math.max(now(), get().forgotten + 1);
-      keeper.clear();
-      store.setState({ progress: { ...nothing, forgotten }, remark: null });
-      keeper.write();
+      sync.clear();
+      store.setState({ progress: { ...emptyProgress, forgotten }, notice: null });
+      sync.write();
     },
     listen(target) {
-      const hear = ({ key }: StorageEvent): void => {
-        // A null key is a whole storage that was emptied.
+      const onStorage = ({ key }: StorageEvent): void => {
+        // A null key means that storage was cleared.
         if (key === null) {
-          keeper.wasCleared();
-          store.setState({ progress: nothing });
-        } else if (key === KEY || key === OLD_KEY) void keeper.catchUp([key]);
+          sync.handleCleared();
+          store.setState({ progress: emptyProgress });
+        } else if (key === PROGRESS_KEY || key === LEGACY_KEY) void sync.sync([key]);
       };
-      // A page that was put away heard nothing meanwhile.
-      const back = (): void => void keeper.catchUp();
-      target.addEventListener('storage', hear);
-      target.addEventListener('pageshow', back);
+      // A page in the back/forward cache receives no storage events.
+      const onPageShow = (): void => void sync.sync();
+      target.addEventListener('storage', onStorage);
+      target.addEventListener('pageshow', onPageShow);
       return () => {
-        target.removeEventListener('storage', hear);
-        target.removeEventListener('pageshow', back);
+        target.removeEventListener('storage', onStorage);
+        target.removeEventListener('pageshow', onPageShow);
       };
     },
   };

@@ -1,60 +1,62 @@
 /**
- * What a learner has done, as it is kept in the browser and in an exported file. Plain data with a version; it
- * holds no verdict about the learner beyond what was answered and what the run said.
+ * The learner's progress as stored in the browser and in exported files, with its storage keys and derived
+ * values.
  */
 
-import { type Checklist, emptyChecklist } from '../checklist/checklist-state';
-import type { Attempt, Confidence, KeptRun } from '../questions/answer';
+import type { Attempt, Confidence, SavedRun } from './answer';
+import { type Checklist, emptyChecklist } from './checklist';
 
 export const VERSION = 2;
 
-/** A run of the learner's own. */
-export interface OwnRun extends KeptRun {
-  /** When it was last carried on, in milliseconds since 1970; older versions only counted. */
+/** A run that the learner made. */
+export interface StoredRun extends SavedRun {
+  /** When the run was last extended, in epoch milliseconds. Older versions stored a counter. */
   readonly made: number;
 }
 
 export interface LessonProgress {
-  /** The opening figure was played or broken. */
+  /** True once the learner has interacted with the intro figure. */
   readonly touched: boolean;
   readonly bet: { readonly option: string; readonly confidence: Confidence } | null;
   readonly reconciled: boolean;
-  /** How many beats of the story have been reached. */
+  /** Number of story steps reached. */
   readonly beats: number;
   readonly told: boolean;
-  /** Every try at each question, by the question's id. Questions that are gone keep theirs. */
+  /** Attempts keyed by question id. Those for removed questions are retained. */
   readonly answers: Readonly<Record<string, readonly Attempt[]>>;
   readonly puzzle: {
-    /** Rungs of the hint ladder seen. */
+    /** Number of hints shown. */
     readonly hints: number;
-    /** The run that filled each cell, and the rungs seen before it did. */
-    readonly cells: Readonly<Record<string, { readonly run: KeptRun; readonly hints: number }>>;
-    /** Cells rightly said to be impossible. */
+    /** The run that filled each cell, and the number of hints shown before it. */
+    readonly cells: Readonly<Record<string, { readonly run: SavedRun; readonly hints: number }>>;
+    /** Cells correctly declared impossible. */
     readonly ruledOut: readonly string[];
     readonly met: boolean;
   };
   readonly done: boolean;
-  /** The day on which it was done, as 2026-03-09 where the learner was; null where it is not, or an older lab kept it. */
+  /** Local completion date, such as 2026-03-09. Null if unfinished, or finished in an older version. */
   readonly finishedOn: string | null;
-  /** When something was last done in it, in milliseconds since 1970; 0 where an older version kept it. */
+  /** Last modification, in epoch milliseconds, or 0 if migrated from an older version. */
   readonly at: number;
 }
 
 export interface Progress {
   readonly version: typeof VERSION;
   readonly lessons: Readonly<Record<string, LessonProgress>>;
-  /** The learner's own runs by scenario, oldest first, wherever they were made. A lesson's scenario has a name of its own. */
-  readonly runs: Readonly<Record<string, readonly OwnRun[]>>;
-  /** The way through the course that was chosen last; `name` is null where it was given up. */
+  /** Runs from lessons and the sandbox, keyed by scenario name, oldest first. */
+  readonly runs: Readonly<Record<string, readonly StoredRun[]>>;
+  /** The most recently chosen route through the course. `name` is null if it was deselected. */
   readonly route: { readonly name: string | null; readonly at: number };
-  /** What they take home from the last lesson. */
   readonly checklist: Checklist;
-  /** When all was last forgotten, and all runs deleted: what another tab has from before that does not come back. */
+  /**
+   * When progress was last reset and when runs were last deleted, in epoch milliseconds. Older data from
+   * other tabs is discarded.
+   */
   readonly forgotten: number;
   readonly runsDeleted: number;
 }
 
-export const nothing: Progress = {
+export const emptyProgress: Progress = {
   version: VERSION,
   lessons: {},
   runs: {},
@@ -64,7 +66,7 @@ export const nothing: Progress = {
   runsDeleted: 0,
 };
 
-export const untouched: LessonProgress = {
+export const emptyLessonProgress: LessonProgress = {
   touched: false,
   bet: null,
   reconciled: false,
@@ -77,34 +79,84 @@ export const untouched: LessonProgress = {
   at: 0,
 };
 
-/** A member of a record by a name that may be any, `constructor` included. */
-export const own = <T>(record: Readonly<Record<string, T>>, name: string): T | undefined =>
+/** Looks up an own property, so that keys such as `constructor` are safe. */
+export const getOwn = <T>(record: Readonly<Record<string, T>>, name: string): T | undefined =>
   Object.hasOwn(record, name) ? record[name] : undefined;
 
-export const progressOf = (all: Progress, lesson: string): LessonProgress =>
-  own(all.lessons, lesson) ?? untouched;
+export const getLessonProgress = (progress: Progress, slug: string): LessonProgress =>
+  getOwn(progress.lessons, slug) ?? emptyLessonProgress;
 
-export type Mark = 'new' | 'started' | 'done';
+export type LessonStatus = 'new' | 'started' | 'done';
 
-/** What the course map shows beside a lesson. */
-export function markOf(lesson: LessonProgress): Mark {
+/** Returns the status shown on the course map. */
+export function getLessonStatus(lesson: LessonProgress): LessonStatus {
   if (lesson.done) return 'done';
   const { touched, bet, beats, answers, puzzle } = lesson;
-  const started =
+  const isStarted =
     touched ||
     bet !== null ||
     beats > 0 ||
     Object.keys(answers).length > 0 ||
     Object.keys(puzzle.cells).length > 0;
-  return started ? 'started' : 'new';
+  return isStarted ? 'started' : 'new';
 }
 
-/** The lesson in which something was done last, by its slug. Null before anything is. */
-export function lastVisited({ lessons }: Progress): string | null {
+/** Returns the slug of the most recently modified lesson, or null if none was started. */
+export function findLastVisited({ lessons }: Progress): string | null {
   let last: { readonly slug: string; readonly at: number } | null = null;
   for (const [slug, lesson] of Object.entries(lessons)) {
-    if (markOf(lesson) === 'new' || (last !== null && lesson.at <= last.at)) continue;
+    if (getLessonStatus(lesson) === 'new' || (last !== null && lesson.at <= last.at)) continue;
     last = { slug, at: lesson.at };
   }
   return last?.slug ?? null;
 }
+
+/** The key of versions 0 and 1, and the prefix of all other keys. */
+export const LEGACY_KEY = 'faultline.progress';
+/**
+ * Each version writes to its own key and only reads older ones, so tabs that run different versions never
+ * overwrite each other.
+ */
+export const PROGRESS_KEY = `${LEGACY_KEY}.${VERSION}`;
+/** Holds values that could not be fully parsed, until the learner deletes them. */
+export const QUARANTINE_KEY = `${LEGACY_KEY}.unreadable`;
+
+export function isNewerVersionKey(key: string): boolean {
+  const version = /^\.(\d+)$/.exec(key.slice(LEGACY_KEY.length))?.[1];
+  return key.startsWith(LEGACY_KEY) && version !== undefined && Number(version) > VERSION;
+}
+
+export interface LessonSummary {
+  readonly status: LessonStatus;
+  readonly minutesLeft: number;
+}
+
+/** Each part's weight in a lesson's duration, and its completion from 0 to 1. */
+const partWeights: readonly (readonly [weight: number, getCompletion: (lesson: LessonProgress) => number])[] =
+  [
+    [1, ({ touched }) => Number(touched)],
+    [1, ({ bet }) => Number(bet !== null)],
+    [3, ({ told, beats }) => (told ? 1 : Math.min(0.8, beats / 5))],
+    [2, ({ puzzle }) => Number(puzzle.met)],
+    [4, ({ answers }) => Math.min(1, Object.keys(answers).length / 4)],
+  ];
+const totalWeight = partWeights.reduce((sum, [weight]) => sum + weight, 0);
+
+export function summarizeLesson(lesson: LessonProgress, minutes: number): LessonSummary {
+  const status = getLessonStatus(lesson);
+  const completion =
+    partWeights.reduce((sum, [weight, getCompletion]) => sum + weight * getCompletion(lesson), 0) /
+    totalWeight;
+  return { status, minutesLeft: status === 'done' ? 0 : Math.max(1, Math.ceil(minutes * (1 - completion))) };
+}
+
+/** Returns the slug of the most recently modified unfinished lesson, or null. */
+export function findLessonToResume(progress: Progress): string | null {
+  const unfinished = Object.entries(progress.lessons).filter(
+    ([, lesson]) => getLessonStatus(lesson) === 'started',
+  );
+  return findLastVisited({ ...progress, lessons: Object.fromEntries(unfinished) });
+}
+
+export const hasStartedCourse = ({ lessons }: Progress): boolean =>
+  Object.values(lessons).some((lesson) => getLessonStatus(lesson) !== 'new');

@@ -1,87 +1,97 @@
 /**
- * The learner's progress in components. While a page is prerendered, and in the first render that takes it over,
- * nothing has been done yet; what was kept follows right after.
+ * React hooks for the learner's progress. They return empty progress during prerendering and hydration, and
+ * stored progress right after.
  */
 
 import { useEffect, useState, useSyncExternalStore } from 'react';
-import { cupboardOn } from '#/storage/cupboard';
-import { type LessonProgress, type Mark, markOf, nothing, type Progress, progressOf } from './progress';
+import { createSafeStorage } from '#/storage/safe-storage';
+import {
+  emptyProgress,
+  getLessonProgress,
+  getLessonStatus,
+  hasStartedCourse,
+  type LessonProgress,
+  type LessonStatus,
+  type Progress,
+} from './progress';
 import { createProgressStore, type ProgressState, type ProgressStore } from './progress-store';
-import { hasBegun } from './standing';
-import { allWell, type Keeping } from './troubles';
+import { healthyStatus, type StorageStatus } from './storage-status';
 
-let opened: ProgressStore | null = null;
+let instance: ProgressStore | null = null;
 
-/** The one store of this page, opened when it is first asked for. */
-export function learnersProgress(): ProgressStore {
-  if (opened === null) {
-    opened = createProgressStore(cupboardOn(() => window.localStorage));
-    opened.listen(window);
+/** Returns the page's progress store, creating it on first use. */
+export function getProgressStore(): ProgressStore {
+  if (instance === null) {
+    instance = createProgressStore(createSafeStorage(() => window.localStorage));
+    instance.listen(window);
   }
-  return opened;
+  return instance;
 }
 
-const atFirst: ProgressState = { progress: nothing, keeping: allWell, trouble: null, remark: null };
+const serverState: ProgressState = {
+  progress: emptyProgress,
+  storageStatus: healthyStatus,
+  warning: null,
+  notice: null,
+};
 
-const subscribe = (hear: () => void) => learnersProgress().store.subscribe(hear);
+const subscribe = (listener: () => void) => getProgressStore().store.subscribe(listener);
 
-function useProgress<T>(pick: (state: ProgressState) => T): T {
+function useProgress<T>(selector: (state: ProgressState) => T): T {
   return useSyncExternalStore(
     subscribe,
-    () => pick(learnersProgress().store.getState()),
-    () => pick(atFirst),
+    () => selector(getProgressStore().store.getState()),
+    () => selector(serverState),
   );
 }
 
 export function useLessonProgress(slug: string): LessonProgress {
-  return useProgress((state) => progressOf(state.progress, slug));
+  return useProgress((state) => getLessonProgress(state.progress, slug));
 }
 
-/** For the course map: whether a lesson is new, started or done. */
-export function useLessonMark(slug: string): Mark {
-  return useProgress((state) => markOf(progressOf(state.progress, slug)));
+export function useLessonStatus(slug: string): LessonStatus {
+  return useProgress((state) => getLessonStatus(getLessonProgress(state.progress, slug)));
 }
 
-/** What a learner should know about how their progress is kept; null when all is well. */
-export function useProgressTrouble(): string | null {
-  return useProgress((state) => state.trouble);
+/** Returns a storage problem to show to the learner, or null. */
+export function useProgressWarning(): string | null {
+  return useProgress((state) => state.warning);
 }
 
-export function useProgressRemark(): string | null {
-  return useProgress((state) => state.remark);
+export function useProgressNotice(): string | null {
+  return useProgress((state) => state.notice);
 }
 
-/** How progress is kept just now: what could not be read, what has no room. */
-export function useKeeping(): Keeping {
-  return useProgress((state) => state.keeping);
+export function useStorageStatus(): StorageStatus {
+  return useProgress((state) => state.storageStatus);
 }
 
-/** The way through the course that "next" follows; null where none was chosen. */
+/** Returns the name of the chosen route through the course, or null. */
 export function useRoute(): string | null {
   return useProgress((state) => state.progress.route.name);
 }
 
-/** The learner's runs by scenario, oldest first, whether they were made in a lesson or in the lab. */
-export function useKeptRuns(): Progress['runs'] {
+/** Returns the learner's runs by scenario name, oldest first. */
+export function useSavedRuns(): Progress['runs'] {
   return useProgress((state) => state.progress.runs);
 }
 
-/** All that is kept; null until it has been read, so that nobody is taken for new who is not. */
+/** Returns all progress, or null while it loads, so that returning learners aren't mistaken for new ones. */
 export function useAllProgress(): Progress | null {
-  const [read, setRead] = useState(false);
+  const [isLoaded, setIsLoaded] = useState(false);
   useEffect(() => {
-    let here = true;
-    void learnersProgress().ready.then(() => here && setRead(true));
+    let isMounted = true;
+    void getProgressStore().ready.then(() => isMounted && setIsLoaded(true));
     return () => {
-      here = false;
+      isMounted = false;
     };
   }, []);
   const progress = useProgress((state) => state.progress);
-  return read ? progress : null;
+  return isLoaded ? progress : null;
 }
 
-/** Whether a lesson has been begun; null until that is known. */
-export function useBegun(): boolean | null {
-  const all = useAllProgress();
-  return all && hasBegun(all);
+/** Returns whether any lesson was started, or null while progress loads. */
+export function useHasStartedCourse(): boolean | null {
+  const progress = useAllProgress();
+  return progress && hasStartedCourse(progress);
 }

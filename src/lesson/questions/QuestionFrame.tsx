@@ -1,113 +1,127 @@
-/** What every kind of question has around it: its words, hints, the lock, the verdict, and another try. */
+/** The card shared by all question kinds: prompt, hints, confidence buttons, feedback and retry. */
 
-import { type ReactNode, type RefObject, useContext, useState } from 'react';
+import { createContext, type ReactNode, type RefObject, useContext, useState } from 'react';
 import type { Question } from '#/course/schema/quiz';
 import type { Variant } from '#/scenario/schema/scenario';
 import { Button, ButtonRow } from '#/ui';
-import card from '../parts/Card.module.css';
-import { HintButton, Hints } from '../parts/Hints';
-import { Sure } from '../parts/Sure';
-import { useFocusWhen } from '../parts/use-focus';
-import { type Confidence, evidenceOf } from './answer';
-import { QuizPlace } from './quiz-place';
-import { RunOfQuestion } from './RunOfQuestion';
-import type { Asked } from './use-question';
+import { useFocusWhen } from '../page/use-focus-when';
+import { type Confidence, getFirstAttemptResult } from '../progress/answer';
+import { ConfidenceButtons, HintButton, Hints } from './answer-controls';
+import card from './Card.module.css';
+import { QuestionRun } from './QuestionRun';
+import type { QuestionController } from './use-question';
+
+/** A question's position in its quiz, such as "Question 2 of 4", and a callback that advances to the next one. */
+export const QuizPositionContext = createContext<{
+  readonly label: string | null;
+  readonly next: (() => void) | null;
+}>({
+  label: null,
+  next: null,
+});
 
 export interface QuestionFrameProps {
   question: Question;
-  asked: Asked;
-  /** What kind of task it is, in a few words, where the question does not say it. */
+  controller: QuestionController;
+  /** A short label for the kind of task. */
   task?: string | undefined;
-  /** The question's own words; left out where the answer's legend says them. */
-  ask?: ReactNode;
-  /** What is answered with. */
+  /** The question text. Omit it if the answer's legend contains it. */
+  prompt?: ReactNode;
+  /** The answer controls. */
   children: ReactNode;
-  /** Saying how sure one is locks the answer; not where a run decides. */
-  locks?: boolean | undefined;
-  /** Why the answer cannot be locked yet, or null. */
-  missing?: string | null | undefined;
-  /** The learner is at it, where a run decides and there is nothing to lock. */
-  begun?: boolean | undefined;
-  /** Buttons of the kind itself. */
+  /** Shows the confidence buttons, which lock the answer. Omit it if a run decides. */
+  asksConfidence?: boolean | undefined;
+  /** Why the answer can't be locked yet, or null. */
+  validationError?: string | null | undefined;
+  /** True once the learner has started a question that a run decides. */
+  isStarted?: boolean | undefined;
+  /** Extra buttons. */
   actions?: ReactNode;
-  /** What is said once the run has spoken; begins with a heading that takes the focus. */
+  /** Renders the feedback. It must start with a heading that takes the given ref, to receive focus. */
   feedback: (heading: RefObject<HTMLHeadingElement | null>) => ReactNode;
-  /** The world that may be watched afterwards. */
-  world?: Variant | undefined;
-  /** Where that world is, if not in the lesson's own. */
-  stage?: string | undefined;
-  /** The run in which the answer would be right, and what is different in it, as a clause. */
-  other?: { readonly variant: Variant; readonly differs: string } | undefined;
+  /** The variant to offer for playback after grading. */
+  variant?: Variant | undefined;
+  /** The extra scenario that `variant` belongs to, if not the lesson's main one. */
+  scenarioName?: string | undefined;
+  /** A variant in which the learner's answer would be correct, and how it differs, as a clause. */
+  alternative?: { readonly variant: Variant; readonly difference: string } | undefined;
 }
 
 export function QuestionFrame({
   question,
-  asked,
+  controller,
   task,
-  ask,
+  prompt,
   children,
-  locks = false,
-  missing = null,
-  begun = false,
+  asksConfidence = false,
+  validationError = null,
+  isStarted = false,
   actions,
   feedback,
-  world,
-  stage,
-  other,
+  variant,
+  scenarioName,
+  alternative,
 }: QuestionFrameProps) {
-  const [pressed, setPressed] = useState(false);
-  const [answeredHere, setAnsweredHere] = useState(false);
-  const heading = useFocusWhen<HTMLHeadingElement>(asked.revealed && (answeredHere || begun));
-  // The button of another try goes with the answer it followed; the focus stays with the question.
-  const again = useFocusWhen<HTMLElement>(asked.state === 'retried' && answeredHere);
-  const { revealed } = asked;
-  const { place, next } = useContext(QuizPlace);
+  const [hasSubmitted, setHasSubmitted] = useState(false);
+  const [isJustAnswered, setIsJustAnswered] = useState(false);
+  const heading = useFocusWhen<HTMLHeadingElement>(controller.isRevealed && (isJustAnswered || isStarted));
+  // The retry button disappears with the feedback, so move focus to the card.
+  const cardRef = useFocusWhen<HTMLElement>(controller.state === 'retried' && isJustAnswered);
+  const { isRevealed } = controller;
+  const { label, next } = useContext(QuizPositionContext);
 
   function lock(confidence: Confidence): void {
-    setPressed(true);
-    if (missing !== null) return;
-    setAnsweredHere(true);
-    asked.lock(undefined, confidence);
+    setHasSubmitted(true);
+    if (validationError !== null) return;
+    setIsJustAnswered(true);
+    controller.lock(undefined, confidence);
   }
 
   function retry(): void {
-    setPressed(false);
-    setAnsweredHere(true);
-    asked.retry();
+    setHasSubmitted(false);
+    setIsJustAnswered(true);
+    controller.retry();
   }
 
   return (
     <article
-      ref={again}
+      ref={cardRef}
       tabIndex={-1}
       className={card.card}
       aria-label={question.name}
       data-question={question.id}
-      data-state={asked.state}
+      data-state={controller.state}
     >
-      <p className={card.kind}>{[place, task].filter(Boolean).join(' · ')}</p>
-      {ask}
+      <p className={card.kind}>{[label, task].filter(Boolean).join(' · ')}</p>
+      {prompt}
       {children}
-      {!revealed && (
+      {!isRevealed && (
         <>
-          <Hints rungs={question.hints} shown={asked.hints} />
+          <Hints hints={question.hints} count={controller.hints} />
           <p role="status" className={card.notice}>
-            {pressed && missing}
+            {hasSubmitted && validationError}
           </p>
-          {locks && <Sure legend="Say how sure you are. Then you see the answer." onSure={lock} />}
+          {asksConfidence && (
+            <ConfidenceButtons legend="Say how sure you are. Then you see the answer." onSelect={lock} />
+          )}
           <ButtonRow className={card.interactive}>
             {actions}
-            <HintButton rungs={question.hints} shown={asked.hints} onMore={asked.hint} />
+            <HintButton hints={question.hints} count={controller.hints} onMore={controller.showHint} />
           </ButtonRow>
         </>
       )}
       <div className={card.feedback} aria-live="polite">
-        {revealed && (
+        {isRevealed && (
           <>
             {feedback(heading)}
-            {practice(asked) && <p className={card.said}>{practice(asked)}</p>}
-            {world && (
-              <RunOfQuestion variant={world} stage={stage} opened={answeredHere || begun} other={other} />
+            {getPracticeNote(controller) && <p className={card.muted}>{getPracticeNote(controller)}</p>}
+            {variant && (
+              <QuestionRun
+                variant={variant}
+                scenarioName={scenarioName}
+                autoPlay={isJustAnswered || isStarted}
+                alternative={alternative}
+              />
             )}
             <ButtonRow className={card.interactive}>
               {next && (
@@ -124,9 +138,9 @@ export function QuestionFrame({
   );
 }
 
-/** A hinted or repeated answer is practice. It is said plainly, since nobody loses anything by it. */
-function practice({ attempts }: Asked): string | null {
-  const evidence = evidenceOf(attempts);
+/** Returns a note if the answer counts as practice, because it was hinted or repeated. */
+function getPracticeNote({ attempts }: QuestionController): string | null {
+  const firstResult = getFirstAttemptResult(attempts);
   if (attempts.length > 1) return 'A further try counts as practice.';
-  return evidence === 'hinted' ? 'With a hint, this counts as practice.' : null;
+  return firstResult === 'hinted' ? 'With a hint, this counts as practice.' : null;
 }

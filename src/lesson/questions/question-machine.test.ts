@@ -1,65 +1,65 @@
 import { describe, expect, it } from 'vitest';
 import { initialTransition, transition } from 'xstate';
 import { getShortestPaths } from 'xstate/graph';
-import { type Attempt, evidenceOf } from './answer';
+import { type Attempt, getFirstAttemptResult } from '../progress/answer';
 import { type QuestionEvent, questionMachine } from './question-machine';
 
-const chosen = { kind: 'predict', option: 'once' } as const;
-const attempt = (right: boolean, hints = 0): Attempt => ({ answer: chosen, right, hints });
+const answer = { kind: 'predict', option: 'once' } as const;
+const createAttempt = (isCorrect: boolean, hints = 0): Attempt => ({ answer, right: isCorrect, hints });
 
 const events: QuestionEvent[] = [
-  { type: 'CHOOSE', answer: chosen },
+  { type: 'CHOOSE', answer },
   { type: 'HINT' },
   { type: 'LOCK' },
   { type: 'REVEAL', right: true },
   { type: 'REVEAL', right: false },
   { type: 'RETRY' },
-  { type: 'RESTORE', attempts: [attempt(true)] },
+  { type: 'RESTORE', attempts: [createAttempt(true)] },
   { type: 'RESTORE', attempts: [] },
 ];
 
-function walk(...sent: QuestionEvent[]) {
-  let [at] = initialTransition(questionMachine);
-  for (const event of sent) [at] = transition(questionMachine, at, event);
-  return at;
+function applyEvents(...sequence: QuestionEvent[]) {
+  let [snapshot] = initialTransition(questionMachine);
+  for (const event of sequence) [snapshot] = transition(questionMachine, snapshot, event);
+  return snapshot;
 }
 
-describe('a question', () => {
-  it('reaches every state, and each path is walked', () => {
+describe('questionMachine', () => {
+  it('reaches every state', () => {
     const paths = getShortestPaths(questionMachine, {
       events,
-      stopWhen: (at) => at.context.attempts.length >= 2,
+      stopWhen: (snapshot) => snapshot.context.attempts.length >= 2,
       limit: 10_000,
     });
     const reached = new Set(paths.map((path) => String(path.state.value)));
     expect(reached).toEqual(new Set(Object.keys(questionMachine.states)));
     for (const path of paths) {
-      const walked = walk(
+      const replayed = applyEvents(
         ...path.steps.map((step) => step.event).filter((e) => e.type !== ('xstate.init' as never)),
       );
-      expect(walked.value).toBe(path.state.value);
+      expect(replayed.value).toBe(path.state.value);
     }
   });
 
-  it('cannot be locked without an answer, nor changed once locked', () => {
-    expect(walk({ type: 'LOCK' }).value).toBe('unanswered');
-    const locked = walk(events[0] as QuestionEvent, { type: 'LOCK' });
+  it('cannot be locked without an answer, or changed once locked', () => {
+    expect(applyEvents({ type: 'LOCK' }).value).toBe('unanswered');
+    const locked = applyEvents(events[0] as QuestionEvent, { type: 'LOCK' });
     expect(locked.value).toBe('locked');
-    const [tried] = transition(questionMachine, locked, {
+    const [result] = transition(questionMachine, locked, {
       type: 'CHOOSE',
       answer: { kind: 'predict', option: 'twice' },
     });
-    expect(tried.context.answer).toEqual(chosen);
+    expect(result.context.answer).toEqual(answer);
   });
 
-  it('has three rungs and no more', () => {
+  it('gives at most three hints', () => {
     const hint = { type: 'HINT' } as const;
-    expect(walk(hint, hint, hint, hint, hint).context.hints).toBe(3);
+    expect(applyEvents(hint, hint, hint, hint, hint).context.hints).toBe(3);
   });
 
-  it('keeps every try, and counts the first', () => {
+  it('records every attempt and counts the first', () => {
     const choose = events[0] as QuestionEvent;
-    const tried = walk(
+    const result = applyEvents(
       choose,
       { type: 'LOCK' },
       { type: 'REVEAL', right: false },
@@ -68,21 +68,23 @@ describe('a question', () => {
       { type: 'LOCK' },
       { type: 'REVEAL', right: true },
     );
-    expect(tried.value).toBe('right');
-    expect(tried.context.attempts.map((a) => a.right)).toEqual([false, true]);
-    expect(evidenceOf(tried.context.attempts)).toBe('wrong');
+    expect(result.value).toBe('right');
+    expect(result.context.attempts.map((a) => a.right)).toEqual([false, true]);
+    expect(getFirstAttemptResult(result.context.attempts)).toBe('wrong');
   });
 
-  it('calls a hinted right answer practice', () => {
-    expect(evidenceOf([])).toBeNull();
-    expect(evidenceOf([attempt(true)])).toBe('right');
-    expect(evidenceOf([attempt(true, 1)])).toBe('hinted');
-    expect(evidenceOf([attempt(false, 1)])).toBe('wrong');
+  it('classifies a hinted correct answer as hinted', () => {
+    expect(getFirstAttemptResult([])).toBeNull();
+    expect(getFirstAttemptResult([createAttempt(true)])).toBe('right');
+    expect(getFirstAttemptResult([createAttempt(true, 1)])).toBe('hinted');
+    expect(getFirstAttemptResult([createAttempt(false, 1)])).toBe('wrong');
   });
 
-  it('takes up where an earlier visit left, and ignores an empty one', () => {
-    expect(walk({ type: 'RESTORE', attempts: [attempt(false)] }).value).toBe('wrong');
-    expect(walk({ type: 'RESTORE', attempts: [] }).value).toBe('unanswered');
-    expect(walk({ type: 'HINT' }, { type: 'RESTORE', attempts: [attempt(true)] }).value).toBe('hinted');
+  it('restores earlier attempts only while unanswered', () => {
+    expect(applyEvents({ type: 'RESTORE', attempts: [createAttempt(false)] }).value).toBe('wrong');
+    expect(applyEvents({ type: 'RESTORE', attempts: [] }).value).toBe('unanswered');
+    expect(applyEvents({ type: 'HINT' }, { type: 'RESTORE', attempts: [createAttempt(true)] }).value).toBe(
+      'hinted',
+    );
   });
 });

@@ -1,15 +1,12 @@
-/**
- * One question, from unanswered to understood. The verdict is handed in with REVEAL: the machine knows where the
- * learner stands, the run knows what is right.
- */
+/** The state machine of one question. It doesn't grade: the result arrives with REVEAL. */
 
 import { assign, setup } from 'xstate';
-import { type Answer, type Attempt, MOST_ATTEMPTS } from './answer';
+import { type Answer, type Attempt, MAX_ATTEMPTS } from '../progress/answer';
 
 export interface QuestionContext {
-  /** What is chosen and not yet locked; the locked answer after that. */
+  /** The current selection, or the locked answer. */
   readonly answer: Answer | null;
-  /** Rungs of the hint ladder seen since the last try. */
+  /** Number of hints shown since the last attempt. */
   readonly hints: number;
   readonly attempts: readonly Attempt[];
 }
@@ -18,38 +15,38 @@ export type QuestionEvent =
   | { type: 'CHOOSE'; answer: Answer }
   | { type: 'HINT' }
   | { type: 'LOCK' }
-  /** The run has been made and says so. */
+  /** The answer has been graded. */
   | { type: 'REVEAL'; right: boolean }
   | { type: 'RETRY' }
-  /** What was answered on an earlier visit or in another tab. */
+  /** Attempts from an earlier visit or another tab. */
   | { type: 'RESTORE'; attempts: readonly Attempt[] };
 
-/** The ladder: where to look, the principle, a worked next step. */
-export const RUNGS = 3;
+/** The hints say where to look, state the principle, and work through the next step. */
+const MAX_HINTS = 3;
 
 export const questionMachine = setup({
   types: { context: {} as QuestionContext, events: {} as QuestionEvent },
   guards: {
-    'has an answer': ({ context }) => context.answer !== null,
-    'has a rung left': ({ context }) => context.hints < RUNGS,
-    'is right': ({ event }) => event.type === 'REVEAL' && event.right,
-    'was right': ({ event }) => event.type === 'RESTORE' && event.attempts.at(-1)?.right === true,
-    'was wrong': ({ event }) => event.type === 'RESTORE' && event.attempts.at(-1)?.right === false,
+    hasAnswer: ({ context }) => context.answer !== null,
+    hasHintsLeft: ({ context }) => context.hints < MAX_HINTS,
+    isRight: ({ event }) => event.type === 'REVEAL' && event.right,
+    wasRight: ({ event }) => event.type === 'RESTORE' && event.attempts.at(-1)?.right === true,
+    wasWrong: ({ event }) => event.type === 'RESTORE' && event.attempts.at(-1)?.right === false,
   },
   actions: {
     choose: assign(({ event }) => (event.type === 'CHOOSE' ? { answer: event.answer } : {})),
-    'show a rung': assign({ hints: ({ context }) => context.hints + 1 }),
-    'keep the attempt': assign(({ context, event }) => {
+    showHint: assign({ hints: ({ context }) => context.hints + 1 }),
+    recordAttempt: assign(({ context, event }) => {
       if (event.type !== 'REVEAL' || context.answer === null) return {};
-      const made: Attempt = { answer: context.answer, right: event.right, hints: context.hints };
-      return { attempts: [...context.attempts, made].slice(0, MOST_ATTEMPTS) };
+      const attempt: Attempt = { answer: context.answer, right: event.right, hints: context.hints };
+      return { attempts: [...context.attempts, attempt].slice(0, MAX_ATTEMPTS) };
     }),
     restore: assign(({ event }) => {
       if (event.type !== 'RESTORE') return {};
       const last = event.attempts.at(-1);
       return { attempts: event.attempts, answer: last?.answer ?? null, hints: last?.hints ?? 0 };
     }),
-    'clear the answer': assign({ answer: null, hints: 0 }),
+    clearAnswer: assign({ answer: null, hints: 0 }),
   },
 }).createMachine({
   id: 'question',
@@ -59,37 +56,37 @@ export const questionMachine = setup({
     unanswered: {
       on: {
         CHOOSE: { actions: 'choose' },
-        HINT: { target: 'hinted', actions: 'show a rung' },
-        LOCK: { target: 'locked', guard: 'has an answer' },
+        HINT: { target: 'hinted', actions: 'showHint' },
+        LOCK: { target: 'locked', guard: 'hasAnswer' },
         RESTORE: [
-          { target: 'right', guard: 'was right', actions: 'restore' },
-          { target: 'wrong', guard: 'was wrong', actions: 'restore' },
+          { target: 'right', guard: 'wasRight', actions: 'restore' },
+          { target: 'wrong', guard: 'wasWrong', actions: 'restore' },
         ],
       },
     },
     hinted: {
       on: {
         CHOOSE: { actions: 'choose' },
-        HINT: { guard: 'has a rung left', actions: 'show a rung' },
-        LOCK: { target: 'locked', guard: 'has an answer' },
+        HINT: { guard: 'hasHintsLeft', actions: 'showHint' },
+        LOCK: { target: 'locked', guard: 'hasAnswer' },
       },
     },
-    /** The answer stands, the run is being made. */
+    /** Waiting for the grade. */
     locked: {
       on: {
         REVEAL: [
-          { target: 'right', guard: 'is right', actions: 'keep the attempt' },
-          { target: 'wrong', actions: 'keep the attempt' },
+          { target: 'right', guard: 'isRight', actions: 'recordAttempt' },
+          { target: 'wrong', actions: 'recordAttempt' },
         ],
       },
     },
-    right: { on: { RETRY: { target: 'retried', actions: 'clear the answer' } } },
-    wrong: { on: { RETRY: { target: 'retried', actions: 'clear the answer' } } },
+    right: { on: { RETRY: { target: 'retried', actions: 'clearAnswer' } } },
+    wrong: { on: { RETRY: { target: 'retried', actions: 'clearAnswer' } } },
     retried: {
       on: {
         CHOOSE: { actions: 'choose' },
-        HINT: { guard: 'has a rung left', actions: 'show a rung' },
-        LOCK: { target: 'locked', guard: 'has an answer' },
+        HINT: { guard: 'hasHintsLeft', actions: 'showHint' },
+        LOCK: { target: 'locked', guard: 'hasAnswer' },
       },
     },
   },

@@ -1,132 +1,149 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, nodeId, World, type WorldConfig } from '#/sim';
-import { chainConfig, names } from './chain.fixture';
+import { type Command, nodeId, type Params, Simulation, type SimulationConfig } from '#/sim';
+import { stateOf, statesOf } from '../selectors';
+import { createChainConfig, NODE_IDS } from './chain.fixture';
+import type { ClientState } from './client';
 import { cascade } from './index';
-import type { TierState } from './state';
-import type { UserState } from './users';
+import type { TierState } from './tier';
 
-const [users, web, orders, stock, database] = names.map(String) as [string, string, string, string, string];
+const [users, web, orders, stock, database] = NODE_IDS.map(String) as [
+  string,
+  string,
+  string,
+  string,
+  string,
+];
 const ms = (n: number): number => n * 1000;
-const holds = Object.keys(cascade.properties);
-/** Work of exactly 2 ms, 6 ms at the database, and links of half a millisecond: 16 ms when nothing is in the way. */
-const exact = {
+const propertyNames = Object.keys(cascade.properties);
+/** Work takes exactly 2 ms per tier and 6 ms at the database, so an uncontended call takes 16 ms. */
+const deterministicParams = {
   callsPerSecond: 0,
   workShape: 'constant',
   retries: 0,
   backOff: 'fixed',
   retryPauseUs: ms(10),
 };
-const silent: Command = {
+const cutDatabaseReplies: Command = {
   verb: 'cut',
   links: [{ from: nodeId(database), to: nodeId(stock) }],
 };
 
-interface Given {
-  readonly params?: NonNullable<WorldConfig['params']>;
-  /** When calls are made, in milliseconds, each by a user of their own. */
+interface RunOptions {
+  readonly params?: NonNullable<SimulationConfig['params']>;
+  /** Call times in milliseconds. Each call comes from a separate client. */
   readonly calls?: readonly number[];
   readonly script?: readonly (readonly [number, Command])[];
-  readonly until?: number;
+  readonly untilMs?: number;
   readonly seed?: number;
 }
 
-function run({ params = {}, calls = [], script = [], until = 5_000, seed = 1 }: Given) {
-  const chain = chainConfig({
-    params: { ...exact, ...params },
+function run({ params = {}, calls = [], script = [], untilMs = 5_000, seed = 1 }: RunOptions) {
+  const chain = createChainConfig({
+    params: { ...deterministicParams, ...params },
     script: script.map(([at, command]) => [ms(at), command] as const),
     seed,
-    untilUs: ms(until),
+    untilUs: ms(untilMs),
   });
-  const others = calls.map((_, i) => nodeId(`user ${i}`));
-  const config: WorldConfig = {
+  const callers = calls.map((_, i) => nodeId(`user ${i}`));
+  const config: SimulationConfig = {
     ...chain,
-    nodes: [...chain.nodes, ...others.map((id) => ({ id, role: 'client' }))],
+    nodes: [...chain.nodes, ...callers.map((id) => ({ id, role: 'client' }))],
     links: [
       ...chain.links,
-      ...others.map((id) => ({
+      ...callers.map((id) => ({
         between: [id, nodeId(web)] as const,
         rules: { latency: { profile: 'constant', us: 500 } as const },
       })),
     ],
     workload: calls.map((at, i) => ({
       at: ms(at),
-      node: others[i] as (typeof others)[0],
+      node: callers[i] as (typeof callers)[0],
       op: { f: 'call' },
     })),
   };
-  const world = new World(config, cascade.protocol, { freeze: true }).run();
-  const view = world.view();
-  const state = (id: string) => view.nodes.find((n) => n.id === id)?.state as unknown;
+  const simulation = new Simulation(config, cascade.protocol, { freeze: true }).run();
+  const view = simulation.view();
+  const state = (id: string) => stateOf(view.nodes.find((n) => n.id === id));
   return {
     view,
-    trace: world.trace,
+    trace: simulation.trace,
     tier: (id: string) => state(id) as TierState,
-    users: state(users) as UserState,
-    ends: world.trace.flatMap((e) =>
+    users: state(users) as ClientState,
+    completions: simulation.trace.flatMap((e) =>
       e.type === 'completed' ? [`${e.at / 1000} ${e.seen.as === 'value' ? 'answered' : e.outcome}`] : [],
     ),
-    broken: holds.filter((p) => !cascade.properties[p]?.holds(view, [])),
+    violated: propertyNames.filter((name) => !cascade.properties[name]?.holds(view, [])),
   };
 }
-const came = ({ tier }: ReturnType<typeof run>) =>
+const countArrivals = ({ tier }: ReturnType<typeof run>) =>
   [web, orders, stock, database].map((id) => tier(id).pool.arrived);
 
 describe('a chain of four tiers', () => {
-  it('does a call in the time that all its parts take', () => {
-    const here = run({ calls: [0] });
-    expect(here.ends).toEqual(['16 answered']);
-    expect(came(here)).toEqual([1, 1, 1, 1]);
+  it('answers a call after the sum of all work and network delays', () => {
+    const result = run({ calls: [0] });
+    expect(result.completions).toEqual(['16 answered']);
+    expect(countArrivals(result)).toEqual([1, 1, 1, 1]);
   });
-  it('holds a worker of each tier while the tiers below it work', () => {
-    expect(run({ calls: [0, 0], params: { workers: 1 } }).ends).toEqual(['16 answered', '31 answered']);
-    expect(run({ calls: [0, 0] }).ends).toEqual(['16 answered', '16 answered']);
+  it('blocks a worker of each tier while the tiers below it work', () => {
+    expect(run({ calls: [0, 0], params: { workers: 1 } }).completions).toEqual([
+      '16 answered',
+      '31 answered',
+    ]);
+    expect(run({ calls: [0, 0] }).completions).toEqual(['16 answered', '16 answered']);
   });
-  it('refuses all the way up what was certainly not done, and fails what may have been', () => {
+  it('propagates a rejection as failed, and a timeout as unknown', () => {
     const full = run({ calls: [0, 0], params: { databaseWorkers: 1, room: 0 } });
-    expect(full.ends).toEqual(['10 failed', '16 answered']);
-    expect(run({ calls: [0], script: [[0, silent]] }).ends).toEqual(['59 unknown']);
+    expect(full.completions).toEqual(['10 failed', '16 answered']);
+    expect(run({ calls: [0], script: [[0, cutDatabaseReplies]] }).completions).toEqual(['59 unknown']);
   });
-  it('slows down with its database', () => {
+  it('slows down when the database does', () => {
     const slow: Command = { verb: 'set', param: 'slowdown', value: 3 };
-    expect(run({ calls: [1], script: [[0, slow]] }).ends).toEqual(['29 answered']);
+    expect(run({ calls: [1], script: [[0, slow]] }).completions).toEqual(['29 answered']);
   });
 });
 
-describe('a database that answers nothing', () => {
+describe('a database that never replies', () => {
   it.each([
     [1, 1],
     [2, 2],
     [3, 2],
     [4, 3],
   ])(
-    'is asked r³ times for a call where three tiers make %i tries each, and u times that with %i by users',
-    (r, u) => {
+    'gets u · r³ requests per call, with r = %i attempts per tier and u = %i per user',
+    (tierAttempts, u) => {
       const params = {
-        ...{ retries: r - 1, userRetries: u - 1, timeoutStepUs: ms(2_000) },
+        ...{ retries: tierAttempts - 1, userRetries: u - 1, timeoutStepUs: ms(2_000) },
         ...{ userTimeoutUs: ms(10_000), workers: 1000, room: 1000 },
       };
-      const { users: asks, ...here } = run({
+      const { users: clientState, ...result } = run({
         calls: [],
         params: { ...params, callsPerSecond: 20 },
         script: [
-          [0, silent],
+          [0, cutDatabaseReplies],
           [1000, { verb: 'set', param: 'callsPerSecond', value: 0 }],
         ],
-        until: 60_000,
+        untilMs: 60_000,
       });
-      const calls = asks.last;
+      const calls = clientState.lastId;
       expect(calls).toBeGreaterThan(5);
-      expect(came(here as ReturnType<typeof run>)).toEqual(
-        [u, u * r, u * r * r, u * r * r * r].map((times) => times * calls),
+      expect(countArrivals(result as ReturnType<typeof run>)).toEqual(
+        [
+          u,
+          u * tierAttempts,
+          u * tierAttempts * tierAttempts,
+          u * tierAttempts * tierAttempts * tierAttempts,
+        ].map((times) => times * calls),
       );
-      expect([asks.gaveUp, here.broken]).toEqual([calls, []]);
+      expect([clientState.abandoned, result.violated]).toEqual([calls, []]);
     },
   );
-  it('is asked as often when every tier is as impatient as the one below: nobody’s retries take another’s back', () => {
+  it('gets just as many requests if all tiers have the same timeout', () => {
     const params = { retries: 2, timeoutStepUs: 0, workers: 1000, room: 1000 };
-    expect(came(run({ calls: [0], params, script: [[0, silent]] }))).toEqual([1, 3, 9, 27]);
+    expect(countArrivals(run({ calls: [0], params, script: [[0, cutDatabaseReplies]] }))).toEqual([
+      1, 3, 9, 27,
+    ]);
   });
-  it('is asked less where a budget forbids', () => {
+  it('gets fewer requests with a retry budget', () => {
     const params = {
       retries: 2,
       budget: true,
@@ -134,9 +151,11 @@ describe('a database that answers nothing', () => {
       timeoutStepUs: ms(1000),
       userTimeoutUs: ms(9000),
     };
-    expect(came(run({ calls: [0], params, script: [[0, silent]] }))).toEqual([1, 2, 3, 4]);
+    expect(countArrivals(run({ calls: [0], params, script: [[0, cutDatabaseReplies]] }))).toEqual([
+      1, 2, 3, 4,
+    ]);
   });
-  it('is left alone by a breaker', () => {
+  it('gets few requests with circuit breakers', () => {
     const params = {
       callsPerSecond: 100,
       breaker: true,
@@ -144,52 +163,55 @@ describe('a database that answers nothing', () => {
       breakerFailures: 5,
       breakerProbes: 1,
     };
-    const asked = (breaker: boolean) =>
-      came(run({ params: { ...params, breaker }, script: [[0, silent]] }))[3] as number;
-    expect(asked(true)).toBeLessThan(60);
-    expect(asked(false)).toBeGreaterThan(400);
+    const countDatabaseRequests = (breaker: boolean) =>
+      countArrivals(run({ params: { ...params, breaker }, script: [[0, cutDatabaseReplies]] }))[3] as number;
+    expect(countDatabaseRequests(true)).toBeLessThan(60);
+    expect(countDatabaseRequests(false)).toBeGreaterThan(400);
   });
 });
 
-describe('requests that say how long their caller waits', () => {
+describe('deadline propagation', () => {
   const slow = {
     callsPerSecond: 1000,
     databaseWorkers: 1,
     databaseWorkUs: ms(10),
     timeoutUs: ms(50),
-    until: 2000,
   };
-  const done = (params: object) =>
-    run({ params: { ...slow, ...params } as never, until: 2000 }).tier(database);
-  it('unheeded, the database works for nobody', () => {
-    const { pool } = done({ deadlineTravels: true });
+  const runDatabase = (params: Params) =>
+    run({ params: { ...slow, ...params }, untilMs: 2000 }).tier(database);
+  it('wastes most database work without load shedding', () => {
+    const { pool } = runDatabase({ deadlineTravels: true });
     expect(pool.wasted).toBeGreaterThan(0.9 * pool.finished);
-    expect(pool.late).toBe(0);
+    expect(pool.rejectedLate).toBe(0);
   });
-  it('heeded, it turns away what is too late, and wastes what it began in time', () => {
-    const { pool } = done({ deadlineTravels: true, shedsLate: true });
-    expect(pool.late).toBeGreaterThan(pool.finished);
+  it('with load shedding, rejects expired requests and wastes only work that started in time', () => {
+    const { pool } = runDatabase({ deadlineTravels: true, shedsLate: true });
+    expect(pool.rejectedLate).toBeGreaterThan(pool.finished);
     expect(pool.wasted).toBeLessThanOrEqual(pool.finished);
   });
 });
 
-it('takes no reply to a life before its crash for one to this', () => {
+it('ignores replies to requests sent before a crash', () => {
   const restart: readonly (readonly [number, Command])[] = [
     [8, { verb: 'crash', node: nodeId(stock), disk: 'kept' }],
     [8.1, { verb: 'restart', node: nodeId(stock) }],
   ];
-  const here = run({ calls: [0, 6], script: restart, params: { timeoutUs: ms(50), timeoutStepUs: ms(50) } });
-  expect(here.tier(stock).late).toBe(1);
-  expect(here.ends).toEqual(['22 answered', '106 unknown']);
+  const result = run({
+    calls: [0, 6],
+    script: restart,
+    params: { timeoutUs: ms(50), timeoutStepUs: ms(50) },
+  });
+  expect(result.tier(stock).lateReplies).toBe(1);
+  expect(result.completions).toEqual(['22 answered', '106 unknown']);
 });
 
-it('keeps its books under overload, crashes, copies and loss, on every seed tried', () => {
+it('satisfies all properties under overload, crashes, duplication and loss', () => {
   const links = [
     { from: nodeId(web), to: nodeId(orders) },
     { from: nodeId(database), to: nodeId(stock) },
   ];
   for (let seed = 1; seed <= 12; seed++) {
-    const { broken, users: asks } = run({
+    const { violated, users: clientState } = run({
       seed,
       params: {
         ...{
@@ -210,32 +232,33 @@ it('keeps its books under overload, crashes, copies and loss, on every seed trie
         [500, { verb: 'crash', node: nodeId(stock), disk: 'kept' }],
         [600, { verb: 'restart', node: nodeId(stock) }],
       ],
-      until: 1500,
+      untilMs: 1500,
     });
-    expect(asks.last).toBeGreaterThan(100);
-    expect(broken).toEqual([]);
+    expect(clientState.lastId).toBeGreaterThan(100);
+    expect(violated).toEqual([]);
   }
 });
 
-it('would notice books that miss one request, one call, one try or a microsecond', () => {
-  const { view } = run({ params: { callsPerSecond: 100, retries: 1 }, until: 1000, script: [[0, silent]] });
-  const wrong = (role: string, change: (state: never) => void) => {
+it('violates a property if a counter is off by one', () => {
+  const { view } = run({
+    params: { callsPerSecond: 100, retries: 1 },
+    untilMs: 1000,
+    script: [[0, cutDatabaseReplies]],
+  });
+  const findViolations = <State>(role: string, corrupt: (state: State) => void) => {
     const copy = structuredClone(view);
-    for (const node of copy.nodes) if (node.role === role) change(node.state as never);
-    return holds.filter((p) => !cascade.properties[p]?.holds(copy, []));
+    statesOf<State>(copy, role).forEach(corrupt);
+    return propertyNames.filter((name) => !cascade.properties[name]?.holds(copy, []));
   };
-  const tier = (change: (t: { -readonly [K in keyof TierState]: TierState[K] }) => void) =>
-    wrong('tier', change as never);
-  expect(tier((t) => t.pool.finished++)).toEqual(['every request is somewhere']);
-  expect(tier((t) => t.pool.spentUs++)).toEqual(['Little’s law']);
+  const tier = (corrupt: (state: TierState) => void) => findViolations('tier', corrupt);
+  expect(tier((state) => state.pool.finished++)).toEqual(['every request is somewhere']);
+  expect(tier((state) => state.pool.residenceUs++)).toEqual(['Little’s law']);
   expect(
-    tier((t) => {
-      t.tries = 2 * t.called + 1;
+    tier((state) => {
+      state.attempts = 2 * state.callCount + 1;
     }),
   ).toEqual(['no more tries than allowed']);
-  expect(
-    wrong('client', (u: { answered: number }) => {
-      u.answered++;
-    }),
-  ).toEqual(['every call ends once']);
+  expect(findViolations('client', (state: ClientState) => state.answered++)).toEqual([
+    'every call ends once',
+  ]);
 });

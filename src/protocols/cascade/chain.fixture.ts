@@ -1,22 +1,27 @@
-/** A chain of users and four tiers, as tests run it. */
+/** Builds a chain of users and four tiers for tests. */
 
-import { type Command, nodeId, type WorldConfig } from '#/sim';
+import { type Command, nodeId, type SimulationConfig } from '#/sim';
 
-export const names = ['users', 'web', 'orders', 'stock', 'database'].map(nodeId);
+export const NODE_IDS = ['users', 'web', 'orders', 'stock', 'database'].map(nodeId);
 
-interface Given {
-  readonly params?: NonNullable<WorldConfig['params']>;
+interface ChainOptions {
+  readonly params?: NonNullable<SimulationConfig['params']>;
   readonly script?: readonly (readonly [number, Command])[];
   readonly seed?: number;
   readonly untilUs: number;
 }
 
-/** Links take half a millisecond each way. */
-export const chainConfig = ({ params = {}, script = [], seed = 1, untilUs }: Given): WorldConfig => ({
+/** Each link has a latency of 0.5 ms. */
+export const createChainConfig = ({
+  params = {},
+  script = [],
+  seed = 1,
+  untilUs,
+}: ChainOptions): SimulationConfig => ({
   seed,
-  nodes: names.map((id, i) => ({ id, role: i === 0 ? 'client' : 'tier' })),
-  links: names.slice(1).map((to, i) => ({
-    between: [names[i] as typeof to, to] as const,
+  nodes: NODE_IDS.map((id, i) => ({ id, role: i === 0 ? 'client' : 'tier' })),
+  links: NODE_IDS.slice(1).map((to, i) => ({
+    between: [NODE_IDS[i] as typeof to, to] as const,
     rules: { latency: { profile: 'constant', us: 500 } },
   })),
   params,

@@ -1,58 +1,56 @@
-/** Users who call a chain of tiers, each of which calls the next: how a slow database takes everything above it down, and keeps it down. */
+/**
+ * Users call a chain of tiers. Shows how a slow database overloads every tier above it, and how the overload
+ * can outlast its cause.
+ */
 
+import { defineProtocol } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { BACK_OFFS } from '../policies/back-off';
-import { breakerChart } from '../policies/breaker-chart';
-import { ORDERS } from '../policies/pool';
-import { ARRIVALS, arrivalParams } from '../service/arrivals';
-import { SHAPES } from '../service/load';
-import { tierGauge } from './gauge';
+import { createBreakerChart } from '../policies/breaker-chart';
+import { QUEUE_ORDERS } from '../policies/pool';
+import { BACKOFF_KINDS } from '../policies/retry';
+import { stateOf } from '../selectors';
+import { ARRIVAL_MODES, DISTRIBUTIONS } from '../service/workload';
+import { client } from './client';
+import { createCascadeMeter } from './meter';
 import {
+  attemptsAreBounded,
   everyCallEndsOnce,
-  everyRequestIsSomewhere,
+  formatTotals,
   littlesLaw,
-  noMoreTriesThanAllowed,
-  tally,
-} from './judge';
-import { cascadeMeter } from './meter';
-import { breakerOf, tierParams, userParams } from './params';
-import type { TierState } from './state';
-import { answersNow } from './tell';
-import { busyFor } from './tell-busy';
-import { tier } from './tier';
-import { client } from './users';
+  requestsAreAccountedFor,
+} from './properties';
+import { goodputSummarizer, utilizationSummarizer } from './summary';
+import { getTierGauge, type TierState, tier } from './tier';
+import { type CascadeMessages, type CascadeParams, DEFAULT_PARAMS } from './types';
 
 export const cascade: ProtocolModule = {
-  protocol: {
+  protocol: defineProtocol<CascadeMessages, CascadeParams>({
     name: 'cascade',
     roles: { client, tier },
     assumes: [
       ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule'] as const),
       ...(['crash', 'restart', 'pause', 'resume', 'slow', 'clock'] as const),
     ],
-    params: { ...arrivalParams, callsPerSecond: 2_000, users: 1_000, ...userParams, ...tierParams },
-  },
-  observers: { tally },
-  tellers: { answersNow, busyFor },
+    params: DEFAULT_PARAMS,
+  }),
+  observers: { tally: formatTotals },
+  summarizers: { answersNow: goodputSummarizer, busyFor: utilizationSummarizer },
   properties: {
-    'every request is somewhere': everyRequestIsSomewhere,
+    'every request is somewhere': requestsAreAccountedFor,
     'every call ends once': everyCallEndsOnce,
     'Little’s law': littlesLaw,
-    'no more tries than allowed': noMoreTriesThanAllowed,
+    'no more tries than allowed': attemptsAreBounded,
   },
-  meter: cascadeMeter,
-  gauge: tierGauge,
+  meter: createCascadeMeter,
+  gauge: getTierGauge,
   statecharts: [
-    breakerChart({
-      policyOf: breakerOf,
-      against: ({ role, state }) => (role === 'tier' ? (state as unknown as TierState).next : null),
-    }),
+    createBreakerChart((node) => (node.role === 'tier' ? (stateOf<TierState>(node)?.next ?? null) : null)),
   ],
-  leavesOut: [
+  limitations: [
     'Each tier calls one other: no fan-out, no replicas, no balancer between them.',
     'There are no caches, and rejecting a request costs nothing.',
     'Work that has begun goes on when its caller has given up: nothing cancels it.',
     'The workers of a tier share no processor and no memory: each is as quick alone as beside others.',
   ],
-  choices: { arrivals: ARRIVALS, backOff: BACK_OFFS, order: ORDERS, workShape: SHAPES },
+  choices: { arrivals: ARRIVAL_MODES, backOff: BACKOFF_KINDS, order: QUEUE_ORDERS, workShape: DISTRIBUTIONS },
 };

@@ -1,16 +1,23 @@
-/** What the meter counts is what the nodes have in their books, on any parameters, under any fault. */
+/** Checks that the meter's counts match the nodes' own counters, for random parameters and faults. */
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type Command, type NodeView, World } from '#/sim';
-import { Counting, comparesBooks, type Metered, metered } from '../books.fixture';
-import { BACK_OFFS } from '../policies/back-off';
-import { ORDERS } from '../policies/pool';
-import { chainConfig, names } from './chain.fixture';
+import { type Command, type NodeView, nodeId, Simulation } from '#/sim';
+import {
+  CountingListener,
+  createMeteredRun,
+  itMatchesNodeCounters,
+  type MeteredRun,
+  requireState,
+} from '../meter.fixture';
+import { QUEUE_ORDERS } from '../policies/pool';
+import { BACKOFF_KINDS } from '../policies/retry';
+import { stateOf } from '../selectors';
+import { createChainConfig, NODE_IDS } from './chain.fixture';
+import type { ClientState } from './client';
 import { cascade } from './index';
-import { cascadeMeter } from './meter';
-import type { TierState } from './state';
-import type { UserState } from './users';
+import { createCascadeMeter } from './meter';
+import type { TierState } from './tier';
 
 const params = fc.record({
   arrivals: fc.constantFrom('open', 'closed'),
@@ -25,10 +32,10 @@ const params = fc.record({
   databaseWorkers: fc.integer({ min: 1, max: 4 }),
   databaseWorkUs: fc.integer({ min: 100, max: 30_000 }),
   room: fc.nat(40),
-  order: fc.constantFrom(...ORDERS),
+  order: fc.constantFrom(...QUEUE_ORDERS),
   timeoutUs: fc.integer({ min: 1_000, max: 80_000 }),
   retries: fc.nat(3),
-  backOff: fc.constantFrom(...BACK_OFFS),
+  backOff: fc.constantFrom(...BACKOFF_KINDS),
   retryPauseUs: fc.integer({ min: 0, max: 20_000 }),
   budget: fc.boolean(),
   budgetBurst: fc.nat(10),
@@ -39,108 +46,132 @@ const params = fc.record({
   deadlineTravels: fc.boolean(),
   shedsLate: fc.boolean(),
 });
-type Given = typeof params extends fc.Arbitrary<infer T> ? T : never;
+type TestParams = typeof params extends fc.Arbitrary<infer T> ? T : never;
 
-const [users, web, , , database] = names;
-const faults: readonly (readonly [number, Command])[] = [
+const [users, web, orders, database] = [nodeId('users'), nodeId('web'), nodeId('orders'), nodeId('database')];
+const mildFaults: readonly (readonly [number, Command])[] = [
   [300_000, { verb: 'set', param: 'slowdown', value: 4 }],
   [700_000, { verb: 'set', param: 'slowdown', value: 1 }],
   [800_000, { verb: 'set', param: 'databaseWorkers', value: 2 }],
 ];
-const links = names.slice(1).flatMap((to, i) => [
-  { from: names[i] as typeof web, to },
-  { from: to, to: names[i] as typeof web },
-]) as { from: NonNullable<typeof web>; to: NonNullable<typeof web> }[];
-const worse: readonly (readonly [number, Command])[] = [
-  ...faults,
+const links = NODE_IDS.slice(1).flatMap((to, i) => {
+  const from = NODE_IDS[i] ?? to;
+  return [
+    { from, to },
+    { from: to, to: from },
+  ];
+});
+const severeFaults: readonly (readonly [number, Command])[] = [
+  ...mildFaults,
   [0, { verb: 'rule', links, rules: { loss: 0.05, duplicate: 0.05 } }],
-  [400_000, { verb: 'crash', node: database as never, disk: 'kept' }],
-  [450_000, { verb: 'restart', node: database as never }],
-  [500_000, { verb: 'crash', node: web as never, disk: 'kept' }],
-  [520_000, { verb: 'restart', node: web as never }],
-  [600_000, { verb: 'crash', node: users as never, disk: 'kept' }],
-  [610_000, { verb: 'restart', node: users as never }],
-  [650_000, { verb: 'pause', node: 'orders' as never }],
-  [700_000, { verb: 'resume', node: 'orders' as never }],
+  [400_000, { verb: 'crash', node: database, disk: 'kept' }],
+  [450_000, { verb: 'restart', node: database }],
+  [500_000, { verb: 'crash', node: web, disk: 'kept' }],
+  [520_000, { verb: 'restart', node: web }],
+  [600_000, { verb: 'crash', node: users, disk: 'kept' }],
+  [610_000, { verb: 'restart', node: users }],
+  [650_000, { verb: 'pause', node: orders }],
+  [700_000, { verb: 'resume', node: orders }],
 ];
 
-/** Whether every caller of a tier's job waits for it, up to the user: read in the nodes' own states. */
-function isWanted(nodes: readonly NodeView[], at: { from: string; call: number; nth: number }): boolean {
-  const state = nodes.find(({ id }) => id === at.from)?.state as unknown as (UserState & TierState) | null;
+/** Uses the nodes' states to decide whether every caller of a job, up to the user, is still waiting. */
+function isAwaited(
+  nodes: readonly NodeView[],
+  request: { from: string; call: number; nth: number },
+): boolean {
+  const state = stateOf<ClientState & TierState>(nodes.find(({ id }) => id === request.from));
   if (state === null) return false;
-  const own = state.calls ? state.calls[at.call] : state.pool.working[at.call];
-  if (!own?.waits || own.tries !== at.nth) return false;
-  return 'from' in own ? isWanted(nodes, own) : true;
+  const call = state.calls ? state.calls[request.call] : state.pool.running[request.call];
+  if (!call?.isAwaitingReply || call.attempts !== request.nth) return false;
+  return 'from' in call ? isAwaited(nodes, call) : true;
 }
 
-const run = (given: Given, seed: number, script: typeof faults) =>
-  metered(cascade, chainConfig({ params: given, script, seed, untilUs: 1_000_000 }));
+const run = (values: TestParams, seed: number, script: typeof mildFaults) =>
+  createMeteredRun(cascade, createChainConfig({ params: values, script, seed, untilUs: 1_000_000 }));
 
-function compare({ world, counting }: Metered): void {
-  for (const { id, role, state } of world.view().nodes) {
-    const counted = counting.of(id);
+function compare({ simulation, listener }: MeteredRun): void {
+  for (const node of simulation.view().nodes) {
+    const { id, role } = node;
+    const counters = listener.getCounters(id);
     if (role === 'client') {
-      const { last, before, tries, answered, gaveUp } = state as unknown as UserState;
-      const { called, ok, failed, unknown } = counted;
-      expect({ called, tries: counted.tries, ok, gaveUp: failed + unknown }).toEqual({
-        ...{ called: last - before, tries, ok: answered, gaveUp },
+      const { lastId, idBase, attempts, answered, abandoned } = requireState<ClientState>(node);
+      const { called, ok, failed, unknown } = counters;
+      expect({ called, attempts: counters.attempts, ok, abandoned: failed + unknown }).toEqual({
+        ...{ called: lastId - idBase, attempts, ok: answered, abandoned },
       });
       continue;
     }
-    const { pool, tries, failed, breaker } = state as unknown as TierState;
-    const { arrived, refused, started, finished, breaker: mode } = counted;
-    expect({ arrived, refused, started, finished, tries: counted.tries, mode }).toEqual({
-      ...{ arrived: pool.arrived, refused: pool.full + pool.late, finished: pool.finished },
-      ...{ started: pool.finished + pool.busy, tries, mode: breaker.mode },
+    const { pool, attempts, failed, breaker } = requireState<TierState>(node);
+    const { arrived, rejected, started, finished, breaker: mode } = counters;
+    expect({ arrived, refused: rejected, started, finished, attempts: counters.attempts, mode }).toEqual({
+      ...{ arrived: pool.arrived, refused: pool.rejectedFull + pool.rejectedLate, finished: pool.finished },
+      ...{ started: pool.finished + pool.busy, attempts, mode: breaker.mode },
     });
-    expect(counted.useful).toBeLessThanOrEqual(finished - failed);
-    const inWork = Object.values(pool.working).length;
-    expect(counted.started - counted.finished).toBe(inWork);
+    expect(counters.useful).toBeLessThanOrEqual(finished - failed);
+    const runningCount = Object.values(pool.running).length;
+    expect(counters.started - counters.finished).toBe(runningCount);
   }
 }
 
-comparesBooks('without faults on the network', params, (given, seed) => run(given, seed, faults), compare);
-comparesBooks(
-  'under loss, copies, crashes and pauses',
+itMatchesNodeCounters(
+  'matches the node counters without network faults',
   params,
-  (given, seed) => run(given, seed, worse),
+  (values, seed) => run(values, seed, mildFaults),
+  compare,
+);
+itMatchesNodeCounters(
+  'matches the node counters under loss, duplication, crashes and pauses',
+  params,
+  (values, seed) => run(values, seed, severeFaults),
   compare,
 );
 
-it('work is useful while all who asked for it still wait', () => {
+it('counts work as useful only if all of its callers are still waiting', () => {
   fc.assert(
-    fc.property(params, fc.nat(), (given, seed) => {
-      const { world, counting } = run(given, seed, faults);
-      const useful = new Map(names.map((id) => [id as string, 0]));
-      // The view before each event shows the state in which the work is finished.
-      for (let before = world.view(); world.now < 400_000 && world.next(); before = world.view()) {
-        for (const [i, { id, role, state }] of world.view().nodes.entries()) {
+    fc.property(params, fc.nat(), (values, seed) => {
+      const { simulation, listener } = run(values, seed, mildFaults);
+      const useful = new Map(NODE_IDS.map((id) => [id, 0]));
+      // The view before each event shows the state in which the job finished.
+      for (
+        let before = simulation.view();
+        simulation.now < 400_000 && simulation.next();
+        before = simulation.view()
+      ) {
+        for (const [i, node] of simulation.view().nodes.entries()) {
+          const { id, role } = node;
           if (role !== 'tier') continue;
-          const was = (before.nodes[i] as NodeView).state as unknown as TierState;
-          const is = state as unknown as TierState;
-          if (is.pool.finished === was.pool.finished || is.failed !== was.failed) continue;
-          const done = Object.values(was.pool.working).find((job) => !(job.id in is.pool.working));
-          if (done && isWanted(before.nodes, done)) useful.set(id, (useful.get(id) ?? 0) + 1);
+          const previous = requireState<TierState>(before.nodes[i]);
+          const current = requireState<TierState>(node);
+          if (current.pool.finished === previous.pool.finished || current.failed !== previous.failed)
+            continue;
+          const finishedJob = Object.values(previous.pool.running).find(
+            (job) => !(job.id in current.pool.running),
+          );
+          if (finishedJob && isAwaited(before.nodes, finishedJob)) useful.set(id, (useful.get(id) ?? 0) + 1);
         }
       }
-      for (const [id, n] of useful) expect(counting.of(id as never).useful).toBe(n);
+      for (const [id, n] of useful) expect(listener.getCounters(id).useful).toBe(n);
     }),
     { numRuns: 5 },
   );
 });
 
-it('a copy of it goes its own way', () => {
-  const config = chainConfig({ params: { callsPerSecond: 200 }, script: faults, untilUs: 1_000_000 });
-  const trace = new World(config, cascade.protocol).run().trace;
-  const [whole, halves] = [new Counting(), new Counting()];
-  const meter = cascadeMeter(config);
-  for (const entry of trace) meter.take(entry, whole);
-  const first = cascadeMeter(config);
+it('continues independently after being cloned', () => {
+  const config = createChainConfig({
+    params: { callsPerSecond: 200 },
+    script: mildFaults,
+    untilUs: 1_000_000,
+  });
+  const trace = new Simulation(config, cascade.protocol).run().trace;
+  const [uninterrupted, resumed] = [new CountingListener(), new CountingListener()];
+  const meter = createCascadeMeter(config);
+  for (const entry of trace) meter.process(entry, uninterrupted);
+  const original = createCascadeMeter(config);
   const middle = trace.length >> 1;
-  for (const entry of trace.slice(0, middle)) first.take(entry, halves);
-  const second = first.copy();
-  for (const entry of trace.slice(middle)) first.take(entry, new Counting());
-  for (const entry of trace.slice(middle)) second.take(entry, halves);
-  for (const id of names) expect(halves.of(id)).toEqual(whole.of(id));
-  expect(whole.of(names[4] as never).finished).toBeGreaterThan(100);
+  for (const entry of trace.slice(0, middle)) original.process(entry, resumed);
+  const clone = original.clone();
+  for (const entry of trace.slice(middle)) original.process(entry, new CountingListener());
+  for (const entry of trace.slice(middle)) clone.process(entry, resumed);
+  for (const id of NODE_IDS) expect(resumed.getCounters(id)).toEqual(uninterrupted.getCounters(id));
+  expect(uninterrupted.getCounters(database).finished).toBeGreaterThan(100);
 });

@@ -1,232 +1,243 @@
 /**
- * Reads the trace of a cascade for what it says about load. It knows of each request what the nodes themselves know, and
- * one thing more: whether a user still waits for it, at the other end of the chain of callers.
+ * Derives load events from a cascade's trace. Unlike the tiers themselves, the meter knows whether the user
+ * at the top of the chain is still waiting when a job finishes.
  */
 
-import type { Entry, EntryOf, Micros, NodeId, WorldConfig } from '#/sim';
-import type { Meter, Readings } from '../metering';
-import { EARLIER } from './life';
-import { tierParams } from './params';
-import { type Reply, type Request, TIME_OUT, WORK } from './words';
+import type { Entry, EntryOf, Micros, NodeId, SimulationConfig } from '#/sim';
+import type { LoadListener, Meter } from '../meter';
+import { asMessage } from '../selectors';
+import { ID_BLOCK_SIZE, TIMEOUT_TIMER, WORK_TIMER } from './calls';
+import { type CascadeMessages, DEFAULT_PARAMS, type Reply, type Request } from './types';
 
-/** A user's call or a tier's job. Changed in place. */
-interface Asked {
-  /** Whose request it is, and which; null: a user's own call. */
+/** A user's call or a tier's job. */
+interface TrackedCall {
+  /** The caller, its call ID and its attempt number. `from` is null for a user's call. */
   readonly from: NodeId | null;
   readonly call: number;
   readonly nth: number;
   readonly arrivedAt: Micros;
   readonly event: number;
-  /** −1 until a worker takes it up. */
+  /** −1 while queued. */
   startedAt: Micros;
-  /** The last try of its own call, and whether that is waited for. */
-  tries: number;
-  waits: boolean;
+  /** The number of the latest downstream attempt. */
+  attempts: number;
+  isAwaitingReply: boolean;
 }
 
-interface Place {
+interface NodeRecord {
   readonly isTier: boolean;
-  /** Whom it calls. */
+  /** The node that this one calls. */
   readonly next: NodeId | null;
-  readonly asked: Map<number, Asked>;
-  /** The number of the last job. */
-  last: number;
-  /** It has restarted and will choose where its numbers go on. */
-  reborn: boolean;
-  breaker: string;
+  readonly calls: Map<number, TrackedCall>;
+  lastId: number;
+  /** True from a restart until the node draws its new ID base. */
+  hasRestarted: boolean;
+  breakerMode: string;
 }
 
-const copyPlace = (p: Place): Place => ({
-  ...p,
-  asked: new Map(Array.from(p.asked, ([id, asked]) => [id, { ...asked }])),
+const cloneRecord = (record: NodeRecord): NodeRecord => ({
+  ...record,
+  calls: new Map(Array.from(record.calls, ([id, tracked]) => [id, { ...tracked }])),
 });
 
-const W = WORK.charCodeAt(0);
+const WORK_TIMER_INITIAL = WORK_TIMER.charCodeAt(0);
 
 class CascadeMeter implements Meter {
   constructor(
-    private readonly places: ReadonlyMap<NodeId, Place>,
+    private readonly records: ReadonlyMap<NodeId, NodeRecord>,
     private readonly params: Record<string, string | number | boolean>,
   ) {}
 
-  copy(): Meter {
-    const places = new Map(Array.from(this.places, ([id, place]) => [id, copyPlace(place)]));
-    return new CascadeMeter(places, { ...this.params });
+  clone(): Meter {
+    const records = new Map(Array.from(this.records, ([id, record]) => [id, cloneRecord(record)]));
+    return new CascadeMeter(records, { ...this.params });
   }
 
-  take(entry: Entry, to: Readings): void {
+  process(entry: Entry, listener: LoadListener): void {
     switch (entry.type) {
-      case 'sent':
-        if (entry.kind === 'request') this.asks(entry, to);
-        else this.replies(entry, to);
+      case 'sent': {
+        const { kind, body } = asMessage<CascadeMessages>(entry);
+        if (kind === 'request') this.onRequestSent(entry, body, listener);
+        else this.onReplySent(entry, body, listener);
         break;
-      case 'delivered':
-        if (entry.kind === 'request') this.comes(entry, to);
-        else this.hears(entry, to);
+      }
+      case 'delivered': {
+        const { kind, body } = asMessage<CascadeMessages>(entry);
+        if (kind === 'request') this.onRequestDelivered(entry, body, listener);
+        else this.onReplyDelivered(entry, body, listener);
         break;
+      }
       case 'timer set':
-        if (entry.name.charCodeAt(0) === W) this.starts(entry, to);
+        if (entry.name.charCodeAt(0) === WORK_TIMER_INITIAL) this.onJobStarted(entry, listener);
         break;
       case 'timer fired':
-        if (entry.name.startsWith(TIME_OUT)) {
-          const asked = this.place(entry.node).asked.get(Number(entry.name.slice(TIME_OUT.length)));
-          if (asked !== undefined) asked.waits = false;
+        if (entry.name.startsWith(TIMEOUT_TIMER)) {
+          const tracked = this.getRecord(entry.node).calls.get(
+            Number(entry.name.slice(TIMEOUT_TIMER.length)),
+          );
+          if (tracked !== undefined) tracked.isAwaitingReply = false;
         }
         break;
       case 'chose':
-        this.chooses(entry);
+        this.onChoice(entry);
         break;
       case 'note':
-        this.tells(entry, to);
+        this.onNote(entry, listener);
         break;
       case 'started':
-        this.staff(entry.node as NodeId, to);
+        this.reportWorkers(entry.node as NodeId, listener);
         break;
       case 'crashed':
-        this.loses(entry, to);
+        this.onCrash(entry, listener);
         break;
       case 'restarted':
-        this.place(entry.node).reborn = true;
+        this.getRecord(entry.node).hasRestarted = true;
         break;
       case 'command':
-        if (entry.refused === null && entry.command.verb === 'set') {
+        if (entry.rejection === null && entry.command.verb === 'set') {
           this.params[entry.command.param] = entry.command.value;
-          for (const id of this.places.keys()) this.staff(id, to);
+          for (const id of this.records.keys()) this.reportWorkers(id, listener);
         }
     }
   }
 
-  private place(node: NodeId | null): Place {
-    return this.places.get(node as NodeId) as Place;
+  private getRecord(node: NodeId | null): NodeRecord {
+    return this.records.get(node as NodeId) as NodeRecord;
   }
 
-  private staff(node: NodeId, to: Readings): void {
-    const { isTier, next } = this.place(node);
+  private reportWorkers(node: NodeId, listener: LoadListener): void {
+    const { isTier, next } = this.getRecord(node);
     const { workers, databaseWorkers } = this.params;
-    if (isTier) to.staffed(node, (next === null ? databaseWorkers : workers) as number);
+    if (isTier) listener.onWorkerCount(node, Number(next === null ? databaseWorkers : workers));
   }
 
-  /** A request leaves. A user's call begins with the first. */
-  private asks(entry: EntryOf<'sent'>, to: Readings): void {
-    const { call, nth } = entry.body as unknown as Request;
-    const { isTier, asked } = this.place(entry.from);
+  /** A user's call starts with its first request. */
+  private onRequestSent(entry: EntryOf<'sent'>, { call, nth }: Request, listener: LoadListener): void {
+    const { isTier, calls } = this.getRecord(entry.from);
     if (!isTier && nth === 1) {
       const { at, event } = entry;
-      const began = { call, nth, event, arrivedAt: at, startedAt: at, tries: 1, waits: true };
-      asked.set(call, { from: null, ...began });
-      to.called(entry.from);
+      const fields = { call, nth, event, arrivedAt: at, startedAt: at, attempts: 1, isAwaitingReply: true };
+      calls.set(call, { from: null, ...fields });
+      listener.onCallStart(entry.from);
     } else {
-      const own = asked.get(call);
-      if (own !== undefined) {
-        own.tries = nth;
-        own.waits = true;
+      const tracked = calls.get(call);
+      if (tracked !== undefined) {
+        tracked.attempts = nth;
+        tracked.isAwaitingReply = true;
       }
     }
-    to.tried(entry.from, entry.to, nth);
+    listener.onAttempt(entry.from, entry.to, nth);
   }
 
-  private comes(entry: EntryOf<'delivered'>, to: Readings): void {
-    const place = this.place(entry.to);
-    const { call, nth } = entry.body as unknown as Request;
-    place.asked.set(++place.last, {
+  private onRequestDelivered(
+    entry: EntryOf<'delivered'>,
+    { call, nth }: Request,
+    listener: LoadListener,
+  ): void {
+    const record = this.getRecord(entry.to);
+    record.calls.set(++record.lastId, {
       from: entry.from,
       call,
       nth,
       arrivedAt: entry.at,
       event: entry.event,
       startedAt: -1,
-      tries: 0,
-      waits: false,
+      attempts: 0,
+      isAwaitingReply: false,
     });
-    to.arrived(entry.to);
+    listener.onArrival(entry.to);
   }
 
-  private starts(entry: EntryOf<'timer set'>, to: Readings): void {
+  private onJobStarted(entry: EntryOf<'timer set'>, listener: LoadListener): void {
     const node = entry.node as NodeId;
-    const job = this.place(node).asked.get(Number(entry.name.slice(WORK.length)));
+    const job = this.getRecord(node).calls.get(Number(entry.name.slice(WORK_TIMER.length)));
     if (job === undefined) return;
     job.startedAt = entry.at;
-    to.started(node, entry.at - job.arrivedAt);
+    listener.onWorkStart(node, entry.at - job.arrivedAt);
   }
 
-  /** A tier is done with a request: its worker is free, or it had none. */
-  private replies(entry: EntryOf<'sent'>, to: Readings): void {
-    const { asked } = this.place(entry.from);
-    const { job: id } = entry.body as unknown as Reply;
-    const job = asked.get(id);
+  /** A reply means that the job was either finished or rejected. */
+  private onReplySent(entry: EntryOf<'sent'>, { job: id }: Reply, listener: LoadListener): void {
+    const { calls } = this.getRecord(entry.from);
+    const job = calls.get(id);
     if (job === undefined) return;
-    asked.delete(id);
-    if (job.startedAt < 0) to.refused(entry.from, job.event !== entry.event);
-    else to.finished(entry.from, entry.at - job.startedAt, entry.kind === 'answer' && this.isWanted(job));
+    calls.delete(id);
+    if (job.startedAt < 0) listener.onRejection(entry.from, job.event !== entry.event);
+    else
+      listener.onWorkEnd(
+        entry.from,
+        entry.at - job.startedAt,
+        entry.kind === 'answer' && this.isAwaited(job),
+      );
   }
 
-  /** Whether every caller of a request waits for it, up to the user. */
-  private isWanted(job: Asked): boolean {
-    let at = job;
-    while (at.from !== null) {
-      const caller = this.place(at.from).asked.get(at.call);
-      if (caller === undefined || !caller.waits || caller.tries !== at.nth) return false;
-      at = caller;
+  /** Returns whether every caller of a job, up to the user, is still waiting for it. */
+  private isAwaited(job: TrackedCall): boolean {
+    let current = job;
+    while (current.from !== null) {
+      const caller = this.getRecord(current.from).calls.get(current.call);
+      if (caller === undefined || !caller.isAwaitingReply || caller.attempts !== current.nth) return false;
+      current = caller;
     }
     return true;
   }
 
-  private hears(entry: EntryOf<'delivered'>, to: Readings): void {
-    const { call, nth } = entry.body as unknown as Reply;
-    const { isTier, asked } = this.place(entry.to);
-    const own = asked.get(call);
-    if (own === undefined || !own.waits || own.tries !== nth) return;
-    own.waits = false;
+  private onReplyDelivered(entry: EntryOf<'delivered'>, { call, nth }: Reply, listener: LoadListener): void {
+    const { isTier, calls } = this.getRecord(entry.to);
+    const tracked = calls.get(call);
+    if (tracked === undefined || !tracked.isAwaitingReply || tracked.attempts !== nth) return;
+    tracked.isAwaitingReply = false;
     if (isTier || entry.kind !== 'answer') return;
-    asked.delete(call);
-    to.ended(entry.to, 'ok', entry.at - own.arrivedAt);
+    calls.delete(call);
+    listener.onCallEnd(entry.to, 'ok', entry.at - tracked.arrivedAt);
   }
 
-  private chooses(entry: EntryOf<'chose'>): void {
-    const place = this.place(entry.node);
-    if (!place.reborn) return;
-    place.reborn = false;
-    place.last = EARLIER * (1 + entry.value);
+  private onChoice(entry: EntryOf<'chose'>): void {
+    const record = this.getRecord(entry.node);
+    if (!record.hasRestarted) return;
+    record.hasRestarted = false;
+    record.lastId = ID_BLOCK_SIZE * (1 + entry.value);
   }
 
-  private tells(entry: EntryOf<'note'>, to: Readings): void {
+  private onNote(entry: EntryOf<'note'>, listener: LoadListener): void {
     const node = entry.node as NodeId;
-    const place = this.place(node);
+    const record = this.getRecord(node);
     const { data } = entry;
-    if (data?.kind === 'breaker changed' && place.next !== null) {
-      place.breaker = data.mode;
-      to.broke(node, place.next, data.mode);
+    if (data?.kind === 'breaker changed' && record.next !== null) {
+      record.breakerMode = data.mode;
+      listener.onBreakerChange(node, record.next, data.mode);
       return;
     }
     if (data?.kind !== 'call abandoned') return;
     const id = Number(data.callId);
-    const own = place.asked.get(id);
-    if (own === undefined) return;
-    place.asked.delete(id);
-    to.ended(node, data.outcome, entry.at - own.arrivedAt);
+    const tracked = record.calls.get(id);
+    if (tracked === undefined) return;
+    record.calls.delete(id);
+    listener.onCallEnd(node, data.outcome, entry.at - tracked.arrivedAt);
   }
 
-  /** A crash takes everything along that was here. */
-  private loses(entry: EntryOf<'crashed'>, to: Readings): void {
+  /** A crash ends all of the node's calls and jobs, and resets its breaker. */
+  private onCrash(entry: EntryOf<'crashed'>, listener: LoadListener): void {
     const node = entry.node as NodeId;
-    const place = this.place(node);
-    for (const { from, startedAt, arrivedAt } of place.asked.values()) {
-      if (from === null) to.ended(node, 'unknown', entry.at - arrivedAt);
-      else if (startedAt < 0) to.refused(node, true);
-      else to.finished(node, entry.at - startedAt, false);
+    const record = this.getRecord(node);
+    for (const { from, startedAt, arrivedAt } of record.calls.values()) {
+      if (from === null) listener.onCallEnd(node, 'unknown', entry.at - arrivedAt);
+      else if (startedAt < 0) listener.onRejection(node, true);
+      else listener.onWorkEnd(node, entry.at - startedAt, false);
     }
-    place.asked.clear();
-    if (place.breaker !== 'closed' && place.next !== null) to.broke(node, place.next, 'closed');
-    place.breaker = 'closed';
+    record.calls.clear();
+    if (record.breakerMode !== 'closed' && record.next !== null)
+      listener.onBreakerChange(node, record.next, 'closed');
+    record.breakerMode = 'closed';
   }
 }
 
-export function cascadeMeter({ nodes, params }: WorldConfig): Meter {
+export function createCascadeMeter({ nodes, params }: SimulationConfig): Meter {
   const tiers = nodes.filter(({ role }) => role === 'tier').map(({ id }) => id);
-  const places = nodes.map(({ id, role }): [NodeId, Place] => {
+  const records = nodes.map(({ id, role }): [NodeId, NodeRecord] => {
     const isTier = role === 'tier';
     const next = tiers[isTier ? tiers.indexOf(id) + 1 : 0] ?? null;
-    return [id, { isTier, next, asked: new Map(), last: 0, reborn: false, breaker: 'closed' }];
+    return [id, { isTier, next, calls: new Map(), lastId: 0, hasRestarted: false, breakerMode: 'closed' }];
   });
-  return new CascadeMeter(new Map(places), { ...tierParams, ...params });
+  return new CascadeMeter(new Map(records), { ...DEFAULT_PARAMS, ...params });
 }

@@ -1,41 +1,48 @@
-/** A cascade whose database slows down for a while, and what the users get before, meanwhile and long after. */
+/** Runs a cascade whose database is temporarily three times slower. */
 
-import { World, type WorldConfig } from '#/sim';
-import { chainConfig } from './chain.fixture';
+import { Simulation, type SimulationConfig } from '#/sim';
+import { requireState } from '../meter.fixture';
+import { createChainConfig } from './chain.fixture';
+import type { ClientState } from './client';
 import { cascade } from './index';
-import type { UserState } from './users';
 
-const SECOND = 1_000_000;
+const SECOND_US = 1_000_000;
 
-interface Trouble {
-  readonly params: NonNullable<WorldConfig['params']>;
+interface SlowdownOptions {
+  readonly params: NonNullable<SimulationConfig['params']>;
   readonly seed: number;
-  /** In seconds: when the database begins to take three times as long, when it is well again, and when to look last. */
+  /** The start and end of the slowdown, and the end of the run, in seconds. */
   readonly fromS: number;
   readonly toS: number;
   readonly untilS: number;
 }
 
-/** Calls answered a second: up to the trouble, in the last second of it, and in the last five seconds of all. */
-export function goodput({ params, seed, fromS, toS, untilS }: Trouble) {
+/**
+ * Returns answered calls per second: before the slowdown, in its last second, and in the run's last five
+ * seconds.
+ */
+export function measureGoodput({ params, seed, fromS, toS, untilS }: SlowdownOptions) {
   const script = [
-    [fromS * SECOND, { verb: 'set', param: 'slowdown', value: 3 }],
-    [toS * SECOND, { verb: 'set', param: 'slowdown', value: 1 }],
+    [fromS * SECOND_US, { verb: 'set', param: 'slowdown', value: 3 }],
+    [toS * SECOND_US, { verb: 'set', param: 'slowdown', value: 1 }],
   ] as const;
-  const world = new World(chainConfig({ params, script, seed, untilUs: untilS * SECOND }), cascade.protocol, {
-    trace: null,
-  });
-  const answered = (atS: number): number => {
-    world.run(atS * SECOND);
-    const [users] = world.core.s.nodes as unknown as [{ state: UserState }];
-    return users.state.answered;
-  };
-  const before = answered(fromS) / fromS;
-  const then = answered(toS - 1);
-  const during = answered(toS) - then;
-  const late = answered(untilS - 5);
-  const broken = Object.keys(cascade.properties).filter(
-    (p) => !cascade.properties[p]?.holds(world.view(), []),
+  const simulation = new Simulation(
+    createChainConfig({ params, script, seed, untilUs: untilS * SECOND_US }),
+    cascade.protocol,
+    {
+      trace: null,
+    },
   );
-  return { before, during, after: (answered(untilS) - late) / 5, broken };
+  const countAnsweredAt = (atS: number): number => {
+    simulation.run(atS * SECOND_US);
+    return requireState<ClientState>(simulation.view().nodes[0]).answered;
+  };
+  const before = countAnsweredAt(fromS) / fromS;
+  const answeredBeforeLastSlowSecond = countAnsweredAt(toS - 1);
+  const during = countAnsweredAt(toS) - answeredBeforeLastSlowSecond;
+  const answeredBeforeEnd = countAnsweredAt(untilS - 5);
+  const violated = Object.keys(cascade.properties).filter(
+    (name) => !cascade.properties[name]?.holds(simulation.view(), []),
+  );
+  return { before, during, after: (countAnsweredAt(untilS) - answeredBeforeEnd) / 5, violated };
 }

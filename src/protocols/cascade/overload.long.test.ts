@@ -1,28 +1,30 @@
-/** The same as `overload-recovery.long.test.ts`, ten seconds of trouble in a minute, on many seeds. Run by `npm run test:full`. */
+/** Like `overload-recovery.long.test.ts`, with a 10 s slowdown in a 60 s run, on several seeds. */
 
 import { expect, it } from 'vitest';
-import { goodput } from './overload.fixture';
+import { measureGoodput } from './overload.fixture';
 
 const seeds = [1, 2, 3, 4, 5, 6, 7, 8];
 const MINUTES = 60_000;
-const minute = (params: Record<string, string | number | boolean>): number[] =>
-  seeds.map((seed) => Math.round(goodput({ params, seed, fromS: 10, toS: 20, untilS: 60 }).after));
+const getFinalGoodputs = (params: Record<string, string | number | boolean>): number[] =>
+  seeds.map((seed) => Math.round(measureGoodput({ params, seed, fromS: 10, toS: 20, untilS: 60 }).after));
 
-it('two thousand calls per second without a budget: nobody is answered after forty seconds of a well database', {
+it('answers nothing 40 s after the database recovers, at 2,000 calls per second without a budget', {
   timeout: 30 * MINUTES,
 }, () => {
-  expect(minute({})).toEqual(seeds.map(() => 0));
+  expect(getFinalGoodputs({})).toEqual(seeds.map(() => 0));
 });
 
-it('with a budget: everybody is', { timeout: 30 * MINUTES }, () => {
-  expect(Math.min(...minute({ budget: true }))).toBeGreaterThan(1900);
+it('recovers at 2,000 calls per second with a budget', { timeout: 30 * MINUTES }, () => {
+  expect(Math.min(...getFinalGoodputs({ budget: true }))).toBeGreaterThan(1900);
 });
 
-it('2,600 calls per second, with a budget: nobody is, first in, first out', { timeout: 30 * MINUTES }, () => {
-  expect(minute({ callsPerSecond: 2600, budget: true })).toEqual(seeds.map(() => 0));
+it('stays overloaded at 2,600 calls per second with a budget, in FIFO order', {
+  timeout: 30 * MINUTES,
+}, () => {
+  expect(getFinalGoodputs({ callsPerSecond: 2600, budget: true })).toEqual(seeds.map(() => 0));
 });
 
-it('and last in, first out, everybody is', { timeout: 30 * MINUTES }, () => {
+it('recovers at 2,600 calls per second with a budget, in LIFO order', { timeout: 30 * MINUTES }, () => {
   const params = { callsPerSecond: 2600, budget: true, order: 'last in, first out' };
-  expect(Math.min(...minute(params))).toBeGreaterThan(2450);
+  expect(Math.min(...getFinalGoodputs(params))).toBeGreaterThan(2450);
 });

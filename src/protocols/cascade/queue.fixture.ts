@@ -1,60 +1,61 @@
-/** One tier alone is the queue of the textbooks: M/M/c. What theory says of it, what a run does, and how sure that is. */
+/** Compares a single tier, which is an M/M/c queue, with queueing theory. */
 
-import { nodeId, World, type WorldConfig } from '#/sim';
-import { Counting } from '../books.fixture';
+import { nodeId, Simulation, type SimulationConfig } from '#/sim';
+import { CountingListener, requireState } from '../meter.fixture';
 import { cascade } from './index';
-import { cascadeMeter } from './meter';
-import type { TierState } from './state';
+import { createCascadeMeter } from './meter';
+import type { TierState } from './tier';
 
 export interface Queue {
-  /** Mean times between calls, and of work, in microseconds. */
-  readonly betweenUs: number;
+  /** Mean time between arrivals, and mean service time. */
+  readonly interarrivalUs: number;
   readonly workUs: number;
   readonly workers: number;
 }
 
 /**
- * The mean wait in the queue, in microseconds: Erlang's C formula over what the workers have to spare. For one worker it
- * is ρ / (μ − λ).
+ * Returns the mean queueing delay: Erlang's C formula divided by the spare capacity. For one worker this is ρ
+ * / (μ − λ).
  */
-export function meanWait({ betweenUs, workUs, workers }: Queue): number {
-  const offered = workUs / betweenUs;
+export function getErlangWaitUs({ interarrivalUs, workUs, workers }: Queue): number {
+  const offered = workUs / interarrivalUs;
   // Erlang B by its recurrence, and C from B.
   let blocked = 1;
   for (let n = 1; n <= workers; n++) blocked = (offered * blocked) / (n + offered * blocked);
   const load = offered / workers;
-  const waits = blocked / (1 - load * (1 - blocked));
-  return waits / (workers / workUs - 1 / betweenUs);
+  const waitProbability = blocked / (1 - load * (1 - blocked));
+  return waitProbability / (workers / workUs - 1 / interarrivalUs);
 }
 
-/** Student’s t at 99.5 % with 19 degrees of freedom: a two-sided interval of 99 % from twenty batches. */
+/** For a two-sided 99 % interval from 20 batch means: Student's t at 99.5 % with 19 degrees of freedom. */
 const BATCHES = 20;
 const T_19 = 2.861;
 
-export interface Interval {
+interface Interval {
   readonly mean: number;
-  readonly half: number;
+  readonly halfWidth: number;
 }
 
-export const covers = ({ mean, half }: Interval, value: number): boolean => Math.abs(value - mean) <= half;
+export const covers = ({ mean, halfWidth }: Interval, value: number): boolean =>
+  Math.abs(value - mean) <= halfWidth;
 
-export function batchMeans(means: readonly number[]): Interval {
+export function getConfidenceInterval(means: readonly number[]): Interval {
   const n = means.length;
   const mean = means.reduce((sum, x) => sum + x, 0) / n;
   const variance = means.reduce((sum, x) => sum + (x - mean) * (x - mean), 0) / (n - 1);
-  return { mean, half: T_19 * Math.sqrt(variance / n) };
+  return { mean, halfWidth: T_19 * Math.sqrt(variance / n) };
 }
 
 const [users, tier] = [nodeId('users'), nodeId('one')];
 
-/** Runs so many arrivals; gives the interval of the mean wait, and both sides of Little’s law over the whole run. */
-export function waitsOf(
-  { betweenUs, workUs, workers }: Queue,
+/** Simulates `arrivals` requests. Returns the confidence interval of the mean wait, and the final state. */
+export function simulateQueue(
+  { interarrivalUs, workUs, workers }: Queue,
   arrivals: number,
   seed: number,
   workShape = 'exponential',
 ) {
-  const config: WorldConfig = {
+  const config: SimulationConfig = {
     seed,
     nodes: [
       { id: users, role: 'client' },
@@ -62,22 +63,25 @@ export function waitsOf(
     ],
     links: [{ between: [users, tier], rules: { latency: { profile: 'constant', us: 0 } } }],
     params: {
-      ...{ callsPerSecond: 1_000_000 / betweenUs, databaseWorkUs: workUs, databaseWorkers: workers },
+      ...{ callsPerSecond: 1_000_000 / interarrivalUs, databaseWorkUs: workUs, databaseWorkers: workers },
       ...{ workShape, room: 1_000_000, userTimeoutUs: 5_000_000 },
     },
   };
-  const meter = cascadeMeter(config);
-  const counting = new Counting();
-  const world = new World(config, cascade.protocol, { trace: null, sink: (e) => meter.take(e, counting) });
-  const books = counting.of(tier);
+  const meter = createCascadeMeter(config);
+  const listener = new CountingListener();
+  const simulation = new Simulation(config, cascade.protocol, {
+    trace: null,
+    sink: (e) => meter.process(e, listener),
+  });
+  const counters = listener.getCounters(tier);
   const means: number[] = [];
   const size = Math.floor(arrivals / BATCHES);
-  for (let batch = 1, waited = 0; batch <= BATCHES; batch++) {
-    while (books.started < batch * size) world.next();
-    means.push((books.waitedUs - waited) / size);
-    waited = books.waitedUs;
+  for (let batch = 1, waitedUs = 0; batch <= BATCHES; batch++) {
+    while (counters.started < batch * size) simulation.next();
+    means.push((counters.waitedUs - waitedUs) / size);
+    waitedUs = counters.waitedUs;
   }
-  const view = world.view();
-  const [, { state }] = view.nodes as unknown as [unknown, { state: TierState }];
-  return { interval: batchMeans(means), view, pool: state.pool, books };
+  const view = simulation.view();
+  const state = requireState<TierState>(view.nodes[1]);
+  return { interval: getConfidenceInterval(means), view, pool: state.pool, counters };
 }

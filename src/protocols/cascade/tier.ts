@@ -1,73 +1,251 @@
 /**
- * A tier: requests wait for one of its workers, which does its own part and then, still held, calls the next tier.
- * Every part of that call is a policy. The last tier, the database, has nobody to call.
+ * The tier role. A request waits for a worker, which does its own work and then blocks on a call to the next
+ * tier. The last tier, the database, calls nothing.
  */
 
-import type { Context, Message, NodeId, Role } from '#/sim';
-import { deadlineIn } from '../policies/deadline';
-import { admit } from '../policies/pool';
-import { again, callNext, hearReply, hearSilence } from './calling';
-import { anotherLife } from './life';
-import { poolOf } from './params';
-import { type Job, newState, type TierState } from './state';
-import { type Reply, type ReplyKind, type Request, TIME_OUT } from './words';
-import { end, say, work } from './working';
+import type { Message, Micros, NodeId } from '#/sim';
+import { createGauge, type GetGauge } from '../meter';
+import { depositToken } from '../policies/budget';
+import {
+  type CallerState,
+  createCallerState,
+  getBreakerGeneration,
+  getBudgetPolicy,
+  passBreaker,
+  planRetry,
+  reportToBreaker,
+  spendRetryToken,
+} from '../policies/caller';
+import { createDeadline, getAttemptTimeoutUs, isExpired } from '../policies/deadline';
+import {
+  admitJob,
+  createPool,
+  finishJob,
+  type Pool,
+  type Job as PoolJob,
+  type PoolPolicy,
+  startJobs,
+} from '../policies/pool';
+import { paramsOf, stateOf } from '../selectors';
+import { sampleDurationUs, withMean } from '../service/workload';
+import { BACKOFF_TIMER, drawIdBase, sendRequest, TIMEOUT_TIMER, WORK_TIMER } from './calls';
+import type {
+  CascadeContext,
+  CascadeMessages,
+  CascadeParams,
+  CascadeRole,
+  ReplyKind,
+  Request,
+} from './types';
 
-function take(ctx: Context, state: TierState, from: NodeId, { call, nth, leftUs }: Request): void {
+/** A request at this tier, with the state of its worker's call to the next tier. */
+interface Job extends PoolJob<number> {
+  readonly from: NodeId;
+  readonly call: number;
+  readonly nth: number;
+  /** Attempts of the downstream call; 0 while the worker does its own work. */
+  attempts: number;
+  lastDelayUs: number;
+  isAwaitingReply: boolean;
+  /** True once an attempt has ended with an unknown result. */
+  mayHaveRun: boolean;
+  /** The breaker generation of the latest attempt, or null if the breaker was disabled. */
+  breakerGeneration: number | null;
+}
+
+export interface TierState extends CallerState {
+  /** The tier to call, and the number of tiers below that one. Null and −1 for the database. */
+  readonly next: NodeId | null;
+  readonly tiersBelowNext: number;
+  pool: Pool<Job>;
+  /** Job IDs run from `idBase + 1` to `lastId`. */
+  lastId: number;
+  readonly idBase: number;
+  /** Downstream calls, their total attempts, and the highest per-call limit in force so far. */
+  callCount: number;
+  attempts: number;
+  maxAttempts: number;
+  /** Jobs that ended with a refusal or failure. */
+  failed: number;
+  /** Replies to attempts that had already timed out. */
+  lateReplies: number;
+  /** When the database last started a job while slowed down. */
+  lastSlowAtUs: Micros | null;
+}
+
+function createState(ctx: CascadeContext, idBase: number): TierState {
+  const tiers = ctx.nodes('tier');
+  const index = tiers.indexOf(ctx.self);
+  return {
+    next: tiers[index + 1] ?? null,
+    tiersBelowNext: tiers.length - index - 2,
+    pool: createPool(ctx.monotonic()),
+    ...createCallerState(ctx.params),
+    lastId: idBase,
+    idBase,
+    callCount: 0,
+    attempts: 0,
+    maxAttempts: 1,
+    failed: 0,
+    lateReplies: 0,
+    lastSlowAtUs: null,
+  };
+}
+
+const getPoolPolicy = (params: CascadeParams, { next }: TierState): PoolPolicy => ({
+  workers: next === null ? params.databaseWorkers : params.workers,
+  queueCapacity: params.room,
+  order: params.order,
+  shedsLate: params.shedsLate,
+  minRemainingUs: params.leastLeftUs,
+});
+
+const sendReply = (ctx: CascadeContext, kind: ReplyKind, { from, call, nth, id }: Job): void =>
+  ctx.send(from, kind, { call, nth, job: id });
+
+/** Starts queued jobs on idle workers. */
+function dispatchJobs(ctx: CascadeContext, state: TierState): void {
+  const { params } = ctx;
+  const { started, shed } = startJobs(state.pool, getPoolPolicy(params, state), ctx.monotonic());
+  for (const job of shed) sendReply(ctx, 'refusal', job);
+  if (state.next === null && started.length > 0 && params.slowdown > 1) state.lastSlowAtUs = ctx.monotonic();
+  for (const { id } of started) {
+    const meanUs = state.next === null ? Math.round(params.databaseWorkUs * params.slowdown) : params.workUs;
+    ctx.after(WORK_TIMER + id, sampleDurationUs(ctx, withMean(params.workShape, meanUs), id), id);
+  }
+}
+
+/** Replies to the caller and frees the worker. */
+function endJob(ctx: CascadeContext, state: TierState, job: Job, kind: ReplyKind): void {
+  if (finishJob(state.pool, job.id, ctx.monotonic()) === undefined) return;
+  if (kind !== 'answer') state.failed++;
+  sendReply(ctx, kind, job);
+  dispatchJobs(ctx, state);
+}
+
+/** Fails a job: with `refusal` if it certainly had no effect, and with `failure` otherwise. */
+const giveUp = (ctx: CascadeContext, state: TierState, job: Job): void =>
+  endJob(ctx, state, job, job.mayHaveRun ? 'failure' : 'refusal');
+
+function sendAttempt(ctx: CascadeContext, state: TierState, job: Job): void {
+  const { params } = ctx;
+  const now = ctx.monotonic();
+  if (state.next === null || isExpired(job.deadline, now)) return giveUp(ctx, state, job);
+  if (!passBreaker(ctx, state)) return giveUp(ctx, state, job);
+  job.breakerGeneration = getBreakerGeneration(ctx, state);
+  const timeoutUs = params.timeoutUs + state.tiersBelowNext * params.timeoutStepUs;
+  const attemptTimeoutUs = getAttemptTimeoutUs(timeoutUs, job.deadline, now);
+  state.attempts++;
+  job.isAwaitingReply = true;
+  sendRequest(ctx, state.next, job.id, job.attempts, attemptTimeoutUs);
+}
+
+/** Starts the downstream call, once the worker has done its own work. */
+function callNextTier(ctx: CascadeContext, state: TierState, job: Job): void {
+  state.callCount++;
+  if (ctx.params.budget) state.budget = depositToken(state.budget, getBudgetPolicy(ctx.params));
+  job.attempts = 1;
+  sendAttempt(ctx, state, job);
+}
+
+function handleFailedAttempt(ctx: CascadeContext, state: TierState, job: Job): void {
+  job.isAwaitingReply = false;
+  reportToBreaker(ctx, state, job.breakerGeneration, 'failure');
+  state.maxAttempts = Math.max(state.maxAttempts, ctx.params.retries + 1);
+  const retry = planRetry(ctx, job, job.deadline);
+  if (retry === null || !spendRetryToken(ctx, state)) return giveUp(ctx, state, job);
+  job.attempts = retry.attempts;
+  job.lastDelayUs = retry.lastDelayUs;
+  ctx.after(BACKOFF_TIMER + job.id, retry.lastDelayUs, job.id);
+}
+
+function handleReply(ctx: CascadeContext, state: TierState, job: Job, kind: ReplyKind): void {
+  if (kind === 'answer') {
+    reportToBreaker(ctx, state, job.breakerGeneration, 'success');
+    return endJob(ctx, state, job, 'answer');
+  }
+  if (kind === 'failure') job.mayHaveRun = true;
+  handleFailedAttempt(ctx, state, job);
+}
+
+function handleTimeout(ctx: CascadeContext, state: TierState, job: Job): void {
+  job.mayHaveRun = true;
+  handleFailedAttempt(ctx, state, job);
+}
+
+function handleRequest(
+  ctx: CascadeContext,
+  state: TierState,
+  from: NodeId,
+  { call, nth, leftUs }: Request,
+): void {
   const arrivedUs = ctx.monotonic();
   const job: Job = {
-    id: ++state.last,
+    id: ++state.lastId,
     arrivedUs,
-    deadline: deadlineIn(arrivedUs, leftUs ?? null),
+    deadline: createDeadline(arrivedUs, leftUs ?? null),
     from,
     call,
     nth,
-    tries: 0,
-    pausedUs: 0,
-    waits: false,
-    doubt: false,
-    era: null,
+    attempts: 0,
+    lastDelayUs: 0,
+    isAwaitingReply: false,
+    mayHaveRun: false,
+    breakerGeneration: null,
   };
-  if (admit(state.pool, poolOf(ctx.params, state.next === null), job) !== 'in') say(ctx, 'refusal', job);
-  work(ctx, state);
+  if (admitJob(state.pool, getPoolPolicy(ctx.params, state), job) !== 'admitted')
+    sendReply(ctx, 'refusal', job);
+  dispatchJobs(ctx, state);
 }
 
-function onMessage(ctx: Context, state: TierState, { from, kind, body }: Message): void {
-  if (kind === 'request') return take(ctx, state, from, body as unknown as Request);
-  const { call, nth } = body as unknown as Reply;
-  const job = state.pool.working[call];
-  if (job === undefined || !job.waits || job.tries !== nth) {
-    if (kind === 'answer') state.late++;
+function onMessage(
+  ctx: CascadeContext,
+  state: TierState,
+  { from, kind, body }: Message<CascadeMessages>,
+): void {
+  if (kind === 'request') return handleRequest(ctx, state, from, body);
+  const { call, nth } = body;
+  const job = state.pool.running[call];
+  if (job === undefined || !job.isAwaitingReply || job.attempts !== nth) {
+    if (kind === 'answer') state.lateReplies++;
     return;
   }
-  ctx.cancel(TIME_OUT + call);
-  hearReply(ctx, state, job, kind as ReplyKind);
+  ctx.cancel(TIMEOUT_TIMER + call);
+  handleReply(ctx, state, job, kind);
 }
 
-export const tier: Role = {
-  init: (ctx) => newState(ctx, 0),
-  onRecover: (ctx) => newState(ctx, anotherLife(ctx)),
+export const tier: CascadeRole<TierState> = {
+  init: (ctx) => createState(ctx, 0),
+  onRecover: (ctx) => createState(ctx, drawIdBase(ctx)),
   onMessage,
-  onTimer(ctx, state: TierState, { data }) {
-    const job = state.pool.working[data as number];
+  onTimer(ctx, state, { data }) {
+    const job = state.pool.running[data as number];
     if (job === undefined) return;
-    if (job.waits) hearSilence(ctx, state, job);
-    else if (job.tries > 0) again(ctx, state, job);
-    else if (state.next === null) end(ctx, state, job, 'answer');
-    else callNext(ctx, state, job);
+    if (job.isAwaitingReply) handleTimeout(ctx, state, job);
+    else if (job.attempts > 0) sendAttempt(ctx, state, job);
+    else if (state.next === null) endJob(ctx, state, job, 'answer');
+    else callNextTier(ctx, state, job);
   },
   describe({ pool, next, failed }: TierState) {
-    const calling = Object.values(pool.working).filter(({ tries }) => tries > 0).length;
+    const blockedCount = Object.values(pool.running).filter(({ attempts }) => attempts > 0).length;
     return {
-      words: `${pool.busy} at work, ${pool.queue.length} waiting`,
+      label: `${pool.busy} at work, ${pool.queue.length} waiting`,
       facts: [
-        ...(next === null ? [] : [{ name: `waiting for ${next}`, value: String(calling) }]),
+        ...(next === null ? [] : [{ name: `waiting for ${next}`, value: String(blockedCount) }]),
         { name: 'arrived', value: String(pool.arrived) },
         { name: 'finished', value: String(pool.finished) },
         { name: 'of these, not done', value: String(failed) },
-        { name: 'rejected, queue full', value: String(pool.full) },
-        { name: 'rejected, too late', value: String(pool.late) },
+        { name: 'rejected, queue full', value: String(pool.rejectedFull) },
+        { name: 'rejected, too late', value: String(pool.rejectedLate) },
       ],
     };
   },
+};
+
+export const getTierGauge: GetGauge = (view, id) => {
+  const node = view.nodes.find((n) => n.id === id);
+  const state = stateOf<TierState>(node);
+  if (node?.role !== 'tier' || state === null) return null;
+  const { workers, queueCapacity } = getPoolPolicy(paramsOf<CascadeParams>(view), state);
+  return createGauge([state.pool], workers, queueCapacity);
 };

@@ -1,103 +1,110 @@
-/** Many customers at once. They open pages and buy lamps. Customers who get no answer tap again. Some may be on a train. */
+/**
+ * The crowd role: many customers who request pages and buy lamps. A customer who gets no answer submits the
+ * order again.
+ */
 
-import type { Context, Json, Message, Role } from '#/sim';
-import { type LookedAt, uses } from './habits';
+import type { Json, Message } from '#/sim';
+import { isEnabled, type ReadFlags } from './safeguards';
+import type { CheckoutContext, CheckoutMessages, CheckoutRole } from './types';
 
 export interface Purchase {
   readonly atUs: number;
-  /** How long the answer took; null while there is none. */
-  readonly tookUs: number | null;
+  /** Null until the answer arrives. */
+  readonly durationUs: number | null;
   readonly answer: 'thanks' | 'sorry' | null;
 }
 
 export interface CrowdState {
-  /** By customer, from 0. */
+  /** By customer number, from 0. */
   purchases: Record<string, Purchase>;
   nextBuyer: number;
   pages: number;
-  /** Pages that opened within a second. */
-  quickPages: number;
-  lookedAt: LookedAt;
+  /** Pages that loaded within a second. */
+  fastPages: number;
+  readFlags: ReadFlags;
 }
 
-const QUICK_US = 1_000_000;
-/** One in so many customers is on the train, if there is one. */
-const ON_TRAIN = 4;
+const FAST_PAGE_US = 1_000_000;
+/** Every fourth customer is on the train, if the scenario has one. */
+const TRAIN_CUSTOMER_INTERVAL = 4;
 
-const named = (buyer: number): string => `customer ${buyer}`;
+const formatCustomer = (buyer: number): string => `customer ${buyer}`;
 
-/** Whether this node speaks for a customer: the second crowd is the one on the train. */
-function isOurs(ctx: Context, buyer: number): boolean {
+/** Returns whether a customer belongs to this node. The second crowd node is the train. */
+function ownsCustomer(ctx: CheckoutContext, buyer: number): boolean {
   const [, train] = ctx.nodes('crowd');
-  return train === undefined || (buyer % ON_TRAIN === 0) === (ctx.self === train);
+  return train === undefined || (buyer % TRAIN_CUSTOMER_INTERVAL === 0) === (ctx.self === train);
 }
 
-function tap(ctx: Context, buyer: number, n: number): void {
+function submitOrder(ctx: CheckoutContext, buyer: number, n: number): void {
   const shop = ctx.nodes('store')[0];
-  if (shop !== undefined) ctx.send(shop, 'order', { from: named(buyer), n, buyer });
+  if (shop !== undefined) ctx.send(shop, 'order', { from: formatCustomer(buyer), n, buyer });
 }
 
-function nextBuyer(ctx: Context, state: CrowdState): void {
+function startNextPurchase(ctx: CheckoutContext, state: CrowdState): void {
   const buyer = state.nextBuyer++;
-  if (isOurs(ctx, buyer)) {
-    state.purchases[buyer] = { atUs: ctx.monotonic(), tookUs: null, answer: null };
-    tap(ctx, buyer, 1);
-    ctx.after(`wait for order ${buyer}`, ctx.params.tapAgainUs as number, buyer);
+  if (ownsCustomer(ctx, buyer)) {
+    state.purchases[buyer] = { atUs: ctx.monotonic(), durationUs: null, answer: null };
+    submitOrder(ctx, buyer, 1);
+    ctx.after(`wait for order ${buyer}`, ctx.params.tapAgainUs, buyer);
   }
-  if (state.nextBuyer < (ctx.params.purchases as number))
-    ctx.after('next customer', ctx.params.buyEveryUs as number);
+  if (state.nextBuyer < ctx.params.purchases) ctx.after('next customer', ctx.params.buyEveryUs);
 }
 
-function nextPage(ctx: Context, state: CrowdState): void {
+function requestPage(ctx: CheckoutContext, state: CrowdState): void {
   const shop = ctx.nodes('store')[0];
   if (shop === undefined) return;
   ctx.send(shop, 'page', ctx.monotonic());
-  if (++state.pages < 2 * (ctx.params.purchases as number))
-    ctx.after('next page', (ctx.params.buyEveryUs as number) / 2);
+  if (++state.pages < 2 * ctx.params.purchases) ctx.after('next page', ctx.params.buyEveryUs / 2);
 }
 
-function onMessage(ctx: Context, state: CrowdState, { kind, body }: Message): void {
+function onMessage(ctx: CheckoutContext, state: CrowdState, { kind, body }: Message<CheckoutMessages>): void {
   if (kind === 'page') {
-    if (ctx.monotonic() - (body as number) <= QUICK_US) state.quickPages++;
+    if (ctx.monotonic() - body <= FAST_PAGE_US) state.fastPages++;
     return;
   }
-  const { buyer } = body as { readonly buyer: number };
+  if ((kind !== 'thanks' && kind !== 'sorry') || !('buyer' in body)) return;
+  const { buyer } = body;
   const purchase = state.purchases[buyer];
   if (purchase === undefined || purchase.answer !== null) return;
   ctx.cancel(`wait for order ${buyer}`);
   state.purchases[buyer] = {
     ...purchase,
-    tookUs: ctx.monotonic() - purchase.atUs,
-    answer: kind === 'thanks' ? 'thanks' : 'sorry',
+    durationUs: ctx.monotonic() - purchase.atUs,
+    answer: kind,
   };
 }
 
-function onTimer(ctx: Context, state: CrowdState, { name, data }: { name: string; data: Json }): void {
-  if (name === 'next customer') return nextBuyer(ctx, state);
-  if (name === 'next page') return nextPage(ctx, state);
-  // The shop’s page keeps the number of an order, so that a second tap is the same order.
-  tap(ctx, data as number, uses(ctx, state.lookedAt, 'recognises') ? 1 : 2);
+function onTimer(
+  ctx: CheckoutContext,
+  state: CrowdState,
+  { name, data }: { name: string; data: Json },
+): void {
+  if (name === 'next customer') return startNextPurchase(ctx, state);
+  if (name === 'next page') return requestPage(ctx, state);
+  // With deduplication, the page reuses the order number for the second submission.
+  submitOrder(ctx, data as number, isEnabled(ctx, state.readFlags, 'recognises') ? 1 : 2);
 }
 
-export const crowd: Role = {
+export const crowd: CheckoutRole<CrowdState> = {
   init(ctx): CrowdState {
     ctx.after('next customer', 100_000);
-    // Those on the train only buy.
+    // Customers on the train request no pages.
     if (ctx.nodes('crowd')[0] === ctx.self) ctx.after('next page', 50_000);
-    return { purchases: {}, nextBuyer: 0, pages: 0, quickPages: 0, lookedAt: {} };
+    return { purchases: {}, nextBuyer: 0, pages: 0, fastPages: 0, readFlags: {} };
   },
   onMessage,
   onTimer,
-  describe({ purchases, pages, quickPages }: CrowdState) {
-    const all = Object.values(purchases);
-    const sorry = all.filter(({ answer }) => answer === 'sorry').length;
+  describe({ purchases, pages, fastPages }: CrowdState) {
+    const allPurchases = Object.values(purchases);
+    const errorCount = allPurchases.filter(({ answer }) => answer === 'sorry').length;
     return {
-      words: sorry > 0 ? `${sorry} saw an error` : `${all.length} ordered`,
+      label: errorCount > 0 ? `${errorCount} saw an error` : `${allPurchases.length} ordered`,
       emphasis: 'filled',
       facts: [
-        { name: 'purchases', value: String(all.length) },
-        { name: 'errors seen', value: String(sorry) },
-        { name: 'pages opened', value: `${quickPages} of ${pages} within 1 s` },
+        { name: 'purchases', value: String(allPurchases.length) },
+        { name: 'errors seen', value: String(errorCount) },
+        { name: 'pages opened', value: `${fastPages} of ${pages} within 1 s` },
       ],
     };
   },

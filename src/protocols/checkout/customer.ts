@@ -1,51 +1,51 @@
-/** A customer: each call buys one lamp. They wait for the shop's thanks, and never ask a second time. */
+/** The customer role. Each operation buys one lamp and waits for the confirmation, without retrying. */
 
-import type { Context, Json, Message, Operation, Role } from '#/sim';
-import type { Order } from './order';
+import type { Operation } from '#/sim';
+import type { CheckoutContext, CheckoutRole } from './types';
 
-type Saw = 'nothing yet' | 'thanks' | 'silence';
+type OrderStatus = 'nothing yet' | 'thanks' | 'silence';
 
 export interface CustomerState {
-  /** By number, from 1. */
-  orders: Record<string, { readonly op: string; readonly saw: Saw }>;
-  placed: number;
+  /** By order number, from 1. */
+  orders: Record<string, { readonly op: string; readonly status: OrderStatus }>;
+  orderCount: number;
 }
 
-const waiting = (n: number): string => `wait for order ${n}`;
+const timeoutTimer = (n: number): string => `wait for order ${n}`;
 
-function buy(ctx: Context, state: CustomerState, op: Operation): void {
+function buy(ctx: CheckoutContext, state: CustomerState, op: Operation): void {
   const shop = ctx.nodes('shop')[0];
   if (shop === undefined) return;
-  const n = ++state.placed;
-  state.orders[n] = { op: op.id, saw: 'nothing yet' };
+  const n = ++state.orderCount;
+  state.orders[n] = { op: op.id, status: 'nothing yet' };
   ctx.send(shop, 'order', { from: ctx.self, n });
-  ctx.after(waiting(n), ctx.params.patienceUs as number, n);
+  ctx.after(timeoutTimer(n), ctx.params.patienceUs, n);
 }
 
-function end(ctx: Context, state: CustomerState, n: number, saw: Saw): void {
+function endOrder(ctx: CheckoutContext, state: CustomerState, n: number, status: OrderStatus): void {
   const order = state.orders[n];
-  if (order === undefined || order.saw === 'thanks') return;
-  state.orders[n] = { ...order, saw };
-  if (saw === 'silence') return ctx.complete(order.op, 'unknown', { as: 'timeout' });
-  ctx.cancel(waiting(n));
+  if (order === undefined || order.status === 'thanks') return;
+  state.orders[n] = { ...order, status };
+  if (status === 'silence') return ctx.complete(order.op, 'unknown', { as: 'timeout' });
+  ctx.cancel(timeoutTimer(n));
   ctx.complete(order.op, 'ok', { as: 'value', value: 'thanks' });
 }
 
-export const customer: Role = {
-  init: (): CustomerState => ({ orders: {}, placed: 0 }),
+export const customer: CheckoutRole<CustomerState> = {
+  init: (): CustomerState => ({ orders: {}, orderCount: 0 }),
   onInvoke: buy,
-  onMessage: (ctx, state: CustomerState, { body }: Message) =>
-    end(ctx, state, (body as unknown as Order).n, 'thanks'),
-  onTimer: (ctx, state: CustomerState, { data }: { readonly data: Json }) =>
-    end(ctx, state, data as number, 'silence'),
+  onMessage(ctx, state, { kind, body }) {
+    if (kind === 'thanks' && 'n' in body) endOrder(ctx, state, body.n, 'thanks');
+  },
+  onTimer: (ctx, state, { data }) => endOrder(ctx, state, data as number, 'silence'),
   describe(state: CustomerState) {
-    const seen = Object.values(state.orders).map(({ saw }) => saw);
-    const count = (what: Saw) => seen.filter((saw) => saw === what).length;
+    const statuses = Object.values(state.orders).map(({ status }) => status);
+    const count = (expected: OrderStatus) => statuses.filter((status) => status === expected).length;
     return {
-      words: count('silence') > 0 ? `${count('silence')} got no answer` : `${state.placed} ordered`,
+      label: count('silence') > 0 ? `${count('silence')} got no answer` : `${state.orderCount} ordered`,
       emphasis: 'filled',
       facts: [
-        { name: 'ordered', value: String(state.placed) },
+        { name: 'ordered', value: String(state.orderCount) },
         { name: 'thanked', value: String(count('thanks')) },
       ],
     };

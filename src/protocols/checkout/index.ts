@@ -1,95 +1,101 @@
-/** An online shop: customers buy, the shop saves their orders, and a warehouse sends parcels. */
+/** An online shop: customers buy, the shop saves their orders, and a warehouse ships parcels. */
 
+import { defineProtocol } from '#/sim';
 import type { ProtocolModule } from '../module';
+import { asMessage } from '../selectors';
 import { crowd } from './crowd';
 import { customer } from './customer';
-import { habitsThatMattered } from './habits';
+import { type CheckoutParams, DEFAULT_PARAMS, PARAM_CHOICES } from './params';
+import { payments } from './payments';
 import {
-  isBillFair,
+  areChargesCorrect,
+  createShopReport,
+  getTotals,
+  hasNoDuplicateParcels,
+  hasSurvived,
+  isAvailable,
+  isCallCountAcceptable,
   isErrorFree,
+  isEveryConfirmedOrderSaved,
+  isEveryParcelOrdered,
   isEveryParcelSent,
   isFast,
-  isMoneyRight,
-  isOpen,
-  isSurvived,
-  judge,
-} from './judge';
-import { choices, params } from './params';
-import { payments } from './payments';
+} from './properties';
+import { getUsedSafeguards } from './safeguards';
 import { shop } from './shop';
 import { store } from './store';
-import { dashboard } from './tell/dashboard';
-import { parcels } from './tell/parcels';
-import { storm } from './tell/storm';
-import { isEveryParcelOrdered, isNobodyThankedForNothing, isNoParcelDouble, totalsOf } from './totals';
+import { dashboardSummarizer, incidentSummarizer, parcelsSummarizer } from './summary';
+import type { CheckoutDisk, CheckoutMessages } from './types';
 import { warehouse } from './warehouse';
 
 export const checkout: ProtocolModule = {
-  protocol: {
+  protocol: defineProtocol<CheckoutMessages, CheckoutParams, CheckoutDisk>({
     name: 'checkout',
     roles: { customer, crowd, shop, store, payments, warehouse },
     assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule', 'crash', 'restart'],
-    params,
-  },
-  looksAt: habitsThatMattered,
+    params: DEFAULT_PARAMS,
+  }),
+  getUsedFlags: getUsedSafeguards,
   observers: {
-    /** "4 orders, 3 parcels". */
+    /** Example: "4 orders, 3 parcels". */
     parcels(view) {
-      const { paid, parcels: sent } = totalsOf(view);
+      const { paid, parcels: sent } = getTotals(view);
       return `${paid} ${paid === 1 ? 'order' : 'orders'}, ${sent} ${sent === 1 ? 'parcel' : 'parcels'}`;
     },
-    storm: (view) => (isSurvived(judge(view)) ? 'survived' : 'not survived'),
+    storm: (view) => (hasSurvived(createShopReport(view)) ? 'survived' : 'not survived'),
   },
-  tellers: { parcels, storm, dashboard },
-  token: ({ kind, body }) =>
-    kind === 'order' || kind === 'ship' ? `order ${(body as { readonly n: number }).n}` : null,
+  summarizers: { parcels: parcelsSummarizer, storm: incidentSummarizer, dashboard: dashboardSummarizer },
+  formatMessage: (message) => {
+    const { kind, body } = asMessage<CheckoutMessages>(message);
+    return kind === 'order' || kind === 'ship' ? `order ${body.n}` : null;
+  },
   properties: {
     'every order has a parcel': {
-      words: 'Every customer who has paid gets a parcel.',
-      holds: (view) => totalsOf(view).missing === 0,
+      description: 'Every customer who has paid gets a parcel.',
+      holds: (view) => getTotals(view).missing === 0,
     },
     'every parcel has an order': {
-      words: 'The warehouse sends nothing that the shop has no order for.',
+      description: 'The warehouse sends nothing that the shop has no order for.',
       holds: isEveryParcelOrdered,
     },
     'no order has two parcels': {
-      words: 'No order gets two parcels.',
-      holds: isNoParcelDouble,
-      lasting: true,
+      description: 'No order gets two parcels.',
+      holds: hasNoDuplicateParcels,
+      isMonotonic: true,
     },
     'thanks mean an order': {
-      words: 'Every customer whom the shop has thanked has an order there.',
-      holds: isNobodyThankedForNothing,
+      description: 'Every customer whom the shop has thanked has an order there.',
+      holds: isEveryConfirmedOrderSaved,
     },
     'nobody sees an error': {
-      words: 'No customer sees an error.',
-      holds: (view) => isErrorFree(judge(view)),
+      description: 'No customer sees an error.',
+      holds: (view) => isErrorFree(createShopReport(view)),
     },
     'answers are fast': {
-      words: 'An answer takes less than 1 s on average.',
-      holds: (view) => isFast(judge(view)),
+      description: 'An answer takes less than 1 s on average.',
+      holds: (view) => isFast(createShopReport(view)),
     },
     'everybody pays once': {
-      words: 'Nobody pays twice, or a wrong amount.',
-      holds: (view) => isMoneyRight(judge(view)),
+      description: 'Nobody pays twice, or a wrong amount.',
+      holds: (view) => areChargesCorrect(createShopReport(view)),
     },
     'one parcel per payment': {
-      words: 'Every customer who has paid gets exactly one parcel.',
-      holds: (view) => isEveryParcelSent(judge(view)),
+      description: 'Every customer who has paid gets exactly one parcel.',
+      holds: (view) => isEveryParcelSent(createShopReport(view)),
     },
     'the shop is open': {
-      words: '90 % of pages open within 1 s, and buying is down for at most 13 s.',
-      holds: (view) => isOpen(judge(view)),
+      description: '90 % of pages open within 1 s, and buying is down for at most 13 s.',
+      holds: (view) => isAvailable(createShopReport(view)),
     },
     'no needless calls': {
-      words: 'The shop calls payments at most 1.1 times per purchase.',
-      holds: (view) => isBillFair(judge(view)),
+      description: 'The shop calls payments at most 1.1 times per purchase.',
+      holds: (view) => isCallCountAcceptable(createShopReport(view)),
     },
   },
-  leavesOut: [
+  limitations: [
     'People repair things in a fixed time, and never by mistake.',
     'Messages from the outbox may arrive in another order than the orders they tell about.',
   ],
-  choices,
-  least: { againUs: 10_000, buyEveryUs: 10_000, workers: 1 },
+  choices: PARAM_CHOICES,
+  minimums: { againUs: 10_000, buyEveryUs: 10_000, workers: 1 },
 };

@@ -1,59 +1,50 @@
 /**
- * How the warehouse hears of an order. With an outbox, the message is saved in one write with the order, and sent again
- * until the warehouse has answered, also after a crash. Otherwise it is sent once.
+ * Notifies the warehouse of an order. With the outbox pattern, the message is saved in the same write as the
+ * order and resent until it is acknowledged, even after a crash. Otherwise it is sent once.
  */
 
-import type { Context, Json } from '#/sim';
-import { isSame, listed, nameOf, type Order } from './order';
-import type { Tells } from './params';
+import { type CheckoutContext, type CheckoutDisk, formatOrder, isSameOrder, type Order } from './types';
 
-/** An order in the shop's database. `message`: its message to the warehouse was saved with it. */
-export interface Saved extends Order {
-  readonly message?: true;
-}
+/** Sends per message since the shop started. */
+export type SendCounts = Record<string, number>;
 
-/** How often each message was sent since the shop started. */
-export type Sends = Record<string, number>;
+const resendTimer = (order: Order): string => `tell again ${formatOrder(order)}`;
 
-const timer = (order: Order): string => `tell again ${nameOf(order)}`;
-
-export function tell(ctx: Context, { from, n }: Order): void {
+export function notifyWarehouse(ctx: CheckoutContext, { from, n }: Order): void {
   const warehouse = ctx.nodes('warehouse')[0];
   if (warehouse !== undefined) ctx.send(warehouse, 'ship', { from, n });
 }
 
-export function sendFromOutbox(ctx: Context, sends: Sends, { from, n }: Order): void {
-  const name = nameOf({ from, n });
-  const most = ctx.params.sendsMost as number;
-  sends[name] = (sends[name] ?? 0) + 1;
-  tell(ctx, { from, n });
-  if (most === 0 || (sends[name] ?? 0) < most)
-    ctx.after(timer({ from, n }), ctx.params.againUs as number, { from, n });
+export function sendFromOutbox(ctx: CheckoutContext, sendCounts: SendCounts, { from, n }: Order): void {
+  const name = formatOrder({ from, n });
+  const maxSends = ctx.params.sendsMost;
+  sendCounts[name] = (sendCounts[name] ?? 0) + 1;
+  notifyWarehouse(ctx, { from, n });
+  if (maxSends === 0 || (sendCounts[name] ?? 0) < maxSends)
+    ctx.after(resendTimer({ from, n }), ctx.params.againUs, { from, n });
 }
 
-/** Saves the order and tells the warehouse, in the order that the shop was built with. */
-export function saveAndTell(ctx: Context, sends: Sends, { from, n }: Order): void {
-  const tells = ctx.params.tells as Tells;
-  if (tells === 'outbox') {
+/** Saves the order and notifies the warehouse, in the configured order. */
+export function saveAndNotify(ctx: CheckoutContext, sendCounts: SendCounts, { from, n }: Order): void {
+  const mode = ctx.params.tells;
+  if (mode === 'outbox') {
     ctx.append('orders', { from, n, message: true });
-    return sendFromOutbox(ctx, sends, { from, n });
+    return sendFromOutbox(ctx, sendCounts, { from, n });
   }
-  if (tells === 'before saving') tell(ctx, { from, n });
+  if (mode === 'before saving') notifyWarehouse(ctx, { from, n });
   ctx.append('orders', { from, n });
-  if (tells === 'after saving') tell(ctx, { from, n });
+  if (mode === 'after saving') notifyWarehouse(ctx, { from, n });
 }
 
-/** Messages that were saved, and that the warehouse has not answered as far as the shop has noted. */
-export function unsentIn(durable: Readonly<Record<string, Json>>): readonly Order[] {
-  const sent = listed(durable, 'sent');
-  const saved = listed(durable, 'orders') as readonly Saved[];
-  return saved.filter((order) => order.message === true && !sent.some((one) => isSame(one, order)));
+/** Returns the outbox: saved messages with no recorded acknowledgement. */
+export function getUnsentOrders({ orders = [], sent = [] }: Partial<CheckoutDisk>): readonly Order[] {
+  return orders.filter((order) => order.message === true && !sent.some((other) => isSameOrder(other, order)));
 }
 
-/** The warehouse has answered: the message is taken out of the outbox. */
-export function noteSent(ctx: Context, order: Order): void {
-  const unsent = unsentIn({ orders: ctx.durable('orders') ?? [], sent: ctx.durable('sent') ?? [] });
-  if (!unsent.some((one) => isSame(one, order))) return;
+/** Removes an acknowledged message from the outbox. */
+export function markSent(ctx: CheckoutContext, order: Order): void {
+  const unsent = getUnsentOrders({ orders: ctx.durable('orders') ?? [], sent: ctx.durable('sent') ?? [] });
+  if (!unsent.some((other) => isSameOrder(other, order))) return;
   ctx.append('sent', { from: order.from, n: order.n });
-  ctx.cancel(timer(order));
+  ctx.cancel(resendTimer(order));
 }

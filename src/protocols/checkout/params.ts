@@ -1,50 +1,7 @@
-/** What can be set of the shop, with its usual values. */
+/** Parameters of the small shop (lesson 31) and the busy shop (lessons 37 and 38). */
 
-import { habits } from './habits';
-
-export const params = {
-  // the small shop
-  /** When it tells the warehouse about an order. */
-  tells: 'after saving',
-  /** How long a customer waits for an answer. */
-  patienceUs: 1_000_000,
-  /** How long a message stays unanswered in the outbox before it is sent again, and how often that happens: 0 is without end. */
-  againUs: 500_000,
-  sendsMost: 0,
-  // the busy shop: what it does by habit, each on or off
-  ...(Object.fromEntries(Object.keys(habits).map((name) => [name, false])) as Record<
-    keyof typeof habits,
-    boolean
-  >),
-  /** What goes wrong; the scenario’s script has it. */
-  storm: 'none',
-  /** How many purchases there are, and how far apart; pages are opened twice as often. */
-  purchases: 90,
-  buyEveryUs: 400_000,
-  /** After so long, a customer who has seen no answer taps again. */
-  tapAgainUs: 4_000_000,
-  workers: 4,
-  /** How long the shop works on a page, and payments on a charge. */
-  pageUs: 20_000,
-  chargeUs: 60_000,
-  /** With timeouts: how long a call may take, and how often it is made in all. */
-  timeoutUs: 1_000_000,
-  tries: 2,
-  /** With a circuit breaker: how many failures in a row open it, and for how long. */
-  openAfter: 5,
-  openUs: 1_000_000,
-  /** How long the team needs to find out where payments has moved to: with metrics, without, and once nobody has to look. */
-  measuredRepairUs: 9_000_000,
-  blindRepairUs: 13_000_000,
-  preparedRepairUs: 500_000,
-  // payments
-  /** It refuses every charge at once. */
-  refuses: false,
-  /** Somebody on the way changes the amount of every fifth charge. */
-  tampered: false,
-} as const;
-
-export const storms = [
+/** The incidents that the busy shop can face, one for each fallacy. */
+export const INCIDENTS = [
   'replies lost',
   'slow charges',
   'full link',
@@ -54,11 +11,58 @@ export const storms = [
   'no payments',
   'slow phones',
 ] as const;
-export type Storm = (typeof storms)[number];
+export type Incident = (typeof INCIDENTS)[number];
 
-export const choices = {
+export const PARAM_CHOICES = {
   tells: ['after saving', 'before saving', 'outbox'],
-  storm: ['none', ...storms],
+  storm: ['none', ...INCIDENTS],
 } as const;
 
-export type Tells = (typeof choices.tells)[number];
+export const DEFAULT_PARAMS = {
+  // The small shop.
+  /** When the shop notifies the warehouse of an order. */
+  tells: 'after saving' as (typeof PARAM_CHOICES.tells)[number],
+  /** The customer's timeout. */
+  patienceUs: 1_000_000,
+  /** The outbox's resend interval, and the maximum sends per message (0 for no limit). */
+  againUs: 500_000,
+  sendsMost: 0,
+
+  // The busy shop's safeguards. Read them through `isEnabled`.
+  timeouts: false,
+  recognises: false,
+  breaker: false,
+  outbox: false,
+  metrics: false,
+  review: false,
+
+  /** Selects the incident in the scenario's script. */
+  storm: 'none' as (typeof PARAM_CHOICES.storm)[number],
+  /** The number of purchases and the interval between them. Pages are requested twice as often. */
+  purchases: 90,
+  buyEveryUs: 400_000,
+  /** How long a customer waits before submitting the order again. */
+  tapAgainUs: 4_000_000,
+  workers: 4,
+  /** The work time for a page at the shop, and for a charge at the payment service. */
+  pageUs: 20_000,
+  chargeUs: 60_000,
+  /** With `timeouts`: the timeout of a call, and its total number of attempts. */
+  timeoutUs: 1_000_000,
+  tries: 2,
+  /** With `breaker`: the consecutive failures that open it, and how long it stays open. */
+  openAfter: 5,
+  openUs: 1_000_000,
+  /** The time to find the payment service's new address: with metrics, without, and once the lookup is automated. */
+  measuredRepairUs: 9_000_000,
+  blindRepairUs: 13_000_000,
+  preparedRepairUs: 500_000,
+
+  // The payment service.
+  /** Rejects every charge immediately. */
+  refuses: false,
+  /** An attacker changes the amount of every fifth charge. */
+  tampered: false,
+};
+
+export type CheckoutParams = Readonly<typeof DEFAULT_PARAMS>;

@@ -1,65 +1,66 @@
-/** The payment service. It bills every call, and recognises an order that it has charged if the shop asked for that. */
+/**
+ * The payment service role. It bills the shop for every call, and deduplicates charges if that safeguard is
+ * on.
+ */
 
-import type { Context, Json, Message, NodeId, Role } from '#/sim';
-import { type LookedAt, uses } from './habits';
-import { has, listed, type Order } from './order';
-
-export interface Charge extends Order {
-  readonly amount: number;
-}
+import type { Json, Message, NodeId } from '#/sim';
+import { isEnabled, type ReadFlags } from './safeguards';
+import {
+  type ChargeRequest,
+  type CheckoutContext,
+  type CheckoutMessages,
+  type CheckoutRole,
+  hasOrder,
+} from './types';
 
 export interface PaymentsState {
-  /** Calls that it has answered, or tried to. */
+  /** Requests received at the current address. */
   calls: number;
-  lookedAt: LookedAt;
-}
-
-/** A charge as the shop asks for it: `purchase` and `nth` say which call an answer belongs to. */
-export interface Call extends Order {
-  readonly purchase: number;
-  readonly nth: number;
-  /** Where the shop thinks that payments is. */
-  readonly address: number;
+  readFlags: ReadFlags;
 }
 
 export const PRICE = 10;
-const CHANGED = 100;
-const TAMPERED = 5;
+const TAMPERED_AMOUNT = 100;
+const TAMPER_INTERVAL = 5;
 
-const addressOf = (ctx: Context): number => (ctx.durable('address') as number | undefined) ?? 1;
+const getAddress = (ctx: CheckoutContext): number => ctx.durable('address') ?? 1;
 
-function onCharge(ctx: Context, state: PaymentsState, { from, body }: Message): void {
-  const call = body as unknown as Call;
-  // Nobody lives at the old address.
-  if (call.address !== addressOf(ctx)) return;
+function onCharge(
+  ctx: CheckoutContext,
+  state: PaymentsState,
+  { from, kind, body: call }: Message<CheckoutMessages>,
+): void {
+  if (kind !== 'charge') return;
+  // Requests to the old address get no reply.
+  if (call.address !== getAddress(ctx)) return;
   state.calls++;
-  if (ctx.params.refuses === true) return ctx.send(from, 'refusal', { ...call });
-  const isChanged = ctx.params.tampered === true && state.calls % TAMPERED === 0;
-  const amount = isChanged ? CHANGED : PRICE;
-  ctx.after(`work ${state.calls}`, ctx.params.chargeUs as number, { call: { ...call }, to: from, amount });
+  if (ctx.params.refuses) return ctx.send(from, 'refusal', call);
+  const isTampered = ctx.params.tampered && state.calls % TAMPER_INTERVAL === 0;
+  const amount = isTampered ? TAMPERED_AMOUNT : PRICE;
+  ctx.after(`work ${state.calls}`, ctx.params.chargeUs, { call, to: from, amount });
 }
 
-function charge(ctx: Context, state: PaymentsState, data: Json): void {
-  const { call, to, amount } = data as unknown as { call: Call; to: NodeId; amount: number };
+function completeCharge(ctx: CheckoutContext, state: PaymentsState, data: Json): void {
+  const { call, to, amount } = data as { call: ChargeRequest; to: NodeId; amount: number };
   const { from, n } = call;
-  const isKnown = has(ctx, 'charges', call) && uses(ctx, state.lookedAt, 'recognises');
-  if (!isKnown) ctx.append('charges', { from, n, amount });
-  ctx.send(to, 'receipt', { ...call });
+  const isDuplicate = hasOrder(ctx, 'charges', call) && isEnabled(ctx, state.readFlags, 'recognises');
+  if (!isDuplicate) ctx.append('charges', { from, n, amount });
+  ctx.send(to, 'receipt', call);
 }
 
-export const payments: Role = {
-  init: (): PaymentsState => ({ calls: 0, lookedAt: {} }),
-  /** `move`: from now on it has another address. */
+export const payments: CheckoutRole<PaymentsState> = {
+  init: (): PaymentsState => ({ calls: 0, readFlags: {} }),
+  /** The `move` operation changes the service's address. */
   onInvoke(ctx, _state, { id }) {
-    ctx.persist('address', addressOf(ctx) + 1);
+    ctx.persist('address', getAddress(ctx) + 1);
     ctx.complete(id, 'ok', { as: 'value', value: null });
   },
   onMessage: onCharge,
-  onTimer: (ctx, state: PaymentsState, { data }) => charge(ctx, state, data),
+  onTimer: (ctx, state, { data }) => completeCharge(ctx, state, data),
   describe({ calls }: PaymentsState, durable) {
-    const charges = listed(durable, 'charges').length;
+    const charges = durable.charges?.length ?? 0;
     return {
-      words: `${charges} charged`,
+      label: `${charges} charged`,
       facts: [
         { name: 'charges', value: String(charges) },
         { name: 'calls billed', value: String(calls) },

@@ -1,41 +1,40 @@
-/** The shop's server: it saves each order, tells the warehouse, and thanks the customer. */
+/** The small shop's role. It saves each order, notifies the warehouse and confirms to the customer. */
 
-import type { Context, Message, Role } from '#/sim';
-import { has, listed, type Order } from './order';
-import { noteSent, type Sends, saveAndTell, sendFromOutbox, unsentIn } from './outbox';
+import type { NodeId } from '#/sim';
+import { getUnsentOrders, markSent, type SendCounts, saveAndNotify, sendFromOutbox } from './outbox';
+import { type CheckoutContext, type CheckoutRole, hasOrder, type Order } from './types';
 
-export interface ShopState {
-  sends: Sends;
+interface ShopState {
+  sendCounts: SendCounts;
 }
 
-function onOrder(ctx: Context, state: ShopState, { from, body }: Message): void {
-  const order = body as unknown as Order;
-  if (!(ctx.params.recognises === true && has(ctx, 'orders', order))) saveAndTell(ctx, state.sends, order);
+function onOrder(ctx: CheckoutContext, state: ShopState, from: NodeId, order: Order): void {
+  if (!(ctx.params.recognises && hasOrder(ctx, 'orders', order))) saveAndNotify(ctx, state.sendCounts, order);
   ctx.send(from, 'thanks', { n: order.n });
 }
 
-export const shop: Role = {
-  init: (): ShopState => ({ sends: {} }),
-  /** A request that a crash has cut short is not taken up again. Only what stands in the outbox is. */
+export const shop: CheckoutRole<ShopState> = {
+  init: (): ShopState => ({ sendCounts: {} }),
+  /** An interrupted request is not resumed. Only the outbox is resent. */
   onRecover(ctx, durable): ShopState {
-    const state: ShopState = { sends: {} };
-    for (const order of unsentIn(durable)) sendFromOutbox(ctx, state.sends, order);
+    const state: ShopState = { sendCounts: {} };
+    for (const order of getUnsentOrders(durable)) sendFromOutbox(ctx, state.sendCounts, order);
     return state;
   },
-  onMessage(ctx, state: ShopState, message) {
-    if (message.kind === 'order') onOrder(ctx, state, message);
-    else noteSent(ctx, message.body as unknown as Order);
+  onMessage(ctx, state, message) {
+    if (message.kind === 'order') onOrder(ctx, state, message.from, message.body);
+    else if (message.kind === 'shipped') markSent(ctx, message.body);
   },
-  onTimer: (ctx, state: ShopState, { data }) => sendFromOutbox(ctx, state.sends, data as unknown as Order),
+  onTimer: (ctx, state, { data }) => sendFromOutbox(ctx, state.sendCounts, data as Order),
   describe(_state, durable) {
-    const orders = listed(durable, 'orders').length;
-    const unsent = unsentIn(durable).length;
-    const saved = orders === 1 ? '1 order' : `${orders} orders`;
+    const orders = durable.orders?.length ?? 0;
+    const unsentCount = getUnsentOrders(durable).length;
+    const savedLabel = orders === 1 ? '1 order' : `${orders} orders`;
     return {
-      words: unsent > 0 ? `${saved}, ${unsent} in outbox` : saved,
+      label: unsentCount > 0 ? `${savedLabel}, ${unsentCount} in outbox` : savedLabel,
       facts: [
         { name: 'orders saved', value: String(orders) },
-        { name: 'messages in the outbox', value: String(unsent) },
+        { name: 'messages in the outbox', value: String(unsentCount) },
       ],
     };
   },

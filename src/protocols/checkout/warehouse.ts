@@ -1,21 +1,25 @@
-/** The warehouse: it sends a parcel for each message, and answers. If it recognises an order, it only answers. */
+/**
+ * The warehouse role. It ships a parcel for each message and acknowledges it. With deduplication, a repeated
+ * order is only acknowledged.
+ */
 
-import type { Role } from '#/sim';
-import { type LookedAt, uses } from './habits';
-import { has, listed, type Order } from './order';
+import { isEnabled, type ReadFlags } from './safeguards';
+import { type CheckoutRole, hasOrder } from './types';
 
-export const warehouse: Role = {
-  init: (): { lookedAt: LookedAt } => ({ lookedAt: {} }),
-  onMessage(ctx, state: { lookedAt: LookedAt }, { from: shop, body }) {
-    const { from, n } = body as unknown as Order;
-    const isKnown = has(ctx, 'parcels', { from, n }) && uses(ctx, state.lookedAt, 'recognises');
-    if (!isKnown) ctx.append('parcels', { from, n });
+export const warehouse: CheckoutRole<{ readFlags: ReadFlags }> = {
+  init: () => ({ readFlags: {} }),
+  onMessage(ctx, state, { from: shop, kind, body }) {
+    if (kind !== 'ship') return;
+    const { from, n } = body;
+    const isDuplicate =
+      hasOrder(ctx, 'parcels', { from, n }) && isEnabled(ctx, state.readFlags, 'recognises');
+    if (!isDuplicate) ctx.append('parcels', { from, n });
     ctx.send(shop, 'shipped', { from, n });
   },
   describe(_state, durable) {
-    const parcels = listed(durable, 'parcels').length;
+    const parcels = durable.parcels?.length ?? 0;
     return {
-      words: parcels === 1 ? '1 parcel' : `${parcels} parcels`,
+      label: parcels === 1 ? '1 parcel' : `${parcels} parcels`,
       facts: [{ name: 'parcels sent', value: String(parcels) }],
     };
   },

@@ -1,74 +1,74 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioLoaders } from '#/catalogue/loaders';
-import { scenarioProblems } from '#/course/catalogue/sense';
-import { finish } from '#/scenario/finish';
+import { validateScenario } from '#/course/validate';
+import { runToEnd } from '#/scenario/finished-run';
 import { loadProtocol } from '#/scenario/protocol';
-import { resultAt } from '#/scenario/result';
+import { getResult } from '#/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
-import { decided } from './lieutenant';
-import type { Order } from './order';
+import type { Order } from './roles';
+import { decide } from './roles';
 
 const module = await loadProtocol('generals');
 const scenario = schema.parse(await scenarioLoaders['pay-or-not']()) as Scenario;
 
-const says = (knobs: Variant['knobs'] = {}, world = scenario) =>
-  resultAt(world, module, { ...finish(world, module, { knobs }), metrics: null })?.says;
+const getSummary = (knobs: Variant['knobs'] = {}, base = scenario) =>
+  getResult(base, module, { ...runToEnd(base, module, { knobs }), metrics: null })?.text;
 
-it('is well formed', () => expect(scenarioProblems(scenario, module)).toEqual([]));
+it('is well formed', () => expect(validateScenario(scenario, module)).toEqual([]));
 
-it('says what has come of a run in at most 60 characters, at every moment', () => {
-  const every = [0, 5_000, 12_000, 18_000, 25_000, 28_000];
+it('summarizes in at most 60 characters throughout the run', () => {
+  const stopTimes = [0, 5_000, 12_000, 18_000, 25_000, 28_000];
   for (const fourth of [false, true]) {
-    const told = every.map((atUs) => says({ fourth }, { ...scenario, stop: { atUs } }));
-    expect(told.filter((text = '') => text.length > 60 || /[{}]|undefined/.test(text))).toEqual([]);
+    const summaries = stopTimes.map((atUs) => getSummary({ fourth }, { ...scenario, stop: { atUs } }));
+    expect(summaries.filter((text = '') => text.length > 60 || /[{}]|undefined/.test(text))).toEqual([]);
   }
 });
 
-describe('a commander that lies to one of its lieutenants', () => {
-  it('splits two of them, whichever of them lies; with a third or with signatures they agree', () => {
-    expect(says()).toBe('B pays, and C doesn’t pay.');
-    expect(says({ fourth: true })).toBe('B, C and D pay. They agree, although A lied.');
-    expect(says({ fourth: true, 'a-lies': 'D' })).toBe('B, C and D pay. They agree, although A lied.');
-    expect(says({ signed: true })).toBe('B and C don’t pay. They agree, although A lied.');
+describe('a lying commander', () => {
+  it('splits two lieutenants, but not three, and not with signatures', () => {
+    expect(getSummary()).toBe('B pays, and C doesn’t pay.');
+    expect(getSummary({ fourth: true })).toBe('B, C and D pay. They agree, although A lied.');
+    expect(getSummary({ fourth: true, 'a-lies': 'D' })).toBe('B, C and D pay. They agree, although A lied.');
+    expect(getSummary({ signed: true })).toBe('B and C don’t pay. They agree, although A lied.');
   });
 });
 
-describe('a lieutenant that lies', () => {
+describe('a lying lieutenant', () => {
   const lies = { 'a-lies': 'nobody', 'c-lies': 'C to B' };
-  it('is not believed, unless a server in doubt does nothing', () => {
-    expect(says(lies)).toBe('B pays, as A said.');
-    expect(says({ ...lies, signed: true, 'in-doubt': 'don’t pay' })).toBe('B pays, as A said.');
-    expect(says({ ...lies, 'in-doubt': 'don’t pay' })).toBe('A said “pay”, but B doesn’t pay.');
-    expect(says({ ...lies, fourth: true })).toBe('B and D pay, as A said.');
+  it('has no effect unless ties default to not paying', () => {
+    expect(getSummary(lies)).toBe('B pays, as A said.');
+    expect(getSummary({ ...lies, signed: true, 'in-doubt': 'don’t pay' })).toBe('B pays, as A said.');
+    expect(getSummary({ ...lies, 'in-doubt': 'don’t pay' })).toBe('A said “pay”, but B doesn’t pay.');
+    expect(getSummary({ ...lies, fourth: true })).toBe('B and D pay, as A said.');
   });
-  it('can split four servers together with the commander', () => {
-    expect(says({ ...lies, fourth: true, 'a-lies': 'D' })).toBe('D pays, and B doesn’t pay.');
+  it('can split four servers together with a lying commander', () => {
+    expect(getSummary({ ...lies, fourth: true, 'a-lies': 'D' })).toBe('D pays, and B doesn’t pay.');
   });
 });
 
-it('leaves no rule that saves three, whatever a lieutenant does with what it was told and what it heard', () => {
-  const both = [false, true];
-  // A rule answers four cases: what the commander said, and what it is said to have told the other.
-  const rules = Array.from({ length: 16 }, (_, bits) => (told: boolean, heard: boolean): boolean => {
-    const place = (told ? 2 : 0) + (heard ? 1 : 0);
-    return Math.floor(bits / 2 ** place) % 2 === 1;
+it('has no decision rule that works for three servers', () => {
+  const booleans = [false, true];
+  // A rule maps the received order and the peer's report to a decision.
+  const rules = Array.from({ length: 16 }, (_, bits) => (received: boolean, reported: boolean): boolean => {
+    const bitIndex = (received ? 2 : 0) + (reported ? 1 : 0);
+    return Math.floor(bits / 2 ** bitIndex) % 2 === 1;
   });
-  const works = rules.flatMap((b) =>
+  const validRules = rules.flatMap((b) =>
     rules.filter((c) => {
-      const agree = both.every((one) => both.every((other) => b(one, other) === c(other, one)));
-      const obey = both.every((order) =>
-        both.every((lie) => b(order, lie) === order && c(order, lie) === order),
+      const agree = booleans.every((toB) => booleans.every((toC) => b(toB, toC) === c(toC, toB)));
+      const obey = booleans.every((order) =>
+        booleans.every((lie) => b(order, lie) === order && c(order, lie) === order),
       );
       return agree && obey;
     }),
   );
-  expect(works).toEqual([]);
+  expect(validRules).toEqual([]);
 });
 
-it('lets three votes outvote any single lie', () => {
+it('outvotes a single lie with three votes', () => {
   const order = (pays: boolean): Order => ({ pays, signature: 'none' });
-  const given = { signed: false, inDoubt: 'do as told' };
+  const params = { signed: false, inDoubt: 'do as told' } as const;
   for (const pays of [false, true])
     for (const lie of [false, true])
-      expect(decided(order(pays), [order(pays), order(lie)], given)).toBe(pays);
+      expect(decide(order(pays), [order(pays), order(lie)], params)).toBe(pays);
 });

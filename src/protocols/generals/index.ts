@@ -1,20 +1,29 @@
 /**
- * The Byzantine generals of Lamport, Shostak and Pease (1982), for one liar: a commander gives an order, and its
- * lieutenants tell each other what they were told. Their generals attack or retreat; here, servers pay or don't.
+ * The Byzantine generals problem with one traitor (Lamport, Shostak and Pease, 1982). The order is to pay or
+ * not to pay.
  */
 
+import { defineProtocol } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { commander } from './commander';
-import { agree, judged, obey } from './judge';
-import { DOUBTS, lieutenant } from './lieutenant';
-import { COMMANDER_LIES, LIEUTENANT_LIES, type Order } from './order';
-import { payments } from './tell';
+import { asMessage } from '../selectors';
+import { getDecisions, hasAgreement, hasValidity } from './properties';
+import {
+  COMMANDER_LIES,
+  commander,
+  type GeneralsDisk,
+  type GeneralsMessages,
+  type GeneralsParams,
+  LIEUTENANT_LIES,
+  lieutenant,
+  TIE_BREAKS,
+} from './roles';
+import { paymentSummary } from './summary';
 
 export const generals: ProtocolModule = {
-  protocol: {
+  protocol: defineProtocol<GeneralsMessages, GeneralsParams, GeneralsDisk>({
     name: 'generals',
     roles: { commander, lieutenant },
-    // Everybody waits for everybody: what gets lost is never decided.
+    // No message loss: a lieutenant waits for every report.
     assumes: ['hold', 'release', 'delay', 'duplicate', 'pause', 'resume', 'slow'],
     params: {
       fourth: false,
@@ -23,39 +32,40 @@ export const generals: ProtocolModule = {
       lieutenantLies: 'nobody',
       inDoubt: 'do as told',
     },
-  },
+  }),
   observers: {
-    /** "B pays, C doesn’t". */
+    /** For example, "B pays, C doesn’t". */
     payments: (view) =>
-      judged(view)
+      getDecisions(view)
         .honest.map(({ id, pays }) => `${id} ${pays === null ? 'waits' : pays ? 'pays' : 'doesn’t'}`)
         .join(', '),
   },
-  tellers: { payments },
-  token({ kind, body }) {
-    const { pays, signature } = (body ?? {}) as unknown as Order;
+  summarizers: { payments: paymentSummary },
+  formatMessage(message) {
+    const { kind, body } = asMessage<GeneralsMessages>(message);
+    const { pays, signature } = body;
     if (kind === 'order') return pays ? 'pay' : 'don’t pay';
     return `A: ${pays ? 'pay' : 'don’t'}${signature === 'forged' ? ' (forged)' : ''}`;
   },
-  laneWords: {
+  laneLabels: {
     change: ({ key, value }) => (key === 'pays' ? (value === true ? 'pays' : 'doesn’t pay') : null),
   },
   properties: {
     'honest servers agree': {
-      words: 'All honest servers do the same.',
-      holds: (view) => agree(judged(view)),
-      lasting: true,
+      description: 'All honest servers do the same.',
+      holds: (view) => hasAgreement(getDecisions(view)),
+      isMonotonic: true,
     },
     'an honest order is followed': {
-      words: 'If the server that gives the order is honest, all honest servers do what it says.',
-      holds: (view) => obey(judged(view)),
-      lasting: true,
+      description: 'If the server that gives the order is honest, all honest servers do what it says.',
+      holds: (view) => hasValidity(getDecisions(view)),
+      isMonotonic: true,
     },
   },
-  leavesOut: [
+  limitations: [
     'No message gets lost, and no server is silent.',
     'A liar lies to one other server. Two liars could do more.',
     'Nobody can steal a key and sign as somebody else.',
   ],
-  choices: { commanderLies: COMMANDER_LIES, lieutenantLies: LIEUTENANT_LIES, inDoubt: DOUBTS },
+  choices: { commanderLies: COMMANDER_LIES, lieutenantLies: LIEUTENANT_LIES, inDoubt: TIE_BREAKS },
 };

@@ -1,61 +1,60 @@
-/** A lock service, two servers that book the last table, and a storage that may check who is in charge. */
+/** Leases and fencing tokens: a lock service, two servers that book the last table, and a storage node. */
 
-import type { View } from '#/sim';
-import { of } from '../by-role';
+import { defineProtocol } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { lockService } from './lock';
+import { asMessage } from '../selectors';
+import { lockService } from './lock-service';
 import { server } from './server';
-import { type Booking, bookingsIn, CHECKS, storage } from './storage';
-import { tables } from './tell';
-
-const booked = (view: View) => of(view, 'storage').flatMap(({ durable }) => bookingsIn(durable));
+import { getBookings, storage } from './storage';
+import { bookingSummary } from './summary';
+import { type Booking, type LeaseDisk, type LeaseMessages, type LeaseParams, STORAGE_CHECKS } from './types';
 
 export const lease: ProtocolModule = {
-  protocol: {
+  protocol: defineProtocol<LeaseMessages, LeaseParams, LeaseDisk>({
     name: 'lease',
     roles: { 'lock service': lockService, server, storage },
-    // What is lost is not sent again.
+    // No message loss, because nothing is retransmitted.
     assumes: ['hold', 'release', 'delay', 'duplicate', 'pause', 'resume', 'slow'],
     params: { leaseUs: 3_000_000, workUs: 200_000, looks: false, checks: 'nothing' },
-  },
+  }),
   observers: {
-    /** "Bob by B, Nora by A". */
+    /** For example, "Bob by B, Nora by A". */
     bookings: (view) =>
-      booked(view)
+      getBookings(view)
         .map(({ guest, by }) => `${guest} by ${by}`)
         .join(', ') || 'free',
   },
-  tellers: { tables },
-  token({ kind, body }) {
-    const { number, guest, isFree } = (body ?? {}) as Partial<Booking> & { isFree?: boolean };
-    if (kind === 'lock') return `lock ${number}`;
+  summarizers: { tables: bookingSummary },
+  formatMessage(message) {
+    const { kind, body } = asMessage<LeaseMessages>(message);
+    if (kind === 'lock') return `lock ${body.number}`;
     if (kind === 'release') return 'unlock';
     if (kind === 'read') return 'free?';
-    if (kind === 'table') return isFree === true ? 'free' : 'booked';
-    return kind === 'write' ? `book for ${guest}` : null;
+    if (kind === 'table') return body.isFree ? 'free' : 'booked';
+    return kind === 'write' ? `book for ${body.guest}` : null;
   },
-  laneWords: {
+  laneLabels: {
     change({ key, value }) {
       if (key !== 'bookings') return null;
-      return (value as unknown as readonly Booking[]).map(({ guest }) => guest).join(', ');
+      return (value as readonly Booking[]).map(({ guest }) => guest).join(', ');
     },
   },
   properties: {
     'the table is booked at most once': {
-      words: 'The last table is booked at most once.',
-      holds: (view) => booked(view).length < 2,
-      lasting: true,
+      description: 'The last table is booked at most once.',
+      holds: (view) => getBookings(view).length < 2,
+      isMonotonic: true,
     },
     'somebody gets the table': {
-      words: 'In the end, somebody has the table.',
-      holds: (view) => booked(view).length > 0,
+      description: 'In the end, somebody has the table.',
+      holds: (view) => getBookings(view).length > 0,
     },
   },
-  leavesOut: [
+  limitations: [
     'What gets lost isn’t sent again.',
     'A server doesn’t extend its lease, however long it works.',
     'The lock service is a single server.',
   ],
-  choices: { checks: CHECKS },
-  least: { leaseUs: 1_000 },
+  choices: { checks: STORAGE_CHECKS },
+  minimums: { leaseUs: 1_000 },
 };

@@ -1,56 +1,60 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioLoaders } from '#/catalogue/loaders';
-import { scenarioProblems } from '#/course/catalogue/sense';
+import { validateScenario } from '#/course/validate';
 import { exploreScenario } from '#/scenario/explore';
-import { finish } from '#/scenario/finish';
+import { runToEnd } from '#/scenario/finished-run';
 import { loadProtocol } from '#/scenario/protocol';
-import { resultAt } from '#/scenario/result';
+import { getResult } from '#/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 
 const module = await loadProtocol('lease');
 const scenario = schema.parse(await scenarioLoaders['last-table']()) as Scenario;
 
-const says = (knobs: Variant['knobs'], more: Variant = {}, world = scenario) => {
-  const run = finish(world, module, { ...more, knobs });
-  return resultAt(world, module, { ...run, metrics: null })?.says;
+const getSummary = (knobs: Variant['knobs'], overrides: Variant = {}, base = scenario) => {
+  const run = runToEnd(base, module, { ...overrides, knobs });
+  return getResult(base, module, { ...run, metrics: null })?.text;
 };
 
-it('is well formed', () => expect(scenarioProblems(scenario, module)).toEqual([]));
+it('is well formed', () => expect(validateScenario(scenario, module)).toEqual([]));
 
-it('says what has come of a run in at most 60 characters, at every moment', () => {
-  const told = Array.from({ length: 100 }, (_, i) =>
-    says({}, {}, { ...scenario, stop: { atUs: (i + 1) * 70_000 } }),
+it('summarizes in at most 60 characters throughout the run', () => {
+  const summaries = Array.from({ length: 100 }, (_, i) =>
+    getSummary({}, {}, { ...scenario, stop: { atUs: (i + 1) * 70_000 } }),
   );
-  expect(told.filter((text = '') => text.length > 60 || /[{}]|undefined/.test(text))).toEqual([]);
+  expect(summaries.filter((text = '') => text.length > 60 || /[{}]|undefined/.test(text))).toEqual([]);
 });
 
-describe('a server that freezes while it is in charge', () => {
-  it('books a table that is taken, if it sleeps longer than its lease', () => {
-    expect(says({})).toBe('Booked twice: by B for Bob, by A for Nora.');
+describe('a lock holder that pauses', () => {
+  it('double-books if the pause outlasts its lease', () => {
+    expect(getSummary({})).toBe('Booked twice: by B for Bob, by A for Nora.');
     const once = 'The table is booked once: by A for Nora.';
-    expect([says({ freeze: 2 }), says({ lease: 10 }), says({ freeze: 0 })]).toEqual([once, once, once]);
+    expect([getSummary({ freeze: 2 }), getSummary({ lease: 10 }), getSummary({ freeze: 0 })]).toEqual([
+      once,
+      once,
+      once,
+    ]);
   });
-  it('is stopped by the storage, or by its own clock if that is all that is late', () => {
+  it('is stopped by a storage check, or by checking its own lease', () => {
     for (const knobs of [
       { checks: 'all numbers' },
       { checks: 'numbers of writes' },
       { checks: 'free table' },
       { looks: true },
     ])
-      expect(says(knobs)).toBe('The table is booked once: by B for Bob.');
+      expect(getSummary(knobs)).toBe('The table is booked once: by B for Bob.');
   });
 });
 
-it('can book twice in some schedule, unless all numbers are checked, or the table itself', () => {
-  const broken = (checks: string) => {
+it('double-books in some schedule unless the storage checks all tokens or the table', () => {
+  const exploreWith = (checks: string) => {
     const explore = { ...scenario.explore, params: { checks } } as Scenario['explore'];
-    const found = exploreScenario({ ...scenario, explore }, module, {
+    const result = exploreScenario({ ...scenario, explore }, module, {
       properties: Object.keys(module.properties),
     });
-    return { complete: found.complete, broken: Object.keys(found.violations) };
+    return { complete: result.complete, broken: Object.keys(result.violations) };
   };
-  const twice = { complete: true, broken: ['the table is booked at most once'] };
-  expect([broken('nothing'), broken('numbers of writes')]).toEqual([twice, twice]);
-  const never = { complete: true, broken: [] };
-  expect([broken('all numbers'), broken('free table')]).toEqual([never, never]);
+  const unsafe = { complete: true, broken: ['the table is booked at most once'] };
+  expect([exploreWith('nothing'), exploreWith('numbers of writes')]).toEqual([unsafe, unsafe]);
+  const safe = { complete: true, broken: [] };
+  expect([exploreWith('all numbers'), exploreWith('free table')]).toEqual([safe, safe]);
 });

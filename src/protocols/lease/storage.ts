@@ -1,61 +1,60 @@
 /**
- * The storage: it knows who has the last table. `checks` says what it looks at before it accepts something. Lock numbers
- * only help if it remembers the highest one that it has seen.
+ * The storage node. It records bookings and, depending on `checks`, rejects stale fencing tokens or a second
+ * booking.
  */
 
-import type { Context, Json, Message, Role } from '#/sim';
-import type { Lock } from './lock';
-
-export const CHECKS = ['nothing', 'numbers of writes', 'all numbers', 'free table'] as const;
-type Checks = (typeof CHECKS)[number];
-
-export interface Booking extends Lock {
-  readonly guest: string;
-  readonly by: string;
-}
+import type { Message, View } from '#/sim';
+import { diskOf, nodesOf } from '../selectors';
+import type { Booking, LeaseContext, LeaseDisk, LeaseMessages, LeaseRole } from './types';
 
 const BOOKINGS = 'bookings';
-const HIGHEST = 'highest lock number';
+const HIGHEST_TOKEN = 'highest lock number';
 
-export const bookingsIn = (durable: Readonly<Record<string, Json>>): readonly Booking[] =>
-  (durable[BOOKINGS] as unknown as readonly Booking[] | undefined) ?? [];
+export const getBookings = (view: View): readonly Booking[] =>
+  nodesOf(view, 'storage').flatMap((node) => diskOf<LeaseDisk>(node).bookings ?? []);
 
-/** Whether somebody with a higher number has been here; if not, this number is the highest now. */
-function isOld(ctx: Context, number: number): boolean {
-  const highest = (ctx.durable(HIGHEST) as number | undefined) ?? 0;
-  if (number > highest) ctx.persist(HIGHEST, number);
+/** Returns true if a higher token has been seen. Otherwise records this one as the highest. */
+function isFencedOff(ctx: LeaseContext, number: number): boolean {
+  const highest = ctx.durable(HIGHEST_TOKEN) ?? 0;
+  if (number > highest) ctx.persist(HIGHEST_TOKEN, number);
   return number < highest;
 }
 
-function refuses(ctx: Context, kind: string, number: number, bookings: readonly Booking[]): boolean {
-  const checks = ctx.params.checks as Checks;
+function shouldReject(
+  ctx: LeaseContext,
+  kind: string,
+  number: number,
+  bookings: readonly Booking[],
+): boolean {
+  const { checks } = ctx.params;
   if (checks === 'all numbers' || (checks === 'numbers of writes' && kind === 'write'))
-    return isOld(ctx, number);
+    return isFencedOff(ctx, number);
   return checks === 'free table' && kind === 'write' && bookings.length > 0;
 }
 
-function onMessage(ctx: Context, _state: null, { kind, from, body }: Message): void {
-  const { number, guest } = body as unknown as Booking;
-  const bookings = bookingsIn({ [BOOKINGS]: ctx.durable(BOOKINGS) ?? [] });
-  // The same write, delivered twice.
-  if (kind === 'write' && bookings.some((one) => one.number === number))
+function onMessage(ctx: LeaseContext, _state: null, { kind, from, body }: Message<LeaseMessages>): void {
+  if (kind !== 'read' && kind !== 'write') return;
+  const { number } = body;
+  const bookings = ctx.durable(BOOKINGS) ?? [];
+  // A duplicate of an accepted write.
+  if (kind === 'write' && bookings.some((booking) => booking.number === number))
     return ctx.send(from, 'done', { number });
-  if (refuses(ctx, kind, number, bookings)) return ctx.send(from, 'refused', { number });
+  if (shouldReject(ctx, kind, number, bookings)) return ctx.send(from, 'refused', { number });
   if (kind === 'read') return ctx.send(from, 'table', { number, isFree: bookings.length === 0 });
-  ctx.persist(BOOKINGS, [...bookings, { number, guest, by: from }] as unknown as Json);
+  ctx.persist(BOOKINGS, [...bookings, { number, guest: body.guest, by: from }]);
   ctx.send(from, 'done', { number });
 }
 
-export const storage: Role = {
+export const storage: LeaseRole<null> = {
   init: () => null,
   onMessage,
   describe(_state, durable) {
-    const guests = bookingsIn(durable).map(({ guest }) => guest);
+    const guests = (durable.bookings ?? []).map(({ guest }) => guest);
     return {
-      words: guests.length === 0 ? 'table is free' : guests.join(' and '),
+      label: guests.length === 0 ? 'table is free' : guests.join(' and '),
       facts: [
         { name: 'table booked for', value: guests.join(', ') || 'nobody' },
-        { name: HIGHEST, value: String(durable[HIGHEST] ?? 'none') },
+        { name: HIGHEST_TOKEN, value: String(durable[HIGHEST_TOKEN] ?? 'none') },
       ],
     };
   },

@@ -1,62 +1,70 @@
-/** Servers that write a line about each job and pass it on, and their logs merged into one. */
+/** Servers log jobs and pass them on. Compares wall, Lamport and hybrid clocks for ordering the merged log. */
 
-import type { View } from '#/sim';
-import { of } from '../by-role';
+import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { momentText } from '../time/stamp';
-import { backup } from './backup';
-import { isCause, type Line, linesIn, textOf } from './line';
-import { merge, merged, SORTS } from './merge';
+import { asMessage, diskOf, nodesOf } from '../selectors';
+import { formatClock } from '../time/timestamp';
+import { createMergedLog, mergeLines } from './merged-log';
 import { server } from './server';
-import { mergedLog } from './tell';
-import { isBefore, TIMESTAMPS, type Timed } from './timestamps';
+import { backupSummarizer, mergedLogSummarizer } from './summary';
+import { isBefore } from './timestamps';
+import {
+  type ClockDisk,
+  type ClockMessages,
+  type ClockParams,
+  formatLine,
+  isCause,
+  type LogLine,
+  SORT_KEYS,
+  TIMESTAMP_MODES,
+} from './types';
 
-const causesAreSmaller = (view: View, isSmaller: (cause: Line, line: Line) => boolean): boolean => {
-  const lines = of(view, 'server').flatMap(({ durable }) => linesIn(durable));
+const isEveryCauseSmaller = (view: View, isSmaller: (cause: LogLine, line: LogLine) => boolean): boolean => {
+  const lines = nodesOf(view, 'server').flatMap((node) => diskOf<ClockDisk>(node).log ?? []);
   return lines.every((line) => lines.every((cause) => !isCause(cause, line) || isSmaller(cause, line)));
 };
 
-export const relay: ProtocolModule = {
-  protocol: {
+export const logicalClocks: ProtocolModule = {
+  protocol: defineProtocol<ClockMessages, ClockParams, ClockDisk>({
     name: 'relay',
     roles: { server },
-    // What is lost is not sent again: then there are fewer lines, and the others still stand where they should.
+    // Lost messages are not resent. That leaves fewer lines, but does not affect their order.
     assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'pause', 'resume', 'clock'],
     params: { sort: 'clock', timestamps: 'none', backupUs: 0 },
-  },
+  }),
   observers: {
-    /** "pizza 1 ordered, pizza 1 paid". */
-    log: (view) => merge(view).map(textOf).join(', ') || 'empty',
+    /** Example: "pizza 1 ordered, pizza 1 paid". */
+    log: (view) => mergeLines(view).map(formatLine).join(', ') || 'empty',
   },
-  tellers: { 'merged log': mergedLog, backup },
-  merged,
-  token({ body }) {
-    const { number, time } = body as unknown as Timed & { number: number };
-    return time ? momentText(time) : `number ${number}`;
+  summarizers: { 'merged log': mergedLogSummarizer, backup: backupSummarizer },
+  mergeLogs: createMergedLog,
+  formatMessage(message) {
+    const { number, time } = asMessage<ClockMessages>(message).body;
+    return time ? formatClock(time) : `number ${number}`;
   },
-  laneWords: {
+  laneLabels: {
     call: ({ value }) => String(value),
-    change: ({ key, value }) => (key === 'log' ? (value as unknown as Line).says : null),
+    change: ({ key, value }) => (key === 'log' ? (value as Pick<LogLine, 'says'>).says : null),
   },
   properties: {
     'every line stands below its cause': {
-      words: 'In the merged log, every line stands below the line that led to it.',
-      holds: (view) => merge(view).every(({ cause }) => cause === null),
+      description: 'In the merged log, every line stands below the line that led to it.',
+      holds: (view) => mergeLines(view).every(({ misplacedCause }) => misplacedCause === null),
     },
     'an effect has the larger number': {
-      words: 'Every line has a larger Lamport number than the line that led to it.',
-      holds: (view) => causesAreSmaller(view, (cause, line) => cause.number < line.number),
-      always: true,
+      description: 'Every line has a larger Lamport number than the line that led to it.',
+      holds: (view) => isEveryCauseSmaller(view, (cause, line) => cause.number < line.number),
+      isInvariant: true,
     },
     'an effect has the later timestamp': {
-      words: 'Every line has a later timestamp than the line that led to it.',
-      // No promise: it holds where timestamps are hybrid.
-      holds: (view) => causesAreSmaller(view, isBefore),
+      description: 'Every line has a later timestamp than the line that led to it.',
+      // Holds only with hybrid timestamps.
+      holds: (view) => isEveryCauseSmaller(view, isBefore),
     },
   },
-  leavesOut: [
+  limitations: [
     'What gets lost isn’t sent again, so the next servers never hear of that job.',
     'A server that crashes forgets numbers that it has heard of and not yet used.',
   ],
-  choices: { sort: SORTS, timestamps: TIMESTAMPS },
+  choices: { sort: SORT_KEYS, timestamps: TIMESTAMP_MODES },
 };

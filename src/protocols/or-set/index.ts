@@ -1,52 +1,64 @@
 /**
- * A list that several devices share, each with a copy that can be changed offline. With the right rule for merging copies it is an
- * observed-remove set, a CRDT (M. Shapiro and others, "Conflict-free replicated data types", 2011). Leaves out the order of items and
- * forgetting what was deleted long ago.
+ * A shared list that devices edit offline. With the right merge rule it is an observed-remove set (Shapiro et
+ * al., "Conflict-free replicated data types", 2011).
  */
 
-import type { Json, View } from '#/sim';
-import { of } from '../by-role';
+import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { callsOfEditors } from '../register/lanes';
-import { listsAgree, nothingBack, nothingLost } from './judge';
-import { MUTANTS, RIGHT } from './mistakes';
-import { itemsOf, MERGES, type Payload } from './payload';
-import { payloadIn, replica } from './replica';
-import { merging } from './tell';
+import { formatEditCall } from '../register/describe';
+import { asMessage, diskOf, nodesOf } from '../selectors';
+import { CORRECT_PARAMS, MUTANTS } from './mutants';
+import { formatPayload, MERGE_RULES, type Payload } from './payload';
+import { listsAgree, nothingLost, nothingResurrected } from './properties';
+import { getPayload, type ListDisk, type ListMessages, type ListParams, replica } from './replica';
+import { mergeSummary } from './summary';
 
-const textOf = (list: Json): string => itemsOf(list as unknown as Payload).join(', ') || 'empty';
-
-export const sharedList: ProtocolModule = {
-  protocol: {
+export const orSet: ProtocolModule = {
+  protocol: defineProtocol<ListMessages, ListParams, ListDisk>({
     name: 'shared-list',
     roles: { replica },
-    // A crash may cut a handler short; the disk is kept.
+    // Crashes may interrupt a handler, but disks survive.
     assumes: [
-      ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule'] as const),
-      ...(['crash', 'restart', 'pause', 'resume', 'slow'] as const),
+      'drop',
+      'hold',
+      'release',
+      'delay',
+      'duplicate',
+      'cut',
+      'mend',
+      'rule',
+      'crash',
+      'restart',
+      'pause',
+      'resume',
+      'slow',
     ],
-    params: { ...RIGHT, versions: 'counter', againUs: 200_000, mutant: 'none' },
-  },
+    params: { ...CORRECT_PARAMS, versions: 'counter', againUs: 200_000, mutant: 'none' },
+  }),
   observers: {
-    /** "kim cheese, ham; sam cheese, ham". */
+    /** For example, "kim cheese, ham; sam cheese, ham". */
     lists: (view: View) =>
-      of(view, 'replica')
-        .map(({ id, durable }) => `${id} ${textOf(payloadIn(durable) as unknown as Json)}`)
+      nodesOf(view, 'replica')
+        .map((node) => `${node.id} ${formatPayload(getPayload(diskOf(node)))}`)
         .join('; '),
   },
-  tellers: { merging },
-  token: ({ body }) => textOf(body),
-  laneWords: { call: callsOfEditors, change: ({ value }) => textOf(value) },
+  summarizers: { merge: mergeSummary },
+  formatMessage: (message) => formatPayload(asMessage<ListMessages>(message).body),
+  laneLabels: { call: formatEditCall, change: ({ value }) => formatPayload(value as Payload) },
   properties: {
     'the lists agree': listsAgree,
     'nothing added gets lost': nothingLost,
-    'nothing deleted comes back': nothingBack,
+    'nothing deleted comes back': nothingResurrected,
   },
-  leavesOut: [
+  limitations: [
     'The items have no order, and texts can’t be edited.',
     'What was deleted is remembered for ever, so the memory that it takes grows.',
     'No disk is lost.',
   ],
-  choices: { merge: MERGES, versions: ['counter', 'wall clock'], mutant: ['none', ...Object.keys(MUTANTS)] },
+  choices: {
+    merge: MERGE_RULES,
+    versions: ['counter', 'wall clock'],
+    mutant: ['none', ...Object.keys(MUTANTS)],
+  },
   mutants: MUTANTS,
 };

@@ -1,59 +1,69 @@
-/** The rules for merging, by themselves: every pair of offline edits, merged in every order. */
+/** Tests the merge rules alone, on all combinations of offline edits. */
 
 import { expect, it } from 'vitest';
-import { added, first, itemsOf, MERGES, type Merge, merged, type Payload, removed } from './payload';
+import {
+  addItem,
+  createPayload,
+  getItems,
+  MERGE_RULES,
+  type MergeRule,
+  mergePayloads,
+  type Payload,
+  removeItem,
+} from './payload';
 
 type Edit = readonly ['add' | 'remove', string];
 
-const single: readonly Edit[] = ['milk', 'eggs'].flatMap((item): Edit[] => [
+const singleEdits: readonly Edit[] = ['milk', 'eggs'].flatMap((item): Edit[] => [
   ['add', item],
   ['remove', item],
 ]);
-/** One or two edits. */
-const edits: readonly (readonly Edit[])[] = single.flatMap((edit) => [
+/** Sequences of one or two edits. */
+const edits: readonly (readonly Edit[])[] = singleEdits.flatMap((edit) => [
   [edit],
-  ...single.map((then) => [edit, then]),
+  ...singleEdits.map((second) => [edit, second]),
 ]);
 
-/** What a device holds after its edits, which take turns with those of the others. */
-const after = (by: string, place: number, made: readonly Edit[]): Payload =>
-  made.reduce((list, [f, item], i) => {
-    const last = { at: 1 + place + 3 * i, by };
-    return (f === 'add' ? added : removed)(list, item, last).next;
-  }, first('milk'));
+/** Returns a replica's payload after its edits. Their timestamps interleave with those of other replicas. */
+const applyEdits = (by: string, replicaIndex: number, sequence: readonly Edit[]): Payload =>
+  sequence.reduce((list, [f, item], i) => {
+    const last = { at: 1 + replicaIndex + 3 * i, by };
+    return (f === 'add' ? addItem : removeItem)(list, item, last).next;
+  }, createPayload('milk'));
 
-function countWrong(rule: Merge) {
-  const count = { pairs: 0, lost: 0, back: 0 };
+function countAnomalies(rule: MergeRule) {
+  const count = { pairs: 0, lost: 0, resurrected: 0 };
   for (const a of edits) {
     for (const b of edits) {
-      const items = itemsOf(merged(rule, after('a', 0, a), after('b', 1, b)));
-      const lasts = ['milk', 'eggs'].map((item) => ({
+      const items = getItems(mergePayloads(rule, applyEdits('a', 0, a), applyEdits('b', 1, b)));
+      const lastEdits = ['milk', 'eggs'].map((item) => ({
         item,
-        fs: [a, b].map((made) => made.findLast((edit) => edit[1] === item)?.[0]),
+        operations: [a, b].map((sequence) => sequence.findLast((edit) => edit[1] === item)?.[0]),
       }));
       count.pairs++;
-      if (lasts.some(({ fs, item }) => fs.includes('add') && !items.includes(item))) count.lost++;
-      const isBack = ({ fs, item }: (typeof lasts)[number]) =>
-        fs.includes('remove') && !fs.includes('add') && items.includes(item);
-      if (lasts.some(isBack)) count.back++;
+      if (lastEdits.some(({ operations, item }) => operations.includes('add') && !items.includes(item)))
+        count.lost++;
+      const isResurrected = ({ operations, item }: (typeof lastEdits)[number]) =>
+        operations.includes('remove') && !operations.includes('add') && items.includes(item);
+      if (lastEdits.some(isResurrected)) count.resurrected++;
     }
   }
   return count;
 }
 
-it('only the observed-remove set loses nothing and brings nothing back', () => {
-  expect(countWrong('last writer wins')).toMatchObject({ pairs: 400, lost: 124 });
-  expect(countWrong('grow-only set')).toEqual({ pairs: 400, lost: 0, back: 84 });
-  expect(countWrong('two-phase set').lost).toBeGreaterThan(0);
-  expect(countWrong('observed-remove set')).toEqual({ pairs: 400, lost: 0, back: 0 });
+it('only the observed-remove set neither loses nor resurrects items', () => {
+  expect(countAnomalies('last writer wins')).toMatchObject({ pairs: 400, lost: 124 });
+  expect(countAnomalies('grow-only set')).toEqual({ pairs: 400, lost: 0, resurrected: 84 });
+  expect(countAnomalies('two-phase set').lost).toBeGreaterThan(0);
+  expect(countAnomalies('observed-remove set')).toEqual({ pairs: 400, lost: 0, resurrected: 0 });
 });
 
-it.each(MERGES)('%s: order, grouping and copies make no difference', (rule) => {
-  const merge = (a: Payload, b: Payload) => merged(rule, a, b);
-  for (const x of single) {
-    for (const y of single) {
-      for (const z of single) {
-        const [a, b, c] = [after('a', 0, [x]), after('b', 1, [y]), after('c', 2, [z])];
+it.each(MERGE_RULES)('%s is commutative, associative and idempotent', (rule) => {
+  const merge = (a: Payload, b: Payload) => mergePayloads(rule, a, b);
+  for (const x of singleEdits) {
+    for (const y of singleEdits) {
+      for (const z of singleEdits) {
+        const [a, b, c] = [applyEdits('a', 0, [x]), applyEdits('b', 1, [y]), applyEdits('c', 2, [z])];
         expect(merge(b, a)).toEqual(merge(a, b));
         expect(merge(a, merge(b, c))).toEqual(merge(merge(a, b), c));
         expect(merge(merge(a, b), b)).toEqual(merge(a, b));

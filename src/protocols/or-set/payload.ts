@@ -1,74 +1,80 @@
 /**
- * What each copy of the list holds (its *payload*), and the rules by which two payloads become one. Every addition has a tag of its
- * own, such as "ham S1", so that a deletion can name the additions that it has seen. The rules are those of M. Shapiro and others,
- * "A comprehensive study of convergent and commutative replicated data types" (2011), and keep one shape of payload.
+ * A replica's state (its payload) and the merge rules, after Shapiro et al., "A comprehensive study of
+ * convergent and commutative replicated data types" (2011). Each addition has a unique tag, such as "ham
+ * sam1", so that a removal can name the additions it has observed. All rules share one payload shape.
  */
 
-/** A type and not an interface, so that it counts as JSON. */
 export type Payload = {
-  /** Additions that are on the list. */
+  /** The tags of the additions that are present. */
   readonly tags: readonly string[];
-  /** Additions that somebody has deleted. */
+  /** Tombstones: the tags of removed additions. */
   readonly removed: readonly string[];
-  /** The largest number in any tag that it has heard of. */
+  /** The highest tag number observed. */
   readonly n: number;
-  /** When the list was changed last, and by whom. */
+  /** The time and author of the last change, for last-writer-wins. */
   readonly last: { readonly at: number; readonly by: string };
 };
 
-export const MERGES = ['last writer wins', 'grow-only set', 'two-phase set', 'observed-remove set'] as const;
-export type Merge = (typeof MERGES)[number];
+export const MERGE_RULES = [
+  'last writer wins',
+  'grow-only set',
+  'two-phase set',
+  'observed-remove set',
+] as const;
+export type MergeRule = (typeof MERGE_RULES)[number];
 
-/** A list that nobody has changed yet. */
-export const first = (...items: readonly string[]): Payload => ({
+/** Creates an initial payload. */
+export const createPayload = (...items: readonly string[]): Payload => ({
   tags: items.map((item) => `${item} 0`),
   removed: [],
   n: 0,
   last: { at: 0, by: '' },
 });
 
-export const itemOf = (tag: string): string => tag.slice(0, tag.lastIndexOf(' '));
+export const getItem = (tag: string): string => tag.slice(0, tag.lastIndexOf(' '));
 
-/** The list as people see it: each item once. */
-export const itemsOf = ({ tags }: Payload): readonly string[] => [...new Set(tags.map(itemOf))];
+/** Returns the distinct items. */
+export const getItems = ({ tags }: Payload): readonly string[] => [...new Set(tags.map(getItem))];
+
+export const formatPayload = (list: Payload): string => getItems(list).join(', ') || 'empty';
 
 const union = (a: readonly string[], b: readonly string[]): readonly string[] =>
   [...new Set([...a, ...b])].sort();
 
-type Last = Payload['last'];
+type ChangeStamp = Payload['last'];
 
-export interface Change {
+interface Change {
   readonly next: Payload;
-  /** The additions that it is about. */
+  /** The tags added or removed. */
   readonly tags: readonly string[];
 }
 
-export const added = (list: Payload, item: string, last: Last): Change => {
+export const addItem = (list: Payload, item: string, last: ChangeStamp): Change => {
   const n = list.n + 1;
   const tags = [`${item} ${last.by}${n}`];
   return { next: { ...list, tags: union(list.tags, tags), n, last }, tags };
 };
 
-/** Deletes every addition of the item that this copy has seen, and no other. */
-export const removed = (list: Payload, item: string, last: Last): Change => {
-  const tags = list.tags.filter((tag) => itemOf(tag) === item);
-  const left = list.tags.filter((tag) => !tags.includes(tag));
-  return { next: { tags: left, removed: union(list.removed, tags), n: list.n, last }, tags };
+/** Removes exactly those additions of the item that this replica has observed. */
+export const removeItem = (list: Payload, item: string, last: ChangeStamp): Change => {
+  const tags = list.tags.filter((tag) => getItem(tag) === item);
+  const remaining = list.tags.filter((tag) => !tags.includes(tag));
+  return { next: { tags: remaining, removed: union(list.removed, tags), n: list.n, last }, tags };
 };
 
-const isAfter = (a: Last, b: Last): boolean => (a.at === b.at ? a.by > b.by : a.at > b.at);
+const isAfter = (a: ChangeStamp, b: ChangeStamp): boolean => (a.at === b.at ? a.by > b.by : a.at > b.at);
 
-/** Whichever comes first, whatever comes twice: the result is the same. */
-export function merged(rule: Merge, a: Payload, b: Payload): Payload {
+/** Merges two payloads. Every rule is commutative, associative and idempotent. */
+export function mergePayloads(rule: MergeRule, a: Payload, b: Payload): Payload {
   const later = isAfter(b.last, a.last) ? b : a;
-  const gone = union(a.removed, b.removed);
-  const all = union(a.tags, b.tags);
-  const names = gone.map(itemOf);
-  const tags: Readonly<Record<Merge, () => readonly string[]>> = {
+  const tombstones = union(a.removed, b.removed);
+  const allTags = union(a.tags, b.tags);
+  const removedItems = tombstones.map(getItem);
+  const tags: Readonly<Record<MergeRule, () => readonly string[]>> = {
     'last writer wins': () => later.tags,
-    'grow-only set': () => all,
-    'two-phase set': () => all.filter((tag) => !names.includes(itemOf(tag))),
-    'observed-remove set': () => all.filter((tag) => !gone.includes(tag)),
+    'grow-only set': () => allTags,
+    'two-phase set': () => allTags.filter((tag) => !removedItems.includes(getItem(tag))),
+    'observed-remove set': () => allTags.filter((tag) => !tombstones.includes(tag)),
   };
-  return { tags: tags[rule](), removed: gone, n: Math.max(a.n, b.n), last: later.last };
+  return { tags: tags[rule](), removed: tombstones, n: Math.max(a.n, b.n), last: later.last };
 }

@@ -1,80 +1,111 @@
 /**
- * A device with a copy of the list. Its user changes the copy, also offline. The device sends its whole copy to the others, again and
- * again, until each has answered with a copy that has everything.
+ * A device with a replica of the list. It applies edits locally, and resends its full state until each peer
+ * replies with a state that includes it.
  */
 
-import { type Context, canonical, type Json, type NodeId, type Role } from '#/sim';
-import { setting } from './mistakes';
-import { added, first, itemsOf, type Merge, merged, type Payload, removed } from './payload';
+import { type Context, canonicalJson, type NodeId, type Role } from '#/sim';
+import { getParam } from './mutants';
+import {
+  addItem,
+  createPayload,
+  formatPayload,
+  type MergeRule,
+  mergePayloads,
+  type Payload,
+  removeItem,
+} from './payload';
+
+export interface ListMessages {
+  list: Payload;
+  merged: Payload;
+}
+
+export type ListParams = {
+  readonly merge: MergeRule;
+  /** Whether the payload is resent until every peer has it. */
+  readonly repeats: boolean;
+  /** Whether tombstones are retained forever. */
+  readonly keepsDeletions: boolean;
+  readonly versions: 'counter' | 'wall clock';
+  /** The resend interval; 0 sends once. */
+  readonly againUs: number;
+  readonly mutant: string;
+};
+
+export interface ListDisk {
+  list: Payload;
+}
+
+type ListContext = Context<ListMessages, ListParams, ListDisk>;
 
 export interface ReplicaState {
-  /** Devices that may not have all that this one has. */
-  behind: readonly NodeId[];
+  /** The peers that may lack some of this replica's changes. */
+  unsyncedPeers: readonly NodeId[];
 }
 
 const KEY = 'list';
-const TIMER = 'tell again';
+const RESEND_TIMER = 'tell again';
 
-export const payloadIn = (durable: Readonly<Record<string, Json>>): Payload =>
-  (durable[KEY] as unknown as Payload | undefined) ?? first();
+export const getPayload = (durable: Partial<ListDisk>): Payload => durable[KEY] ?? createPayload();
 
-const payloadOf = (ctx: Context): Payload => (ctx.durable(KEY) as unknown as Payload | undefined) ?? first();
+const readPayload = (ctx: ListContext): Payload => ctx.durable(KEY) ?? createPayload();
 
-const same = (a: Payload, b: Payload): boolean =>
-  canonical(a as unknown as Json) === canonical(b as unknown as Json);
+const isEqual = (a: Payload, b: Payload): boolean => canonicalJson(a) === canonicalJson(b);
 
-const save = (ctx: Context, list: Payload): void => ctx.persist(KEY, list as unknown as Json);
+const save = (ctx: ListContext, list: Payload): void => ctx.persist(KEY, list);
 
-function tell(ctx: Context, state: ReplicaState): void {
-  for (const peer of state.behind) ctx.send(peer, 'list', payloadOf(ctx) as unknown as Json);
-  const againUs = ctx.params.againUs as number;
-  if (setting(ctx, 'repeats') === false) state.behind = [];
-  else if (againUs > 0 && state.behind.length > 0) ctx.after(TIMER, againUs);
+function syncPeers(ctx: ListContext, state: ReplicaState): void {
+  for (const peer of state.unsyncedPeers) ctx.send(peer, 'list', readPayload(ctx));
+  const { againUs } = ctx.params;
+  if (getParam(ctx, 'repeats') === false) state.unsyncedPeers = [];
+  else if (againUs > 0 && state.unsyncedPeers.length > 0) ctx.after(RESEND_TIMER, againUs);
 }
 
-const others = (ctx: Context): readonly NodeId[] => ctx.nodes('replica').filter((id) => id !== ctx.self);
+const getPeers = (ctx: ListContext): readonly NodeId[] =>
+  ctx.nodes('replica').filter((id) => id !== ctx.self);
 
-export const replica: Role = {
-  init: (): ReplicaState => ({ behind: [] }),
-  onInvoke(ctx, state: ReplicaState, { f, id, value }) {
-    const before = payloadOf(ctx);
+export const replica: Role<ReplicaState, ListMessages, ListParams, ListDisk> = {
+  init: (): ReplicaState => ({ unsyncedPeers: [] }),
+  onInvoke(ctx, state, { f, id, value }) {
+    const before = readPayload(ctx);
     const item = String(value);
     const at = ctx.params.versions === 'wall clock' ? ctx.now() : before.last.at + 1;
     const last = { at, by: ctx.self };
-    const { next, tags } = f === 'add' ? added(before, item, last) : removed(before, item, last);
+    const { next, tags } = f === 'add' ? addItem(before, item, last) : removeItem(before, item, last);
     save(ctx, next);
     ctx.complete(id, 'ok', { as: 'value', value: [...tags] });
-    state.behind = others(ctx);
-    tell(ctx, state);
+    state.unsyncedPeers = getPeers(ctx);
+    syncPeers(ctx, state);
   },
-  onMessage(ctx, state: ReplicaState, { body, from, kind }) {
-    const [mine, theirs] = [payloadOf(ctx), body as unknown as Payload];
-    const both = merged(setting(ctx, 'merge') as Merge, mine, theirs);
-    const hasAll = same(both, theirs);
-    const kept = hasAll && setting(ctx, 'keepsDeletions') === false ? { ...both, removed: [] } : both;
-    if (!same(kept, mine)) save(ctx, kept);
-    if (hasAll) {
-      state.behind = state.behind.filter((peer) => peer !== from);
-      if (state.behind.length === 0) ctx.cancel(TIMER);
+  onMessage(ctx, state, { body, from, kind }) {
+    const [local, remote] = [readPayload(ctx), body];
+    const merged = mergePayloads(getParam(ctx, 'merge') as MergeRule, local, remote);
+    const isPeerCurrent = isEqual(merged, remote);
+    const stored =
+      isPeerCurrent && getParam(ctx, 'keepsDeletions') === false ? { ...merged, removed: [] } : merged;
+    if (!isEqual(stored, local)) save(ctx, stored);
+    if (isPeerCurrent) {
+      state.unsyncedPeers = state.unsyncedPeers.filter((peer) => peer !== from);
+      if (state.unsyncedPeers.length === 0) ctx.cancel(RESEND_TIMER);
     }
-    if (kind === 'list') ctx.send(from, 'merged', both as unknown as Json);
+    if (kind === 'list') ctx.send(from, 'merged', merged);
   },
-  onTimer: (ctx, state: ReplicaState) => tell(ctx, state),
-  /** After a restart, nobody is known to have heard of anything. */
+  onTimer: (ctx, state) => syncPeers(ctx, state),
+  /** Acknowledgements are forgotten in a crash. */
   onRecover(ctx): ReplicaState {
-    const state = { behind: others(ctx) };
-    tell(ctx, state);
+    const state = { unsyncedPeers: getPeers(ctx) };
+    syncPeers(ctx, state);
     return state;
   },
-  describe({ behind }: ReplicaState, durable) {
-    const list = payloadIn(durable);
+  describe({ unsyncedPeers }, durable) {
+    const list = getPayload(durable);
     return {
-      words: itemsOf(list).join(', ') || 'empty',
+      label: formatPayload(list),
       emphasis: 'ring',
       facts: [
         { name: 'additions', value: list.tags.join(', ') || 'none' },
         { name: 'deleted additions', value: list.removed.join(', ') || 'none' },
-        { name: 'may not have everything', value: behind.join(', ') || 'nobody' },
+        { name: 'may not have everything', value: unsyncedPeers.join(', ') || 'nobody' },
       ],
     };
   },

@@ -1,47 +1,55 @@
-/** Servers that show posts: as they arrive, in one order for all, or never a reply before the post it replies to. */
+/** Servers broadcast posts and deliver them unordered, in causal order, or in total order. */
 
-import { of } from '../by-role';
+import { defineProtocol, type Protocol } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { causesFirst, oneOrder } from './judge';
-import { ORDERS } from './order';
-import { type Post, postsAt } from './post';
+import { asMessage, nodesOf } from '../selectors';
+import { causalOrder, totalOrder } from './properties';
 import { screen } from './screen';
-import { conversation, winners } from './tell';
+import { conversationSummarizer, quizSummarizer } from './summary';
+import {
+  type BroadcastDisk,
+  type BroadcastMessages,
+  type BroadcastParams,
+  DELIVERY_ORDERS,
+  getNodePosts,
+  type Post,
+} from './types';
 
-export const posts: ProtocolModule = {
-  protocol: {
-    name: 'posts',
-    roles: { screen },
-    // What is lost is not sent again.
-    assumes: ['hold', 'release', 'delay', 'duplicate', 'pause', 'resume', 'slow'],
-    params: { order: 'as it arrives', replyUs: 2_000_000 },
-  },
+export const broadcastProtocol: Protocol<BroadcastMessages, BroadcastParams, BroadcastDisk> = {
+  name: 'posts',
+  roles: { screen },
+  // Lost messages are not resent.
+  assumes: ['hold', 'release', 'delay', 'duplicate', 'pause', 'resume', 'slow'],
+  params: { order: 'as it arrives', replyUs: 2_000_000 },
+};
+
+export const orderedBroadcast: ProtocolModule = {
+  protocol: defineProtocol(broadcastProtocol),
   observers: {
-    /** "Oslo: Ann, Ben; Lisbon: Ben, Ann". */
+    /** Example: "Oslo: Ann, Ben; Lisbon: Ben, Ann". */
     shown: (view) =>
-      of(view, 'screen')
+      nodesOf(view, 'screen')
         .map(
           (node) =>
             `${node.id}: ${
-              postsAt(node)
+              getNodePosts(node)
                 .map(({ text }) => text)
                 .join(', ') || 'nothing'
             }`,
         )
         .join('; '),
   },
-  tellers: { winners, conversation },
-  token: ({ body }) => (body as unknown as Post).text,
-  laneWords: {
-    // What was posted stands beside it, as what is new on the screen.
+  summarizers: { winners: quizSummarizer, conversation: conversationSummarizer },
+  formatMessage: (message) => asMessage<Pick<BroadcastMessages, 'post'>>(message).body.text,
+  laneLabels: {
+    // The post's text is shown by the `change` label.
     call: ({ f }) => (f === 'post' ? 'writes' : f),
-    change: ({ key, value }) =>
-      key === 'screen' ? ((value as unknown as Post[]).at(-1)?.text ?? null) : null,
+    change: ({ key, value }) => (key === 'screen' ? ((value as readonly Post[]).at(-1)?.text ?? null) : null),
   },
-  properties: { 'all screens show one order': oneOrder, 'no reply comes first': causesFirst },
-  leavesOut: [
+  properties: { 'all screens show one order': totalOrder, 'no reply comes first': causalOrder },
+  limitations: [
     'What gets lost isn’t sent again, and a server that crashes forgets what it held back.',
     'Nobody takes over when the server that sets the order is down or cut off.',
   ],
-  choices: { order: ORDERS },
+  choices: { order: DELIVERY_ORDERS },
 };

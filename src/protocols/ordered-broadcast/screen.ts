@@ -1,31 +1,64 @@
-/** A server with a screen: people write posts at it, it sends them to all others, and shows theirs when it may. */
+/** The screen role: a server that broadcasts its user's posts, and delivers posts in the configured order. */
 
-import type { Context, Json, Role } from '#/sim';
-import { notice, responds } from './habit';
-import { mayShow, numbers } from './order';
-import { counted, type Post, postsIn, same, show, shownAt } from './post';
+import type { NodeId } from '#/sim';
+import {
+  type BroadcastContext,
+  type BroadcastRole,
+  countByAuthor,
+  deliverPost,
+  getDeliveredPosts,
+  hasAllDependencies,
+  isSamePost,
+  type Post,
+} from './types';
 
-export interface ScreenState {
-  written: number;
-  /** Places given so far, where this server gives them. */
-  placed: number;
-  /** Arrived, and not yet shown. */
-  held: Post[];
-  /** Calls of people who wait to see their own post, by its number. */
-  calls: Record<string, string>;
-  shown: readonly Post[];
+/** Returns the server that assigns the total order, or null if there is none. */
+function getSequencer(ctx: BroadcastContext): NodeId | null {
+  const screens = ctx.nodes('screen');
+  if (ctx.params.order === 'by the first') return screens[0] ?? null;
+  if (ctx.params.order === 'by the last') return screens.at(-1) ?? null;
+  return null;
 }
 
-const asJson = (post: Post): Json => post as unknown as Json;
+function canDeliver(ctx: BroadcastContext, post: Post, delivered: readonly Post[]): boolean {
+  if (post.place !== undefined) return post.place <= delivered.length;
+  if (ctx.params.order !== 'causes first') return true;
+  return hasAllDependencies(post, delivered) && (countByAuthor(delivered)[post.by] ?? 0) === post.n - 1;
+}
 
-function showAll(ctx: Context, state: ScreenState): void {
+/** Starts the reply timer if a newly delivered post triggers this screen's scripted reply. */
+function scheduleAutoReply(ctx: BroadcastContext, { text }: Post): void {
+  const autoReply = ctx.durable('habit');
+  if (autoReply?.to === text) ctx.after('answer by habit', autoReply.afterUs ?? ctx.params.replyUs);
+}
+
+/** Returns null if the post that cancels the reply has appeared in the meantime. */
+function getAutoReplyText(ctx: BroadcastContext): string | null {
+  const autoReply = ctx.durable('habit');
+  if (autoReply === undefined || getDeliveredPosts(ctx).some(({ text }) => text === autoReply.unless))
+    return null;
+  return autoReply.says;
+}
+
+export interface ScreenState {
+  postCount: number;
+  /** Used only by the sequencer. */
+  nextPosition: number;
+  /** Posts that were received but cannot be delivered yet. */
+  holdback: Post[];
+  /** Pending operations by post number. Each completes when its post is delivered locally. */
+  calls: Record<string, string>;
+  delivered: readonly Post[];
+}
+
+function deliverReadyPosts(ctx: BroadcastContext, state: ScreenState): void {
   for (;;) {
-    const next = state.held.find((post) => mayShow(ctx, post, shownAt(ctx)));
+    const next = state.holdback.find((post) => canDeliver(ctx, post, getDeliveredPosts(ctx)));
     if (next === undefined) return;
-    state.held = state.held.filter((post) => post !== next);
-    show(ctx, next);
-    state.shown = [...state.shown, next];
-    notice(ctx, next);
+    state.holdback = state.holdback.filter((post) => post !== next);
+    deliverPost(ctx, next);
+    state.delivered = [...state.delivered, next];
+    scheduleAutoReply(ctx, next);
     const call = next.by === ctx.self ? state.calls[next.n] : undefined;
     if (call === undefined) continue;
     delete state.calls[next.n];
@@ -33,66 +66,70 @@ function showAll(ctx: Context, state: ScreenState): void {
   }
 }
 
-function arrives(ctx: Context, state: ScreenState, post: Post): void {
-  if ([...state.held, ...state.shown].some((other) => same(other, post))) return;
-  state.held.push(post);
-  showAll(ctx, state);
+function receivePost(ctx: BroadcastContext, state: ScreenState, post: Post): void {
+  if ([...state.holdback, ...state.delivered].some((other) => isSamePost(other, post))) return;
+  state.holdback.push(post);
+  deliverReadyPosts(ctx, state);
 }
 
-/** Sends a post to all others, and to this screen itself. */
-function publish(ctx: Context, state: ScreenState, post: Post): void {
-  for (const other of ctx.nodes('screen')) if (other !== ctx.self) ctx.send(other, 'post', asJson(post));
-  arrives(ctx, state, post);
+/** Sends a post to all screens, including this one. */
+function broadcast(ctx: BroadcastContext, state: ScreenState, post: Post): void {
+  for (const other of ctx.nodes('screen')) if (other !== ctx.self) ctx.send(other, 'post', post);
+  receivePost(ctx, state, post);
 }
 
-function place(ctx: Context, state: ScreenState, post: Post): void {
-  if ([...state.held, ...state.shown].some((other) => same(other, post))) return;
-  publish(ctx, state, { ...post, place: state.placed++ });
+function sequencePost(ctx: BroadcastContext, state: ScreenState, post: Post): void {
+  if ([...state.holdback, ...state.delivered].some((other) => isSamePost(other, post))) return;
+  broadcast(ctx, state, { ...post, place: state.nextPosition++ });
 }
 
-function write(ctx: Context, state: ScreenState, text: string): void {
-  const post: Post = { by: ctx.self, n: ++state.written, text, seen: counted(shownAt(ctx)) };
-  const to = numbers(ctx);
-  if (to === null) publish(ctx, state, post);
-  else if (to === ctx.self) place(ctx, state, post);
-  else ctx.send(to, 'request', asJson(post));
+function submitPost(ctx: BroadcastContext, state: ScreenState, text: string): void {
+  const post: Post = {
+    by: ctx.self,
+    n: ++state.postCount,
+    text,
+    seen: countByAuthor(getDeliveredPosts(ctx)),
+  };
+  const sequencer = getSequencer(ctx);
+  if (sequencer === null) broadcast(ctx, state, post);
+  else if (sequencer === ctx.self) sequencePost(ctx, state, post);
+  else ctx.send(sequencer, 'request', post);
 }
 
-/** The last two, as they would be read aloud: "Ann, Ben", and "Delete it? Yes."; dots stand for any before them. */
-const lastWords = (posts: readonly Post[]): string =>
+/** Joins the last two posts, as in "Ann, Ben" or "Delete it? Yes.". An ellipsis stands for earlier ones. */
+const formatLastPosts = (posts: readonly Post[]): string =>
   (posts.length > 2 ? '… ' : '') +
   posts
     .slice(-2)
     .map(({ text }) => text)
-    .reduce((all, text) => `${all}${/[.?!]$/.test(all) ? '' : ','} ${text}`);
+    .reduce((joined, text) => `${joined}${/[.?!]$/.test(joined) ? '' : ','} ${text}`);
 
-export const screen: Role = {
+export const screen: BroadcastRole<ScreenState> = {
   init(ctx): ScreenState {
-    const shown = shownAt(ctx);
-    const written = counted(shown)[ctx.self] ?? 0;
-    return { written, placed: shown.length, held: [], calls: {}, shown };
+    const delivered = getDeliveredPosts(ctx);
+    const postCount = countByAuthor(delivered)[ctx.self] ?? 0;
+    return { postCount, nextPosition: delivered.length, holdback: [], calls: {}, delivered };
   },
-  onInvoke(ctx, state: ScreenState, op) {
-    state.calls[state.written + 1] = op.id;
-    write(ctx, state, String(op.value));
+  onInvoke(ctx, state, op) {
+    state.calls[state.postCount + 1] = op.id;
+    submitPost(ctx, state, String(op.value));
   },
-  onMessage(ctx, state: ScreenState, { kind, body }) {
-    const post = body as unknown as Post;
-    if (kind === 'request') place(ctx, state, post);
-    else arrives(ctx, state, post);
+  onMessage(ctx, state, { kind, body }) {
+    if (kind === 'post') receivePost(ctx, state, body);
+    else if (kind === 'request' && !('call' in body)) sequencePost(ctx, state, body);
   },
-  onTimer(ctx, state: ScreenState) {
-    const text = responds(ctx);
-    if (text !== null) write(ctx, state, text);
+  onTimer(ctx, state) {
+    const text = getAutoReplyText(ctx);
+    if (text !== null) submitPost(ctx, state, text);
   },
-  describe({ held }: ScreenState, durable) {
-    const posts = postsIn(durable);
+  describe({ holdback }: ScreenState, durable) {
+    const posts = durable.screen ?? [];
     return {
-      words: posts.length === 0 ? 'empty' : lastWords(posts),
+      label: posts.length === 0 ? 'empty' : formatLastPosts(posts),
       emphasis: 'filled',
       facts: [
         { name: 'shows', value: posts.map(({ text }) => text).join(' / ') || 'nothing' },
-        { name: 'holds back', value: held.map(({ text }) => text).join(' / ') || 'nothing' },
+        { name: 'holds back', value: holdback.map(({ text }) => text).join(' / ') || 'nothing' },
       ],
     };
   },

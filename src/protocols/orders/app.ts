@@ -1,145 +1,220 @@
-/** A customer's app: it places orders, sends each to the kitchen, and waits for a confirmation as long as it has patience. */
+/** The app role. It places orders, sends each to the kitchen and waits for a confirmation until the timeout. */
 
-import type { Context, Json, Message, Role } from '#/sim';
-import { type Address, forget, keep, kitchenOf, unknownAddress } from './address';
-import { type Field, fieldNow, written } from './field';
-import { orderText, sealed } from './letter';
-import { type Certificate, greet, type Lines, trusted } from './line';
-import { nameOf, type Placed, type Saw } from './order';
-import { learned, learns, patienceUs, type RoundTrips } from './patience';
-import { sendsAgain } from './repeat';
+import type { Json, Message } from '#/sim';
+import {
+  type AddressCache,
+  cacheAddress,
+  EMPTY_ADDRESS_CACHE,
+  invalidateAddress,
+  resolveKitchen,
+} from './address-book';
+import { getDeployedField, writeAddress } from './address-field';
+import type { OrdersParams } from './params';
+import {
+  acceptCertificate,
+  encodeOrder,
+  formatOrderText,
+  type SessionKeys,
+  sendHello,
+} from './secure-channel';
+import {
+  type AddressField,
+  type Certificate,
+  formatOrderId,
+  type OrderStatus,
+  type OrdersContext,
+  type OrdersMessages,
+  type OrdersRole,
+  type PlacedOrder,
+} from './types';
+
+// An app's timeout and retry rules. The timeout is fixed or adaptive. The adaptive one is the estimator of
+// RFC 6298 without its one-second minimum, which would be too long for a fast link.
+
+interface RttEstimate {
+  readonly meanUs: number;
+  readonly variationUs: number;
+}
+
+/** Used until the first round trip has been measured. */
+const INITIAL_TIMEOUT_US = 1_000_000;
+const CLOCK_GRANULARITY_US = 1_000;
+
+const isTimeoutAdaptive = ({ patience }: OrdersParams): boolean => patience === 'learned';
+
+function getTimeoutUs(params: OrdersParams, rtt: RttEstimate | null): number {
+  if (!isTimeoutAdaptive(params)) return params.timeoutUs;
+  return rtt === null
+    ? INITIAL_TIMEOUT_US
+    : Math.round(rtt.meanUs + Math.max(CLOCK_GRANULARITY_US, 4 * rtt.variationUs));
+}
+
+function updateRtt(rtt: RttEstimate | null, sampleUs: number): RttEstimate {
+  if (rtt === null) return { meanUs: sampleUs, variationUs: sampleUs / 2 };
+  return {
+    meanUs: (7 * rtt.meanUs + sampleUs) / 8,
+    variationUs: (3 * rtt.variationUs + Math.abs(rtt.meanUs - sampleUs)) / 4,
+  };
+}
+
+/** Returns whether to resend an order after a timeout. */
+function shouldRetry({ sends, retries }: OrdersParams, attempts: number): boolean {
+  switch (sends) {
+    case 'once':
+      return false;
+    case 'with retries':
+      return attempts <= retries;
+    case 'until confirmed':
+      return true;
+  }
+}
 
 export interface AppState {
-  /** By number, from 1. */
-  orders: Record<string, Placed>;
-  placed: number;
-  address: Address;
-  trips: RoundTrips | null;
-  field: Field | null;
-  lines: Lines;
+  /** By order number, from 1. */
+  orders: Record<string, PlacedOrder>;
+  orderCount: number;
+  address: AddressCache;
+  rtt: RttEstimate | null;
+  field: AddressField | null;
+  sessionKeys: SessionKeys;
 }
 
-const waiting = (n: number): string => `wait for order ${n}`;
+const timeoutTimer = (n: number): string => `wait for order ${n}`;
 
-function change(state: AppState, order: Placed, to: Partial<Placed>): Placed {
-  const changed = { ...order, ...to };
-  state.orders[order.n] = changed;
-  return changed;
+function updateOrder(state: AppState, order: PlacedOrder, changes: Partial<PlacedOrder>): PlacedOrder {
+  const updated = { ...order, ...changes };
+  state.orders[order.n] = updated;
+  return updated;
 }
 
-/** The order as it travels; null while it has no line through somebody else's router. */
-function bodyOf(ctx: Context, state: AppState, { n, amount }: Placed): Json {
+/** Returns null if the order must go through the router and has no session key yet. */
+function createOrderBody(
+  ctx: OrdersContext,
+  state: AppState,
+  { n, amount }: PlacedOrder,
+): OrdersMessages['order'] | null {
   const order = { from: ctx.self, n };
-  if (ctx.nodes('router').length === 0) return { ...order, amount, ...written(state.field) };
-  const key = state.lines[nameOf(order)];
-  return key === undefined ? null : { ...sealed(ctx.params, order, orderText(n, amount), key) };
+  if (ctx.nodes('router').length === 0) return { ...order, amount, ...writeAddress(state.field) };
+  const key = state.sessionKeys[formatOrderId(order)];
+  return key === undefined ? null : encodeOrder(ctx.params, order, formatOrderText(n, amount), key);
 }
 
-function send(ctx: Context, state: AppState, order: Placed): void {
-  const kitchen = kitchenOf(ctx, state);
+function sendOrder(ctx: OrdersContext, state: AppState, order: PlacedOrder): void {
+  const kitchen = resolveKitchen(ctx, state);
   if (kitchen === null) return;
-  const body = bodyOf(ctx, state, order);
-  if (body === null) return greet(ctx, kitchen, order.n);
-  const patience = patienceUs(ctx.params, state.trips);
-  const sentAt = learns(ctx.params) ? ctx.monotonic() : 0;
-  change(state, order, { tries: order.tries + 1, patienceUs: patience, sentAt });
+  const body = createOrderBody(ctx, state, order);
+  if (body === null) return sendHello(ctx, kitchen, order.n);
+  const timeoutUs = getTimeoutUs(ctx.params, state.rtt);
+  const sentAtUs = isTimeoutAdaptive(ctx.params) ? ctx.monotonic() : 0;
+  updateOrder(state, order, { attempts: order.attempts + 1, timeoutUs, sentAtUs });
   ctx.send(kitchen, 'order', body);
-  ctx.after(waiting(order.n), patience, order.n);
+  ctx.after(timeoutTimer(order.n), timeoutUs, order.n);
 }
 
-function place(ctx: Context, state: AppState, amount: number, op: string | null): void {
-  const n = ++state.placed;
-  const patience = patienceUs(ctx.params, state.trips);
-  const order: Placed = { n, amount, tries: 0, saw: 'nothing yet', patienceUs: patience, sentAt: 0, op };
+function placeOrder(ctx: OrdersContext, state: AppState, amount: number, op: string | null): void {
+  const n = ++state.orderCount;
+  const timeoutUs = getTimeoutUs(ctx.params, state.rtt);
+  const order: PlacedOrder = { n, amount, attempts: 0, status: 'nothing yet', timeoutUs, sentAtUs: 0, op };
   state.orders[n] = order;
-  // Whoever never hears where the kitchen is, or what its key is, gives up too.
-  ctx.after(waiting(n), patience, n);
-  send(ctx, state, order);
+  // Start the timeout now, in case the lookup or handshake never completes.
+  ctx.after(timeoutTimer(n), timeoutUs, n);
+  sendOrder(ctx, state, order);
 }
 
-/** The customer tries again: the newest order that the app has given up goes out once more, under its old number. */
-function again(ctx: Context, state: AppState, op: string): void {
-  const order = Object.values(state.orders).findLast(({ saw }) => saw === 'silence');
+/** Resends the most recent timed-out order under its original number. */
+function resendOrder(ctx: OrdersContext, state: AppState, op: string): void {
+  const order = Object.values(state.orders).findLast(({ status }) => status === 'silence');
   if (order === undefined) ctx.complete(op, 'failed', { as: 'error', value: 'nothing to send again' });
-  else send(ctx, state, change(state, order, { saw: 'nothing yet', op }));
+  else sendOrder(ctx, state, updateOrder(state, order, { status: 'nothing yet', op }));
 }
 
-function end(ctx: Context, state: AppState, order: Placed, saw: Saw): void {
-  const isLate = order.saw === 'silence';
-  if (order.saw !== 'nothing yet' && !isLate) return;
-  if (isLate && saw !== 'confirmation') return;
-  change(state, order, { saw: isLate ? 'late confirmation' : saw });
-  ctx.cancel(waiting(order.n));
+function endOrder(ctx: OrdersContext, state: AppState, order: PlacedOrder, status: OrderStatus): void {
+  const isLate = order.status === 'silence';
+  if (order.status !== 'nothing yet' && !isLate) return;
+  if (isLate && status !== 'confirmation') return;
+  updateOrder(state, order, { status: isLate ? 'late confirmation' : status });
+  ctx.cancel(timeoutTimer(order.n));
   if (order.op === null) return;
-  if (saw === 'confirmation') ctx.complete(order.op, 'ok', { as: 'value', value: order.amount });
-  else if (saw === 'silence') ctx.complete(order.op, 'unknown', { as: 'timeout' });
-  else ctx.complete(order.op, 'failed', { as: 'error', value: saw });
+  if (status === 'confirmation') ctx.complete(order.op, 'ok', { as: 'value', value: order.amount });
+  else if (status === 'silence') ctx.complete(order.op, 'unknown', { as: 'timeout' });
+  else ctx.complete(order.op, 'failed', { as: 'error', value: status });
 }
 
-function onConfirmation(ctx: Context, state: AppState, order: Placed): void {
-  if (learns(ctx.params) && order.tries === 1) {
-    state.trips = learned(state.trips, ctx.monotonic() - order.sentAt);
+function onConfirmation(ctx: OrdersContext, state: AppState, order: PlacedOrder): void {
+  if (isTimeoutAdaptive(ctx.params) && order.attempts === 1) {
+    state.rtt = updateRtt(state.rtt, ctx.monotonic() - order.sentAtUs);
   }
-  end(ctx, state, order, 'confirmation');
+  endOrder(ctx, state, order, 'confirmation');
 }
 
-function onCertificate(ctx: Context, state: AppState, order: Placed, certificate: Certificate): void {
-  const key = trusted(ctx, certificate);
-  if (order.saw !== 'nothing yet' || order.tries > 0) return;
-  if (key === null) return end(ctx, state, order, 'false certificate');
-  state.lines[nameOf(certificate)] = key;
-  send(ctx, state, order);
+function onCertificate(
+  ctx: OrdersContext,
+  state: AppState,
+  order: PlacedOrder,
+  certificate: Certificate,
+): void {
+  const key = acceptCertificate(ctx, certificate);
+  if (order.status !== 'nothing yet' || order.attempts > 0) return;
+  if (key === null) return endOrder(ctx, state, order, 'false certificate');
+  state.sessionKeys[formatOrderId(certificate)] = key;
+  sendOrder(ctx, state, order);
 }
 
-function onMessage(ctx: Context, state: AppState, message: Message): void {
+function onMessage(ctx: OrdersContext, state: AppState, message: Message<OrdersMessages>): void {
   if (message.kind === 'here') {
-    return keep(ctx, state, message, () => {
+    return cacheAddress(ctx, state, message.body.place, () => {
       for (const order of Object.values(state.orders)) {
-        if (order.tries === 0 && order.saw === 'nothing yet') send(ctx, state, order);
+        if (order.attempts === 0 && order.status === 'nothing yet') sendOrder(ctx, state, order);
       }
     });
   }
-  const order = state.orders[(message.body as { n: number }).n];
+  if (message.kind === 'where') return;
+  const order = state.orders[message.body.n];
   if (order === undefined) return;
   if (message.kind === 'confirmation') onConfirmation(ctx, state, order);
-  else if (message.kind === 'certificate') onCertificate(ctx, state, order, message.body as never);
+  else if (message.kind === 'certificate') onCertificate(ctx, state, order, message.body);
   else if (message.kind === 'wrong address') {
-    if (ctx.params.asksAgain === true) forget(state);
-    end(ctx, state, order, 'wrong address');
+    if (ctx.params.asksAgain) invalidateAddress(state);
+    endOrder(ctx, state, order, 'wrong address');
   }
 }
 
-function onTimer(ctx: Context, state: AppState, timer: { name: string; data: Json }): void {
-  if (timer.name === 'forget the address') return forget(state);
+function onTimer(ctx: OrdersContext, state: AppState, timer: { name: string; data: Json }): void {
+  if (timer.name === 'forget the address') return invalidateAddress(state);
   if (timer.name === 'next order') {
-    place(ctx, state, 1, null);
-    if (state.placed < (ctx.params.orders as number)) ctx.after('next order', ctx.params.everyUs as number);
+    placeOrder(ctx, state, 1, null);
+    if (state.orderCount < ctx.params.orders) ctx.after('next order', ctx.params.everyUs);
     return;
   }
   const order = state.orders[timer.data as number];
-  if (order === undefined || order.saw !== 'nothing yet') return;
-  if (sendsAgain(ctx.params, order.tries)) send(ctx, state, order);
-  else end(ctx, state, order, 'silence');
+  if (order === undefined || order.status !== 'nothing yet') return;
+  if (shouldRetry(ctx.params, order.attempts)) sendOrder(ctx, state, order);
+  else endOrder(ctx, state, order, 'silence');
 }
 
-function firstAfter(ctx: Context): number {
-  const [firstUs, staggerUs, spreadUs] = (['firstUs', 'staggerUs', 'spreadUs'] as const).map(
-    (name) => ctx.params[name] as number,
-  ) as [number, number, number];
-  const nth = ctx.nodes('app').indexOf(ctx.self);
-  const later = spreadUs > 0 ? Math.floor((ctx.choose(1000) * spreadUs) / 1000) : 0;
-  return firstUs + nth * staggerUs + later;
+function getFirstOrderDelayUs(ctx: OrdersContext): number {
+  const { firstUs, staggerUs, spreadUs } = ctx.params;
+  const appIndex = ctx.nodes('app').indexOf(ctx.self);
+  const jitterUs = spreadUs > 0 ? Math.floor((ctx.choose(1000) * spreadUs) / 1000) : 0;
+  return firstUs + appIndex * staggerUs + jitterUs;
 }
 
-export const app: Role = {
+export const app: OrdersRole<AppState> = {
   init(ctx): AppState {
-    if ((ctx.params.orders as number) > 0) ctx.after('next order', firstAfter(ctx));
-    return { orders: {}, placed: 0, address: unknownAddress, trips: null, field: fieldNow(ctx), lines: {} };
+    if (ctx.params.orders > 0) ctx.after('next order', getFirstOrderDelayUs(ctx));
+    return {
+      orders: {},
+      orderCount: 0,
+      address: EMPTY_ADDRESS_CACHE,
+      rtt: null,
+      field: getDeployedField(ctx),
+      sessionKeys: {},
+    };
   },
-  /** `deploy`: from now on it writes the address under its new name. Anything but that and `again` is an order. */
-  onInvoke(ctx, state: AppState, op) {
-    if (op.f === 'again') return again(ctx, state, op.id);
-    if (op.f !== 'deploy') return place(ctx, state, typeof op.value === 'number' ? op.value : 1, op.id);
+  /** `deploy` switches to the new field name, and `again` resends. Any other operation places an order. */
+  onInvoke(ctx, state, op) {
+    if (op.f === 'again') return resendOrder(ctx, state, op.id);
+    if (op.f !== 'deploy') return placeOrder(ctx, state, typeof op.value === 'number' ? op.value : 1, op.id);
     state.field = 'deliverTo';
     ctx.persist('field', state.field);
     ctx.complete(op.id, 'ok', { as: 'value', value: state.field });
@@ -147,19 +222,22 @@ export const app: Role = {
   onMessage,
   onTimer,
   describe(state: AppState) {
-    const seen = (saw: Saw) => Object.values(state.orders).filter((order) => order.saw === saw).length;
-    const { placed, field, address } = state;
-    const givenUp = seen('silence') + seen('late confirmation');
-    const orders = placed === 1 ? '1 order' : `${placed} orders`;
-    const told = givenUp === 0 ? orders : `${givenUp} given up`;
+    const countWithStatus = (status: OrderStatus) =>
+      Object.values(state.orders).filter((order) => order.status === status).length;
+    const { orderCount, field, address } = state;
+    const timedOutCount = countWithStatus('silence') + countWithStatus('late confirmation');
+    const orders = orderCount === 1 ? '1 order' : `${orderCount} orders`;
+    const summary = timedOutCount === 0 ? orders : `${timedOutCount} given up`;
     return {
-      words: field === null ? told : `writes “${field}”`,
+      label: field === null ? summary : `writes “${field}”`,
       emphasis: 'filled',
       facts: [
-        { name: 'orders', value: String(placed) },
-        { name: 'confirmed', value: String(seen('confirmation')) },
-        { name: 'given up', value: String(givenUp) },
-        ...(address.lookUps > 0 ? [{ name: 'kitchen is', value: address.place ?? 'to be looked up' }] : []),
+        { name: 'orders', value: String(orderCount) },
+        { name: 'confirmed', value: String(countWithStatus('confirmation')) },
+        { name: 'given up', value: String(timedOutCount) },
+        ...(address.lookupCount > 0
+          ? [{ name: 'kitchen is', value: address.place ?? 'to be looked up' }]
+          : []),
       ],
     };
   },

@@ -1,98 +1,108 @@
-/** A pizza shop: apps send numbered orders, a kitchen bakes and confirms. Each option is a file of its own. */
+/** A pizza shop: apps send numbered orders, and a kitchen bakes and confirms them. */
 
-import type { Json } from '#/sim';
+import { defineProtocol, type Json, type Protocol } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { addressBook } from './address';
+import { asMessage } from '../selectors';
+import { addressBook } from './address-book';
+import { detectField } from './address-field';
 import { app } from './app';
-import { fieldOf } from './field';
 import { kitchen } from './kitchen';
-import { AMOUNT_AT, type Letter, textIn } from './letter';
-import { nameOf } from './order';
-import { choices, params } from './params';
+import { DEFAULT_PARAMS, type OrdersParams, PARAM_CHOICES } from './params';
 import { router } from './router';
-import { alarms, falseAlarmsIn, noticesWithin } from './tell/alarms';
-import { moved } from './tell/moved';
-import { pizzas } from './tell/pizzas';
-import { renamed } from './tell/renamed';
-import { robbery } from './tell/robbery';
-import { bakedFor, bakedIn, ordersIn, totalsOf } from './totals';
+import { AMOUNT_OFFSET, readPlaintext } from './secure-channel';
+import {
+  alarmsSummarizer,
+  attackSummarizer,
+  countFalseAlarms,
+  detectsCrashWithin,
+  moveSummarizer,
+  pizzasSummarizer,
+  renameSummarizer,
+} from './summary';
+import { createIsBaked, getLedger, getOrders, getTotals } from './totals';
+import { formatOrderId, type OrdersDisk, type OrdersMessages } from './types';
 
-/** An order says what it orders, as far as anybody on the way can read it. */
-function token({ kind, body }: { readonly kind: string; readonly body: Json }): string | null {
-  const { n, place, bytes, amount } = (body ?? {}) as {
-    n?: number;
-    place?: string;
-    amount?: number;
-  } & Partial<Letter>;
-  if (kind === 'here') return place ?? null;
-  if (kind === 'confirmation') return `ok ${n}`;
+/** Labels a message with what an eavesdropper could read. */
+function formatMessage(message: { readonly kind: string; readonly body: Json }): string | null {
+  const { kind, body } = asMessage<OrdersMessages>(message);
+  if (kind === 'here') return body.place;
+  if (kind === 'confirmation') return `ok ${body.n}`;
   if (kind !== 'order') return null;
-  if (bytes === undefined) return fieldOf(body) ?? (amount === 1 ? `order ${n}` : `order ${n}: ${amount}`);
-  const text = textIn(body as unknown as Letter, null);
+  if (!('bytes' in body))
+    return detectField(body) ?? (body.amount === 1 ? `order ${body.n}` : `order ${body.n}: ${body.amount}`);
+  const text = readPlaintext(body, null);
   if (text !== null) return /\d+ pizzas?/.exec(text)?.[0] ?? 'noise';
-  // So short that it fits on a link, and with the byte that a flipped bit changes.
-  return bytes
-    .slice(AMOUNT_AT, AMOUNT_AT + 2)
+  // Two bytes fit on a link, and include the one that the bit flip changes.
+  return body.bytes
+    .slice(AMOUNT_OFFSET, AMOUNT_OFFSET + 2)
     .map((byte) => byte.toString(16).padStart(2, '0'))
     .join(' ');
 }
 
+export const ordersProtocol: Protocol<OrdersMessages, OrdersParams, OrdersDisk> = {
+  name: 'orders',
+  roles: { app, kitchen, 'address book': addressBook, router },
+  assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule', 'crash', 'restart'],
+  params: DEFAULT_PARAMS,
+};
+
 export const orders: ProtocolModule = {
-  protocol: {
-    name: 'orders',
-    roles: { app, kitchen, 'address book': addressBook, router },
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule', 'crash', 'restart'],
-    params,
-  },
+  protocol: defineProtocol(ordersProtocol),
   observers: {
-    /** "20 orders, 29 pizzas, 0 without". */
+    /** Example: "20 orders, 29 pizzas, 0 without". */
     tally(view) {
-      const { orders: placed, pizzas: baked, none } = totalsOf(view);
-      return `${placed} orders, ${baked} pizzas, ${none} without`;
+      const { orders: orderCount, pizzas: baked, none } = getTotals(view);
+      return `${orderCount} orders, ${baked} pizzas, ${none} without`;
     },
   },
-  tellers: { pizzas, robbery, moved, renamed, alarms },
-  token,
+  summarizers: {
+    pizzas: pizzasSummarizer,
+    robbery: attackSummarizer,
+    moved: moveSummarizer,
+    renamed: renameSummarizer,
+    alarms: alarmsSummarizer,
+  },
+  formatMessage,
   properties: {
     'a confirmation means a pizza': {
-      words: 'Every customer with a confirmation gets a pizza.',
+      description: 'Every customer with a confirmation gets a pizza.',
       holds(view) {
-        const isBaked = bakedFor(view);
-        return ordersIn(view).every((order) => order.saw !== 'confirmation' || isBaked(order));
+        const isBaked = createIsBaked(view);
+        return getOrders(view).every((order) => order.status !== 'confirmation' || isBaked(order));
       },
     },
     'no order is baked twice': {
-      words: 'No order is baked twice.',
+      description: 'No order is baked twice.',
       holds(view) {
-        const baked = bakedIn(view).map(nameOf);
+        const baked = getLedger(view).map(formatOrderId);
         return new Set(baked).size === baked.length;
       },
-      lasting: true,
+      isMonotonic: true,
     },
     'nobody gets what was not ordered': {
-      words: 'Nobody gets pizzas that were not ordered.',
-      holds: (view) => totalsOf(view).extra === 0,
+      description: 'Nobody gets pizzas that were not ordered.',
+      holds: (view) => getTotals(view).extra === 0,
     },
     'every pizza has an address': {
-      words: 'Every pizza has an address.',
-      holds: (view) => bakedIn(view).every(({ to }) => to !== null),
-      lasting: true,
+      description: 'Every pizza has an address.',
+      holds: (view) => getLedger(view).every(({ to }) => to !== null),
+      isMonotonic: true,
     },
     'no false alarm': {
-      words: 'No app reports a failure if the pizza was baked.',
-      holds: (view) => falseAlarmsIn(view) === 0,
+      description: 'No app reports a failure if the pizza was baked.',
+      holds: (view) => countFalseAlarms(view) === 0,
     },
     'a crash is noticed within 50 ms': {
-      words: 'The first app notices within 50 ms of ordering that the kitchen is down.',
-      holds: (view) => noticesWithin(view, 50_000),
+      description: 'The first app notices within 50 ms of ordering that the kitchen is down.',
+      holds: (view) => detectsCrashWithin(view, 50_000),
     },
   },
-  leavesOut: [
+  limitations: [
     'Pizzas are baked at once, or one after another as fast as they come: the oven is never full.',
     'An app that crashes forgets its orders, and starts counting again at 1.',
     'The kitchen remembers order numbers for ever.',
     'The cipher is a toy, and confirmations travel in the open.',
   ],
-  choices,
-  least: { everyUs: 1_000 },
+  choices: PARAM_CHOICES,
+  minimums: { everyUs: 1_000 },
 };

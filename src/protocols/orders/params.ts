@@ -1,43 +1,45 @@
-/** What can be set of the shop, with its usual values. Each group belongs to the option of that name. */
+/** Parameters of the orders protocol, grouped by feature. */
 
-export const params = {
-  /** How many orders each app places by itself, the first after so long, and how far apart. */
+export const DEFAULT_PARAMS = {
+  /** The number of orders that each app generates, the time of the first, and the interval. */
   orders: 0,
   firstUs: 0,
   everyUs: 1_000_000,
-  /** How much later the second app begins than the first, the third than the second, and so on. */
+  /** The delay between the start of one app and the next. */
   staggerUs: 0,
-  /** Each app begins by up to so much later, at random. */
+  /** The maximum random delay of each app's start. */
   spreadUs: 0,
-  // repeat
-  sends: 'once',
+  // Retries.
+  sends: 'once' as Choice<'sends'>,
   retries: 2,
-  // patience
+  // Timeouts.
   timeoutUs: 1_000_000,
-  patience: 'fixed',
-  // memory
-  memory: 'never',
+  patience: 'fixed' as Choice<'patience'>,
+  // Deduplication.
+  memory: 'never' as Choice<'memory'>,
   workUs: 0,
-  // address
+  // Address lookup.
   addressKeptUs: 30_000_000,
   asksAgain: false,
   staysOpenUs: 0,
-  // field
+  // The address field's rename.
   addressed: false,
   readsBothUs: 0,
-  // line
+  // The secure channel.
   encrypts: false,
   seals: false,
   checksCertificate: false,
-  // router
-  attack: 'none',
-} as const;
+  // The router.
+  attack: 'none' as Choice<'attack'>,
+};
 
-export const choices = {
+export type OrdersParams = Readonly<typeof DEFAULT_PARAMS>;
+
+export const PARAM_CHOICES = {
   sends: ['once', 'with retries', 'until confirmed'],
   patience: ['fixed', 'learned'],
   memory: ['never', 'after the work', 'before the work', 'with the work'],
   attack: ['none', 'read', 'flip', 'pose', 'copy', 'copy with another number', 'each in turn'],
 } as const;
 
-export type Choice<K extends keyof typeof choices> = (typeof choices)[K][number];
+export type Choice<K extends keyof typeof PARAM_CHOICES> = (typeof PARAM_CHOICES)[K][number];

@@ -1,46 +1,78 @@
 /**
- * The shop's till: the same app and kitchen, but an order is a payment in dollars, its number an idempotency key, and a
- * confirmation a receipt. Only what they say differs; what it leaves out is said below.
+ * The orders protocol relabelled as payments. An order is a payment in dollars, its number is an idempotency
+ * key, and a confirmation is a receipt. Only defaults, labels, summaries and properties differ.
  */
 
-import type { Json, Role, View } from '#/sim';
+import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
+import { asMessage } from '../selectors';
+import type { Summarizer } from '../summarizer';
 import { type AppState, app } from './app';
-import { orders } from './index';
-import { kitchen } from './kitchen';
-import { isSame, ledgerOf, type OrderNumber } from './order';
-import { paid } from './tell/paid';
-import { bakedFor, bakedIn, ordersIn, totalsOf } from './totals';
+import { orders, ordersProtocol } from './index';
+import { type KitchenState, kitchen } from './kitchen';
+import { DEFAULT_PARAMS } from './params';
+import { createIsBaked, getLedger, getOrders, getTotals } from './totals';
+import { isSameOrder, type OrdersMessages, type OrdersRole } from './types';
 
-const keysIn = (durable: Readonly<Record<string, Json>>): readonly OrderNumber[] =>
-  (durable.numbers ?? []) as unknown as readonly OrderNumber[];
+/** Compares what the customer was charged with the price, and with what their phone knows. */
+const paymentSummarizer: Summarizer = {
+  outcomes: {
+    'nothing asked': { text: 'Nobody has paid yet.', tone: 'plain' },
+    asked: { text: 'Nothing is charged yet.', tone: 'waiting' },
+    'charged, no receipt yet': { text: '{paid} dollars charged. No receipt yet.', tone: 'apart' },
+    'too much, no receipt yet': {
+      text: '{paid} dollars charged instead of {price}. No receipt yet.',
+      tone: 'bad',
+    },
+    'paid once': { text: 'The customer paid {paid} dollars, as agreed.', tone: 'good' },
+    'paid too much': { text: 'The customer paid {paid} dollars instead of {price}.', tone: 'bad' },
+    'receipt for nothing': { text: 'The customer has a receipt, but paid {paid} dollars.', tone: 'bad' },
+    'not charged, unknown': { text: 'Nothing was charged. The customer doesn’t know.', tone: 'apart' },
+    'charged, unknown': { text: '{paid} dollars charged. The customer doesn’t know.', tone: 'apart' },
+  },
+  summarize({ view }) {
+    const { ordered: price, pizzas: sum } = getTotals(view);
+    const statuses = getOrders(view).map(({ status }) => status);
+    const receipts = statuses.filter((saw) => saw === 'confirmation').length;
+    const numbers = { price, paid: sum, purchases: statuses.length, receipts };
+    const toSummary = (outcome: string) => ({ outcome, numbers });
+    if (statuses.length === 0) return toSummary('nothing asked');
+    if (statuses.includes('nothing yet')) {
+      if (sum === 0) return toSummary('asked');
+      return toSummary(sum > price ? 'too much, no receipt yet' : 'charged, no receipt yet');
+    }
+    if (receipts < statuses.length) return toSummary(sum === 0 ? 'not charged, unknown' : 'charged, unknown');
+    if (sum > price) return toSummary('paid too much');
+    return toSummary(sum === price ? 'paid once' : 'receipt for nothing');
+  },
+};
 
-const buyer: Role = {
+const buyer: OrdersRole<AppState> = {
   ...app,
   describe(state: AppState) {
     const placed = Object.values(state.orders);
-    const receipts = placed.filter(({ saw }) => saw === 'confirmation').length;
-    const isWaiting = placed.some(({ saw }) => saw === 'nothing yet');
+    const receipts = placed.filter(({ status: responses }) => responses === 'confirmation').length;
+    const isWaiting = placed.some(({ status: responses }) => responses === 'nothing yet');
     const words = isWaiting ? 'no receipt yet' : receipts > 0 ? 'has a receipt' : 'doesn’t know';
     return {
-      words: placed.length === 0 ? 'ready to pay' : words,
+      label: placed.length === 0 ? 'ready to pay' : words,
       emphasis: 'filled',
       facts: [
-        { name: 'requests sent', value: String(placed.reduce((sum, { tries }) => sum + tries, 0)) },
+        { name: 'requests sent', value: String(placed.reduce((sum, { attempts }) => sum + attempts, 0)) },
         { name: 'receipts', value: String(receipts) },
       ],
     };
   },
 };
 
-const till: Role = {
+const paymentService: OrdersRole<KitchenState> = {
   ...kitchen,
   describe(_state, durable) {
-    const charges = ledgerOf(durable);
+    const charges = durable.ledger ?? [];
     const words = `${charges.reduce((sum, { amount }) => sum + amount, 0)} dollars`;
-    const keys = keysIn(durable).map(({ n }) => n);
+    const keys = (durable.numbers ?? []).map(({ n }) => n);
     return {
-      words,
+      label: words,
       facts: [
         { name: 'charged', value: words },
         { name: 'keys saved apart', value: keys.join(', ') || 'none' },
@@ -50,46 +82,48 @@ const till: Role = {
 };
 
 export const payments: ProtocolModule = {
-  protocol: {
-    ...orders.protocol,
+  protocol: defineProtocol({
+    ...ordersProtocol,
     name: 'payments',
-    roles: { app: buyer, kitchen: till },
-    params: { ...orders.protocol.params, sends: 'with retries', timeoutUs: 300_000, workUs: 80_000 },
-  },
+    roles: { app: buyer, kitchen: paymentService },
+    params: { ...DEFAULT_PARAMS, sends: 'with retries', timeoutUs: 300_000, workUs: 80_000 },
+  }),
   observers: {
-    /** "receipt, 20 dollars". */
+    /** Example: "receipt, 20 dollars". */
     ending(view) {
-      const saw = ordersIn(view).map((order) => (order.saw === 'confirmation' ? 'receipt' : 'no receipt'));
-      return `${saw.join(' and ') || 'nothing asked'}, ${totalsOf(view).pizzas} dollars`;
+      const responses = getOrders(view).map((order) =>
+        order.status === 'confirmation' ? 'receipt' : 'no receipt',
+      );
+      return `${responses.join(' and ') || 'nothing asked'}, ${getTotals(view).pizzas} dollars`;
     },
   },
-  tellers: { paid },
-  token({ kind, body }) {
-    const { n, amount } = (body ?? {}) as { n?: number; amount?: number };
-    return kind === 'order' ? `key ${n}: $${amount}` : null;
+  summarizers: { paid: paymentSummarizer },
+  formatMessage(message) {
+    const { kind, body } = asMessage<OrdersMessages>(message);
+    return kind === 'order' && 'amount' in body ? `key ${body.n}: $${body.amount}` : null;
   },
   properties: {
     'charged at most once': {
-      words: 'No purchase is charged twice.',
+      description: 'No purchase is charged twice.',
       holds(view: View) {
-        const charges = bakedIn(view);
-        return charges.every((one, i) => charges.findIndex((other) => isSame(one, other)) === i);
+        const charges = getLedger(view);
+        return charges.every((charge, i) => charges.findIndex((other) => isSameOrder(charge, other)) === i);
       },
-      lasting: true,
+      isMonotonic: true,
     },
     'a receipt means a charge': {
-      words: 'Every customer with a receipt has paid.',
+      description: 'Every customer with a receipt has paid.',
       holds(view: View) {
-        const isCharged = bakedFor(view);
-        return ordersIn(view).every((order) => order.saw !== 'confirmation' || isCharged(order));
+        const isCharged = createIsBaked(view);
+        return getOrders(view).every((order) => order.status !== 'confirmation' || isCharged(order));
       },
     },
   },
-  leavesOut: [
+  limitations: [
     'The service keeps every key for ever.',
     'It doesn’t check that a request with a known key asks for the same amount.',
     'A phone that crashes forgets its purchase.',
   ],
   choices: orders.choices,
-  least: orders.least ?? {},
+  minimums: orders.minimums ?? {},
 };

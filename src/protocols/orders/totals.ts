@@ -1,62 +1,60 @@
-/** What a run has come to in numbers: what was ordered, against what was baked. */
+/** Compares what was ordered with what was baked. */
 
 import type { View } from '#/sim';
-import { of, statesOf } from '../by-role';
+import { diskOf, nodesOf, paramsOf, stateOf, statesOf } from '../selectors';
 import type { AppState } from './app';
-import { ledgerOf, nameOf, type OrderNumber, type Placed } from './order';
+import type { OrdersParams } from './params';
+import { formatOrderId, type OrderId, type OrdersDisk, type PlacedOrder } from './types';
 
-export interface OrderSeen extends Placed, OrderNumber {}
+export interface AppOrder extends PlacedOrder, OrderId {}
 
-export const bakedIn = (view: View) => of(view, 'kitchen').flatMap(({ durable }) => ledgerOf(durable));
+export const getLedger = (view: View) =>
+  nodesOf(view, 'kitchen').flatMap((node) => diskOf<OrdersDisk>(node).ledger ?? []);
 
-/** Every order that an app which is up knows of. */
-export const ordersIn = (view: View): readonly OrderSeen[] =>
-  of(view, 'app').flatMap(({ id, state }) =>
-    state === null
-      ? []
-      : Object.values((state as unknown as AppState).orders).map((order) => ({
-          ...order,
-          from: id as string,
-        })),
+/** Returns the orders of all running apps. */
+export const getOrders = (view: View): readonly AppOrder[] =>
+  nodesOf(view, 'app').flatMap((node) =>
+    Object.values(stateOf<AppState>(node)?.orders ?? {}).map((order) => ({ ...order, from: node.id })),
   );
 
 export interface Totals {
   readonly orders: number;
-  /** Pizzas that were ordered, and that were baked. */
+  /** Pizzas ordered, and pizzas baked. */
   readonly ordered: number;
   readonly pizzas: number;
-  /** Pizzas that nobody had ordered. */
+  /** Pizzas baked beyond what was ordered. */
   readonly extra: number;
   /** Orders for which nothing was baked. */
   readonly none: number;
-  /** Whether an app still waits for an answer, or has orders to place. */
-  readonly isUnderWay: boolean;
+  /** True while an order is pending, in flight or still to be placed. */
+  readonly isInProgress: boolean;
 }
 
-export function totalsOf(view: View): Totals {
-  const orders = ordersIn(view);
-  const baked = bakedIn(view);
-  const forOrder = new Map<string, number>();
-  for (const one of baked) forOrder.set(nameOf(one), (forOrder.get(nameOf(one)) ?? 0) + one.amount);
-  const got = (order: OrderNumber): number => forOrder.get(nameOf(order)) ?? 0;
+export function getTotals(view: View): Totals {
+  const orders = getOrders(view);
+  const ledger = getLedger(view);
+  const amountsByOrder = new Map<string, number>();
+  for (const entry of ledger)
+    amountsByOrder.set(formatOrderId(entry), (amountsByOrder.get(formatOrderId(entry)) ?? 0) + entry.amount);
+  const getBakedAmount = (order: OrderId): number => amountsByOrder.get(formatOrderId(order)) ?? 0;
   const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0);
-  const pizzas = sum(baked.map(({ amount }) => amount));
-  const planned = view.params.orders as number;
+  const pizzas = sum(ledger.map(({ amount }) => amount));
+  const planned = paramsOf<OrdersParams>(view).orders;
   return {
     orders: orders.length,
     ordered: sum(orders.map(({ amount }) => amount)),
     pizzas,
-    extra: pizzas - sum(orders.map((order) => Math.min(order.amount, got(order)))),
-    none: orders.filter((order) => got(order) === 0).length,
-    isUnderWay:
-      orders.some(({ saw }) => saw === 'nothing yet') ||
+    extra: pizzas - sum(orders.map((order) => Math.min(order.amount, getBakedAmount(order)))),
+    none: orders.filter((order) => getBakedAmount(order) === 0).length,
+    isInProgress:
+      orders.some(({ status }) => status === 'nothing yet') ||
       view.messages.some(({ kind }) => kind === 'order') ||
-      statesOf<AppState>(view, 'app').some(({ placed }) => placed < planned),
+      statesOf<AppState>(view, 'app').some(({ orderCount }) => orderCount < planned),
   };
 }
 
-/** Says of an order whether anything was baked for it. */
-export function bakedFor(view: View): (order: OrderNumber) => boolean {
-  const baked = new Set(bakedIn(view).map(nameOf));
-  return (order) => baked.has(nameOf(order));
+/** Returns a predicate that tests whether anything was baked for an order. */
+export function createIsBaked(view: View): (order: OrderId) => boolean {
+  const ledger = new Set(getLedger(view).map(formatOrderId));
+  return (order) => ledger.has(formatOrderId(order));
 }

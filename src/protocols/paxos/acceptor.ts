@@ -1,73 +1,70 @@
-/**
- * An acceptor: it promises and accepts, and has both on its disk before it says so. It never decides anything, and knows
- * of no other acceptor.
- */
+/** The acceptor role. It persists each promise and acceptance before replying. */
 
-import type { Context, Json, NodeId, Role } from '#/sim';
-import { is } from './mutants';
+import type { NodeId, View } from '#/sim';
+import { diskOf } from '../selectors';
+import { hasMutation } from './mutants';
+import type { PaxosContext, PaxosDisk, PaxosMessages, PaxosRole, Proposal } from './types';
 
-/** A number and a value: what is accepted, and what may be chosen. */
-export interface Proposal {
-  readonly n: number;
-  readonly value: string;
-}
+type Reply = {
+  readonly to: NodeId;
+  readonly kind: 'promise' | 'accepted';
+  readonly body: PaxosMessages['promise' | 'accepted'];
+};
 
-export interface AcceptorState {
-  /** The highest number it has promised: it accepts nothing below that any more. */
+interface AcceptorState {
+  /** The highest ballot promised. Lower ballots are rejected. */
   promised: number;
 }
 
-/** Everything it has ever accepted. It reports the last; the judges read them all. */
-export const ACCEPTED = 'accepted';
-export const PROMISED = 'promised';
+const ACCEPTED = 'accepted';
+const PROMISED = 'promised';
 
-export const acceptedBy = (durable: Readonly<Record<string, Json>>): readonly Proposal[] =>
-  (durable[ACCEPTED] ?? []) as unknown as readonly Proposal[];
+const getAcceptedProposals = (durable: Partial<PaxosDisk>): readonly Proposal[] => durable[ACCEPTED] ?? [];
 
-const lastOf = (ctx: Context): Proposal | null => {
+const getLastAccepted = (ctx: PaxosContext): Proposal | null => {
   const list = ctx.list(ACCEPTED);
-  return ((list && list[list.length - 1]) ?? null) as unknown as Proposal | null;
+  return list?.[list.length - 1] ?? null;
 };
 
-/** An answer leaves when the disk has what it says. */
-function answer(ctx: Context, to: NodeId, kind: string, body: object): void {
-  const saveUs = ctx.params.saveUs as number;
-  if (saveUs === 0) ctx.send(to, kind, body as Json);
-  else ctx.after(`answer ${to}`, saveUs, { to, kind, body } as unknown as Json);
+/** Sends a reply once the simulated disk write has finished. */
+function replyAfterWrite(ctx: PaxosContext, to: NodeId, kind: Reply['kind'], body: Reply['body']): void {
+  const { saveUs } = ctx.params;
+  if (saveUs === 0) ctx.send(to, kind, body);
+  else ctx.after(`answer ${to}`, saveUs, { to, kind, body });
 }
 
-function promise(ctx: Context, state: AcceptorState, n: number): void {
+function recordPromise(ctx: PaxosContext, state: AcceptorState, n: number): void {
   state.promised = n;
-  if (!is(ctx, 'forgets-its-promise')) ctx.persist(PROMISED, n);
+  if (!hasMutation(ctx, 'forgets-its-promise')) ctx.persist(PROMISED, n);
 }
 
-export const acceptor: Role = {
+export const acceptor: PaxosRole<AcceptorState> = {
   init: (): AcceptorState => ({ promised: 0 }),
-  onMessage(ctx, state: AcceptorState, { from, kind, body }) {
-    const { n, value } = body as unknown as Proposal;
-    const last = lastOf(ctx);
-    const bound = is(ctx, 'promises-nothing') ? (last?.n ?? 0) : state.promised;
-    if (n < bound) {
-      if (ctx.params.refuses) ctx.send(from, 'refusal', { n, promised: bound });
+  onMessage(ctx, state, { from, kind, body }) {
+    const { n } = body;
+    const last = getLastAccepted(ctx);
+    const minBallot = hasMutation(ctx, 'promises-nothing') ? (last?.n ?? 0) : state.promised;
+    if (n < minBallot) {
+      if (ctx.params.refuses) ctx.send(from, 'refusal', { n, promised: minBallot });
     } else if (kind === 'accept') {
-      // It may not have been asked before: then this is its promise as well.
-      if (n > state.promised) promise(ctx, state, n);
-      if (last?.n !== n) ctx.append(ACCEPTED, { n, value });
-      if (ctx.params.reports) answer(ctx, from, 'accepted', { n });
-    } else if (n > bound) {
-      promise(ctx, state, n);
-      answer(ctx, from, 'promise', { n, last });
+      // Accepting implies a promise, even without a preceding prepare.
+      if (n > state.promised) recordPromise(ctx, state, n);
+      if (last?.n !== n) ctx.append(ACCEPTED, { n, value: body.value });
+      if (ctx.params.reports) replyAfterWrite(ctx, from, 'accepted', { n });
+    } else if (n > minBallot) {
+      recordPromise(ctx, state, n);
+      replyAfterWrite(ctx, from, 'promise', { n, last });
     }
   },
   onTimer(ctx, _state, { data }) {
-    const { to, kind, body } = data as unknown as { to: NodeId; kind: string; body: Json };
+    const { to, kind, body } = data as Reply;
     ctx.send(to, kind, body);
   },
-  onRecover: (_ctx, durable): AcceptorState => ({ promised: (durable[PROMISED] ?? 0) as number }),
-  describe({ promised }: AcceptorState, durable) {
-    const last = acceptedBy(durable).at(-1);
+  onRecover: (_ctx, durable): AcceptorState => ({ promised: durable[PROMISED] ?? 0 }),
+  describe({ promised }, durable) {
+    const last = getAcceptedProposals(durable).at(-1);
     return {
-      words: last ? `has “${last.value}”` : 'empty',
+      label: last ? `has “${last.value}”` : 'empty',
       emphasis: last ? 'filled' : 'outline',
       facts: [
         { name: 'accepted', value: last ? `“${last.value}”, proposal ${last.n}` : 'nothing' },
@@ -76,3 +73,19 @@ export const acceptor: Role = {
     };
   },
 };
+
+/** Returns the proposals accepted by a majority, in ballot order. No single node can observe this. */
+export function getChosenProposals({ nodes }: View): readonly Proposal[] {
+  const acceptors = nodes.filter(({ role }) => role === 'acceptor');
+  const tally = new Map<number, Proposal & { votes: number }>();
+  for (const acceptor of acceptors)
+    for (const { n, value } of getAcceptedProposals(diskOf(acceptor)))
+      tally.set(n, { n, value, votes: (tally.get(n)?.votes ?? 0) + 1 });
+  return [...tally.values()].filter(({ votes }) => votes * 2 > acceptors.length).sort((a, b) => a.n - b.n);
+}
+
+/** Returns the first chosen proposal, and the first with a different value, if any. */
+export function findConflict(view: View): readonly [Proposal | undefined, Proposal | undefined] {
+  const [first, ...later] = getChosenProposals(view);
+  return [first, later.find(({ value }) => value !== first?.value)];
+}

@@ -1,31 +1,46 @@
-/**
- * Paxos for a single value, in the words of Lamport, "Paxos made simple" (2001): proposers ask acceptors for promises, and
- * only then ask them to accept. Leaves out learners of their own, a distinguished proposer, and more than one value.
- */
+/** Single-decree Paxos (Lamport, "Paxos Made Simple", 2001). Proposers also act as learners. */
 
-import type { View } from '#/sim';
+import type { Json } from '#/sim';
+import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { acceptor } from './acceptor';
-import { chosenIn, partedIn } from './chosen';
+import { asMessage, statesOf } from '../selectors';
+import { acceptor, findConflict, getChosenProposals } from './acceptor';
 import { mutants } from './mutants';
 import { type ProposerState, proposer } from './proposer';
-import { decision } from './tell';
-import { token } from './token';
+import { decisionSummary } from './summary';
+import type { PaxosDisk, PaxosMessages, PaxosParams } from './types';
 
-const learnedIn = (view: View): readonly string[] =>
-  view.nodes.flatMap(({ role, state }) => {
-    const learned = role === 'proposer' && (state as unknown as ProposerState | null)?.learned;
-    return typeof learned === 'string' ? [learned] : [];
-  });
+/** Labels a message with its ballot or value. */
+function formatMessage(message: { readonly kind: string; readonly body: Json }): string | null {
+  const { kind, body } = asMessage<PaxosMessages>(message);
+  if (kind === 'prepare') return `ask ${body.n}`;
+  if (kind === 'promise') return body.last ? `“${body.last.value}”` : 'empty';
+  if (kind === 'accept') return `${body.n}: “${body.value}”`;
+  return kind === 'accepted' ? 'ok' : 'no';
+}
+
+const getLearnedValues = (view: View): readonly string[] =>
+  statesOf<ProposerState>(view, 'proposer').flatMap(({ learned }) => (learned === null ? [] : [learned]));
 
 export const paxos: ProtocolModule = {
-  protocol: {
+  protocol: defineProtocol<PaxosMessages, PaxosParams, PaxosDisk>({
     name: 'paxos',
     roles: { proposer, acceptor },
-    // A crash may cut a handler short; the disk is kept.
+    // Crashes may interrupt a handler, but disks survive.
     assumes: [
-      ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule'] as const),
-      ...(['crash', 'restart', 'pause', 'resume', 'slow'] as const),
+      'drop',
+      'hold',
+      'release',
+      'delay',
+      'duplicate',
+      'cut',
+      'mend',
+      'rule',
+      'crash',
+      'restart',
+      'pause',
+      'resume',
+      'slow',
     ],
     params: {
       saveUs: 50_000,
@@ -36,48 +51,48 @@ export const paxos: ProtocolModule = {
       maxNumber: 0,
       mutant: 'none',
     },
-  },
+  }),
   observers: {
-    /** "Ann", or "Ann, then Bob". */
+    /** For example, "Ann", or "Ann, then Bob" after a violation. */
     chosen(view) {
-      const parted = partedIn(view).flatMap((proposal) => proposal?.value ?? []);
-      return parted.join(', then ') || 'nothing';
+      const values = findConflict(view).flatMap((proposal) => proposal?.value ?? []);
+      return values.join(', then ') || 'nothing';
     },
   },
-  tellers: { decision },
-  laneWords: {
-    call: ({ value }, seen) => (seen?.as === 'value' ? `told “${seen.value}”` : `wants “${value}”`),
+  summarizers: { decision: decisionSummary },
+  laneLabels: {
+    call: ({ value }, result) => (result?.as === 'value' ? `told “${result.value}”` : `wants “${value}”`),
   },
-  token,
+  formatMessage,
   properties: {
     'one value is chosen': {
-      words: 'Only a single value is ever chosen.',
-      always: true,
-      holds: (view) => partedIn(view)[1] === undefined,
-      tells(view) {
-        const [first, other] = partedIn(view);
+      description: 'Only a single value is ever chosen.',
+      isInvariant: true,
+      holds: (view) => findConflict(view)[1] === undefined,
+      explainViolation(view) {
+        const [first, other] = findConflict(view);
         if (!first || !other) return null;
         return `“${first.value}” was chosen as proposal ${first.n}, and “${other.value}” as proposal ${other.n}.`;
       },
     },
     'only a chosen value is learned': {
-      words: 'A proposer says that a value is chosen only if it is.',
-      always: true,
+      description: 'A proposer says that a value is chosen only if it is.',
+      isInvariant: true,
       holds(view) {
-        const learned = learnedIn(view);
+        const learned = getLearnedValues(view);
         if (learned.length === 0) return true;
-        const chosen = chosenIn(view).map(({ value }) => value);
+        const chosen = getChosenProposals(view).map(({ value }) => value);
         return learned.every((value) => chosen.includes(value));
       },
-      tells(view) {
-        const chosen = chosenIn(view).map(({ value }) => value);
-        const wrong = learnedIn(view).find((value) => !chosen.includes(value));
-        return wrong === undefined ? null : `A proposer says that “${wrong}” is chosen, and it isn’t.`;
+      explainViolation(view) {
+        const chosen = getChosenProposals(view).map(({ value }) => value);
+        const unchosen = getLearnedValues(view).find((value) => !chosen.includes(value));
+        return unchosen === undefined ? null : `A proposer says that “${unchosen}” is chosen, and it isn’t.`;
       },
     },
   },
-  symmetric: { roles: ['acceptor'], sets: ['heard'] },
-  leavesOut: [
+  symmetric: { roles: ['acceptor'], sets: ['responders'] },
+  limitations: [
     'It decides a single value. Real systems run it again for each entry of a log, and mostly with one proposer.',
     'Proposers learn what is chosen. There are no other learners.',
     'A proposer that crashes forgets whom it was working for.',

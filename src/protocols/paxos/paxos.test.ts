@@ -1,68 +1,76 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioLoaders } from '#/catalogue/loaders';
-import { shortestWay, smallWorld } from '#/catalogue/small-world';
-import { scenarioProblems } from '#/course/catalogue/sense';
+import { findShortestViolation, loadMutantScenario } from '#/catalogue/mutant-scenario';
+import { validateScenario } from '#/course/validate';
 import { exploreScenario } from '#/scenario/explore';
-import { finish } from '#/scenario/finish';
+import { runToEnd } from '#/scenario/finished-run';
+import { fuzzScenario } from '#/scenario/fuzz';
 import { loadProtocol } from '#/scenario/protocol';
-import { resultAt } from '#/scenario/result';
+import { getResult } from '#/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
-import { searchScenario } from '#/scenario/search';
 import { type MutantName, mutants } from './mutants';
 
 const module = await loadProtocol('paxos');
-const read = async (name: 'paxos' | 'paxos-row') => schema.parse(await scenarioLoaders[name]()) as Scenario;
-const scenario = await read('paxos');
-const row = await read('paxos-row');
+const loadScenario = async (name: 'paxos' | 'paxos-row') =>
+  schema.parse(await scenarioLoaders[name]()) as Scenario;
+const scenario = await loadScenario('paxos');
+const row = await loadScenario('paxos-row');
 
-const says = (knobs: Variant['knobs'] = {}, variant: Variant = {}) => {
-  const run = finish(scenario, module, { ...variant, knobs });
-  return resultAt(scenario, module, { ...run, metrics: null })?.says;
+const getSummary = (knobs: Variant['knobs'] = {}, variant: Variant = {}) => {
+  const run = runToEnd(scenario, module, { ...variant, knobs });
+  return getResult(scenario, module, { ...run, metrics: null })?.text;
 };
 
-it('its scenarios are well formed', () => {
-  expect(scenarioProblems(scenario, module)).toEqual([]);
-  expect(scenarioProblems(row, module)).toEqual([]);
+it('has valid scenarios', () => {
+  expect(validateScenario(scenario, module)).toEqual([]);
+  expect(validateScenario(row, module)).toEqual([]);
 });
 
-describe('in time', () => {
-  it('a proposer that finds a value writes it instead of its own', () => {
-    expect(says()).toBe('The seat is Ann’s. Bob knows it, Ann doesn’t.');
-    expect(says({ crashes: false })).toBe('The seat is Ann’s, and both know it.');
-    expect(says({ crashes: false, 'bob-starts': 50 })).toBe('The seat is Bob’s, and both know it.');
+describe('timed runs', () => {
+  it('a proposer adopts a previously accepted value', () => {
+    expect(getSummary()).toBe('The seat is Ann’s. Bob knows it, Ann doesn’t.');
+    expect(getSummary({ crashes: false })).toBe('The seat is Ann’s, and both know it.');
+    expect(getSummary({ crashes: false, 'bob-starts': 50 })).toBe('The seat is Bob’s, and both know it.');
   });
-  it('one that does not ask writes over it', () => {
+  it('a proposer that skips the prepare phase overwrites it', () => {
     const asks = 'writes-without-asking';
-    expect(says({ asks })).toBe('Both Ann and Bob were told: the seat is yours.');
+    expect(getSummary({ asks })).toBe('Both Ann and Bob were told: the seat is yours.');
   });
-  it('two can refuse each other for ever, unless they wait at random', () => {
+  it('duelling proposers livelock without random backoff', () => {
     for (const start of [110, 120, 130, 140]) {
-      expect(says({ crashes: false, 'bob-starts': start })).toMatch(/attempts, and nobody has the seat/);
-      expect(says({ crashes: false, 'bob-starts': start, wait: 200 })).toMatch(/and both know it/);
+      expect(getSummary({ crashes: false, 'bob-starts': start })).toMatch(
+        /attempts, and nobody has the seat/,
+      );
+      expect(getSummary({ crashes: false, 'bob-starts': start, wait: 200 })).toMatch(/and both know it/);
     }
     for (const start of [100, 150])
-      expect(says({ crashes: false, 'bob-starts': start })).toMatch(/both know/);
+      expect(getSummary({ crashes: false, 'bob-starts': start })).toMatch(/both know/);
   });
-  it('a minority that stores a value binds nobody, and a minority that is down stops nobody', () => {
-    const down = (node: string) => ({ at: 0, command: { verb: 'crash', node, disk: 'kept' } }) as never;
-    expect(says({}, { script: [down('S1')] })).toBe('The seat is Ann’s. Bob knows it, Ann doesn’t.');
-    expect(says({}, { script: [down('S1'), down('S2')] })).toMatch(/nobody has the seat|Nobody has/);
+  it('progress needs a majority of acceptors', () => {
+    const crashAtStart = (node: string) =>
+      ({ at: 0, command: { verb: 'crash', node, disk: 'kept' } }) as never;
+    expect(getSummary({}, { script: [crashAtStart('S1')] })).toBe(
+      'The seat is Ann’s. Bob knows it, Ann doesn’t.',
+    );
+    expect(getSummary({}, { script: [crashAtStart('S1'), crashAtStart('S2')] })).toMatch(
+      /nobody has the seat|Nobody has/,
+    );
   });
 });
 
-describe('in every schedule', () => {
-  const properties = Object.keys(module.properties).filter((name) => module.properties[name]?.always);
-  it('of two proposals, with refusals and learners, a single value is chosen', () => {
+describe('model checking', () => {
+  const properties = Object.keys(module.properties).filter((name) => module.properties[name]?.isInvariant);
+  it('chooses one value with two ballots, rejections and learners', () => {
     const bounds = { params: { saveUs: 0, maxNumber: 2 } };
-    const found = exploreScenario(scenario, module, { bounds, properties });
-    expect(found).toMatchObject({ complete: true, violations: {} });
+    const result = exploreScenario(scenario, module, { bounds, properties });
+    expect(result).toMatchObject({ complete: true, violations: {} });
   });
-  it('of three proposals among neighbours, too', () => {
+  it('chooses one value with three ballots on a partial network', () => {
     expect(exploreScenario(row, module, { properties })).toMatchObject({ complete: true, violations: {} });
   });
 });
 
-describe('each mistake is found in its small world, and there is a shortest way to it', () => {
+describe('mutants', () => {
   it.each<[MutantName, number]>([
     ['writes-without-asking', 6],
     ['keeps-its-own-value', 14],
@@ -71,15 +79,15 @@ describe('each mistake is found in its small world, and there is a shortest way 
     ['takes-any-value', 20],
     ['counts-copies', 12],
     ['adds-up-attempts', 14],
-  ])('%s', async (mutant, choices) => {
-    const world = await smallWorld(module, mutant);
-    if (!world) throw new Error(`${mutant} names no world`);
-    const looking = searchScenario(world.scenario, module, { mutant, more: 0, schedules: 500 });
-    let next = looking.next();
-    while (!next.done) next = looking.next();
-    expect(next.value.found?.property).toBe(mutants[mutant].breaks);
-    expect(next.value.found?.link).toMatch(/^#s=/);
-    expect(shortestWay(world, module, mutant, 300_000)).toEqual({ choices });
+  ])('%s is caught by fuzzing and has a shortest counterexample', async (mutant, choices) => {
+    const setup = await loadMutantScenario(module, mutant);
+    if (!setup) throw new Error(`${mutant} has no fuzz scenario`);
+    const search = fuzzScenario(setup.scenario, module, { mutant, extraEvents: 0, schedules: 500 });
+    let next = search.next();
+    while (!next.done) next = search.next();
+    expect(next.value.counterexample?.property).toBe(mutants[mutant].breaks);
+    expect(next.value.counterexample?.link).toMatch(/^#s=/);
+    expect(findShortestViolation(setup, module, mutant, 300_000)).toEqual({ choices });
   });
-  it('and none is left out', () => expect(Object.keys(mutants)).toHaveLength(7));
+  it('are all covered above', () => expect(Object.keys(mutants)).toHaveLength(7));
 });

@@ -1,139 +1,161 @@
 /**
- * A proposer: asks a majority, then writes, and learns whether its proposal is chosen. If it is refused, or hears too
- * little, it starts again with a higher number.
+ * The proposer role. It collects promises from a majority, sends accept requests and learns the result. After
+ * a rejection or timeout it retries with a higher ballot.
  */
 
-import type { Context, Json, NodeId, Role } from '#/sim';
-import type { Proposal } from './acceptor';
-import { is } from './mutants';
+import type { NodeId } from '#/sim';
+import { hasMutation } from './mutants';
+import type { PaxosContext, PaxosMessages, PaxosRole, Proposal } from './types';
 
 export interface ProposerState {
-  /** What it proposes if nobody has got further. */
-  wants: string;
-  /** Calls that are told what is chosen. */
+  /** The value to propose if no acceptor reports one. */
+  ownValue: string;
+  /** The operations waiting for the chosen value. */
   calls: string[];
-  /** Of its latest proposal. */
-  n: number;
-  step: 'idle' | 'prepare' | 'accept' | 'refused' | 'done';
-  /** Whose answers to this step it has, by name. */
-  heard: NodeId[];
-  /** The proposal with the highest number that any of them had accepted; then its own. */
-  best: Proposal | null;
+  ballot: number;
+  phase: 'idle' | 'prepare' | 'accept' | 'refused' | 'done';
+  /** The acceptors that have replied in the current phase, sorted. */
+  responders: NodeId[];
+  /** While preparing, the highest proposal reported. While accepting, its own. */
+  proposal: Proposal | null;
   learned: string | null;
-  /** Who has accepted any of its proposals. Only a mistaken proposer adds them up. */
-  ever?: NodeId[];
+  /** For the `adds-up-attempts` mutant: the acceptors of any of its ballots. */
+  allAcceptors?: NodeId[];
 }
 
-const RETRY = 'retry';
-const NUMBER = 'number';
+const RETRY_TIMER = 'retry';
+const BALLOT_KEY = 'number';
 
-/** Numbers are dealt out like cards, so that no two proposers ever use the same: of two, one has the odd ones. */
-function numberAfter(ctx: Context, seen: number): number {
-  const all = ctx.nodes('proposer');
-  const first = all.indexOf(ctx.self) + 1;
-  return first > seen ? first : first + Math.ceil((seen + 1 - first) / all.length) * all.length;
+/** Returns this proposer's next ballot above `highest`. Ballots are assigned round-robin, so they are unique. */
+function nextBallot(ctx: PaxosContext, highest: number): number {
+  const proposers = ctx.nodes('proposer');
+  const first = proposers.indexOf(ctx.self) + 1;
+  return first > highest
+    ? first
+    : first + Math.ceil((highest + 1 - first) / proposers.length) * proposers.length;
 }
 
-/** Where an exploration bounds how many proposals there are, a proposer stops at the last. */
-const mayTry = (ctx: Context, n: number): boolean => {
-  const most = ctx.params.maxNumber as number;
-  return most === 0 || n <= most;
+const isBallotAllowed = (ctx: PaxosContext, n: number): boolean => {
+  const maxBallot = ctx.params.maxNumber;
+  return maxBallot === 0 || n <= maxBallot;
 };
 
-function tryAgainAfter(ctx: Context, { n }: ProposerState, delayUs: number): void {
-  if (mayTry(ctx, numberAfter(ctx, n))) ctx.after(RETRY, delayUs);
+function scheduleRetry(ctx: PaxosContext, { ballot }: ProposerState, delayUs: number): void {
+  if (isBallotAllowed(ctx, nextBallot(ctx, ballot))) ctx.after(RETRY_TIMER, delayUs);
 }
 
-const toAll = (ctx: Context, kind: string, body: object): void => {
-  for (const to of ctx.nodes('acceptor')) ctx.send(to, kind, body as Json);
+const update = (state: ProposerState, changes: Partial<ProposerState>) => Object.assign(state, changes);
+
+const sendToAcceptors = (
+  ctx: PaxosContext,
+  kind: 'prepare' | 'accept',
+  body: PaxosMessages['prepare' | 'accept'],
+): void => {
+  for (const to of ctx.nodes('acceptor')) ctx.send(to, kind, body);
 };
 
-function propose(ctx: Context, state: ProposerState): void {
-  state.n = numberAfter(ctx, state.n);
-  Object.assign(state, { step: 'prepare', heard: [], best: null });
-  // Never two proposals with one number, not even after a crash.
-  ctx.persist(NUMBER, state.n);
-  tryAgainAfter(ctx, state, ctx.params.patienceUs as number);
-  if (is(ctx, 'writes-without-asking')) return write(ctx, state);
-  toAll(ctx, 'prepare', { n: state.n });
+function propose(ctx: PaxosContext, state: ProposerState): void {
+  state.ballot = nextBallot(ctx, state.ballot);
+  update(state, { phase: 'prepare', responders: [], proposal: null });
+  // A ballot must never be reused, even after a crash.
+  ctx.persist(BALLOT_KEY, state.ballot);
+  scheduleRetry(ctx, state, ctx.params.patienceUs);
+  if (hasMutation(ctx, 'writes-without-asking')) return sendAccept(ctx, state);
+  sendToAcceptors(ctx, 'prepare', { n: state.ballot });
 }
 
-/** It is free to write its own value only if none of the majority has accepted one. */
-function write(ctx: Context, state: ProposerState): void {
-  const own = state.best === null || is(ctx, 'keeps-its-own-value');
-  const value = own ? state.wants : (state.best as Proposal).value;
-  Object.assign(state, { step: 'accept', heard: state.ever ?? [], best: { n: state.n, value } });
-  toAll(ctx, 'accept', { n: state.n, value });
+/** Starts phase two. The proposer may use its own value only if no promise reported one. */
+function sendAccept(ctx: PaxosContext, state: ProposerState): void {
+  const isFreeToChoose = state.proposal === null || hasMutation(ctx, 'keeps-its-own-value');
+  const value = isFreeToChoose ? state.ownValue : (state.proposal as Proposal).value;
+  update(state, {
+    phase: 'accept',
+    responders: state.allAcceptors ?? [],
+    proposal: { n: state.ballot, value },
+  });
+  sendToAcceptors(ctx, 'accept', { n: state.ballot, value });
 }
 
-function learn(ctx: Context, state: ProposerState): void {
-  const { value } = state.best as Proposal;
-  ctx.cancel(RETRY);
+function learn(ctx: PaxosContext, state: ProposerState): void {
+  const { value } = state.proposal as Proposal;
+  ctx.cancel(RETRY_TIMER);
   for (const call of state.calls) ctx.complete(call, 'ok', { as: 'value', value });
-  Object.assign(state, { step: 'done', heard: [], best: null, calls: [], learned: value });
+  update(state, { phase: 'done', responders: [], proposal: null, calls: [], learned: value });
 }
 
-/** Whether a majority has answered this step, now that this acceptor has. */
-function hasMajority(ctx: Context, state: ProposerState, from: NodeId): boolean {
-  if (!state.heard.includes(from) || is(ctx, 'counts-copies')) state.heard = [...state.heard, from].sort();
-  return state.heard.length * 2 > ctx.nodes('acceptor').length;
+/** Records a reply, and returns true once a majority has replied. */
+function hasMajority(ctx: PaxosContext, state: ProposerState, from: NodeId): boolean {
+  if (!state.responders.includes(from) || hasMutation(ctx, 'counts-copies'))
+    state.responders = [...state.responders, from].sort();
+  return state.responders.length * 2 > ctx.nodes('acceptor').length;
 }
 
-function onPromise(ctx: Context, state: ProposerState, from: NodeId, last: Proposal | null): void {
-  if (last && (last.n > (state.best?.n ?? 0) || is(ctx, 'takes-any-value'))) state.best = last;
-  if (hasMajority(ctx, state, from)) write(ctx, state);
+function onPromise(ctx: PaxosContext, state: ProposerState, from: NodeId, last: Proposal | null): void {
+  if (last && (last.n > (state.proposal?.n ?? 0) || hasMutation(ctx, 'takes-any-value')))
+    state.proposal = last;
+  if (hasMajority(ctx, state, from)) sendAccept(ctx, state);
 }
 
-function onAccepted(ctx: Context, state: ProposerState, from: NodeId): void {
+function onAccepted(ctx: PaxosContext, state: ProposerState, from: NodeId): void {
   const isChosen = hasMajority(ctx, state, from);
-  if (is(ctx, 'adds-up-attempts')) state.ever = state.heard;
+  if (hasMutation(ctx, 'adds-up-attempts')) state.allAcceptors = state.responders;
   if (isChosen) learn(ctx, state);
 }
 
-function onRefusal(ctx: Context, state: ProposerState, promised: number): void {
-  Object.assign(state, { step: 'refused', heard: [], best: null, n: Math.max(state.n, promised) });
-  const spread = Math.floor((ctx.params.waitUs as number) / 1000);
-  tryAgainAfter(ctx, state, spread > 0 ? ctx.choose(spread + 1) * 1000 : 0);
+function onRejection(ctx: PaxosContext, state: ProposerState, promised: number): void {
+  update(state, {
+    phase: 'refused',
+    responders: [],
+    proposal: null,
+    ballot: Math.max(state.ballot, promised),
+  });
+  const rangeMs = Math.floor(ctx.params.waitUs / 1000);
+  scheduleRetry(ctx, state, rangeMs > 0 ? ctx.choose(rangeMs + 1) * 1000 : 0);
 }
 
-const begin = (n: number): ProposerState => ({
-  ...{ wants: '', calls: [], n, step: 'idle', heard: [], best: null, learned: null },
+const createState = (ballot: number): ProposerState => ({
+  ownValue: '',
+  calls: [],
+  ballot,
+  phase: 'idle',
+  responders: [],
+  proposal: null,
+  learned: null,
 });
 
-export const proposer: Role = {
-  init: () => begin(0),
-  onInvoke(ctx, state: ProposerState, { id, value }) {
+export const proposer: PaxosRole<ProposerState> = {
+  init: () => createState(0),
+  onInvoke(ctx, state, { id, value }) {
     if (state.learned !== null) return ctx.complete(id, 'ok', { as: 'value', value: state.learned });
     state.calls.push(id);
-    if (state.step !== 'idle') return;
-    state.wants = String(value);
+    if (state.phase !== 'idle') return;
+    state.ownValue = String(value);
     propose(ctx, state);
   },
-  onMessage(ctx, state: ProposerState, { from, kind, body }) {
-    const { n, last, promised } = body as unknown as { n: number; last: Proposal | null; promised: number };
-    if (n !== state.n) return;
-    if (kind === 'promise' && state.step === 'prepare') onPromise(ctx, state, from, last);
-    if (kind === 'accepted' && state.step === 'accept') onAccepted(ctx, state, from);
-    if (kind === 'refusal' && (state.step === 'prepare' || state.step === 'accept'))
-      onRefusal(ctx, state, promised);
+  onMessage(ctx, state, { from, kind, body }) {
+    if (body.n !== state.ballot) return;
+    if (kind === 'promise' && state.phase === 'prepare') onPromise(ctx, state, from, body.last);
+    if (kind === 'accepted' && state.phase === 'accept') onAccepted(ctx, state, from);
+    if (kind === 'refusal' && (state.phase === 'prepare' || state.phase === 'accept'))
+      onRejection(ctx, state, body.promised);
   },
-  onTimer: (ctx, state: ProposerState) => propose(ctx, state),
-  /** Its call is gone with its memory; the numbers it has used are not. */
-  onRecover: (_ctx, durable) => begin((durable[NUMBER] ?? 0) as number),
-  describe({ best, learned, n, step }: ProposerState) {
-    const words = {
+  onTimer: (ctx, state) => propose(ctx, state),
+  /** Pending operations are lost in a crash; the last ballot is not. */
+  onRecover: (_ctx, durable) => createState(durable[BALLOT_KEY] ?? 0),
+  describe({ proposal, learned, ballot, phase }) {
+    const label = {
       idle: 'idle',
-      prepare: `asks (${n})`,
-      accept: `writes “${best?.value}”`,
+      prepare: `asks (${ballot})`,
+      accept: `writes “${proposal?.value}”`,
       refused: 'was refused',
       done: `knows: “${learned}”`,
-    }[step];
+    }[phase];
     return {
-      words,
+      label,
       emphasis: 'filled',
       facts: [
-        { name: 'step', value: words },
-        { name: 'latest number', value: n === 0 ? 'none yet' : String(n) },
+        { name: 'step', value: label },
+        { name: 'latest number', value: ballot === 0 ? 'none yet' : String(ballot) },
       ],
     };
   },

@@ -2,100 +2,109 @@ import { describe, expect, it } from 'vitest';
 import { createMachine } from 'xstate';
 import cascading from '#/catalogue/cascade/scenarios/cascading';
 import scenario from '#/catalogue/service/scenarios/service';
-import { worldConfig } from '#/scenario/build';
+import { buildConfig } from '#/scenario/build-config';
 import { scenario as schema } from '#/scenario/schema/scenario';
 import { type Entry, Recording, type View } from '#/sim';
 import { cascade } from '../cascade';
 import { service } from '../service';
-import { graphOf, type HeldMachine, type Statechart } from '../statechart';
+import { createStateGraph, type MachineInstance, type Statechart } from '../statechart';
 import { breakerMachine } from './breaker';
 
-const world = schema.parse(scenario);
+const serviceScenario = schema.parse(scenario);
 const [chart] = service.statecharts as [Statechart];
 
-interface Seen {
+interface Step {
   readonly view: View;
-  readonly machines: readonly HeldMachine[];
+  readonly machines: readonly MachineInstance[];
   readonly entries: readonly Entry[];
 }
 
-/** A run of the service, event by event. */
-function* run(knobs: Record<string, string | number | boolean>, seed = 24): Generator<Seen> {
-  const config = worldConfig(world, service, { seed, knobs });
+/** Runs the service scenario and yields after each event. */
+function* run(knobs: Record<string, string | number | boolean>, seed = 24): Generator<Step> {
+  const config = buildConfig(serviceScenario, service, { seed, knobs });
   const recording = new Recording(config, service.protocol);
-  let told = 0;
+  let entryCount = 0;
   for (let index = 0; ; index++) {
     const view = recording.viewAt(0, index);
-    const entries = recording.branch(0).trace.slice(told, view.entries);
-    told = view.entries;
-    yield { view, machines: chart.standing(view), entries };
+    const entries = recording.branch(0).trace.slice(entryCount, view.entries);
+    entryCount = view.entries;
+    yield { view, machines: chart.getInstances(view), entries };
     if (!recording.step(0)) return;
   }
 }
 
-describe('the chart of the breaker', () => {
-  it('is the machine that runs: its states, and each of its transitions as a way of its own', () => {
+describe('breaker statechart', () => {
+  it('has the states and transitions of the running machine', () => {
     expect(chart.graph.initial).toBe('closed');
     expect(chart.graph.states).toEqual(['closed', 'open', 'half-open']);
-    const written = Object.values(breakerMachine.states).flatMap((state) =>
+    const declared = Object.values(breakerMachine.states).flatMap((state) =>
       [...state.transitions.values()]
         .flat()
         .map((t) => [state.key, t.eventType, t.target?.[0]?.key ?? state.key, String(t.guard)]),
     );
-    expect(written).toHaveLength(8);
-    expect(chart.graph.ways.map(({ from, event, to, guard }) => [from, event, to, guard])).toEqual(written);
+    expect(declared).toHaveLength(8);
+    expect(chart.graph.transitions.map(({ from, event, to, guard }) => [from, event, to, guard])).toEqual(
+      declared,
+    );
   });
 
-  it('is not used where the breaker is off', () => {
+  it('has no instances if the breaker is disabled', () => {
     for (const { machines } of run({ breaker: false, rate: 60 })) expect(machines).toEqual([]);
   });
 
-  it('every way of it is taken by runs of the service, from the state the machine was in, when that is', () => {
-    const taken = new Set<string>();
-    const byId = new Map(chart.graph.ways.map((way) => [way.id, way]));
+  it('reports each transition with its source state and time, and covers all of them', () => {
+    const covered = new Set<string>();
+    const byId = new Map(chart.graph.transitions.map((transition) => [transition.id, transition]));
     for (const seed of [1, 2, 3, 4, 5, 6]) {
-      let before: HeldMachine | undefined;
+      let previous: MachineInstance | undefined;
       for (const { view, machines, entries } of run({ breaker: true, rate: 45, workers: 2 }, seed)) {
-        const [now] = machines as [HeldMachine];
-        expect(now).toMatchObject({ node: 'client', against: 'service' });
-        const told = entries.flatMap((entry) => chart.told(entry) ?? []).at(-1);
-        if (before && now.state !== before.state) {
-          // What the trace says of it is what became of it, and the number tells that something did.
-          expect(told).toBe(now.state);
-          expect(now.turn).toBeGreaterThan(before.turn);
-        } else expect(told).toBeUndefined();
-        if (now.taken && JSON.stringify(now.taken) !== JSON.stringify(before?.taken)) {
-          expect(now.taken.at).toBe(view.at);
-          const way = byId.get(now.taken.way);
-          expect(way).toMatchObject({ from: before?.state, to: now.state });
-          taken.add(now.taken.way);
+        const [current] = machines as [MachineInstance];
+        expect(current).toMatchObject({ node: 'client', target: 'service' });
+        const reportedState = entries.flatMap((entry) => chart.getStateChange(entry) ?? []).at(-1);
+        if (previous && current.state !== previous.state) {
+          // The trace notes the new state, and the version increases.
+          expect(reportedState).toBe(current.state);
+          expect(current.version).toBeGreaterThan(previous.version);
+        } else expect(reportedState).toBeUndefined();
+        if (
+          current.lastTransition &&
+          JSON.stringify(current.lastTransition) !== JSON.stringify(previous?.lastTransition)
+        ) {
+          expect(current.lastTransition.at).toBe(view.at);
+          const transition = byId.get(current.lastTransition.id);
+          expect(transition).toMatchObject({ from: previous?.state, to: current.state });
+          covered.add(current.lastTransition.id);
         }
-        before = now;
+        previous = current;
       }
     }
-    expect([...taken].sort()).toEqual([...byId.keys()].sort());
+    expect([...covered].sort()).toEqual([...byId.keys()].sort());
   });
 
-  it('says what decides where it goes next', () => {
-    const words = new Map<string, string>();
+  it('describes what decides the next transition', () => {
+    const descriptions = new Map<string, string>();
     for (const { machines } of run({ breaker: true, rate: 45 })) {
-      for (const { state, words: said } of machines) words.set(state, said);
+      for (const { state, description } of machines) descriptions.set(state, description);
     }
-    expect(words.get('closed')).toMatch(/^\d+ of the last \d+ calls failed\. At 10 of 20, it opens\.$/);
-    expect(words.get('open')).toMatch(/^(Nothing goes through for another \d+ ms|It has been open)/);
-    expect(words.get('half-open')).toMatch(/^Probes: \d of 2 sent, \d answered/);
+    expect(descriptions.get('closed')).toMatch(
+      /^\d+ of the last \d+ calls failed\. At 10 of 20, it opens\.$/,
+    );
+    expect(descriptions.get('open')).toMatch(/^(Nothing goes through for another \d+ ms|It has been open)/);
+    expect(descriptions.get('half-open')).toMatch(/^Probes: \d of 2 sent, \d answered/);
   });
 
-  it('is held by each tier of a cascade that calls another, and by no user', () => {
-    const [of] = cascade.statecharts as [Statechart];
-    expect(of.graph).toEqual(chart.graph);
-    const four = schema.parse(cascading);
+  it('has an instance for each calling tier of a cascade, and none for users', () => {
+    const [cascadeChart] = cascade.statecharts as [Statechart];
+    expect(cascadeChart.graph).toEqual(chart.graph);
+    const fourTiers = schema.parse(cascading);
     const recording = new Recording(
-      worldConfig(four, cascade, { knobs: { breaker: true } }),
+      buildConfig(fourTiers, cascade, { knobs: { breaker: true } }),
       cascade.protocol,
     );
     expect(
-      of.standing(recording.viewAt(0, 0)).map(({ node, against, state }) => [node, against, state]),
+      cascadeChart
+        .getInstances(recording.viewAt(0, 0))
+        .map(({ node, target, state }) => [node, target, state]),
     ).toEqual([
       ['web', 'orders', 'closed'],
       ['orders', 'stock', 'closed'],
@@ -104,17 +113,17 @@ describe('the chart of the breaker', () => {
   });
 });
 
-it('a machine that says more than such a graph can is refused', () => {
+it('rejects machines with nested states or duplicate transitions', () => {
   const nested = createMachine({
     id: 'deep',
     initial: 'a',
     states: { a: { initial: 'b', states: { b: {} } } },
   });
-  expect(() => graphOf(nested)).toThrow('deep has states inside states.');
-  const twice = createMachine({
+  expect(() => createStateGraph(nested)).toThrow('deep has nested states.');
+  const duplicated = createMachine({
     id: 'twice',
     initial: 'a',
     states: { a: { on: { go: [{ guard: () => true, target: 'b' }, { target: 'b' }] } }, b: {} },
   });
-  expect(() => graphOf(twice)).toThrow('twice has two ways');
+  expect(() => createStateGraph(duplicated)).toThrow('twice has duplicate transitions');
 });

@@ -1,98 +1,123 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { transition } from 'xstate';
-import { ask, type Breaker, type BreakerPolicy, breakerMachine, closedBreaker, report } from './breaker';
+import {
+  type Breaker,
+  type BreakerPolicy,
+  breakerMachine,
+  CLOSED_BREAKER,
+  recordResult,
+  requestPermission,
+} from './breaker';
 
 const policy: BreakerPolicy = { window: 4, failures: 2, openUs: 1000, probes: 2 };
-const at = (nowUs: number) => ({ nowUs, policy });
-const told = (breaker: Breaker, result: 'success' | 'failure', nowUs = 0, era = breaker.memory.era) =>
-  report(breaker, result, era, at(nowUs));
-const opened = told(told(closedBreaker, 'failure'), 'failure', 100);
-const halfOpen = ask(opened, at(1100)).breaker;
+const inputAt = (nowUs: number) => ({ nowUs, policy });
+const record = (
+  breaker: Breaker,
+  result: 'success' | 'failure',
+  nowUs = 0,
+  generation = breaker.memory.generation,
+) => recordResult(breaker, result, generation, inputAt(nowUs));
+const opened = record(record(CLOSED_BREAKER, 'failure'), 'failure', 100);
+const halfOpen = requestPermission(opened, inputAt(1100)).breaker;
 
 describe('closed', () => {
-  it('lets everything through, and forgets failures that leave the window', () => {
-    let breaker = told(closedBreaker, 'failure');
-    for (let i = 0; i < 4; i++) breaker = told(breaker, 'success');
-    expect(told(breaker, 'failure').mode).toBe('closed');
-    expect(ask(breaker, at(0))).toEqual({ allowed: true, breaker });
+  it('allows every call, and forgets failures that leave the window', () => {
+    let breaker = record(CLOSED_BREAKER, 'failure');
+    for (let i = 0; i < 4; i++) breaker = record(breaker, 'success');
+    expect(record(breaker, 'failure').mode).toBe('closed');
+    expect(requestPermission(breaker, inputAt(0))).toEqual({ isAllowed: true, breaker });
   });
-  it('opens on as many failures in the window as allowed, not on one fewer', () => {
-    expect(told(closedBreaker, 'failure').mode).toBe('closed');
-    expect(opened).toMatchObject({ mode: 'open', memory: { openedUs: 100, era: 1, failed: [] } });
+  it('opens exactly at the failure threshold', () => {
+    expect(record(CLOSED_BREAKER, 'failure').mode).toBe('closed');
+    expect(opened).toMatchObject({
+      mode: 'open',
+      memory: { openedAtUs: 100, generation: 1, recentFailures: [] },
+    });
   });
 });
 
 describe('open', () => {
-  it('lets nothing through until it has been open long enough, then one probe', () => {
-    expect(ask(opened, at(1099))).toEqual({ allowed: false, breaker: opened });
-    expect(ask(opened, at(1100)).allowed).toBe(true);
-    expect(halfOpen).toMatchObject({ mode: 'half-open', memory: { sent: 1 } });
+  it('blocks calls until the open period ends, then allows a probe', () => {
+    expect(requestPermission(opened, inputAt(1099))).toEqual({ isAllowed: false, breaker: opened });
+    expect(requestPermission(opened, inputAt(1100)).isAllowed).toBe(true);
+    expect(halfOpen).toMatchObject({ mode: 'half-open', memory: { probesSent: 1 } });
   });
-  it('hears no results', () => {
-    expect(told(opened, 'success')).toEqual(opened);
-    expect(told(opened, 'failure', 900)).toEqual(opened);
+  it('ignores results', () => {
+    expect(record(opened, 'success')).toEqual(opened);
+    expect(record(opened, 'failure', 900)).toEqual(opened);
   });
 });
 
 describe('half-open', () => {
-  it('lets as many probes through as allowed', () => {
-    const second = ask(halfOpen, at(1101));
-    expect([second.allowed, ask(second.breaker, at(1102)).allowed]).toEqual([true, false]);
+  it('allows only the configured number of probes', () => {
+    const secondProbe = requestPermission(halfOpen, inputAt(1101));
+    expect([secondProbe.isAllowed, requestPermission(secondProbe.breaker, inputAt(1102)).isAllowed]).toEqual([
+      true,
+      false,
+    ]);
   });
-  it('closes when they have all succeeded, and remembers nothing against the dependency', () => {
-    const one = told(halfOpen, 'success', 1200);
-    expect(one).toMatchObject({ mode: 'half-open', memory: { succeeded: 1 } });
-    expect(told(one, 'success', 1300)).toMatchObject({ mode: 'closed', memory: { era: 2, failed: [] } });
+  it('closes with an empty window once all probes succeed', () => {
+    const afterOneProbe = record(halfOpen, 'success', 1200);
+    expect(afterOneProbe).toMatchObject({ mode: 'half-open', memory: { probesSucceeded: 1 } });
+    expect(record(afterOneProbe, 'success', 1300)).toMatchObject({
+      mode: 'closed',
+      memory: { generation: 2, recentFailures: [] },
+    });
   });
-  it('opens again on one failure, and counts the time from there', () => {
-    const again = told(halfOpen, 'failure', 1500);
-    expect(again).toMatchObject({ mode: 'open', memory: { openedUs: 1500, era: 2 } });
-    expect(ask(again, at(2499)).allowed).toBe(false);
+  it('reopens on one failure and restarts the open period', () => {
+    const reopened = record(halfOpen, 'failure', 1500);
+    expect(reopened).toMatchObject({ mode: 'open', memory: { openedAtUs: 1500, generation: 2 } });
+    expect(requestPermission(reopened, inputAt(2499)).isAllowed).toBe(false);
   });
-  it('takes no result of a call from before it opened for a probe’s', () => {
-    expect(told(halfOpen, 'success', 1200, 0)).toEqual(halfOpen);
-    expect(told(halfOpen, 'failure', 1200, 0)).toEqual(halfOpen);
+  it('ignores results of calls made before it opened', () => {
+    expect(record(halfOpen, 'success', 1200, 0)).toEqual(halfOpen);
+    expect(record(halfOpen, 'failure', 1200, 0)).toEqual(halfOpen);
   });
 });
 
-/** Every transition written in the machine, as `state event number`. */
-const written = Object.values(breakerMachine.states).flatMap((state) =>
+/** Every transition of the machine, as `state: event guard`. */
+const declaredTransitions = Object.values(breakerMachine.states).flatMap((state) =>
   [...state.transitions.values()].flat().map((t) => `${state.key}: ${t.eventType} ${String(t.guard)}`),
 );
 
-it('does what the machine does; it has eight transitions, and random use takes each of them', () => {
-  const taken = new Set<string>();
+it('matches the XState machine on random events, covering all eight transitions', () => {
+  const covered = new Set<string>();
   const step = fc.record({
     kind: fc.constantFrom('call', 'success', 'failure'),
     gap: fc.nat(700),
-    old: fc.nat(5),
+    staleness: fc.nat(5),
   });
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
-      let [breaker, now] = [closedBreaker, 0];
-      for (const { kind, gap, old } of steps) {
+      let [breaker, now] = [CLOSED_BREAKER, 0];
+      for (const { kind, gap, staleness } of steps) {
         now += gap;
         const before = breaker;
-        const era = before.memory.era - (old === 0 ? 1 : 0);
-        const asked = kind === 'call' ? ask(before, at(now)) : null;
-        breaker = asked?.breaker ?? report(before, kind as 'success' | 'failure', era, at(now));
+        const generation = before.memory.generation - (staleness === 0 ? 1 : 0);
+        const permission = kind === 'call' ? requestPermission(before, inputAt(now)) : null;
+        breaker =
+          permission?.breaker ??
+          recordResult(before, kind as 'success' | 'failure', generation, inputAt(now));
         expect(JSON.parse(JSON.stringify(breaker))).toEqual(breaker);
-        if (before.mode === 'open' && asked?.allowed) {
-          expect(now - before.memory.openedUs).toBeGreaterThanOrEqual(policy.openUs);
+        if (before.mode === 'open' && permission?.isAllowed) {
+          expect(now - before.memory.openedAtUs).toBeGreaterThanOrEqual(policy.openUs);
         }
         const snapshot = breakerMachine.resolveState({ value: before.mode, context: before.memory });
         const type = kind as 'success' | 'failure';
-        const event = kind === 'call' ? { type: 'call' as const, ...at(now) } : { type, era, ...at(now) };
-        const [told] = transition(breakerMachine, snapshot, event);
-        expect([breaker.mode, breaker.memory]).toEqual([told.value, told.context]);
+        const event =
+          kind === 'call'
+            ? { type: 'call' as const, ...inputAt(now) }
+            : { type, generation, ...inputAt(now) };
+        const [expected] = transition(breakerMachine, snapshot, event);
+        expect([breaker.mode, breaker.memory]).toEqual([expected.value, expected.context]);
         if (JSON.stringify(before) === JSON.stringify(breaker)) continue;
-        const [way] = breakerMachine.getTransitionData(snapshot, event);
-        taken.add(`${before.mode}: ${kind} ${String(way?.guard)}`);
+        const [enabled] = breakerMachine.getTransitionData(snapshot, event);
+        covered.add(`${before.mode}: ${kind} ${String(enabled?.guard)}`);
       }
     }),
     { numRuns: 300, seed: 1 },
   );
-  expect(written).toHaveLength(8);
-  expect([...taken].sort()).toEqual([...written].sort());
+  expect(declaredTransitions).toHaveLength(8);
+  expect([...covered].sort()).toEqual([...declaredTransitions].sort());
 });

@@ -1,37 +1,35 @@
 /**
- * A circuit breaker (Nygard, Release It!) as a statechart, driven only by XState's pure `transition`: the machine that
- * can be drawn is the machine that runs. Time comes in with the events, so there is no `after`; what it remembers is
- * plain data, so a run can be stopped and taken up anywhere.
- * Leaves out: thresholds by rate over a stretch of time, and slow answers counted as failures.
+ * A circuit breaker (Nygard, Release It!) as an XState machine, so the drawn statechart is the one that runs.
+ * It is driven only by the pure `transition` function: events carry the time, and the state is plain data
+ * that can be checkpointed.
+ * Not modelled: thresholds on a failure rate over time, and counting slow replies as failures.
  */
 
 import { assign, setup, transition } from 'xstate';
 
 export interface BreakerPolicy {
-  /** How many of the last results are looked at, and how many failures among them open the breaker. */
+  /** The breaker opens after `failures` failures among the last `window` results. */
   readonly window: number;
   readonly failures: number;
-  /** How long it stays open before it lets a probe through, in microseconds. */
+  /** How long the breaker stays open before it allows a probe. */
   readonly openUs: number;
-  /** How many probes may be on their way at once when half-open, and how many must succeed in a row to close it. */
+  /** The number of probes allowed while half-open. All must succeed for the breaker to close. */
   readonly probes: number;
 }
 
-interface Memory {
-  /** The last results since it closed, oldest first. */
-  readonly failed: readonly boolean[];
-  readonly openedUs: number;
-  /** Half-open: probes sent, and those that succeeded. */
-  readonly sent: number;
-  readonly succeeded: number;
-  /** Grows each time the breaker opens or closes: results of calls from an earlier era are not counted. */
-  readonly era: number;
+interface BreakerMemory {
+  /** The latest results since the breaker closed, oldest first. True is a failure. */
+  readonly recentFailures: readonly boolean[];
+  readonly openedAtUs: number;
+  readonly probesSent: number;
+  readonly probesSucceeded: number;
+  /** Increases each time the breaker opens or closes. Results from earlier generations are ignored. */
+  readonly generation: number;
 }
 
-export type BreakerMode = 'closed' | 'open' | 'half-open';
+type BreakerMode = 'closed' | 'open' | 'half-open';
 
-/** A way through the machine that was taken, and when. */
-interface Taken {
+interface BreakerTransition {
   readonly from: BreakerMode;
   readonly event: BreakerEvent['type'];
   readonly to: BreakerMode;
@@ -40,50 +38,67 @@ interface Taken {
 
 export interface Breaker {
   readonly mode: BreakerMode;
-  readonly memory: Memory;
-  /** The last one; null before the first. */
-  readonly taken: Taken | null;
+  readonly memory: BreakerMemory;
+  readonly lastTransition: BreakerTransition | null;
 }
 
-type Given = { readonly nowUs: number; readonly policy: BreakerPolicy };
+type BreakerInput = { readonly nowUs: number; readonly policy: BreakerPolicy };
 type BreakerEvent =
-  | ({ readonly type: 'call' } & Given)
-  | ({ readonly type: 'success' | 'failure'; readonly era: number } & Given);
+  | ({ readonly type: 'call' } & BreakerInput)
+  | ({ readonly type: 'success' | 'failure'; readonly generation: number } & BreakerInput);
 
-const isOwn = (memory: Memory, event: BreakerEvent): boolean =>
-  event.type !== 'call' && event.era === memory.era;
-const withResult = (memory: Memory, failed: boolean, { window }: BreakerPolicy): readonly boolean[] =>
-  [...memory.failed, failed].slice(-window);
+const isCurrentGeneration = (memory: BreakerMemory, event: BreakerEvent): boolean =>
+  event.type !== 'call' && event.generation === memory.generation;
+const withResult = (
+  memory: BreakerMemory,
+  isFailure: boolean,
+  { window }: BreakerPolicy,
+): readonly boolean[] => [...memory.recentFailures, isFailure].slice(-window);
+
+const INITIAL_MEMORY: BreakerMemory = {
+  recentFailures: [],
+  openedAtUs: 0,
+  probesSent: 0,
+  probesSucceeded: 0,
+  generation: 0,
+};
 
 export const breakerMachine = setup({
-  types: { context: {} as Memory, events: {} as BreakerEvent },
+  types: { context: {} as BreakerMemory, events: {} as BreakerEvent },
   guards: {
-    'of this era': ({ context, event }) => isOwn(context, event),
+    'of this era': ({ context, event }) => isCurrentGeneration(context, event),
     'one failure too many': ({ context, event }) =>
-      isOwn(context, event) &&
+      isCurrentGeneration(context, event) &&
       withResult(context, true, event.policy).filter(Boolean).length >= event.policy.failures,
-    'open long enough': ({ context, event }) => event.nowUs - context.openedUs >= event.policy.openUs,
-    'a probe is left': ({ context, event }) => context.sent < event.policy.probes,
+    'open long enough': ({ context, event }) => event.nowUs - context.openedAtUs >= event.policy.openUs,
+    'a probe is left': ({ context, event }) => context.probesSent < event.policy.probes,
     'the last probe needed': ({ context, event }) =>
-      isOwn(context, event) && context.succeeded + 1 >= event.policy.probes,
+      isCurrentGeneration(context, event) && context.probesSucceeded + 1 >= event.policy.probes,
   },
   actions: {
     'remember success': assign(({ context, event }) => ({
-      failed: withResult(context, false, event.policy),
+      recentFailures: withResult(context, false, event.policy),
     })),
-    'remember failure': assign(({ context, event }) => ({ failed: withResult(context, true, event.policy) })),
+    'remember failure': assign(({ context, event }) => ({
+      recentFailures: withResult(context, true, event.policy),
+    })),
     open: assign(({ context, event }) => ({
-      ...{ failed: [], openedUs: event.nowUs, sent: 0, succeeded: 0 },
-      era: context.era + 1,
+      ...{ recentFailures: [], openedAtUs: event.nowUs, probesSent: 0, probesSucceeded: 0 },
+      generation: context.generation + 1,
     })),
-    'send a probe': assign(({ context }) => ({ sent: context.sent + 1 })),
-    'count the probe': assign(({ context }) => ({ succeeded: context.succeeded + 1 })),
-    close: assign(({ context }) => ({ failed: [], sent: 0, succeeded: 0, era: context.era + 1 })),
+    'send a probe': assign(({ context }) => ({ probesSent: context.probesSent + 1 })),
+    'count the probe': assign(({ context }) => ({ probesSucceeded: context.probesSucceeded + 1 })),
+    close: assign(({ context }) => ({
+      recentFailures: [],
+      probesSent: 0,
+      probesSucceeded: 0,
+      generation: context.generation + 1,
+    })),
   },
 }).createMachine({
   id: 'breaker',
   initial: 'closed',
-  context: { failed: [], openedUs: 0, sent: 0, succeeded: 0, era: 0 },
+  context: INITIAL_MEMORY,
   states: {
     closed: {
       on: {
@@ -110,56 +125,63 @@ export const breakerMachine = setup({
   },
 });
 
-export const closedBreaker: Breaker = {
+export const CLOSED_BREAKER: Breaker = {
   mode: 'closed',
-  memory: { failed: [], openedUs: 0, sent: 0, succeeded: 0, era: 0 },
-  taken: null,
+  memory: INITIAL_MEMORY,
+  lastTransition: null,
 };
 
 /**
- * What the machine would say of the two things that happen thousands of times a second, that nothing is done and that a
- * success is remembered, known without running it; null: only the machine knows. The tests hold this to the machine.
+ * Handles the two hot cases without XState: an event that changes nothing, and a success while closed.
+ * Returns null for all others. A property test checks this against the machine.
  */
-function usual(breaker: Breaker, event: BreakerEvent): Breaker | null {
+function tryFastPath(breaker: Breaker, event: BreakerEvent): Breaker | null {
   const { mode, memory } = breaker;
   const { policy, nowUs } = event;
   if (event.type === 'call') {
-    if (mode === 'open') return nowUs - memory.openedUs < policy.openUs ? breaker : null;
-    return mode === 'closed' || memory.sent >= policy.probes ? breaker : null;
+    if (mode === 'open') return nowUs - memory.openedAtUs < policy.openUs ? breaker : null;
+    return mode === 'closed' || memory.probesSent >= policy.probes ? breaker : null;
   }
-  if (mode === 'open' || event.era !== memory.era) return breaker;
+  if (mode === 'open' || event.generation !== memory.generation) return breaker;
   if (mode === 'half-open' || event.type === 'failure') return null;
-  const { failed } = memory;
-  const isAllWell = failed.length === policy.window && !failed.includes(true);
+  const { recentFailures } = memory;
+  const isWindowAllSuccess = recentFailures.length === policy.window && !recentFailures.includes(true);
   return {
     mode,
-    memory: isAllWell ? memory : { ...memory, failed: withResult(memory, false, policy) },
-    taken: { from: mode, event: event.type, to: mode, atUs: nowUs },
+    memory: isWindowAllSuccess ? memory : { ...memory, recentFailures: withResult(memory, false, policy) },
+    lastTransition: { from: mode, event: event.type, to: mode, atUs: nowUs },
   };
 }
 
-function after(breaker: Breaker, event: BreakerEvent): Breaker {
-  const known = usual(breaker, event);
-  if (known !== null) return known;
+function applyEvent(breaker: Breaker, event: BreakerEvent): Breaker {
+  const fastResult = tryFastPath(breaker, event);
+  if (fastResult !== null) return fastResult;
   const { mode, memory } = breaker;
-  const now = breakerMachine.resolveState({ value: mode, context: memory });
-  const [next] = transition(breakerMachine, now, event);
-  // Every way changes the memory: where it is as it was, none was open.
+  const snapshot = breakerMachine.resolveState({ value: mode, context: memory });
+  const [next] = transition(breakerMachine, snapshot, event);
+  // Every transition assigns to the context, so an unchanged context means that none was enabled.
   if (next.context === memory) return breaker;
   const to = next.value as BreakerMode;
-  const taken = { from: mode, event: event.type, to, atUs: event.nowUs };
-  return { mode: to, memory: next.context, taken };
+  const transitionRecord = { from: mode, event: event.type, to, atUs: event.nowUs };
+  return { mode: to, memory: next.context, lastTransition: transitionRecord };
 }
 
-/** Whether a call may go now. Its result is to be reported with the `era` the breaker is in afterwards. */
-export function ask(
+/** Asks whether a call may be sent now. Record its result with the generation of the returned breaker. */
+export function requestPermission(
   breaker: Breaker,
-  given: Given,
-): { readonly allowed: boolean; readonly breaker: Breaker } {
-  const next = after(breaker, { type: 'call', ...given });
-  return { allowed: next.mode === 'closed' || next.memory.sent > breaker.memory.sent, breaker: next };
+  input: BreakerInput,
+): { readonly isAllowed: boolean; readonly breaker: Breaker } {
+  const next = applyEvent(breaker, { type: 'call', ...input });
+  return {
+    isAllowed: next.mode === 'closed' || next.memory.probesSent > breaker.memory.probesSent,
+    breaker: next,
+  };
 }
 
-/** What became of a call that was allowed. */
-export const report = (breaker: Breaker, result: 'success' | 'failure', era: number, given: Given): Breaker =>
-  after(breaker, { type: result, era, ...given });
+/** Records the result of a call that was allowed. */
+export const recordResult = (
+  breaker: Breaker,
+  result: 'success' | 'failure',
+  generation: number,
+  input: BreakerInput,
+): Breaker => applyEvent(breaker, { type: result, generation, ...input });

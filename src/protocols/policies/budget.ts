@@ -1,30 +1,30 @@
 /**
- * A retry budget, shared by all calls of a role: a bucket that every request fills a little and every retry empties
- * by one token. Over any stretch, retries are at most what the bucket held and the ratio times the requests.
- * Counts in thousandths of a token, so that a tenth is a whole number.
+ * A token bucket that limits retries across all of a node's calls. Each request adds a fraction of a token
+ * and each retry takes a whole one, so retries never exceed the burst plus the ratio times the requests.
+ * Tokens are counted in thousandths to keep the arithmetic in integers.
  */
 
-const TOKEN = 1000;
+const MILLI_PER_TOKEN = 1000;
 
 export interface Budget {
-  readonly thousandths: number;
+  readonly milliTokens: number;
 }
 
 export interface BudgetPolicy {
-  /** Retries allowed in a hundred requests. */
+  /** Retries allowed per hundred requests. */
   readonly percent: number;
-  /** Tokens the bucket holds at most, and at the start: what a quiet spell may save up. */
+  /** The bucket's capacity and initial content, in tokens. */
   readonly burst: number;
 }
 
-export const fullBudget = ({ burst }: BudgetPolicy): Budget => ({ thousandths: burst * TOKEN });
+export const createBudget = ({ burst }: BudgetPolicy): Budget => ({ milliTokens: burst * MILLI_PER_TOKEN });
 
-/** After a request that is no retry. */
-export function earned({ thousandths }: Budget, { percent, burst }: BudgetPolicy): Budget {
-  return { thousandths: Math.min(burst * TOKEN, thousandths + Math.round(percent * 10)) };
+/** Returns the budget after a first attempt. */
+export function depositToken({ milliTokens }: Budget, { percent, burst }: BudgetPolicy): Budget {
+  return { milliTokens: Math.min(burst * MILLI_PER_TOKEN, milliTokens + Math.round(percent * 10)) };
 }
 
-/** After a retry, or null when there is no token for it. */
-export function spent({ thousandths }: Budget): Budget | null {
-  return thousandths < TOKEN ? null : { thousandths: thousandths - TOKEN };
+/** Returns the budget after a retry, or null if there is no token for it. */
+export function withdrawToken({ milliTokens }: Budget): Budget | null {
+  return milliTokens < MILLI_PER_TOKEN ? null : { milliTokens: milliTokens - MILLI_PER_TOKEN };
 }

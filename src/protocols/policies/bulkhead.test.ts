@@ -1,28 +1,28 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { compartmentOf, within } from './bulkhead';
+import { getCompartmentPolicy, selectCompartment } from './bulkhead';
 
-const whole = { workers: 4, room: 3, order: 'first in, first out', shedsLate: true } as const;
+const basePolicy = { workers: 4, queueCapacity: 3, order: 'first in, first out', shedsLate: true } as const;
 
-it('shared: one compartment with all workers; split: one for each kind of work', () => {
+it('uses one compartment when shared, and one per kind of job when split', () => {
   const [shared, split] = [
     { layout: 'shared', heavyWorkers: 1 },
     { layout: 'split', heavyWorkers: 1 },
   ] as const;
-  expect([compartmentOf(shared, true), compartmentOf(shared, false)]).toEqual(['all', 'all']);
-  expect([compartmentOf(split, true), compartmentOf(split, false)]).toEqual(['heavy', 'quick']);
-  expect(within(whole, split, 'all')).toEqual(whole);
-  expect(within(whole, split, 'heavy')).toEqual({ ...whole, workers: 1 });
-  expect(within(whole, split, 'quick')).toEqual({ ...whole, workers: 3 });
+  expect([selectCompartment(shared, true), selectCompartment(shared, false)]).toEqual(['all', 'all']);
+  expect([selectCompartment(split, true), selectCompartment(split, false)]).toEqual(['heavy', 'quick']);
+  expect(getCompartmentPolicy(basePolicy, split, 'all')).toEqual(basePolicy);
+  expect(getCompartmentPolicy(basePolicy, split, 'heavy')).toEqual({ ...basePolicy, workers: 1 });
+  expect(getCompartmentPolicy(basePolicy, split, 'quick')).toEqual({ ...basePolicy, workers: 3 });
 });
 
-it('splits two workers or more without making or losing one, and leaves each side at least one', () => {
+it('preserves the worker total when splitting, and gives each side at least one', () => {
   fc.assert(
     fc.property(fc.integer({ min: 2, max: 50 }), fc.nat(60), (workers, heavyWorkers) => {
       const policy = { layout: 'split', heavyWorkers } as const;
       const [quick, heavy] = [
-        within({ ...whole, workers }, policy, 'quick').workers,
-        within({ ...whole, workers }, policy, 'heavy').workers,
+        getCompartmentPolicy({ ...basePolicy, workers }, policy, 'quick').workers,
+        getCompartmentPolicy({ ...basePolicy, workers }, policy, 'heavy').workers,
       ];
       expect(quick + heavy).toBe(workers);
       expect(Math.min(quick, heavy)).toBeGreaterThanOrEqual(1);

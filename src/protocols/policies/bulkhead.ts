@@ -1,16 +1,16 @@
 /**
- * A bulkhead (Nygard, Release It!): workers shared by all work, or split so that heavy work cannot take those of the
- * quick. Each compartment is a pool of its own; which one a job goes to is decided when it comes. When the layout
- * changes, the compartments that are no more take nothing new and finish what they have, with the workers they had.
+ * A bulkhead (Nygard, Release It!): workers are either shared, or split so that heavy jobs cannot starve
+ * quick ones. Each compartment is a separate pool, chosen when a job arrives. After a layout change, the old
+ * compartments take no new jobs and drain with the workers they had.
  */
 
-import { emptyPool, type Pool, type PoolPolicy } from './pool';
+import { createPool, type Pool, type PoolPolicy } from './pool';
 
 export const LAYOUTS = ['shared', 'split'] as const;
 
 export interface BulkheadPolicy {
   readonly layout: (typeof LAYOUTS)[number];
-  /** How many of the workers are for heavy work, where they are split. Each side has one at least, also of a single worker. */
+  /** The workers reserved for heavy jobs when split. Each side gets at least one, even if the total is one. */
   readonly heavyWorkers: number;
 }
 
@@ -18,18 +18,25 @@ const COMPARTMENTS = ['all', 'quick', 'heavy'] as const;
 export type Compartment = (typeof COMPARTMENTS)[number];
 export type Compartments = Record<Compartment, Pool>;
 
-export const emptyCompartments = (nowUs: number): Compartments => ({
-  all: emptyPool(nowUs),
-  quick: emptyPool(nowUs),
-  heavy: emptyPool(nowUs),
+export const createCompartments = (nowUs: number): Compartments => ({
+  all: createPool(nowUs),
+  quick: createPool(nowUs),
+  heavy: createPool(nowUs),
 });
 
-export const compartmentOf = ({ layout }: BulkheadPolicy, isHeavy: boolean): Compartment =>
+export const selectCompartment = ({ layout }: BulkheadPolicy, isHeavy: boolean): Compartment =>
   layout === 'shared' ? 'all' : isHeavy ? 'heavy' : 'quick';
 
-/** The rules of one compartment, given those of the whole. Each has as much room to wait as the whole. */
-export function within(policy: PoolPolicy, { heavyWorkers }: BulkheadPolicy, of: Compartment): PoolPolicy {
-  if (of === 'all') return policy;
-  const heavy = Math.max(1, Math.min(heavyWorkers, policy.workers - 1));
-  return { ...policy, workers: of === 'heavy' ? heavy : Math.max(1, policy.workers - heavy) };
+/** Derives a compartment's policy from the overall one. Each compartment gets the full queue capacity. */
+export function getCompartmentPolicy(
+  policy: PoolPolicy,
+  { heavyWorkers }: BulkheadPolicy,
+  compartment: Compartment,
+): PoolPolicy {
+  if (compartment === 'all') return policy;
+  const heavyCount = Math.max(1, Math.min(heavyWorkers, policy.workers - 1));
+  return {
+    ...policy,
+    workers: compartment === 'heavy' ? heavyCount : Math.max(1, policy.workers - heavyCount),
+  };
 }

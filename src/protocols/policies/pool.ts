@@ -1,14 +1,14 @@
 /**
- * Workers and a bounded queue before them, as a state any role can hold. It decides who waits, who starts and who is
- * turned away, and keeps the books; whoever holds it sets the timers, answers, and says what time it is.
- * Each function changes the pool it is given and nothing else. Times are one node's own, never running back.
- * Leaves out: dropping what has waited longest to make room, priorities, and moving work between pools.
+ * A worker pool with a bounded queue, as plain state that any role can hold. It decides which jobs wait,
+ * start or are rejected, and keeps counters. The role sets the timers, sends the replies and supplies a
+ * monotonic time. Each function mutates only the pool it is given.
+ * Not modelled: evicting the oldest job to make space, priorities, and work stealing.
  */
 
-import { type Deadline, isOver } from './deadline';
+import { type Deadline, isExpired } from './deadline';
 
 export interface Job<Id extends string | number = string> {
-  /** Unique among those in the pool. */
+  /** Unique within the pool. */
   readonly id: Id;
   readonly arrivedUs: number;
   readonly deadline: Deadline;
@@ -16,117 +16,138 @@ export interface Job<Id extends string | number = string> {
 
 export interface PoolPolicy {
   readonly workers: number;
-  /** How many may wait. */
-  readonly room: number;
+  readonly queueCapacity: number;
   readonly order: 'first in, first out' | 'last in, first out';
-  /** Whether work whose deadline has passed is turned away, on arrival and when its turn comes. */
+  /** Rejects jobs whose deadline has passed, both on arrival and when dequeued. */
   readonly shedsLate: boolean;
-  /** Work with less time left than this is too late to begin, though not to wait. Absent: none. */
-  readonly leastLeftUs?: number;
+  /** With `shedsLate`, a job with less time left than this is rejected when dequeued. Defaults to 0. */
+  readonly minRemainingUs?: number;
 }
 
-export const ORDERS = ['first in, first out', 'last in, first out'] as const;
+export const QUEUE_ORDERS = ['first in, first out', 'last in, first out'] as const;
 
 type AnyJob = Job<string | number>;
 
-/** Its jobs may carry more than a pool needs to know. */
 export interface Pool<J extends AnyJob = Job> {
-  /** By time of arrival. */
+  /** In order of arrival. */
   readonly queue: J[];
-  readonly working: Record<string, J>;
+  readonly running: Record<string, J>;
   busy: number;
-  /** What has become of everything that came: arrived = finished + full + late + those still here. */
   arrived: number;
   finished: number;
-  /** Turned away: no room; its deadline had passed, on arrival or while it waited. */
-  full: number;
-  late: number;
-  /** Finished after its deadline: work that nobody waited for. */
+  rejectedFull: number;
+  rejectedLate: number;
+  /** Jobs that finished after their deadline. */
   wasted: number;
-  /** The time spent here by all who have left, and by all who are or were here: the two sides of Little's law. */
-  spentUs: number;
-  areaUs: number;
-  /** The integral of the number of busy workers. */
-  busyUs: number;
-  /** Up to when the integrals are summed. */
-  countedUs: number;
+  /** For Little's law: the total time in the pool of all departed jobs, and the integral of the job count. */
+  residenceUs: number;
+  jobIntegralUs: number;
+  /** The integral of the busy worker count. */
+  busyIntegralUs: number;
+  /** The time up to which the integrals have been summed. */
+  updatedAtUs: number;
 }
 
-export const emptyPool = <J extends AnyJob = Job>(nowUs: number): Pool<J> => ({
+export const createPool = <J extends AnyJob = Job>(nowUs: number): Pool<J> => ({
   queue: [],
-  working: {},
+  running: {},
   busy: 0,
-  ...{ arrived: 0, finished: 0, full: 0, late: 0, wasted: 0 },
-  ...{ spentUs: 0, areaUs: 0, busyUs: 0, countedUs: nowUs },
+  ...{ arrived: 0, finished: 0, rejectedFull: 0, rejectedLate: 0, wasted: 0 },
+  ...{ residenceUs: 0, jobIntegralUs: 0, busyIntegralUs: 0, updatedAtUs: nowUs },
 });
 
-/** Sums the integrals up to now. */
-export function count(pool: Pool<AnyJob>, nowUs: number): void {
-  const gone = nowUs - pool.countedUs;
-  pool.areaUs += gone * (pool.queue.length + pool.busy);
-  pool.busyUs += gone * pool.busy;
-  pool.countedUs = nowUs;
+export function updateIntegrals(pool: Pool<AnyJob>, nowUs: number): void {
+  const elapsedUs = nowUs - pool.updatedAtUs;
+  pool.jobIntegralUs += elapsedUs * (pool.queue.length + pool.busy);
+  pool.busyIntegralUs += elapsedUs * pool.busy;
+  pool.updatedAtUs = nowUs;
 }
 
-export type Admission = 'in' | 'full' | 'late';
+type Admission = 'admitted' | 'full' | 'late';
 
-/** Lets a job in, to wait until `start` takes it, or says why not. */
-export function admit<J extends AnyJob>(pool: Pool<J>, policy: PoolPolicy, job: J): Admission {
-  count(pool, job.arrivedUs);
+/** Queues a job for `startJobs`, or returns the reason for rejecting it. */
+export function admitJob<J extends AnyJob>(pool: Pool<J>, policy: PoolPolicy, job: J): Admission {
+  updateIntegrals(pool, job.arrivedUs);
   pool.arrived++;
-  if (policy.shedsLate && isOver(job.deadline, job.arrivedUs)) {
-    pool.late++;
+  if (policy.shedsLate && isExpired(job.deadline, job.arrivedUs)) {
+    pool.rejectedLate++;
     return 'late';
   }
-  const idle = Math.max(0, policy.workers - pool.busy);
-  if (pool.queue.length >= policy.room + idle) {
-    pool.full++;
+  const idleWorkers = Math.max(0, policy.workers - pool.busy);
+  if (pool.queue.length >= policy.queueCapacity + idleWorkers) {
+    pool.rejectedFull++;
     return 'full';
   }
   pool.queue.push(job);
-  return 'in';
+  return 'admitted';
 }
 
-export interface Started<J> {
+interface StartResult<J> {
   readonly started: readonly J[];
   readonly shed: readonly J[];
 }
 
-/** What most looks at a pool under load bring. */
-const NOTHING: Started<never> = { started: [], shed: [] };
+/** Shared to avoid an allocation in the most common case under load. */
+const NONE_STARTED: StartResult<never> = { started: [], shed: [] };
 
-/** Gives work to every idle worker. To be called after `admit` and `finish`, and when the policy changes. */
-export function start<J extends AnyJob>(pool: Pool<J>, policy: PoolPolicy, nowUs: number): Started<J> {
-  count(pool, nowUs);
-  if (pool.queue.length === 0 || pool.busy >= policy.workers) return NOTHING;
+/** Assigns queued jobs to idle workers. Call after `admitJob`, after `finishJob`, and when the policy changes. */
+export function startJobs<J extends AnyJob>(
+  pool: Pool<J>,
+  policy: PoolPolicy,
+  nowUs: number,
+): StartResult<J> {
+  updateIntegrals(pool, nowUs);
+  if (pool.queue.length === 0 || pool.busy >= policy.workers) return NONE_STARTED;
   const started: J[] = [];
   const shed: J[] = [];
-  const doneUs = nowUs + (policy.leastLeftUs ?? 0);
+  const earliestEndUs = nowUs + (policy.minRemainingUs ?? 0);
   while (pool.busy < policy.workers) {
     const job = policy.order === 'first in, first out' ? pool.queue.shift() : pool.queue.pop();
     if (job === undefined) break;
-    if (policy.shedsLate && isOver(job.deadline, doneUs)) {
-      pool.late++;
-      pool.spentUs += nowUs - job.arrivedUs;
+    if (policy.shedsLate && isExpired(job.deadline, earliestEndUs)) {
+      pool.rejectedLate++;
+      pool.residenceUs += nowUs - job.arrivedUs;
       shed.push(job);
       continue;
     }
-    pool.working[job.id] = job;
+    pool.running[job.id] = job;
     pool.busy++;
     started.push(job);
   }
   return { started, shed };
 }
 
-/** Frees the worker that had this job; undefined when none had. */
-export function finish<J extends AnyJob>(pool: Pool<J>, id: string | number, nowUs: number): J | undefined {
-  const job = pool.working[id];
+/** Frees the job's worker and returns the job, or undefined if it was not running. */
+export function finishJob<J extends AnyJob>(
+  pool: Pool<J>,
+  id: string | number,
+  nowUs: number,
+): J | undefined {
+  const job = pool.running[id];
   if (job === undefined) return undefined;
-  count(pool, nowUs);
-  delete pool.working[id];
+  updateIntegrals(pool, nowUs);
+  delete pool.running[id];
   pool.busy--;
   pool.finished++;
-  if (isOver(job.deadline, nowUs)) pool.wasted++;
-  pool.spentUs += nowUs - job.arrivedUs;
+  if (isExpired(job.deadline, nowUs)) pool.wasted++;
+  pool.residenceUs += nowUs - job.arrivedUs;
   return job;
+}
+
+/** Returns whether every job that arrived was finished, rejected, or is still queued or running. */
+export const isEveryJobAccountedFor = (pool: Pool<AnyJob>): boolean =>
+  pool.arrived ===
+  pool.finished +
+    pool.rejectedFull +
+    pool.rejectedLate +
+    pool.queue.length +
+    Object.keys(pool.running).length;
+
+/** Checks Little's law exactly: the total time that jobs spent in the pool equals the integral of the job count. */
+export function satisfiesLittlesLaw(pool: Pool<AnyJob>): boolean {
+  const jobs = [...pool.queue, ...Object.values(pool.running)];
+  return (
+    pool.residenceUs + jobs.reduce((sum, job) => sum + pool.updatedAtUs - job.arrivedUs, 0) ===
+    pool.jobIntegralUs
+  );
 }

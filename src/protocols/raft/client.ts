@@ -1,125 +1,122 @@
 /**
- * A client (§8): it asks whom it takes for the leader, follows a hint, and tries another server when nobody answers.
- * Each call has a serial number, so that a retry is not carried out again. What was sent may still happen: a call
- * that is given up is unknown, and failed only if the one request that was ever made for it was refused.
+ * The Raft client (§8). It contacts the presumed leader, follows redirects and tries the next server after a
+ * delay. Calls carry serial numbers, so a retry is not executed twice. A call that times out has an unknown
+ * outcome; it fails only if its single request was rejected.
  */
 
-import type { Context, Json, Message, NodeId, Operation, Role } from '#/sim';
+import type { Json, NodeId, Operation } from '#/sim';
+import { formatValue } from './describe';
+import type { OperationName, RaftContext, RaftMessage, RaftRole } from './types';
 
-/** Which entry an answer came from, as a client was told: for the judges. */
-export type Receipt = readonly [index: number, term: number, call: string, inTerm: number];
+/** The log entry behind a reply, recorded for the property checks. */
+type Receipt = readonly [index: number, term: number, call: string, inTerm: number];
 
 export interface ClientState {
-  /** Whom it asks: the last that answered as leader, the next in the row, or whoever that one takes for the leader. */
+  /** The server that requests go to. */
   server: string;
-  /** Where in the row it is: hints do not move it, or two servers that are cut off could keep it between them. */
-  turn: string;
+  /** The round-robin position. Redirects do not move it, or two partitioned servers could trap the client. */
+  cursor: string;
   call: string;
-  f: string;
+  f: OperationName;
   value: Json;
-  /** Whether more than one request was made for this call. */
-  retried: boolean;
-  /** It follows one hint for each time it tries, so that two servers cannot send it to and fro. */
-  followed: boolean;
-  /** How the last call ended, in words; empty before the first. */
-  last: string;
+  /** True if the current call was sent more than once. */
+  wasRetried: boolean;
+  /** Each attempt follows at most one redirect, which prevents redirect loops. */
+  wasRedirected: boolean;
+  /** The result of the last call, for display; empty before the first. */
+  lastResult: string;
   ok: number;
   refused: number;
   unknown: number;
   receipts: Receipt[];
 }
 
-const TIMEOUT = 'time-out';
-const RETRY = 'retry';
-const operations: readonly string[] = ['read', 'write', 'cas', 'add', 'remove'];
+const TIMEOUT_TIMER = 'time-out';
+const RETRY_TIMER = 'retry';
+const isOperationName = (f: string): f is OperationName =>
+  ['read', 'write', 'cas', 'add', 'remove'].includes(f);
 
-/** Its own choice of a server, from its disk; else the first. */
-const home = (ctx: Context): string => String(ctx.durable('home') ?? ctx.nodes('server')[0] ?? '');
+/** Returns the server to contact first. */
+const getHomeServer = (ctx: RaftContext): string => ctx.durable('home') ?? ctx.nodes('server')[0] ?? '';
 
-const shown = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
-
-function callText({ f, value }: Pick<ClientState, 'f' | 'value'>): string {
+function formatCall({ f, value }: Pick<ClientState, 'f' | 'value'>): string {
   if (f === 'read') return 'read';
-  if (Array.isArray(value)) return `change ${value.map((v) => shown(v)).join(' to ')}`;
-  return `${f} ${shown(value)}`;
+  if (Array.isArray(value)) return `change ${value.map((v) => formatValue(v)).join(' to ')}`;
+  return `${f} ${formatValue(value)}`;
 }
 
-/** The call it waits for, or else how the last one ended. */
-function wordsOf(state: ClientState): string {
-  const { call, last, server } = state;
-  if (call !== '') return `waits: ${callText(state)}`;
-  return last === '' ? `asks ${server}` : `${callText(state)}: ${last}`;
+function formatStatus(state: ClientState): string {
+  const { call, lastResult, server } = state;
+  if (call !== '') return `waits: ${formatCall(state)}`;
+  return lastResult === '' ? `asks ${server}` : `${formatCall(state)}: ${lastResult}`;
 }
 
-function ask(ctx: Context, state: ClientState): void {
+function sendRequest(ctx: RaftContext, state: ClientState): void {
   const { call, f, value } = state;
   ctx.send(state.server as NodeId, 'request', { call, f, value });
-  const retryUs = ctx.params.retryUs as number;
-  if (retryUs > 0) ctx.after(RETRY, retryUs);
+  const { retryUs } = ctx.params;
+  if (retryUs > 0) ctx.after(RETRY_TIMER, retryUs);
 }
 
-function end(ctx: Context, state: ClientState, how: 'ok' | 'refused' | 'unknown', words: string): void {
-  state[how]++;
-  state.last = words;
+function finishCall(
+  ctx: RaftContext,
+  state: ClientState,
+  counter: 'ok' | 'refused' | 'unknown',
+  result: string,
+): void {
+  state[counter]++;
+  state.lastResult = result;
   state.call = '';
-  ctx.cancel(RETRY);
-  ctx.cancel(TIMEOUT);
+  ctx.cancel(RETRY_TIMER);
+  ctx.cancel(TIMEOUT_TIMER);
 }
 
-interface Answer {
-  readonly call: string;
-  readonly value: Json;
-  readonly index: number;
-  readonly term: number;
-  readonly inTerm: number;
-}
-
-function onAnswer(ctx: Context, state: ClientState, message: Message): void {
-  const { call, value, index, term, inTerm } = message.body as unknown as Answer;
+function onAnswer(ctx: RaftContext, state: ClientState, message: RaftMessage<'answer'>): void {
+  const { call, value, index, term, inTerm } = message.body;
   if (index > 0) state.receipts.push([index, term, call, inTerm]);
   if (call === state.call) {
     state.server = message.from;
-    const done = value === false ? 'no, it was another' : state.f === 'read' ? shown(value) : 'done';
-    end(ctx, state, 'ok', done);
+    const result = value === false ? 'no, it was another' : state.f === 'read' ? formatValue(value) : 'done';
+    finishCall(ctx, state, 'ok', result);
   }
   ctx.complete(call, 'ok', { as: 'value', value });
 }
 
-function onRedirect(ctx: Context, state: ClientState, message: Message): void {
-  const { call, leader } = message.body as { call: string; leader: string };
-  if (call !== state.call || leader === '' || leader === message.from || state.followed) return;
-  state.followed = true;
-  state.retried = true;
+function onRedirect(ctx: RaftContext, state: ClientState, message: RaftMessage<'redirect'>): void {
+  const { call, leader } = message.body;
+  if (call !== state.call || leader === '' || leader === message.from || state.wasRedirected) return;
+  state.wasRedirected = true;
+  state.wasRetried = true;
   state.server = leader;
-  ask(ctx, state);
+  sendRequest(ctx, state);
 }
 
-function onRefusal(ctx: Context, state: ClientState, message: Message): void {
-  const { call, why } = message.body as { call: string; why: string };
+function onRejection(ctx: RaftContext, state: ClientState, message: RaftMessage<'refusal'>): void {
+  const { call, why } = message.body;
   if (call !== state.call) return;
-  const certain = !state.retried;
-  end(ctx, state, certain ? 'refused' : 'unknown', why);
-  ctx.complete(call, certain ? 'failed' : 'unknown', { as: 'error', value: why });
+  const isDefinite = !state.wasRetried;
+  finishCall(ctx, state, isDefinite ? 'refused' : 'unknown', why);
+  ctx.complete(call, isDefinite ? 'failed' : 'unknown', { as: 'error', value: why });
 }
 
-export const client: Role = {
+export const client: RaftRole<ClientState> = {
   init: (ctx): ClientState => ({
-    server: home(ctx),
-    turn: '',
+    server: getHomeServer(ctx),
+    cursor: '',
     call: '',
-    f: '',
+    f: 'read',
     value: null,
-    retried: false,
-    followed: false,
-    last: '',
+    wasRetried: false,
+    wasRedirected: false,
+    lastResult: '',
     ok: 0,
     refused: 0,
     unknown: 0,
     receipts: [],
   }),
 
-  onInvoke(ctx, state: ClientState, op: Operation) {
-    if (!operations.includes(op.f)) {
+  onInvoke(ctx, state, op: Operation) {
+    if (!isOperationName(op.f)) {
       state.refused++;
       ctx.complete(op.id, 'failed', { as: 'error', value: `there is no ${op.f} here` });
       return;
@@ -127,46 +124,46 @@ export const client: Role = {
     state.call = op.id;
     state.f = op.f;
     state.value = op.value;
-    state.turn = state.server;
-    state.retried = false;
-    state.followed = false;
-    const timeoutUs = ctx.params.timeoutUs as number;
-    if (timeoutUs > 0) ctx.after(TIMEOUT, timeoutUs);
-    ask(ctx, state);
+    state.cursor = state.server;
+    state.wasRetried = false;
+    state.wasRedirected = false;
+    const { timeoutUs } = ctx.params;
+    if (timeoutUs > 0) ctx.after(TIMEOUT_TIMER, timeoutUs);
+    sendRequest(ctx, state);
   },
 
-  onMessage(ctx, state: ClientState, message) {
+  onMessage(ctx, state, message) {
     switch (message.kind) {
       case 'answer':
         return onAnswer(ctx, state, message);
       case 'redirect':
         return onRedirect(ctx, state, message);
       case 'refusal':
-        return onRefusal(ctx, state, message);
+        return onRejection(ctx, state, message);
     }
   },
 
-  onTimer(ctx, state: ClientState, timer) {
+  onTimer(ctx, state, timer) {
     if (state.call === '') return;
-    if (timer.name === RETRY) {
+    if (timer.name === RETRY_TIMER) {
       const servers = ctx.nodes('server');
-      state.turn = servers[(servers.indexOf(state.turn as NodeId) + 1) % servers.length] as string;
-      state.server = state.turn;
-      state.retried = true;
-      state.followed = false;
-      return ask(ctx, state);
+      state.cursor = servers[(servers.indexOf(state.cursor as NodeId) + 1) % servers.length] as string;
+      state.server = state.cursor;
+      state.wasRetried = true;
+      state.wasRedirected = false;
+      return sendRequest(ctx, state);
     }
     const { call } = state;
-    // Whoever it was sent to last has not helped: the next call begins where the first one did.
-    state.server = home(ctx);
-    end(ctx, state, 'unknown', 'gave up waiting');
+    // The last server did not respond, so the next call starts from the home server.
+    state.server = getHomeServer(ctx);
+    finishCall(ctx, state, 'unknown', 'gave up waiting');
     ctx.complete(call, 'unknown', { as: 'timeout' });
   },
 
-  describe(state: ClientState) {
+  describe(state) {
     const { server, ok, refused, unknown } = state;
     return {
-      words: wordsOf(state),
+      label: formatStatus(state),
       emphasis: 'outline',
       facts: [
         { name: 'asks', value: server },

@@ -1,23 +1,25 @@
-/**
- * What a person should see of a server: its role and term, its vote, its log with what is committed. Of one that is
- * down there is its disk: the term, the vote and the log, and not how much of that is committed.
- */
+/** Display of Raft servers and messages: node details, log cells, timeline labels and message labels. */
 
 import type { Description, Json } from '#/sim';
-import { type LogEntry, logIn, snapshotIn, termAndVoteIn } from './disk';
+import type { LaneLabels, ProtocolModule } from '../module';
+import { asMessage } from '../selectors';
+import { getLiveEntries, getTermAndVote, LEADERSHIPS, TERM_AND_VOTE } from './disk';
 import type { ServerState } from './state';
+import type { Leadership, LogEntry, RaftDisk, RaftMessages, TermAndVote } from './types';
 
-const shown = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
+export const formatValue = (value: Json): string =>
+  typeof value === 'string' ? value : JSON.stringify(value);
 
-/** A command in as few words as fit into a cell of the log. */
-export function commandText({ f, value }: Pick<LogEntry, 'f' | 'value'>): string {
-  if (f === 'write') return shown(value);
-  if (f === 'cas' && Array.isArray(value)) return `${shown(value[0] ?? null)} to ${shown(value[1] ?? null)}`;
+/** Formats a command to fit in a log cell. */
+export function formatCommand({ f, value }: { readonly f: string; readonly value: Json }): string {
+  if (f === 'write') return formatValue(value);
+  if (f === 'cas' && Array.isArray(value))
+    return `${formatValue(value[0] ?? null)} to ${formatValue(value[1] ?? null)}`;
   if (f === 'members' && Array.isArray(value)) return value.join(' ');
   return f;
 }
 
-function leaderFacts(state: ServerState): Description['facts'] {
+function getLeaderFacts(state: ServerState): Description['facts'] {
   if (state.role !== 'leader') return [];
   const peers = Object.keys(state.matchIndex).filter((peer) => state.members.includes(peer));
   const match = peers.map((peer) => `${peer} ${state.matchIndex[peer]}`);
@@ -25,59 +27,86 @@ function leaderFacts(state: ServerState): Description['facts'] {
   return [
     { name: 'matchIndex', value: match.join(', ') },
     { name: 'nextIndex', value: next.join(', ') },
-    ...(state.reads.length > 0
-      ? [{ name: 'reads that wait', value: state.reads.map(({ call }) => call).join(', ') }]
+    ...(state.pendingReads.length > 0
+      ? [{ name: 'pending reads', value: state.pendingReads.map(({ call }) => call).join(', ') }]
       : []),
   ];
 }
 
-type Disk = Readonly<Record<string, Json>>;
-
-/** The log, which is on the disk and nowhere else, with the term and the vote that a server goes by. */
-function logPicture(
-  disk: Disk,
+function describeLog(
+  disk: Partial<RaftDisk>,
   { commitIndex, currentTerm, votedFor }: Pick<ServerState, 'commitIndex' | 'currentTerm' | 'votedFor'>,
 ): NonNullable<Description['log']> {
   return {
-    from: (snapshotIn(disk)?.lastIncludedIndex ?? 0) + 1,
-    cells: logIn(disk).map((entry) => ({
+    from: (disk.snapshot?.lastIncludedIndex ?? 0) + 1,
+    cells: getLiveEntries(disk).map((entry) => ({
       term: entry.term,
-      words: commandText(entry),
+      label: formatCommand(entry),
       committed: entry.index <= commitIndex,
     })),
-    beside: [
+    metadata: [
       { name: 'term', value: String(currentTerm) },
       { name: 'vote', value: votedFor || 'none' },
     ],
   };
 }
 
-export const describeDisk = (disk: Disk): Pick<Description, 'log'> => ({
-  log: logPicture(disk, { ...termAndVoteIn(disk), commitIndex: 0 }),
+export const describeDisk = (disk: Partial<RaftDisk>): Pick<Description, 'log'> => ({
+  log: describeLog(disk, { ...getTermAndVote(disk), commitIndex: 0 }),
 });
 
-const isStanding = ({ role }: ServerState): boolean => role === 'candidate' || role === 'pre-candidate';
+const isCampaigning = ({ role }: ServerState): boolean => role === 'candidate' || role === 'pre-candidate';
 
-export function describe(state: ServerState, durable: Disk): Description {
-  const snapshot = snapshotIn(durable);
-  const standing = isStanding(state);
+export function describe(state: ServerState, durable: Partial<RaftDisk>): Description {
+  const snapshot = durable.snapshot;
+  const isCandidate = isCampaigning(state);
   return {
-    words: `${state.role}, term ${state.currentTerm}`,
-    emphasis: state.role === 'leader' ? 'filled' : standing ? 'ring' : 'outline',
+    label: `${state.role}, term ${state.currentTerm}`,
+    emphasis: state.role === 'leader' ? 'filled' : isCandidate ? 'ring' : 'outline',
     facts: [
       { name: 'role', value: state.role },
       { name: 'currentTerm', value: String(state.currentTerm) },
       { name: 'votedFor', value: state.votedFor || 'nobody' },
-      ...(standing
+      ...(isCandidate
         ? [{ name: 'votes', value: `${state.votes.length} of ${state.members.length}` }]
         : [{ name: 'leader', value: state.leader || 'not known' }]),
       { name: 'commitIndex', value: String(state.commitIndex) },
       { name: 'lastApplied', value: String(state.lastApplied) },
-      { name: 'value', value: shown(state.machine.value) },
+      { name: 'value', value: formatValue(state.machine.value) },
       { name: 'members', value: state.members.join(', ') },
       ...(snapshot ? [{ name: 'snapshot', value: `up to entry ${snapshot.lastIncludedIndex}` }] : []),
-      ...leaderFacts(state),
+      ...getLeaderFacts(state),
     ],
-    log: logPicture(durable, state),
+    log: describeLog(durable, state),
   };
+}
+
+export const laneLabels: LaneLabels = {
+  // A leader has already persisted its own term, so a later write of the term ends its leadership.
+  leads({ key, value }) {
+    if (key === LEADERSHIPS) return `leads term ${(value as Leadership).term}`;
+    return key === TERM_AND_VOTE && (value as TermAndVote).currentTerm > 0 ? null : undefined;
+  },
+};
+
+/** Empty heartbeats and all AppendEntries replies are routine. The timeline folds periods with nothing else. */
+export const isRoutine: NonNullable<ProtocolModule['isRoutine']> = (message) => {
+  const { kind, body } = asMessage<RaftMessages>(message);
+  return kind === 'Appended' || (kind === 'AppendEntries' && body.entries.length === 0);
+};
+
+function formatEntries(entries: readonly LogEntry[]): string | null {
+  const [first] = entries;
+  if (!first) return null;
+  return entries.length === 1 ? formatCommand(first) : `${entries.length} entries`;
+}
+
+/** Returns a short label for a message: the vote, or the entries it carries. */
+export function formatMessage(message: { readonly kind: string; readonly body: Json }): string | null {
+  const { kind, body } = asMessage<RaftMessages>(message);
+  if (kind === 'RequestVote' || kind === 'PreVote') return 'vote?';
+  if (kind === 'Vote' || kind === 'PreVoted') return body.voteGranted ? 'yes' : 'no';
+  if (kind === 'Appended') return body.success ? 'ok' : 'no';
+  if (kind === 'AppendEntries') return formatEntries(body.entries);
+  return kind === 'request' ? formatCommand(body) : null;
 }

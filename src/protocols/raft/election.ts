@@ -1,34 +1,46 @@
 /**
- * Leader election (§5.2) and its restriction (§5.4.1): a server votes once a term, first come first served, and only
- * for a candidate whose log is at least as up-to-date as its own.
+ * Leader election (§5.2). A server votes at most once per term, and only for a candidate whose log is at
+ * least as up-to-date as its own (§5.4.1).
  */
 
-import type { Context, Message } from '#/sim';
-import { candidacy, isUpToDate, type RequestVote } from './candidacy';
-import { misled } from './misled';
-import { countMembers, isMajority } from './quorum';
-import { lead } from './reign';
-import { type ServerState, toPeers } from './state';
-import { keepVote, waitForLeader } from './term';
+import { becomeLeader } from './leader';
+import { lastIndex, lastTerm } from './log';
+import { hasMutation } from './mutant-names';
+import { countMembers, isMajority, recountReachable } from './quorum';
+import { forEachPeer, isMember, type ServerState } from './state';
+import { persistTermAndVote, randomizeElectionTimeout, resetElectionTimer } from './term';
+import type { RaftContext, RaftMessage, RequestVote } from './types';
 
-export interface Vote {
-  readonly term: number;
-  readonly voteGranted: boolean;
+const createVoteRequest = (ctx: RaftContext, term: number): RequestVote => ({
+  term,
+  lastLogIndex: lastIndex(ctx),
+  lastLogTerm: lastTerm(ctx),
+});
+
+/** "If the logs end with the same term, then whichever log is longer is more up-to-date" (§5.4.1). */
+function isUpToDate(ctx: RaftContext, { lastLogIndex, lastLogTerm }: RequestVote): boolean {
+  if (hasMutation(ctx, 'votes-for-any-log')) return true;
+  const localTerm = lastTerm(ctx);
+  return lastLogTerm > localTerm || (lastLogTerm === localTerm && lastLogIndex >= lastIndex(ctx));
 }
 
-export function stand(ctx: Context, state: ServerState): void {
+function campaign(ctx: RaftContext, state: ServerState): void {
   state.role = 'candidate';
   state.currentTerm++;
   state.votedFor = ctx.self;
   state.votes = [ctx.self];
-  keepVote(ctx, state);
-  if (isElected(ctx, state)) return lead(ctx, state);
-  const request = candidacy(ctx, state.currentTerm);
-  toPeers(ctx, state, (peer) => ctx.send(peer, 'RequestVote', request));
+  persistTermAndVote(ctx, state);
+  if (isElected(ctx, state)) return becomeLeader(ctx, state);
+  const request = createVoteRequest(ctx, state.currentTerm);
+  forEachPeer(ctx, state, (peer) => ctx.send(peer, 'RequestVote', request));
 }
 
-export function onRequestVote(ctx: Context, state: ServerState, message: Message): void {
-  const request = message.body as unknown as RequestVote;
+export function onRequestVote(
+  ctx: RaftContext,
+  state: ServerState,
+  message: RaftMessage<'RequestVote'>,
+): void {
+  const request = message.body;
   const { from } = message;
   const voteGranted =
     request.term === state.currentTerm &&
@@ -37,21 +49,73 @@ export function onRequestVote(ctx: Context, state: ServerState, message: Message
   if (voteGranted) {
     if (state.votedFor === '') {
       state.votedFor = from;
-      keepVote(ctx, state);
+      persistTermAndVote(ctx, state);
     }
-    waitForLeader(ctx, state);
+    resetElectionTimer(ctx, state);
   }
   ctx.send(from, 'Vote', { term: state.currentTerm, voteGranted });
 }
 
-const isElected = (ctx: Context, state: ServerState): boolean =>
+const isElected = (ctx: RaftContext, state: ServerState): boolean =>
   isMajority(ctx, state, countMembers(state, state.votes));
 
-export function onVote(ctx: Context, state: ServerState, message: Message): void {
-  const { term, voteGranted } = message.body as unknown as Vote;
-  const counts = term === state.currentTerm || misled(ctx, 'counts-late-votes');
-  if (state.role !== 'candidate' || !counts || !voteGranted) return;
-  if (state.votes.includes(message.from) && !misled(ctx, 'counts-votes-twice')) return;
+export function onVote(ctx: RaftContext, state: ServerState, message: RaftMessage<'Vote'>): void {
+  const { term, voteGranted } = message.body;
+  const isCurrent = term === state.currentTerm || hasMutation(ctx, 'counts-late-votes');
+  if (state.role !== 'candidate' || !isCurrent || !voteGranted) return;
+  if (state.votes.includes(message.from) && !hasMutation(ctx, 'counts-votes-twice')) return;
   state.votes = [...state.votes, message.from].sort();
-  if (isElected(ctx, state)) lead(ctx, state);
+  if (isElected(ctx, state)) becomeLeader(ctx, state);
 }
+
+/**
+ * Starts a pre-vote (thesis, §9.6): asks whether this server would win, without incrementing its term. This
+ * stops a rejoining server from deposing a healthy leader. Servers that have heard from a leader within their
+ * election timeout vote no.
+ */
+function startPreVote(ctx: RaftContext, state: ServerState): void {
+  state.role = 'pre-candidate';
+  state.votes = [ctx.self];
+  if (isMajority(ctx, state, countMembers(state, state.votes))) return campaign(ctx, state);
+  const request = createVoteRequest(ctx, state.currentTerm + 1);
+  forEachPeer(ctx, state, (peer) => ctx.send(peer, 'PreVote', request));
+}
+
+/** The request carries a future term, which the receiver does not adopt. */
+export function onPreVote(ctx: RaftContext, state: ServerState, message: RaftMessage<'PreVote'>): void {
+  const request = message.body;
+  const voteGranted =
+    request.term > state.currentTerm &&
+    state.role !== 'leader' &&
+    !state.hasLeaderContact &&
+    isUpToDate(ctx, request);
+  ctx.send(message.from, 'PreVoted', { term: state.currentTerm, nextTerm: request.term, voteGranted });
+}
+
+export function onPreVoted(ctx: RaftContext, state: ServerState, message: RaftMessage<'PreVoted'>): void {
+  const { nextTerm, voteGranted } = message.body;
+  if (state.role !== 'pre-candidate' || nextTerm !== state.currentTerm + 1 || !voteGranted) return;
+  if (state.votes.includes(message.from)) return;
+  state.votes = [...state.votes, message.from].sort();
+  if (isMajority(ctx, state, countMembers(state, state.votes))) campaign(ctx, state);
+}
+
+/** Starts an election after no leader was heard from for the election timeout (§5.2). */
+export function onElectionTimeout(ctx: RaftContext, state: ServerState): void {
+  if (state.role === 'leader') return;
+  state.hasLeaderContact = false;
+  state.leader = '';
+  if (!isMember(ctx, state) || isLastTerm(ctx, state)) return;
+  if (hasMutation(ctx, 'counts-reachable') && state.role === 'candidate') {
+    recountReachable(ctx, state);
+    if (2 * state.votes.length > state.reachableCount) return becomeLeader(ctx, state);
+  }
+  randomizeElectionTimeout(ctx, state);
+  resetElectionTimer(ctx, state);
+  if (ctx.params.preVote) startPreVote(ctx, state);
+  else campaign(ctx, state);
+}
+
+/** `maxTerm` bounds the number of elections during model checking. */
+const isLastTerm = (ctx: RaftContext, { currentTerm }: ServerState): boolean =>
+  ctx.params.maxTerm > 0 && currentTerm >= ctx.params.maxTerm;

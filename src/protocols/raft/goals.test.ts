@@ -1,18 +1,16 @@
-/** What must stay in reach: after a split vote somebody can still be elected, unless votes are kept for good. */
-
 import { describe, expect, it, vi } from 'vitest';
 import three from '#/catalogue/raft/scenarios/raft-three';
 import { exploreScenario } from '#/scenario/explore';
 import { scenario as schema } from '#/scenario/schema/scenario';
 import { raft } from '.';
-import type { MutantName } from './misled';
+import type { MutantName } from './mutant-names';
 
 vi.setConfig({ testTimeout: 60_000 });
 
 const goal = 'a leader can still be elected';
 const servers = ['S1', 'S2', 'S3'];
-/** Each has voted for itself in term 1, and one more election may begin. */
-const split = schema.parse({
+/** Each server has voted for itself in term 1, and one more election may start. */
+const splitVote = schema.parse({
   ...three,
   durable: {
     ...three.durable,
@@ -20,21 +18,21 @@ const split = schema.parse({
   },
 });
 
-const asked = (mutant: MutantName | 'none') =>
-  exploreScenario(split, raft, {
+const exploreGoal = (mutant: MutantName | 'none') =>
+  exploreScenario(splitVote, raft, {
     variant: { params: { mutant, maxTerm: 2 }, workload: [] },
     goals: [goal],
   });
 
-describe('when the votes of a term are spent on three', () => {
-  it('a leader of the next term is in reach', () => {
-    const { complete, goals } = asked('none');
+describe('after a three-way split vote', () => {
+  it('a leader can be elected in the next term', () => {
+    const { complete, goals } = exploreGoal('none');
     expect(complete).toBe(true);
-    expect(goals[goal]).toMatchObject({ holds: true, asked: 1 });
+    expect(goals[goal]).toMatchObject({ holds: true, checked: 1 });
   });
-  it('none is, ever, where a server keeps its vote', () => {
-    const { complete, goals } = asked('keeps-its-vote');
+  it('no leader can be elected if servers keep their votes across terms', () => {
+    const { complete, goals } = exploreGoal('keeps-its-vote');
     expect(complete).toBe(true);
-    expect(goals[goal]).toMatchObject({ holds: false, asked: 1, stuck: 1, path: [] });
+    expect(goals[goal]).toMatchObject({ holds: false, checked: 1, stuck: 1, path: [] });
   });
 });

@@ -1,7 +1,7 @@
-/** Raft, and the mistakes that can be built into it. A lesson runs it without them: `itself`. */
+/** Raft with its mutant descriptions. Lesson pages load `./core` instead, which omits them. */
 
 import type { ProtocolModule } from '../module';
-import { itself } from './itself';
+import { raftCore } from './core';
 import { mutants } from './mutants';
 
-export const raft: ProtocolModule = { ...itself, mutants };
+export const raft: ProtocolModule = { ...raftCore, mutants };

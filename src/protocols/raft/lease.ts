@@ -1,63 +1,57 @@
 /**
- * Lease reads (thesis, §6.4.1), only where they are switched on: a leader whose heartbeats a majority has answered
- * knows that nobody else is elected for as long as they keep still, and answers reads by itself. The lease lasts an
- * election time-out from when the heartbeats were sent, less what clocks may drift apart (`driftBoundPercent`). Where
- * clocks drift more, it breaks: this is the one place where Raft's safety rests on time.
- *
- * Its other half: for the smallest election time-out after hearing from a leader nobody votes, and neither does
- * whoever has just restarted and cannot remember. Leaves out asking the others how far off their clocks are.
+ * Lease reads (thesis, §6.4.1). Once a majority acknowledges a heartbeat round, the leader serves reads
+ * locally for one minimum election timeout from the start of that round, less a margin for clock drift
+ * (`driftBoundPercent`). In return, a server does not vote within that timeout of hearing from a leader or of
+ * restarting. This is the only place where Raft's safety depends on clocks.
  */
 
-import type { Context } from '#/sim';
-import { misled } from './misled';
-import { majorityAt } from './quorum';
+import { hasMutation } from './mutant-names';
+import { getQuorumValue } from './quorum';
 import type { ServerState } from './state';
+import type { RaftContext } from './types';
 
-export const usesLeases = (ctx: Context): boolean => ctx.params.reads === 'lease';
+export const usesLeases = (ctx: RaftContext): boolean => ctx.params.reads === 'lease';
 
-/** A follower has heard from its leader, or starts and may have. */
-export function noteHeard(ctx: Context, state: ServerState): void {
-  if (usesLeases(ctx)) state.heardAtUs = ctx.monotonic();
+/** Also called at startup, because the server may have heard from a leader just before crashing. */
+export function recordLeaderContact(ctx: RaftContext, state: ServerState): void {
+  if (usesLeases(ctx)) state.leaderContactUs = ctx.monotonic();
 }
 
-/** Whether it may have promised a leader not to vote for another yet. */
-export const keepsStill = (ctx: Context, state: ServerState): boolean =>
-  state.role !== 'leader' && ctx.monotonic() - state.heardAtUs < (ctx.params.electionMinUs as number);
+/** True while a leader's lease may depend on this server not voting. */
+export const isInLeaderLease = (ctx: RaftContext, state: ServerState): boolean =>
+  state.role !== 'leader' && ctx.monotonic() - state.leaderContactUs < ctx.params.electionMinUs;
 
-/** How long a lease lasts on the leader's clock. */
-export function leaseUs(ctx: Context): number {
-  const { electionMinUs, driftBoundPercent } = ctx.params as {
-    electionMinUs: number;
-    driftBoundPercent: number;
-  };
-  if (misled(ctx, 'lease-without-margin')) return electionMinUs;
+/** Returns the lease duration on the leader's clock. */
+function getLeaseDurationUs(ctx: RaftContext): number {
+  const { electionMinUs, driftBoundPercent } = ctx.params;
+  if (hasMutation(ctx, 'lease-without-margin')) return electionMinUs;
   return Math.floor((electionMinUs * (100 - driftBoundPercent)) / (100 + driftBoundPercent));
 }
 
-/** A round of heartbeats begins. */
-export function beginRound(ctx: Context, state: ServerState): void {
+/** Records the start time of a heartbeat round. */
+export function beginRound(ctx: RaftContext, state: ServerState): void {
   if (!usesLeases(ctx)) return;
   state.round++;
-  state.rounds = [...state.rounds, { round: state.round, atUs: ctx.monotonic() }];
+  state.pendingRounds = [...state.pendingRounds, { round: state.round, atUs: ctx.monotonic() }];
 }
 
-/** A follower has answered a round, and with it all earlier ones. */
-export function ackRound(ctx: Context, state: ServerState, peer: string, round: number): void {
-  if (round <= (state.heardRound[peer] as number)) return;
-  state.heardRound[peer] = round;
-  if (state.rounds.length > 0) extend(ctx, state);
+/** Records that a follower acknowledged `round`, and with it all earlier rounds. */
+export function ackRound(ctx: RaftContext, state: ServerState, peer: string, round: number): void {
+  if (round <= (state.ackedRound[peer] as number)) return;
+  state.ackedRound[peer] = round;
+  if (state.pendingRounds.length > 0) extendLease(ctx, state);
 }
 
-function extend(ctx: Context, state: ServerState): void {
+function extendLease(ctx: RaftContext, state: ServerState): void {
   const { self } = ctx;
   const { round } = state;
-  const heard = majorityAt(ctx, state, (m) => (m === self ? round : (state.heardRound[m] ?? 0)));
-  const begun = state.rounds.findLast((r) => r.round <= heard);
-  if (begun === undefined) return;
-  const from = misled(ctx, 'lease-from-the-answer') ? ctx.monotonic() : begun.atUs;
-  state.leaseUntilUs = Math.max(state.leaseUntilUs, from + leaseUs(ctx));
-  state.rounds = state.rounds.filter((r) => r.round > begun.round);
+  const quorumRound = getQuorumValue(ctx, state, (m) => (m === self ? round : (state.ackedRound[m] ?? 0)));
+  const confirmed = state.pendingRounds.findLast((r) => r.round <= quorumRound);
+  if (confirmed === undefined) return;
+  const startUs = hasMutation(ctx, 'lease-from-the-answer') ? ctx.monotonic() : confirmed.atUs;
+  state.leaseUntilUs = Math.max(state.leaseUntilUs, startUs + getLeaseDurationUs(ctx));
+  state.pendingRounds = state.pendingRounds.filter((r) => r.round > confirmed.round);
 }
 
-export const hasLease = (ctx: Context, state: ServerState): boolean =>
+export const hasLease = (ctx: RaftContext, state: ServerState): boolean =>
   usesLeases(ctx) && state.leaseUntilUs > ctx.monotonic();

@@ -1,72 +1,64 @@
-/** The log of a server (§5.3), which is the one on its disk: entries by index, and what is added or taken off. */
+/** Access to a server's log by index (§5.3). The log lives only on disk; there is no in-memory copy. */
 
-import type { Context, Json } from '#/sim';
-import { LOG, type LogEntry, SNAPSHOT, type Snapshot } from './disk';
+import { LOG, SNAPSHOT } from './disk';
+import type { LogEntry, RaftContext, Snapshot } from './types';
 
 const EMPTY: readonly LogEntry[] = [];
 
-/** The entries to look into, which grow with the log; whoever keeps them asks for `entriesOf`. */
-interface Entries {
-  readonly length: number;
-  readonly [place: number]: LogEntry;
-  slice(from: number, to: number): readonly LogEntry[];
-}
+/** Returns a live view of the log without copying it. Use `entriesOf` for a value that can be retained. */
+const viewEntries = (ctx: RaftContext) => ctx.list(LOG) ?? EMPTY;
 
-const look = (ctx: Context): Entries => (ctx.list(LOG) as unknown as Entries | undefined) ?? EMPTY;
+export const getEntries = (ctx: RaftContext): readonly LogEntry[] => ctx.durable(LOG) ?? EMPTY;
 
-export const entriesOf = (ctx: Context): readonly LogEntry[] =>
-  (ctx.durable(LOG) as unknown as readonly LogEntry[] | undefined) ?? EMPTY;
+export const getSnapshot = (ctx: RaftContext): Snapshot | undefined => ctx.durable(SNAPSHOT);
 
-export const snapshotOf = (ctx: Context): Snapshot | undefined =>
-  ctx.durable(SNAPSHOT) as unknown as Snapshot | undefined;
+/** Returns the last index covered by the snapshot, or 0. */
+export const snapshotIndex = (ctx: RaftContext): number => getSnapshot(ctx)?.lastIncludedIndex ?? 0;
 
-/** The index of the last entry that only the snapshot knows; 0 without one. */
-export const baseOf = (ctx: Context): number => snapshotOf(ctx)?.lastIncludedIndex ?? 0;
-
-export function lastIndex(ctx: Context): number {
-  const entries = look(ctx);
+export function lastIndex(ctx: RaftContext): number {
+  const entries = viewEntries(ctx);
   const last = entries[entries.length - 1];
-  return last === undefined ? baseOf(ctx) : last.index;
+  return last === undefined ? snapshotIndex(ctx) : last.index;
 }
 
-export function lastTerm(ctx: Context): number {
-  const entries = look(ctx);
+export function lastTerm(ctx: RaftContext): number {
+  const entries = viewEntries(ctx);
   const last = entries[entries.length - 1];
-  return last === undefined ? (snapshotOf(ctx)?.lastIncludedTerm ?? 0) : last.term;
+  return last === undefined ? (getSnapshot(ctx)?.lastIncludedTerm ?? 0) : last.term;
 }
 
-/** The entry at an index, if it is there and not in the snapshot. */
-export function entryAt(ctx: Context, index: number): LogEntry | undefined {
-  const entries = look(ctx);
+/** Returns the entry at `index`, unless it is compacted or beyond the end. */
+export function entryAt(ctx: RaftContext, index: number): LogEntry | undefined {
+  const entries = viewEntries(ctx);
   const first = entries[0];
   return first === undefined ? undefined : entries[index - first.index];
 }
 
-/** The term of the entry at an index; 0 before the first, −1 where the log does not say. */
-export function termAt(ctx: Context, index: number): number {
+/** Returns the term at `index`: 0 for index 0, −1 if unknown. */
+export function termAt(ctx: RaftContext, index: number): number {
   if (index === 0) return 0;
   const entry = entryAt(ctx, index);
   if (entry !== undefined) return entry.term;
-  const snapshot = snapshotOf(ctx);
+  const snapshot = getSnapshot(ctx);
   return snapshot !== undefined && snapshot.lastIncludedIndex === index ? snapshot.lastIncludedTerm : -1;
 }
 
-/** The entries from an index on; at most so many, if that is not 0. */
-export function entriesFrom(ctx: Context, index: number, most = 0): readonly LogEntry[] {
-  const entries = look(ctx);
+/** Returns up to `limit` entries starting at `index`. A limit of 0 means all. */
+export function entriesFrom(ctx: RaftContext, index: number, limit = 0): readonly LogEntry[] {
+  const entries = viewEntries(ctx);
   const first = entries[0];
   if (first === undefined || index > (entries[entries.length - 1] as LogEntry).index) return EMPTY;
-  const at = Math.max(0, index - first.index);
-  return entries.slice(at, most > 0 ? at + most : entries.length);
+  const offset = Math.max(0, index - first.index);
+  return entries.slice(offset, limit > 0 ? offset + limit : entries.length);
 }
 
-export const add = (ctx: Context, entry: LogEntry): void => ctx.append(LOG, entry as unknown as Json);
+export const appendEntry = (ctx: RaftContext, entry: LogEntry): void => ctx.append(LOG, entry);
 
-/** Takes the entries from an index on off the log. */
-export function cutFrom(ctx: Context, index: number): void {
-  const entries = entriesOf(ctx);
+/** Deletes the entry at `index` and all that follow. */
+export function truncateFrom(ctx: RaftContext, index: number): void {
+  const entries = getEntries(ctx);
   const first = entries[0];
   if (first !== undefined) {
-    ctx.persist(LOG, entries.slice(0, Math.max(0, index - first.index)) as unknown as Json);
+    ctx.persist(LOG, entries.slice(0, Math.max(0, index - first.index)));
   }
 }

@@ -1,42 +1,48 @@
-/** A majority of the members, whoever of them can be reached. */
+/** Majorities of the current configuration. */
 
-import type { Context } from '#/sim';
-import { misled } from './misled';
+import { hasMutation } from './mutant-names';
 import { isMember, type ServerState } from './state';
+import type { RaftContext } from './types';
 
-/** Of how many servers a majority is wanted. Misled, a server counts only those that have answered it lately. */
-export const electorate = (ctx: Context, state: ServerState): number =>
-  misled(ctx, 'counts-reachable') && state.role === 'leader' ? state.reachable : state.members.length;
+/** Returns the cluster size. The `counts-reachable` mutant counts only recently heard servers. */
+const getVoterCount = (ctx: RaftContext, state: ServerState): number =>
+  hasMutation(ctx, 'counts-reachable') && state.role === 'leader'
+    ? state.reachableCount
+    : state.members.length;
 
-export const isMajority = (ctx: Context, state: ServerState, count: number): boolean =>
-  2 * count > electorate(ctx, state);
+export const isMajority = (ctx: RaftContext, state: ServerState, count: number): boolean =>
+  2 * count > getVoterCount(ctx, state);
 
-/** How many of the members are among some servers. */
+/** Counts the servers that are in the current configuration. */
 export const countMembers = (state: ServerState, servers: readonly string[]): number =>
   servers.filter((server) => state.members.includes(server)).length;
 
-/** The highest number that a majority has come to, where each member is at a number of its own. */
-export function majorityAt(ctx: Context, state: ServerState, at: (member: string) => number): number {
-  const numbers = state.members.map(at);
-  // In descending order; there are few.
-  for (let n = 1; n < numbers.length; n++) {
-    const number = numbers[n] as number;
+/** Returns the highest value that a majority of the members has reached. */
+export function getQuorumValue(
+  ctx: RaftContext,
+  state: ServerState,
+  getValue: (member: string) => number,
+): number {
+  const values = state.members.map(getValue);
+  // Insertion sort, descending: clusters are small.
+  for (let n = 1; n < values.length; n++) {
+    const value = values[n] as number;
     let i = n;
-    for (; i > 0 && (numbers[i - 1] as number) < number; i--) numbers[i] = numbers[i - 1] as number;
-    numbers[i] = number;
+    for (; i > 0 && (values[i - 1] as number) < value; i--) values[i] = values[i - 1] as number;
+    values[i] = value;
   }
-  return numbers[Math.floor(electorate(ctx, state) / 2)] ?? 0;
+  return values[Math.floor(getVoterCount(ctx, state) / 2)] ?? 0;
 }
 
-/** Only where a server is misled about whom to count: notes that another has answered. */
-export function noteReached(ctx: Context, state: ServerState, from: string): void {
-  if (!misled(ctx, 'counts-reachable') || state.reached.includes(from)) return;
-  state.reached = [...state.reached, from].sort();
+/** For the `counts-reachable` mutant: records that a peer has responded. */
+export function markReachable(ctx: RaftContext, state: ServerState, from: string): void {
+  if (!hasMutation(ctx, 'counts-reachable') || state.recentPeers.includes(from)) return;
+  state.recentPeers = [...state.recentPeers, from].sort();
 }
 
-/** Only there, too: those who have answered since the last time are the ones that count until the next. */
-export function recount(ctx: Context, state: ServerState): void {
-  if (!misled(ctx, 'counts-reachable')) return;
-  state.reachable = countMembers(state, state.reached) + (isMember(ctx, state) ? 1 : 0);
-  state.reached = [];
+/** For the `counts-reachable` mutant: counts the peers that responded since the last call. */
+export function recountReachable(ctx: RaftContext, state: ServerState): void {
+  if (!hasMutation(ctx, 'counts-reachable')) return;
+  state.reachableCount = countMembers(state, state.recentPeers) + (isMember(ctx, state) ? 1 : 0);
+  state.recentPeers = [];
 }

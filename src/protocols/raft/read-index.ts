@@ -1,45 +1,51 @@
 /**
- * Reads without the log (§8; thesis, §6.4): a leader notes its commit index, makes sure that it still led after the
- * read came, by a round of heartbeats to a majority, and answers from its state machine once that has come so far. Its
- * own no-op must be committed first: before, it may not know what is.
+ * ReadIndex reads (§8; thesis, §6.4). The leader records its commit index, confirms its leadership with a
+ * heartbeat round, and replies once it has applied that index. It must commit its own no-op first, because
+ * until then its commit index may be stale.
  */
 
-import type { Context, NodeId } from '#/sim';
-import { beat } from './heartbeat';
+import type { NodeId } from '#/sim';
 import { hasLease } from './lease';
-import { misled } from './misled';
+import { hasMutation } from './mutant-names';
 import { isMajority } from './quorum';
-import { isMember, type Read, type ServerState, toPeers } from './state';
+import { broadcastHeartbeat } from './send-entries';
+import { forEachPeer, isMember, type PendingRead, type ServerState } from './state';
+import type { RaftContext } from './types';
 
-export function onRead(ctx: Context, state: ServerState, call: string, client: NodeId): void {
-  const readIndex = Math.max(state.commitIndex, state.firstOfTerm);
-  if (misled(ctx, 'reads-without-asking')) return answer(ctx, state, { call, client });
-  if (hasLease(ctx, state) && state.lastApplied >= readIndex) return answer(ctx, state, { call, client });
-  if (state.reads.some((read) => read.call === call)) return;
+export function onRead(ctx: RaftContext, state: ServerState, call: string, client: NodeId): void {
+  const readIndex = Math.max(state.commitIndex, state.noOpIndex);
+  if (hasMutation(ctx, 'reads-without-asking')) return sendReadReply(ctx, state, { call, client });
+  if (hasLease(ctx, state) && state.lastApplied >= readIndex)
+    return sendReadReply(ctx, state, { call, client });
+  if (state.pendingReads.some((read) => read.call === call)) return;
   state.round++;
-  state.reads = [...state.reads, { call, client, readIndex, round: state.round }];
-  beat(ctx, state);
-  answerReads(ctx, state);
+  state.pendingReads = [...state.pendingReads, { call, client, readIndex, round: state.round }];
+  broadcastHeartbeat(ctx, state);
+  flushReads(ctx, state);
 }
 
-const answer = (ctx: Context, state: ServerState, { call, client }: Pick<Read, 'call' | 'client'>): void =>
+const sendReadReply = (
+  ctx: RaftContext,
+  state: ServerState,
+  { call, client }: Pick<PendingRead, 'call' | 'client'>,
+): void =>
   ctx.send(client as NodeId, 'answer', { call, value: state.machine.value, index: 0, term: 0, inTerm: 0 });
 
-/** Answers the reads whose round a majority has acknowledged, as far as the state machine has come. */
-export function answerReads(ctx: Context, state: ServerState): void {
-  if (state.reads.length === 0) return;
-  const waiting: Read[] = [];
-  for (const read of state.reads) {
-    if (state.lastApplied >= read.readIndex && isConfirmed(ctx, state, read)) answer(ctx, state, read);
-    else waiting.push(read);
+/** Replies to the pending reads that are confirmed by a majority and whose index has been applied. */
+export function flushReads(ctx: RaftContext, state: ServerState): void {
+  if (state.pendingReads.length === 0) return;
+  const pending: PendingRead[] = [];
+  for (const read of state.pendingReads) {
+    if (state.lastApplied >= read.readIndex && isConfirmed(ctx, state, read)) sendReadReply(ctx, state, read);
+    else pending.push(read);
   }
-  state.reads = waiting;
+  state.pendingReads = pending;
 }
 
-function isConfirmed(ctx: Context, state: ServerState, { round }: Read): boolean {
+function isConfirmed(ctx: RaftContext, state: ServerState, { round }: PendingRead): boolean {
   let count = isMember(ctx, state) ? 1 : 0;
-  toPeers(ctx, state, (peer) => {
-    if ((state.heardRound[peer] ?? 0) >= round) count++;
+  forEachPeer(ctx, state, (peer) => {
+    if ((state.ackedRound[peer] ?? 0) >= round) count++;
   });
   return isMajority(ctx, state, count);
 }

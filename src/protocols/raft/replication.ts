@@ -1,135 +1,147 @@
 /**
- * Log replication (§5.3): a follower takes what fits its log and says so; where it does not fit it says where they
- * part, and the leader backs up by terms.
+ * Log replication (§5.3, §7). A follower appends entries that pass the consistency check. Otherwise it
+ * reports the conflict, and the leader backs up one term at a time.
  */
 
-import type { Context, Message, NodeId } from '#/sim';
+import type { NodeId } from '#/sim';
 import { advanceCommit, commitTo } from './commit';
-import { ackRound, noteHeard } from './lease';
-import { add, baseOf, cutFrom, entryAt, lastIndex, termAt } from './log';
-import { refreshMembers } from './members';
-import { misled } from './misled';
-import { answerReads } from './read-index';
-import { type AppendEntries, isBusy, replicate } from './send';
+import { entriesAfterSnapshot, LOG, SNAPSHOT } from './disk';
+import { ackRound, recordLeaderContact } from './lease';
+import { appendEntry, entryAt, getEntries, lastIndex, snapshotIndex, termAt, truncateFrom } from './log';
+import { refreshMembers } from './membership';
+import { hasMutation } from './mutant-names';
+import { flushReads } from './read-index';
+import { hasInflight, replicate } from './send-entries';
 import type { ServerState } from './state';
-import { becomeFollower, keepVote, waitForLeader } from './term';
+import { copyStateMachine } from './state-machine';
+import { becomeFollower, persistTermAndVote, resetElectionTimer } from './term';
+import type { AppendEntries, AppendEntriesReply, RaftContext, RaftMessage, Snapshot } from './types';
 
-/** Whoever speaks for the current term leads it. */
-export function hearLeader(ctx: Context, state: ServerState, leader: string): void {
+/** Recognizes the sender of an AppendEntries or InstallSnapshot as leader of the current term. */
+function acceptLeader(ctx: RaftContext, state: ServerState, leader: string): void {
   if (state.role !== 'follower') becomeFollower(ctx, state);
-  // A vote is for a term, and this one has not ended: only `learnTerm` may clear it.
-  if (misled(ctx, 'clears-vote-on-following')) {
+  // The term has not changed, so the vote must stay: only `updateTerm` may clear it.
+  if (hasMutation(ctx, 'clears-vote-on-following')) {
     state.votedFor = '';
-    keepVote(ctx, state);
+    persistTermAndVote(ctx, state);
   }
   state.leader = leader;
-  state.hearsLeader = true;
-  noteHeard(ctx, state);
-  waitForLeader(ctx, state);
+  state.hasLeaderContact = true;
+  recordLeaderContact(ctx, state);
+  resetElectionTimer(ctx, state);
 }
 
-export function onAppendEntries(ctx: Context, state: ServerState, message: Message): void {
-  const body = message.body as unknown as AppendEntries;
+export function onAppendEntries(
+  ctx: RaftContext,
+  state: ServerState,
+  message: RaftMessage<'AppendEntries'>,
+): void {
+  const body = message.body;
   const { from } = message;
   const { prevLogIndex, entries, leaderCommit, round } = body;
-  // Nobody leads the same term beside a leader: what says so comes from before, or from a server gone wrong.
+  // A term has one leader, so this message is stale or comes from a mutant.
   if (state.role === 'leader') return;
-  if (body.term < state.currentTerm && !misled(ctx, 'accepts-old-leaders')) {
+  if (body.term < state.currentTerm && !hasMutation(ctx, 'accepts-old-leaders')) {
     const term = state.currentTerm;
     ctx.send(from, 'Appended', { term, success: false, conflictIndex: 0, conflictTerm: 0, round });
     return;
   }
-  hearLeader(ctx, state, from);
-  if (misled(ctx, 'commits-what-does-not-fit')) commitTo(ctx, state, Math.min(leaderCommit, lastIndex(ctx)));
-  if (!fits(ctx, body)) {
+  acceptLeader(ctx, state, from);
+  if (hasMutation(ctx, 'commits-what-does-not-fit'))
+    commitTo(ctx, state, Math.min(leaderCommit, lastIndex(ctx)));
+  if (!matchesPrevEntry(ctx, body)) {
     const { currentTerm: term } = state;
-    ctx.send(from, 'Appended', { term, success: false, ...conflict(ctx, prevLogIndex), round });
+    ctx.send(from, 'Appended', { term, success: false, ...findConflict(ctx, prevLogIndex), round });
     return;
   }
   const matchIndex = prevLogIndex + entries.length;
-  const answer = { term: state.currentTerm, success: true, matchIndex, round };
-  if (misled(ctx, 'answers-before-storing')) {
-    ctx.send(from, 'Appended', answer);
-    store(ctx, state, body);
+  const reply: AppendEntriesReply = { term: state.currentTerm, success: true, matchIndex, round };
+  if (hasMutation(ctx, 'answers-before-storing')) {
+    ctx.send(from, 'Appended', reply);
+    storeEntries(ctx, state, body);
   } else {
-    store(ctx, state, body);
-    ctx.send(from, 'Appended', answer);
+    storeEntries(ctx, state, body);
+    ctx.send(from, 'Appended', reply);
   }
   // "min(leaderCommit, index of last new entry)" (Figure 2): beyond it the log may still be wrong.
   commitTo(ctx, state, Math.min(leaderCommit, matchIndex));
 }
 
-/** Consistency check: the entry before is there and of the same term. What a snapshot covers is committed, and fits. */
-const fits = (ctx: Context, { prevLogIndex, prevLogTerm }: AppendEntries): boolean =>
-  termAt(ctx, prevLogIndex) === prevLogTerm || prevLogIndex < baseOf(ctx);
+/** The consistency check. Entries covered by the snapshot are committed, so they always match. */
+const matchesPrevEntry = (ctx: RaftContext, { prevLogIndex, prevLogTerm }: AppendEntries): boolean =>
+  termAt(ctx, prevLogIndex) === prevLogTerm || prevLogIndex < snapshotIndex(ctx);
 
 /** "The term of the conflicting entry and the first index it stores for that term" (§5.3). */
-function conflict(ctx: Context, prevLogIndex: number): { conflictIndex: number; conflictTerm: number } {
+function findConflict(
+  ctx: RaftContext,
+  prevLogIndex: number,
+): { conflictIndex: number; conflictTerm: number } {
   const last = lastIndex(ctx);
   if (prevLogIndex > last) return { conflictIndex: last + 1, conflictTerm: 0 };
   const conflictTerm = termAt(ctx, prevLogIndex);
   let conflictIndex = prevLogIndex;
-  while (conflictIndex > baseOf(ctx) + 1 && termAt(ctx, conflictIndex - 1) === conflictTerm) conflictIndex--;
+  while (conflictIndex > snapshotIndex(ctx) + 1 && termAt(ctx, conflictIndex - 1) === conflictTerm)
+    conflictIndex--;
   return { conflictIndex, conflictTerm };
 }
 
 /**
- * "If an existing entry conflicts with a new one, delete the existing entry and all that follow it. Append any new
- * entries not already in the log" (Figure 2). What is there and fits is left alone: this may be an old message.
+ * "If an existing entry conflicts with a new one, delete the existing entry and all that follow it. Append
+ * any new entries not already in the log" (Figure 2). Matching entries are left alone, because the message
+ * may be stale.
  */
-function store(ctx: Context, state: ServerState, { prevLogIndex, entries }: AppendEntries): void {
-  if (misled(ctx, 'cuts-on-every-append') && lastIndex(ctx) > prevLogIndex) {
-    cutFrom(ctx, prevLogIndex + 1);
+function storeEntries(ctx: RaftContext, state: ServerState, { prevLogIndex, entries }: AppendEntries): void {
+  if (hasMutation(ctx, 'cuts-on-every-append') && lastIndex(ctx) > prevLogIndex) {
+    truncateFrom(ctx, prevLogIndex + 1);
     refreshMembers(ctx, state);
   }
   if (entries.length === 0) return;
-  const base = baseOf(ctx);
+  const base = snapshotIndex(ctx);
   for (const entry of entries) {
     if (entry.index <= base) continue;
-    const mine = entryAt(ctx, entry.index);
-    if (mine?.term === entry.term) continue;
-    if (mine !== undefined) {
-      cutFrom(ctx, entry.index);
+    const existing = entryAt(ctx, entry.index);
+    if (existing?.term === entry.term) continue;
+    if (existing !== undefined) {
+      truncateFrom(ctx, entry.index);
       refreshMembers(ctx, state);
     }
-    add(ctx, entry);
+    appendEntry(ctx, entry);
     if (entry.f === 'members') refreshMembers(ctx, state);
   }
 }
 
-type Appended =
-  | { readonly term: number; readonly success: true; readonly matchIndex: number; readonly round: number }
-  | {
-      readonly term: number;
-      readonly success: false;
-      readonly conflictIndex: number;
-      readonly conflictTerm: number;
-      readonly round: number;
-    };
-
-export function onAppended(ctx: Context, state: ServerState, message: Message): void {
-  const body = message.body as unknown as Appended;
+export function onAppended(ctx: RaftContext, state: ServerState, message: RaftMessage<'Appended'>): void {
+  const body = message.body;
   const { from: peer } = message;
   if (state.role !== 'leader' || body.term !== state.currentTerm) return;
   if (state.nextIndex[peer] === undefined) return;
   ackRound(ctx, state, peer, body.round);
-  answerReads(ctx, state);
-  if (!body.success) return backUp(ctx, state, peer, body.conflictIndex, body.conflictTerm);
-  gotTo(ctx, state, peer, body.matchIndex);
+  flushReads(ctx, state);
+  if (!body.success) return decrementNextIndex(ctx, state, peer, body.conflictIndex, body.conflictTerm);
+  advanceMatchIndex(ctx, state, peer, body.matchIndex);
 }
 
-/** A follower has everything up to an index. */
-export function gotTo(ctx: Context, state: ServerState, peer: NodeId, index: number): void {
+/** Records that a follower's log matches up to `index`. */
+function advanceMatchIndex(ctx: RaftContext, state: ServerState, peer: NodeId, index: number): void {
   if (index <= (state.matchIndex[peer] as number)) return;
   state.matchIndex[peer] = index;
   state.nextIndex[peer] = index + 1;
   advanceCommit(ctx, state);
   if (state.role !== 'leader') return;
-  if (lastIndex(ctx) > index && !isBusy(state, peer)) replicate(ctx, state, peer);
+  if (lastIndex(ctx) > index && !hasInflight(state, peer)) replicate(ctx, state, peer);
 }
 
-/** To the end of the conflicting term, if the leader has it too, else past it. Old refusals move nothing. */
-function backUp(ctx: Context, state: ServerState, peer: NodeId, index: number, term: number): void {
+/**
+ * Backs up to the leader's last entry of the conflicting term, or past that term if it has none. Ignores
+ * stale rejections.
+ */
+function decrementNextIndex(
+  ctx: RaftContext,
+  state: ServerState,
+  peer: NodeId,
+  index: number,
+  term: number,
+): void {
   if (index === 0) return;
   let next = index;
   if (term > 0) {
@@ -144,4 +156,43 @@ function backUp(ctx: Context, state: ServerState, peer: NodeId, index: number, t
   if (next >= (state.nextIndex[peer] as number)) return;
   state.nextIndex[peer] = next;
   replicate(ctx, state, peer);
+}
+
+/** Handles InstallSnapshot (§7, Figure 13). Snapshots are sent whole, not in chunks. */
+export function onInstallSnapshot(
+  ctx: RaftContext,
+  state: ServerState,
+  message: RaftMessage<'InstallSnapshot'>,
+): void {
+  const { term, snapshot } = message.body;
+  if (state.role === 'leader') return;
+  if (term === state.currentTerm) {
+    acceptLeader(ctx, state, message.from);
+    // Installing an older snapshot would roll back the state machine.
+    if (snapshot.lastIncludedIndex > state.commitIndex) installSnapshot(ctx, state, snapshot);
+  }
+  ctx.send(message.from, 'Installed', {
+    term: state.currentTerm,
+    matchIndex: term === state.currentTerm ? snapshot.lastIncludedIndex : 0,
+  });
+}
+
+/** "Retain log entries following it" if the log has its last entry, else "discard the entire log" (Figure 13). */
+function installSnapshot(ctx: RaftContext, state: ServerState, snapshot: Snapshot): void {
+  const { lastIncludedIndex, machine } = snapshot;
+  const rest = entriesAfterSnapshot(snapshot, getEntries(ctx));
+  ctx.persist(SNAPSHOT, snapshot);
+  ctx.persist(LOG, rest);
+  state.commitIndex = lastIncludedIndex;
+  state.lastApplied = lastIncludedIndex;
+  state.machine = copyStateMachine(machine);
+  state.appliedFrom = lastIncludedIndex + 1;
+  state.applied = [];
+  refreshMembers(ctx, state);
+}
+
+export function onInstalled(ctx: RaftContext, state: ServerState, message: RaftMessage<'Installed'>): void {
+  const { term, matchIndex } = message.body;
+  if (state.role !== 'leader' || term !== state.currentTerm) return;
+  if (state.nextIndex[message.from] !== undefined) advanceMatchIndex(ctx, state, message.from, matchIndex);
 }

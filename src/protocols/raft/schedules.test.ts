@@ -1,38 +1,44 @@
-/** Mistakes that need more than a storm: for each a schedule, told step by step, which the real Raft survives. */
+/** Hand-written fault schedules for mutants that random faults rarely expose. */
 
 import { describe, expect, it } from 'vitest';
-import { judge } from '#/checkers';
-import { historyOf } from '#/scenario/history';
-import { type Command, type LinkRef, nodeId, operationsOf } from '#/sim';
+import { checkHistory } from '#/checkers';
+import { buildHistory } from '#/scenario/history';
+import { type Command, extractOperations, type LinkRef, nodeId } from '#/sim';
 import { raft } from '.';
-import { cut, mend, type Order, restart, run, type Setting } from './five.fixture';
-import type { MutantName } from './misled';
+import { type ClusterOptions, cut, heal, restart, runCluster, type TimedCommand } from './cluster.fixture';
+import type { MutantName } from './mutant-names';
 import { mutants } from './mutants';
 
-/** One way, from each of some to each of others. */
-const oneWay = (some: readonly string[], others: readonly string[]): LinkRef[] =>
-  some.flatMap((a) => others.map((b) => ({ from: nodeId(a), to: nodeId(b) })));
-const both = (some: readonly string[], others: readonly string[]): LinkRef[] => [
-  ...oneWay(some, others),
-  ...oneWay(others, some),
+/** Returns the directed links from each source to each target. */
+const oneWay = (sources: readonly string[], targets: readonly string[]): LinkRef[] =>
+  sources.flatMap((a) => targets.map((b) => ({ from: nodeId(a), to: nodeId(b) })));
+const bothWays = (sources: readonly string[], targets: readonly string[]): LinkRef[] => [
+  ...oneWay(sources, targets),
+  ...oneWay(targets, sources),
 ];
 
-function outcome(setting: Setting, params: Setting['params'] = {}) {
-  const ran = run({ ...setting, params: { ...setting.params, ...params } });
-  const operations = operationsOf(ran.world.trace);
-  const history = historyOf('schedule', operations, raft);
-  const verdict = history && judge(history, 'cas-register', 'linearizable').verdict;
-  const safety = ran.broken.filter((name) => raft.properties[name]?.always);
-  return { saw: ran.saw, broken: verdict === 'violated' ? [...safety, 'linearizable'] : safety };
+function checkRun(options: ClusterOptions, params: ClusterOptions['params'] = {}) {
+  const result = runCluster({ ...options, params: { ...options.params, ...params } });
+  const operations = extractOperations(result.simulation.trace);
+  const history = buildHistory('schedule', operations, raft);
+  const verdict = history && checkHistory(history, 'cas-register', 'linearizable').verdict;
+  const safety = result.violations.filter((name) => raft.properties[name]?.isInvariant);
+  return {
+    results: result.results,
+    violations: verdict === 'violated' ? [...safety, 'linearizable'] : safety,
+  };
 }
 
-const drift = (at: number, node: string, driftPpm: number): Order => [
+const drift = (at: number, node: string, driftPpm: number): TimedCommand => [
   at,
   { verb: 'clock', node: nodeId(node), driftPpm } as Command,
 ];
 
-/** S2 acknowledges Alice's entry and crashes before, or after, it is on its disk; then S2 and S3 go on alone. */
-const acknowledged: Setting = {
+/**
+ * S2 crashes between acknowledging and persisting Alice's entry (in either order). S2 and S3 then continue
+ * without S1.
+ */
+const crashAfterAck: ClusterOptions = {
   servers: 3,
   seed: 5,
   durable: { alice: { home: 'S1' }, bob: { home: 'S2' } },
@@ -46,12 +52,12 @@ const acknowledged: Setting = {
       command: { verb: 'crash', node: nodeId('S2'), disk: 'kept', afterEffect: 2, on: 'AppendEntries' },
     },
   ],
-  orders: [cut(700, both(['S3'], ['S1'])), cut(900, both(['S1'], ['S2'])), restart(950, 'S2')],
+  commands: [cut(700, bothWays(['S3'], ['S1'])), cut(900, bothWays(['S1'], ['S2'])), restart(950, 'S2')],
   untilMs: 4000,
 };
 
-/** Answers to S1 take long. It is cut off one way, and those on their way to it go on prolonging its lease. */
-const slowAnswers: Setting = {
+/** Replies to S1 are slow. After its outgoing links are cut, replies still in flight extend its lease. */
+const slowReplies: ClusterOptions = {
   servers: 3,
   seed: 17,
   params: { electionMinUs: 300_000, electionMaxUs: 360_000, retryUs: 50_000 },
@@ -61,7 +67,7 @@ const slowAnswers: Setting = {
     [1250, 'bob', 'write', 2],
     [1690, 'alice', 'read'],
   ],
-  orders: [
+  commands: [
     [
       800,
       {
@@ -70,13 +76,13 @@ const slowAnswers: Setting = {
         rules: { latency: { profile: 'constant', us: 250_000 } },
       },
     ],
-    cut(1200, [...oneWay(['S1'], ['S2', 'S3']), ...both(['alice'], ['S2', 'S3'])]),
+    cut(1200, [...oneWay(['S1'], ['S2', 'S3']), ...bothWays(['alice'], ['S2', 'S3'])]),
   ],
   untilMs: 3000,
 };
 
-/** Within the bound of 20 %, S1's clock is slow and the others' are fast. */
-const unlikeClocks: Setting = {
+/** S1's clock is slow and the others are fast, all within the 20% bound. */
+const skewedClocks: ClusterOptions = {
   servers: 3,
   seed: 5,
   params: { electionMinUs: 600_000, electionMaxUs: 660_000, retryUs: 50_000, driftBoundPercent: 20 },
@@ -86,20 +92,20 @@ const unlikeClocks: Setting = {
     [2010, 'bob', 'write', 2],
     [2640, 'alice', 'read'],
   ],
-  orders: [
+  commands: [
     drift(1900, 'S1', -190_000),
     drift(1900, 'S2', 190_000),
     drift(1900, 'S3', 190_000),
-    cut(2000, both(['S1', 'alice'], ['S2', 'S3'])),
+    cut(2000, bothWays(['S1', 'alice'], ['S2', 'S3'])),
   ],
   untilMs: 4000,
 };
 
 /**
- * Ongaro's counterexample (raft-dev, 10 July 2015), with S1 to S4 as the members at first. S1 adds S5 and reaches only
- * S5; S2 or S3 is elected, removes S1 and reaches only the other. Two majorities that do not meet.
+ * Ongaro's counterexample (raft-dev, 10 July 2015), starting with members S1 to S4. S1 adds S5 and reaches
+ * only S5. S2 or S3 is elected, removes S1 and reaches only the other. The two majorities are disjoint.
  */
-const halves: Setting = {
+const disjointMajorities: ClusterOptions = {
   seed: 5,
   durable: {
     ...Object.fromEntries(
@@ -117,26 +123,26 @@ const halves: Setting = {
   script: [
     {
       when: { type: 'persisted', key: 'led', nth: 2 },
-      command: { verb: 'cut', links: both(['S4'], ['S2', 'S3']) },
+      command: { verb: 'cut', links: bothWays(['S4'], ['S2', 'S3']) },
     },
   ],
-  orders: [
-    cut(800, both(['S1', 'S5', 'alice'], ['S2', 'S3', 'S4'])),
-    cut(800, both(['bob'], ['S1', 'S4', 'S5'])),
-    mend(2300, both(['S1', 'S5', 'alice'], ['S4'])),
+  commands: [
+    cut(800, bothWays(['S1', 'S5', 'alice'], ['S2', 'S3', 'S4'])),
+    cut(800, bothWays(['bob'], ['S1', 'S4', 'S5'])),
+    heal(2300, bothWays(['S1', 'S5', 'alice'], ['S4'])),
   ],
   untilMs: 6000,
 };
 
-describe('a schedule within what Raft assumes shows what is wrong with', () => {
-  it.each<[MutantName, Setting]>([
-    ['answers-before-storing', acknowledged],
-    ['lease-from-the-answer', slowAnswers],
-    ['lease-without-margin', unlikeClocks],
-    ['changes-members-at-once', halves],
-  ])('%s', (mutant, setting) => {
+describe('scripted fault schedules', () => {
+  it.each<[MutantName, ClusterOptions]>([
+    ['answers-before-storing', crashAfterAck],
+    ['lease-from-the-answer', slowReplies],
+    ['lease-without-margin', skewedClocks],
+    ['changes-members-at-once', disjointMajorities],
+  ])('catch %s and pass correct Raft', (mutant, options) => {
     const params = raft.mutants?.[mutant]?.params ?? {};
-    expect(outcome(setting, params).broken).toEqual([]);
-    expect(outcome(setting, { ...params, mutant }).broken).toContain(mutants[mutant].breaks);
+    expect(checkRun(options, params).violations).toEqual([]);
+    expect(checkRun(options, { ...params, mutant }).violations).toContain(mutants[mutant].breaks);
   });
 });

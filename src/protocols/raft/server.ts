@@ -1,54 +1,48 @@
-/** A server: which rule of Figure 2 deals with what has come. */
+/** The server role: startup, and dispatch of messages and timers to the rules of Figure 2. */
 
-import type { Context, Json, Message, Role } from '#/sim';
 import { describe, describeDisk } from './describe';
-import { checkDisk, LED, LOG, logIn, MEMBERS, SNAPSHOT, TERM_AND_VOTE } from './disk';
-import { onRequestVote, onVote } from './election';
-import { onInstalled, onInstallSnapshot } from './install';
-import { keepsStill, noteHeard, usesLeases } from './lease';
-import { entriesOf } from './log';
-import { onPreVote, onPreVoted } from './pre-vote';
-import { noteReached } from './quorum';
-import { onHeartbeat } from './reign';
-import { onAppendEntries, onAppended } from './replication';
-import { onRequest } from './requests';
-import { isMember, type ServerState, stateFrom } from './state';
-import { drawTimeout, ELECTION, learnTerm, waitForLeader } from './term';
-import { onElectionTimeout } from './time-out';
+import { getLiveEntries, LOG, MEMBERS, SNAPSHOT, TERM_AND_VOTE, validateDisk } from './disk';
+import { onElectionTimeout, onPreVote, onPreVoted, onRequestVote, onVote } from './election';
+import { onHeartbeat, onRequest } from './leader';
+import { isInLeaderLease, recordLeaderContact, usesLeases } from './lease';
+import { getEntries } from './log';
+import { markReachable } from './quorum';
+import { onAppendEntries, onAppended, onInstalled, onInstallSnapshot } from './replication';
+import { isMember, restoreState, type ServerState } from './state';
+import { ELECTION_TIMER, randomizeElectionTimeout, resetElectionTimer, updateTerm } from './term';
+import type { RaftContext, RaftDisk, RaftMessage, RaftRole } from './types';
 
-function diskOf(ctx: Context): Readonly<Record<string, Json>> {
-  const disk: Record<string, Json> = {};
-  for (const key of [TERM_AND_VOTE, LOG, SNAPSHOT, MEMBERS, LED]) {
-    const kept = ctx.durable(key);
-    if (kept !== undefined) disk[key] = kept;
-  }
-  return disk;
+function readDisk(ctx: RaftContext): Partial<RaftDisk> {
+  const keys = [TERM_AND_VOTE, LOG, SNAPSHOT, MEMBERS] as const;
+  const entries = keys.map((key) => [key, ctx.durable(key)]);
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 
-/** From what is on disk, as after a crash: nothing else tells a server that starts from one that restarts. */
-function start(ctx: Context): ServerState {
-  const disk = diskOf(ctx);
-  const state = stateFrom(disk, ctx.nodes('server'));
-  drawTimeout(ctx, state);
-  if (isMember(ctx, state)) waitForLeader(ctx, state);
-  noteHeard(ctx, state);
+/** Builds the in-memory state from disk. A first start and a restart are handled alike. */
+function start(ctx: RaftContext): ServerState {
+  const disk = readDisk(ctx);
+  const state = restoreState(disk, ctx.nodes('server'));
+  randomizeElectionTimeout(ctx, state);
+  if (isMember(ctx, state)) resetElectionTimer(ctx, state);
+  recordLeaderContact(ctx, state);
   return state;
 }
 
 /**
- * Where others rely on a leader not being deposed, whoever hears from one takes no part in an election (thesis,
- * §4.2.3): not even the term of a candidate is taken over.
+ * With leases or pre-vote, a server that hears from a leader ignores RequestVote, including its term (thesis,
+ * §4.2.3).
  */
-const ignores = (ctx: Context, state: ServerState): boolean =>
-  (usesLeases(ctx) && keepsStill(ctx, state)) || (ctx.params.preVote === true && state.hearsLeader);
+const ignoresVoteRequests = (ctx: RaftContext, state: ServerState): boolean =>
+  (usesLeases(ctx) && isInLeaderLease(ctx, state)) || (ctx.params.preVote === true && state.hasLeaderContact);
 
-function onMessage(ctx: Context, state: ServerState, message: Message): void {
+function onMessage(ctx: RaftContext, state: ServerState, message: RaftMessage): void {
   const { kind } = message;
   if (kind === 'request') return onRequest(ctx, state, message);
-  if (kind === 'RequestVote' && ignores(ctx, state)) return;
-  const { term } = message.body as unknown as { term: number };
-  if (term > state.currentTerm && kind !== 'PreVote') learnTerm(ctx, state, term);
-  noteReached(ctx, state, message.from);
+  if (kind === 'RequestVote' && ignoresVoteRequests(ctx, state)) return;
+  if (kind === 'answer' || kind === 'redirect' || kind === 'refusal') return;
+  const { term } = message.body;
+  if (term > state.currentTerm && kind !== 'PreVote') updateTerm(ctx, state, term);
+  markReachable(ctx, state, message.from);
   switch (kind) {
     case 'AppendEntries':
       return onAppendEntries(ctx, state, message);
@@ -69,21 +63,21 @@ function onMessage(ctx: Context, state: ServerState, message: Message): void {
   }
 }
 
-export const server: Role = {
+export const server: RaftRole<ServerState> = {
   init(ctx) {
-    checkDisk(ctx.self, diskOf(ctx));
+    validateDisk(ctx.self, readDisk(ctx));
     return start(ctx);
   },
   onRecover(ctx) {
-    const disk = diskOf(ctx);
-    // A crash may have come between a snapshot and the cutting of the log that it covers.
-    const log = logIn(disk);
-    if (log.length < entriesOf(ctx).length) ctx.persist(LOG, log as unknown as Json);
+    const disk = readDisk(ctx);
+    // A crash may have happened between persisting a snapshot and truncating the log.
+    const log = getLiveEntries(disk);
+    if (log.length < getEntries(ctx).length) ctx.persist(LOG, log);
     return start(ctx);
   },
   onMessage,
-  onTimer(ctx, state: ServerState, timer) {
-    if (timer.name === ELECTION) onElectionTimeout(ctx, state);
+  onTimer(ctx, state, timer) {
+    if (timer.name === ELECTION_TIMER) onElectionTimeout(ctx, state);
     else onHeartbeat(ctx, state);
   },
   describe,

@@ -1,79 +1,77 @@
-/**
- * What a server has in memory (Figure 2, "volatile state"), with the term and the vote it has on disk. The log is not
- * here: there is one, on disk.
- */
+/** A server's volatile state (Figure 2), with a copy of the persisted term and vote. */
 
-import type { Context, NodeId } from '#/sim';
-import { logIn, MEMBERS, snapshotIn, type TermAndVote, termAndVoteIn } from './disk';
-import { copyMachine, type Machine, newMachine } from './machine';
+import type { NodeId } from '#/sim';
+import { getLiveEntries, getTermAndVote, MEMBERS } from './disk';
+import { copyStateMachine, createStateMachine } from './state-machine';
+import type { RaftContext, RaftDisk, StateMachine, TermAndVote } from './types';
 
-/** A read that waits until its leader is sure that it still leads (thesis, §6.4). */
-export interface Read {
+/** A read waiting for the leader to confirm its leadership (thesis, §6.4). */
+export interface PendingRead {
   readonly call: string;
   readonly client: string;
-  /** The state machine must have come as far as this before it may answer. */
+  /** The index that must be applied before replying. */
   readonly readIndex: number;
-  /** A majority must have acknowledged this round of heartbeats, or a later one. */
+  /** The heartbeat round that a majority must acknowledge. */
   readonly round: number;
 }
 
-/** What a server has applied, for the judges: which entry, and in which term of its own. */
-export type Applied = readonly [entry: string, inTerm: number];
+/** An applied entry and the server's term at the time, recorded for the property checks. */
+type AppliedEntry = readonly [entry: string, inTerm: number];
 
 export interface ServerState {
   role: 'follower' | 'pre-candidate' | 'candidate' | 'leader';
   currentTerm: number;
   votedFor: string;
-  /** Who leads the current term, as far as it knows; empty if it does not. */
+  /** The leader of the current term; empty if unknown. */
   leader: string;
-  /** It has heard from a leader since its election timer last fell due. */
-  hearsLeader: boolean;
-  /** With leases: when it last heard from one, on its monotonic clock; or started, and cannot remember. */
-  heardAtUs: number;
-  /** Drawn anew for each election. */
+  /** True if a leader was heard from since the election timer last fired. */
+  hasLeaderContact: boolean;
+  /** With leases: the monotonic time of the last leader contact, or of startup. */
+  leaderContactUs: number;
+  /** Randomized for each election. */
   electionTimeoutUs: number;
-  /** The members in the latest configuration of its log, committed or not (thesis, §4.1). */
+  /** The latest configuration in the log, committed or not (thesis, §4.1). */
   members: readonly string[];
   commitIndex: number;
   lastApplied: number;
-  machine: Machine;
-  /** Of a candidate: who has given it a vote, itself included. */
+  machine: StateMachine;
+  /** Candidate only: the servers that granted their vote, including itself. */
   votes: readonly string[];
-  /** Of a leader, by server. `sentIndex` is the last entry it was sent, whether or not it has come. */
+  /** Leader only: progress per follower. `sentIndex` is the last index sent, acknowledged or not. */
   nextIndex: Record<string, number>;
   matchIndex: Record<string, number>;
   sentIndex: Record<string, number>;
-  /** Of a leader: rounds of heartbeats it has begun to be sure that it leads, and the last that each server answered. */
+  /** Leader only: the current heartbeat round, and the last round that each follower acknowledged. */
   round: number;
-  heardRound: Record<string, number>;
-  /** Of a leader: the index of the first entry of its term, its no-op; reads wait for it. */
-  firstOfTerm: number;
-  reads: readonly Read[];
-  /** Of a leader with leases: when it began each round that is not yet acknowledged, and until when its lease lasts. */
-  rounds: readonly { readonly round: number; readonly atUs: number }[];
+  ackedRound: Record<string, number>;
+  /** Leader only: the index of this term's no-op. Reads wait for it to be applied. */
+  noOpIndex: number;
+  pendingReads: readonly PendingRead[];
+  /** Leader with leases only: the start times of unacknowledged rounds, and the lease expiry. */
+  pendingRounds: readonly { readonly round: number; readonly atUs: number }[];
   leaseUntilUs: number;
-  /** For the judges: what it has applied since `appliedFrom`. */
+  /** For the property checks: `applied` lists the entries applied from this index on. */
   appliedFrom: number;
-  applied: Applied[];
-  /** Only of a server that is misled to count the reachable: who has answered lately, and who had before. */
-  reached: readonly string[];
-  reachable: number;
+  applied: AppliedEntry[];
+  /** For the `counts-reachable` mutant: the peers heard in this interval, and the count from the previous one. */
+  recentPeers: readonly string[];
+  reachableCount: number;
 }
 
-/** What every register holds at first. */
-export const INITIAL = 0;
+/** The register's initial value. */
+export const INITIAL_VALUE = 0;
 
-export const newState = (
+const createState = (
   { currentTerm, votedFor }: TermAndVote,
   members: readonly string[],
-  start: { readonly index: number; readonly machine: Machine },
+  start: { readonly index: number; readonly machine: StateMachine },
 ): ServerState => ({
   role: 'follower',
   currentTerm,
   votedFor,
   leader: '',
-  hearsLeader: false,
-  heardAtUs: 0,
+  hasLeaderContact: false,
+  leaderContactUs: 0,
   electionTimeoutUs: 0,
   members,
   commitIndex: start.index,
@@ -84,38 +82,46 @@ export const newState = (
   matchIndex: {},
   sentIndex: {},
   round: 0,
-  heardRound: {},
-  firstOfTerm: 0,
-  reads: [],
-  rounds: [],
+  ackedRound: {},
+  noOpIndex: 0,
+  pendingReads: [],
+  pendingRounds: [],
   leaseUntilUs: 0,
   appliedFrom: start.index + 1,
   applied: [],
-  reached: [],
-  reachable: 0,
+  recentPeers: [],
+  reachableCount: 0,
 });
 
-/** Who the members are as far as a disk says: by the latest configuration in its log, its snapshot, or at first. */
-export function membersIn(disk: Parameters<typeof logIn>[0], all: readonly string[]): readonly string[] {
-  const latest = logIn(disk).findLast(({ f }) => f === 'members');
+/** Returns the configuration from the log, else from the snapshot, else the initial one. */
+export function getMembers(disk: Partial<RaftDisk>, allServers: readonly string[]): readonly string[] {
+  const latest = getLiveEntries(disk).findLast(({ f }) => f === 'members');
   if (latest) return latest.value as readonly string[];
-  return snapshotIn(disk)?.members ?? (disk[MEMBERS] as readonly string[] | undefined) ?? all;
+  return disk.snapshot?.members ?? disk[MEMBERS] ?? allServers;
 }
 
-/** The state of a server that starts from its disk, which may be empty. */
-export function stateFrom(disk: Parameters<typeof logIn>[0], all: readonly string[]): ServerState {
-  const snapshot = snapshotIn(disk);
-  return newState(termAndVoteIn(disk), membersIn(disk, all), {
+/** Creates a server's state from its disk, which may be empty. */
+export function restoreState(disk: Partial<RaftDisk>, allServers: readonly string[]): ServerState {
+  const snapshot = disk.snapshot;
+  return createState(getTermAndVote(disk), getMembers(disk, allServers), {
     index: snapshot?.lastIncludedIndex ?? 0,
-    machine: snapshot ? copyMachine(snapshot.machine) : newMachine(INITIAL),
+    machine: snapshot ? copyStateMachine(snapshot.machine) : createStateMachine(INITIAL_VALUE),
   });
 }
 
-export const isMember = (ctx: Context, state: ServerState): boolean => state.members.includes(ctx.self);
+export const isMember = (ctx: RaftContext, state: ServerState): boolean => state.members.includes(ctx.self);
 
-/** Sends to every other member. */
-export function toPeers(ctx: Context, state: ServerState, send: (peer: NodeId) => void): void {
+/** Calls `callback` for every member except this server. */
+export function forEachPeer(ctx: RaftContext, state: ServerState, callback: (peer: NodeId) => void): void {
   const { self } = ctx;
   const { members } = state;
-  for (let i = 0; i < members.length; i++) if (members[i] !== self) send(members[i] as NodeId);
+  for (let i = 0; i < members.length; i++) if (members[i] !== self) callback(members[i] as NodeId);
+}
+
+/** Initializes the leader's progress tracking for a follower (Figure 2, "volatile state on leaders"). */
+export function initProgress(state: ServerState, peer: string, nextIndex: number): void {
+  state.nextIndex[peer] = nextIndex;
+  state.matchIndex[peer] = 0;
+  state.sentIndex[peer] = 0;
+  state.ackedRound[peer] = 0;
 }

@@ -1,9 +1,18 @@
 import { describe, expect, it } from 'vitest';
 import { bankAndFeed } from '.';
-import { type Call, crash, cutOff, mend, ms, type Order, restart, run } from './three.fixture';
+import {
+  type Call,
+  crash,
+  heal,
+  isolateA,
+  ms,
+  restart,
+  runCluster,
+  type TimedCommand,
+} from './cluster.fixture';
 
-describe('a bank and a feed', () => {
-  const take = (at: number, client: string): Call => [
+describe('bankAndFeed', () => {
+  const withdraw = (at: number, client: string): Call => [
     at,
     client,
     'cas',
@@ -15,72 +24,94 @@ describe('a bank and a feed', () => {
     'write',
     { key: 'feed', value },
   ];
-  const calls = [take(10, 'bob'), take(20, 'alice'), post(1200, 'bob', 'rain'), post(1200, 'alice', 'sun')];
-  /** A leads, and is cut off with alice. */
-  const apart = (accountPolicy: string, feedPolicy: string, orders: Order[] = [cutOff(5)]) =>
-    run(bankAndFeed, { accountPolicy, feedPolicy }, calls, orders);
-  const brokenIn = (accountPolicy: string, feedPolicy: string) =>
-    apart(accountPolicy, feedPolicy).broken.filter((name) => name !== 'no operation answered');
+  const calls = [
+    withdraw(10, 'bob'),
+    withdraw(20, 'alice'),
+    post(1200, 'bob', 'rain'),
+    post(1200, 'alice', 'sun'),
+  ];
+  /** A is the leader and is partitioned away with alice. */
+  const runPartitioned = (
+    accountPolicy: string,
+    feedPolicy: string,
+    commands: TimedCommand[] = [isolateA(5)],
+  ) => runCluster(bankAndFeed, { accountPolicy, feedPolicy }, calls, commands);
+  const findViolations = (accountPolicy: string, feedPolicy: string) =>
+    runPartitioned(accountPolicy, feedPolicy).violations.filter((name) => name !== 'no operation answered');
 
-  it('have a policy each', () => {
-    const silence = 'unknown error "the leader does not answer"';
-    const refused = 'failed error "unavailable"';
-    expect(apart('majority', 'available').saw).toEqual([
-      silence,
-      refused,
+  it('applies a separate policy to each key', () => {
+    const leaderTimeout = 'unknown error "the leader does not answer"';
+    const unavailable = 'failed error "unavailable"';
+    expect(runPartitioned('majority', 'available').results).toEqual([
+      leaderTimeout,
+      unavailable,
       'ok value "rain"',
       'ok value "sun"',
     ]);
-    expect(apart('available', 'majority').saw).toEqual([
+    expect(runPartitioned('available', 'majority').results).toEqual([
       'ok value true',
       'ok value true',
       'ok value "rain"',
-      refused,
+      unavailable,
     ]);
-    expect(apart('leader', 'leader').saw).toEqual([silence, 'ok value true', silence, 'ok value "sun"']);
+    expect(runPartitioned('leader', 'leader').results).toEqual([
+      leaderTimeout,
+      'ok value true',
+      leaderTimeout,
+      'ok value "sun"',
+    ]);
   });
-  it('each is up, or right, by itself', () => {
-    expect(brokenIn('majority', 'available')).toEqual([
+  it('checks availability and correctness per key', () => {
+    expect(findViolations('majority', 'available')).toEqual([
       'every operation answered',
       'replicas agree',
       'the account is up',
     ]);
-    expect(brokenIn('available', 'majority')).toEqual([
+    expect(findViolations('available', 'majority')).toEqual([
       'every operation answered',
       'replicas agree',
       'nobody overdraws',
       'the feed is up',
     ]);
-    const nobody = run(bankAndFeed, { accountPolicy: 'majority' }, [take(10, 'alice')], [cutOff(5)]);
-    expect(nobody.broken).not.toContain('no operation answered');
-    expect(run(bankAndFeed, {}, [take(10, 'alice')]).broken).toContain('no operation answered');
+    const unanswered = runCluster(
+      bankAndFeed,
+      { accountPolicy: 'majority' },
+      [withdraw(10, 'alice')],
+      [isolateA(5)],
+    );
+    expect(unanswered.violations).not.toContain('no operation answered');
+    expect(runCluster(bankAndFeed, {}, [withdraw(10, 'alice')]).violations).toContain(
+      'no operation answered',
+    );
   });
-  it('are told of again after a crash, each by whoever its policy says', () => {
-    const told = (accountPolicy: string, feedPolicy: string) => {
+  it('resumes replication after a crash according to each key’s policy', () => {
+    const getSenders = (accountPolicy: string, feedPolicy: string) => {
       const params = { accountPolicy, feedPolicy };
-      const orders = [cutOff(5), crash(200, 'B'), mend(210), restart(220, 'B')];
-      const { world } = run(bankAndFeed, params, [post(10, 'bob', 'rain')], orders);
-      const sent = world.trace.filter((e) => e.type === 'sent' && e.kind === 'replicate' && e.at > ms(210));
+      const commands = [isolateA(5), crash(200, 'B'), heal(210), restart(220, 'B')];
+      const { simulation } = runCluster(bankAndFeed, params, [post(10, 'bob', 'rain')], commands);
+      const sent = simulation.trace.filter(
+        (e) => e.type === 'sent' && e.kind === 'replicate' && e.at > ms(210),
+      );
       return new Set(sent.map((e) => (e.type === 'sent' ? e.from : '')));
     };
-    expect(told('majority', 'available')).toEqual(new Set(['B']));
-    expect(told('available', 'majority')).toEqual(new Set());
+    expect(getSenders('majority', 'available')).toEqual(new Set(['B']));
+    expect(getSenders('available', 'majority')).toEqual(new Set());
   });
-  it('show what they hold, and who leads the one', () => {
-    const words = (accountPolicy: string, feedPolicy: string, asked: readonly Call[]) =>
-      run(bankAndFeed, { accountPolicy, feedPolicy }, asked).view.nodes[0]?.words;
-    const asked = [take(10, 'alice'), post(500, 'alice', 'sun')];
-    expect(words('majority', 'available', asked)).toBe('leads, 40, sun');
-    expect(words('available', 'majority', asked)).toBe('40, sun');
-    expect(words('available', 'available', [])).toBe('100');
+  it('describes the values and the leader', () => {
+    const getLabel = (accountPolicy: string, feedPolicy: string, workload: readonly Call[]) =>
+      runCluster(bankAndFeed, { accountPolicy, feedPolicy }, workload).view.nodes[0]?.label;
+    const workload = [withdraw(10, 'alice'), post(500, 'alice', 'sun')];
+    expect(getLabel('majority', 'available', workload)).toBe('leads, 40, sun');
+    expect(getLabel('available', 'majority', workload)).toBe('40, sun');
+    expect(getLabel('available', 'available', [])).toBe('100');
   });
-  it('know no other key, and compare nothing but the account', () => {
-    const { saw } = run(bankAndFeed, {}, [
+  it('rejects unknown keys and compare-and-set on the feed', () => {
+    const { results } = runCluster(bankAndFeed, {}, [
       [0, 'alice', 'cas', { key: 'feed', value: ['rain', 'sun'] }],
       [10, 'alice', 'read', { key: 'weather' }],
       [20, 'alice', 'write', 5],
     ]);
-    expect(saw).toEqual([
+    expect(results).toEqual([
       'failed error "there is no cas of feed here"',
       'failed error "there is no read of weather here"',
       'failed error "there is no write here"',

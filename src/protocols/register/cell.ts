@@ -1,72 +1,99 @@
 /**
- * What a replica holds under one key: a value with its version, and how two of them become one. Versions are
- * ordered by their number and then by the name of the replica that made them, so that no two are ever equal.
+ * Versioned values, and the rules for updating and merging them. Versions are totally ordered by number, then
+ * by the replica that wrote them.
  */
 
-import { canonical, type Json } from '#/sim';
+import { canonicalJson, type Json } from '#/sim';
 
-export interface Version {
+type Version = {
   readonly value: Json;
   readonly n: number;
-  /** The replica that made it; empty for what was there at first. */
+  /** The replica that wrote it; empty for the initial value. */
   readonly by: string;
-}
+};
 
-export interface Cell {
-  /** One, except where siblings are kept. In the order of their versions. */
+export type Cell = {
+  /** Exactly one, unless siblings are retained. Sorted by version. */
   readonly versions: readonly Version[];
-  /** Where siblings are kept: the highest version of each replica that this cell has taken in. */
+  /** With siblings: the version vector of everything merged into this cell. */
   readonly seen?: Readonly<Record<string, number>>;
-}
+};
 
-export const firstCell = (value: Json): Cell => ({ versions: [{ value, n: 0, by: '' }] });
+export const createCell = (value: Json): Cell => ({ versions: [{ value, n: 0, by: '' }] });
 
 const isAfter = (a: Version, b: Version): boolean => (a.n === b.n ? a.by > b.by : a.n > b.n);
 
-export const newest = ({ versions }: Cell): Version =>
+export const getLatestVersion = ({ versions }: Cell): Version =>
   versions.reduce((best, version) => (isAfter(version, best) ? version : best));
 
-export const same = (a: Json, b: Json): boolean => canonical(a) === canonical(b);
+export const isEqual = (a: Json, b: Json): boolean => canonicalJson(a) === canonicalJson(b);
 
-/** What a reader is given: the value, or the list of the siblings' values. */
-export const held = ({ versions }: Cell): Json =>
+/** Returns the value, or the list of sibling values. */
+export const readCell = ({ versions }: Cell): Json =>
   versions.length === 1 ? (versions[0] as Version).value : versions.map((version) => version.value);
 
-/** The highest number that a cell has heard of. */
-const highest = (cell: Cell): number => Math.max(newest(cell).n, ...Object.values(cell.seen ?? {}));
+const getMaxVersion = (cell: Cell): number =>
+  Math.max(getLatestVersion(cell).n, ...Object.values(cell.seen ?? {}));
 
-/** A cell that holds one new version, made by a replica that has seen `cell`. */
-export const written = (cell: Cell, value: Json, by: string): Cell => ({
-  versions: [{ value, n: highest(cell) + 1, by }],
+/** Returns a cell with one new version that supersedes `cell`. */
+export const writeVersion = (cell: Cell, value: Json, by: string): Cell => ({
+  versions: [{ value, n: getMaxVersion(cell) + 1, by }],
 });
 
-/** Last writer wins: the cell of the later version; the other is forgotten. */
-export const laterOf = (a: Cell, b: Cell): Cell => (isAfter(newest(b), newest(a)) ? b : a);
+/** Merges by last-writer-wins. */
+export const mergeLatest = (a: Cell, b: Cell): Cell =>
+  isAfter(getLatestVersion(b), getLatestVersion(a)) ? b : a;
 
-const seenOf = ({ versions, seen }: Cell): Readonly<Record<string, number>> =>
-  seen ?? Object.fromEntries(versions.filter(({ by }) => by !== '').map(({ by, n }) => [by, n]));
+const getVersionVector = ({ versions, seen: vector }: Cell): Readonly<Record<string, number>> =>
+  vector ?? Object.fromEntries(versions.filter(({ by }) => by !== '').map(({ by, n }) => [by, n]));
 
 /**
- * As `written`, and it remembers what it replaces, so that a copy of that is never taken for news. `ownCount`: each replica
- * counts its own changes, as in a version vector.
+ * Like `writeVersion`, but records the superseded versions so that stale copies are recognized.
+ * @param countsPerReplica Each replica numbers its own changes, as in a version vector.
  */
-export function writtenOver(cell: Cell, value: Json, by: string, ownCount = false): Cell {
-  const seen = seenOf(cell);
-  const n = Math.max(0, ...(ownCount ? [seen[by] ?? 0] : Object.values(seen))) + 1;
-  return { versions: [{ value, n, by }], seen: { ...seen, [by]: n } };
+export function writeWithVector(cell: Cell, value: Json, by: string, countsPerReplica = false): Cell {
+  const vector = getVersionVector(cell);
+  const n = Math.max(0, ...(countsPerReplica ? [vector[by] ?? 0] : Object.values(vector))) + 1;
+  return { versions: [{ value, n, by }], seen: { ...vector, [by]: n } };
 }
 
-/** Keeps what neither side has replaced: concurrent versions stay side by side, as siblings. */
-export function joined(a: Cell, b: Cell): Cell {
-  const [seenByA, seenByB] = [seenOf(a), seenOf(b)];
-  const isIn = (cell: Cell, v: Version) => cell.versions.some((w) => w.by === v.by && w.n === v.n);
-  const isNews = (v: Version, seen: Readonly<Record<string, number>>) =>
-    v.by === '' ? Object.keys(seen).length === 0 : v.n > (seen[v.by] ?? 0);
+/** Merges two cells, keeping concurrent versions as siblings. */
+export function mergeSiblings(a: Cell, b: Cell): Cell {
+  const [vectorA, vectorB] = [getVersionVector(a), getVersionVector(b)];
+  const hasVersion = (cell: Cell, v: Version) => cell.versions.some((w) => w.by === v.by && w.n === v.n);
+  const isUnseen = (v: Version, vector: Readonly<Record<string, number>>) =>
+    v.by === '' ? Object.keys(vector).length === 0 : v.n > (vector[v.by] ?? 0);
   const versions = [
-    ...a.versions.filter((v) => isIn(b, v) || isNews(v, seenByB)),
-    ...b.versions.filter((v) => !isIn(a, v) && isNews(v, seenByA)),
+    ...a.versions.filter((v) => hasVersion(b, v) || isUnseen(v, vectorB)),
+    ...b.versions.filter((v) => !hasVersion(a, v) && isUnseen(v, vectorA)),
   ].sort((v, w) => (isAfter(v, w) ? 1 : -1));
-  const seen: Record<string, number> = { ...seenByA };
-  for (const [by, n] of Object.entries(seenByB)) seen[by] = Math.max(seen[by] ?? 0, n);
-  return { versions, seen };
+  const vector: Record<string, number> = { ...vectorA };
+  for (const [by, n] of Object.entries(vectorB)) vector[by] = Math.max(vector[by] ?? 0, n);
+  return { versions, seen: vector };
+}
+
+/**
+ * A read-modify-write operation. `add` appends an item to the union of all sibling lists and returns the new
+ * list. `choose` replaces the value and returns the old one, which distinguishes deliberate replacement from
+ * a lost update.
+ */
+export type Edit = 'add' | 'choose';
+
+/** Lists are stored as display text: "flour, cheese". */
+const parseItems = (list: Json): readonly string[] => String(list).split(', ');
+
+export const unionItems = (lists: readonly Json[]): readonly string[] => [
+  ...new Set(lists.flatMap(parseItems)),
+];
+
+/** Returns the new value and the client's result, or null if `f` is not an edit. */
+export function applyEdit(
+  f: string,
+  cell: Cell,
+  value: Json,
+): { readonly next: Json; readonly result: Json } | null {
+  if (f === 'choose') return { next: value, result: readCell(cell) };
+  if (f !== 'add') return null;
+  const next = unionItems([...cell.versions.map((version) => version.value), value]).join(', ');
+  return { next, result: next };
 }

@@ -1,135 +1,132 @@
-/**
- * The asking side: it sends each call to its home replica and waits as long as its time-out says. It tries once:
- * a call that changes something may have been carried out, and asking again could do it again.
- */
+/** The client role. It sends each call to its home replica once: retrying could apply an update twice. */
 
-import type { Context, Json, Message, NodeId, Operation, Role } from '#/sim';
+import type { Json, NodeId, Operation } from '#/sim';
+import { formatValue } from './describe';
+import type { ClientRequest, OperationName, RegisterContext, RegisterRole } from './types';
 
 export interface ClientState {
   readonly home: string;
-  /** The call it waits for, as people read it; empty when there is none. */
-  waiting: string;
+  /** The pending call, formatted for display; empty if there is none. */
+  pendingCall: string;
   call: string;
-  /** What became of the last call. */
-  last: string;
+  /** The result of the last call, for display. */
+  lastResult: string;
   ok: number;
   refused: number;
   unknown: number;
 }
 
-/** A call on its way: what is asked, of what, by which call of which client. */
-export interface Request {
-  readonly call: string;
-  readonly f: string;
-  readonly key: string;
-  readonly value: Json;
-}
-
-/** Its own choice of a replica, from its disk; else the first client's is the first replica, and so on. */
-function homeOf(ctx: Context): string {
+/** Returns the replica named on disk. By default, the nth client uses the nth replica. */
+function getHomeReplica(ctx: RegisterContext): string {
   const replicas = ctx.nodes('replica');
   const chosen = ctx.durable('home');
   if (typeof chosen === 'string') return chosen;
   return replicas[ctx.nodes('client').indexOf(ctx.self) % replicas.length] ?? '';
 }
 
-/** A call's value is the operand itself, or `{key, value}` where there are several registers. */
-function operand(value: Json): { readonly key: string; readonly value: Json } {
+/** An operation's value is either the operand or `{key, value}`. */
+function parseOperand(value: Json): { readonly key: string; readonly value: Json } {
   if (value === null || typeof value !== 'object' || Array.isArray(value)) return { key: '', value };
-  const { key, value: of = null } = value as { key?: Json; value?: Json };
-  return typeof key === 'string' ? { key, value: of } : { key: '', value };
+  const { key, value: operand = null } = value as { key?: Json; value?: Json };
+  return typeof key === 'string' ? { key, value: operand } : { key: '', value };
 }
 
-const shown = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
+const WITHDRAWAL_PREFIX = 'take ';
 
-const TAKE = 'take ';
+/** Returns the amount from a formatted withdrawal, or null for other calls. */
+const parseAmount = (callLabel: string): string | null =>
+  callLabel.startsWith(WITHDRAWAL_PREFIX) ? callLabel.slice(WITHDRAWAL_PREFIX.length) : null;
 
-/** The sum, where what was asked was to take money out. */
-const sumIn = (asked: string): string | null => (asked.startsWith(TAKE) ? asked.slice(TAKE.length) : null);
-
-/** What a call takes out of an account; 0 where it does something else. */
-function takes({ f, value }: Pick<Request, 'f' | 'value'>): number {
+/** Returns the amount that a call withdraws, or 0. */
+function getWithdrawnAmount({ f, value }: Pick<ClientRequest, 'f' | 'value'>): number {
   if (f !== 'cas' || !Array.isArray(value)) return 0;
-  const out = Number(value[0]) - Number(value[1]);
-  return out > 0 ? out : 0;
+  const amount = Number(value[0]) - Number(value[1]);
+  return amount > 0 ? amount : 0;
 }
 
-function callText({ f, key, value }: Omit<Request, 'call'>): string {
-  const named = key === '' ? '' : ` ${key}`;
-  if (f === 'read') return `read${named}`;
-  const taken = takes({ f, value });
-  if (taken > 0) return `${TAKE}${taken}`;
-  const to = Array.isArray(value) ? value.map((v) => shown(v)).join(' to ') : shown(value);
-  return `${f === 'cas' ? 'change' : f}${named} ${to}`;
+function formatCall({ f, key, value }: Omit<ClientRequest, 'call'>): string {
+  const keySuffix = key === '' ? '' : ` ${key}`;
+  if (f === 'read') return `read${keySuffix}`;
+  const amount = getWithdrawnAmount({ f, value });
+  if (amount > 0) return `${WITHDRAWAL_PREFIX}${amount}`;
+  const operands = Array.isArray(value) ? value.map((v) => formatValue(v)).join(' to ') : formatValue(value);
+  return `${f === 'cas' ? 'change' : f}${keySuffix} ${operands}`;
 }
 
-const timer = (call: string): string => `time-out of ${call}`;
+const timeoutTimer = (call: string): string => `time-out of ${call}`;
 
 /**
- * One role for each kind of register: `knows` says which operations it has, under which keys. `idle`: what people see of a
- * client that hasn't asked for anything; its replica where left out.
+ * Creates the client role.
+ * @param supports Whether an operation is available on a key.
+ * @param idleLabel The label before the first call. Defaults to naming the home replica.
  */
-export const clientOf = (knows: (f: string, key: string) => boolean, idle?: string): Role => ({
+export const createClient = (
+  supports: (f: string, key: string) => f is OperationName,
+  idleLabel?: string,
+): RegisterRole<ClientState> => ({
   init: (ctx): ClientState => ({
-    home: homeOf(ctx),
-    waiting: '',
+    home: getHomeReplica(ctx),
+    pendingCall: '',
     call: '',
-    last: '',
+    lastResult: '',
     ok: 0,
     refused: 0,
     unknown: 0,
   }),
 
-  onInvoke(ctx, state: ClientState, op: Operation) {
-    const { key, value } = operand(op.value);
-    if (!knows(op.f, key)) {
+  onInvoke(ctx, state, op: Operation) {
+    const { key, value } = parseOperand(op.value);
+    if (!supports(op.f, key)) {
       state.refused++;
-      const what = `${op.f}${key === '' ? '' : ` of ${key}`}`;
-      ctx.complete(op.id, 'failed', { as: 'error', value: `there is no ${what} here` });
+      const operation = `${op.f}${key === '' ? '' : ` of ${key}`}`;
+      ctx.complete(op.id, 'failed', { as: 'error', value: `there is no ${operation} here` });
       return;
     }
     const request = { f: op.f, key, value };
     state.call = op.id;
-    state.waiting = callText(request);
+    state.pendingCall = formatCall(request);
     ctx.send(state.home as NodeId, op.f, { call: op.id, ...request });
-    const timeoutUs = ctx.params.timeoutUs as number;
-    if (timeoutUs > 0) ctx.after(timer(op.id), timeoutUs, op.id);
+    const { timeoutUs } = ctx.params;
+    if (timeoutUs > 0) ctx.after(timeoutTimer(op.id), timeoutUs, op.id);
   },
 
-  onMessage(ctx, state: ClientState, message: Message) {
-    const body = message.body as { call: string; value?: Json; why?: string; known?: 'failed' | 'unknown' };
-    const { call, value = null, why = '', known: outcome = 'unknown' } = body;
-    const answered = message.kind === 'answer';
+  onMessage(ctx, state, message) {
+    if (message.kind !== 'answer' && message.kind !== 'refusal') return;
+    const { kind, body } = message;
+    const { call } = body;
     if (call === state.call) {
-      const asked = state.waiting;
-      if (answered) state.ok++;
-      else state[outcome === 'failed' ? 'refused' : 'unknown']++;
-      const refused = sumIn(asked) === null ? `${asked}: ${why}` : 'got an error';
-      state.last = answered ? answerText(asked, value) : refused;
+      const callLabel = state.pendingCall;
+      if (kind === 'answer') {
+        state.ok++;
+        state.lastResult = formatResult(callLabel, body.value);
+      } else {
+        state[body.known === 'failed' ? 'refused' : 'unknown']++;
+        state.lastResult = parseAmount(callLabel) === null ? `${callLabel}: ${body.why}` : 'got an error';
+      }
       state.call = '';
-      state.waiting = '';
-      if ((ctx.params.timeoutUs as number) > 0) ctx.cancel(timer(call));
+      state.pendingCall = '';
+      if (ctx.params.timeoutUs > 0) ctx.cancel(timeoutTimer(call));
     }
-    if (answered) ctx.complete(call, 'ok', { as: 'value', value });
-    else ctx.complete(call, outcome, { as: 'error', value: why });
+    if (kind === 'answer') ctx.complete(call, 'ok', { as: 'value', value: body.value });
+    else ctx.complete(call, body.known, { as: 'error', value: body.why });
   },
 
-  onTimer(ctx, state: ClientState, fired) {
-    const call = fired.data as string;
+  onTimer(ctx, state, timer) {
+    const call = timer.data as string;
     if (call !== state.call) return;
-    state.last = `${state.waiting}: gave up waiting`;
+    state.lastResult = `${state.pendingCall}: gave up waiting`;
     state.unknown++;
     state.call = '';
-    state.waiting = '';
+    state.pendingCall = '';
     ctx.complete(call, 'unknown', { as: 'timeout' });
   },
 
-  describe(state: ClientState) {
-    const { home, waiting, last, ok, refused, unknown } = state;
-    const sum = sumIn(waiting);
-    const waits = sum === null ? `waits: ${waiting}` : `wants ${sum}`;
+  describe(state) {
+    const { home, pendingCall, lastResult, ok, refused, unknown } = state;
+    const amount = parseAmount(pendingCall);
+    const pendingLabel = amount === null ? `waits: ${pendingCall}` : `wants ${amount}`;
     return {
-      words: waiting !== '' ? waits : last || (idle ?? `asks ${home}`),
+      label: pendingCall !== '' ? pendingLabel : lastResult || (idleLabel ?? `asks ${home}`),
       emphasis: 'outline',
       facts: [
         { name: 'asks', value: home },
@@ -141,13 +138,13 @@ export const clientOf = (knows: (f: string, key: string) => boolean, idle?: stri
   },
 });
 
-/** "got 60" of who took money out; a write answers with what it wrote, which needs no saying twice. */
-function answerText(asked: string, value: Json): string {
-  if (asked.startsWith('read'))
-    return `${asked}: ${Array.isArray(value) ? value.map(shown).join(' or ') : shown(value)}`;
-  if (asked.startsWith('add ')) return asked.replace('add', '+');
-  if (asked.startsWith('choose ')) return asked.replace('choose', 'chose');
-  const sum = sumIn(asked);
-  if (sum !== null) return value === false ? 'got nothing' : `got ${sum}`;
-  return `${asked}: ${value === false ? 'no, it was another' : 'done'}`;
+/** Formats a completed call, such as "got 60" for a withdrawal. */
+function formatResult(callLabel: string, value: Json): string {
+  if (callLabel.startsWith('read'))
+    return `${callLabel}: ${Array.isArray(value) ? value.map(formatValue).join(' or ') : formatValue(value)}`;
+  if (callLabel.startsWith('add ')) return callLabel.replace('add', '+');
+  if (callLabel.startsWith('choose ')) return callLabel.replace('choose', 'chose');
+  const amount = parseAmount(callLabel);
+  if (amount !== null) return value === false ? 'got nothing' : `got ${amount}`;
+  return `${callLabel}: ${value === false ? 'no, it was another' : 'done'}`;
 }

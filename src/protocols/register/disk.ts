@@ -1,41 +1,39 @@
 /**
- * What a replica keeps on its disk, written in one go, so that a crash never parts a value from the memory of the
- * call that wrote it. That memory is what makes a copy of a request harmless.
+ * A replica's persistent state. Values and deduplication records are written atomically, so a duplicate
+ * request is harmless even after a crash.
  */
 
-import type { Context, Json } from '#/sim';
-import { type Cell, firstCell } from './cell';
-
-export interface Disk {
-  readonly cells: Readonly<Record<string, Cell>>;
-  /** By client: its last call that was carried out here, and what it was answered; or that was refused for good. */
-  readonly served: Readonly<Record<string, { readonly nth: number; readonly answer?: Json }>>;
-  /** Changes told to others so far, so that an acknowledgement can say which one it means. */
-  readonly changes: number;
-}
+import type { Json } from '#/sim';
+import { type Cell, createCell } from './cell';
+import type { RegisterContext, RegisterDisk, ReplicaRecord } from './types';
 
 const KEY = 'register';
-const blank: Disk = { cells: {}, served: {}, changes: 0 };
+const EMPTY_RECORD: ReplicaRecord = { cells: {}, served: {}, changes: 0 };
 
-export const diskIn = (durable: Readonly<Record<string, Json>>): Disk =>
-  (durable[KEY] as unknown as Disk | undefined) ?? blank;
+export const getRecord = (durable: Partial<RegisterDisk>): ReplicaRecord => durable[KEY] ?? EMPTY_RECORD;
 
-export const diskOf = (ctx: Context): Disk => (ctx.durable(KEY) as unknown as Disk | undefined) ?? blank;
+export const readRecord = (ctx: RegisterContext): ReplicaRecord => ctx.durable(KEY) ?? EMPTY_RECORD;
 
-/** What is held under a key; the initial value where nothing was ever written. */
-export const cellOf = (ctx: Context, state: { readonly initial: Json }, key: string): Cell =>
-  diskOf(ctx).cells[key] ?? firstCell(state.initial);
+/** Returns the cell under a key, or the initial value if it was never written. */
+export const getCell = (ctx: RegisterContext, state: { readonly initial: Json }, key: string): Cell =>
+  readRecord(ctx).cells[key] ?? createCell(state.initial);
 
-/** `alice/3` is the third call of alice. */
-export function callParts(call: string): { readonly client: string; readonly nth: number } {
+/** Parses a call ID such as `alice/3`. */
+export function parseCallId(call: string): { readonly client: string; readonly nth: number } {
   const slash = call.lastIndexOf('/');
   return { client: call.slice(0, slash), nth: Number(call.slice(slash + 1)) };
 }
 
-/** Whether a call, or a later one of its client, was served before; and if it is this one, what it was answered. */
-export function servedBefore(ctx: Context, call: string): { readonly answer: Json | undefined } | null {
-  const { client, nth } = callParts(call);
-  const last = diskOf(ctx).served[client];
+/**
+ * Returns null if the call is new. Otherwise `answer` is its result, if it is the client's latest call and
+ * has one.
+ */
+export function findServedCall(
+  ctx: RegisterContext,
+  call: string,
+): { readonly answer: Json | undefined } | null {
+  const { client, nth } = parseCallId(call);
+  const last = readRecord(ctx).served[client];
   if (last === undefined || last.nth < nth) return null;
   return { answer: last.nth === nth ? last.answer : undefined };
 }
@@ -43,21 +41,24 @@ export function servedBefore(ctx: Context, call: string): { readonly answer: Jso
 export interface Change {
   readonly key?: string;
   readonly cell?: Cell;
-  /** The call that is served by it, and its answer; without one, it is refused for good. */
+  /** The call to record as served. Without `answer`, it is rejected permanently. */
   readonly call?: string;
   readonly answer?: Json;
-  /** Whether others will be told. */
-  readonly told?: boolean;
+  /** Whether the change will be replicated asynchronously. */
+  readonly isReplicated?: boolean;
 }
 
-/** Writes a cell, the memory of a call, or both. */
-export function keep(ctx: Context, { key, cell, call, answer, told = false }: Change): void {
-  const disk = diskOf(ctx);
+/** Persists a cell, a deduplication record, or both. */
+export function persistChange(
+  ctx: RegisterContext,
+  { key, cell, call, answer, isReplicated = false }: Change,
+): void {
+  const disk = readRecord(ctx);
   const cells = key === undefined || cell === undefined ? disk.cells : { ...disk.cells, [key]: cell };
   const served = { ...disk.served };
   if (call !== undefined) {
-    const { client, nth } = callParts(call);
+    const { client, nth } = parseCallId(call);
     served[client] = answer === undefined ? { nth } : { nth, answer };
   }
-  ctx.persist(KEY, { cells, served, changes: disk.changes + (told ? 1 : 0) } as unknown as Json);
+  ctx.persist(KEY, { cells, served, changes: disk.changes + (isReplicated ? 1 : 0) });
 }

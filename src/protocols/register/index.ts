@@ -1,72 +1,93 @@
 /**
- * A register kept by several replicas, under a policy that says who may answer: one leader, a majority, or
- * whoever is asked. Three kinds: `register` is read and written, `bank` has compare-and-set as well, and
- * `bankAndFeed` keeps an account and a feed, each under a policy of its own.
+ * Replicated registers under a selectable policy: single leader, majority (ABD), tunable quorum or always
+ * available. The protocols differ in their operations, keys and display; see the README.
  */
 
-import type { Protocol } from '#/sim';
-import { clientEnds } from '../by-role';
+import { defineProtocol, type Protocol } from '#/sim';
 import type { ProtocolModule } from '../module';
-import type { Teller } from '../telling';
-import { clientOf } from './client';
+import { formatClientOutcomes } from '../selectors';
+import type { Summarizer } from '../summarizer';
+import { createClient } from './client';
 import {
-  answered,
+  createChangeLabeler,
+  createMessageFormatter,
+  formatAccountCall,
+  formatEditCall,
+  formatMessage,
+  getCellFormatter,
+} from './describe';
+import {
+  createValuesObserver,
   everyOperationAnswered,
-  isUp,
-  nobodyOverdraws,
+  formatSuccessCounts,
+  keyAvailable,
   noOperationAnswered,
   noOperationRefused,
+  noOverdraft,
   replicasAgree,
-  valuesWith,
-} from './judge';
-import { comparesAt, type Kind } from './kind';
-import { callsOfAccount, callsOfEditors, changeOf } from './lanes';
-import { replicaOf } from './replica';
-import { paidFrom, seen } from './tell';
-import { listed, planned } from './tell-edits';
-import { waits } from './tell-waits';
-import { token, tokenOf } from './token';
-import { textOf } from './words';
+} from './properties';
+import { createReplica } from './replica';
+import { supportsCas } from './state';
+import {
+  createListSummary,
+  createPayoutSummary,
+  createPlanSummary,
+  latencySummary,
+  readSummary,
+} from './summary';
+import type { OperationName, RegisterDisk, RegisterMessages, RegisterParams, RegisterSpec } from './types';
 
-/** The operations of a kind, under each of its keys. */
-const knows = (kind: Kind) => (f: string, key: string) => {
-  if (kind.keys && !kind.keys.includes(key)) return false;
-  if (kind.edit) return f === 'read' || f === kind.edit;
-  return f === 'read' || f === 'write' || (f === 'cas' && comparesAt(kind, key));
-};
+const createSupportCheck =
+  (spec: RegisterSpec) =>
+  (f: string, key: string): f is OperationName => {
+    if (spec.keys && !spec.keys.includes(key)) return false;
+    if (spec.edit) return f === 'read' || f === spec.edit;
+    return f === 'read' || f === 'write' || (f === 'cas' && supportsCas(spec, key));
+  };
 
-/** `idle`: what people see of a client that hasn't asked for anything; its replica where left out. */
-const protocolOf = (name: string, kind: Kind, idle?: string): Protocol => ({
-  name,
-  roles: {
-    client: clientOf(knows(kind), idle ?? (kind.edit && '')),
-    replica: replicaOf(kind),
-  },
-  // A crash may cut a handler short, and the disk is kept; a lost disk is beyond every policy here.
-  assumes: [
-    ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule'] as const),
-    ...(['crash', 'restart', 'pause', 'resume', 'slow'] as const),
-  ],
-  params: {
-    ...(kind.keys
-      ? Object.fromEntries(kind.keys.map((key) => [`${key}Policy`, 'leader']))
-      : { policy: 'leader' }),
-    followerReads: false,
-    writeBack: true,
-    merge: 'last writer wins',
-    versions: 'counter',
-    timeoutUs: 600_000,
-    giveUpUs: 250_000,
-    resendUs: 200_000,
-  },
-});
+/** @param idleLabel A client's label before its first call. */
+const createProtocol = (name: string, spec: RegisterSpec, idleLabel?: string): Protocol =>
+  defineProtocol<RegisterMessages, RegisterParams, RegisterDisk>({
+    name,
+    roles: {
+      client: createClient(createSupportCheck(spec), idleLabel ?? (spec.edit && '')),
+      replica: createReplica(spec),
+    },
+    // Crashes may interrupt a handler. No policy tolerates disk loss.
+    assumes: [
+      'drop',
+      'hold',
+      'release',
+      'delay',
+      'duplicate',
+      'cut',
+      'mend',
+      'rule',
+      'crash',
+      'restart',
+      'pause',
+      'resume',
+      'slow',
+    ],
+    params: {
+      ...(spec.keys
+        ? Object.fromEntries(spec.keys.map((key) => [`${key}Policy`, 'leader' as const]))
+        : { policy: 'leader' }),
+      followerReads: false,
+      writeBack: true,
+      merge: 'last writer wins',
+      versions: 'counter',
+      timeoutUs: 600_000,
+      giveUpUs: 250_000,
+      resendUs: 200_000,
+    },
+  });
 
-/** Of all three kinds. */
-const leavesOut: ProtocolModule['leavesOut'] = [
-  'There is no failover and no election: when the first replica is down or cut off, what only it may decide waits.',
+const limitations: ProtocolModule['limitations'] = [
+  'There is no failover and no election: when the first replica is down or cut off, calls that need it must wait.',
   'The replicas are always the same ones, and a client asks its own replica and no other.',
   'No disk is lost: a lost one breaks every policy here.',
-  'Nothing is deleted, and nothing is merged by what it means, as a counter or a set could be.',
+  'Nothing is deleted, and there is no type-specific merging, as for counters or sets.',
 ];
 
 const policies = ['leader', 'majority', 'available'];
@@ -76,103 +97,140 @@ const choices: ProtocolModule['choices'] = {
   versions: ['counter', 'wall clock', 'one per replica'],
 };
 
-const plain: Kind = { initial: 0, compares: false };
-const comparing = { initial: 100, compares: true, called: 'balance' } satisfies Kind;
-/** A history has one initial value for all keys, so the feed, too, begins with 100. */
-const shared = { initial: 100, compares: ['account'], keys: ['account', 'feed'] } satisfies Kind;
+const registerSpec: RegisterSpec = { initial: 0, cas: false };
+const bankSpec = { initial: 100, cas: true, valueLabel: 'balance' } satisfies RegisterSpec;
+/** A history has one initial value for all keys, so the feed also starts at 100. */
+const bankAndFeedSpec = { initial: 100, cas: ['account'], keys: ['account', 'feed'] } satisfies RegisterSpec;
 
 export const register: ProtocolModule = {
-  protocol: protocolOf('register', plain),
-  token,
-  observers: { answered, ends: clientEnds, values: valuesWith(plain.initial) },
-  laneWords: { change: changeOf(plain) },
-  tellers: { seen },
+  protocol: createProtocol('register', registerSpec),
+  formatMessage,
+  observers: {
+    answered: formatSuccessCounts,
+    ends: formatClientOutcomes,
+    values: createValuesObserver(registerSpec.initial),
+  },
+  laneLabels: { change: createChangeLabeler(registerSpec) },
+  summarizers: { reads: readSummary },
   properties: {
     'every operation answered': everyOperationAnswered,
-    'replicas agree': replicasAgree(plain.initial),
+    'replicas agree': replicasAgree(registerSpec.initial),
   },
-  leavesOut,
+  limitations,
   choices,
-  history: { object: 'register', initial: plain.initial },
+  history: { object: 'register', initial: registerSpec.initial },
 };
 
 export const bank: ProtocolModule = {
-  protocol: protocolOf('bank', comparing),
-  token,
-  observers: { answered, ends: clientEnds, values: valuesWith(comparing.initial) },
-  laneWords: { change: changeOf(comparing), call: callsOfAccount },
-  tellers: { paid: paidFrom(comparing.initial) },
+  protocol: createProtocol('bank', bankSpec),
+  formatMessage,
+  observers: {
+    answered: formatSuccessCounts,
+    ends: formatClientOutcomes,
+    values: createValuesObserver(bankSpec.initial),
+  },
+  laneLabels: { change: createChangeLabeler(bankSpec), call: formatAccountCall },
+  summarizers: { payouts: createPayoutSummary(bankSpec.initial) },
   properties: {
     'every operation answered': everyOperationAnswered,
     'no call ends in an error': noOperationRefused,
-    'replicas agree': replicasAgree(comparing.initial),
-    'nobody overdraws': nobodyOverdraws(comparing.initial),
+    'replicas agree': replicasAgree(bankSpec.initial),
+    'nobody overdraws': noOverdraft(bankSpec.initial),
   },
-  leavesOut,
+  limitations,
   choices,
-  history: { object: 'cas-register', initial: comparing.initial },
+  history: { object: 'cas-register', initial: bankSpec.initial },
 };
 
-/** What copies hold that people edit: no register, since what is written depends on what is there. */
-const editedBy = (protocol: Protocol, kind: Kind, tellers: Record<string, Teller>): ProtocolModule => ({
+/**
+ * Creates a protocol with read-modify-write edits. It has no register history, because writes depend on the
+ * current value.
+ */
+const createEditableModule = (
+  protocol: Protocol,
+  spec: RegisterSpec,
+  summarizers: Record<string, Summarizer>,
+): ProtocolModule => ({
   protocol: { ...protocol, params: { ...protocol.params, policy: 'available' } },
-  token: tokenOf(kind),
-  observers: { answered, ends: clientEnds, values: valuesWith(kind.initial, textOf(kind)) },
-  laneWords: { change: changeOf(kind), call: callsOfEditors },
-  tellers,
+  formatMessage: createMessageFormatter(spec),
+  observers: {
+    answered: formatSuccessCounts,
+    ends: formatClientOutcomes,
+    values: createValuesObserver(spec.initial, getCellFormatter(spec)),
+  },
+  laneLabels: { change: createChangeLabeler(spec), call: formatEditCall },
+  summarizers,
   properties: {
     'every operation answered': everyOperationAnswered,
-    'replicas agree': replicasAgree(kind.initial),
+    'replicas agree': replicasAgree(spec.initial),
   },
-  leavesOut,
-  // A majority has no edits: two of them could build on the same version.
+  limitations,
+  // The majority policy cannot support edits: two could build on the same version.
   choices: { ...choices, policy: ['leader', 'available'] },
 });
 
-const sign: Kind = { initial: '$10', compares: false };
-const priced = protocolOf('price', sign, '');
+const priceSpec: RegisterSpec = { initial: '$10', cas: false };
+const priceProtocol = createProtocol('price', priceSpec, '');
 
-/** A register whose reads and writes wait for as many copies as somebody says. */
+/** A register with tunable read and write quorums. */
 export const price: ProtocolModule = {
   ...register,
-  protocol: { ...priced, params: { ...priced.params, policy: 'quorum', writeCopies: 1, readCopies: 1 } },
-  observers: { answered, ends: clientEnds, values: valuesWith(sign.initial) },
-  laneWords: { change: changeOf(sign) },
-  tellers: { waits },
+  protocol: {
+    ...priceProtocol,
+    params: { ...priceProtocol.params, policy: 'quorum', writeCopies: 1, readCopies: 1 },
+  },
+  observers: {
+    answered: formatSuccessCounts,
+    ends: formatClientOutcomes,
+    values: createValuesObserver(priceSpec.initial),
+  },
+  laneLabels: { change: createChangeLabeler(priceSpec) },
+  summarizers: { latency: latencySummary },
   properties: {
     'every operation answered': everyOperationAnswered,
-    'replicas agree': replicasAgree(sign.initial),
+    'replicas agree': replicasAgree(priceSpec.initial),
   },
   choices: { ...choices, policy: ['quorum'] },
-  least: { writeCopies: 1, readCopies: 1 },
-  history: { object: 'register', initial: sign.initial },
+  minimums: { writeCopies: 1, readCopies: 1 },
+  history: { object: 'register', initial: priceSpec.initial },
 };
 
-const list = { initial: 'flour', compares: false, edit: 'add' } satisfies Kind;
-const plan = { initial: 'no plan', compares: false, edit: 'choose', versioned: true } satisfies Kind;
+const listSpec = { initial: 'flour', cas: false, edit: 'add' } satisfies RegisterSpec;
+const planSpec = {
+  initial: 'no plan',
+  cas: false,
+  edit: 'choose',
+  showsVersion: true,
+} satisfies RegisterSpec;
 
-export const shoppingList = editedBy(protocolOf('shopping-list', list), list, {
-  listed: listed(list.initial),
+export const shoppingList = createEditableModule(createProtocol('shopping-list', listSpec), listSpec, {
+  list: createListSummary(listSpec.initial),
 });
-export const dinnerPlan = editedBy(protocolOf('dinner-plan', plan), plan, { planned: planned(plan.initial) });
+export const dinnerPlan = createEditableModule(createProtocol('dinner-plan', planSpec), planSpec, {
+  plan: createPlanSummary(planSpec.initial),
+});
 
 export const bankAndFeed: ProtocolModule = {
-  protocol: protocolOf('bank-and-feed', shared),
-  token,
-  observers: { answered, ends: clientEnds, values: valuesWith(shared.initial) },
-  laneWords: { change: changeOf(shared), call: callsOfAccount },
+  protocol: createProtocol('bank-and-feed', bankAndFeedSpec),
+  formatMessage,
+  observers: {
+    answered: formatSuccessCounts,
+    ends: formatClientOutcomes,
+    values: createValuesObserver(bankAndFeedSpec.initial),
+  },
+  laneLabels: { change: createChangeLabeler(bankAndFeedSpec), call: formatAccountCall },
   properties: {
     'every operation answered': everyOperationAnswered,
     'no operation answered': noOperationAnswered,
-    'replicas agree': replicasAgree(shared.initial),
-    'nobody overdraws': nobodyOverdraws(shared.initial, shared.compares),
-    ...Object.fromEntries(shared.keys.map((key) => [`the ${key} is up`, isUp(key)])),
+    'replicas agree': replicasAgree(bankAndFeedSpec.initial),
+    'nobody overdraws': noOverdraft(bankAndFeedSpec.initial, bankAndFeedSpec.cas),
+    ...Object.fromEntries(bankAndFeedSpec.keys.map((key) => [`the ${key} is up`, keyAvailable(key)])),
   },
-  leavesOut,
+  limitations,
   choices: {
-    ...Object.fromEntries(shared.keys.map((key) => [`${key}Policy`, policies])),
+    ...Object.fromEntries(bankAndFeedSpec.keys.map((key) => [`${key}Policy`, policies])),
     merge: choices.merge as readonly string[],
     versions: choices.versions as readonly string[],
   },
-  history: { object: 'cas-register', initial: shared.initial, keys: shared.keys },
+  history: { object: 'cas-register', initial: bankAndFeedSpec.initial, keys: bankAndFeedSpec.keys },
 };

@@ -1,53 +1,61 @@
 import { expect, it } from 'vitest';
 import { price } from '.';
-import { type Call, cutOff, ms, type Order, run } from './three.fixture';
+import { type Call, isolateA, ms, runCluster, type TimedCommand } from './cluster.fixture';
 
 const write: Call = [0, 'alice', 'write', '$12'];
 
-/** What bob reads at B soon after alice has her answer, and how long each had to wait. */
-function seen(writeCopies: number, readCopies: number) {
+/** Returns what bob reads at B just after alice's write completes, with both latencies. */
+function readAfterWrite(writeCopies: number, readCopies: number) {
   const params = { writeCopies, readCopies, giveUpUs: ms(1000), resendUs: 0 };
-  const done = run(price, params, [write]).operations[0]?.completedAt ?? 0;
-  const { view, operations } = run(price, params, [write, [done / 1000 + 1, 'bob', 'read']]);
-  const reading = price.tellers?.waits?.read({ view, operations, load: null });
-  return { value: operations[1]?.seen?.value, ...reading };
+  const writtenAtUs = runCluster(price, params, [write]).operations[0]?.completedAt ?? 0;
+  const { view, operations } = runCluster(price, params, [write, [writtenAtUs / 1000 + 1, 'bob', 'read']]);
+  const summary = price.summarizers?.latency?.summarize({ view, operations, load: null });
+  return { value: operations[1]?.seen?.value, ...summary };
 }
 
-it('answers once as many copies have a write, or were read, as asked for', () => {
-  // 10 ms to a replica and 10 between two: an answer takes 20, and 20 more where another replica is asked.
-  expect(seen(1, 1)).toMatchObject({ numbers: { saved: 20, looked: 20 } });
-  expect(seen(2, 1)).toMatchObject({ outcome: 'fresh', numbers: { saved: 40, looked: 20 } });
-  expect(seen(1, 3)).toMatchObject({ outcome: 'fresh', value: '$12', numbers: { saved: 20, looked: 40 } });
-  expect(seen(3, 3)).toMatchObject({ outcome: 'fresh', value: '$12', numbers: { saved: 40, looked: 40 } });
+it('replies once the write or read quorum is reached', () => {
+  // Every link takes 10 ms: a reply takes 20 ms, plus 20 ms if another replica is involved.
+  expect(readAfterWrite(1, 1)).toMatchObject({ numbers: { saved: 20, looked: 20 } });
+  expect(readAfterWrite(2, 1)).toMatchObject({ outcome: 'fresh', numbers: { saved: 40, looked: 20 } });
+  expect(readAfterWrite(1, 3)).toMatchObject({
+    outcome: 'fresh',
+    value: '$12',
+    numbers: { saved: 20, looked: 40 },
+  });
+  expect(readAfterWrite(3, 3)).toMatchObject({
+    outcome: 'fresh',
+    value: '$12',
+    numbers: { saved: 40, looked: 40 },
+  });
 });
 
-it('says who saw an old price, and who is still waiting', () => {
-  const told = (calls: readonly Call[], params = {}, orders: readonly Order[] = []) => {
-    const { view, operations } = run(
+it('summarizes stale reads and pending calls', () => {
+  const summarizeRun = (calls: readonly Call[], params = {}, commands: readonly TimedCommand[] = []) => {
+    const { view, operations } = runCluster(
       price,
       { resendUs: 0, giveUpUs: 0, timeoutUs: 0, ...params },
       calls,
-      orders,
+      commands,
     );
-    return price.tellers?.waits?.read({ view, operations, load: null });
+    return price.summarizers?.latency?.summarize({ view, operations, load: null });
   };
-  expect(told([])).toMatchObject({ outcome: 'unchanged' });
-  expect(told([write])).toMatchObject({ outcome: 'saved' });
-  expect(told([write, [21, 'bob', 'read']])).toMatchObject({ outcome: 'fresh' });
-  expect(told([write, [21, 'bob', 'read']], {}, [cutOff(5)])).toMatchObject({
+  expect(summarizeRun([])).toMatchObject({ outcome: 'unchanged' });
+  expect(summarizeRun([write])).toMatchObject({ outcome: 'saved' });
+  expect(summarizeRun([write, [21, 'bob', 'read']])).toMatchObject({ outcome: 'fresh' });
+  expect(summarizeRun([write, [21, 'bob', 'read']], {}, [isolateA(5)])).toMatchObject({
     outcome: 'old',
     numbers: { old: 1, views: 1 },
   });
-  // Bob looks while the price is still being saved: the old one is no mistake, but it isn't the new one either.
-  expect(told([write, [2, 'bob', 'read']], { writeCopies: 3 })).toMatchObject({
+  // A read concurrent with the write may return the old price without being stale.
+  expect(summarizeRun([write, [2, 'bob', 'read']], { writeCopies: 3 })).toMatchObject({
     outcome: 'early',
     numbers: { early: 1, old: 0, views: 1 },
   });
-  expect(told([write, [21, 'bob', 'read']], { readCopies: 4, giveUpUs: ms(100) })).toMatchObject({
+  expect(summarizeRun([write, [21, 'bob', 'read']], { readCopies: 4, giveUpUs: ms(100) })).toMatchObject({
     outcome: 'no answer',
     numbers: { unanswered: 1 },
   });
-  // Four copies there are not.
-  expect(told([write], { writeCopies: 4 })).toMatchObject({ outcome: 'saving' });
-  expect(told([write, [21, 'bob', 'read']], { readCopies: 4 })).toMatchObject({ outcome: 'looking' });
+  // There are only three replicas.
+  expect(summarizeRun([write], { writeCopies: 4 })).toMatchObject({ outcome: 'saving' });
+  expect(summarizeRun([write, [21, 'bob', 'read']], { readCopies: 4 })).toMatchObject({ outcome: 'looking' });
 });

@@ -1,36 +1,105 @@
-/** A replica: it hands each call to the policy in force, and each message to whoever it concerns. */
+/** The replica role: dispatches requests to the configured policy, and implements the `leader` policy. */
 
-import type { Context, Message, NodeId, Role } from '#/sim';
-import type { Request } from './client';
-import { comparesAt, type Kind } from './kind';
-import { byLeader, passBack, passOn } from './leader';
-import { carryOut } from './local';
-import { byMajority, giveUp, onQuery, onStore, onStored, onValue } from './majority';
-import { byQuorum } from './quorum';
-import { isTellTimer, onReplicate, onReplicated, spreadAll, tellAgain } from './spread';
-import { clientBehind, leaderOf, newState, policyOf, type ReplicaState, refuse } from './state';
-import { describe } from './words';
+import type { NodeId } from '#/sim';
+import {
+  executeLocally,
+  isResendTimer,
+  onReplicate,
+  onReplicated,
+  readLocally,
+  replicateAllKeys,
+  resendUpdates,
+} from './async-replication';
+import { describe } from './describe';
+import {
+  abortRound,
+  onQuery,
+  onStore,
+  onStored,
+  onValue,
+  serveViaMajority,
+  serveViaQuorum,
+} from './quorum-replication';
+import {
+  cancelPeerTimeout,
+  createState,
+  getClient,
+  getLeader,
+  getPolicy,
+  type ReplicaState,
+  sendRejection,
+  startPeerTimeout,
+  supportsCas,
+} from './state';
+import type { ClientRequest, RegisterContext, RegisterMessage, RegisterRole, RegisterSpec } from './types';
 
-/** Whether changes under a key go through the first replica. */
-function isLed(ctx: Context, kind: Kind, key: string): boolean {
-  const policy = policyOf(ctx, key);
-  return policy === 'leader' || (policy === 'majority' && comparesAt(kind, key));
+/** Forwards a request to the leader, and waits twice as long as the leader itself would. */
+function forwardToLeader(ctx: RegisterContext, state: ReplicaState, request: ClientRequest): void {
+  state.forwarded[request.call] = request.f;
+  ctx.send(getLeader(ctx), 'forward', { ...request });
+  startPeerTimeout(ctx, request.call, 2);
 }
 
-const hasLeader = (ctx: Context, kind: Kind): boolean =>
-  (kind.keys ?? ['']).some((key) => isLed(ctx, kind, key));
-
-function serve(ctx: Context, state: ReplicaState, kind: Kind, request: Request, from: NodeId): void {
-  const policy = policyOf(ctx, request.key);
-  if (policy === 'available') return carryOut(ctx, state, request, from);
-  if (policy === 'quorum') return byQuorum(ctx, state, request, from);
-  if (policy === 'leader') return byLeader(ctx, state, request, from);
-  const toLeader = comparesAt(kind, request.key) && request.f !== 'read' && ctx.self !== leaderOf(ctx);
-  if (toLeader) passOn(ctx, state, request);
-  else byMajority(ctx, state, request, from);
+/**
+ * The `leader` policy: the first replica executes every call and replicates asynchronously. Followers forward
+ * calls, except reads if `followerReads` is set. There is no failover.
+ */
+function serveViaLeader(
+  ctx: RegisterContext,
+  state: ReplicaState,
+  request: ClientRequest,
+  from: NodeId,
+): void {
+  if (ctx.self === getLeader(ctx)) return executeLocally(ctx, state, request, from);
+  if (request.f === 'read' && ctx.params.followerReads) return readLocally(ctx, state, request, from);
+  forwardToLeader(ctx, state, request);
 }
 
-function onMessage(ctx: Context, state: ReplicaState, kind: Kind, message: Message): void {
+/** Relays the leader's reply to the client, even after a timeout. */
+function relayReply(
+  ctx: RegisterContext,
+  state: ReplicaState,
+  message: RegisterMessage<'answer' | 'refusal'>,
+): void {
+  const { call } = message.body;
+  if (Object.hasOwn(state.forwarded, call)) {
+    delete state.forwarded[call];
+    cancelPeerTimeout(ctx, call);
+  }
+  ctx.send(getClient(call), message.kind, message.body);
+}
+
+/** True if updates to the key go through the first replica. */
+function usesLeader(ctx: RegisterContext, spec: RegisterSpec, key: string): boolean {
+  const policy = getPolicy(ctx, key);
+  return policy === 'leader' || (policy === 'majority' && supportsCas(spec, key));
+}
+
+const hasLeader = (ctx: RegisterContext, spec: RegisterSpec): boolean =>
+  (spec.keys ?? ['']).some((key) => usesLeader(ctx, spec, key));
+
+function serve(
+  ctx: RegisterContext,
+  state: ReplicaState,
+  spec: RegisterSpec,
+  request: ClientRequest,
+  from: NodeId,
+): void {
+  const policy = getPolicy(ctx, request.key);
+  if (policy === 'available') return executeLocally(ctx, state, request, from);
+  if (policy === 'quorum') return serveViaQuorum(ctx, state, request, from);
+  if (policy === 'leader') return serveViaLeader(ctx, state, request, from);
+  const mustForward = supportsCas(spec, request.key) && request.f !== 'read' && ctx.self !== getLeader(ctx);
+  if (mustForward) forwardToLeader(ctx, state, request);
+  else serveViaMajority(ctx, state, request, from);
+}
+
+function onMessage(
+  ctx: RegisterContext,
+  state: ReplicaState,
+  spec: RegisterSpec,
+  message: RegisterMessage,
+): void {
   switch (message.kind) {
     case 'read':
     case 'write':
@@ -38,10 +107,10 @@ function onMessage(ctx: Context, state: ReplicaState, kind: Kind, message: Messa
     case 'add':
     case 'choose':
     case 'forward':
-      return serve(ctx, state, kind, message.body as unknown as Request, message.from);
+      return serve(ctx, state, spec, message.body, message.from);
     case 'answer':
     case 'refusal':
-      return passBack(ctx, state, message);
+      return relayReply(ctx, state, message);
     case 'replicate':
       return onReplicate(ctx, state, message);
     case 'replicated':
@@ -57,33 +126,39 @@ function onMessage(ctx: Context, state: ReplicaState, kind: Kind, message: Messa
   }
 }
 
-/** A follower that hears nothing from the leader cannot know what became of a change; a read has changed nothing. */
-function giveUpOnLeader(ctx: Context, state: ReplicaState, call: string): void {
+/** After a leader timeout, an update has an unknown outcome, while a read has simply failed. */
+function onLeaderTimeout(ctx: RegisterContext, state: ReplicaState, call: string): void {
   const f = state.forwarded[call];
   delete state.forwarded[call];
-  refuse(ctx, clientBehind(call), call, 'the leader does not answer', f === 'read' ? 'failed' : 'unknown');
+  sendRejection(
+    ctx,
+    getClient(call),
+    call,
+    'the leader does not answer',
+    f === 'read' ? 'failed' : 'unknown',
+  );
 }
 
-export const replicaOf = (kind: Kind): Role => {
-  const look = (ctx: Context, state: ReplicaState) => {
-    state.leads = hasLeader(ctx, kind) && ctx.self === leaderOf(ctx);
+export const createReplica = (spec: RegisterSpec): RegisterRole<ReplicaState> => {
+  const refreshLeadership = (ctx: RegisterContext, state: ReplicaState) => {
+    state.isLeader = hasLeader(ctx, spec) && ctx.self === getLeader(ctx);
     return state;
   };
   return {
-    init: (ctx) => look(ctx, newState(kind.initial)),
+    init: (ctx) => refreshLeadership(ctx, createState(spec.initial)),
     onRecover(ctx) {
-      const state = look(ctx, newState(kind.initial));
-      spreadAll(ctx, state);
+      const state = refreshLeadership(ctx, createState(spec.initial));
+      replicateAllKeys(ctx, state);
       return state;
     },
-    onMessage: (ctx, state: ReplicaState, message) => onMessage(ctx, look(ctx, state), kind, message),
-    onTimer(ctx, state: ReplicaState, timer) {
-      look(ctx, state);
-      if (isTellTimer(timer.name)) return tellAgain(ctx, state);
+    onMessage: (ctx, state, message) => onMessage(ctx, refreshLeadership(ctx, state), spec, message),
+    onTimer(ctx, state, timer) {
+      refreshLeadership(ctx, state);
+      if (isResendTimer(timer.name)) return resendUpdates(ctx, state);
       const call = timer.data as string;
-      if (Object.hasOwn(state.forwarded, call)) giveUpOnLeader(ctx, state, call);
-      else giveUp(ctx, state, call);
+      if (Object.hasOwn(state.forwarded, call)) onLeaderTimeout(ctx, state, call);
+      else abortRound(ctx, state, call);
     },
-    describe: (state: ReplicaState, durable) => describe(kind, state, durable),
+    describe: (state, durable) => describe(spec, state, durable),
   };
 };

@@ -1,85 +1,88 @@
-/** What a replica has in memory, and what all policies do with a request. */
+/** A replica's volatile state, and helpers shared by all policies. */
 
-import type { Context, Json, NodeId } from '#/sim';
+import type { Json, NodeId } from '#/sim';
 import type { Cell } from './cell';
-import type { Request } from './client';
-import { callParts } from './disk';
+import { parseCallId } from './disk';
+import type { ClientRequest, RegisterContext, RegisterSpec } from './types';
 
-/** A call that a replica carries out by asking a majority: first what they hold, then to hold something. */
-export interface Quest {
-  readonly request: Request;
-  /** Who asked: the client, or a replica on its behalf. */
+/** A request in progress under the `majority` or `quorum` policy. */
+export interface QuorumRound {
+  readonly request: ClientRequest;
+  /** The client, or the replica that forwarded the request. */
   readonly from: NodeId;
-  phase: 'asking' | 'storing';
-  /** Replicas that have answered in this phase, itself among them. */
-  heard: readonly NodeId[];
-  /** The latest of what they hold. */
-  best: Cell;
+  phase: 'querying' | 'storing';
+  /** The replicas that have replied in this phase, including this one. */
+  responders: readonly NodeId[];
+  /** The latest cell among the replies. */
+  latest: Cell;
   answer: Json;
 }
 
 export interface ReplicaState {
   readonly initial: Json;
-  /** Whether others turn to it, as far as it knew when it last did something. */
-  leads: boolean;
-  quests: Record<string, Quest>;
-  /** Calls passed on to the leader and not answered yet, by the call. */
+  /** For display; refreshed on every event. */
+  isLeader: boolean;
+  rounds: Record<string, QuorumRound>;
+  /** The operation names of pending forwarded calls, by call ID. */
   forwarded: Record<string, string>;
-  /** By replica and key: the change it has been told of and has not acknowledged. */
-  unconfirmed: Record<string, Record<string, number>>;
+  /** The last unacknowledged change, by peer and key. */
+  unacked: Record<string, Record<string, number>>;
 }
 
-export const newState = (initial: Json): ReplicaState => ({
+export const createState = (initial: Json): ReplicaState => ({
   initial,
-  leads: false,
-  quests: {},
+  isLeader: false,
+  rounds: {},
   forwarded: {},
-  unconfirmed: {},
+  unacked: {},
 });
 
-export const others = (ctx: Context): readonly NodeId[] =>
+export const getPeers = (ctx: RegisterContext): readonly NodeId[] =>
   ctx.nodes('replica').filter((id) => id !== ctx.self);
 
-/** Who may answer for a key: where several kinds of data are kept, each may have a policy of its own. */
-export const policyOf = (ctx: Context, key: string) => ctx.params[`${key}Policy`] ?? ctx.params.policy;
+/** Returns the key's own policy, or else the global one. */
+export const getPolicy = (ctx: RegisterContext, key: string) =>
+  ctx.params[`${key}Policy`] ?? ctx.params.policy;
 
-/** The first replica. Nobody takes its place when it is down. */
-export const leaderOf = (ctx: Context): NodeId => ctx.nodes('replica')[0] as NodeId;
+/** The first replica. There is no failover. */
+export const getLeader = (ctx: RegisterContext): NodeId => ctx.nodes('replica')[0] as NodeId;
 
-export const majorityOf = (ctx: Context): number => Math.floor(ctx.nodes('replica').length / 2) + 1;
+const getMajoritySize = (ctx: RegisterContext): number => Math.floor(ctx.nodes('replica').length / 2) + 1;
 
-/** How many replicas a call must have heard in its phase, the one that was asked among them. */
-export function enoughFor(ctx: Context, { request, phase }: Quest): number {
-  if (policyOf(ctx, request.key) !== 'quorum') return majorityOf(ctx);
-  return (phase === 'asking' ? ctx.params.readCopies : ctx.params.writeCopies) as number;
+/** Returns the number of replies, including the local one, that complete the current phase. */
+export function getQuorumSize(ctx: RegisterContext, { request, phase }: QuorumRound): number {
+  if (getPolicy(ctx, request.key) !== 'quorum') return getMajoritySize(ctx);
+  return (phase === 'querying' ? ctx.params.readCopies : ctx.params.writeCopies) ?? 1;
 }
 
-export function answer(ctx: Context, to: NodeId, call: string, value: Json): void {
+export function sendReply(ctx: RegisterContext, to: NodeId, call: string, value: Json): void {
   ctx.send(to, 'answer', { call, value });
 }
 
-/** `known` is `failed` only where the call certainly has no effect and never will. */
-export function refuse(
-  ctx: Context,
+/** `outcome` is `failed` only if the call can never take effect. */
+export function sendRejection(
+  ctx: RegisterContext,
   to: NodeId,
   call: string,
-  why: string,
-  known: 'failed' | 'unknown',
+  reason: string,
+  outcome: 'failed' | 'unknown',
 ): void {
-  ctx.send(to, 'refusal', { call, why, known });
+  ctx.send(to, 'refusal', { call, why: reason, known: outcome });
 }
 
-export const patience = (call: string): string => `give up on ${call}`;
+const peerTimeoutTimer = (call: string): string => `give up on ${call}`;
 
-/** From here on the replica waits for others; with no patience set it waits for ever. */
-export function startWaiting(ctx: Context, call: string, times = 1): void {
-  const giveUpUs = (ctx.params.giveUpUs as number) * times;
-  if (giveUpUs > 0) ctx.after(patience(call), giveUpUs, call);
+/** Starts the timeout for peers, unless `giveUpUs` is 0. */
+export function startPeerTimeout(ctx: RegisterContext, call: string, multiplier = 1): void {
+  const giveUpUs = ctx.params.giveUpUs * multiplier;
+  if (giveUpUs > 0) ctx.after(peerTimeoutTimer(call), giveUpUs, call);
 }
 
-export function stopWaiting(ctx: Context, call: string): void {
-  if ((ctx.params.giveUpUs as number) > 0) ctx.cancel(patience(call));
+export function cancelPeerTimeout(ctx: RegisterContext, call: string): void {
+  if (ctx.params.giveUpUs > 0) ctx.cancel(peerTimeoutTimer(call));
 }
 
-/** The client behind a call, whoever passed it on. */
-export const clientBehind = (call: string): NodeId => callParts(call).client as NodeId;
+export const getClient = (call: string): NodeId => parseCallId(call).client as NodeId;
+
+export const supportsCas = ({ cas }: RegisterSpec, key: string): boolean =>
+  typeof cas === 'boolean' ? cas : cas.includes(key);

@@ -1,4 +1,4 @@
-/** Places on the way from a server in London to Sydney and beyond, with their distance from London as the crow flies. */
+/** Cities on the way from London to Sydney and beyond, with their great-circle distances from London. */
 
 export const places = [
   { name: 'London', km: 0, latitude: 51.51, longitude: -0.13 },

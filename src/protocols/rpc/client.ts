@@ -1,100 +1,109 @@
 /**
- * The calling side: it sends a charge, waits for an answer as long as its time-out says, and perhaps tries
- * again. What its code saw and what is known to have happened are kept apart.
+ * The client role. It sends a charge, waits for a reply until the timeout, and may retry. The response it
+ * observed is tracked separately from the call's outcome.
  */
 
-import type { Context, Message, Operation, Role } from '#/sim';
-import type { BackOffKind } from '../policies/back-off';
-import type { Draw } from '../policies/draw';
-import { afterSilence, firstTry, type RetryPolicy, type RetryState } from '../policies/retry';
+import type { Message, Operation } from '#/sim';
+import {
+  decideRetry,
+  FIRST_ATTEMPT,
+  type RandomInt,
+  type RetryPolicy,
+  type RetryState,
+} from '../policies/retry';
+import type { RpcContext, RpcMessages, RpcParams, RpcRole } from './types';
 
-export type Saw = 'receipt' | 'error reply' | 'time-out';
+type Response = 'receipt' | 'error reply' | 'time-out';
 
 interface Call {
   readonly amount: number;
   readonly retry: RetryState;
-  readonly saw: Saw | null;
-  readonly lateAnswers: number;
+  readonly response: Response | null;
+  readonly lateReplies: number;
 }
 
 export interface ClientState {
   calls: Record<string, Call>;
 }
 
-const timer = (call: string): string => `time-out of ${call}`;
-const pause = (call: string): string => `pause before retrying ${call}`;
+const timeoutTimer = (call: string): string => `time-out of ${call}`;
+const retryTimer = (call: string): string => `pause before retrying ${call}`;
 
-/** Jitter falls on one of sixteen places, few enough for a search to try each. */
-const coarse =
-  (ctx: Context): Draw =>
+/** Limits jitter to sixteen values, few enough for the model checker to try each. */
+const coarseRandom =
+  (ctx: RpcContext): RandomInt =>
   (n) =>
     n <= 16 ? ctx.choose(n) : Math.floor((ctx.choose(16) * n) / 16);
 
-const policyOf = ({ retries, backOff, retryPauseUs, retryCapUs }: Context['params']): RetryPolicy => ({
-  retries: retries as number,
-  backOff: { kind: backOff as BackOffKind, baseUs: retryPauseUs as number, capUs: retryCapUs as number },
+const getRetryPolicy = ({ retries, backOff, retryPauseUs, retryCapUs }: RpcParams): RetryPolicy => ({
+  retries,
+  backoff: { kind: backOff, baseUs: retryPauseUs, capUs: retryCapUs },
 });
 
-function send(ctx: Context, call: string, amount: number): void {
+function send(ctx: RpcContext, call: string, amount: number): void {
   const server = ctx.nodes('server')[0];
   if (server === undefined) return;
   ctx.send(server, 'charge', { call, amount });
-  ctx.after(timer(call), ctx.params.timeoutUs as number, call);
+  ctx.after(timeoutTimer(call), ctx.params.timeoutUs, call);
 }
 
-function onInvoke(ctx: Context, state: ClientState, op: Operation): void {
+function onInvoke(ctx: RpcContext, state: ClientState, op: Operation): void {
   const amount = typeof op.value === 'number' ? op.value : 0;
-  state.calls[op.id] = { amount, retry: firstTry, saw: null, lateAnswers: 0 };
+  state.calls[op.id] = { amount, retry: FIRST_ATTEMPT, response: null, lateReplies: 0 };
   send(ctx, op.id, amount);
 }
 
-function onMessage(ctx: Context, state: ClientState, message: Message): void {
-  const body = message.body as { call: string; code?: string; charged?: number };
+function onMessage(ctx: RpcContext, state: ClientState, message: Message<RpcMessages>): void {
+  if (message.kind === 'charge') return;
+  const { body } = message;
   const call = state.calls[body.call];
   if (call === undefined) return;
-  const receipt = message.kind === 'receipt';
-  const seen = receipt
-    ? ({ as: 'value', value: body.charged ?? 0 } as const)
-    : ({ as: 'error', value: body.code ?? 'error' } as const);
-  const known = receipt ? 'ok' : body.code === 'declined' ? 'failed' : 'unknown';
-  if (call.saw !== null) {
-    state.calls[body.call] = { ...call, lateAnswers: call.lateAnswers + 1 };
-    ctx.complete(body.call, known, seen);
+  const isReceipt = message.kind === 'receipt';
+  const seen = isReceipt
+    ? ({ as: 'value', value: message.body.charged } as const)
+    : ({ as: 'error', value: message.body.code } as const);
+  const outcome = isReceipt ? 'ok' : message.body.code === 'declined' ? 'failed' : 'unknown';
+  if (call.response !== null) {
+    state.calls[body.call] = { ...call, lateReplies: call.lateReplies + 1 };
+    ctx.complete(body.call, outcome, seen);
     return;
   }
-  state.calls[body.call] = { ...call, saw: receipt ? 'receipt' : 'error reply' };
-  ctx.cancel(timer(body.call));
-  ctx.cancel(pause(body.call));
-  ctx.complete(body.call, known, seen);
+  state.calls[body.call] = { ...call, response: isReceipt ? 'receipt' : 'error reply' };
+  ctx.cancel(timeoutTimer(body.call));
+  ctx.cancel(retryTimer(body.call));
+  ctx.complete(body.call, outcome, seen);
 }
 
-function onTimer(ctx: Context, state: ClientState, fired: { name: string; data: unknown }): void {
-  const id = fired.data as string;
+function onTimer(ctx: RpcContext, state: ClientState, timer: { name: string; data: unknown }): void {
+  const id = timer.data as string;
   const call = state.calls[id];
-  if (call === undefined || call.saw !== null) return;
-  if (fired.name === pause(id)) return send(ctx, id, call.amount);
-  const verdict = afterSilence(call.retry, policyOf(ctx.params), coarse(ctx));
-  if (!verdict.again) {
-    state.calls[id] = { ...call, saw: 'time-out' };
+  if (call === undefined || call.response !== null) return;
+  if (timer.name === retryTimer(id)) return send(ctx, id, call.amount);
+  const decision = decideRetry(call.retry, getRetryPolicy(ctx.params), coarseRandom(ctx));
+  if (!decision.shouldRetry) {
+    state.calls[id] = { ...call, response: 'time-out' };
     ctx.note(
-      `${ctx.self} gives up on ${id} after ${call.retry.tries === 1 ? 'one try' : `${call.retry.tries} tries`}.`,
+      `${ctx.self} gives up on ${id} after ${call.retry.attempts === 1 ? 'one try' : `${call.retry.attempts} tries`}.`,
     );
     ctx.complete(id, 'unknown', { as: 'timeout' });
     return;
   }
-  state.calls[id] = { ...call, retry: verdict.state };
-  if (verdict.afterUs > 0) ctx.after(pause(id), verdict.afterUs, id);
+  state.calls[id] = { ...call, retry: decision.state };
+  if (decision.delayUs > 0) ctx.after(retryTimer(id), decision.delayUs, id);
   else send(ctx, id, call.amount);
 }
 
-function words(calls: readonly Call[]): string {
+function formatStatus(calls: readonly Call[]): string {
   const last = calls.at(-1);
   if (!last) return 'idle';
-  if (last.saw === null) return last.retry.tries > 1 ? `waiting, try ${last.retry.tries}` : 'waiting';
-  return { receipt: 'has a receipt', 'error reply': 'got an error', 'time-out': 'gave up waiting' }[last.saw];
+  if (last.response === null)
+    return last.retry.attempts > 1 ? `waiting, try ${last.retry.attempts}` : 'waiting';
+  return { receipt: 'has a receipt', 'error reply': 'got an error', 'time-out': 'gave up waiting' }[
+    last.response
+  ];
 }
 
-export const client: Role = {
+export const client: RpcRole<ClientState> = {
   init: (): ClientState => ({ calls: {} }),
   onInvoke,
   onMessage,
@@ -102,12 +111,12 @@ export const client: Role = {
   describe(state: ClientState) {
     const calls = Object.keys(state.calls).map((id) => state.calls[id] as Call);
     return {
-      words: words(calls),
+      label: formatStatus(calls),
       emphasis: 'filled',
       facts: Object.keys(state.calls).map((id) => {
         const call = state.calls[id] as Call;
-        const late = call.lateAnswers > 0 ? `, then ${call.lateAnswers} late` : '';
-        return { name: id, value: `${call.saw ?? 'waiting'}, ${call.retry.tries} sent${late}` };
+        const late = call.lateReplies > 0 ? `, then ${call.lateReplies} late` : '';
+        return { name: id, value: `${call.response ?? 'waiting'}, ${call.retry.attempts} sent${late}` };
       }),
     };
   },

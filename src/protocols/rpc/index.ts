@@ -1,31 +1,33 @@
-/** One client, one payment service, one call at a time: the smallest world in which a call can do neither. */
+/** A client and a payment service: the smallest system in which a call's outcome can be unknown. */
 
-import type { View } from '#/sim';
+import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { BACK_OFFS } from '../policies/back-off';
+import { BACKOFF_KINDS } from '../policies/retry';
+import { diskOf, stateOf } from '../selectors';
 import { type ClientState, client } from './client';
-import { chargesOf, server } from './server';
-import { charged } from './tell';
+import { server } from './server';
+import { chargeSummarizer } from './summary';
+import type { RpcDisk, RpcMessages, RpcParams } from './types';
 
-const clientOf = (view: View) => view.nodes.find((n) => n.role === 'client');
-const serverOf = (view: View) => view.nodes.find((n) => n.role === 'server');
+const findClient = (view: View) => view.nodes.find((node) => node.role === 'client');
+const findServer = (view: View) => view.nodes.find((node) => node.role === 'server');
 
-function charges(view: View, call: string): number {
-  return chargesOf(serverOf(view)?.durable ?? {}).filter((c) => c.call === call).length;
+function countCharges(view: View, call: string): number {
+  return (diskOf<RpcDisk>(findServer(view)).ledger ?? []).filter((charge) => charge.call === call).length;
 }
 
-/** The outcome table's cell for the first call: what the client saw, and how often the ledger was written. */
-function outcome(view: View): string {
-  const state = clientOf(view)?.state as unknown as ClientState | null;
+/** Labels the first call by the client's response and the number of ledger entries. */
+function formatOutcome(view: View): string {
+  const state = stateOf<ClientState>(findClient(view));
   const first = Object.keys(state?.calls ?? {})[0];
   if (!state || first === undefined) return 'no call';
-  const saw = state.calls[first]?.saw ?? 'no answer yet';
-  const written = charges(view, first);
-  return `${saw}, ${written} ${written === 1 ? 'charge' : 'charges'}`;
+  const response = state.calls[first]?.response ?? 'no answer yet';
+  const chargeCount = countCharges(view, first);
+  return `${response}, ${chargeCount} ${chargeCount === 1 ? 'charge' : 'charges'}`;
 }
 
 export const rpc: ProtocolModule = {
-  protocol: {
+  protocol: defineProtocol<RpcMessages, RpcParams, RpcDisk>({
     name: 'rpc',
     roles: { client, server },
     assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule', 'crash', 'restart'],
@@ -39,30 +41,30 @@ export const rpc: ProtocolModule = {
       account: 'open',
       receipts: 'work',
     },
-  },
-  observers: { outcome },
-  tellers: { charged },
-  token: ({ kind, body }) =>
+  }),
+  observers: { outcome: formatOutcome },
+  summarizers: { charged: chargeSummarizer },
+  formatMessage: ({ kind, body }) =>
     kind === 'charge' ? `charge ${(body as { amount?: number }).amount ?? ''}` : null,
   properties: {
     'a receipt means a charge': {
-      words: 'A client that holds a receipt was charged at least once.',
-      holds: (view) => !outcome(view).startsWith('receipt, 0'),
+      description: 'A client that holds a receipt was charged at least once.',
+      holds: (view) => !formatOutcome(view).startsWith('receipt, 0'),
     },
     'failed means nothing happened': {
-      words: 'A call that is known to have failed was never charged.',
+      description: 'A call that is known to have failed was never charged.',
       holds: (view, operations) =>
-        operations.every((op) => op.outcome !== 'failed' || charges(view, op.id) === 0),
+        operations.every((op) => op.outcome !== 'failed' || countCharges(view, op.id) === 0),
     },
     'charged at most once': {
-      words: 'No call is charged twice.',
+      description: 'No call is charged twice.',
       holds: (view) => {
-        const calls = chargesOf(serverOf(view)?.durable ?? {}).map((c) => c.call);
+        const calls = (diskOf<RpcDisk>(findServer(view)).ledger ?? []).map((charge) => charge.call);
         return new Set(calls).size === calls.length;
       },
     },
   },
-  leavesOut: [
+  limitations: [
     'There are no connections, no proxies and no buffers of an operating system: a message arrives or it does not.',
     'A write to the disk is done or not done, never half.',
     'There is one server, and nobody asks who is calling.',
@@ -70,7 +72,7 @@ export const rpc: ProtocolModule = {
   ],
   choices: {
     account: ['open', 'empty', 'either'],
-    backOff: BACK_OFFS,
+    backOff: BACKOFF_KINDS,
     receipts: ['work', 'fail', 'either'],
   },
 };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, nodeId, operationsOf, World } from '#/sim';
+import { type Command, extractOperations, nodeId, Simulation } from '#/sim';
 import { rpc } from '.';
 
 const [browser, payment] = [nodeId('browser'), nodeId('payment')];
@@ -7,9 +7,9 @@ const ms = (n: number) => n * 1000;
 const charge = (nth: number) => ({ from: browser, to: payment, kind: 'charge', nth });
 const receipt = (nth: number) => ({ from: payment, to: browser, kind: 'receipt', nth });
 
-/** One call at 10 ms over a link of 50 ms each way; commands at their times. */
+/** Runs one call at 10 ms, over a link with 50 ms of latency. Script times are in milliseconds. */
 function run(params: Record<string, string | number> = {}, script: readonly [number, Command][] = []) {
-  const world = new World(
+  const simulation = new Simulation(
     {
       seed: 1,
       nodes: [
@@ -25,69 +25,71 @@ function run(params: Record<string, string | number> = {}, script: readonly [num
     rpc.protocol,
     { freeze: true },
   ).run();
-  const operations = operationsOf(world.trace);
-  const view = world.view();
-  const broken = Object.keys(rpc.properties).filter((p) => !rpc.properties[p]?.holds(view, operations));
-  return { cell: rpc.observers.outcome?.(view), call: operations[0], broken, world };
+  const operations = extractOperations(simulation.trace);
+  const view = simulation.view();
+  const violated = Object.keys(rpc.properties).filter(
+    (name) => !rpc.properties[name]?.holds(view, operations),
+  );
+  return { label: rpc.observers.outcome?.(view), call: operations[0], violated, simulation };
 }
 
-describe('what the browser saw, what is known, and what is in the ledger are three things', () => {
-  it('a receipt: ok, and charged', () => {
-    const { cell, call, broken } = run();
-    expect(cell).toBe('receipt, 1 charge');
+describe('response, outcome and ledger', () => {
+  it('is ok and charged after a receipt', () => {
+    const { label, call, violated } = run();
+    expect(label).toBe('receipt, 1 charge');
     expect(call).toMatchObject({ outcome: 'ok', seen: { as: 'value', value: 10 }, completedAt: ms(110) });
-    expect(broken).toEqual([]);
+    expect(violated).toEqual([]);
   });
-  it('a decline: failed, and not charged', () => {
-    const { cell, call } = run({ account: 'empty' });
-    expect(cell).toBe('error reply, 0 charges');
+  it('is failed and not charged after a decline', () => {
+    const { label, call } = run({ account: 'empty' });
+    expect(label).toBe('error reply, 0 charges');
     expect(call).toMatchObject({ outcome: 'failed', seen: { as: 'error', value: 'declined' } });
   });
-  it('an error after the write: unknown, and charged', () => {
-    const { cell, call } = run({ receipts: 'fail' });
-    expect(cell).toBe('error reply, 1 charge');
+  it('is unknown but charged after an error that follows the write', () => {
+    const { label, call } = run({ receipts: 'fail' });
+    expect(label).toBe('error reply, 1 charge');
     expect(call).toMatchObject({ outcome: 'unknown', seen: { as: 'error', value: 'internal error' } });
   });
-  it('silence: unknown, whether the request was lost or the receipt', () => {
+  it('is unknown after a timeout, whether the request or the receipt was lost', () => {
     const request = run({}, [[20, { verb: 'drop', message: charge(1) }]]);
     const reply = run({}, [[70, { verb: 'drop', message: receipt(1) }]]);
-    expect([request.cell, reply.cell]).toEqual(['time-out, 0 charges', 'time-out, 1 charge']);
+    expect([request.label, reply.label]).toEqual(['time-out, 0 charges', 'time-out, 1 charge']);
     for (const { call } of [request, reply]) {
       expect(call).toMatchObject({ outcome: 'unknown', seen: { as: 'timeout' }, completedAt: ms(210) });
     }
   });
-  it('a receipt after the time-out: late, and the call stays unknown', () => {
-    const { cell, call } = run({ timeoutUs: ms(100) });
-    expect(cell).toBe('time-out, 1 charge');
+  it('stays unknown if the receipt arrives after the timeout', () => {
+    const { label, call } = run({ timeoutUs: ms(100) });
+    expect(label).toBe('time-out, 1 charge');
     expect(call?.outcome).toBe('unknown');
     expect(call?.late).toMatchObject([{ at: ms(110), seen: { as: 'value' } }]);
   });
 });
 
 describe('retries', () => {
-  it('stop at the first answer', () => {
-    const { world } = run({ retries: 3 });
-    expect(world.trace.filter((e) => e.type === 'sent' && e.kind === 'charge')).toHaveLength(1);
+  it('stop at the first reply', () => {
+    const { simulation } = run({ retries: 3 });
+    expect(simulation.trace.filter((e) => e.type === 'sent' && e.kind === 'charge')).toHaveLength(1);
   });
-  it('charge again for what was charged already', () => {
-    const { cell, broken } = run({ retries: 1 }, [[70, { verb: 'drop', message: receipt(1) }]]);
-    expect(cell).toBe('receipt, 2 charges');
-    expect(broken).toEqual(['charged at most once']);
+  it('charge a second time if the receipt was lost', () => {
+    const { label, violated } = run({ retries: 1 }, [[70, { verb: 'drop', message: receipt(1) }]]);
+    expect(label).toBe('receipt, 2 charges');
+    expect(violated).toEqual(['charged at most once']);
   });
-  it('end in a time-out after as many as allowed, with the pause between them', () => {
-    const { call, world } = run({ retries: 2, retryPauseUs: ms(30) }, [
+  it('end in a timeout after the limit, with a delay between attempts', () => {
+    const { call, simulation } = run({ retries: 2, retryPauseUs: ms(30) }, [
       [5, { verb: 'cut', links: [{ from: browser, to: payment }] }],
     ]);
-    const sent = world.trace.filter((e) => e.type === 'sent').map((e) => e.at);
+    const sent = simulation.trace.filter((e) => e.type === 'sent').map((e) => e.at);
     expect(sent).toEqual([ms(10), ms(240), ms(470)]);
     expect(call).toMatchObject({ outcome: 'unknown', completedAt: ms(670) });
   });
-  it('back off, each pause twice the one before, up to the cap', () => {
+  it('double the delay each time, up to the cap', () => {
     const cut: [number, Command] = [5, { verb: 'cut', links: [{ from: browser, to: payment }] }];
     const pause = { retries: 3, retryPauseUs: ms(30), retryCapUs: ms(50) };
     const sent = (params: Record<string, string | number>) =>
       run({ ...pause, ...params }, [cut])
-        .world.trace.filter((e) => e.type === 'sent')
+        .simulation.trace.filter((e) => e.type === 'sent')
         .map((e) => e.at);
     expect(sent({ backOff: 'exponential' })).toEqual([ms(10), ms(240), ms(490), ms(740)]);
     const jittered = sent({ backOff: 'full jitter' });
@@ -97,7 +99,7 @@ describe('retries', () => {
   });
 });
 
-describe('a crash cuts the handler', () => {
+describe('a crash during the handler', () => {
   const crash = (afterEffect: number): [number, Command] => [
     5,
     { verb: 'crash', node: payment, disk: 'kept', afterEffect, on: 'charge' },
@@ -106,56 +108,56 @@ describe('a crash cuts the handler', () => {
     [0, 'time-out, 0 charges'],
     [1, 'time-out, 1 charge'],
     [2, 'receipt, 1 charge'],
-  ])('after effect %i', (k, cell) => {
-    expect(run({}, [crash(k)]).cell).toBe(cell);
+  ])('keeps the first %i effects', (afterEffect, label) => {
+    expect(run({}, [crash(afterEffect)]).label).toBe(label);
   });
-  it('and what was written survives it, unless the disk is lost', () => {
-    const disk = (fate: 'kept' | 'lost'): [number, Command] => [
+  it('preserves the ledger unless the disk is lost', () => {
+    const disk = (diskOutcome: 'kept' | 'lost'): [number, Command] => [
       100,
-      { verb: 'crash', node: payment, disk: fate },
+      { verb: 'crash', node: payment, disk: diskOutcome },
     ];
-    expect(run({}, [disk('kept')]).cell).toBe('receipt, 1 charge');
+    expect(run({}, [disk('kept')]).label).toBe('receipt, 1 charge');
     const lost = run({}, [disk('lost')]);
-    expect(lost.cell).toBe('receipt, 0 charges');
-    expect(lost.broken).toEqual(['a receipt means a charge']);
+    expect(lost.label).toBe('receipt, 0 charges');
+    expect(lost.violated).toEqual(['a receipt means a charge']);
   });
 });
 
-describe('copies of a request', () => {
-  const copied: [number, Command] = [20, { verb: 'duplicate', message: charge(1) }];
-  it('are charged each', () => {
-    expect(run({}, [copied]).cell).toBe('receipt, 2 charges');
+describe('duplicate requests', () => {
+  const duplicateCharge: [number, Command] = [20, { verb: 'duplicate', message: charge(1) }];
+  it('are each charged', () => {
+    expect(run({}, [duplicateCharge]).label).toBe('receipt, 2 charges');
   });
-  it('are declined each, once one was', () => {
-    const { cell, broken, world } = run({ account: 'empty' }, [
-      copied,
+  it('are all declined once one is', () => {
+    const { label, violated, simulation } = run({ account: 'empty' }, [
+      duplicateCharge,
       [65, { verb: 'set', param: 'account', value: 'open' }],
     ]);
-    expect(cell).toBe('error reply, 0 charges');
-    expect(broken).toEqual([]);
-    expect(world.view().nodes[1]?.durable.declined).toEqual(['browser/1']);
+    expect(label).toBe('error reply, 0 charges');
+    expect(violated).toEqual([]);
+    expect(simulation.view().nodes[1]?.durable.declined).toEqual(['browser/1']);
   });
-  it('get an error that denies nothing, when the first was charged and the account is empty now', () => {
-    const { call, broken } = run({}, [
-      copied,
+  it('get an ambiguous error if the first was charged and the account is now empty', () => {
+    const { call, violated } = run({}, [
+      duplicateCharge,
       [65, { verb: 'set', param: 'account', value: 'empty' }],
       [70, { verb: 'drop', message: receipt(1) }],
     ]);
     expect(call).toMatchObject({ outcome: 'unknown', seen: { as: 'error', value: 'internal error' } });
-    expect(broken).toEqual([]);
+    expect(violated).toEqual([]);
   });
 });
 
-it('answers after the work is done, each request for itself', () => {
-  const { call, cell } = run({ workUs: ms(40) });
+it('replies after the work time', () => {
+  const { call, label } = run({ workUs: ms(40) });
   expect(call?.completedAt).toBe(ms(150));
-  expect(cell).toBe('receipt, 1 charge');
+  expect(label).toBe('receipt, 1 charge');
 });
 
-it('says what a person should see', () => {
-  const { world } = run({}, [[70, { verb: 'drop', message: receipt(1) }]]);
-  const [client, server] = world.view().nodes;
-  expect(client?.words).toBe('gave up waiting');
-  expect(server?.words).toBe('1 charge');
+it('describes the state of both nodes', () => {
+  const { simulation } = run({}, [[70, { verb: 'drop', message: receipt(1) }]]);
+  const [client, server] = simulation.view().nodes;
+  expect(client?.label).toBe('gave up waiting');
+  expect(server?.label).toBe('1 charge');
   expect(server?.facts).toContainEqual({ name: 'ledger', value: 'browser/1: 10' });
 });

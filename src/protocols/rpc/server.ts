@@ -1,84 +1,78 @@
 /**
- * The payment service: a durable ledger and no memory of which calls it has charged, so every copy of a request
- * is charged again. A decline, in contrast, is written down and final: each copy of that call is declined too,
- * which is what allows an error to mean that nothing happened.
+ * The payment service role. It keeps a durable ledger but does not deduplicate, so every copy of a request is
+ * charged. A decline is persisted and final: every copy of that call is declined too, so that error
+ * guarantees that nothing was charged.
  */
 
-import type { Context, Json, Message, Role } from '#/sim';
-
-export interface Charge {
-  readonly call: string;
-  readonly amount: number;
-}
+import type { NodeId } from '#/sim';
+import type { Charge, RpcContext, RpcRole } from './types';
 
 interface ServerState {
-  /** Requests being worked on, by a count that names their timers. */
-  working: Record<string, Charge>;
-  served: number;
+  /** Requests in progress, by timer name. */
+  pending: Record<string, Charge>;
+  nextJobId: number;
 }
 
-export const chargesOf = (durable: Readonly<Record<string, Json>>): readonly Charge[] =>
-  (durable.ledger ?? []) as unknown as readonly Charge[];
+const getDeclinedCalls = (ctx: RpcContext): readonly string[] => ctx.durable('declined') ?? [];
 
-const declinesOf = (ctx: Context): readonly string[] => (ctx.durable('declined') ?? []) as readonly string[];
-
-function decide(ctx: Context, request: Charge): 'charge' | 'decline' | 'neither' {
-  if (declinesOf(ctx).includes(request.call)) return 'decline';
+function decide(ctx: RpcContext, request: Charge): 'charge' | 'decline' | 'neither' {
+  if (getDeclinedCalls(ctx).includes(request.call)) return 'decline';
   const { account } = ctx.params;
-  const empty = account === 'either' ? ctx.choose(2) === 1 : account === 'empty';
-  if (!empty) return 'charge';
-  const charged = chargesOf({ ledger: ctx.durable('ledger') ?? [] }).some((c) => c.call === request.call);
-  return charged ? 'neither' : 'decline';
+  const isEmpty = account === 'either' ? ctx.choose(2) === 1 : account === 'empty';
+  if (!isEmpty) return 'charge';
+  const wasCharged = ctx.durable('ledger')?.some((c) => c.call === request.call);
+  return wasCharged ? 'neither' : 'decline';
 }
 
-/** The effects, in the order in which a crash can cut them: write, then answer. */
-function answer(ctx: Context, to: Message['from'], request: Charge): void {
+/** Writes first and replies second. A crash can fall between the two. */
+function handleCharge(ctx: RpcContext, to: NodeId, request: Charge): void {
   const { call, amount } = request;
   const decision = decide(ctx, request);
-  // An empty account cannot be charged again, and an earlier copy was: nothing is written, nothing is denied.
+  // An earlier copy was charged and the account is now empty, so neither charging nor declining is correct.
   if (decision === 'neither') return ctx.send(to, 'error', { call, code: 'internal error' });
   if (decision === 'decline') {
-    if (!declinesOf(ctx).includes(call)) ctx.append('declined', call);
+    if (!getDeclinedCalls(ctx).includes(call)) ctx.append('declined', call);
     ctx.send(to, 'error', { call, code: 'declined' });
     return;
   }
   ctx.append('ledger', { call, amount });
   const { receipts } = ctx.params;
-  const broken = receipts === 'either' ? ctx.choose(2) === 1 : receipts === 'fail';
-  if (broken) {
+  const receiptFails = receipts === 'either' ? ctx.choose(2) === 1 : receipts === 'fail';
+  if (receiptFails) {
     ctx.note('The receipt printer fails, after the charge was written.');
     ctx.send(to, 'error', { call, code: 'internal error' });
   } else ctx.send(to, 'receipt', { call, charged: amount });
 }
 
-const init = (): ServerState => ({ working: {}, served: 0 });
+const init = (): ServerState => ({ pending: {}, nextJobId: 0 });
 
-export const server: Role = {
+export const server: RpcRole<ServerState> = {
   init,
   onRecover: init,
-  onMessage(ctx, state: ServerState, message) {
-    const request = message.body as unknown as Charge;
-    const workUs = ctx.params.workUs as number;
-    if (workUs === 0) return answer(ctx, message.from, request);
-    const job = `work ${++state.served}`;
-    state.working[job] = request;
+  onMessage(ctx, state, message) {
+    if (message.kind !== 'charge') return;
+    const request = message.body;
+    const { workUs } = ctx.params;
+    if (workUs === 0) return handleCharge(ctx, message.from, request);
+    const job = `work ${++state.nextJobId}`;
+    state.pending[job] = request;
     ctx.after(job, workUs, { from: message.from });
   },
-  onTimer(ctx, state: ServerState, timer) {
-    const request = state.working[timer.name];
+  onTimer(ctx, state, timer) {
+    const request = state.pending[timer.name];
     if (request === undefined) return;
-    delete state.working[timer.name];
-    answer(ctx, (timer.data as { from: Message['from'] }).from, request);
+    delete state.pending[timer.name];
+    handleCharge(ctx, (timer.data as { from: NodeId }).from, request);
   },
-  describe(state: ServerState, durable) {
-    const charges = chargesOf(durable);
-    const busy = Object.keys(state.working).length;
-    const written = charges.length === 1 ? '1 charge' : `${charges.length} charges`;
+  describe(state, durable) {
+    const charges = durable.ledger ?? [];
+    const busy = Object.keys(state.pending).length;
+    const summary = charges.length === 1 ? '1 charge' : `${charges.length} charges`;
     return {
-      words: busy > 0 ? `working, ${written}` : written,
+      label: busy > 0 ? `working, ${summary}` : summary,
       facts: [
         { name: 'ledger', value: charges.map((c) => `${c.call}: ${c.amount}`).join(', ') || 'empty' },
-        { name: 'declined', value: ((durable.declined ?? []) as readonly string[]).join(', ') || 'none' },
+        { name: 'declined', value: durable.declined?.join(', ') || 'none' },
       ],
     };
   },

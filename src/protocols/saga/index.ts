@@ -1,47 +1,48 @@
 /**
- * A saga: transactions at several services, one after the other, each with a compensation that undoes it. After H. Garcia-Molina
- * and K. Salem, "Sagas" (SIGMOD 1987), with the services on a network. Leaves out save-points and forward recovery.
+ * A saga: a sequence of transactions at different services, each with a compensation that undoes it. Follows
+ * Garcia-Molina and Salem, "Sagas" (SIGMOD 1987), with the services on a network. Save-points and forward
+ * recovery are not modelled.
  */
 
-import type { View } from '#/sim';
+import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { allOrNothing, fatesIn, toldTheTruth } from './judge';
-import { MUTANTS, PRECAUTIONS } from './precautions';
-import { sec } from './sec';
-import { deedWords, service } from './service';
-import { trip } from './tell';
+import { type CoordinatorDisk, coordinator } from './coordinator';
+import { MUTANTS, SAFEGUARDS, type SagaMessages, type SagaParams } from './params';
+import { allOrNothing, getOutcomes, resultIsTruthful } from './properties';
+import { formatTransactionState, type ServiceDisk, service } from './service';
+import { tripSummarizer } from './summary';
 
 export const saga: ProtocolModule = {
-  protocol: {
+  protocol: defineProtocol<SagaMessages, SagaParams, CoordinatorDisk & ServiceDisk>({
     name: 'saga',
-    roles: { sec, service },
-    // A crash may cut a handler short; the disk is kept.
+    roles: { sec: coordinator, service },
+    // A crash may interrupt a handler, but the disk survives.
     assumes: [
       ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule'] as const),
       ...(['crash', 'restart', 'pause', 'resume', 'slow'] as const),
     ],
-    params: { ...PRECAUTIONS, patienceUs: 1_000_000, againUs: 500_000, lastRefuses: false, mutant: 'none' },
-  },
+    params: { ...SAFEGUARDS, patienceUs: 1_000_000, againUs: 500_000, lastRefuses: false, mutant: 'none' },
+  }),
   observers: {
-    /** "told cancelled, flight booked". */
+    /** Example: "told cancelled, flight booked". */
     ending: (view: View) =>
-      fatesIn(view)
+      getOutcomes(view)
         .map(
-          ({ done, told }) =>
-            `told ${told === 'compensated' ? 'cancelled' : (told ?? 'nothing')}, ${done.join(' and ') || 'nothing'} booked`,
+          ({ bookedServices, reportedResult: result }) =>
+            `told ${result === 'compensated' ? 'cancelled' : (result ?? 'nothing')}, ${bookedServices.join(' and ') || 'nothing'} booked`,
         )
         .join('; ') || 'nothing asked',
   },
-  tellers: { trip },
-  laneWords: {
+  summarizers: { trip: tripSummarizer },
+  laneLabels: {
     call: (_call, seen) => (seen === null ? 'a trip' : String(seen.value ?? 'no answer')),
-    change: ({ key, value }) => (key === 'log' ? null : deedWords(value)),
+    change: ({ key, value }) => (key === 'log' ? null : formatTransactionState(value)),
   },
   properties: {
     'all or nothing': allOrNothing,
-    'the customer is told the truth': toldTheTruth,
+    'the customer is told the truth': resultIsTruthful,
   },
-  leavesOut: [
+  limitations: [
     'After a failure it always goes back. It could also go on, and ask another hotel.',
     'Every cancellation works in the end, and costs nothing.',
     'An answer that comes after the timeout is ignored.',

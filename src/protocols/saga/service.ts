@@ -1,54 +1,57 @@
 /**
- * A service that carries out one transaction of each saga, or compensates it. It remembers what it did for which saga, so that a
- * copy of a request changes nothing.
+ * The service role. It runs or compensates one transaction per saga, and records the result so that duplicate
+ * requests are harmless.
  */
 
 import type { Context, Json, Role } from '#/sim';
-import { precaution } from './precautions';
+import { getSafeguard, type SagaMessages, type SagaParams } from './params';
 
-export type Deed = 'done' | 'refused' | 'compensated';
+type TransactionState = 'done' | 'refused' | 'compensated';
 
-/** What a service did for a saga, which is named after the call that began it. */
-export const deedIn = (durable: Readonly<Record<string, Json>>, saga: string): Deed | null =>
-  (durable[saga] as Deed | null | undefined) ?? null;
+/** The state of each saga's transaction, by saga ID. Null if the service has forgotten it. */
+export type ServiceDisk = Record<string, TransactionState | null>;
 
-/** What people see of it. */
-export const deedWords = (deed: Json | undefined): string =>
-  deed === 'done'
+export const formatTransactionState = (transactionState: Json | undefined): string =>
+  transactionState === 'done'
     ? 'booked'
-    : deed === 'refused'
+    : transactionState === 'refused'
       ? 'full'
-      : deed === 'compensated'
+      : transactionState === 'compensated'
         ? 'cancelled'
         : 'not booked';
 
-const isFull = (ctx: Context): boolean =>
-  ctx.params.lastRefuses === true && ctx.self === ctx.nodes('service').at(-1);
+const isFull = (ctx: Context<SagaMessages, SagaParams, ServiceDisk>): boolean =>
+  ctx.params.lastRefuses && ctx.self === ctx.nodes('service').at(-1);
 
-export const service: Role = {
+export const service: Role<unknown, SagaMessages, SagaParams, ServiceDisk> = {
   init: () => ({}),
   onMessage(ctx, _state, { body, from, kind }) {
-    const saga = body as string;
-    const before = ctx.durable(saga) ?? null;
+    const sagaId = body;
+    const previous = ctx.durable(sagaId) ?? null;
     if (kind === 'compensation') {
-      const after = precaution(ctx, 'remembersCompensations') ? 'compensated' : null;
-      if (after !== before) ctx.persist(saga, after);
-      ctx.send(from, 'compensated', saga);
+      const next = getSafeguard(ctx, 'remembersCompensations') ? 'compensated' : null;
+      if (next !== previous) ctx.persist(sagaId, next);
+      ctx.send(from, 'compensated', sagaId);
       return;
     }
-    // It comes after its own compensation: nobody waits for it any more.
-    if (before === 'compensated') return;
-    const after = before ?? (isFull(ctx) ? 'refused' : 'done');
-    if (before === null) ctx.persist(saga, after);
-    ctx.send(from, after as string, saga);
+    // The transaction arrived after its compensation, so the coordinator is no longer waiting.
+    if (previous === 'compensated') return;
+    const next = previous ?? (isFull(ctx) ? 'refused' : 'done');
+    if (previous === null) ctx.persist(sagaId, next);
+    ctx.send(from, next, sagaId);
   },
   describe(_state, durable) {
-    const deeds = Object.values(durable).filter((deed) => deed !== null);
-    const last = deeds.at(-1);
+    const states = Object.values(durable).filter((transactionState) => transactionState !== null);
+    const last = states.at(-1);
     return {
-      words: deedWords(last),
+      label: formatTransactionState(last),
       emphasis: last === 'done' ? 'filled' : 'outline',
-      facts: [{ name: 'bookings', value: String(deeds.filter((deed) => deed === 'done').length) }],
+      facts: [
+        {
+          name: 'bookings',
+          value: String(states.filter((transactionState) => transactionState === 'done').length),
+        },
+      ],
     };
   },
 };

@@ -1,201 +1,242 @@
-/** A client: calls come to it, and each is tried until an answer, its deadline, or the end of its patience. */
+/** The client role. It retries each call until it gets an answer, reaches its deadline or runs out of retries. */
 
-import type { Context, Message, Micros, Role } from '#/sim';
-import { ask, type Breaker, closedBreaker, report } from '../policies/breaker';
-import { type Budget, earned, fullBudget, spent } from '../policies/budget';
-import { type Deadline, deadlineIn, isOver, leftAt, tryForUs } from '../policies/deadline';
-import { noteBreakerChanged, noteCallAbandoned } from '../policies/notes';
-import { afterSilence, firstTry, type RetryState } from '../policies/retry';
-import { type Arrivals, arrive, beginArrivals, isHeavy, rest } from './arrivals';
-import { type Crowd, isOf, leave } from './crowd';
-import { breakerOf, budgetOf, retryOf } from './patience';
+import type { Message, Micros } from '#/sim';
+import { depositToken } from '../policies/budget';
+import {
+  type CallerState,
+  createCallerState,
+  getBreakerGeneration,
+  getBudgetPolicy,
+  noteCallAbandoned,
+  passBreaker,
+  planRetry,
+  reportToBreaker,
+  spendRetryToken,
+} from '../policies/caller';
+import { createDeadline, type Deadline, getAttemptTimeoutUs, getRemainingUs } from '../policies/deadline';
+import { FIRST_ATTEMPT, type RetryState } from '../policies/retry';
+import type { ServiceContext, ServiceMessages, ServiceRole } from './types';
+import { type ArrivalState, handleArrivalTimer, releaseUser, startArrivals } from './workload';
+
+/** Calls that all users make at the same moment, like phones reconnecting after an outage. */
+interface CallBurst {
+  /** The operation that completes when the last call ends. */
+  readonly op: string;
+  readonly size: number;
+  /** The number of the first call; the others are consecutive. */
+  readonly firstCall: number;
+  pendingCalls: number;
+  attempts: number;
+  readonly startedAtUs: Micros;
+  /** The time from the start to the most recent end of a call. */
+  durationUs: Micros;
+}
+
+function isInBurst({ firstCall, size }: CallBurst, id: string): boolean {
+  const callNumber = Number(id.replace('call ', ''));
+  return callNumber >= firstCall && callNumber < firstCall + size;
+}
+
+function recordBurstCallEnd(ctx: ServiceContext, burst: CallBurst | undefined, id: string): void {
+  if (burst === undefined || !isInBurst(burst, id)) return;
+  burst.pendingCalls--;
+  burst.durationUs = ctx.monotonic() - burst.startedAtUs;
+  if (burst.pendingCalls === 0) ctx.complete(burst.op, 'ok', { as: 'value', value: burst.durationUs });
+}
 
 interface Call {
   readonly user: number | null;
-  readonly heavy: boolean;
-  readonly beganUs: Micros;
+  readonly isHeavy: boolean;
+  readonly startedAtUs: Micros;
   readonly deadline: Deadline;
   readonly retry: RetryState;
-  /** Whether some try brought no answer at all: it may have been worked on. */
-  readonly silence: boolean;
-  /** The breaker's era when the try left that is waited for; null while none is, or the breaker was not asked. */
-  readonly era: number | null;
+  /** True once an attempt has timed out. */
+  readonly mayHaveRun: boolean;
+  /** The breaker generation of the pending attempt. Null between attempts, or if the breaker is disabled. */
+  readonly breakerGeneration: number | null;
 }
 
-export interface ClientState {
-  arrivals: Arrivals;
-  budget: Budget;
-  breaker: Breaker;
-  /** Calls that have not ended. */
+export interface ClientState extends CallerState {
+  arrivals: ArrivalState;
+  /** Pending calls by ID. */
   calls: Record<string, Call>;
-  called: number;
-  tries: number;
+  callCount: number;
+  attempts: number;
   answered: number;
-  gaveUp: number;
-  /** Tries that were turned away, answers nobody waited for, and retries for which there was no token. */
-  refusals: number;
-  late: number;
-  unaffordable: number;
-  /** Tries that the breaker did not let through. */
-  stopped: number;
-  /** The last crowd that called at once; absent: there was none. */
-  crowd?: Crowd;
+  abandoned: number;
+  /** Attempts that the service rejected. */
+  rejections: number;
+  /** Replies to calls that had already ended. */
+  lateReplies: number;
+  /** The most recent burst, if any. */
+  burst?: CallBurst;
 }
 
-const timeOut = (id: string): string => `time-out of ${id}`;
-const pause = (id: string): string => `pause before retrying ${id}`;
+const timeoutTimer = (id: string): string => `time-out of ${id}`;
+const backoffTimer = (id: string): string => `pause before retrying ${id}`;
 
-function turn(ctx: Context, state: ClientState, breaker: Breaker): void {
-  if (breaker.mode !== state.breaker.mode) noteBreakerChanged(ctx, breaker.mode);
-  state.breaker = breaker;
-}
-
-/** Tells the breaker what became of the try that is waited for, if it was asked about it: also when nobody asks it any more, or a probe would stay without a result. */
-function tell(ctx: Context, state: ClientState, { era }: Call, result: 'success' | 'failure'): void {
-  if (era === null) return;
-  const given = { nowUs: ctx.monotonic(), policy: breakerOf(ctx.params) };
-  turn(ctx, state, report(state.breaker, result, era, given));
-}
-
-function isLetThrough(ctx: Context, state: ClientState): boolean {
-  if (ctx.params.breaker !== true) return true;
-  const { allowed, breaker } = ask(state.breaker, {
-    nowUs: ctx.monotonic(),
-    policy: breakerOf(ctx.params),
-  });
-  turn(ctx, state, breaker);
-  if (!allowed) state.stopped++;
-  return allowed;
-}
-
-function attempt(ctx: Context, state: ClientState, id: string, call: Call): void {
+function sendAttempt(ctx: ServiceContext, state: ClientState, id: string, call: Call): void {
   const service = ctx.nodes('service')[0];
   if (service === undefined) return;
   const now = ctx.monotonic();
-  if (!isLetThrough(ctx, state)) return giveUp(ctx, state, id, call);
-  state.tries++;
-  if (state.crowd && isOf(state.crowd, id)) state.crowd.tries++;
-  state.calls[id] = { ...call, era: ctx.params.breaker === true ? state.breaker.memory.era : null };
+  if (!passBreaker(ctx, state)) return giveUp(ctx, state, id, call);
+  state.attempts++;
+  if (state.burst && isInBurst(state.burst, id)) state.burst.attempts++;
+  state.calls[id] = { ...call, breakerGeneration: getBreakerGeneration(ctx, state) };
   ctx.send(service, 'request', {
     call: id,
-    nth: call.retry.tries,
-    leftUs: leftAt(call.deadline, now),
-    heavy: call.heavy,
+    nth: call.retry.attempts,
+    leftUs: getRemainingUs(call.deadline, now),
+    heavy: call.isHeavy,
   });
-  ctx.after(timeOut(id), tryForUs(ctx.params.timeoutUs as number, call.deadline, now), id);
+  ctx.after(timeoutTimer(id), getAttemptTimeoutUs(ctx.params.timeoutUs, call.deadline, now), id);
 }
 
-function begin(ctx: Context, state: ClientState, id: string, user: number | null, heavy: boolean): void {
-  const beganUs = ctx.monotonic();
-  const leftUs = ctx.params.deadlineUs as number;
-  const deadline = deadlineIn(beganUs, leftUs > 0 ? leftUs : null);
-  const call = { user, heavy, beganUs, deadline, retry: firstTry, silence: false, era: null };
-  state.called++;
-  state.budget = earned(state.budget, budgetOf(ctx.params));
-  attempt(ctx, state, id, call);
+/** Decides whether a new call is heavy. */
+function drawIsHeavy(ctx: ServiceContext): boolean {
+  const { heavyClient, heavyPercent } = ctx.params;
+  return heavyClient === ctx.self || (heavyPercent > 0 && ctx.choose(100) < heavyPercent);
 }
 
-/** All users call at once. The operation ends when the last of them has an answer, or has given up. */
-function gather(ctx: Context, state: ClientState, op: string): void {
-  const size = ctx.params.users as number;
-  const first = state.called + 1;
-  state.crowd = { op, size, first, left: size, tries: 0, beganUs: ctx.monotonic(), tookUs: 0 };
-  for (let nth = first; nth < first + size; nth++) begin(ctx, state, `call ${nth}`, null, false);
+function startCall(
+  ctx: ServiceContext,
+  state: ClientState,
+  id: string,
+  user: number | null,
+  isHeavy: boolean,
+): void {
+  const startedAtUs = ctx.monotonic();
+  const leftUs = ctx.params.deadlineUs;
+  const deadline = createDeadline(startedAtUs, leftUs > 0 ? leftUs : null);
+  const call: Call = {
+    user,
+    isHeavy,
+    startedAtUs,
+    deadline,
+    retry: FIRST_ATTEMPT,
+    mayHaveRun: false,
+    breakerGeneration: null,
+  };
+  state.callCount++;
+  state.budget = depositToken(state.budget, getBudgetPolicy(ctx.params));
+  sendAttempt(ctx, state, id, call);
 }
 
-/** Ends a call; true if a person asked for it, who is then told. */
-function end(ctx: Context, state: ClientState, id: string, call: Call): boolean {
+/** Starts one call per user. The operation completes when all of them have ended. */
+function startBurst(ctx: ServiceContext, state: ClientState, op: string): void {
+  const size = ctx.params.users;
+  const firstCall = state.callCount + 1;
+  state.burst = {
+    op,
+    size,
+    firstCall,
+    pendingCalls: size,
+    attempts: 0,
+    startedAtUs: ctx.monotonic(),
+    durationUs: 0,
+  };
+  for (let callNumber = firstCall; callNumber < firstCall + size; callNumber++)
+    startCall(ctx, state, `call ${callNumber}`, null, false);
+}
+
+/** Ends a call. Returns true if it was an operation, which the caller must then complete. */
+function endCall(ctx: ServiceContext, state: ClientState, id: string, call: Call): boolean {
   delete state.calls[id];
-  leave(ctx, state.crowd, id);
-  ctx.cancel(timeOut(id));
-  ctx.cancel(pause(id));
-  rest(ctx, state.arrivals, call.user);
+  recordBurstCallEnd(ctx, state.burst, id);
+  ctx.cancel(timeoutTimer(id));
+  ctx.cancel(backoffTimer(id));
+  releaseUser(ctx, state.arrivals, call.user);
   return !id.startsWith('call ');
 }
 
-function giveUp(ctx: Context, state: ClientState, id: string, call: Call): void {
-  state.gaveUp++;
-  noteCallAbandoned(ctx, id, call.silence);
-  if (!end(ctx, state, id, call)) return;
-  if (call.silence) ctx.complete(id, 'unknown', { as: 'timeout' });
+function giveUp(ctx: ServiceContext, state: ClientState, id: string, call: Call): void {
+  state.abandoned++;
+  noteCallAbandoned(ctx, id, call.mayHaveRun);
+  if (!endCall(ctx, state, id, call)) return;
+  if (call.mayHaveRun) ctx.complete(id, 'unknown', { as: 'timeout' });
   else ctx.complete(id, 'failed', { as: 'error', value: 'turned away' });
 }
 
-/** A try brought silence or a refusal: again after a pause, if patience, deadline and budget allow. */
-function failedTry(ctx: Context, state: ClientState, id: string, call: Call): void {
-  ctx.cancel(timeOut(id));
-  tell(ctx, state, call, 'failure');
-  const verdict = afterSilence(call.retry, retryOf(ctx.params), (n) => ctx.choose(n));
-  if (!verdict.again || isOver(call.deadline, ctx.monotonic() + verdict.afterUs)) {
-    return giveUp(ctx, state, id, call);
-  }
-  if (ctx.params.budget === true) {
-    const left = spent(state.budget);
-    if (left === null) {
-      state.unaffordable++;
-      return giveUp(ctx, state, id, call);
-    }
-    state.budget = left;
-  }
-  state.calls[id] = { ...call, retry: verdict.state, era: null };
-  ctx.after(pause(id), verdict.afterUs, id);
+/** Retries after a timeout or rejection, if the retry limit, deadline and budget allow it. */
+function handleFailedAttempt(ctx: ServiceContext, state: ClientState, id: string, call: Call): void {
+  ctx.cancel(timeoutTimer(id));
+  reportToBreaker(ctx, state, call.breakerGeneration, 'failure');
+  const retry = planRetry(ctx, call.retry, call.deadline);
+  if (retry === null || !spendRetryToken(ctx, state)) return giveUp(ctx, state, id, call);
+  state.calls[id] = { ...call, retry, breakerGeneration: null };
+  ctx.after(backoffTimer(id), retry.lastDelayUs, id);
 }
 
-function onMessage(ctx: Context, state: ClientState, { kind, body }: Message): void {
-  const { call: id, nth } = body as { call: string; nth?: number };
+function onMessage(ctx: ServiceContext, state: ClientState, { kind, body }: Message<ServiceMessages>): void {
+  const id = body.call;
   const call = state.calls[id];
   if (kind === 'refusal') {
-    state.refusals++;
-    // A refusal of an earlier try tells nothing about the one that is waited for.
-    if (call !== undefined && nth === call.retry.tries) failedTry(ctx, state, id, call);
+    state.rejections++;
+    // Ignore the rejection of an earlier attempt.
+    if (call !== undefined && body.nth === call.retry.attempts) handleFailedAttempt(ctx, state, id, call);
     return;
   }
   if (call === undefined) {
-    state.late++;
+    state.lateReplies++;
     return;
   }
-  tell(ctx, state, call, 'success');
+  reportToBreaker(ctx, state, call.breakerGeneration, 'success');
   state.answered++;
-  const took = ctx.monotonic() - call.beganUs;
-  if (end(ctx, state, id, call)) ctx.complete(id, 'ok', { as: 'value', value: took });
+  const durationUs = ctx.monotonic() - call.startedAtUs;
+  if (endCall(ctx, state, id, call)) ctx.complete(id, 'ok', { as: 'value', value: durationUs });
 }
 
-export const client: Role = {
+export const client: ServiceRole<ClientState> = {
   init: (ctx): ClientState => ({
-    arrivals: beginArrivals(ctx),
-    budget: fullBudget(budgetOf(ctx.params)),
-    breaker: closedBreaker,
+    arrivals: startArrivals(ctx),
+    ...createCallerState(ctx.params),
     calls: {},
-    ...{ called: 0, tries: 0, answered: 0, gaveUp: 0, refusals: 0, late: 0, unaffordable: 0, stopped: 0 },
+    callCount: 0,
+    attempts: 0,
+    answered: 0,
+    abandoned: 0,
+    rejections: 0,
+    lateReplies: 0,
   }),
-  onInvoke(ctx, state: ClientState, op) {
-    if (op.f === 'reconnect') return gather(ctx, state, op.id);
-    if (op.f === 'call') return begin(ctx, state, op.id, null, op.value === 'heavy');
+  onInvoke(ctx, state, op) {
+    if (op.f === 'reconnect') return startBurst(ctx, state, op.id);
+    if (op.f === 'call') return startCall(ctx, state, op.id, null, op.value === 'heavy');
     ctx.complete(op.id, 'failed', { as: 'error', value: `there is no ${op.f} here` });
   },
   onMessage,
-  onTimer(ctx, state: ClientState, timer) {
-    const come = (user: number | null) => begin(ctx, state, `call ${state.called + 1}`, user, isHeavy(ctx));
-    if (arrive(ctx, state.arrivals, timer, come)) return;
+  onTimer(ctx, state, timer) {
+    const onArrival = (user: number | null) =>
+      startCall(ctx, state, `call ${state.callCount + 1}`, user, drawIsHeavy(ctx));
+    if (handleArrivalTimer(ctx, state.arrivals, timer, onArrival)) return;
     const id = timer.data as string;
     const call = state.calls[id];
     if (call === undefined) return;
-    if (timer.name === pause(id)) attempt(ctx, state, id, call);
-    else failedTry(ctx, state, id, { ...call, silence: true });
+    if (timer.name === backoffTimer(id)) sendAttempt(ctx, state, id, call);
+    else handleFailedAttempt(ctx, state, id, { ...call, mayHaveRun: true });
   },
   describe(state: ClientState) {
-    const { called, tries, answered, gaveUp, refusals, late, unaffordable, stopped, breaker } = state;
+    const {
+      callCount,
+      attempts,
+      answered,
+      abandoned,
+      rejections,
+      lateReplies,
+      blockedByBudget,
+      blockedByBreaker,
+      breaker,
+    } = state;
     return {
-      words: `${answered} of ${called} answered`,
+      label: `${answered} of ${callCount} answered`,
       emphasis: 'filled',
       facts: [
         { name: 'waiting', value: String(Object.keys(state.calls).length) },
-        { name: 'gave up', value: String(gaveUp) },
-        { name: 'requests sent', value: String(tries) },
-        { name: 'rejected', value: String(refusals) },
-        { name: 'answered too late', value: String(late) },
-        { name: 'retries not in the budget', value: String(unaffordable) },
-        { name: 'breaker', value: `${breaker.mode}, stopped ${stopped}` },
+        { name: 'gave up', value: String(abandoned) },
+        { name: 'requests sent', value: String(attempts) },
+        { name: 'rejected', value: String(rejections) },
+        { name: 'answered too late', value: String(lateReplies) },
+        { name: 'retries not in the budget', value: String(blockedByBudget) },
+        { name: 'breaker', value: `${breaker.mode}, stopped ${blockedByBreaker}` },
       ],
     };
   },

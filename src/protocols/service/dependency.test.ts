@@ -1,21 +1,21 @@
-/** Workers that wait for another service: who has them, who gets none, and what separate pools change. */
-
 import { describe, expect, it } from 'vitest';
-import { type Command, nodeId, World } from '#/sim';
+import { type Command, nodeId, Simulation } from '#/sim';
+import { stateOf } from '../selectors';
 import { service } from '.';
-import { ordered } from './tell-orders';
+import type { DependencyState } from './dependency';
+import { bulkheadSummarizer } from './summary';
 
-const [customers, readers, shop, reviews] = ['customers', 'readers', 'shop', 'reviews'].map(nodeId) as [
-  ReturnType<typeof nodeId>,
-  ReturnType<typeof nodeId>,
-  ReturnType<typeof nodeId>,
-  ReturnType<typeof nodeId>,
+const [customers, readers, shop, reviews] = [
+  nodeId('customers'),
+  nodeId('readers'),
+  nodeId('shop'),
+  nodeId('reviews'),
 ];
 const second = 1_000_000;
 
-/** Reviews take 10 s, so that whatever waits for them waits to the end. */
+/** By default a lookup takes 10 s, which is longer than the run. */
 function run(params: Record<string, string | number> = {}, script: readonly [number, Command][] = []) {
-  const world = new World(
+  const simulation = new Simulation(
     {
       seed: 1,
       nodes: [
@@ -35,38 +35,42 @@ function run(params: Record<string, string | number> = {}, script: readonly [num
     service.protocol,
     { freeze: true },
   ).run();
-  const view = world.view();
-  const broken = Object.entries(service.properties).filter(([, { holds }]) => !holds(view, []));
-  expect(broken).toEqual([]);
-  return { view, crew: service.gauge?.(view, shop)?.crew, read: ordered.read({ view } as never) };
+  const view = simulation.view();
+  const violated = Object.entries(service.properties).filter(([, { holds }]) => !holds(view, []));
+  expect(violated).toEqual([]);
+  return {
+    view,
+    workerStates: service.gauge?.(view, shop)?.workerStates,
+    summary: bulkheadSummarizer.summarize({ view, operations: [], load: null }),
+  };
 }
 
 describe('a slow dependency', () => {
-  it('takes every worker of a shared pool, and orders fail that never needed it', () => {
-    const { crew, read } = run();
-    expect(crew).toEqual(['held', 'held', 'held', 'held']);
-    expect(read.outcome).toBe('orders fail');
+  it('blocks every worker of a shared pool, so that unrelated orders fail', () => {
+    const { workerStates, summary } = run();
+    expect(workerStates).toEqual(['held', 'held', 'held', 'held']);
+    expect(summary.outcome).toBe('orders fail');
   });
-  it('takes no more than the workers that are for it', () => {
-    const { crew, read } = run({ layout: 'split', heavyWorkers: 1 });
-    expect(crew?.slice(3)).toEqual([null, 'held']);
-    expect(crew?.slice(0, 3)).not.toContain('held');
-    expect(read.outcome).toBe('readers fail');
+  it('blocks only its own compartment when the pool is split', () => {
+    const { workerStates, summary } = run({ layout: 'split', heavyWorkers: 1 });
+    expect(workerStates?.slice(3)).toEqual([null, 'held']);
+    expect(workerStates?.slice(0, 3)).not.toContain('held');
+    expect(summary.outcome).toBe('readers fail');
   });
-  it('harms nobody while it is quick', () => {
-    expect(run({ heavyTimes: 1 }).read.outcome).toBe('all served');
+  it('causes no failures while it is fast', () => {
+    expect(run({ heavyTimes: 1 }).summary.outcome).toBe('all served');
   });
-  it('keeps a worker for ever if its answer is lost: nothing here runs out', () => {
-    const { crew } = run({ heavyTimes: 1 }, [
+  it('blocks a worker forever if its reply is lost, because lookups have no timeout', () => {
+    const { workerStates } = run({ heavyTimes: 1 }, [
       [second, { verb: 'cut', links: [{ from: reviews, to: shop }] }],
     ]);
-    expect(crew).toEqual(['held', 'held', 'held', 'held']);
+    expect(workerStates).toEqual(['held', 'held', 'held', 'held']);
   });
 });
 
-it('only a client that is named makes nothing but heavy calls', () => {
-  const asked = ({ view }: ReturnType<typeof run>) =>
-    Number((view.nodes[3]?.state as { asked: number } | undefined)?.asked);
-  expect(asked(run({ heavyTimes: 1 }))).toBeGreaterThan(50);
-  expect(asked(run({ heavyTimes: 1, heavyClient: '' }))).toBe(0);
+it('sends lookups only for calls of the heavy client', () => {
+  const countLookups = ({ view }: ReturnType<typeof run>) =>
+    stateOf<DependencyState>(view.nodes[3])?.received;
+  expect(countLookups(run({ heavyTimes: 1 }))).toBeGreaterThan(50);
+  expect(countLookups(run({ heavyTimes: 1, heavyClient: '' }))).toBe(0);
 });

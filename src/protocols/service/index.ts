@@ -1,53 +1,57 @@
-/** Clients with patience, and a service with workers and a queue: what load does to waiting, and what retries do to load. */
+/**
+ * Retrying clients and a service with workers and a queue. Shows how load causes queueing, and how retries
+ * add load.
+ */
 
+import { defineProtocol } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { BACK_OFFS } from '../policies/back-off';
-import { breakerChart } from '../policies/breaker-chart';
+import { createBreakerChart } from '../policies/breaker-chart';
 import { LAYOUTS } from '../policies/bulkhead';
-import { ORDERS } from '../policies/pool';
-import { ARRIVALS, arrivalParams, heavyParams } from './arrivals';
+import { QUEUE_ORDERS } from '../policies/pool';
+import { BACKOFF_KINDS } from '../policies/retry';
 import { client } from './client';
 import { dependency } from './dependency';
-import { serviceGauge } from './gauge';
-import { everyCallEndsOnce, everyRequestIsSomewhere, littlesLaw, tally } from './judge';
-import { SHAPES } from './load';
-import { serviceMeter } from './meter';
-import { breakerOf, patienceParams } from './patience';
-import { server, serverParams } from './server';
-import { served } from './tell';
-import { allBack } from './tell-crowd';
-import { ordered } from './tell-orders';
+import { createServiceMeter } from './meter';
+import { everyCallEndsOnce, formatTotals, littlesLaw, requestsAreAccountedFor } from './properties';
+import { getServiceGauge, server } from './server';
+import { bulkheadSummarizer, reconnectSummarizer, servedSummarizer } from './summary';
+import { DEFAULT_PARAMS, type ServiceMessages, type ServiceParams } from './types';
+import { ARRIVAL_MODES, DISTRIBUTIONS } from './workload';
 
 export const service: ProtocolModule = {
-  protocol: {
+  protocol: defineProtocol<ServiceMessages, ServiceParams>({
     name: 'service',
     roles: { client, service: server, dependency },
     assumes: [
       ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule'] as const),
       ...(['crash', 'restart', 'pause', 'resume', 'slow', 'clock'] as const),
     ],
-    params: { ...arrivalParams, ...heavyParams, ...patienceParams, ...serverParams },
-  },
-  observers: { tally },
-  tellers: { served, allBack, ordered },
+    params: DEFAULT_PARAMS,
+  }),
+  observers: { tally: formatTotals },
+  summarizers: { served: servedSummarizer, allBack: reconnectSummarizer, ordered: bulkheadSummarizer },
   properties: {
-    'every request is somewhere': everyRequestIsSomewhere,
+    'every request is somewhere': requestsAreAccountedFor,
     'every call ends once': everyCallEndsOnce,
     'Little’s law': littlesLaw,
   },
-  meter: serviceMeter,
-  gauge: serviceGauge,
+  meter: createServiceMeter,
+  gauge: getServiceGauge,
   statecharts: [
-    breakerChart({
-      policyOf: breakerOf,
-      against: ({ role }, { nodes }) =>
-        role === 'client' ? (nodes.find((n) => n.role === 'service')?.id ?? null) : null,
-    }),
+    createBreakerChart(({ role }, { nodes }) =>
+      role === 'client' ? (nodes.find((n) => n.role === 'service')?.id ?? null) : null,
+    ),
   ],
-  leavesOut: [
+  limitations: [
     'There is one service, with no balancer before it.',
     'Rejecting a request costs nothing, and a service that starts is as quick as one that has run for long.',
     'The network has no queues of its own: all waiting is for workers.',
   ],
-  choices: { arrivals: ARRIVALS, backOff: BACK_OFFS, layout: LAYOUTS, order: ORDERS, workShape: SHAPES },
+  choices: {
+    arrivals: ARRIVAL_MODES,
+    backOff: BACKOFF_KINDS,
+    layout: LAYOUTS,
+    order: QUEUE_ORDERS,
+    workShape: DISTRIBUTIONS,
+  },
 };

@@ -1,17 +1,17 @@
-/** What the meter counts is what the client and the service have in their books, on any parameters, under any fault. */
+/** Checks that the meter's counts match the nodes' own counters, for random parameters and faults. */
 
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { type Command, type NodeView, nodeId, type WorldConfig } from '#/sim';
-import { comparesBooks, type Metered, metered } from '../books.fixture';
-import { BACK_OFFS } from '../policies/back-off';
+import { type Command, type NodeView, nodeId, type SimulationConfig } from '#/sim';
+import { createMeteredRun, itMatchesNodeCounters, type MeteredRun, requireState } from '../meter.fixture';
 import { LAYOUTS } from '../policies/bulkhead';
-import { ORDERS, type Pool } from '../policies/pool';
+import { type Pool, QUEUE_ORDERS } from '../policies/pool';
+import { BACKOFF_KINDS } from '../policies/retry';
 import type { ClientState } from './client';
 import { service } from './index';
 import type { ServerState } from './server';
 
-const [client, other, server] = [nodeId('client'), nodeId('other'), nodeId('service')];
+const [client, otherClient, server] = [nodeId('client'), nodeId('other'), nodeId('service')];
 
 const params = fc.record({
   arrivals: fc.constantFrom('open', 'closed'),
@@ -21,7 +21,7 @@ const params = fc.record({
   timeoutUs: fc.integer({ min: 1_000, max: 100_000 }),
   deadlineUs: fc.constantFrom(0, 50_000, 150_000),
   retries: fc.nat(3),
-  backOff: fc.constantFrom(...BACK_OFFS),
+  backOff: fc.constantFrom(...BACKOFF_KINDS),
   retryPauseUs: fc.nat(20_000),
   budget: fc.boolean(),
   budgetBurst: fc.nat(5),
@@ -32,25 +32,25 @@ const params = fc.record({
   workers: fc.integer({ min: 1, max: 4 }),
   workUs: fc.integer({ min: 100, max: 30_000 }),
   room: fc.nat(10),
-  order: fc.constantFrom(...ORDERS),
+  order: fc.constantFrom(...QUEUE_ORDERS),
   shedsLate: fc.boolean(),
   heavyPercent: fc.nat(30),
   layout: fc.constantFrom(...LAYOUTS),
 });
-type Given = typeof params extends fc.Arbitrary<infer T> ? T : never;
+type TestParams = typeof params extends fc.Arbitrary<infer T> ? T : never;
 
-const links = [client, other].flatMap((id) => [
+const links = [client, otherClient].flatMap((id) => [
   { from: id, to: server },
   { from: server, to: id },
 ]);
-const mild: readonly (readonly [number, Command])[] = [
+const mildFaults: readonly (readonly [number, Command])[] = [
   [300_000, { verb: 'set', param: 'slowdown', value: 4 }],
   [700_000, { verb: 'set', param: 'slowdown', value: 1 }],
   [800_000, { verb: 'set', param: 'workers', value: 3 }],
   [500_000, { verb: 'invoke', node: client, op: { f: 'call' } }],
 ];
-const worse: typeof mild = [
-  ...mild,
+const severeFaults: typeof mildFaults = [
+  ...mildFaults,
   [0, { verb: 'rule', links, rules: { loss: 0.05, duplicate: 0.05 } }],
   [400_000, { verb: 'crash', node: server, disk: 'kept' }],
   [450_000, { verb: 'restart', node: server }],
@@ -60,86 +60,114 @@ const worse: typeof mild = [
   [750_000, { verb: 'resume', node: server }],
 ];
 
-function run(given: Given, seed: number, script: typeof mild, others: WorldConfig['nodes'] = []) {
-  const config: WorldConfig = {
+function run(
+  values: TestParams,
+  seed: number,
+  script: typeof mildFaults,
+  extraNodes: SimulationConfig['nodes'] = [],
+) {
+  const config: SimulationConfig = {
     seed,
     nodes: [
       { id: client, role: 'client' },
-      { id: other, role: 'client' },
+      { id: otherClient, role: 'client' },
       { id: server, role: 'service' },
-      ...others,
+      ...extraNodes,
     ],
-    links: [client, other, ...others.map(({ id }) => id)].map((id) => ({ between: [id, server] })),
-    params: given,
+    links: [client, otherClient, ...extraNodes.map(({ id }) => id)].map((id) => ({ between: [id, server] })),
+    params: values,
     script: script.map(([at, command]) => ({ at, command })),
     stop: { atUs: 1_000_000 },
   };
-  return metered(service, config);
+  return createMeteredRun(service, config);
 }
 
-const poolsOf = ([, , at]: readonly NodeView[]): Pool[] =>
-  Object.values((at as unknown as { state: ServerState }).state.pools);
+const getPools = ([, , serviceNode]: readonly NodeView[]): Pool[] =>
+  Object.values(requireState<ServerState>(serviceNode).pools);
 
-function compare({ world, counting }: Metered): void {
-  const { nodes } = world.view();
-  for (const { id, state } of nodes.slice(0, 2)) {
-    const { called, tries, answered, gaveUp, breaker } = state as unknown as ClientState;
-    const counted = counting.of(id);
-    const ended = { ok: counted.ok, gaveUp: counted.failed + counted.unknown };
-    expect({ called: counted.called, tries: counted.tries, ...ended, mode: counted.breaker }).toEqual({
-      ...{ called, tries, ok: answered, gaveUp, mode: breaker.mode },
+function compare({ simulation, listener }: MeteredRun): void {
+  const { nodes } = simulation.view();
+  for (const node of nodes.slice(0, 2)) {
+    const { id } = node;
+    const { callCount, attempts, answered, abandoned, breaker } = requireState<ClientState>(node);
+    const counters = listener.getCounters(id);
+    const ended = { ok: counters.ok, abandoned: counters.failed + counters.unknown };
+    expect({
+      called: counters.called,
+      attempts: counters.attempts,
+      ...ended,
+      mode: counters.breaker,
+    }).toEqual({
+      ...{ called: callCount, attempts, ok: answered, abandoned, mode: breaker.mode },
     });
   }
-  const sum = (of: (pool: Pool) => number) => poolsOf(nodes).reduce((total, pool) => total + of(pool), 0);
-  const { arrived, refused, started, finished, workers } = counting.of(server);
-  expect({ arrived, refused, started, finished, workers }).toEqual({
-    ...{ arrived: sum((p) => p.arrived), refused: sum((p) => p.full + p.late) },
-    ...{ started: sum((p) => p.finished + p.busy), finished: sum((p) => p.finished), workers: 3 },
+  const sum = (count: (pool: Pool) => number) =>
+    getPools(nodes).reduce((total, pool) => total + count(pool), 0);
+  const { arrived, rejected, started, finished, workers } = listener.getCounters(server);
+  expect({ arrived, refused: rejected, started, finished, workers }).toEqual({
+    ...{
+      arrived: sum((pool) => pool.arrived),
+      refused: sum((pool) => pool.rejectedFull + pool.rejectedLate),
+    },
+    ...{
+      started: sum((pool) => pool.finished + pool.busy),
+      finished: sum((pool) => pool.finished),
+      workers: 3,
+    },
   });
 }
 
-comparesBooks('without faults on the network', params, (given, seed) => run(given, seed, mild), compare);
-comparesBooks(
-  'under loss, copies, crashes and pauses',
+itMatchesNodeCounters(
+  'matches the node counters without network faults',
   params,
-  (given, seed) => run(given, seed, worse),
+  (values, seed) => run(values, seed, mildFaults),
+  compare,
+);
+itMatchesNodeCounters(
+  'matches the node counters under loss, duplication, crashes and pauses',
+  params,
+  (values, seed) => run(values, seed, severeFaults),
   compare,
 );
 
-comparesBooks(
-  'where heavy work waits for another service',
+itMatchesNodeCounters(
+  'matches the node counters when heavy jobs wait for a dependency',
   params,
-  (given, seed) => run(given, seed, worse, [{ id: nodeId('reviews'), role: 'dependency' }]),
+  (values, seed) => run(values, seed, severeFaults, [{ id: nodeId('reviews'), role: 'dependency' }]),
   compare,
 );
 
-it('work is useful while its client waits', () => {
-  let seen = 0;
+it('counts work as useful only if its client is still waiting', () => {
+  let totalUseful = 0;
   fc.assert(
-    fc.property(params, fc.nat(), (given, seed) => {
-      const { world, counting } = run(given, seed, mild);
+    fc.property(params, fc.nat(), (values, seed) => {
+      const { simulation, listener } = run(values, seed, mildFaults);
       let useful = 0;
-      for (let before = world.view(); world.index < 400 && world.next(); before = world.view()) {
-        const was = before.nodes[2]?.state as unknown as ServerState;
-        const is = world.view().nodes[2]?.state as unknown as ServerState;
-        for (const [id, { from, call, pool }] of Object.entries(was.askers)) {
-          if (id in is.askers || !(id in was.pools[pool].working)) continue;
-          const asker = before.nodes.find((n) => n.id === from)?.state as unknown as ClientState;
-          if (call in asker.calls) useful++;
+      for (
+        let before = simulation.view();
+        simulation.index < 400 && simulation.next();
+        before = simulation.view()
+      ) {
+        const previous = requireState<ServerState>(before.nodes[2]);
+        const current = requireState<ServerState>(simulation.view().nodes[2]);
+        for (const [id, { from, call, pool }] of Object.entries(previous.origins)) {
+          if (id in current.origins || !(id in previous.pools[pool].running)) continue;
+          const caller = requireState<ClientState>(before.nodes.find((n) => n.id === from));
+          if (call in caller.calls) useful++;
         }
       }
-      expect(counting.of(server).useful).toBe(useful);
-      seen += useful;
+      expect(listener.getCounters(server).useful).toBe(useful);
+      totalUseful += useful;
     }),
     { numRuns: 10 },
   );
-  expect(seen).toBeGreaterThan(0);
+  expect(totalUseful).toBeGreaterThan(0);
 });
 
-it('would show one request more in the books', () => {
-  const given = fc.sample(params, { numRuns: 1, seed: 1 })[0] as Given;
-  const here = run(given, 1, mild);
-  here.world.run();
-  here.counting.arrived(server);
-  expect(() => compare(here)).toThrow();
+it('fails the comparison if one extra request is counted', () => {
+  const values = fc.sample(params, { numRuns: 1, seed: 1 })[0] as TestParams;
+  const metered = run(values, 1, mildFaults);
+  metered.simulation.run();
+  metered.listener.onArrival(server);
+  expect(() => compare(metered)).toThrow();
 });

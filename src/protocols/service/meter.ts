@@ -1,191 +1,205 @@
 /**
- * Reads the trace of a service for what it says about load. It knows what the nodes themselves know, and one thing more:
- * whether the client of a request still waits for an answer when the work is done.
+ * Derives load events from a service's trace. Unlike the service itself, the meter knows whether the client
+ * is still waiting when a job finishes.
  */
 
-import type { Entry, EntryOf, Micros, NodeId, WorldConfig } from '#/sim';
-import type { Meter, Readings } from '../metering';
-import type { Lookup } from './dependency';
-import { serverParams } from './server';
+import type { Entry, EntryOf, Micros, NodeId, SimulationConfig } from '#/sim';
+import type { LoadListener, Meter } from '../meter';
+import { asMessage } from '../selectors';
+import { DEFAULT_PARAMS, type ServiceMessages } from './types';
 
 interface Job {
   readonly from: NodeId;
   readonly call: string;
   readonly arrivedAt: Micros;
   readonly event: number;
-  /** −1 until a worker takes it up. Changed in place. */
+  /** −1 while queued. */
   startedAt: Micros;
 }
 
-interface Place {
+interface NodeRecord {
   readonly isService: boolean;
-  /** When each call that has not ended began. */
+  /** The start time of each pending call. */
   readonly calls: Map<string, Micros>;
   readonly jobs: Map<string, Job>;
-  /** How many requests have come since it started. */
+  /** Requests received since the node started. */
   requests: number;
-  breaker: string;
+  breakerMode: string;
 }
 
-/** A worker begins or ends a job: as the job's timer says, or the question that it asks a dependency. */
-interface Work {
+/** The start or end of a job, taken from its timer or from its lookup messages. */
+interface JobEvent {
   readonly node: NodeId | null;
   readonly name: string;
   readonly at: Micros;
   readonly call?: string;
 }
 
-function lookedUp({ body, at }: EntryOf<'sent' | 'delivered'>, node: NodeId): Work {
-  const { job, call } = body as unknown as Lookup;
-  return { node, name: job, at, call };
-}
-
-const newPlace = (isService: boolean): Place => ({
-  ...{ isService, calls: new Map(), jobs: new Map(), requests: 0, breaker: 'closed' },
+const createRecord = (isService: boolean): NodeRecord => ({
+  isService,
+  calls: new Map(),
+  jobs: new Map(),
+  requests: 0,
+  breakerMode: 'closed',
 });
 
-const copyPlace = (p: Place): Place => ({
-  ...p,
-  calls: new Map(p.calls),
-  jobs: new Map(Array.from(p.jobs, ([id, job]) => [id, { ...job }])),
+const cloneRecord = (record: NodeRecord): NodeRecord => ({
+  ...record,
+  calls: new Map(record.calls),
+  jobs: new Map(Array.from(record.jobs, ([id, job]) => [id, { ...job }])),
 });
 
 class ServiceMeter implements Meter {
   constructor(
-    private readonly places: ReadonlyMap<NodeId, Place>,
+    private readonly records: ReadonlyMap<NodeId, NodeRecord>,
     private readonly service: NodeId | null,
     private workers: number,
   ) {}
 
-  copy(): Meter {
-    const places = new Map(Array.from(this.places, ([id, place]) => [id, copyPlace(place)]));
-    return new ServiceMeter(places, this.service, this.workers);
+  clone(): Meter {
+    const records = new Map(Array.from(this.records, ([id, record]) => [id, cloneRecord(record)]));
+    return new ServiceMeter(records, this.service, this.workers);
   }
 
-  take(entry: Entry, to: Readings): void {
+  process(entry: Entry, listener: LoadListener): void {
     switch (entry.type) {
       case 'sent':
-        if (entry.kind === 'request') this.asks(entry, to);
-        else if (entry.kind === 'refusal') this.refuses(entry, to);
-        else if (entry.kind === 'lookup') this.starts(lookedUp(entry, entry.from), to);
+        this.onSent(entry, listener);
         break;
       case 'delivered':
-        if (entry.kind === 'request') this.comes(entry, to);
-        else if (entry.kind === 'answer') {
-          this.ends(entry.to, (entry.body as { call: string }).call, 'ok', entry.at, to);
-        } else if (entry.kind === 'found') this.finishes(lookedUp(entry, entry.to), to);
+        this.onDelivered(entry, listener);
         break;
       case 'timer set':
-        this.starts(entry, to);
+        this.onJobStarted(entry, listener);
         break;
       case 'timer fired':
-        this.finishes(entry, to);
+        this.onJobFinished(entry, listener);
         break;
       case 'note':
-        this.tells(entry, to);
+        this.onNote(entry, listener);
         break;
       case 'started':
-        if (this.place(entry.node).isService) to.staffed(entry.node as NodeId, this.workers);
+        if (this.getRecord(entry.node).isService) listener.onWorkerCount(entry.node as NodeId, this.workers);
         break;
       case 'crashed':
-        this.loses(entry, to);
+        this.onCrash(entry, listener);
         break;
       case 'command':
-        if (entry.refused === null && entry.command.verb === 'set' && entry.command.param === 'workers') {
-          this.workers = entry.command.value as number;
-          for (const [id, { isService }] of this.places) if (isService) to.staffed(id, this.workers);
+        if (entry.rejection === null && entry.command.verb === 'set' && entry.command.param === 'workers') {
+          this.workers = Number(entry.command.value);
+          for (const [id, { isService }] of this.records)
+            if (isService) listener.onWorkerCount(id, this.workers);
         }
     }
   }
 
-  private place(node: NodeId | null): Place {
-    return this.places.get(node as NodeId) as Place;
+  private getRecord(node: NodeId | null): NodeRecord {
+    return this.records.get(node as NodeId) as NodeRecord;
   }
 
-  private asks(entry: EntryOf<'sent'>, to: Readings): void {
-    const { call, nth } = entry.body as { call: string; nth: number };
-    if (nth === 1) this.begins(entry.from, call, entry.at, to);
-    to.tried(entry.from, entry.to, nth);
+  private onSent(entry: EntryOf<'sent'>, listener: LoadListener): void {
+    const { from, to, at } = entry;
+    const { kind, body } = asMessage<ServiceMessages>(entry);
+    if (kind === 'request') {
+      if (body.nth === 1) this.onCallStarted(from, body.call, at, listener);
+      listener.onAttempt(from, to, body.nth);
+    } else if (kind === 'refusal') this.onJobRejected(entry, body.job, listener);
+    else if (kind === 'lookup')
+      this.onJobStarted({ node: from, name: body.job, at, call: body.call }, listener);
   }
 
-  private begins(node: NodeId, call: string, at: Micros, to: Readings): void {
-    this.place(node).calls.set(call, at);
-    to.called(node);
+  private onDelivered(entry: EntryOf<'delivered'>, listener: LoadListener): void {
+    const { to, at } = entry;
+    const { kind, body } = asMessage<ServiceMessages>(entry);
+    if (kind === 'request') this.onRequestDelivered(entry, body.call, listener);
+    else if (kind === 'answer') this.onCallEnded(to, body.call, 'ok', at, listener);
+    else if (kind === 'found')
+      this.onJobFinished({ node: to, name: body.job, at, call: body.call }, listener);
   }
 
-  private ends(node: NodeId, call: string, how: 'ok' | 'failed' | 'unknown', at: Micros, to: Readings): void {
-    const { calls } = this.place(node);
-    const began = calls.get(call);
-    if (began === undefined) return;
+  private onCallStarted(node: NodeId, call: string, at: Micros, listener: LoadListener): void {
+    this.getRecord(node).calls.set(call, at);
+    listener.onCallStart(node);
+  }
+
+  private onCallEnded(
+    node: NodeId,
+    call: string,
+    outcome: 'ok' | 'failed' | 'unknown',
+    at: Micros,
+    listener: LoadListener,
+  ): void {
+    const { calls } = this.getRecord(node);
+    const startedAt = calls.get(call);
+    if (startedAt === undefined) return;
     calls.delete(call);
-    to.ended(node, how, at - began);
+    listener.onCallEnd(node, outcome, at - startedAt);
   }
 
-  private comes(entry: EntryOf<'delivered'>, to: Readings): void {
-    const place = this.place(entry.to);
-    const { call } = entry.body as { call: string };
+  private onRequestDelivered(entry: EntryOf<'delivered'>, call: string, listener: LoadListener): void {
+    const record = this.getRecord(entry.to);
     const { from, event, at } = entry;
-    place.jobs.set(`job ${++place.requests}`, { from, call, event, arrivedAt: at, startedAt: -1 });
-    to.arrived(entry.to);
+    record.jobs.set(`job ${++record.requests}`, { from, call, event, arrivedAt: at, startedAt: -1 });
+    listener.onArrival(entry.to);
   }
 
-  private starts({ node, name, at, call }: Work, to: Readings): void {
-    const job = this.place(node).jobs.get(name);
+  private onJobStarted({ node, name, at, call }: JobEvent, listener: LoadListener): void {
+    const job = this.getRecord(node).jobs.get(name);
     if (job === undefined || (call ?? job.call) !== job.call) return;
     job.startedAt = at;
-    to.started(node as NodeId, at - job.arrivedAt);
+    listener.onWorkStart(node as NodeId, at - job.arrivedAt);
   }
 
-  private finishes({ node, name, at, call }: Work, to: Readings): void {
-    const { jobs } = this.place(node);
+  private onJobFinished({ node, name, at, call }: JobEvent, listener: LoadListener): void {
+    const { jobs } = this.getRecord(node);
     const job = jobs.get(name);
     if (job === undefined || (call ?? job.call) !== job.call) return;
     jobs.delete(name);
-    to.finished(node as NodeId, at - job.startedAt, this.place(job.from).calls.has(job.call));
+    listener.onWorkEnd(node as NodeId, at - job.startedAt, this.getRecord(job.from).calls.has(job.call));
   }
 
-  private refuses(entry: EntryOf<'sent'>, to: Readings): void {
-    const { jobs } = this.place(entry.from);
-    const { job: id } = entry.body as { job: string };
+  private onJobRejected(entry: EntryOf<'sent'>, id: string, listener: LoadListener): void {
+    const { jobs } = this.getRecord(entry.from);
     const job = jobs.get(id);
     if (job === undefined) return;
     jobs.delete(id);
-    to.refused(entry.from, job.event !== entry.event);
+    listener.onRejection(entry.from, job.event !== entry.event);
   }
 
-  private tells(entry: EntryOf<'note'>, to: Readings): void {
+  private onNote(entry: EntryOf<'note'>, listener: LoadListener): void {
     const node = entry.node as NodeId;
     const { data } = entry;
     if (data?.kind === 'breaker changed' && this.service !== null) {
-      this.place(node).breaker = data.mode;
-      to.broke(node, this.service, data.mode);
+      this.getRecord(node).breakerMode = data.mode;
+      listener.onBreakerChange(node, this.service, data.mode);
       return;
     }
     if (data?.kind !== 'call abandoned') return;
     const callId = String(data.callId);
-    // A call that its breaker never let out has shown itself nowhere before.
-    if (!this.place(node).calls.has(callId)) this.begins(node, callId, entry.at, to);
-    this.ends(node, callId, data.outcome, entry.at, to);
+    // A call that the breaker blocked has sent no request, so this is its first trace entry.
+    if (!this.getRecord(node).calls.has(callId)) this.onCallStarted(node, callId, entry.at, listener);
+    this.onCallEnded(node, callId, data.outcome, entry.at, listener);
   }
 
-  /** A crash takes everything along that was here. */
-  private loses(entry: EntryOf<'crashed'>, to: Readings): void {
+  /** A crash ends all of the node's calls and jobs, and resets its breaker. */
+  private onCrash(entry: EntryOf<'crashed'>, listener: LoadListener): void {
     const node = entry.node as NodeId;
-    const place = this.place(node);
-    for (const call of [...place.calls.keys()]) this.ends(node, call, 'unknown', entry.at, to);
-    for (const { startedAt } of place.jobs.values()) {
-      if (startedAt < 0) to.refused(node, true);
-      else to.finished(node, entry.at - startedAt, false);
+    const record = this.getRecord(node);
+    for (const call of [...record.calls.keys()]) this.onCallEnded(node, call, 'unknown', entry.at, listener);
+    for (const { startedAt } of record.jobs.values()) {
+      if (startedAt < 0) listener.onRejection(node, true);
+      else listener.onWorkEnd(node, entry.at - startedAt, false);
     }
-    place.jobs.clear();
-    place.requests = 0;
-    if (place.breaker !== 'closed' && this.service !== null) to.broke(node, this.service, 'closed');
-    place.breaker = 'closed';
+    record.jobs.clear();
+    record.requests = 0;
+    if (record.breakerMode !== 'closed' && this.service !== null)
+      listener.onBreakerChange(node, this.service, 'closed');
+    record.breakerMode = 'closed';
   }
 }
 
-export function serviceMeter({ nodes, params }: WorldConfig): Meter {
-  const places = nodes.map(({ id, role }): [NodeId, Place] => [id, newPlace(role === 'service')]);
+export function createServiceMeter({ nodes, params }: SimulationConfig): Meter {
+  const records = nodes.map(({ id, role }): [NodeId, NodeRecord] => [id, createRecord(role === 'service')]);
   const service = nodes.find(({ role }) => role === 'service')?.id ?? null;
-  return new ServiceMeter(new Map(places), service, (params?.workers ?? serverParams.workers) as number);
+  return new ServiceMeter(new Map(records), service, Number(params?.workers ?? DEFAULT_PARAMS.workers));
 }

@@ -1,133 +1,153 @@
-/** The service: workers, a bounded queue before them, and work that takes its time. */
+/** The service role: a bounded queue and a pool of workers, optionally split by a bulkhead. */
 
-import type { Context, Micros, NodeId, Role } from '#/sim';
+import type { NodeId } from '#/sim';
+import { createGauge, type GetGauge, type WorkerState } from '../meter';
 import {
-  type BulkheadPolicy,
   type Compartment,
   type Compartments,
-  compartmentOf,
-  emptyCompartments,
-  LAYOUTS,
-  within,
+  createCompartments,
+  getCompartmentPolicy,
+  selectCompartment,
 } from '../policies/bulkhead';
-import { deadlineIn } from '../policies/deadline';
-import { admit, finish, type Job, ORDERS, type Pool, type PoolPolicy, start } from '../policies/pool';
-import { type Lookup, lookUp } from './dependency';
-import { drawn, ofMean, type Shape } from './load';
+import { createDeadline } from '../policies/deadline';
+import { admitJob, finishJob, type Job, type Pool, type PoolPolicy, startJobs } from '../policies/pool';
+import { paramsOf, stateOf } from '../selectors';
+import { sendLookup } from './dependency';
+import type { Request, ServiceContext, ServiceParams, ServiceRole } from './types';
+import { sampleDurationUs, withMean } from './workload';
 
-export interface Request {
-  readonly call: string;
-  /** Which of the call's tries this is, from 1. */
-  readonly nth: number;
-  /** How much time the caller has left; null: it did not say. */
-  readonly leftUs: Micros | null;
-  readonly heavy: boolean;
-}
-
-/** Whom to answer about a job, and where it is. */
-interface Asker extends Pick<Request, 'call' | 'nth' | 'heavy'> {
+/** A job's caller and compartment. */
+interface JobOrigin extends Pick<Request, 'call' | 'nth' | 'heavy'> {
   readonly from: NodeId;
   readonly pool: Compartment;
 }
 
 export interface ServerState {
   pools: Compartments;
-  /** By the job's name. */
-  askers: Record<string, Asker>;
+  /** By job ID. */
+  origins: Record<string, JobOrigin>;
   requests: number;
 }
 
-export const serverParams = {
-  workers: 2,
-  room: 20,
-  order: ORDERS[0] as string,
-  shedsLate: false,
-  workUs: 80_000,
-  workShape: 'exponential',
-  slowdown: 1,
-  /** How many times longer heavy work takes. */
-  heavyTimes: 10,
-  layout: LAYOUTS[0] as string,
-  heavyWorkers: 1,
-  /** While it does, it turns away all that comes. */
-  refusesAll: false,
-} as const;
-
-const bulkheadOf = ({ layout, heavyWorkers }: Context['params']): BulkheadPolicy => ({
-  layout: layout as BulkheadPolicy['layout'],
-  heavyWorkers: heavyWorkers as number,
-});
-
-export function policyOf({ params }: Pick<Context, 'params'>, of: Compartment): PoolPolicy {
-  const whole: PoolPolicy = {
-    workers: params.refusesAll === true ? 0 : (params.workers as number),
-    room: params.refusesAll === true ? 0 : (params.room as number),
-    order: params.order as PoolPolicy['order'],
-    shedsLate: params.shedsLate as boolean,
+function getPoolPolicy(params: ServiceParams, compartment: Compartment): PoolPolicy {
+  const policy: PoolPolicy = {
+    workers: params.refusesAll ? 0 : params.workers,
+    queueCapacity: params.refusesAll ? 0 : params.room,
+    order: params.order,
+    shedsLate: params.shedsLate,
   };
-  return within(whole, bulkheadOf(params), of);
+  return getCompartmentPolicy(policy, params, compartment);
 }
 
-function refuse(ctx: Context, state: ServerState, job: Job, why: 'full' | 'late'): void {
-  const asker = state.askers[job.id];
-  delete state.askers[job.id];
-  if (asker !== undefined)
-    ctx.send(asker.from, 'refusal', { call: asker.call, nth: asker.nth, job: job.id, why });
+function rejectJob(ctx: ServiceContext, state: ServerState, job: Job, reason: 'full' | 'late'): void {
+  const origin = state.origins[job.id];
+  delete state.origins[job.id];
+  if (origin !== undefined)
+    ctx.send(origin.from, 'refusal', { call: origin.call, nth: origin.nth, job: job.id, why: reason });
 }
 
-/** Idle workers of a compartment take what waits there. */
-function work(ctx: Context, state: ServerState, of: Compartment): void {
+/** Starts queued jobs on a compartment's idle workers. */
+function dispatchJobs(ctx: ServiceContext, state: ServerState, compartment: Compartment): void {
   const { workUs, workShape, slowdown, heavyTimes } = ctx.params;
-  const { started, shed } = start(state.pools[of], policyOf(ctx, of), ctx.monotonic());
-  for (const job of shed) refuse(ctx, state, job, 'late');
+  const { started, shed } = startJobs(
+    state.pools[compartment],
+    getPoolPolicy(ctx.params, compartment),
+    ctx.monotonic(),
+  );
+  for (const job of shed) rejectJob(ctx, state, job, 'late');
   for (const { id } of started) {
-    const asker = state.askers[id];
-    if (asker?.heavy && lookUp(ctx, { job: id, call: asker.call })) continue;
-    const times = (slowdown as number) * (asker?.heavy ? (heavyTimes as number) : 1);
-    const mean = Math.round((workUs as number) * times);
-    ctx.after(id, drawn(ctx, ofMean(workShape as Shape, mean), Number(id.split(' ')[1])));
+    const origin = state.origins[id];
+    if (origin?.heavy && sendLookup(ctx, { job: id, call: origin.call })) continue;
+    const multiplier = slowdown * (origin?.heavy ? heavyTimes : 1);
+    const meanUs = Math.round(workUs * multiplier);
+    ctx.after(id, sampleDurationUs(ctx, withMean(workShape, meanUs), Number(id.split(' ')[1])));
   }
 }
 
-/** A worker has what it needs: it answers, and is free. */
-function end(ctx: Context, state: ServerState, id: string): void {
-  const asker = state.askers[id];
-  if (asker === undefined || !finish(state.pools[asker.pool], id, ctx.monotonic())) return;
-  delete state.askers[id];
-  ctx.send(asker.from, 'answer', { call: asker.call });
-  work(ctx, state, asker.pool);
+/** Replies to the caller and frees the worker. */
+function completeJob(ctx: ServiceContext, state: ServerState, id: string): void {
+  const origin = state.origins[id];
+  if (origin === undefined || !finishJob(state.pools[origin.pool], id, ctx.monotonic())) return;
+  delete state.origins[id];
+  ctx.send(origin.from, 'answer', { call: origin.call });
+  dispatchJobs(ctx, state, origin.pool);
 }
 
-export const server: Role = {
-  init: (ctx): ServerState => ({ pools: emptyCompartments(ctx.monotonic()), askers: {}, requests: 0 }),
-  onMessage(ctx, state: ServerState, message) {
+export const server: ServiceRole<ServerState> = {
+  init: (ctx): ServerState => ({ pools: createCompartments(ctx.monotonic()), origins: {}, requests: 0 }),
+  onMessage(ctx, state, message) {
     if (message.kind === 'found') {
-      const { job, call } = message.body as unknown as Lookup;
-      if (state.askers[job]?.call === call) end(ctx, state, job);
+      const { job, call } = message.body;
+      if (state.origins[job]?.call === call) completeJob(ctx, state, job);
       return;
     }
-    const { call, nth, leftUs, heavy } = message.body as unknown as Request;
+    if (message.kind !== 'request') return;
+    const { call, nth, leftUs, heavy } = message.body;
     const arrivedUs = ctx.monotonic();
-    const job = { id: `job ${++state.requests}`, arrivedUs, deadline: deadlineIn(arrivedUs, leftUs) };
-    const pool = compartmentOf(bulkheadOf(ctx.params), heavy);
-    state.askers[job.id] = { from: message.from, call, nth, heavy, pool };
-    const admission = admit(state.pools[pool], policyOf(ctx, pool), job);
-    if (admission !== 'in') refuse(ctx, state, job, admission);
-    work(ctx, state, pool);
+    const job = { id: `job ${++state.requests}`, arrivedUs, deadline: createDeadline(arrivedUs, leftUs) };
+    const pool = selectCompartment(ctx.params, heavy);
+    state.origins[job.id] = { from: message.from, call, nth, heavy, pool };
+    const admission = admitJob(state.pools[pool], getPoolPolicy(ctx.params, pool), job);
+    if (admission !== 'admitted') rejectJob(ctx, state, job, admission);
+    dispatchJobs(ctx, state, pool);
   },
-  onTimer: (ctx, state: ServerState, { name }) => end(ctx, state, name),
+  onTimer: (ctx, state, { name }) => completeJob(ctx, state, name),
   describe({ pools }: ServerState) {
-    const all = Object.values(pools);
-    const sum = (of: (pool: Pool) => number): string => String(all.reduce((total, p) => total + of(p), 0));
+    const allPools = Object.values(pools);
+    const sum = (count: (pool: Pool) => number): string =>
+      String(allPools.reduce((total, pool) => total + count(pool), 0));
     return {
-      words: `${sum((p) => p.busy)} at work, ${sum((p) => p.queue.length)} waiting`,
+      label: `${sum((pool) => pool.busy)} at work, ${sum((pool) => pool.queue.length)} waiting`,
       facts: [
-        { name: 'arrived', value: sum((p) => p.arrived) },
-        { name: 'finished', value: sum((p) => p.finished) },
-        { name: 'finished too late', value: sum((p) => p.wasted) },
-        { name: 'rejected, queue full', value: sum((p) => p.full) },
-        { name: 'rejected, too late', value: sum((p) => p.late) },
+        { name: 'arrived', value: sum((pool) => pool.arrived) },
+        { name: 'finished', value: sum((pool) => pool.finished) },
+        { name: 'finished too late', value: sum((pool) => pool.wasted) },
+        { name: 'rejected, queue full', value: sum((pool) => pool.rejectedFull) },
+        { name: 'rejected, too late', value: sum((pool) => pool.rejectedLate) },
       ],
     };
   },
+};
+
+/** Returns the state of each worker in a compartment, with blocked workers first. */
+function getWorkerStates(
+  { pools, origins }: ServerState,
+  compartment: Compartment,
+  count: number,
+): WorkerState[] {
+  const jobs = Object.keys(pools[compartment].running);
+  const blockedCount = jobs.filter((id) => origins[id]?.heavy).length;
+  return Array.from({ length: Math.max(count, jobs.length) }, (_, i) =>
+    i < blockedCount ? 'held' : i < jobs.length ? 'working' : 'idle',
+  );
+}
+
+/** Includes compartments of a previous layout until they have drained. */
+function getAllWorkerStates(state: ServerState, params: ServiceParams): (WorkerState | null)[] {
+  const activeCompartments: readonly Compartment[] = params.layout === 'split' ? ['quick', 'heavy'] : ['all'];
+  const groups = (['all', 'quick', 'heavy'] as const)
+    .map((compartment) =>
+      getWorkerStates(
+        state,
+        compartment,
+        activeCompartments.includes(compartment) ? getPoolPolicy(params, compartment).workers : 0,
+      ),
+    )
+    .filter((group) => group.length > 0);
+  return groups.flatMap((group, i) => (i === 0 ? group : [null, ...group]));
+}
+
+export const getServiceGauge: GetGauge = (view, id) => {
+  const { nodes } = view;
+  const params = paramsOf<ServiceParams>(view);
+  const node = nodes.find((n) => n.id === id);
+  const state = stateOf<ServerState>(node);
+  if (node?.role !== 'service' || state === null) return null;
+  // Each of the two compartments has the full queue capacity.
+  const queueCapacity = params.room * (params.layout === 'split' ? 2 : 1);
+  const gauge = createGauge(Object.values(state.pools), params.workers, queueCapacity);
+  // Individual workers are shown only if a dependency can block them.
+  return nodes.some(({ role }) => role === 'dependency')
+    ? { ...gauge, workerStates: getAllWorkerStates(state, params) }
+    : gauge;
 };

@@ -1,36 +1,46 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, nodeId, operationsOf, World } from '#/sim';
+import { type Command, extractOperations, nodeId, Simulation } from '#/sim';
+import { requireState } from '../meter.fixture';
+import type { Pool } from '../policies/pool';
+import { nodesOf, statesOf } from '../selectors';
 import { service } from '.';
 import type { ClientState } from './client';
 import type { ServerState } from './server';
 
 const [client, server] = [nodeId('client'), nodeId('service')];
-const others = ['b', 'c', 'd'].map(nodeId);
+const otherClients = ['b', 'c', 'd'].map(nodeId);
 const ms = (n: number) => n * 1000;
-const holds = Object.keys(service.properties);
+const propertyNames = Object.keys(service.properties);
 
-interface Given {
+interface RunOptions {
   readonly params?: Record<string, string | number | boolean>;
-  /** Milliseconds. */
+  /** Call times in milliseconds. */
   readonly calls?: readonly number[];
-  /** Each call from a client of its own, since a client that is asked for two makes one after the other. */
-  readonly each?: boolean;
+  /** Makes each call from a separate client, because one client runs its operations sequentially. */
+  readonly hasClientPerCall?: boolean;
   readonly script?: readonly [number, Command][];
-  readonly until?: number;
+  readonly untilMs?: number;
   readonly seed?: number;
 }
 
-/** A link of 5 ms each way, work of exactly 100 ms, and calls only when asked for, unless the test says otherwise. */
-function run({ params = {}, calls = [], each = false, script = [], until = 10_000, seed = 1 }: Given) {
-  const world = new World(
+/** Defaults: 5 ms of latency each way, exactly 100 ms of work, and no background load. */
+function run({
+  params = {},
+  calls = [],
+  hasClientPerCall = false,
+  script = [],
+  untilMs = 10_000,
+  seed = 1,
+}: RunOptions) {
+  const simulation = new Simulation(
     {
       seed,
       nodes: [
         { id: client, role: 'client' },
         { id: server, role: 'service' },
-        ...(each ? others.map((id) => ({ id, role: 'client' })) : []),
+        ...(hasClientPerCall ? otherClients.map((id) => ({ id, role: 'client' })) : []),
       ],
-      links: [client, ...(each ? others : [])].map((from) => ({
+      links: [client, ...(hasClientPerCall ? otherClients : [])].map((from) => ({
         between: [from, server] as const,
         rules: { latency: { profile: 'constant', us: ms(5) } },
       })),
@@ -40,143 +50,155 @@ function run({ params = {}, calls = [], each = false, script = [], until = 10_00
       },
       workload: calls.map((at, i) => ({
         at: ms(at),
-        node: (each ? [client, ...others][i] : client) as typeof client,
+        node: (hasClientPerCall ? [client, ...otherClients][i] : client) as typeof client,
         op: { f: 'call', value: null },
       })),
       script: script.map(([at, command]) => ({ at: ms(at), command })),
-      stop: { atUs: ms(until) },
+      stop: { atUs: ms(untilMs) },
     },
     service.protocol,
     { freeze: true },
   ).run();
-  const view = world.view();
-  const operations = operationsOf(world.trace);
+  const view = simulation.view();
+  const operations = extractOperations(simulation.trace);
   return {
     operations,
-    broken: holds.filter((p) => !service.properties[p]?.holds(view, operations)),
+    violated: propertyNames.filter((name) => !service.properties[name]?.holds(view, operations)),
     view,
-    asks: view.nodes[0]?.state as unknown as ClientState,
-    asking: view.nodes.filter((n) => n.role === 'client').map((n) => n.state as unknown as ClientState),
-    pool: (view.nodes.find((n) => n.role === 'service') as unknown as { state: ServerState }).state.pools.all,
-    sent: world.trace.flatMap((e) => (e.type === 'sent' && e.kind === 'request' ? [e.at / 1000] : [])),
+    clientState: requireState<ClientState>(view.nodes[0]),
+    clientStates: statesOf<ClientState>(view, 'client'),
+    pool: requireState<ServerState>(nodesOf(view, 'service')[0]).pools.all,
+    sentAtMs: simulation.trace.flatMap((e) =>
+      e.type === 'sent' && e.kind === 'request' ? [e.at / 1000] : [],
+    ),
   };
 }
 
-const took = (operations: ReturnType<typeof run>['operations']) =>
+const getDurationsMs = (operations: ReturnType<typeof run>['operations']) =>
   operations.map((op) => (op.seen?.as === 'value' ? (op.seen.value as number) / 1000 : op.outcome));
 
-describe('a service of one worker', () => {
-  it('makes the second call wait for the first, and two workers do not', () => {
-    expect(took(run({ each: true, calls: [0, 20, 40] }).operations)).toEqual([110, 190, 270]);
-    expect(took(run({ each: true, calls: [0, 20, 40], params: { workers: 3 } }).operations)).toEqual([
-      110, 110, 110,
+describe('service', () => {
+  it('queues calls behind one worker, and runs them in parallel with three', () => {
+    expect(getDurationsMs(run({ hasClientPerCall: true, calls: [0, 20, 40] }).operations)).toEqual([
+      110, 190, 270,
     ]);
+    expect(
+      getDurationsMs(run({ hasClientPerCall: true, calls: [0, 20, 40], params: { workers: 3 } }).operations),
+    ).toEqual([110, 110, 110]);
   });
-  it('turns away what finds no room: certainly not done', () => {
-    const { operations, pool } = run({ each: true, calls: [0, 10, 20], params: { room: 1 } });
-    expect(took(operations)).toEqual([110, 200, 'failed']);
-    expect(pool.full).toBe(1);
+  it('rejects a call when the queue is full, with the outcome failed', () => {
+    const { operations, pool } = run({ hasClientPerCall: true, calls: [0, 10, 20], params: { room: 1 } });
+    expect(getDurationsMs(operations)).toEqual([110, 200, 'failed']);
+    expect(pool.rejectedFull).toBe(1);
   });
-  it('last in, first out: the newest waits least', () => {
-    const { operations } = run({ each: true, calls: [0, 10, 20], params: { order: 'last in, first out' } });
-    expect(took(operations)).toEqual([110, 300, 190]);
+  it('serves the newest call first in LIFO order', () => {
+    const { operations } = run({
+      hasClientPerCall: true,
+      calls: [0, 10, 20],
+      params: { order: 'last in, first out' },
+    });
+    expect(getDurationsMs(operations)).toEqual([110, 300, 190]);
   });
-  it('slowed down, takes so much longer', () => {
+  it('multiplies the work time by the slowdown', () => {
     const slow: Command = { verb: 'set', param: 'slowdown', value: 2.5 };
-    expect(took(run({ calls: [10], script: [[0, slow]] }).operations)).toEqual([260]);
+    expect(getDurationsMs(run({ calls: [10], script: [[0, slow]] }).operations)).toEqual([260]);
   });
 });
 
-describe('a client', () => {
+describe('client', () => {
   const cut: [number, Command] = [0, { verb: 'cut', links: [{ from: client, to: server }] }];
-  const hasty = { timeoutUs: ms(50), retries: 2, retryPauseUs: ms(20), backOff: 'exponential' };
+  const shortTimeout = { timeoutUs: ms(50), retries: 2, retryPauseUs: ms(20), backOff: 'exponential' };
 
-  it('gives up when its tries are used, and what was done is unknown', () => {
-    const { sent, operations } = run({ calls: [0], params: hasty, script: [cut] });
-    expect(sent).toEqual([0, 70, 160]);
+  it('gives up with an unknown outcome after its last retry', () => {
+    const { sentAtMs, operations } = run({ calls: [0], params: shortTimeout, script: [cut] });
+    expect(sentAtMs).toEqual([0, 70, 160]);
     expect(operations[0]).toMatchObject({ outcome: 'unknown', completedAt: ms(210) });
   });
-  it('is not hurried by a refusal that comes after it stopped waiting for it', () => {
-    const late = { ...hasty, room: 0, timeoutUs: ms(8), retryPauseUs: ms(40) };
-    const { sent, asking } = run({ each: true, calls: [0, 20], params: late });
-    expect(sent).toEqual([0, 20, 48, 68, 156]);
-    expect(asking[1]).toMatchObject({ refusals: 2, tries: 3 });
+  it('does not retry early on a rejection that arrives after the timeout', () => {
+    const late = { ...shortTimeout, room: 0, timeoutUs: ms(8), retryPauseUs: ms(40) };
+    const { sentAtMs, clientStates } = run({ hasClientPerCall: true, calls: [0, 20], params: late });
+    expect(sentAtMs).toEqual([0, 20, 48, 68, 156]);
+    expect(clientStates[1]).toMatchObject({ rejections: 2, attempts: 3 });
   });
-  it('multiplies the load of a service that is slower than its patience', () => {
-    const { asks, pool } = run({ calls: [0], params: hasty });
-    expect([asks.tries, asks.answered, asks.late]).toEqual([2, 1, 1]);
+  it('multiplies the load if the service is slower than the timeout', () => {
+    const { clientState, pool } = run({ calls: [0], params: shortTimeout });
+    expect([clientState.attempts, clientState.answered, clientState.lateReplies]).toEqual([2, 1, 1]);
     expect(pool.finished).toBe(2);
   });
-  it('retries no more than its budget has tokens for', () => {
+  it('retries only while the budget has tokens', () => {
     const budget = { budget: true, budgetPercent: 10, budgetBurst: 1 };
-    const { asks } = run({ calls: [0, 500, 1000], params: { ...hasty, ...budget }, script: [cut] });
-    expect([asks.called, asks.tries, asks.unaffordable]).toEqual([3, 4, 3]);
-  });
-  it('makes no try that its deadline would not let it wait for', () => {
-    const { sent, operations } = run({
-      calls: [0],
-      params: { ...hasty, deadlineUs: ms(150) },
+    const { clientState } = run({
+      calls: [0, 500, 1000],
+      params: { ...shortTimeout, ...budget },
       script: [cut],
     });
-    expect(sent).toEqual([0, 70]);
+    expect([clientState.callCount, clientState.attempts, clientState.blockedByBudget]).toEqual([3, 4, 3]);
+  });
+  it('does not retry if the backoff would pass the deadline', () => {
+    const { sentAtMs, operations } = run({
+      calls: [0],
+      params: { ...shortTimeout, deadlineUs: ms(150) },
+      script: [cut],
+    });
+    expect(sentAtMs).toEqual([0, 70]);
     expect(operations[0]?.completedAt).toBe(ms(120));
   });
 });
 
-describe('a client with a breaker', () => {
+describe('client with a circuit breaker', () => {
   const params = {
     ...{ breaker: true, breakerWindow: 4, breakerFailures: 2, breakerOpenUs: ms(1000), breakerProbes: 2 },
     ...{ callsPerSecond: 20, workUs: ms(10), timeoutUs: ms(100) },
   };
   const links = [{ from: client, to: server }];
-  const down: readonly [number, Command][] = [
+  const outage: readonly [number, Command][] = [
     [2000, { verb: 'cut', links }],
     [6000, { verb: 'mend', links }],
   ];
-  it('asks a dependency that is down a few times only, and asks it again once it is well', () => {
-    const { asks, sent, broken } = run({ params, script: down });
-    expect(sent.filter((at) => at > 2000 && at < 6000).length).toBeLessThan(20);
-    expect(sent.filter((at) => at > 8000).length).toBeGreaterThan(20);
-    expect(asks.stopped).toBeGreaterThan(40);
-    expect([asks.breaker.mode, broken]).toEqual(['closed', []]);
+  it('sends few requests during an outage, and resumes afterwards', () => {
+    const { clientState, sentAtMs, violated } = run({ params, script: outage });
+    expect(sentAtMs.filter((at) => at > 2000 && at < 6000).length).toBeLessThan(20);
+    expect(sentAtMs.filter((at) => at > 8000).length).toBeGreaterThan(20);
+    expect(clientState.blockedByBreaker).toBeGreaterThan(40);
+    expect([clientState.breaker.mode, violated]).toEqual(['closed', []]);
   });
-  it('without it, goes on asking', () => {
-    const { sent, asks } = run({ params: { ...params, breaker: false }, script: down });
-    expect(sent.filter((at) => at > 2000 && at < 6000).length).toBeGreaterThan(50);
-    expect(asks.stopped).toBe(0);
+  it('keeps sending during an outage if the breaker is disabled', () => {
+    const { sentAtMs, clientState } = run({ params: { ...params, breaker: false }, script: outage });
+    expect(sentAtMs.filter((at) => at > 2000 && at < 6000).length).toBeGreaterThan(50);
+    expect(clientState.blockedByBreaker).toBe(0);
   });
-  it('knows that what it did not let through did not happen', () => {
+  it('reports a blocked call as failed, not unknown', () => {
     const { operations } = run({
       params: { ...params, callsPerSecond: 0 },
       calls: [3000, 3500, 4000],
-      script: down,
+      script: outage,
     });
     expect(operations.map(({ outcome }) => outcome)).toEqual(['unknown', 'unknown', 'failed']);
   });
 });
 
-describe('a deadline that travels', () => {
+describe('deadline propagation', () => {
   const params = { deadlineUs: ms(150), timeoutUs: ms(1000) };
   const calls = [0, 1, 2, 3];
-  it('unheeded, has the worker do what nobody waits for', () => {
-    const { pool, asking } = run({ each: true, calls, params });
+  it('wastes work on expired requests without load shedding', () => {
+    const { pool, clientStates } = run({ hasClientPerCall: true, calls, params });
     expect([pool.finished, pool.wasted]).toEqual([4, 3]);
-    expect(asking.map(({ answered, late }) => [answered, late])).toEqual([
+    expect(clientStates.map(({ answered, lateReplies }) => [answered, lateReplies])).toEqual([
       [1, 0],
-      ...others.map(() => [0, 1]),
+      ...otherClients.map(() => [0, 1]),
     ]);
   });
-  it('heeded, bounds the wasted work to what was begun in time', () => {
-    const { pool } = run({ each: true, calls, params: { ...params, shedsLate: true } });
-    expect([pool.finished, pool.wasted, pool.late]).toEqual([2, 1, 2]);
+  it('with load shedding, wastes only work that started before the deadline', () => {
+    const { pool } = run({ hasClientPerCall: true, calls, params: { ...params, shedsLate: true } });
+    expect([pool.finished, pool.wasted, pool.rejectedLate]).toEqual([2, 1, 2]);
   });
 });
 
-describe('a bulkhead', () => {
-  /** How long quick calls of the second client took, at worst, while the first makes heavy calls without end. */
-  function slowestQuick(layout: string, workers = 2): number {
+describe('bulkhead', () => {
+  /** Returns the worst latency of quick calls while other clients flood the service with heavy calls. */
+  function getSlowestQuickCallMs(layout: string, workers = 2): number {
     const heavy = Array.from({ length: 40 }, (_, i) => 10 * i);
-    const world = new World(
+    const simulation = new Simulation(
       {
         seed: 1,
         nodes: [
@@ -203,49 +225,55 @@ describe('a bulkhead', () => {
       },
       service.protocol,
     ).run();
-    expect(holds.filter((p) => !service.properties[p]?.holds(world.view(), []))).toEqual([]);
-    const quick = operationsOf(world.trace).filter(({ node }) => node === client);
-    return Math.max(...took(quick).map(Number));
+    expect(propertyNames.filter((name) => !service.properties[name]?.holds(simulation.view(), []))).toEqual(
+      [],
+    );
+    const quick = extractOperations(simulation.trace).filter(({ node }) => node === client);
+    return Math.max(...getDurationsMs(quick).map(Number));
   }
-  it('shared, heavy work takes every worker; split, the quick never wait for it', () => {
-    expect(slowestQuick('shared')).toBeGreaterThan(1000);
-    expect(slowestQuick('split')).toBe(30);
+  it('isolates quick calls from heavy ones only when split', () => {
+    expect(getSlowestQuickCallMs('shared')).toBeGreaterThan(1000);
+    expect(getSlowestQuickCallMs('split')).toBe(30);
   });
-  it('may be changed in the middle of a run, and nothing is stranded', () => {
+  it('finishes queued jobs after a layout change', () => {
     const split: Command = { verb: 'set', param: 'layout', value: 'split' };
-    const { operations, broken, pool } = run({ each: true, calls: [0, 10, 20, 60], script: [[50, split]] });
-    expect(took(operations)).toEqual([110, 200, 290, 110]);
-    expect([pool.arrived, pool.finished, broken]).toEqual([3, 3, []]);
+    const { operations, violated, pool } = run({
+      hasClientPerCall: true,
+      calls: [0, 10, 20, 60],
+      script: [[50, split]],
+    });
+    expect(getDurationsMs(operations)).toEqual([110, 200, 290, 110]);
+    expect([pool.arrived, pool.finished, violated]).toEqual([3, 3, []]);
   });
 });
 
-describe('load', () => {
-  it('open: as many calls as the rate says, however slow the answers', () => {
-    const { asks } = run({ params: { callsPerSecond: 50, room: 0 }, until: 20_000 });
-    expect(Math.abs(asks.called - 1000)).toBeLessThan(3 * Math.sqrt(1000));
+describe('workload', () => {
+  it('open: keeps its arrival rate however slow the service is', () => {
+    const { clientState } = run({ params: { callsPerSecond: 50, room: 0 }, untilMs: 20_000 });
+    expect(Math.abs(clientState.callCount - 1000)).toBeLessThan(3 * Math.sqrt(1000));
   });
-  it('closed: never more calls than users, and users may come and go', () => {
+  it('closed: has at most one call per user, and follows changes of the user count', () => {
     const [more, fewer] = [30, 2].map((value) => ({ verb: 'set', param: 'users', value }) as const);
     const params = { arrivals: 'closed', users: 5, thinkUs: ms(10), timeoutUs: ms(60_000), room: 100 };
-    expect(run({ params }).pool).toMatchObject({ busy: 1, full: 0 });
+    expect(run({ params }).pool).toMatchObject({ busy: 1, rejectedFull: 0 });
     const grown = run({ params, script: [[2000, more as Command]] });
     expect(grown.pool.queue.length).toBeGreaterThan(20);
     expect(grown.pool.queue.length).toBeLessThan(30);
-    expect(run({ params, script: [[2000, fewer as Command]] }).asks.arrivals.users).toBe(2);
+    expect(run({ params, script: [[2000, fewer as Command]] }).clientState.arrivals.activeUsers).toBe(2);
   });
-  it('M/M/1 at half load: one in the system on average, within a tenth', () => {
+  it('has one job in the system on average for M/M/1 at half load, within 10 %', () => {
     const params = { callsPerSecond: 50, workUs: ms(10), workShape: 'exponential', room: 100_000 };
-    const { pool } = run({ params, until: 200_000 });
-    expect(pool.areaUs / pool.countedUs).toBeGreaterThan(0.9);
-    expect(pool.areaUs / pool.countedUs).toBeLessThan(1.1);
-    expect(pool.busyUs / pool.countedUs).toBeCloseTo(0.5, 1);
+    const { pool } = run({ params, untilMs: 200_000 });
+    expect(pool.jobIntegralUs / pool.updatedAtUs).toBeGreaterThan(0.9);
+    expect(pool.jobIntegralUs / pool.updatedAtUs).toBeLessThan(1.1);
+    expect(pool.busyIntegralUs / pool.updatedAtUs).toBeCloseTo(0.5, 1);
   });
 });
 
-it('keeps its books under overload, crashes, copies and loss, on every seed tried', () => {
+it('satisfies all properties under overload, crashes, duplication and loss', () => {
   const links = [{ from: client, to: server }];
   for (let seed = 1; seed <= 20; seed++) {
-    const { broken, asks } = run({
+    const { violated, clientState } = run({
       seed,
       params: {
         ...{ callsPerSecond: 40, workShape: 'long-tailed', retries: 3, room: 5, timeoutUs: ms(200) },
@@ -263,56 +291,52 @@ it('keeps its books under overload, crashes, copies and loss, on every seed trie
         [2000, { verb: 'crash', node: server, disk: 'kept' }],
         [2500, { verb: 'restart', node: server }],
       ],
-      until: 5000,
+      untilMs: 5000,
     });
-    expect(asks.called).toBeGreaterThan(20);
-    expect(broken).toEqual([]);
+    expect(clientState.callCount).toBeGreaterThan(20);
+    expect(violated).toEqual([]);
   }
 });
 
-it('would notice books that miss one request, one call, or a microsecond', () => {
-  const { view } = run({ params: { callsPerSecond: 20 }, until: 2000 });
-  const wrong = (place: string, member: string) => {
+it('violates a property if a counter is off by one', () => {
+  const { view } = run({ params: { callsPerSecond: 20 }, untilMs: 2000 });
+  const findViolations = (corrupt: (pool: Pool, client: ClientState) => void) => {
     const copy = structuredClone(view);
-    for (const { state } of copy.nodes) {
-      const books = place === 'pool' ? (state as unknown as ServerState).pools?.all : state;
-      const found = books as unknown as Record<string, number> | undefined;
-      if (found?.[member] !== undefined) found[member] += 1;
-    }
-    return holds.filter((p) => !service.properties[p]?.holds(copy, []));
+    corrupt(requireState<ServerState>(copy.nodes[1]).pools.all, requireState<ClientState>(copy.nodes[0]));
+    return propertyNames.filter((name) => !service.properties[name]?.holds(copy, []));
   };
-  expect(wrong('pool', 'arrived')).toEqual(['every request is somewhere']);
-  expect(wrong('client', 'called')).toEqual(['every call ends once']);
-  expect(wrong('pool', 'spentUs')).toEqual(['Little’s law']);
+  expect(findViolations((pool) => pool.arrived++)).toEqual(['every request is somewhere']);
+  expect(findViolations((_, client) => client.callCount++)).toEqual(['every call ends once']);
+  expect(findViolations((pool) => pool.residenceUs++)).toEqual(['Little’s law']);
 });
 
-describe('users who all call at once', () => {
-  const crowd = (
+describe('a burst of calls', () => {
+  const runBurst = (
     params: Record<string, string | number | boolean>,
     script: readonly [number, Command][] = [],
   ) => {
     const reconnect: Command = { verb: 'invoke', node: client, op: { f: 'reconnect', value: null } };
-    const here = run({
+    const result = run({
       params: { ...{ users: 20, workUs: ms(10), room: 4, retries: 100, backOff: 'fixed' }, ...params },
       script: [[100, reconnect], ...script],
     });
-    return { ...here, says: service.tellers?.allBack?.read({ ...here, load: null }) };
+    return { ...result, summary: service.summarizers?.allBack?.summarize({ ...result, load: null }) };
   };
-  it('come back in waves, each smaller by what the service has room for', () => {
-    const { says, operations, broken, sent } = crowd({ retryPauseUs: ms(200) });
-    expect(sent.filter((at) => at === 100)).toHaveLength(20);
-    // 20 + 15 + 10 + 5 calls; the fourth wave comes after three pauses and three ways there and back.
-    expect(says?.numbers).toMatchObject({ phones: 20, back: 20, calls: 50 });
-    expect(took(operations)[0]).toBeCloseTo(690, 0);
-    expect(broken).toEqual([]);
+  it('retries in waves, each smaller by the capacity of the service', () => {
+    const { summary, operations, violated, sentAtMs } = runBurst({ retryPauseUs: ms(200) });
+    expect(sentAtMs.filter((at) => at === 100)).toHaveLength(20);
+    // 20 + 15 + 10 + 5 requests. The fourth wave comes after three backoffs and three round trips.
+    expect(summary?.numbers).toMatchObject({ phones: 20, back: 20, calls: 50 });
+    expect(getDurationsMs(operations)[0]).toBeCloseTo(690, 0);
+    expect(violated).toEqual([]);
   });
-  it('find a service that refuses all, and are served once it no longer does', () => {
-    const refuses = (value: boolean): Command => ({ verb: 'set', param: 'refusesAll', value });
-    const { says, pool, broken } = crowd({ retryPauseUs: ms(200) }, [
-      [50, refuses(true)],
-      [400, refuses(false)],
+  it('is served once the service stops rejecting everything', () => {
+    const setRejectAll = (value: boolean): Command => ({ verb: 'set', param: 'refusesAll', value });
+    const { summary, pool, violated } = runBurst({ retryPauseUs: ms(200) }, [
+      [50, setRejectAll(true)],
+      [400, setRejectAll(false)],
     ]);
-    expect(says).toMatchObject({ outcome: 'back late', numbers: { calls: 90 } });
-    expect([pool.finished, pool.full, broken]).toEqual([20, 70, []]);
+    expect(summary).toMatchObject({ outcome: 'back late', numbers: { calls: 90 } });
+    expect([pool.finished, pool.rejectedFull, violated]).toEqual([20, 70, []]);
   });
 });

@@ -1,23 +1,50 @@
 /**
- * The asking side of NTP as a state that any role can hold: it asks each `pollUs`, and does with the answer what
- * `discipline` says: watch, step, slew, or as ntpd does, which slews what is small and steps what is not. `off`: it
- * asks nobody.
- * Leaves out all that makes NTP good: many servers, the filter that trusts the quickest of eight answers, and the loop
- * that learns the clock's own drift. Here each answer is believed.
+ * The NTP client, as a sub-state that any role can hold. It polls the time server every `pollUs` and,
+ * depending on `discipline`, only measures, steps, slews, or (like ntpd) slews small offsets and steps large
+ * ones. It trusts every reply: there is no server selection, clock filter or frequency correction.
  */
 
-import type { Context, Message, Micros } from '#/sim';
-import { boundOf, delayOf, type Exchange, offsetOf } from './exchange';
+import type { Micros } from '#/sim';
+import type { SyncContext, TimeMessage } from './types';
+
+/**
+ * The four timestamps of an NTP exchange (RFC 5905, §8). The computed offset is wrong by half the latency
+ * asymmetry, which the timestamps do not reveal. The error is at most half the round trip.
+ */
+interface Exchange {
+  /** The client's clock when it sends the request. */
+  readonly t0: Micros;
+  /** The server's clock when it receives the request (t1) and sends the reply (t2). */
+  readonly t1: Micros;
+  readonly t2: Micros;
+  /** The client's clock when it receives the reply. */
+  readonly t3: Micros;
+}
+
+/** Returns how far the server's clock appears to be ahead, rounded down. */
+export const getOffsetUs = ({ t0, t1, t2, t3 }: Exchange): Micros => Math.floor((t1 - t0 + (t2 - t3)) / 2);
+
+/** Returns the round-trip time, excluding the server's processing time. */
+export const getRoundTripUs = ({ t0, t1, t2, t3 }: Exchange): Micros => t3 - t0 - (t2 - t1);
+
+/** Returns the maximum error of the offset, rounded up. */
+export const getErrorBoundUs = (exchange: Exchange): Micros =>
+  Math.ceil(Math.max(0, getRoundTripUs(exchange)) / 2);
+
+export interface LastExchange extends Exchange {
+  /** The monotonic time at which the reply arrived. */
+  readonly monotonic: Micros;
+  readonly wasCorrected: boolean;
+}
 
 export interface Discipline {
-  /** Its timer runs: from the start or, where nobody wanted the time then, since somebody did. */
-  begun: boolean;
-  asked: number;
-  /** When the question was asked that has no answer yet, by the node's own clock; null when there is none. */
-  askedAt: Micros | null;
-  answered: number;
-  /** The last exchange, what the monotonic clock read when it was complete, and whether the clock was corrected by it. */
-  last: (Exchange & { readonly monotonic: Micros; readonly corrected: boolean }) | null;
+  /** True once the poll timer is running. */
+  isPolling: boolean;
+  requestCount: number;
+  /** The local time of the unanswered request, if there is one. */
+  requestedAt: Micros | null;
+  replyCount: number;
+  last: LastExchange | null;
 }
 
 export const disciplineParams = {
@@ -30,65 +57,79 @@ export const disciplineParams = {
 } as const;
 export const disciplineChoices = { discipline: ['off', 'watch', 'step', 'slew', 'ntpd'] } as const;
 
-export const POLL = 'poll';
+export const POLL_TIMER = 'poll';
 
-/** The first question is asked one interval after the start; `asleep`: after it has been woken. */
-export function beginDiscipline(ctx: Context, asleep = false): Discipline {
-  const own: Discipline = { begun: false, asked: 0, askedAt: null, answered: 0, last: null };
-  if (!asleep) wake(ctx, own);
-  return own;
+/**
+ * Creates the state. Polling starts one interval from now or, if `isDeferred`, one interval after
+ * `startPolling`.
+ */
+export function createDiscipline(ctx: SyncContext, isDeferred = false): Discipline {
+  const state: Discipline = {
+    isPolling: false,
+    requestCount: 0,
+    requestedAt: null,
+    replyCount: 0,
+    last: null,
+  };
+  if (!isDeferred) startPolling(ctx, state);
+  return state;
 }
 
-export function wake(ctx: Context, own: Discipline): void {
-  if (own.begun || ctx.nodes('time').length === 0) return;
-  own.begun = true;
-  ctx.after(POLL, ctx.params.pollUs as Micros);
+export function startPolling(ctx: SyncContext, state: Discipline): void {
+  if (state.isPolling || ctx.nodes('time').length === 0) return;
+  state.isPolling = true;
+  ctx.after(POLL_TIMER, ctx.params.pollUs);
 }
 
-export function poll(ctx: Context, own: Discipline): void {
+export function poll(ctx: SyncContext, state: Discipline): void {
   const server = ctx.nodes('time')[0];
   if (server === undefined) return;
   if (ctx.params.discipline !== 'off') {
-    own.asked++;
-    own.askedAt = ctx.now();
-    ctx.send(server, 'ask', { nth: own.asked, t0: own.askedAt });
+    state.requestCount++;
+    state.requestedAt = ctx.now();
+    ctx.send(server, 'ask', { nth: state.requestCount, t0: state.requestedAt });
   }
-  ctx.after(POLL, ctx.params.pollUs as Micros);
+  ctx.after(POLL_TIMER, ctx.params.pollUs);
 }
 
-/** An answer to an earlier question, or a copy of one that has been used, is dropped. */
-export function hearTime(ctx: Context, own: Discipline, message: Message): void {
-  const { nth, t0, t1, t2 } = message.body as unknown as Omit<Exchange, 't3'> & { readonly nth: number };
-  if (nth !== own.asked || own.askedAt === null) return;
+/** Handles a reply from the time server. Stale and duplicate replies are dropped. */
+export function onTimeReply(ctx: SyncContext, state: Discipline, message: TimeMessage<'time'>): void {
+  const { nth, t0, t1, t2 } = message.body;
+  if (nth !== state.requestCount || state.requestedAt === null) return;
   const exchange = { t0, t1, t2, t3: ctx.now() };
-  own.askedAt = null;
-  own.answered++;
-  own.last = { ...exchange, monotonic: ctx.monotonic(), corrected: correct(ctx, offsetOf(exchange)) };
+  state.requestedAt = null;
+  state.replyCount++;
+  state.last = {
+    ...exchange,
+    monotonic: ctx.monotonic(),
+    wasCorrected: correctClock(ctx, getOffsetUs(exchange)),
+  };
 }
 
-function correct(ctx: Context, offset: Micros): boolean {
+function correctClock(ctx: SyncContext, offset: Micros): boolean {
   const { discipline, slewPpm, stepAboveUs } = ctx.params;
   if (discipline === 'off' || discipline === 'watch') return false;
-  const steps =
-    discipline === 'step' || (discipline === 'ntpd' && Math.abs(offset) > (stepAboveUs as Micros));
-  if (!steps) ctx.adjustClock({ slewUs: offset, slewPpm: slewPpm as number });
+  const shouldStep = discipline === 'step' || (discipline === 'ntpd' && Math.abs(offset) > stepAboveUs);
+  if (!shouldStep) ctx.adjustClock({ slewUs: offset, slewPpm });
   else if (offset !== 0) ctx.adjustClock({ stepUs: offset });
   return true;
 }
 
-/** "+12 ms", "−0.5 ms". */
-export const shiftText = (us: Micros): string => `${us < 0 ? '−' : '+'}${Math.abs(us) / 1000} ms`;
+/** Formats an offset, such as "+12 ms" or "−0.5 ms". */
+export const formatOffset = (us: Micros): string => `${us < 0 ? '−' : '+'}${Math.abs(us) / 1000} ms`;
 
-export const disciplineWords = ({ last }: Discipline): string =>
-  last === null ? 'has asked nobody' : `was ${shiftText(0 - offsetOf(last))}, ± ${boundOf(last) / 1000} ms`;
+export const formatDiscipline = ({ last }: Discipline): string =>
+  last === null
+    ? 'has asked nobody'
+    : `was ${formatOffset(0 - getOffsetUs(last))}, ± ${getErrorBoundUs(last) / 1000} ms`;
 
-export function disciplineFacts({ last, asked, answered }: Discipline) {
-  const facts = [{ name: 'asked the time', value: `${asked} times, ${answered} answered` }];
+export function getDisciplineFacts({ last, requestCount, replyCount }: Discipline) {
+  const facts = [{ name: 'asked the time', value: `${requestCount} times, ${replyCount} answered` }];
   if (last === null) return facts;
   return [
     ...facts,
-    { name: 'last found its clock', value: `${shiftText(0 - offsetOf(last))} off` },
-    { name: 'round trip', value: `${delayOf(last) / 1000} ms` },
-    { name: 'certain to within', value: `${boundOf(last) / 1000} ms` },
+    { name: 'last found its clock', value: `${formatOffset(0 - getOffsetUs(last))} off` },
+    { name: 'round trip', value: `${getRoundTripUs(last) / 1000} ms` },
+    { name: 'certain to within', value: `${getErrorBoundUs(last) / 1000} ms` },
   ];
 }

@@ -1,4 +1,4 @@
-/** Time: a server that tells it, clocks that are corrected by it, and a store that trusts them. */
+/** Physical time: NTP-style clock synchronization, and a store that orders writes by timestamp. */
 
 export { ntp } from './ntp';
 export { clockStore } from './store';

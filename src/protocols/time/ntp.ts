@@ -1,67 +1,87 @@
-/** Nodes with clocks of their own, and a server that tells the time: what an exchange can know, and what it cannot. */
+/** The `ntp` protocol: nodes with skewed clocks synchronize with a time server. */
 
-import type { Role } from '#/sim';
+import { defineProtocol } from '#/sim';
 import type { ProtocolModule } from '../module';
 import {
-  beginDiscipline,
+  errorIsHalfAsymmetry,
+  errorWithinBound,
+  formatClockErrors,
+  noNegativeDuration,
+  noNegativeMonotonic,
+} from './clock-properties';
+import {
+  createDiscipline,
   type Discipline,
   disciplineChoices,
-  disciplineFacts,
   disciplineParams,
-  disciplineWords,
-  hearTime,
-  POLL,
+  formatDiscipline,
+  getDisciplineFacts,
+  onTimeReply,
+  POLL_TIMER,
   poll,
 } from './discipline';
-import { certainToWithin, errors, halfTheAsymmetry, noNegativeDuration, noNegativeMonotonic } from './judge';
-import { timeServer } from './server';
-import { isStopwatch, startStopwatch, stopStopwatch } from './stopwatch';
-import { furthestOff } from './tell-clocks';
+import { isStopwatchTimer, startStopwatch, stopStopwatch } from './stopwatch';
+import { clockErrorSummary } from './summary';
+import { timeServer } from './time-server';
+import type { SyncParams, SyncRole, TimeDisk, TimeMessages } from './types';
 
 interface ClientState {
   readonly discipline: Discipline;
 }
 
-const client: Role = {
-  init: (ctx): ClientState => ({ discipline: beginDiscipline(ctx) }),
-  onMessage: (ctx, state: ClientState, message) => hearTime(ctx, state.discipline, message),
-  onTimer(ctx, state: ClientState, { name, data }) {
-    if (isStopwatch(name)) stopStopwatch(ctx, data);
-    else if (name === POLL) poll(ctx, state.discipline);
+const client: SyncRole<ClientState> = {
+  init: (ctx): ClientState => ({ discipline: createDiscipline(ctx) }),
+  onMessage(ctx, state, message) {
+    if (message.kind === 'time') onTimeReply(ctx, state.discipline, message);
+  },
+  onTimer(ctx, state, { name, data }) {
+    if (isStopwatchTimer(name)) stopStopwatch(ctx, data);
+    else if (name === POLL_TIMER) poll(ctx, state.discipline);
   },
   onInvoke(ctx, _state, op) {
     if (op.f === 'measure') return startStopwatch(ctx, op);
     ctx.complete(op.id, 'failed', { as: 'error', value: `there is no ${op.f} here` });
   },
-  describe: ({ discipline }: ClientState) => ({
-    words: disciplineWords(discipline),
+  describe: ({ discipline }) => ({
+    label: formatDiscipline(discipline),
     emphasis: 'outline',
-    facts: disciplineFacts(discipline),
+    facts: getDisciplineFacts(discipline),
   }),
 };
 
 export const ntp: ProtocolModule = {
-  protocol: {
+  protocol: defineProtocol<TimeMessages, SyncParams, TimeDisk>({
     name: 'ntp',
     roles: { time: timeServer, client },
-    // A clock that somebody else moves is beyond it until the next exchange.
+    // An external clock change invalidates the error bound until the next exchange.
     assumes: [
-      ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule'] as const),
-      ...(['crash', 'restart', 'pause', 'resume', 'slow'] as const),
+      'drop',
+      'hold',
+      'release',
+      'delay',
+      'duplicate',
+      'cut',
+      'mend',
+      'rule',
+      'crash',
+      'restart',
+      'pause',
+      'resume',
+      'slow',
     ],
     params: disciplineParams,
-  },
-  observers: { errors },
-  tellers: { furthestOff },
+  }),
+  observers: { errors: formatClockErrors },
+  summarizers: { clockError: clockErrorSummary },
   properties: {
-    'certain to within half the round trip': certainToWithin,
-    'off by half the asymmetry': halfTheAsymmetry,
+    'certain to within half the round trip': errorWithinBound,
+    'off by half the asymmetry': errorIsHalfAsymmetry,
     'no negative duration': noNegativeDuration,
     'no negative monotonic duration': noNegativeMonotonic,
   },
-  leavesOut: [
-    'There is one time server, and it is believed: no choice among several, no authentication.',
-    'Every answer counts alike: the filter that trusts the quickest of eight is not there.',
+  limitations: [
+    'There is one trusted time server: no server selection and no authentication.',
+    'Every reply is used: there is no filter that picks the fastest of eight.',
     'A node does not learn how fast its own clock drifts.',
   ],
   choices: disciplineChoices,

@@ -1,169 +1,252 @@
 /**
- * A replica of a store in which the last writer wins. It takes each write at once, stamps it, answers, and tells the
- * others afterwards, again and again, so that all come to hold the same. What loses by its stamp is gone, also if it
- * was acknowledged. Its clock may be corrected by a time server. `put` stores under a key made of the time itself.
+ * A replica of a last-writer-wins store. It timestamps and acknowledges each write locally, then gossips its
+ * state. A write with a lower timestamp is discarded, even if it was acknowledged. `put` stores a value under
+ * the current time.
  */
 
-import type { Context, Hybrid, Json, Message, Micros, NodeId, Role } from '#/sim';
+import type { HybridTimestamp, NodeId } from '#/sim';
 import {
-  beginDiscipline,
+  createDiscipline,
   type Discipline,
-  disciplineFacts,
-  disciplineWords,
-  hearTime,
-  POLL,
+  formatDiscipline,
+  getDisciplineFacts,
+  onTimeReply,
+  POLL_TIMER,
   poll,
-  wake,
+  startPolling,
 } from './discipline';
-import { beginSaving, hearStamp, isWait, type Request, type Saving, type Stamped } from './saving';
-import { type Cell, givesWay, later, momentText, moved, noClock, stampText, valueText } from './stamp';
-import { isStopwatch, startStopwatch, stopStopwatch } from './stopwatch';
+import { isStopwatchTimer, startStopwatch, stopStopwatch } from './stopwatch';
+import {
+  createTimestamp,
+  formatClock,
+  formatTimestamp,
+  formatValue,
+  INITIAL_CLOCK,
+  isSupersededBy,
+  maxClock,
+  tickClock,
+} from './timestamp';
+import type {
+  Cell,
+  Cells,
+  ClientRequest,
+  Reply,
+  ReplyKind,
+  StoreContext,
+  StoreRole,
+  TimeDisk,
+  TimeMessage,
+  Timestamp,
+} from './types';
 
-export interface ReplicaState extends Saving {
+type PendingWrite = {
+  readonly request: ClientRequest;
+  readonly from: NodeId;
+};
+
+type TimestampedWrite = PendingWrite & { readonly stamp: Timestamp };
+
+/** Writes waiting for the time server's timestamp, by call ID. */
+interface PendingWrites {
+  awaitingTimestamp?: Record<string, PendingWrite>;
+}
+
+const COMMIT_WAIT_PREFIX = 'wait for ';
+const isCommitWaitTimer = (timer: string): boolean => timer.startsWith(COMMIT_WAIT_PREFIX);
+
+/**
+ * Timestamps a write, and returns it if it can be committed immediately. With `stamps: 'asked'`, the time
+ * server acts as a timestamp oracle, and the write waits for its reply.
+ */
+function beginWrite(
+  ctx: StoreContext,
+  state: PendingWrites & { clock: HybridTimestamp },
+  write: PendingWrite,
+): TimestampedWrite | null {
+  const server = ctx.nodes('time')[0];
+  if (ctx.params.stamps !== 'asked' || server === undefined)
+    return startCommitWait(ctx, { ...write, stamp: createTimestamp(ctx, state.clock) });
+  const { call } = write.request;
+  state.awaitingTimestamp = { ...state.awaitingTimestamp, [call]: write };
+  ctx.send(server, 'ask', { nth: call, t0: ctx.now() });
+  return null;
+}
+
+/** Like `beginWrite`, for the time server's reply. Ignores replies that belong to no pending write. */
+function onTimestampReply(
+  ctx: StoreContext,
+  state: PendingWrites,
+  { body }: TimeMessage<'time'>,
+): TimestampedWrite | null {
+  const { nth, t1 } = body;
+  const { [nth]: write, ...others } = state.awaitingTimestamp ?? {};
+  if (write === undefined) return null;
+  state.awaitingTimestamp = others;
+  return startCommitWait(ctx, { ...write, stamp: { l: t1, c: 0, by: ctx.self } });
+}
+
+/**
+ * Commit wait: delays the write by `waitUs`. If that exceeds the clock skew, any write caused by the
+ * acknowledgement gets a later timestamp.
+ */
+function startCommitWait(ctx: StoreContext, write: TimestampedWrite): TimestampedWrite | null {
+  const { waitUs } = ctx.params;
+  if (waitUs === 0) return write;
+  ctx.after(`${COMMIT_WAIT_PREFIX}${write.request.call}`, waitUs, write);
+  return null;
+}
+
+export interface ReplicaState extends PendingWrites {
   readonly discipline: Discipline;
-  clock: Hybrid;
-  /** The answers that were given, so that a copy of a request changes nothing. */
-  answered: Record<string, { readonly kind: string; readonly body: Json }>;
-  /** Writes that lost to a stamp that was there already. */
+  clock: HybridTimestamp;
+  /** Cached replies by call ID, for deduplication. */
+  replies: Record<string, { readonly kind: ReplyKind; readonly body: Reply }>;
+  /** The number of writes that lost to an existing timestamp. */
   ignored: number;
-  /** Entries under a key of the time that were there already, and are gone. */
+  /** The number of time-keyed entries lost to key collisions. */
   overwritten: number;
 }
 
-export type Cells = Readonly<Record<string, Cell>>;
-export const cellsIn = (durable: Readonly<Record<string, Json>>): Cells =>
-  (durable.store ?? {}) as unknown as Cells;
-export const entriesIn = (durable: Readonly<Record<string, Json>>): Readonly<Record<string, Json>> =>
-  (durable.entries ?? {}) as Readonly<Record<string, Json>>;
+export const getCells = (durable: Partial<TimeDisk>): Cells => durable.store ?? {};
+export const getEntries = (durable: Partial<TimeDisk>): TimeDisk['entries'] => durable.entries ?? {};
 
-const GOSSIP = 'gossip';
-/** The largest stamp it has given or taken, which its disk has, and what it has heard of now. */
-function largest(ctx: Context, heard: Hybrid): Hybrid {
-  const { l, c } = Object.values(cellsOf(ctx)).reduce((most, { stamp }) => later(most, stamp), heard);
+const GOSSIP_TIMER = 'gossip';
+
+/** Returns the maximum of the stored timestamps and `received`. */
+function getMaxTimestamp(ctx: StoreContext, received: HybridTimestamp): HybridTimestamp {
+  const { l, c } = Object.values(readCells(ctx)).reduce((max, { stamp }) => maxClock(max, stamp), received);
   return { l, c };
 }
 
-const cellsOf = (ctx: Context): Cells => cellsIn({ store: ctx.durable('store') ?? {} });
+const readCells = (ctx: StoreContext): Cells => ctx.durable('store') ?? {};
 
-/** A timer for what nobody wants would only be in the way of what is to be seen. */
-const isOff = (ctx: Context): boolean => ctx.params.discipline === 'off';
+/** No poll timer runs while sync is off, which keeps the timeline uncluttered. */
+const isSyncOff = (ctx: StoreContext): boolean => ctx.params.discipline === 'off';
 
-/** With 0 there is no gossip, also from the moment on at which somebody sets it so. */
-function gossipLater(ctx: Context): void {
-  const gossipUs = ctx.params.gossipUs as Micros;
-  if (gossipUs > 0) ctx.after(GOSSIP, gossipUs);
+function scheduleGossip(ctx: StoreContext): void {
+  const { gossipUs } = ctx.params;
+  if (gossipUs > 0) ctx.after(GOSSIP_TIMER, gossipUs);
 }
 
-function begin(ctx: Context): ReplicaState {
-  gossipLater(ctx);
+function init(ctx: StoreContext): ReplicaState {
+  scheduleGossip(ctx);
   return {
-    discipline: beginDiscipline(ctx, isOff(ctx)),
-    clock: largest(ctx, noClock),
-    answered: {},
+    discipline: createDiscipline(ctx, isSyncOff(ctx)),
+    clock: getMaxTimestamp(ctx, INITIAL_CLOCK),
+    replies: {},
     ignored: 0,
     overwritten: 0,
   };
 }
 
-/** Keeps whatever is later than what is there. Gives how many cells changed. */
-function keep(ctx: Context, cells: Cells): number {
-  const held = cellsOf(ctx);
-  const newer = Object.keys(cells).filter((key) => givesWay(held[key], cells[key] as Cell));
+/** Merges cells by last-writer-wins, and returns how many changed. */
+function mergeCells(ctx: StoreContext, cells: Cells): number {
+  const stored = readCells(ctx);
+  const newer = Object.keys(cells).filter((key) => isSupersededBy(stored[key], cells[key] as Cell));
   if (newer.length > 0) {
-    const taken = Object.fromEntries(newer.map((key) => [key, cells[key] as Cell]));
-    ctx.persist('store', { ...held, ...taken } as unknown as Json);
+    const updates = Object.fromEntries(newer.map((key) => [key, cells[key] as Cell]));
+    ctx.persist('store', { ...stored, ...updates });
   }
   return newer.length;
 }
 
-function tell(ctx: Context, state: ReplicaState, cells: Cells): void {
+function broadcastCells(ctx: StoreContext, state: ReplicaState, cells: Cells): void {
   if (Object.keys(cells).length === 0) return;
   for (const other of ctx.nodes('replica')) {
-    if (other !== ctx.self) ctx.send(other, 'news', { cells, clock: state.clock } as unknown as Json);
+    if (other !== ctx.self) ctx.send(other, 'news', { cells, clock: state.clock });
   }
 }
 
-function answer(ctx: Context, state: ReplicaState, to: NodeId, call: string, kind: string, body: Json): void {
-  state.answered[call] = { kind, body };
+function sendReply(
+  ctx: StoreContext,
+  state: ReplicaState,
+  to: NodeId,
+  call: string,
+  kind: ReplyKind,
+  body: Reply,
+): void {
+  state.replies[call] = { kind, body };
   ctx.send(to, kind, body);
 }
 
-/** Nothing where the write has still to wait. */
-function save(ctx: Context, state: ReplicaState, write: Stamped | null): void {
+/** Stores, acknowledges and replicates a write. Does nothing for null, which means the write is still waiting. */
+function commitWrite(ctx: StoreContext, state: ReplicaState, write: TimestampedWrite | null): void {
   if (write === null) return;
   const { request, from, stamp } = write;
   const { call, key, value } = request;
-  const cell: Cell = { value, stamped: stampText(stamp), stamp, call };
-  const held = cellsOf(ctx)[key];
-  const stamped = `${ctx.self} stamps ${valueText(value)} with ${momentText(cell.stamp)}`;
-  const before = held ? momentText(held.stamp) : '';
-  if (!held) ctx.note(`${stamped}.`);
-  else if (givesWay(held, cell)) ctx.note(`${stamped}; what it holds has ${before}, and gives way.`);
-  else ctx.note(`${stamped}; what it holds has ${before}, and stays. The write is acknowledged anyway.`);
-  if (keep(ctx, { [key]: cell }) === 0) state.ignored++;
-  answer(ctx, state, from, call, 'done', { call, value, clock: state.clock } as unknown as Json);
-  tell(ctx, state, { [key]: cell });
+  const cell: Cell = { value, stamped: formatTimestamp(stamp), stamp, call };
+  const stored = readCells(ctx)[key];
+  const notePrefix = `${ctx.self} stamps ${formatValue(value)} with ${formatClock(cell.stamp)}`;
+  const storedTime = stored ? formatClock(stored.stamp) : '';
+  if (!stored) ctx.note(`${notePrefix}.`);
+  else if (isSupersededBy(stored, cell))
+    ctx.note(`${notePrefix}; it replaces the value stamped ${storedTime}.`);
+  else ctx.note(`${notePrefix}; the value stamped ${storedTime} wins. The write is acknowledged anyway.`);
+  if (mergeCells(ctx, { [key]: cell }) === 0) state.ignored++;
+  sendReply(ctx, state, from, call, 'done', { call, value, clock: state.clock });
+  broadcastCells(ctx, state, { [key]: cell });
 }
 
-function onRead(ctx: Context, state: ReplicaState, { call, key }: Request, from: NodeId): void {
-  const value = cellsOf(ctx)[key]?.value ?? ctx.params.initial ?? null;
-  answer(ctx, state, from, call, 'value', { call, value, clock: state.clock } as unknown as Json);
+function onRead(ctx: StoreContext, state: ReplicaState, { call, key }: ClientRequest, from: NodeId): void {
+  const value = readCells(ctx)[key]?.value ?? ctx.params.initial;
+  sendReply(ctx, state, from, call, 'value', { call, value, clock: state.clock });
 }
 
-/** The key is the time, in whole `keyUs`. Whatever has the same key is overwritten. */
-function onPut(ctx: Context, state: ReplicaState, { call, value }: Request, from: NodeId): void {
-  const key = String(Math.floor(ctx.now() / (ctx.params.keyUs as Micros)));
-  const entries = entriesIn({ entries: ctx.durable('entries') ?? {} });
+/** Stores a value under the current time in units of `keyUs`, overwriting on collision. */
+function onPut(ctx: StoreContext, state: ReplicaState, { call, value }: ClientRequest, from: NodeId): void {
+  const key = String(Math.floor(ctx.now() / ctx.params.keyUs));
+  const entries = ctx.durable('entries') ?? {};
   if (Object.hasOwn(entries, key)) state.overwritten++;
   ctx.persist('entries', { ...entries, [key]: value });
-  answer(ctx, state, from, call, 'kept', { call, clock: state.clock } as unknown as Json);
+  sendReply(ctx, state, from, call, 'kept', { call, clock: state.clock });
 }
 
-function onMessage(ctx: Context, state: ReplicaState, message: Message): void {
+function onMessage(ctx: StoreContext, state: ReplicaState, message: TimeMessage): void {
   const { kind, from, body } = message;
-  if (!isOff(ctx)) wake(ctx, state.discipline);
-  if (kind === 'time') {
-    save(ctx, state, hearStamp(ctx, state, message));
-    return hearTime(ctx, state.discipline, message);
+  if (!isSyncOff(ctx)) startPolling(ctx, state.discipline);
+  if (message.kind === 'time') {
+    commitWrite(ctx, state, onTimestampReply(ctx, state, message));
+    return onTimeReply(ctx, state.discipline, message);
   }
   if (kind === 'news') {
-    const { cells, clock } = body as unknown as { cells: Cells; clock: Hybrid };
-    state.clock = moved(ctx, state.clock, largest(ctx, clock));
-    keep(ctx, cells);
+    const { cells, clock } = body;
+    state.clock = tickClock(ctx, state.clock, getMaxTimestamp(ctx, clock));
+    mergeCells(ctx, cells);
     return;
   }
-  const request = body as unknown as Request;
-  const before = state.answered[request.call];
-  if (before) return ctx.send(from, before.kind, before.body);
-  state.clock = moved(ctx, state.clock, largest(ctx, request.seen));
-  if (kind === 'write') save(ctx, state, beginSaving(ctx, state, { request, from }));
+  if (kind !== 'read' && kind !== 'write' && kind !== 'put') return;
+  const request = body;
+  const cached = state.replies[request.call];
+  if (cached) return ctx.send(from, cached.kind, cached.body);
+  state.clock = tickClock(ctx, state.clock, getMaxTimestamp(ctx, request.seen));
+  if (kind === 'write') commitWrite(ctx, state, beginWrite(ctx, state, { request, from }));
   else if (kind === 'read') onRead(ctx, state, request, from);
   else onPut(ctx, state, request, from);
 }
 
-export const replica: Role = {
-  init: begin,
-  onRecover: begin,
+export const replica: StoreRole<ReplicaState> = {
+  init,
+  onRecover: init,
   onMessage,
-  onTimer(ctx, state: ReplicaState, { name, data }) {
-    if (isStopwatch(name)) return stopStopwatch(ctx, data);
-    if (name === POLL) return poll(ctx, state.discipline);
-    if (isWait(name)) return save(ctx, state, data as unknown as Stamped);
-    if (!isOff(ctx)) wake(ctx, state.discipline);
-    state.clock = moved(ctx, state.clock);
-    tell(ctx, state, cellsOf(ctx));
-    gossipLater(ctx);
+  onTimer(ctx, state, { name, data }) {
+    if (isStopwatchTimer(name)) return stopStopwatch(ctx, data);
+    if (name === POLL_TIMER) return poll(ctx, state.discipline);
+    if (isCommitWaitTimer(name)) return commitWrite(ctx, state, data as TimestampedWrite);
+    if (!isSyncOff(ctx)) startPolling(ctx, state.discipline);
+    state.clock = tickClock(ctx, state.clock);
+    broadcastCells(ctx, state, readCells(ctx));
+    scheduleGossip(ctx);
   },
   onInvoke(ctx, _state, op) {
     if (op.f === 'measure') return startStopwatch(ctx, op);
     ctx.complete(op.id, 'failed', { as: 'error', value: `there is no ${op.f} here` });
   },
-  describe(state: ReplicaState, durable) {
-    const cells = Object.entries(cellsIn(durable));
-    const entries = Object.keys(entriesIn(durable)).length;
-    const held = cells.map(([key, { value }]) => `${key}${key === '' ? '' : ' = '}${valueText(value)}`);
+  describe(state, durable) {
+    const cells = Object.entries(getCells(durable));
+    const entries = Object.keys(getEntries(durable)).length;
+    const stored = cells.map(([key, { value }]) => `${key}${key === '' ? '' : ' = '}${formatValue(value)}`);
     return {
-      words: held.join(', ') || (entries > 0 ? `${entries} entries` : 'empty'),
+      label: stored.join(', ') || (entries > 0 ? `${entries} entries` : 'empty'),
       emphasis: 'filled',
       facts: [
         ...cells.map(([key, { stamped }]) => ({
@@ -172,10 +255,10 @@ export const replica: Role = {
         })),
         ...(state.ignored > 0 ? [{ name: 'acknowledged and ignored', value: String(state.ignored) }] : []),
         ...(entries > 0 ? [{ name: 'entries', value: `${entries}, ${state.overwritten} overwritten` }] : []),
-        ...(state.discipline.asked > 0
+        ...(state.discipline.requestCount > 0
           ? [
-              { name: 'clock', value: disciplineWords(state.discipline) },
-              ...disciplineFacts(state.discipline),
+              { name: 'clock', value: formatDiscipline(state.discipline) },
+              ...getDisciplineFacts(state.discipline),
             ]
           : []),
       ],

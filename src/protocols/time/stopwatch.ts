@@ -1,33 +1,34 @@
 /**
- * A duration as two clocks tell it. A node begins to measure, waits by its own timer, and takes the difference of two
- * readings, of its wall clock and of its monotonic one. Only the first can be moved in between.
+ * Measures a duration with both the wall clock and the monotonic clock. Only the wall clock can jump in
+ * between.
  */
 
-import type { Context, Json, Micros, Operation } from '#/sim';
+import type { Json, Micros, Operation } from '#/sim';
+import type { SyncContext } from './types';
 
-interface Running {
+type StopwatchStart = {
   readonly call: string;
   readonly wall: Micros;
   readonly monotonic: Micros;
-}
+};
 
-export interface Measured {
+export type Measurement = {
   readonly wallUs: Micros;
   readonly monotonicUs: Micros;
-}
+};
 
 const PREFIX = 'stopwatch of ';
-export const isStopwatch = (timer: string): boolean => timer.startsWith(PREFIX);
+export const isStopwatchTimer = (timer: string): boolean => timer.startsWith(PREFIX);
 
-/** A call `measure` with a number of milliseconds. */
-export function startStopwatch(ctx: Context, op: Operation): void {
-  const us = typeof op.value === 'number' && op.value >= 0 ? Math.round(op.value * 1000) : 0;
-  const running: Running = { call: op.id, wall: ctx.now(), monotonic: ctx.monotonic() };
-  ctx.after(`${PREFIX}${op.id}`, us, running as unknown as Json);
+/** Starts a `measure` operation, whose value is the duration in milliseconds. */
+export function startStopwatch(ctx: SyncContext, op: Operation): void {
+  const durationUs = typeof op.value === 'number' && op.value >= 0 ? Math.round(op.value * 1000) : 0;
+  const start: StopwatchStart = { call: op.id, wall: ctx.now(), monotonic: ctx.monotonic() };
+  ctx.after(`${PREFIX}${op.id}`, durationUs, start);
 }
 
-export function stopStopwatch(ctx: Context, data: Json): void {
-  const { call, wall, monotonic } = data as unknown as Running;
-  const value: Measured = { wallUs: ctx.now() - wall, monotonicUs: ctx.monotonic() - monotonic };
-  ctx.complete(call, 'ok', { as: 'value', value: value as unknown as Json });
+export function stopStopwatch(ctx: SyncContext, data: Json): void {
+  const { call, wall, monotonic } = data as StopwatchStart;
+  const value: Measurement = { wallUs: ctx.now() - wall, monotonicUs: ctx.monotonic() - monotonic };
+  ctx.complete(call, 'ok', { as: 'value', value });
 }

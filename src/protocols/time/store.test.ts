@@ -1,18 +1,18 @@
-/** A store that trusts its clocks, against the closed form of what that costs, and the same with hybrid stamps. */
+/** Checks the store against closed forms, with wall-clock and hybrid timestamps. */
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import scenarioData from '#/catalogue/time/scenarios/clock-store';
 import ntpData from '#/catalogue/time/scenarios/ntp';
-import { scenarioProblems } from '#/course/catalogue/sense';
-import { checksOf } from '#/scenario/checks';
-import { finish } from '#/scenario/finish';
+import { validateScenario } from '#/course/validate';
+import { runToEnd } from '#/scenario/finished-run';
+import { getScenarioChecks } from '#/scenario/properties';
 import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
-import { type Command, type Json, nodeId, operationsOf, World, type WorldConfig } from '#/sim';
-import { keys, values } from './lost';
-import type { Measured } from './stopwatch';
+import { type Command, extractOperations, type Json, nodeId, Simulation, type SimulationConfig } from '#/sim';
+import type { Measurement } from './stopwatch';
 import { clockStore } from './store';
+import { formatKeyCount, formatValues } from './store-properties';
 
 const ms = (n: number) => n * 1_000;
 const names = ['A', 'B', 'alice', 'bob'].map(nodeId);
@@ -23,31 +23,31 @@ const [A, B, alice, bob] = names as [
   (typeof names)[0],
 ];
 
-interface Setting {
+interface Options {
   readonly skew?: number;
   readonly stamps?: 'wall clock' | 'hybrid';
-  readonly between?: number;
-  readonly params?: WorldConfig['params'];
+  readonly replicaLatencyMs?: number;
+  readonly params?: SimulationConfig['params'];
   readonly calls?: readonly (readonly [at: number, client: typeof alice, f: string, value?: Json])[];
   readonly script?: readonly { at: number; command: Command }[];
-  readonly rules?: WorldConfig['links'][number]['rules'];
+  readonly rules?: SimulationConfig['links'][number]['rules'];
   readonly seed?: number;
 }
 
-/** B's clock is `skew` ms behind that of A; 1 ms to a client, `between` ms from replica to replica. */
-function run(setting: Setting) {
+/** B's clock is `skew` ms behind A's. Client links take 1 ms, and the replica link `replicaLatencyMs`. */
+function run(options: Options) {
   const {
     skew = 0,
     stamps = 'wall clock',
-    between = 500,
+    replicaLatencyMs = 500,
     params = {},
     calls = [],
     script = [],
     rules,
     seed = 1,
-  } = setting;
-  const near = rules ?? { latency: { profile: 'constant', us: ms(1) } };
-  const config: WorldConfig = {
+  } = options;
+  const clientRules = rules ?? { latency: { profile: 'constant', us: ms(1) } };
+  const config: SimulationConfig = {
     seed,
     nodes: [
       { id: A, role: 'replica' },
@@ -57,9 +57,9 @@ function run(setting: Setting) {
     ],
     links: [
       ...[alice, bob].flatMap((client) =>
-        [A, B].map((replica) => ({ between: [client, replica] as const, rules: near })),
+        [A, B].map((replica) => ({ between: [client, replica] as const, rules: clientRules })),
       ),
-      { between: [A, B], rules: rules ?? { latency: { profile: 'constant', us: ms(between) } } },
+      { between: [A, B], rules: rules ?? { latency: { profile: 'constant', us: ms(replicaLatencyMs) } } },
     ],
     durable: { [alice]: { home: 'A' }, [bob]: { home: 'B' } },
     params: { stamps, ...params },
@@ -67,14 +67,14 @@ function run(setting: Setting) {
     script,
     stop: { atUs: ms(20_000) },
   };
-  const world = new World(config, clockStore.protocol).run();
-  const [view, operations] = [world.view(), operationsOf(world.trace)];
+  const simulation = new Simulation(config, clockStore.protocol).run();
+  const [view, operations] = [simulation.view(), extractOperations(simulation.trace)];
   const holds = (name: string) => clockStore.properties[name]?.holds(view, operations);
-  return { view, operations, trace: world.trace, holds };
+  return { view, operations, trace: simulation.trace, holds };
 }
 
-/** Alice writes 1 at A, and `gap` ms after it was taken there, somebody writes 2 at B. */
-const twoWrites = (gap: number, second = bob): Setting => ({
+/** Alice writes 1 at A; `gap` ms later, `second` writes 2 at B. */
+const twoWrites = (gap: number, second = bob): Options => ({
   calls: [
     [1_000, alice, 'write', 1],
     [1_000 + gap, second, 'write', 2],
@@ -82,8 +82,8 @@ const twoWrites = (gap: number, second = bob): Setting => ({
   params: { roam: second === alice },
 });
 
-describe('by the wall clock', () => {
-  it('an acknowledged write is lost exactly when the skew is more than the gap', () => {
+describe('wall-clock timestamps', () => {
+  it('lose an acknowledged write exactly when the skew exceeds the gap', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 3, max: 400 }),
@@ -92,9 +92,9 @@ describe('by the wall clock', () => {
         (gap, skew, second) => {
           const { view, operations, holds } = run({ ...twoWrites(gap, second), skew });
           expect(operations.map((op) => op.outcome)).toEqual(['ok', 'ok']);
-          // With equal stamps the name decides, and B wins.
+          // Ties are broken by name, so B wins.
           const lost = skew > gap;
-          expect(values(view)).toBe(lost ? 'A 1, B 1' : 'A 2, B 2');
+          expect(formatValues(view)).toBe(lost ? 'A 1, B 1' : 'A 2, B 2');
           expect(holds('no acknowledged write is lost')).toBe(!lost);
           expect(holds('own writes in order')).toBe(!(lost && second === alice));
           expect(holds('replicas agree')).toBe(true);
@@ -103,13 +103,13 @@ describe('by the wall clock', () => {
       { numRuns: 60 },
     );
   });
-  it('one replica is enough, if its clock is stepped back', () => {
+  it('lose a write on a single replica whose clock steps back', () => {
     const calls = [
       [1_000, alice, 'write', 1],
       [1_200, alice, 'write', 2],
     ] as const;
-    const step = (by: number) => [
-      { at: ms(1_100), command: { verb: 'clock', node: A, stepUs: ms(by) } as Command },
+    const step = (stepMs: number) => [
+      { at: ms(1_100), command: { verb: 'clock', node: A, stepUs: ms(stepMs) } as Command },
     ];
     expect(run({ calls, script: step(-201) }).holds('own writes in order')).toBe(false);
     expect(run({ calls, script: step(-199) }).holds('own writes in order')).toBe(true);
@@ -117,26 +117,26 @@ describe('by the wall clock', () => {
   });
 });
 
-describe('by hybrid clocks', () => {
-  it('no skew loses a write of a client that carries what it has seen', () => {
+describe('hybrid timestamps', () => {
+  it('preserve one client’s write order under any skew', () => {
     fc.assert(
       fc.property(fc.integer({ min: 3, max: 400 }), fc.nat(800), (gap, skew) => {
         const { view, holds } = run({ ...twoWrites(gap, alice), skew, stamps: 'hybrid' });
-        expect(values(view)).toBe('A 2, B 2');
+        expect(formatValues(view)).toBe('A 2, B 2');
         expect(holds('no acknowledged write is lost')).toBe(true);
       }),
       { numRuns: 40 },
     );
   });
-  it('nor that of another client, once its replica has heard of the first; before, the skew decides as ever', () => {
-    const lost = (between: number) =>
-      !run({ ...twoWrites(100), skew: 300, stamps: 'hybrid', between }).holds(
+  it('order another client’s write only once its replica has received the first', () => {
+    const lost = (replicaLatencyMs: number) =>
+      !run({ ...twoWrites(100), skew: 300, stamps: 'hybrid', replicaLatencyMs }).holds(
         'no acknowledged write is lost',
       );
     expect([lost(90), lost(110)]).toEqual([false, true]);
   });
-  it('keeps own writes in order through storms of losses, copies and clocks that jump; wall clocks do not', () => {
-    const storm = (stamps: Setting['stamps']) =>
+  it('preserve each client’s write order under random faults, unlike wall clocks', () => {
+    const underRandomFaults = (stamps: Options['stamps']) =>
       fc.property(
         fc.integer(),
         fc.array(
@@ -167,21 +167,21 @@ describe('by hybrid clocks', () => {
               reorder: 0.2,
             },
             calls: writes.map(({ at, client }, i) => [at, client, 'write', i + 1]),
-            script: jumps.map(({ at, node, by }) => ({
+            script: jumps.map(({ at, node, by: stepMs }) => ({
               at: ms(at),
-              command: { verb: 'clock', node, stepUs: ms(by) },
+              command: { verb: 'clock', node, stepUs: ms(stepMs) },
             })),
           });
           return holds('own writes in order') === true && holds('replicas agree') === true;
         },
       );
-    fc.assert(storm('hybrid'), { numRuns: 150 });
-    expect(fc.check(storm('wall clock'), { numRuns: 150, seed: 3 }).failed).toBe(true);
+    fc.assert(underRandomFaults('hybrid'), { numRuns: 150 });
+    expect(fc.check(underRandomFaults('wall clock'), { numRuns: 150, seed: 3 }).failed).toBe(true);
   });
 });
 
-describe('a write after another is done, of which its replica has not heard', () => {
-  const ends = (params: WorldConfig['params'], script: readonly object[] = []) => {
+describe('a write that follows another before it has replicated', () => {
+  const runDependentWrites = (params: SimulationConfig['params'], script: readonly object[] = []) => {
     const scenario = schema.parse({
       ...scenarioData,
       workload: [{ id: 'first', at: ms(1_000), node: alice, op: { f: 'write', value: 1 } }],
@@ -193,35 +193,42 @@ describe('a write after another is done, of which its replica has not heard', ()
         },
       ],
     }) as Scenario;
-    const { view, operations } = finish(scenario, clockStore, { params, script } as never);
-    return [values(view), ...operations.map(({ invokedAt, completedAt }) => Number(completedAt) - invokedAt)];
+    const { view, operations } = runToEnd(scenario, clockStore, { params, script } as never);
+    return [
+      formatValues(view),
+      ...operations.map(({ invokedAt, completedAt }) => Number(completedAt) - invokedAt),
+    ];
   };
-  it('is lost by a slow clock, also with hybrid stamps', () => {
-    expect(ends({})).toEqual(['A 1, B 1', ms(20), ms(20)]);
-    expect(ends({ stamps: 'hybrid' })).toEqual(['A 1, B 1', ms(20), ms(20)]);
+  it('is lost to a slow clock, even with hybrid timestamps', () => {
+    expect(runDependentWrites({})).toEqual(['A 1, B 1', ms(20), ms(20)]);
+    expect(runDependentWrites({ stamps: 'hybrid' })).toEqual(['A 1, B 1', ms(20), ms(20)]);
   });
-  it('is kept if replicas wait as long as their clocks are apart, but for the 21 ms that it took to come', () => {
-    expect(ends({ waitUs: ms(179) })).toEqual(['A 2, B 2', ms(199), ms(199)]);
-    expect(ends({ waitUs: ms(178) })).toEqual(['A 1, B 1', ms(198), ms(198)]);
+  it('survives if the commit wait covers the skew, less the 21 ms in transit', () => {
+    expect(runDependentWrites({ waitUs: ms(179) })).toEqual(['A 2, B 2', ms(199), ms(199)]);
+    expect(runDependentWrites({ waitUs: ms(178) })).toEqual(['A 1, B 1', ms(198), ms(198)]);
   });
-  it('is kept if one server stamps both, and copies of its messages change nothing', () => {
-    const copyOf = (kind: string, from: string, to: string) => ({
+  it('survives with a timestamp oracle, despite duplicated messages', () => {
+    const duplicate = (kind: string, from: string, to: string) => ({
       when: { type: 'sent', kind },
       afterUs: ms(1),
       command: { verb: 'duplicate', message: { from, to, kind, nth: 1 } },
     });
-    const copies = [copyOf('write', 'alice', 'A'), copyOf('ask', 'A', 'time'), copyOf('time', 'time', 'A')];
-    expect(ends({ stamps: 'asked' })).toEqual(['A 2, B 2', ms(40), ms(40)]);
-    expect(ends({ stamps: 'asked' }, copies)).toEqual(['A 2, B 2', ms(40), ms(40)]);
+    const duplicates = [
+      duplicate('write', 'alice', 'A'),
+      duplicate('ask', 'A', 'time'),
+      duplicate('time', 'time', 'A'),
+    ];
+    expect(runDependentWrites({ stamps: 'asked' })).toEqual(['A 2, B 2', ms(40), ms(40)]);
+    expect(runDependentWrites({ stamps: 'asked' }, duplicates)).toEqual(['A 2, B 2', ms(40), ms(40)]);
   });
-  it('is not saved at all if nobody stamps it', () => {
+  it('is not stored if the oracle is unreachable', () => {
     const links = [{ from: A, to: 'time' }];
-    const [held] = ends({ stamps: 'asked' }, [{ at: 0, command: { verb: 'cut', links } }]);
-    expect(held).toBe('A 2, B 2');
+    const [stored] = runDependentWrites({ stamps: 'asked' }, [{ at: 0, command: { verb: 'cut', links } }]);
+    expect(stored).toBe('A 2, B 2');
   });
 });
 
-describe('entries keyed by the time', () => {
+describe('time-keyed entries', () => {
   const collisions = (count: number, seed: number) => {
     const { view, operations, holds } = run({
       seed,
@@ -229,56 +236,56 @@ describe('entries keyed by the time', () => {
       params: { timeoutUs: ms(5_000) },
     });
     expect(operations[0]?.outcome).toBe('ok');
-    const kept = Number(/^\d+/.exec(keys(view))?.[0]);
-    expect(holds('no entry is overwritten')).toBe(kept === count);
-    return count - kept;
+    const keyCount = Number(/^\d+/.exec(formatKeyCount(view))?.[0]);
+    expect(holds('no entry is overwritten')).toBe(keyCount === count);
+    return count - keyCount;
   };
-  it('collide at the rate of birthdays: 20 entries in 1,000 milliseconds', () => {
+  it('collide at the birthday rate for 20 entries in 1,000 ms', () => {
     const runs = 400;
-    let [hit, lost] = [0, 0];
+    let [runsWithCollision, lost] = [0, 0];
     for (let seed = 1; seed <= runs; seed++) {
       const n = collisions(20, seed);
       lost += n;
-      if (n > 0) hit++;
+      if (n > 0) runsWithCollision++;
     }
-    let free = 1;
-    for (let i = 0; i < 20; i++) free *= 1 - i / 1000;
-    // Within 2.58 standard errors, the 99 % interval, of 1 − Π(1 − i/m), and near n(n − 1)/2m of them on average.
-    const error = Math.sqrt((free * (1 - free)) / runs);
-    expect(Math.abs(hit / runs - (1 - free))).toBeLessThan(2.58 * error);
+    let noCollisionProbability = 1;
+    for (let i = 0; i < 20; i++) noCollisionProbability *= 1 - i / 1000;
+    // Expect 1 − Π(1 − i/m) within 2.58 standard errors (99%), and about n(n − 1)/2m collisions per run.
+    const error = Math.sqrt((noCollisionProbability * (1 - noCollisionProbability)) / runs);
+    expect(Math.abs(runsWithCollision / runs - (1 - noCollisionProbability))).toBeLessThan(2.58 * error);
     expect(Math.abs(lost / runs - 0.19)).toBeLessThan(0.06);
   });
-  it('always collide when there are more of them than keys', () => {
+  it('always collide when they outnumber the keys', () => {
     expect(
       run({ calls: [[100, alice, 'add', 50]], params: { keyUs: ms(40) } }).holds('no entry is overwritten'),
     ).toBe(false);
   });
 });
 
-describe('asking the time', () => {
-  it('begins when it is wanted, also in the middle of a run', () => {
+describe('clock sync', () => {
+  it('starts when enabled, even mid-run', () => {
     const scenario: Scenario = schema.parse(scenarioData);
-    const asks = (given: object) =>
-      finish(scenario, clockStore, given).trace.flatMap((e) =>
+    const getPollTimes = (variant: object) =>
+      runToEnd(scenario, clockStore, variant).trace.flatMap((e) =>
         e.type === 'sent' && e.kind === 'ask' ? [e.at] : [],
       );
-    const on = { at: 4_500_000, command: { verb: 'set', param: 'discipline', value: 'watch' } };
-    expect(asks({})).toEqual([]);
-    expect(asks({ params: { discipline: 'watch' } })[0]).toBe(1_000_000);
-    // At 5 s the replicas gossip, and begin; one interval later they ask.
-    expect(asks({ script: [on] })[0]).toBe(6_000_000);
+    const enableSync = { at: 4_500_000, command: { verb: 'set', param: 'discipline', value: 'watch' } };
+    expect(getPollTimes({})).toEqual([]);
+    expect(getPollTimes({ params: { discipline: 'watch' } })[0]).toBe(1_000_000);
+    // The replicas notice the change at the 5 s gossip, and poll one interval later.
+    expect(getPollTimes({ script: [enableSync] })[0]).toBe(6_000_000);
   });
 });
 
-describe('answers', () => {
-  it('a copy of a request changes nothing', () => {
+describe('requests', () => {
+  it('are deduplicated', () => {
     const message = { from: alice, to: A, kind: 'write', nth: 1 };
     const script = [{ at: ms(1_000) + 500, command: { verb: 'duplicate', message } as Command }];
     const { trace } = run({ calls: [[1_000, alice, 'write', 1]], script });
     expect(trace.filter((e) => e.type === 'delivered' && e.kind === 'write')).toHaveLength(2);
     expect(trace.filter((e) => e.type === 'persisted' && e.node === A)).toHaveLength(1);
   });
-  it('to what there is not is no, and to silence nobody knows', () => {
+  it('fail if unsupported, and have an unknown outcome on timeout', () => {
     const cut: Command = { verb: 'cut', links: [{ from: alice, to: A }] };
     const { operations } = run({
       calls: [
@@ -296,26 +303,26 @@ describe('answers', () => {
   });
 });
 
-describe('its scenarios', () => {
+describe('scenarios', () => {
   it.each([
     ['clock-store', scenarioData],
     ['ntp', ntpData],
-  ])('%s is well formed, and every switch has words for every message', async (name, data) => {
+  ])('%s is valid and has a style for every message kind', async (name, data) => {
     const scenario: Scenario = schema.parse(data);
     const module = await loadProtocol(scenario.protocol);
-    expect([scenario.name, scenarioProblems(scenario, module)]).toEqual([name, []]);
+    expect([scenario.name, validateScenario(scenario, module)]).toEqual([name, []]);
     for (const discipline of module.choices.discipline ?? []) {
-      const { trace, view, operations } = finish(scenario, module, { params: { discipline } });
+      const { trace, view, operations } = runToEnd(scenario, module, { params: { discipline } });
       const sent = new Set(trace.flatMap((entry) => (entry.type === 'sent' ? [entry.kind] : [])));
       expect([...sent].filter((kind) => !Object.hasOwn(scenario.kinds, kind))).toEqual([]);
-      for (const check of checksOf(scenario, module))
+      for (const check of getScenarioChecks(scenario, module))
         expect(module.properties[check]?.holds(view, operations)).toBe(true);
     }
   });
-  it('clock-store: the write is lost, unless the clocks are right or the stamps are hybrid', async () => {
+  it('clock-store loses the write unless clocks are stepped or timestamps are hybrid', async () => {
     const scenario: Scenario = schema.parse(scenarioData);
     const lost = (knobs: Record<string, string>) => {
-      const { view, operations } = finish(scenario, clockStore, { knobs });
+      const { view, operations } = runToEnd(scenario, clockStore, { knobs });
       return !clockStore.properties['no acknowledged write is lost']?.holds(view, operations);
     };
     expect(lost({})).toBe(true);
@@ -323,14 +330,14 @@ describe('its scenarios', () => {
     expect(lost({ discipline: 'step' })).toBe(false);
     expect(lost({ discipline: 'slew' })).toBe(true);
   });
-  it('ntp: the first measurement of A comes out negative, and the clock stays 20 ms wrong', async () => {
+  it('ntp measures a negative duration at A, whose clock stays 20 ms off', async () => {
     const scenario: Scenario = schema.parse(ntpData);
-    const { view } = finish(scenario, await loadProtocol('ntp'));
-    const [first] = operationsOf(finish(scenario, await loadProtocol('ntp')).trace).map(
+    const { view } = runToEnd(scenario, await loadProtocol('ntp'));
+    const [first] = extractOperations(runToEnd(scenario, await loadProtocol('ntp')).trace).map(
       ({ seen }) => seen?.value,
     );
-    const { wallUs, monotonicUs } = first as unknown as Measured;
-    // It drifts by a fifth of a millisecond in the second before.
+    const { wallUs, monotonicUs } = first as Measurement;
+    // It drifts by 0.2 ms in the preceding second.
     expect([Math.round(wallUs / 1000), monotonicUs]).toEqual([-20, 40_000]);
     expect((view.nodes[1]?.wall as number) - (view.nodes[0]?.wall as number)).toBeGreaterThanOrEqual(20_000);
   });

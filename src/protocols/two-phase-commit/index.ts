@@ -1,36 +1,46 @@
 /**
- * Two-phase commit, as in the specification TwoPhase of Gray and Lamport, "Consensus on transaction commit" (ACM
- * Transactions on Database Systems, 2006), with each decision written to disk. Leaves out what the resource managers
- * manage, how a transaction begins, and asking again: who is prepared waits until it is told.
+ * Two-phase commit, following the TwoPhase specification in Gray and Lamport, "Consensus on Transaction
+ * Commit" (2006), with every decision persisted.
  */
 
-import type { View } from '#/sim';
+import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { manager } from './manager';
 import { MUTANTS } from './mutants';
-import { outcomes } from './outcomes';
-import { resource } from './resource';
-import { decided } from './tell';
+import { getResourceStates, resourceManager } from './resource-manager';
+import { transactionSummary } from './summary';
+import { transactionManager } from './transaction-manager';
+import type { CommitDisk, CommitMessages, CommitParams } from './types';
 
-function decision(view: View): string {
-  const all = outcomes(view).filter((state) => state !== 'not taking part');
-  if (all.every((state) => state === 'committed')) return 'all committed';
-  if (all.every((state) => state === 'aborted')) return 'all aborted';
-  if (all.includes('committed') && all.includes('aborted')) return 'some committed, others aborted';
-  return all.includes('prepared') ? 'prepared, and waiting' : 'undecided';
+function formatDecision(view: View): string {
+  const states = getResourceStates(view).filter((state) => state !== 'not taking part');
+  if (states.every((state) => state === 'committed')) return 'all committed';
+  if (states.every((state) => state === 'aborted')) return 'all aborted';
+  if (states.includes('committed') && states.includes('aborted')) return 'some committed, others aborted';
+  return states.includes('prepared') ? 'prepared, and waiting' : 'undecided';
 }
 
-const everybodyDecided = (view: View): boolean =>
-  outcomes(view).every((state) => state !== 'working' && state !== 'prepared');
+const haveAllDecided = (view: View): boolean =>
+  getResourceStates(view).every((state) => state !== 'working' && state !== 'prepared');
 
 export const twoPhaseCommit: ProtocolModule = {
-  protocol: {
+  protocol: defineProtocol<CommitMessages, CommitParams, CommitDisk>({
     name: 'two-phase-commit',
-    roles: { manager, resource },
-    // A crash may cut a handler short; the disk is kept.
+    roles: { manager: transactionManager, resource: resourceManager },
+    // Crashes may interrupt a handler, but disks survive.
     assumes: [
-      ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule'] as const),
-      ...(['crash', 'restart', 'pause', 'resume', 'slow'] as const),
+      'drop',
+      'hold',
+      'release',
+      'delay',
+      'duplicate',
+      'cut',
+      'mend',
+      'rule',
+      'crash',
+      'restart',
+      'pause',
+      'resume',
+      'slow',
     ],
     params: {
       resourceManagers: 3,
@@ -41,34 +51,34 @@ export const twoPhaseCommit: ProtocolModule = {
       patienceUs: 1_000_000,
       mutant: 'none',
     },
-  },
-  observers: { decision },
-  tellers: { decided },
+  }),
+  observers: { decision: formatDecision },
+  summarizers: { transaction: transactionSummary },
   properties: {
     consistent: {
-      words: 'No resource manager commits while another aborts.',
-      always: true,
+      description: 'No resource manager commits while another aborts.',
+      isInvariant: true,
       holds: (view) => {
-        const all = outcomes(view);
-        return !(all.includes('committed') && all.includes('aborted'));
+        const states = getResourceStates(view);
+        return !(states.includes('committed') && states.includes('aborted'));
       },
     },
     'everybody decides': {
-      words: 'Every resource manager that takes part commits or aborts in the end.',
-      holds: everybodyDecided,
+      description: 'Every resource manager that takes part commits or aborts in the end.',
+      holds: haveAllDecided,
     },
   },
   symmetric: { roles: ['resource'] },
   goals: {
     'the transaction can still end': {
-      words: 'Whatever has happened, every resource manager can still come to a decision.',
-      holds: everybodyDecided,
+      description: 'Whatever has happened, every resource manager can still come to a decision.',
+      holds: haveAllDecided,
     },
   },
-  leavesOut: [
-    'There is one transaction: its work, its locks and how it begins are not there.',
-    'Nobody asks again: a lost message is lost, and who is prepared waits.',
-    'The manager is never replaced, and nobody takes part by reading only.',
+  limitations: [
+    'There is one transaction: its work, its locks and its start are not modelled.',
+    'Nothing is retransmitted: after a lost message, a prepared resource manager keeps waiting.',
+    'The manager is never replaced, and there are no read-only participants.',
     'A crash leaves the disk as it was: with a lost disk it breaks.',
   ],
   choices: { mutant: ['none', ...Object.keys(MUTANTS)] },

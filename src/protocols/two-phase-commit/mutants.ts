@@ -1,49 +1,54 @@
-/** Two-phase commit gone wrong, each in a way people have got it wrong: one line of the protocol, left out or misread. */
+/** Deliberately broken variants of two-phase commit. Each omits or misreads one rule. */
 
-import type { Context } from '#/sim';
 import type { Mutant } from '../module';
+import type { CommitContext, CommitDisk } from './types';
 
-type Name = 'counts-copies' | 'majority-is-enough' | 'prepared-may-abort' | 'forgets' | 'says-before-writing';
+type MutantName =
+  | 'counts-copies'
+  | 'majority-is-enough'
+  | 'prepared-may-abort'
+  | 'forgets'
+  | 'says-before-writing';
 
-export const MUTANTS: Readonly<Record<Name, Mutant>> = {
+export const MUTANTS: Readonly<Record<MutantName, Mutant>> = {
   'counts-copies': {
-    belief: 'As many Prepared messages as resource managers mean that each of them is prepared.',
+    misconception: 'As many Prepared messages as resource managers mean that each of them is prepared.',
     breaks: 'consistent',
-    under: ['duplicate'],
-    // In a run with time somebody has to refuse.
+    faults: ['duplicate'],
+    // A timed run needs a resource manager that aborts.
     params: { refusing: 1 },
   },
   'majority-is-enough': {
-    belief: 'When more than half are prepared, the transaction may commit.',
+    misconception: 'When more than half are prepared, the transaction may commit.',
     breaks: 'consistent',
-    under: ['slow'],
+    faults: ['slow'],
     params: { refusing: 1 },
   },
   'prepared-may-abort': {
-    belief: 'As long as nobody has said commit, a resource manager may still change its mind.',
+    misconception: 'As long as nobody has said commit, a resource manager may still change its mind.',
     breaks: 'consistent',
-    under: ['delay'],
+    faults: ['delay'],
   },
   forgets: {
-    belief: 'Who comes back after a crash can begin again.',
+    misconception: 'Who comes back after a crash can begin again.',
     breaks: 'consistent',
-    under: ['crash', 'restart'],
+    faults: ['crash', 'restart'],
   },
   'says-before-writing': {
-    belief: 'Saying it first and writing it down afterwards comes to the same.',
+    misconception: 'Saying it first and writing it down afterwards comes to the same.',
     breaks: 'consistent',
-    under: ['crash', 'restart'],
+    faults: ['crash', 'restart'],
   },
 };
 
-export const is = (ctx: Context, mutant: Name): boolean => ctx.params.mutant === mutant;
+export const hasMutation = (ctx: CommitContext, mutant: MutantName): boolean => ctx.params.mutant === mutant;
 
-/** Writes the state down and then tells others, in this order: a crash may come between. */
-export function writeThenSay(ctx: Context, state: string, say: () => void): void {
-  const write = () => {
-    if (!is(ctx, 'forgets')) ctx.persist('state', state);
+/** Persists the state and then announces it. The order matters, because a crash can come in between. */
+export function persistThenSend(ctx: CommitContext, state: CommitDisk['state'], send: () => void): void {
+  const persist = () => {
+    if (!hasMutation(ctx, 'forgets')) ctx.persist('state', state);
   };
-  const [first, second] = is(ctx, 'says-before-writing') ? [say, write] : [write, say];
+  const [first, second] = hasMutation(ctx, 'says-before-writing') ? [send, persist] : [persist, send];
   first();
   second();
 }

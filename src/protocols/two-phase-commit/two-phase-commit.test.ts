@@ -1,49 +1,50 @@
 import { describe, expect, it } from 'vitest';
 import data from '#/catalogue/two-phase-commit/scenarios/two-phase-commit';
-import { scenarioProblems } from '#/course/catalogue/sense';
+import { validateScenario } from '#/course/validate';
 import { exploreScenario } from '#/scenario/explore';
-import { finish } from '#/scenario/finish';
+import { runToEnd } from '#/scenario/finished-run';
 import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 import { MUTANTS } from './mutants';
 
 const scenario: Scenario = schema.parse(data);
 const module = await loadProtocol('two-phase-commit');
-const ending = (variant: Variant) => module.observers.decision?.(finish(scenario, module, variant).view);
+const getDecision = (variant: Variant) =>
+  module.observers.decision?.(runToEnd(scenario, module, variant).view);
 
-it('its scenario is well formed', () => {
-  expect(scenarioProblems(scenario, module)).toEqual([]);
+it('has a valid scenario', () => {
+  expect(validateScenario(scenario, module)).toEqual([]);
 });
 
-describe('in time', () => {
-  it('everybody commits when everybody is willing', () => {
-    expect(ending({})).toBe('all committed');
-    expect(ending({ knobs: { 'resource-managers': 6 } })).toBe('all committed');
+describe('timed runs', () => {
+  it('commit when all resource managers prepare', () => {
+    expect(getDecision({})).toBe('all committed');
+    expect(getDecision({ knobs: { 'resource-managers': 6 } })).toBe('all committed');
   });
-  it('everybody aborts when one refuses, once the manager has lost patience', () => {
-    expect(ending({ knobs: { refusing: 1 } })).toBe('all aborted');
+  it('abort after the timeout when one resource manager refuses', () => {
+    expect(getDecision({ knobs: { refusing: 1 } })).toBe('all aborted');
   });
-  it('everybody aborts when the manager never hears from one', () => {
-    expect(ending({ knobs: { loss: 100 } })).toBe('prepared, and waiting');
+  it('abort when a Prepared message is lost', () => {
+    expect(getDecision({ knobs: { loss: 100 } })).toBe('prepared, and waiting');
     const links = [{ from: 'rm2', to: 'tm' }] as never;
-    expect(ending({ script: [{ at: 0, command: { verb: 'cut', links } }] })).toBe('all aborted');
+    expect(getDecision({ script: [{ at: 0, command: { verb: 'cut', links } }] })).toBe('all aborted');
   });
-  it('who is prepared waits while the manager is down, and hears from it when it is back', () => {
-    const down = { at: 60_500, command: { verb: 'crash', node: 'tm', disk: 'kept' } } as never;
-    const back = { at: 2_000_000, command: { verb: 'restart', node: 'tm' } } as never;
-    expect(ending({ script: [down] })).toBe('prepared, and waiting');
-    expect(ending({ script: [down, back] })).toBe('all aborted');
-    // Between the decision's way to the disk and its way to everybody else.
-    const decided = { verb: 'crash', node: 'tm', disk: 'kept', afterEffect: 3, on: 'commit' };
-    const later = { at: 0, command: decided } as never;
-    expect(ending({ script: [later] })).toBe('prepared, and waiting');
-    expect(ending({ script: [later, back] })).toBe('all committed');
+  it('block while the manager is down, and finish after it restarts', () => {
+    const crashManager = { at: 60_500, command: { verb: 'crash', node: 'tm', disk: 'kept' } } as never;
+    const restartManager = { at: 2_000_000, command: { verb: 'restart', node: 'tm' } } as never;
+    expect(getDecision({ script: [crashManager] })).toBe('prepared, and waiting');
+    expect(getDecision({ script: [crashManager, restartManager] })).toBe('all aborted');
+    // Crash between persisting the decision and sending it.
+    const crashOnCommit = { verb: 'crash', node: 'tm', disk: 'kept', afterEffect: 3, on: 'commit' };
+    const crashAfterDecision = { at: 0, command: crashOnCommit } as never;
+    expect(getDecision({ script: [crashAfterDecision] })).toBe('prepared, and waiting');
+    expect(getDecision({ script: [crashAfterDecision, restartManager] })).toBe('all committed');
   });
 });
 
-/** What may go wrong, where it goes wrong for each mistake, and how many steps away. */
+/** The fault bounds, then each mutant with its bounds and the length of its shortest counterexample. */
 const faults = { redelivers: false, maxLost: 1, maxDuplicated: 1, maxCrashes: 1 };
-const mistakes: readonly (readonly [keyof typeof MUTANTS, object, number])[] = [
+const mutantCases: readonly (readonly [keyof typeof MUTANTS, object, number])[] = [
   ['counts-copies', { redelivers: true }, 7],
   ['majority-is-enough', { redelivers: true }, 7],
   ['prepared-may-abort', { redelivers: true }, 9],
@@ -51,24 +52,24 @@ const mistakes: readonly (readonly [keyof typeof MUTANTS, object, number])[] = [
   ['says-before-writing', faults, 10],
 ];
 
-describe('no resource manager commits while another aborts', () => {
-  const asked = (mutant: string, bounds: object, resourceManagers = 3) =>
+describe('the consistency invariant', () => {
+  const explore = (mutant: string, bounds: object, resourceManagers = 3) =>
     exploreScenario(scenario, module, {
       bounds,
       properties: ['consistent'],
       variant: { params: { mutant, resourceManagers } },
-      untilBroken: true,
+      stopAtViolation: true,
     });
-  it('whatever arrives again', () => {
-    expect(asked('none', { redelivers: true })).toMatchObject({ complete: true, violations: {} });
+  it('holds under arbitrary redelivery', () => {
+    expect(explore('none', { redelivers: true })).toMatchObject({ complete: true, violations: {} });
   });
-  it('whoever crashes, at whatever effect, and whatever is lost or copied', () => {
-    expect(asked('none', faults, 2)).toMatchObject({ complete: true, violations: {} });
+  it('holds under mid-handler crashes, loss and duplication', () => {
+    expect(explore('none', faults, 2)).toMatchObject({ complete: true, violations: {} });
   });
-  it('a mistake of every kind is tried', () => {
-    expect(mistakes.map(([mutant]) => mutant)).toEqual(Object.keys(MUTANTS));
+  it('is tested against every mutant', () => {
+    expect(mutantCases.map(([mutant]) => mutant)).toEqual(Object.keys(MUTANTS));
   });
-  it.each(mistakes)('is broken when it %s', (mutant, bounds, steps) => {
-    expect(asked(mutant, bounds).violations.consistent?.path).toHaveLength(steps);
+  it.each(mutantCases)('is violated by %s', (mutant, bounds, steps) => {
+    expect(explore(mutant, bounds).violations.consistent?.path).toHaveLength(steps);
   });
 });

@@ -1,63 +1,66 @@
 import fc from 'fast-check';
 import { deflateSync, strToU8 } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import type { Catalogue } from '#/course/catalogue/read';
-import { receiptLost, small } from '#/course/verify/small.fixture';
+import type { Catalogue } from '#/course/parse-catalogue';
+import { receiptLost, smallLesson } from '#/course/small-lesson.fixture';
 import { loadProtocol } from '#/protocols';
 import { type Command, nodeId, Recording } from '#/sim';
-import { worldConfig } from '../build';
+import { buildConfig } from '../build-config';
 import { type Scenario, scenario as schema } from '../schema/scenario';
 import { fromBase64, toBase64 } from './base64';
+import { decodeLink, encodeLink } from './codec';
 import { openLink, openRun } from './open';
-import { payloadOf, type RunPayload, scenarioHash } from './payload';
-import { encodeLink, readLink } from './text';
+import { createPayload, hashScenario, type RunPayload } from './payload';
 
 const rpc = await loadProtocol('rpc');
-const scenario = schema.parse(small.scenario);
+const scenario = schema.parse(smallLesson.scenario);
 const catalogue: Catalogue = { lessons: [], scenarios: { small: scenario } };
-const open = (text: string, among = catalogue) => openLink(text, among, loadProtocol);
+const open = (text: string, scenarios = catalogue) => openLink(text, scenarios, loadProtocol);
 const message = (nth: number) => ({ from: nodeId('browser'), to: nodeId('payment'), kind: 'charge', nth });
 
-/** A run with commands given by hand at their times, left at a time. */
-function run(given: readonly (readonly [number, Command])[], leftAt: number, variant = {}) {
-  const recording = new Recording(worldConfig(scenario, rpc, variant), rpc.protocol);
-  for (const [at, command] of given) {
+/**
+ * Records a run with manual commands at the given times, and returns its payload with the cursor at
+ * `cursorUs`.
+ */
+function recordRun(commands: readonly (readonly [number, Command])[], cursorUs: number, variant = {}) {
+  const recording = new Recording(buildConfig(scenario, rpc, variant), rpc.protocol);
+  for (const [at, command] of commands) {
     recording.advance(0, at);
-    expect(recording.act(0, recording.frontier(0), at, command).refused).toBeNull();
+    expect(recording.applyCommand(0, recording.frontier(0), at, command).rejection).toBeNull();
   }
   recording.advance(0);
-  const index = recording.indexAt(0, leftAt);
+  const index = recording.indexAt(0, cursorUs);
   return {
     recording,
-    payload: payloadOf({ scenario, module: rpc, variant, recording, branch: 0, index, at: leftAt }),
+    payload: createPayload({ scenario, module: rpc, variant, recording, branch: 0, index, at: cursorUs }),
   };
 }
 
-const copied = run([[20_000, { verb: 'duplicate', message: message(1) }]], 70_000);
-const link = (payload: unknown): string =>
+const sample = recordRun([[20_000, { verb: 'duplicate', message: message(1) }]], 70_000);
+const toLink = (payload: unknown): string =>
   `#s=v1.${toBase64(deflateSync(strToU8(typeof payload === 'string' ? payload : JSON.stringify(payload))))}`;
 
-describe('a link', () => {
-  it('replays exactly what was done, seen from where it was left', async () => {
-    const text = encodeLink(copied.payload) as string;
+describe('share links', () => {
+  it('replay the same run at the same cursor', async () => {
+    const text = encodeLink(sample.payload) as string;
     const opened = await open(`https://example.org/lab/${text}`);
-    expect(opened).toMatchObject({ ok: true, payload: copied.payload });
+    expect(opened).toMatchObject({ ok: true, payload: sample.payload });
     if (!opened.ok) return;
-    const again = new Recording(worldConfig(scenario, rpc, opened.payload.variant), rpc.protocol, {
+    const replayed = new Recording(buildConfig(scenario, rpc, opened.payload.variant), rpc.protocol, {
       steps: opened.payload.steps,
     });
-    again.advance(0);
-    expect(again.branch(0).trace).toEqual(copied.recording.branch(0).trace);
+    replayed.advance(0);
+    expect(replayed.branch(0).trace).toEqual(sample.recording.branch(0).trace);
   });
-  it('carries the world it starts from', async () => {
-    const lost = run([], 500_000, { ...receiptLost, knobs: { retries: 1 }, seed: 9 });
+  it('carry the variant', async () => {
+    const lost = recordRun([], 500_000, { ...receiptLost, knobs: { retries: 1 }, seed: 9 });
     expect(await open(encodeLink(lost.payload) as string)).toMatchObject({
       ok: true,
       payload: { variant: { seed: 9, knobs: { retries: 1 } } },
     });
   });
-  it('is shorter than 2,000 characters for a run of forty steps', () => {
-    const given = Array.from({ length: 25 }, (_, i) => {
+  it('stay under 2,000 characters for forty steps', () => {
+    const commands = Array.from({ length: 25 }, (_, i) => {
       const at = 15_000 + i * 1_700;
       const copy = { ...message(1), copy: i };
       return [
@@ -65,87 +68,97 @@ describe('a link', () => {
         [at + 400, { verb: 'invoke', node: nodeId('browser'), op: { f: 'charge', value: i } }],
       ] as [number, Command][];
     }).flat();
-    const recording = new Recording(worldConfig(scenario, rpc), rpc.protocol);
-    for (const [at, command] of given) {
+    const recording = new Recording(buildConfig(scenario, rpc), rpc.protocol);
+    for (const [at, command] of commands) {
       recording.advance(0, at);
-      recording.act(0, recording.frontier(0), at, command);
+      recording.applyCommand(0, recording.frontier(0), at, command);
     }
     const branch = recording.branch(0);
     expect(branch.steps.length).toBeGreaterThanOrEqual(40);
-    const payload = payloadOf({ scenario, module: rpc, recording, branch: 0, index: 3, at: 60_000 });
+    const payload = createPayload({ scenario, module: rpc, recording, branch: 0, index: 3, at: 60_000 });
     expect(encodeLink(payload)?.length).toBeLessThan(2_000);
   });
-  it('is not made of a run that does not fit in one', () => {
+  it('are not created for runs that are too long', () => {
     const steps = Array.from({ length: 500 }, (_, i) => ({
       index: i,
       at: i * 7919 * ((i % 13) + 1),
       command: { verb: 'set', param: `p${Math.imul(i, 2654435761)}${Math.imul(i, 40503)}`, value: i * 7.31 },
     }));
-    expect(encodeLink({ ...copied.payload, steps } as RunPayload)).toBeNull();
+    expect(encodeLink({ ...sample.payload, steps } as RunPayload)).toBeNull();
   });
 });
 
-describe('what is wrong with a link is said', () => {
-  const good = encodeLink(copied.payload) as string;
-  const payload = copied.payload;
+describe('invalid links are rejected with a reason', () => {
+  const validLink = encodeLink(sample.payload) as string;
+  const payload = sample.payload;
   const step = payload.steps[0] as RunPayload['steps'][number];
   const bomb = `#s=v1.${toBase64(deflateSync(new Uint8Array(4 << 20)))}`;
   const cases: [string, string, string, RegExp][] = [
     ['no link at all', 'https://example.org/', 'not a link', /has no part that begins with #s=/],
     ['another fragment', '#where-it-bites', 'not a link', /has no part/],
     ['nothing after the mark', '#s=', 'damaged', /part of it is missing/],
-    ['signs that are not its own', `${good.slice(0, 30)}%20${good.slice(31)}`, 'damaged', /not its own/],
-    ['cut off early', good.slice(0, 40), 'damaged', /damaged/],
-    ['cut off late', good.slice(0, -6), 'damaged', /damaged/],
+    [
+      'invalid characters',
+      `${validLink.slice(0, 30)}%20${validLink.slice(31)}`,
+      'damaged',
+      /missing or invalid/,
+    ],
+    ['cut off early', validLink.slice(0, 40), 'damaged', /damaged/],
+    ['cut off late', validLink.slice(0, -6), 'damaged', /damaged/],
     ['too new', '#s=v2.AAAA', 'too new', /newer version of the lab/],
     ['too long', `#s=v1.${'A'.repeat(9_000)}`, 'damaged', /longer than any/],
     ['a bomb', bomb, 'damaged', /unpacks to far more/],
-    ['not JSON', link('{"v":1,'), 'damaged', /cannot be unpacked/],
-    ['another JSON', link([1, 2]), 'not a run', /the whole: must be/],
-    ['a member nobody knows', link({ ...payload, run: 'alert(1)' }), 'not a run', /no member called run/],
-    ['a part missing', link({ ...payload, steps: undefined }), 'not a run', /steps: must be a list/],
+    ['not JSON', toLink('{"v":1,'), 'damaged', /cannot be unpacked/],
+    ['another JSON', toLink([1, 2]), 'not a run', /the whole: must be/],
+    ['an unknown field', toLink({ ...payload, run: 'alert(1)' }), 'not a run', /no member called run/],
+    ['a part missing', toLink({ ...payload, steps: undefined }), 'not a run', /steps: must be a list/],
     [
-      'a verb nobody knows',
-      link({ ...payload, steps: [{ ...step, command: { verb: 'eval' } }] }),
+      'an unknown verb',
+      toLink({ ...payload, steps: [{ ...step, command: { verb: 'eval' } }] }),
       'not a run',
       /steps\.0\.command/,
     ],
-    ['too many steps', link({ ...payload, steps: Array(501).fill(step) }), 'not a run', /at most 500 items/],
+    [
+      'too many steps',
+      toLink({ ...payload, steps: Array(501).fill(step) }),
+      'not a run',
+      /at most 500 items/,
+    ],
     [
       'a prototype',
-      link(`${JSON.stringify(payload).slice(0, -1)},"__proto__":{"v":1}}`),
+      toLink(`${JSON.stringify(payload).slice(0, -1)},"__proto__":{"v":1}}`),
       'damaged',
       /damaged/,
     ],
-    ['nested too deep', link(`${'['.repeat(5000)}${']'.repeat(5000)}`), 'not a run', /nested too deep/],
+    ['nested too deep', toLink(`${'['.repeat(5000)}${']'.repeat(5000)}`), 'not a run', /nested too deep/],
     [
       'a fraction of a microsecond',
-      link({ ...payload, cursor: { index: 1, at: 0.5 } }),
+      toLink({ ...payload, cursor: { index: 1, at: 0.5 } }),
       'not a run',
       /cursor\.at/,
     ],
-    ['another scenario', link({ ...payload, scenario: 'gone' }), 'unknown scenario', /called “gone”/],
+    ['another scenario', toLink({ ...payload, scenario: 'gone' }), 'unknown scenario', /called “gone”/],
     [
-      'a name of the language',
-      link({ ...payload, scenario: 'constructor' }),
+      'a built-in property name',
+      toLink({ ...payload, scenario: 'constructor' }),
       'unknown scenario',
       /constructor/,
     ],
     [
       'a scenario that has changed',
-      link({ ...payload, hash: '00000000' }),
+      toLink({ ...payload, hash: '00000000' }),
       'scenario changed',
       /has changed since/,
     ],
     [
       'another digest',
-      link({ ...payload, digest: '00000000' }),
+      toLink({ ...payload, digest: '00000000' }),
       'does not replay',
       /the result is different/,
     ],
     [
       'a step that is refused',
-      link({
+      toLink({
         ...payload,
         steps: [step, { ...step, index: step.index + 1, command: { verb: 'drop', message: message(4) } }],
       }),
@@ -153,38 +166,38 @@ describe('what is wrong with a link is said', () => {
       /Step 2 of 2 cannot be done\. charge 4 from browser to payment is not in flight/,
     ],
     [
-      'a step at no time',
-      link({ ...payload, steps: [{ ...step, at: 7_000_000 }] }),
+      'a step at an impossible time',
+      toLink({ ...payload, steps: [{ ...step, at: 7_000_000 }] }),
       'does not replay',
       /between/,
     ],
     [
       'steps out of order',
-      link({ ...payload, steps: [step, { ...step, index: 0 }] }),
+      toLink({ ...payload, steps: [step, { ...step, index: 0 }] }),
       'does not replay',
       /comes before/,
     ],
     [
       'a step after the end',
-      link({ ...payload, steps: [{ ...step, index: 900 }] }),
+      toLink({ ...payload, steps: [{ ...step, index: 900 }] }),
       'does not replay',
       /ends before step 1/,
     ],
     [
-      'a place after the end',
-      link({ ...payload, cursor: { index: 900, at: 1 } }),
+      'a cursor after the end',
+      toLink({ ...payload, cursor: { index: 900, at: 1 } }),
       'does not replay',
       /ends before the place/,
     ],
     [
       'a knob that is not there',
-      link({ ...payload, variant: { knobs: { speed: 1 } } }),
+      toLink({ ...payload, variant: { knobs: { speed: 1 } } }),
       'does not replay',
       /no knob called speed/,
     ],
     [
       'a fault of a node that is not there',
-      link({
+      toLink({
         ...payload,
         variant: { script: [{ at: 0, command: { verb: 'crash', node: 'paymet', disk: 'kept' } }] },
       }),
@@ -192,8 +205,8 @@ describe('what is wrong with a link is said', () => {
       /no node called paymet\. Did you mean payment\?/,
     ],
     [
-      'one that waits for a message that is none',
-      link({
+      'a trigger on an unknown message kind',
+      toLink({
         ...payload,
         variant: {
           script: [
@@ -208,8 +221,8 @@ describe('what is wrong with a link is said', () => {
       /no message called chrage\. Did you mean charge\?/,
     ],
     [
-      'a long text to call with',
-      link({
+      'an oversized operand',
+      toLink({
         ...payload,
         steps: [
           {
@@ -219,23 +232,23 @@ describe('what is wrong with a link is said', () => {
         ],
       }),
       'not a run',
-      /at most 400 letters/,
+      /at most 400 characters/,
     ],
     [
-      'a knob turned too far',
-      link({ ...payload, variant: { knobs: { retries: 99 } } }),
+      'a knob value out of range',
+      toLink({ ...payload, variant: { knobs: { retries: 99 } } }),
       'does not replay',
       /from 0 to 3/,
     ],
     [
-      'a world that loops without time',
-      link({ ...payload, variant: { params: { timeoutUs: 0, retries: 1e9 } } }),
+      'a zero-delay loop',
+      toLink({ ...payload, variant: { params: { timeoutUs: 0, retries: 1e9 } } }),
       'does not replay',
       /./,
     ],
     [
-      'a world that stops the engine later on',
-      link({
+      'a step that makes the simulator throw later',
+      toLink({
         ...payload,
         steps: [
           ...payload.steps,
@@ -243,72 +256,72 @@ describe('what is wrong with a link is said', () => {
         ],
       }),
       'does not replay',
-      /wants whole microseconds/,
+      /must be whole microseconds/,
     ],
   ];
-  it.each(cases)('%s', async (_, text, why, reason) => {
+  it.each(cases)('%s', async (_, text, code, reason) => {
     const opened = await open(text);
-    expect(opened).toMatchObject({ ok: false, why });
+    expect(opened).toMatchObject({ ok: false, code });
     if (opened.ok) return;
     expect(opened.reason).toMatch(reason);
     expect(opened.reason).toMatch(/^[A-Z].*[.)]$/);
   });
 });
 
-describe('the nearest thing is offered', () => {
-  const changedWorld = { ...scenario, stop: { atUs: 1_500_000 } } as Scenario;
+describe('fallbacks', () => {
+  const changedScenario = { ...scenario, stop: { atUs: 1_500_000 } } as Scenario;
   const slower = schema.parse({
-    ...small.scenario,
+    ...smallLesson.scenario,
     links: [{ between: ['browser', 'payment'], rules: { latency: { profile: 'constant', us: 3_000 } } }],
   });
-  it('the same steps, where the scenario has changed and they still can be done', () => {
-    const opened = openRun(copied.payload, changedWorld, rpc);
-    expect(opened).toMatchObject({ ok: false, why: 'scenario changed' });
-    if (opened.ok || !opened.nearest?.payload) throw new Error('nothing is offered');
-    expect(opened.nearest.words).toBe('the same steps in the scenario as it is now');
-    expect(openRun(opened.nearest.payload, changedWorld, rpc).ok).toBe(true);
+  it('offers the same steps if they still replay in a changed scenario', () => {
+    const opened = openRun(sample.payload, changedScenario, rpc);
+    expect(opened).toMatchObject({ ok: false, code: 'scenario changed' });
+    if (opened.ok || !opened.fallback?.payload) throw new Error('nothing is offered');
+    expect(opened.fallback.description).toBe('the same steps in the scenario as it is now');
+    expect(openRun(opened.fallback.payload, changedScenario, rpc).ok).toBe(true);
   });
-  it('the scenario from its start, where not even the first step can be done', () => {
-    expect(openRun(copied.payload, slower, rpc)).toMatchObject({
-      why: 'scenario changed',
-      nearest: { payload: null, words: 'the scenario from its start' },
+  it('offers the start of the scenario if the first step fails', () => {
+    expect(openRun(sample.payload, slower, rpc)).toMatchObject({
+      code: 'scenario changed',
+      fallback: { payload: null, description: 'the scenario from its start' },
     });
   });
-  it('the steps up to the one that cannot be done, and they open', () => {
-    const [step] = copied.payload.steps;
+  it('offers the steps before the first one that fails', () => {
+    const [step] = sample.payload.steps;
     const bad = { index: 900, at: 1, command: step?.command } as never;
-    const opened = openRun({ ...copied.payload, steps: [step as never, bad] }, scenario, rpc);
-    if (opened.ok || !opened.nearest?.payload) throw new Error('nothing is offered');
-    expect(opened.nearest.words).toBe('the first 1 of 2 steps');
-    expect(openRun(opened.nearest.payload, scenario, rpc).ok).toBe(true);
+    const opened = openRun({ ...sample.payload, steps: [step as never, bad] }, scenario, rpc);
+    if (opened.ok || !opened.fallback?.payload) throw new Error('nothing is offered');
+    expect(opened.fallback.description).toBe('the first 1 of 2 steps');
+    expect(openRun(opened.fallback.payload, scenario, rpc).ok).toBe(true);
   });
-  it('the same steps as they come out now, where the digest differs', () => {
-    const opened = openRun({ ...copied.payload, digest: '12345678', engine: 7 }, scenario, rpc);
-    if (opened.ok || !opened.nearest?.payload) throw new Error('nothing is offered');
+  it('offers the same steps if only the digest differs', () => {
+    const opened = openRun({ ...sample.payload, digest: '12345678', engine: 7 }, scenario, rpc);
+    if (opened.ok || !opened.fallback?.payload) throw new Error('nothing is offered');
     expect(opened.reason).toMatch(/another version of the engine/);
-    expect(openRun(opened.nearest.payload, scenario, rpc).ok).toBe(true);
+    expect(openRun(opened.fallback.payload, scenario, rpc).ok).toBe(true);
   });
 });
 
-describe('the hash of a scenario', () => {
-  it('stays when only words change', () => {
+describe('hashScenario', () => {
+  it('ignores display text', () => {
     const renamed = { ...scenario, title: 'Another title', summary: 'Said otherwise.' };
-    expect(scenarioHash(renamed, rpc)).toBe(scenarioHash(scenario, rpc));
+    expect(hashScenario(renamed, rpc)).toBe(hashScenario(scenario, rpc));
   });
-  it('stays when calls get ids', () => {
+  it('ignores call ids', () => {
     const workload = scenario.workload?.map((call, i) => ({ ...call, id: `call ${i}` }));
-    expect(scenarioHash({ ...scenario, workload }, rpc)).toBe(scenarioHash(scenario, rpc));
+    expect(hashScenario({ ...scenario, workload }, rpc)).toBe(hashScenario(scenario, rpc));
   });
-  it('changes with whatever decides what happens', () => {
+  it('changes with the seed, workload and parameters', () => {
     for (const change of [{ seed: 2 }, { workload: [] }, { params: { workUs: 5 } }]) {
-      expect(scenarioHash({ ...scenario, ...change } as Scenario, rpc)).not.toBe(scenarioHash(scenario, rpc));
+      expect(hashScenario({ ...scenario, ...change } as Scenario, rpc)).not.toBe(hashScenario(scenario, rpc));
     }
   });
 });
 
-describe('whatever comes in', () => {
-  const good = encodeLink(copied.payload) as string;
-  it('junk is refused in a sentence and never throws', async () => {
+describe('arbitrary input', () => {
+  const validLink = encodeLink(sample.payload) as string;
+  it('rejects junk without throwing', async () => {
     await fc.assert(
       fc.asyncProperty(fc.oneof(fc.string(), fc.base64String({ maxLength: 400 })), async (junk) => {
         for (const text of [junk, `#s=${junk}`, `#s=v1.${junk}`]) {
@@ -319,11 +332,11 @@ describe('whatever comes in', () => {
       { numRuns: 300 },
     );
   });
-  it('a link with one sign changed is refused, or still is a run that replays', async () => {
+  it('rejects or replays a link with one character changed', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.nat(good.length - 7), fc.nat(63), async (at, value) => {
-        const sign = toBase64(new Uint8Array([value << 2])).charAt(0);
-        const text = good.slice(0, 6 + at) + sign + good.slice(7 + at);
+      fc.asyncProperty(fc.nat(validLink.length - 7), fc.nat(63), async (at, value) => {
+        const char = toBase64(new Uint8Array([value << 2])).charAt(0);
+        const text = validLink.slice(0, 6 + at) + char + validLink.slice(7 + at);
         const opened = await open(text);
         if (opened.ok) expect(openRun(opened.payload, scenario, rpc).ok).toBe(true);
         else expect(opened.reason).toMatch(/^[A-Z].*[.)]$/);
@@ -331,17 +344,17 @@ describe('whatever comes in', () => {
       { numRuns: 400 },
     );
   });
-  it('any JSON in the place of any member is refused or replays', async () => {
-    const members = Object.keys(copied.payload) as (keyof RunPayload)[];
+  it('rejects or replays any JSON in any field', async () => {
+    const fields = Object.keys(sample.payload) as (keyof RunPayload)[];
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...members), fc.jsonValue(), async (member, value) => {
-        const opened = await open(link({ ...copied.payload, [member]: value }));
+      fc.asyncProperty(fc.constantFrom(...fields), fc.jsonValue(), async (field, value) => {
+        const opened = await open(toLink({ ...sample.payload, [field]: value }));
         if (!opened.ok) expect(opened.reason.length).toBeGreaterThan(10);
       }),
       { numRuns: 300 },
     );
   });
-  it('bytes come back as they went', () => {
+  it('round-trips bytes through base64url', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         expect(fromBase64(toBase64(bytes))).toEqual(bytes);
@@ -350,9 +363,9 @@ describe('whatever comes in', () => {
     expect(fromBase64('A')).toBeNull();
     expect(fromBase64('AA+A')).toBeNull();
   });
-  it('a bomb is put out before it has cost anything: a link is at most 8,000 signs', () => {
-    const most = `#s=v1.${toBase64(deflateSync(new Uint8Array(5 << 20), { level: 9 }))}`;
-    expect(most.length).toBeGreaterThan(6_000);
-    expect(readLink(most)).toMatchObject({ ok: false, why: 'damaged' });
+  it('rejects a decompression bomb within the length limit', () => {
+    const bomb = `#s=v1.${toBase64(deflateSync(new Uint8Array(5 << 20), { level: 9 }))}`;
+    expect(bomb.length).toBeGreaterThan(6_000);
+    expect(decodeLink(bomb)).toMatchObject({ ok: false, code: 'damaged' });
   });
 });

@@ -1,42 +1,302 @@
-/** Metrics as a fold of a trace: kept up to date entry by entry, while the entries themselves may be thrown away. */
+/** Computes metrics incrementally from trace entries, so that the entries themselves can be discarded. */
 
-import type { ProtocolModule } from '#/protocols';
-import { type Fold, KernelError, type Micros, type WorldConfig } from '#/sim';
-import { LoadCount } from './load-count';
-import type { Metrics } from './series';
+import type { LoadListener, Meter, ProtocolModule } from '#/protocols';
+import type { Entry, NodeId, Outcome } from '#/sim';
+import { type Fold, type Micros, type SimulationConfig, SimulationError } from '#/sim';
+import type { Bucket, Metrics, NodeLoad } from './buckets';
 
-/** Null where the protocol has no meter. Throws unless the width is whole microseconds, 1 or more. */
-export function metricsFold(
+const sortAscending = (values: readonly number[]): readonly number[] =>
+  Array.from(Float64Array.from(values).sort());
+
+const NO_LATENCIES: readonly number[] = [];
+
+/** One node's counts and time integrals in the current bucket. Integrals are updated whenever a level changes. */
+export class NodeCounter {
+  private callsStarted = 0;
+  private ok = 0;
+  private failed = 0;
+  private unknown = 0;
+  private latenciesUs: number[] = [];
+  private tries = 0;
+  private retries = 0;
+  private arrived = 0;
+  private rejected = 0;
+  private started = 0;
+  private finished = 0;
+  private wasted = 0;
+  private workedUs = 0;
+  private wastedUs = 0;
+  private queueMax = 0;
+  /** Integrals over the bucket of the queue length, the busy workers and the capacity. */
+  private queueUs = 0;
+  private busyUs = 0;
+  private capacityUs = 0;
+  /** Current levels, which carry over into the next bucket. */
+  private queue = 0;
+  private busy = 0;
+  private workers = 0;
+  private breakers: Readonly<Record<NodeId, string>> = {};
+
+  /** `integratedUs` is the time up to which the integrals are current. */
+  constructor(private integratedUs: Micros) {}
+
+  copy(): NodeCounter {
+    const copy = Object.assign(new NodeCounter(0), this);
+    copy.latenciesUs = this.latenciesUs.slice();
+    return copy;
+  }
+
+  private integrate(nowUs: Micros): void {
+    const elapsedUs = nowUs - this.integratedUs;
+    if (elapsedUs === 0) return;
+    this.integratedUs = nowUs;
+    this.queueUs += elapsedUs * this.queue;
+    this.busyUs += elapsedUs * this.busy;
+    this.capacityUs += elapsedUs * Math.max(this.workers, this.busy);
+    if (this.queue > this.queueMax) this.queueMax = this.queue;
+  }
+
+  call(): void {
+    this.callsStarted++;
+  }
+
+  end(outcome: Outcome, latencyUs: Micros): void {
+    this[outcome]++;
+    if (outcome === 'ok') this.latenciesUs.push(latencyUs);
+  }
+
+  attempt(nth: number): void {
+    this.tries++;
+    if (nth > 1) this.retries++;
+  }
+
+  arrive(nowUs: Micros): void {
+    this.integrate(nowUs);
+    this.arrived++;
+    this.queue++;
+  }
+
+  reject(nowUs: Micros): void {
+    this.integrate(nowUs);
+    this.rejected++;
+    this.leaveQueue();
+  }
+
+  start(nowUs: Micros): void {
+    this.integrate(nowUs);
+    this.started++;
+    this.leaveQueue();
+    this.busy++;
+  }
+
+  finish(nowUs: Micros, busyUs: Micros, isUseful: boolean): void {
+    this.integrate(nowUs);
+    this.finished++;
+    this.workedUs += busyUs;
+    if (this.busy > 0) this.busy--;
+    if (isUseful) return;
+    this.wasted++;
+    this.wastedUs += busyUs;
+  }
+
+  setWorkers(nowUs: Micros, workers: number): void {
+    this.integrate(nowUs);
+    this.workers = workers;
+  }
+
+  setBreaker(target: NodeId, mode: string): void {
+    this.breakers = { ...this.breakers, [target]: mode };
+  }
+
+  /** Clears the queue and the running work, after a crash. */
+  crash(nowUs: Micros): void {
+    this.integrate(nowUs);
+    this.queue = 0;
+    this.busy = 0;
+  }
+
+  private leaveQueue(): void {
+    if (this.queue > 0) this.queue--;
+  }
+
+  /** Returns the totals of the bucket that ends now, and resets the counts. */
+  close(nowUs: Micros, widthUs: Micros): NodeLoad {
+    this.integrate(nowUs);
+    const load: NodeLoad = {
+      callsStarted: this.callsStarted,
+      ok: this.ok,
+      failed: this.failed,
+      unknown: this.unknown,
+      latenciesUs: this.latenciesUs.length === 0 ? NO_LATENCIES : sortAscending(this.latenciesUs),
+      tries: this.tries,
+      retries: this.retries,
+      arrived: this.arrived,
+      rejected: this.rejected,
+      started: this.started,
+      finished: this.finished,
+      wasted: this.wasted,
+      workedUs: this.workedUs,
+      wastedUs: this.wastedUs,
+      queueMean: this.queueUs / widthUs,
+      queueMax: this.queueMax,
+      busyUs: this.busyUs,
+      capacityUs: this.capacityUs,
+      saturation: this.capacityUs === 0 ? 0 : this.busyUs / this.capacityUs,
+      breakers: this.breakers,
+    };
+    this.callsStarted = this.ok = this.failed = this.unknown = 0;
+    this.tries = this.retries = 0;
+    this.arrived = this.rejected = this.started = this.finished = this.wasted = 0;
+    this.workedUs = this.wastedUs = 0;
+    this.queueUs = this.busyUs = this.capacityUs = this.queueMax = 0;
+    this.latenciesUs = [];
+    return load;
+  }
+}
+
+/** The state of the fold: the meter, each node's counters, and the completed buckets, which copies share. */
+export class MetricsAccumulator implements LoadListener {
+  /** The time of the current entry. */
+  private nowUs: Micros = 0;
+  private endUs: Micros;
+  /** How many buckets of `closed` belong to this instance. A copy may have appended more. */
+  private closedCount = 0;
+  private closed: Bucket[] = [];
+  /** The last result, reused until a bucket is added. */
+  private cached: Metrics | null = null;
+  /** The last result for a time beyond the last entry. Any new entry invalidates it. */
+  private projected: Metrics | null = null;
+
+  constructor(
+    private readonly meter: Meter,
+    private readonly nodes: readonly NodeId[],
+    private readonly widthUs: Micros,
+    private readonly counters: ReadonlyMap<NodeId, NodeCounter> = new Map(
+      nodes.map((node) => [node, new NodeCounter(0)]),
+    ),
+  ) {
+    this.endUs = widthUs;
+  }
+
+  copy(): MetricsAccumulator {
+    const counters = new Map([...this.counters].map(([node, counter]) => [node, counter.copy()]));
+    const copy = new MetricsAccumulator(this.meter.clone(), this.nodes, this.widthUs, counters);
+    copy.nowUs = this.nowUs;
+    copy.endUs = this.endUs;
+    copy.closedCount = this.closedCount;
+    copy.closed = this.closed;
+    copy.cached = this.cached;
+    return copy;
+  }
+
+  take(entry: Entry): void {
+    if (entry.at >= this.endUs) this.close(entry.at);
+    this.nowUs = entry.at;
+    this.projected = null;
+    this.meter.process(entry, this);
+    // A crash clears the node's queue and work, whatever the meter reports.
+    if (entry.type === 'crashed' && entry.node !== null) this.getCounter(entry.node).crash(entry.at);
+  }
+
+  /** Returns the buckets that are complete at `untilUs`. */
+  at(untilUs: Micros): Metrics {
+    const { widthUs, nodes } = this;
+    const completeCount = Math.max(0, Math.floor(untilUs / widthUs));
+    if (completeCount > this.closedCount) {
+      // Close the buckets on a copy, since entries may still arrive for them.
+      if (this.projected?.buckets.length === completeCount) return this.projected;
+      const projection = this.copy();
+      projection.close(untilUs);
+      this.projected = projection.at(untilUs);
+      return this.projected;
+    }
+    if (this.cached?.buckets.length !== completeCount) {
+      this.cached = { widthUs, nodes, buckets: this.closed.slice(0, completeCount) };
+    }
+    return this.cached;
+  }
+
+  /** Closes every bucket that ends at or before `untilUs`. */
+  private close(untilUs: Micros): void {
+    // Copy on write, if another instance has appended to the shared list.
+    if (this.closed.length !== this.closedCount) this.closed = this.closed.slice(0, this.closedCount);
+    const { widthUs } = this;
+    for (; this.endUs <= untilUs; this.endUs += widthUs) {
+      const nodes: Record<NodeId, NodeLoad> = {};
+      for (const [node, counter] of this.counters) nodes[node] = counter.close(this.endUs, widthUs);
+      this.closed.push({ fromUs: this.endUs - widthUs, toUs: this.endUs, nodes });
+      this.closedCount++;
+    }
+  }
+
+  private getCounter(node: NodeId): NodeCounter {
+    return this.counters.get(node) as NodeCounter;
+  }
+
+  onCallStart(node: NodeId): void {
+    this.getCounter(node).call();
+  }
+  onCallEnd(node: NodeId, outcome: Outcome, latencyUs: Micros): void {
+    this.getCounter(node).end(outcome, latencyUs);
+  }
+  onAttempt(from: NodeId, _to: NodeId, nth: number): void {
+    this.getCounter(from).attempt(nth);
+  }
+  onArrival(node: NodeId): void {
+    this.getCounter(node).arrive(this.nowUs);
+  }
+  onRejection(node: NodeId): void {
+    this.getCounter(node).reject(this.nowUs);
+  }
+  onWorkStart(node: NodeId): void {
+    this.getCounter(node).start(this.nowUs);
+  }
+  onWorkEnd(node: NodeId, busyUs: Micros, isUseful: boolean): void {
+    this.getCounter(node).finish(this.nowUs, busyUs, isUseful);
+  }
+  onWorkerCount(node: NodeId, workers: number): void {
+    this.getCounter(node).setWorkers(this.nowUs, workers);
+  }
+  onBreakerChange(node: NodeId, target: NodeId, mode: string): void {
+    this.getCounter(node).setBreaker(target, mode);
+  }
+}
+
+/**
+ * Creates the fold for a protocol, or returns null if it has no meter.
+ * @throws {SimulationError} If `widthUs` is not a positive integer.
+ */
+export function createMetricsFold(
   module: Pick<ProtocolModule, 'meter'>,
-  config: WorldConfig,
+  config: SimulationConfig,
   widthUs: Micros,
-): Fold<LoadCount> | null {
+): Fold<MetricsAccumulator> | null {
   const { meter } = module;
   if (!meter) return null;
   if (!Number.isSafeInteger(widthUs) || widthUs < 1) {
-    throw new KernelError('A stretch lasts whole microseconds, 1 or more.');
+    throw new SimulationError('The bucket width must be a positive whole number of microseconds.');
   }
   const nodes = config.nodes.map(({ id }) => id);
   return {
-    begin: () => new LoadCount(meter(config), nodes, widthUs),
-    take: (state, entry) => state.take(entry),
+    init: () => new MetricsAccumulator(meter(config), nodes, widthUs),
+    update: (state, entry) => state.take(entry),
     copy: (state) => state.copy(),
   };
 }
 
 /**
- * The stretches that are over at a time, which must not be before an entry that was taken is over: every entry before
- * `untilUs` has to have been taken. The same object as long as no stretch has been added.
+ * Returns the buckets that are complete at `untilUs`. All earlier entries must have been folded. The result
+ * keeps its identity until a bucket is added.
  */
-export const metricsAt = (state: LoadCount, untilUs: Micros): Metrics => state.at(untilUs);
+export const getMetricsAt = (state: MetricsAccumulator, untilUs: Micros): Metrics => state.at(untilUs);
 
-const MOST_STRETCHES = 120;
+const MAX_BUCKETS = 120;
 
-/** 1, 2 or 5 times a power of ten, in microseconds: the least of which a run of this length has at most 120. */
-export function usualWidth(lengthUs: Micros): Micros {
+/** Returns the smallest width in microseconds (1, 2 or 5 times a power of ten) that gives at most 120 buckets. */
+export function getDefaultBucketWidth(lengthUs: Micros): Micros {
   for (let power = 1_000; ; power *= 10) {
-    for (const times of [1, 2, 5]) {
-      if (times * power * MOST_STRETCHES >= lengthUs) return times * power;
+    for (const factor of [1, 2, 5]) {
+      if (factor * power * MAX_BUCKETS >= lengthUs) return factor * power;
     }
   }
 }

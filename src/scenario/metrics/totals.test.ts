@@ -1,26 +1,23 @@
-/** Percentiles against a list that is sorted whole; totals and series by hand. */
-
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { measureNames, measures } from './measures';
-import { percentile } from './ranks';
-import { measured, seriesOf, totalsOf } from './totals';
-import { back, front, type Line, toyMetrics, user } from './toy.fixture';
+import { back, computeFakeMetrics, front, type TimedReading, user } from './fake-meter.fixture';
+import { measureNames, measures, percentile } from './measures';
+import { computeMeasure, computeSeries, computeTotals } from './totals';
 
-describe('a percentile', () => {
-  it('is the value of its rank among all, as if they had been one list', () => {
+describe('percentile', () => {
+  it('matches the nearest rank in the merged list', () => {
     const lists = fc.array(fc.array(fc.nat(5_000), { maxLength: 40 }), { maxLength: 8 });
     fc.assert(
-      fc.property(lists, fc.constantFrom(1, 500, 900, 990, 999, 1000), (some, perMille) => {
-        const all = some.flat().sort((a, b) => a - b);
-        const brute = all.find((_, i) => (i + 1) * 1000 >= perMille * all.length) ?? null;
-        const sorted = some.map((list) => [...list].sort((a, b) => a - b));
-        expect(percentile(sorted, perMille)).toBe(brute);
+      fc.property(lists, fc.constantFrom(1, 500, 900, 990, 999, 1000), (input, perMille) => {
+        const all = input.flat().sort((a, b) => a - b);
+        const expected = all.find((_, i) => (i + 1) * 1000 >= perMille * all.length) ?? null;
+        const sorted = input.map((list) => [...list].sort((a, b) => a - b));
+        expect(percentile(sorted, perMille)).toBe(expected);
       }),
       { numRuns: 300 },
     );
   });
-  it('is a value that was measured: of one, that one; of nothing, nothing', () => {
+  it('returns a measured value, or null for no values', () => {
     expect([percentile([[7]], 500), percentile([[7]], 999), percentile([[]], 500)]).toEqual([7, 7, null]);
     expect(
       percentile(
@@ -36,33 +33,33 @@ describe('a percentile', () => {
   });
 });
 
-/** Two calls: one answered at the second try, one given up. The second request of the first is worked on in vain. */
-const lines: Line[] = [
-  [0, 'staffed', front, 1],
-  [100, 'called', user],
-  [100, 'tried', user, front, 1],
-  [200, 'arrived', front],
-  [200, 'started', front, 0],
-  [300, 'called', user],
-  [300, 'tried', user, front, 1],
-  [400, 'arrived', front],
-  [700, 'finished', front, 500, true],
-  [700, 'started', front, 300],
-  [900, 'ended', user, 'ok', 800],
-  [1300, 'ended', user, 'unknown', 1000],
-  [1700, 'finished', front, 1000, false],
-  [1800, 'tried', user, front, 2],
-  [1900, 'arrived', front],
-  [1900, 'refused', front, false],
+/** Two calls: one succeeds and one times out. The work for the second is wasted, and a retry is rejected. */
+const readings: TimedReading[] = [
+  [0, 'onWorkerCount', front, 1],
+  [100, 'onCallStart', user],
+  [100, 'onAttempt', user, front, 1],
+  [200, 'onArrival', front],
+  [200, 'onWorkStart', front, 0],
+  [300, 'onCallStart', user],
+  [300, 'onAttempt', user, front, 1],
+  [400, 'onArrival', front],
+  [700, 'onWorkEnd', front, 500, true],
+  [700, 'onWorkStart', front, 300],
+  [900, 'onCallEnd', user, 'ok', 800],
+  [1300, 'onCallEnd', user, 'unknown', 1000],
+  [1700, 'onWorkEnd', front, 1000, false],
+  [1800, 'onAttempt', user, front, 2],
+  [1900, 'onArrival', front],
+  [1900, 'onRejection', front, false],
 ];
-const metrics = toyMetrics(lines, 2000);
+const metrics = computeFakeMetrics(readings, 2000);
 
-describe('totals', () => {
-  it('are of the users and of each node', () => {
-    const { fromUs, toUs, users, nodes } = totalsOf(metrics, 0, 2000);
+describe('computeTotals', () => {
+  it('reports the users’ view and each node', () => {
+    const { fromUs, toUs, users, nodes } = computeTotals(metrics, 0, 2000);
     expect([fromUs, toUs]).toEqual([0, 2000]);
-    expect(users).toMatchObject({ called: 2, ok: 1, unknown: 1, tries: 3, retries: 1 });
-    expect(users.measured).toEqual({
+    expect(users).toMatchObject({ callsStarted: 2, ok: 1, unknown: 1, tries: 3, retries: 1 });
+    expect(users.values).toEqual({
       rate: 1000,
       errors: 0.5,
       saturation: null,
@@ -74,47 +71,50 @@ describe('totals', () => {
       'wasted work': 1000 / 1500,
       tries: 1.5,
     });
-    expect(nodes[front]?.measured).toMatchObject({
+    expect(nodes[front]?.values).toMatchObject({
       ...{ rate: 1500, errors: 1 / 3, saturation: 0.75, p50: null, goodput: 500, tries: 1.5 },
     });
-    expect(nodes[back]?.measured).toMatchObject({ rate: 0, errors: null, saturation: null, tries: null });
+    expect(nodes[back]?.values).toMatchObject({ rate: 0, errors: null, saturation: null, tries: null });
   });
 
-  it('are of the stretches that lie within; of none there is nothing to say', () => {
-    expect(totalsOf(metrics, 500, 2000)).toMatchObject({ fromUs: 1000, toUs: 2000 });
-    expect(totalsOf(metrics, 0, 1999).users.called).toBe(2);
-    const none = totalsOf(metrics, 100, 900);
+  it('uses only buckets within the interval, and gives null if there are none', () => {
+    expect(computeTotals(metrics, 500, 2000)).toMatchObject({ fromUs: 1000, toUs: 2000 });
+    expect(computeTotals(metrics, 0, 1999).users.callsStarted).toBe(2);
+    const none = computeTotals(metrics, 100, 900);
     expect([none.fromUs, none.toUs]).toEqual([100, 100]);
-    for (const name of measureNames) expect(none.users.measured[name]).toBeNull();
+    for (const name of measureNames) expect(none.users.values[name]).toBeNull();
   });
 
-  it('say the same one by one', () => {
-    const all = totalsOf(metrics, 0, 2000);
+  it('agrees with computeMeasure', () => {
+    const all = computeTotals(metrics, 0, 2000);
     for (const name of measureNames) {
-      expect(measured(metrics, name, 0, 2000)).toBe(all.users.measured[name]);
-      expect(measured(metrics, name, 0, 2000, front)).toBe(all.nodes[front]?.measured[name]);
+      expect(computeMeasure(metrics, name, 0, 2000)).toBe(all.users.values[name]);
+      expect(computeMeasure(metrics, name, 0, 2000, front)).toBe(all.nodes[front]?.values[name]);
     }
-    expect(() => measured(metrics, 'rate', 0, 2000, 'nobody' as never)).toThrow('no node called nobody');
+    expect(() => computeMeasure(metrics, 'rate', 0, 2000, 'nobody' as never)).toThrow(
+      'no node called nobody',
+    );
   });
 });
 
-describe('a series', () => {
-  it('has a point for each stretch, and none where there was nothing to measure', () => {
-    const points = (...of: Parameters<typeof seriesOf>) => seriesOf(...of).points.map(({ value }) => value);
+describe('computeSeries', () => {
+  it('has a point per bucket, null where there is no data', () => {
+    const points = (...args: Parameters<typeof computeSeries>) =>
+      computeSeries(...args).points.map(({ value }) => value);
     expect(points(metrics, 'p50')).toEqual([0.8, null]);
     expect(points(metrics, 'saturation', front)).toEqual([0.8, 0.7]);
     expect(points(metrics, 'wasted work')).toEqual([0, 1]);
-    expect(seriesOf(metrics, 'errors')).toMatchObject({ unit: 'share', title: 'Errors', node: null });
-    expect(seriesOf(metrics, 'errors', front).words).toContain('rejected');
+    expect(computeSeries(metrics, 'errors')).toMatchObject({ unit: 'share', title: 'Errors', node: null });
+    expect(computeSeries(metrics, 'errors', front).description).toContain('rejected');
   });
-  it('is not of users where a measure is of nodes', () => {
-    expect(() => seriesOf(metrics, 'saturation')).toThrow('Saturation is measured at a node.');
+  it('throws if a node measure is requested for users', () => {
+    expect(() => computeSeries(metrics, 'saturation')).toThrow('Saturation is measured at a node.');
   });
-  it('has words for every measure', () => {
+  it('has a title and description for every measure', () => {
     for (const name of measureNames) {
-      const { title, ofNode } = measures[name];
+      const { title, nodeDescription } = measures[name];
       expect(title.length).toBeGreaterThan(3);
-      expect(ofNode).toMatch(/\.$/);
+      expect(nodeDescription).toMatch(/\.$/);
     }
   });
 });

@@ -1,41 +1,41 @@
-/** A question with a yes-or-no answer about a finished run. Everything the lab asserts is made of these. */
+/** The schema of checks: assertions about a finished run, from which claims and goals are built. */
 
 import { measureNames } from '../metrics/measures';
 import { node, pattern } from './command';
 import { json, micros, name, z } from './zod';
 
 export const check = z.union([
-  /** The observer's word for the end of the run, as `lab run` prints it. */
+  /** The outcome that the scenario's observer reports, as `lab run` prints it. */
   z.strictObject({ observed: name }),
-  /** A number that the scenario's teller gives at the end, by its name, such as the pizzas baked. */
+  /** A number that the scenario's summarizer reports, such as the pizzas baked. */
   z.strictObject({
     number: name,
     is: z.optional(z.number()),
     atLeast: z.optional(z.number()),
     atMost: z.optional(z.number()),
   }),
-  /** How many entries fit a pattern. */
+  /** The number of entries that match a pattern. */
   z.strictObject({
     count: pattern,
     is: z.optional(z.int()),
     atLeast: z.optional(z.int()),
     atMost: z.optional(z.int()),
   }),
-  /** The first comes before the second in the trace, and both are there. */
+  /** Both events occur, in this order. */
   z.strictObject({ earlier: pattern, later: pattern }),
-  /** How many entries a node's durable list has at the end. */
+  /** The final length of a node's durable list. */
   z.strictObject({ node: name, list: name, length: z.int() }),
-  /** What is known of one call at the end, by its id in the workload; what its code saw, or how it ended, or both. */
+  /** The return value or outcome of a call, by its id in the workload. */
   z.strictObject({
     operation: name,
-    saw: z.optional(json),
-    ended: z.optional(z.enum(['ok', 'failed', 'unknown', 'open'])),
+    returned: z.optional(json),
+    outcome: z.optional(z.enum(['ok', 'failed', 'unknown', 'open'])),
   }),
-  /** A property of the protocol holds, or does not. */
+  /** Whether a property of the protocol holds. */
   z.strictObject({ property: name, holds: z.boolean() }),
   /**
-   * A measure of the load over the stretches that lie within a time, in the measure's own unit: milliseconds, per second,
-   * or a share from 0 to 1. Of the users, or of one node.
+   * A load measure over an interval, for the users or one node. Bounds are in the measure's unit:
+   * milliseconds, per second, or a share from 0 to 1.
    */
   z.strictObject({
     measure: z.enum(measureNames),

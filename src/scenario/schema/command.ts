@@ -1,9 +1,9 @@
-/** Commands and patterns as untrusted data: the same shapes as the kernel's, checked before they reach it. */
+/** Schemas that validate untrusted commands and patterns before they reach the simulator. */
 
 import { type Command, type EntryType, type NodeId, type Pattern, VERBS, type Verb } from '#/sim';
-import { chance, micros, name, operand, scalar, z } from './zod';
+import { micros, name, operand, probability, scalar, z } from './zod';
 
-export const node = name as unknown as z.ZodMiniType<NodeId>;
+export const node = name as z.ZodMiniType<string> as z.ZodMiniType<NodeId>;
 
 const latency = z.union([
   z.strictObject({ profile: z.literal('constant'), us: micros }),
@@ -12,25 +12,25 @@ const latency = z.union([
   z.strictObject({ profile: z.literal('long-tailed'), minUs: micros }),
 ]);
 
-const whole = (low: number, high: number) => z.int().check(z.minimum(low), z.maximum(high));
+const intRange = (min: number, max: number) => z.int().check(z.minimum(min), z.maximum(max));
 
 export const rules = z.strictObject({
   latency: z.optional(latency),
-  loss: z.optional(chance),
-  duplicate: z.optional(chance),
-  reorder: z.optional(chance),
+  loss: z.optional(probability),
+  duplicate: z.optional(probability),
+  reorder: z.optional(probability),
   fifo: z.optional(z.boolean()),
   bandwidth: z.optional(
-    z.nullable(z.strictObject({ bytesPerSecond: whole(1, 1e9), queueLimit: whole(0, 1e6) })),
+    z.nullable(z.strictObject({ bytesPerSecond: intRange(1, 1e9), queueLimit: intRange(0, 1e6) })),
   ),
 });
 
-export const message = z.strictObject({
+const message = z.strictObject({
   from: node,
   to: node,
   kind: name,
-  nth: whole(1, 1e6),
-  copy: z.optional(whole(0, 1e6)),
+  nth: intRange(1, 1e6),
+  copy: z.optional(intRange(0, 1e6)),
 });
 
 const links = z.array(z.strictObject({ from: node, to: node })).check(z.minLength(1), z.maxLength(64));
@@ -48,22 +48,22 @@ const schemaByVerb = {
     verb: z.literal('crash'),
     node,
     disk: z.enum(['kept', 'lost']),
-    afterEffect: z.optional(whole(0, 1000)),
+    afterEffect: z.optional(intRange(0, 1000)),
     on: z.optional(name),
   }),
   disarm: z.strictObject({ verb: z.literal('disarm'), node }),
   restart: z.strictObject({ verb: z.literal('restart'), node }),
   pause: z.strictObject({ verb: z.literal('pause'), node }),
   resume: z.strictObject({ verb: z.literal('resume'), node }),
-  slow: z.strictObject({ verb: z.literal('slow'), node, factor: whole(1, 1000) }),
+  slow: z.strictObject({ verb: z.literal('slow'), node, factor: intRange(1, 1000) }),
   clock: z.strictObject({
     verb: z.literal('clock'),
     node,
-    offsetUs: z.optional(whole(-7.2e9, 7.2e9)),
-    driftPpm: z.optional(whole(-500_000, 1_000_000)),
-    stepUs: z.optional(whole(-7.2e9, 7.2e9)),
-    slewUs: z.optional(whole(-7.2e9, 7.2e9)),
-    slewPpm: z.optional(whole(1, 500_000)),
+    offsetUs: z.optional(intRange(-7.2e9, 7.2e9)),
+    driftPpm: z.optional(intRange(-500_000, 1_000_000)),
+    stepUs: z.optional(intRange(-7.2e9, 7.2e9)),
+    slewUs: z.optional(intRange(-7.2e9, 7.2e9)),
+    slewPpm: z.optional(intRange(1, 500_000)),
   }),
   set: z.strictObject({ verb: z.literal('set'), param: name, value: scalar }),
   invoke: z.strictObject({
@@ -74,13 +74,13 @@ const schemaByVerb = {
 } satisfies { readonly [V in Verb]: z.ZodMiniType<{ verb: V }> };
 type VerbSchema = (typeof schemaByVerb)[Verb];
 
-/** The kernel's own type: the schema only narrows what may come in. */
+/** An instruction to the simulator: a fault, a parameter change or a client call. */
 export const command = z.discriminatedUnion(
   'verb',
   Object.values(schemaByVerb) as [VerbSchema, ...VerbSchema[]],
 ) as z.ZodMiniType<Command>;
 
-/** Every type of entry. The compiler sees to it that none is missing: a pattern of no type fits nothing, silently. */
+/** Keyed by type so that the compiler checks that every entry type is listed. */
 const entryTypes: { readonly [T in EntryType]: T } = {
   started: 'started',
   sent: 'sent',
@@ -111,48 +111,48 @@ const entryTypes: { readonly [T in EntryType]: T } = {
 
 export const verb = z.enum(VERBS);
 
-/** Points at an event of a run. Every member that you give must fit. */
-const pattern_ = z.strictObject({
+/** Matches events of a run. All given fields must match. */
+const patternFields = z.strictObject({
   type: z.enum(entryTypes),
-  /** The node at which it happens. For messages, use `from` and `to`. */
+  /** The node where the event occurs. For messages, use `from` and `to`. */
   node: z.optional(name),
   from: z.optional(name),
   to: z.optional(name),
-  /** The kind of a message. */
+  /** The message kind. */
   kind: z.optional(name),
   /** Which copy of a duplicated message; 0 is the original. */
-  copy: z.optional(whole(0, 1e6)),
-  /** Which message of its kind on its link, from 1. */
-  message: z.optional(whole(1, 1e6)),
+  copy: z.optional(intRange(0, 1e6)),
+  /** The message's number among those of its kind on its link, from 1. */
+  message: z.optional(intRange(1, 1e6)),
   /** The name of a timer. */
   name: z.optional(name),
   /** For `persisted`: the key that a node writes to its disk. */
   key: z.optional(name),
   /** For `invoked` and `completed`: the id of a call in the `workload`. */
   op: z.optional(name),
-  /** A value that is somewhere in what is sent or written. */
+  /** A value contained in the message or the written data. */
   holding: z.optional(operand),
-  /** For `persisted`: whether it was added to a list. */
+  /** For `persisted`: whether the write appends to a list. */
   append: z.optional(z.boolean()),
   /** For `completed`: how the call ended. */
   outcome: z.optional(z.enum(['ok', 'failed', 'unknown'])),
-  /** For `completed` and `late`: what the caller saw. */
+  /** For `completed` and `late`: what the caller observed. */
   seen: z.optional(z.enum(['value', 'error', 'timeout', 'crash'])),
   /** For `dropped`: why, such as "lost" or "receiver down". */
   reason: z.optional(name),
   /** For `command`: which command. */
   verb: z.optional(verb),
-  /** Which of the events that fit, from 1. If left out, the first. */
-  nth: z.optional(whole(1, 1e6)),
+  /** Selects the nth matching event. Defaults to the first. */
+  nth: z.optional(intRange(1, 1e6)),
 });
-export const pattern = pattern_ as unknown as z.ZodMiniType<Pattern>;
+export const pattern = patternFields as z.ZodMiniType<Pattern>;
 
 export const scriptItem = z.union([
   z.strictObject({ at: micros, command }),
   z.strictObject({ when: pattern, afterUs: z.optional(micros), command }),
 ]);
 
-/** A step of a timed run, as a link carries it: after `index` events, at a virtual time, a command. */
+/** A step of a timed run, as stored in links: a command applied at virtual time `at`, after `index` events. */
 export const step = z.strictObject({
   index: z.int().check(z.minimum(0), z.maximum(10_000_000)),
   at: micros,

@@ -1,64 +1,64 @@
 /**
- * Golden runs: a few fixed runs that between them use everything in the kernel, and the digest of each. Node and
- * the browsers must agree on every one; an engine whose arithmetic differs in one bit would show here. This file
- * reaches nothing outside the kernel, so that it can be bundled into an empty page.
+ * Fixed runs that together exercise the whole simulator, with their digests. Node and all browsers must agree
+ * on them, which detects differences in arithmetic. Imports only the simulator, so it can run in an empty
+ * page.
  */
 
-import type { WorldConfig } from '../config';
-import { digestText } from '../digest';
+import type { SimulationConfig } from '../config';
 import type { Protocol } from '../protocol';
-import { UntimedWorld } from '../untimed';
-import { World } from '../world';
-import { type Play, perform } from './interventions';
-import { puppet } from './puppet';
+import { Simulation } from '../runtime/simulation';
+import { formatDigest } from '../trace/digest';
+import { UntimedSimulation } from '../untimed/untimed-simulation';
+import { applyInterventions, type Intervention } from './interventions';
 import { ring, ringConfig } from './ring';
+import { scriptedProtocol } from './scripted-protocol';
+import { type ScriptedCall, scriptedConfig } from './scripted-run';
 import { shop, shopConfig } from './shop';
-import { type Beat, staged } from './story';
 
-/** What each run must end in. Changing one means that every link and every lesson replays differently. */
+/** The expected digests. Changing one means that share links and lessons replay differently. */
 export const GOLDEN: Readonly<Record<string, string>> = {
   'a ring of three': '7ba5f14a',
   'a ring of five, long': '71f5c07f',
-  'a ring, played with': '5a0c9501',
-  'a ring, played with otherwise': '7ef76a32',
+  'a ring with interventions': '5a0c9501',
+  'a ring of five with interventions': '7ef76a32',
   'a shop': 'f43e40bb',
-  'a shop, played with': '8f6cf530',
+  'a shop with interventions': '8f6cf530',
   'links of every kind': 'c53d2bf4',
-  'a shop without time': '04219b52',
+  'an untimed shop': '04219b52',
 };
 
-/** Numbers that look arbitrary, by integer arithmetic alone. */
-function plays(seed: number, count: number): Play[] {
-  let word = seed;
-  const below = (n: number): number => {
-    word = (Math.imul(word, 1664525) + 1013904223) >>> 0;
-    return Math.floor((word / 4294967296) * n);
+/** Generates interventions with a linear congruential generator. */
+function generateInterventions(seed: number, count: number): Intervention[] {
+  let state = seed;
+  const nextInt = (n: number): number => {
+    state = (Math.imul(state, 1664525) + 1013904223) >>> 0;
+    return Math.floor((state / 4294967296) * n);
   };
   return Array.from({ length: count }, () => ({
-    events: below(12),
-    verb: below(999),
-    detail: below(1 << 30),
+    events: nextInt(12),
+    verb: nextInt(999),
+    detail: nextInt(1 << 30),
   }));
 }
 
-const played = (config: WorldConfig, protocol: Protocol, seed: number): World => {
-  const world = new World(config, protocol);
-  perform(world, plays(seed, 60));
-  return world.run();
+const runWithInterventions = (config: SimulationConfig, protocol: Protocol, seed: number): Simulation => {
+  const simulation = new Simulation(config, protocol);
+  applyInterventions(simulation, generateInterventions(seed, 60));
+  return simulation.run();
 };
 
-/** Every latency profile on one link after the other, with all that a link can do to a message. */
-function links(): WorldConfig {
-  const beats: Beat[] = [];
+/** Exercises the random latency profiles and every link rule. */
+function createLinkRulesConfig(): SimulationConfig {
+  const steps: ScriptedCall[] = [];
   for (let i = 0; i < 80; i++) {
-    beats.push([i * 700, 'abc'[i % 3] as string, ['send', 'bca'[i % 3] as string, 'm', [['choose', 1 + i]]]]);
+    steps.push([i * 700, 'abc'[i % 3] as string, ['send', 'bca'[i % 3] as string, 'm', [['choose', 1 + i]]]]);
   }
-  const config = staged(beats, {
+  const config = scriptedConfig(steps, {
     nodes: 'abc',
     seed: 20_261_122,
     clocks: { b: { driftPpm: 313, offsetUs: -9 } },
   });
-  const standing = { loss: 0.1, duplicate: 0.1, reorder: 0.1, fifo: false, bandwidth: null } as const;
+  const baseRules = { loss: 0.1, duplicate: 0.1, reorder: 0.1, fifo: false, bandwidth: null } as const;
   const profiles = [
     { profile: 'exponential', minUs: 777, meanUs: 12_345 },
     { profile: 'long-tailed', minUs: 2_222 },
@@ -69,41 +69,41 @@ function links(): WorldConfig {
     ...config,
     links: config.links.map((link, i) => {
       const latency = profiles[i % 3] as (typeof profiles)[number];
-      return { ...link, rules: { ...standing, latency }, back: { bandwidth, fifo: i === 0 } };
+      return { ...link, rules: { ...baseRules, latency }, back: { bandwidth, fifo: i === 0 } };
     }),
   };
 }
 
-/** A walk through an untimed world that always takes the choice after next, and other courses now and then. */
-function walked(): World {
+/** Takes a fixed pseudo-random walk through an untimed simulation, including alternative handler paths. */
+function walkUntimed(): Simulation {
   const budgets = { maxLost: 2, maxDuplicated: 2, maxCrashes: 2 };
-  const world = new UntimedWorld(shopConfig(5), shop, budgets);
+  const simulation = new UntimedSimulation(shopConfig(5), shop, budgets);
   for (let i = 0; i < 60; i++) {
-    const choices = world.choices();
+    const choices = simulation.choices();
     const choice = choices[(i * 7) % Math.max(1, choices.length)];
     if (!choice) break;
-    const before = world.checkpoint();
-    const courses = world.courses(choice, world.take(choice));
-    const course = courses[i % 11];
-    if (course) world.restore(before, null).take(course);
+    const before = simulation.checkpoint();
+    const alternatives = simulation.alternatives(choice, simulation.take(choice));
+    const alternative = alternatives[i % 11];
+    if (alternative) simulation.restore(before, null).take(alternative);
   }
-  return world;
+  return simulation;
 }
 
-const RUNS: Readonly<Record<string, () => World>> = {
-  'a ring of three': () => new World(ringConfig(1), ring).run(),
-  'a ring of five, long': () => new World(ringConfig(-77, 5_000, 5), ring).run(),
-  'a ring, played with': () => played(ringConfig(3), ring, 3),
-  'a ring, played with otherwise': () => played(ringConfig(4, 900, 5), ring, 4),
-  'a shop': () => new World(shopConfig(2, 3), shop).run(),
-  'a shop, played with': () => played(shopConfig(6), shop, 6),
-  'links of every kind': () => new World(links(), puppet).run(),
-  'a shop without time': walked,
+const RUNS: Readonly<Record<string, () => Simulation>> = {
+  'a ring of three': () => new Simulation(ringConfig(1), ring).run(),
+  'a ring of five, long': () => new Simulation(ringConfig(-77, 5_000, 5), ring).run(),
+  'a ring with interventions': () => runWithInterventions(ringConfig(3), ring, 3),
+  'a ring of five with interventions': () => runWithInterventions(ringConfig(4, 900, 5), ring, 4),
+  'a shop': () => new Simulation(shopConfig(2, 3), shop).run(),
+  'a shop with interventions': () => runWithInterventions(shopConfig(6), shop, 6),
+  'links of every kind': () => new Simulation(createLinkRulesConfig(), scriptedProtocol).run(),
+  'an untimed shop': walkUntimed,
 };
 
-/** The digest of every golden run, as this engine computes it now. */
+/** Computes the digest of every golden run on the current JavaScript engine. */
 export function goldenDigests(): Record<string, string> {
-  const found: Record<string, string> = {};
-  for (const name of Object.keys(RUNS)) found[name] = digestText(RUNS[name]?.().digest ?? 0);
-  return found;
+  const digests: Record<string, string> = {};
+  for (const name of Object.keys(RUNS)) digests[name] = formatDigest(RUNS[name]?.().digest ?? 0);
+  return digests;
 }

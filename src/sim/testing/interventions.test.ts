@@ -1,39 +1,42 @@
-/** What the property tests do to a run is worth something only if it reaches every command, in good faith and in bad. */
+/** The property tests are meaningful only if interventions cover every verb, and include invalid commands. */
 
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
-import { VERBS } from '../command';
-import { World } from '../world';
-import { perform } from './interventions';
+import { VERBS } from '../faults/command';
+import { Simulation } from '../runtime/simulation';
+import { applyInterventions } from './interventions';
 import { ring, ringConfig } from './ring';
 import { shop, shopConfig } from './shop';
 
-// Many runs, on machines that may be busy with other things.
+// Property tests are slow on a busy machine.
 vi.setConfig({ testTimeout: 60_000 });
 
-const plays = fc.array(fc.record({ events: fc.nat(12), verb: fc.nat(999), detail: fc.nat(1 << 30) }), {
-  maxLength: 25,
-});
+const interventions = fc.array(
+  fc.record({ events: fc.nat(12), verb: fc.nat(999), detail: fc.nat(1 << 30) }),
+  {
+    maxLength: 25,
+  },
+);
 
 it.each([
-  ['ring', (seed: number) => new World(ringConfig(seed), ring)],
-  ['shop', (seed: number) => new World(shopConfig(seed), shop)],
-] as const)('random interventions in a %s carry out every verb, and are now and then refused', (_, make) => {
-  const done = new Map<string, number>();
-  const refused = new Set<string>();
+  ['ring', (seed: number) => new Simulation(ringConfig(seed), ring)],
+  ['shop', (seed: number) => new Simulation(shopConfig(seed), shop)],
+] as const)('random interventions in a %s run apply every verb and include rejections', (_, create) => {
+  const appliedCounts = new Map<string, number>();
+  const rejectedVerbs = new Set<string>();
   fc.assert(
-    fc.property(fc.integer(), plays, (seed, list) => {
-      const world = make(seed);
-      perform(world, list);
-      for (const entry of world.trace) {
+    fc.property(fc.integer(), interventions, (seed, list) => {
+      const simulation = create(seed);
+      applyInterventions(simulation, list);
+      for (const entry of simulation.trace) {
         if (entry.type !== 'command') continue;
         const { verb } = entry.command;
-        if (entry.refused === null) done.set(verb, (done.get(verb) ?? 0) + 1);
-        else refused.add(verb);
+        if (entry.rejection === null) appliedCounts.set(verb, (appliedCounts.get(verb) ?? 0) + 1);
+        else rejectedVerbs.add(verb);
       }
     }),
     { numRuns: 400, seed: 1 },
   );
-  for (const verb of VERBS) expect(done.get(verb) ?? 0, verb).toBeGreaterThan(5);
-  expect(refused.size).toBeGreaterThan(8);
+  for (const verb of VERBS) expect(appliedCounts.get(verb) ?? 0, verb).toBeGreaterThan(5);
+  expect(rejectedVerbs.size).toBeGreaterThan(8);
 });

@@ -1,34 +1,33 @@
 /**
- * A test protocol: nodes in a ring pass a ball on, count it on disk, and throw a new one when none has come for
- * a while. It uses timers, both kinds of persistence and chance, and never stops by itself.
+ * A test protocol: nodes in a ring pass a ball, persist a count, and throw a new ball on timeout. It uses
+ * timers, randomness and both kinds of writes, and never terminates.
  */
 
-import type { WorldConfig } from '../config';
+import type { SimulationConfig } from '../config';
 import type { Context, Protocol } from '../protocol';
-import type { Json, NodeId } from '../values';
-import { nodeId } from '../values';
+import { type Json, type NodeId, nodeId } from '../values';
 
 interface RingState {
   caught: number;
   lastFrom: string;
-  patience: number;
+  timeouts: number;
 }
 
-const PATIENCE_US = 40_000;
+const TIMEOUT_US = 40_000;
 
-function neighbour(ctx: Context, steps: number): NodeId {
+function getNeighbour(ctx: Context, steps: number): NodeId {
   const all = ctx.nodes();
   return all[(all.indexOf(ctx.self) + steps) % all.length] as NodeId;
 }
 
 function throwBall(ctx: Context, hops: number): void {
-  ctx.send(neighbour(ctx, 1 + ctx.choose(2)), 'ball', { hops, by: ctx.self });
-  ctx.after('patience', PATIENCE_US, { hops });
+  ctx.send(getNeighbour(ctx, 1 + ctx.choose(2)), 'ball', { hops, by: ctx.self });
+  ctx.after('patience', TIMEOUT_US, { hops });
 }
 
-function begin(ctx: Context, caught: number): RingState {
-  ctx.after('patience', PATIENCE_US, { hops: 0 });
-  return { caught, lastFrom: '', patience: 0 };
+function createState(ctx: Context, caught: number): RingState {
+  ctx.after('patience', TIMEOUT_US, { hops: 0 });
+  return { caught, lastFrom: '', timeouts: 0 };
 }
 
 export const ring: Protocol = {
@@ -37,8 +36,8 @@ export const ring: Protocol = {
   params: { keepEvery: 2 },
   roles: {
     player: {
-      init: (ctx) => begin(ctx, 0),
-      onRecover: (ctx, durable) => begin(ctx, (durable.caught as number | undefined) ?? 0),
+      init: (ctx) => createState(ctx, 0),
+      onRecover: (ctx, durable) => createState(ctx, (durable.caught as number | undefined) ?? 0),
       onMessage(ctx, state: RingState, message) {
         state.caught++;
         state.lastFrom = message.from;
@@ -48,7 +47,7 @@ export const ring: Protocol = {
         if (hops % 5 === 0) ctx.append('fives', { hops, at: ctx.now() });
       },
       onTimer(ctx, state: RingState, timer) {
-        state.patience++;
+        state.timeouts++;
         throwBall(ctx, ((timer.data as { hops: number }).hops ?? 0) + 1);
         ctx.note('threw a new ball');
       },
@@ -56,14 +55,14 @@ export const ring: Protocol = {
         ctx.complete(op.id, state.caught % 3 === 0 ? 'unknown' : 'ok', { as: 'value', value: state.caught });
       },
       describe: (state: RingState) => ({
-        words: `${state.caught} caught`,
+        label: `${state.caught} caught`,
         facts: [{ name: 'last from', value: state.lastFrom }],
       }),
     },
   },
 };
 
-export const ringConfig = (seed: number, events = 400, size = 3): WorldConfig => {
+export const ringConfig = (seed: number, events = 400, size = 3): SimulationConfig => {
   const names = ['ann', 'bob', 'cy', 'dee', 'eve'].slice(0, size).map(nodeId);
   const call = { f: 'count', value: null as Json };
   return {

@@ -1,9 +1,9 @@
 /**
- * A test protocol: clients ask a server to keep a value in its ledger, with a time-out and retries. Whether the
- * server answers before or after it writes is a parameter, so that a crash in between shows the difference.
+ * A test protocol: clients ask a server to append to its ledger, with timeouts and retries. A parameter sets
+ * whether the server writes before or after replying, which a crash in between exposes.
  */
 
-import type { WorldConfig } from '../config';
+import type { SimulationConfig } from '../config';
 import type { Protocol } from '../protocol';
 import { type Json, type NodeId, nodeId } from '../values';
 
@@ -39,7 +39,7 @@ export const shop: Protocol = {
           ctx.after('timeout', ctx.params.timeoutUs as number);
         } else ctx.complete(state.op, 'unknown', { as: 'timeout' });
       },
-      describe: (state: ClientState) => ({ words: `${state.tries} tries`, facts: [] }),
+      describe: (state: ClientState) => ({ label: `${state.tries} tries`, facts: [] }),
     },
     server: {
       init: () => ({ answered: 0 }),
@@ -55,7 +55,7 @@ export const shop: Protocol = {
   },
 };
 
-export const shopConfig = (seed: number, clients = 2): WorldConfig => {
+export const shopConfig = (seed: number, clients = 2): SimulationConfig => {
   const names: NodeId[] = ['ida', 'jon', 'kai'].slice(0, clients).map(nodeId);
   return {
     seed,

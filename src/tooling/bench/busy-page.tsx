@@ -1,11 +1,10 @@
-// The page that the benchmark of the figure looks at: five nodes that always have `?balls=` messages each on their
-// way, in the figure of a lesson; with `?plain`, as many plain tokens instead, moved by a loop that does nothing else;
-// with `?idle`, a loop that does nothing at all. No part of the lab.
+// The page for the figure benchmark: five nodes with `?tokens=` messages each in flight. `?plain` moves as
+// many plain SVG tokens instead, and `?idle` runs an empty frame loop.
 import { createRoot } from 'react-dom/client';
 import { Figure } from '#/figure';
-import { frames, Player } from '#/player';
+import { animationTicker, Player } from '#/player';
 import '#/ui/global.css';
-import { busy, busyModule } from '../../figure/busy.fixture';
+import { busyScenario, createBusyModule } from '../../figure/busy-scenario.fixture';
 
 declare global {
   interface Window {
@@ -13,12 +12,16 @@ declare global {
   }
 }
 
-const asked = new URLSearchParams(location.search);
-const balls = Number(asked.get('balls') ?? 8);
+const query = new URLSearchParams(location.search);
+const tokens = Number(query.get('tokens') ?? 8);
 const root = document.getElementById('root') as HTMLElement;
 
-function figure(): void {
-  const player = new Player({ scenario: busy, module: busyModule(balls), ticker: frames });
+function startFigure(): void {
+  const player = new Player({
+    scenario: busyScenario,
+    module: createBusyModule(tokens),
+    ticker: animationTicker,
+  });
   createRoot(root).render(<Figure run={player} />);
   window.busy = {
     play: () => player.play(),
@@ -27,11 +30,11 @@ function figure(): void {
   };
 }
 
-/** As many groups, each a path with a label, as the figure moves: what drawing alone costs. */
-function plain(): void {
+/** Moves as many SVG groups as the figure does, to measure the cost of drawing alone. */
+function startPlainTokens(): void {
   const svg = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
   svg.setAttribute('viewBox', '0 0 640 400');
-  const groups = Array.from({ length: balls * 5 }, () => {
+  const groups = Array.from({ length: tokens * 5 }, () => {
     const group = document.createElementNS(svg.namespaceURI, 'g') as SVGGElement;
     group.innerHTML = '<path d="M-20 -10h40v20h-40z" fill="white" stroke="black"/><text>PING</text>';
     svg.append(group);
@@ -41,8 +44,8 @@ function plain(): void {
   let handle = 0;
   const frame = (now: number) => {
     groups.forEach((group, i) => {
-      const share = (now / 2_000 + i / 7) % 1;
-      group.style.transform = `translate(${(20 + share * 600).toFixed(1)}px,${((i * 37) % 400).toFixed(1)}px)`;
+      const progress = (now / 2_000 + i / 7) % 1;
+      group.style.transform = `translate(${(20 + progress * 600).toFixed(1)}px,${((i * 37) % 400).toFixed(1)}px)`;
     });
     handle = requestAnimationFrame(frame);
   };
@@ -55,7 +58,7 @@ function plain(): void {
   };
 }
 
-function idle(): void {
+function startIdleLoop(): void {
   let handle = 0;
   const frame = () => {
     handle = requestAnimationFrame(frame);
@@ -63,6 +66,6 @@ function idle(): void {
   window.busy = { play: frame, pause: () => cancelAnimationFrame(handle), inFlight: () => 0 };
 }
 
-if (asked.has('idle')) idle();
-else if (asked.has('plain')) plain();
-else figure();
+if (query.has('idle')) startIdleLoop();
+else if (query.has('plain')) startPlainTokens();
+else startFigure();

@@ -1,13 +1,13 @@
-// The explorer on two-phase commit, written as any protocol of the lab, against the same model made by hand; and what
-// the reductions save, on it and on one election of three Rafts.
+// Compares the model checker on two-phase commit with a hand-written model, and measures what the reductions
+// save.
 
 import { scenarioLoaders } from '#/catalogue/loaders';
 import type { ProtocolModule } from '#/protocols';
 import { type ExploreScenarioOptions, exploreScenario, type Reduction } from '#/scenario/explore';
 import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
-import { interleaved, median, type Row, ratio } from './measure';
-import { plainCommit } from './plain-commit';
+import { countCommitStates } from './baseline-commit';
+import { median, type Row, ratio, timeInterleaved } from './measure';
 
 const RESOURCES = 6;
 const STATES = 50_816;
@@ -20,77 +20,83 @@ export async function run(): Promise<Row[]> {
   const module = await loadProtocol('two-phase-commit');
   const raft = schema.parse(await scenarioLoaders['raft-three']());
   const variant = { params: { resourceManagers: RESOURCES } };
-  const lab = (asked: ExploreScenarioOptions = {}) => {
-    const { states } = exploreScenario(scenario, module, { variant, ...asked });
+  const explore = (options: ExploreScenarioOptions = {}) => {
+    const { states } = exploreScenario(scenario, module, { variant, ...options });
     if (states !== STATES) throw new Error(`It has ${STATES} states, and ${states} were found.`);
     return states;
   };
-  const times = interleaved(
+  const times = timeInterleaved(
     {
       plain: () => {
-        const states = plainCommit(RESOURCES);
+        const states = countCommitStates(RESOURCES);
         if (states !== STATES) throw new Error(`By hand ${states} states were found, not ${STATES}.`);
         return states;
       },
-      lab: () => lab(),
-      judged: () => lab({ properties: ['consistent'] }),
-      hoped: () => lab({ goals: GOALS }),
+      explorer: () => explore(),
+      withInvariant: () => explore({ properties: ['consistent'] }),
+      withGoal: () => explore({ goals: GOALS }),
     },
     ROUNDS,
   );
-  const rate = (taken: readonly number[]) => STATES / (median(taken) / 1000);
-  const perSecond = (taken: readonly number[]) => `${Math.round(rate(taken) / 1000)},000 states/s`;
+  const rate = (timesMs: readonly number[]) => STATES / (median(timesMs) / 1000);
+  const perSecond = (timesMs: readonly number[]) => `${Math.round(rate(timesMs) / 1000)},000 states/s`;
   return [
-    { what: 'plain objects, copied by hand, joined keys', measured: perSecond(times.plain) },
+    { label: 'plain objects, copied by hand, joined keys', measured: perSecond(times.plain) },
     {
-      what: 'the explorer on the protocol as it is written',
-      measured: perSecond(times.lab),
+      label: 'the explorer on the protocol as it is written',
+      measured: perSecond(times.explorer),
       goal: `at least ${GOAL / 1000},000 states/s`,
-      met: rate(times.lab) >= GOAL,
+      isMet: rate(times.explorer) >= GOAL,
     },
     {
-      what: 'the explorer against plain objects',
-      measured: `${ratio(times.plain, times.lab).toFixed(2)} of their speed`,
+      label: 'the explorer against plain objects',
+      measured: `${ratio(times.plain, times.explorer).toFixed(2)} of their speed`,
       goal: 'at least 1',
-      met: ratio(times.plain, times.lab) >= 1,
+      isMet: ratio(times.plain, times.explorer) >= 1,
     },
-    { what: 'the explorer, a promise asked of every state', measured: perSecond(times.judged) },
-    { what: 'the explorer, a goal to be in reach of every state', measured: perSecond(times.hoped) },
-    ...reduced('six resource managers', scenario, module, { variant }),
-    ...reduced('the same, delivered once', scenario, module, { variant, bounds: { redelivers: false } }),
-    ...reduced('one election of three Rafts', raft, await loadProtocol('raft'), {
+    { label: 'the explorer, with an invariant', measured: perSecond(times.withInvariant) },
+    { label: 'the explorer, with a reachability goal', measured: perSecond(times.withGoal) },
+    ...measureReductions('six resource managers', scenario, module, { variant }),
+    ...measureReductions('the same, delivered once', scenario, module, {
+      variant,
+      bounds: { redelivers: false },
+    }),
+    ...measureReductions('one election of three Rafts', raft, await loadProtocol('raft'), {
       variant: { workload: [] },
     }),
   ];
 }
 
-/** States and time with each reduction, as shares of those without, which are told first. */
-function reduced(
-  what: string,
+/** Measures states and time for each reduction, relative to a full exploration. */
+function measureReductions(
+  label: string,
   scenario: Scenario,
   module: ProtocolModule,
-  asked: ExploreScenarioOptions,
+  options: ExploreScenarioOptions,
 ): readonly Row[] {
-  const found = { whole: 0, symmetry: 0, order: 0 };
-  const how = (name: keyof typeof found) => () => {
-    const reduce: { reduce?: Reduction } = name === 'whole' ? {} : { reduce: name };
-    const { states, standsFor } = exploreScenario(scenario, module, { ...asked, ...reduce });
-    if (name === 'symmetry' && standsFor !== found.whole) {
-      throw new Error(`${states} stand for ${standsFor}, and there are ${found.whole}.`);
+  const stateCounts = { full: 0, symmetry: 0, order: 0 };
+  const createCase = (name: keyof typeof stateCounts) => () => {
+    const reduce: { reduce?: Reduction } = name === 'full' ? {} : { reduce: name };
+    const { states, representedStates } = exploreScenario(scenario, module, { ...options, ...reduce });
+    if (name === 'symmetry' && representedStates !== stateCounts.full) {
+      throw new Error(`${states} stand for ${representedStates}, and there are ${stateCounts.full}.`);
     }
-    found[name] = states;
+    stateCounts[name] = states;
     return states;
   };
-  // Before all others, since it is what they are compared with.
-  how('whole')();
-  const times = interleaved({ whole: how('whole'), symmetry: how('symmetry'), order: how('order') }, 3);
-  const seconds = (of: readonly number[]) => `${(median(of) / 1000).toFixed(2)} s`;
-  const share = (of: readonly number[]) => `${ratio(of, times.whole).toFixed(2)} of the time`;
+  // Run first, because the reductions are checked against its state count.
+  createCase('full')();
+  const times = timeInterleaved(
+    { full: createCase('full'), symmetry: createCase('symmetry'), order: createCase('order') },
+    3,
+  );
+  const seconds = (timesMs: readonly number[]) => `${(median(timesMs) / 1000).toFixed(2)} s`;
+  const formatRatio = (timesMs: readonly number[]) => `${ratio(timesMs, times.full).toFixed(2)} of the time`;
   return [
-    { what, measured: `${found.whole} states, ${seconds(times.whole)}` },
+    { label, measured: `${stateCounts.full} states, ${seconds(times.full)}` },
     ...(['symmetry', 'order'] as const).map((name) => ({
-      what: `${what}: ${name}`,
-      measured: `${found[name]} states, ${seconds(times[name])}, ${share(times[name])}`,
+      label: `${label}: ${name}`,
+      measured: `${stateCounts[name]} states, ${seconds(times[name])}, ${formatRatio(times[name])}`,
     })),
   ];
 }

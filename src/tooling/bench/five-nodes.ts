@@ -1,8 +1,8 @@
-// The same five nodes as in bare-loop.ts, as a protocol of the kernel.
-import { type NodeId, nodeId, type Protocol, type WorldConfig } from '#/sim';
+// The workload of baseline-loop.ts, as simulator protocols.
+import { type NodeId, nodeId, type Protocol, type SimulationConfig } from '#/sim';
 
 const names = ['a', 'b', 'c', 'd', 'e'].map(nodeId);
-const at = (i: number): NodeId => names[i % 5] as NodeId;
+const nodeAt = (i: number): NodeId => names[i % 5] as NodeId;
 
 interface Peer {
   id: number;
@@ -10,8 +10,8 @@ interface Peer {
   last: string;
 }
 
-/** `balls`: how many messages each node puts about at the start. */
-export const fiveNodes = (balls: number): Protocol => ({
+/** Each node starts `tokens` messages, and forwards every message that it receives. */
+export const fiveNodes = (tokens: number): Protocol => ({
   name: 'five nodes',
   assumes: [],
   params: {},
@@ -19,21 +19,21 @@ export const fiveNodes = (balls: number): Protocol => ({
     peer: {
       init(ctx): Peer {
         const id = names.indexOf(ctx.self);
-        for (let i = 0; i < balls; i++) ctx.send(at(id + 1), 'ping', { n: 0 });
+        for (let i = 0; i < tokens; i++) ctx.send(nodeAt(id + 1), 'ping', { n: 0 });
         return { id, received: 0, last: '' };
       },
       onMessage(ctx, state: Peer, message) {
         state.received++;
         state.last = message.from;
         const n = (message.body as { n: number }).n + 1;
-        // Another peer each time, without a choice: that would be one more entry, which the bare loop has not.
-        ctx.send(at(state.id + 1 + ((state.received * 7 + n) & 3)), 'ping', { n });
+        // Vary the peer without `ctx.choose`, which would add a trace entry that the baseline lacks.
+        ctx.send(nodeAt(state.id + 1 + ((state.received * 7 + n) & 3)), 'ping', { n });
       },
     },
   },
 });
 
-/** Nodes that send one message each every 2 ms, and answer every second one they get. */
+/** Each node sends a message every 2 ms, and answers every second one. */
 export const busyNodes: Protocol = {
   name: 'busy nodes',
   assumes: [],
@@ -41,12 +41,12 @@ export const busyNodes: Protocol = {
   roles: {
     peer: {
       init(ctx): Peer {
-        ctx.after('beat', 2_000);
+        ctx.after('tick', 2_000);
         return { id: names.indexOf(ctx.self), received: 0, last: '' };
       },
       onTimer(ctx, state: Peer) {
-        ctx.send(at(state.id + 1 + (state.received & 3)), 'ping', { n: state.received });
-        ctx.after('beat', 2_000);
+        ctx.send(nodeAt(state.id + 1 + (state.received & 3)), 'ping', { n: state.received });
+        ctx.after('tick', 2_000);
       },
       onMessage(ctx, state: Peer, message) {
         state.received++;
@@ -56,7 +56,7 @@ export const busyNodes: Protocol = {
   },
 };
 
-export const fiveNodesConfig = (events: number, loss = 0): WorldConfig => ({
+export const fiveNodesConfig = (events: number, loss = 0): SimulationConfig => ({
   seed: 1,
   nodes: names.map((id) => ({ id, role: 'peer' })),
   links: names.flatMap((from, i) =>

@@ -1,4 +1,4 @@
-// The frames of a page, as watch-frames.js notes them from inside.
+// Reads the frame timings that watch-frames.js records in a page.
 import { fileURLToPath } from 'node:url';
 import type { Page } from '@playwright/test';
 
@@ -11,37 +11,37 @@ export interface Frames {
 
 declare global {
   interface Window {
-    watchedFrames: { stamps: number[]; scripts: number[] };
+    watchedFrames: { timestamps: number[]; scripts: number[] };
   }
 }
 
-/** Only a page apart from all others has a clock that ticks in less than a tenth of a millisecond. */
-const apart = {
+/** Cross-origin isolation gives `performance.now()` a resolution finer than 0.1 ms. */
+const ISOLATION_HEADERS = {
   'cross-origin-opener-policy': 'same-origin',
   'cross-origin-embedder-policy': 'require-corp',
 };
 
-/** Notes the frames of the page that is opened next. */
+/** Records the frames of the next page that is opened. */
 export async function watchFrames(page: Page): Promise<void> {
   await page.route(/\.html/, async (route) => {
     const response = await route.fetch();
-    await route.fulfill({ response, headers: { ...response.headers(), ...apart } });
+    await route.fulfill({ response, headers: { ...response.headers(), ...ISOLATION_HEADERS } });
   });
   await page.addInitScript({ path: fileURLToPath(new URL('./watch-frames.js', import.meta.url)) });
 }
 
-/** What happened in the next so many milliseconds. */
-export async function framesFor(page: Page, ms: number): Promise<Frames> {
-  const until = await page.evaluate(() => {
-    window.watchedFrames.stamps.length = 0;
+/** Returns the frames of the next `ms` milliseconds. */
+export async function sampleFrames(page: Page, ms: number): Promise<Frames> {
+  const startMs = await page.evaluate(() => {
+    window.watchedFrames.timestamps.length = 0;
     window.watchedFrames.scripts.length = 0;
     return performance.now();
   });
-  // Asked at intervals, and not at each frame: the asking must not count among them.
-  await page.waitForFunction((end) => performance.now() >= end, until + ms, { polling: 100 });
-  const { stamps, scripts } = await page.evaluate(() => ({
-    stamps: [...window.watchedFrames.stamps],
+  // Poll on a timer, so that polling doesn't request frames itself.
+  await page.waitForFunction((end) => performance.now() >= end, startMs + ms, { polling: 100 });
+  const { timestamps, scripts } = await page.evaluate(() => ({
+    timestamps: [...window.watchedFrames.timestamps],
     scripts: [...window.watchedFrames.scripts],
   }));
-  return { gaps: stamps.slice(1).map((at, i) => at - (stamps[i] as number)), scripts };
+  return { gaps: timestamps.slice(1).map((at, i) => at - (timestamps[i] as number)), scripts };
 }

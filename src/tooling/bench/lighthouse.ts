@@ -1,4 +1,4 @@
-// One page under Lighthouse's mobile preset, in a browser that asks nobody but this machine for anything.
+// Audits a page with Lighthouse's mobile preset, without network access to other hosts.
 import { createServer } from 'node:net';
 import { chromium } from '@playwright/test';
 import lighthouse from 'lighthouse';
@@ -6,28 +6,27 @@ import { ensureBrowser } from '../scripts/browsers.mjs';
 
 export const categories = ['accessibility', 'best-practices', 'seo'] as const;
 
-export interface Audited {
-  /** When the largest piece of content was painted, in milliseconds, on the phone that Lighthouse supposes. */
+export interface AuditResult {
+  /** Largest Contentful Paint on the simulated phone. */
   readonly lcpMs: number;
-  /** Of 100, by category. */
+  /** Out of 100. */
   readonly scores: Readonly<Record<(typeof categories)[number], number>>;
-  /** Audits of these categories that are not passed. */
-  readonly short: readonly string[];
+  readonly failedAudits: readonly string[];
 }
 
-function freePort(): Promise<number> {
+function findFreePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer();
     server.once('error', reject);
     server.listen(0, '127.0.0.1', () => {
-      const address = server.address();
-      server.close(() => resolve(typeof address === 'object' && address ? address.port : 0));
+      const url = server.address();
+      server.close(() => resolve(typeof url === 'object' && url ? url.port : 0));
     });
   });
 }
 
-export async function audit(url: string): Promise<Audited> {
-  const port = await freePort();
+export async function audit(url: string): Promise<AuditResult> {
+  const port = await findFreePort();
   const browser = await chromium.launch({
     executablePath: (await ensureBrowser('chromium')).path,
     args: [
@@ -41,22 +40,22 @@ export async function audit(url: string): Promise<Audited> {
     ],
   });
   try {
-    const found = await lighthouse(url, {
+    const result = await lighthouse(url, {
       port,
       logLevel: 'silent',
       onlyCategories: ['performance', ...categories],
     });
-    if (!found || found.lhr.runtimeError)
-      throw new Error(`Lighthouse could not look at ${url}: ${found?.lhr.runtimeError?.message}`);
-    const { audits, categories: judged } = found.lhr;
+    if (!result || result.lhr.runtimeError)
+      throw new Error(`Lighthouse could not look at ${url}: ${result?.lhr.runtimeError?.message}`);
+    const { audits, categories: categoryResults } = result.lhr;
     const scores = Object.fromEntries(
-      categories.map((name) => [name, Math.round((judged[name]?.score ?? 0) * 100)]),
-    ) as Audited['scores'];
-    const short = categories
-      .flatMap((name) => judged[name]?.auditRefs ?? [])
+      categories.map((name) => [name, Math.round((categoryResults[name]?.score ?? 0) * 100)]),
+    ) as AuditResult['scores'];
+    const failedAudits = categories
+      .flatMap((name) => categoryResults[name]?.auditRefs ?? [])
       .filter(({ id, weight }) => weight > 0 && (audits[id]?.score ?? 1) < 1)
       .map(({ id }) => id);
-    return { lcpMs: audits['largest-contentful-paint']?.numericValue ?? Number.NaN, scores, short };
+    return { lcpMs: audits['largest-contentful-paint']?.numericValue ?? Number.NaN, scores, failedAudits };
   } finally {
     await browser.close();
   }

@@ -1,11 +1,11 @@
-// A page that has `cascading` computed by the worker that any page uses, and takes the time; and the bare loop beside it.
+// The page for the load benchmark: times `cascading` in the app's worker, and the baseline loop.
 
 import { scenarioLoaders } from '#/catalogue/loaders';
 import { computeWholeRun } from '#/player';
 import { scenario as schema } from '#/scenario/schema/scenario';
-import { bareLoop } from './bare-loop';
+import { runBaselineLoop } from './baseline-loop';
 
-export interface Computed {
+export interface LoadResult {
   readonly seconds: number;
   readonly events: number;
   readonly progress: number;
@@ -14,7 +14,7 @@ export interface Computed {
 
 declare global {
   interface Window {
-    load: { compute(): Promise<Computed>; bare(events: number): number };
+    load: { compute(): Promise<LoadResult>; bare(events: number): number };
   }
 }
 
@@ -22,14 +22,14 @@ window.load = {
   async compute() {
     const scenario = schema.parse(await scenarioLoaders.cascading());
     let progress = 0;
-    const began = performance.now();
+    const startMs = performance.now();
     const { view } = await computeWholeRun({ scenario, onProgress: () => progress++ });
-    const seconds = (performance.now() - began) / 1000;
+    const seconds = (performance.now() - startMs) / 1000;
     return { seconds, events: view.index, progress, digest: view.digest };
   },
   bare(events) {
-    const began = performance.now();
-    const { length } = bareLoop(events, 200);
-    return length > 0 ? (performance.now() - began) / 1000 : Number.NaN;
+    const startMs = performance.now();
+    const { length } = runBaselineLoop(events, 200);
+    return length > 0 ? (performance.now() - startMs) / 1000 : Number.NaN;
   },
 };

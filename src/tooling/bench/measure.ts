@@ -1,12 +1,12 @@
-// How benchmarks measure: cases take turns, so that a busy moment of the machine falls on all of them, and the
-// median of the rounds counts.
+// Measurement helpers. Cases are interleaved, so that machine noise affects all of them, and the median round
+// is reported.
 
 export interface Row {
-  readonly what: string;
+  readonly label: string;
   /** With its unit. */
   readonly measured: string;
   readonly goal?: string;
-  readonly met?: boolean;
+  readonly isMet?: boolean;
 }
 
 export function quantile(values: readonly number[], q: number): number {
@@ -16,10 +16,10 @@ export function quantile(values: readonly number[], q: number): number {
 
 export const median = (values: readonly number[]): number => quantile(values, 0.5);
 
-export const collect = (): void => globalThis.gc?.();
+export const collectGarbage = (): void => globalThis.gc?.();
 
-/** Milliseconds that each case took, round by round, after one round to warm up. */
-export function interleaved<Name extends string>(
+/** Returns each case's milliseconds per round, after one warm-up round. */
+export function timeInterleaved<Name extends string>(
   cases: Readonly<Record<Name, () => unknown>>,
   rounds: number,
 ): Record<Name, number[]> {
@@ -28,27 +28,27 @@ export function interleaved<Name extends string>(
   for (let round = -1; round < rounds; round++) {
     for (let i = 0; i < names.length; i++) {
       const name = names[(i + round + 1) % names.length] as Name;
-      collect();
-      const began = performance.now();
-      const kept = cases[name]();
-      const took = performance.now() - began;
-      if (kept === undefined)
-        throw new Error(`${name} gave nothing, so that it may not have been run at all.`);
-      if (round >= 0) times[name].push(took);
+      collectGarbage();
+      const startMs = performance.now();
+      const result = cases[name]();
+      const elapsedMs = performance.now() - startMs;
+      if (result === undefined)
+        throw new Error(`${name} returned nothing, so it may have been optimized away.`);
+      if (round >= 0) times[name].push(elapsedMs);
     }
   }
   return times;
 }
 
-/** The median, over the rounds, of how long one case took as a share of another in the same round. */
+/** Returns the median per-round ratio of `reference` to `measured`. */
 export const ratio = (reference: readonly number[], measured: readonly number[]): number =>
   median(reference.map((time, round) => time / (measured[round] as number)));
 
-/** Megabytes of heap that a value keeps alive, and the value. */
-export function held<T>(make: () => T): { megabytes: number; value: T } {
-  collect();
+/** Creates a value, and returns it with the heap that it retains. */
+export function measureRetainedHeap<T>(make: () => T): { megabytes: number; value: T } {
+  collectGarbage();
   const before = process.memoryUsage().heapUsed;
   const value = make();
-  collect();
+  collectGarbage();
   return { megabytes: (process.memoryUsage().heapUsed - before) / 2 ** 20, value };
 }

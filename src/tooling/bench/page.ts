@@ -1,5 +1,5 @@
-// The built pages as somebody first meets them: what they fetch before anything is touched, when scripts begin, and
-// how much later the text is there than on the same page without scripts. It needs a build: `npm run build`.
+// Measures a first visit to the built site: when scripts start, LCP with and without scripts, and Lighthouse
+// scores. Run `npm run build` first.
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ const LESSON = 'learn/neither/';
 const ROUNDS = 3;
 const GOAL = 1.3;
 
-/** The build with the scripts of one page taken out. */
+/** Copies the build and removes the scripts from one page. */
 async function withoutScripts(dist: string): Promise<string> {
   const out = await mkdtemp(join(tmpdir(), 'faultline-bench-'));
   await cp(dist, out, { recursive: true });
@@ -35,17 +35,17 @@ async function firstVisit(url: string): Promise<Row[]> {
     await page.goto(url);
     await page.waitForSelector('html[data-ready]', { state: 'attached' });
     await page.waitForLoadState('networkidle');
-    const waited = await page.evaluate(() => {
+    const delayMs = await page.evaluate(() => {
       const firstScript = performance.getEntriesByType('resource').find(({ name }) => name.endsWith('.js'));
       const [firstPaint] = performance.getEntriesByName('first-contentful-paint');
       return (firstScript?.startTime ?? Number.NaN) - (firstPaint?.startTime ?? Number.NaN);
     });
     return [
       {
-        what: 'first script asked for',
-        measured: `${waited.toFixed(0)} ms after the first text was painted`,
+        label: 'first script asked for',
+        measured: `${delayMs.toFixed(0)} ms after the first text was painted`,
         goal: 'after',
-        met: waited >= 0,
+        isMet: delayMs >= 0,
       },
     ];
   } finally {
@@ -53,43 +53,46 @@ async function firstVisit(url: string): Promise<Row[]> {
   }
 }
 
-function scored(page: string, { scores, short }: Awaited<ReturnType<typeof audit>>): Row {
-  const all = categories.map((name) => `${name} ${scores[name]}`).join(', ');
+function createScoreRow(page: string, { scores, failedAudits }: Awaited<ReturnType<typeof audit>>): Row {
+  const summary = categories.map((name) => `${name} ${scores[name]}`).join(', ');
   return {
-    what: `Lighthouse, ${page}`,
-    measured: short.length > 0 ? `${all} (${short.join(', ')})` : all,
+    label: `Lighthouse, ${page}`,
+    measured: failedAudits.length > 0 ? `${summary} (${failedAudits.join(', ')})` : summary,
     goal: '100',
-    met: categories.every((name) => scores[name] === 100),
+    isMet: categories.every((name) => scores[name] === 100),
   };
 }
 
 export async function run(): Promise<Row[]> {
   const dist = fileURLToPath(new URL('../../../dist/', import.meta.url));
   const bare = await withoutScripts(dist);
-  const [whole, plain] = [await serve({ root: dist, port: 0 }), await serve({ root: bare, port: 0 })];
+  const [fullSite, scriptlessSite] = [
+    await serve({ root: dist, port: 0 }),
+    await serve({ root: bare, port: 0 }),
+  ];
   try {
-    const visit = await firstVisit(whole.url + LESSON);
-    const home = await audit(whole.url);
-    const lesson = await audit(whole.url + LESSON);
-    const [withThem, without]: [number[], number[]] = [[lesson.lcpMs], []];
+    const visit = await firstVisit(fullSite.url + LESSON);
+    const home = await audit(fullSite.url);
+    const lesson = await audit(fullSite.url + LESSON);
+    const [lcpWithScripts, lcpWithoutScripts]: [number[], number[]] = [[lesson.lcpMs], []];
     for (let round = 0; round < ROUNDS; round++) {
-      without.push((await audit(plain.url + LESSON)).lcpMs);
-      if (withThem.length < ROUNDS) withThem.push((await audit(whole.url + LESSON)).lcpMs);
+      lcpWithoutScripts.push((await audit(scriptlessSite.url + LESSON)).lcpMs);
+      if (lcpWithScripts.length < ROUNDS) lcpWithScripts.push((await audit(fullSite.url + LESSON)).lcpMs);
     }
-    const share = median(withThem) / median(without);
+    const lcpRatio = median(lcpWithScripts) / median(lcpWithoutScripts);
     return [
       ...visit,
       {
-        what: 'LCP, mobile preset',
-        measured: `${median(withThem).toFixed(0)} ms, ${share.toFixed(2)} times the ${median(without).toFixed(0)} ms without scripts`,
+        label: 'LCP, mobile preset',
+        measured: `${median(lcpWithScripts).toFixed(0)} ms, ${lcpRatio.toFixed(2)} times the ${median(lcpWithoutScripts).toFixed(0)} ms without scripts`,
         goal: `at most ${GOAL} times`,
-        met: share <= GOAL,
+        isMet: lcpRatio <= GOAL,
       },
-      scored('home', home),
-      scored('lesson', lesson),
+      createScoreRow('home', home),
+      createScoreRow('lesson', lesson),
     ];
   } finally {
-    await Promise.all([whole.close(), plain.close()]);
+    await Promise.all([fullSite.close(), scriptlessSite.close()]);
     await rm(bare, { recursive: true });
   }
 }

@@ -1,10 +1,9 @@
-// Five-node Raft with everything it has, in the kernel with faults, trace and digest on, against a minimal Raft in a
-// loop of its own.
+// Compares five-node Raft in the simulator to a minimal Raft in its own event loop.
 
 import { raft } from '#/protocols/raft';
-import { nodeId, World, type WorldConfig } from '#/sim';
-import { bareRaft } from './bare-raft';
-import { interleaved, median, type Row, ratio } from './measure';
+import { nodeId, Simulation, type SimulationConfig } from '#/sim';
+import { runBaselineRaft } from './baseline-raft';
+import { median, type Row, ratio, timeInterleaved } from './measure';
 
 const SECONDS = 60;
 const ROUNDS = 15;
@@ -13,8 +12,8 @@ const GOAL = 0.5;
 
 const names = ['S1', 'S2', 'S3', 'S4', 'S5', 'alice'].map(nodeId);
 
-/** Requests are calls of a client, which asks the leader and is answered. */
-function config(everyMs: number): WorldConfig {
+/** Builds a cluster with one client that writes every `everyMs` (0 for never). */
+function config(everyMs: number): SimulationConfig {
   const rules = { latency: { profile: 'uniform', minUs: 10_000, maxUs: 15_000 } } as const;
   const calls = everyMs === 0 ? 0 : Math.floor((SECONDS * 1000) / everyMs);
   return {
@@ -31,33 +30,34 @@ function config(everyMs: number): WorldConfig {
   };
 }
 
-const speed = (times: readonly number[]): string =>
+const formatSpeed = (times: readonly number[]): string =>
   `${Math.round((SECONDS * 1000) / median(times))} simulated seconds a second`;
 
 export function run(): Row[] {
-  const [idle, seldom, busy] = [config(0), config(1000), config(EVERY_MS)];
-  const whole = (of: WorldConfig) => new World(of, raft.protocol).run();
-  // Engines forget what they learned about objects when the last of a kind is gone; a lab always has one open.
-  const open = [whole(seldom), bareRaft(SECONDS, EVERY_MS)];
-  const times = interleaved(
+  const [idle, light, busy] = [config(0), config(1000), config(EVERY_MS)];
+  const simulate = (simulationConfig: SimulationConfig) =>
+    new Simulation(simulationConfig, raft.protocol).run();
+  // Keep instances alive, as a real page does. V8 discards the hidden classes of collected objects.
+  const keepAlive = [simulate(light), runBaselineRaft(SECONDS, EVERY_MS)];
+  const times = timeInterleaved(
     {
-      bareIdle: () => bareRaft(SECONDS, 0).trace.length,
-      idle: () => whole(idle).trace.length,
-      bareBusy: () => bareRaft(SECONDS, EVERY_MS).committed,
-      busy: () => whole(busy).trace.length,
+      bareIdle: () => runBaselineRaft(SECONDS, 0).trace.length,
+      idle: () => simulate(idle).trace.length,
+      bareBusy: () => runBaselineRaft(SECONDS, EVERY_MS).committed,
+      busy: () => simulate(busy).trace.length,
     },
     ROUNDS,
   );
-  const row = (what: string, bare: readonly number[], own: readonly number[]): Row[] => {
-    const share = ratio(bare, own);
+  const row = (label: string, bare: readonly number[], simulated: readonly number[]): Row[] => {
+    const speedRatio = ratio(bare, simulated);
     return [
-      { what: `minimal loop, ${what}`, measured: speed(bare) },
-      { what: `Raft in the kernel, ${what}`, measured: speed(own) },
+      { label: `minimal loop, ${label}`, measured: formatSpeed(bare) },
+      { label: `Raft in the simulator, ${label}`, measured: formatSpeed(simulated) },
       {
-        what: `against the loop, ${what}`,
-        measured: `${share.toFixed(2)} of its speed`,
+        label: `against the loop, ${label}`,
+        measured: `${speedRatio.toFixed(2)} of its speed`,
         goal: `at least ${GOAL}`,
-        met: share >= GOAL && open.length > 0,
+        isMet: speedRatio >= GOAL && keepAlive.length > 0,
       },
     ];
   };

@@ -1,23 +1,23 @@
-// Runs in a page before any script of its own: notes when each frame came and how long its script took, with what
-// React does right after it. As plain JavaScript, since a compiler's help would not be there in the page.
+// Injected before a page's own scripts. Records each frame's timestamp and script time, including the React
+// render that follows it. It is plain JavaScript, because compiler helpers don't exist in the page.
 (() => {
-  const watched = { stamps: [], scripts: [] };
-  window.watchedFrames = watched;
+  const frames = { timestamps: [], scripts: [] };
+  window.watchedFrames = frames;
   const request = window.requestAnimationFrame.bind(window);
   window.requestAnimationFrame = (callback) =>
-    request((stamp) => {
-      const began = performance.now();
-      if (watched.stamps.at(-1) !== stamp) {
-        watched.stamps.push(stamp);
-        watched.scripts.push(0);
+    request((timestamp) => {
+      const startMs = performance.now();
+      if (frames.timestamps.at(-1) !== timestamp) {
+        frames.timestamps.push(timestamp);
+        frames.scripts.push(0);
       }
-      const frame = watched.scripts.length - 1;
+      const frame = frames.scripts.length - 1;
       try {
-        callback(stamp);
+        callback(timestamp);
       } finally {
-        // React draws what a callback set in a microtask, which stands before this one in the queue.
+        // React renders in a microtask, which is queued before this one.
         queueMicrotask(() => {
-          watched.scripts[frame] += performance.now() - began;
+          frames.scripts[frame] += performance.now() - startMs;
         });
       }
     });

@@ -1,55 +1,57 @@
-/**
- * What a house rule is: a pure check over the files of the house, with examples it must reject and accept.
- * A rule without a canary proves nothing, so the type asks for at least one.
- * Leaves out reading the disk (read-house.ts) and running (house.test.ts).
- */
+/** Types and helpers for the lint rules that Biome and knip cannot express. */
 
-export type SourceFile = {
-  /** From the top of the project, with forward slashes: `src/sim/world.ts`. */
+export interface SourceFile {
+  /** Relative to the project root, with forward slashes. */
   readonly path: string;
-  /** The text; empty for files that are not text. */
+  /** Empty for binary files. */
   readonly text: string;
-};
+}
 
-export type Violation = {
+export interface Violation {
   readonly path: string;
-  /** Counted from 1; left out when the file as a whole is at fault. */
+  /** 1-based. Omitted if the violation concerns the whole file. */
   readonly line?: number;
   readonly message: string;
-};
+}
 
-/** One small house, and why it is an example. */
-export type Example = { readonly title: string; readonly files: readonly SourceFile[] };
+/** A small project on which a rule is tested. */
+interface Example {
+  readonly title: string;
+  readonly files: readonly SourceFile[];
+}
 
-export type Rule = {
+export interface Rule {
   readonly name: string;
-  /** What to do instead, in words that finish the sentence "Instead: …". */
-  readonly instead: string;
+  /** How to fix a violation. Completes the sentence "Fix: …". */
+  readonly fix: string;
   readonly check: (files: readonly SourceFile[]) => Violation[];
-  readonly rejects: readonly [Example, ...Example[]];
-  readonly accepts: readonly [Example, ...Example[]];
-};
+  /** Examples that must fail. The type requires one, so that a rule cannot silently stop matching. */
+  readonly invalid: readonly [Example, ...Example[]];
+  readonly valid: readonly [Example, ...Example[]];
+}
 
-/** An example of one file. */
-export function example(title: string, path: string, text: string): Example {
+/** Creates an example with a single file. */
+export function example(title: string, path: string, text = ''): Example {
   return { title, files: [{ path, text }] };
 }
 
-export function tell(rule: Rule, { path, line, message }: Violation): string {
-  return `${path}${line ? `:${line}` : ''}: ${message} Instead: ${rule.instead}.`;
-}
+/** Returns the 1-based line of the character at `offset`. */
+export const getLineNumber = (text: string, offset: number): number =>
+  text.slice(0, offset).split('\n').length;
 
-/** The line, counted from 1, on which the character at `index` stands. */
-export function lineAt(text: string, index: number): number {
-  let line = 1;
-  for (let at = text.indexOf('\n'); at >= 0 && at < index; at = text.indexOf('\n', at + 1)) line += 1;
-  return line;
-}
+/** Replaces every character except line breaks with a space, which preserves offsets and line numbers. */
+export const blankOut = (text: string): string => text.replace(/[^\n]/g, ' ');
 
-export const isScript = (path: string) => /\.(ts|tsx|mjs)$/.test(path);
-export const isTest = (path: string) => /\.(test|spec)\.tsx?$/.test(path);
-/** What only tests reach. */
+export const blankCodeFences = (markdown: string): string =>
+  markdown.replace(/^(```|~~~)[\s\S]*?^\1/gm, blankOut);
+
+/** Blanks out fenced and inline code. */
+export const blankCode = (markdown: string): string =>
+  blankCodeFences(markdown).replace(/`[^`\n]*`/g, blankOut);
+
+export const isScript = (path: string) => /\.(?:ts|tsx|mjs)$/.test(path);
+export const isMarkdown = (path: string) => /\.mdx?$/.test(path);
+export const isTest = (path: string) => /\.(?:test|spec)\.tsx?$/.test(path);
 export const isFixture = (path: string) => /\.fixture\.tsx?$/.test(path);
-
-/** The rules themselves quote what they ban. */
-export const isTidy = (path: string) => path.startsWith('src/tooling/lint/');
+/** The rules quote what they ban, so most of them skip their own folder. */
+export const isLintSource = (path: string) => path.startsWith('src/tooling/lint/');

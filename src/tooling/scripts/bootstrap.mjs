@@ -1,13 +1,12 @@
 // @ts-check
-// Runs before `npm start` and `npm test`, on a checkout where nothing has been installed yet.
-// It asks for the Node it needs before it loads anything that an old Node could not read,
-// so it imports nothing at the top. What is installed, and when, is in install.mjs.
-const needed = 20;
-const major = Number(process.versions.node.split('.')[0]);
+// Checks the Node version and installs dependencies. Runs before `npm start`, `npm test` and `npm run build`.
+// It has no static imports, because an old Node would fail on them before reaching the version check.
+const MIN_NODE_VERSION = 20;
+const nodeVersion = Number(process.versions.node.split('.')[0]);
 
-if (major < needed) {
+if (nodeVersion < MIN_NODE_VERSION) {
   console.error(
-    `Faultline needs Node ${needed} or newer, and this is Node ${process.versions.node}.\n` +
+    `Faultline needs Node ${MIN_NODE_VERSION} or newer, and this is Node ${process.versions.node}.\n` +
       'Install a newer one (https://nodejs.org, or your version manager) and run the same command again.',
   );
   process.exit(1);

@@ -1,8 +1,8 @@
 // @ts-check
-// Finds, or as a last resort installs, the browsers of the end-to-end tests.
-// Order: a path in the environment, a build that Playwright has fetched before, one installed on the machine,
-// then Playwright's download, then (as root, with apt) the system's package.
-// A browser counts as found when it tells its version: a snap stub or a build without its libraries does not.
+// Finds or installs the browsers for the end-to-end tests.
+// It tries, in order: a path in the environment, a build that Playwright already downloaded, a system
+// installation, a Playwright download, and apt (as root). A browser must print its version to count, which
+// rules out snap stubs and builds with missing libraries.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -11,15 +11,15 @@ import { fileURLToPath } from 'node:url';
 
 /** @typedef {'chromium' | 'firefox' | 'webkit'} BrowserName */
 /**
- * `bundled` is Playwright's own build, which speaks its own protocol; any other Firefox is driven by WebDriver BiDi.
+ * `bundled` is true for Playwright's own build. Any other Firefox is driven through WebDriver BiDi.
  * @typedef {{ path: string, bundled: boolean }} Browser
  */
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
-const programs = process.env.ProgramFiles ?? 'C:\\Program Files';
-const programsX86 = process.env['ProgramFiles(x86)'] ?? 'C:\\Program Files (x86)';
+const programFiles = process.env.ProgramFiles ?? 'C:\\Program Files';
+const programFilesX86 = process.env['ProgramFiles(x86)'] ?? 'C:\\Program Files (x86)';
 
-const known = {
+const BROWSER_LOCATIONS = {
   chromium: {
     variables: ['FAULTLINE_CHROMIUM', 'CHROMIUM_PATH', 'CHROME_PATH'],
     commands: ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome', 'microsoft-edge'],
@@ -27,9 +27,9 @@ const known = {
       '/Applications/Chromium.app/Contents/MacOS/Chromium',
       '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome',
       '/Applications/Microsoft Edge.app/Contents/MacOS/Microsoft Edge',
-      join(programs, 'Google\\Chrome\\Application\\chrome.exe'),
-      join(programsX86, 'Google\\Chrome\\Application\\chrome.exe'),
-      join(programsX86, 'Microsoft\\Edge\\Application\\msedge.exe'),
+      join(programFiles, 'Google\\Chrome\\Application\\chrome.exe'),
+      join(programFilesX86, 'Google\\Chrome\\Application\\chrome.exe'),
+      join(programFilesX86, 'Microsoft\\Edge\\Application\\msedge.exe'),
     ],
     packages: ['chromium'],
   },
@@ -38,8 +38,8 @@ const known = {
     commands: ['firefox', 'firefox-esr'],
     applications: [
       '/Applications/Firefox.app/Contents/MacOS/firefox',
-      join(programs, 'Mozilla Firefox\\firefox.exe'),
-      join(programsX86, 'Mozilla Firefox\\firefox.exe'),
+      join(programFiles, 'Mozilla Firefox\\firefox.exe'),
+      join(programFilesX86, 'Mozilla Firefox\\firefox.exe'),
     ],
     packages: ['firefox-esr', 'firefox'],
   },
@@ -51,18 +51,18 @@ const known = {
   },
 };
 
-function answers(/** @type {string} */ path) {
+function isRunnable(/** @type {string} */ path) {
   if (!existsSync(path)) return false;
   // On Windows a browser opens a window instead of printing its version.
   if (process.platform === 'win32') return true;
   // WebKit's launchers have no portable version flag. The WebDriver server needs a virtual display.
   if (path.endsWith('WebKitWebDriver')) return !spawnSync('xvfb-run', ['--help']).error;
   if (path.endsWith('pw_run.sh')) return true;
-  const asked = spawnSync(path, ['--version'], { timeout: 30_000, encoding: 'utf8' });
-  return asked.status === 0 && /\d+\.\d+/.test(asked.stdout);
+  const result = spawnSync(path, ['--version'], { timeout: 30_000, encoding: 'utf8' });
+  return result.status === 0 && /\d+\.\d+/.test(result.stdout);
 }
 
-async function bundledPath(/** @type {BrowserName} */ name) {
+async function getBundledPath(/** @type {BrowserName} */ name) {
   try {
     const { chromium, firefox, webkit } = await import('@playwright/test');
     return { chromium, firefox, webkit }[name].executablePath();
@@ -76,62 +76,63 @@ async function bundledPath(/** @type {BrowserName} */ name) {
  * @returns {Promise<Browser | undefined>}
  */
 export async function findBrowser(name) {
-  const { variables, commands, applications } = known[name];
-  const own = await bundledPath(name);
+  const { variables, commands, applications } = BROWSER_LOCATIONS[name];
+  const bundledPath = await getBundledPath(name);
   for (const variable of variables) {
     const path = process.env[variable];
-    if (path && answers(path)) return { path, bundled: path === own };
+    if (path && isRunnable(path)) return { path, bundled: path === bundledPath };
   }
-  if (own && answers(own)) return { path: own, bundled: true };
+  if (bundledPath && isRunnable(bundledPath)) return { path: bundledPath, bundled: true };
   const folders = (process.env.PATH ?? '').split(delimiter).filter(Boolean);
-  const places = [...commands.flatMap((command) => folders.map((folder) => join(folder, command)))];
-  places.push(...applications, ...applications.map((place) => join(homedir(), place)));
-  const path = places.find(answers);
+  const candidates = [...commands.flatMap((command) => folders.map((folder) => join(folder, command)))];
+  candidates.push(...applications, ...applications.map((path) => join(homedir(), path)));
+  const path = candidates.find(isRunnable);
   return path ? { path, bundled: false } : undefined;
 }
 
 /**
- * Finds the browser or installs it. Throws an Error with a sentence for the reader when it can do neither:
- * a run without one of the browsers fails, it never skips.
+ * Finds a browser, and installs it if necessary.
  * @param {BrowserName} name
  * @returns {Promise<Browser>}
+ * @throws {Error} If it cannot be installed. Tests fail in that case; they are never skipped.
  */
 export async function ensureBrowser(name) {
-  const there = await findBrowser(name);
-  if (there) return there;
+  const existing = await findBrowser(name);
+  if (existing) return existing;
 
-  console.log(`No ${name} on this machine yet: asking Playwright for its build.`);
+  console.log(`${name} was not found. Downloading it with Playwright.`);
   spawnSync(process.execPath, [join(root, 'node_modules/@playwright/test/cli.js'), 'install', name], {
     cwd: root,
     stdio: 'inherit',
   });
-  const fetched = await findBrowser(name);
-  if (fetched) return fetched;
+  const downloaded = await findBrowser(name);
+  if (downloaded) return downloaded;
 
   const isRoot = process.getuid?.() === 0;
   if (isRoot && spawnSync('apt-get', ['--version']).status === 0) {
-    console.log('That gave no browser that runs: asking apt for the system package.');
+    console.log('The download gave no working browser. Installing the system package with apt.');
     const environment = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };
     const apt = (/** @type {string[]} */ ...args) =>
       spawnSync('apt-get', args, { stdio: ['ignore', 'ignore', 'inherit'], env: environment }).status === 0;
     apt('update');
-    for (const aptPackage of known[name].packages) {
+    for (const aptPackage of BROWSER_LOCATIONS[name].packages) {
       if (!apt('install', '--yes', '--no-install-recommends', ...aptPackage.split(' '))) continue;
       const installed = await findBrowser(name);
       if (installed) return installed;
     }
   }
   throw new Error(
-    `The end-to-end tests need ${name}, and there is none that runs on this machine. ` +
-      `Install it, or put its path in ${known[name].variables[0]}, and run the same command again.`,
+    `The end-to-end tests need ${name}, but no working installation was found. ` +
+      `Install it, or put its path in ${BROWSER_LOCATIONS[name].variables[0]}, and run the same command again.`,
   );
 }
 
 /**
- * Chromium loads two pages of its own for the address bar of each window, and every test opens a window. This argument
- * replaces Playwright's list of disabled features, so it repeats those that could change a test.
+ * Stops Chromium from loading two internal pages for the address bar of each window, since every test opens
+ * one. This flag replaces Playwright's list of disabled features, so it repeats those that could affect a
+ * test.
  */
-export const withoutAddressBar = `--disable-features=${[
+export const DISABLE_ADDRESS_BAR_FLAG = `--disable-features=${[
   ...['WebUIOmniboxPopup', 'WebUIOmniboxAimPopup', 'AimEnabled', 'LensOverlay', 'MediaRouter', 'Translate'],
   ...['AvoidUnnecessaryBeforeUnloadCheckSync', 'DestroyProfileOnBrowserClose', 'HttpsUpgrades'],
   ...['PaintHolding', 'ThirdPartyStoragePartitioning', 'OptimizationHints', 'NetworkTimeServiceQuerying'],

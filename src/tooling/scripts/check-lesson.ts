@@ -1,117 +1,100 @@
 /**
- * `npm run lesson -- <slug>`: all that can be said of one lesson and its protocol in seconds, while somebody writes it. It
- * formats them, and then checks types, house rules, the top of the page and every proof. Leaves out the browsers, and
- * the tests of the protocol (`npx vitest run src/protocols/<name>`).
+ * `npm run lesson -- <slug>`: quick checks for a lesson's author. Formats the lesson and the protocols, then checks
+ * types, lint rules, front matter and every claim and question. Runs neither browser tests nor unit tests.
  */
 
 import { execFile } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
-import { rules } from '../lint/house';
-import { readHouse } from '../lint/read-house';
-import { tell } from '../lint/rule';
+import { program } from 'commander';
+import type { Verdict } from '#/course/verify/verdict';
+import { lint, projectRoot, readProjectFiles, rules } from '../lint/lint';
 import { parseFrontMatter } from '../vite/front-matter';
-import { wordsIn } from '../vite/minutes';
+import { countWords } from '../vite/reading-time';
 
-const root = fileURLToPath(new URL('../../../', import.meta.url));
-
-interface Ended {
-  readonly status: number;
+interface ProcessResult {
+  readonly hasFailed: boolean;
   readonly stdout: string;
+  /** Both stdout and stderr. */
   readonly output: string;
 }
 
-/** Runs one of the project's own tools with this Node. */
-const tool = (file: string, ...args: string[]): Promise<Ended> =>
+const runNode = (...args: string[]): Promise<ProcessResult> =>
   new Promise((resolve) => {
-    const options = { cwd: root, env: { ...process.env, NO_COLOR: '1' }, maxBuffer: 2 ** 26 };
-    execFile(process.execPath, [`node_modules/${file}`, ...args], options, (error, stdout, stderr) => {
-      const status = error ? Number(error.code) || 1 : 0;
-      resolve({ status, stdout, output: `${stdout}${stderr}`.trim() });
+    const options = { cwd: projectRoot, env: { ...process.env, NO_COLOR: '1' }, maxBuffer: 2 ** 26 };
+    execFile(process.execPath, args, options, (error, stdout, stderr) => {
+      resolve({ hasFailed: error !== null, stdout, output: `${stdout}${stderr}`.trim() });
     });
   });
 
-/** Each check gives the lines that say what is wrong, and where; none if nothing is. */
-type Check = (folder: string) => Promise<readonly string[]>;
+/** Runs a tool from node_modules, and returns its output lines if it fails. */
+async function runTool(path: string, ...args: string[]): Promise<readonly string[]> {
+  const { hasFailed, output } = await runNode(`node_modules/${path}`, ...args);
+  return hasFailed ? output.split('\n') : [];
+}
 
-const linesOf = ({ status, output }: Ended): readonly string[] => (status === 0 ? [] : output.split('\n'));
-
-const format: Check = async (folder) =>
-  linesOf(
-    await tool(
-      '@biomejs/biome/bin/biome',
-      'check',
-      '--write',
-      '--diagnostic-level=error',
-      folder,
-      'src/protocols',
-    ),
-  );
-
-const types: Check = async () =>
-  linesOf(
-    await tool('typescript/bin/tsc', '--incremental', '--tsBuildInfoFile', '.cache/lesson.tsbuildinfo'),
-  );
-
-const proofs: Check = async (folder) => {
-  const { stdout, output } = await tool(
-    'tsx/dist/cli.mjs',
-    'src/cli/main.ts',
-    'prove',
-    slugOf(folder),
-    '--json',
-  );
+async function verifyLesson(slug: string): Promise<readonly string[]> {
+  const { stdout, output } = await runNode('--import', 'tsx', 'src/cli/main.ts', 'verify', slug, '--json');
   if (stdout === '') return [output];
-  const verdicts = JSON.parse(stdout) as { kind: string; id: string; verdict: string; detail: string }[];
-  return verdicts.flatMap(({ kind, id, verdict, detail }) =>
-    verdict === 'held' ? [] : [`${kind} ${id}: ${verdict === 'unknown' ? 'unknown. ' : ''}${detail}`],
-  );
-};
+  const verdicts: Verdict[] = JSON.parse(stdout);
+  return verdicts
+    .filter(({ verdict }) => verdict !== 'held')
+    .map(
+      ({ kind, id, verdict, detail }) =>
+        `${kind} ${id}: ${verdict === 'unknown' ? 'unknown. ' : ''}${detail}`,
+    );
+}
 
-const frontMatter: Check = async (folder) => {
+function checkFrontMatter(page: string, path: string): readonly string[] {
   try {
-    parseFrontMatter(readFileSync(`${root}${folder}/lesson.mdx`, 'utf8'), `${folder}/lesson.mdx`);
+    parseFrontMatter(page, path);
     return [];
   } catch (error) {
     return [error instanceof Error ? error.message : String(error)];
   }
-};
+}
 
-const houseRules: Check = async () => {
-  const house = readHouse(root);
-  return rules.flatMap((rule) => rule.check(house).map((violation) => tell(rule, violation)));
-};
+function lintProject(): readonly string[] {
+  const files = readProjectFiles();
+  return rules.flatMap((rule) => lint(rule, files));
+}
 
-const slugOf = (folder: string): string => folder.replace(/^lessons\/\d+-/, '');
+/** Prints the outcome of a check, and sets the exit code if it found problems. */
+function report(title: string, problems: readonly string[]): void {
+  console.log(`${problems.length > 0 ? 'FAIL' : 'ok  '} ${title}`);
+  for (const problem of problems) console.log(`     ${problem}`);
+  if (problems.length > 0) process.exitCode = 1;
+}
 
-async function say(title: string, wrong: Promise<readonly string[]>): Promise<boolean> {
-  const lines = await wrong;
-  console.log(
-    [`${lines.length > 0 ? 'FAIL' : 'ok  '} ${title}`, ...lines.map((l) => `     ${l}`)].join('\n'),
+async function checkLesson(folder: string, slug: string): Promise<void> {
+  mkdirSync(`${projectRoot}.cache`, { recursive: true });
+  // Format first, because the other checks report line numbers.
+  const biomeArgs = ['check', '--write', '--diagnostic-level=error', folder, 'src/protocols'];
+  report('format and lint', await runTool('@biomejs/biome/bin/biome', ...biomeArgs));
+
+  const typeErrors = runTool(
+    'typescript/bin/tsc',
+    '--incremental',
+    '--tsBuildInfoFile',
+    '.cache/lesson.tsbuildinfo',
   );
-  return lines.length === 0;
+  const verificationFailures = verifyLesson(slug);
+  const page = readFileSync(`${projectRoot}${folder}/lesson.mdx`, 'utf8');
+  report('front matter', checkFrontMatter(page, `${folder}/lesson.mdx`));
+  report('project rules', lintProject());
+  report('verification', await verificationFailures);
+  report('types', await typeErrors);
+  console.log(`The page has ${countWords(page)} words. Aim for 600 to 900.`);
 }
 
-async function check(folder: string): Promise<boolean> {
-  mkdirSync(`${root}.cache`, { recursive: true });
-  // Formatting moves lines, and the others name them.
-  const formatted = await say('format and lint', format(folder));
-  const others = await Promise.all([
-    say('types', types(folder)),
-    say('proofs', proofs(folder)),
-    say('top of the page', frontMatter(folder)),
-    say('house rules', houseRules(folder)),
-  ]);
-  const words = wordsIn(readFileSync(`${root}${folder}/lesson.mdx`, 'utf8'));
-  console.log(`The page has ${words} words. Aim for 600 to 900.`);
-  return formatted && others.every(Boolean);
-}
+const folders = readdirSync(`${projectRoot}lessons`).filter((name) => /^\d+-/.test(name));
+const toSlug = (folder: string) => folder.replace(/^\d+-/, '');
 
-const folders = readdirSync(`${root}lessons`).filter((name) => /^\d+-/.test(name));
-const [wanted = ''] = process.argv.slice(2);
-const folder = folders.find((name) => name === wanted || slugOf(`lessons/${name}`) === wanted);
-if (folder === undefined) {
-  const all = folders.map((name) => slugOf(`lessons/${name}`)).join(', ');
-  console.error(`Which lesson? Write npm run lesson -- a-short-name. There are: ${all}.`);
-  process.exitCode = 2;
-} else if (!(await check(`lessons/${folder}`))) process.exitCode = 1;
+await program
+  .name('npm run lesson --')
+  .argument('[lesson]', 'a slug or folder name')
+  .action(async (name: string | undefined) => {
+    const folder = folders.find((candidate) => candidate === name || toSlug(candidate) === name);
+    if (folder) await checkLesson(`lessons/${folder}`, toSlug(folder));
+    else program.error(`Which lesson? There are: ${folders.map(toSlug).join(', ')}.`, { exitCode: 2 });
+  })
+  .parseAsync();

@@ -1,7 +1,7 @@
 // @ts-check
-// Reads package-lock.json the way another machine will: would `npm ci` work there?
-// npm leaves platform packages out of the lock, without a word, when the registry it asked lacks them
-// (npm/cli#9846); everyone on that platform then fails. Leaves out what `npm ci` itself checks here.
+// Checks that `npm ci` would work with package-lock.json on every platform.
+// npm silently omits platform packages that its registry lacks (npm/cli#9846), which breaks installation on
+// those platforms.
 import { readFileSync } from 'node:fs';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
@@ -12,72 +12,75 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
  * @typedef {{ packages: Record<string, Entry> }} Lock
  */
 
-/** The places where Node would look for `name` from the package at `from`, nearest first. */
-function candidates(/** @type {string} */ from, /** @type {string} */ name) {
-  const places = [];
-  let at = from;
-  while (at) {
-    places.push(`${at}/node_modules/${name}`);
-    at = at.slice(0, Math.max(0, at.lastIndexOf('node_modules/') - 1));
+/** Returns the paths at which Node looks for `name` from the package at `from`, nearest first. */
+function getLookupPaths(/** @type {string} */ from, /** @type {string} */ name) {
+  const paths = [];
+  let directory = from;
+  while (directory) {
+    paths.push(`${directory}/node_modules/${name}`);
+    directory = directory.slice(0, Math.max(0, directory.lastIndexOf('node_modules/') - 1));
   }
-  return [...places, `node_modules/${name}`];
+  return [...paths, `node_modules/${name}`];
 }
 
 /**
- * @param {Lock} lock a parsed package-lock.json, version 3
- * @param {{ overrides?: Record<string, unknown>, dependencies?: Record<string, string>, devDependencies?: Record<string, string> }} manifest
- * @returns {string[]} one sentence for each fault; empty when the lock is good everywhere
+ * @param {Lock} lock A parsed package-lock.json, version 3.
+ * @param {{ overrides?: Record<string, unknown>, dependencies?: Record<string, string>, devDependencies?:
+ * Record<string, string> }} manifest
+ * @returns {string[]} One message per problem.
  */
-export function lockFaults(lock, manifest = {}) {
+export function findLockfileProblems(lock, manifest = {}) {
   /** @type {string[]} */
-  const faults = [];
-  const overridden = manifest.overrides ?? {};
+  const problems = [];
+  const overrides = manifest.overrides ?? {};
   for (const [path, entry] of Object.entries(lock.packages)) {
-    const self = path || 'the project';
+    const label = path || 'the project';
     if (entry.resolved && !entry.link) {
-      faults.push(
-        `${self} names the host it was fetched from; keep omit-lockfile-registry-resolved in .npmrc`,
+      problems.push(
+        `${label} names the host it was fetched from; keep omit-lockfile-registry-resolved in .npmrc`,
       );
     }
-    if (entry.extraneous) faults.push(`${self} is in the lock though nothing depends on it`);
-    if (path && !entry.link && !entry.integrity) faults.push(`${self} has no integrity hash`);
+    if (entry.extraneous) problems.push(`${label} is in the lock though nothing depends on it`);
+    if (path && !entry.link && !entry.integrity) problems.push(`${label} has no integrity hash`);
 
     for (const [name, spec] of Object.entries(entry.optionalDependencies ?? {})) {
-      const found = candidates(path, name)
-        .map((place) => lock.packages[place])
-        .find((other) => other !== undefined);
-      if (!found) {
-        faults.push(`${self} may need ${name}@${spec} on another platform, and the lock lacks it`);
-      } else if (/^\d+\.\d+\.\d+/.test(spec) && found.version !== spec) {
-        faults.push(`${self} needs exactly ${name}@${spec}, and the lock has ${found.version}`);
+      const dependency = getLookupPaths(path, name)
+        .map((lookupPath) => lock.packages[lookupPath])
+        .find((candidate) => candidate !== undefined);
+      if (!dependency) {
+        problems.push(`${label} may need ${name}@${spec} on another platform, and the lock lacks it`);
+      } else if (/^\d+\.\d+\.\d+/.test(spec) && dependency.version !== spec) {
+        problems.push(`${label} needs exactly ${name}@${spec}, and the lock has ${dependency.version}`);
       }
     }
     for (const [name, spec] of Object.entries(entry.dependencies ?? {})) {
-      // A tag moves with every release, and `npm ci` refuses a lock that is no longer the newest.
-      if (/^[a-z]+$/.test(spec) && !(name in overridden)) {
-        faults.push(`${self} asks for ${name}@${spec}, which moves; pin it under overrides in package.json`);
+      // A dist-tag moves with every release, and `npm ci` then rejects the lockfile as outdated.
+      if (/^[a-z]+$/.test(spec) && !(name in overrides)) {
+        problems.push(
+          `${label} asks for ${name}@${spec}, which moves; pin it under overrides in package.json`,
+        );
       }
     }
   }
-  const top = lock.packages[''] ?? {};
+  const rootEntry = lock.packages[''] ?? {};
   for (const group of /** @type {const} */ (['dependencies', 'devDependencies'])) {
     for (const [name, spec] of Object.entries(manifest[group] ?? {})) {
-      if (top[group]?.[name] !== spec)
-        faults.push(`package.json asks for ${name}@${spec}, the lock does not`);
-      if (!/^\d+\.\d+\.\d+$/.test(spec)) faults.push(`package.json does not pin ${name} (${spec})`);
+      if (rootEntry[group]?.[name] !== spec)
+        problems.push(`package.json asks for ${name}@${spec}, the lock does not`);
+      if (!/^\d+\.\d+\.\d+$/.test(spec)) problems.push(`package.json does not pin ${name} (${spec})`);
     }
   }
-  return faults;
+  return problems;
 }
 
 if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) {
   const root = fileURLToPath(new URL('../../../', import.meta.url));
-  const read = (/** @type {string} */ file) => JSON.parse(readFileSync(root + file, 'utf8'));
-  const faults = lockFaults(read('package-lock.json'), read('package.json'));
-  for (const fault of faults) console.error(`package-lock.json: ${fault}`);
-  if (faults.length) {
+  const readJson = (/** @type {string} */ file) => JSON.parse(readFileSync(root + file, 'utf8'));
+  const problems = findLockfileProblems(readJson('package-lock.json'), readJson('package.json'));
+  for (const problem of problems) console.error(`package-lock.json: ${problem}`);
+  if (problems.length) {
     console.error('Remove node_modules and package-lock.json, run npm install, then this check again.');
     process.exit(1);
   }
-  console.log('The lock file installs on every platform it names.');
+  console.log('package-lock.json is portable.');
 }

@@ -1,8 +1,7 @@
-/** The lock-file check rejects the locks that work only on the machine that wrote them. */
 import { describe, expect, it } from 'vitest';
-import { lockFaults } from './check-lock.mjs';
+import { findLockfileProblems } from './check-lock.mjs';
 
-const good = {
+const validLock = {
   packages: {
     '': { devDependencies: { tool: '1.0.0' } },
     'node_modules/tool': {
@@ -16,26 +15,26 @@ const good = {
 };
 const manifest = { devDependencies: { tool: '1.0.0' } };
 
-/** The good lock with some entries replaced; an entry given as undefined is gone. */
-function changed(entries: Record<string, object | undefined>) {
-  const packages = { ...good.packages, ...entries };
+/** Returns the valid lockfile with some entries replaced. An undefined entry is removed. */
+function withEntries(entries: Record<string, object | undefined>) {
+  const packages = { ...validLock.packages, ...entries };
   return { packages: JSON.parse(JSON.stringify(packages)) };
 }
 
-it('accepts a whole lock, with platform packages beside or inside the one that needs them', () => {
-  expect(lockFaults(good, manifest)).toEqual([]);
+it('accepts a complete lockfile, with hoisted or nested platform packages', () => {
+  expect(findLockfileProblems(validLock, manifest)).toEqual([]);
 });
 
 describe('rejects', () => {
   it.each([
-    ['a platform package that was left out', { 'node_modules/@tool/linux': undefined }, /another platform/],
+    ['a missing platform package', { 'node_modules/@tool/linux': undefined }, /another platform/],
     [
       'a platform package of another version',
       { 'node_modules/@tool/linux': { version: '0.9.0', integrity: 'sha512-x' } },
       /needs exactly/,
     ],
     [
-      'a host',
+      'a registry URL',
       {
         'node_modules/@tool/linux': { version: '1.0.0', integrity: 'x', resolved: 'https://r.example/a.tgz' },
       },
@@ -43,21 +42,25 @@ describe('rejects', () => {
     ],
     ['a package without integrity', { 'node_modules/@tool/linux': { version: '1.0.0' } }, /no integrity/],
     [
-      'a package nothing needs',
+      'an extraneous package',
       { 'node_modules/old': { version: '1.0.0', integrity: 'x', extraneous: true } },
       /nothing depends/,
     ],
     [
-      'a dependency on a tag that moves',
+      'a dependency on a dist-tag',
       { 'node_modules/old': { version: '1.0.0', integrity: 'x', dependencies: { tool: 'latest' } } },
       /which moves/,
     ],
-  ])('%s', (_title, entries, said) => {
-    expect(lockFaults(changed(entries), manifest).join('\n')).toMatch(said);
+  ])('%s', (_title, entries, expected) => {
+    expect(findLockfileProblems(withEntries(entries), manifest).join('\n')).toMatch(expected);
   });
 
-  it('a lock that is not of this package.json', () => {
-    expect(lockFaults(good, { devDependencies: { tool: '1.1.0' } }).join()).toMatch(/the lock does not/);
-    expect(lockFaults(good, { devDependencies: { tool: '^1.0.0' } }).join()).toMatch(/does not pin/);
+  it('a lockfile that does not match package.json', () => {
+    expect(findLockfileProblems(validLock, { devDependencies: { tool: '1.1.0' } }).join()).toMatch(
+      /the lock does not/,
+    );
+    expect(findLockfileProblems(validLock, { devDependencies: { tool: '^1.0.0' } }).join()).toMatch(
+      /does not pin/,
+    );
   });
 });

@@ -92,9 +92,7 @@ async function runCli<Entry>(
   count: (entries: Entry[]) => Counts,
 ) {
   const length = Math.min(availableParallelism(), 16);
-  const shards = target
-    ? [[target]]
-    : Array.from({ length }, (_, i) => ['--part', `${i + 1}`, '--of', `${length}`]);
+  const shards = target ? [[target]] : Array.from({ length }, (_, i) => ['--shard', `${i + 1}/${length}`]);
   const runs = await Promise.all(
     shards.map((args) => runNode(['--import', 'tsx', 'src/cli/main.ts', command, ...args, '--json'], 'pipe')),
   );
@@ -119,18 +117,20 @@ const stages = {
     runChecks(
       'src/tooling/scripts/check-lock.mjs',
       'node_modules/@biomejs/biome/bin/biome ci --colors=off .',
-      'node_modules/knip/bin/knip.js --config=.config/knip.json --include=dependencies,unlisted,unresolved',
+      'node_modules/knip/bin/knip.js --config=.config/knip.ts --no-progress',
+      // Without tests as entry points, this finds the files that only tests import.
+      'node_modules/knip/bin/knip.js --config=.config/knip.ts --no-progress --production --include=files',
     ),
   types: () =>
     runChecks(
-      ...['tsconfig.json', '.config/tsconfig.headless.json', '.config/tsconfig.prompt.json'].map(
+      ...['tsconfig.json', '.config/tsconfig.headless.json', '.config/tsconfig.cli.json'].map(
         (config) => `node_modules/typescript/bin/tsc -p ${config}`,
       ),
     ),
   unit: () => runVitest('unit'),
   async verify() {
-    const { entries, counts } = await runCli<LessonVerdict>('prove', lesson, countVerdicts);
-    passToBuild('FAULTLINE_PROOFS', 'verify', entries);
+    const { entries, counts } = await runCli<LessonVerdict>('verify', lesson, countVerdicts);
+    passToBuild('FAULTLINE_VERIFICATION', 'verify', entries);
     const [slowest] = entries.toSorted((a, b) => (b.cpuSeconds ?? 0) - (a.cpuSeconds ?? 0));
     if (slowest?.cpuSeconds)
       console.log(`Slowest lesson: ${slowest.lesson}, ${slowest.cpuSeconds.toFixed(1)} CPU seconds`);
@@ -139,7 +139,7 @@ const stages = {
   async fuzz() {
     const folder = lessonFolders.find((name) => name.slice(3) === lesson);
     const scenario = folder && (await import(`../../../lessons/${folder}/scenario.ts`)).default.name;
-    const { entries, counts } = await runCli<FuzzResult>('trust', scenario, (reports) => {
+    const { entries, counts } = await runCli<FuzzResult>('fuzz-report', scenario, (reports) => {
       // Surviving the fuzzer without an exception is a check too, also for a scenario that guarantees nothing.
       const { passed, failed } = countFuzzResults(reports);
       return { passed: passed + reports.length, failed };
@@ -149,7 +149,7 @@ const stages = {
       ['describe', '--always', '--exclude=*', '--abbrev=10', '--dirty=, with changes since'],
       { encoding: 'utf8' },
     );
-    passToBuild('FAULTLINE_TRUST', 'fuzz', { commit: git.stdout?.trim() || null, scenarios: entries });
+    passToBuild('FAULTLINE_FUZZ_REPORT', 'fuzz', { commit: git.stdout?.trim() || null, scenarios: entries });
     return counts;
   },
   build: () => runChecks('src/tooling/scripts/vite.mjs build --logLevel=warn'),

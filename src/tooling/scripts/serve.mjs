@@ -1,7 +1,6 @@
 // @ts-check
-// Serves dist/ the way the dumbest static host would, under a deep base path: no fallback to index.html,
-// no knowledge of the app. If the build works here, it works anywhere.
-// Leaves out: range requests, caching, HTTP/2.
+// Serves dist/ like a minimal static host, under a deep base path and without a fallback to index.html, so
+// that a build that works here works anywhere. Does not support range requests, caching or HTTP/2.
 
 import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, statSync } from 'node:fs';
@@ -10,11 +9,11 @@ import { extname, join, normalize } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
-const defaultBase = '/some/deep/base/';
-const defaultPort = 4179;
+const DEFAULT_BASE = '/some/deep/base/';
+const DEFAULT_PORT = 4179;
 
 /** @type {Record<string, string>} */
-const types = {
+const CONTENT_TYPES = {
   '.css': 'text/css; charset=utf-8',
   '.html': 'text/html; charset=utf-8',
   '.ico': 'image/x-icon',
@@ -31,64 +30,67 @@ const types = {
   '.woff2': 'font/woff2',
   '.xml': 'application/xml; charset=utf-8',
 };
-const alreadyCompressed = new Set(['.png', '.webp', '.woff2', '.ico']);
+const COMPRESSED_EXTENSIONS = new Set(['.png', '.webp', '.woff2', '.ico']);
 
-/** By the hash of the content, because tests copy and change files. @type {Map<string, Buffer>} */
-const zipped = new Map();
+/**
+ * Keyed by content hash, because tests copy and change files.
+ * @type {Map<string, Buffer>}
+ */
+const gzipCache = new Map();
 
-/** The bytes sent for a file: every response of the server and every number of the size budget come from here. */
-export function encode(/** @type {string} */ file) {
+/** Returns the bytes sent for a file. The size budget tests measure the same bytes. */
+export function encodeResponseBody(/** @type {string} */ file) {
   const body = readFileSync(file);
-  if (alreadyCompressed.has(extname(file))) return { body, encoding: undefined };
+  if (COMPRESSED_EXTENSIONS.has(extname(file))) return { body, encoding: undefined };
   const hash = createHash('sha1').update(body).digest('hex');
-  const small = zipped.get(hash) ?? gzipSync(body, { level: 9 });
-  zipped.set(hash, small);
-  return { body: small, encoding: 'gzip' };
+  const compressed = gzipCache.get(hash) ?? gzipSync(body, { level: 9 });
+  gzipCache.set(hash, compressed);
+  return { body: compressed, encoding: 'gzip' };
 }
 
 /**
- * @param {{ root: string, base?: string, port?: number }} options port 0 takes any free one
- * @returns {Promise<{ url: string, close: () => Promise<void> }>} `url` ends with the base path
+ * @param {{ root: string, base?: string, port?: number }} options Port 0 picks a free port.
+ * @returns {Promise<{ url: string, close: () => Promise<void> }>} `url` ends with the base path.
  */
-export async function serve({ root, base = defaultBase, port = 0 }) {
+export async function serve({ root, base = DEFAULT_BASE, port = 0 }) {
   const server = createServer((request, response) => {
-    const refuse = (/** @type {number} */ status, /** @type {string} */ text) => {
+    const sendError = (/** @type {number} */ status, /** @type {string} */ text) => {
       response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${text}\n`);
     };
     let path = '';
     try {
       path = decodeURIComponent(new URL(request.url ?? '/', 'http://host').pathname);
     } catch {
-      return refuse(400, 'bad address');
+      return sendError(400, 'bad address');
     }
-    if (request.method !== 'GET' && request.method !== 'HEAD') return refuse(405, 'only GET and HEAD');
-    if (!path.startsWith(base)) return refuse(404, 'not found: outside the base path');
+    if (request.method !== 'GET' && request.method !== 'HEAD') return sendError(405, 'only GET and HEAD');
+    if (!path.startsWith(base)) return sendError(404, 'not found: outside the base path');
     const file = normalize(join(root, path.slice(base.length)));
-    if (!file.startsWith(normalize(root)) || !existsSync(file)) return refuse(404, 'not found');
+    if (!file.startsWith(normalize(root)) || !existsSync(file)) return sendError(404, 'not found');
     if (statSync(file).isDirectory() && !path.endsWith('/')) {
       return response.writeHead(301, { location: `${path}/` }).end();
     }
     const target = statSync(file).isDirectory() ? join(file, 'index.html') : file;
-    if (!existsSync(target)) return refuse(404, 'not found');
-    const { body, encoding } = encode(target);
-    const accepts = /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? ''));
-    const sent = encoding && !accepts ? readFileSync(target) : body;
+    if (!existsSync(target)) return sendError(404, 'not found');
+    const { body, encoding } = encodeResponseBody(target);
+    const acceptsGzip = /\bgzip\b/.test(String(request.headers['accept-encoding'] ?? ''));
+    const payload = encoding && !acceptsGzip ? readFileSync(target) : body;
     response.writeHead(200, {
-      'content-type': types[extname(target)] ?? 'application/octet-stream',
-      'content-length': sent.length,
+      'content-type': CONTENT_TYPES[extname(target)] ?? 'application/octet-stream',
+      'content-length': payload.length,
       'cache-control': 'no-cache',
-      ...(encoding && accepts ? { 'content-encoding': encoding } : {}),
+      ...(encoding && acceptsGzip ? { 'content-encoding': encoding } : {}),
     });
-    response.end(request.method === 'HEAD' ? undefined : sent);
+    response.end(request.method === 'HEAD' ? undefined : payload);
   });
   await new Promise((resolve, reject) => {
     server.once('error', reject);
     server.listen(port, '127.0.0.1', () => resolve(undefined));
   });
   const address = server.address();
-  const bound = typeof address === 'object' && address ? address.port : port;
+  const boundPort = typeof address === 'object' && address ? address.port : port;
   return {
-    url: `http://127.0.0.1:${bound}${base}`,
+    url: `http://127.0.0.1:${boundPort}${base}`,
     close: () =>
       new Promise((resolve) => {
         server.close(() => resolve());
@@ -103,6 +105,6 @@ if (process.argv[1] && import.meta.url === pathToFileURL(process.argv[1]).href) 
     console.error('There is no build to serve: run `npm run build` first.');
     process.exit(1);
   }
-  const { url } = await serve({ root, port: Number(process.env.FAULTLINE_PORT ?? defaultPort) });
+  const { url } = await serve({ root, port: Number(process.env.FAULTLINE_PORT ?? DEFAULT_PORT) });
   console.log(`Serving the build at ${url}`);
 }

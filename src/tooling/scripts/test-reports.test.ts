@@ -29,13 +29,16 @@ it('counts an unknown verdict as a failure', () => {
 });
 
 it('fails guaranteed properties that are violated or undecided, and ignores the others', () => {
-  const holds = { property: 'a', promised: true, brokenBy: null, undecided: false };
-  const tried = [
+  const holds = { property: 'a', isGuaranteed: true, violatedBy: null, hasUndecided: false };
+  const properties = [
     holds,
-    { ...holds, brokenBy: 0 },
-    { ...holds, undecided: true },
+    { ...holds, violatedBy: 0 },
+    { ...holds, hasUndecided: true },
     { ...holds, property: 'b' },
-    { ...holds, promised: false, brokenBy: 1 },
+    { ...holds, isGuaranteed: false, violatedBy: 1 },
   ];
-  expect(countFuzzResults([{ tried, explored: { broken: ['b'] } }])).toEqual({ passed: 1, failed: 3 });
+  expect(countFuzzResults([{ properties, exploration: { violated: ['b'] } }])).toEqual({
+    passed: 1,
+    failed: 3,
+  });
 });

@@ -43,19 +43,24 @@ export const countVerdicts = (verdicts: readonly LessonVerdict[]): Counts =>
   countResults(verdicts.map(({ verdict }) => verdict === 'held'));
 
 export interface FuzzResult {
-  readonly tried: { property: string; promised: boolean; brokenBy: number | null; undecided: boolean }[];
-  readonly explored: { broken: string[] } | null;
+  readonly properties: {
+    property: string;
+    isGuaranteed: boolean;
+    violatedBy: number | null;
+    hasUndecided: boolean;
+  }[];
+  readonly exploration: { violated: string[] } | null;
 }
 
 /** Counts one check for each property that a scenario guarantees. An undecided property fails. */
 export function countFuzzResults(scenarios: readonly FuzzResult[]): Counts {
   return countResults(
-    scenarios.flatMap(({ tried, explored }) =>
-      tried
-        .filter(({ promised }) => promised)
+    scenarios.flatMap(({ properties, exploration }) =>
+      properties
+        .filter(({ isGuaranteed }) => isGuaranteed)
         .map(
-          ({ property, brokenBy, undecided }) =>
-            brokenBy === null && !undecided && !explored?.broken.includes(property),
+          ({ property, violatedBy, hasUndecided }) =>
+            violatedBy === null && !hasUndecided && !exploration?.violated.includes(property),
         ),
     ),
   );

@@ -1,6 +1,6 @@
 // @ts-check
-// Vite, as the commands of package.json call it. It loads its configuration by bundling it, which lets our files
-// import each other without an extension; its notice that another loader may come is for us, not for who starts the lab.
+// Runs Vite without its warning about a future config loader. Our config relies on the current loader, which
+// allows imports without file extensions.
 process.env.VITE_CONFIG_NATIVE_IGNORE_WARNING ??= 'true';
-// @ts-expect-error the program of Vite comes without types
+// @ts-expect-error Vite's executable has no type declarations.
 await import('../../../node_modules/vite/bin/vite.js');

@@ -1,26 +1,26 @@
 import { describe, expect, it } from 'vitest';
-import { breach, policy } from './csp';
+import { createPolicy, findCspViolation } from './csp';
 
-describe('policy', () => {
-  it('names inline scripts by their hash and allows no other', () => {
-    const text = policy(['alert(1)']);
+describe('createPolicy', () => {
+  it('allows inline scripts only by hash', () => {
+    const text = createPolicy(['alert(1)']);
     expect(text).toContain("script-src 'self' 'sha256-bhHHL3z2vDgxUt0W3dWQOrprscmda2Y5pLsLg4GF+pI='");
     expect(text).not.toContain('unsafe');
-    expect(policy([])).toContain("script-src 'self';");
+    expect(createPolicy([])).toContain("script-src 'self';");
   });
 });
 
-describe('breach', () => {
+describe('findCspViolation', () => {
   it.each([
     '<p style="color:red">',
     '<p class="a"\n style = "x">',
     '<b onclick="go()">',
     '<style>p{}</style>',
   ])('finds %s', (html) => {
-    expect(breach(`<main>${html}</main>`)).toBeDefined();
+    expect(findCspViolation(`<main>${html}</main>`)).toBeDefined();
   });
 
-  it('lets words about style pass', () => {
-    expect(breach('<p class="style">style="x" is onclick=</p>')).toBeUndefined();
+  it('ignores text that only mentions styles', () => {
+    expect(findCspViolation('<p class="style">style="x" is onclick=</p>')).toBeUndefined();
   });
 });

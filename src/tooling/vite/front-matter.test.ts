@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { dataFiles, parseFrontMatter, readLessons } from './front-matter';
 
-const right = [
+const validLines = [
   'title: T',
   'term: Timeouts',
   'point: P.',
@@ -15,11 +15,12 @@ const right = [
 ];
 const page = (lines: string[]) => `---\n${lines.join('\n')}\n---\n\nWords.\n`;
 
-const changed = (from: string | RegExp, to: string) => page(right.map((line) => line.replace(from, to)));
+const pageWith = (from: string | RegExp, to: string) =>
+  page(validLines.map((line) => line.replace(from, to)));
 
 describe('parseFrontMatter', () => {
-  it('reads a block that is right', () => {
-    expect(parseFrontMatter(page(right), 'f')).toEqual({
+  it('parses valid front matter', () => {
+    expect(parseFrontMatter(page(validLines), 'f')).toEqual({
       title: 'T',
       term: 'Timeouts',
       point: 'P.',
@@ -32,15 +33,15 @@ describe('parseFrontMatter', () => {
 
   it.each([
     ['no block', 'Words.', /f has no front matter/],
-    ['a word too many', page([...right, 'minute: 3']), /f: its front matter is not right.*minute/],
-    ['a word too few', page(right.slice(1)), /title/],
-    ['a part that is not there', changed('part: 0', 'part: 8'), /part/],
-    ['two lines to say', changed(', Three.]', ']'), /say: write exactly three lines/],
-    ['four lines to say', changed('Three.]', 'Three., Four.]'), /say: write exactly three lines/],
-    ['a long invitation', changed('Come and see', 'a '.repeat(13)), /next: write at most 12 words/],
-    ['a lesson that introduces nothing', changed(/terms:.*/, 'terms: []'), /terms/],
-  ])('refuses %s, and says where', (_what, source, said) => {
-    expect(() => parseFrontMatter(source, 'f')).toThrow(said);
+    ['an unknown field', page([...validLines, 'minute: 3']), /f: invalid front matter.*minute/],
+    ['a missing field', page(validLines.slice(1)), /title/],
+    ['an unknown part', pageWith('part: 0', 'part: 8'), /part/],
+    ['two takeaways', pageWith(', Three.]', ']'), /say: write exactly three lines/],
+    ['four takeaways', pageWith('Three.]', 'Three., Four.]'), /say: write exactly three lines/],
+    ['a long teaser', pageWith('Come and see', 'a '.repeat(13)), /next: write at most 12 words/],
+    ['an empty list of terms', pageWith(/terms:.*/, 'terms: []'), /terms/],
+  ])('rejects %s, and names the location', (_what, source, expectedError) => {
+    expect(() => parseFrontMatter(source, 'f')).toThrow(expectedError);
   });
 });
 
@@ -51,35 +52,35 @@ describe('readLessons', () => {
   });
   afterEach(() => rmSync(root, { recursive: true }));
 
-  function lesson(folder: string, without?: string): void {
+  function writeLesson(folder: string, omittedFile?: string): void {
     mkdirSync(join(root, 'lessons', folder), { recursive: true });
     for (const file of ['lesson.mdx', ...dataFiles.map((name) => `${name}.ts`)]) {
-      if (file !== without) writeFileSync(join(root, 'lessons', folder, file), page(right));
+      if (file !== omittedFile) writeFileSync(join(root, 'lessons', folder, file), page(validLines));
     }
   }
 
-  it('lists the folders in order, with the number and the slug of their names', () => {
-    lesson('10-cap');
-    lesson('02-network-is-reliable');
+  it('lists lessons in order, with the number and slug from the folder name', () => {
+    writeLesson('10-cap');
+    writeLesson('02-network-is-reliable');
     expect(readLessons(root).map(({ number, slug }) => [number, slug])).toEqual([
       [2, 'network-is-reliable'],
       [10, 'cap'],
     ]);
   });
 
-  it('finds none where there are none', () => {
+  it('returns an empty list if there is no lessons folder', () => {
     expect(readLessons(root)).toEqual([]);
   });
 
-  it('refuses a folder without a number, a number used twice, and a file that is missing', () => {
-    lesson('cap');
+  it('rejects a folder without a number, a duplicate number and a missing file', () => {
+    writeLesson('cap');
     expect(() => readLessons(root)).toThrow(/lessons\/cap: name a lesson's folder/);
     rmSync(join(root, 'lessons'), { recursive: true });
-    lesson('01-a');
-    lesson('01-b');
+    writeLesson('01-a');
+    writeLesson('01-b');
     expect(() => readLessons(root)).toThrow(/01-b and lessons\/01-a share/);
     rmSync(join(root, 'lessons'), { recursive: true });
-    lesson('01-a', 'lesson.ts');
+    writeLesson('01-a', 'lesson.ts');
     expect(() => readLessons(root)).toThrow(/lessons\/01-a has no lesson.ts/);
   });
 });

@@ -1,69 +1,73 @@
 /**
- * What the top of every `lesson.mdx` must say, and how it is read from the disk.
- * The slug and the number come from the folder's name, so that they are written once.
+ * The schema of a lesson's front matter, and functions that read lessons from disk. The slug and number come
+ * from the folder name.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { minutesOf, workIn } from './minutes';
+import type { ListedLesson } from '../../app/lesson-module';
+import { estimateMinutes, measureLesson } from './reading-time';
 
 const sentence = z.string().trim().min(1);
 
-/** A word of the field that a lesson introduces. */
+/** A technical term that the lesson introduces. */
 const term = z.strictObject({
   term: sentence.max(60),
-  /** In one sentence. */
+  /** A one-sentence definition. */
   means: sentence.max(240),
-  /** What else people call it. */
+  /** Synonyms. */
   also: z.array(sentence).default([]),
 });
 
 export const FrontMatter = z.strictObject({
-  /** What the lesson is remembered by. It never answers the lesson's own prediction. */
+  /** Must not reveal the answer to the lesson's prediction. */
   title: sentence.max(40),
-  /** The word that people search for. */
+  /** The topic, as people would search for it. */
   term: sentence.max(26),
   /** The main idea in one or two plain sentences: under the title, in search results and in link previews. */
   point: sentence.max(200),
-  /** "What you can now say": what a reader could repeat tomorrow. */
+  /** The takeaways shown under "What you can now say". */
   say: z.array(sentence.max(120)).length(3, 'write exactly three lines'),
-  /** Invites to this lesson, at the end of the one before. */
+  /** The teaser shown at the end of the previous lesson. */
   next: sentence.refine((line) => line.split(/\s+/).length <= 12, 'write at most 12 words'),
   /**
    * The part of the course: 0 The one sentence, 1 The eight fallacies, 2 CAP, 3 Consistency models, 4 Time, 5 Failure modes,
    * 6 Patterns, 7 Correct, and starting small.
    */
   part: z.int().min(0).max(7),
-  /** What it introduces, for the glossary. */
   terms: z.array(term).min(1),
 });
 
 export type FrontMatter = z.infer<typeof FrontMatter>;
 
-/** The data that lies beside `lesson.mdx`, each a module: without any of them it is not a lesson. */
+/** The data modules that must exist next to `lesson.mdx`. */
 export const dataFiles = ['scenario', 'lesson'] as const;
 
 export interface LessonFolder extends FrontMatter {
   slug: string;
   number: number;
-  /** How long somebody needs who does everything. */
+  /** The estimated time to complete the lesson. */
   minutes: number;
-  /** The folder's path from the root of the project, `lessons/01-neither`. */
+  /** The path from the project root, such as `lessons/01-neither`. */
   folder: string;
-  /** Whether its page begins with the prediction, for which Play waits. */
-  asks: boolean;
+  startsWithPrediction: boolean;
 }
 
-/** What every page of the lab knows of every lesson, so it is kept small. */
-export type ListedLesson = Omit<LessonFolder, 'say' | 'terms' | 'folder' | 'asks'>;
-
-/** A lesson as the list of all has it. */
-export function listed({ say, terms, folder, asks, ...rest }: LessonFolder): ListedLesson {
+export function toListedLesson({
+  say,
+  terms,
+  folder,
+  startsWithPrediction,
+  ...rest
+}: LessonFolder): ListedLesson {
   return rest;
 }
 
-/** Reads one lesson's source. Throws a sentence that names the file and what is wrong with it. */
+/**
+ * Parses the front matter of an MDX source.
+ * @throws If it is missing or invalid. The message names `file`.
+ */
 export function parseFrontMatter(source: string, file: string): FrontMatter {
   const block = /^---\r?\n([\s\S]*?)\r?\n---/.exec(source);
   if (block === null)
@@ -73,23 +77,28 @@ export function parseFrontMatter(source: string, file: string): FrontMatter {
   const problems = result.error.issues.map(
     (issue) => `${issue.path.join('.') || 'the block'}: ${issue.message}`,
   );
-  throw new Error(`${file}: its front matter is not right. ${problems.join('; ')}.`);
+  throw new Error(`${file}: invalid front matter. ${problems.join('; ')}.`);
 }
 
-/** Reads every lesson under `<root>/lessons`, in order. A folder without a number, or a number used twice, throws. */
+/**
+ * Reads the lessons under `<root>/lessons`, in order.
+ * @throws If a folder is misnamed or incomplete, or a number or slug is used twice.
+ */
 export function readLessons(root: string, onlySlug?: string): LessonFolder[] {
-  const home = join(root, 'lessons');
-  if (!existsSync(home)) return [];
-  const lessons = readdirSync(home, { withFileTypes: true })
+  const lessonsDir = join(root, 'lessons');
+  if (!existsSync(lessonsDir)) return [];
+  const lessons = readdirSync(lessonsDir, { withFileTypes: true })
     .filter((entry) => entry.isDirectory() && (!onlySlug || entry.name.slice(3) === onlySlug))
     .map((entry) => readLesson(root, entry.name))
     .sort((a, b) => a.number - b.number);
   for (const [i, lesson] of lessons.entries()) {
-    const twin = lessons
+    const duplicate = lessons
       .slice(0, i)
       .find((other) => other.number === lesson.number || other.slug === lesson.slug);
-    if (twin)
-      throw new Error(`${lesson.folder} and ${twin.folder} share a number or a slug: rename one of them.`);
+    if (duplicate)
+      throw new Error(
+        `${lesson.folder} and ${duplicate.folder} share a number or a slug: rename one of them.`,
+      );
   }
   return lessons;
 }
@@ -100,15 +109,21 @@ function readLesson(root: string, name: string): LessonFolder {
   if (match === null)
     throw new Error(`${folder}: name a lesson's folder NN-slug, such as lessons/01-neither.`);
   const file = `${folder}/lesson.mdx`;
-  if (!existsSync(join(root, file)))
-    throw new Error(`${folder} has no lesson.mdx: a lesson is a page first.`);
+  if (!existsSync(join(root, file))) throw new Error(`${folder} has no lesson.mdx.`);
   const missing = dataFiles.find((part) => !existsSync(join(root, folder, `${part}.ts`)));
   if (missing)
     throw new Error(`${folder} has no ${missing}.ts. \`npm run lesson:new\` makes a folder with everything.`);
   const page = readFileSync(join(root, file), 'utf8');
-  const front = parseFrontMatter(page, file);
+  const frontMatter = parseFrontMatter(page, file);
   const data = readFileSync(join(root, folder, 'lesson.ts'), 'utf8');
-  const minutes = minutesOf(workIn(page, data));
-  const asks = /<Hook\s+asks\b/.test(page);
-  return { slug: match[2] ?? '', number: Number(match[1]), minutes, folder, asks, ...front };
+  const minutes = estimateMinutes(measureLesson(page, data));
+  const startsWithPrediction = /<Intro\s+withPrediction\b/.test(page);
+  return {
+    slug: match[2] ?? '',
+    number: Number(match[1]),
+    minutes,
+    folder,
+    startsWithPrediction,
+    ...frontMatter,
+  };
 }

@@ -1,4 +1,4 @@
-/** Gives every heading of a lesson an id made from its words, so that a sentence can be linked to. */
+/** A rehype plugin that gives each heading an ID derived from its text. */
 interface Node {
   type: string;
   tagName?: string;
@@ -9,20 +9,20 @@ interface Node {
 
 export function headingIds() {
   return (tree: Node): void => {
-    const taken = new Map<string, number>();
+    const counts = new Map<string, number>();
     walk(tree, (node) => {
       if (!/^h[2-6]$/.test(node.tagName ?? '') || node.properties?.id) return;
-      const base = slug(text(node)) || 'section';
-      const times = taken.get(base) ?? 0;
-      taken.set(base, times + 1);
-      node.properties = { ...node.properties, id: times === 0 ? base : `${base}-${times + 1}` };
+      const base = slugify(getText(node)) || 'section';
+      const count = counts.get(base) ?? 0;
+      counts.set(base, count + 1);
+      node.properties = { ...node.properties, id: count === 0 ? base : `${base}-${count + 1}` };
     });
   };
 }
 
-/** The part of an address that stands for a heading: "What B knows" becomes "what-b-knows". */
-export function slug(words: string): string {
-  return words
+/** Turns "What B knows" into "what-b-knows". */
+function slugify(text: string): string {
+  return text
     .toLowerCase()
     .normalize('NFKD')
     .replace(/[^\p{Letter}\p{Number}\s-]/gu, '')
@@ -30,8 +30,8 @@ export function slug(words: string): string {
     .replace(/[\s-]+/g, '-');
 }
 
-function text(node: Node): string {
-  return (node.value ?? '') + (node.children ?? []).map(text).join('');
+function getText(node: Node): string {
+  return (node.value ?? '') + (node.children ?? []).map(getText).join('');
 }
 
 function walk(node: Node, visit: (node: Node) => void): void {

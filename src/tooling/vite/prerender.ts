@@ -1,28 +1,34 @@
 /**
- * Builds the app twice, for browsers and for Node, and lets the second write every page of the first as a file.
- * So a lesson's text is there before and without JavaScript, and a deep link works on a server that knows nothing.
+ * Builds the app for the browser and for Node, then uses the Node build to write each page as a static file.
+ * Lessons are therefore readable without JavaScript, and deep links work on a static server.
  */
 
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
-import { bootScript, missingDocument, type Parts, pageDocument, shellDocument } from './document';
-import { chunkFileNames } from './lesson-index';
-import { stillFile, stylesOf } from './still-file';
+import {
+  type PageParts,
+  readBootScript,
+  renderDocument,
+  renderNotFoundDocument,
+  renderShellDocument,
+} from './html-document';
+import { chunkFileNames } from './lesson-modules';
+import { parseStyles, toStandaloneSvg } from './standalone-svg';
 
 type App = typeof import('../../app/prerender');
 
 export function prerender(): Plugin[] {
-  return [bootWhileDeveloping(), writePages()];
+  return [injectBootScript(), writePages()];
 }
 
-/** In development no page is drawn ahead, and there is no policy; only the theme must be right from the start. */
-function bootWhileDeveloping(): Plugin {
+/** In development nothing is prerendered and there is no CSP, but the boot script is still needed. */
+function injectBootScript(): Plugin {
   return {
     name: 'faultline:boot',
     apply: 'serve',
-    transformIndexHtml: (html) => html.replace('<!--boot-->', () => `<script>${bootScript()}</script>`),
+    transformIndexHtml: (html) => html.replace('<!--boot-->', () => `<script>${readBootScript()}</script>`),
   };
 }
 
@@ -44,13 +50,14 @@ function writePages(): Plugin {
         },
       },
       environments: {
-        // All styles are one file, which is small. A page that asks for a dozen stays blank for seconds on a slow network, and
-        // what comes later would bring its own and move things.
+        // Emit one small style sheet. Many files would delay the first paint on a slow network, and lazy
+        // styles would shift the layout.
         client: {
           build: {
             outDir: 'dist',
             cssCodeSplit: false,
-            // Tiny files that come together anyway are smaller as one. None of them has styles, whose order would change.
+            // Group small modules that always load together. None of them imports styles, whose order would
+            // change.
             rolldownOptions: {
               output: {
                 chunkFileNames,
@@ -59,11 +66,11 @@ function writePages(): Plugin {
                     {
                       name: 'start',
                       tags: ['$initial'],
-                      test: /node_modules.*\.m?js$|preload-helper|src[\\/](?:keeping|ui[\\/]cx|teach[\\/]progress.*\.ts$)/,
+                      test: /node_modules.*\.m?js$|preload-helper|src[\\/](?:storage|ui[\\/]cx|lesson[\\/]progress.*\.ts$)/,
                     },
                     {
-                      name: 'figure-words',
-                      test: /src[\\/]stage[\\/]\w+[\\/](?:time|sentence|command-words|type-setting|text-width|story)\.ts$/,
+                      name: 'figure-format',
+                      test: /src[\\/]figure[\\/](?:format[\\/](?:time|entries|commands)|network[\\/]text-metrics|timeline[\\/]tape[\\/](?:text-width|trace-spans))\.ts$/,
                     },
                     { name: 'author', test: /src[\\/]course[\\/]author[\\/]/ },
                   ],
@@ -100,37 +107,37 @@ function writePages(): Plugin {
         const dist = join(root, 'dist');
         const [sheet] = (await readdir(join(dist, 'assets'))).filter((file) => file.endsWith('.css'));
         if (sheet === undefined) throw new Error('The bundle has no styles.');
-        const count = await writeAll(app, new ChunkFiles(chunks), `assets/${sheet}`, dist);
-        const stills = await writeStills(app, `assets/${sheet}`, dist);
-        builder.config.logger.info(`${count} pages and ${stills} still pictures written.`);
+        const count = await writeAll(app, new ChunkGraph(chunks), `assets/${sheet}`, dist);
+        const imageCount = await writeLessonImages(app, `assets/${sheet}`, dist);
+        builder.config.logger.info(`${count} pages and ${imageCount} images written.`);
       },
     },
   };
 }
 
-async function writeAll(app: App, files: ChunkFiles, sheet: string, dist: string): Promise<number> {
+async function writeAll(app: App, files: ChunkGraph, sheet: string, dist: string): Promise<number> {
   const template = await readFile(join(dist, 'index.html'), 'utf8');
-  const fonts = app.preloadedFonts.map((address) => `assets/${basename(address)}`);
+  const fonts = app.preloadedFonts.map((url) => `assets/${basename(url)}`);
   const site = process.env.FAULTLINE_URL?.replace(/\/*$/, '/');
-  const parts = async (path: string): Promise<Parts> => {
-    const { modules, ...drawn } = await app.draw(path);
-    return { path, ...drawn, ...files.needed(modules), styles: [sheet], fonts, site };
+  const getParts = async (path: string): Promise<PageParts> => {
+    const { modules, ...rendered } = await app.renderPage(path);
+    return { path, ...rendered, ...files.getPageChunks(modules), styles: [sheet], fonts, site };
   };
-  const paths = await app.paths();
+  const paths = await app.listPaths();
   for (const path of paths)
-    await write(join(dist, path, 'index.html'), pageDocument(template, await parts(path)));
-  await write(join(dist, '404.html'), missingDocument(template, await parts('404.html')));
-  await write(join(dist, 'shell.html'), shellDocument(template, await parts('404.html')));
+    await write(join(dist, path, 'index.html'), renderDocument(template, await getParts(path)));
+  await write(join(dist, '404.html'), renderNotFoundDocument(template, await getParts('404.html')));
+  await write(join(dist, 'shell.html'), renderShellDocument(template, await getParts('404.html')));
   return paths.length + 2;
 }
 
-/** The pictures of a lesson lie beside its page. */
-async function writeStills(app: App, sheet: string, dist: string): Promise<number> {
-  const styles = stylesOf([await readFile(join(dist, sheet), 'utf8')]);
+/** Writes each lesson's images next to its page. */
+async function writeLessonImages(app: App, sheet: string, dist: string): Promise<number> {
+  const styles = parseStyles([await readFile(join(dist, sheet), 'utf8')]);
   let count = 0;
   for (const slug of app.slugs)
-    for (const { name, svg } of await app.drawStills(slug)) {
-      await write(join(dist, 'learn', slug, name), stillFile(svg, styles));
+    for (const { name, svg } of await app.renderLessonImages(slug)) {
+      await write(join(dist, 'learn', slug, name), toStandaloneSvg(svg, styles));
       count++;
     }
   return count;
@@ -141,8 +148,8 @@ async function write(file: string, text: string): Promise<void> {
   await writeFile(file, text);
 }
 
-/** Knows which files of the bundle a page needs. */
-class ChunkFiles {
+/** Finds the chunks that a page needs. */
+class ChunkGraph {
   readonly #byFile: Map<string, Rolldown.OutputChunk>;
   readonly #entry: Rolldown.OutputChunk;
 
@@ -153,15 +160,15 @@ class ChunkFiles {
     this.#entry = entry;
   }
 
-  needed(modules: string[]): { entry: string; chunks: string[] } {
-    const first = this.#withAll([this.#entry, ...modules.map((module) => this.#of(module))]);
+  getPageChunks(modules: string[]): { entry: string; chunks: string[] } {
+    const required = this.#withAllImports([this.#entry, ...modules.map((module) => this.#findChunk(module))]);
     return {
       entry: this.#entry.fileName,
-      chunks: first.filter((chunk) => chunk !== this.#entry).map((chunk) => chunk.fileName),
+      chunks: required.filter((chunk) => chunk !== this.#entry).map((chunk) => chunk.fileName),
     };
   }
 
-  #of(module: string): Rolldown.OutputChunk {
+  #findChunk(module: string): Rolldown.OutputChunk {
     const chunk = [...this.#byFile.values()].find(({ facadeModuleId }) =>
       normalizePath(facadeModuleId ?? '').endsWith(module),
     );
@@ -169,7 +176,7 @@ class ChunkFiles {
     return chunk;
   }
 
-  #withAll(chunks: Rolldown.OutputChunk[]): Rolldown.OutputChunk[] {
+  #withAllImports(chunks: Rolldown.OutputChunk[]): Rolldown.OutputChunk[] {
     return [...new Set(chunks.flatMap((chunk) => this.#withImports(chunk)))];
   }
 
@@ -180,7 +187,7 @@ class ChunkFiles {
       const next = this.#byFile.get(file);
       if (next) this.#withImports(next, seen);
     }
-    // Imports first: what is asked for first in the document is what the others stand on.
+    // Dependencies first, so that they are requested first.
     return [...seen].reverse();
   }
 }

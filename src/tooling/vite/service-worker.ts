@@ -1,6 +1,6 @@
 /**
- * Writes `sw.js`, which keeps the engine and the tools in the browser, and the lessons that were opened or downloaded.
- * A new version is fetched in the background and waits (no skipWaiting) until the reader takes it.
+ * Generates `sw.js`, which precaches the app and caches lessons on demand. An update waits for the user's
+ * consent.
  */
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -18,21 +18,21 @@ export function serviceWorker(): Plugin {
       order: 'post',
       async handler(builder) {
         const { root } = builder.config;
-        const { count, size, warnings } = await write(join(root, 'dist'));
+        const { count, size, warnings } = await generateWorker(join(root, 'dist'));
         for (const warning of warnings) throw new Error(`The service worker would be incomplete: ${warning}`);
         const worker = join(root, 'dist/sw.js');
-        const parts = ['earlier.js', 'lessons.js'].map((name) =>
+        const parts = ['previous-version-cache.js', 'lesson-cache.js'].map((name) =>
           readFileSync(join(root, 'src/app/offline', name), 'utf8'),
         );
-        const start = `keepLessons(self, ${JSON.stringify(courseIn(root))});`;
+        const start = `installLessonCache(self, ${JSON.stringify(listLessonScripts(root))});`;
         writeFileSync(worker, [...parts, start, readFileSync(worker, 'utf8')].join('\n'));
-        builder.config.logger.info(`${count} files kept offline, ${Math.round(size / 1024)} kB.`);
+        builder.config.logger.info(`${count} files precached, ${Math.round(size / 1024)} kB.`);
       },
     },
   };
 }
 
-function courseIn(root: string) {
+function listLessonScripts(root: string) {
   const assets = readdirSync(join(root, 'dist/assets'));
   return readLessons(root).map(({ slug }) => {
     const file = `assets/${assets.find((name) => name.startsWith(`lesson.${slug}.`))}`;
@@ -40,15 +40,14 @@ function courseIn(root: string) {
   });
 }
 
-async function write(dist: string) {
+async function generateWorker(dist: string) {
   // Slow to load, and the dev server and tests don't need it.
   const { generateSW } = await import('workbox-build');
   return generateSW({
     globDirectory: dist,
     globPatterns: ['**/*.{html,js,css,woff2,svg,png,webmanifest,json,wasm,txt}'],
-    // Only other apps fetch the preview, and the worker is not its own to keep. There are many lessons and framed
-    // figures: their scripts are kept, and `shell.html` draws any of them from these, so their pages need not be. Of their
-    // still pictures those are kept that invite to a lesson. `offline/lessons.js` keeps the lessons' own scripts.
+    // Not precached: the preview image, which only other apps fetch; lesson and embed pages, which
+    // `shell.html` can render; story images; and lesson scripts, which `offline/lesson-cache.js` handles.
     globIgnores: [
       'preview.png',
       'sw.js',
@@ -61,18 +60,18 @@ async function write(dist: string) {
     inlineWorkboxRuntime: true,
     sourcemap: false,
     maximumFileSizeToCacheInBytes: 4 << 20,
-    // A name with a hash never changes its content.
+    // Hashed files are immutable.
     dontCacheBustURLsMatching: /^assets\//,
-    // The first visit too can go on offline, without a reload.
+    // Makes the first visit work offline without a reload.
     clientsClaim: true,
     skipWaiting: false,
     cleanupOutdatedCaches: true,
-    // `?…` is read by the page, not by the server.
+    // Only the client reads the query.
     ignoreURLParametersMatching: [/./],
-    // An address that is not kept: ask the network (the page may be newer than this version). Without an answer, draw it
-    // here, or say that it is missing.
+    // For anything not precached, try the network, since the page may be newer than this version. Fall back
+    // to the shell or the 404 page.
     runtimeCaching: [
-      // Not a file of this version, but perhaps of the one before it: see `offline/earlier.js`.
+      // Chunks of the previous version; see `offline/previous-version-cache.js`.
       {
         urlPattern: ({ url, sameOrigin }) => sameOrigin && /\/assets\/[^/]+$/.test(url.pathname),
         handler: 'CacheFirst',

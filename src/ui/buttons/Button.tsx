@@ -1,27 +1,24 @@
-/**
- * A button with words. `primary` once per view for the obvious action, `plain` for the rest, `quiet` for
- * actions that should not compete with text.
- */
 import type { ComponentProps, MouseEvent, ReactNode } from 'react';
 import { cx } from '../cx';
 import styles from './Button.module.css';
 
-export interface ButtonLook {
+interface ButtonAppearance {
   variant?: 'primary' | 'plain' | 'quiet' | undefined;
-  /** An icon before the words. */
+  /** Shown before the label. */
   icon?: ReactNode;
 }
 
-export interface ButtonProps extends ButtonLook, ComponentProps<'button'> {
-  /** For a button that stays down: sets `aria-pressed`. */
+export interface ButtonProps extends ButtonAppearance, ComponentProps<'button'> {
+  /** Sets `aria-pressed`, for toggle buttons. */
   pressed?: boolean | undefined;
   /**
-   * Cannot act now, but keeps its focus and is still announced, as dimmed. Prefer it to `disabled` for a button
-   * that may become unavailable by being used, such as undo or step: a disabled button drops the focus.
+   * Disables the button with `aria-disabled`, so it keeps focus. Prefer this to `disabled` for a button that
+   * can disable itself, such as Undo.
    */
   unavailable?: boolean | undefined;
 }
 
+/** A text button. Use `primary` once per view, and `quiet` for actions that should not compete with the text. */
 export function Button({
   variant = 'plain',
   icon,
@@ -33,7 +30,7 @@ export function Button({
   children,
   ...rest
 }: ButtonProps) {
-  function click(event: MouseEvent<HTMLButtonElement>): void {
+  function handleClick(event: MouseEvent<HTMLButtonElement>): void {
     if (unavailable) event.preventDefault();
     else onClick?.(event);
   }
@@ -44,10 +41,50 @@ export function Button({
       className={cx(styles.button, styles[variant], className)}
       aria-pressed={pressed ?? rest['aria-pressed']}
       aria-disabled={unavailable || rest['aria-disabled']}
-      onClick={click}
+      onClick={handleClick}
     >
       {icon}
       {children}
     </button>
   );
+}
+
+/** A link styled as a button. Use it for navigation only. */
+export type ButtonLinkProps = ButtonAppearance & ComponentProps<'a'> & { href: string };
+
+export function ButtonLink({ variant = 'plain', icon, className, children, ...rest }: ButtonLinkProps) {
+  return (
+    <a {...rest} className={cx(styles.button, styles[variant], className)}>
+      {icon}
+      {children}
+    </a>
+  );
+}
+
+export interface ButtonRowProps {
+  label?: string | undefined;
+  className?: string | undefined;
+  children: ReactNode;
+}
+
+/** A wrapping row of buttons. With a label it becomes an ARIA group. */
+export function ButtonRow({ label, className, children }: ButtonRowProps) {
+  const classes = cx(styles.row, className);
+  if (label === undefined) return <div className={classes}>{children}</div>;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset would put the label on screen as a legend.
+    <div role="group" aria-label={label} className={classes}>
+      {children}
+    </div>
+  );
+}
+
+export interface IconButtonProps extends Omit<ButtonProps, 'children' | 'aria-label'> {
+  label: string;
+  icon: ReactNode;
+}
+
+/** A square icon-only button. `label` is its accessible name and should describe the action. */
+export function IconButton({ label, className, variant = 'quiet', ...rest }: IconButtonProps) {
+  return <Button {...rest} variant={variant} aria-label={label} className={cx(styles.square, className)} />;
 }

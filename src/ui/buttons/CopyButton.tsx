@@ -1,6 +1,6 @@
 /**
- * Copies a text and says, also aloud, whether that worked. Where the browser does not let the page copy, the text
- * appears in a field, to be copied by hand.
+ * Copies text to the clipboard and announces the result. If that is blocked, shows the text for manual
+ * copying.
  */
 import { type ReactNode, useState } from 'react';
 import { Button } from './Button';
@@ -9,37 +9,37 @@ import styles from './CopyButton.module.css';
 export interface CopyButtonProps {
   children: ReactNode;
   icon?: ReactNode;
-  /** What to copy, asked for on the press; null when there is nothing, and `failed` says why. */
+  /** Called on click. Returning null shows the failure message. */
   text: () => string | null | Promise<string | null>;
-  copied: string;
-  failed?: string | undefined;
+  successMessage: string;
+  failureMessage?: string | undefined;
 }
 
 export function CopyButton({
   children,
   icon,
   text,
-  copied,
-  failed = 'There is nothing to copy.',
+  successMessage,
+  failureMessage = 'There is nothing to copy.',
 }: CopyButtonProps) {
-  const [said, say] = useState('');
-  const [shown, setShown] = useState<string | null>(null);
+  const [status, setStatus] = useState('');
+  const [fallbackText, setFallbackText] = useState<string | null>(null);
 
   async function copy(): Promise<void> {
-    let wanted: string | null = null;
+    let content: string | null = null;
     try {
-      wanted = await text();
+      content = await text();
     } catch {
-      // What cannot be made cannot be copied either; `failed` says what to do.
+      // Falls through to the failure message.
     }
-    setShown(null);
-    if (wanted === null) return say(failed);
+    setFallbackText(null);
+    if (content === null) return setStatus(failureMessage);
     try {
-      await navigator.clipboard.writeText(wanted);
-      say(copied);
+      await navigator.clipboard.writeText(content);
+      setStatus(successMessage);
     } catch {
-      setShown(wanted);
-      say('This browser does not let the page copy. Here it is, to copy by hand.');
+      setFallbackText(content);
+      setStatus('This browser does not let the page copy. Here it is, to copy by hand.');
     }
   }
 
@@ -48,15 +48,15 @@ export function CopyButton({
       <Button icon={icon} onClick={() => void copy()}>
         {children}
       </Button>
-      <p role="status" className={styles.said}>
-        {said}
+      <p role="status" className={styles.status}>
+        {status}
       </p>
-      {shown !== null && (
+      {fallbackText !== null && (
         <textarea
           className={styles.text}
           readOnly
           rows={3}
-          value={shown}
+          value={fallbackText}
           aria-label="The text to copy"
           onFocus={(event) => event.currentTarget.select()}
         />

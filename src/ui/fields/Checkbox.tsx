@@ -1,7 +1,7 @@
-/** Yes or no, as part of a form. For something that takes effect at once use a Switch. */
+/** A labelled checkbox for forms. Use a Switch for settings that apply immediately. */
 import { type ReactNode, useId } from 'react';
 import { cx } from '../cx';
-import styles from './Tick.module.css';
+import styles from './Toggle.module.css';
 
 export interface CheckboxProps {
   label: ReactNode;
@@ -21,7 +21,7 @@ export function Checkbox({ label, checked, onChange, hint, disabled, name, class
         type="checkbox"
         id={id}
         name={name}
-        className={styles.box}
+        className={styles.checkbox}
         checked={checked}
         disabled={disabled}
         aria-describedby={hint ? `${id}-hint` : undefined}

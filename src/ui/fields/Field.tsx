@@ -1,17 +1,17 @@
-/** Label above, control, hint or error below: the frame of every single-line control. Wires the ids together. */
+/** Lays out a control with its label, hint and error, and links them with ARIA attributes. */
 import { type ReactNode, useId } from 'react';
 import { WarningIcon } from '../icons';
 import styles from './Field.module.css';
 
 export interface FieldProps {
   label: ReactNode;
-  /** A sentence below the control. */
+  /** Help text below the control. */
   hint?: ReactNode;
-  /** What is wrong and how to put it right. Marks the control as invalid. */
+  /** The validation message. Marks the control as invalid. */
   error?: ReactNode;
 }
 
-interface Wiring {
+interface ControlProps {
   id: string;
   'aria-describedby'?: string | undefined;
   'aria-invalid'?: true | undefined;
@@ -22,9 +22,9 @@ export function Field({
   hint,
   error,
   children,
-}: FieldProps & { children: (wiring: Wiring) => ReactNode }) {
+}: FieldProps & { children: (controlProps: ControlProps) => ReactNode }) {
   const id = useId();
-  const described = [hint && `${id}-hint`, error && `${id}-error`].filter(Boolean).join(' ');
+  const describedBy = [hint && `${id}-hint`, error && `${id}-error`].filter(Boolean).join(' ');
   return (
     <div className={styles.field}>
       <label className={styles.label} htmlFor={id}>
@@ -32,7 +32,7 @@ export function Field({
       </label>
       {children({
         id,
-        'aria-describedby': described || undefined,
+        'aria-describedby': describedBy || undefined,
         'aria-invalid': error ? true : undefined,
       })}
       {hint && (

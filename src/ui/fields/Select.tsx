@@ -1,37 +1,37 @@
-/** One of several, when they would be too many or too long for radio buttons. The browser's own list. */
+/** A labelled native select, for options that are too many or too long for radio buttons. */
 import { ChevronDownIcon } from '../icons';
 import { Field, type FieldProps } from './Field';
-import box from './Field.module.css';
+import fieldStyles from './Field.module.css';
 import styles from './Select.module.css';
 
-export interface Choice<V extends string = string> {
+export interface SelectOption<V extends string = string> {
   value: V;
   label: string;
   disabled?: boolean | undefined;
-  /** Those of one group stand under its name, in the order in which they are given. */
+  /** The label of the `<optgroup>` that holds this option. */
   group?: string | undefined;
 }
 
 export interface SelectProps<V extends string> extends FieldProps {
   value: V;
-  options: readonly Choice<V>[];
+  options: readonly SelectOption<V>[];
   disabled?: boolean;
   onChange: (value: V) => void;
 }
 
-type Group = readonly [name: string | undefined, choices: Choice[]];
+type Group = readonly [name: string | undefined, choices: SelectOption[]];
 
-function grouped(options: readonly Choice[]): readonly Group[] {
+function groupOptions(options: readonly SelectOption[]): readonly Group[] {
   const groups: Group[] = [];
   for (const option of options) {
-    const known = groups.find(([name]) => name === option.group);
-    if (known) known[1].push(option);
+    const existing = groups.find(([name]) => name === option.group);
+    if (existing) existing[1].push(option);
     else groups.push([option.group, [option]]);
   }
   return groups;
 }
 
-const optionOf = ({ disabled, label, value }: Choice) => (
+const renderOption = ({ disabled, label, value }: SelectOption) => (
   <option key={value} value={value} disabled={disabled}>
     {label}
   </option>
@@ -48,21 +48,21 @@ export function Select<V extends string>({
 }: SelectProps<V>) {
   return (
     <Field label={label} hint={hint} error={error}>
-      {(wiring) => (
+      {(controlProps) => (
         <span className={styles.frame}>
           <select
-            {...wiring}
-            className={`${box.box} ${styles.select}`}
+            {...controlProps}
+            className={`${fieldStyles.control} ${styles.select}`}
             value={value}
             disabled={disabled}
             onChange={(event) => onChange(event.target.value as V)}
           >
-            {grouped(options).map(([group, choices]) =>
+            {groupOptions(options).map(([group, choices]) =>
               group === undefined ? (
-                choices.map(optionOf)
+                choices.map(renderOption)
               ) : (
                 <optgroup key={group} label={group}>
-                  {choices.map(optionOf)}
+                  {choices.map(renderOption)}
                 </optgroup>
               ),
             )}

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import { renderToString } from 'react-dom/server';
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { click, enter, type Rendered, render } from '../render.fixture';
+import { click, type Rendered, render, setInputValue } from '../render.fixture';
 import { Slider } from './Slider';
 
 let page: Rendered | undefined;
@@ -19,7 +19,7 @@ function Latency({ onCommit }: { onCommit: (value: number) => void }) {
       step={5}
       unit="ms"
       defaultValue={20}
-      valueText={(at) => `${at} milliseconds`}
+      valueText={(value) => `${value} milliseconds`}
       onCommit={(next) => {
         setValue(next);
         onCommit(next);
@@ -28,34 +28,34 @@ function Latency({ onCommit }: { onCommit: (value: number) => void }) {
   );
 }
 
-function open() {
+function renderSlider() {
   const committed = vi.fn<(value: number) => void>();
   page = render(<Latency onCommit={committed} />);
-  const range = page.one<HTMLInputElement>('input[type=range]');
-  const box = page.one<HTMLInputElement>('input[type=number]');
-  const button = (name: string) => (page as Rendered).one(`button[aria-label^="${name}"]`);
-  return { committed, range, box, button };
+  const range = page.get<HTMLInputElement>('input[type=range]');
+  const numberInput = page.get<HTMLInputElement>('input[type=number]');
+  const button = (name: string) => (page as Rendered).get(`button[aria-label^="${name}"]`);
+  return { committed, range, numberInput, button };
 }
 
 describe('Slider', () => {
-  test('says its value in words, and follows the thumb without recording every twitch', () => {
-    const { committed, range, box } = open();
+  test('updates the value text while dragging, and commits only on release', () => {
+    const { committed, range, numberInput } = renderSlider();
     expect(range.getAttribute('aria-valuetext')).toBe('40 milliseconds');
-    enter(range, '55', 'input');
-    enter(range, '60', 'input');
+    setInputValue(range, '55', 'input');
+    setInputValue(range, '60', 'input');
     expect(range.getAttribute('aria-valuetext')).toBe('60 milliseconds');
-    expect(box.value).toBe('60');
+    expect(numberInput.value).toBe('60');
     expect(committed).not.toHaveBeenCalled();
-    enter(range, '60', 'change');
+    setInputValue(range, '60', 'change');
     expect(committed.mock.calls).toEqual([[60]]);
   });
 
-  test('minus and plus move one step and stop at the ends without losing focus', () => {
-    const { committed, button, range } = open();
+  test('steps with minus and plus, and keeps focus at the limits', () => {
+    const { committed, button, range } = renderSlider();
     click(button('More'));
     click(button('Less'));
     expect(committed.mock.calls).toEqual([[45], [40]]);
-    enter(range, '100', 'input', 'change');
+    setInputValue(range, '100', 'input', 'change');
     const more = button('More');
     more.focus();
     click(more);
@@ -64,8 +64,8 @@ describe('Slider', () => {
     expect(document.activeElement).toBe(more);
   });
 
-  test('reset names where it goes, goes there, and is then unavailable', () => {
-    const { committed, button } = open();
+  test('resets to the default value and then disables the reset button', () => {
+    const { committed, button } = renderSlider();
     const reset = button('Reset');
     expect(reset.getAttribute('aria-label')).toBe('Reset Latency to 20 milliseconds');
     click(reset);
@@ -73,18 +73,18 @@ describe('Slider', () => {
     expect(committed.mock.calls).toEqual([[20]]);
   });
 
-  test('a typed number is snapped when it is settled; nonsense and Escape change nothing', () => {
-    const { committed, box } = open();
-    enter(box, '63', 'input');
+  test('snaps a typed number on commit and ignores invalid text', () => {
+    const { committed, numberInput } = renderSlider();
+    setInputValue(numberInput, '63', 'input');
     expect(committed).not.toHaveBeenCalled();
-    enter(box, '63', 'change');
+    setInputValue(numberInput, '63', 'change');
     expect(committed.mock.calls).toEqual([[65]]);
-    enter(box, '', 'input', 'change');
-    expect(box.value).toBe('65');
+    setInputValue(numberInput, '', 'input', 'change');
+    expect(numberInput.value).toBe('65');
     expect(committed).toHaveBeenCalledTimes(1);
   });
 
-  test('what the server writes has no style attribute', () => {
+  test('renders no style attribute on the server', () => {
     const html = renderToString(<Latency onCommit={() => {}} />);
     expect(html).toContain('x2="40%"');
     expect(html).not.toContain('style=');

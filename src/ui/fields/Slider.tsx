@@ -1,31 +1,29 @@
 /**
- * A number on a line: native range, minus and plus, a box to type in, a tick at the default and a way back to it.
- *
- * `onChange` follows the thumb; `onCommit` comes once when a value is settled, and is the one to record. Minus
- * and plus stay out of the tab order because the arrow keys on the range do the same.
+ * A slider with step buttons, a number input and a reset button. `onChange` fires while dragging, and
+ * `onCommit` once on release. The step buttons are not tab stops, because the arrow keys do the same.
  */
 import { type ReactNode, useId, useRef, useState } from 'react';
-import { IconButton } from '../buttons/IconButton';
+import { IconButton } from '../buttons/Button';
 import { cx } from '../cx';
 import { MinusIcon, PlusIcon, ResetIcon } from '../icons';
-import { NumberInput } from './NumberInput';
-import { type NumberRange, percentAlong, snap } from './numbers';
+import { NumberInput } from './NumberField';
+import { type NumberRange, snap, toPercent } from './number-range';
 import { Range } from './Range';
 import styles from './Slider.module.css';
-import { useNativeChange } from './useNativeChange';
+import { useNativeChange } from './use-native-change';
 
 export interface SliderProps {
   label: string;
   value: number;
   min: number;
   max: number;
-  /** Distance between values; 1 unless told. */
+  /** Defaults to 1. */
   step?: number | undefined;
-  /** Where the tick stands and where reset returns to. */
+  /** Marked on the track, and restored by the reset button. */
   defaultValue?: number | undefined;
-  /** Written after the number, as in "ms". */
+  /** Shown after the number, such as "ms". */
   unit?: string | undefined;
-  /** The value in words, for screen readers: "40 milliseconds, one way". */
+  /** Formats the value for screen readers: "40 milliseconds, one way". */
   valueText?: ((value: number) => string) | undefined;
   hint?: ReactNode;
   disabled?: boolean | undefined;
@@ -51,24 +49,24 @@ export function Slider({
 }: SliderProps) {
   const id = useId();
   const range = useRef<HTMLInputElement>(null);
-  const [moving, setMoving] = useState<number | null>(null);
-  const grid: NumberRange = { min, max, step };
-  const shown = moving ?? value;
-  const words = valueText ?? ((at: number) => (unit ? `${at} ${unit}` : String(at)));
+  const [dragValue, setDragValue] = useState<number | null>(null);
+  const bounds: NumberRange = { min, max, step };
+  const displayValue = dragValue ?? value;
+  const formatValue = valueText ?? ((number: number) => (unit ? `${number} ${unit}` : String(number)));
 
-  function settle(next: number): void {
-    setMoving(null);
-    if (next !== shown) onChange?.(next);
-    if (next !== value || next !== shown) onCommit?.(next);
+  function commit(next: number): void {
+    setDragValue(null);
+    if (next !== displayValue) onChange?.(next);
+    if (next !== value || next !== displayValue) onCommit?.(next);
   }
 
   useNativeChange(range, (text) => {
-    const next = snap(Number(text), grid);
-    setMoving(null);
+    const next = snap(Number(text), bounds);
+    setDragValue(null);
     onCommit?.(next);
   });
 
-  const nudge = (by: number) => settle(snap(shown + by, grid));
+  const nudge = (delta: number) => commit(snap(displayValue + delta, bounds));
 
   return (
     <div className={cx(styles.slider, className)}>
@@ -77,19 +75,19 @@ export function Slider({
       </label>
       <span className={styles.number}>
         <NumberInput
-          {...grid}
-          value={shown}
+          {...bounds}
+          value={displayValue}
           disabled={disabled}
           aria-label={unit ? `${label}, in ${unit}` : `${label}, as a number`}
-          onCommit={settle}
+          onCommit={commit}
         />
         {unit && <span className={styles.unit}>{unit}</span>}
         {defaultValue !== undefined && (
           <IconButton
-            label={`Reset ${label} to ${words(defaultValue)}`}
+            label={`Reset ${label} to ${formatValue(defaultValue)}`}
             icon={<ResetIcon size={18} />}
-            unavailable={disabled || shown === defaultValue}
-            onClick={() => settle(defaultValue)}
+            unavailable={disabled || displayValue === defaultValue}
+            onClick={() => commit(defaultValue)}
           />
         )}
       </span>
@@ -98,14 +96,20 @@ export function Slider({
           label={`Less: ${label}`}
           icon={<MinusIcon size={18} />}
           tabIndex={-1}
-          unavailable={disabled || shown <= min}
+          unavailable={disabled || displayValue <= min}
           onClick={() => nudge(-step)}
         />
         <span className={styles.rail}>
           <svg className={styles.track} aria-hidden="true" focusable="false">
-            <line className={styles.whole} x1="0" x2="100%" y1="50%" y2="50%" />
-            <line className={styles.filled} x1="0" x2={`${percentAlong(shown, grid)}%`} y1="50%" y2="50%" />
-            {defaultValue !== undefined && <DefaultTick at={percentAlong(defaultValue, grid)} />}
+            <line className={styles.unfilled} x1="0" x2="100%" y1="50%" y2="50%" />
+            <line
+              className={styles.filled}
+              x1="0"
+              x2={`${toPercent(displayValue, bounds)}%`}
+              y1="50%"
+              y2="50%"
+            />
+            {defaultValue !== undefined && <DefaultTick percent={toPercent(defaultValue, bounds)} />}
           </svg>
           <Range
             ref={range}
@@ -113,13 +117,13 @@ export function Slider({
             min={min}
             max={max}
             step={step}
-            value={shown}
+            value={displayValue}
             disabled={disabled}
-            aria-valuetext={words(shown)}
+            aria-valuetext={formatValue(displayValue)}
             aria-describedby={hint ? `${id}-hint` : undefined}
             onChange={(event) => {
-              const next = snap(Number(event.target.value), grid);
-              setMoving(next);
+              const next = snap(Number(event.target.value), bounds);
+              setDragValue(next);
               onChange?.(next);
             }}
           />
@@ -128,7 +132,7 @@ export function Slider({
           label={`More: ${label}`}
           icon={<PlusIcon size={18} />}
           tabIndex={-1}
-          unavailable={disabled || shown >= max}
+          unavailable={disabled || displayValue >= max}
           onClick={() => nudge(step)}
         />
       </span>
@@ -141,9 +145,9 @@ export function Slider({
   );
 }
 
-/** A short upright mark across the track, in per cent so that no style has to be computed. */
-function DefaultTick({ at }: { at: number }) {
-  const x = `${at}%`;
+/** Marks the default value on the track. Uses percentage attributes, since the CSP forbids inline styles. */
+function DefaultTick({ percent }: { percent: number }) {
+  const x = `${percent}%`;
   return (
     <>
       <line className={styles.tick} x1={x} x2={x} y1="12%" y2="32%" />

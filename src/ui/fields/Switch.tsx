@@ -1,7 +1,7 @@
-/** On or off, taking effect at once. */
+/** A labelled on/off switch for settings that apply immediately. */
 import { type ReactNode, useId } from 'react';
 import { cx } from '../cx';
-import styles from './Tick.module.css';
+import styles from './Toggle.module.css';
 
 export interface SwitchProps {
   label: ReactNode;
@@ -18,7 +18,7 @@ export function Switch({ label, checked, onChange, hint, disabled, className }: 
     <div className={cx(styles.row, className)}>
       <input
         type="checkbox"
-        // biome-ignore lint/a11y/useAriaPropsForRole: a checkbox tells its own state, also as a switch.
+        // biome-ignore lint/a11y/useAriaPropsForRole: a native checkbox exposes its checked state, also with this role.
         role="switch"
         id={id}
         className={styles.switch}

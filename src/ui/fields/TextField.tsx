@@ -1,4 +1,4 @@
-/** A line or a few lines of text. `mono` for ids, links and data. */
+/** A labelled text input or text area. Set `mono` for IDs, links and data. */
 import type { ComponentProps } from 'react';
 import { cx } from '../cx';
 import { Field, type FieldProps } from './Field';
@@ -9,23 +9,23 @@ export interface TextFieldProps
     Omit<ComponentProps<'input'>, 'onChange' | 'value' | 'size' | 'ref'> {
   value: string;
   onChange?: ((value: string) => void) | undefined;
-  /** Rows of a text area; one line without it. */
+  /** Renders a text area with this many rows. */
   rows?: number | undefined;
   mono?: boolean | undefined;
 }
 
 export function TextField({ label, hint, error, rows, mono, onChange, className, ...rest }: TextFieldProps) {
-  const look = cx(styles.box, mono && styles.mono, rows !== undefined && styles.area, className);
-  const change = (event: { target: { value: string } }) => onChange?.(event.target.value);
+  const classes = cx(styles.control, mono && styles.mono, rows !== undefined && styles.textarea, className);
+  const handleChange = (event: { target: { value: string } }) => onChange?.(event.target.value);
   return (
     <Field label={label} hint={hint} error={error}>
-      {(wiring) =>
+      {(controlProps) =>
         rows === undefined ? (
-          <input type="text" {...rest} {...wiring} className={look} onChange={change} />
+          <input type="text" {...rest} {...controlProps} className={classes} onChange={handleChange} />
         ) : (
           <textarea
-            {...wiring}
-            className={look}
+            {...controlProps}
+            className={classes}
             rows={rows}
             value={rest.value}
             placeholder={rest.placeholder}
@@ -33,7 +33,7 @@ export function TextField({ label, hint, error, rows, mono, onChange, className,
             disabled={rest.disabled}
             spellCheck={rest.spellCheck}
             maxLength={rest.maxLength}
-            onChange={change}
+            onChange={handleChange}
           />
         )
       }

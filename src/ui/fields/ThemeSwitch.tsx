@@ -1,7 +1,7 @@
-/** Light, dark, or as the system says. Only the control: applying and remembering the choice is the page's work. */
+/** Selects the light, dark or system theme. The caller applies and saves the choice. */
 import type { ReactNode } from 'react';
+import { VisuallyHidden } from '../content/VisuallyHidden';
 import { MoonIcon, SunIcon, SystemIcon } from '../icons';
-import { VisuallyHidden } from '../reading/VisuallyHidden';
 import { RadioGroup } from './RadioGroup';
 
 export type ThemeChoice = 'system' | 'light' | 'dark';
@@ -12,9 +12,9 @@ export interface ThemeSwitchProps {
 }
 
 const options = [
-  { value: 'system', label: named(<SystemIcon />, 'As the system') },
-  { value: 'light', label: named(<SunIcon />, 'Light') },
-  { value: 'dark', label: named(<MoonIcon />, 'Dark') },
+  { value: 'system', label: renderLabel(<SystemIcon />, 'As the system') },
+  { value: 'light', label: renderLabel(<SunIcon />, 'Light') },
+  { value: 'dark', label: renderLabel(<MoonIcon />, 'Dark') },
 ] as const;
 
 export function ThemeSwitch({ value, onChange }: ThemeSwitchProps) {
@@ -30,11 +30,11 @@ export function ThemeSwitch({ value, onChange }: ThemeSwitchProps) {
   );
 }
 
-function named(icon: ReactNode, words: string) {
+function renderLabel(icon: ReactNode, text: string) {
   return (
     <>
       {icon}
-      <VisuallyHidden>{words}</VisuallyHidden>
+      <VisuallyHidden>{text}</VisuallyHidden>
     </>
   );
 }

@@ -36,65 +36,65 @@ function Host({ modal, onClose }: { modal?: boolean; onClose?: () => void }) {
 
 function open(props: { modal?: boolean; onClose?: () => void } = {}) {
   page = render(<Host {...props} />);
-  page.one('#open').focus();
-  click(page.one('#open'));
-  page.one('#inside').focus();
+  page.get('#open').focus();
+  click(page.get('#open'));
+  page.get('#inside').focus();
   return page;
 }
 
 describe('Dialog', () => {
-  test('is empty until it opens, and is named by its title', () => {
+  test('is empty until opened, and is labelled by its title', () => {
     page = render(<Host />);
-    expect(page.one('dialog').textContent).toBe('');
-    click(page.one('#open'));
-    const dialog = page.one<HTMLDialogElement>('dialog');
+    expect(page.get('dialog').textContent).toBe('');
+    click(page.get('#open'));
+    const dialog = page.get<HTMLDialogElement>('dialog');
     expect(dialog.open).toBe(true);
     const name = document.getElementById(dialog.getAttribute('aria-labelledby') ?? '');
     expect(name?.textContent).toBe('A title');
   });
 
-  test('gives the focus back to where it was', () => {
-    const at = open();
-    click(at.one('[aria-label=Close]'));
-    expect(at.one<HTMLDialogElement>('dialog').open).toBe(false);
+  test('restores focus on close', () => {
+    const view = open();
+    click(view.get('[aria-label=Close]'));
+    expect(view.get<HTMLDialogElement>('dialog').open).toBe(false);
     expect(document.activeElement?.id).toBe('open');
   });
 
-  test('does not pull back a focus that has moved on', () => {
-    const at = open({ modal: false });
-    at.one('#elsewhere').focus();
-    click(at.one('[aria-label=Close]'));
+  test('does not restore focus that has moved outside the dialog', () => {
+    const view = open({ modal: false });
+    view.get('#elsewhere').focus();
+    click(view.get('[aria-label=Close]'));
     expect(document.activeElement?.id).toBe('elsewhere');
   });
 
-  test('the cancel event, which Escape sends, asks once and is not obeyed behind our back', () => {
-    const closed = vi.fn<() => void>();
-    const at = open({ onClose: closed });
+  test('calls onClose once on cancel, and prevents the native close', () => {
+    const onClose = vi.fn<() => void>();
+    const view = open({ onClose });
     const cancel = new Event('cancel', { cancelable: true });
-    act(() => void at.one('dialog').dispatchEvent(cancel));
+    act(() => void view.get('dialog').dispatchEvent(cancel));
     expect(cancel.defaultPrevented).toBe(true);
-    expect(closed).toHaveBeenCalledTimes(1);
+    expect(onClose).toHaveBeenCalledTimes(1);
   });
 
-  test('a press on the backdrop closes, one on the content does not', () => {
-    const at = open();
-    const dialog = at.one<HTMLDialogElement>('dialog');
+  test('closes on a backdrop click, but not on a content click', () => {
+    const view = open();
+    const dialog = view.get<HTMLDialogElement>('dialog');
     dialog.getBoundingClientRect = () => new DOMRect(100, 100, 200, 200);
-    const down = (x: number, target: Element) =>
+    const mouseDown = (x: number, target: Element) =>
       act(
         () =>
           void target.dispatchEvent(new MouseEvent('mousedown', { bubbles: true, clientX: x, clientY: 150 })),
       );
-    down(150, dialog);
-    down(10, at.one('#inside'));
+    mouseDown(150, dialog);
+    mouseDown(10, view.get('#inside'));
     expect(dialog.open).toBe(true);
-    down(10, dialog);
+    mouseDown(10, dialog);
     expect(dialog.open).toBe(false);
   });
 
-  test('Escape closes a sheet that leaves the page in use', () => {
-    const at = open({ modal: false });
+  test('closes a non-modal dialog on Escape', () => {
+    const view = open({ modal: false });
     press('Escape');
-    expect(at.one<HTMLDialogElement>('dialog').open).toBe(false);
+    expect(view.get<HTMLDialogElement>('dialog').open).toBe(false);
   });
 });

@@ -1,11 +1,9 @@
 /**
- * A native dialog. Escape, the close button and a click on the backdrop ask to close; focus returns to where it
- * was. `place="bottom"` is a sheet at the lower edge below 1080 px and a centred dialog above.
- *
- * The caller owns `open`: the dialog asks through `onClose` and closes when `open` turns false.
+ * A controlled native dialog. Escape, the close button and a backdrop click call `onClose`. Focus is restored
+ * on close. With `placement="bottom"` it is a bottom sheet below 1080 px.
  */
 import { type MouseEvent, type ReactNode, useId, useLayoutEffect, useRef } from 'react';
-import { IconButton } from '../buttons/IconButton';
+import { IconButton } from '../buttons/Button';
 import { cx } from '../cx';
 import { CloseIcon } from '../icons';
 import styles from './Dialog.module.css';
@@ -14,10 +12,10 @@ export interface DialogProps {
   open: boolean;
   onClose: () => void;
   title: ReactNode;
-  /** Buttons in the foot, the obvious one last. */
+  /** Footer buttons, with the primary action last. */
   actions?: ReactNode;
-  place?: 'centre' | 'bottom' | undefined;
-  /** `false` leaves the page behind in use, with no backdrop; Escape still closes while focus is inside. */
+  placement?: 'centre' | 'bottom' | undefined;
+  /** False keeps the page interactive and omits the backdrop. Escape still closes while focus is inside. */
   modal?: boolean | undefined;
   className?: string | undefined;
   children: ReactNode;
@@ -28,40 +26,41 @@ export function Dialog({
   onClose,
   title,
   actions,
-  place = 'centre',
+  placement = 'centre',
   modal = true,
   className,
   children,
 }: DialogProps) {
   const dialog = useRef<HTMLDialogElement>(null);
-  const heading = useId();
+  const headingId = useId();
 
   // A layout effect, so that closing happens in the same commit that empties the dialog.
   useLayoutEffect(() => {
     const element = dialog.current;
     if (!open || !element) return;
-    const before = document.activeElement;
+    const previousFocus = document.activeElement;
     if (modal) element.showModal();
     else element.show();
     return () => {
-      const inside = element.contains(document.activeElement) || document.activeElement === document.body;
+      const isInside = element.contains(document.activeElement) || document.activeElement === document.body;
       element.close();
-      // The browser does this for a modal dialog, but not once its trigger sat in a menu that is gone.
-      if (inside && before instanceof HTMLElement && before.isConnected) before.focus();
+      // The browser restores focus itself, except when the trigger was in a menu that has closed.
+      if (isInside && previousFocus instanceof HTMLElement && previousFocus.isConnected)
+        previousFocus.focus();
     };
   }, [open, modal]);
 
-  /** A press on the backdrop lands on the dialog itself; one that began inside, such as a selection, does not. */
-  function pressed(event: MouseEvent<HTMLDialogElement>): void {
+  /** Handles mousedown, not click, so that a text selection that ends on the backdrop doesn't close the dialog. */
+  function handleMouseDown(event: MouseEvent<HTMLDialogElement>): void {
     if (!modal || event.target !== event.currentTarget) return;
     const box = event.currentTarget.getBoundingClientRect();
-    const inside =
+    const isInside =
       event.clientX >= box.left &&
       event.clientX <= box.right &&
       event.clientY >= box.top &&
       event.clientY <= box.bottom;
-    if (inside) return;
-    // Otherwise the press would go on to take the focus that closing has just given back.
+    if (isInside) return;
+    // Otherwise the mousedown would take the focus that closing has just restored.
     event.preventDefault();
     onClose();
   }
@@ -69,9 +68,14 @@ export function Dialog({
   return (
     <dialog
       ref={dialog}
-      className={cx(styles.dialog, place === 'bottom' && styles.bottom, !modal && styles.beside, className)}
-      aria-labelledby={heading}
-      onMouseDown={pressed}
+      className={cx(
+        styles.dialog,
+        placement === 'bottom' && styles.bottom,
+        !modal && styles.nonModal,
+        className,
+      )}
+      aria-labelledby={headingId}
+      onMouseDown={handleMouseDown}
       onCancel={(event) => {
         if (event.target !== event.currentTarget) return;
         event.preventDefault();
@@ -88,16 +92,23 @@ export function Dialog({
     >
       {open && (
         <div className={styles.inner}>
-          <header className={styles.head}>
-            <h2 id={heading} className={styles.title}>
+          <header className={styles.header}>
+            <h2 id={headingId} className={styles.title}>
               {title}
             </h2>
             <IconButton label="Close" icon={<CloseIcon />} onClick={onClose} />
           </header>
           <div className={styles.body}>{children}</div>
-          {actions && <footer className={styles.foot}>{actions}</footer>}
+          {actions && <footer className={styles.footer}>{actions}</footer>}
         </div>
       )}
     </dialog>
   );
+}
+
+export type BottomSheetProps = Omit<DialogProps, 'placement'>;
+
+/** A dialog that is anchored to the bottom on small screens and centred on wide ones. */
+export function BottomSheet(props: BottomSheetProps) {
+  return <Dialog {...props} placement="bottom" />;
 }

@@ -7,21 +7,21 @@ import { Menu, type MenuEntry } from './Menu';
 let page: Rendered | undefined;
 afterEach(() => page?.unmount());
 
-/** happy-dom has no popovers; these tell the page what a browser would. */
+/** happy-dom has no Popover API, so dispatch the events that a browser would. */
 beforeEach(() => {
-  const tell = (element: HTMLElement, newState: string) =>
+  const dispatchToggle = (element: HTMLElement, newState: string) =>
     element.dispatchEvent(Object.assign(new Event('toggle'), { newState }));
   HTMLElement.prototype.showPopover = function show() {
-    tell(this, 'open');
+    dispatchToggle(this, 'open');
   };
   HTMLElement.prototype.hidePopover = function hide() {
-    tell(this, 'closed');
+    dispatchToggle(this, 'closed');
   };
 });
 
-function open(extra: MenuEntry[] = []) {
-  const chosen = vi.fn<(id: string) => void>();
-  const action = (id: string, label: string) => ({ id, label, onSelect: () => chosen(id) });
+function openMenu(extra: MenuEntry[] = []) {
+  const onSelect = vi.fn<(id: string) => void>();
+  const action = (id: string, label: string) => ({ id, label, onSelect: () => onSelect(id) });
   const items: MenuEntry[] = [
     { heading: 'Machine' },
     action('crash', 'Crash'),
@@ -30,66 +30,66 @@ function open(extra: MenuEntry[] = []) {
     ...extra,
   ];
   page = render(<Menu label="Node B" items={items} />);
-  page.one('button').focus();
+  page.get('button').focus();
   press('ArrowDown');
-  return { chosen, at: page };
+  return { onSelect, view: page };
 }
 
-const focused = () => document.activeElement?.textContent;
+const getFocusedText = () => document.activeElement?.textContent;
 
 describe('Menu', () => {
-  test('opens with the arrow on its first action, past the heading', () => {
-    const { at } = open();
-    expect(at.one('button').getAttribute('aria-expanded')).toBe('true');
-    expect(focused()).toBe('Crash');
+  test('opens on ArrowDown and focuses the first action, skipping the heading', () => {
+    const { view } = openMenu();
+    expect(view.get('button').getAttribute('aria-expanded')).toBe('true');
+    expect(getFocusedText()).toBe('Crash');
   });
 
-  test('arrows go round, Home and End jump, letters search', () => {
-    open();
+  test('supports wrapping arrow keys, Home, End and typeahead', () => {
+    openMenu();
     press('ArrowUp');
-    expect(focused()).toBe('Pause');
+    expect(getFocusedText()).toBe('Pause');
     press('ArrowDown');
-    expect(focused()).toBe('Crash');
+    expect(getFocusedText()).toBe('Crash');
     press('End');
-    expect(focused()).toBe('Pause');
+    expect(getFocusedText()).toBe('Pause');
     press('Home');
     press('r');
-    expect(focused()).toBe('Restart');
+    expect(getFocusedText()).toBe('Restart');
     expect(press('q')).toBe(true);
-    expect(focused()).toBe('Restart');
+    expect(getFocusedText()).toBe('Restart');
   });
 
-  test('choosing closes and acts once; what is unavailable does neither', () => {
-    const { chosen, at } = open();
-    const line = (name: string) =>
-      [...at.container.querySelectorAll('[role=menuitem]')].find((item) => item.textContent === name);
-    click(line('Restart') as Element);
-    expect(chosen).not.toHaveBeenCalled();
-    expect(at.one('button').getAttribute('aria-expanded')).toBe('true');
-    click(line('Pause') as Element);
-    expect(chosen.mock.calls).toEqual([['pause']]);
-    expect(at.one('button').getAttribute('aria-expanded')).toBe('false');
+  test('runs the selected action once and closes, unless the action is unavailable', () => {
+    const { onSelect, view } = openMenu();
+    const findItem = (name: string) =>
+      [...view.container.querySelectorAll('[role=menuitem]')].find((item) => item.textContent === name);
+    click(findItem('Restart') as Element);
+    expect(onSelect).not.toHaveBeenCalled();
+    expect(view.get('button').getAttribute('aria-expanded')).toBe('true');
+    click(findItem('Pause') as Element);
+    expect(onSelect.mock.calls).toEqual([['pause']]);
+    expect(view.get('button').getAttribute('aria-expanded')).toBe('false');
   });
 
-  test('its keys do not reach the shortcuts of what surrounds it', () => {
-    const heard = vi.fn<() => void>();
-    document.body.addEventListener('keydown', heard);
-    open();
-    heard.mockClear();
+  test('does not propagate handled keys', () => {
+    const listener = vi.fn<() => void>();
+    document.body.addEventListener('keydown', listener);
+    openMenu();
+    listener.mockClear();
     press('p');
-    expect(focused()).toBe('Pause');
-    document.body.removeEventListener('keydown', heard);
-    expect(heard).not.toHaveBeenCalled();
+    expect(getFocusedText()).toBe('Pause');
+    document.body.removeEventListener('keydown', listener);
+    expect(listener).not.toHaveBeenCalled();
   });
 
-  test('an option says whether it is on', () => {
-    const { at } = open([{ id: 'lanes', label: 'Truth lanes', checked: false, onSelect: () => {} }]);
-    expect(at.one('[role=menuitemcheckbox]').getAttribute('aria-checked')).toBe('false');
+  test('exposes the checked state of an option', () => {
+    const { view } = openMenu([{ id: 'lanes', label: 'Truth lanes', checked: false, onSelect: () => {} }]);
+    expect(view.get('[role=menuitemcheckbox]').getAttribute('aria-checked')).toBe('false');
   });
 
-  test('Tab closes it instead of wandering through', () => {
-    const { at } = open();
+  test('closes on Tab', () => {
+    const { view } = openMenu();
     act(() => void press('Tab'));
-    expect(at.one('button').getAttribute('aria-expanded')).toBe('false');
+    expect(view.get('button').getAttribute('aria-expanded')).toBe('false');
   });
 });

@@ -1,33 +1,122 @@
 /**
- * A list of actions that opens from a button. Arrows, Home, End and first letters move; Enter and Space choose;
- * Escape, Tab and a click elsewhere close, and focus returns to the button.
- *
- * For a trigger that is not our Button, give `renderTrigger`; for one that opens by other means, such as a long
- * press, take a handle with `ref` and call `open(element)`.
+ * A menu button with arrow-key, Home, End and typeahead navigation. Use `renderTrigger` for a custom button,
+ * or `ref.open(element)` to open it programmatically, such as on a long press.
  */
-import { type KeyboardEvent, type ReactNode, type Ref, type RefObject, useImperativeHandle } from 'react';
+import {
+  type KeyboardEvent,
+  type ReactNode,
+  type Ref,
+  type RefObject,
+  useImperativeHandle,
+  useRef,
+} from 'react';
 import { Button, type ButtonProps } from '../buttons/Button';
-import { MenuItems } from './MenuItems';
-import styles from './Popover.module.css';
-import { usePopover } from './usePopover';
+import { CheckIcon } from '../icons';
+import { shortcutKey } from '../shortcut-key';
+import styles from './Menu.module.css';
+import popoverStyles from './Popover.module.css';
+import { usePopover } from './use-popover';
+
+const NAVIGATION_KEYS: Record<string, (index: number, count: number) => number> = {
+  ArrowDown: (index, count) => (index + 1) % count,
+  ArrowUp: (index, count) => (index - 1 + count) % count,
+  Home: () => 0,
+  End: (_, count) => count - 1,
+};
+
+function MenuItems({ items, close }: { items: readonly MenuEntry[]; close: () => void }) {
+  const list = useRef<HTMLDivElement>(null);
+
+  function handleKeyDown(event: KeyboardEvent): void {
+    if (event.key === 'Tab') {
+      event.preventDefault();
+      close();
+      return;
+    }
+    const elements = [...(list.current?.querySelectorAll<HTMLElement>('[role^="menuitem"]') ?? [])];
+    const index = elements.indexOf(document.activeElement as HTMLElement);
+    const move = NAVIGATION_KEYS[event.key];
+    const next = move ? elements[move(index, elements.length)] : findByTypeahead(event, elements, index);
+    if (!next) return;
+    event.preventDefault();
+    // An enclosing figure has its own letter shortcuts.
+    event.stopPropagation();
+    next.focus();
+  }
+
+  return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: the items take focus; this handler only moves it between them.
+    <div ref={list} className={styles.list} onKeyDown={handleKeyDown}>
+      {items.map((entry) =>
+        'heading' in entry ? (
+          <p key={`heading ${entry.heading}`} role="presentation" className={styles.heading}>
+            {entry.heading}
+          </p>
+        ) : (
+          <MenuItem key={entry.id} action={entry} close={close} />
+        ),
+      )}
+    </div>
+  );
+}
+
+function MenuItem({ action, close }: { action: MenuAction; close: () => void }) {
+  const { label, icon, aside, checked, unavailable, onSelect } = action;
+  function handleClick(): void {
+    if (unavailable) return;
+    close();
+    onSelect();
+  }
+  return (
+    <button
+      type="button"
+      {...(checked === undefined
+        ? { role: 'menuitem' }
+        : { role: 'menuitemcheckbox', 'aria-checked': checked })}
+      aria-disabled={unavailable}
+      tabIndex={-1}
+      className={styles.item}
+      onClick={handleClick}
+    >
+      <span className={styles.icon}>{checked ? <CheckIcon size={18} /> : icon}</span>
+      <span>{label}</span>
+      {aside && <span className={styles.aside}>{aside}</span>}
+    </button>
+  );
+}
+
+/** Returns the next item whose label starts with the pressed letter. */
+function findByTypeahead(
+  event: KeyboardEvent,
+  elements: HTMLElement[],
+  index: number,
+): HTMLElement | undefined {
+  if (event.key.length !== 1 || event.key === ' ' || event.ctrlKey || event.metaKey || event.altKey) return;
+  const letter = event.key.toLowerCase();
+  const candidates = [...elements.slice(index + 1), ...elements.slice(0, index + 1)];
+  const findByPrefix = (prefix: string) =>
+    candidates.find((element) => element.textContent?.trim().toLowerCase().startsWith(prefix));
+  // The typed character comes first, because the menu may be translated.
+  return findByPrefix(letter) ?? findByPrefix(shortcutKey(event));
+}
 
 export interface MenuAction {
   id: string;
   label: string;
   icon?: ReactNode;
-  /** A shortcut or a value, at the end of the line. */
+  /** A shortcut or value shown at the end of the item. */
   aside?: ReactNode;
-  /** Makes it an option that is on or off. */
+  /** Makes the item a checkbox. */
   checked?: boolean | undefined;
-  /** Listed and reachable, but does nothing. */
+  /** Disables the item but keeps it focusable. */
   unavailable?: boolean | undefined;
   onSelect: () => void;
 }
 
-/** An action, or a heading over the actions that follow. */
+/** An action, or a heading for the actions that follow. */
 export type MenuEntry = MenuAction | { heading: string };
 
-/** What a trigger of one's own has to spread on its button. */
+/** Props that a custom trigger must spread on its button. */
 export interface MenuTrigger {
   ref: RefObject<HTMLButtonElement | null>;
   popoverTarget: string;
@@ -42,7 +131,7 @@ export interface MenuHandle {
 }
 
 export interface MenuProps extends Omit<ButtonProps, 'children' | 'ref' | 'popoverTarget'> {
-  /** The words on the button, and the name of the menu. */
+  /** The button text and the menu's accessible name. */
   label: string;
   items: readonly MenuEntry[];
   align?: 'start' | 'end' | undefined;
@@ -70,7 +159,7 @@ export function Menu({
   });
   useImperativeHandle(ref, () => ({ open: show, close: hide }));
 
-  const parts: MenuTrigger = {
+  const triggerProps: MenuTrigger = {
     ref: trigger,
     popoverTarget: id,
     'aria-haspopup': 'menu',
@@ -84,13 +173,13 @@ export function Menu({
   return (
     <>
       {renderTrigger ? (
-        renderTrigger(parts)
+        renderTrigger(triggerProps)
       ) : (
-        <Button {...button} {...parts}>
+        <Button {...button} {...triggerProps}>
           {label}
         </Button>
       )}
-      <div ref={panel} id={id} popover="auto" role="menu" aria-label={label} className={styles.panel}>
+      <div ref={panel} id={id} popover="auto" role="menu" aria-label={label} className={popoverStyles.panel}>
         {open && <MenuItems items={items} close={hide} />}
       </div>
     </>

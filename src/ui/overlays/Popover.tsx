@@ -1,19 +1,19 @@
-/** A small panel that opens from a button and goes away with Escape or a click elsewhere. Not modal. */
+/** A non-modal panel that opens from a button, and closes on Escape or an outside click. */
 import { type ReactNode, useId } from 'react';
 import { Button, type ButtonProps } from '../buttons/Button';
 import { cx } from '../cx';
 import styles from './Popover.module.css';
-import { usePopover } from './usePopover';
+import { usePopover } from './use-popover';
 
 export interface PopoverProps extends Omit<ButtonProps, 'children' | 'popoverTarget'> {
-  /** The words on the button, and the name of the panel. */
+  /** The button text and the panel's accessible name. */
   label: ReactNode;
   align?: 'start' | 'end' | undefined;
-  /** It stands in a line of prose: a paragraph may hold no blocks, and a browser would end it at one. */
+  /** Renders the panel as a span, for use inside a paragraph. */
   inline?: boolean | undefined;
-  /** The button stands on a picture, its parent element, which the panel doesn't hide. */
-  clear?: boolean | undefined;
-  /** Give a function to receive a way to close the panel, and whether it is open. */
+  /** Positions the panel so that it doesn't cover the button's parent element. */
+  avoidParent?: boolean | undefined;
+  /** A function receives a close callback and the open state. */
   children: ReactNode | ((close: () => void, open: boolean) => ReactNode);
 }
 
@@ -21,16 +21,16 @@ export function Popover({
   label,
   align = 'start',
   inline = false,
-  clear = false,
+  avoidParent = false,
   children,
   ...button
 }: PopoverProps) {
-  const name = useId();
-  const { id, open, panel, trigger, hide } = usePopover({ align, clear });
+  const buttonId = useId();
+  const { id, open, panel, trigger, hide } = usePopover({ align, avoidParent });
   const Panel = inline ? 'span' : 'div';
   return (
     <>
-      <Button {...button} id={name} ref={trigger} popoverTarget={id} aria-expanded={open}>
+      <Button {...button} id={buttonId} ref={trigger} popoverTarget={id} aria-expanded={open}>
         {label}
       </Button>
       <Panel
@@ -38,8 +38,8 @@ export function Popover({
         id={id}
         popover="auto"
         role="group"
-        aria-labelledby={name}
-        className={cx(styles.panel, styles.roomy)}
+        aria-labelledby={buttonId}
+        className={cx(styles.panel, styles.wide)}
       >
         {typeof children === 'function' ? children(hide, open) : children}
       </Panel>

@@ -16,44 +16,44 @@ afterEach(() => {
 function Trigger({ toast }: { toast: Toast }) {
   const show = useToast();
   return (
-    <button type="button" id="say" onClick={() => show(toast)}>
-      Say
+    <button type="button" id="show" onClick={() => show(toast)}>
+      Show
     </button>
   );
 }
 
-function say(toast: Toast): void {
+function show(toast: Toast): void {
   page = render(
     <ToastProvider>
       <Trigger toast={toast} />
     </ToastProvider>,
   );
-  expect(page.one('[role=status]').textContent).toBe('');
-  click(page.one('#say'));
+  expect(page.get('[role=status]').textContent).toBe('');
+  click(page.get('#show'));
 }
 
 describe('Toasts', () => {
-  test('speak in a region that was there before them, and leave in their time', () => {
-    say({ text: 'Link copied.' });
-    expect(page.one('[role=status]').textContent).toContain('Link copied.');
+  test('appear in an existing live region and expire after 8 s', () => {
+    show({ text: 'Link copied.' });
+    expect(page.get('[role=status]').textContent).toContain('Link copied.');
     act(() => void vi.advanceTimersByTime(7900));
-    expect(page.one('[role=status]').textContent).toContain('Link copied.');
+    expect(page.get('[role=status]').textContent).toContain('Link copied.');
     act(() => void vi.advanceTimersByTime(200));
-    expect(page.one('[role=status]').textContent).toBe('');
+    expect(page.get('[role=status]').textContent).toBe('');
   });
 
-  test('with something to do they wait for it', () => {
-    const undone = vi.fn<() => void>();
-    say({ text: 'B crashed.', action: { label: 'Undo', onSelect: undone } });
+  test('stay until dismissed if they have an action', () => {
+    const onUndo = vi.fn<() => void>();
+    show({ text: 'B crashed.', action: { label: 'Undo', onSelect: onUndo } });
     act(() => void vi.advanceTimersByTime(60_000));
-    click(page.one('[role=status] button'));
-    expect(undone).toHaveBeenCalledTimes(1);
-    expect(page.one('[role=status]').textContent).toBe('');
+    click(page.get('[role=status] button'));
+    expect(onUndo).toHaveBeenCalledTimes(1);
+    expect(page.get('[role=status]').textContent).toBe('');
   });
 
-  test('never more than three at once, the oldest going first', () => {
-    say({ text: 'Again.' });
-    for (let i = 0; i < 4; i++) click(page.one('#say'));
+  test('are limited to three at a time', () => {
+    show({ text: 'Again.' });
+    for (let i = 0; i < 4; i++) click(page.get('#show'));
     expect(page.container.querySelectorAll('[role=status] p')).toHaveLength(3);
   });
 });

@@ -1,12 +1,9 @@
 /**
- * Short messages about something that just happened: "Link copied", "Undone: cut A to B". Announced politely.
- *
- * A message with an action stays until it is dismissed, because nobody should have to race a timer; the others
- * leave after eight seconds, later while the pointer or the focus is on them. Nothing is said here only.
+ * Short status messages, such as "Link copied", in a polite live region. A toast with an action stays until
+ * dismissed. Others expire after 8 s, unless hovered or focused.
  */
 import { createContext, type ReactNode, useCallback, useContext, useEffect, useState } from 'react';
-import { Button } from '../buttons/Button';
-import { IconButton } from '../buttons/IconButton';
+import { Button, IconButton } from '../buttons/Button';
 import { CloseIcon } from '../icons';
 import styles from './Toasts.module.css';
 
@@ -15,65 +12,68 @@ export interface Toast {
   action?: { label: string; onSelect: () => void } | undefined;
 }
 
-interface Shown extends Toast {
+interface KeyedToast extends Toast {
   key: number;
 }
 
-const lifeMs = 8000;
-const atMost = 3;
+const TOAST_DURATION_MS = 8000;
+const MAX_TOASTS = 3;
 
 const ToastContext = createContext<(toast: Toast) => void>(() => {});
 
-/** A function that shows a message. Does nothing outside a `ToastProvider`. */
+/** Returns a function that shows a toast. It does nothing outside a `ToastProvider`. */
 export function useToast(): (toast: Toast) => void {
   return useContext(ToastContext);
 }
 
 export function ToastProvider({ children }: { children: ReactNode }) {
-  const [shown, setShown] = useState<{ next: number; list: readonly Shown[] }>({ next: 0, list: [] });
+  const [toasts, setToasts] = useState<{ nextKey: number; list: readonly KeyedToast[] }>({
+    nextKey: 0,
+    list: [],
+  });
 
   const show = useCallback((toast: Toast) => {
-    setShown(({ next, list }) => ({
-      next: next + 1,
-      list: [...list, { ...toast, key: next }].slice(-atMost),
+    setToasts(({ nextKey, list }) => ({
+      nextKey: nextKey + 1,
+      list: [...list, { ...toast, key: nextKey }].slice(-MAX_TOASTS),
     }));
   }, []);
   const dismiss = useCallback((key: number) => {
-    setShown(({ next, list }) => ({ next, list: list.filter((toast) => toast.key !== key) }));
+    setToasts(({ nextKey, list }) => ({ nextKey, list: list.filter((toast) => toast.key !== key) }));
   }, []);
 
   return (
     <ToastContext value={show}>
       {children}
-      {/* Always in the page: a live region that arrives with its message is often not read. */}
+      {/* Always rendered: screen readers often ignore a live region that mounts together with its content. */}
       <div role="status" className={styles.region}>
-        {shown.list.map((toast) => (
-          <Message key={toast.key} toast={toast} dismiss={() => dismiss(toast.key)} />
+        {toasts.list.map((toast) => (
+          <ToastItem key={toast.key} toast={toast} dismiss={() => dismiss(toast.key)} />
         ))}
       </div>
     </ToastContext>
   );
 }
 
-function Message({ toast, dismiss }: { toast: Shown; dismiss: () => void }) {
-  const [kept, setKept] = useState(false);
-  const stays = kept || toast.action !== undefined;
+function ToastItem({ toast, dismiss }: { toast: KeyedToast; dismiss: () => void }) {
+  const [isPaused, setPaused] = useState(false);
+  const isPersistent = isPaused || toast.action !== undefined;
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new dismiss must not restart the time.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new `dismiss` must not restart the timer.
   useEffect(() => {
-    if (stays) return;
-    const timer = setTimeout(dismiss, lifeMs);
+    if (isPersistent) return;
+    const timer = setTimeout(dismiss, TOAST_DURATION_MS);
     return () => clearTimeout(timer);
-  }, [stays]);
+  }, [isPersistent]);
 
   return (
-    // biome-ignore lint/a11y/noStaticElementInteractions: being looked at only buys the message time.
+    // biome-ignore lint/a11y/noStaticElementInteractions: hover and focus only pause the timer.
     <div
       className={styles.toast}
-      onPointerEnter={() => setKept(true)}
-      onPointerLeave={() => setKept(false)}
-      onFocus={() => setKept(true)}
-      onBlur={() => setKept(false)}
+      onPointerEnter={() => setPaused(true)}
+      onPointerLeave={() => setPaused(false)}
+      onFocus={() => setPaused(true)}
+      onBlur={() => setPaused(false)}
     >
       <p className={styles.text}>{toast.text}</p>
       {toast.action && (

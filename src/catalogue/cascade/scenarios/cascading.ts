@@ -2,22 +2,22 @@
 
 import {
   choice,
+  constantLatency,
   cut,
   faults,
   link,
+  networkFaults,
+  nodeFaults,
   param,
   range,
   second,
   set,
   slider,
-  steady,
   toggle,
-  toMessages,
-  toNodes,
 } from '#/course/author';
-import { BACK_OFFS } from '#/protocols/policies/back-off';
-import { labelled } from '#/protocols/policies/knobs';
-import { ORDERS } from '#/protocols/policies/pool';
+import { QUEUE_ORDERS } from '#/protocols/policies/pool';
+import { BACKOFF_KINDS } from '#/protocols/policies/retry';
+import { labelWithValues } from '../../service/defaults';
 import { cascade } from '../defaults';
 
 const chain = ['users', 'web', 'orders', 'stock', 'database'] as const;
@@ -30,14 +30,14 @@ export default {
     'Two thousand calls per second come to the first of four tiers, each of which calls the next, and tries again twice. After ten seconds the database, which can do 3,333 requests per second, takes three times as long, for ten seconds.',
   seed: 24,
   nodes: chain.map((id, i) => ({ id, role: i === 0 ? 'client' : 'tier', x: 8 + 21 * i, y: 50 })),
-  links: chain.slice(1).map((id, i) => link(chain[i] ?? '', id, steady(500))),
+  links: chain.slice(1).map((id, i) => link(chain[i] ?? '', id, constantLatency(500))),
   script: [
     { at: 10 * second, command: set('slowdown', 3) },
     { at: 20 * second, command: set('slowdown', 1) },
   ],
   stop: { atUs: 60 * second },
   pace: 1_000_000,
-  faults: faults(toMessages, toNodes, 'set', 'invoke'),
+  faults: faults(networkFaults, nodeFaults, 'set', 'invoke'),
   knobs: [
     slider('rate', 'Calls per second', param('callsPerSecond'), range(0, 4000, 100), { default: 2000 }),
     slider('timeout', 'Database timeout', param('timeoutUs'), range(10, 500, 10, 'ms'), {
@@ -49,7 +49,7 @@ export default {
       default: 0,
     }),
     choice('back-off', 'Pause before a retry', param('backOff'), {
-      of: labelled(BACK_OFFS),
+      options: labelWithValues(BACKOFF_KINDS),
 
       default: 'exponential',
     }),
@@ -63,36 +63,36 @@ export default {
     }),
     slider('deadline', 'Deadline of a call, 0 for none', param('deadlineUs'), range(0, 5000, 100, 'ms'), {
       default: 0,
-      more: true,
+      advanced: true,
     }),
     toggle('travels', 'Requests say how long their caller waits', param('deadlineTravels'), {
       default: false,
-      more: true,
+      advanced: true,
     }),
     toggle('sheds', 'Tiers reject late requests', param('shedsLate'), {
       help: 'They can only know that a request is late if it says how long its caller waits.',
       default: false,
-      more: true,
+      advanced: true,
     }),
-    slider('room', 'Room in each queue', param('room'), range(0, 2000, 10), { default: 500, more: true }),
+    slider('room', 'Room in each queue', param('room'), range(0, 2000, 10), { default: 500, advanced: true }),
     choice('order', 'Queue order', param('order'), {
-      of: labelled(ORDERS),
+      options: labelWithValues(QUEUE_ORDERS),
 
       default: 'first in, first out',
-      more: true,
+      advanced: true,
     }),
     slider('workers', 'Workers of each tier but the last', param('workers'), range(10, 500, 10), {
       default: 240,
-      more: true,
+      advanced: true,
     }),
     choice('arrivals', 'Calls come', param('arrivals'), {
-      of: { open: 'at random, whatever happens', closed: 'from a thousand users who wait and think' },
+      options: { open: 'at random, whatever happens', closed: 'from a thousand users who wait and think' },
       default: 'open',
-      more: true,
+      advanced: true,
     }),
     slider('slowdown', 'Database slowdown', param('slowdown'), range(1, 10, 0.5, '×'), {
       default: 1,
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [

@@ -1,13 +1,13 @@
 /**
- * Users, and four services that call one another. The database can handle 83 requests per second
- * and gets 50, so it is busy for six tenths of its time, until it slows down for ten seconds.
+ * Users and a chain of four services. The database can handle 83 requests per second and gets 50, a
+ * utilization of 60 %, until it slows down for ten seconds.
  */
 
-import { choice, link, param, range, set, slider, steady, toggle } from '#/course/author';
+import { choice, constantLatency, link, param, range, set, slider, toggle } from '#/course/author';
 import { cascade } from '../defaults';
 
 const chain = ['users', 'web', 'orders', 'stock', 'database'] as const;
-const places = [
+const positions = [
   { x: 9, y: 50 },
   { x: 30, y: 50 },
   { x: 50, y: 50 },
@@ -21,9 +21,9 @@ export const fourTiers = {
   nodes: chain.map((id, i) => ({
     id,
     role: i === 0 ? 'client' : 'tier',
-    ...(places[i] as (typeof places)[number]),
+    ...(positions[i] as (typeof positions)[number]),
   })),
-  links: chain.slice(1).map((id, i) => link(chain[i] as string, id, steady(500))),
+  links: chain.slice(1).map((id, i) => link(chain[i] as string, id, constantLatency(500))),
   params: {
     callsPerSecond: 50,
     userTimeoutUs: 3_000_000,
@@ -40,16 +40,16 @@ export const fourTiers = {
     {
       id: 'slow-database',
       at: 6_000_000,
-      lastsUs: 10_000_000,
+      durationUs: 10_000_000,
       command: set('slowdown', 3),
-      ends: set('slowdown', 1),
+      endCommand: set('slowdown', 1),
     },
   ],
   knobs: [
     slider(
       'slowdown',
       'Database slower',
-      { scripted: 'slow-database', moves: 'value' },
+      { scripted: 'slow-database', adjusts: 'value' },
       range(1, 10, 0.5, '×'),
       { help: 'How many times as long the database takes for a request, from 6 s to 16 s.', default: 3 },
     ),
@@ -65,26 +65,27 @@ export const fourTiers = {
     toggle('budget', 'Retry budget', param('budget'), {
       help: 'Each service may send one retry for every ten requests. It can save up a hundred.',
       default: false,
-      more: true,
+      advanced: true,
     }),
-    slider('room', 'Room in each queue', param('room'), range(0, 1000, 1), { default: 50, more: true }),
+    slider('room', 'Room in each queue', param('room'), range(0, 1000, 1), { default: 50, advanced: true }),
     choice('order', 'Queue order', param('order'), {
-      of: { 'first in, first out': 'oldest first', 'last in, first out': 'newest first' },
+      options: { 'first in, first out': 'oldest first', 'last in, first out': 'newest first' },
       default: 'first in, first out',
-      more: true,
+      advanced: true,
     }),
     slider('user-retries', 'Retries of the users', param('userRetries'), range(0, 4, 1), {
       default: 0,
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [
     {
-      // Half of the calls, or a tenth of them, for as long would not do: the queues are full of retries.
+      // Shedding only part of the load for this long would not be enough, because the queues are full of
+      // retries.
       id: 'less',
       label: 'Reject every call for 5 seconds',
       command: set('callsPerSecond', 0),
-      later: [{ afterUs: 5_000_000, command: set('callsPerSecond', 50) }],
+      followUps: [{ afterUs: 5_000_000, command: set('callsPerSecond', 50) }],
     },
   ],
   moments: {

@@ -1,15 +1,15 @@
-/** Ninety customers in 36 s, and a storm that strikes twice. Five habits decide how the shop comes through it. */
+/** Ninety customers in 36 s, and an incident that occurs twice. Five safeguards decide how well the shop copes. */
 
-import { link, param, second, steady, toggle } from '#/course/author';
-import type { habits } from '#/protocols/checkout/habits';
-import { storms } from '#/protocols/checkout/params';
+import { constantLatency, link, param, second, toggle } from '#/course/author';
+import { INCIDENTS } from '#/protocols/checkout/params';
+import type { SAFEGUARD_NOTES } from '#/protocols/checkout/safeguards';
 import { checkout } from '../defaults';
-import { stormScript, USUAL_US } from '../storms';
+import { DEFAULT_LATENCY_US, incidentScript } from '../incidents';
 
-const usual = steady(USUAL_US);
+const defaultLink = constantLatency(DEFAULT_LATENCY_US);
 
-const habit = (id: string, sets: keyof typeof habits, label: string, help: string) =>
-  toggle(id, label, param(sets), { help, default: false });
+const safeguardToggle = (id: string, safeguard: keyof typeof SAFEGUARD_NOTES, label: string, help: string) =>
+  toggle(id, label, param(safeguard), { help, default: false });
 
 export default {
   ...checkout,
@@ -26,13 +26,13 @@ export default {
     { id: 'warehouse', role: 'warehouse', label: 'Warehouse', x: 88, y: 76 },
   ],
   links: [
-    link('customers', 'shop', usual),
-    link('train', 'shop', usual),
-    link('shop', 'payments', usual),
-    link('shop', 'warehouse', usual),
+    link('customers', 'shop', defaultLink),
+    link('train', 'shop', defaultLink),
+    link('shop', 'payments', defaultLink),
+    link('shop', 'warehouse', defaultLink),
   ],
   params: { metrics: true, storm: 'replies lost' },
-  script: stormScript,
+  script: incidentScript,
   stop: { atUs: 60 * second },
   pace: 3_000_000,
   knobs: [
@@ -40,28 +40,38 @@ export default {
       id: 'storm',
       label: 'Storm',
       bind: { param: 'storm' },
-      kind: [{ value: 'none', label: 'none' }, ...storms.map((value) => ({ value, label: value }))],
+      kind: [{ value: 'none', label: 'none' }, ...INCIDENTS.map((value) => ({ value, label: value }))],
       default: 'replies lost',
     },
-    habit('timeouts', 'timeouts', 'Timeouts', 'A call ends after 1 s, and is made once more.'),
-    habit(
+    safeguardToggle('timeouts', 'timeouts', 'Timeouts', 'A call ends after 1 s, and is made once more.'),
+    safeguardToggle(
       'retries',
       'recognises',
       'Safe retries',
       'Everybody recognises an order that they have had already.',
     ),
-    habit(
+    safeguardToggle(
       'breaker',
       'breaker',
       'Circuit breaker',
       'After five failures in a row, payments isn’t called for 1 s.',
     ),
-    habit('outbox', 'outbox', 'Outbox', 'A message to the warehouse is kept until it is confirmed.'),
-    habit('review', 'review', 'Fallacy review', 'After the first strike, the team repairs the cause.'),
+    safeguardToggle(
+      'outbox',
+      'outbox',
+      'Outbox',
+      'A message to the warehouse is kept until it is confirmed.',
+    ),
+    safeguardToggle(
+      'review',
+      'review',
+      'Fallacy review',
+      'After the first strike, the team repairs the cause.',
+    ),
   ],
-  front: ['storm', 'timeouts', 'retries', 'outbox'],
-  press: [],
+  primaryKnobs: ['storm', 'timeouts', 'retries', 'outbox'],
+  primaryActions: [],
   actions: [],
   moments: { strike: { label: 'the storm strikes', when: { type: 'command' } } },
-  teller: 'storm',
+  summarizer: 'storm',
 } as const;

@@ -1,10 +1,11 @@
 /** Four customers buy a lamp each. During the second order, the shop's server crashes between its two steps. */
 
 import {
+  bothWays,
   choice,
+  constantLatency,
   crash,
-  lasting,
-  lengthOf,
+  durationOf,
   link,
   loss,
   ms,
@@ -13,15 +14,14 @@ import {
   restart,
   second,
   slider,
-  steady,
+  timedFault,
   toggle,
-  ways,
 } from '#/course/author';
 import { checkout } from '../defaults';
 
-const links = ways('shop', 'warehouse');
+const links = bothWays('shop', 'warehouse');
 
-const buys = (name: string, at: number) =>
+const purchase = (name: string, at: number) =>
   ({ id: `${name}-buys`, at, node: 'customers', op: { f: 'buy', value: 'lamp' } }) as const;
 
 export default {
@@ -36,24 +36,32 @@ export default {
     { id: 'shop', role: 'shop', label: 'Shop', x: 50, y: 50 },
     { id: 'warehouse', role: 'warehouse', label: 'Warehouse', x: 86, y: 50 },
   ],
-  links: [link('customers', 'shop', steady(50 * ms)), link('shop', 'warehouse', steady(50 * ms))],
-  workload: [buys('ann', 500_000), buys('ben', 2_500_000), buys('cleo', 4_500_000), buys('dan', 6_500_000)],
-  script: [lasting('crash', 2500 * ms, second, crash('shop', { afterEffect: 1, on: 'order' }))],
+  links: [
+    link('customers', 'shop', constantLatency(50 * ms)),
+    link('shop', 'warehouse', constantLatency(50 * ms)),
+  ],
+  workload: [
+    purchase('ann', 500_000),
+    purchase('ben', 2_500_000),
+    purchase('cleo', 4_500_000),
+    purchase('dan', 6_500_000),
+  ],
+  script: [timedFault('crash', 2500 * ms, second, crash('shop', { afterEffect: 1, on: 'order' }))],
   stop: { atUs: 12 * second },
   pace: 800_000,
-  front: ['tells', 'lost', 'recognises'],
-  press: ['crash'],
+  primaryKnobs: ['tells', 'lost', 'recognises'],
+  primaryActions: ['crash'],
   until: { type: 'completed', nth: 4 },
   knobs: [
     choice('tells', 'Tell warehouse', param('tells'), {
-      of: { 'after saving': 'after saving', 'before saving': 'before saving', outbox: 'with outbox' },
+      options: { 'after saving': 'after saving', 'before saving': 'before saving', outbox: 'with outbox' },
       help: 'With an outbox, the shop saves the message together with the order, and sends it until the warehouse answers.',
       default: 'after saving',
     }),
-    slider('down', 'Shop is down for', lengthOf('crash'), range(0, 4, 1, 's'), {
+    slider('down', 'Shop is down for', durationOf('crash'), range(0, 4, 1, 's'), {
       help: 'How long the server is down after it has crashed during the second order. 0 s: it doesn’t crash.',
       default: 1,
-      more: true,
+      advanced: true,
     }),
     slider('lost', 'Messages lost', loss(links), range(0, 60, 10, '%'), {
       help: 'Between the shop and the warehouse.',
@@ -69,27 +77,27 @@ export default {
       id: 'crash',
       label: 'Crash the shop',
       command: crash('shop'),
-      later: [{ afterUs: second, command: restart('shop') }],
+      followUps: [{ afterUs: second, command: restart('shop') }],
       at: { type: 'sent', kind: 'order', nth: 3 },
     },
   ],
   kinds: {
-    order: { short: 'ORD', shape: 'square', words: 'order' },
-    thanks: { short: 'OK', shape: 'circle', words: 'thanks' },
-    ship: { short: 'SHIP', shape: 'hexagon', words: 'message to the warehouse' },
-    shipped: { short: 'OK', shape: 'circle', words: 'answer of the warehouse' },
+    order: { short: 'ORD', shape: 'square', label: 'order' },
+    thanks: { short: 'OK', shape: 'circle', label: 'thanks' },
+    ship: { short: 'SHIP', shape: 'hexagon', label: 'message to the warehouse' },
+    shipped: { short: 'OK', shape: 'circle', label: 'answer of the warehouse' },
   },
   moments: {
     saved: { label: 'order 2 is saved', when: { type: 'persisted', key: 'orders', nth: 2 } },
     back: { label: 'the shop is back', when: { type: 'restarted', node: 'shop' } },
   },
-  teller: 'parcels',
+  summarizer: 'parcels',
   checks: ['thanks mean an order'],
-  leavesOut: ['A customer whose order gets no answer doesn’t try again.'],
+  limitations: ['A customer whose order gets no answer doesn’t try again.'],
   observe: 'parcels',
   explore: {
     ...{ maxCrashes: 1, mayCrash: ['shop'], depth: 60, states: 100_000 },
-    workload: [buys('ann', 0)],
+    workload: [purchase('ann', 0)],
     params: { sendsMost: 2 },
   },
 } as const;

@@ -1,9 +1,10 @@
 /** Three servers and a monitor. One crashes, one freezes, one is unplugged, all at the same moment. */
 
 import {
+  bothWays,
+  constantLatency,
   crash,
   cut,
-  lasting,
   link,
   loss,
   ms,
@@ -13,18 +14,17 @@ import {
   restart,
   second,
   slider,
-  steady,
-  ways,
+  timedFault,
 } from '#/course/author';
-import { ask } from '../defaults';
+import { failureDetector } from '../defaults';
 
 const servers = ['A', 'B', 'C'] as const;
 const fromServers = servers.map((from) => ({ from, to: 'monitor' }));
-const cableOfC = ways('monitor', 'C');
-const lasts = (scripted: string) => ({ scripted, moves: 'length', scale: 1_000_000 }) as const;
+const cableOfC = bothWays('monitor', 'C');
+const durationOf = (scripted: string) => ({ scripted, adjusts: 'length', scale: 1_000_000 }) as const;
 
 export default {
-  ...ask,
+  ...failureDetector,
   name: 'heartbeats',
   title: 'Dead, or just slow?',
   summary:
@@ -36,17 +36,17 @@ export default {
     { id: 'B', role: 'answerer', x: 82, y: 50 },
     { id: 'C', role: 'answerer', x: 66, y: 74 },
   ],
-  links: servers.map((server) => link('monitor', server, steady(5 * ms))),
+  links: servers.map((server) => link('monitor', server, constantLatency(5 * ms))),
   params: { firstUs: 250_000, everyUs: 500_000, patienceUs: 400_000, limit: 4 },
   script: [
-    lasting('crash', 3 * second, 60 * second, crash('A')),
-    lasting('freeze', 3 * second, 4 * second, pause('B')),
-    lasting('cable', 3 * second, 4 * second, cut(cableOfC)),
+    timedFault('crash', 3 * second, 60 * second, crash('A')),
+    timedFault('freeze', 3 * second, 4 * second, pause('B')),
+    timedFault('cable', 3 * second, 4 * second, cut(cableOfC)),
   ],
   stop: { atUs: 12 * second },
   pace: 1_200_000,
-  // How long the monitor waits is the point.
-  fold: false,
+  // Don't skip idle time: the wait is what the scenario shows.
+  compressIdleTime: false,
   knobs: [
     slider('limit', 'Missed answers', param('limit'), range(1, 12, 1), {
       help: 'After so many missed answers in a row, the monitor declares a server dead.',
@@ -55,7 +55,7 @@ export default {
     {
       id: 'frozen',
       label: 'B is frozen for',
-      bind: lasts('freeze'),
+      bind: durationOf('freeze'),
       kind: range(0, 8, 0.5, 's'),
       default: 4,
     },
@@ -63,22 +63,22 @@ export default {
     {
       id: 'unplugged',
       label: 'C is unplugged for',
-      bind: lasts('cable'),
+      bind: durationOf('cable'),
       kind: range(0, 8, 0.5, 's'),
       default: 4,
-      more: true,
+      advanced: true,
     },
     {
       id: 'down',
       label: 'A is down for',
-      bind: lasts('crash'),
+      bind: durationOf('crash'),
       kind: range(0, 60, 1, 's'),
       default: 60,
-      more: true,
+      advanced: true,
     },
   ],
-  front: ['limit', 'frozen', 'lost'],
-  press: [],
+  primaryKnobs: ['limit', 'frozen', 'lost'],
+  primaryActions: [],
   actions: [
     { id: 'crash', label: 'Crash C', command: crash('C'), undo: 'restart' },
     { id: 'restart', label: 'Restart C', command: restart('C') },
@@ -87,5 +87,5 @@ export default {
     crashed: { label: 'A crashes', when: { type: 'crashed', node: 'A' } },
     verdict: { label: 'A is declared dead', when: { type: 'persisted', key: 'verdicts', holding: 'A' } },
   },
-  teller: 'verdicts',
+  summarizer: 'verdicts',
 } as const;

@@ -1,9 +1,9 @@
-/** Three servers of a bank, and a fourth if you like. The one that gives the order tells them different things. */
+/** Three bank servers, optionally four. The commander sends conflicting orders. */
 
-import { choice, link, ms, param, second, steady, toggle } from '#/course/author';
+import { choice, constantLatency, link, ms, param, second, toggle } from '#/course/author';
 import { generals } from '../defaults';
 
-const near = steady(10 * ms);
+const linkRules = constantLatency(10 * ms);
 export default {
   ...generals,
   name: 'pay-or-not',
@@ -18,27 +18,27 @@ export default {
     { id: 'D', role: 'lieutenant', x: 70, y: 0 },
   ],
   links: [
-    link('A', 'B', near),
-    // C is a little further away, so that one server decides after the other.
-    link('A', 'C', steady(12 * ms)),
-    link('A', 'D', near),
-    link('B', 'C', near),
-    link('B', 'D', near),
-    link('C', 'D', near),
+    link('A', 'B', linkRules),
+    // C is slightly further away, so the lieutenants decide at different times.
+    link('A', 'C', constantLatency(12 * ms)),
+    link('A', 'D', linkRules),
+    link('B', 'C', linkRules),
+    link('B', 'D', linkRules),
+    link('C', 'D', linkRules),
   ],
   params: { commanderLies: 'C' },
   workload: [{ id: 'order', at: 5 * ms, node: 'A', op: { f: 'order', value: 'pay' } }],
   stop: { atUs: second },
-  front: ['a-lies', 'c-lies', 'fourth', 'signed'],
-  press: [],
+  primaryKnobs: ['a-lies', 'c-lies', 'fourth', 'signed'],
+  primaryActions: [],
   knobs: [
     choice('a-lies', 'A lies to', param('commanderLies'), {
-      of: { nobody: 'nobody', C: 'C', D: 'D' },
+      options: { nobody: 'nobody', C: 'C', D: 'D' },
       help: 'This server hears the opposite of what A has decided.',
       default: 'C',
     }),
     choice('c-lies', 'C lies to', param('lieutenantLies'), {
-      of: { nobody: 'nobody', 'C to B': 'B', 'C to D': 'D' },
+      options: { nobody: 'nobody', 'C to B': 'B', 'C to D': 'D' },
       help: 'C tells this server the opposite of what A said to C.',
       default: 'nobody',
     }),
@@ -48,14 +48,14 @@ export default {
       default: false,
     }),
     choice('in-doubt', 'If the answers are a tie', param('inDoubt'), {
-      of: { 'do as told': 'do what A told it', 'don’t pay': 'don’t pay' },
+      options: { 'do as told': 'do what A told it', 'don’t pay': 'don’t pay' },
       help: 'What a server does if as many say “pay” as “don’t pay”.',
       default: 'do as told',
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [],
   moments: { told: { label: 'everybody has an order', when: { type: 'delivered', kind: 'order', nth: 2 } } },
-  teller: 'payments',
+  summarizer: 'payments',
   explore: { depth: 40, states: 50_000 },
 } as const;

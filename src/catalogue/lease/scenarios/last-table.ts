@@ -1,9 +1,9 @@
-/** Two guests, two servers, one table. The server in charge freezes, and a second one takes over. */
+/** Two servers compete to book the last table. The lock holder pauses past its lease, and the other takes over. */
 
 import {
   choice,
-  lasting,
-  lengthOf,
+  constantLatency,
+  durationOf,
   link,
   ms,
   param,
@@ -11,14 +11,14 @@ import {
   range,
   second,
   slider,
-  steady,
+  timedFault,
   toggle,
 } from '#/course/author';
 import { lease } from '../defaults';
 
-const books = (id: string, at: number, node: string, value: string) =>
+const createBooking = (id: string, at: number, node: string, value: string) =>
   ({ id, at, node, op: { f: 'book', value } }) as const;
-const near = steady(5 * ms);
+const linkRules = constantLatency(5 * ms);
 
 export default {
   ...lease,
@@ -33,24 +33,30 @@ export default {
     { id: 'B', role: 'server', x: 90, y: 50 },
     { id: 'storage', role: 'storage', label: 'Storage', x: 63, y: 50 },
   ],
-  links: ['A', 'B'].flatMap((server) => [link('lock', server, near), link(server, 'storage', near)]),
-  workload: [books('nora-books', 500_000, 'A', 'Nora'), books('bob-books', 1_000_000, 'B', 'Bob')],
-  script: [lasting('freeze', 600 * ms, 5 * second, pause('A'))],
+  links: ['A', 'B'].flatMap((server) => [
+    link('lock', server, linkRules),
+    link(server, 'storage', linkRules),
+  ]),
+  workload: [
+    createBooking('nora-books', 500_000, 'A', 'Nora'),
+    createBooking('bob-books', 1_000_000, 'B', 'Bob'),
+  ],
+  script: [timedFault('freeze', 600 * ms, 5 * second, pause('A'))],
   stop: { atUs: 15 * second },
   until: { type: 'delivered', kind: 'release', nth: 2 },
-  front: ['lease', 'freeze', 'checks'],
-  press: [],
+  primaryKnobs: ['lease', 'freeze', 'checks'],
+  primaryActions: [],
   knobs: [
     slider('lease', 'Lease', param('leaseUs'), range(1, 10, 0.5, 's'), {
       help: 'How long a server may keep the lock.',
       default: 3,
     }),
-    slider('freeze', 'A freezes for', lengthOf('freeze'), range(0, 10, 0.5, 's'), {
+    slider('freeze', 'A freezes for', durationOf('freeze'), range(0, 10, 0.5, 's'), {
       help: 'Server A freezes after it has read that the table is free.',
       default: 5,
     }),
     choice('checks', 'Storage checks', param('checks'), {
-      of: {
+      options: {
         nothing: 'nothing',
         'all numbers': 'lock numbers',
         'numbers of writes': 'lock numbers on writes',
@@ -61,7 +67,7 @@ export default {
     }),
     toggle('looks', 'Servers check their lease before they book', param('looks'), {
       default: false,
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [],
@@ -69,6 +75,6 @@ export default {
     'second lock': { label: 'B gets the lock', when: { type: 'delivered', to: 'B', kind: 'lock' } },
     'A wakes up': { label: 'A wakes up', when: { type: 'resumed', node: 'A' } },
   },
-  teller: 'tables',
+  summarizer: 'tables',
   explore: { depth: 80, states: 100_000 },
 } as const;

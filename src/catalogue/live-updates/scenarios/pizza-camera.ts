@@ -1,12 +1,12 @@
-/** Sam watches the oven on a tablet, over a link that carries just enough. */
+/** Sam watches the oven on a tablet, over a link with just enough bandwidth. */
 
 import { link, ms, param, range, second, slider } from '#/course/author';
-import { news } from '../defaults';
+import { liveUpdates } from '../defaults';
 
-const way = [{ from: 'camera', to: 'tablet' }] as const;
+const uplink = [{ from: 'camera', to: 'tablet' }] as const;
 
 export default {
-  ...news,
+  ...liveUpdates,
   name: 'pizza-camera',
   title: 'A camera over the oven',
   summary:
@@ -19,24 +19,24 @@ export default {
   links: [link('camera', 'tablet', { latency: { profile: 'constant', us: 20 * ms }, fifo: true })],
   params: { pictureEveryUs: 1_000_000, doneAtUs: 80_000_000, burntAtUs: 90_000_000 },
   stop: { atUs: 120 * second },
-  fold: false,
+  compressIdleTime: false,
   knobs: [
     slider('picture', 'Picture', param('pictureBytes'), range(50, 300, 5, 'kB'), { default: 120 }),
     slider(
       'link',
       'Link',
-      { bandwidth: 'bytes a second', queueLimit: 100, links: way },
+      { bandwidth: 'bytes-per-second', queueLimit: 100, links: uplink },
       range(50, 500, 5, 'kB/s'),
       { default: 125 },
     ),
-    slider('buffer', 'Pictures in the buffer', { queue: 'messages', links: way }, range(1, 100, 1), {
+    slider('buffer', 'Pictures in the buffer', { queue: 'messages', links: uplink }, range(1, 100, 1), {
       help: 'How many pictures can wait for the link. If one more comes, it is dropped.',
       default: 100,
     }),
   ],
-  front: ['picture', 'link', 'buffer'],
-  actions: [{ id: 'sharper', label: 'Sharper pictures', turn: { picture: 150 } }],
-  press: ['sharper'],
+  primaryKnobs: ['picture', 'link', 'buffer'],
+  actions: [{ id: 'sharper', label: 'Sharper pictures', setKnobs: { picture: 150 } }],
+  primaryActions: ['sharper'],
   moments: { seen: { label: 'Sam sees that the pizza is done', when: { type: 'persisted', key: 'seen' } } },
-  teller: 'oven',
+  summarizer: 'oven',
 } as const;

@@ -1,13 +1,23 @@
-/** Nora’s phone asks again and again where her pizza is. */
+/** Nora’s phone polls for the location of her pizza. */
 
-import { choice, faults, link, ms, param, range, slider, steady, toMessages } from '#/course/author';
-import { news } from '../defaults';
+import {
+  choice,
+  constantLatency,
+  faults,
+  link,
+  ms,
+  networkFaults,
+  param,
+  range,
+  slider,
+} from '#/course/author';
+import { liveUpdates } from '../defaults';
 
-const report = (at: number, what: string) =>
-  ({ at, node: 'courier', op: { f: 'report', value: what } }) as const;
+const report = (at: number, status: string) =>
+  ({ at, node: 'courier', op: { f: 'report', value: status } }) as const;
 
 export default {
-  ...news,
+  ...liveUpdates,
   name: 'pizza-tracker',
   title: 'Where is my pizza?',
   summary:
@@ -18,15 +28,18 @@ export default {
     { id: 'tracker', role: 'tracker', label: 'Tracker', x: 50, y: 50 },
     { id: 'courier', role: 'source', label: 'Courier', x: 85, y: 50 },
   ],
-  links: [link('phone', 'tracker', steady(50 * ms)), link('tracker', 'courier', steady(50 * ms))],
+  links: [
+    link('phone', 'tracker', constantLatency(50 * ms)),
+    link('tracker', 'courier', constantLatency(50 * ms)),
+  ],
   workload: [
     report(5_300_000, 'left the shop'),
     report(35_700_000, 'in your street'),
     report(50_400_000, 'at the door'),
   ],
   stop: { atUs: 60500 * ms },
-  fold: false,
-  faults: faults(toMessages, 'set', 'invoke'),
+  compressIdleTime: false,
+  faults: faults(networkFaults, 'set', 'invoke'),
   knobs: [
     slider('ask-every', 'Ask every', param('askEveryUs'), range(1, 30, 1, 's'), { default: 1 }),
     slider('answer', 'Answer', param('answerBytes'), range(1, 50, 1, 'kB'), {
@@ -34,19 +47,19 @@ export default {
       default: 20,
     }),
     choice('learns', 'Nora’s phone', param('learns'), {
-      of: { asks: 'asks', 'is told': 'is told', both: 'is told, and asks' },
+      options: { asks: 'asks', 'is told': 'is told', both: 'is told, and asks' },
       default: 'asks',
     }),
   ],
-  front: ['ask-every', 'answer', 'learns'],
-  actions: [{ id: 'tell', label: 'Tell me instead', turn: { learns: 'is told' } }],
-  press: ['tell'],
+  primaryKnobs: ['ask-every', 'answer', 'learns'],
+  actions: [{ id: 'tell', label: 'Tell me instead', setKnobs: { learns: 'is told' } }],
+  primaryActions: ['tell'],
   kinds: {
-    question: { short: '?', shape: 'square', words: 'question' },
-    answer: { short: 'ANS', shape: 'circle', words: 'answer' },
-    change: { short: 'NEW', shape: 'hexagon', words: 'change' },
-    report: { short: 'REP', shape: 'diamond', words: 'report' },
+    question: { short: '?', shape: 'square', label: 'question' },
+    answer: { short: 'ANS', shape: 'circle', label: 'answer' },
+    change: { short: 'NEW', shape: 'hexagon', label: 'change' },
+    report: { short: 'REP', shape: 'diamond', label: 'report' },
   },
   moments: { news: { label: 'the courier reports', when: { type: 'sent', kind: 'report' } } },
-  teller: 'bill',
+  summarizer: 'bill',
 } as const;

@@ -1,8 +1,10 @@
 /** A pizza shop’s three servers, a door and four logs. Which line comes first? */
 
 import {
+  bothWays,
   choice,
-  clockOf,
+  clockOffsetOf,
+  constantLatency,
   invoke,
   latency,
   link,
@@ -11,16 +13,14 @@ import {
   range,
   second,
   slider,
-  steady,
-  ways,
 } from '#/course/author';
-import { relay } from '../defaults';
+import { logicalClocks } from '../defaults';
 
-const says = (id: string, at: number, node: string, f: string, value: string) =>
+const operation = (id: string, at: number, node: string, f: string, value: string) =>
   ({ id, at, node, op: { f, value } }) as const;
 
 export default {
-  ...relay,
+  ...logicalClocks,
   name: 'pizza-logs',
   title: 'Four logs in one list',
   summary:
@@ -33,9 +33,9 @@ export default {
     { id: 'door', role: 'server', label: 'Door', x: 18, y: 76 },
   ],
   links: [
-    link('shop', 'payment', steady(40 * ms)),
-    link('payment', 'kitchen', steady(40 * ms)),
-    link('kitchen', 'door', steady(40 * ms)),
+    link('shop', 'payment', constantLatency(40 * ms)),
+    link('payment', 'kitchen', constantLatency(40 * ms)),
+    link('kitchen', 'door', constantLatency(40 * ms)),
   ],
   durable: {
     shop: { task: { says: 'ordered', next: 'payment' } },
@@ -44,28 +44,32 @@ export default {
     door: { task: { says: 'opened' } },
   },
   workload: [
-    says('first-order', 600_000, 'shop', 'order', 'pizza 1'),
-    says('second-order', 1_100_000, 'shop', 'order', 'pizza 2'),
-    says('door-opens', 1_600_000, 'door', 'open', 'door'),
+    operation('first-order', 600_000, 'shop', 'order', 'pizza 1'),
+    operation('second-order', 1_100_000, 'shop', 'order', 'pizza 2'),
+    operation('door-opens', 1_600_000, 'door', 'open', 'door'),
   ],
   stop: { atUs: 3 * second },
-  front: ['payment-clock', 'latency', 'sort'],
-  press: ['unlock'],
+  primaryKnobs: ['payment-clock', 'latency', 'sort'],
+  primaryActions: ['unlock'],
   until: { type: 'persisted', node: 'door' },
   knobs: [
-    slider('payment-clock', 'Payment’s clock', clockOf('payment'), range(-500, 500, 10, 'ms'), {
+    slider('payment-clock', 'Payment’s clock', clockOffsetOf('payment'), range(-500, 500, 10, 'ms'), {
       help: 'How far it is off. Below zero it is slow, above zero it is fast.',
       default: -200,
     }),
     slider(
       'latency',
       'Message delay',
-      latency([...ways('shop', 'payment'), ...ways('payment', 'kitchen'), ...ways('kitchen', 'door')]),
+      latency([
+        ...bothWays('shop', 'payment'),
+        ...bothWays('payment', 'kitchen'),
+        ...bothWays('kitchen', 'door'),
+      ]),
       range(10, 200, 10, 'ms'),
       { help: 'How long every message takes.', default: 40 },
     ),
     choice('sort', 'Sort by', param('sort'), {
-      of: { clock: 'Clock', number: 'Number' },
+      options: { clock: 'Clock', number: 'Number' },
       help: 'Which stamp puts the lines of the merged log in order. Equal stamps: Shop, Payment, Kitchen, Door.',
       default: 'clock',
     }),

@@ -1,10 +1,11 @@
-/** Kim and Sam share a shopping list on two phones. Both phones are offline while they change it. */
+/** Kim and Sam edit a shared shopping list while both phones are offline. */
 
 import {
+  bothWays,
   choice,
+  constantLatency,
   cut,
-  lasting,
-  lengthOf,
+  durationOf,
   link,
   ms,
   param,
@@ -12,17 +13,16 @@ import {
   second,
   slider,
   startOf,
-  steady,
-  ways,
+  timedFault,
 } from '#/course/author';
-import { first } from '#/protocols/or-set/payload';
+import { createPayload } from '#/protocols/or-set/payload';
 import { sharedList } from '../defaults';
 
-const between = ways('kim', 'sam');
-const list = first('cheese');
+const phoneLinks = bothWays('kim', 'sam');
+const list = createPayload('cheese');
 
 const edit = (f: string, value: string) => ({ f, value }) as const;
-const press = (id: string, label: string, node: string, op: ReturnType<typeof edit>) =>
+const createAction = (id: string, label: string, node: string, op: ReturnType<typeof edit>) =>
   ({ id, label, command: { verb: 'invoke', node, op } }) as const;
 
 export default {
@@ -36,19 +36,19 @@ export default {
     { id: 'kim', role: 'replica', label: 'Kim', x: 20, y: 50 },
     { id: 'sam', role: 'replica', label: 'Sam', x: 80, y: 50 },
   ],
-  links: [link('kim', 'sam', steady(50 * ms))],
+  links: [link('kim', 'sam', constantLatency(50 * ms))],
   params: { versions: 'wall clock', againUs: 1_000_000 },
   durable: { kim: { list }, sam: { list } },
   workload: [
     { id: 'kim-deletes', at: second, node: 'kim', op: edit('remove', 'cheese') },
     { id: 'sam-adds', at: 2 * second, node: 'sam', op: edit('add', 'ham') },
   ],
-  script: [lasting('offline', 500 * ms, 2 * second, cut(between))],
+  script: [timedFault('offline', 500 * ms, 2 * second, cut(phoneLinks))],
   stop: { atUs: 12 * second },
-  front: ['offline', 'sam', 'merge'],
-  press: [],
+  primaryKnobs: ['offline', 'sam', 'merge'],
+  primaryActions: [],
   knobs: [
-    slider('offline', 'Offline for', lengthOf('offline'), range(0, 6, 0.5, 's'), {
+    slider('offline', 'Offline for', durationOf('offline'), range(0, 6, 0.5, 's'), {
       help: 'How long the phones have no connection, from 0.5 s on.',
       default: 2,
     }),
@@ -57,7 +57,7 @@ export default {
       default: 2,
     }),
     choice('merge', 'Phones keep', param('merge'), {
-      of: {
+      options: {
         'last writer wins': 'latest list',
         'grow-only set': 'both lists',
         'observed-remove set': 'all changes',
@@ -67,9 +67,9 @@ export default {
     }),
   ],
   actions: [
-    press('sam-cheese', 'Sam adds cheese', 'sam', edit('add', 'cheese')),
-    press('kim-cheese', 'Kim adds cheese', 'kim', edit('add', 'cheese')),
-    press('sam-deletes', 'Sam deletes cheese', 'sam', edit('remove', 'cheese')),
+    createAction('sam-cheese', 'Sam adds cheese', 'sam', edit('add', 'cheese')),
+    createAction('kim-cheese', 'Kim adds cheese', 'kim', edit('add', 'cheese')),
+    createAction('sam-deletes', 'Sam deletes cheese', 'sam', edit('remove', 'cheese')),
   ],
   moments: {
     deleted: { label: 'Kim deletes the cheese', when: { type: 'completed', op: 'kim-deletes' } },
@@ -87,8 +87,11 @@ export default {
   },
   checks: ['the lists agree', 'nothing added gets lost', 'nothing deleted comes back'],
   explore: {
-    ...{ maxDuplicated: 1, maxCrashes: 1, depth: 60, states: 100_000 },
-    // Each list is sent once, and answered.
+    maxDuplicated: 1,
+    maxCrashes: 1,
+    depth: 60,
+    states: 100_000,
+    // No resends, which keeps the state space finite.
     params: { versions: 'counter', againUs: 0 },
   },
 } as const;

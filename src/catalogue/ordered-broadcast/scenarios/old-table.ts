@@ -1,13 +1,13 @@
 /** Three colleagues, one question and one answer. The answer overtakes the question, and a table is deleted. */
 
 import { choice, latency, link, ms, param, range, second, slider } from '#/course/author';
-import { posts } from '../defaults';
+import { orderedBroadcast } from '../defaults';
 
-const says = (id: string, at: number, node: string, value: string) =>
+const post = (id: string, at: number, node: string, value: string) =>
   ({ id, at, node, op: { f: 'post', value } }) as const;
 
 export default {
-  ...posts,
+  ...orderedBroadcast,
   name: 'old-table',
   title: 'A question that comes too late',
   summary:
@@ -28,13 +28,13 @@ export default {
     Cem: { habit: { to: 'Yes.', says: 'Deleted.', unless: 'Still used?', afterUs: second } },
   },
   workload: [
-    says('cem-asks', 200_000, 'Cem', 'Delete it?'),
-    says('ann-asks', 1_000_000, 'Ann', 'Still used?'),
+    post('cem-asks', 200_000, 'Cem', 'Delete it?'),
+    post('ann-asks', 1_000_000, 'Ann', 'Still used?'),
   ],
   stop: { atUs: 10 * second },
-  fold: false,
-  front: ['ann-to-cem', 'reply', 'hold'],
-  press: [],
+  compressIdleTime: false,
+  primaryKnobs: ['ann-to-cem', 'reply', 'hold'],
+  primaryActions: [],
   knobs: [
     slider('ann-to-cem', 'Ann to Cem', latency([{ from: 'Ann', to: 'Cem' }]), range(0.1, 8, 0.1, 's'), {
       help: 'How long Ann’s messages to Cem take. All other messages take 0.1 s.',
@@ -45,21 +45,21 @@ export default {
       default: 2,
     }),
     choice('hold', 'Replies shown', param('order'), {
-      of: { 'as it arrives': 'At once', 'causes first': 'After question' },
+      options: { 'as it arrives': 'At once', 'causes first': 'After question' },
       help: 'Whether a reply waits until its question is on the same screen.',
       default: 'as it arrives',
     }),
   ],
   actions: [],
-  kinds: { post: { short: 'MSG', shape: 'square', words: 'message' } },
+  kinds: { post: { short: 'MSG', shape: 'square', label: 'message' } },
   moments: {
     asked: { label: 'Ann asks', when: { type: 'invoked', node: 'Ann' } },
     answered: { label: 'Cem sees the answer', when: { type: 'persisted', node: 'Cem', holding: 'Yes.' } },
   },
   verdicts: [{ property: 'no reply comes first', yes: 'Causal', no: 'Not causal' }],
-  teller: 'conversation',
+  summarizer: 'conversation',
   explore: {
     ...{ maxDuplicated: 1, depth: 60, states: 100_000 },
-    workload: [says('ann-asks', 0, 'Ann', 'Still used?')],
+    workload: [post('ann-asks', 0, 'Ann', 'Still used?')],
   },
 } as const;

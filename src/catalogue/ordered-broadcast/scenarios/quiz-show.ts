@@ -1,23 +1,23 @@
 /** Two players press their buzzers, each in another city. Who was first? */
 
 import {
+  bothWays,
   choice,
+  constantLatency,
   cut,
+  heal,
   latency,
   link,
-  mend,
   ms,
   param,
   range,
   second,
   slider,
-  steady,
-  ways,
 } from '#/course/author';
-import { posts } from '../defaults';
+import { orderedBroadcast } from '../defaults';
 
 export default {
-  ...posts,
+  ...orderedBroadcast,
   name: 'quiz-show',
   title: 'Two buzzers, two screens',
   summary:
@@ -27,35 +27,35 @@ export default {
     { id: 'Oslo', role: 'screen', x: 22, y: 50 },
     { id: 'Lisbon', role: 'screen', x: 78, y: 50 },
   ],
-  links: [link('Oslo', 'Lisbon', steady(30 * ms))],
+  links: [link('Oslo', 'Lisbon', constantLatency(30 * ms))],
   workload: [
     { id: 'ann-buzzes', at: 10 * ms, node: 'Oslo', op: { f: 'buzz', value: 'Ann' } },
     { id: 'ben-buzzes', at: 20 * ms, node: 'Lisbon', op: { f: 'buzz', value: 'Ben' } },
   ],
   stop: { atUs: second },
-  front: ['gap', 'latency', 'order'],
-  press: [],
+  primaryKnobs: ['gap', 'latency', 'order'],
+  primaryActions: [],
   knobs: [
     slider(
       'gap',
       'Ben buzzes after',
-      { scripted: 'ben-buzzes', moves: 'start', fromUs: 10 * ms },
+      { scripted: 'ben-buzzes', adjusts: 'start', fromUs: 10 * ms },
       range(0, 100, 5, 'ms'),
       { help: 'How long after Ann Ben presses his buzzer.', default: 10 },
     ),
-    slider('latency', 'Message delay', latency(ways('Oslo', 'Lisbon')), range(5, 200, 5, 'ms'), {
+    slider('latency', 'Message delay', latency(bothWays('Oslo', 'Lisbon')), range(5, 200, 5, 'ms'), {
       help: 'How long a message between Oslo and Lisbon takes.',
       default: 30,
     }),
     choice('order', 'Order set by', param('order'), {
-      of: { 'as it arrives': 'Nobody', 'by the first': 'Oslo', 'by the last': 'Lisbon' },
+      options: { 'as it arrives': 'Nobody', 'by the first': 'Oslo', 'by the last': 'Lisbon' },
       help: 'Which server gives every buzz its number. All screens follow these numbers.',
       default: 'as it arrives',
     }),
   ],
   actions: [
-    { id: 'cut', label: 'Cut the link', command: cut(ways('Oslo', 'Lisbon')), undo: 'mend' },
-    { id: 'mend', label: 'Repair the link', command: mend(ways('Oslo', 'Lisbon')) },
+    { id: 'cut', label: 'Cut the link', command: cut(bothWays('Oslo', 'Lisbon')), undo: 'mend' },
+    { id: 'mend', label: 'Repair the link', command: heal(bothWays('Oslo', 'Lisbon')) },
   ],
   moments: {
     ann: { label: 'Ann buzzes', when: { type: 'invoked', node: 'Oslo' } },
@@ -68,6 +68,6 @@ export default {
       no: 'Not sequentially consistent',
     },
   ],
-  teller: 'winners',
+  summarizer: 'winners',
   explore: { maxDuplicated: 1, depth: 40, states: 50_000 },
 } as const;

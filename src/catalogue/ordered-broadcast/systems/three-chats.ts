@@ -1,11 +1,21 @@
-/** Three people plan their dinner in one chat, each at a server of their own. How much the servers promise is one setting. */
+/** Three people plan dinner in one chat, each on a different server. One knob selects the consistency model. */
 
-import { choice, latency, link, ms, param, range, second, slider, startOf, steady } from '#/course/author';
+import {
+  choice,
+  constantLatency,
+  latency,
+  link,
+  ms,
+  param,
+  range,
+  second,
+  slider,
+  startOf,
+} from '#/course/author';
 import { chat } from '../defaults';
 
-const takes = (us: number) => steady(us);
-const says = (node: string, value: string) => ({ node, op: { f: 'append', value } });
-const looks = (node: string) => ({ node, op: { f: 'get' } });
+const write = (node: string, value: string) => ({ node, op: { f: 'append', value } });
+const read = (node: string) => ({ node, op: { f: 'get' } });
 
 export const threeChats = {
   ...chat,
@@ -16,29 +26,29 @@ export const threeChats = {
     { id: 'Cem', role: 'screen', x: 82, y: 70 },
   ],
   links: [
-    link('Ann', 'Bob', takes(30_000)),
-    link('Ann', 'Cem', takes(30_000)),
-    { between: ['Bob', 'Cem'], rules: takes(150_000), back: takes(30_000) },
+    link('Ann', 'Bob', constantLatency(30_000)),
+    link('Ann', 'Cem', constantLatency(30_000)),
+    { between: ['Bob', 'Cem'], rules: constantLatency(150_000), back: constantLatency(30_000) },
   ],
   params: { order: 'one copy' },
   workload: [
-    { id: 'ann-writes', at: 10 * ms, ...says('Ann', 'Pizza?') },
-    { id: 'bob-writes', at: 20 * ms, ...says('Bob', 'Sushi?') },
-    { id: 'ann-looks', at: 80 * ms, ...looks('Ann') },
-    { id: 'cem-looks', at: 160 * ms, ...looks('Cem') },
-    { id: 'bob-looks', at: 190 * ms, ...looks('Bob') },
+    { id: 'ann-writes', at: 10 * ms, ...write('Ann', 'Pizza?') },
+    { id: 'bob-writes', at: 20 * ms, ...write('Bob', 'Sushi?') },
+    { id: 'ann-looks', at: 80 * ms, ...read('Ann') },
+    { id: 'cem-looks', at: 160 * ms, ...read('Cem') },
+    { id: 'bob-looks', at: 190 * ms, ...read('Bob') },
   ],
   script: [
     {
       when: { type: 'completed', op: 'ann-looks' },
       afterUs: 10 * ms,
-      command: { verb: 'invoke', ...says('Ann', 'OK.') },
+      command: { verb: 'invoke', ...write('Ann', 'OK.') },
     },
   ],
   stop: { atUs: 2 * second },
   knobs: [
     choice('promise', 'Promise', param('order'), {
-      of: {
+      options: {
         'one copy': 'One copy',
         'by the first': 'One order',
         'causes first': 'Causes first',

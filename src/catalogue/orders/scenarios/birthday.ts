@@ -1,22 +1,22 @@
 /** A comment, written on a train. The server shows it, and its answer gets lost in a tunnel. */
 
 import {
+  bothWays,
+  constantLatency,
   cut,
+  durationOf,
   invoke,
-  lasting,
-  lengthOf,
   link,
   ms,
   range,
   second,
   slider,
-  steady,
-  ways,
+  timedFault,
 } from '#/course/author';
 import { comments } from '../defaults';
-import { lost, memory, sends, timeout } from '../words';
+import { deduplicationKnob, lossKnob, sendModeKnob, timeoutKnob } from '../knobs';
 
-const both = ways('phone', 'server');
+const bothDirections = bothWays('phone', 'server');
 
 export default {
   ...comments,
@@ -29,20 +29,20 @@ export default {
     { id: 'phone', role: 'app', label: 'Phone', x: 18, y: 50 },
     { id: 'server', role: 'kitchen', label: 'Server', x: 82, y: 50 },
   ],
-  links: [link('phone', 'server', steady(150 * ms))],
+  links: [link('phone', 'server', constantLatency(150 * ms))],
   workload: [{ id: 'you-write', at: 100 * ms, node: 'phone', op: { f: 'comment' } }],
-  script: [lasting('tunnel', 300 * ms, 500 * ms, cut(both))],
+  script: [timedFault('tunnel', 300 * ms, 500 * ms, cut(bothDirections))],
   stop: { atUs: 40 * second },
-  fold: false,
-  front: ['no-signal', 'after-timeout', 'memory'],
-  press: ['again'],
+  compressIdleTime: false,
+  primaryKnobs: ['no-signal', 'after-timeout', 'memory'],
+  primaryActions: ['again'],
   knobs: [
-    slider('no-signal', 'No signal for', lengthOf('tunnel'), range(0, 3, 0.5, 's'), {
+    slider('no-signal', 'No signal for', durationOf('tunnel'), range(0, 3, 0.5, 's'), {
       help: 'How long your phone can’t reach the server. It begins while the answer is on its way.',
       default: 0.5,
     }),
     {
-      ...sends,
+      ...sendModeKnob,
       id: 'after-timeout',
       label: 'After a timeout',
       help: 'What your phone does if no answer has come after 1 s.',
@@ -54,7 +54,7 @@ export default {
       default: 'once',
     },
     {
-      ...memory,
+      ...deduplicationKnob,
       label: 'Repeated comment',
       help: 'What the server does if a comment arrives again: it shows it again, or it recognises its number and ignores it.',
       kind: [
@@ -62,8 +62,8 @@ export default {
         { value: 'with the work', label: 'ignored' },
       ],
     },
-    { ...lost(both), default: 0, more: true },
-    { ...timeout, help: 'How long your phone waits for an answer.', default: 1000, more: true },
+    { ...lossKnob(bothDirections), default: 0, advanced: true },
+    { ...timeoutKnob, help: 'How long your phone waits for an answer.', default: 1000, advanced: true },
   ],
   actions: [
     {
@@ -78,8 +78,8 @@ export default {
     shown: { label: 'friends see the comment', when: { type: 'persisted', key: 'ledger' } },
     again: { label: 'the comment is sent again', when: { type: 'sent', kind: 'order', nth: 2 } },
   },
-  teller: 'posted',
-  truth: { client: 'phone', server: 'server', key: 'ledger', unit: 'comment' },
+  summarizer: 'posted',
+  groundTruth: { client: 'phone', server: 'server', key: 'ledger', unit: 'comment' },
   explore: {
     ...{ maxLost: 2, depth: 40, states: 50_000 },
     workload: [

@@ -1,8 +1,8 @@
-/** Nora orders through a router that is yours: the café's Wi-Fi. */
+/** Nora orders over a café's Wi-Fi, and the learner controls the router. */
 
-import { cut, link, ms, second, steady, ways } from '#/course/author';
+import { bothWays, constantLatency, cut, link, ms, second } from '#/course/author';
 import { orders } from '../defaults';
-import { attack, certificate, encrypt, lineKinds, seal } from '../words';
+import { attackKnob, certificateKnob, encryptKnob, handshakeKinds, sealKnob } from '../knobs';
 
 export default {
   ...orders,
@@ -16,24 +16,27 @@ export default {
     { id: 'router', role: 'router', label: 'Your router', x: 50, y: 50 },
     { id: 'kitchen', role: 'kitchen', label: 'Sam’s kitchen', x: 85, y: 50 },
   ],
-  links: [link('phone', 'router', steady(50 * ms)), link('router', 'kitchen', steady(50 * ms))],
+  links: [
+    link('phone', 'router', constantLatency(50 * ms)),
+    link('router', 'kitchen', constantLatency(50 * ms)),
+  ],
   params: { memory: 'with the work' },
   workload: [{ at: 10 * ms, node: 'phone', op: { f: 'order', value: 1 } }],
   stop: { atUs: 5 * second },
-  knobs: [encrypt, seal, certificate, attack],
-  front: ['encrypt', 'seal', 'certificate'],
+  knobs: [encryptKnob, sealKnob, certificateKnob, attackKnob],
+  primaryKnobs: ['encrypt', 'seal', 'certificate'],
   actions: [
-    { id: 'read', label: 'Read it', turn: { attack: 'read' } },
-    { id: 'flip', label: 'Flip one bit', turn: { attack: 'flip' } },
-    { id: 'pose', label: 'Pose as the shop', turn: { attack: 'pose' } },
-    { id: 'cut', label: 'Cut the Wi-Fi', command: cut(ways('phone', 'router')) },
+    { id: 'read', label: 'Read it', setKnobs: { attack: 'read' } },
+    { id: 'flip', label: 'Flip one bit', setKnobs: { attack: 'flip' } },
+    { id: 'pose', label: 'Pose as the shop', setKnobs: { attack: 'pose' } },
+    { id: 'cut', label: 'Cut the Wi-Fi', command: cut(bothWays('phone', 'router')) },
   ],
-  press: ['read', 'flip', 'pose'],
-  kinds: lineKinds,
+  primaryActions: ['read', 'flip', 'pose'],
+  kinds: handshakeKinds,
   moments: {
     ordered: { label: 'the order leaves', when: { type: 'sent', kind: 'order', from: 'phone' } },
     passed: { label: 'the order leaves your router', when: { type: 'sent', kind: 'order', from: 'router' } },
   },
-  teller: 'robbery',
+  summarizer: 'robbery',
   checks: ['no order is baked twice'],
 } as const;

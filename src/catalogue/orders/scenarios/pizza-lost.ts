@@ -1,10 +1,10 @@
 /** Twenty orders over a link that loses messages: repeated until confirmed, some are baked twice. */
 
-import { cut, link, mend, ms, second, steady, ways } from '#/course/author';
+import { bothWays, constantLatency, cut, heal, link, ms, second } from '#/course/author';
 import { orders } from '../defaults';
-import { lost, memory, repeatAfter, sends } from '../words';
+import { deduplicationKnob, lossKnob, repeatAfterKnob, sendModeKnob } from '../knobs';
 
-const both = ways('app', 'kitchen');
+const bothDirections = bothWays('app', 'kitchen');
 
 export default {
   ...orders,
@@ -17,24 +17,24 @@ export default {
     { id: 'app', role: 'app', label: 'Pizza app', x: 18, y: 50 },
     { id: 'kitchen', role: 'kitchen', label: 'Sam’s kitchen', x: 82, y: 50 },
   ],
-  links: [link('app', 'kitchen', steady(50 * ms))],
+  links: [link('app', 'kitchen', constantLatency(50 * ms))],
   params: { orders: 20, firstUs: 60_000, everyUs: 60_000 },
   stop: { atUs: 20 * second },
-  knobs: [lost(both), repeatAfter, sends, memory],
-  front: ['lost', 'repeat-after', 'sends', 'memory'],
+  knobs: [lossKnob(bothDirections), repeatAfterKnob, sendModeKnob, deduplicationKnob],
+  primaryKnobs: ['lost', 'repeat-after', 'sends', 'memory'],
   actions: [
     {
       id: 'cut',
       label: 'Cut the link for 0.5 s',
-      command: cut(both),
-      later: [{ afterUs: 500 * ms, command: mend(both) }],
+      command: cut(bothDirections),
+      followUps: [{ afterUs: 500 * ms, command: heal(bothDirections) }],
       at: { type: 'sent', kind: 'order', nth: 5 },
     },
   ],
-  press: ['cut'],
+  primaryActions: ['cut'],
   moments: {
     'baked again': { label: 'pizza 21 is baked', when: { type: 'persisted', key: 'ledger', nth: 21 } },
   },
-  teller: 'pizzas',
+  summarizer: 'pizzas',
   checks: ['a confirmation means a pizza'],
 } as const;

@@ -1,8 +1,8 @@
 /** Three phones know where the kitchen is. Then it moves. */
 
-import { invoke, link, ms, second, steady } from '#/course/author';
+import { constantLatency, invoke, link, ms, second } from '#/course/author';
 import { orders } from '../defaults';
-import { addressKept, addressKinds, asksAgain, staysOpen } from '../words';
+import { addressKinds, addressTtlKnob, gracePeriodKnob, repeatLookupKnob } from '../knobs';
 
 const phones = ['nora', 'ben', 'ivy'] as const;
 
@@ -22,30 +22,30 @@ export default {
     { id: 'new', role: 'kitchen', label: 'New kitchen', x: 88, y: 74 },
   ],
   links: phones.flatMap((phone) =>
-    ['book', 'old', 'new'].map((place) => link(phone, place, steady(50 * ms))),
+    ['book', 'old', 'new'].map((place) => link(phone, place, constantLatency(50 * ms))),
   ),
   params: { orders: 1000, firstUs: 1_000_000, staggerUs: 9_000_000, everyUs: 2_000_000 },
   stop: { atUs: 90 * second },
-  fold: false,
-  knobs: [addressKept, staysOpen, asksAgain],
-  front: ['address-kept', 'stays-open'],
+  compressIdleTime: false,
+  knobs: [addressTtlKnob, gracePeriodKnob, repeatLookupKnob],
+  primaryKnobs: ['address-kept', 'stays-open'],
   actions: [
     {
       id: 'move',
       label: 'Move the kitchen',
       command: invoke('old', 'move out'),
-      later: [{ afterUs: 0, command: invoke('book', 'move') }],
+      followUps: [{ afterUs: 0, command: invoke('book', 'move') }],
       at: { type: 'sent', from: 'ben', kind: 'order', nth: 6 },
       primary: true,
     },
   ],
-  press: ['move'],
+  primaryActions: ['move'],
   kinds: addressKinds,
   moments: {
     moves: { label: 'the kitchen moves', when: { type: 'invoked', node: 'old' } },
     'goes wrong': { label: 'an order goes wrong', when: { type: 'sent', kind: 'wrong address' } },
   },
   opening: { atUs: 20 * second },
-  teller: 'moved',
+  summarizer: 'moved',
   checks: ['a confirmation means a pizza'],
 } as const;

@@ -2,9 +2,10 @@
 
 import {
   choice,
+  constantLatency,
   crash,
+  durationOf,
   invoke,
-  lengthOf,
   link,
   ms,
   param,
@@ -12,19 +13,18 @@ import {
   restart,
   second,
   slider,
-  steady,
 } from '#/course/author';
 import { payments } from '../defaults';
 
 const receipts = [{ from: 'till', to: 'phone' }] as const;
 
-/** It goes down while it works on the first request, so many writes after the work is done, and is soon back. */
-const crashes = (id: string, label: string, afterEffect: number) =>
+/** Crashes the service `afterEffect` effects after the work on the first request, and restarts it soon after. */
+const crashAction = (id: string, label: string, afterEffect: number) =>
   ({
     id,
     label,
     command: crash('till', { afterEffect, on: 'bake 1' }),
-    later: [{ afterUs: 250 * ms, command: restart('till') }],
+    followUps: [{ afterUs: 250 * ms, command: restart('till') }],
     at: { type: 'sent', kind: 'order' },
   }) as const;
 
@@ -39,24 +39,24 @@ export default {
     { id: 'phone', role: 'app', label: 'Nora', x: 18, y: 50 },
     { id: 'till', role: 'kitchen', label: 'Payments', x: 82, y: 50 },
   ],
-  links: [link('phone', 'till', steady(50 * ms))],
+  links: [link('phone', 'till', constantLatency(50 * ms))],
   workload: [{ id: 'nora-pays', at: 10 * ms, node: 'phone', op: { f: 'pay', value: 10 } }],
   script: [
     {
       id: 'receipts-lost',
       at: 0,
-      lastsUs: 300 * ms,
+      durationUs: 300 * ms,
       command: { verb: 'rule', links: receipts, rules: { loss: 1 } },
-      ends: { verb: 'rule', links: receipts, rules: { loss: 0 } },
+      endCommand: { verb: 'rule', links: receipts, rules: { loss: 0 } },
     },
   ],
   stop: { atUs: 2 * second },
-  front: ['no-receipts', 'saves-key'],
-  press: ['crash-after'],
+  primaryKnobs: ['no-receipts', 'saves-key'],
+  primaryActions: ['crash-after'],
   until: { type: 'completed' },
   knobs: [
     choice('saves-key', 'Key is saved', param('memory'), {
-      of: {
+      options: {
         never: 'never',
         'after the work': 'after charge',
         'before the work': 'before charge',
@@ -68,23 +68,23 @@ export default {
     slider('retries', 'Retries', param('retries'), range(0, 3, 1, 'tries'), {
       help: 'How often the phone tries again if no receipt has come.',
       default: 2,
-      more: true,
+      advanced: true,
     }),
-    slider('no-receipts', 'No receipts for', lengthOf('receipts-lost'), range(0, 1, 0.1, 's'), {
+    slider('no-receipts', 'No receipts for', durationOf('receipts-lost'), range(0, 1, 0.1, 's'), {
       help: 'How long all receipts get lost, from the start.',
       default: 0.3,
     }),
   ],
   actions: [
-    crashes('crash-before', 'Crash before charge', 0),
-    crashes('crash-after', 'Crash after charge', 1),
+    crashAction('crash-before', 'Crash before charge', 0),
+    crashAction('crash-after', 'Crash after charge', 1),
     { id: 'pay', label: 'Pay again', command: invoke('phone', 'pay', 10) },
   ],
   moments: {
     charged: { label: 'the card is charged', when: { type: 'persisted', key: 'ledger' } },
     again: { label: 'the phone tries again', when: { type: 'sent', kind: 'order', nth: 2 } },
   },
-  teller: 'paid',
+  summarizer: 'paid',
   results: {
     'nothing asked': 'Nora hasn’t paid yet.',
     asked: 'Nora has asked to pay {price} dollars.',
@@ -94,7 +94,7 @@ export default {
     'not charged, unknown': 'Nora paid nothing, and her phone doesn’t know.',
     'charged, unknown': 'Nora paid {paid} dollars, and her phone doesn’t know.',
   },
-  truth: { client: 'phone', server: 'till', key: 'ledger', unit: 'charge' },
+  groundTruth: { client: 'phone', server: 'till', key: 'ledger', unit: 'charge' },
   explore: {
     ...{ maxLost: 1, maxDuplicated: 1, maxCrashes: 1, mayCrash: ['till'], depth: 60, states: 100_000 },
     params: { retries: 1 },

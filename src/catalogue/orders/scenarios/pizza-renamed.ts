@@ -1,8 +1,8 @@
 /** Two teams rename a field on a Friday, a few seconds apart. */
 
-import { link, ms, second, steady } from '#/course/author';
+import { constantLatency, link, ms, second } from '#/course/author';
 import { orders } from '../defaults';
-import { deploysAt, readsBoth } from '../words';
+import { deployTimeKnob, dualReadKnob } from '../knobs';
 
 const deploy = (id: string, at: number, node: string) => ({ id, at, node, op: { f: 'deploy' } }) as const;
 
@@ -18,7 +18,10 @@ export default {
     { id: 'web', role: 'app', label: 'Web shop', x: 15, y: 76 },
     { id: 'kitchen', role: 'kitchen', label: 'Sam’s kitchen', x: 85, y: 50 },
   ],
-  links: [link('phone', 'kitchen', steady(300 * ms)), link('web', 'kitchen', steady(50 * ms))],
+  links: [
+    link('phone', 'kitchen', constantLatency(300 * ms)),
+    link('web', 'kitchen', constantLatency(50 * ms)),
+  ],
   params: { orders: 1000, firstUs: 250_000, everyUs: 250_000, addressed: true },
   workload: [
     deploy('kitchen-deploys', 3_000_000, 'kitchen'),
@@ -26,26 +29,26 @@ export default {
     deploy('web-deploys', 7_000_000, 'web'),
   ],
   stop: { atUs: 12 * second },
-  fold: false,
+  compressIdleTime: false,
   knobs: [
-    deploysAt('kitchen-deploys', 'Kitchen deploys at', 3),
-    deploysAt('phone-deploys', 'Phone app deploys at', 7),
-    deploysAt('web-deploys', 'Web shop deploys at', 7),
-    readsBoth,
+    deployTimeKnob('kitchen-deploys', 'Kitchen deploys at', 3),
+    deployTimeKnob('phone-deploys', 'Phone app deploys at', 7),
+    deployTimeKnob('web-deploys', 'Web shop deploys at', 7),
+    dualReadKnob,
   ],
-  front: ['kitchen-deploys', 'phone-deploys', 'web-deploys', 'reads-both'],
+  primaryKnobs: ['kitchen-deploys', 'phone-deploys', 'web-deploys', 'reads-both'],
   actions: [
     {
       id: 'at-once',
       label: 'Deploy everything at once',
-      turn: { 'kitchen-deploys': 3, 'phone-deploys': 3, 'web-deploys': 3 },
+      setKnobs: { 'kitchen-deploys': 3, 'phone-deploys': 3, 'web-deploys': 3 },
     },
   ],
-  press: ['at-once'],
+  primaryActions: ['at-once'],
   moments: {
     'kitchen deploys': { label: 'the kitchen deploys', when: { type: 'invoked', node: 'kitchen' } },
     'apps deploy': { label: 'the phone app deploys', when: { type: 'invoked', node: 'phone' } },
   },
-  teller: 'renamed',
+  summarizer: 'renamed',
   checks: ['a confirmation means a pizza'],
 } as const;

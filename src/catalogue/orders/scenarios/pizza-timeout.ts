@@ -2,7 +2,7 @@
 
 import { crash, link, ms, second } from '#/course/author';
 import { orders } from '../defaults';
-import { patience, timeout } from '../words';
+import { timeoutKnob, timeoutModeKnob } from '../knobs';
 
 const links = [
   ['office', 4, 6],
@@ -34,9 +34,9 @@ export default {
   params: { orders: 12, firstUs: 100_000, everyUs: 1_000_000 },
   script: [{ at: 9 * second, command: crash('kitchen') }],
   stop: { atUs: 14500 * ms },
-  fold: false,
-  knobs: [timeout, patience],
-  front: ['timeout', 'patience'],
+  compressIdleTime: false,
+  knobs: [timeoutKnob, timeoutModeKnob],
+  primaryKnobs: ['timeout', 'patience'],
   actions: [
     {
       id: 'crash',
@@ -45,8 +45,8 @@ export default {
       at: { type: 'sent', from: 'office', kind: 'order', nth: 5 },
     },
   ],
-  press: ['crash'],
+  primaryActions: ['crash'],
   moments: { crash: { label: 'the kitchen crashes', when: { type: 'crashed', node: 'kitchen' } } },
-  teller: 'alarms',
+  summarizer: 'alarms',
   checks: ['a confirmation means a pizza'],
 } as const;

@@ -1,9 +1,9 @@
-/** The small world in which each mistake shows soon: both servers need S2, and nobody else hears from both. */
+/** A small scenario that exposes every mutant quickly. S2 is the only acceptor that both proposers can reach. */
 
-import { cut, ms, second, ways } from '#/course/author';
+import { bothWays, cut, ms, second } from '#/course/author';
 import paxos from './paxos';
 
-const apart = [...ways('ann', 'S3'), ...ways('bob', 'S1')];
+const cutLinks = [...bothWays('ann', 'S3'), ...bothWays('bob', 'S1')];
 
 export default {
   ...paxos,
@@ -18,13 +18,13 @@ export default {
   })),
   params: { saveUs: 0, waitUs: 200_000, patienceUs: 300_000 },
   workload: paxos.workload.map((call) => (call.node === 'bob' ? { ...call, at: 20 * ms } : call)),
-  script: [{ at: 0, command: cut(apart) }],
+  script: [{ at: 0, command: cut(cutLinks) }],
   stop: { atUs: 3 * second },
-  front: ['wait'],
+  primaryKnobs: ['wait'],
   knobs: paxos.knobs.filter(({ id }) => id === 'wait').map((knob) => ({ ...knob, default: 200 })),
   explore: {
     ...paxos.explore,
-    cut: apart,
+    cut: cutLinks,
     mayCrash: ['S2'],
     params: { saveUs: 0, waitUs: 0, refuses: false, maxNumber: 3 },
   },

@@ -1,9 +1,10 @@
-/** Two servers want the same seat for two people. Three others store whose it is. */
+/** Two proposers book the same seat for different people, with three acceptors. */
 
 import {
+  bothWays,
   choice,
+  constantLatency,
   crash,
-  lasting,
   latency,
   loss,
   ms,
@@ -13,16 +14,15 @@ import {
   second,
   slider,
   startOf,
-  steady,
+  timedFault,
   toggle,
-  ways,
 } from '#/course/author';
 import { paxos } from '../defaults';
 
 const proposers = ['ann', 'bob'];
 const acceptors = ['S1', 'S2', 'S3'];
 const pairs = proposers.flatMap((a) => acceptors.map((b) => [a, b] as const));
-const everywhere = pairs.flatMap(([a, b]) => ways(a, b));
+const allLinks = pairs.flatMap(([a, b]) => bothWays(a, b));
 
 export default {
   ...paxos,
@@ -38,26 +38,26 @@ export default {
     { id: 'S3', role: 'acceptor', x: 50, y: 83 },
     { id: 'bob', role: 'proposer', label: 'Bob', x: 87, y: 50 },
   ],
-  links: pairs.map((between) => ({ between, rules: steady(50 * ms) })),
+  links: pairs.map((between) => ({ between, rules: constantLatency(50 * ms) })),
   workload: [
     { id: 'ann-books', at: 0, node: 'ann', op: { f: 'book', value: 'Ann' } },
     { id: 'bob-books', at: 400 * ms, node: 'bob', op: { f: 'book', value: 'Bob' } },
   ],
-  script: [lasting('crash', 260 * ms, 60 * second, crash('ann'))],
+  script: [timedFault('crash', 260 * ms, 60 * second, crash('ann'))],
   stop: { atUs: 10 * second },
-  front: ['asks', 'crashes', 'bob-starts', 'wait'],
-  press: [],
+  primaryKnobs: ['asks', 'crashes', 'bob-starts', 'wait'],
+  primaryActions: [],
   until: { type: 'completed', nth: 2 },
   knobs: [
     choice('asks', 'Ask first', param('mutant'), {
-      of: { none: 'yes', 'writes-without-asking': 'no' },
+      options: { none: 'yes', 'writes-without-asking': 'no' },
       help: 'Without asking, a server sends its own name to be stored at once.',
       default: 'none',
     }),
     toggle(
       'crashes',
       'Server crashes',
-      { scripted: 'crash', moves: 'length', scale: 60_000_000 },
+      { scripted: 'crash', adjusts: 'length', scale: 60_000_000 },
       {
         help: 'Ann’s server crashes after 260 ms, just before the storage servers’ answers arrive.',
         default: true,
@@ -71,11 +71,11 @@ export default {
       help: 'A server that is refused waits for a random time, at most this long, before it tries again.',
       default: 0,
     }),
-    slider('latency', 'Network delay', latency(everywhere), range(5, 200, 5, 'ms'), {
+    slider('latency', 'Network delay', latency(allLinks), range(5, 200, 5, 'ms'), {
       default: 50,
-      more: true,
+      advanced: true,
     }),
-    slider('loss', 'Messages lost', loss(everywhere), range(0, 100, 5, '%'), { default: 0, more: true }),
+    slider('loss', 'Messages lost', loss(allLinks), range(0, 100, 5, '%'), { default: 0, advanced: true }),
   ],
   actions: [
     { id: 'crash', label: 'Crash Bob’s server', command: crash('bob') },
@@ -87,7 +87,7 @@ export default {
     told: { label: 'a server knows whose seat it is', when: { type: 'completed', outcome: 'ok' } },
   },
   opening: { atUs: 30 * ms },
-  teller: 'decision',
+  summarizer: 'decision',
   results: {
     'nothing chosen': 'Nobody has seat 12A yet.',
     'going round': '{proposals} attempts, and nobody has the seat.',
@@ -98,8 +98,10 @@ export default {
     'told differently': 'Both Ann and Bob were told: the seat is yours.',
   },
   explore: {
-    // Any message may come late, again or never: three proposals, and every schedule of them.
-    ...{ redelivers: true, depth: 100, states: 2_000_000 },
+    // Explores every schedule of three ballots, with messages delayed, duplicated or lost.
+    redelivers: true,
+    depth: 100,
+    states: 2_000_000,
     params: { saveUs: 0, refuses: false, reports: false, maxNumber: 3 },
   },
 } as const;

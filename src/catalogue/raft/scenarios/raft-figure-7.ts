@@ -1,11 +1,11 @@
 /**
- * Figure 7 of the paper: when the leader at the top comes to power in term 8, any of (a) to (f) could be in the
- * followers' logs. A follower may lack entries (a, b), have extra ones that are not committed (c, d), or both (e, f).
+ * Figure 7 of the paper: the possible follower logs when a leader is elected in term 8. A follower may be
+ * missing entries (a, b), have extra uncommitted entries (c, d), or both (e, f).
  */
 
 import { second } from '#/course/author';
 import { raft } from '../defaults';
-import { diskOf, knobs, linksOf } from '../place';
+import { createDisk, createLinks, knobs } from '../scenario-builders';
 
 const followers = ['a', 'b', 'c', 'd', 'e', 'f'];
 const servers = ['leader', ...followers];
@@ -26,16 +26,16 @@ export default {
     { id: 'e', role: 'server', x: 14, y: 54 },
     { id: 'f', role: 'server', x: 23, y: 26 },
   ],
-  links: linksOf(servers, []),
+  links: createLinks(servers, []),
   params: { electionMinUs: 150_000, electionMaxUs: 400_000 },
   durable: {
-    leader: diskOf(7, '', 1, 1, 1, 4, 4, 5, 5, 6, 6, 6),
-    a: diskOf(7, '', 1, 1, 1, 4, 4, 5, 5, 6, 6),
-    b: diskOf(7, '', 1, 1, 1, 4),
-    c: diskOf(7, '', 1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6),
-    d: diskOf(7, 'd', 1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7),
-    e: diskOf(7, '', 1, 1, 1, 4, 4, 4, 4),
-    f: diskOf(7, '', 1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3),
+    leader: createDisk(7, '', 1, 1, 1, 4, 4, 5, 5, 6, 6, 6),
+    a: createDisk(7, '', 1, 1, 1, 4, 4, 5, 5, 6, 6),
+    b: createDisk(7, '', 1, 1, 1, 4),
+    c: createDisk(7, '', 1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6),
+    d: createDisk(7, 'd', 1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7),
+    e: createDisk(7, '', 1, 1, 1, 4, 4, 4, 4),
+    f: createDisk(7, '', 1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3),
   },
   stop: { atUs: second },
   pace: 40_000,

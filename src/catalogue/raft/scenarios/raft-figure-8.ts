@@ -1,30 +1,29 @@
 /**
- * Figure 8 of the paper, from (b) on: S1 had led term 2 and given its entry to S2 alone; S5 has led term 3 and written
- * an entry of its own in the same place. S5 is down. S1 is elected again and gives its old entry to S3 and S4, so that
- * a majority has it (c); then S1 crashes. S5 comes back, is elected, since its last entry is of a later term, and
- * overwrites it (d). So an entry of an earlier term is not committed by counting who has it (§5.4.2).
- *
- * In the paper's (c) it is S2 and S3 that have it. Here S1 begins its term with an entry that it sends along when it
- * asks what S2 has, so S2 must not hear from it at all.
+ * Figure 8 of the paper, starting at (b). S1 replicated its term-2 entry only to S2; S5 wrote a term-3 entry
+ * at the same index and is down. S1 is re-elected, copies its old entry to a majority (c) and crashes. S5 is
+ * then elected and overwrites it (d). So entries from earlier terms cannot be committed by counting replicas
+ * (§5.4.2).
+ * In the paper, S2 and S3 hold the entry at (c). Here S3 and S4 receive it, because any contact with S2 would
+ * also deliver S1's new no-op.
  */
 
-import { choice, crash, cut, mend, ms, param, restart, second } from '#/course/author';
+import { choice, crash, cut, heal, ms, param, restart, second } from '#/course/author';
 import { raft } from '../defaults';
-import { border, diskOf, linksOf } from '../place';
+import { createDisk, createLinks, partitionLinks } from '../scenario-builders';
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
-/** The entry of term 2 is Alice's write, which she waits for. */
-const withCall = (disk: ReturnType<typeof diskOf>) => ({
+/** The term-2 entry is Alice's pending write. */
+const withCall = (disk: ReturnType<typeof createDisk>) => ({
   ...disk,
   log: disk.log.map((entry) => (entry.term === 2 ? { ...entry, call: 'alice/1' } : entry)),
 });
 
-const got = (id: string) => ({ type: 'persisted', node: id, key: 'log' }) as const;
+const onLogWrite = (id: string) => ({ type: 'persisted', node: id, key: 'log' }) as const;
 
-/** S3 and S4 get the old entry and say so; before the next one comes, their links are cut. */
-const copies = ['S3', 'S4'].map((id) => ({
-  when: got(id),
+/** S3 and S4 acknowledge the old entry. Their links are cut before the next entry arrives. */
+const cutsAfterCopy = ['S3', 'S4'].map((id) => ({
+  when: onLogWrite(id),
   afterUs: 16 * ms,
   command: cut([{ from: 'S1', to: id }]),
 }));
@@ -44,28 +43,31 @@ export default {
     { id: 'S5', role: 'server', x: 20, y: 40 },
     { id: 'alice', role: 'client', x: 8, y: 88 },
   ],
-  links: linksOf(servers, ['alice']),
-  // One entry a message, as in the paper's figure: its own first entry reaches nobody.
+  links: createLinks(servers, ['alice']),
+  // One entry per message, as in the figure, so S1's no-op reaches no follower.
   params: { electionMinUs: 150_000, electionMaxUs: 400_000, maxEntries: 1 },
   durable: {
     alice: { home: 'S1' },
-    S1: withCall(diskOf(3, '', 1, 2)),
-    S2: withCall(diskOf(3, '', 1, 2)),
-    S3: diskOf(3, 'S5', 1),
-    S4: diskOf(3, 'S5', 1),
-    S5: diskOf(3, 'S5', 1, 3),
+    S1: withCall(createDisk(3, '', 1, 2)),
+    S2: withCall(createDisk(3, '', 1, 2)),
+    S3: createDisk(3, 'S5', 1),
+    S4: createDisk(3, 'S5', 1),
+    S5: createDisk(3, 'S5', 1, 3),
   },
   workload: [{ at: 0, node: 'alice', op: { f: 'write', value: '2.2' } }],
   script: [
     { at: 0, command: crash('S5') },
-    { when: { type: 'persisted', node: 'S1', key: 'led' }, command: cut(border(['S1'], ['S2', 'S5'])) },
-    ...copies,
-    { when: got('S4'), afterUs: 30 * ms, command: crash('S1') },
+    {
+      when: { type: 'persisted', node: 'S1', key: 'led' },
+      command: cut(partitionLinks(['S1'], ['S2', 'S5'])),
+    },
+    ...cutsAfterCopy,
+    { when: onLogWrite('S4'), afterUs: 30 * ms, command: crash('S1') },
     { when: { type: 'persisted', node: 'S1', key: 'led' }, command: restart('S5') },
     {
       when: { type: 'persisted', node: 'S5', key: 'led' },
       afterUs: 400 * ms,
-      command: mend(border(['S1'], ['S2', 'S3', 'S4', 'S5'])),
+      command: heal(partitionLinks(['S1'], ['S2', 'S3', 'S4', 'S5'])),
     },
     { when: { type: 'persisted', node: 'S5', key: 'led' }, afterUs: 400 * ms, command: restart('S1') },
   ],
@@ -73,7 +75,7 @@ export default {
   pace: 60_000,
   knobs: [
     choice('mutant', 'An entry is committed', param('mutant'), {
-      of: {
+      options: {
         none: 'only together with an entry from the leader’s current term (Raft)',
         'counts-old-terms': 'as soon as a majority has it',
       },
@@ -89,7 +91,7 @@ export default {
     },
     s5: { label: 'S5 is elected', when: { type: 'persisted', node: 'S5', key: 'led' } },
     answered: { label: 'Alice is answered', when: { type: 'completed', node: 'alice' } },
-    overwritten: { label: 'the entry of term 2 is overwritten', when: { ...got('S3'), nth: 2 } },
+    overwritten: { label: 'the entry of term 2 is overwritten', when: { ...onLogWrite('S3'), nth: 2 } },
   },
   opening: { moment: 'again' },
   observe: 'logs',

@@ -1,8 +1,8 @@
-/** Four servers cut two and two: neither half is a majority. */
+/** Four servers partitioned into halves, neither of which is a majority. */
 
-import { small } from '../small';
+import { createSmallScenario } from '../small-scenario';
 
-export default small({
+export default createSmallScenario({
   name: 'raft-halves',
   title: 'Four servers, cut two and two',
   summary:
@@ -14,7 +14,7 @@ export default small({
     ['S3', 78, 26],
     ['S4', 78, 74],
   ],
-  hears: [
+  connections: [
     ['S1', 'S2'],
     ['S3', 'S4'],
   ],

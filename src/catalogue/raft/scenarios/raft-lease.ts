@@ -1,11 +1,11 @@
 /**
- * A lease is a bet on clocks: three servers, Alice beside the leader, Bob with the others. S1 is cut off while it
- * leads. Its lease runs out before the others elect somebody, unless its clock is much slower than theirs.
+ * Lease reads under clock drift. The leader S1 is partitioned away with Alice. Its lease expires before the
+ * others elect a new leader, unless its clock is much slower than theirs.
  */
 
-import { cut, invoke, mend, ms, param, range, slider } from '#/course/author';
+import { cut, heal, invoke, ms, param, range, slider } from '#/course/author';
 import { raft } from '../defaults';
-import { border, knobs, linksOf } from '../place';
+import { createLinks, knobs, partitionLinks } from '../scenario-builders';
 
 const servers = ['S1', 'S2', 'S3'];
 
@@ -23,7 +23,7 @@ export default {
     { id: 'alice', role: 'client', x: 9, y: 70 },
     { id: 'bob', role: 'client', x: 92, y: 56 },
   ],
-  links: linksOf(servers, ['alice', 'bob']),
+  links: createLinks(servers, ['alice', 'bob']),
   params: {
     reads: 'lease',
     electionMinUs: 300_000,
@@ -41,7 +41,7 @@ export default {
       op: { f: 'read' },
     })),
   ],
-  script: [{ at: 900 * ms, command: cut(border(['S1', 'alice'], ['S2', 'S3'])) }],
+  script: [{ at: 900 * ms, command: cut(partitionLinks(['S1', 'alice'], ['S2', 'S3'])) }],
   stop: { atUs: 2500 * ms },
   pace: 60_000,
   knobs: [
@@ -51,14 +51,14 @@ export default {
       { clock: 'drift', node: 'S1' },
       range(-500_000, 500_000, 10_000, 'ppm'),
       {
-        help: 'Of a million seconds it shows so many too many, or too few. The lease allows for 1 %, which is 10,000.',
+        help: 'Clock drift in parts per million. The lease allows for 1 %, which is 10,000.',
         default: 0,
       },
     ),
     slider('bound', 'The lease allows for', param('driftBoundPercent'), range(0, 50, 1, '%'), { default: 1 }),
-    { ...knobs.reads, default: 'lease', more: false },
-    { ...knobs.electionMin, default: 300, more: true },
-    { ...knobs.electionMax, default: 400, more: true },
+    { ...knobs.reads, default: 'lease', advanced: false },
+    { ...knobs.electionMin, default: 300, advanced: true },
+    { ...knobs.electionMax, default: 400, advanced: true },
   ],
   actions: [
     {
@@ -67,7 +67,7 @@ export default {
       command: { verb: 'clock', node: 'S1', driftPpm: -500_000 },
       primary: true,
     },
-    { id: 'mend', label: 'Repair the network', command: mend(border(['S1', 'alice'], ['S2', 'S3'])) },
+    { id: 'mend', label: 'Repair the network', command: heal(partitionLinks(['S1', 'alice'], ['S2', 'S3'])) },
     { id: 'read', label: 'Alice reads', command: invoke('alice', 'read') },
     { id: 'bob', label: 'Bob reads', command: invoke('bob', 'read') },
   ],

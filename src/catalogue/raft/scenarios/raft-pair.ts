@@ -1,8 +1,8 @@
-/** Two servers, which need each other for everything, each with a client. */
+/** Two servers with one client each. Every quorum needs both. */
 
-import { call, small } from '../small';
+import { call, createSmallScenario } from '../small-scenario';
 
-export default small({
+export default createSmallScenario({
   name: 'raft-pair',
   title: 'Two servers and two clients',
   summary:
@@ -16,7 +16,7 @@ export default small({
     ['alice', 16, 80],
     ['bob', 84, 80],
   ],
-  hears: [
+  connections: [
     ['S1', 'S2'],
     ['alice', 'S1'],
     ['bob', 'S2'],

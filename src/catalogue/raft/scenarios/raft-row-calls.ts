@@ -1,31 +1,31 @@
 /** Three servers in a row with a client at each end. */
 
-import { diskOf } from '../place';
-import { call, inARow, neighbours, small } from '../small';
+import { createDisk } from '../scenario-builders';
+import { call, connectNeighbours, createSmallScenario, layOutRow } from '../small-scenario';
 
-/** By turns a change of what was there first, and a write. */
-const change = (at: number, who: string, i: number) =>
-  i % 2 === 0 ? call(at, who, 'cas', [0, i + 1]) : call(at, who, 'write', i + 1);
+/** Alternates between a compare-and-set of the initial value and a write. */
+const createUpdate = (at: number, client: string, i: number) =>
+  i % 2 === 0 ? call(at, client, 'cas', [0, i + 1]) : call(at, client, 'write', i + 1);
 
-export default small({
+export default createSmallScenario({
   name: 'raft-row-calls',
   title: 'Three servers in a row, and a client at each end',
   summary:
     'Alice asks S1 and Bob asks S3; S1 and S3 hear only S2. Both change the register and read it, over and over. There are no heartbeats, and a client asks once.',
   seed: 5,
-  servers: inARow('S1', 'S2', 'S3'),
+  servers: layOutRow('S1', 'S2', 'S3'),
   clients: [
     ['alice', 16, 84],
     ['bob', 84, 84],
   ],
-  hears: [...neighbours('S1', 'S2', 'S3'), ['alice', 'S1'], ['bob', 'S3']],
-  // Who waits for ever asks for nothing more.
+  connections: [...connectNeighbours('S1', 'S2', 'S3'), ['alice', 'S1'], ['bob', 'S3']],
+  // Without a timeout, a blocked client would issue no further calls.
   params: { timeoutUs: 90_000 },
-  // S3 has stood once already, and nobody heard it.
-  durable: { S3: diskOf(1, 'S3'), alice: { home: 'S1' }, bob: { home: 'S3' } },
+  // S3 has already campaigned once, unheard.
+  durable: { S3: createDisk(1, 'S3'), alice: { home: 'S1' }, bob: { home: 'S3' } },
   workload: [300, 500, 700, 900, 1100].flatMap((at, i) => [
-    change(at, 'alice', i),
-    change(at + 50, 'bob', i + 1),
+    createUpdate(at, 'alice', i),
+    createUpdate(at + 50, 'bob', i + 1),
     call(at + 100, 'alice', 'read'),
     call(at + 150, 'bob', 'read'),
   ]),

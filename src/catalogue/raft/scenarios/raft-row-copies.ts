@@ -1,28 +1,28 @@
-/** A network that copies messages and lets them overtake each other, between a client, its server and the next one. */
+/** Duplication and reordering on the links from the client to S1 and from S1 to S2. */
 
 import { ms, pause, resume } from '#/course/author';
-import { call, inARow, neighbours, small } from '../small';
+import { call, connectNeighbours, createSmallScenario, layOutRow } from '../small-scenario';
 
-const bad = [
+const unreliableLinks = [
   ['alice', 'S1'],
   ['S1', 'S2'],
 ] as const;
 
-export default small({
+export default createSmallScenario({
   name: 'raft-row-copies',
   title: 'Messages that come twice, and late',
   summary:
     'Three servers in a row, and Alice asks S1. What Alice sends to S1, and S1 to S2, takes 5 to 80 ms, and one message in four comes twice. S3 sleeps for 900 ms.',
   seed: 5,
-  servers: inARow('S1', 'S2', 'S3'),
+  servers: layOutRow('S1', 'S2', 'S3'),
   clients: [['alice', 16, 84]],
-  hears: [...neighbours('S1', 'S2', 'S3'), ['alice', 'S1']],
+  connections: [...connectNeighbours('S1', 'S2', 'S3'), ['alice', 'S1']],
   rules: {
-    between: bad,
+    between: unreliableLinks,
     rules: { latency: { profile: 'uniform', minUs: 5_000, maxUs: 80_000 }, duplicate: 0.25 },
   },
   params: { timeoutUs: 300_000 },
-  // S3 sleeps at first: S1 has time to lead.
+  // S3 is paused at first, so that S1 has time to lead.
   durable: { alice: { home: 'S1' } },
   workload: [300, 450, 600, 750, 900, 1050].map((at, i) =>
     i % 3 === 0

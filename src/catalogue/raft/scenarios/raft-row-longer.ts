@@ -1,17 +1,17 @@
-/** The first server's log is longer than the others': what it sends as a leader does not fit theirs at first. */
+/** S1's log is longer than the others, so its first AppendEntries fails the consistency check. */
 
-import { diskOf } from '../place';
-import { inARow, neighbours, small } from '../small';
+import { createDisk } from '../scenario-builders';
+import { connectNeighbours, createSmallScenario, layOutRow } from '../small-scenario';
 
-export default small({
+export default createSmallScenario({
   name: 'raft-row-longer',
   title: 'One server has more than the others',
   summary:
     'S1 has two entries, and S2 and S3 have only the first. S1 and S3 hear only S2, and there are no heartbeats. Messages take 10 to 40 ms.',
   seed: 5,
-  servers: inARow('S1', 'S2', 'S3'),
-  hears: neighbours('S1', 'S2', 'S3'),
+  servers: layOutRow('S1', 'S2', 'S3'),
+  connections: connectNeighbours('S1', 'S2', 'S3'),
   latency: { profile: 'uniform', minUs: 10_000, maxUs: 40_000 },
-  durable: { S1: diskOf(1, '', 1, 1), S2: diskOf(1, '', 1), S3: diskOf(1, '', 1) },
+  durable: { S1: createDisk(1, '', 1, 1), S2: createDisk(1, '', 1), S3: createDisk(1, '', 1) },
   explore: { maxTerm: 2 },
 });

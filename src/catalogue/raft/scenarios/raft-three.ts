@@ -1,8 +1,8 @@
-/** The smallest cluster that survives a crash, with bounds within which every schedule can be tried. */
+/** The smallest cluster that tolerates a crash, with bounds small enough for exhaustive model checking. */
 
-import { crash, cut, invoke, mend, ms, restart, second } from '#/course/author';
+import { crash, cut, heal, invoke, ms, restart, second } from '#/course/author';
 import { raft } from '../defaults';
-import { border, knobs, linksOf } from '../place';
+import { createLinks, knobs, partitionLinks } from '../scenario-builders';
 
 const servers = ['S1', 'S2', 'S3'];
 
@@ -19,7 +19,7 @@ export default {
     { id: 'S3', role: 'server', x: 38, y: 78 },
     { id: 'alice', role: 'client', x: 12, y: 44 },
   ],
-  links: linksOf(servers, ['alice']),
+  links: createLinks(servers, ['alice']),
   durable: { alice: { home: 'S1' } },
   workload: [
     { at: 300 * ms, node: 'alice', op: { f: 'write', value: 1 } },
@@ -40,8 +40,8 @@ export default {
   actions: [
     { id: 'crash', label: 'Crash S1', command: crash('S1'), primary: true },
     { id: 'restart', label: 'Restart S1', command: restart('S1') },
-    { id: 'cut', label: 'Cut S1 off', command: cut(border(['S1'], ['S2', 'S3'])) },
-    { id: 'mend', label: 'Repair the network', command: mend(border(['S1'], ['S2', 'S3'])) },
+    { id: 'cut', label: 'Cut S1 off', command: cut(partitionLinks(['S1'], ['S2', 'S3'])) },
+    { id: 'mend', label: 'Repair the network', command: heal(partitionLinks(['S1'], ['S2', 'S3'])) },
     { id: 'read', label: 'Alice reads', command: invoke('alice', 'read') },
   ],
   moments: {
@@ -55,7 +55,7 @@ export default {
     depth: 60,
     states: 200_000,
     workload: [{ at: 0, node: 'alice', op: { f: 'write', value: 1 } }],
-    // One election, nothing repeated: what is lost stays lost, and what is unanswered at the end is so for ever.
+    // One election and no retransmission, so lost messages and unanswered calls are final.
     params: {
       electionMinUs: 150_000,
       electionMaxUs: 150_000,

@@ -1,13 +1,13 @@
-/** Five servers and two clients: Raft for the sandbox, and for cutting two servers off three. */
+/** Five servers and two clients: the default Raft scenario for the sandbox. */
 
-import { crash, cut, invoke, mend, ms, restart, second } from '#/course/author';
-import { raft, safety } from '../defaults';
-import { border, knobs, linksOf } from '../place';
+import { crash, cut, heal, invoke, ms, restart, second } from '#/course/author';
+import { raft, safetyProperties } from '../defaults';
+import { createLinks, knobs, partitionLinks } from '../scenario-builders';
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
 const clients = ['alice', 'bob'];
-const two = ['S1', 'S2'];
-const three = ['S3', 'S4', 'S5'];
+const minority = ['S1', 'S2'];
+const majority = ['S3', 'S4', 'S5'];
 
 export default {
   ...raft,
@@ -25,7 +25,7 @@ export default {
     { id: 'alice', role: 'client', x: 8, y: 84 },
     { id: 'bob', role: 'client', x: 92, y: 84 },
   ],
-  links: linksOf(servers, clients),
+  links: createLinks(servers, clients),
   workload: Array.from({ length: 12 }, (_, i) => [
     { at: 500 * ms + i * 500_000, node: clients[i % 2], op: { f: 'write', value: i + 1 } },
     { at: 700 * ms + i * 500_000, node: clients[(i + 1) % 2], op: { f: 'read' } },
@@ -41,8 +41,13 @@ export default {
     knobs.reads,
   ],
   actions: [
-    { id: 'cut', label: 'Cut S1 and S2 off', command: cut(border(two, three)), primary: true },
-    { id: 'mend', label: 'Repair the network', command: mend(border(two, three)) },
+    {
+      id: 'cut',
+      label: 'Cut S1 and S2 off',
+      command: cut(partitionLinks(minority, majority)),
+      primary: true,
+    },
+    { id: 'mend', label: 'Repair the network', command: heal(partitionLinks(minority, majority)) },
     ...servers.map((id) => ({ id: `crash-${id}`, label: `Crash ${id}`, command: crash(id) })),
     ...servers.map((id) => ({ id: `restart-${id}`, label: `Restart ${id}`, command: restart(id) })),
     { id: 'write', label: 'Alice writes 99', command: invoke('alice', 'write', 99) },
@@ -55,6 +60,6 @@ export default {
     answered: { label: 'it is answered', when: { type: 'completed', outcome: 'ok' } },
   },
   opening: { atUs: 560 * ms },
-  checks: [...safety, 'linearizable'],
+  checks: [...safetyProperties, 'linearizable'],
   observe: 'leaders',
 } as const;

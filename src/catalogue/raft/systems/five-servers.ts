@@ -1,18 +1,18 @@
 /**
- * Five servers that keep one value, and a person at either end. The delay is constant, so that every moment can be
- * foreseen; the timeouts of elections are drawn, and this seed lets S1 ask first.
+ * Five servers and two clients. Latency is constant to make runs predictable; with this seed, S1 campaigns
+ * first.
  */
 
-import { latency, loss, ms, param, range, slider, steady, ways } from '#/course/author';
+import { bothWays, constantLatency, latency, loss, ms, param, range, slider } from '#/course/author';
 import { raft } from '../defaults';
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
-const people = ['alice', 'bob'];
+const clients = ['alice', 'bob'];
 const pairs = [
   ...servers.flatMap((a, i) => servers.slice(i + 1).map((b): [string, string] => [a, b])),
-  ...people.flatMap((who) => servers.map((id): [string, string] => [who, id])),
+  ...clients.flatMap((client) => servers.map((id): [string, string] => [client, id])),
 ];
-const everywhere = pairs.flatMap(([a, b]) => ways(a, b));
+const allLinks = pairs.flatMap(([a, b]) => bothWays(a, b));
 
 export const fiveServers = {
   ...raft,
@@ -26,7 +26,7 @@ export const fiveServers = {
     { id: 'alice', role: 'client', label: 'Alice', x: 7, y: 84 },
     { id: 'bob', role: 'client', label: 'Bob', x: 93, y: 84 },
   ],
-  links: pairs.map((between) => ({ between, rules: steady(10 * ms) })),
+  links: pairs.map((between) => ({ between, rules: constantLatency(10 * ms) })),
   params: { electionMinUs: 150_000, electionMaxUs: 300_000, retryUs: 0, timeoutUs: 700_000 },
   durable: { alice: { home: 'S1' }, bob: { home: 'S3' } },
   workload: [
@@ -35,8 +35,8 @@ export const fiveServers = {
   ],
   stop: { atUs: 2500 * ms },
   knobs: [
-    slider('loss', 'Messages lost', loss(everywhere), range(0, 100, 5, '%'), { default: 0 }),
-    slider('latency', 'Network delay', latency(everywhere), range(5, 200, 5, 'ms'), {
+    slider('loss', 'Messages lost', loss(allLinks), range(0, 100, 5, '%'), { default: 0 }),
+    slider('latency', 'Network delay', latency(allLinks), range(5, 200, 5, 'ms'), {
       help: 'How long each message takes.',
       default: 10,
     }),
@@ -47,15 +47,15 @@ export const fiveServers = {
     slider('election-max', 'Max. election timeout', param('electionMaxUs'), range(300, 1000, 10, 'ms'), {
       help: 'Each server draws a timeout between the two, and a new one for each election.',
       default: 300,
-      more: true,
+      advanced: true,
     }),
     slider('heartbeat', 'Heartbeat interval', param('heartbeatUs'), range(10, 500, 10, 'ms'), {
       default: 50,
-      more: true,
+      advanced: true,
     }),
     slider('patience', 'Client timeout', param('timeoutUs'), range(100, 4000, 100, 'ms'), {
       default: 700,
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [],

@@ -1,9 +1,9 @@
-/** A register on three replicas, a client at either end, and the policy as a knob: for the sandbox. */
+/** A register on three replicas with two clients and a selectable replication policy. */
 
-import { crash, cut, invoke, mend, ms, param, restart, second, toggle } from '#/course/author';
-import { border, knobs, place } from '../place';
+import { crash, cut, heal, invoke, ms, param, restart, second, toggle } from '#/course/author';
+import { knobs, partitionLinks, threeReplicas } from '../three-replicas';
 
-/** Ten writes, one a second, by turns. Whoever does not write reads at once, and both read when it should be known. */
+/** Ten alternating writes, one per second. The other client reads immediately, and both read after replication. */
 const calls = Array.from({ length: 10 }, (_, i) => {
   const at = 100_000 + i * 1_000_000;
   const [writer, reader] = i % 2 === 0 ? ['alice', 'bob'] : ['bob', 'alice'];
@@ -22,7 +22,7 @@ export default {
     'Alice and Bob read and write one register, kept by the replicas A, B and C. Alice asks A, Bob asks B. The policy says who may answer: one leader, a majority, or any replica. Messages take 10 ms to a client, 40 to 120 between replicas.',
   protocol: 'register',
   seed: 5,
-  ...place,
+  ...threeReplicas,
   workload: calls,
   stop: { atUs: 15 * second },
   pace: 200_000,
@@ -37,14 +37,14 @@ export default {
     toggle('write-back', 'Reads write back', param('writeBack'), {
       help: 'Under a majority: a read makes sure that a majority holds what it found, before it answers.',
       default: true,
-      more: true,
+      advanced: true,
     }),
     knobs.merge,
     knobs.timeout,
   ],
   actions: [
-    { id: 'cut', label: 'Cut A off from B and C', command: cut(border), primary: true },
-    { id: 'mend', label: 'Repair the network', command: mend(border) },
+    { id: 'cut', label: 'Cut A off from B and C', command: cut(partitionLinks), primary: true },
+    { id: 'mend', label: 'Repair the network', command: heal(partitionLinks) },
     { id: 'write', label: 'Alice writes 99', command: invoke('alice', 'write', 99) },
     { id: 'read', label: 'Bob reads', command: invoke('bob', 'read') },
     { id: 'crash', label: 'Crash A', command: crash('A') },
@@ -57,7 +57,7 @@ export default {
   opening: { atUs: 133 * ms },
   observe: 'values',
   explore: {
-    ...place.explore,
+    ...threeReplicas.explore,
     workload: [
       { at: 0, node: 'alice', op: { f: 'write', value: 1 } },
       { at: 0, node: 'bob', op: { f: 'read' } },

@@ -1,29 +1,28 @@
-/** Kim and Sam run a pizza shop, and share a shopping list on two phones. One of the phones is in the cellar. */
+/** Kim and Sam share a shopping list on two phones, one of which goes offline. */
 
 import {
+  bothWays,
   choice,
+  constantLatency,
   cut,
-  lasting,
-  lengthOf,
+  durationOf,
+  heal,
   link,
-  mend,
   ms,
   param,
   range,
   second,
   slider,
   startOf,
-  steady,
-  ways,
+  timedFault,
 } from '#/course/author';
 import { shoppingList } from '../defaults';
 
 export const add = (value: string) => ({ f: 'add', value });
-/** What Kim’s phone is cut off from. */
-export const between = ways('K', 'S');
+export const phoneLinks = bothWays('K', 'S');
 
-const near = steady(20 * ms);
-const apart = steady(50 * ms);
+const clientLink = constantLatency(20 * ms);
+const replicaLink = constantLatency(50 * ms);
 
 export const twoLists = {
   ...shoppingList,
@@ -34,17 +33,17 @@ export const twoLists = {
     { id: 'S', role: 'replica', x: 66, y: 50 },
     { id: 'sam', role: 'client', label: 'Sam', x: 90, y: 50 },
   ],
-  links: [link('kim', 'K', near), link('K', 'S', apart), link('sam', 'S', near)],
+  links: [link('kim', 'K', clientLink), link('K', 'S', replicaLink), link('sam', 'S', clientLink)],
   params: { versions: 'wall clock', resendUs: 1_000_000, timeoutUs: 0 },
   durable: { kim: { home: 'K' }, sam: { home: 'S' } },
   workload: [
     { id: 'kim-adds', at: second, node: 'kim', op: add('cheese') },
     { id: 'sam-adds', at: 3 * second, node: 'sam', op: add('ham') },
   ],
-  script: [lasting('offline', 500 * ms, 4 * second, cut(between))],
+  script: [timedFault('offline', 500 * ms, 4 * second, cut(phoneLinks))],
   stop: { atUs: 12 * second },
   knobs: [
-    slider('offline', 'Kim offline', lengthOf('offline'), range(0, 8, 0.5, 's'), {
+    slider('offline', 'Kim offline', durationOf('offline'), range(0, 8, 0.5, 's'), {
       help: 'How long Kim’s phone has no connection, from 0.5 s on.',
       default: 4,
     }),
@@ -53,18 +52,18 @@ export const twoLists = {
       default: 3,
     }),
     choice('merge', 'If two lists differ', param('merge'), {
-      of: { 'last writer wins': 'Latest list wins', siblings: 'Join them' },
+      options: { 'last writer wins': 'Latest list wins', siblings: 'Join them' },
       default: 'last writer wins',
     }),
     slider('retry', 'Retry every', param('resendUs'), range(0.2, 2, 0.2, 's'), {
       help: 'How long a phone waits before it sends its list again.',
       default: 1,
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [
-    { id: 'cut', label: 'Disconnect Kim', command: cut(between), undo: 'mend' },
-    { id: 'mend', label: 'Connect Kim', command: mend(between) },
+    { id: 'cut', label: 'Disconnect Kim', command: cut(phoneLinks), undo: 'mend' },
+    { id: 'mend', label: 'Connect Kim', command: heal(phoneLinks) },
     { id: 'basil', label: 'Sam adds basil', command: { verb: 'invoke', node: 'sam', op: add('basil') } },
     { id: 'oil', label: 'Kim adds oil', command: { verb: 'invoke', node: 'kim', op: add('oil') } },
   ],

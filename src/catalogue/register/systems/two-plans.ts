@@ -1,28 +1,27 @@
-/** Three friends plan a dinner on three phones, which send each other every change. */
+/** Three friends edit a dinner plan on three phones that replicate every change. */
 
 import {
+  bothWays,
   choice,
+  constantLatency,
   cut,
+  heal,
   latency,
   link,
-  mend,
   ms,
   param,
   range,
   second,
   slider,
-  steady,
-  ways,
 } from '#/course/author';
 import { dinnerPlan } from '../defaults';
 
 export const choose = (value: string) => ({ f: 'choose', value });
-/** When Ann chooses. */
-export const START = 20_000;
+export const FIRST_CHOICE_US = 20_000;
 
-const near = steady(10 * ms);
-const apart = steady(100 * ms);
-const between = [...ways('A', 'B'), ...ways('A', 'C'), ...ways('B', 'C')];
+const clientLink = constantLatency(10 * ms);
+const replicaLink = constantLatency(100 * ms);
+const phoneLinks = [...bothWays('A', 'B'), ...bothWays('A', 'C'), ...bothWays('B', 'C')];
 
 export const twoPlans = {
   ...dinnerPlan,
@@ -36,35 +35,35 @@ export const twoPlans = {
     { id: 'cem', role: 'client', label: 'Cem', x: 72, y: 88 },
   ],
   links: [
-    link('ann', 'A', near),
-    link('bob', 'B', near),
-    link('cem', 'C', near),
-    link('A', 'B', apart),
-    link('A', 'C', apart),
-    link('B', 'C', apart),
+    link('ann', 'A', clientLink),
+    link('bob', 'B', clientLink),
+    link('cem', 'C', clientLink),
+    link('A', 'B', replicaLink),
+    link('A', 'C', replicaLink),
+    link('B', 'C', replicaLink),
   ],
   params: { policy: 'available', versions: 'one per replica', resendUs: 0, timeoutUs: 0 },
   durable: { ann: { home: 'A' }, bob: { home: 'B' }, cem: { home: 'C' } },
   workload: [
-    { id: 'ann-chooses', at: START, node: 'ann', op: choose('pizza') },
-    { id: 'bob-chooses', at: START + 50_000, node: 'bob', op: choose('sushi') },
+    { id: 'ann-chooses', at: FIRST_CHOICE_US, node: 'ann', op: choose('pizza') },
+    { id: 'bob-chooses', at: FIRST_CHOICE_US + 50_000, node: 'bob', op: choose('sushi') },
   ],
   stop: { atUs: 2 * second },
   knobs: [
     slider(
       'gap',
       'Bob waits',
-      { scripted: 'bob-chooses', moves: 'start', fromUs: START },
+      { scripted: 'bob-chooses', adjusts: 'start', fromUs: FIRST_CHOICE_US },
       range(10, 300, 10, 'ms'),
       { help: 'How long after Ann Bob chooses.', default: 50 },
     ),
-    slider('latency', 'Message delay', latency(between), range(10, 300, 10, 'ms'), {
+    slider('latency', 'Message delay', latency(phoneLinks), range(10, 300, 10, 'ms'), {
       help: 'How long a message from phone to phone takes.',
       default: 100,
-      more: true,
+      advanced: true,
     }),
     choice('version', 'Version of a plan', param('merge'), {
-      of: { 'last writer wins': 'One number', siblings: 'One per phone' },
+      options: { 'last writer wins': 'One number', siblings: 'One per phone' },
       help: 'What a phone compares to find out which plan is newer.',
       default: 'last writer wins',
     }),
@@ -76,8 +75,8 @@ export const twoPlans = {
       command: { verb: 'invoke', node: 'cem', op: choose('tacos') },
       at: { type: 'delivered', kind: 'replicate', nth: 4 },
     },
-    { id: 'cut', label: 'Disconnect Cem', command: cut(between.slice(2)), undo: 'mend' },
-    { id: 'mend', label: 'Connect Cem', command: mend(between.slice(2)) },
+    { id: 'cut', label: 'Disconnect Cem', command: cut(phoneLinks.slice(2)), undo: 'mend' },
+    { id: 'mend', label: 'Connect Cem', command: heal(phoneLinks.slice(2)) },
   ],
   moments: {
     chosen: { label: 'Ann has chosen', when: { type: 'completed', op: 'ann-chooses' } },

@@ -1,13 +1,13 @@
 /** Nora loads the menu, next door or from the other side of the world. */
 
-import { choice, link, param, range, second, slider, steady, ways } from '#/course/author';
+import { bothWays, choice, constantLatency, link, param, range, second, slider } from '#/course/author';
 import { places } from '#/protocols/round-trips/places';
-import { menu } from '../defaults';
+import { roundTrips } from '../defaults';
 
-const links = ways('phone', 'server');
+const links = bothWays('phone', 'server');
 
 export default {
-  ...menu,
+  ...roundTrips,
   name: 'pizza-menu',
   title: 'A menu, loaded from far away',
   summary:
@@ -17,10 +17,10 @@ export default {
     { id: 'phone', role: 'phone', label: 'Nora’s phone', x: 82, y: 60 },
     { id: 'server', role: 'server', label: 'Sam’s server', x: 18, y: 40 },
   ],
-  links: [link('phone', 'server', steady(50))],
+  links: [link('phone', 'server', constantLatency(50))],
   workload: [{ at: 1, node: 'phone', op: { f: 'open the menu' } }],
   stop: { atUs: 30 * second },
-  fold: false,
+  compressIdleTime: false,
   knobs: [
     slider(
       'distance',
@@ -32,7 +32,7 @@ export default {
     slider('dishes', 'Dishes', param('dishes'), range(1, 30, 1), { default: 12 }),
     slider('work', 'Work per dish', param('workUs'), range(0, 50, 0.5, 'ms'), { default: 5 }),
     choice('way', 'The phone asks', param('way'), {
-      of: {
+      options: {
         'one by one': 'for one dish after another',
         together: 'for all dishes at the same time',
         'in one request': 'in one request',
@@ -40,12 +40,12 @@ export default {
       default: 'one by one',
     }),
   ],
-  front: ['distance', 'dishes', 'work', 'way'],
+  primaryKnobs: ['distance', 'dishes', 'work', 'way'],
   actions: [
-    { id: 'sydney', label: 'Move Nora to Sydney', turn: { distance: 17_000 } },
-    { id: 'faster', label: 'Make the server 10× faster', turn: { work: 0.5 } },
+    { id: 'sydney', label: 'Move Nora to Sydney', setKnobs: { distance: 17_000 } },
+    { id: 'faster', label: 'Make the server 10× faster', setKnobs: { work: 0.5 } },
   ],
-  press: ['sydney', 'faster'],
+  primaryActions: ['sydney', 'faster'],
   moments: {
     asked: { label: 'the first request leaves', when: { type: 'sent', kind: 'request' } },
     'first dish': { label: 'the first dish is there', when: { type: 'delivered', kind: 'answer' } },

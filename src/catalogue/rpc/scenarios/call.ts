@@ -1,22 +1,22 @@
-/** A browser and a payment service, for the sandbox and for framing: every fault, no lesson around it. */
+/** A browser and a payment service with every fault enabled. Used by the sandbox and embeds, not by a lesson. */
 
 import {
   crash,
   cut,
   duplicates,
   faults,
+  heal,
   invoke,
   link,
   loss,
-  mend,
   ms,
+  networkFaults,
+  nodeFaults,
   param,
   range,
   restart,
   second,
   slider,
-  toMessages,
-  toNodes,
 } from '#/course/author';
 import { rpc } from '../defaults';
 
@@ -40,7 +40,7 @@ export default {
   workload: [{ id: 'charge', at: 10 * ms, node: 'browser', op: { f: 'charge', value: 10 } }],
   stop: { atUs: 3 * second },
   pace: 80_000,
-  faults: faults(toMessages, toNodes, 'disarm', 'clock', 'set', 'invoke'),
+  faults: faults(networkFaults, nodeFaults, 'disarm', 'clock', 'set', 'invoke'),
   knobs: [
     slider(
       'latency',
@@ -54,31 +54,31 @@ export default {
     slider('retries', 'Retries after a timeout', param('retries'), range(0, 3, 1, 'tries'), { default: 1 }),
     slider('work', 'Work before an answer', param('workUs'), range(0, 500, 10, 'ms'), {
       default: 0,
-      more: true,
+      advanced: true,
     }),
     slider('duplication', 'Messages duplicated', duplicates([request, reply]), percent, {
       default: 0,
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [
     { id: 'charge', label: 'Charge 10 again', command: invoke('browser', 'charge', 10), primary: true },
     { id: 'cut', label: 'Cut the link', command: cut([request, reply]) },
-    { id: 'mend', label: 'Repair the link', command: mend([request, reply]) },
+    { id: 'mend', label: 'Repair the link', command: heal([request, reply]) },
     { id: 'crash', label: 'Crash the service', command: crash('payment') },
     { id: 'restart', label: 'Restart the service', command: restart('payment') },
   ],
   kinds: {
-    charge: { short: 'CHG', shape: 'square', words: 'charge request' },
-    receipt: { short: 'RCP', shape: 'circle', words: 'receipt' },
-    error: { short: 'ERR', shape: 'circle', words: 'error reply' },
+    charge: { short: 'CHG', shape: 'square', label: 'charge request' },
+    receipt: { short: 'RCP', shape: 'circle', label: 'receipt' },
+    error: { short: 'ERR', shape: 'circle', label: 'error reply' },
   },
   moments: {
     asked: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } },
     written: { label: 'the charge is written', when: { type: 'persisted', key: 'ledger' } },
   },
   opening: { atUs: 0 },
-  truth: { client: 'browser', server: 'payment', key: 'ledger', unit: 'charge' },
+  groundTruth: { client: 'browser', server: 'payment', key: 'ledger', unit: 'charge' },
   explore: {
     maxLost: 1,
     maxDuplicated: 1,

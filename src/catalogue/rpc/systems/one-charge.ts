@@ -1,20 +1,20 @@
-/** A browser asks a payment service for one charge: with its settings and buttons, for a lesson to choose from. */
+/** A browser asks a payment service for one charge. Lessons pick from these knobs and actions. */
 
 import {
   choice,
+  constantLatency,
   cut,
   duplicates,
+  heal,
   invoke,
   latency,
   link,
   loss,
-  mend,
   ms,
   param,
   range,
   second,
   slider,
-  steady,
 } from '#/course/author';
 import { rpc } from '../defaults';
 
@@ -28,7 +28,7 @@ export const oneCharge = {
     { id: 'browser', role: 'client', x: 18, y: 50 },
     { id: 'payment', role: 'server', x: 82, y: 50 },
   ],
-  links: [link('browser', 'payment', steady(50 * ms))],
+  links: [link('browser', 'payment', constantLatency(50 * ms))],
   workload: [{ id: 'charge', at: 10 * ms, node: 'browser', op: { f: 'charge', value: 10 } }],
   stop: { atUs: 2 * second },
   knobs: [
@@ -45,27 +45,27 @@ export const oneCharge = {
     slider('retries', 'Retries after a timeout', param('retries'), range(0, 3, 1, 'tries'), {
       help: 'How many times the browser asks again when no reply came.',
       default: 0,
-      more: true,
+      advanced: true,
     }),
     slider('duplication', 'Messages duplicated', duplicates([request, reply]), range(0, 100, 5, '%'), {
       help: 'The network delivers some messages twice.',
       default: 0,
-      more: true,
+      advanced: true,
     }),
     choice('account', 'Account', param('account'), {
-      of: { open: 'has money', empty: 'is empty: every charge is declined' },
+      options: { open: 'has money', empty: 'is empty: every charge is declined' },
       default: 'open',
-      more: true,
+      advanced: true,
     }),
     choice('receipts', 'Receipt printer', param('receipts'), {
-      of: { work: 'works', fail: 'fails after the charge is written' },
+      options: { work: 'works', fail: 'fails after the charge is written' },
       default: 'work',
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [
     { id: 'cut', label: 'Cut the link', command: cut([request, reply]), undo: 'mend' },
-    { id: 'mend', label: 'Repair the link', command: mend([request, reply]) },
+    { id: 'mend', label: 'Repair the link', command: heal([request, reply]) },
     { id: 'charge', label: 'Charge 10 again', command: invoke('browser', 'charge', 10) },
   ],
   moments: {
@@ -73,5 +73,5 @@ export const oneCharge = {
     written: { label: 'the charge is written', when: { type: 'persisted', key: 'ledger' } },
     'gave up': { label: 'the browser gives up', when: { type: 'completed', seen: 'timeout' } },
   },
-  truth: { client: 'browser', server: 'payment', key: 'ledger', unit: 'charge' },
+  groundTruth: { client: 'browser', server: 'payment', key: 'ledger', unit: 'charge' },
 } as const;

@@ -1,8 +1,9 @@
 /** Nora books a trip: a flight at one company, and a hotel at another. The hotel is full. */
 
 import {
+  constantLatency,
   crash,
-  lengthOf,
+  durationOf,
   link,
   ms,
   param,
@@ -10,7 +11,6 @@ import {
   restart,
   second,
   slider,
-  steady,
   toggle,
 } from '#/course/author';
 import { saga } from '../defaults';
@@ -29,22 +29,22 @@ export default {
     { id: 'site', role: 'sec', label: 'Site', x: 50, y: 50 },
     { id: 'hotel', role: 'service', label: 'Hotel', x: 85, y: 50 },
   ],
-  links: [link('site', 'flight', steady(50 * ms)), link('site', 'hotel', steady(50 * ms))],
+  links: [link('site', 'flight', constantLatency(50 * ms)), link('site', 'hotel', constantLatency(50 * ms))],
   workload: [{ id: 'nora-books', at: 10 * ms, node: 'site', op: { f: 'book', value: 'trip' } }],
   script: [
     {
       id: 'late',
       at: 30 * ms,
-      lastsUs: 0,
+      durationUs: 0,
       command: { verb: 'hold', message: request },
-      ends: { verb: 'release', message: request },
+      endCommand: { verb: 'release', message: request },
     },
   ],
   stop: { atUs: 8 * second },
-  front: ['late', 'fails', 'remembers'],
-  press: ['crash'],
+  primaryKnobs: ['late', 'fails', 'remembers'],
+  primaryActions: ['crash'],
   knobs: [
-    slider('late', 'Request delayed', lengthOf('late'), range(0, 3, 0.5, 's'), {
+    slider('late', 'Request delayed', durationOf('late'), range(0, 3, 0.5, 's'), {
       help: 'How long the request for the flight is stuck in the network.',
       default: 0,
     }),
@@ -56,16 +56,16 @@ export default {
       help: 'The airline and the hotel write down which trips were cancelled, and ignore late requests for them.',
       default: true,
     }),
-    toggle('hotel-full', 'Hotel is full', param('lastRefuses'), { default: true, more: true }),
+    toggle('hotel-full', 'Hotel is full', param('lastRefuses'), { default: true, advanced: true }),
     toggle('log', 'Site keeps a log', param('keepsLog'), {
       help: 'Which trips have begun, and which have ended. After a crash, the site cancels those that have not ended.',
       default: true,
-      more: true,
+      advanced: true,
     }),
     slider('waits', 'Site waits', param('patienceUs'), range(0.2, 3, 0.2, 's'), {
       help: 'How long it waits for an answer before it cancels the trip.',
       default: 1,
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [
@@ -73,7 +73,7 @@ export default {
       id: 'crash',
       label: 'Crash site',
       command: crash('site'),
-      later: [{ afterUs: 500 * ms, command: restart('site') }],
+      followUps: [{ afterUs: 500 * ms, command: restart('site') }],
       at: { type: 'persisted', node: 'flight' },
     },
   ],
@@ -95,7 +95,7 @@ export default {
   checks: ['all or nothing', 'the customer is told the truth'],
   explore: {
     ...{ maxLost: 1, maxCrashes: 1, mayCrash: ['site'], depth: 100, states: 100_000 },
-    // One may get lost, and a site that restarts begins again.
+    // Two attempts cover one lost message. A restarted site starts counting again.
     params: { compensationTries: 2 },
   },
 } as const;

@@ -1,9 +1,9 @@
 /** A shop whose payment service is down for a while, and a circuit breaker that can stop the calls to it. */
 
 import {
+  constantLatency,
   crash,
-  lasting,
-  lengthOf,
+  durationOf,
   link,
   loss,
   ms,
@@ -12,7 +12,7 @@ import {
   restart,
   second,
   slider,
-  steady,
+  timedFault,
   toggle,
 } from '#/course/author';
 import { service } from '../defaults';
@@ -30,12 +30,12 @@ export default {
     { id: 'shop', role: 'client', label: 'Shop', x: 18, y: 50 },
     { id: 'payments', role: 'service', label: 'Payments', x: 82, y: 50 },
   ],
-  links: [link('shop', 'payments', steady(5 * ms))],
+  links: [link('shop', 'payments', constantLatency(5 * ms))],
   params: {
     ...{ callsPerSecond: 20, timeoutUs: 500_000, retries: 0 },
     ...{ workers: 4, workUs: 50_000, breakerWindow: 10, breakerFailures: 5, breakerProbes: 1 },
   },
-  script: [lasting('outage', 3 * second, 5 * second, crash('payments'))],
+  script: [timedFault('outage', 3 * second, 5 * second, crash('payments'))],
   stop: { atUs: 14 * second },
   pace: 1_200_000,
   knobs: [
@@ -43,10 +43,10 @@ export default {
       help: 'It stops the calls to a service that keeps failing.',
       default: false,
     }),
-    slider('down', 'Payments down', lengthOf('outage'), range(0, 8, 0.5, 's'), {
+    slider('down', 'Payments down', durationOf('outage'), range(0, 8, 0.5, 's'), {
       help: 'How long the payment service is down, from 3 s on.',
       default: 5,
-      more: true,
+      advanced: true,
     }),
     slider('lost', 'Requests lost', loss(requests), range(0, 80, 5, '%'), { default: 0 }),
     slider('failures', 'Failures to open', param('breakerFailures'), range(2, 10, 1), {
@@ -56,23 +56,26 @@ export default {
     slider('open', 'Stays open', param('breakerOpenUs'), range(0.5, 5, 0.5, 's'), {
       help: 'How long the breaker waits before it lets a call through again.',
       default: 1,
-      more: true,
+      advanced: true,
     }),
     slider('slowdown', 'Payments slower', param('slowdown'), range(1, 10, 1, '×'), {
       default: 1,
-      more: true,
+      advanced: true,
     }),
-    slider('timeout', 'Timeout', param('timeoutUs'), range(50, 2000, 50, 'ms'), { default: 500, more: true }),
+    slider('timeout', 'Timeout', param('timeoutUs'), range(50, 2000, 50, 'ms'), {
+      default: 500,
+      advanced: true,
+    }),
   ],
-  front: ['breaker', 'lost', 'failures'],
-  press: ['crash'],
+  primaryKnobs: ['breaker', 'lost', 'failures'],
+  primaryActions: ['crash'],
   actions: [
     {
       id: 'crash',
       label: 'Crash payments',
       command: crash('payments'),
       undo: 'restart',
-      // Pressed after the end, it crashes the service again once it has come back.
+      // If pressed after the run has ended, the crash is placed after the service's restart.
       at: { type: 'delivered', kind: 'answer', to: 'shop', nth: 90 },
     },
     { id: 'restart', label: 'Start payments', command: restart('payments') },
@@ -81,6 +84,6 @@ export default {
     down: { label: 'payments crashes', when: { type: 'crashed', node: 'payments' } },
     up: { label: 'payments runs again', when: { type: 'restarted', node: 'payments' } },
   },
-  teller: 'served',
+  summarizer: 'served',
   charts: ['rate', 'errors'],
 } as const;

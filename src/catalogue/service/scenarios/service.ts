@@ -1,7 +1,8 @@
-/** A client, and a service that copes until it slows down: a queue to watch fill, and retries to watch feed it. */
+/** A client and a service that slows down, so that the queue fills and retries add to the load. */
 
 import {
   choice,
+  constantLatency,
   crash,
   invoke,
   link,
@@ -12,14 +13,12 @@ import {
   second,
   set,
   slider,
-  steady,
   toggle,
 } from '#/course/author';
-import { BACK_OFFS } from '#/protocols/policies/back-off';
-import { labelled } from '#/protocols/policies/knobs';
-import { ORDERS } from '#/protocols/policies/pool';
-import { SHAPES } from '#/protocols/service/load';
-import { service } from '../defaults';
+import { QUEUE_ORDERS } from '#/protocols/policies/pool';
+import { BACKOFF_KINDS } from '#/protocols/policies/retry';
+import { DISTRIBUTIONS } from '#/protocols/service/workload';
+import { labelWithValues, service } from '../defaults';
 
 export default {
   ...service,
@@ -32,7 +31,7 @@ export default {
     { id: 'client', role: 'client', x: 18, y: 50 },
     { id: 'service', role: 'service', x: 82, y: 50 },
   ],
-  links: [link('client', 'service', steady(5 * ms))],
+  links: [link('client', 'service', constantLatency(5 * ms))],
   script: [
     { at: 5 * second, command: set('slowdown', 2) },
     { at: 8 * second, command: set('slowdown', 1) },
@@ -46,7 +45,7 @@ export default {
     slider('timeout', 'Client timeout', param('timeoutUs'), range(50, 2000, 50, 'ms'), { default: 400 }),
     slider('retries', 'Retries', param('retries'), range(0, 5, 1, 'tries'), { default: 2 }),
     choice('back-off', 'Pause before a retry', param('backOff'), {
-      of: labelled(BACK_OFFS),
+      options: labelWithValues(BACKOFF_KINDS),
 
       default: 'full jitter',
     }),
@@ -60,38 +59,38 @@ export default {
     }),
     slider('deadline', 'Deadline of a call, 0 for none', param('deadlineUs'), range(0, 2000, 100, 'ms'), {
       default: 0,
-      more: true,
+      advanced: true,
     }),
     toggle('sheds', 'Reject requests past their deadline', param('shedsLate'), {
       default: false,
-      more: true,
+      advanced: true,
     }),
     choice('order', 'Order of the queue', param('order'), {
-      of: labelled(ORDERS),
+      options: labelWithValues(QUEUE_ORDERS),
 
       default: 'first in, first out',
-      more: true,
+      advanced: true,
     }),
     slider('heavy', 'Calls for heavy work', param('heavyPercent'), range(0, 50, 1, '%'), {
       help: 'It takes ten times as long.',
       default: 0,
-      more: true,
+      advanced: true,
     }),
     choice('layout', 'Whose the workers are', param('layout'), {
-      of: { shared: 'shared by all work', split: 'split: one for heavy work' },
+      options: { shared: 'shared by all work', split: 'split: one for heavy work' },
       default: 'shared',
-      more: true,
+      advanced: true,
     }),
     choice('arrivals', 'Calls come', param('arrivals'), {
-      of: { open: 'at random, whatever happens', closed: 'from users who wait and think' },
+      options: { open: 'at random, whatever happens', closed: 'from users who wait and think' },
       default: 'open',
-      more: true,
+      advanced: true,
     }),
     choice('shape', 'How long work takes', param('workShape'), {
-      of: labelled(SHAPES),
+      options: labelWithValues(DISTRIBUTIONS),
 
       default: 'exponential',
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [
@@ -102,9 +101,9 @@ export default {
     { id: 'restart', label: 'Restart the service', command: restart('service') },
   ],
   kinds: {
-    request: { short: 'REQ', shape: 'square', words: 'request' },
-    answer: { short: 'ANS', shape: 'circle', words: 'answer' },
-    refusal: { short: 'REF', shape: 'diamond', words: 'refusal' },
+    request: { short: 'REQ', shape: 'square', label: 'request' },
+    answer: { short: 'ANS', shape: 'circle', label: 'answer' },
+    refusal: { short: 'REF', shape: 'diamond', label: 'refusal' },
   },
   moments: {
     slow: { label: 'the service slows down', when: { type: 'command', verb: 'set' } },

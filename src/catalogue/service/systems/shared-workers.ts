@@ -3,7 +3,7 @@
  * service, which becomes forty times slower.
  */
 
-import { choice, faults, link, ms, param, range, second, set, slider, toNodes } from '#/course/author';
+import { choice, faults, link, ms, nodeFaults, param, range, second, set, slider } from '#/course/author';
 import { service } from '../defaults';
 
 const latency = { profile: 'constant', us: ms } as const;
@@ -32,14 +32,14 @@ export const sharedWorkers = {
     {
       id: 'slow-reviews',
       at: 3 * second,
-      lastsUs: 9 * second,
+      durationUs: 9 * second,
       command: set('heavyTimes', 40),
-      ends: set('heavyTimes', 1),
+      endCommand: set('heavyTimes', 1),
     },
   ],
-  faults: faults(toNodes, 'cut', 'mend', 'rule', 'set', 'invoke'),
+  faults: faults(nodeFaults, 'cut', 'mend', 'rule', 'set', 'invoke'),
   knobs: [
-    slider('slower', 'Reviews slower', { scripted: 'slow-reviews', moves: 'value' }, range(1, 60, 1, '×'), {
+    slider('slower', 'Reviews slower', { scripted: 'slow-reviews', adjusts: 'value' }, range(1, 60, 1, '×'), {
       help: 'How many times as long the review service takes for an answer, from 3 s on.',
       default: 40,
     }),
@@ -48,7 +48,7 @@ export const sharedWorkers = {
       default: 6,
     }),
     choice('pools', 'Workers are', param('layout'), {
-      of: { shared: 'shared', split: 'separate' },
+      options: { shared: 'shared', split: 'separate' },
       help: 'Separate: some workers are only for reviews, and the others only for orders.',
       default: 'shared',
     }),
@@ -60,11 +60,11 @@ export const sharedWorkers = {
   ],
   actions: [],
   kinds: {
-    request: { short: 'REQ', shape: 'square', words: 'request' },
-    answer: { short: 'ANS', shape: 'circle', words: 'answer' },
-    refusal: { short: 'REF', shape: 'diamond', words: 'refusal' },
-    lookup: { short: 'GET', shape: 'square', words: 'question about reviews' },
-    found: { short: 'REV', shape: 'circle', words: 'reviews' },
+    request: { short: 'REQ', shape: 'square', label: 'request' },
+    answer: { short: 'ANS', shape: 'circle', label: 'answer' },
+    refusal: { short: 'REF', shape: 'diamond', label: 'refusal' },
+    lookup: { short: 'GET', shape: 'square', label: 'question about reviews' },
+    found: { short: 'REV', shape: 'circle', label: 'reviews' },
   },
   moments: { slow: { label: 'reviews slow', when: { type: 'command', verb: 'set' } } },
   results: {

@@ -1,7 +1,9 @@
-/** A store in which the last writer wins by the wall clock, and a clock that is wrong: an acknowledged write is lost. */
+/** A last-writer-wins store loses an acknowledged write because of clock skew. */
 
 import {
+  bothWays,
   choice,
+  constantLatency,
   invoke,
   latency,
   link,
@@ -10,9 +12,7 @@ import {
   range,
   second,
   slider,
-  steady,
   toggle,
-  ways,
 } from '#/course/author';
 import { clockStore } from '../defaults';
 
@@ -37,7 +37,7 @@ export default {
     link('alice', 'B'),
     link('bob', 'A'),
     link('bob', 'B'),
-    link('A', 'B', steady(40 * ms)),
+    link('A', 'B', constantLatency(40 * ms)),
     link('A', 'time'),
     link('B', 'time'),
   ],
@@ -53,20 +53,20 @@ export default {
   pace: 100_000,
   knobs: [
     choice('stamps', 'Writes are stamped by', param('stamps'), {
-      of: { 'wall clock': 'the wall clock', hybrid: 'a hybrid logical clock' },
+      options: { 'wall clock': 'the wall clock', hybrid: 'a hybrid logical clock' },
       default: 'wall clock',
     }),
     choice('discipline', 'Clock sync', param('discipline'), {
-      of: { off: 'off', watch: 'measure only', step: 'step', slew: 'slew', ntpd: 'step or slew' },
+      options: { off: 'off', watch: 'measure only', step: 'step', slew: 'slew', ntpd: 'step or slew' },
       default: 'off',
     }),
-    slider('latency', 'Between the replicas', latency(ways('A', 'B')), range(0, 1000, 10, 'ms'), {
+    slider('latency', 'Between the replicas', latency(bothWays('A', 'B')), range(0, 1000, 10, 'ms'), {
       default: 40,
     }),
     toggle('roam', 'Each call goes to the next replica', param('roam'), { default: true }),
     slider('slew', 'Slew rate', param('slewPpm'), range(500, 100_000, 500, 'ppm'), {
       default: 500,
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [
@@ -82,15 +82,15 @@ export default {
     { id: 'add', label: 'Bob adds 20 entries, keyed by the time', command: invoke('bob', 'add', 20) },
   ],
   kinds: {
-    read: { short: 'R?', shape: 'square', words: 'read' },
-    write: { short: 'W', shape: 'square', words: 'write' },
-    put: { short: 'PUT', shape: 'square', words: 'new entry' },
-    done: { short: 'ACK', shape: 'circle', words: 'acknowledgement' },
-    kept: { short: 'ACK', shape: 'circle', words: 'acknowledgement of an entry' },
-    value: { short: 'VAL', shape: 'circle', words: 'value' },
-    news: { short: 'NEWS', shape: 'hexagon', words: 'replication message' },
-    ask: { short: 'ASK', shape: 'square', words: 'time request' },
-    time: { short: 'TIME', shape: 'circle', words: 'time reply' },
+    read: { short: 'R?', shape: 'square', label: 'read' },
+    write: { short: 'W', shape: 'square', label: 'write' },
+    put: { short: 'PUT', shape: 'square', label: 'new entry' },
+    done: { short: 'ACK', shape: 'circle', label: 'acknowledgement' },
+    kept: { short: 'ACK', shape: 'circle', label: 'acknowledgement of an entry' },
+    value: { short: 'VAL', shape: 'circle', label: 'value' },
+    news: { short: 'NEWS', shape: 'hexagon', label: 'replication message' },
+    ask: { short: 'ASK', shape: 'square', label: 'time request' },
+    time: { short: 'TIME', shape: 'circle', label: 'time reply' },
   },
   moments: {
     first: { label: 'the first write is acknowledged', when: { type: 'completed', op: 'first-write' } },

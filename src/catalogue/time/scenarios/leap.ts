@@ -1,14 +1,14 @@
 /**
- * A leap second, taken in two ways at the same moment: one node steps its clock back by a second, as the time server
- * does; the other smears it, which is a slew of one second over a stated time.
+ * A leap second handled in two ways: A and the time server step back by one second, while B smears it by
+ * slewing.
  */
 
-import { link, ms, param, range, second, slider, steady } from '#/course/author';
+import { constantLatency, link, ms, param, range, second, slider } from '#/course/author';
 import { ntp } from '../defaults';
 
-const LEAP = 3_000_000;
-/** Parts per million that make a second of ten: a smear of ten seconds. */
-const OVER_TEN_SECONDS = 100_000;
+const LEAP_AT_US = 3_000_000;
+/** Slews one second over ten seconds. */
+const SMEAR_PPM = 100_000;
 const measure = { f: 'measure', value: 40 };
 
 export default {
@@ -23,13 +23,13 @@ export default {
     { id: 'A', role: 'client', x: 20, y: 76 },
     { id: 'B', role: 'client', x: 80, y: 76 },
   ],
-  links: [link('A', 'time', steady(20 * ms)), link('B', 'time', steady(20 * ms))],
+  links: [link('A', 'time', constantLatency(20 * ms)), link('B', 'time', constantLatency(20 * ms))],
   params: { discipline: 'watch' },
-  workload: ['A', 'B'].map((node) => ({ at: LEAP - 20_000, node, op: measure })),
+  workload: ['A', 'B'].map((node) => ({ at: LEAP_AT_US - 20_000, node, op: measure })),
   script: [
-    { at: LEAP, command: { verb: 'clock', node: 'time', stepUs: -1_000_000 } },
-    { at: LEAP, command: { verb: 'clock', node: 'A', stepUs: -1_000_000 } },
-    { at: LEAP, command: { verb: 'clock', node: 'B', slewUs: -1_000_000, slewPpm: OVER_TEN_SECONDS } },
+    { at: LEAP_AT_US, command: { verb: 'clock', node: 'time', stepUs: -1_000_000 } },
+    { at: LEAP_AT_US, command: { verb: 'clock', node: 'A', stepUs: -1_000_000 } },
+    { at: LEAP_AT_US, command: { verb: 'clock', node: 'B', slewUs: -1_000_000, slewPpm: SMEAR_PPM } },
   ],
   stop: { atUs: 20 * second },
   pace: 100_000,

@@ -1,11 +1,22 @@
-/** Two clocks that are wrong and a server that tells the time, over a way that takes longer there than back. */
+/** Two skewed clocks synchronize with a time server, one over a link with asymmetric latency. */
 
-import { choice, invoke, latency, link, ms, param, range, second, slider, steady } from '#/course/author';
+import {
+  choice,
+  constantLatency,
+  invoke,
+  latency,
+  link,
+  ms,
+  param,
+  range,
+  second,
+  slider,
+} from '#/course/author';
 import { ntp } from '../defaults';
 
 const toServer = { from: 'A', to: 'time' };
 const toNode = { from: 'time', to: 'A' };
-const way = { unit: 'ms', min: 0, max: 400, step: 5 } as const;
+const latencyRange = { unit: 'ms', min: 0, max: 400, step: 5 } as const;
 
 export default {
   ...ntp,
@@ -20,29 +31,29 @@ export default {
     { id: 'B', role: 'client', x: 80, y: 76, offsetUs: -120_000, driftPpm: -150 },
   ],
   links: [
-    { between: ['A', 'time'], rules: steady(60 * ms), back: steady(20 * ms) },
-    link('B', 'time', steady(30 * ms)),
+    { between: ['A', 'time'], rules: constantLatency(60 * ms), back: constantLatency(20 * ms) },
+    link('B', 'time', constantLatency(30 * ms)),
   ],
-  // A begins just before its first answer comes, and stops just after.
+  // The measurement spans the arrival of A's first reply.
   workload: [{ at: 1060 * ms, node: 'A', op: { f: 'measure', value: 40 } }],
   stop: { atUs: 60 * second },
   pace: 100_000,
   clocks: true,
   knobs: [
-    slider('there', 'From A to the server', latency([toServer]), way, { default: 60 }),
-    slider('back', 'From the server to A', latency([toNode]), way, { default: 20 }),
+    slider('there', 'From A to the server', latency([toServer]), latencyRange, { default: 60 }),
+    slider('back', 'From the server to A', latency([toNode]), latencyRange, { default: 20 }),
     choice('discipline', 'Clock sync', param('discipline'), {
-      of: { off: 'off', watch: 'measure only', step: 'step', slew: 'slew', ntpd: 'step or slew' },
+      options: { off: 'off', watch: 'measure only', step: 'step', slew: 'slew', ntpd: 'step or slew' },
       default: 'step',
     }),
     slider('poll', 'Sync interval', param('pollUs'), range(200, 20_000, 200, 'ms'), { default: 1000 }),
     slider('slew', 'Slew rate', param('slewPpm'), range(500, 100_000, 500, 'ppm'), {
       default: 500,
-      more: true,
+      advanced: true,
     }),
     slider('work', 'The server takes', param('serverWorkUs'), range(0, 500, 10, 'ms'), {
       default: 0,
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [

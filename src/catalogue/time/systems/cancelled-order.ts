@@ -1,12 +1,22 @@
 /**
- * A shop saves an order at one server, and hears that it is done. Then it asks the bank, which refuses, and the shop's
- * billing service saves that at the other one. No message of the store goes from the first to the second, and the servers' clocks are wrong.
+ * A shop saves an order at replica A. After the acknowledgement, billing saves the cancellation at replica B.
+ * The dependency travels outside the store, and the replicas' clocks are skewed.
  */
 
-import { choice, latency, link, ms, param, range, second, slider, steady, ways } from '#/course/author';
+import {
+  bothWays,
+  choice,
+  constantLatency,
+  latency,
+  link,
+  ms,
+  param,
+  range,
+  second,
+  slider,
+} from '#/course/author';
 import { clockStore } from '../defaults';
 
-const after = (us: number) => steady(us);
 const write = (value: string) => ({ f: 'write', value });
 
 export const cancelledOrder = {
@@ -20,17 +30,17 @@ export const cancelledOrder = {
     { id: 'bank', role: 'client', label: 'Billing', x: 10, y: 78 },
   ],
   links: [
-    link('shop', 'A', after(3_000)),
-    link('bank', 'B', after(3_000)),
-    link('A', 'B', after(20_000)),
-    link('A', 'time', after(20_000)),
-    link('B', 'time', after(20_000)),
+    link('shop', 'A', constantLatency(3_000)),
+    link('bank', 'B', constantLatency(3_000)),
+    link('A', 'B', constantLatency(20_000)),
+    link('A', 'time', constantLatency(20_000)),
+    link('B', 'time', constantLatency(20_000)),
   ],
   params: { gossipUs: 0, timeoutUs: 500_000 },
   durable: { shop: { home: 'A' }, bank: { home: 'B' } },
   workload: [
     { id: 'shop-orders', at: 25 * ms, node: 'shop', op: write('ordered') },
-    // Long after the part that is watched: without a read, no model could say that a write is lost.
+    // Consistency models need a read to detect a lost write. It happens well after the part the lesson shows.
     { id: 'shop-looks', at: 900 * ms, node: 'shop', op: { f: 'read' } },
   ],
   script: [
@@ -54,32 +64,36 @@ export const cancelledOrder = {
       default: 0,
     }),
     choice('stamps', 'Timestamps', param('stamps'), {
-      of: { 'wall clock': 'Clock', hybrid: 'Hybrid', asked: 'Ask' },
+      options: { 'wall clock': 'Clock', hybrid: 'Hybrid', asked: 'Ask' },
       help: 'Clock: from the server’s own clock. Hybrid: that, or more if it has heard of a later timestamp. Ask: from the timestamp server.',
       default: 'wall clock',
     }),
     slider(
       'distance',
       'Way to ask',
-      latency([...ways('A', 'time'), ...ways('B', 'time')]),
+      latency([...bothWays('A', 'time'), ...bothWays('B', 'time')]),
       range(1, 50, 1, 'ms'),
-      { help: 'How long a message takes from a server to the timestamp server.', default: 20, more: true },
+      {
+        help: 'How long a message takes from a server to the timestamp server.',
+        default: 20,
+        advanced: true,
+      },
     ),
-    slider('news', 'Replication delay', latency(ways('A', 'B')), range(1, 100, 1, 'ms'), {
+    slider('news', 'Replication delay', latency(bothWays('A', 'B')), range(1, 100, 1, 'ms'), {
       help: 'How long an update takes from one server to the other.',
       default: 20,
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [],
   kinds: {
-    read: { short: 'R?', shape: 'square', words: 'read' },
-    value: { short: 'VAL', shape: 'circle', words: 'value' },
-    write: { short: 'W', shape: 'square', words: 'write' },
-    done: { short: 'ACK', shape: 'circle', words: 'done' },
-    news: { short: 'UPD', shape: 'hexagon', words: 'update' },
-    ask: { short: 'ASK', shape: 'square', words: 'timestamp?' },
-    time: { short: 'TIME', shape: 'circle', words: 'timestamp' },
+    read: { short: 'R?', shape: 'square', label: 'read' },
+    value: { short: 'VAL', shape: 'circle', label: 'value' },
+    write: { short: 'W', shape: 'square', label: 'write' },
+    done: { short: 'ACK', shape: 'circle', label: 'done' },
+    news: { short: 'UPD', shape: 'hexagon', label: 'update' },
+    ask: { short: 'ASK', shape: 'square', label: 'timestamp?' },
+    time: { short: 'TIME', shape: 'circle', label: 'timestamp' },
   },
   moments: {
     ordered: { label: 'The shop hears “done”', when: { type: 'completed', op: 'shop-orders' } },

@@ -1,15 +1,25 @@
 /**
- * A lamp whose state two replicas keep, each with a clock of its own. Latencies are constant and
- * calls few, so that every moment can be foreseen. Ann's calls go to A and to B in turn, as through a load balancer.
+ * A lamp's state on two replicas with independent clocks. Ann's calls alternate between A and B, as through a
+ * load balancer. Latencies are constant to make runs predictable.
  */
 
-import { clockOf, latency, link, ms, range, second, slider, steady, ways } from '#/course/author';
+import {
+  bothWays,
+  clockOffsetOf,
+  constantLatency,
+  latency,
+  link,
+  ms,
+  range,
+  second,
+  slider,
+} from '#/course/author';
 import { clockStore } from '../defaults';
 
 const write = (value: string) => ({ f: 'write', value });
 const read = { f: 'read' };
-const ON = 400_000;
-const wrong = { unit: 'ms', min: -300, max: 300, step: 10 } as const;
+const TURN_ON_AT_US = 400_000;
+const skewRange = { unit: 'ms', min: -300, max: 300, step: 10 } as const;
 
 export const lamp = {
   ...clockStore,
@@ -21,39 +31,39 @@ export const lamp = {
     { id: 'bob', role: 'client', label: 'Bob', x: 88, y: 80 },
   ],
   links: [
-    link('ann', 'A', steady(20_000)),
-    link('ann', 'B', steady(20_000)),
-    link('A', 'B', steady(40_000)),
-    link('B', 'bob', steady(20_000)),
+    link('ann', 'A', constantLatency(20_000)),
+    link('ann', 'B', constantLatency(20_000)),
+    link('A', 'B', constantLatency(40_000)),
+    link('B', 'bob', constantLatency(20_000)),
   ],
   params: { roam: true, gossipUs: 0, timeoutUs: 2_000_000 },
   durable: { ann: { home: 'A' }, bob: { home: 'B', stays: true } },
   workload: [
-    { id: 'ann-turns-it-on', at: ON, node: 'ann', op: write('on') },
-    { id: 'ann-turns-it-off', at: ON + 60_000, node: 'ann', op: write('off') },
+    { id: 'ann-turns-it-on', at: TURN_ON_AT_US, node: 'ann', op: write('on') },
+    { id: 'ann-turns-it-off', at: TURN_ON_AT_US + 60_000, node: 'ann', op: write('off') },
     { id: 'bob-looks', at: 800 * ms, node: 'bob', op: read },
   ],
   stop: { atUs: 3 * second },
   knobs: [
-    slider('b-clock', 'B’s clock', clockOf('B'), wrong, {
+    slider('b-clock', 'B’s clock', clockOffsetOf('B'), skewRange, {
       help: 'How far it is off. Below zero it is slow, above zero it is fast.',
       default: 0,
     }),
-    slider('a-clock', 'A’s clock', clockOf('A'), wrong, {
+    slider('a-clock', 'A’s clock', clockOffsetOf('A'), skewRange, {
       help: 'How far it is off. Below zero it is slow, above zero it is fast.',
       default: 0,
     }),
     slider(
       'gap',
       'Time between',
-      { scripted: 'ann-turns-it-off', moves: 'start', fromUs: ON },
+      { scripted: 'ann-turns-it-off', adjusts: 'start', fromUs: TURN_ON_AT_US },
       range(50, 300, 10, 'ms'),
       { help: 'How long after “on” Ann turns the lamp off.', default: 60 },
     ),
-    slider('news', 'Replication delay', latency(ways('A', 'B')), range(5, 400, 5, 'ms'), {
+    slider('news', 'Replication delay', latency(bothWays('A', 'B')), range(5, 400, 5, 'ms'), {
       help: 'How long an update takes from one replica to the other.',
       default: 40,
-      more: true,
+      advanced: true,
     }),
   ],
   actions: [

@@ -1,12 +1,12 @@
-/** A transaction manager and up to six resource managers on a network that forgets nothing it was given. */
+/** A transaction manager and up to six resource managers. */
 
-import { crash, link, loss, ms, param, range, restart, second, slider, ways } from '#/course/author';
+import { bothWays, crash, link, loss, ms, param, range, restart, second, slider } from '#/course/author';
 import { twoPhaseCommit } from '../defaults';
 
 const resources = Array.from({ length: 6 }, (_, i) => `rm${i + 1}`);
 
-/** The manager in the middle, the others around it. */
-const places = [
+/** The resource managers surround the transaction manager. */
+const positions = [
   [28, 16],
   [72, 16],
   [91, 50],
@@ -15,7 +15,7 @@ const places = [
   [9, 50],
 ] as const;
 
-const links = ways('tm', ...resources);
+const links = bothWays('tm', ...resources);
 
 export default {
   ...twoPhaseCommit,
@@ -26,7 +26,7 @@ export default {
   seed: 6,
   nodes: [
     { id: 'tm', role: 'manager', label: 'manager', x: 50, y: 50 },
-    ...resources.map((id, i) => ({ id, role: 'resource', x: places[i]?.[0], y: places[i]?.[1] })),
+    ...resources.map((id, i) => ({ id, role: 'resource', x: positions[i]?.[0], y: positions[i]?.[1] })),
   ],
   links: resources.map((id) => link('tm', id)),
   stop: { atUs: 4 * second },
@@ -48,9 +48,9 @@ export default {
     }),
     slider('latency', 'Latency, each way', { latency: 'uniform', links }, range(2, 400, 2, 'ms'), {
       default: 10,
-      more: true,
+      advanced: true,
     }),
-    slider('loss', 'Messages lost', loss(links), range(0, 100, 5, '%'), { default: 0, more: true }),
+    slider('loss', 'Messages lost', loss(links), range(0, 100, 5, '%'), { default: 0, advanced: true }),
   ],
   actions: [
     { id: 'crash-manager', label: 'Crash the manager', command: crash('tm'), primary: true },

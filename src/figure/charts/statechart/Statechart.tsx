@@ -1,100 +1,156 @@
-/**
- * A machine that nodes of this run hold, drawn beside them: the one on the page is the one in the run. Below the
- * drawing the same in words: where it stands and why, and its last moves, each a way back to its moment.
- */
+/** Shows a state machine of the running protocol: its diagram, its current state and its recent state changes. */
 
 import { useMemo, useState } from 'react';
-import type { Statechart as Chart, HeldMachine } from '#/protocols';
+import type { MachineInstance, Statechart as StatechartDefinition } from '#/protocols';
+import type { Metrics } from '#/scenario/metrics/buckets';
 import type { Scenario } from '#/scenario/schema/scenario';
+import type { Entry, Micros, NodeId } from '#/sim';
 import { cx } from '#/ui';
-import { nodeName } from '../../format/names';
-import { timeText } from '../../format/time';
+import { formatNode } from '../../format/names';
+import { formatTime } from '../../format/time';
 import { useRun, useRunState } from '../../run';
-import { chartLayout } from './layout';
-import { movesOf } from './moves';
 import styles from './Statechart.module.css';
-import { StatechartPicture } from './StatechartPicture';
+import { StatechartDiagram } from './StatechartDiagram';
+import { layoutStatechart } from './statechart-layout';
 
-const MOST_MOVES = 4;
+interface StateChange {
+  /** The trace entry, or null if the change was inferred from metrics. */
+  readonly entry: number | null;
+  /** The time of the change, or the end of its bucket if `entry` is null. */
+  readonly at: Micros;
+  /** Null if the previous state was evicted from the trace. */
+  readonly from: string | null;
+  readonly to: string;
+}
 
-const holder = (scenario: Scenario, { node, against }: HeldMachine): string =>
-  against === null
-    ? nodeName(scenario, node)
-    : `${nodeName(scenario, node)} → ${nodeName(scenario, against)}`;
+/**
+ * Returns up to `limit` state changes of a node's machine, latest first. For the evicted part of the trace,
+ * they are inferred from `metrics`.
+ */
+export function getStateChanges(
+  chart: StatechartDefinition,
+  trace: readonly Entry[],
+  node: NodeId,
+  limit: number,
+  metrics: Metrics | null = null,
+): readonly StateChange[] {
+  const [first] = trace;
+  const isTraceComplete = first === undefined || first.id === 0;
+  const changes = isTraceComplete ? [] : inferStateChanges(chart, metrics, node, first.at);
+  let state: string | null = isTraceComplete ? chart.graph.initial : (changes.at(-1)?.to ?? null);
+  for (const entry of trace) {
+    if (entry.node !== node) continue;
+    // A restart resets the machine.
+    if (entry.type === 'restarted') state = chart.graph.initial;
+    const to = chart.getStateChange(entry);
+    if (to === null) continue;
+    changes.push({ entry: entry.id, at: entry.at, from: state, to });
+    state = to;
+  }
+  return changes.slice(-limit).reverse();
+}
+
+/** Infers changes from the breaker state at the end of each bucket. Finds none for other kinds of machine. */
+function inferStateChanges(
+  chart: StatechartDefinition,
+  metrics: Metrics | null,
+  node: NodeId,
+  beforeUs: Micros,
+): StateChange[] {
+  const changes: StateChange[] = [];
+  let state = chart.graph.initial;
+  for (const { toUs, nodes } of metrics?.buckets ?? []) {
+    if (toUs > beforeUs) break;
+    const [to] = Object.values(nodes[node]?.breakers ?? {});
+    if (to === undefined || to === state) continue;
+    changes.push({ entry: null, at: toUs, from: state, to });
+    state = to;
+  }
+  return changes;
+}
+
+const MAX_STATE_CHANGES = 4;
+
+const formatInstance = (scenario: Scenario, { node, target }: MachineInstance): string =>
+  target === null
+    ? formatNode(scenario, node)
+    : `${formatNode(scenario, node)} → ${formatNode(scenario, target)}`;
 
 export interface StatechartProps {
-  chart: Chart;
+  chart: StatechartDefinition;
 }
 
 export function Statechart({ chart }: StatechartProps) {
   const run = useRun();
-  useRunState((s) => `${s.run} ${s.branch} ${s.index}`);
-  const [chosen, setChosen] = useState<string | null>(null);
-  const layout = useMemo(() => chartLayout(chart.graph), [chart]);
-  const machines = chart.standing(run.view());
-  const machine = machines.find(({ node }) => node === chosen) ?? machines[0];
+  useRunState((s) => `${s.recordingId} ${s.branch} ${s.index}`);
+  const [selected, setSelected] = useState<string | null>(null);
+  const layout = useMemo(() => layoutStatechart(chart.graph), [chart]);
+  const machines = chart.getInstances(run.view());
+  const machine = machines.find(({ node }) => node === selected) ?? machines[0];
   if (!machine) return null;
   return (
-    // biome-ignore lint/a11y/useSemanticElements: a page with several figures would have as many landmarks of one name.
+    // biome-ignore lint/a11y/useSemanticElements: avoids duplicate landmarks across figures.
     <div role="group" aria-label={chart.title} className={styles.chart} data-part="statechart">
       <p className={styles.title}>
         {chart.title}
-        {machines.length === 1 && <span className={styles.of}> {holder(run.scenario, machine)}</span>}
+        {machines.length === 1 && (
+          <span className={styles.owner}> {formatInstance(run.scenario, machine)}</span>
+        )}
       </p>
       {machines.length > 1 && (
-        <Holders machines={machines} chosen={machine} onChoose={(node) => setChosen(node)} />
+        <InstancePicker machines={machines} selected={machine} onSelect={(node) => setSelected(node)} />
       )}
-      <StatechartPicture layout={layout} state={machine.state} taken={machine.taken} />
-      <p className={styles.words}>
-        It is <strong>{machine.state}</strong>. {machine.words}
+      <StatechartDiagram layout={layout} state={machine.state} lastTransition={machine.lastTransition} />
+      <p className={styles.description}>
+        It is <strong>{machine.state}</strong>. {machine.description}
       </p>
-      <States chart={chart} machine={machine} />
-      <Moves chart={chart} machine={machine} />
+      <StateList chart={chart} machine={machine} />
+      <StateChangeList chart={chart} machine={machine} />
     </div>
   );
 }
 
-interface HoldersProps {
-  machines: readonly HeldMachine[];
-  chosen: HeldMachine;
-  onChoose: (node: string) => void;
+interface InstancePickerProps {
+  machines: readonly MachineInstance[];
+  selected: MachineInstance;
+  onSelect: (node: string) => void;
 }
 
-/** Whose machine is drawn; each says where its own stands. */
-function Holders({ machines, chosen, onChoose }: HoldersProps) {
+/** Selects the node whose machine is shown. */
+function InstancePicker({ machines, selected, onSelect }: InstancePickerProps) {
   const { scenario } = useRun();
   return (
-    <fieldset className={styles.holders}>
-      <legend className="visually-hidden">Whose is drawn</legend>
+    <fieldset className={styles.instances}>
+      <legend className="visually-hidden">Node to show</legend>
       {machines.map((machine) => (
         <button
           key={machine.node}
           type="button"
-          className={cx(styles.holder, machine === chosen && styles.chosen)}
-          aria-pressed={machine === chosen}
-          onClick={() => onChoose(machine.node)}
+          className={cx(styles.instance, machine === selected && styles.selected)}
+          aria-pressed={machine === selected}
+          onClick={() => onSelect(machine.node)}
         >
-          {holder(scenario, machine)}: <strong>{machine.state}</strong>
+          {formatInstance(scenario, machine)}: <strong>{machine.state}</strong>
         </button>
       ))}
     </fieldset>
   );
 }
 
-/** The drawing in words, for those who do not see it. */
-function States({ chart, machine }: { chart: Chart; machine: HeldMachine }) {
-  const { states, ways } = chart.graph;
+/** Describes the diagram for screen readers. */
+function StateList({ chart, machine }: { chart: StatechartDefinition; machine: MachineInstance }) {
+  const { states, transitions } = chart.graph;
   return (
-    <ul className="visually-hidden" aria-label="States and ways">
+    <ul className="visually-hidden" aria-label="States and transitions">
       {states.map((state) => (
         <li key={state} aria-current={state === machine.state || undefined}>
           {state}
           {state === machine.state ? ' (now)' : ''}:{' '}
-          {ways
-            .filter((way) => way.from === state)
+          {transitions
+            .filter((transition) => transition.from === state)
             .map(({ event, guard, to }) => {
-              const where = to === state ? 'it stays' : `to ${to}`;
-              return `on ${event}${guard ? `, if ${guard}` : ''}, ${where}`;
+              const target = to === state ? 'it stays' : `to ${to}`;
+              return `on ${event}${guard ? `, if ${guard}` : ''}, ${target}`;
             })
             .join('; ')}
           .
@@ -104,30 +160,31 @@ function States({ chart, machine }: { chart: Chart; machine: HeldMachine }) {
   );
 }
 
-function Moves({ chart, machine }: { chart: Chart; machine: HeldMachine }) {
+function StateChangeList({ chart, machine }: { chart: StatechartDefinition; machine: MachineInstance }) {
   const run = useRun();
   const selected = useRunState(({ selection }) => (selection?.on === 'entry' ? selection.id : null));
-  const here = useRunState((s) => `${s.run} ${s.branch}`);
-  const { node, turn, taken } = machine;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: it has moved as often as before.
-  const moves = useMemo(
-    () => movesOf(chart, run.trace(), node, MOST_MOVES, run.metrics?.() ?? null),
-    [chart, run, node, turn, taken === null, here],
+  const branchKey = useRunState((s) => `${s.recordingId} ${s.branch}`);
+  const { node, version, lastTransition } = machine;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `version` tracks the state changes.
+  const changes = useMemo(
+    () => getStateChanges(chart, run.trace(), node, MAX_STATE_CHANGES, run.metrics()),
+    [chart, run, node, version, lastTransition === null, branchKey],
   );
-  if (moves.length === 0) return <p className={cx(styles.words, styles.moves)}>It has not moved yet.</p>;
+  if (changes.length === 0)
+    return <p className={cx(styles.description, styles.stateChanges)}>No state changes yet.</p>;
   return (
-    <ol className={styles.moves} aria-label="Last moves, latest first">
-      {moves.map(({ entry, at, from, to }) => (
+    <ol className={styles.stateChanges} aria-label="State changes, latest first">
+      {changes.map(({ entry, at, from, to }) => (
         <li key={entry ?? `by ${at}`}>
           <button
             type="button"
-            className={styles.move}
+            className={styles.stateChange}
             aria-pressed={entry !== null && selected === entry}
-            onClick={() => (entry === null ? run.seek(at) : run.visit(entry))}
+            onClick={() => (entry === null ? run.seek(at) : run.goToEntry(entry))}
           >
-            <span className={styles.moment}>
+            <span className={styles.time}>
               {entry === null && 'by '}
-              {timeText(at)}
+              {formatTime(at)}
             </span>{' '}
             {from === null ? `to ${to}` : `${from} → ${to}`}
           </button>

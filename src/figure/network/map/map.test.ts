@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioLoaders } from '#/catalogue/loaders';
 import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
-import { layoutOf, type NodePlace } from '../layout';
+import { computeLayout, type NodePlace } from '../layout';
 import { distance, type Point } from '../track';
-import { onGlobe } from './globe';
 import { land } from './Land';
+import { onGlobe } from './projection';
 
 const scenario = schema.parse(await scenarioLoaders['pizza-menu']()) as Scenario;
 const places = scenario.map?.places ?? [];
@@ -63,7 +63,7 @@ describe.each([
   [1200, 420],
 ])('nodes on the map, %i by %i', (width, height) => {
   const at = (km: number) => {
-    const { nodes, links } = layoutOf(scenario, width, height, { km });
+    const { nodes, links } = computeLayout(scenario, width, height, { km });
     const [phone, server] = nodes as [NodePlace, NodePlace];
     return { phone, server, line: links[0]?.line.points ?? [] };
   };
@@ -91,6 +91,6 @@ describe.each([
 });
 
 it('says which city the one that moves is in, or near', () => {
-  const cityAt = (km: number) => layoutOf(scenario, 672, 206, { km }).nodes[0]?.city;
+  const cityAt = (km: number) => computeLayout(scenario, 672, 206, { km }).nodes[0]?.city;
   expect([0, 17_000, 7_000, 1_660].map(cityAt)).toEqual(['London', 'Sydney', 'near Mumbai', 'past Paris']);
 });

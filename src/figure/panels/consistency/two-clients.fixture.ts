@@ -1,6 +1,6 @@
 /**
- * A world small enough to judge by eye: Alice writes 1 to her copy at 100 ms, Bob reads 0 from his at 300 ms, and
- * nobody tells the copies of one another. For tests.
+ * A minimal scenario with a stale read. Alice writes 1 to her copy at 100 ms, and Bob reads 0 from his at 300
+ * ms. The copies never synchronize.
  */
 
 import type { ProtocolModule } from '#/protocols';
@@ -31,7 +31,7 @@ export const module: ProtocolModule = {
   protocol: { name: 'copies', roles: { client, copy } as never, assumes: ['pause'], params: {} },
   observers: {},
   properties: {},
-  leavesOut: [],
+  limitations: [],
   choices: {},
   history: { object: 'register', initial: 0 },
 };

@@ -2,8 +2,8 @@
 
 import type { HistoryOperation } from '#/checkers';
 import { type Column, Table } from '#/ui';
-import type { OperationMark } from './HistoryPicture';
-import { endingWords, operationWords } from './words';
+import { formatOperation, formatOperationStatus } from './format-operation';
+import type { OperationMark } from './HistoryDiagram';
 
 export interface HistoryTableProps {
   caption: string;
@@ -19,14 +19,14 @@ export function HistoryTable({ caption, operations, marks = {}, time = plain }: 
   const columns: Column<HistoryOperation>[] = [
     { id: 'number', header: 'No.', cell: (_, i) => i + 1, rowHeader: true },
     { id: 'who', header: 'Who', cell: (op) => op.process },
-    { id: 'what', header: 'Operation', cell: (op) => operationWords(op, 40) },
+    { id: 'what', header: 'Operation', cell: (op) => formatOperation(op, 40) },
     { id: 'from', header: 'From', cell: (op) => time(op.start), align: 'end' },
     { id: 'to', header: 'To', cell: (op) => (op.end === null ? 'no end seen' : time(op.end)), align: 'end' },
   ];
-  const noted = operations.some((op, i) => endingWords(op) || marks[i + 1]?.words);
+  const noted = operations.some((op, i) => formatOperationStatus(op) || marks[i + 1]?.words);
   if (noted) {
     const said = (op: HistoryOperation, i: number) =>
-      [endingWords(op), marks[i + 1]?.words].filter(Boolean).join('; ');
+      [formatOperationStatus(op), marks[i + 1]?.words].filter(Boolean).join('; ');
     columns.push({ id: 'note', header: 'To note', cell: said });
   }
   return <Table caption={caption} columns={columns} rows={operations} rowKey={(_, i) => i} />;

@@ -4,15 +4,39 @@
  */
 
 import { createContext, type ReactNode, useContext, useId, useMemo, useRef } from 'react';
+import type { TimeScale } from '#/player';
 import type { Micros } from '#/sim';
 import { cx } from '#/ui';
-import { type Film, useRun, useRunState } from '../../run';
-import { usePainted } from '../tape/use-painted';
-import { type Axis, axisOf, pageOf } from './axis';
-import { eventPlaces, ticksOf } from './axis-ticks';
-import { Folds } from './Folds';
-import { tenths, useFrames } from './painting';
+import { useCursorSelector } from '../../cursor-hooks';
+import { useRun, useRunState } from '../../run';
+import { type Axis, axisOf, eventPlaces, pageOf, TORN, ticksOf } from './axis';
 import styles from './TimeAxis.module.css';
+import { tenths, useFrames } from './use-frames';
+
+/** Where time is folded, a zigzag tears the picture from top to bottom; where there are many, it tears the axis alone. */
+const TOOTH = 6;
+
+function zigzag(x: number, top: number, bottom: number): string {
+  let d = `M${x - TOOTH / 2} ${top}`;
+  for (let [y, side] = [top, 1]; y < bottom; y += TOOTH, side = -side) d += `l${side * TOOTH} ${TOOTH}`;
+  return d;
+}
+
+/** `line`: where the time axis is. */
+function Folds({ frame, line }: { frame: Axis; line: number }) {
+  const [top, bottom] = [frame.tears.length > 0 ? 0 : line - 8, line + 8];
+  return frame.folds.map(({ x1, x2 }) => {
+    const width = Math.min(2 * TORN, x2 - x1);
+    const x = Math.round((x1 + x2) / 2);
+    return (
+      <g key={x} className={styles.fold} data-fold="">
+        <title>Nothing happens here, so this time is skipped.</title>
+        <rect x={x - width / 2} y={top} width={width} height={bottom - top} />
+        <path d={zigzag(x, top, bottom)} />
+      </g>
+    );
+  });
+}
 
 export interface TimeAxis {
   /** Where moments stand. The same object as long as they stand there. */
@@ -38,17 +62,17 @@ const AIR = 18;
 /** Half a handle stands over the edge. */
 const EDGE = 7;
 
-/** Where the moments of a film stand in a picture of some width, with room for names at the left. */
-export function useAxisFrame(film: Film, width: number, left: number, zoom = 1): Axis {
-  const page = usePainted((run) => pageOf(film, run.now(), zoom).fromMs);
+/** Where the moments of a time scale stand in a picture of some width, with room for names at the left. */
+export function useAxisFrame(timeScale: TimeScale, width: number, left: number, zoom = 1): Axis {
+  const page = useCursorSelector((run) => pageOf(timeScale, run.now(), zoom).fromMs);
   return useMemo(() => {
-    const whole = pageOf(film, 0, zoom);
-    return axisOf(film, { width, left, right: width - EDGE }, { ...whole, fromMs: page });
-  }, [film, width, left, zoom, page]);
+    const whole = pageOf(timeScale, 0, zoom);
+    return axisOf(timeScale, { width, left, right: width - EDGE }, { ...whole, fromMs: page });
+  }, [timeScale, width, left, zoom, page]);
 }
 
 export interface AxisPictureProps {
-  film: Film;
+  timeScale: TimeScale;
   frame: Axis;
   /** In pixels, with the axis. */
   height: number;
@@ -60,7 +84,7 @@ export interface AxisPictureProps {
   over?: ReactNode;
 }
 
-export function AxisPicture({ film, frame, height, marks, children, over }: AxisPictureProps) {
+export function AxisPicture({ timeScale, frame, height, marks, children, over }: AxisPictureProps) {
   const id = useId();
   const line = height - FOOT;
   const past = `url(#${id}past)`;
@@ -112,7 +136,7 @@ export function AxisPicture({ film, frame, height, marks, children, over }: Axis
             />
           ),
         )}
-        <Ticks film={film} frame={frame} y={height - 7} />
+        <Ticks timeScale={timeScale} frame={frame} y={height - 7} />
       </g>
       <g ref={head} className={styles.head} transform={place}>
         <rect className={styles.ring} x={-11} y={line - 16} width={22} height={32} rx={7} />
@@ -123,8 +147,8 @@ export function AxisPicture({ film, frame, height, marks, children, over }: Axis
   );
 }
 
-function Ticks({ film, frame, y }: { film: Film; frame: Axis; y: number }) {
-  const ticks = useMemo(() => ticksOf(film, frame), [film, frame]);
+function Ticks({ timeScale, frame, y }: { timeScale: TimeScale; frame: Axis; y: number }) {
+  const ticks = useMemo(() => ticksOf(timeScale, frame), [timeScale, frame]);
   return ticks.map(({ at, x, text }) => (
     <text key={at} x={tenths(x)} y={y} textAnchor="middle">
       {text}
@@ -143,6 +167,6 @@ function Events({ frame, line }: { frame: Axis; line: number }) {
   const times = run.branches[branch]?.times;
   if (!times) return null;
   const places = eventPlaces(times, Math.min(times.length, index + 1), frame);
-  if (run.metered || places.length > MOST_EVENTS) return null;
+  if (run.isMetered || places.length > MOST_EVENTS) return null;
   return <path className={styles.events} d={places.map((x) => `M${x} ${line - 6}v12`).join('')} />;
 }

@@ -2,7 +2,7 @@
 
 import { memo } from 'react';
 import { cx } from '#/ui';
-import { cross } from '../tape/glyphs';
+import { cross } from '../tape/arrows';
 import type { TimeAxis } from './AxisPicture';
 import type { Drawing } from './drawing';
 import styles from './Lanes.module.css';

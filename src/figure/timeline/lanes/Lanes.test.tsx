@@ -4,11 +4,11 @@ import { createRoot } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { Player } from '#/player';
+import { ManualTicker } from '#/player/manual-ticker.fixture';
 import { loadProtocol } from '#/scenario/protocol';
 import type { Scenario } from '#/scenario/schema/scenario';
-import { Frames } from '../../frames.fixture';
 import { type Run, RunProvider } from '../../run';
-import { sample } from '../../sample.fixture';
+import { sampleScenario } from '../../sample-scenario.fixture';
 import { Lanes } from './Lanes';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
@@ -21,8 +21,8 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-function mounted(scenario: Scenario = sample, marks?: readonly number[]) {
-  const frames = new Frames();
+function mounted(scenario: Scenario = sampleScenario, marks?: readonly number[]) {
+  const frames = new ManualTicker();
   const run: Player & Run = new Player({ scenario, module, ticker: frames });
   const container = document.createElement('div');
   document.body.append(container);
@@ -95,7 +95,7 @@ describe('the lanes of a run', () => {
   });
 
   it('fill the marks of a story that have been passed', () => {
-    const { container } = mounted(sample, [10_000, 60_000, 110_000]);
+    const { container } = mounted(sampleScenario, [10_000, 60_000, 110_000]);
     const marks = [...container.querySelectorAll('[data-mark]')].map((mark) =>
       mark.getAttribute('data-mark'),
     );

@@ -1,27 +1,28 @@
 /** The lanes of a run with the one time axis of its figure, which is its scrubber. */
 
 import type { ReactNode } from 'react';
+import type { TimeScale } from '#/player';
 import type { Micros } from '#/sim';
-import type { EarlyHeights } from '../../network/EarlyPictures';
-import { type Film, useRun } from '../../run';
+import type { ResponsiveHeights } from '../../network/ResponsiveFallbacks';
+import { useRun } from '../../run';
 import type { Overlay } from '../tape/overlay';
-import { BreaksAt } from './BreaksAt';
-import { LanesPicture } from './LanesPicture';
-import { namesRoom } from './rows';
+import { LanesDiagram } from './LanesDiagram';
+import { getNameColumnWidth } from './rows';
 import { TimeAxis } from './TimeAxis';
+import { ViolationMarker } from './ViolationMarker';
 
 export interface LanesProps {
   /** In pixels, with the axis. */
   height: number;
   /** The same for the time until scripts have measured, where the window decides. */
-  early?: EarlyHeights | undefined;
+  early?: ResponsiveHeights | undefined;
   /** Virtual times of a story's steps; null for one that this run never comes to. */
   marks?: readonly (Micros | null)[] | undefined;
   /** The moment at which a promise is broken. */
   breaksAt?: Micros | null | undefined;
   /** What a judge of the calls draws over them. */
   overlay?: Overlay | undefined;
-  film?: Film | undefined;
+  timeScale?: TimeScale | undefined;
   zoom?: number | undefined;
   className?: string | undefined;
   /** Another picture on the same axis, in SVG: a chart, with its title. */
@@ -31,9 +32,9 @@ export interface LanesProps {
 export function Lanes({ breaksAt = null, overlay, children, ...axis }: LanesProps) {
   const { scenario } = useRun();
   return (
-    <TimeAxis {...axis} left={(width) => namesRoom(scenario, width)}>
-      {children ?? <LanesPicture overlay={overlay} />}
-      {breaksAt !== null && <BreaksAt at={breaksAt} />}
+    <TimeAxis {...axis} left={(width) => getNameColumnWidth(scenario, width)}>
+      {children ?? <LanesDiagram overlay={overlay} />}
+      {breaksAt !== null && <ViolationMarker at={breaksAt} />}
     </TimeAxis>
   );
 }

@@ -4,13 +4,12 @@ import { memo, useRef } from 'react';
 import type { Micros } from '#/sim';
 import { cx } from '#/ui';
 import { useRunState } from '../../run';
-import { ArrowMark } from '../tape/ArrowMark';
 import type { Arrow, XY } from '../tape/arrows';
-import { Crowd } from '../tape/Crowd';
-import type { RelationOf } from '../tape/relation';
+import type { RelationOf } from '../tape/causal-relation';
+import { ArrowMark, DenseArrows } from '../tape/MessageArrows';
 import type { Axis } from './axis';
 import styles from './Lanes.module.css';
-import { tenths, useFrames } from './painting';
+import { tenths, useFrames } from './use-frames';
 
 interface MessagesProps {
   arrows: readonly Arrow[];
@@ -22,7 +21,7 @@ interface MessagesProps {
 }
 
 export const Lines = memo(function Lines({ arrows, crowded, frame, past, relationOf, plain }: MessagesProps) {
-  if (crowded) return <Crowd arrows={arrows} />;
+  if (crowded) return <DenseArrows arrows={arrows} />;
   return arrows.map((arrow) => (
     <ArrowMark
       key={arrow.entry}
@@ -45,7 +44,7 @@ const SHAPES: Readonly<Record<Shape, string>> = {
   hexagon: 'm-7 0l3.5 -6h7l3.5 6l-3.5 6h-7z',
 };
 
-/** On the line that is drawn for it, which bends with the film and not with time. */
+/** On the line that is drawn for it, which bends with the time scale and not with time. */
 function heightAt([x1, y1]: XY, [x2, y2]: XY, x: number): number {
   const share = x2 <= x1 ? 1 : Math.min(1, Math.max(0, (x - x1) / (x2 - x1)));
   return y1 + (y2 - y1) * share;

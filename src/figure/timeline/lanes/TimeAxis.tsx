@@ -1,20 +1,42 @@
 /**
  * The one time axis of a figure, which is also how time is moved: pictures stand on it, the head goes over them, and a
- * native range does for keys and for whoever does not see it what a pointer does anywhere on the picture.
+ * native range does for keys and for screen readers what a pointer does anywhere on the picture.
  */
 
+import type { KeyboardEvent } from 'react';
 import { type ReactNode, Suspense, useRef } from 'react';
+import type { TimeScale } from '#/player';
 import type { Micros } from '#/sim';
 import { cx, Range } from '#/ui';
-import { timeSpoken } from '../../format/time';
-import type { EarlyHeights } from '../../network/EarlyPictures';
-import { type Film, useCounted, useRun, useRunState } from '../../run';
-import { useMeasured } from '../../use-measured';
+import { formatSpokenTime } from '../../format/time';
+import type { ResponsiveHeights } from '../../network/ResponsiveFallbacks';
+import type { Run } from '../../run';
+import { useHasMetrics, useRun, useRunState } from '../../run';
+import { useElementSize } from '../../use-element-size';
 import { AxisPicture, useAxisFrame } from './AxisPicture';
-import { EarlyAxes } from './EarlyAxes';
+import { ResponsiveAxes } from './ResponsiveAxes';
 import styles from './TimeAxis.module.css';
-import { timeKey } from './time-key';
 import { useScrubbing } from './use-scrubbing';
+
+/** What the keys of a range do to time: arrows go event by event, Page ten at a time, Home and End to the ends. */
+function handleTimeKey(event: KeyboardEvent, run: Run): void {
+  const go: Record<string, () => void> = {
+    ArrowRight: () => run.step(),
+    ArrowUp: () => run.step(),
+    ArrowLeft: () => run.stepBack(),
+    ArrowDown: () => run.stepBack(),
+    // As on the rest of the figure: a clicker sends Page Down for "next".
+    PageDown: () => run.step(10),
+    PageUp: () => run.stepBack(10),
+    Home: () => run.rewind(),
+    End: () => run.seek(run.timeScale().end),
+  };
+  const act = event.altKey || event.ctrlKey || event.metaKey ? undefined : go[event.key];
+  if (!act) return;
+  event.preventDefault();
+  event.stopPropagation();
+  act();
+}
 
 /** The width that a server assumes: that of a figure beside its text. */
 const SERVER_WIDTH = 636;
@@ -24,13 +46,13 @@ export interface TimeAxisProps {
   /** In pixels, with the axis. */
   height: number;
   /** The same for the time until scripts have measured, where the window decides. */
-  early?: EarlyHeights | undefined;
+  early?: ResponsiveHeights | undefined;
   /** Room for names at the left. */
   left: number | ((width: number) => number);
   /** Virtual times of a story's steps; null for one that this run never comes to. */
   marks?: readonly (Micros | null)[] | undefined;
-  /** How it is watched, where that is not as the run by itself: runs side by side share a film. */
-  film?: Film | undefined;
+  /** How it is watched, where that is not as the run by itself: runs side by side share a time scale. */
+  timeScale?: TimeScale | undefined;
   /** How many times closer than the whole run. */
   zoom?: number | undefined;
   className?: string | undefined;
@@ -45,29 +67,29 @@ export function TimeAxis({
   early,
   left,
   marks,
-  film: shared,
+  timeScale: shared,
   zoom = 1,
   className,
   children,
   over,
 }: TimeAxisProps) {
   const run = useRun();
-  const own = useRunState(() => run.film());
-  const film = shared ?? own;
+  const own = useRunState(() => run.timeScale());
+  const timeScale = shared ?? own;
   const box = useRef<HTMLDivElement>(null);
-  const measured = useMeasured(box, 'clientWidth', NARROWEST);
+  const measured = useElementSize(box, 'clientWidth', NARROWEST);
   const width = measured || SERVER_WIDTH;
   const leftOf = (room: number) => (typeof left === 'number' ? left : left(room));
-  const frame = useAxisFrame(film, width, leftOf(width), zoom);
+  const frame = useAxisFrame(timeScale, width, leftOf(width), zoom);
   const svg = useRef<SVGSVGElement>(null);
   const range = useRef<HTMLInputElement>(null);
   const at = useRunState((s) => s.at);
-  const hands = useScrubbing(svg, range, frame, film);
+  const gestures = useScrubbing(svg, range, frame, timeScale);
 
-  const drawn = { film, marks, children, over };
+  const drawn = { timeScale, marks, children, over };
   return (
     <div ref={box} className={cx(styles.box, measured === null && styles.early, className)} data-part="lanes">
-      <TimeRange ref={range} film={film} at={at} />
+      <TimeRange ref={range} timeScale={timeScale} at={at} />
       <svg
         ref={svg}
         className={styles.sheet}
@@ -76,14 +98,14 @@ export function TimeAxis({
         height={height}
         viewBox={`0 0 ${width} ${height}`}
         preserveAspectRatio="none"
-        {...hands}
+        {...gestures}
       >
         <AxisPicture {...drawn} frame={frame} height={height} />
       </svg>
       {measured === null && (
         // Until a browser would come to draw them, it has measured, and they are gone.
         <Suspense>
-          {import.meta.env.SSR && <EarlyAxes {...drawn} {...{ width, height, early, leftOf }} />}
+          {import.meta.env.SSR && <ResponsiveAxes {...drawn} {...{ width, height, early, leftOf }} />}
         </Suspense>
       )}
     </div>
@@ -92,28 +114,28 @@ export function TimeAxis({
 
 interface TimeRangeProps {
   ref: { current: HTMLInputElement | null };
-  film: Film;
+  timeScale: TimeScale;
   at: Micros;
 }
 
-/** Its value is set when a moment has passed, not with every frame: only whoever does not see the head asks for it. */
-function TimeRange({ ref, film, at }: TimeRangeProps) {
+/** Its value is set when a moment has passed, not with every frame: only screen readers need it. */
+function TimeRange({ ref, timeScale, at }: TimeRangeProps) {
   const run = useRun();
-  const counted = useCounted();
-  const says = useRunState(() => run.result(counted)?.says ?? null);
-  const value = Math.round(Math.min(film.lengthMs, film.msAt(at)));
+  const counted = useHasMetrics();
+  const says = useRunState(() => run.result(counted)?.text ?? null);
+  const value = Math.round(Math.min(timeScale.lengthMs, timeScale.msAt(at)));
   return (
     <Range
       ref={ref}
       className={styles.range}
       min={0}
-      max={Math.round(film.lengthMs)}
+      max={Math.round(timeScale.lengthMs)}
       step={1}
       value={value}
       aria-label="Time"
-      aria-valuetext={says === null ? timeSpoken(at) : `${timeSpoken(at)}. ${says}`}
-      onKeyDown={(event) => timeKey(event, run)}
-      onChange={(event) => run.seek(Math.round(film.timeAt(Number(event.target.value))))}
+      aria-valuetext={says === null ? formatSpokenTime(at) : `${formatSpokenTime(at)}. ${says}`}
+      onKeyDown={(event) => handleTimeKey(event, run)}
+      onChange={(event) => run.seek(Math.round(timeScale.timeAt(Number(event.target.value))))}
     />
   );
 }

@@ -4,10 +4,11 @@
  */
 
 import type { Micros } from '#/sim';
+import { getEntry } from '#/sim';
 import { cx } from '#/ui';
-import { kindWords } from '../../format/names';
-import { timeText } from '../../format/time';
-import { entryOf, type Run, useRun, useRunState } from '../../run';
+import { formatKind } from '../../format/names';
+import { formatTime } from '../../format/time';
+import { type Run, useRun, useRunState } from '../../run';
 import { textWidth } from '../tape/text-width';
 import type { Axis } from './axis';
 import styles from './Truth.module.css';
@@ -68,7 +69,7 @@ export function Knows({ truth, bars, frame, past }: Drawn) {
         )}
         {due !== null && (
           <text className={styles.promise} x={x2 - 8} y={baseOf(drawn)} textAnchor="end">
-            {fitting([`waits until ${timeText(due)}`, `until ${timeText(due)}`], x2 - left - 16)}
+            {fitting([`waits until ${formatTime(due)}`, `until ${formatTime(due)}`], x2 - left - 16)}
           </text>
         )}
       </g>
@@ -80,7 +81,7 @@ const baseOf = ({ y, height }: { y: number; height: number }): number => y + hei
 
 /** When the client gives up waiting as things stand; null where it waits for ever. */
 function dueOf(run: Run, since: Micros): Micros | null {
-  const client = run.scenario.truth?.client;
+  const client = run.scenario.groundTruth?.client;
   const timers = run.view().nodes.find(({ id }) => id === client)?.timers ?? [];
   const due = timers.filter(({ setAt }) => setAt >= since).map(({ dueAt }) => dueAt);
   return due.length === 0 ? null : Math.min(...due);
@@ -144,14 +145,14 @@ function After({ run, known, x, until, past, y, height }: AfterProps) {
 /** By the message that ended the wait. */
 function answerTexts(run: Run, { endEntry, outcome }: Known): readonly string[] {
   const trace = run.trace();
-  const end = endEntry === null ? undefined : entryOf(trace, endEntry);
-  const cause = end && entryOf(trace, end.cause);
-  const what = cause && 'kind' in cause ? kindWords(run.scenario, cause.kind) : 'answer';
+  const end = endEntry === null ? undefined : getEntry(trace, endEntry);
+  const cause = end && getEntry(trace, end.cause);
+  const what = cause && 'kind' in cause ? formatKind(run.scenario, cause.kind) : 'answer';
   return outcome === 'ok' ? [`has its ${what}`, what, 'ok'] : [what, 'failed'];
 }
 
 export function Did({ truth, bars, frame, past, unit }: Drawn & { unit: string }) {
-  const ended = useRunState((s) => s.ended);
+  const ended = useRunState((s) => s.hasEnded);
   const base = baseOf({ y: bars.did, height: bars.height });
   if (truth.writes.length === 0) {
     // Where the head isn't: it comes to the end of the axis only when the run ends.

@@ -4,43 +4,47 @@
  */
 
 import { useMemo } from 'react';
-import { capital, nodeName } from '../../format/names';
+import { capitalize, formatNode } from '../../format/names';
 import { useRun } from '../../run';
-import { useRelation } from '../tape/relation';
+import { useRelation } from '../tape/causal-relation';
 import { useTimeAxis } from './AxisPicture';
 import { drawingOf } from './drawing';
 import { Labels } from './Labels';
 import { Cuts, LaneLines } from './LaneLines';
 import { Heads, Lines } from './Messages';
-import { type LanesPictureProps, usePosition } from './position';
 import { fittedName, type Row } from './rows';
 import styles from './Truth.module.css';
 import { Apart, Did, Knows } from './TruthBars';
 import { truthOf } from './truth';
-import { barsOf, partWishes, takenBy } from './truth-bars';
+import { barsOf, getDivergenceLabels, takenBy } from './truth-bars';
+import { type LanesDiagramProps, usePosition } from './use-position';
 
-export function TruthPicture({ top, bottom }: LanesPictureProps) {
+export function TruthPicture({ top, bottom }: LanesDiagramProps) {
   const run = useRun();
   const { scenario } = run;
   const axis = useTimeAxis();
   const { frame, past } = axis;
   const [from, to] = [top ?? axis.top, bottom ?? axis.bottom];
   const bars = useMemo(() => barsOf(from, to), [from, to]);
-  const { client, server, unit } = scenario.truth as NonNullable<typeof scenario.truth>;
+  const { client, server, unit } = scenario.groundTruth as NonNullable<typeof scenario.groundTruth>;
   const rows = useMemo(
     (): readonly Row[] => [
-      { id: client, name: capital(nodeName(scenario, client)), y: bars.asks, calls: false, side: -1 },
-      { id: server, name: capital(nodeName(scenario, server)), y: bars.answers, calls: false, side: 1 },
+      { id: client, name: capitalize(formatNode(scenario, client)), y: bars.asks, calls: false, side: -1 },
+      { id: server, name: capitalize(formatNode(scenario, server)), y: bars.answers, calls: false, side: 1 },
     ],
     [scenario, client, server, bars],
   );
   const position = usePosition();
   const operations = run.operations();
   const { truth, drawing } = useMemo(() => {
-    const known = truthOf(position.trace, operations, scenario.truth as NonNullable<typeof scenario.truth>);
+    const known = truthOf(
+      position.trace,
+      operations,
+      scenario.groundTruth as NonNullable<typeof scenario.groundTruth>,
+    );
     const more = {
       calls: false,
-      wishes: partWishes(rows[0]?.name ?? '', known, bars, frame),
+      labelCandidates: getDivergenceLabels(rows[0]?.name ?? '', known, bars, frame),
       taken: takenBy(known, bars, frame),
     };
     const place = { frame, top: from, bottom: to };

@@ -1,23 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import type { Film } from '../../run';
-import { axisOf, pageOf, wholeStretches } from './axis';
-import { eventPlaces, ticksOf } from './axis-ticks';
+import type { TimeScale } from '#/player';
+import { axisOf, eventPlaces, pageOf, ticksOf, wholeStretches } from './axis';
 
 const place = { width: 640, left: 90, right: 630 };
 
 /** Pieces as [from, to, length in ms, folded], in milliseconds of virtual time. */
 function filmOf(
   ...parts: readonly (readonly [from: number, to: number, ms: number, folded?: boolean])[]
-): Film {
+): TimeScale {
   let ms = 0;
   const pieces = parts.map(([from, to, takes, folded = false]) => {
     ms += takes;
-    return { from: from * 1000, to: to * 1000, fromMs: ms - takes, toMs: ms, folded };
+    return { from: from * 1000, to: to * 1000, fromMs: ms - takes, toMs: ms, isCompressed: folded };
   });
   const last = pieces.at(-1) as (typeof pieces)[number];
   const between = (a: number, b: number, share: number) => a + (b - a) * share;
   return {
-    ...{ pieces, end: last.to, lengthMs: ms },
+    ...{ segments: pieces, end: last.to, lengthMs: ms },
     msAt: (at) => {
       const p = pieces.find(({ to }) => at <= to) ?? last;
       return between(p.fromMs, p.toMs, (at - p.from) / (p.to - p.from));
@@ -63,7 +62,7 @@ describe('a time axis', () => {
     }
   });
 
-  it('turns pages where somebody has come closer', () => {
+  it('scrolls by pages when zoomed in', () => {
     expect(pageOf(plain, 200_000, 1).fromMs).toBe(0);
     const sight = pageOf(plain, 200_000, 4);
     const x = axisOf(plain, place, sight).x(200_000);
@@ -80,14 +79,14 @@ describe('the words under it', () => {
   });
 
   it('never stand on one another, nor in a fold', () => {
-    for (const film of [plain, folded]) {
+    for (const timeScale of [plain, folded]) {
       for (const width of [240, 358, 640, 1_200]) {
-        const ticks = ticksOf(film, axisOf(film, { width, left: 60, right: width - 7 }));
+        const ticks = ticksOf(timeScale, axisOf(timeScale, { width, left: 60, right: width - 7 }));
         expect(ticks.length).toBeGreaterThan(1);
         ticks.forEach(({ x, at }, i) => {
           expect(x - (ticks[i - 1]?.x ?? Number.NEGATIVE_INFINITY)).toBeGreaterThan(30);
-          const within = film.pieces.filter((p) => at >= p.from && at <= p.to);
-          expect(within.some((p) => !p.folded) || at > film.end).toBe(true);
+          const within = timeScale.segments.filter((p) => at >= p.from && at <= p.to);
+          expect(within.some((p) => !p.isCompressed) || at > timeScale.end).toBe(true);
         });
       }
     }

@@ -1,11 +1,11 @@
 /** Calls as boxes on the lanes of those who made them, and what they say. Pure; CSS pixels. */
 
-import type { LaneWords } from '#/protocols';
+import type { LaneLabels } from '#/protocols';
 import { isInSight } from '../tape/arrows';
-import { operationText } from '../tape/operations';
-import type { LabelWish, Spot } from '../tape/place-labels';
-import { type CallSpan, endWithin, type Story } from '../tape/story';
+import { formatOperationWithResult } from '../tape/operation-labels';
+import type { LabelCandidate, LabelPosition } from '../tape/place-labels';
 import { textWidth } from '../tape/text-width';
+import { type CallSpan, endWithin, type TraceSpans } from '../tape/trace-spans';
 import { type Axis, type Stretch, wholeStretches } from './axis';
 import { BOX, type Row } from './rows';
 
@@ -28,11 +28,11 @@ export interface CallBox {
 interface Said {
   /** Whether calls are operations on a shared object. */
   readonly shared: boolean;
-  readonly callText?: LaneWords['call'] | undefined;
+  readonly callText?: LaneLabels['call'] | undefined;
 }
 
 interface Scene {
-  readonly story: Story;
+  readonly story: TraceSpans;
   readonly entries: number;
   readonly frame: Axis;
 }
@@ -70,7 +70,8 @@ function insideOf(texts: readonly string[], stretches: readonly Stretch[]): Call
 function textsOf(call: CallSpan, outcome: CallBox['outcome'], { shared, callText }: Said): readonly string[] {
   const own = callText?.(call, outcome === 'ok' ? (call.end?.seen ?? null) : null);
   if (own && outcome !== 'unknown') return [own, own.split(' ').at(-1) as string];
-  const said = own ?? operationText(call, shared && outcome === 'ok' ? (call.end?.seen ?? null) : null);
+  const said =
+    own ?? formatOperationWithResult(call, shared && outcome === 'ok' ? (call.end?.seen ?? null) : null);
   return outcome === 'unknown' ? [`${said}: unknown`, 'unknown', '?'] : [said, call.f];
 }
 
@@ -81,13 +82,13 @@ export const baseIn = (y: number, height: number): number => y + height / 2 + SI
 const ASIDE = 8;
 
 /** What has no room in its box stands after it, or before. */
-export function callWishes(calls: readonly CallBox[], frame: Axis): readonly LabelWish[] {
-  return calls.flatMap(({ entry, x1, x2, y, height, texts, inside }): LabelWish[] => {
+export function getCallLabels(calls: readonly CallBox[], frame: Axis): readonly LabelCandidate[] {
+  return calls.flatMap(({ entry, x1, x2, y, height, texts, inside }): LabelCandidate[] => {
     if (inside !== null) return [];
     const base = baseIn(y, height);
     const [from, to] = [Math.max(x1, frame.left), Math.min(x2 ?? frame.right, frame.right)];
-    const spots = texts.flatMap((text): Spot[] => {
-      const before: Spot = { text, x: from - ASIDE, y: base, anchor: 'end' };
+    const spots = texts.flatMap((text): LabelPosition[] => {
+      const before: LabelPosition = { text, x: from - ASIDE, y: base, anchor: 'end' };
       return x2 === null ? [before] : [{ text, x: to + ASIDE, y: base, anchor: 'start' }, before];
     });
     return [{ key: `c${entry}`, entry, weight: 90, hue: 'ink', spots }];

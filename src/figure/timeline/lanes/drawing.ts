@@ -1,22 +1,28 @@
 /** All that lanes show at a position but for the moving heads: a pure function of the run, the axis and the height. */
 
-import type { LaneWords } from '#/protocols';
+import type { LaneLabels } from '#/protocols';
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Entry, MessageView, Micros } from '#/sim';
-import { entriesTo } from '../../run';
+import { totalEntryCount } from '#/sim';
 import { type Arrow, arrowsOf } from '../tape/arrows';
 import type { Overlay } from '../tape/overlay';
-import { type Box, type LabelWish, type PlacedLabel, placeLabels, type Segment } from '../tape/place-labels';
-import type { Reading } from '../tape/reading';
+import {
+  type Box,
+  type LabelCandidate,
+  type PlacedLabel,
+  placeLabels,
+  type Segment,
+} from '../tape/place-labels';
 import { bandsOf, type CutBand, type LaneRun, laneRunsOf, lanesById } from '../tape/span-layout';
-import { type TrafficDrawing, trafficDrawing } from '../tape/traffic-drawing';
+import type { TraceReading } from '../tape/trace-reader';
+import { type TrafficDrawing, trafficDrawing } from '../tape/traffic';
 import { type Axis, TORN } from './axis';
-import { type CallBox, callBoxes, callWishes } from './call-boxes';
-import { type Row, skyOf } from './rows';
-import type { Standing } from './standing';
-import { changeWishes, cutWishes, idleWishes, lostWishes } from './wishes';
+import { type CallBox, callBoxes, getCallLabels } from './call-boxes';
+import { getChangeLabels, getCutLabels, getIdleLabels, getLossLabels } from './label-candidates';
+import type { NodeStatusHistory } from './node-status';
+import { getHistogramHeight, type Row } from './rows';
 
-export interface Position extends Reading {
+export interface Position extends TraceReading {
   readonly trace: readonly Entry[];
   /** The time of the last event that has been. */
   readonly at: Micros;
@@ -24,9 +30,9 @@ export interface Position extends Reading {
   readonly messages: readonly Pick<MessageView, 'entry' | 'arrivesAt'>[];
   /** Whether calls are operations on a shared object. */
   readonly shared: boolean;
-  readonly standing: Standing;
+  readonly standing: NodeStatusHistory;
   /** What the protocol says of a call. */
-  readonly callText?: LaneWords['call'] | undefined;
+  readonly callText?: LaneLabels['call'] | undefined;
 }
 
 /** A picture's place on its axis. */
@@ -51,14 +57,14 @@ export interface Drawing {
 /** What else a picture says, and where no words may stand because of it. */
 export interface More {
   readonly calls?: boolean;
-  readonly wishes?: readonly LabelWish[];
-  /** What is said of calls, by somebody who judges them. */
-  readonly ofCalls?: Overlay['wishes'] | undefined;
+  readonly labelCandidates?: readonly LabelCandidate[];
+  /** Labels that a consistency checker adds to the calls. */
+  readonly ofCalls?: Overlay['getLabelCandidates'] | undefined;
   readonly taken?: readonly Box[];
 }
 
 /** More messages than this are a texture. */
-export const CROWD = 400;
+const CROWD = 400;
 const SIZE = 14;
 
 const around = ([x, y]: readonly [number, number], r: number): Box => ({
@@ -89,7 +95,7 @@ export function drawingOf(
 ): Drawing {
   const { story, lasting, trace, messages } = position;
   const scene = {
-    ...{ story, entries: entriesTo(trace), frame, lanes: lanesById(rows), scenario },
+    ...{ story, entries: totalEntryCount(trace), frame, lanes: lanesById(rows), scenario },
     underWay: new Map(messages.map((m) => [m.entry, m])),
   };
   const traffic = position.traffic
@@ -98,7 +104,7 @@ export function drawingOf(
         frame,
         { lanes: rows, top, axis: bottom, height: bottom },
         position.at,
-        skyOf(rows),
+        getHistogramHeight(rows),
       )
     : null;
   const arrows = traffic ? [] : arrowsOf(scene);
@@ -106,13 +112,13 @@ export function drawingOf(
   const calls = traffic || more.calls === false ? [] : callBoxes(scene, rows, position);
   const runs = laneRunsOf({ ...scene, story: lasting });
   const cuts = bandsOf({ ...scene, story: lasting });
-  const wishes = [
-    ...cutWishes(cuts, frame, top, bottom),
-    ...idleWishes(runs, frame),
-    ...callWishes(calls, frame),
-    ...(crowded ? [] : lostWishes(arrows, scenario)),
-    ...(crowded ? [] : changeWishes(position.standing.changes, rows, frame)),
-    ...(more.wishes ?? []),
+  const candidates = [
+    ...getCutLabels(cuts, frame, top, bottom),
+    ...getIdleLabels(runs, frame),
+    ...getCallLabels(calls, frame),
+    ...(crowded ? [] : getLossLabels(arrows, scenario)),
+    ...(crowded ? [] : getChangeLabels(position.standing.changes, rows, frame)),
+    ...(more.labelCandidates ?? []),
     ...(more.ofCalls?.(calls, frame) ?? []),
   ];
   const taken = [
@@ -133,6 +139,6 @@ export function drawingOf(
   const lines = linesOf(crowded ? [] : arrows, rows, frame);
   return {
     ...{ arrows, crowded, runs, cuts, calls, traffic },
-    labels: placeLabels(wishes, area, SIZE, taken, lines),
+    labels: placeLabels(candidates, area, SIZE, taken, lines),
   };
 }

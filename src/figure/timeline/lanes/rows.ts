@@ -1,17 +1,17 @@
 /** Where the lanes of the nodes stand in the height there is: closer together where it is little. Pure; CSS pixels. */
 
 import type { Scenario } from '#/scenario/schema/scenario';
-import { nodeName } from '../../format/names';
+import { formatNode } from '../../format/names';
 import type { Lane } from '../tape/frame';
 import { callersOf } from '../tape/frame';
-import { fitted, textWidth } from '../tape/text-width';
+import { textWidth, truncateToWidth } from '../tape/text-width';
 
 export interface Row extends Lane {
   /** On which side of the lane its calls stand: away from those whom it asks. */
   readonly side: -1 | 1;
 }
 
-export const NAME_SIZE = 15;
+const NAME_SIZE = 15;
 /** The height of a call. */
 export const BOX = 20;
 /** A lane reaches so far up and down without one. */
@@ -24,12 +24,13 @@ export function namesWidth(names: readonly string[], width: number): number {
 }
 
 /** The room for what stands at the left of the lanes of a scenario. */
-export function namesRoom(scenario: Scenario, width: number): number {
-  const names = scenario.nodes.map(({ id }) => nodeName(scenario, id));
-  return namesWidth(scenario.truth ? [...names, 'knows'] : names, width);
+export function getNameColumnWidth(scenario: Scenario, width: number): number {
+  const names = scenario.nodes.map(({ id }) => formatNode(scenario, id));
+  return namesWidth(scenario.groundTruth ? [...names, 'knows'] : names, width);
 }
 
-export const fittedName = (name: string, room: number): string => fitted(name, NAME_SIZE * 1.06, room);
+export const fittedName = (name: string, room: number): string =>
+  truncateToWidth(name, NAME_SIZE * 1.06, room);
 
 function sideOf(scenario: Scenario, index: number): -1 | 1 {
   const { id } = scenario.nodes[index] as Scenario['nodes'][number];
@@ -42,11 +43,11 @@ function sideOf(scenario: Scenario, index: number): -1 | 1 {
 }
 
 /** In the order of the scenario's nodes, from `top` to `bottom`, with more room where calls stand. */
-export function rowsOf(scenario: Scenario, top: number, bottom: number): readonly Row[] {
+export function layoutRows(scenario: Scenario, top: number, bottom: number): readonly Row[] {
   const callers = callersOf(scenario);
   const rows = scenario.nodes.map(({ id }, i) => ({
     id,
-    name: nodeName(scenario, id),
+    name: formatNode(scenario, id),
     calls: callers.has(id),
     side: sideOf(scenario, i),
   }));
@@ -67,12 +68,12 @@ export function rowsOf(scenario: Scenario, top: number, bottom: number): readonl
 }
 
 /** Where too much goes on to look at single messages: each lane with its sky above it, and above all a line of words. */
-export function skylineRows(scenario: Scenario, top: number, bottom: number): readonly Row[] {
+export function layoutHistogramRows(scenario: Scenario, top: number, bottom: number): readonly Row[] {
   const first = top + 14;
   const gap = (bottom - first) / scenario.nodes.length;
   return scenario.nodes.map(({ id }, i) => ({
     id,
-    name: nodeName(scenario, id),
+    name: formatNode(scenario, id),
     calls: false,
     side: -1,
     y: Math.round(first + gap * (i + 1)),
@@ -80,5 +81,5 @@ export function skylineRows(scenario: Scenario, top: number, bottom: number): re
 }
 
 /** How high what stands on a lane may reach. */
-export const skyOf = (rows: readonly Row[]): number =>
+export const getHistogramHeight = (rows: readonly Row[]): number =>
   Math.min(30, (rows[1]?.y ?? 100) - (rows[0]?.y ?? 0) - 4);

@@ -1,6 +1,6 @@
 /** Where the bars of what is known and what was done stand, and where they part. Pure; CSS pixels. */
 
-import type { Box, LabelWish, Spot } from '../tape/place-labels';
+import type { Box, LabelCandidate, LabelPosition } from '../tape/place-labels';
 import type { Axis } from './axis';
 import type { Truth } from './truth';
 
@@ -41,16 +41,21 @@ const partText = (client: string, { known, written }: Truth['apart'][number]): s
   known < written ? `${client} doesn’t know` : `${client} is wrong`;
 
 /** Before what was done there is room beside it; else between the lanes, clear of the messages. */
-export function partWishes(client: string, { apart }: Truth, bars: Bars, frame: Axis): readonly LabelWish[] {
-  return apart.flatMap((part): LabelWish[] => {
+export function getDivergenceLabels(
+  client: string,
+  { apart }: Truth,
+  bars: Bars,
+  frame: Axis,
+): readonly LabelCandidate[] {
+  return apart.flatMap((part): LabelCandidate[] => {
     const { from, to, entry } = part;
     const x = frame.x(from);
     if (x < frame.left || to !== null) return [];
     const text = partText(client, part);
     const middle = (bars.asks + bars.answers) / 2;
-    const spots: Spot[] = [
+    const spots: LabelPosition[] = [
       { text, x: x - 8, y: bars.did + bars.height / 2 + 5, anchor: 'end' },
-      ...[middle + 5, bars.asks + 18, bars.answers - 8].flatMap((y): Spot[] => [
+      ...[middle + 5, bars.asks + 18, bars.answers - 8].flatMap((y): LabelPosition[] => [
         { text, x: x + 60, y, anchor: 'start' },
         { text, x: x + 8, y, anchor: 'start' },
         { text, x: x - 8, y, anchor: 'end' },

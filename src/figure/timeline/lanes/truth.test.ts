@@ -1,10 +1,10 @@
 import { expect, it } from 'vitest';
-import { worldConfig } from '#/scenario/build';
+import { buildConfig } from '#/scenario/build-config';
 import { loadProtocol } from '#/scenario/protocol';
 import type { Scenario } from '#/scenario/schema/scenario';
-import { nodeId, operationsOf, World } from '#/sim';
-import { timeText } from '../../format/time';
-import { truthOf, truthWords } from './truth';
+import { extractOperations, nodeId, Simulation } from '#/sim';
+import { formatTime } from '../../format/time';
+import { describeTruth, truthOf } from './truth';
 
 const [browser, payment] = [nodeId('browser'), nodeId('payment')];
 const call: Scenario = {
@@ -26,7 +26,7 @@ const call: Scenario = {
   actions: [],
   kinds: {},
   moments: {},
-  truth: { client: browser, server: payment, key: 'ledger', unit: 'charge' },
+  groundTruth: { client: browser, server: payment, key: 'ledger', unit: 'charge' },
 };
 
 const dropOf = (from: string, to: string, kind: string) => ({
@@ -37,9 +37,13 @@ const dropOf = (from: string, to: string, kind: string) => ({
 
 async function truthAfter(script: NonNullable<Scenario['script']>, until?: number) {
   const module = await loadProtocol('rpc');
-  const world = new World(worldConfig({ ...call, script }, module), module.protocol).run(until);
-  const truth = truthOf(world.trace, operationsOf(world.trace), call.truth as NonNullable<Scenario['truth']>);
-  return { truth, words: truthWords(truth, call, timeText) };
+  const world = new Simulation(buildConfig({ ...call, script }, module), module.protocol).run(until);
+  const truth = truthOf(
+    world.trace,
+    extractOperations(world.trace),
+    call.groundTruth as NonNullable<Scenario['groundTruth']>,
+  );
+  return { truth, words: describeTruth(truth, call, formatTime) };
 }
 
 it('parts them at the write and brings them together with the receipt', async () => {

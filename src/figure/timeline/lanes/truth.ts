@@ -16,14 +16,14 @@ export interface Known {
   readonly endEntry: number | null;
 }
 
-export interface Write {
+interface Write {
   readonly at: Micros;
   /** How many there are with this one. */
   readonly total: number;
   readonly entry: number;
 }
 
-export interface Apart {
+interface Apart {
   readonly from: Micros;
   readonly to: Micros | null;
   /** The entry at which they parted. */
@@ -46,7 +46,7 @@ export interface Truth {
 export function truthOf(
   trace: readonly Entry[],
   operations: readonly OperationRecord[],
-  { client, server, key }: NonNullable<Scenario['truth']>,
+  { client, server, key }: NonNullable<Scenario['groundTruth']>,
 ): Truth {
   const writes: Write[] = [];
   const apart: { from: Micros; to: Micros | null; entry: number; known: number; written: number }[] = [];
@@ -85,8 +85,12 @@ export function truthOf(
 const counted = (n: number, unit: string): string => `${n === 0 ? 'no' : n} ${unit}${n === 1 ? '' : 's'}`;
 
 /** The lanes in a sentence or two. */
-export function truthWords(truth: Truth, scenario: Scenario, timeText: (us: Micros) => string): string {
-  const { client, server, unit } = scenario.truth ?? { client: 'client', server: 'server', unit: 'write' };
+export function describeTruth(truth: Truth, scenario: Scenario, timeText: (us: Micros) => string): string {
+  const { client, server, unit } = scenario.groundTruth ?? {
+    client: 'client',
+    server: 'server',
+    unit: 'write',
+  };
   const { knows, unknowns, written } = truth;
   const open = truth.known.some((k) => k.outcome === 'open');
   const doubt = unknowns > 0 ? `, and doesn’t know the outcome of ${counted(unknowns, 'call')}` : '';

@@ -4,9 +4,11 @@
  */
 
 import { type MouseEvent, type PointerEvent, useRef } from 'react';
+import type { Selection, TimeScale } from '#/player';
 import type { Micros } from '#/sim';
-import { usePin } from '../../network/use-pin';
-import { entryOf, type Film, type Selected, useRun } from '../../run';
+import { getEntry } from '#/sim';
+import { usePinnedSelection } from '../../network/use-pinned-selection';
+import { useRun } from '../../run';
 import type { Axis } from './axis';
 
 interface Drag {
@@ -31,10 +33,10 @@ export function useScrubbing(
   svg: { current: SVGSVGElement | null },
   range: { current: HTMLInputElement | null },
   frame: Axis,
-  film: Film,
+  timeScale: TimeScale,
 ) {
   const run = useRun();
-  const pin = usePin(run);
+  const pin = usePinnedSelection(run);
   const drag = useRef<Drag | null>(null);
   const dragged = useRef(false);
   const over = useRef<{ entry: number; leave: () => void } | null>(null);
@@ -43,7 +45,7 @@ export function useScrubbing(
     const box = svg.current?.getBoundingClientRect();
     if (!box || box.width === 0) return;
     const ms = frame.msAt(((clientX - box.left) * frame.width) / box.width);
-    run.seek(Math.round(film.timeAt(Math.min(film.lengthMs, Math.max(0, ms)))), dragging);
+    run.seek(Math.round(timeScale.timeAt(Math.min(timeScale.lengthMs, Math.max(0, ms)))), dragging);
   }
 
   function begin(event: PointerEvent, held: Drag): void {
@@ -59,11 +61,11 @@ export function useScrubbing(
     drag.current = null;
     if (!held.moved) return;
     if (cancelled) run.seek(held.from);
-    run.settled();
+    run.endSeek();
   }
 
-  const selectionOf = (entry: number): Selected =>
-    /^(?:sent|duplicated)$/.test(entryOf(run.trace(), entry)?.type ?? '')
+  const selectionOf = (entry: number): Selection =>
+    /^(?:sent|duplicated)$/.test(getEntry(run.trace(), entry)?.type ?? '')
       ? { on: 'message', entry }
       : { on: 'entry', id: entry };
 

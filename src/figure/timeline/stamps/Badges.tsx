@@ -1,17 +1,55 @@
 /** Stamps as drawn: a badge with a number or two, or a strip of slots in which the changed ones are underlined. */
 
+import type { RunTimestamps } from '#/player';
 import type { Scenario } from '#/scenario/schema/scenario';
-import type { Counts, StampKind } from '#/sim';
-import type { PlacedLabel } from '../tape/place-labels';
+import type { TimestampKind, VectorTimestamp } from '#/sim';
+import type { Frame } from '../tape/frame';
+import type { Box, LabelPosition, PlacedLabel } from '../tape/place-labels';
+import { slotsOf, slotTexts } from './format-timestamp';
 import type { Moment } from './moments';
 import styles from './Stamps.module.css';
-import { monoWidth, STAMP_HEIGHT, slotWidths } from './spots';
-import type { Stamping } from './stamping';
-import { slotsOf, slotTexts } from './texts';
+
+const STAMP_HEIGHT = 18;
+/** One digit of the monospaced face. */
+const DIGIT = 7.9;
+
+export const monoWidth = (text: string): number => text.length * DIGIT;
+
+/** The widths of the slots of a strip. */
+export const slotWidths = (texts: readonly string[]): readonly number[] =>
+  texts.map((text) => Math.max(15, monoWidth(text) + 6));
+
+/** The upper edges, away from the lane. Near it there may be timers above, and disks below. */
+const NEAR = [8, -26] as const;
+const ROWS = [...NEAR, 20, 30, -38, -48] as const;
+
+const GAP = 2;
+
+/** `width` is that of the whole stamp; what is written stands in its middle. Never over the names of the lanes. */
+export function stampSpots(
+  { x, lane, matters }: Moment,
+  frame: Frame,
+  text: string,
+  width: number,
+): LabelPosition[] {
+  const least = Math.max(0, frame.left - 4 - (x - width / 2));
+  return (matters ? ROWS : NEAR).flatMap((row) =>
+    [0, width / 2 - 3, 3 - width / 2].map((wanted): LabelPosition => {
+      const shift = Math.max(least, wanted);
+      const box: Box = {
+        x: x + shift - width / 2 - GAP,
+        y: lane.y + row - GAP / 2,
+        width: width + 2 * GAP,
+        height: STAMP_HEIGHT + GAP,
+      };
+      return { text, x: x + shift, y: lane.y + row + STAMP_HEIGHT - 5, anchor: 'middle', box };
+    }),
+  );
+}
 
 export interface Clock {
-  readonly kind: StampKind;
-  readonly stamping: Stamping;
+  readonly kind: TimestampKind;
+  readonly stamping: RunTimestamps;
   readonly scenario: Scenario;
 }
 
@@ -45,12 +83,12 @@ export function Badge({ moment, placed, className }: DrawnProps) {
 }
 
 export function Strip({ moment, placed, className, clock }: DrawnProps & { clock: Clock }) {
-  const counts = moment.last as Counts;
+  const counts = moment.last as VectorTimestamp;
   const slots = slotsOf(counts, clock.scenario);
   const texts = slotTexts(counts, slots);
   const widths = slotWidths(texts);
   const total = widths.reduce((sum, one) => sum + one, 0);
-  const changed = new Set(clock.stamping.changed((moment.before ?? {}) as Counts, counts));
+  const changed = new Set(clock.stamping.findChangedSlots((moment.before ?? {}) as VectorTimestamp, counts));
   const top = placed.y - STAMP_HEIGHT + 5;
   let x = placed.x - total / 2;
   const cells = slots.map((id, i) => {

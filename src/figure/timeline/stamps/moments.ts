@@ -5,7 +5,7 @@
 
 import type { Entry } from '#/sim';
 import type { Frame, Lane, Lanes } from '../tape/frame';
-import type { Stamp } from './stamping';
+import type { Stamp } from '../tape/timestamp-context';
 
 export interface Moment {
   /** The entry that stands for it: the first that is more than bookkeeping. */

@@ -4,16 +4,16 @@ import { scenarioLoaders } from '#/catalogue/loaders';
 import { Player } from '#/player';
 import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
-import type { StampKind } from '#/sim';
+import type { TimestampKind } from '#/sim';
 import { drawingOf } from '../tape/drawing';
-import { frameOf, lanesOf, leftOf, pageStart, usualLength } from '../tape/frame';
-import { type Box, boxOf, meets } from '../tape/place-labels';
-import { Story } from '../tape/story';
+import { createFrame, getDefaultWindowLength, getLeftMargin, layoutLanes, pageStart } from '../tape/frame';
+import { type Box, boxesOverlap, getTextBox } from '../tape/place-labels';
 import { LABEL_SIZE } from '../tape/text-width';
-import { stampKindNames } from './kinds';
+import { TraceSpans } from '../tape/trace-spans';
+import { formatTimestamp } from './format-timestamp';
 import { firstAt, momentsOf } from './moments';
-import { planOf } from './plan';
-import { stampText } from './texts';
+import { stampKindNames } from './TimestampControl';
+import { planOf } from './timestamp-layout';
 
 const store: Scenario = schema.parse(await scenarioLoaders['clock-store']?.());
 const module = await loadProtocol('clock-store');
@@ -21,19 +21,19 @@ const ticker = { request: () => 1, cancel: () => {} };
 
 async function at(ms: number, scenario = store) {
   const player = new Player({ scenario, module, ticker, opening: { atUs: ms * 1000 } });
-  return { player, trace: player.trace(), view: player.view(), stamping: await player.stamps() };
+  return { player, trace: player.trace(), view: player.view(), stamping: await player.loadTimestamps() };
 }
 
-function drawn(seen: Awaited<ReturnType<typeof at>>, kind: StampKind, ms: number, width = 640) {
+function drawn(seen: Awaited<ReturnType<typeof at>>, kind: TimestampKind, ms: number, width = 640) {
   const { trace, view, stamping } = seen;
-  const left = leftOf(store);
-  const length = usualLength(store, width, left);
-  const frame = frameOf(width, left, { from: pageStart(ms * 1000, length, false), length });
-  const lanes = lanesOf(store, false, true);
+  const left = getLeftMargin(store);
+  const length = getDefaultWindowLength(store, width, left);
+  const frame = createFrame(width, left, { from: pageStart(ms * 1000, length, false), length });
+  const lanes = layoutLanes(store, false, true);
   const clock = { kind, stamping, scenario: store };
   const stamps = { plan: () => planOf(clock, trace, frame, lanes) };
   const position = {
-    story: new Story().readOn(trace),
+    story: new TraceSpans().readOn(trace),
     trace,
     messages: view.messages,
     nodes: view.nodes,
@@ -43,7 +43,7 @@ function drawn(seen: Awaited<ReturnType<typeof at>>, kind: StampKind, ms: number
 }
 
 const overlaps = (boxes: readonly Box[]): number =>
-  boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => meets(a, b))).length;
+  boxes.flatMap((a, i) => boxes.slice(i + 1).filter((b) => boxesOverlap(a, b))).length;
 
 describe('on the tape', () => {
   test('stamps and words never overlap, at any width, with any clock', async () => {
@@ -53,7 +53,7 @@ describe('on the tape', () => {
         for (const width of [292, 480, 900]) {
           const { drawing } = drawn(seen, kind, ms, width);
           const all = [...drawing.labels, ...(drawing.stamps?.placed ?? [])];
-          expect(overlaps(all.map((label) => boxOf(label, LABEL_SIZE)))).toBe(0);
+          expect(overlaps(all.map((label) => getTextBox(label, LABEL_SIZE)))).toBe(0);
         }
       }
     }
@@ -79,10 +79,10 @@ describe('on the tape', () => {
 
   test('only what is in the window is looked at', async () => {
     const { trace, stamping } = await at(3_000);
-    const stamps = stamping.of('lamport', trace) ?? [];
+    const stamps = stamping.compute('lamport', trace) ?? [];
     const window = { from: 1_500_000, length: 120_000 };
-    const frame = frameOf(640, 60, window);
-    const moments = momentsOf(trace, stamps, frame, lanesOf(store));
+    const frame = createFrame(640, 60, window);
+    const moments = momentsOf(trace, stamps, frame, layoutLanes(store));
     expect(moments.length).toBeGreaterThan(3);
     for (const { at, x } of moments) {
       expect([at >= window.from && at <= window.from + window.length, x >= 60]).toEqual([true, true]);
@@ -94,8 +94,13 @@ describe('on the tape', () => {
 
   test('what a node does at one moment is one stamp, from the first to the last of it', async () => {
     const { trace, stamping } = await at(1_505);
-    const stamps = stamping.of('lamport', trace) ?? [];
-    const moments = momentsOf(trace, stamps, frameOf(640, 60, { from: 0, length: 2e6 }), lanesOf(store));
+    const stamps = stamping.compute('lamport', trace) ?? [];
+    const moments = momentsOf(
+      trace,
+      stamps,
+      createFrame(640, 60, { from: 0, length: 2e6 }),
+      layoutLanes(store),
+    );
     const call = moments.find((m) => m.at === 1_500_000);
     const own = trace.filter((e) => e.at === 1_500_000 && e.node === 'alice');
     expect(own.length).toBeGreaterThan(1);
@@ -111,8 +116,11 @@ describe('on the tape', () => {
     ] as const) {
       const { trace, stamping } = await at(1_700, scenario);
       const lie = trace.find((e) => e.node === 'B' && e.type === 'delivered');
-      const stamp = lie && stamping.of('interval', trace)?.[lie.id];
-      const words = lie && stamp ? stampText('interval', stamp, null, lie.at, store, stamping.changed) : '';
+      const stamp = lie && stamping.compute('interval', trace)?.[lie.id];
+      const words =
+        lie && stamp
+          ? formatTimestamp('interval', stamp, null, lie.at, store, stamping.findChangedSlots)
+          : '';
       expect(/true time is not in it/.test(words)).toBe(missed);
     }
   });
@@ -122,13 +130,13 @@ describe('where there can be none', () => {
   const html = (node: unknown) => renderToStaticMarkup(node as never);
   test('the tape says why', async () => {
     const { trace, stamping } = await at(2_700);
-    const [frame, lanes] = [frameOf(640, 60, { from: 0, length: 3e6 }), lanesOf(store)];
+    const [frame, lanes] = [createFrame(640, 60, { from: 0, length: 3e6 }), layoutLanes(store)];
     const plan = (of: typeof trace, crowded = false) =>
       planOf({ kind: 'lamport', stamping, scenario: store }, of, frame, lanes, crowded);
     const relation = () => null;
     expect(html(plan(trace, true).over([], relation))).toMatch(/Closer/);
     expect(html(plan(trace.slice(3)).over([], relation))).toMatch(/Too long/);
-    expect(plan(trace).wishes.length).toBeGreaterThan(5);
+    expect(plan(trace).labelCandidates.length).toBeGreaterThan(5);
     expect(html(plan(trace).over([], relation))).toBe('');
   });
 });
@@ -136,8 +144,8 @@ describe('where there can be none', () => {
 describe('in words', () => {
   const changed = (before: object, after: object) =>
     Object.keys(after).filter((id) => (before as never)[id] !== (after as never)[id]);
-  const say = (kind: StampKind, stamp: unknown, before: unknown = null) =>
-    stampText(kind, stamp as never, before as never, 1_500, store, changed as never);
+  const say = (kind: TimestampKind, stamp: unknown, before: unknown = null) =>
+    formatTimestamp(kind, stamp as never, before as never, 1_500, store, changed as never);
   test('each kind is whole', () => {
     expect(say('lamport', 7)).toBe('7');
     expect(say('vector', { A: 2, B: 0, time: 1 }, { A: 1, B: 0, time: 1 })).toBe('A 1 → 2, time server 1');

@@ -1,12 +1,12 @@
 /** Lanes, cuts, timers, calls and marks: everything on the tape that is not a message. */
 
 import { cx } from '#/ui';
+import { cross, line } from './arrows';
+import type { RelationOf } from './causal-relation';
 import type { Drawing } from './drawing';
+import styles from './EventTimeline.module.css';
 import type { Frame } from './frame';
-import { cross, line } from './glyphs';
-import type { RelationOf } from './relation';
 import { CALL_HEIGHT } from './span-layout';
-import styles from './Tape.module.css';
 
 export interface SpansProps {
   drawing: Drawing;
@@ -55,7 +55,7 @@ export function Bands({ drawing, frame, past }: SpansProps) {
           clipPath={x2 === null ? past : undefined}
         />
         {x1 >= frame.left && <path d={`M${x1} ${y1}V${y2}`} />}
-        {x2 !== null && <path className={styles.mended} d={`M${x2} ${y1}V${y2}`} />}
+        {x2 !== null && <path className={styles.healed} d={`M${x2} ${y1}V${y2}`} />}
       </g>
     );
   });

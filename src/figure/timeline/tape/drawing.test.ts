@@ -1,14 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { loadProtocol } from '#/protocols';
-import { worldConfig } from '#/scenario/build';
+import { buildConfig } from '#/scenario/build-config';
 import type { Variant } from '#/scenario/schema/scenario';
 import { Recording } from '#/sim';
-import { sample } from '../../sample.fixture';
+import { sampleScenario } from '../../sample-scenario.fixture';
 import { CROWD, drawingOf } from './drawing';
-import { axisTicks, frameOf, lanesOf, leftOf, pageStart, usualLength } from './frame';
-import { boxOf, crosses, meets, placeLabels, saidOnce } from './place-labels';
-import { Story } from './story';
-import { fitted, LABEL_SIZE, textWidth } from './text-width';
+import {
+  axisTicks,
+  createFrame,
+  getDefaultWindowLength,
+  getLeftMargin,
+  layoutLanes,
+  pageStart,
+} from './frame';
+import { boxesOverlap, crosses, dedupeLabels, getTextBox, placeLabels } from './place-labels';
+import { LABEL_SIZE, textWidth, truncateToWidth } from './text-width';
+import { TraceSpans } from './trace-spans';
 
 const module = await loadProtocol('rpc');
 const both = [
@@ -16,17 +23,17 @@ const both = [
   { from: 'payment', to: 'browser' },
 ];
 
-function drawn(at: number, variant: Variant = {}, width = 640, scenario = sample) {
-  const recording = new Recording(worldConfig(scenario, module, variant), module.protocol);
+function drawn(at: number, variant: Variant = {}, width = 640, scenario = sampleScenario) {
+  const recording = new Recording(buildConfig(scenario, module, variant), module.protocol);
   recording.advance(0, at);
   const index = recording.frontier(0);
   const { trace } = recording.branch(0);
   const view = recording.viewAt(0, index);
-  const left = leftOf(scenario);
-  const length = usualLength(scenario, width, left);
-  const frame = frameOf(width, left, { from: pageStart(at, length, false), length });
-  const lanes = lanesOf(scenario);
-  const story = new Story().readOn(trace);
+  const left = getLeftMargin(scenario);
+  const length = getDefaultWindowLength(scenario, width, left);
+  const frame = createFrame(width, left, { from: pageStart(at, length, false), length });
+  const lanes = layoutLanes(scenario);
+  const story = new TraceSpans().readOn(trace);
   const position = { story, trace, messages: view.messages, nodes: view.nodes };
   return { drawing: drawingOf(position, scenario, frame, lanes), frame, lanes };
 }
@@ -46,7 +53,7 @@ describe('the window', () => {
   });
 
   test('maps time to the page and back', () => {
-    const frame = frameOf(640, 80, { from: 50_000, length: 100_000 });
+    const frame = createFrame(640, 80, { from: 50_000, length: 100_000 });
     expect(frame.x(50_000)).toBe(80);
     expect(frame.x(150_000)).toBe(frame.right);
     expect(frame.timeAt(frame.x(84_000))).toBeCloseTo(84_000);
@@ -54,7 +61,10 @@ describe('the window', () => {
 
   test('has round moments that do not crowd, also on a phone', () => {
     for (const width of [292, 640, 1200]) {
-      const frame = frameOf(width, 80, { from: 0, length: usualLength(sample, width, 80) });
+      const frame = createFrame(width, 80, {
+        from: 0,
+        length: getDefaultWindowLength(sampleScenario, width, 80),
+      });
       const ticks = axisTicks(frame);
       expect(ticks.length).toBeGreaterThan(1);
       for (let i = 1; i < ticks.length; i++) {
@@ -68,16 +78,21 @@ describe('the window', () => {
 
 describe('lanes', () => {
   test('leave room for calls where the scenario lets them be made, before there is one', () => {
-    const [client, server] = lanesOf(sample).lanes;
+    const [client, server] = layoutLanes(sampleScenario).lanes;
     expect([client?.calls, server?.calls]).toEqual([true, false]);
-    const idle = { ...sample, workload: [], actions: [], truth: undefined } as unknown as typeof sample;
-    expect(lanesOf(idle).lanes[0]?.y).toBeLessThan(client?.y ?? 0);
+    const idle = {
+      ...sampleScenario,
+      workload: [],
+      actions: [],
+      groundTruth: undefined,
+    } as unknown as typeof sampleScenario;
+    expect(layoutLanes(idle).lanes[0]?.y).toBeLessThan(client?.y ?? 0);
   });
 });
 
 describe('labels', () => {
   const area = { x: 0, y: 0, width: 300, height: 100 };
-  const wish = (key: string, weight: number, ...spots: { text: string; x: number; y: number }[]) => ({
+  const candidate = (key: string, weight: number, ...spots: { text: string; x: number; y: number }[]) => ({
     key,
     weight,
     hue: 'ink' as const,
@@ -86,9 +101,9 @@ describe('labels', () => {
   });
 
   test('the more important chooses first, the other moves or is left out', () => {
-    const a = wish('a', 1, { text: 'charge', x: 10, y: 50 }, { text: 'charge', x: 150, y: 50 });
-    const b = wish('b', 2, { text: 'receipt', x: 12, y: 52 });
-    const c = wish('c', 0, { text: 'lost', x: 14, y: 48 });
+    const a = candidate('a', 1, { text: 'charge', x: 10, y: 50 }, { text: 'charge', x: 150, y: 50 });
+    const b = candidate('b', 2, { text: 'receipt', x: 12, y: 52 });
+    const c = candidate('c', 0, { text: 'lost', x: 14, y: 48 });
     const placed = placeLabels([a, b, c], area, LABEL_SIZE);
     expect(placed.map((p) => [p.key, p.x])).toEqual([
       ['b', 12],
@@ -97,22 +112,22 @@ describe('labels', () => {
   });
 
   test('what is the same side by side is said once, and anything else is said', () => {
-    const wishes = [
-      wish('first', 1, { text: 'lost', x: 10, y: 50 }),
-      wish('beside', 1, { text: 'lost', x: 60, y: 60 }),
-      wish('other', 1, { text: 'queue full', x: 60, y: 60 }),
-      wish('further', 1, { text: 'lost', x: 150, y: 50 }),
+    const candidates = [
+      candidate('first', 1, { text: 'lost', x: 10, y: 50 }),
+      candidate('beside', 1, { text: 'lost', x: 60, y: 60 }),
+      candidate('other', 1, { text: 'queue full', x: 60, y: 60 }),
+      candidate('further', 1, { text: 'lost', x: 150, y: 50 }),
     ];
-    expect(saidOnce(wishes).map(({ key }) => key)).toEqual(['first', 'other', 'further']);
+    expect(dedupeLabels(candidates).map(({ key }) => key)).toEqual(['first', 'other', 'further']);
   });
 
   test('a label stays on the page, and off the lines where it can', () => {
-    const off = wish('off', 1, { text: 'a long label at the edge', x: 290, y: 50 });
+    const off = candidate('off', 1, { text: 'a long label at the edge', x: 290, y: 50 });
     expect(placeLabels([off], area, LABEL_SIZE)).toEqual([]);
     const line = [0, 40, 100, 50] as const;
-    const two = wish('two', 1, { text: 'charge', x: 10, y: 50 }, { text: 'charge', x: 10, y: 90 });
+    const two = candidate('two', 1, { text: 'charge', x: 10, y: 50 }, { text: 'charge', x: 10, y: 90 });
     expect(placeLabels([two], area, LABEL_SIZE, [], [line])[0]?.y).toBe(90);
-    const one = wish('one', 1, { text: 'charge', x: 10, y: 50 });
+    const one = candidate('one', 1, { text: 'charge', x: 10, y: 50 });
     expect(placeLabels([one], area, LABEL_SIZE, [], [line])[0]?.y).toBe(50);
   });
 
@@ -139,17 +154,17 @@ describe('labels', () => {
     for (const width of [292, 480, 640, 900]) {
       for (let at = 20_000; at < 400_000; at += 30_000) {
         const { labels } = drawn(at, stormy, width).drawing;
-        const boxes = labels.map((l) => boxOf(l, LABEL_SIZE));
+        const boxes = labels.map((l) => getTextBox(l, LABEL_SIZE));
         boxes.forEach((a, i) => {
-          for (const b of boxes.slice(i + 1)) expect(meets(a, b)).toBe(false);
+          for (const b of boxes.slice(i + 1)) expect(boxesOverlap(a, b)).toBe(false);
         });
       }
     }
   });
 
   test('a text that is too long ends in an ellipsis and fits', () => {
-    expect(fitted('payment', 14, 200)).toBe('payment');
-    const cut = fitted('a service with a long name', 14, 80);
+    expect(truncateToWidth('payment', 14, 200)).toBe('payment');
+    const cut = truncateToWidth('a service with a long name', 14, 80);
     expect(cut.endsWith('…')).toBe(true);
     expect(textWidth(cut, 14)).toBeLessThanOrEqual(80);
   });
@@ -194,7 +209,7 @@ describe('a drawing', () => {
 
   test('of a crowd is a texture without names', () => {
     const busy = {
-      ...sample,
+      ...sampleScenario,
       pace: 2_000_000,
       links: [{ between: ['browser', 'payment'], rules: { latency: { profile: 'constant', us: 400 } } }],
       workload: Array.from({ length: 600 }, (_, i) => ({
@@ -202,7 +217,7 @@ describe('a drawing', () => {
         node: 'browser',
         op: { f: 'charge', value: 1 },
       })),
-    } as unknown as typeof sample;
+    } as unknown as typeof sampleScenario;
     const { drawing } = drawn(900_000, {}, 640, busy);
     expect(drawing.arrows.length).toBeGreaterThan(CROWD);
     expect(drawing.crowded).toBe(true);

@@ -2,10 +2,18 @@
 
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Entry, MessageView, Micros, NodeView } from '#/sim';
-import { entriesTo } from '../../run';
+import { totalEntryCount } from '#/sim';
 import { type Arrow, arrowsOf } from './arrows';
 import { axisTicks, type Frame, type Lanes } from './frame';
-import type { Overlay } from './overlay';
+import {
+  getArrowLabels,
+  getBandLabels,
+  getCallLabels,
+  getLaneLabels,
+  getMarkLabels,
+  getTimerLabels,
+} from './label-candidates';
+import type { Overlay, StampLayer, StampPlan } from './overlay';
 import { type Box, type PlacedLabel, placeLabels, type Segment } from './place-labels';
 import {
   bandsOf,
@@ -21,17 +29,15 @@ import {
   type TimerBar,
   timersOf,
 } from './span-layout';
-import type { StampLayer, StampPlan } from './stamp-layer';
-import type { Story } from './story';
 import { LABEL_SIZE } from './text-width';
+import type { TraceSpans } from './trace-spans';
 import type { Traffic } from './traffic';
-import { type TrafficDrawing, trafficDrawing } from './traffic-drawing';
-import { arrowWishes, bandWishes, callWishes, laneWishes, markWishes, timerWishes } from './wishes';
+import { type TrafficDrawing, trafficDrawing } from './traffic';
 
 export interface Position {
-  readonly story: Story;
+  readonly story: TraceSpans;
   /** What lasts, of the whole run, where the story is that of a part of it. */
-  readonly lasting?: Story;
+  readonly lasting?: TraceSpans;
   /** Where there is too much to look at one by one. */
   readonly traffic?: Traffic | null;
   readonly trace: readonly Entry[];
@@ -126,7 +132,7 @@ export function drawingOf(position: Position, scenario: Scenario, frame: Frame, 
   const underWay = new Map(messages.map((m) => [m.entry, m]));
   const scene = {
     story,
-    entries: entriesTo(trace),
+    entries: totalEntryCount(trace),
     frame,
     lanes: lanesById(lanes.lanes),
     scenario,
@@ -140,26 +146,26 @@ export function drawingOf(position: Position, scenario: Scenario, frame: Frame, 
   const bands = bandsOf({ ...scene, story: lasting });
   const marks = crowded ? [] : marksOf(scene);
   const plan = stamps ? stamps.plan(trace, frame, lanes, crowded) : null;
-  const stamped = new Set(plan?.wishes.map(({ key }) => key));
-  const wishes = [
-    ...(plan?.wishes ?? []),
-    ...bandWishes(bands, frame, scenario),
-    ...laneWishes(laneRuns),
+  const stamped = new Set(plan?.labelCandidates.map(({ key }) => key));
+  const candidates = [
+    ...(plan?.labelCandidates ?? []),
+    ...getBandLabels(bands, frame, scenario),
+    ...getLaneLabels(laneRuns),
     ...(crowded
       ? []
       : [
-          ...arrowWishes(arrows, scenario),
-          ...timerWishes(timers, frame),
-          ...callWishes(calls, frame, shared),
-          ...(overlay?.wishes(calls, frame) ?? []),
-          ...markWishes(marks, trace, scenario),
+          ...getArrowLabels(arrows, scenario),
+          ...getTimerLabels(timers, frame),
+          ...getCallLabels(calls, frame, shared),
+          ...(overlay?.getLabelCandidates(calls, frame) ?? []),
+          ...getMarkLabels(marks, trace, scenario),
         ]),
   ];
   const area = { x: 2, y: 0, width: frame.width - 2, height: lanes.axis };
   const names = lanes.lanes.map(({ y }) => ({ x: 0, y: y - 10, width: frame.left - 4, height: 18 }));
   const shown = { arrows: crowded ? [] : arrows, timers, calls, marks, laneRuns, bands };
   const taken = [...names, ...glyphs(shown, frame), ...(plan?.taken ?? [])];
-  const placed = placeLabels(wishes, area, LABEL_SIZE, taken, lines(shown, frame, lanes));
+  const placed = placeLabels(candidates, area, LABEL_SIZE, taken, lines(shown, frame, lanes));
   return {
     ...{ arrows, timers, calls, laneRuns, bands, marks, crowded, traffic },
     labels: placed.filter(({ key }) => !stamped.has(key)),

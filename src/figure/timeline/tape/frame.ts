@@ -2,8 +2,8 @@
 
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Micros } from '#/sim';
-import { nodeName } from '../../format/names';
-import { timeText } from '../../format/time';
+import { formatNode } from '../../format/names';
+import { formatTime } from '../../format/time';
 import { LABEL_SIZE, textWidth } from './text-width';
 
 /** What is in sight: virtual microseconds. */
@@ -35,12 +35,12 @@ const LEAST_LEFT = 34;
 const MOST_LEFT = 92;
 
 /** Room for the names of the lanes; long names are cut short rather than squeezing the tape. */
-export function leftOf(scenario: Scenario): number {
-  const widest = Math.max(...scenario.nodes.map((n) => textWidth(nodeName(scenario, n.id), LABEL_SIZE)));
+export function getLeftMargin(scenario: Scenario): number {
+  const widest = Math.max(...scenario.nodes.map((n) => textWidth(formatNode(scenario, n.id), LABEL_SIZE)));
   return Math.round(Math.min(MOST_LEFT, Math.max(LEAST_LEFT, widest + 14)));
 }
 
-export function frameOf(width: number, left: number, window: Window): Frame {
+export function createFrame(width: number, left: number, window: Window): Frame {
   const right = Math.max(left + 40, width - 14);
   const perPixel = window.length / (right - left);
   return {
@@ -54,7 +54,7 @@ export function frameOf(width: number, left: number, window: Window): Frame {
 }
 
 /** How much time is in sight on a tape of this width, before any zoom. Never more than the run can last. */
-export function usualLength(scenario: Scenario, width: number, left: number): Micros {
+export function getDefaultWindowLength(scenario: Scenario, width: number, left: number): Micros {
   const seconds = Math.max(2, (width - 14 - left) / PIXELS_A_SECOND);
   return Math.min(scenario.stop.atUs, Math.round(seconds * scenario.pace));
 }
@@ -72,11 +72,11 @@ export function pageStart(at: Micros, length: Micros, whole: boolean): Micros {
 /** Whom the scenario lets make calls, so that the room for them is there before the first one. */
 export function callersOf(scenario: Scenario): ReadonlySet<string> {
   const callers = new Set<string>((scenario.workload ?? []).map((w) => w.node));
-  const pressed = scenario.actions.flatMap((action) => [action, ...(action.later ?? [])]);
+  const pressed = scenario.actions.flatMap((action) => [action, ...(action.followUps ?? [])]);
   for (const { command } of [...pressed, ...(scenario.script ?? [])]) {
     if (command?.verb === 'invoke') callers.add(command.node);
   }
-  if (scenario.truth) callers.add(scenario.truth.client);
+  if (scenario.groundTruth) callers.add(scenario.groundTruth.client);
   return callers;
 }
 
@@ -96,7 +96,7 @@ const GAPS: readonly number[] = [0, 60, 92, 70, 62, 56, 52, 50, 48, 48];
 const STAMP_ROOM = 24;
 
 /** Lanes in the order of the scenario's nodes, further apart where a clock stamps their events. */
-export function lanesOf(scenario: Scenario, dense = false, stamped = false): Lanes {
+export function layoutLanes(scenario: Scenario, dense = false, stamped = false): Lanes {
   const callers = callersOf(scenario);
   const room = stamped ? STAMP_ROOM : 0;
   const gap = Math.max(48, (GAPS[scenario.nodes.length] ?? 48) - (dense ? 16 : 0)) + room;
@@ -104,7 +104,7 @@ export function lanesOf(scenario: Scenario, dense = false, stamped = false): Lan
   const lanes = scenario.nodes.map(({ id }, i) => {
     const calls = callers.has(id);
     y += (i === 0 ? ROOM : gap) + (calls ? CALL_ROOM : 0);
-    return { id, name: nodeName(scenario, id), y, calls };
+    return { id, name: formatNode(scenario, id), y, calls };
   });
   const axis = y + 26 + room;
   return { lanes, top: 6, axis, height: axis + 46 };
@@ -124,7 +124,7 @@ export function axisTicks(frame: Frame): readonly { readonly at: Micros; readonl
   const ticks: { at: Micros; text: string }[] = [];
   const first = Math.ceil(frame.from / step) * step;
   for (let at = first; at <= frame.from + frame.length && frame.x(at) < frame.right - 12; at += step) {
-    ticks.push({ at, text: timeText(at) });
+    ticks.push({ at, text: formatTime(at) });
   }
   return ticks;
 }

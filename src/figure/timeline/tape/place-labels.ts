@@ -8,10 +8,10 @@ import { textWidth } from './text-width';
 
 export type { Box } from '../../network/boxes';
 
-export type Hue = 'ink' | 'ink-2' | 'ink-3' | 'teal' | 'amber' | 'vermilion' | 'plum' | 'slate';
-export type Anchor = 'start' | 'middle' | 'end';
+type Hue = 'ink' | 'ink-2' | 'ink-3' | 'teal' | 'amber' | 'vermilion' | 'plum' | 'slate';
+type Anchor = 'start' | 'middle' | 'end';
 
-export interface Spot {
+export interface LabelPosition {
   readonly text: string;
   /** Where the anchor of the text's baseline stands. */
   readonly x: number;
@@ -21,19 +21,19 @@ export interface Spot {
   readonly box?: Box;
 }
 
-export interface LabelWish {
+export interface LabelCandidate {
   readonly key: string;
   readonly hue: Hue;
   /** The entry it is about; it is lit with it. */
   readonly entry: number;
   /** Higher chooses earlier. */
   readonly weight: number;
-  readonly spots: readonly Spot[];
+  readonly spots: readonly LabelPosition[];
   /** Stands inside a shape of its own, so that it needs no halo. */
   readonly inside?: boolean;
 }
 
-export interface PlacedLabel extends Spot {
+export interface PlacedLabel extends LabelPosition {
   readonly key: string;
   readonly hue: Hue;
   readonly entry: number;
@@ -47,7 +47,7 @@ const DESCENT = 0.24;
 const GAP = 3;
 
 /** The box of a line of text, with a little air around it. */
-export function boxOf(spot: Spot, size: number): Box {
+export function getTextBox(spot: LabelPosition, size: number): Box {
   if (spot.box) return spot.box;
   const width = textWidth(spot.text, size);
   const x = spot.anchor === 'start' ? spot.x : spot.anchor === 'end' ? spot.x - width : spot.x - width / 2;
@@ -59,7 +59,7 @@ export function boxOf(spot: Spot, size: number): Box {
   };
 }
 
-export const meets = (a: Box, b: Box): boolean =>
+export const boxesOverlap = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 
 const within = (inner: Box, outer: Box): boolean =>
@@ -75,10 +75,10 @@ export const crosses = ([x1, y1, x2, y2]: Segment, box: Box): boolean =>
 /** So near, in pixels, that a reader takes them in at one glance. */
 const GLANCE = { x: 100, y: 40 };
 
-/** Of wishes that would say the same side by side, the first: a row of equal words says no more than one of them. */
-export function saidOnce(wishes: readonly LabelWish[]): readonly LabelWish[] {
-  const kept: Spot[] = [];
-  return wishes.filter(({ spots: [spot] }) => {
+/** Keeps only the first of adjacent candidates that have the same text. */
+export function dedupeLabels(candidates: readonly LabelCandidate[]): readonly LabelCandidate[] {
+  const kept: LabelPosition[] = [];
+  return candidates.filter(({ spots: [spot] }) => {
     if (!spot) return false;
     const isSaid = kept.some(
       ({ text, x, y }) =>
@@ -106,7 +106,7 @@ class Taken {
 
   has(box: Box): boolean {
     for (let row = Math.floor(box.y / ROW); row * ROW <= box.y + box.height; row++) {
-      if (this.rows.get(row)?.some((other) => meets(box, other))) return true;
+      if (this.rows.get(row)?.some((other) => boxesOverlap(box, other))) return true;
     }
     return false;
   }
@@ -114,7 +114,7 @@ class Taken {
 
 /** `taken` are boxes no label may cover; `lines` are passed through only when there is no other place. */
 export function placeLabels(
-  wishes: readonly LabelWish[],
+  candidates: readonly LabelCandidate[],
   area: Box,
   size: number,
   taken: readonly Box[] = [],
@@ -123,12 +123,12 @@ export function placeLabels(
   const boxes = new Taken();
   for (const box of taken) boxes.add(box);
   const placed: PlacedLabel[] = [];
-  const order = [...wishes].sort((a, b) => b.weight - a.weight || a.entry - b.entry);
+  const order = [...candidates].sort((a, b) => b.weight - a.weight || a.entry - b.entry);
   for (const { key, hue, entry, spots, inside = false } of order) {
-    let best: { readonly spot: Spot; readonly box: Box } | null = null;
+    let best: { readonly spot: LabelPosition; readonly box: Box } | null = null;
     // Looked at one by one: on a busy tape most find their place among the first.
     for (const spot of spots) {
-      const box = boxOf(spot, size);
+      const box = getTextBox(spot, size);
       if (!within(box, area) || boxes.has(box)) continue;
       const clear = inside || !lines.some((line) => crosses(line, box));
       if (clear || best === null) best = { spot, box };

@@ -4,7 +4,7 @@ import type { Scenario } from '#/scenario/schema/scenario';
 import type { Entry, Micros, NodeView } from '#/sim';
 import { isInSight } from './arrows';
 import type { Frame, Lane } from './frame';
-import { type CallSpan, type CutSpan, endWithin, type IdleSpan, type Story } from './story';
+import { type CallSpan, type CutSpan, endWithin, type IdleSpan, type TraceSpans } from './trace-spans';
 
 /** `x2` is null while it lasts: drawn as far as the cursor. */
 interface Stripe {
@@ -48,12 +48,12 @@ export interface MarkAt {
   readonly y: number;
 }
 
-export const TIMER_RISE = 13;
-export const CALL_RISE = 55;
+const TIMER_RISE = 13;
+const CALL_RISE = 55;
 export const CALL_HEIGHT = 19;
 
 interface Scene {
-  readonly story: Story;
+  readonly story: TraceSpans;
   readonly entries: number;
   readonly frame: Frame;
   readonly lanes: ReadonlyMap<string, Lane>;

@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import type { Entry } from '#/sim';
 import type { Run } from '../../run';
-import { frameOf, type Lanes } from './frame';
-import { BUSY, Reader } from './reading';
-import { Traffic } from './traffic';
-import { SKY, trafficDrawing } from './traffic-drawing';
+import { createFrame, type Lanes } from './frame';
+import { BUSY, TraceReader } from './trace-reader';
+import { HISTOGRAM_HEIGHT, Traffic, trafficDrawing } from './traffic';
 
 /** A message to b every 100 µs; each tenth is lost. */
 const trace: readonly Entry[] = Array.from({ length: 30_000 }, (_, id) => {
@@ -78,7 +77,7 @@ const lanes: Lanes = {
 };
 
 describe('skylines', () => {
-  const frame = frameOf(1_000, 80, { from: 1_000_000, length: 2_000_000 });
+  const frame = createFrame(1_000, 80, { from: 1_000_000, length: 2_000_000 });
   const heights = (d: string) => [...d.matchAll(/V(\S+?)H/g)].map(([, y]) => 100 - Number(y));
 
   test('are to one scale, within the room of a lane, and nothing where nothing came', () => {
@@ -88,8 +87,8 @@ describe('skylines', () => {
     const mean = (columnUs / 100) * 0.9;
     expect(most).toBeGreaterThanOrEqual(mean);
     for (const height of heights(b?.heard ?? '').slice(1, -1)) {
-      expect(height).toBeLessThanOrEqual(SKY);
-      expect(height).toBeCloseTo((mean / most) * SKY, 0);
+      expect(height).toBeLessThanOrEqual(HISTOGRAM_HEIGHT);
+      expect(height).toBeCloseTo((mean / most) * HISTOGRAM_HEIGHT, 0);
     }
     expect(heights(b?.lost ?? '').length).toBeGreaterThan(100);
   });
@@ -113,13 +112,13 @@ describe('reading', () => {
   const run = (landmarks: readonly Entry[] = []) =>
     ({
       scenario: { pace: PACE },
-      store: { getState: () => ({ run: 0, branch: 0 }) },
+      store: { getState: () => ({ recordingId: 0, branch: 0 }) },
       branches: [{ id: 0, parent: null }],
-      landmarks: () => landmarks,
+      pinnedEntries: () => landmarks,
     }) as unknown as Run;
 
   test('is of the whole, of what is in sight, or of traffic', () => {
-    const reader = new Reader();
+    const reader = new TraceReader();
     const few = trace.slice(0, BUSY);
     expect(reader.read(run(), few, { from: 0 }).traffic).toBeNull();
     expect(reader.read(run(), trace, { from: 0 }).traffic).not.toBeNull();
@@ -133,12 +132,12 @@ describe('reading', () => {
 
   test('knows what lasts however little of the trace it reads', () => {
     const crashed = { ...(trace[3] as Entry), type: 'crashed', disk: 'kept' } as unknown as Entry;
-    const { lasting } = new Reader().read(run([crashed]), trace.slice(15_000), { from: 0 });
+    const { lasting } = new TraceReader().read(run([crashed]), trace.slice(15_000), { from: 0 });
     expect(lasting.idle).toMatchObject([{ node: 'b', how: 'crashed', end: null }]);
   });
 
   test('counts on while one is close, so that nothing is missing from further off', () => {
-    const reader = new Reader();
+    const reader = new TraceReader();
     const one = run();
     for (let end = 8_000; end <= 30_000; end += 2_000) {
       reader.read(one, trace.slice(Math.max(0, end - 9_000), end), { from: end * 100 - 1_000 });

@@ -1,6 +1,6 @@
 /**
- * Opens what somebody pastes, chooses or drops. A file that makes no sense is told with its line, its column and the
- * reason, and leaves the drawing alone; one that holds several histories offers them by name.
+ * Opens pasted, selected or dropped files. A parse error is shown with its position and leaves the draft
+ * unchanged. If a file has several histories, the user chooses one.
  */
 
 import {
@@ -13,130 +13,203 @@ import {
   useRef,
   useState,
 } from 'react';
-import type { SpaceTime } from '#/history/shiviz/diagram';
-import type { Wishes } from '#/history/wishes';
-import { Button, ButtonRow, Select, TextField, UploadIcon } from '#/ui';
-import type { Desk } from '../document/desk';
-import { drawnOf } from '../document/drawn';
-import { drawnOfLink, isLink } from './link';
+import type { ParseOptions, ParseRemark } from '#/history/parse-options';
+import type { SpaceTime } from '#/history/shiviz/space-time';
+import type { ParsedHistory } from '#/history/validate-history';
+import { Button, ButtonRow, Notice, Select, TextField, UploadIcon } from '#/ui';
+import { createDraft } from '../editor/draft';
+import type { EditorStore } from '../editor/editor-store';
+import { decodeDraftLink, isDraftLink } from './draft-link';
 import styles from './OpenPanel.module.css';
-import { Refusal } from './Refusal';
-import { Remarks } from './Remarks';
-import type { Opened, Read, Refused } from './read-text';
+import type { ParseError, ParseTextResult } from './parse-text';
 
-/** Nothing that one would look at on a page is longer. */
-const MOST_BYTES = 20_000_000;
+/** Lists the parser's assumptions, each with a button to parse the file the other way. */
+function ParseRemarks({
+  remarks,
+  onChoose,
+}: {
+  remarks: readonly ParseRemark[];
+  onChoose: (parseOptions: ParseOptions) => void;
+}) {
+  if (remarks.length === 0) return null;
+  return (
+    <Notice tone="info" title="How this file was read" live="polite">
+      {remarks.map(({ text, choice }) => (
+        <div key={text}>
+          <p>{text}</p>
+          {choice && <Button onClick={() => onChoose(choice.options)}>{choice.label}</Button>}
+        </div>
+      ))}
+    </Notice>
+  );
+}
 
-/** What shows logs with clocks is fetched when there is one. */
+interface ParseErrorNoticeProps {
+  error: ParseError | string;
+  /** The source's name, such as a file name. */
+  from: string;
+  onChoose: (parseOptions: ParseOptions) => void;
+}
+
+/** Shows why a file could not be opened, with its position and any alternative ways to parse it. */
+function ParseErrorNotice({ error, from, onChoose }: ParseErrorNoticeProps) {
+  if (typeof error === 'string') {
+    return (
+      <Notice tone="error" title="The lab cannot read this" live="assertive">
+        <p>{error}</p>
+      </Notice>
+    );
+  }
+  const { line, column, reason, isUnsupported, choices = [], excerpt } = error;
+  return (
+    <Notice
+      tone={isUnsupported ? 'warning' : 'error'}
+      title={isUnsupported ? 'The lab cannot check this' : 'The lab cannot read this'}
+      live="assertive"
+      actions={choices.map(({ label, options }) => (
+        <Button key={label} onClick={() => onChoose(options)}>
+          {label}
+        </Button>
+      ))}
+    >
+      <p>
+        {isUnsupported ? '' : `${from}, line ${line}, column ${column}: `}
+        {reason} Your drawing has not changed.
+      </p>
+      {!isUnsupported && excerpt.text.trim() !== '' && (
+        <pre translate="no" className={styles.excerpt} aria-hidden="true">
+          {`${excerpt.text}\n${' '.repeat(excerpt.at)}^`}
+        </pre>
+      )}
+    </Notice>
+  );
+}
+
+const MAX_FILE_BYTES = 20_000_000;
+
+/** Loaded only when a vector clock log is opened. */
 const SpaceTimeView = lazy(async () => {
   const { SpaceTimeView: view } = await import('../space-time/SpaceTimeView');
   return { default: view };
 });
 
-const importReader = () => import('./read-text');
-const NO_READER =
-  'What reads histories could not be loaded: a newer version of the lab may have replaced it, or the network is away. Nothing was changed. Copy what you pasted, reload the page, and open it again.';
+const importParser = () => import('./parse-text');
+const PARSER_LOAD_ERROR =
+  'The parser could not be loaded: you may be offline, or the lab may have been updated. Nothing was changed. Copy what you pasted, reload the page, and open it again.';
 
-/** A text that was opened, and in which way it was read. */
+/** An opened text and its parse options. */
 interface Source {
   readonly text: string;
-  readonly from: string;
+  readonly label: string;
   readonly name: string;
-  readonly wishes: Wishes;
+  readonly parseOptions: ParseOptions;
 }
 
 export interface OpenHandle {
   /** Opens a file that was dropped on the page. */
-  take(file: File): void;
+  openFile(file: File): void;
 }
 
 export interface OpenPanelProps {
-  desk: Desk;
-  /** The end of the address, from `#`; empty on the first render. */
+  editor: EditorStore;
+  /** The URL hash, which is empty in the first render. */
   hash: string;
   ref: Ref<OpenHandle>;
-  /** Fetches what reads files. */
-  fetchReader?: () => Promise<Pick<typeof import('./read-text'), 'readText'>>;
+  /** Loads the parser. Tests replace it. */
+  loadParser?: () => Promise<Pick<typeof import('./parse-text'), 'parseText'>>;
 }
 
-export function OpenPanel({ desk, hash, ref, fetchReader = importReader }: OpenPanelProps) {
+export function OpenPanel({ editor, hash, ref, loadParser = importParser }: OpenPanelProps) {
   const [pasted, setPasted] = useState('');
-  const [wrong, setWrong] = useState<Refused | string | null>(null);
-  /** What was opened last, to read it in another way. */
-  const [source, setSource] = useState<Source>({ text: '', from: '', name: '', wishes: {} });
-  const [shown, setShown] = useState<Opened | null>(null);
-  const [said, say] = useState('');
-  const [found, setFound] = useState<{ from: string; all: readonly Opened[]; shown: number } | null>(null);
-  const [logs, setLogs] = useState<{ from: string; all: readonly SpaceTime[]; shown: number } | null>(null);
-  const chooser = useRef<HTMLInputElement>(null);
+  const [error, setError] = useState<ParseError | string | null>(null);
+  /** Kept so that it can be parsed again with other options. */
+  const [source, setSource] = useState<Source>({ text: '', label: '', name: '', parseOptions: {} });
+  const [current, setCurrent] = useState<ParsedHistory | null>(null);
+  const [status, setStatus] = useState('');
+  const [histories, setHistories] = useState<{
+    from: string;
+    items: readonly ParsedHistory[];
+    selectedIndex: number;
+  } | null>(null);
+  const [logs, setLogs] = useState<{
+    from: string;
+    items: readonly SpaceTime[];
+    selectedIndex: number;
+  } | null>(null);
+  const fileInput = useRef<HTMLInputElement>(null);
 
-  function show(opened: Opened | undefined): void {
+  function openHistory(opened: ParsedHistory | undefined): void {
     if (!opened) return;
-    setShown(opened);
-    desk.open(drawnOf(opened.history, opened.object));
+    setCurrent(opened);
+    editor.open(createDraft(opened.history, opened.object));
     const { length } = opened.history.operations;
-    say(
-      `${opened.history.name}: ${length} ${length === 1 ? 'operation' : 'operations'} on the tape. Undo brings back what was there.`,
+    setStatus(
+      `${opened.history.name}: ${length} ${length === 1 ? 'operation' : 'operations'} on the timeline. Undo brings back what was there.`,
     );
   }
 
-  async function open(text: string, from: string, name: string, wishes: Wishes = {}): Promise<void> {
-    say('Reading…');
-    let read: Read;
+  async function open(
+    text: string,
+    from: string,
+    name: string,
+    parseOptions: ParseOptions = {},
+  ): Promise<void> {
+    setStatus('Reading…');
+    let parsed: ParseTextResult;
     try {
-      const { readText } = await fetchReader();
-      read = await readText(text, name, wishes);
+      const { parseText } = await loadParser();
+      parsed = await parseText(text, name, parseOptions);
     } catch {
-      say('');
-      return setWrong(NO_READER);
+      setStatus('');
+      return setError(PARSER_LOAD_ERROR);
     }
-    say('');
-    setFound(null);
-    setShown(null);
-    setSource({ text, from, name, wishes });
-    if (!read.ok) return setWrong(read);
-    setWrong(null);
-    if ('executions' in read) return setLogs({ from, all: read.executions, shown: 0 });
-    setFound(read.histories.length > 1 ? { from, all: read.histories, shown: 0 } : null);
-    show(read.histories[0]);
+    setStatus('');
+    setHistories(null);
+    setCurrent(null);
+    setSource({ text, label: from, name, parseOptions });
+    if (!parsed.ok) return setError(parsed);
+    setError(null);
+    if ('executions' in parsed) return setLogs({ from, items: parsed.executions, selectedIndex: 0 });
+    setHistories(parsed.histories.length > 1 ? { from, items: parsed.histories, selectedIndex: 0 } : null);
+    openHistory(parsed.histories[0]);
   }
 
-  async function take(file: File): Promise<void> {
+  async function openFile(file: File): Promise<void> {
     try {
-      if (file.size > MOST_BYTES) throw new Error('it is larger than any history this page could show');
+      if (file.size > MAX_FILE_BYTES) throw new Error('it is larger than any history this page could show');
       await open(await file.text(), file.name, file.name.replace(/\.[^.]*$/, '') || 'history');
     } catch (error) {
-      setFound(null);
-      setWrong(`${file.name} could not be read: ${error instanceof Error ? error.message : String(error)}.`);
+      setHistories(null);
+      setError(`${file.name} could not be read: ${error instanceof Error ? error.message : String(error)}.`);
     }
   }
-  // Fetched with the page, though it is needed later: a new version that another tab takes would replace it.
-  useEffect(() => void fetchReader().catch(() => {}), [fetchReader]);
+  // Preload the parser, because an update in another tab may remove its chunk.
+  useEffect(() => void loadParser().catch(() => {}), [loadParser]);
   useEffect(() => {
-    if (!isLink(hash)) return;
-    void drawnOfLink(hash).then((read) => {
-      if ('wrong' in read) return setWrong(read.wrong);
-      desk.open(read.drawn, 'to look at');
-      // Or the next visit to this address would put the link in place of what was made of it.
+    if (!isDraftLink(hash)) return;
+    void decodeDraftLink(hash).then((parsed) => {
+      if ('error' in parsed) return setError(parsed.error);
+      editor.open(parsed.draft, 'preview');
+      // Remove the link from the URL, so that a reload doesn't replace the user's edits.
       window.history.replaceState(
         window.history.state,
         '',
         window.location.pathname + window.location.search,
       );
-      setWrong(null);
-      say(`${read.drawn.name}, from a link. Undo brings back what was there.`);
+      setError(null);
+      setStatus(`${parsed.draft.name}, from a link. Undo brings back what was there.`);
     });
-  }, [hash, desk]);
+  }, [hash, editor]);
 
-  useImperativeHandle(ref, () => ({ take: (file) => void take(file) }));
+  useImperativeHandle(ref, () => ({ openFile: (file) => void openFile(file) }));
 
-  const again = (wishes: Wishes) =>
-    void open(source.text, source.from, source.name, { ...source.wishes, ...wishes });
+  const reparse = (parseOptions: ParseOptions) =>
+    void open(source.text, source.label, source.name, { ...source.parseOptions, ...parseOptions });
 
-  function choose(event: ChangeEvent<HTMLInputElement>): void {
+  function handleFileChange(event: ChangeEvent<HTMLInputElement>): void {
     const file = event.target.files?.[0];
     event.target.value = '';
-    if (file) void take(file);
+    if (file) void openFile(file);
   }
 
   return (
@@ -161,54 +234,54 @@ export function OpenPanel({ desk, hash, ref, fetchReader = importReader }: OpenP
           <Button type="submit" unavailable={pasted.trim() === ''}>
             Open what is pasted
           </Button>
-          <Button icon={<UploadIcon size={18} />} onClick={() => chooser.current?.click()}>
+          <Button icon={<UploadIcon size={18} />} onClick={() => fileInput.current?.click()}>
             Open a file
           </Button>
           <input
-            ref={chooser}
+            ref={fileInput}
             type="file"
             hidden
             data-part="file"
             accept=".json,.jsonl,.ndjson,.edn,.log,.txt,application/json,text/plain"
-            onChange={choose}
+            onChange={handleFileChange}
           />
         </ButtonRow>
       </form>
-      {wrong && <Refusal wrong={wrong} from={source.from} onChoose={again} />}
-      {found && (
+      {error && <ParseErrorNotice error={error} from={source.label} onChoose={reparse} />}
+      {histories && (
         <Select
-          label={`Histories in ${found.from}`}
-          value={String(found.shown)}
-          options={found.all.map(({ history }, index) => ({
+          label={`Histories in ${histories.from}`}
+          value={String(histories.selectedIndex)}
+          options={histories.items.map(({ history }, index) => ({
             value: String(index),
             label: `${history.name} (${history.operations.length})`,
           }))}
           onChange={(value) => {
-            const shown = Number(value);
-            setFound({ ...found, shown });
-            show(found.all[shown]);
+            const index = Number(value);
+            setHistories({ ...histories, selectedIndex: index });
+            openHistory(histories.items[index]);
           }}
         />
       )}
       {logs && (
         <>
-          {logs.all.length > 1 && (
+          {logs.items.length > 1 && (
             <Select
               label={`Executions in ${logs.from}`}
-              value={String(logs.shown)}
-              options={logs.all.map(({ name }, index) => ({
+              value={String(logs.selectedIndex)}
+              options={logs.items.map(({ name }, index) => ({
                 value: String(index),
                 label: name || `${index + 1}`,
               }))}
-              onChange={(value) => setLogs({ ...logs, shown: Number(value) })}
+              onChange={(value) => setLogs({ ...logs, selectedIndex: Number(value) })}
             />
           )}
           <Suspense fallback={<p>Drawing the log.</p>}>
-            {logs.all[logs.shown] && (
+            {logs.items[logs.selectedIndex] && (
               <SpaceTimeView
-                key={`${logs.from} ${logs.shown}`}
-                log={logs.all[logs.shown] as SpaceTime}
-                title={logs.all[logs.shown]?.name || logs.from}
+                key={`${logs.from} ${logs.selectedIndex}`}
+                log={logs.items[logs.selectedIndex] as SpaceTime}
+                title={logs.items[logs.selectedIndex]?.name || logs.from}
               />
             )}
           </Suspense>
@@ -217,10 +290,10 @@ export function OpenPanel({ desk, hash, ref, fetchReader = importReader }: OpenP
           </ButtonRow>
         </>
       )}
-      <p role="status" className={styles.said}>
-        {said}
+      <p role="status" className={styles.status}>
+        {status}
       </p>
-      {shown && <Remarks remarks={shown.remarks} onChoose={again} />}
+      {current && <ParseRemarks remarks={current.remarks} onChoose={reparse} />}
     </div>
   );
 }

@@ -1,39 +1,39 @@
-/** A file dropped anywhere on the page, instead of the page being replaced by it. Says whether one hovers. */
+/** Calls `onDrop` for a file dropped anywhere on the page. Returns whether a file is being dragged over it. */
 
 import { useEffect, useRef, useState } from 'react';
 
-export function useFileDrop(take: (file: File) => void): boolean {
-  const [over, setOver] = useState(false);
-  const latest = useRef(take);
+export function useFileDrop(onDrop: (file: File) => void): boolean {
+  const [isOver, setOver] = useState(false);
+  const latest = useRef(onDrop);
   useEffect(() => {
-    latest.current = take;
+    latest.current = onDrop;
   });
   useEffect(() => {
-    const holdsFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;
-    const hover = (event: DragEvent) => {
-      if (!holdsFile(event)) return;
+    const hasFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;
+    const handleDragOver = (event: DragEvent) => {
+      if (!hasFile(event)) return;
       event.preventDefault();
       setOver(true);
     };
-    const leave = (event: DragEvent) => {
-      // Leaving an element for another inside the page is no leaving.
+    const handleDragLeave = (event: DragEvent) => {
+      // Ignore moves between elements inside the page.
       if (event.relatedTarget === null) setOver(false);
     };
-    const drop = (event: DragEvent) => {
+    const handleDrop = (event: DragEvent) => {
       setOver(false);
       const file = event.dataTransfer?.files[0];
       if (!file) return;
       event.preventDefault();
       latest.current(file);
     };
-    addEventListener('dragover', hover);
-    addEventListener('dragleave', leave);
-    addEventListener('drop', drop);
+    addEventListener('dragover', handleDragOver);
+    addEventListener('dragleave', handleDragLeave);
+    addEventListener('drop', handleDrop);
     return () => {
-      removeEventListener('dragover', hover);
-      removeEventListener('dragleave', leave);
-      removeEventListener('drop', drop);
+      removeEventListener('dragover', handleDragOver);
+      removeEventListener('dragleave', handleDragLeave);
+      removeEventListener('drop', handleDrop);
     };
   }, []);
-  return over;
+  return isOver;
 }

@@ -1,87 +1,93 @@
-/** A log with vector clocks: which event led to which, how many pairs are ordered, and every event in a table. */
+/** Draws a vector clock log as a space-time diagram, with a count of ordered pairs and a table of events. */
 
 import { useMemo, useRef, useState } from 'react';
-import { lamport, orderedPairs, type SpaceTime } from '#/history/shiviz/diagram';
+import { countOrderedPairs, getLamportTimestamps, type SpaceTime } from '#/history/shiviz/space-time';
 import { Button, ButtonRow, type Column, Table } from '#/ui';
-import { useSheetWindow } from '../tape/use-sheet-window';
-import { type Dot, LONGEST_HOST, planOf } from './plan';
+import { useViewport } from '../use-viewport';
 import styles from './SpaceTimeView.module.css';
+import { type Dot, layoutSpaceTime, MAX_HOST_LENGTH } from './space-time-layout';
 
-const A_PAGE = 50;
-const R = 5;
+const PAGE_SIZE = 50;
+const DOT_RADIUS = 5;
 
-/** A filled head at the end of an arrow, pointing along it. */
-function head(from: Dot, to: Dot): string {
+/** Returns the SVG path of an arrowhead. */
+function arrowheadPath(from: Dot, to: Dot): string {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const [ux, uy] = [(to.x - from.x) / length, (to.y - from.y) / length];
-  const [x, y] = [to.x - ux * R, to.y - uy * R];
+  const [x, y] = [to.x - ux * DOT_RADIUS, to.y - uy * DOT_RADIUS];
   const [bx, by] = [x - ux * 9, y - uy * 9];
   return `M${x} ${y}L${bx - uy * 4} ${by + ux * 4}L${bx + uy * 4} ${by - ux * 4}z`;
 }
 
-const short = (host: string): string =>
-  host.length > LONGEST_HOST ? `${host.slice(0, LONGEST_HOST - 1)}…` : host;
+const truncateHost = (host: string): string =>
+  host.length > MAX_HOST_LENGTH ? `${host.slice(0, MAX_HOST_LENGTH - 1)}…` : host;
 
-const clockText = (clock: ReadonlyMap<string, number>): string =>
+const formatClock = (clock: ReadonlyMap<string, number>): string =>
   [...clock].map(([host, count]) => `${host} ${count}`).join(', ');
 
 export function SpaceTimeView({ log, title }: { log: SpaceTime; title: string }) {
   const scroller = useRef<HTMLDivElement>(null);
-  const window = useSheetWindow(scroller);
-  const plan = useMemo(() => planOf(log), [log]);
-  const { ordered, concurrent } = useMemo(() => orderedPairs(log), [log]);
-  const inSight = (x: number) => x >= window.left && x <= window.right;
-  const lost = log.missing.reduce((sum, { count }) => sum + count, 0);
-  const longest = plan.dots.reduce((most, { stamp }) => Math.max(most, stamp), 0);
+  const viewport = useViewport(scroller);
+  const layout = useMemo(() => layoutSpaceTime(log), [log]);
+  const { ordered, concurrent } = useMemo(() => countOrderedPairs(log), [log]);
+  const isVisible = (x: number) => x >= viewport.left && x <= viewport.right;
+  const missingCount = log.missing.reduce((sum, { count }) => sum + count, 0);
+  const longest = layout.dots.reduce((max, { timestamp }) => Math.max(max, timestamp), 0);
   return (
     <figure className={styles.figure} aria-label={`Space-time diagram: ${title}`} data-part="space-time">
-      {/* biome-ignore lint/a11y/useSemanticElements: a region of its own would be a landmark too many. */}
+      {/* biome-ignore lint/a11y/useSemanticElements: a region would add a needless landmark. */}
       <div
         ref={scroller}
         className={styles.scroller}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable without a mouse.
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrollable area must be reachable by keyboard.
         tabIndex={0}
         role="group"
         aria-label="The diagram, which scrolls"
       >
-        <div className={styles.sheet}>
+        <div className={styles.canvas}>
           <svg
-            width={plan.width}
-            height={plan.height}
-            viewBox={`0 0 ${plan.width} ${plan.height}`}
+            width={layout.width}
+            height={layout.height}
+            viewBox={`0 0 ${layout.width} ${layout.height}`}
             aria-hidden="true"
             focusable="false"
           >
-            {plan.lanes.map(({ host, y }) => (
-              <path key={host} className={styles.lane} d={`M${plan.names} ${y}H${plan.width}`} />
+            {layout.lanes.map(({ host, y }) => (
+              <path key={host} className={styles.lane} d={`M${layout.labelWidth} ${y}H${layout.width}`} />
             ))}
-            {plan.arrows
-              .filter(({ from, to }) => from.x <= window.right && to.x >= window.left)
+            {layout.arrows
+              .filter(({ from, to }) => from.x <= viewport.right && to.x >= viewport.left)
               .map(({ from, to }) => (
                 <g key={`${from.index} ${to.index}`}>
                   <path className={styles.arrow} d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />
-                  <path className={styles.head} d={head(from, to)} />
+                  <path className={styles.arrowhead} d={arrowheadPath(from, to)} />
                 </g>
               ))}
-            {plan.dots
-              .filter(({ x }) => inSight(x))
+            {layout.dots
+              .filter(({ x }) => isVisible(x))
               .map(({ index, x, y, event, isMissing }) => (
-                <circle key={index} className={isMissing ? styles.missing : styles.dot} cx={x} cy={y} r={R}>
+                <circle
+                  key={index}
+                  className={isMissing ? styles.missing : styles.dot}
+                  cx={x}
+                  cy={y}
+                  r={DOT_RADIUS}
+                >
                   <title>{event.text}</title>
                 </circle>
               ))}
           </svg>
           <svg
             className={styles.names}
-            width={plan.names}
-            height={plan.height}
+            width={layout.labelWidth}
+            height={layout.height}
             aria-hidden="true"
             focusable="false"
           >
-            <rect width={plan.names} height={plan.height} />
-            {plan.lanes.map(({ host, y }) => (
+            <rect width={layout.labelWidth} height={layout.height} />
+            {layout.lanes.map(({ host, y }) => (
               <text key={host} x={12} y={y + 5} translate="no">
-                {short(host)}
+                {truncateHost(host)}
               </text>
             ))}
           </svg>
@@ -90,45 +96,45 @@ export function SpaceTimeView({ log, title }: { log: SpaceTime; title: string })
       <figcaption className={styles.caption}>
         {title}: {log.hosts.length} hosts and {log.events.length} events. Of all pairs of events {ordered} are
         ordered, one before the other, and {concurrent} are concurrent. The longest chain of causes has{' '}
-        {lost > 0 && 'at least '}
+        {missingCount > 0 && 'at least '}
         {longest} events.
-        {lost > 0 &&
-          ` The clocks count ${lost} ${lost === 1 ? 'event' : 'events'} that the log does not have, drawn as hollow dots.`}
+        {missingCount > 0 &&
+          ` The clocks count ${missingCount} ${missingCount === 1 ? 'event' : 'events'} that the log does not have, drawn as hollow dots.`}
       </figcaption>
-      <Events log={log} />
+      <EventTable log={log} />
     </figure>
   );
 }
 
-function Events({ log }: { log: SpaceTime }) {
+function EventTable({ log }: { log: SpaceTime }) {
   const [page, setPage] = useState(0);
   const rows = useMemo(() => {
-    const stamps = lamport(log);
-    return log.events.map((event, index) => ({ event, stamp: stamps[index] ?? 0 }));
+    const timestamps = getLamportTimestamps(log);
+    return log.events.map((event, index) => ({ event, timestamp: timestamps[index] ?? 0 }));
   }, [log]);
-  const pages = Math.max(1, Math.ceil(rows.length / A_PAGE));
-  const shown = Math.min(page, pages - 1);
+  const pages = Math.max(1, Math.ceil(rows.length / PAGE_SIZE));
+  const pageIndex = Math.min(page, pages - 1);
   const columns: readonly Column<(typeof rows)[number]>[] = [
     { id: 'line', header: 'Line', align: 'end', cell: ({ event }) => event.line },
     { id: 'host', header: 'Host', cell: ({ event }) => event.host },
     { id: 'text', header: 'Event', rowHeader: true, cell: ({ event }) => event.text },
-    { id: 'stamp', header: 'Lamport', align: 'end', cell: ({ stamp }) => stamp },
-    { id: 'clock', header: 'Knows of', cell: ({ event }) => clockText(event.clock) },
+    { id: 'stamp', header: 'Lamport', align: 'end', cell: ({ timestamp }) => timestamp },
+    { id: 'clock', header: 'Knows of', cell: ({ event }) => formatClock(event.clock) },
   ];
   return (
     <div className={styles.events}>
       <Table
-        caption={`Its events, ${shown * A_PAGE + 1} to ${Math.min(rows.length, (shown + 1) * A_PAGE)} of ${rows.length}`}
+        caption={`Its events, ${pageIndex * PAGE_SIZE + 1} to ${Math.min(rows.length, (pageIndex + 1) * PAGE_SIZE)} of ${rows.length}`}
         columns={columns}
-        rows={rows.slice(shown * A_PAGE, (shown + 1) * A_PAGE)}
+        rows={rows.slice(pageIndex * PAGE_SIZE, (pageIndex + 1) * PAGE_SIZE)}
         rowKey={({ event }) => event.line}
       />
       {pages > 1 && (
         <ButtonRow label="Pages of the events">
-          <Button unavailable={shown === 0} onClick={() => setPage(shown - 1)}>
+          <Button unavailable={pageIndex === 0} onClick={() => setPage(pageIndex - 1)}>
             Earlier events
           </Button>
-          <Button unavailable={shown === pages - 1} onClick={() => setPage(shown + 1)}>
+          <Button unavailable={pageIndex === pages - 1} onClick={() => setPage(pageIndex + 1)}>
             Later events
           </Button>
         </ButtonRow>

@@ -1,23 +1,23 @@
-/** A history for each step of the lattice: one that keeps the weaker promise and breaks the stronger. */
+/** Example histories that separate each pair of adjacent consistency models. */
 
 import { anomalies, examples, type History, type ModelName } from '#/checkers';
-import { modelWords } from '#/figure';
-import type { Desk } from '../document/desk';
-import { drawnOf } from '../document/drawn';
+import { MODEL_LABELS } from '#/figure';
+import { createDraft } from '../editor/draft';
+import type { EditorStore } from '../editor/editor-store';
 import styles from './Examples.module.css';
 
-const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-const named = (model: ModelName): string => modelWords[model].name;
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+const getModelName = (model: ModelName): string => MODEL_LABELS[model].name;
 
 export interface ExamplesProps {
-  desk: Desk;
-  /** Told which model to show the grounds of. */
+  editor: EditorStore;
+  /** Called with the model whose explanation should be shown. */
   onShow: (model: ModelName) => void;
 }
 
-export function Examples({ desk, onShow }: ExamplesProps) {
+export function Examples({ editor, onShow }: ExamplesProps) {
   const show = (history: History, model: ModelName) => {
-    desk.open(drawnOf(history, 'register'));
+    editor.open(createDraft(history, 'register'));
     onShow(model);
   };
   return (
@@ -29,23 +29,23 @@ export function Examples({ desk, onShow }: ExamplesProps) {
         {examples.map(({ weaker, stronger, name, caption, history }) => (
           <li key={`${weaker} ${stronger}`}>
             <button type="button" className={styles.show} onClick={() => show(history, stronger)}>
-              {capital(named(weaker))}, not {named(stronger)}
+              {capitalize(getModelName(weaker))}, not {getModelName(stronger)}
             </button>
             <p>
-              <strong>{capital(name)}.</strong> {caption}
+              <strong>{capitalize(name)}.</strong> {caption}
             </p>
           </li>
         ))}
       </ul>
-      <h3>Or one that breaks a single promise to a session</h3>
+      <h3>Or one that violates a single session guarantee</h3>
       <ul className={styles.list}>
-        {anomalies.map(({ broken, name, caption, history }) => (
-          <li key={broken}>
-            <button type="button" className={styles.show} onClick={() => show(history, broken)}>
-              Not {named(broken)}
+        {anomalies.map(({ violatedModel, name, caption, history }) => (
+          <li key={violatedModel}>
+            <button type="button" className={styles.show} onClick={() => show(history, violatedModel)}>
+              Not {getModelName(violatedModel)}
             </button>
             <p>
-              <strong>{capital(name)}.</strong> {caption}
+              <strong>{capitalize(name)}.</strong> {caption}
             </p>
           </li>
         ))}

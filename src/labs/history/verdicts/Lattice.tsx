@@ -1,31 +1,31 @@
 /**
- * The models from strong to weak, each lit by its verdict in shape and word as well as in hue. A line says that the
- * upper one is impossible without the lower. The lines are a picture; the models are a list of real buttons.
+ * The lattice of consistency models, strongest first, as buttons that show their verdicts. An edge means that
+ * the upper model implies the lower one.
  */
 
 import type { ModelName } from '#/checkers';
-import { modelWords, VerdictMark, verdictWords } from '#/figure';
+import { MODEL_LABELS, VERDICT_LABELS, VerdictIcon } from '#/figure';
 import { cx } from '#/ui';
-import type { Verdicts } from '../judging/job';
+import type { Verdicts } from './check-machine';
 import styles from './Lattice.module.css';
-import { COLUMNS, inOrder, pairs, places, ROWS } from './lattice-layout';
+import { COLUMNS, edges, modelsInReadingOrder, positions, ROWS } from './lattice-layout';
 
 export interface LatticeProps {
   verdicts: Verdicts;
-  /** The models whose verdict is of the drawing as it is now; the others are of the one before. */
-  fresh: readonly ModelName[] | 'all';
-  chosen: ModelName | null;
-  onChoose: (model: ModelName) => void;
+  /** The models whose verdict belongs to the current draft. */
+  currentModels: readonly ModelName[] | 'all';
+  selected: ModelName | null;
+  onSelect: (model: ModelName) => void;
 }
 
-/** The middle of a model in a picture of 100 by 100 units a cell. */
-const point = (model: ModelName): readonly [number, number] => [
-  places[model].x * 100,
-  places[model].y * 100 + 50,
+/** Returns a model's centre, on a grid of 100 units per cell. */
+const getCentre = (model: ModelName): readonly [number, number] => [
+  positions[model].x * 100,
+  positions[model].y * 100 + 50,
 ];
 
-export function Lattice({ verdicts, fresh, chosen, onChoose }: LatticeProps) {
-  const verdictOf = (model: ModelName) => verdicts[model]?.judgement.verdict ?? 'none';
+export function Lattice({ verdicts, currentModels, selected, onSelect }: LatticeProps) {
+  const getVerdict = (model: ModelName) => verdicts[model]?.result.verdict ?? 'none';
   return (
     <div className={styles.lattice} data-part="lattice">
       <svg
@@ -35,38 +35,38 @@ export function Lattice({ verdicts, fresh, chosen, onChoose }: LatticeProps) {
         aria-hidden="true"
         focusable="false"
       >
-        {pairs.map(([stronger, weaker]) => {
-          const [[x1, y1], [x2, y2]] = [point(stronger), point(weaker)];
-          const parts = verdictOf(stronger) === 'violated' && verdictOf(weaker) === 'ok';
+        {edges.map(([stronger, weaker]) => {
+          const [[x1, y1], [x2, y2]] = [getCentre(stronger), getCentre(weaker)];
+          const isBoundary = getVerdict(stronger) === 'violated' && getVerdict(weaker) === 'ok';
           return (
             <path
               key={`${stronger} ${weaker}`}
-              className={cx(styles.line, parts && styles.parting)}
+              className={cx(styles.line, isBoundary && styles.boundary)}
               d={`M${x1} ${y1}L${x2} ${y2}`}
             />
           );
         })}
       </svg>
       <ul className={styles.models} aria-label="Models, strongest first">
-        {inOrder.map((model) => {
-          const verdict = verdictOf(model);
-          const stale = fresh !== 'all' && !fresh.includes(model);
+        {modelsInReadingOrder.map((model) => {
+          const verdict = getVerdict(model);
+          const isStale = currentModels !== 'all' && !currentModels.includes(model);
           return (
             <li key={model} className={styles[model]}>
               <button
                 type="button"
-                className={cx(styles.model, styles[`is-${verdict}`], stale && styles.stale)}
-                aria-pressed={chosen === model}
+                className={cx(styles.model, styles[`is-${verdict}`], isStale && styles.stale)}
+                aria-pressed={selected === model}
                 data-model={model}
                 data-verdict={verdict}
-                onClick={() => onChoose(model)}
+                onClick={() => onSelect(model)}
               >
-                <VerdictMark verdict={verdict} />
+                <VerdictIcon verdict={verdict} />
                 <span className={styles.name}>
-                  {modelWords[model].name}
+                  {MODEL_LABELS[model].name}
                   <span className="visually-hidden">: </span>
                 </span>
-                <span className={styles.word}>{verdictWords[verdict]}</span>
+                <span className={styles.verdict}>{VERDICT_LABELS[verdict]}</span>
               </button>
             </li>
           );

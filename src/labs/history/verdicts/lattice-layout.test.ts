@@ -1,19 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { modelNames } from '#/checkers';
-import { inOrder, pairs, places, strongest } from './lattice-layout';
+import { edges, findStrongest, modelsInReadingOrder, positions } from './lattice-layout';
 
-describe('the picture of the lattice', () => {
-  it('has every model once, and the stronger above the weaker', () => {
-    expect([...inOrder].sort()).toEqual([...modelNames].sort());
-    for (const [stronger, weaker] of pairs) expect(places[weaker].y).toBeGreaterThan(places[stronger].y);
+describe('the lattice layout', () => {
+  it('has every model once, with stronger models above weaker ones', () => {
+    expect([...modelsInReadingOrder].sort()).toEqual([...modelNames].sort());
+    for (const [stronger, weaker] of edges)
+      expect(positions[weaker].y).toBeGreaterThan(positions[stronger].y);
   });
-  it('has no two models in one place', () => {
-    expect(new Set(modelNames.map((model) => `${places[model].x} ${places[model].y}`)).size).toBe(
+  it('gives each model its own position', () => {
+    expect(new Set(modelNames.map((model) => `${positions[model].x} ${positions[model].y}`)).size).toBe(
       modelNames.length,
     );
   });
-  it('has no line that crosses another', () => {
-    const lines = pairs.map(([a, b]) => [places[a], places[b]] as const);
+  it('has no crossing edges', () => {
+    const lines = edges.map(([a, b]) => [positions[a], positions[b]] as const);
     const side = (p: { x: number; y: number }, q: { x: number; y: number }, r: { x: number; y: number }) =>
       Math.sign((q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x));
     for (const [i, [a, b]] of lines.entries()) {
@@ -26,13 +27,13 @@ describe('the picture of the lattice', () => {
   });
 });
 
-describe('the strongest of some models', () => {
-  it('are those that no other implies', () => {
-    expect(strongest(['linearizable', 'sequential', 'pram'])).toEqual(['linearizable']);
-    expect(strongest(['causal', 'causal-convergence', 'weak-causal'])).toEqual([
+describe('findStrongest', () => {
+  it('returns the models that no other given model implies', () => {
+    expect(findStrongest(['linearizable', 'sequential', 'pram'])).toEqual(['linearizable']);
+    expect(findStrongest(['causal', 'causal-convergence', 'weak-causal'])).toEqual([
       'causal',
       'causal-convergence',
     ]);
-    expect(strongest([])).toEqual([]);
+    expect(findStrongest([])).toEqual([]);
   });
 });

@@ -1,14 +1,14 @@
-/** Where each model stands in the picture of the lattice, strongest on top; what implies what the judges say. */
+/** The position of each consistency model in the lattice diagram. */
 
-import { implications, implied, type ModelName, modelNames } from '#/checkers';
+import { getImpliedModels, implications, type ModelName, modelNames } from '#/checkers';
 
-/** Every neighbouring pair, the stronger first; those that hold for some histories only are left out. */
-export const pairs: readonly (readonly [stronger: ModelName, weaker: ModelName])[] = implications
+/** The unconditional implications between adjacent models. */
+export const edges: readonly (readonly [stronger: ModelName, weaker: ModelName])[] = implications
   .filter(({ condition }) => condition === null)
   .map(({ stronger, weaker }) => [stronger, weaker] as const);
 
-export interface Place {
-  /** Of the middle, in columns of four, from the left. The style sheet has the same places. */
+export interface Position {
+  /** The centre, in columns from the left. Must match Lattice.module.css. */
   readonly x: number;
   /** In rows, from the top. */
   readonly y: number;
@@ -17,8 +17,8 @@ export interface Place {
 export const ROWS = 6;
 export const COLUMNS = 4;
 
-/** Chosen so that no line crosses another or passes behind a model it is not about. */
-export const places: Readonly<Record<ModelName, Place>> = {
+/** Chosen so that no edge crosses another or passes behind a model. */
+export const positions: Readonly<Record<ModelName, Position>> = {
   linearizable: { x: 2, y: 0 },
   sequential: { x: 2, y: 1 },
   'causal-convergence': { x: 1, y: 2 },
@@ -32,11 +32,13 @@ export const places: Readonly<Record<ModelName, Place>> = {
   convergent: { x: 2, y: 5 },
 };
 
-/** As they stand in the picture, from the top left. */
-export const inOrder: readonly ModelName[] = [...modelNames].sort(
-  (a, b) => places[a].y - places[b].y || places[a].x - places[b].x,
+/** The models in reading order. */
+export const modelsInReadingOrder: readonly ModelName[] = [...modelNames].sort(
+  (a, b) => positions[a].y - positions[b].y || positions[a].x - positions[b].x,
 );
 
-/** Of some models, those that no other of them implies. */
-export const strongest = (models: readonly ModelName[]): readonly ModelName[] =>
-  models.filter((model) => !models.some((other) => other !== model && implied(other).includes(model)));
+/** Returns the models that none of the others implies. */
+export const findStrongest = (models: readonly ModelName[]): readonly ModelName[] =>
+  models.filter(
+    (model) => !models.some((other) => other !== model && getImpliedModels(other).includes(model)),
+  );

@@ -1,63 +1,63 @@
-/** Be the adversary: make it happen in the figure. The run decides, at its end. */
+/** Asks the learner to cause an outcome in the figure. Each run is graded when it ends. */
 
 import { useEffect, useMemo, useState } from 'react';
-import { gradeRun, type QuestionOf } from '#/course/verify/answer-key';
+import { gradeRun, type QuestionOf } from '#/course/grading/answer-key';
 import type { Variant } from '#/scenario/schema/scenario';
 import { Button } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
-import { ToFigure } from '../../page/ToFigure';
-import { useTurn } from '../../page/use-turn';
-import card from '../../parts/Card.module.css';
-import { useFocusWhen } from '../../parts/use-focus';
-import { onEnd } from '../../players/kept-run';
+import { SkipToFigure } from '../../page/SkipToFigure';
+import { useFigureRun } from '../../page/use-figure-run';
+import { useFocusWhen } from '../../page/use-focus-when';
+import { onRunEnd } from '../../players/on-run-end';
 import { usePlayer } from '../../players/use-player';
-import type { KeptRun } from '../answer';
+import type { SavedRun } from '../../progress/answer';
+import card from '../Card.module.css';
 import { QuestionFrame } from '../QuestionFrame';
 import { useQuestion } from '../use-question';
 
 export function Adversary({ question }: { question: QuestionOf<'adversary'> }) {
-  const asked = useQuestion(question);
-  const [begun, setBegun] = useState(false);
-  const right = asked.state === 'right';
-  // The button that begins goes when it is pressed; the focus goes on to what it has brought.
-  const stage = useFocusWhen<HTMLDivElement>(begun);
+  const controller = useQuestion(question);
+  const [isStarted, setIsStarted] = useState(false);
+  const isCorrect = controller.state === 'right';
+  // The Begin button disappears when pressed, so move focus to what replaces it.
+  const attemptRef = useFocusWhen<HTMLDivElement>(isStarted);
   return (
     <QuestionFrame
       question={question}
-      asked={asked}
+      controller={controller}
       task="Make it happen"
-      begun={begun}
-      ask={<p className={card.question}>{question.question}</p>}
+      isStarted={isStarted}
+      prompt={<p className={card.question}>{question.question}</p>}
       actions={
         <>
-          {!begun && (
-            <Button variant="primary" onClick={() => setBegun(true)}>
+          {!isStarted && (
+            <Button variant="primary" onClick={() => setIsStarted(true)}>
               Begin
             </Button>
           )}
-          {begun && (
-            <Button onClick={() => asked.lock({ kind: 'adversary', run: null })}>
+          {isStarted && (
+            <Button onClick={() => controller.lock({ kind: 'adversary', run: null })}>
               Show me a run that does it
             </Button>
           )}
         </>
       }
-      world={right ? undefined : question.solution}
+      variant={isCorrect ? undefined : question.solution}
       feedback={(heading) => (
         <>
           <h3 ref={heading} tabIndex={-1} className={card.heading}>
-            {right ? 'You made it happen' : 'A run that does it'}
+            {isCorrect ? 'You made it happen' : 'A run that does it'}
           </h3>
           <p>{question.reason}</p>
         </>
       )}
     >
-      {begun && !asked.revealed && (
-        <div ref={stage} tabIndex={-1}>
-          <Stage
+      {isStarted && !controller.isRevealed && (
+        <div ref={attemptRef} tabIndex={-1}>
+          <AdversaryRun
             variant={question.variant}
             goal={question.goal}
-            onMet={(run) => asked.lock({ kind: 'adversary', run })}
+            onMet={(run) => controller.lock({ kind: 'adversary', run })}
           />
         </div>
       )}
@@ -65,45 +65,47 @@ export function Adversary({ question }: { question: QuestionOf<'adversary'> }) {
   );
 }
 
-interface StageProps {
+interface AdversaryRunProps {
   variant: Variant;
   goal: QuestionOf<'adversary'>['goal'];
-  onMet: (run: KeptRun) => void;
+  onMet: (run: SavedRun) => void;
 }
 
-function Stage({ variant, goal, onMet }: StageProps) {
-  const { lab } = useLesson();
-  const { scenario, module } = lab;
+function AdversaryRun({ variant, goal, onMet }: AdversaryRunProps) {
+  const { simulator } = useLesson();
+  const { scenario, module } = simulator;
   const player = usePlayer({ scenario, module, variant });
-  const [said, say] = useState('');
+  const [status, setStatus] = useState('');
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new callback must not hear the same end again.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: resubscribing would report the same run again.
   useEffect(
     () =>
-      onEnd(player, (run, kept) => {
-        const { met, checked } = gradeRun(goal, run, scenario, module);
-        if (met) onMet(kept);
+      onRunEnd(player, (run, savedRun) => {
+        const { isMet, outcomes } = gradeRun(goal, run, scenario, module);
+        if (isMet) onMet(savedRun);
         else
-          say(`Not yet: this run ended with ${checked.find((check) => !check.holds)?.said}. Make another.`);
+          setStatus(
+            `Not yet: this run ended with ${outcomes.find((check) => !check.holds)?.actual}. Make another.`,
+          );
       }),
     [player],
   );
 
-  const turn = useMemo(() => ({ player, label: 'Your run' }), [player]);
-  const { ref, show } = useTurn(turn);
+  const figureRun = useMemo(() => ({ player, label: 'Your run' }), [player]);
+  const { ref, show } = useFigureRun(figureRun);
   useEffect(() => show(), [show]);
 
   return (
     <div ref={ref}>
-      <ToFigure show={show} />
+      <SkipToFigure show={show} />
       <p>Use the figure: its sliders, its buttons, or the messages themselves.</p>
       <p role="status" className={card.notice}>
-        {said}
+        {status}
       </p>
       <p>
         <Button
           onClick={() => {
-            player.restore();
+            player.restoreDefaults();
             show();
           }}
         >

@@ -1,7 +1,7 @@
-/** A script of events as lanes, time from left to right. The table beside it says the same in words. */
+/** A space-time diagram of a question's events, with one lane per node. */
 
 import { useId } from 'react';
-import type { QuestionOf } from '#/course/verify/answer-key';
+import type { QuestionOf } from '#/course/grading/answer-key';
 import styles from './ClockLanes.module.css';
 
 interface ClockLanesProps {
@@ -9,18 +9,18 @@ interface ClockLanesProps {
   events: QuestionOf<'fill-clocks'>['events'];
 }
 
-const STEP = 46;
-const LANE = 64;
+const EVENT_SPACING = 46;
+const LANE_HEIGHT = 64;
 const [LEFT, TOP] = [34, 34];
 
-/** What scrolls sideways must be reachable without a mouse. */
-const reachable = { tabIndex: 0 };
+/** Scrollable regions must be keyboard accessible. */
+const focusableProps = { tabIndex: 0 };
 
 export function ClockLanes({ nodes, events }: ClockLanesProps) {
   const id = useId();
-  const [width, height] = [LEFT + events.length * STEP, TOP + (nodes.length - 1) * LANE + 34];
-  const y = (node: string) => TOP + nodes.indexOf(node) * LANE;
-  const x = (index: number) => LEFT + (index + 0.5) * STEP;
+  const [width, height] = [LEFT + events.length * EVENT_SPACING, TOP + (nodes.length - 1) * LANE_HEIGHT + 34];
+  const y = (node: string) => TOP + nodes.indexOf(node) * LANE_HEIGHT;
+  const x = (index: number) => LEFT + (index + 0.5) * EVENT_SPACING;
   const arrows = events.flatMap((event, to) => {
     if (event.kind !== 'receive') return [];
     const from = events.findIndex((e) => e.kind === 'send' && e.message === event.message);
@@ -31,7 +31,7 @@ export function ClockLanes({ nodes, events }: ClockLanesProps) {
     <section
       className={styles.frame}
       aria-label="The script as lanes; the table below says the same"
-      {...reachable}
+      {...focusableProps}
     >
       <svg className={styles.lanes} width={width} height={height} aria-hidden="true">
         <defs>
@@ -44,7 +44,7 @@ export function ClockLanes({ nodes, events }: ClockLanesProps) {
             markerHeight="7"
             orient="auto"
           >
-            <path d="M0 0 8 4 0 8Z" className={styles.head} />
+            <path d="M0 0 8 4 0 8Z" className={styles.arrowhead} />
           </marker>
         </defs>
         {nodes.map((node) => (
@@ -57,15 +57,15 @@ export function ClockLanes({ nodes, events }: ClockLanesProps) {
         ))}
         {arrows.map(({ from, to, event, sender }) => {
           const [ax, ay, bx, by] = [x(from), y(sender.node), x(to), y(event.node)];
-          const far = 9 / Math.hypot(bx - ax, by - ay);
+          const insetRatio = 9 / Math.hypot(bx - ax, by - ay);
           return (
             <g key={event.id}>
               <line
                 className={styles.message}
                 x1={ax}
                 y1={ay}
-                x2={bx - (bx - ax) * far}
-                y2={by - (by - ay) * far}
+                x2={bx - (bx - ax) * insetRatio}
+                y2={by - (by - ay) * insetRatio}
                 markerEnd={`url(#${id}-head)`}
               />
               <text className={styles.label} x={(ax + bx) / 2 - 8} y={(ay + by) / 2 + 14} textAnchor="end">
@@ -81,7 +81,7 @@ export function ClockLanes({ nodes, events }: ClockLanesProps) {
               {event.id}
             </text>
             {event.wallMs !== undefined && (
-              <text className={styles.wall} x={x(i)} y={y(event.node) + 23} textAnchor="middle">
+              <text className={styles.wallClock} x={x(i)} y={y(event.node) + 23} textAnchor="middle">
                 {event.wallMs}
               </text>
             )}

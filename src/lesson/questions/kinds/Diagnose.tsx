@@ -1,59 +1,63 @@
-/** Which of these worlds could it have been, as far as one node can tell? Who marks several says that it can't know which. */
+/**
+ * Asks which variants are consistent with what one node observed. Marking several means that the node cannot
+ * tell them apart.
+ */
 
-import { gradeDiagnose, type QuestionOf } from '#/course/verify/answer-key';
+import { gradeDiagnose, type QuestionOf } from '#/course/grading/answer-key';
 import { Checkbox } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
-import card from '../../parts/Card.module.css';
+import card from '../Card.module.css';
 import { QuestionFrame } from '../QuestionFrame';
 import { useQuestion } from '../use-question';
 import styles from './Diagnose.module.css';
 
-const nothingMarked = { worlds: [] as string[], unknowable: false };
+const emptyAnswer = { worlds: [] as string[], unknowable: false };
 
 export function Diagnose({ question }: { question: QuestionOf<'diagnose'> }) {
-  const { lab } = useLesson();
-  const asked = useQuestion(question);
-  const { worlds, unknowable } = asked.answer?.kind === 'diagnose' ? asked.answer : nothingMarked;
+  const { simulator } = useLesson();
+  const controller = useQuestion(question);
+  const { worlds: variantIds, unknowable } =
+    controller.answer?.kind === 'diagnose' ? controller.answer : emptyAnswer;
 
-  function mark(id: string, on: boolean): void {
-    const others = worlds.filter((world) => world !== id);
-    const marked = on ? [...others, id] : others;
-    asked.choose({ kind: 'diagnose', worlds: marked, unknowable: marked.length > 1 });
+  function toggle(id: string, isChecked: boolean): void {
+    const others = variantIds.filter((variant) => variant !== id);
+    const marked = isChecked ? [...others, id] : others;
+    controller.choose({ kind: 'diagnose', worlds: marked, unknowable: marked.length > 1 });
   }
 
   return (
     <QuestionFrame
       question={question}
-      asked={asked}
+      controller={controller}
       task="Mark all that fit"
-      locks
-      missing={worlds.length === 0 ? 'Mark at least one answer.' : null}
-      world={question.variant}
+      asksConfidence
+      validationError={variantIds.length === 0 ? 'Mark at least one answer.' : null}
+      variant={question.variant}
       feedback={(heading) => {
-        const key = lab.key(question);
-        const grade = gradeDiagnose(key, { worlds, unknowable });
+        const key = simulator.getAnswerKey(question);
+        const grade = gradeDiagnose(key, { worlds: variantIds, unknowable });
         return (
           <>
             <h3 ref={heading} tabIndex={-1} className={card.heading}>
-              {grade.right ? 'These, and no rule tells them apart' : 'The runs say otherwise'}
+              {grade.isCorrect ? 'These, and no rule tells them apart' : 'The runs say otherwise'}
             </h3>
             <ul className={styles.verdicts}>
-              {question.worlds.map(({ id, text, because }) => {
-                const fits = key.worlds.find((world) => world.id === id)?.fits;
-                const missed = grade.missed.includes(id);
-                const wrong = grade.wrong.includes(id);
+              {question.candidates.map(({ id, text, because: explanation }) => {
+                const isConsistent = key.candidates.find((variant) => variant.id === id)?.isConsistent;
+                const isMissed = grade.missed.includes(id);
+                const isWronglyMarked = grade.extra.includes(id);
                 return (
                   <li key={id}>
-                    <b>{text}</b> {fits ? 'It fits.' : 'It doesn’t fit.'} {because}
-                    {missed && ' You left it out.'}
-                    {wrong && ' You marked it.'}
+                    <b>{text}</b> {isConsistent ? 'It fits.' : 'It doesn’t fit.'} {explanation}
+                    {isMissed && ' You left it out.'}
+                    {isWronglyMarked && ' You marked it.'}
                   </li>
                 );
               })}
             </ul>
-            {unknowable !== key.unknowable && (
+            {unknowable !== key.isAmbiguous && (
               <p>
-                {key.unknowable
+                {key.isAmbiguous
                   ? 'More than one fits, so you can’t know from here which it is.'
                   : 'Only one fits, so you can know from here which it is.'}
               </p>
@@ -63,10 +67,15 @@ export function Diagnose({ question }: { question: QuestionOf<'diagnose'> }) {
         );
       }}
     >
-      <fieldset className={styles.group} disabled={asked.revealed}>
+      <fieldset className={styles.group} disabled={controller.isRevealed}>
         <legend className={card.question}>{question.question}</legend>
-        {question.worlds.map(({ id, text }) => (
-          <Checkbox key={id} label={text} checked={worlds.includes(id)} onChange={(on) => mark(id, on)} />
+        {question.candidates.map(({ id, text }) => (
+          <Checkbox
+            key={id}
+            label={text}
+            checked={variantIds.includes(id)}
+            onChange={(isChecked) => toggle(id, isChecked)}
+          />
         ))}
       </fieldset>
     </QuestionFrame>

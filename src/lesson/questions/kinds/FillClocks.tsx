@@ -1,46 +1,87 @@
-/** Fill in the clocks: a script drawn as lanes, a row of numbers for each event, and for a wrong row the slip it comes from. */
+/** Asks for the logical clock value of each event, and names the likely mistake behind a wrong one. */
 
 import { useMemo } from 'react';
-import type { QuestionOf } from '#/course/verify/answer-key';
-import { fillClocksKey, gradeFillClocks } from '#/course/verify/kinds/fill-clocks';
+import type { QuestionOf } from '#/course/grading/answer-key';
+import type { RowGrade } from '#/course/grading/fill-clocks';
+import { computeFillClocksKey, gradeFillClocks } from '#/course/grading/fill-clocks';
+import type { ClockError, PaperClock } from '#/course/paper-clocks';
 import type { Column } from '#/ui';
-import card from '../../parts/Card.module.css';
+import card from '../Card.module.css';
 import { QuestionFrame } from '../QuestionFrame';
 import { useQuestion } from '../use-question';
-import { BlankGrid } from './BlankGrid';
 import { ClockLanes } from './ClockLanes';
-import { clockNames, eventText, gradeWords } from './clock-words';
 import styles from './kinds.module.css';
+import { NumberGrid } from './NumberGrid';
 
-type Event = QuestionOf<'fill-clocks'>['events'][number];
+const clockNames: Readonly<Record<PaperClock, string>> = {
+  lamport: 'Lamport clock',
+  vector: 'vector clock',
+  hlc: 'hybrid logical clock',
+};
+
+const mistakeExplanations: Readonly<Record<ClockError, string>> = {
+  'no-increment':
+    'That stamp belongs to another event already. No two have the same: where l stays, c goes up by one.',
+  wall: 'That is the wall clock alone. It was handed a stamp that is ahead of it, and what it says now would be earlier than what it has heard of.',
+  'ignores-message':
+    'That leaves out the stamp that came with the message. Then a receipt could come before its sending.',
+  'no-own-increment':
+    'A receipt is an event as well: it has to come after everything it knows of, and so it is counted.',
+  'ticks-l': 'l is what some wall clock has read. Events don’t increase it; they increase c.',
+  'no-reset': 'c does not count events. It begins again at 0 whenever the node’s own clock is the largest.',
+  'always-resets':
+    'With that, two events one after the other have the same stamp. Where l stays, c goes up by one.',
+  'own-c': 'l came with the message, and c goes on from the c that came with it.',
+};
+
+const formatRow = (row: readonly (number | null)[]): string => row.map((n) => n ?? '–').join(', ');
+
+/** Formats feedback on one row, such as "You wrote 4, 0; it is 11, 1. …". */
+function formatRowGrade({ isCorrect, answer, row, error, isFollowOnError }: RowGrade): string {
+  if (isCorrect) return `${formatRow(row)} is right.`;
+  const correction = `You wrote ${formatRow(answer)}; it is ${formatRow(row)}.`;
+  if (isFollowOnError) return `${correction} It does follow from what you wrote before.`;
+  return error === null ? correction : `${correction} ${mistakeExplanations[error]}`;
+}
+
+/** Describes an event, such as "A sends “m”" or "C alone". */
+function formatEvent({ node, kind, message }: QuestionOf<'fill-clocks'>['events'][number]): string {
+  if (kind === 'send') return `${node} sends “${message}”`;
+  return kind === 'receive' ? `${node} receives “${message}”` : `${node} alone`;
+}
+
+type ClockEvent = QuestionOf<'fill-clocks'>['events'][number];
 
 export function FillClocks({ question }: { question: QuestionOf<'fill-clocks'> }) {
-  const key = useMemo(() => fillClocksKey(question), [question]);
-  const asked = useQuestion(
+  const key = useMemo(() => computeFillClocksKey(question), [question]);
+  const controller = useQuestion(
     question,
     (answer) =>
-      answer.kind === 'fill-clocks' && gradeFillClocks(question, key, answer.cells).every((row) => row.right),
+      answer.kind === 'fill-clocks' &&
+      gradeFillClocks(question, key, answer.cells).every((row) => row.isCorrect),
   );
-  // Another try goes on from the last one: what was right need not be typed again.
-  const written = asked.answer ?? asked.attempts.at(-1)?.answer;
-  const cells = written?.kind === 'fill-clocks' ? written.cells : {};
-  const { slots } = key;
-  const rowOf = (id: string) => key.events.find((event) => event.id === id)?.row ?? [];
-  const empty = key.asked.filter((id) => slots.some((_, i) => (cells[id]?.[i] ?? null) === null));
+  // A retry starts from the previous attempt.
+  const draft = controller.answer ?? controller.attempts.at(-1)?.answer;
+  const cells = draft?.kind === 'fill-clocks' ? draft.cells : {};
+  const { columns } = key;
+  const getCorrectRow = (id: string) => key.events.find((event) => event.id === id)?.row ?? [];
+  const incompleteIds = key.blankIds.filter((id) =>
+    columns.some((_, i) => (cells[id]?.[i] ?? null) === null),
+  );
 
-  function fill({ id }: Event, slot: number, value: number | null): void {
-    const row = slots.map((_, i) => (i === slot ? value : (cells[id]?.[i] ?? null)));
-    asked.choose({ kind: 'fill-clocks', cells: { ...cells, [id]: row } });
+  function setCell({ id }: ClockEvent, slot: number, value: number | null): void {
+    const row = columns.map((_, i) => (i === slot ? value : (cells[id]?.[i] ?? null)));
+    controller.choose({ kind: 'fill-clocks', cells: { ...cells, [id]: row } });
   }
 
-  const lead: Column<Event>[] = [
+  const leadingColumns: Column<ClockEvent>[] = [
     {
       id: 'event',
       header: 'Event',
       rowHeader: true,
       cell: (event) => (
         <>
-          {event.id} <span className={styles.what}>{eventText(event)}</span>
+          {event.id} <span className={styles.eventDescription}>{formatEvent(event)}</span>
         </>
       ),
     },
@@ -50,7 +91,7 @@ export function FillClocks({ question }: { question: QuestionOf<'fill-clocks'> }
             id: 'wall',
             header: 'Clock',
             align: 'end' as const,
-            cell: (event: Event) => event.wallMs,
+            cell: (event: ClockEvent) => event.wallMs,
           },
         ]
       : []),
@@ -59,22 +100,22 @@ export function FillClocks({ question }: { question: QuestionOf<'fill-clocks'> }
   return (
     <QuestionFrame
       question={question}
-      asked={asked}
+      controller={controller}
       task="Fill in the clocks"
-      ask={<p className={card.question}>{question.question}</p>}
-      locks
-      missing={empty.length > 0 ? `Still empty: ${empty.join(', ')}.` : null}
+      prompt={<p className={card.question}>{question.question}</p>}
+      asksConfidence
+      validationError={incompleteIds.length > 0 ? `Still empty: ${incompleteIds.join(', ')}.` : null}
       feedback={(heading) => {
         const grades = gradeFillClocks(question, key, cells);
         return (
           <>
             <h3 ref={heading} tabIndex={-1} className={card.heading}>
-              {grades.every((row) => row.right) ? 'So the clocks go' : 'The clocks go otherwise'}
+              {grades.every((row) => row.isCorrect) ? 'So the clocks go' : 'The clocks go otherwise'}
             </h3>
             <ul className={styles.verdicts}>
               {grades.map((grade) => (
                 <li key={grade.id}>
-                  <b>{grade.id}:</b> {gradeWords(grade)}
+                  <b>{grade.id}:</b> {formatRowGrade(grade)}
                 </li>
               ))}
             </ul>
@@ -84,18 +125,18 @@ export function FillClocks({ question }: { question: QuestionOf<'fill-clocks'> }
       }}
     >
       <ClockLanes nodes={question.nodes} events={question.events} />
-      <BlankGrid
+      <NumberGrid
         caption={`The stamps of a ${clockNames[question.clock]}`}
-        lead={lead}
-        slots={slots.map((slot) => ({ id: slot, header: slot }))}
+        leadingColumns={leadingColumns}
+        slots={columns.map((slot) => ({ id: slot, header: slot }))}
         rows={question.events}
         rowKey={(event) => event.id}
-        fixed={(event, i) =>
-          asked.revealed || !key.asked.includes(event.id) ? rowOf(event.id)[i] : undefined
+        renderFixed={(event, i) =>
+          controller.isRevealed || !key.blankIds.includes(event.id) ? getCorrectRow(event.id)[i] : undefined
         }
-        value={(event, i) => cells[event.id]?.[i] ?? null}
-        label={(event, i) => `${slots[i]} of ${event.id}`}
-        onFill={fill}
+        getValue={(event, i) => cells[event.id]?.[i] ?? null}
+        getLabel={(event, i) => `${columns[i]} of ${event.id}`}
+        onChange={setCell}
       />
     </QuestionFrame>
   );

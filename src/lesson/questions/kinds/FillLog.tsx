@@ -1,127 +1,206 @@
-/** Fill in the log: the logs as they stand, blanks for what they will be, and for a wrong blank what became of it. */
+/** Shows Raft logs at one moment and asks for their contents at a later one. */
 
+import type { RefObject } from 'react';
 import { useMemo } from 'react';
-import type { QuestionOf } from '#/course/verify/answer-key';
-import { COMMITTED, type FillLogKey, fillLogKey, gradeFillLog } from '#/course/verify/kinds/fill-log';
-import { StillLogs, timeText } from '#/figure';
+import type { QuestionOf } from '#/course/grading/answer-key';
+import type { LogRowGrade } from '#/course/grading/fill-log';
+import {
+  COMMITTED,
+  computeFillLogKey,
+  type FillLogKey,
+  gradeFillLog,
+  type LogCellGrade,
+} from '#/course/grading/fill-log';
+import { formatTime, LogsSnapshot } from '#/figure';
 import { Button, type Column } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
-import card from '../../parts/Card.module.css';
+import card from '../Card.module.css';
+import { Explanation } from '../Explanation';
 import { QuestionFrame } from '../QuestionFrame';
 import { useQuestion } from '../use-question';
-import { BlankGrid } from './BlankGrid';
 import styles from './kinds.module.css';
-import { LogFeedback } from './LogFeedback';
-import { said } from './log-words';
+import { NumberGrid } from './NumberGrid';
+
+const formatTerm = (value: number | null): string => (value === null ? 'nothing' : String(value));
+
+const formatCause = (sender: string | null, getNodeLabel: (node: string) => string): string =>
+  sender === null ? '' : ` by what ${getNodeLabel(sender)} sent`;
+
+/**
+ * Explains a wrong cell, such as "Entry 2: you wrote 1; it is 3. The 1 did stand there, and was replaced by
+ * what S5 sent at 470 ms."
+ */
+function formatCellGrade(cell: LogCellGrade, getNodeLabel: (node: string) => string): string {
+  const { column, answer: entered, expected, overwritten, writtenLater } = cell;
+  if (column === COMMITTED)
+    return `Committed: you wrote ${formatTerm(entered)}; it knows of ${formatTerm(expected)}.`;
+  const correction = `Entry ${column}: you wrote ${formatTerm(entered)}; ${expected === null ? 'there is none' : `it is ${expected}`}.`;
+  if (overwritten) {
+    const verb = expected === null ? 'was taken off' : 'was replaced';
+    return `${correction} The ${formatTerm(entered)} did stand there, and ${verb}${formatCause(overwritten.by, getNodeLabel)} at ${formatTime(overwritten.atUs)}.`;
+  }
+  if (writtenLater)
+    return `${correction} A ${formatTerm(entered)} comes there only at ${formatTime(writtenLater.atUs)}.`;
+  return entered === null
+    ? correction
+    : `${correction} In this run no entry of term ${entered} is ever there.`;
+}
+
+interface LogFeedbackProps {
+  heading: RefObject<HTMLHeadingElement | null>;
+  question: QuestionOf<'fill-log'>;
+  grades: readonly LogRowGrade[];
+  getNodeLabel: (node: string) => string;
+}
+
+function LogFeedback({ heading, question, grades, getNodeLabel }: LogFeedbackProps) {
+  const decoys = [...new Set(grades.map(({ decoy }) => decoy))].flatMap(
+    (index) => question.decoys[index] ?? [],
+  );
+  return (
+    <>
+      <h3 ref={heading} tabIndex={-1} className={card.heading}>
+        {grades.every(({ isCorrect }) => isCorrect) ? 'That is what the logs say' : 'The logs say otherwise'}
+      </h3>
+      <ul className={styles.verdicts}>
+        {grades.map(({ node, isCorrect, wrongCells }) => (
+          <li key={node}>
+            <b>{getNodeLabel(node)}:</b>{' '}
+            {isCorrect ? 'right.' : wrongCells.map((cell) => formatCellGrade(cell, getNodeLabel)).join(' ')}
+          </li>
+        ))}
+      </ul>
+      {decoys.map(({ because, counterfactual, misconception }) => (
+        <div key={because} className={styles.history}>
+          <Explanation answer={{ because, misconception }} />
+          <p className={card.muted}>
+            {'none' in counterfactual
+              ? `No change would make your answer right: ${counterfactual.none}`
+              : `Your answer would be right if one thing were different: ${counterfactual.difference}.`}
+          </p>
+        </div>
+      ))}
+      <p>{question.reason}</p>
+    </>
+  );
+}
 
 type Row = FillLogKey['rows'][number];
 
 export function FillLog({ question }: { question: QuestionOf<'fill-log'> }) {
-  const { scenario, module } = useLesson().labOn(question.stage);
-  const key = useMemo(() => fillLogKey(question, scenario, module), [question, scenario, module]);
-  const asked = useQuestion(
+  const { scenario, module } = useLesson().getSimulator(question.extraScenario);
+  const key = useMemo(() => computeFillLogKey(question, scenario, module), [question, scenario, module]);
+  const controller = useQuestion(
     question,
     (answer) =>
-      answer.kind === 'fill-log' && gradeFillLog(question, key, answer.cells).every((row) => row.right),
+      answer.kind === 'fill-log' && gradeFillLog(question, key, answer.cells).every((row) => row.isCorrect),
   );
-  // Another try goes on from the last one: what was right need not be typed again.
-  const written = asked.answer ?? asked.attempts.at(-1)?.answer;
-  const cells = written?.kind === 'fill-log' ? written.cells : {};
-  const name = (id: string) => scenario.nodes.find((node) => node.id === id)?.label ?? id;
-  const nothing = key.rows.filter(({ node }) => (cells[node] ?? []).every((cell) => cell === null));
+  // A retry starts from the previous attempt.
+  const draft = controller.answer ?? controller.attempts.at(-1)?.answer;
+  const cells = draft?.kind === 'fill-log' ? draft.cells : {};
+  const getNodeLabel = (id: string) => scenario.nodes.find((node) => node.id === id)?.label ?? id;
+  const emptyRows = key.rows.filter(({ node }) => (cells[node] ?? []).every((cell) => cell === null));
 
-  const put = (rows: typeof cells) => asked.choose({ kind: 'fill-log', cells: { ...cells, ...rows } });
-  const fill = ({ node }: Row, slot: number, value: number | null) =>
-    put({ [node]: key.slots.map((_, i) => (i === slot ? value : (cells[node]?.[i] ?? null))) });
+  const setRows = (rows: typeof cells) =>
+    controller.choose({ kind: 'fill-log', cells: { ...cells, ...rows } });
+  const setCell = ({ node }: Row, slot: number, value: number | null) =>
+    setRows({ [node]: key.columns.map((_, i) => (i === slot ? value : (cells[node]?.[i] ?? null))) });
 
-  /** The logs above, to be changed where they will change. */
-  function copy(): void {
+  /** Prefills the answer with the earlier logs. */
+  function copyEarlierLogs(): void {
     const rows = key.rows.map(({ node }) => {
-      const log = key.shown.nodes.find(({ id }) => id === node)?.log;
-      const known = log?.cells.filter(({ committed }) => committed).length ?? 0;
-      return [node, key.slots.map((slot, i) => (slot === COMMITTED ? known : (log?.cells[i]?.term ?? null)))];
+      const log = key.paused.nodes.find(({ id }) => id === node)?.log;
+      const committedCount = log?.cells.filter(({ committed }) => committed).length ?? 0;
+      return [
+        node,
+        key.columns.map((slot, i) => (slot === COMMITTED ? committedCount : (log?.cells[i]?.term ?? null))),
+      ];
     });
-    put(Object.fromEntries(rows));
+    setRows(Object.fromEntries(rows));
   }
 
-  const lead: Column<Row>[] = [
-    { id: 'server', header: 'Server', rowHeader: true, cell: ({ node }) => name(node) },
+  const leadingColumns: Column<Row>[] = [
+    { id: 'server', header: 'Server', rowHeader: true, cell: ({ node }) => getNodeLabel(node) },
   ];
 
   return (
     <QuestionFrame
       question={question}
-      asked={asked}
+      controller={controller}
       task="Fill in the log"
-      ask={<p className={card.question}>{question.question}</p>}
-      locks
-      missing={
-        nothing.length > 0 ? `Nothing is written for ${nothing.map((r) => name(r.node)).join(', ')}.` : null
+      prompt={<p className={card.question}>{question.question}</p>}
+      asksConfidence
+      validationError={
+        emptyRows.length > 0
+          ? `Nothing is written for ${emptyRows.map((row) => getNodeLabel(row.node)).join(', ')}.`
+          : null
       }
       actions={
-        question.shown && (
-          <Button className={styles.hands} onClick={copy}>
+        question.pauseAt && (
+          <Button className={styles.screenOnly} onClick={copyEarlierLogs}>
             Begin with the logs above
           </Button>
         )
       }
-      world={question.variant}
-      stage={question.stage}
+      variant={question.variant}
+      scenarioName={question.extraScenario}
       feedback={(heading) => (
         <LogFeedback
           heading={heading}
           question={question}
           grades={gradeFillLog(question, key, cells)}
-          name={name}
+          getNodeLabel={getNodeLabel}
         />
       )}
     >
       <div className={styles.history}>
-        <p>The logs as they stand at {timeText(key.shown.atUs)}:</p>
-        <StillLogs nodes={key.shown.nodes} name={name} />
+        <p>The logs as they stand at {formatTime(key.paused.atUs)}:</p>
+        <LogsSnapshot nodes={key.paused.nodes} getName={getNodeLabel} />
       </div>
       <div className={styles.history}>
         <p>
-          When {question.when}, at {timeText(key.atUs)}: write the term of each entry, from 1 to at most{' '}
+          When {question.when}, at {formatTime(key.atUs)}: write the term of each entry, from 1 to at most{' '}
           {question.entries}, and leave empty what is not there.
         </p>
-        <BlankGrid
+        <NumberGrid
           caption={`The logs when ${question.when}`}
-          lead={lead}
-          slots={key.slots.map((slot) => ({
+          leadingColumns={leadingColumns}
+          slots={key.columns.map((slot) => ({
             id: slot,
             header: slot === COMMITTED ? 'committed up to' : slot,
           }))}
           rows={key.rows}
           rowKey={({ node }) => node}
-          fixed={({ node, cells: is }, slot) =>
-            asked.revealed ? <Told said={cells[node]?.[slot] ?? null} is={is[slot] ?? null} /> : undefined
+          renderFixed={({ node, cells: expected }, slot) =>
+            controller.isRevealed ? (
+              <GradedCell entered={cells[node]?.[slot] ?? null} expected={expected[slot] ?? null} />
+            ) : undefined
           }
-          value={({ node }, slot) => cells[node]?.[slot] ?? null}
-          label={({ node }, slot) =>
-            key.slots[slot] === COMMITTED
-              ? `${name(node)}, committed up to entry`
-              : `${name(node)}, entry ${key.slots[slot]}, term`
+          getValue={({ node }, slot) => cells[node]?.[slot] ?? null}
+          getLabel={({ node }, slot) =>
+            key.columns[slot] === COMMITTED
+              ? `${getNodeLabel(node)}, committed up to entry`
+              : `${getNodeLabel(node)}, entry ${key.columns[slot]}, term`
           }
-          onFill={fill}
-          digits={3}
-          narrow
+          onChange={setCell}
+          maxDigits={3}
+          isNarrow
         />
       </div>
     </QuestionFrame>
   );
 }
 
-/** What the run has there, and what was written where that is another thing. */
-function Told({ said: wrote, is }: { said: number | null; is: number | null }) {
-  if (wrote === is) return is ?? '–';
+/** Shows the correct value, after the entered one if they differ. */
+function GradedCell({ entered, expected }: { entered: number | null; expected: number | null }) {
+  if (entered === expected) return expected ?? '–';
   return (
     <>
       <del>
-        <span className="visually-hidden">you wrote {said(wrote)}</span>
-        <span aria-hidden="true">{wrote ?? '–'}</span>
+        <span className="visually-hidden">you wrote {formatTerm(entered)}</span>
+        <span aria-hidden="true">{entered ?? '–'}</span>
       </del>{' '}
-      <b>{is ?? '–'}</b>
+      <b>{expected ?? '–'}</b>
     </>
   );
 }

@@ -1,122 +1,245 @@
-/** Place a point in each operation's interval, by dragging or by sliders, or say that there is no such placement. */
+/**
+ * Asks the learner to place a linearization point inside each operation's interval, or to say that no valid
+ * placement exists.
+ */
 
+import type { RefObject } from 'react';
 import { useMemo, useState } from 'react';
-import type { QuestionOf } from '#/course/verify/answer-key';
-import { gradePoints, linearizationPointsKey } from '#/course/verify/kinds/linearization-points';
-import { type Points, type Slot, timesOf, toColumns } from '#/course/verify/kinds/points-grid';
-import { type OperationMark, operationWords } from '#/figure';
-import { Checkbox, cx } from '#/ui';
+import type { QuestionOf } from '#/course/grading/answer-key';
+import type { Conflict } from '#/course/grading/linearization-points';
+import {
+  computeLinearizationPointsKey,
+  createColumnScale,
+  getPointOrder,
+  gradePoints,
+  type LinearizationPointsKey,
+  type Points,
+  type PointsAnswer,
+  pointsToTimes,
+  type Slot,
+} from '#/course/grading/linearization-points';
+import { formatOperation, type OperationMark } from '#/figure';
+import { Checkbox, cx, Disclosure } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
-import card from '../../parts/Card.module.css';
+import card from '../Card.module.css';
+import { Explanation } from '../Explanation';
 import { QuestionFrame } from '../QuestionFrame';
 import { useQuestion } from '../use-question';
-import { HistoryOfQuestion } from './HistoryOfQuestion';
 import styles from './kinds.module.css';
 import { PointSlider } from './PointSlider';
-import { PointsFeedback } from './PointsFeedback';
+import { QuestionHistoryView } from './QuestionHistoryView';
+
+const formatValue = (value: unknown): string =>
+  value === null || value === undefined ? 'nothing' : JSON.stringify(value).replaceAll('"', '');
+
+/**
+ * Explains a conflict, such as "With your points, operation 4, the read by C, would have returned 1, and it
+ * returned 2."
+ */
+function formatConflict(
+  { operation, expected, before: predecessors }: Conflict,
+  { history }: LinearizationPointsKey,
+): string {
+  const op = history.operations[operation - 1];
+  if (!op) return '';
+  const subject = `operation ${operation}, the ${op.type} by ${op.process},`;
+  const names = predecessors.map((number) => formatOperation(history.operations[number - 1] as never));
+  const context =
+    names.length === 0 ? 'Nothing took effect before it.' : `Before it took effect: ${names.join(', ')}.`;
+  if (op.type === 'cas') {
+    const [expectedText, actualText] =
+      expected === true ? ['would have held', 'it did not'] : ['would have failed', 'it held'];
+    return `With your points, ${subject} ${expectedText}, and ${actualText}. ${context}`;
+  }
+  if (expected === undefined) return `With your points, ${subject} could not have happened. ${context}`;
+  return `With your points, ${subject} would have returned ${formatValue(expected)}, and it returned ${formatValue(op.value)}. ${context}`;
+}
+
+interface PointsFeedbackProps {
+  question: QuestionOf<'linearization-points'>;
+  answerKey: LinearizationPointsKey;
+  answer: PointsAnswer;
+  heading: RefObject<HTMLHeadingElement | null>;
+}
+
+/** Shows the first result that a placement contradicts, why no placement exists, or a valid one. */
+function PointsFeedback({ question, answerKey: key, answer, heading }: PointsFeedbackProps) {
+  const grade = gradePoints(key, answer);
+  const { history, checkResult, witness } = key;
+  const conflict = !grade.isCorrect && grade.why === 'conflict' ? grade.conflict : null;
+  const marks: Record<number, OperationMark> = {};
+  if (conflict) marks[conflict.operation] = { words: 'not this answer', look: 'blamed' };
+  else if (!witness) {
+    for (const index of checkResult.operations) marks[index + 1] = { words: 'to blame', look: 'blamed' };
+  }
+  const displayedPoints = answer.none ? (witness ?? {}) : answer.points;
+  const order = getPointOrder(answer.points).join();
+  const decoy = answer.none ? undefined : question.decoys.find((d) => d.order.join() === order);
+  const title = grade.isCorrect
+    ? answer.none
+      ? 'There is none'
+      : 'So it can have been'
+    : answer.none
+      ? 'There is one'
+      : 'It cannot have been so';
+  return (
+    <>
+      <h3 ref={heading} tabIndex={-1} className={card.heading}>
+        {title}
+      </h3>
+      {conflict && <p>{formatConflict(conflict, key)}</p>}
+      {decoy && <Explanation answer={decoy} />}
+      {!grade.isCorrect && grade.why === 'there is one' && (
+        <p>With these points every answer is what the object would have said.</p>
+      )}
+      <QuestionHistoryView
+        display={key}
+        subject={question.subject}
+        marks={marks}
+        points={pointsToTimes(key, displayedPoints)}
+        caption={answer.none ? 'The history' : 'The history, and where your points stand'}
+      />
+      {grade.isCorrect && grade.order && (
+        <p>
+          One after the other:{' '}
+          {grade.order.map((number) => formatOperation(history.operations[number - 1] as never)).join(', ')}.
+          Each answer follows from those before it.
+        </p>
+      )}
+      {!witness && (
+        <p>{grade.isCorrect ? checkResult.reason : `No placement works. ${checkResult.reason}`}</p>
+      )}
+      {conflict && witness && (
+        <Disclosure summary="Show a placement that works" className={card.interactive}>
+          <QuestionHistoryView
+            display={key}
+            subject={question.subject}
+            points={pointsToTimes(key, witness)}
+          />
+        </Disclosure>
+      )}
+      <p>{question.reason}</p>
+    </>
+  );
+}
 
 export function LinearizationPoints({ question }: { question: QuestionOf<'linearization-points'> }) {
-  const { lab } = useLesson();
-  const key = useMemo(() => linearizationPointsKey(question, lab.module, lab.finish), [question, lab]);
-  const asked = useQuestion(
-    question,
-    (answer) => answer.kind === 'linearization-points' && gradePoints(key, answer).right,
+  const { simulator } = useLesson();
+  const key = useMemo(
+    () => computeLinearizationPointsKey(question, simulator.module, simulator.runToEnd),
+    [question, simulator],
   );
-  const [said, say] = useState('');
-  const given = asked.answer?.kind === 'linearization-points' ? asked.answer : null;
-  const points: Points = given && !given.none ? given.points : (given?.points ?? key.start);
-  const none = given?.none ?? false;
+  const controller = useQuestion(
+    question,
+    (answer) => answer.kind === 'linearization-points' && gradePoints(key, answer).isCorrect,
+  );
+  const [announcement, setAnnouncement] = useState('');
+  const draft = controller.answer?.kind === 'linearization-points' ? controller.answer : null;
+  const points: Points = draft && !draft.none ? draft.points : (draft?.points ?? key.start);
+  const claimsNone = draft?.none ?? false;
   const { operations } = key.history;
-  const columns = useMemo(() => toColumns(key), [key]);
-  const times = timesOf(key, points);
+  const timeToColumn = useMemo(() => createColumnScale(key), [key]);
+  const times = pointsToTimes(key, points);
 
-  const name = (number: number) => {
+  const getOperationLabel = (number: number) => {
     const op = operations[number - 1];
-    return op ? `${number}, ${operationWords(op)} by ${op.process}` : String(number);
+    return op ? `${number}, ${formatOperation(op)} by ${op.process}` : String(number);
   };
-  const choose = (next: Points) => asked.choose({ kind: 'linearization-points', points: next, none: false });
+  const setPoints = (next: Points) =>
+    controller.choose({ kind: 'linearization-points', points: next, none: false });
 
-  function place(slot: Slot, column: number): void {
-    choose({ ...points, [slot.number]: Math.min(slot.last, Math.max(slot.first, Math.round(column))) });
+  function movePoint(slot: Slot, column: number): void {
+    setPoints({ ...points, [slot.number]: Math.min(slot.last, Math.max(slot.first, Math.round(column))) });
   }
 
-  function leaveOut({ number, first, last }: Slot, out: boolean): void {
+  function setOmitted({ number, first, last }: Slot, isOmitted: boolean): void {
     const { [number]: _, ...others } = points;
-    choose(out ? others : { ...others, [number]: Math.round((first + last) / 2) });
-    say(out ? `${name(number)} never took effect.` : `${name(number)} took effect.`);
+    setPoints(isOmitted ? others : { ...others, [number]: Math.round((first + last) / 2) });
+    setAnnouncement(
+      isOmitted
+        ? `${getOperationLabel(number)} never took effect.`
+        : `${getOperationLabel(number)} took effect.`,
+    );
   }
 
-  /** What a point's place means: which of all it is, and what is just before it. */
-  function placeWords(number: number): string {
+  /** Describes a point's position for screen readers: its rank and its predecessor. */
+  function describePosition(number: number): string {
     const order = Object.entries(points).sort(([, a], [, b]) => a - b);
-    const at = order.findIndex(([n]) => Number(n) === number);
-    const before = order[at - 1];
-    return `${at + 1} of ${order.length}${before ? `, after ${name(Number(before[0]))}` : ', before all others'}`;
+    const rank = order.findIndex(([n]) => Number(n) === number);
+    const previous = order[rank - 1];
+    return `${rank + 1} of ${order.length}${previous ? `, after ${getOperationLabel(Number(previous[0]))}` : ', before all others'}`;
   }
 
-  const left: Record<number, OperationMark> = {};
+  const omittedMarks: Record<number, OperationMark> = {};
   for (const { number } of key.slots) {
-    if (!(number in points)) left[number] = { words: 'never', look: 'absent' };
+    if (!(number in points)) omittedMarks[number] = { words: 'never', look: 'absent' };
   }
-  const tie = gradePoints(key, { points, none });
-  const missing =
-    given === null
+  const grade = gradePoints(key, { points, none: claimsNone });
+  const validationError =
+    draft === null
       ? 'Move a point, or say that there is no such placement.'
-      : !tie.right && tie.why === 'tie'
-        ? `${name(tie.operations[0])} and ${name(tie.operations[1])} take effect at the same moment. Move one of them.`
+      : !grade.isCorrect && grade.why === 'tie'
+        ? `${getOperationLabel(grade.operations[0])} and ${getOperationLabel(grade.operations[1])} take effect at the same moment. Move one of them.`
         : null;
 
   return (
     <QuestionFrame
       question={question}
-      asked={asked}
+      controller={controller}
       task="Place the linearization points"
-      ask={<p className={card.question}>{question.question}</p>}
-      locks
-      missing={missing}
-      world={'run' in question.subject ? question.subject.run : undefined}
+      prompt={<p className={card.question}>{question.question}</p>}
+      asksConfidence
+      validationError={validationError}
+      variant={'run' in question.subject ? question.subject.run : undefined}
       feedback={(heading) => (
-        <PointsFeedback question={question} lesson={key} answer={{ points, none }} heading={heading} />
+        <PointsFeedback
+          question={question}
+          answerKey={key}
+          answer={{ points, none: claimsNone }}
+          heading={heading}
+        />
       )}
     >
-      {!asked.revealed && (
+      {!controller.isRevealed && (
         <>
-          <HistoryOfQuestion
-            shown={key}
+          <QuestionHistoryView
+            display={key}
             subject={question.subject}
-            points={none ? {} : times}
-            marks={left}
+            points={claimsNone ? {} : times}
+            marks={omittedMarks}
             blank
             onDrag={(number, time) => {
               const slot = key.slots.find((s) => s.number === number);
-              if (slot) place(slot, columns(time));
+              if (slot) movePoint(slot, timeToColumn(time));
             }}
           />
-          <p className={card.blank}>
+          <p className={card.printOnly}>
             Mark in each bar the moment at which it takes effect. Or is there no such placement?
           </p>
-          <fieldset className={cx(styles.group, styles.hands)}>
+          <fieldset className={cx(styles.group, styles.screenOnly)}>
             <legend>When each takes effect</legend>
             {key.slots.map((slot) => (
               <PointSlider
                 key={slot.number}
                 slot={slot}
-                name={name(slot.number)}
+                name={getOperationLabel(slot.number)}
                 points={points}
-                words={placeWords(slot.number)}
-                onPlace={(column) => place(slot, column)}
-                onLeaveOut={(out) => leaveOut(slot, out)}
+                valueText={describePosition(slot.number)}
+                onMove={(column) => movePoint(slot, column)}
+                onOmitChange={(isOmitted) => setOmitted(slot, isOmitted)}
               />
             ))}
             <Checkbox
-              className={styles.last}
+              className={styles.noneOption}
               label="There is no such placement."
-              checked={none}
-              onChange={(on) => asked.choose({ kind: 'linearization-points', points, none: on })}
+              checked={claimsNone}
+              onChange={(isChecked) =>
+                controller.choose({ kind: 'linearization-points', points, none: isChecked })
+              }
             />
           </fieldset>
           <p role="status" className="visually-hidden">
-            {said}
+            {announcement}
           </p>
         </>
       )}

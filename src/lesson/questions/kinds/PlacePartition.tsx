@@ -1,122 +1,133 @@
-/** Draw a partition: each node on a side, by pressing it in the picture or by choosing. The run decides. */
+/** Asks the learner to assign nodes to the sides of a partition, and grades the resulting run. */
 
 import { useState } from 'react';
+import type { QuestionOf } from '#/course/grading/answer-key';
+import { formatPartition, getPlacementUnits, gradePartition } from '#/course/grading/place-partition';
 import type { Sides } from '#/course/schema/quiz';
-import type { QuestionOf } from '#/course/verify/answer-key';
-import { checkText } from '#/course/verify/check-text';
-import { gradePartition, partitionText, unitsOf } from '#/course/verify/kinds/place-partition';
+import { formatCheck } from '#/scenario/format-check';
 import { cx, RadioGroup } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
-import card from '../../parts/Card.module.css';
-import { Because } from '../Because';
+import card from '../Card.module.css';
+import { Explanation } from '../Explanation';
 import { QuestionFrame } from '../QuestionFrame';
-import { RunOfQuestion } from '../RunOfQuestion';
+import { QuestionRun } from '../QuestionRun';
 import { useQuestion } from '../use-question';
 import styles from './kinds.module.css';
-import { PartitionPicture } from './PartitionPicture';
+import { PartitionDiagram } from './PartitionDiagram';
 
 const SIDES = ['1', '2', '3'];
 
 export function PlacePartition({ question }: { question: QuestionOf<'place-partition'> }) {
-  const { lab } = useLesson();
-  const { scenario, module } = lab;
-  const grade = (sides: Sides) => gradePartition(question, sides, scenario, module, lab.finish);
-  const asked = useQuestion(
+  const { simulator } = useLesson();
+  const { scenario, module } = simulator;
+  const grade = (sides: Sides) => gradePartition(question, sides, scenario, module, simulator.runToEnd);
+  const controller = useQuestion(
     question,
-    (answer) => answer.kind === 'place-partition' && grade(answer.sides).met,
+    (answer) => answer.kind === 'place-partition' && grade(answer.sides).isMet,
   );
-  const [said, say] = useState('');
-  const units = unitsOf(question, scenario);
-  const sides: Sides = asked.answer?.kind === 'place-partition' ? asked.answer.sides : [units.flat()];
-  const nameOf = (id: string) => scenario.nodes.find((n) => n.id === id)?.label ?? id;
-  const unitName = (unit: readonly string[]) => unit.map(nameOf).join(' and ');
-  const sideOf = (id: string) =>
+  const [announcement, setAnnouncement] = useState('');
+  const groups = getPlacementUnits(question, scenario);
+  const sides: Sides =
+    controller.answer?.kind === 'place-partition' ? controller.answer.sides : [groups.flat()];
+  const getNodeLabel = (id: string) => scenario.nodes.find((n) => n.id === id)?.label ?? id;
+  const getGroupLabel = (group: readonly string[]) => group.map(getNodeLabel).join(' and ');
+  const getSide = (id: string) =>
     Math.max(
       0,
       sides.findIndex((side) => side.includes(id)),
     );
 
-  function put(unit: readonly string[], side: number): void {
-    const next = SIDES.slice(0, question.most).map((_, i) => {
-      const others = (sides[i] ?? []).filter((id) => !unit.includes(id));
-      return i === side ? [...others, ...unit] : others;
+  function moveToSide(group: readonly string[], side: number): void {
+    const next = SIDES.slice(0, question.maxSides).map((_, i) => {
+      const others = (sides[i] ?? []).filter((id) => !group.includes(id));
+      return i === side ? [...others, ...group] : others;
     });
-    asked.choose({ kind: 'place-partition', sides: next });
-    say(`${unitName(unit)} ${unit.length === 1 ? 'is' : 'are'} on side ${side + 1}.`);
+    controller.choose({ kind: 'place-partition', sides: next });
+    setAnnouncement(`${getGroupLabel(group)} ${group.length === 1 ? 'is' : 'are'} on side ${side + 1}.`);
   }
 
-  const drawn = sides.filter((side) => side.length > 0);
+  const nonEmptySides = sides.filter((side) => side.length > 0);
   return (
     <QuestionFrame
       question={question}
-      asked={asked}
+      controller={controller}
       task="Place the partition"
-      ask={<p className={card.question}>{question.question}</p>}
-      locks
-      missing={drawn.length < 2 ? 'All nodes are on one side. Put at least one on another side.' : null}
-      world={asked.revealed ? grade(drawn).variant : undefined}
+      prompt={<p className={card.question}>{question.question}</p>}
+      asksConfidence
+      validationError={
+        nonEmptySides.length < 2 ? 'All nodes are on one side. Put at least one on another side.' : null
+      }
+      variant={controller.isRevealed ? grade(nonEmptySides).variant : undefined}
       feedback={(heading) => {
-        const { met, checked } = grade(drawn);
-        const text = partitionText(drawn);
-        const decoy = question.decoys.find((d) => partitionText(d.sides) === text);
+        const { isMet, outcomes } = grade(nonEmptySides);
+        const text = formatPartition(nonEmptySides);
+        const decoy = question.decoys.find((d) => formatPartition(d.sides) === text);
         return (
           <>
             <h3 ref={heading} tabIndex={-1} className={card.heading}>
-              {met ? 'Cut so, the run does it' : 'Cut so, the run ends otherwise'}
+              {isMet ? 'Cut so, the run does it' : 'Cut so, the run ends otherwise'}
             </h3>
             <p>
-              <span className={card.said}>You cut:</span>{' '}
-              {drawn.map((side) => side.map(nameOf).join(', ')).join(' from ')}.
+              <span className={card.muted}>You cut:</span>{' '}
+              {nonEmptySides.map((side) => side.map(getNodeLabel).join(', ')).join(' from ')}.
             </p>
             <ul className={styles.verdicts}>
-              {checked.map(({ check, holds, said: is }, i) => (
-                <li key={checkText(check)}>
-                  {question.says?.[i] ?? `Wanted: ${checkText(check)}`}:{' '}
-                  {holds ? 'so it is' : `not so, ${is}`}.
+              {outcomes.map(({ check, holds, actual: observed }, i) => (
+                <li key={formatCheck(check)}>
+                  {question.labels?.[i] ?? `Wanted: ${formatCheck(check)}`}:{' '}
+                  {holds ? 'so it is' : `not so, ${observed}`}.
                 </li>
               ))}
             </ul>
-            {decoy && <Because of={decoy} />}
+            {decoy && <Explanation answer={decoy} />}
             <p>{question.reason}</p>
-            {!met && (
-              <RunOfQuestion
+            {!isMet && (
+              <QuestionRun
                 variant={grade(question.solution).variant}
-                summary={`Watch a run that does it: ${question.solution.map((side) => side.map(nameOf).join(', ')).join(' from ')}`}
+                buttonLabel={`Watch a run that does it: ${question.solution.map((side) => side.map(getNodeLabel).join(', ')).join(' from ')}`}
               />
             )}
           </>
         );
       }}
     >
-      <PartitionPicture
+      <PartitionDiagram
         scenario={scenario}
-        sideOf={sideOf}
+        getSide={getSide}
         onPress={
-          asked.revealed
+          controller.isRevealed
             ? undefined
             : (id) => {
-                const unit = units.find((u) => u.includes(id));
-                if (unit) put(unit, (sideOf(id) + 1) % question.most);
+                const group = groups.find((candidate) => candidate.includes(id));
+                if (group) moveToSide(group, (getSide(id) + 1) % question.maxSides);
               }
         }
       />
-      {!asked.revealed && <p className={card.blank}>Draw a line through the links that you would cut.</p>}
-      <fieldset className={cx(styles.group, !asked.revealed && styles.hands)} disabled={asked.revealed}>
+      {!controller.isRevealed && (
+        <p className={card.printOnly}>Draw a line through the links that you would cut.</p>
+      )}
+      <fieldset
+        className={cx(styles.group, !controller.isRevealed && styles.screenOnly)}
+        disabled={controller.isRevealed}
+      >
         <legend>Who is on which side</legend>
-        {units.map((unit) => (
+        {groups.map((group) => (
           <RadioGroup
-            key={unit[0]}
+            key={group[0]}
             variant="segmented"
-            legend={unitName(unit)}
-            value={SIDES[sideOf(unit[0] ?? '')] ?? '1'}
-            options={SIDES.slice(0, question.most).map((side) => ({ value: side, label: `Side ${side}` }))}
-            onChange={(side) => put(unit, Number(side) - 1)}
-            disabled={asked.revealed}
+            legend={getGroupLabel(group)}
+            value={SIDES[getSide(group[0] ?? '')] ?? '1'}
+            options={SIDES.slice(0, question.maxSides).map((side) => ({
+              value: side,
+              label: `Side ${side}`,
+            }))}
+            onChange={(side) => moveToSide(group, Number(side) - 1)}
+            disabled={controller.isRevealed}
           />
         ))}
       </fieldset>
       <p role="status" className="visually-hidden">
-        {said}
+        {announcement}
       </p>
     </QuestionFrame>
   );

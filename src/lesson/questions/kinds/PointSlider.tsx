@@ -1,7 +1,7 @@
-/** One operation's point, by keyboard: arrows move it, two buttons carry it past the point beside it. */
+/** A keyboard-accessible slider for one linearization point, with buttons that move it past its neighbours. */
 
 import { useId } from 'react';
-import type { Points, Slot } from '#/course/verify/kinds/points-grid';
+import type { Points, Slot } from '#/course/grading/linearization-points';
 import { Checkbox, ChevronRightIcon, IconButton } from '#/ui';
 import styles from './PointSlider.module.css';
 
@@ -9,39 +9,51 @@ export interface PointSliderProps {
   slot: Slot;
   name: string;
   points: Points;
-  /** What the place means, for those who hear it. */
-  words: string;
-  onPlace: (column: number) => void;
-  onLeaveOut: (out: boolean) => void;
+  /** Describes the position for screen readers. */
+  valueText: string;
+  onMove: (column: number) => void;
+  onOmitChange: (isOmitted: boolean) => void;
 }
 
-/** The nearest column on the other side of the nearest point that way, inside the interval; null where there is none. */
-export function past({ number, first, last }: Slot, points: Points, way: -1 | 1): number | null {
-  const own = points[number];
-  if (own === undefined) return null;
-  const taken = Object.entries(points).flatMap(([n, at]) => (Number(n) === number ? [] : [at]));
-  const ahead = taken.filter((at) => (at - own) * way >= 0).sort((a, b) => (a - b) * way);
-  let column = ahead[0] === undefined ? null : ahead[0] + way;
-  while (column !== null && taken.includes(column)) column += way;
+/**
+ * Returns the first free column beyond the next point in `direction`, or null if there is none within the
+ * interval.
+ */
+export function findColumnPastNeighbor(
+  { number, first, last }: Slot,
+  points: Points,
+  direction: -1 | 1,
+): number | null {
+  const current = points[number];
+  if (current === undefined) return null;
+  const occupied = Object.entries(points).flatMap(([n, position]) =>
+    Number(n) === number ? [] : [position],
+  );
+  const ahead = occupied
+    .filter((position) => (position - current) * direction >= 0)
+    .sort((a, b) => (a - b) * direction);
+  let column = ahead[0] === undefined ? null : ahead[0] + direction;
+  while (column !== null && occupied.includes(column)) column += direction;
   return column === null || column < first || column > last ? null : column;
 }
 
-export function PointSlider({ slot, name, points, words, onPlace, onLeaveOut }: PointSliderProps) {
+export function PointSlider({ slot, name, points, valueText, onMove, onOmitChange }: PointSliderProps) {
   const id = useId();
-  const { number, first, last, mayBeLeftOut } = slot;
-  const at = points[number];
-  const [earlier, later] = [past(slot, points, -1), past(slot, points, 1)];
+  const { number, first, last, isOptional } = slot;
+  const position = points[number];
+  const [earlier, later] = [
+    findColumnPastNeighbor(slot, points, -1),
+    findColumnPastNeighbor(slot, points, 1),
+  ];
   return (
     <div className={styles.row}>
-      <label htmlFor={id} className={styles.name}>
-        {name}
-      </label>
+      <label htmlFor={id}>{name}</label>
       <span className={styles.line}>
         <IconButton
           label={`Before the point ahead of it: ${name}`}
-          icon={<ChevronRightIcon size={18} className={styles.back} />}
+          icon={<ChevronRightIcon size={18} className={styles.flipped} />}
           unavailable={earlier === null}
-          onClick={() => earlier !== null && onPlace(earlier)}
+          onClick={() => earlier !== null && onMove(earlier)}
         />
         <input
           id={id}
@@ -50,20 +62,20 @@ export function PointSlider({ slot, name, points, words, onPlace, onLeaveOut }: 
           min={first}
           max={last}
           step={1}
-          value={at ?? first}
-          disabled={at === undefined}
-          aria-valuetext={at === undefined ? 'never took effect' : words}
-          onChange={(event) => onPlace(Number(event.target.value))}
+          value={position ?? first}
+          disabled={position === undefined}
+          aria-valuetext={position === undefined ? 'never took effect' : valueText}
+          onChange={(event) => onMove(Number(event.target.value))}
         />
         <IconButton
           label={`After the point behind it: ${name}`}
           icon={<ChevronRightIcon size={18} />}
           unavailable={later === null}
-          onClick={() => later !== null && onPlace(later)}
+          onClick={() => later !== null && onMove(later)}
         />
       </span>
-      {mayBeLeftOut && (
-        <Checkbox label="It never took effect." checked={at === undefined} onChange={onLeaveOut} />
+      {isOptional && (
+        <Checkbox label="It never took effect." checked={position === undefined} onChange={onOmitChange} />
       )}
     </div>
   );

@@ -1,25 +1,101 @@
-/** Predict the chart: which of these is this world's? Each was computed from a world; the run decides, and is laid over the answer. */
+/**
+ * Asks which chart a variant produces. Every option is simulated from a variant, and the feedback overlays
+ * the chosen chart on the actual one.
+ */
 
-import { type RefObject, useMemo } from 'react';
-import type { QuestionOf } from '#/course/verify/answer-key';
-import { chartText, chartTitle, gradeChart, type PredictChartKey } from '#/course/verify/kinds/predict-chart';
-import { SmallChart, type SmallLine, timeText } from '#/figure';
-import { measuredText, measures } from '#/scenario/metrics/measures';
+import { type RefObject, useEffect, useMemo, useState } from 'react';
+import type { QuestionOf } from '#/course/grading/answer-key';
+import {
+  computePredictChartKey,
+  describeChart,
+  formatChartTitle,
+  getChartVariants,
+  gradeChart,
+  type PredictChartKey,
+} from '#/course/grading/predict-chart';
+import { formatTime, SmallChart, type SmallLine } from '#/figure';
+import { computeWholeRun } from '#/player';
+import type { FullRun } from '#/scenario/full-run';
+import { formatMeasure, measures } from '#/scenario/metrics/measures';
+import type { Variant } from '#/scenario/schema/scenario';
 import { type Column, Disclosure, RadioGroup, Table } from '#/ui';
-import card from '../../parts/Card.module.css';
-import { Because } from '../Because';
+import { useLesson } from '../../page/LessonContext';
+import type { LessonSimulator } from '../../page/lesson-simulator';
+import card from '../Card.module.css';
+import { Explanation } from '../Explanation';
 import { QuestionFrame } from '../QuestionFrame';
 import { useQuestion } from '../use-question';
 import styles from './PredictChart.module.css';
-import { useCharts } from './use-charts';
 
-type Asks = { question: QuestionOf<'predict-chart'> };
+/** Completed runs, keyed by serialized variant. */
+const runCache = new WeakMap<LessonSimulator, Map<string, FullRun>>();
+
+/**
+ * Simulates each variant off the main thread, with caching, and returns the runs in order.
+ * @param onProgress Receives the overall progress, from 0 to 1.
+ */
+async function simulateVariants(
+  simulator: LessonSimulator,
+  variants: readonly Variant[],
+  signal: AbortSignal,
+  onProgress: (fraction: number) => void,
+): Promise<readonly FullRun[]> {
+  const cache = runCache.get(simulator) ?? new Map<string, FullRun>();
+  runCache.set(simulator, cache);
+  const keys = variants.map((variant) => JSON.stringify(variant));
+  const missingKeys = [...new Set(keys)].filter((key) => !cache.has(key));
+  for (const [i, key] of missingKeys.entries()) {
+    const run = await computeWholeRun({
+      scenario: simulator.scenario,
+      variant: JSON.parse(key) as Variant,
+      signal,
+      onProgress: ({ fraction }) => onProgress((i + fraction) / missingKeys.length),
+    });
+    cache.set(key, run);
+  }
+  return keys.map((key) => cache.get(key) as FullRun);
+}
+
+export type ChartsState =
+  | { readonly status: 'computing'; readonly fraction: number }
+  | { readonly status: 'ready'; readonly key: PredictChartKey }
+  | { readonly status: 'failed'; readonly reason: string };
+
+/** Simulates a question's variants and returns their charts, or the progress so far. */
+function useCharts(question: QuestionOf<'predict-chart'>): ChartsState {
+  const { simulator } = useLesson();
+  const [charts, setCharts] = useState<ChartsState>({ status: 'computing', fraction: 0 });
+  useEffect(() => {
+    const abortController = new AbortController();
+    const { signal } = abortController;
+    const update = (next: ChartsState) => {
+      if (!signal.aborted) setCharts(next);
+    };
+    simulateVariants(simulator, getChartVariants(question), signal, (fraction) =>
+      update({ status: 'computing', fraction }),
+    )
+      .then((runs) =>
+        computePredictChartKey(
+          question,
+          runs.map(({ metrics }) => metrics),
+        ),
+      )
+      .then(
+        (key) => update({ status: 'ready', key }),
+        (error) =>
+          update({ status: 'failed', reason: error instanceof Error ? error.message : String(error) }),
+      );
+    return () => abortController.abort();
+  }, [simulator, question]);
+  return charts;
+}
+
+type QuestionProps = { question: QuestionOf<'predict-chart'> };
 type Series = PredictChartKey['actual'];
 
-/** A chart is called by a letter, in the order in which they stand. */
-const letter = (nth: number): string => String.fromCharCode(65 + nth);
+const getChartLetter = (index: number): string => String.fromCharCode(65 + index);
 
-const unitWords = {
+const unitLabels = {
   share: '%',
   ms: 'ms',
   'per second': 'per second',
@@ -27,137 +103,153 @@ const unitWords = {
   'per call': 'for each call',
 } as const;
 
-/** A share is drawn in hundredths. */
-const timesOf = ({ measure }: Pick<Series, 'measure'>): number =>
+/** Ratios are drawn as percentages. */
+const getScale = ({ measure }: Pick<Series, 'measure'>): number =>
   measures[measure].unit === 'share' ? 100 : 1;
 
-function lineOf(series: Series, name: string, look: SmallLine['look']): SmallLine {
-  const times = timesOf(series);
-  const points = series.points.map((p) => ({ ...p, value: p.value === null ? null : p.value * times }));
+function toLine(series: Series, name: string, look: SmallLine['look']): SmallLine {
+  const scale = getScale(series);
+  const points = series.points.map((p) => ({ ...p, value: p.value === null ? null : p.value * scale }));
   return { name, look, points };
 }
 
-export function PredictChart({ question }: Asks) {
+export function PredictChart({ question }: QuestionProps) {
   const charts = useCharts(question);
-  const key = charts.is === 'there' ? charts.key : null;
-  const asked = useQuestion(
+  const key = charts.status === 'ready' ? charts.key : null;
+  const controller = useQuestion(
     question,
-    (answer) => key !== null && answer.kind === 'predict-chart' && gradeChart(key, answer.chart).right,
+    (answer) => key !== null && answer.kind === 'predict-chart' && gradeChart(key, answer.chart).isCorrect,
   );
-  const chosen = asked.answer?.kind === 'predict-chart' ? asked.answer.chart : null;
-  const said =
-    charts.is === 'computing'
-      ? `The lab is computing the charts from their worlds: ${Math.floor(charts.share * 100)} %.`
-      : charts.is === 'failed'
-        ? `The charts cannot be computed here: ${charts.why}`
+  const chosen = controller.answer?.kind === 'predict-chart' ? controller.answer.chart : null;
+  const statusText =
+    charts.status === 'computing'
+      ? `The lab is computing the charts from their worlds: ${Math.floor(charts.fraction * 100)} %.`
+      : charts.status === 'failed'
+        ? `The charts cannot be computed here: ${charts.reason}`
         : null;
-  const kind = measures[question.measure];
-  const waiting = key === null ? 'The charts are not there yet.' : null;
+  const measureInfo = measures[question.measure];
+  const loadingError = key === null ? 'The charts are not there yet.' : null;
   return (
     <QuestionFrame
       question={question}
-      asked={asked}
+      controller={controller}
       task="Predict the chart"
-      ask={<p className={card.question}>{question.question}</p>}
-      locks
-      missing={waiting ?? (chosen === null ? 'Choose the chart that you think is this world’s.' : null)}
-      world={question.variant}
+      prompt={<p className={card.question}>{question.question}</p>}
+      asksConfidence
+      validationError={
+        loadingError ?? (chosen === null ? 'Choose the chart that you think is this world’s.' : null)
+      }
+      variant={question.variant}
       feedback={(heading) =>
         chosen !== null &&
         (key === null ? (
           <h3 ref={heading} tabIndex={-1} className={card.heading}>
-            {said}
+            {statusText}
           </h3>
         ) : (
-          <Said question={question} chart={key} chosen={chosen} heading={heading} />
+          <ChartFeedback question={question} chart={key} chosen={chosen} heading={heading} />
         ))
       }
     >
       <p className={card.notice}>
-        In each chart: {chartTitle(question)} ({unitWords[kind.unit]}).{' '}
-        {question.node === undefined ? kind.ofUsers : kind.ofNode}
+        In each chart: {formatChartTitle(question)} ({unitLabels[measureInfo.unit]}).{' '}
+        {question.node === undefined ? measureInfo.userDescription : measureInfo.nodeDescription}
       </p>
       <RadioGroup
         legend="This world’s chart is:"
         value={chosen}
         options={question.options.map(({ id }, i) => ({
           value: id,
-          label: <Choice question={question} chart={key} nth={i} />,
-          hint: key?.options[i] && chartText(key.options[i].series),
+          label: <ChartOption question={question} chart={key} index={i} />,
+          hint: key?.options[i] && describeChart(key.options[i].series),
         }))}
-        onChange={(chart) => asked.choose({ kind: 'predict-chart', chart })}
-        disabled={asked.revealed}
+        onChange={(chart) => controller.choose({ kind: 'predict-chart', chart })}
+        disabled={controller.isRevealed}
       />
-      {/* Said once, not at every step: a number that moves is for those who see it. */}
-      {said && <p className={card.notice}>{said}</p>}
+      {/* Not a live region, because every change of the percentage would be announced. */}
+      {statusText && <p className={card.notice}>{statusText}</p>}
       <p role="status" className="visually-hidden">
         {key === null ? '' : 'The charts are there.'}
       </p>
       {key && (
         <Disclosure summary="The charts as a table" className={card.interactive}>
-          <AsTable question={question} chart={key} />
+          <ChartTable question={question} chart={key} />
         </Disclosure>
       )}
     </QuestionFrame>
   );
 }
 
-interface OfCharts extends Asks {
+interface ChartProps extends QuestionProps {
   chart: PredictChartKey;
 }
 
-function Choice({ question, chart, nth }: Asks & { chart: PredictChartKey | null; nth: number }) {
-  const series = chart?.options[nth]?.series;
-  const lines = useMemo(() => (series ? [lineOf(series, '', 'own')] : []), [series]);
-  const text = useText(question);
+function ChartOption({
+  question,
+  chart,
+  index,
+}: QuestionProps & { chart: PredictChartKey | null; index: number }) {
+  const series = chart?.options[index]?.series;
+  const lines = useMemo(() => (series ? [toLine(series, '', 'primary')] : []), [series]);
+  const formatAxisValue = useAxisFormatter(question);
   return (
     <>
-      <span>Chart {letter(nth)}</span>
-      <span className={styles.place}>
-        {series && chart && <SmallChart lines={lines} most={chart.most * timesOf(series)} text={text} />}
+      <span>Chart {getChartLetter(index)}</span>
+      <span className={styles.chartSlot}>
+        {series && chart && (
+          <SmallChart lines={lines} max={chart.maxValue * getScale(series)} format={formatAxisValue} />
+        )}
       </span>
     </>
   );
 }
 
-/** A value of the axis with its unit. */
-function useText({ measure }: Pick<Asks['question'], 'measure'>): (value: number) => string {
-  return useMemo(() => (value: number) => measuredText(measure, value / timesOf({ measure })), [measure]);
+/** Returns a formatter for axis values, with their unit. */
+function useAxisFormatter({
+  measure,
+}: Pick<QuestionProps['question'], 'measure'>): (value: number) => string {
+  return useMemo(() => (value: number) => formatMeasure(measure, value / getScale({ measure })), [measure]);
 }
 
-interface SaidProps extends OfCharts {
+interface ChartFeedbackProps extends ChartProps {
   chosen: string;
   heading: RefObject<HTMLHeadingElement | null>;
 }
 
-/** The run's chart against the chosen one, and where they first part. */
-function Said({ question, chart, chosen, heading }: SaidProps) {
+/** Overlays the chosen chart on the actual one and marks where they first diverge. */
+function ChartFeedback({ question, chart, chosen, heading }: ChartFeedbackProps) {
   const grade = gradeChart(chart, chosen);
-  const { actual, most } = chart;
-  const text = useText(question);
+  const { actual, maxValue } = chart;
+  const formatAxisValue = useAxisFormatter(question);
   const option = question.options.find(({ id }) => id === chosen);
-  const rightAt = chart.options.findIndex(({ right }) => right);
+  const correctIndex = chart.options.findIndex(({ isCorrect }) => isCorrect);
   const lines = useMemo(() => {
-    const own = lineOf(actual, 'this world', 'own');
-    return grade.right ? [own] : [own, lineOf(grade.chosen, 'your chart', 'other')];
-  }, [actual, grade.right, grade.chosen]);
-  const valueText = (value: number | null) =>
-    value === null ? 'nothing' : measuredText(actual.measure, value);
-  const { parts } = grade;
+    const actualLine = toLine(actual, 'this world', 'primary');
+    return grade.isCorrect ? [actualLine] : [actualLine, toLine(grade.chosen, 'your chart', 'secondary')];
+  }, [actual, grade.isCorrect, grade.chosen]);
+  const formatValue = (value: number | null) =>
+    value === null ? 'nothing' : formatMeasure(actual.measure, value);
+  const { firstDifference } = grade;
   return (
     <>
       <h3 ref={heading} tabIndex={-1} className={card.heading}>
-        {grade.right ? 'Right' : `Not quite. The run gives chart ${letter(rightAt)}`}
+        {grade.isCorrect ? 'Right' : `Not quite. The run gives chart ${getChartLetter(correctIndex)}`}
       </h3>
-      <SmallChart lines={lines} most={most * timesOf(actual)} text={text} mark={parts?.here.fromUs} />
-      {parts && (
+      <SmallChart
+        lines={lines}
+        max={maxValue * getScale(actual)}
+        format={formatAxisValue}
+        mark={firstDifference?.actual.fromUs}
+      />
+      {firstDifference && (
         <p>
-          They part from {timeText(parts.here.fromUs)} to {timeText(parts.here.toUs)}: this world has{' '}
-          {valueText(parts.here.value)}, your chart {valueText(parts.chosen.value)}.
+          They part from {formatTime(firstDifference.actual.fromUs)} to{' '}
+          {formatTime(firstDifference.actual.toUs)}: this world has{' '}
+          {formatValue(firstDifference.actual.value)}, your chart {formatValue(firstDifference.chosen.value)}.
         </p>
       )}
-      {!grade.right && option?.differs && <p>Your chart is of another world: {option.differs}.</p>}
-      {option && <Because of={grade.right ? { because: option.because } : option} />}
+      {!grade.isCorrect && option?.difference && <p>Your chart is of another world: {option.difference}.</p>}
+      {option && <Explanation answer={grade.isCorrect ? { because: option.because } : option} />}
       <p>{question.reason}</p>
     </>
   );
@@ -165,34 +257,39 @@ function Said({ question, chart, chosen, heading }: SaidProps) {
 
 type Row = Series['points'][number] & { readonly values: readonly (number | null)[] };
 
-function AsTable({ question, chart }: OfCharts) {
-  const rows: readonly Row[] = chart.actual.points.map((point, at) => ({
+function ChartTable({ question, chart }: ChartProps) {
+  const rows: readonly Row[] = chart.actual.points.map((point, pointIndex) => ({
     ...point,
-    values: chart.options.map(({ series }) => series.points[at]?.value ?? null),
+    values: chart.options.map(({ series }) => series.points[pointIndex]?.value ?? null),
   }));
   const columns: Column<Row>[] = [
     {
       id: 'time',
       header: 'From, to',
       rowHeader: true,
-      cell: ({ fromUs, toUs }) => `${timeText(fromUs)} – ${timeText(toUs)}`,
+      cell: ({ fromUs, toUs }) => `${formatTime(fromUs)} – ${formatTime(toUs)}`,
     },
     ...chart.options.map(
       ({ id }, i): Column<Row> => ({
         id,
-        header: `Chart ${letter(i)}`,
+        header: `Chart ${getChartLetter(i)}`,
         align: 'end',
         cell: ({ values }) => {
           const value = values[i] ?? null;
-          return value === null ? '–' : measuredText(question.measure, value);
+          return value === null ? '–' : formatMeasure(question.measure, value);
         },
       }),
     ),
   ];
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reachable without a mouse.
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard accessible.
     <section className={styles.table} tabIndex={0} aria-label="The charts as a table">
-      <Table caption={chartTitle(question)} columns={columns} rows={rows} rowKey={({ fromUs }) => fromUs} />
+      <Table
+        caption={formatChartTitle(question)}
+        columns={columns}
+        rows={rows}
+        rowKey={({ fromUs }) => fromUs}
+      />
     </section>
   );
 }

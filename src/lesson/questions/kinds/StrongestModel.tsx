@@ -1,87 +1,100 @@
-/** Which is the strongest of these models that the history satisfies? The judges say, with their reasons. */
+/** Asks for the strongest consistency model that a history satisfies, and shows the checkers' reasons. */
 
 import { useMemo } from 'react';
 import type { ModelName } from '#/checkers';
-import type { QuestionOf } from '#/course/verify/answer-key';
-import { gradeStrongestModel, type ModelKey, strongestModelKey } from '#/course/verify/kinds/strongest-model';
-import { shownHistory } from '#/course/verify/kinds/subject';
-import { modelWords, type OperationMark, operationWords } from '#/figure';
+import type { QuestionOf } from '#/course/grading/answer-key';
+import { getQuestionHistory } from '#/course/grading/question-history';
+import {
+  computeStrongestModelKey,
+  gradeStrongestModel,
+  type ModelKey,
+} from '#/course/grading/strongest-model';
+import { formatOperation, MODEL_LABELS, type OperationMark } from '#/figure';
 import { Disclosure, RadioGroup } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
-import card from '../../parts/Card.module.css';
-import { Because } from '../Because';
+import card from '../Card.module.css';
+import { Explanation } from '../Explanation';
 import { QuestionFrame } from '../QuestionFrame';
 import { useQuestion } from '../use-question';
-import { HistoryOfQuestion } from './HistoryOfQuestion';
 import styles from './kinds.module.css';
+import { QuestionHistoryView } from './QuestionHistoryView';
 
-type Asks = { question: QuestionOf<'strongest-model'> };
+type QuestionProps = { question: QuestionOf<'strongest-model'> };
 
-export function StrongestModel({ question }: Asks) {
-  const { lab } = useLesson();
-  const shown = useMemo(() => shownHistory(question.subject, lab.module, lab.finish), [question, lab]);
-  const asked = useQuestion(question, (answer) => {
+export function StrongestModel({ question }: QuestionProps) {
+  const { simulator } = useLesson();
+  const display = useMemo(
+    () => getQuestionHistory(question.subject, simulator.module, simulator.runToEnd),
+    [question, simulator],
+  );
+  const controller = useQuestion(question, (answer) => {
     if (answer.kind !== 'strongest-model') return false;
-    return gradeStrongestModel(strongestModelKey(question, lab.module, lab.finish), answer.model).right;
+    return gradeStrongestModel(
+      computeStrongestModelKey(question, simulator.module, simulator.runToEnd),
+      answer.model,
+    ).isCorrect;
   });
-  const chosen = asked.answer?.kind === 'strongest-model' ? asked.answer.model : null;
+  const chosen = controller.answer?.kind === 'strongest-model' ? controller.answer.model : null;
   return (
     <QuestionFrame
       question={question}
-      asked={asked}
+      controller={controller}
       task="Choose the strongest model"
-      ask={<p className={card.question}>{question.question}</p>}
-      locks
-      missing={chosen === null ? 'Choose a model, or say that it satisfies none of them.' : null}
-      world={'run' in question.subject ? question.subject.run : undefined}
+      prompt={<p className={card.question}>{question.question}</p>}
+      asksConfidence
+      validationError={chosen === null ? 'Choose a model, or say that it satisfies none of them.' : null}
+      variant={'run' in question.subject ? question.subject.run : undefined}
       feedback={(heading) =>
-        chosen !== null && <Said question={question} chosen={chosen} heading={heading} />
+        chosen !== null && <ModelFeedback question={question} chosen={chosen} heading={heading} />
       }
     >
-      {!asked.revealed && <HistoryOfQuestion shown={shown} subject={question.subject} />}
+      {!controller.isRevealed && <QuestionHistoryView display={display} subject={question.subject} />}
       <RadioGroup
         legend="The strongest promise that this run keeps:"
         value={chosen}
         options={[
           ...question.options.map(({ model }) => ({
             value: model as string,
-            label: capital(modelWords[model].name),
-            hint: modelWords[model].promise,
+            label: capitalize(MODEL_LABELS[model].name),
+            hint: MODEL_LABELS[model].definition,
           })),
           { value: 'none', label: 'None of these' },
         ]}
-        onChange={(model) => asked.choose({ kind: 'strongest-model', model })}
-        disabled={asked.revealed}
+        onChange={(model) => controller.choose({ kind: 'strongest-model', model })}
+        disabled={controller.isRevealed}
       />
     </QuestionFrame>
   );
 }
 
-const capital = (words: string): string => `${words.slice(0, 1).toUpperCase()}${words.slice(1)}`;
-const nameOf = (model: ModelName): string => modelWords[model].name;
+const capitalize = (text: string): string => `${text.slice(0, 1).toUpperCase()}${text.slice(1)}`;
+const getModelName = (model: ModelName): string => MODEL_LABELS[model].name;
 
-interface SaidProps extends Asks {
+interface ModelFeedbackProps extends QuestionProps {
   chosen: string;
   heading: React.RefObject<HTMLHeadingElement | null>;
 }
 
-/** Too strong: whom the judge blames. Too weak: the order by which it satisfies more. */
-function Said({ question, chosen, heading }: SaidProps) {
-  const { lab } = useLesson();
-  const key = useMemo(() => strongestModelKey(question, lab.module, lab.finish), [question, lab]);
+/** Marks the offending operations if the answer is too strong, and shows a witness order if it is too weak. */
+function ModelFeedback({ question, chosen, heading }: ModelFeedbackProps) {
+  const { simulator } = useLesson();
+  const key = useMemo(
+    () => computeStrongestModelKey(question, simulator.module, simulator.runToEnd),
+    [question, simulator],
+  );
   const grade = gradeStrongestModel(key, chosen);
-  const tooStrong = !grade.right && grade.why === 'too strong' ? grade.chosen : null;
-  const tooWeak = !grade.right && grade.why === 'too weak' ? grade : null;
-  // What is next above the answer says why it is the strongest.
-  const refused = tooStrong ?? key.options.find((o) => o.judgement.verdict === 'violated') ?? null;
+  const tooStrong = !grade.isCorrect && grade.why === 'too strong' ? grade.chosen : null;
+  const tooWeak = !grade.isCorrect && grade.why === 'too weak' ? grade : null;
+  // The next stronger model's violation explains why the answer is the strongest.
+  const violated = tooStrong ?? key.options.find((o) => o.checkResult.verdict === 'violated') ?? null;
   const marks: Record<number, OperationMark> = {};
-  for (const index of refused?.judgement.operations ?? [])
+  for (const index of violated?.checkResult.operations ?? [])
     marks[index + 1] = { words: 'to blame', look: 'blamed' };
   const option = question.options.find(({ model }) => model === chosen);
   return (
     <>
       <h3 ref={heading} tabIndex={-1} className={card.heading}>
-        {grade.right
+        {grade.isCorrect
           ? 'Right: that is the strongest'
           : tooStrong
             ? 'Not quite: that model is too strong'
@@ -89,19 +102,19 @@ function Said({ question, chosen, heading }: SaidProps) {
       </h3>
       {tooWeak?.chosen && (
         <p>
-          {capital(nameOf(tooWeak.chosen.model))} is true of it, and so is {nameOf(tooWeak.answer.model)},
-          which asks for more.
+          {capitalize(getModelName(tooWeak.chosen.model))} is true of it, and so is{' '}
+          {getModelName(tooWeak.answer.model)}, which asks for more.
         </p>
       )}
-      {tooWeak && !tooWeak.chosen && <p>It satisfies {nameOf(tooWeak.answer.model)}.</p>}
-      {option && <Because of={grade.right ? { because: option.because } : option} />}
-      <HistoryOfQuestion shown={key} subject={question.subject} marks={marks} />
+      {tooWeak && !tooWeak.chosen && <p>It satisfies {getModelName(tooWeak.answer.model)}.</p>}
+      {option && <Explanation answer={grade.isCorrect ? { because: option.because } : option} />}
+      <QuestionHistoryView display={key} subject={question.subject} marks={marks} />
       {!grade.answer && <p>None of these models allows this history.</p>}
       <p>{question.reason}</p>
-      <Disclosure summary="How the judge decided">
-        {refused && (
+      <Disclosure summary="How the checker decided">
+        {violated && (
           <p>
-            <b>Not {nameOf(refused.model)}.</b> {refused.judgement.reason}
+            <b>Not {getModelName(violated.model)}.</b> {violated.checkResult.reason}
           </p>
         )}
         {grade.answer && <Witness answer={grade.answer} question={question} />}
@@ -110,30 +123,30 @@ function Said({ question, chosen, heading }: SaidProps) {
   );
 }
 
-/** The order, or the orders, in which everything is explained. */
-function Witness({ answer, question }: { answer: ModelKey } & Asks) {
-  const { lab } = useLesson();
-  const { operations } = shownHistory(question.subject, lab.module, lab.finish).history;
-  const { judgement, model } = answer;
-  const name = (index: number) => {
+/** Shows the order, or one order per process, that satisfies the model. */
+function Witness({ answer, question }: { answer: ModelKey } & QuestionProps) {
+  const { simulator } = useLesson();
+  const { operations } = getQuestionHistory(question.subject, simulator.module, simulator.runToEnd).history;
+  const { checkResult, model } = answer;
+  const getOperationLabel = (index: number) => {
     const op = operations[index];
-    return op ? `${operationWords(op)} by ${op.process} (${index + 1})` : '';
+    return op ? `${formatOperation(op)} by ${op.process} (${index + 1})` : '';
   };
   return (
     <>
       <p>
-        <b>{capital(nameOf(model))}.</b> {judgement.reason}
+        <b>{capitalize(getModelName(model))}.</b> {checkResult.reason}
       </p>
-      {judgement.witness?.map(({ process, order }) => (
+      {checkResult.witness?.map(({ process, order }) => (
         <div key={process ?? ''}>
-          <p className={styles.aside}>
+          <p className={styles.note}>
             {process === null
               ? 'An order that explains it:'
               : `An order that explains it in the eyes of ${process}:`}
           </p>
           <ol className={styles.order}>
             {order.map((index) => (
-              <li key={index}>{name(index)}</li>
+              <li key={index}>{getOperationLabel(index)}</li>
             ))}
           </ol>
         </div>

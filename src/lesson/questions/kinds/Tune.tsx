@@ -1,79 +1,101 @@
-/** Tune it to a target: set the knobs, make the run, see what of the target it meets. The run decides; tries are free. */
+/** Asks the learner to set knobs so that a run meets a target. Failed runs don't count as attempts. */
 
 import { useState } from 'react';
-import type { QuestionOf } from '#/course/verify/answer-key';
-import { gradeTune, type Settings, turnable } from '#/course/verify/kinds/tune';
-import { tellsMore } from '#/course/verify/missed';
+import type { QuestionOf } from '#/course/grading/answer-key';
+import { getTunableKnobs, gradeTune, type Settings } from '#/course/grading/tune';
+import { isInformative } from '#/course/grading/unmet-conditions';
 import { KnobFields } from '#/figure';
 import { Button } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
-import card from '../../parts/Card.module.css';
-import { Because } from '../Because';
+import card from '../Card.module.css';
+import { Explanation } from '../Explanation';
 import { QuestionFrame } from '../QuestionFrame';
-import { RunOfQuestion } from '../RunOfQuestion';
+import { QuestionRun } from '../QuestionRun';
 import { useQuestion } from '../use-question';
 import styles from './kinds.module.css';
-import { settingsWords } from './tune-words';
+
+/** Formats settings as a semicolon-separated list of labels and values. */
+function formatSettings(tunableKnobs: ReturnType<typeof getTunableKnobs>, settings: Settings): string {
+  return tunableKnobs
+    .map(({ knob, initial }) => {
+      const value = settings[knob.id] ?? initial;
+      // Labels that lead into their value, such as "Writes are stamped by", need no colon.
+      const label = /(,| and| by| in| of)$/.test(knob.label) ? knob.label : `${knob.label}:`;
+      if (knob.kind === 'switch') return `${label} ${value === true ? 'on' : 'off'}`;
+      if (Array.isArray(knob.kind)) {
+        const choiceLabel = knob.kind.find((choice) => choice.value === value)?.label ?? value;
+        return `${label} ${choiceLabel}`;
+      }
+      return `${label} ${value}${knob.kind.unit === '' ? '' : ` ${knob.kind.unit}`}`;
+    })
+    .join('; ');
+}
 
 export function Tune({ question }: { question: QuestionOf<'tune'> }) {
-  const { lab } = useLesson();
-  const { scenario, module } = lab;
-  const grade = (knobs: Settings) => gradeTune(question, knobs, scenario, module, lab.finish);
-  const asked = useQuestion(
+  const { simulator } = useLesson();
+  const { scenario, module } = simulator;
+  const grade = (knobs: Settings) => gradeTune(question, knobs, scenario, module, simulator.runToEnd);
+  const controller = useQuestion(
     question,
-    (answer) => answer.kind === 'tune' && answer.knobs !== null && grade(answer.knobs).met,
+    (answer) => answer.kind === 'tune' && answer.knobs !== null && grade(answer.knobs).isMet,
   );
-  const offered = turnable(question, scenario);
-  const begin: Settings = Object.fromEntries(offered.map(({ knob, at }) => [knob.id, at]));
-  const [turned, turn] = useState<Settings>({});
-  /** The settings of each run made so far. */
-  const [tries, setTries] = useState<readonly Settings[]>([]);
-  const settings: Settings = { ...begin, ...turned };
-  const last = tries.at(-1);
-  const kept = asked.answer?.kind === 'tune' ? asked.answer.knobs : null;
-  const shown = { ...begin, ...(kept ?? question.solution) };
-  const decoy = last && question.decoys.find((d) => same({ ...begin, ...d.knobs }, last));
+  const tunableKnobs = getTunableKnobs(question, scenario);
+  const initialSettings: Settings = Object.fromEntries(
+    tunableKnobs.map(({ knob, initial }) => [knob.id, initial]),
+  );
+  const [overrides, setOverrides] = useState<Settings>({});
+  /** The settings of each run so far. */
+  const [runs, setRuns] = useState<readonly Settings[]>([]);
+  const settings: Settings = { ...initialSettings, ...overrides };
+  const lastRun = runs.at(-1);
+  const savedSettings = controller.answer?.kind === 'tune' ? controller.answer.knobs : null;
+  const solution = { ...initialSettings, ...(savedSettings ?? question.solution) };
+  const decoy =
+    lastRun && question.decoys.find((d) => areSettingsEqual({ ...initialSettings, ...d.knobs }, lastRun));
 
   function run(): void {
-    setTries([...tries, settings]);
-    if (grade(settings).met) asked.lock({ kind: 'tune', knobs: settings });
+    setRuns([...runs, settings]);
+    if (grade(settings).isMet) controller.lock({ kind: 'tune', knobs: settings });
   }
 
   return (
     <QuestionFrame
       question={question}
-      asked={asked}
+      controller={controller}
       task="Tune it to a target"
-      ask={<p className={card.question}>{question.question}</p>}
-      begun={tries.length > 0}
+      prompt={<p className={card.question}>{question.question}</p>}
+      isStarted={runs.length > 0}
       actions={
-        last && (
-          <Button onClick={() => asked.lock({ kind: 'tune', knobs: null })}>
+        lastRun && (
+          <Button onClick={() => controller.lock({ kind: 'tune', knobs: null })}>
             Show me settings that do it
           </Button>
         )
       }
-      world={asked.revealed ? grade(shown).variant : undefined}
+      variant={controller.isRevealed ? grade(solution).variant : undefined}
       feedback={(heading) => (
         <>
           <h3 ref={heading} tabIndex={-1} className={card.heading}>
-            {kept ? 'Tuned so, the run meets the target' : 'Settings that meet the target'}
+            {savedSettings ? 'Tuned so, the run meets the target' : 'Settings that meet the target'}
           </h3>
           <p>
-            <span className={card.said}>{kept ? 'You set:' : 'Set so:'}</span> {settingsWords(offered, shown)}
-            .
+            <span className={card.muted}>{savedSettings ? 'You set:' : 'Set so:'}</span>{' '}
+            {formatSettings(tunableKnobs, solution)}.
           </p>
-          <Target question={question} checked={grade(shown).checked} />
+          <TargetResults question={question} checked={grade(solution).outcomes} />
           <p>{question.reason}</p>
         </>
       )}
     >
-      {!asked.revealed && (
+      {!controller.isRevealed && (
         <>
           <KnobFields
-            knobs={offered.map(({ knob: { more: _, ...knob }, at }) => ({ ...knob, default: at }))}
-            standing={(knob) => settings[knob.id] ?? knob.default}
-            onSet={(id, value) => turn({ ...turned, [id]: value })}
+            knobs={tunableKnobs.map(({ knob: { advanced: _, ...knob }, initial }) => ({
+              ...knob,
+              default: initial,
+            }))}
+            getValue={(knob) => settings[knob.id] ?? knob.default}
+            onChange={(id, value) => setOverrides({ ...overrides, [id]: value })}
           />
           <p>
             <Button variant="primary" onClick={run}>
@@ -81,21 +103,22 @@ export function Tune({ question }: { question: QuestionOf<'tune'> }) {
             </Button>
           </p>
           <div role="status" className={styles.group}>
-            {last && (
+            {lastRun && (
               <>
                 <p>
-                  <span className={card.said}>Run {tries.length}:</span> {settingsWords(offered, last)}.
+                  <span className={card.muted}>Run {runs.length}:</span>{' '}
+                  {formatSettings(tunableKnobs, lastRun)}.
                 </p>
-                <Target question={question} checked={grade(last).checked} />
-                {decoy && <Because of={decoy} />}
+                <TargetResults question={question} checked={grade(lastRun).outcomes} />
+                {decoy && <Explanation answer={decoy} />}
               </>
             )}
           </div>
-          {last && (
-            <RunOfQuestion
-              key={tries.length}
-              variant={grade(last).variant}
-              summary={`Watch run ${tries.length}`}
+          {lastRun && (
+            <QuestionRun
+              key={runs.length}
+              variant={grade(lastRun).variant}
+              buttonLabel={`Watch run ${runs.length}`}
             />
           )}
         </>
@@ -104,29 +127,29 @@ export function Tune({ question }: { question: QuestionOf<'tune'> }) {
   );
 }
 
-interface TargetProps {
+interface TargetResultsProps {
   question: QuestionOf<'tune'>;
-  checked: ReturnType<typeof gradeTune>['checked'];
+  checked: ReturnType<typeof gradeTune>['outcomes'];
 }
 
-/** Each part of the target, and whether that run meets it. */
-function Target({ question, checked }: TargetProps) {
+/** Lists each clause of the target and whether the run meets it. */
+function TargetResults({ question, checked }: TargetResultsProps) {
   return (
     <ul className={styles.verdicts}>
-      {question.says.map((clause, i) => (
+      {question.labels.map((clause, i) => (
         <li key={clause}>
-          Wanted: {clause}. {verdictOf(checked[i])}
+          Wanted: {clause}. {formatVerdict(checked[i])}
         </li>
       ))}
     </ul>
   );
 }
 
-/** What a run says of a property is yes or no, which the clause has said already. */
-function verdictOf(checked: TargetProps['checked'][number] | undefined): string {
+/** Omits the observed value for properties, where it would only repeat the clause. */
+function formatVerdict(checked: TargetResultsProps['checked'][number] | undefined): string {
   if (!checked || checked.holds) return 'So it is.';
-  return 'property' in checked.check || !tellsMore(checked) ? 'Not so.' : `Not so: ${checked.said}.`;
+  return 'property' in checked.check || !isInformative(checked) ? 'Not so.' : `Not so: ${checked.actual}.`;
 }
 
-const same = (a: Settings, b: Settings): boolean =>
+const areSettingsEqual = (a: Settings, b: Settings): boolean =>
   Object.keys({ ...a, ...b }).every((id) => a[id] === b[id]);

@@ -1,5 +1,5 @@
 // @vitest-environment happy-dom
-/** The kinds of questions about histories and partitions, answered as a learner would, by field and by picture. */
+/** Tests the history and partition questions through both their form controls and their diagrams. */
 
 import { act } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
@@ -8,23 +8,23 @@ import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { scenarioLoaders } from '#/catalogue/loaders';
 import { quiz } from '#/course/schema/quiz';
 import { type Scenario, scenario } from '#/scenario/schema/scenario';
-import { prepareLesson } from '../../page/prepare';
-import { readProgress } from '../../progress/reading';
-import { learnersProgress } from '../../progress/use-progress';
-import { QuestionSamples } from '../Samples';
-import { kindModules, late } from './load';
-import { past } from './PointSlider';
-import { sampleLesson, sampleQuestions } from './samples';
+import { prepareLesson } from '../../prepare-lesson';
+import { parseProgress } from '../../progress/parse-progress';
+import { getProgressStore } from '../../progress/use-progress';
+import { QuestionSamples } from '../QuestionSamples';
+import { createLazyComponent, getQuestionModuleIds } from './load-components';
+import { findColumnPastNeighbor } from './PointSlider';
+import { createSampleLesson, sampleQuestions } from './samples';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
-const world = scenario.parse(await scenarioLoaders.register()) as Scenario;
-const prepared = await prepareLesson(sampleLesson(world));
+const registerScenario = scenario.parse(await scenarioLoaders.register()) as Scenario;
+const prepared = await prepareLesson(createSampleLesson(registerScenario));
 
 let root: Root | undefined;
 let page: HTMLElement;
 
 beforeEach(() => {
-  learnersProgress().forget();
+  getProgressStore().reset();
   vi.stubGlobal('matchMedia', () => ({ matches: true, addEventListener() {}, removeEventListener() {} }));
   page = document.createElement('div');
   document.body.append(page);
@@ -36,48 +36,48 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-function show(): void {
+function render(): void {
   root = createRoot(page);
   act(() => root?.render(<QuestionSamples lesson={prepared} />));
 }
 
-const question = (id: string) => page.querySelector(`[data-question=${id}]`) as HTMLElement;
+const getQuestion = (id: string) => page.querySelector(`[data-question=${id}]`) as HTMLElement;
 const press = (name: string | RegExp, within: HTMLElement) => {
-  const found = [...within.querySelectorAll('button')].find((each) => {
-    const said = each.getAttribute('aria-label') ?? each.textContent ?? '';
-    return typeof name === 'string' ? said === name : name.test(said);
+  const found = [...within.querySelectorAll('button')].find((element) => {
+    const accessibleName = element.getAttribute('aria-label') ?? element.textContent ?? '';
+    return typeof name === 'string' ? accessibleName === name : name.test(accessibleName);
   });
   if (!found) throw new Error(`There is no button called ${name}.`);
   act(() => found.click());
 };
 const choose = (text: string | RegExp, within: HTMLElement) => {
-  const label = [...within.querySelectorAll('label')].find((each) => each.textContent?.match(text));
+  const label = [...within.querySelectorAll('label')].find((element) => element.textContent?.match(text));
   if (!label) throw new Error(`Nothing to choose is called ${text}.`);
   act(() => label.click());
 };
-const bar = (within: HTMLElement, number: number) =>
+const getBar = (within: HTMLElement, number: number) =>
   within.querySelector(`[data-operation="${number}"]`) as SVGGElement;
 const click = (element: Element | null | undefined) =>
   act(() => void element?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
-const status = (asked: HTMLElement) =>
-  [...asked.querySelectorAll('[role=status]')].map((each) => each.textContent).join(' ');
-const kept = () => learnersProgress().lesson('gallery').answers;
-const slide = (asked: HTMLElement, number: number, to: number) =>
+const getStatus = (card: HTMLElement) =>
+  [...card.querySelectorAll('[role=status]')].map((element) => element.textContent).join(' ');
+const getSavedAnswers = () => getProgressStore().getLesson('gallery').answers;
+const slide = (card: HTMLElement, number: number, to: number) =>
   act(() => {
-    const input = [...asked.querySelectorAll<HTMLInputElement>('input[type=range]')].find((each) =>
-      asked.querySelector(`label[for="${each.id}"]`)?.textContent?.startsWith(`${number},`),
+    const input = [...card.querySelectorAll<HTMLInputElement>('input[type=range]')].find((element) =>
+      card.querySelector(`label[for="${element.id}"]`)?.textContent?.startsWith(`${number},`),
     );
-    const set = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set;
-    set?.call(input, String(to));
+    const setValue = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set;
+    setValue?.call(input, String(to));
     input?.dispatchEvent(new Event('input', { bubbles: true }));
     input?.dispatchEvent(new Event('change', { bubbles: true }));
   });
 
-describe('all of them', () => {
-  it('fit the schema, and each brings a module that a page can ask for', () => {
+describe('sample questions', () => {
+  it('match the schema and have one lazy module per kind', () => {
     expect(quiz.safeParse(sampleQuestions).success).toBe(true);
-    expect(kindModules(prepared.data.quiz)).toHaveLength(6);
-    expect(Object.keys(prepared.kinds).sort()).toEqual([
+    expect(getQuestionModuleIds(prepared.data.quiz)).toHaveLength(6);
+    expect(Object.keys(prepared.questionComponents).sort()).toEqual([
       'fill-clocks',
       'linearization-points',
       'place-partition',
@@ -87,7 +87,7 @@ describe('all of them', () => {
     ]);
   });
 
-  it('are drawn on a server without a style, and taken over as they are', () => {
+  it('render on the server without inline styles and hydrate cleanly', () => {
     const html = renderToString(<QuestionSamples lesson={prepared} />);
     expect(html).not.toMatch(/ style=/);
     expect(html).toContain('None of them is stale.');
@@ -100,27 +100,27 @@ describe('all of them', () => {
   });
 });
 
-describe('stale reads', () => {
-  it('are marked by box or by bar, and each read gets its reason', () => {
-    show();
-    const asked = question('stale');
-    press('Certain', asked);
-    expect(status(asked)).toMatch(/say that none of them is stale/);
-    choose(/^4, read → 2 by B/, asked);
-    expect(bar(asked, 4).dataset.look).toBe('marked');
-    click(bar(asked, 4).querySelector('rect:last-child'));
-    expect(bar(asked, 4).dataset.look).toBeUndefined();
-    click(bar(asked, 1).querySelector('rect:last-child'));
-    expect(bar(asked, 1).dataset.look).toBeUndefined();
-    click(bar(asked, 5).querySelector('rect:last-child'));
-    press('Certain', asked);
-    expect(asked.dataset.state).toBe('right');
+describe('StaleReads', () => {
+  it('marks reads by checkbox or bar, and explains each one', () => {
+    render();
+    const card = getQuestion('stale');
+    press('Certain', card);
+    expect(getStatus(card)).toMatch(/say that none of them is stale/);
+    choose(/^4, read → 2 by B/, card);
+    expect(getBar(card, 4).dataset.look).toBe('marked');
+    click(getBar(card, 4).querySelector('rect:last-child'));
+    expect(getBar(card, 4).dataset.look).toBeUndefined();
+    click(getBar(card, 1).querySelector('rect:last-child'));
+    expect(getBar(card, 1).dataset.look).toBeUndefined();
+    click(getBar(card, 5).querySelector('rect:last-child'));
+    press('Certain', card);
+    expect(card.dataset.state).toBe('right');
     expect(document.activeElement?.textContent).toBe('These are the stale ones');
-    expect(asked.textContent).toMatch(
+    expect(card.textContent).toMatch(
       /5, read → 0 by C: stale by 2 writes\. It returned what was there at first/,
     );
-    expect(bar(asked, 5).textContent).toContain('stale by 2 writes');
-    expect(kept().stale).toEqual([
+    expect(getBar(card, 5).textContent).toContain('stale by 2 writes');
+    expect(getSavedAnswers().stale).toEqual([
       {
         answer: { kind: 'stale-reads', reads: [5], none: false },
         right: true,
@@ -130,160 +130,167 @@ describe('stale reads', () => {
     ]);
   });
 
-  it('say of a wrong mark what would have made it right', () => {
-    show();
-    const asked = question('stale');
-    choose(/^4, read/, asked);
-    press('Certain', asked);
-    expect(asked.dataset.state).toBe('wrong');
-    expect(asked.textContent).toMatch(
+  it('explains what would have made a wrongly marked read stale', () => {
+    render();
+    const card = getQuestion('stale');
+    choose(/^4, read/, card);
+    press('Certain', card);
+    expect(card.dataset.state).toBe('wrong');
+    expect(card.textContent).toMatch(
       /not stale\. “write 3” \(3\) was not over when it began; it would be stale if that write had been\. You marked it\./,
     );
-    expect(asked.textContent).toMatch(/stale by 2 writes\..*You left it out/);
+    expect(card.textContent).toMatch(/stale by 2 writes\..*You left it out/);
   });
 });
 
-describe('the strongest model', () => {
+describe('StrongestModel', () => {
   const answer = (model: RegExp) => {
-    show();
-    const asked = question('strongest');
-    choose(model, asked);
-    press('Certain', asked);
-    return asked;
+    render();
+    const card = getQuestion('strongest');
+    choose(model, card);
+    press('Certain', card);
+    return card;
   };
 
-  it('too strong: the judge’s reason, and whom it blames on the picture', () => {
-    const asked = answer(/^Linearizable/);
-    expect(asked.dataset.state).toBe('wrong');
-    expect(asked.textContent).toContain('Not quite: that model is too strong');
-    expect(asked.textContent).toContain('had B’s read begun before');
-    expect(bar(asked, 2).dataset.look).toBe('blamed');
-    expect(asked.textContent).toContain('An order that explains it');
+  it('marks the offending operation if the answer is too strong', () => {
+    const card = answer(/^Linearizable/);
+    expect(card.dataset.state).toBe('wrong');
+    expect(card.textContent).toContain('Not quite: that model is too strong');
+    expect(card.textContent).toContain('had B’s read begun before');
+    expect(getBar(card, 2).dataset.look).toBe('blamed');
+    expect(card.textContent).toContain('An order that explains it');
   });
 
-  it('too weak: what it satisfies besides, with the order that explains it', () => {
-    const asked = answer(/^PRAM/);
-    expect(asked.dataset.state).toBe('wrong');
-    expect(asked.textContent).toMatch(/PRAM is true of it, and so is sequential, which asks for more/);
-    expect([...asked.querySelectorAll('ol li')].map((li) => li.textContent)).toEqual([
+  it('shows the stronger model and its witness if the answer is too weak', () => {
+    const card = answer(/^PRAM/);
+    expect(card.dataset.state).toBe('wrong');
+    expect(card.textContent).toMatch(/PRAM is true of it, and so is sequential, which asks for more/);
+    expect([...card.querySelectorAll('ol li')].map((li) => li.textContent)).toEqual([
       'read → 0 by B (2)',
       'write 1 by A (1)',
     ]);
   });
 
-  it('right: why the next stronger one is too much', () => {
-    const asked = answer(/^Sequential/);
-    expect(asked.dataset.state).toBe('right');
-    expect(asked.textContent).toContain('Not linearizable.');
+  it('explains why the next stronger model fails if the answer is correct', () => {
+    const card = answer(/^Sequential/);
+    expect(card.dataset.state).toBe('right');
+    expect(card.textContent).toContain('Not linearizable.');
   });
 
-  it('none of these, where there is one', () => {
-    const asked = answer(/^None of these/);
-    expect(asked.textContent).toContain('It satisfies sequential.');
+  it('rejects “None of these” if a model is satisfied', () => {
+    const card = answer(/^None of these/);
+    expect(card.textContent).toContain('It satisfies sequential.');
   });
 });
 
-describe('linearization points', () => {
-  it('are moved by sliders, refused when two coincide, and judged by the first impossible answer', () => {
-    show();
-    const asked = question('points');
-    press('Certain', asked);
-    expect(status(asked)).toContain('Move a point, or say that there is no such placement');
-    slide(asked, 1, 100);
-    slide(asked, 2, 100);
-    press('Certain', asked);
-    expect(asked.dataset.state).not.toBe('wrong');
-    expect(status(asked)).toMatch(/take effect at the same moment/);
-    slide(asked, 1, 20);
-    slide(asked, 2, 30);
-    choose(/It never took effect/, asked);
-    press('Certain', asked);
-    expect(asked.dataset.state).toBe('wrong');
-    expect(asked.textContent).toContain(
+describe('LinearizationPoints', () => {
+  it('rejects coinciding points and reports the first contradicted result', () => {
+    render();
+    const card = getQuestion('points');
+    press('Certain', card);
+    expect(getStatus(card)).toContain('Move a point, or say that there is no such placement');
+    slide(card, 1, 100);
+    slide(card, 2, 100);
+    press('Certain', card);
+    expect(card.dataset.state).not.toBe('wrong');
+    expect(getStatus(card)).toMatch(/take effect at the same moment/);
+    slide(card, 1, 20);
+    slide(card, 2, 30);
+    choose(/It never took effect/, card);
+    press('Certain', card);
+    expect(card.dataset.state).toBe('wrong');
+    expect(card.textContent).toContain(
       'With your points, operation 4, the read by C, would have returned 2, and it returned 1.',
     );
-    expect(asked.textContent).toContain('the write of 2 is the last word');
-    expect(asked.textContent).toContain('Show a placement that works');
+    expect(card.textContent).toContain('the write of 2 is the last word');
+    expect(card.textContent).toContain('Show a placement that works');
   });
 
-  it('are right wherever every answer fits', () => {
-    show();
-    const asked = question('points');
-    choose(/It never took effect/, asked);
-    slide(asked, 2, 30);
-    slide(asked, 1, 130);
-    press('Certain', asked);
-    expect(asked.dataset.state).toBe('right');
-    expect(asked.textContent).toContain('One after the other: write 2, read → 2, write 1, read → 1.');
+  it('accepts any placement consistent with the results', () => {
+    render();
+    const card = getQuestion('points');
+    choose(/It never took effect/, card);
+    slide(card, 2, 30);
+    slide(card, 1, 130);
+    press('Certain', card);
+    expect(card.dataset.state).toBe('right');
+    expect(card.textContent).toContain('One after the other: write 2, read → 2, write 1, read → 1.');
   });
 
-  it('none, where there is none; and where there is one, it is shown', () => {
-    show();
-    const [none, some] = [question('nowhere'), question('points')];
-    choose(/There is no such placement/, none);
-    press('Certain', none);
-    expect(none.dataset.state).toBe('right');
-    choose(/There is no such placement/, some);
-    press('Certain', some);
-    expect(some.dataset.state).toBe('wrong');
-    expect(some.textContent).toContain('There is one');
-    expect(some.querySelectorAll('[data-point]').length).toBeGreaterThanOrEqual(4);
+  it('accepts “no such placement” only if it is true, and otherwise shows one', () => {
+    render();
+    const [unsolvable, solvable] = [getQuestion('nowhere'), getQuestion('points')];
+    choose(/There is no such placement/, unsolvable);
+    press('Certain', unsolvable);
+    expect(unsolvable.dataset.state).toBe('right');
+    choose(/There is no such placement/, solvable);
+    press('Certain', solvable);
+    expect(solvable.dataset.state).toBe('wrong');
+    expect(solvable.textContent).toContain('There is one');
+    expect(solvable.querySelectorAll('[data-point]').length).toBeGreaterThanOrEqual(4);
   });
 
-  it('a button carries a point past the one beside it, and stops at the end of its bar', () => {
-    const slot = { number: 1, first: 0, last: 50, mayBeLeftOut: false };
-    expect(past(slot, { 1: 10, 2: 20, 3: 21 }, 1)).toBe(22);
-    expect(past(slot, { 1: 10, 2: 50 }, 1)).toBeNull();
-    expect(past(slot, { 1: 10, 2: 20 }, -1)).toBeNull();
+  it('moves a point past its neighbour, but not beyond its interval', () => {
+    const slot = { number: 1, first: 0, last: 50, isOptional: false };
+    expect(findColumnPastNeighbor(slot, { 1: 10, 2: 20, 3: 21 }, 1)).toBe(22);
+    expect(findColumnPastNeighbor(slot, { 1: 10, 2: 50 }, 1)).toBeNull();
+    expect(findColumnPastNeighbor(slot, { 1: 10, 2: 20 }, -1)).toBeNull();
   });
 });
 
-describe('a partition', () => {
-  it('is drawn by field or by node, run, and the learner’s own run is opened', () => {
-    show();
-    const asked = question('partition');
-    press('Certain', asked);
-    expect(status(asked)).toMatch(/All nodes are on one side/);
-    click(asked.querySelector('[data-node=bob]'));
-    expect(asked.querySelector('[data-node=B]')?.getAttribute('data-side')).toBe('2');
-    expect(status(asked)).toContain('B and bob are on side 2.');
-    press('Certain', asked);
-    expect(asked.dataset.state).toBe('right');
-    expect(asked.textContent).toContain('You cut: A, alice, C from B, bob.');
+describe('PlacePartition', () => {
+  it('grades the partition and opens its run', () => {
+    render();
+    const card = getQuestion('partition');
+    press('Certain', card);
+    expect(getStatus(card)).toMatch(/All nodes are on one side/);
+    click(card.querySelector('[data-node=bob]'));
+    expect(card.querySelector('[data-node=B]')?.getAttribute('data-side')).toBe('2');
+    expect(getStatus(card)).toContain('B and bob are on side 2.');
+    press('Certain', card);
+    expect(card.dataset.state).toBe('right');
+    expect(card.textContent).toContain('You cut: A, alice, C from B, bob.');
     expect(document.querySelector('[data-lesson-figure=section] figure')).not.toBeNull();
-    expect(kept().partition?.[0]?.answer).toMatchObject({ kind: 'place-partition' });
+    expect(getSavedAnswers().partition?.[0]?.answer).toMatchObject({ kind: 'place-partition' });
   });
 
-  it('says what the run said instead, and offers one that does it', () => {
-    show();
-    const asked = question('partition');
-    click(asked.querySelector('[data-node=A]'));
-    press('Certain', asked);
-    expect(asked.dataset.state).toBe('wrong');
-    expect(asked.textContent).toContain('Alice’s write is answered: not so, never.');
-    expect(asked.textContent).toContain('C is the third vote');
-    expect(asked.textContent).toContain('Watch a run that does it');
+  it('explains a wrong partition and offers a solution', () => {
+    render();
+    const card = getQuestion('partition');
+    click(card.querySelector('[data-node=A]'));
+    press('Certain', card);
+    expect(card.dataset.state).toBe('wrong');
+    expect(card.textContent).toContain('Alice’s write is answered: not so, never.');
+    expect(card.textContent).toContain('C is the third vote');
+    expect(card.textContent).toContain('Watch a run that does it');
   });
 });
 
-describe('a kind that comes later than its drawing', () => {
-  const only = { ...prepared, data: { ...prepared.data, quiz: prepared.data.quiz.slice(0, 1) } };
-  const soon = () => {
-    const StaleReads = prepared.kinds['stale-reads']?.now;
-    let come = () => {};
-    const fetched = new Promise<void>((resolve) => {
-      come = resolve;
+describe('LazyQuestion', () => {
+  const singleQuestionLesson = {
+    ...prepared,
+    data: { ...prepared.data, quiz: prepared.data.quiz.slice(0, 1) },
+  };
+  const deferComponent = () => {
+    const StaleReads = prepared.questionComponents['stale-reads']?.current;
+    let finishLoading = () => {};
+    const loaded = new Promise<void>((resolve) => {
+      finishLoading = resolve;
     });
-    const kind = late(async () => {
-      await fetched;
-      if (!StaleReads) throw new Error('It was loaded above.');
+    const kind = createLazyComponent(async () => {
+      await loaded;
+      if (!StaleReads) throw new Error('StaleReads was not loaded.');
       return StaleReads;
     });
-    return { come, kind, lesson: { ...only, kinds: { 'stale-reads': kind } } };
+    return {
+      finishLoading,
+      kind,
+      lesson: { ...singleQuestionLesson, questionComponents: { 'stale-reads': kind } },
+    };
   };
 
   beforeEach(() => {
-    // Nobody is near: only what somebody does asks for it.
+    // The observer never fires, so only an interaction triggers loading.
     vi.stubGlobal(
       'IntersectionObserver',
       class {
@@ -291,48 +298,48 @@ describe('a kind that comes later than its drawing', () => {
         disconnect() {}
       },
     );
-    page.innerHTML = renderToString(<QuestionSamples lesson={only} />);
+    page.innerHTML = renderToString(<QuestionSamples lesson={singleQuestionLesson} />);
   });
 
-  it('keeps what is ticked and pressed meanwhile, and is taken over without a difference', async () => {
-    const { come, kind, lesson } = soon();
+  it('replays input made before hydration, without hydration errors', async () => {
+    const { finishLoading, kind, lesson } = deferComponent();
     const onRecoverableError = vi.fn();
     await act(async () => {
       root = hydrateRoot(page, <QuestionSamples lesson={lesson} />, { onRecoverableError });
     });
-    const asked = question('stale');
-    act(() => asked.querySelectorAll('input')[1]?.click());
-    press('Certain', asked);
-    expect(asked.dataset.state).toBe('unanswered');
+    const card = getQuestion('stale');
+    act(() => card.querySelectorAll('input')[1]?.click());
+    press('Certain', card);
+    expect(card.dataset.state).toBe('unanswered');
     await act(async () => {
-      come();
-      await kind.soon;
+      finishLoading();
+      await kind.promise;
     });
     await vi.waitFor(async () => {
       await act(async () => {});
-      expect(asked.dataset.state).toBe('right');
+      expect(card.dataset.state).toBe('right');
     });
-    expect(question('stale')).toBe(asked);
+    expect(getQuestion('stale')).toBe(card);
     expect(onRecoverableError).not.toHaveBeenCalled();
   });
 
-  it('is asked for again after a failure', async () => {
-    let asks = 0;
-    const kind = late(() => {
-      asks++;
-      return Promise.reject(new Error('away'));
+  it('retries loading after a failure', async () => {
+    let loadCount = 0;
+    const kind = createLazyComponent(() => {
+      loadCount++;
+      return Promise.reject(new Error('offline'));
     });
-    kind.fetch();
-    kind.fetch();
-    expect(asks).toBe(1);
+    kind.load();
+    kind.load();
+    expect(loadCount).toBe(1);
     await Promise.resolve();
     await Promise.resolve();
-    kind.fetch();
-    expect(asks).toBe(2);
+    kind.load();
+    expect(loadCount).toBe(2);
   });
 });
 
-it('what is kept of them is read again', () => {
+it('parses the stored answers of every lazy question kind', () => {
   const answers = [
     { kind: 'stale-reads', reads: [5], none: false },
     { kind: 'strongest-model', model: 'sequential' },
@@ -344,14 +351,14 @@ it('what is kept of them is read again', () => {
     { kind: 'fill-log', cells: { S3: [1, null, 0] } },
     { kind: 'steps', blanks: { '2 vote': 'S5' } },
   ];
-  const read = (given: unknown[]) => {
-    const q = given.map((answer) => ({ answer, right: true, hints: 0 }));
-    return readProgress(JSON.stringify({ version: 2, lessons: { cap: { answers: { q } } } }));
+  const parseAnswers = (rawAnswers: unknown[]) => {
+    const q = rawAnswers.map((answer) => ({ answer, right: true, hints: 0 }));
+    return parseProgress(JSON.stringify({ version: 2, lessons: { cap: { answers: { q } } } }));
   };
-  expect(read(answers)).toMatchObject({
-    lost: [],
+  expect(parseAnswers(answers)).toMatchObject({
+    invalidPaths: [],
     progress: { lessons: { cap: { answers: { q: answers.map((answer) => ({ answer })) } } } },
   });
-  const odd = { kind: 'linearization-points', points: { x: 20 }, none: false };
-  expect(read([odd])).toMatchObject({ lost: ['lessons.cap.answers.q.0'] });
+  const invalidAnswer = { kind: 'linearization-points', points: { x: 20 }, none: false };
+  expect(parseAnswers([invalidAnswer])).toMatchObject({ invalidPaths: ['lessons.cap.answers.q.0'] });
 });

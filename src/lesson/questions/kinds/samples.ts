@@ -1,4 +1,4 @@
-/** One question of each of these kinds, for the gallery and the tests: small, and right as they stand. */
+/** Sample questions for the gallery and tests. */
 
 import type { Authored, LessonData } from '#/course/schema/lesson';
 import type { Question } from '#/course/schema/quiz';
@@ -12,7 +12,7 @@ type Operation = readonly [
   to: number | null,
 ];
 
-const register = (operations: readonly Operation[]) => ({
+const registerHistory = (operations: readonly Operation[]) => ({
   object: 'register' as const,
   initial: 0,
   operations: operations.map(([process, type, value, start, end]) => ({
@@ -35,7 +35,7 @@ const staleReads = {
     'Read 5 began after writes 1 and 2 were over. What did it return?',
   ],
   reason: 'Only what was over when a read began can make it stale.',
-  subject: register([
+  subject: registerHistory([
     ['A', 'write', 1, 0, 20],
     ['A', 'write', 2, 30, 50],
     ['A', 'write', 3, 60, 100],
@@ -52,7 +52,7 @@ const staleReads = {
   ],
 } satisfies Authored<Question>;
 
-const strongest = {
+const strongestModel = {
   id: 'strongest',
   name: 'The strongest model',
   kind: 'strongest-model',
@@ -63,7 +63,7 @@ const strongest = {
     'Put the read before the write. Whose own order does that break?',
   ],
   reason: 'One order explains it, the read and then the write; but it turns real time round.',
-  subject: register([
+  subject: registerHistory([
     ['A', 'write', 1, 0, 20],
     ['B', 'read', 0, 30, 50],
   ]),
@@ -79,7 +79,7 @@ const strongest = {
   expects: 'sequential',
 } satisfies Authored<Question>;
 
-const points = {
+const linearizationPoints = {
   id: 'points',
   name: 'A moment for each operation',
   kind: 'linearization-points',
@@ -90,7 +90,7 @@ const points = {
     'The read of 2 comes before the read of 1, so the write of 1 must take effect between them.',
   ],
   reason: 'Starting first is not taking effect first.',
-  subject: register([
+  subject: registerHistory([
     ['A', 'write', 1, 0, 100],
     ['B', 'write', 2, 10, 60],
     ['C', 'read', 2, 20, 45],
@@ -103,13 +103,13 @@ const points = {
   ],
 } satisfies Authored<Question>;
 
-const nowhere = {
-  ...points,
+const noLinearization = {
+  ...linearizationPoints,
   id: 'nowhere',
   name: 'Moments in another history',
   question: 'And here: when does each take effect?',
   reason: 'The reads see 1, then 2, then 1 again, and each value is written once.',
-  subject: register([
+  subject: registerHistory([
     ['A', 'write', 1, 0, 100],
     ['B', 'write', 2, 10, 60],
     ['C', 'read', 1, 15, 30],
@@ -122,7 +122,7 @@ const nowhere = {
   ],
 } satisfies Authored<Question>;
 
-const partition = {
+const placePartition = {
   id: 'partition',
   name: 'Drawing a partition',
   kind: 'place-partition',
@@ -141,7 +141,7 @@ const partition = {
       { at: 900_000, node: 'bob', op: { f: 'read' } },
     ],
   },
-  most: 3,
+  maxSides: 3,
   together: [
     ['A', 'alice'],
     ['B', 'bob'],
@@ -151,7 +151,7 @@ const partition = {
     { count: { type: 'completed', node: 'alice', outcome: 'ok' }, is: 1 },
     { count: { type: 'completed', node: 'bob', outcome: 'ok' }, is: 0 },
   ],
-  says: ['Alice’s write is answered', 'Bob’s read is not'],
+  labels: ['Alice’s write is answered', 'Bob’s read is not'],
   solution: [
     ['A', 'alice', 'C'],
     ['B', 'bob'],
@@ -167,7 +167,7 @@ const partition = {
   ],
 } satisfies Authored<Question>;
 
-const tuned = {
+const tune = {
   id: 'tuned',
   name: 'Choosing settings',
   kind: 'tune',
@@ -189,10 +189,10 @@ const tuned = {
   },
   knobs: ['policy', 'latency'],
   goal: [
-    { operation: 'alice-writes', ended: 'ok' },
-    { operation: 'bob-reads', saw: 1 },
+    { operation: 'alice-writes', outcome: 'ok' },
+    { operation: 'bob-reads', returned: 1 },
   ],
-  says: ['Alice’s write is answered', 'Bob reads 1'],
+  labels: ['Alice’s write is answered', 'Bob reads 1'],
   solution: { policy: 'majority', latency: 80 },
   decoys: [
     { knobs: { policy: 'majority', latency: 400 }, because: 'A gives up before a majority has answered.' },
@@ -200,7 +200,7 @@ const tuned = {
   ],
 } satisfies Authored<Question>;
 
-const filled = {
+const fillClocks = {
   id: 'filled',
   name: 'Filling in timestamps',
   kind: 'fill-clocks',
@@ -219,8 +219,8 @@ const filled = {
     { id: 'b1', node: 'B', kind: 'receive', message: 'm', wallMs: 4 },
     { id: 'b2', node: 'B', kind: 'local', wallMs: 15 },
   ],
-  given: ['a1'],
-  worked: [
+  prefilled: ['a1'],
+  expected: [
     [11, 0],
     [11, 1],
     [11, 2],
@@ -228,21 +228,66 @@ const filled = {
   ],
 } satisfies Authored<Question>;
 
-const all: readonly unknown[] = [staleReads, strongest, points, nowhere, partition, tuned, filled];
-export const sampleQuestions = all as readonly Question[];
+const rawQuestions: readonly unknown[] = [
+  staleReads,
+  strongestModel,
+  linearizationPoints,
+  noLinearization,
+  placePartition,
+  tune,
+  fillClocks,
+];
+export const sampleQuestions = rawQuestions as readonly Question[];
 
-/** As a lesson that has nothing but these questions. `scenario` is the register on three replicas. */
-export const sampleLesson = (scenario: Scenario): LessonData => lessonOf(scenario, sampleQuestions);
+/** Builds a lesson from the sample questions. `scenario` must be the three-replica register. */
+export const createSampleLesson = (scenario: Scenario): LessonData =>
+  createQuizLesson(scenario, sampleQuestions);
 
-/** As a lesson that has nothing but questions. */
-export function lessonOf(scenario: Scenario, questions: readonly Question[]): LessonData {
-  const story = { variant: {}, beats: [] };
+/** Builds a stub lesson that has only a quiz. */
+export function createQuizLesson(scenario: Scenario, questions: readonly Question[]): LessonData {
+  const story = { variant: {}, steps: [] };
   return {
     scenario,
     claims: [],
     quiz: [...questions],
-    bet: questions[0],
+    prediction: questions[0],
     challenge: {},
     story,
   } as unknown as LessonData;
 }
+
+const fillLog = {
+  id: 'logs',
+  name: 'Logs after an election',
+  kind: 'fill-log',
+  question:
+    'S1 is down. S5 starts an election and wins it. What is in these logs once S3 has the first entry that S5 writes as leader?',
+  hints: [
+    'What does S5 have where S3 has an entry of term 2?',
+    'A leader makes the logs of its followers like its own.',
+    'S5 has entries of terms 1 and 3, and writes one of term 5.',
+  ],
+  reason: 'The leader’s log is the one that counts; what is otherwise in a follower’s is overwritten.',
+  variant: {},
+  pauseAt: { type: 'sent', from: 'S5', kind: 'RequestVote' },
+  at: { type: 'persisted', node: 'S3', key: 'log', nth: 4 },
+  when: 'S3 has the first entry that S5 wrote as leader',
+  nodes: ['S3', 'S5'],
+  entries: 4,
+  asksCommitted: true,
+  expected: { S3: { terms: [1, 3, 5], committed: 0 }, S5: { terms: [1, 3, 5], committed: 0 } },
+  decoys: [
+    {
+      rows: { S3: { terms: [1, 2, 5], committed: 0 } },
+      because: 'The entry of term 2 was on a majority, and on a majority is not yet committed.',
+      misconception: 'M16',
+      counterfactual: { none: 'S5 has another entry in that place, and a leader never changes its own.' },
+    },
+  ],
+} satisfies Authored<Question>;
+
+const rawLogQuestions: readonly unknown[] = [fillLog];
+export const logQuestions = rawLogQuestions as readonly Question[];
+
+/** Builds a lesson from the log question. `scenario` must be Figure 8 of the Raft paper. */
+export const createLogLesson = (scenario: Scenario): LessonData => createQuizLesson(scenario, logQuestions);

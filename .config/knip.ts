@@ -1,0 +1,35 @@
+import type { KnipConfig } from 'knip';
+
+/**
+ * Finds unused files, exports and dependencies. A trailing `!` marks what counts in `knip --production`, which finds
+ * the files that only tests import.
+ */
+export default {
+  entry: [
+    'src/app/{entry,prerender}.tsx!',
+    'src/cli/{main,lesson-new}.ts!',
+    'src/tooling/{bench,scripts}/**/*.{ts,tsx,mjs}!',
+    'lessons/**/*.{ts,mdx}!',
+    'e2e/*.ts',
+    'src/**/*.test.{ts,tsx}',
+    // Bundled by path for the browser tests.
+    'src/sim/testing/golden.ts!',
+  ],
+  project: [
+    'src/**/*.{ts,tsx,mjs,css}!',
+    'e2e/**/*.{ts,mjs}',
+    'lessons/**/*.{ts,mdx}!',
+    '!src/tooling/vite/**!',
+    '!src/**/*.fixture.{ts,tsx}!',
+    '!src/**/brute-force*.ts!',
+  ],
+  compilers: {
+    css: (text: string) =>
+      [...text.matchAll(/(?:@import|\bfrom)\s+(["'][^"']+["'])/g)]
+        .map(([, path]) => `import ${path};`)
+        .join('\n'),
+  },
+  playwright: { config: ['e2e/playwright.config.ts'] },
+  ignoreBinaries: ['apt-get'],
+  ignoreDependencies: ['@fontsource-variable/jetbrains-mono'],
+} satisfies KnipConfig;

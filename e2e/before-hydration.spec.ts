@@ -1,0 +1,194 @@
+// Input before hydration is queued and replayed exactly once. Figure scripts load on the first interaction.
+
+import { button, lessonFigure, part, result, timeSlider, waitForPage, waitForShell } from './support/actions';
+import { expect, type Page, test } from './support/fixtures';
+
+/** Opens a page with its scripts blocked. Returns a function that unblocks them. */
+async function openWithScriptsBlocked(page: Page, route: string): Promise<() => void> {
+  let unblock = () => {};
+  const unblocked = new Promise<void>((resolve) => {
+    unblock = resolve;
+  });
+  await page.route('**/assets/*.js', async (request) => {
+    await unblocked;
+    await request.continue();
+  });
+  await page.goto(route);
+  await expect(page.locator('html')).not.toHaveAttribute('data-ready');
+  return unblock;
+}
+
+const waitForHydration = (page: Page) => expect(page.locator('html')).toHaveAttribute('data-hydrated', '');
+
+test('replays clicks and slider changes made before hydration', {
+  tag: '@firefox',
+}, async ({ page }) => {
+  const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
+  const figure = lessonFigure(page);
+  await figure.getByRole('slider', { name: 'Requests lost' }).press('End');
+  await button(figure, 'Log').click();
+  unblockScripts();
+  await waitForHydration(page);
+  await expect(figure.getByRole('log')).toBeVisible();
+  await expect(figure.getByRole('slider', { name: 'Requests lost' })).toHaveValue('100');
+  await timeSlider(figure).press('End');
+  await expect(result(figure)).toHaveText('Nothing was charged. The browser doesn’t know.');
+});
+
+test('keeps an answer selected before hydration', async ({ page }) => {
+  const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
+  const prediction = part(page, 'bet');
+  await prediction.getByRole('radio', { name: 'Once' }).check({ force: true });
+  unblockScripts();
+  await waitForHydration(page);
+  await button(prediction, 'Certain').click();
+  await expect(prediction.getByText(/^Your prediction is locked/)).toBeVisible();
+  await expect(prediction.getByRole('radio', { name: 'Once' })).toBeChecked();
+});
+
+test('replays a click on the prerendered figure', { tag: '@firefox' }, async ({ page }) => {
+  await page.goto('learn/neither/');
+  await waitForPage(page);
+  const box = await page.locator('[data-spot=node]').first().boundingBox();
+  if (!box) throw new Error('The node has no place.');
+  await page.reload();
+  await waitForShell(page);
+  await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
+  await expect(page.getByRole('menuitem', { name: 'Crash C' })).toBeVisible();
+});
+
+const PHONE = { width: 390, height: 844 };
+const LAPTOP = { width: 1366, height: 650 };
+const VIEWPORTS = [PHONE, LAPTOP, { width: 1280, height: 800 }];
+
+/** Returns the timeline labels that are clipped. Runs in the page. */
+function findClippedLabels(): string[] {
+  const box = document.querySelector('[data-lesson-figure] [data-part=over-time]');
+  const bounds = box?.getBoundingClientRect();
+  if (!box || !bounds) throw new Error('There is no time line.');
+  const text = [...box.querySelectorAll('svg text')].filter((item) => item.checkVisibility());
+  if (text.length < 5) throw new Error('The time line is not drawn.');
+  return text
+    .filter((item) => {
+      const { left, right, top, bottom } = item.getBoundingClientRect();
+      return left < bounds.left || right > bounds.right || top < bounds.top - 3 || bottom > bounds.bottom + 3;
+    })
+    .map((item) => item.textContent ?? '');
+}
+
+/** Returns the top coordinate of each figure part and timeline label. Runs in the page. */
+function measureParts(): Record<string, number> {
+  const found: Record<string, number> = {};
+  const parts = '[data-part], [data-part=over-time] svg text';
+  for (const item of document.querySelectorAll(`[data-lesson-figure] :is(${parts})`)) {
+    if (!item.checkVisibility() || item.closest('[data-part=logs]')) continue;
+    const name = item.getAttribute('data-part') ?? item.textContent ?? '';
+    found[name] ??= Math.round(item.getBoundingClientRect().top);
+  }
+  return found;
+}
+
+for (const size of VIEWPORTS) {
+  const { width, height } = size;
+  test(`the prerendered figure is complete and does not shift on hydration (${width} × ${height})`, {
+    tag: '@firefox',
+  }, async ({ page }) => {
+    await page.setViewportSize(size);
+    for (const slug of ['neither', 'raft']) {
+      const unblockScripts = await openWithScriptsBlocked(page, `learn/${slug}/`);
+      await page.evaluate(() => document.fonts.ready);
+      expect(await page.evaluate(findClippedLabels)).toEqual([]);
+      const before = await page.evaluate(measureParts);
+      unblockScripts();
+      await waitForPage(page);
+      await page.waitForLoadState('networkidle');
+      const after = await page.evaluate(measureParts);
+      const moved = Object.keys(before).filter((item) => {
+        const now = after[item];
+        return now !== undefined && Math.abs(now - (before[item] as number)) > 2;
+      });
+      expect(moved, slug).toEqual([]);
+      expect(Object.keys(after).filter((item) => item in before).length).toBeGreaterThan(10);
+      await page.unroute('**/assets/*.js');
+    }
+    // Check that the helper can detect clipping.
+    await page
+      .locator('[data-lesson-figure] [data-part=lanes] svg')
+      .evaluate((svg: SVGElement) => svg.style.setProperty('height', '400px'));
+    expect(await page.evaluate(findClippedLabels)).not.toEqual([]);
+  });
+}
+
+for (const size of [PHONE, LAPTOP]) {
+  test(`loads figure scripts only after the first interaction (${size.width} px wide)`, async ({ page }) => {
+    await page.setViewportSize(size);
+    const scripts = () =>
+      page.evaluate(
+        () => performance.getEntriesByType('resource').filter(({ name }) => /\.js$/.test(name)).length,
+      );
+    await page.goto('learn/neither/');
+    await waitForShell(page);
+    await page.waitForLoadState('networkidle');
+    const before = await scripts();
+    await expect(page.locator('html')).not.toHaveAttribute('data-interacted');
+    await page.mouse.move(100, 100);
+    await waitForHydration(page);
+    expect(await scripts()).toBeGreaterThan(before);
+  });
+}
+
+test('shows Play as busy before hydration, and plays once', async ({ page }) => {
+  const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
+  const figure = lessonFigure(page);
+  const play = button(figure, 'Play');
+  // Replaying both clicks would pause again.
+  for (const _ of [1, 2]) await play.click();
+  await expect(play).toHaveAttribute('aria-busy', 'true');
+  unblockScripts();
+  await waitForHydration(page);
+  await expect(result(figure)).toHaveText('Charged once, and the browser has the receipt.');
+  await expect(figure.locator('[aria-busy]')).toHaveCount(0);
+});
+
+test('disables Play until the prediction is answered, also before hydration', async ({ page }) => {
+  const unblockScripts = await openWithScriptsBlocked(page, 'learn/network-is-reliable/');
+  const row = lessonFigure(page).locator('[data-part=play]');
+  const resultText = await row.innerText();
+  expect(resultText).toContain('Answer first.');
+  await expect(button(row, 'Play')).toHaveAttribute('aria-disabled', 'true');
+  await button(row, 'Play').click({ force: true });
+  await expect(button(row, 'Play')).not.toHaveAttribute('aria-busy');
+  unblockScripts();
+  await waitForPage(page);
+  await expect.poll(() => row.innerText()).toBe(resultText);
+  await page.reload();
+  await waitForShell(page);
+  await button(row, 'Skip the question').click();
+  await waitForHydration(page);
+  await expect(button(row, 'Play')).not.toHaveAttribute('aria-disabled');
+  await expect(row).not.toContainText('Answer first.');
+});
+
+test('loads the figure without interaction if the URL has an anchor', async ({ page }) => {
+  await page.goto('learn/neither/#check-yourself');
+  await waitForHydration(page);
+});
+
+test('retries failed figure scripts, and keeps the text visible', async ({ page, monitor }) => {
+  monitor.allow(/request failed|Failed to (load|fetch)|error loading/i, 'the test blocks the network');
+  await page.goto('learn/neither/');
+  await waitForShell(page);
+  await page.route('**/assets/*', (request) => request.abort());
+  await page.mouse.move(100, 100);
+  await expect(page.locator('html')).toHaveAttribute('data-interacted', '');
+  await expect(
+    page.getByText('When no reply comes back, you can’t tell whether your request ran.'),
+  ).toBeVisible();
+  await expect(page.locator('html')).not.toHaveAttribute('data-hydrated');
+  await page.unroute('**/assets/*');
+  // Firefox doesn't refetch a failed module, so the page reloads on the second key press.
+  await expect(async () => {
+    await page.keyboard.press('Shift');
+    await expect(page.locator('html')).toHaveAttribute('data-hydrated', '', { timeout: 2_000 });
+  }).toPass();
+});

@@ -1,0 +1,12 @@
+import { openLesson } from './support/actions';
+import { expect, test } from './support/fixtures';
+
+test('style changes start no transition with reduced motion', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openLesson(page, 'neither');
+  const started = await page.locator('main h1').evaluate((title) => {
+    title.style.color = 'red';
+    return title.getAnimations().length;
+  });
+  expect(started).toBe(0);
+});

@@ -1,0 +1,120 @@
+// Locators and actions shared by the browser tests.
+import { expect, type Locator, type Page } from '@playwright/test';
+import type { InputDriver } from './input-driver';
+
+/** The lab loads every scenario, which is slow on a busy machine. */
+const STARTUP_TIMEOUT = { timeout: 60_000 };
+
+/** Waits until the app shell has hydrated. Figures may still be waiting for an interaction. */
+export async function waitForShell(page: Page): Promise<void> {
+  await expect(page.locator('html')).toHaveAttribute('data-ready', '', STARTUP_TIMEOUT);
+}
+
+/** Triggers an interaction and waits until the figures have hydrated too. */
+export async function waitForPage(page: Page): Promise<void> {
+  await waitForShell(page);
+  await page.keyboard.press('Shift');
+  await expect(page.locator('html')).toHaveAttribute('data-hydrated', '', STARTUP_TIMEOUT);
+}
+
+export const part = (page: Page, name: string): Locator => page.locator(`[data-part=${name}]`);
+export const lessonFigure = (page: Page): Locator => page.locator('[data-lesson-figure] figure').first();
+export const button = (scope: Locator | Page, name: string | RegExp): Locator =>
+  scope.getByRole('button', { name, exact: true });
+export const timeSlider = (figure: Locator): Locator =>
+  figure.getByRole('slider', { name: 'Time', exact: true });
+export const result = (figure: Locator): Locator => figure.locator('[data-part=result] p').first();
+
+/** Opens a panel of the figure's drawer, unless it is open already. */
+export async function openPanel(figure: Locator, name: string): Promise<Locator> {
+  const opener = figure.getByRole('group', { name: 'More about this run' }).getByRole('button', { name });
+  if ((await opener.getAttribute('aria-expanded')) !== 'true') await opener.click();
+  return figure.locator('[data-drawer]');
+}
+
+/** Reads the time, result and node labels, for comparing two displays of a run. */
+export async function readFigureState(figure: Locator) {
+  return {
+    moment: await timeSlider(figure).getAttribute('aria-valuetext'),
+    result: await result(figure).innerText(),
+    nodes: await figure.locator('[data-spot=node]').evaluateAll((all) => all.map((n) => n.ariaLabel)),
+  };
+}
+
+/** Intercepts clipboard writes, because browsers don't allow reading them back. */
+export async function watchClipboard(page: Page): Promise<() => Promise<string>> {
+  await page.addInitScript(() => {
+    const { clipboard } = navigator;
+    // The initial blank page has no clipboard.
+    if (!clipboard) return;
+    const write = clipboard.writeText.bind(clipboard);
+    clipboard.writeText = async (text: string) => {
+      Object.assign(window, { copied: text });
+      await write(text);
+    };
+  });
+  return () => page.evaluate(() => (window as unknown as { copied?: string }).copied ?? '');
+}
+
+export async function cutLinkOnHomePage(page: Page, input: InputDriver): Promise<void> {
+  const figure = page.getByRole('figure', { name: 'Are you there?' });
+  await input.press(button(figure, 'Cut the link'));
+  // A sees only silence, so it can't tell what happened to B.
+  await expect(figure.getByRole('status')).toHaveText('A hears nothing. Is B down?');
+  await expect(button(figure, 'Repair the link')).toBeVisible();
+}
+
+export async function predictIncorrectly(page: Page, input: InputDriver): Promise<void> {
+  const prediction = part(page, 'bet');
+  await input.selectRadio(prediction.getByRole('radio', { name: 'Not at all' }));
+  await input.press(button(prediction, 'Certain'));
+  await expect(prediction.getByText('Your prediction is locked. You were certain.')).toBeFocused();
+  await expect(prediction.getByRole('radio', { name: 'Once' })).toBeDisabled();
+}
+
+export async function playStory(page: Page, input: InputDriver): Promise<void> {
+  const story = part(page, 'beats').getByRole('region', { name: 'The run, step by step' });
+  await input.press(button(part(page, 'bet'), 'Run it'));
+  for (const step of [1, 2, 3, 4]) {
+    await expect(story).toContainText(`Step ${step} of 4`);
+    // Next works even while the previous step is still playing.
+    if (step < 4) await input.press(button(story, 'Next'));
+  }
+  await expect(result(lessonFigure(page))).toHaveText('The card was charged. The browser doesn’t know.');
+}
+
+export async function expectPredictionFeedback(page: Page): Promise<void> {
+  const feedback = part(page, 'reconcile');
+  await expect(feedback.getByRole('heading', { name: 'Not quite.' })).toBeVisible();
+  await expect(feedback).toContainText('The card had been charged before the reply was sent.');
+}
+
+/** Finds an in-flight message by the start of its accessible name. */
+export const message = (figure: Locator, name: string): Locator =>
+  figure.locator('[data-spot=message]').and(figure.getByRole('button', { name: new RegExp(`^${name}`) }));
+
+export async function seekToEnd(figure: Locator, input: InputDriver): Promise<void> {
+  await input.seekToEnd(timeSlider(figure));
+}
+
+export const duplicateRequest = (figure: Locator, input: InputDriver): Promise<void> =>
+  input.selectMenuItem(message(figure, 'charge 1 '), 'Duplicate');
+
+/** Seeks to a time in microseconds by typing it into the Go to field. */
+export async function goTo(figure: Locator, us: number): Promise<void> {
+  await button(figure, 'Go to').click();
+  const page = figure.page();
+  const field = page.getByLabel(/^Moment/).filter({ visible: true });
+  // Select and type, because `fill` appends to a number input in Debian's Firefox.
+  await field.press('Control+a');
+  await page.keyboard.type(String(us / 1000));
+  await field.press('Enter');
+  await field.press('Escape');
+  await expect(field).toBeHidden();
+}
+
+export async function openLesson(page: Page, slug: string): Promise<Locator> {
+  await page.goto(`learn/${slug}/`);
+  await waitForPage(page);
+  return lessonFigure(page);
+}

@@ -1,0 +1,155 @@
+// Pointer and keyboard implementations of one interface, so that a journey can run with either. The pointer
+// clicks only what is visible, and the keyboard moves focus only with Tab.
+import { expect, type Locator, type Page } from '@playwright/test';
+
+export type InputDriver = {
+  /** Activates a button or checkbox. */
+  press(target: Locator): Promise<void>;
+  /** Selects a radio button. */
+  selectRadio(radio: Locator): Promise<void>;
+  /** Opens a menu and selects an item. */
+  selectMenuItem(button: Locator, label: string): Promise<void>;
+  /** Drops an in-flight message. */
+  drop(message: Locator): Promise<void>;
+  /** Moves a slider to its maximum. */
+  maximize(slider: Locator): Promise<void>;
+  /** Seeks to the end of a run. */
+  seekToEnd(time: Locator): Promise<void>;
+  /** Moves focus from a text section to the figure. */
+  focusFigure(from: Locator): Promise<void>;
+};
+
+/** Finds an item of the open menu. Its name may end with a shortcut letter. */
+function findMenuItem(page: Page, text: string): Locator {
+  const name = new RegExp(`^${text}( [A-Z])?$`);
+  return page.getByRole('menuitem', { name }).or(page.getByRole('menuitemcheckbox', { name }));
+}
+
+export function pointer(page: Page): InputDriver {
+  /**
+   * Returns the centre of an element that is already in the viewport. Playwright's `click` scrolls first, in
+   * Firefox even when it needn't, which can move a wide section over the sticky figure.
+   */
+  async function getCentre(target: Locator): Promise<{ x: number; y: number }> {
+    await expect(target).toBeInViewport({ ratio: 1 });
+    const box = await target.boundingBox();
+    if (!box) throw new Error('It has no place in the picture.');
+    return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  }
+
+  return {
+    press: (target) => target.click(),
+    // The styled control covers the native input.
+    selectRadio: (radio) => radio.check({ force: true }),
+    async selectMenuItem(button, label) {
+      const { x, y } = await getCentre(button);
+      await page.mouse.click(x, y);
+      await findMenuItem(page, label).click();
+    },
+    async drop(message) {
+      const { x, y } = await getCentre(message);
+      await page.mouse.move(x, y);
+      await page.mouse.down();
+      await page.mouse.move(x, y + 40);
+      await page.mouse.move(x, y + 80);
+      await page.mouse.up();
+    },
+    async maximize(slider) {
+      await slider.scrollIntoViewIfNeeded();
+      const box = await slider.boundingBox();
+      if (!box) throw new Error('The slider is not in sight.');
+      await slider.click({ position: { x: box.width - 2, y: box.height / 2 } });
+    },
+    // The timeline covers the time slider, so use the keyboard.
+    seekToEnd: (time) => time.press('End'),
+    focusFigure: async () => {},
+  };
+}
+
+const MAX_ATTEMPTS = 60;
+
+/** Returns the Tab direction and a lower bound on the number of stops to the target. Runs in the page. */
+function planTabs(elements: Element[]): { key: string; stops: number } | null {
+  const active = document.activeElement ?? document.body;
+  const [target] = elements;
+  if (!target || elements.includes(active)) return null;
+  const before = active.compareDocumentPosition(target) & Node.DOCUMENT_POSITION_PRECEDING;
+  const isBackward = Boolean(before) && !active.contains(target);
+  const all = [...document.querySelectorAll('a[href], button, input, select, summary, [tabindex="0"]')];
+  const hasPosition = (element: Node, other: Node, position: number) =>
+    Boolean(element.compareDocumentPosition(other) & position);
+  const between = all.filter((element) => {
+    if (
+      !(element instanceof HTMLElement) ||
+      element.tabIndex < 0 ||
+      element.matches('[type=radio], :disabled')
+    )
+      return false;
+    if (!element.checkVisibility({ visibilityProperty: true })) return false;
+    const [first, last] = isBackward ? [target, active] : [active, target];
+    const after = first === document.body || hasPosition(first, element, Node.DOCUMENT_POSITION_FOLLOWING);
+    return after && hasPosition(last, element, Node.DOCUMENT_POSITION_PRECEDING);
+  });
+  return { key: isBackward ? 'Shift+Tab' : 'Tab', stops: Math.max(1, Math.floor(between.length * 0.8)) };
+}
+
+export function keyboard(page: Page): InputDriver {
+  const { keyboard: keys } = page;
+
+  const isFocused = (target: Locator) =>
+    target.evaluateAll((elements) => elements.some((element) => element === document.activeElement));
+
+  /** Presses Tab or Shift+Tab until one of the target's elements has focus. */
+  async function tabTo(target: Locator): Promise<void> {
+    await expect(target.first()).toBeAttached();
+    for (let i = 0; i < MAX_ATTEMPTS; i++) {
+      const plan = await target.evaluateAll(planTabs);
+      if (plan === null) return;
+      for (let stop = 0; stop < plan.stops; stop++) await keys.press(plan.key);
+    }
+    throw new Error(`Tab does not reach ${target}.`);
+  }
+
+  return {
+    async press(target) {
+      await tabTo(target);
+      await keys.press((await target.getAttribute('type')) === 'checkbox' ? 'Space' : 'Enter');
+    },
+    async selectRadio(radio) {
+      const group = radio.locator('xpath=ancestor::fieldset[1]').getByRole('radio');
+      // A radio group is one tab stop. Arrow keys move within it.
+      await tabTo(group);
+      await keys.press('Space');
+      for (let i = await group.count(); i > 0 && !(await radio.isChecked()); i--)
+        await keys.press('ArrowDown');
+      await expect(radio).toBeChecked();
+    },
+    async selectMenuItem(button, label) {
+      await tabTo(button);
+      await keys.press('Enter');
+      const item = findMenuItem(page, label);
+      await expect(item).toBeVisible();
+      for (let i = 0; i < 12 && !(await isFocused(item)); i++) await keys.press('ArrowDown');
+      await expect(item).toBeFocused();
+      await keys.press('Enter');
+    },
+    async drop(message) {
+      await tabTo(message);
+      await keys.press('d');
+    },
+    async maximize(slider) {
+      await tabTo(slider);
+      await keys.press('End');
+    },
+    async seekToEnd(time) {
+      await tabTo(time);
+      await keys.press('End');
+    },
+    async focusFigure(from) {
+      const link = from.getByRole('button', { name: 'Go to the figure' });
+      await tabTo(link);
+      await keys.press('Enter');
+      await expect(link).not.toBeFocused();
+    },
+  };
+}

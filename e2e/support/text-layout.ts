@@ -1,0 +1,169 @@
+// Finds unreadable text in a figure: overlapping glyphs and clipped text. Use it while playback is paused.
+import type { Locator } from '@playwright/test';
+
+/** Returns each overlapping pair with its text and position. Runs in the page. */
+function scanOverlaps(root: Element): string[] {
+  interface Box {
+    readonly left: number;
+    readonly top: number;
+    readonly right: number;
+    readonly bottom: number;
+  }
+  interface Fragment {
+    readonly text: string;
+    readonly box: Box;
+    /** The popover or sticky ancestor, which may legitimately cover other text. */
+    readonly layer: Element | null;
+    readonly isLine: boolean;
+  }
+  /** Tolerance in pixels, since glyphs have rounded edges. */
+  const TOLERANCE_PX = 1.5;
+  const EMPTY_BOX: Box = { left: 0, top: 0, right: 0, bottom: 0 };
+  const canvas = document.createElement('canvas').getContext('2d') as CanvasRenderingContext2D;
+
+  const intersect = (a: Box, b: Box): Box => ({
+    left: Math.max(a.left, b.left),
+    top: Math.max(a.top, b.top),
+    right: Math.min(a.right, b.right),
+    bottom: Math.min(a.bottom, b.bottom),
+  });
+  const hasArea = ({ left, top, right, bottom }: Box) =>
+    right - left > TOLERANCE_PX && bottom - top > TOLERANCE_PX;
+
+  /** Returns the screen rectangle of an SVG clip path. Figures only use axis-aligned rectangles. */
+  function getClipPathBox(element: SVGGraphicsElement, id: string): Box | null {
+    const clip = document.getElementById(id)?.querySelector('rect');
+    const matrix = element.getScreenCTM();
+    if (!clip || !matrix) return null;
+    const [x = 0, y = 0, width = 0, height = 0] = ['x', 'y', 'width', 'height'].map((name) =>
+      Number(clip.getAttribute(name)),
+    );
+    const from = new DOMPoint(x, y).matrixTransform(matrix);
+    const to = new DOMPoint(x + width, y + height).matrixTransform(matrix);
+    return { left: from.x, top: from.y, right: to.x, bottom: to.y };
+  }
+
+  /** Returns the rectangle to which an element clips its content, or null if it doesn't. */
+  function getClipBox(element: Element, { display, clipPath, overflow }: CSSStyleDeclaration): Box | null {
+    if (display === 'none' || clipPath.startsWith('inset(50%')) return EMPTY_BOX;
+    const [, id] = /url\("?#(.+?)"?\)/.exec(clipPath) ?? [];
+    if (id && element instanceof SVGGraphicsElement) return getClipPathBox(element, id);
+    const isClipping =
+      overflow !== 'visible' && (element instanceof HTMLElement || element instanceof SVGSVGElement);
+    return isClipping ? element.getBoundingClientRect() : null;
+  }
+
+  /** Returns the glyph bounds of a line, from the highest ascender to the lowest descender. */
+  function getGlyphBox(
+    text: string,
+    line: DOMRect,
+    { fontWeight, fontSize, fontFamily }: CSSStyleDeclaration,
+  ): Box {
+    canvas.font = `${fontWeight} ${fontSize} ${fontFamily}`;
+    const metrics = canvas.measureText(text);
+    const scale = line.height / (metrics.fontBoundingBoxAscent + metrics.fontBoundingBoxDescent);
+    const baseline = line.top + metrics.fontBoundingBoxAscent * scale;
+    const top = baseline - metrics.actualBoundingBoxAscent * scale;
+    return {
+      left: line.left,
+      top,
+      right: line.right,
+      bottom: baseline + metrics.actualBoundingBoxDescent * scale,
+    };
+  }
+
+  type Viewport = { readonly visibleBox: Box; readonly layer: Element | null };
+  const viewports = new Map<Element | null, Viewport>();
+  viewports.set(root.parentElement, {
+    visibleBox: { left: -1e9, top: -1e9, right: 1e9, bottom: 1e9 },
+    layer: null,
+  });
+
+  /** Returns the region left visible by an element and its ancestors. Memoized. */
+  function getViewport(element: Element): Viewport {
+    const cached = viewports.get(element);
+    if (cached) return cached;
+    const { visibleBox, layer } = getViewport(element.parentElement as Element);
+    const style = getComputedStyle(element);
+    const isLayer = /fixed|sticky/.test(style.position) || element.matches('[popover], dialog');
+    const view = {
+      visibleBox: intersect(visibleBox, getClipBox(element, style) ?? visibleBox),
+      layer: isLayer ? element : layer,
+    };
+    viewports.set(element, view);
+    return view;
+  }
+
+  function getFragments(node: Text): Fragment[] {
+    const element = node.parentElement as Element;
+    const isVisible = element.checkVisibility({ visibilityProperty: true, opacityProperty: true });
+    if (!node.data.trim() || !isVisible) return [];
+    const { visibleBox, layer } = getViewport(element);
+    if (!hasArea(visibleBox)) return [];
+    const range = document.createRange();
+    range.selectNodeContents(node);
+    return [...range.getClientRects()]
+      .map((line) => intersect(visibleBox, getGlyphBox(node.data, line, getComputedStyle(element))))
+      .filter(hasArea)
+      .map((box) => ({ text: `“${node.data.trim()}”`, box, layer, isLine: false }));
+  }
+
+  const fragments: Fragment[] = [];
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT | NodeFilter.SHOW_ELEMENT);
+  while (walker.nextNode()) {
+    const node = walker.currentNode;
+    if (node instanceof Text) fragments.push(...getFragments(node));
+    else if (node instanceof SVGElement && node.matches('[data-now]')) {
+      const { left, top, bottom } = node.getBoundingClientRect();
+      const box = { left: left - 1, top, right: left + 1, bottom };
+      fragments.push({ text: 'the playhead', box, layer: null, isLine: true });
+    }
+  }
+  const formatFragment = ({ text, box: { left, top, right, bottom } }: Fragment) =>
+    `${text} (${Math.round(right - left)} × ${Math.round(bottom - top)} at ${Math.round(left)}, ${Math.round(top)})`;
+  /** The same text drawn twice at one position, in two colours, is not an overlap. */
+  const isSame = (a: Fragment, b: Fragment) =>
+    a.text === b.text && Math.abs(a.box.left - b.box.left) < 1 && Math.abs(a.box.top - b.box.top) < 1;
+  return fragments.flatMap((a, i) =>
+    fragments
+      .slice(i + 1)
+      // Text drawn after a line has a halo that hides the line.
+      .filter((b) => !a.isLine && a.layer === b.layer && hasArea(intersect(a.box, b.box)) && !isSame(a, b))
+      .map((b) => `${formatFragment(a)} and ${formatFragment(b)}`),
+  );
+}
+
+export const findOverlaps = (element: Locator): Promise<string[]> => element.evaluate(scanOverlaps);
+
+/**
+ * Finds scrolling containers and clipped HTML text. SVG text is skipped, since the timeline reveals it
+ * gradually. Runs in the page.
+ */
+function scanClippedText(root: Element): string[] {
+  /** A line box is taller than its glyphs. */
+  const TOLERANCE_PX = 3;
+  const found: string[] = [];
+  for (const box of [root, ...root.querySelectorAll('*')]) {
+    if (!(box instanceof HTMLElement) || box.clientWidth < 2) continue;
+    const { overflow } = getComputedStyle(box);
+    if (overflow === 'visible') continue;
+    const overflowPx = Math.max(box.scrollWidth - box.clientWidth, box.scrollHeight - box.clientHeight);
+    if (/auto|scroll/.test(overflow) && overflowPx > 1) found.push(`scrolls: ${box.innerText.slice(0, 40)}`);
+    const { left, top, right, bottom } = box.getBoundingClientRect();
+    const texts = document.createTreeWalker(box, NodeFilter.SHOW_TEXT);
+    while (texts.nextNode()) {
+      const { parentElement: parent, data } = texts.currentNode as Text;
+      if (!data.trim() || !parent?.checkVisibility({ visibilityProperty: true })) continue;
+      if (parent.closest('svg, .visually-hidden') || parent.offsetWidth < 2) continue;
+      const range = document.createRange();
+      range.selectNodeContents(texts.currentNode);
+      const textRect = range.getBoundingClientRect();
+      const isClippedSideways = Math.max(left - textRect.left, textRect.right - right) > 1;
+      if (isClippedSideways || Math.max(top - textRect.top, textRect.bottom - bottom) > TOLERANCE_PX)
+        found.push(`cut off: ${data}`);
+    }
+  }
+  return found;
+}
+
+export const findClippedText = (parent: Locator): Promise<string[]> => parent.evaluate(scanClippedText);

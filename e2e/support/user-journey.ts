@@ -1,0 +1,121 @@
+// The steps of a new user's journey through lesson 1, from the home page to a shared link.
+import { expect, type Locator, type Page } from '@playwright/test';
+import {
+  button,
+  cutLinkOnHomePage,
+  duplicateRequest,
+  expectPredictionFeedback,
+  lessonFigure,
+  message,
+  openPanel,
+  part,
+  playStory,
+  predictIncorrectly,
+  readFigureState,
+  result,
+  seekToEnd,
+  waitForPage,
+  waitForShell,
+} from './actions';
+import type { InputDriver } from './input-driver';
+import { completeQuiz } from './quiz';
+
+type Action = (figure: Locator, input: InputDriver) => Promise<void>;
+
+/** Selects the second option of a select under "More settings". */
+const changeSetting =
+  (name: string): Action =>
+  async (figure) => {
+    const drawer = await openPanel(figure, 'More settings');
+    await drawer.getByLabel(name).selectOption({ index: 1 });
+  };
+const loseReplies: Action = (figure, input) =>
+  input.maximize(figure.getByRole('slider', { name: 'Replies lost', exact: true }));
+const dropRequest: Action = (figure, input) => input.drop(message(figure, 'charge 1 '));
+
+/** Each reachable cell of lesson 1's outcome table, with the actions that lead to it. */
+const runs: readonly { readonly cell: string; readonly actions: readonly Action[] }[] = [
+  { cell: 'time-out, 0 charges', actions: [dropRequest] },
+  { cell: 'time-out, 1 charge', actions: [loseReplies] },
+  { cell: 'time-out, 2 charges', actions: [duplicateRequest, loseReplies] },
+  { cell: 'receipt, 1 charge', actions: [] },
+  { cell: 'receipt, 2 charges', actions: [duplicateRequest] },
+  { cell: 'error reply, 0 charges', actions: [changeSetting('Account')] },
+  { cell: 'error reply, 1 charge', actions: [changeSetting('Receipt printer')] },
+  { cell: 'error reply, 2 charges', actions: [duplicateRequest, changeSetting('Receipt printer')] },
+];
+
+async function fillOutcomeTable(page: Page, input: InputDriver): Promise<void> {
+  const challenge = part(page, 'puzzle');
+  const table = challenge.getByRole('table', { name: 'What your runs have shown so far' });
+  const figure = lessonFigure(page);
+  for (const { cell, actions } of runs) {
+    await input.press(button(challenge, 'New run'));
+    await input.focusFigure(challenge);
+    for (const action of actions) await action(figure, input);
+    await seekToEnd(figure, input);
+    await expect(button(table, `Play again the run that ended in ${cell}`), cell).toHaveCount(1);
+  }
+  // Mark the unreachable cell as impossible.
+  await input.press(button(table, 'Say that no run can end in receipt, 0 charges'));
+  await expect(challenge).toContainText('Done, without a hint.');
+}
+
+const expectLessonDone = (page: Page) => expect(page.getByText('Lesson 1 · done')).toBeVisible();
+
+export async function completeLesson(page: Page, input: InputDriver): Promise<void> {
+  await cutLinkOnHomePage(page, input);
+  await input.press(page.getByRole('link', { name: /^Start with lesson 1/ }));
+  await expect(page).toHaveURL(/\/learn\/neither\/$/);
+  await expect(page.getByRole('heading', { level: 1, name: 'Succeed, throw, or neither' })).toBeFocused();
+
+  const figure = lessonFigure(page);
+  await seekToEnd(figure, input);
+  await expect(result(figure)).toHaveText('Charged once, and the browser has the receipt.');
+  await input.maximize(figure.getByRole('slider', { name: 'Requests lost' }));
+  await seekToEnd(figure, input);
+  await expect(result(figure)).toHaveText('Nothing was charged. The browser doesn’t know.');
+  await predictIncorrectly(page, input);
+  await playStory(page, input);
+  await expectPredictionFeedback(page);
+  await fillOutcomeTable(page, input);
+  await completeQuiz(page, input);
+  await expectLessonDone(page);
+}
+
+export async function expectProgressRestored(page: Page): Promise<void> {
+  await page.reload();
+  // A lesson with saved progress hydrates without an interaction.
+  await waitForShell(page);
+  const prediction = part(page, 'bet');
+  await expect(prediction.getByText('Your prediction is locked. You were certain.')).toBeVisible();
+  await expect(prediction.getByRole('radio', { name: 'Not at all' })).toBeChecked();
+  await expectPredictionFeedback(page);
+  await expect(part(page, 'puzzle').getByRole('button', { name: /^Play again the run/ })).toHaveCount(8);
+  await expect(part(page, 'puzzle')).toContainText('Done, without a hint.');
+  await expectLessonDone(page);
+}
+
+/** Changes the opening run and copies its link. Returns the link and the figure's state. */
+export async function copyRunLink(page: Page, input: InputDriver, copied: () => Promise<string>) {
+  const figure = lessonFigure(page);
+  await input.maximize(figure.getByRole('slider', { name: 'Replies lost' }));
+  await seekToEnd(figure, input);
+  await input.selectMenuItem(button(figure, 'Share'), 'Copy link');
+  await expect.poll(copied).toContain('/lab/#s=v1.');
+  const link = await copied();
+  expect(link.length, 'a link fits wherever links are pasted').toBeLessThan(2_000);
+  return { link, snapshot: await readFigureState(figure) };
+}
+
+export async function expectLinkOpens(
+  page: Page,
+  link: string,
+  snapshot: Awaited<ReturnType<typeof readFigureState>>,
+): Promise<Locator> {
+  await page.goto(link);
+  await waitForPage(page);
+  const figure = page.getByRole('figure', { name: 'One charge, one link' });
+  await expect.poll(() => readFigureState(figure)).toEqual(snapshot);
+  return figure;
+}

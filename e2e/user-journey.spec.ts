@@ -1,0 +1,42 @@
+// The main user journey, by pointer and by keyboard: complete lesson 1, come back, and share a run.
+
+import { waitForPage, waitForShell, watchClipboard } from './support/actions';
+import { expect, test } from './support/fixtures';
+import { keyboard, pointer } from './support/input-driver';
+import { completeLesson, copyRunLink, expectLinkOpens, expectProgressRestored } from './support/user-journey';
+
+test('a new user completes lesson 1 by pointer, returns and shares a run', {
+  tag: ['@smoke', '@firefox'],
+}, async ({ page, browser, monitor, baseURL }) => {
+  const input = pointer(page);
+  const copied = await watchClipboard(page);
+  await page.goto('');
+  await waitForShell(page);
+  await completeLesson(page, input);
+  await expectProgressRestored(page);
+  const { link, snapshot } = await copyRunLink(page, input, copied);
+  expect(snapshot.result).toBe('The card was charged. The browser doesn’t know.');
+
+  const recipientContext = await browser.newContext({ ...(baseURL ? { baseURL } : {}) });
+  monitor.add(recipientContext);
+  const recipientPage = await recipientContext.newPage();
+  await expectLinkOpens(recipientPage, link, snapshot);
+  // Opening a shared run does not count as progress.
+  await recipientPage.goto('learn/neither/');
+  await waitForPage(recipientPage);
+  await expect(recipientPage.getByText('Lesson 1', { exact: true })).toBeVisible();
+  await expect(recipientPage.getByText(/Your prediction is locked/)).toHaveCount(0);
+});
+
+test('a new user completes lesson 1 by keyboard, returns and copies a link', {
+  tag: ['@smoke', '@firefox'],
+}, async ({ page }) => {
+  const input = keyboard(page);
+  const copied = await watchClipboard(page);
+  await page.goto('');
+  await waitForShell(page);
+  await completeLesson(page, input);
+  await expectProgressRestored(page);
+  const { link, snapshot } = await copyRunLink(page, input, copied);
+  await expectLinkOpens(page, link, snapshot);
+});

@@ -1,0 +1,110 @@
+// @vitest-environment happy-dom
+import { beforeEach, expect, it, vi } from 'vitest';
+
+beforeEach(async () => {
+  document.documentElement.removeAttribute('data-ready');
+  document.body.innerHTML = '<header><button>Theme</button></header><main></main>';
+  vi.resetModules();
+  // @ts-expect-error: it is a classic script, not a module
+  await import('./queue-early-input.js');
+});
+
+function renderInMain<E extends HTMLElement>(html: string): E {
+  const main = document.querySelector('main') as HTMLElement;
+  main.innerHTML = html;
+  return main.firstElementChild as E;
+}
+
+const buttons = (html: string) =>
+  [...renderInMain(`<p>${html}</p>`).children] as [HTMLButtonElement, HTMLButtonElement];
+
+/** Simulates hydration: attaches the page's listeners and dispatches the event. */
+function hydrate(attachListeners: () => void): void {
+  attachListeners();
+  dispatchEvent(new Event('faultline:hydrated'));
+}
+
+it('queues a click, marks the button as busy and replays the click once', async () => {
+  const [cut, repair] = buttons('<button>Cut</button><button>Repair</button>');
+  const clicks: string[] = [];
+  for (const button of [cut, repair]) button.addEventListener('click', () => clicks.push(button.innerHTML));
+  for (const button of [cut, cut, repair, cut]) button.click();
+  expect(clicks).toEqual([]);
+  expect(cut.getAttribute('aria-busy')).toBe('true');
+  hydrate(() => {});
+  await vi.waitFor(() => expect(clicks).toEqual(['Cut', 'Repair']));
+  expect(cut.hasAttribute('aria-busy')).toBe(false);
+  cut.click();
+  expect(clicks).toEqual(['Cut', 'Repair', 'Cut']);
+});
+
+it('ignores clicks on disabled buttons', async () => {
+  const [play, step] = buttons('<button aria-disabled="true">Play</button><button>Step</button>');
+  const clicks: string[] = [];
+  for (const button of [play, step]) {
+    button.click();
+    button.addEventListener('click', () => clicks.push(button.innerHTML));
+  }
+  expect(play.hasAttribute('aria-busy')).toBe(false);
+  hydrate(() => {});
+  await vi.waitFor(() => expect(clicks).toEqual(['Step']));
+});
+
+it('does not intercept native links', () => {
+  const link = renderInMain<HTMLAnchorElement>('<a href="#there">There</a>');
+  const followed = vi.fn();
+  link.addEventListener('click', followed);
+  link.click();
+  expect(followed).toHaveBeenCalledTimes(1);
+});
+
+it('does not queue clicks on the hydrated shell', () => {
+  document.documentElement.dataset.ready = '';
+  const theme = document.querySelector('header button') as HTMLButtonElement;
+  const onClick = vi.fn();
+  theme.addEventListener('click', onClick);
+  theme.click();
+  expect(onClick).toHaveBeenCalledTimes(1);
+});
+
+it('drops a queued click if its button was removed', async () => {
+  const button = renderInMain<HTMLButtonElement>('<button>Cut</button>');
+  const cut = vi.fn();
+  button.addEventListener('click', cut);
+  button.click();
+  const other = document.querySelector('header button') as HTMLButtonElement;
+  other.click();
+  const onClick = vi.fn();
+  other.addEventListener('click', onClick);
+  hydrate(() => button.remove());
+  await vi.waitFor(() => expect(onClick).toHaveBeenCalled());
+  expect(cut).not.toHaveBeenCalled();
+});
+
+it('replays a checkbox change', async () => {
+  const box = renderInMain<HTMLInputElement>('<input type="checkbox">');
+  box.click();
+  expect(box.checked).toBe(true);
+  const changes: boolean[] = [];
+  hydrate(() => box.addEventListener('change', () => changes.push(box.checked)));
+  await vi.waitFor(() => expect(changes).toEqual([true]));
+});
+
+it('queues keys pressed in a figure, but not in a text field', async () => {
+  const figure = renderInMain('<figure><button>Node</button><input></figure>');
+  const keys: string[] = [];
+  const listen = () => figure.addEventListener('keydown', ({ key }) => keys.push(key));
+  for (const item of figure.children) {
+    item.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true, cancelable: true }));
+  }
+  hydrate(listen);
+  await vi.waitFor(() => expect(keys).toEqual(['ArrowRight']));
+});
+
+it('reports the first interaction once', () => {
+  const onInteraction = vi.fn();
+  addEventListener('faultline:interaction', onInteraction);
+  document.body.dispatchEvent(new Event('focusin', { bubbles: true }));
+  document.body.dispatchEvent(new Event('focusin', { bubbles: true }));
+  expect(onInteraction).toHaveBeenCalledTimes(1);
+});

@@ -1,0 +1,29 @@
+import { describe, expect, it } from 'vitest';
+import { curriculum } from '#/course/curriculum';
+import { buildOutline } from './course-outline';
+
+const neither = { slug: 'neither', number: 1, term: 'T', title: 'Written', minutes: 20, part: 0 };
+
+describe('buildOutline', () => {
+  it('lists every planned lesson, and marks only existing ones as available', () => {
+    const lessons = buildOutline(curriculum, [neither]).flatMap((part) => part.lessons);
+    expect(lessons).toHaveLength(38);
+    expect(lessons.filter((lesson) => lesson.state === 'available').map((lesson) => lesson.slug)).toEqual([
+      'neither',
+    ]);
+    expect(lessons.map((lesson) => lesson.number)).toEqual(Array.from({ length: 38 }, (_, i) => i + 1));
+  });
+
+  it("prefers a lesson's front matter to the curriculum", () => {
+    const [first] = buildOutline(curriculum, [neither])[0]?.lessons ?? [];
+    expect(first).toMatchObject({ term: 'T', title: 'Written', minutes: 20 });
+  });
+
+  it('includes a lesson that is not in the curriculum', () => {
+    const extra = { ...neither, slug: 'extra', number: 39, part: 7 };
+    expect(buildOutline(curriculum, [extra]).at(-1)?.lessons.at(-1)).toMatchObject({
+      slug: 'extra',
+      state: 'available',
+    });
+  });
+});

@@ -1,0 +1,85 @@
+import { type ReactElement, Suspense, use, useEffect } from 'react';
+import { getLessonStatus, getProgressStore } from '#/lesson';
+import type { Route } from './router';
+
+const HYDRATION_TIMEOUT_MS = 3_000;
+
+/** Marks the whole page as interactive, which replays the input that `boot/queue-early-input.js` has queued. */
+export function markHydrated(): void {
+  document.documentElement.dataset.hydrated = '';
+  dispatchEvent(new Event('faultline:hydrated'));
+}
+
+/** Resolves when the whole page has hydrated, or after a timeout. */
+export function waitForHydration(): Promise<void> {
+  return new Promise((resolve) => {
+    if ('hydrated' in document.documentElement.dataset) return resolve();
+    addEventListener('faultline:hydrated', () => resolve(), { once: true });
+    setTimeout(resolve, HYDRATION_TIMEOUT_MS);
+  });
+}
+
+interface Props {
+  /** Pass a promise only for prerendered content, because there is no fallback. */
+  content: ReactElement | Promise<ReactElement>;
+}
+
+/** Hydrates prerendered content once its code has loaded. Until then, React leaves the server's HTML in place. */
+export function Deferred({ content }: Props) {
+  return (
+    <Suspense>
+      <Content content={content} />
+    </Suspense>
+  );
+}
+
+function Content({ content }: Props) {
+  const element = content instanceof Promise ? use(content) : content;
+  useEffect(markHydrated, []);
+  return element;
+}
+
+/** Resolves on the first interaction, for a URL with a hash, or if the lesson has saved progress. */
+export function waitForInteraction(route: Route): Promise<unknown> {
+  if (location.hash !== '' || 'interacted' in document.documentElement.dataset) return Promise.resolve();
+  const interaction = new Promise((resolve) =>
+    addEventListener('faultline:interaction', resolve, { once: true }),
+  );
+  return route.page === 'lesson'
+    ? Promise.race([interaction, waitForSavedProgress(route.slug)])
+    : interaction;
+}
+
+function waitForSavedProgress(slug: string): Promise<void> {
+  return new Promise((resolve) => {
+    const store = getProgressStore();
+    void store.ready.then(() => {
+      if (getLessonStatus(store.getLesson(slug)) !== 'new') resolve();
+    });
+  });
+}
+
+/**
+ * Retries `load` after a failure, on the next interaction or when the browser is back online. Reloads the
+ * page after a second failure, since some browsers cache failed imports and an update may have removed the
+ * chunk.
+ */
+export async function loadWithRetry<T>(load: () => Promise<T>): Promise<T> {
+  for (let failures = 0; ; failures++) {
+    try {
+      return await load();
+    } catch {
+      if (failures > 0 && (await isServerReachable())) location.reload();
+      await new Promise((resolve) => {
+        for (const type of ['pointerdown', 'keydown', 'online'])
+          addEventListener(type, resolve, { once: true });
+      });
+    }
+  }
+}
+
+const isServerReachable = (): Promise<boolean> =>
+  fetch(location.href).then(
+    ({ ok }) => ok,
+    () => false,
+  );

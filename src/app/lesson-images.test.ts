@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { renderLessonImages } from './lesson-images';
+
+const stripTags = (svg = '') => svg.replaceAll(/<[^>]+>/g, ' ');
+
+test('renders an image of the opening and of each story step', async () => {
+  const images = await renderLessonImages('neither');
+  expect(images.map(({ name }) => name)).toEqual([
+    'opening.svg',
+    'step-1.svg',
+    'step-2.svg',
+    'step-3.svg',
+    'step-4.svg',
+  ]);
+  const [opening, , charged, lost] = images.map(({ svg }) => stripTags(svg));
+  expect(opening).toContain('charge 10');
+  expect(charged).toContain('1 charge');
+  expect(charged).not.toContain('receipt lost');
+  expect(lost).toContain('receipt lost');
+});
+
+test("uses the scenario's label for a call, also if its outcome is unknown", async () => {
+  const last = stripTags((await renderLessonImages('cap')).at(-1)?.svg);
+  expect(last).toContain('wants 60: unknown');
+  expect(last).not.toMatch(/\bcas\b/);
+});
+
+test('includes the load chart of a lesson about load', async () => {
+  const last = (await renderLessonImages('cascading')).at(-1);
+  expect(last?.svg).toContain('data-chart="rate"');
+});
+
+test('includes the map only for a scenario that has one', async () => {
+  const land = /class="[^"]*land[^"]*"[^>]*><path/;
+  expect((await renderLessonImages('latency-is-zero'))[0]?.svg).toMatch(land);
+  expect((await renderLessonImages('neither'))[0]?.svg).not.toMatch(land);
+});
+
+test('throws for an unknown lesson', async () => {
+  await expect(renderLessonImages('nowhere')).rejects.toThrow('There is no lesson called nowhere.');
+});

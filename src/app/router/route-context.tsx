@@ -1,0 +1,58 @@
+/** Gives components access to the current location. */
+
+import type { AnchorHTMLAttributes } from 'react';
+import { createContext, useContext, useEffect, useSyncExternalStore } from 'react';
+import { hrefTo } from './route';
+
+export interface RouteContextValue {
+  /** The path relative to the base, such as 'learn/neither/'. */
+  path: string;
+  /** Navigates to a path such as '/lab/'. Does nothing during prerendering. */
+  navigate(to: string): void;
+}
+
+export const RouteContext = createContext<RouteContextValue>({ path: '', navigate: () => {} });
+
+export function useRouteContext(): RouteContextValue {
+  return useContext(RouteContext);
+}
+
+interface Props extends Omit<AnchorHTMLAttributes<HTMLAnchorElement>, 'href'> {
+  /** A path from the base, with a trailing slash: `/learn/neither/`. */
+  to: string;
+}
+
+/**
+ * An internal link. It renders a plain anchor with a relative href, and the router intercepts clicks on any
+ * such anchor.
+ */
+export function Link({ to, ...rest }: Props) {
+  const { path } = useRouteContext();
+  return <a href={hrefTo(path, to)} {...rest} />;
+}
+
+function subscribe(listener: () => void): () => void {
+  addEventListener('popstate', listener);
+  addEventListener('hashchange', listener);
+  return () => {
+    removeEventListener('popstate', listener);
+    removeEventListener('hashchange', listener);
+  };
+}
+
+const getServerSnapshot = () => '';
+
+/** Returns `location.search`. It is empty on the server and in the first render. */
+export function useSearch(): string {
+  return useSyncExternalStore(subscribe, () => location.search, getServerSnapshot);
+}
+
+/** Returns `location.hash`. It is empty on the server and in the first render. */
+export function useHash(): string {
+  const hash = useSyncExternalStore(subscribe, () => location.hash, getServerSnapshot);
+  useEffect(() => {
+    // The page now renders the run in the hash, so stop hiding the figure; see page.css.
+    if (hash === location.hash) delete document.documentElement.dataset.pendingRun;
+  }, [hash]);
+  return hash;
+}

@@ -1,0 +1,175 @@
+/** Knobs and message styles shared by the pizza scenarios. */
+
+import { orders } from './defaults';
+
+type Link = { readonly from: string; readonly to: string };
+
+/** For scenarios with an address book. */
+export const addressKinds = {
+  ...orders.kinds,
+  where: { short: '?', shape: 'diamond', label: 'question for the address' },
+  here: { short: 'ADR', shape: 'diamond', label: 'address' },
+  'wrong address': { short: 'NO', shape: 'circle', label: '“no pizza here”' },
+} as const;
+
+/** For scenarios with a router. */
+export const handshakeKinds = {
+  ...orders.kinds,
+  hello: { short: 'HI', shape: 'diamond', label: 'hello' },
+  certificate: { short: 'CRT', shape: 'hexagon', label: 'certificate' },
+} as const;
+
+const seconds = (min: number, max: number, step = 1) => ({ unit: 's', min, max, step }) as const;
+const ms = (min: number, max: number, step = 10) => ({ unit: 'ms', min, max, step }) as const;
+
+export const lossKnob = (links: readonly Link[]) =>
+  ({
+    id: 'lost',
+    label: 'Messages lost',
+    bind: { rule: 'loss', links, scale: 0.01 },
+    kind: { unit: '%', min: 0, max: 60, step: 5 },
+    default: 30,
+  }) as const;
+
+export const timeoutKnob = {
+  id: 'timeout',
+  label: 'Timeout',
+  help: 'How long an app waits for a confirmation before it reports a failure.',
+  bind: { param: 'timeoutUs', scale: 1000 },
+  kind: ms(10, 5000),
+  default: 500,
+} as const;
+
+export const repeatAfterKnob = {
+  ...timeoutKnob,
+  id: 'repeat-after',
+  label: 'Repeat after',
+  help: 'How long the app waits for a confirmation before it sends the order again.',
+  kind: ms(20, 500),
+  default: 150,
+} as const;
+
+export const sendModeKnob = {
+  id: 'sends',
+  label: 'App sends',
+  bind: { param: 'sends' },
+  kind: [
+    { value: 'once', label: 'once' },
+    { value: 'until confirmed', label: 'until confirmed' },
+  ],
+  default: 'until confirmed',
+} as const;
+
+export const deduplicationKnob = {
+  id: 'memory',
+  label: 'Kitchen remembers',
+  help: 'If it remembers order numbers, it confirms a repeated order without baking it again.',
+  bind: { param: 'memory' },
+  kind: [
+    { value: 'never', label: 'nothing' },
+    { value: 'with the work', label: 'order numbers' },
+  ],
+  default: 'never',
+} as const;
+
+export const encryptKnob = {
+  id: 'encrypt',
+  label: 'Encrypt',
+  help: 'Nobody on the way can read the order.',
+  bind: { param: 'encrypts' },
+  kind: 'switch',
+  default: true,
+} as const;
+
+export const sealKnob = {
+  id: 'seal',
+  label: 'Seal',
+  help: 'The kitchen throws an order away if somebody has changed it.',
+  bind: { param: 'seals' },
+  kind: 'switch',
+  default: false,
+} as const;
+
+export const certificateKnob = {
+  id: 'certificate',
+  label: 'Check the certificate',
+  help: 'The phone orders only from a server that can prove it is Sam’s shop.',
+  bind: { param: 'checksCertificate' },
+  kind: 'switch',
+  default: false,
+} as const;
+
+export const attackKnob = {
+  id: 'attack',
+  label: 'Your router',
+  bind: { param: 'attack' },
+  kind: [
+    { value: 'none', label: 'passes orders on' },
+    { value: 'read', label: 'reads them' },
+    { value: 'flip', label: 'flips one bit' },
+    { value: 'pose', label: 'poses as the shop' },
+    { value: 'copy', label: 'sends a copy too' },
+    { value: 'copy with another number', label: 'sends a copy with another number' },
+    { value: 'each in turn', label: 'reads, flips, then poses' },
+  ],
+  default: 'none',
+  advanced: true,
+} as const;
+
+export const addressTtlKnob = {
+  id: 'address-kept',
+  label: 'Phones keep an address',
+  help: 'How long a phone uses an address before it asks the address book again.',
+  bind: { param: 'addressKeptUs', scale: 1_000_000 },
+  kind: seconds(0, 60),
+  default: 30,
+} as const;
+
+export const gracePeriodKnob = {
+  id: 'stays-open',
+  label: 'Old kitchen stays open',
+  help: 'How long it still bakes after the move.',
+  bind: { param: 'staysOpenUs', scale: 1_000_000 },
+  kind: seconds(0, 60),
+  default: 0,
+} as const;
+
+export const repeatLookupKnob = {
+  id: 'asks-again',
+  label: 'Look up again after a wrong order',
+  bind: { param: 'asksAgain' },
+  kind: 'switch',
+  default: false,
+  advanced: true,
+} as const;
+
+/** `id` is the ID of a `deploy` operation in the scenario's workload. */
+export const deployTimeKnob = (id: string, label: string, at: number) =>
+  ({
+    id,
+    label,
+    bind: { scripted: id, adjusts: 'start', scale: 1_000_000 },
+    kind: seconds(0, 12, 0.25),
+    default: at,
+  }) as const;
+
+export const dualReadKnob = {
+  id: 'reads-both',
+  label: 'Kitchen reads both names',
+  help: 'How long it still understands the old name after it has learned the new one.',
+  bind: { param: 'readsBothUs', scale: 1_000_000 },
+  kind: seconds(0, 10, 0.25),
+  default: 0,
+} as const;
+
+export const timeoutModeKnob = {
+  id: 'patience',
+  label: 'Each app’s timeout',
+  help: 'An app can measure how long confirmations take on its own link, and wait a little longer than that.',
+  bind: { param: 'patience' },
+  kind: [
+    { value: 'fixed', label: 'the same for all' },
+    { value: 'learned', label: 'learned from its link' },
+  ],
+  default: 'fixed',
+} as const;

@@ -1,0 +1,91 @@
+/** A pizza chain replicates its price across three cities. Latencies are constant to make runs predictable. */
+
+import {
+  bothWays,
+  constantLatency,
+  cut,
+  heal,
+  invoke,
+  latency,
+  link,
+  ms,
+  param,
+  range,
+  second,
+  slider,
+} from '#/course/author';
+import { price } from '../defaults';
+
+const WRITE_AT_US = 10_000;
+
+const clientLink = constantLatency(10 * ms);
+
+/** Reads the price shortly after the write completes. */
+const readAfterWrite = (node: string) => ({
+  when: { type: 'completed', op: 'leo-saves' } as const,
+  afterUs: 20 * ms,
+  command: invoke(node, 'read'),
+});
+
+export const geoReplicas = {
+  ...price,
+  seed: 1,
+  nodes: [
+    { id: 'ann', role: 'client', label: 'Ann', x: 8, y: 20 },
+    { id: 'york', role: 'replica', label: 'New York', x: 28, y: 20 },
+    { id: 'dublin', role: 'replica', label: 'Dublin', x: 72, y: 20 },
+    { id: 'bob', role: 'client', label: 'Bob', x: 92, y: 20 },
+    { id: 'singapore', role: 'replica', label: 'Singapore', x: 50, y: 88 },
+    { id: 'leo', role: 'client', label: 'Leo', x: 80, y: 88 },
+  ],
+  links: [
+    link('ann', 'york', clientLink),
+    link('bob', 'dublin', clientLink),
+    link('leo', 'singapore', clientLink),
+    link('york', 'dublin', constantLatency(40 * ms)),
+    link('dublin', 'singapore', constantLatency(90 * ms)),
+    link('york', 'singapore', constantLatency(110 * ms)),
+  ],
+  params: { giveUpUs: 0, timeoutUs: 0, resendUs: 0 },
+  durable: { ann: { home: 'york' }, bob: { home: 'dublin' }, leo: { home: 'singapore' } },
+  workload: [{ id: 'leo-saves', at: WRITE_AT_US, node: 'leo', op: { f: 'write', value: '$12' } }],
+  script: [readAfterWrite('bob'), readAfterWrite('ann')],
+  stop: { atUs: 4 * second },
+  knobs: [
+    slider('save', 'Copies to save', param('writeCopies'), range(1, 3, 1), {
+      help: 'How many copies must have the new price before Leo hears “saved”.',
+      default: 1,
+    }),
+    slider('look', 'Copies to read', param('readCopies'), range(1, 3, 1), {
+      help: 'When a customer looks at the price, the nearest server asks this many copies. The latest price counts.',
+      default: 1,
+    }),
+    slider('link', 'Singapore–NY', latency(bothWays('singapore', 'york')), range(110, 500, 10, 'ms'), {
+      help: 'How long a message between Singapore and New York takes.',
+      default: 110,
+    }),
+  ],
+  actions: [
+    { id: 'ann', label: 'Ann looks again', command: invoke('ann', 'read') },
+    {
+      id: 'cut',
+      label: 'Cut New York off',
+      command: cut([...bothWays('singapore', 'york'), ...bothWays('dublin', 'york')]),
+      undo: 'mend',
+    },
+    {
+      id: 'mend',
+      label: 'Repair the network',
+      command: heal([...bothWays('singapore', 'york'), ...bothWays('dublin', 'york')]),
+    },
+  ],
+  moments: { saved: { label: 'Leo hears that it is saved', when: { type: 'completed', op: 'leo-saves' } } },
+  results: {
+    unchanged: 'A pizza costs $10 everywhere.',
+    saving: 'Leo is waiting for “saved”.',
+    saved: 'Leo waited for {saved} ms. The new price is saved.',
+    looking: 'Bob and Ann are waiting for the price.',
+    old: '{old} of {views} customers saw $10 within {looked} ms. Leo waited {saved} ms.',
+    fresh: 'All customers saw $12 within {looked} ms. Leo waited {saved} ms.',
+  },
+} as const;

@@ -1,0 +1,89 @@
+/** The topology and knobs shared by the register scenarios: three replicas, with Alice at A and Bob at B. */
+
+import { bothWays, faults, link, networkFaults, nodeFaults } from '#/course/author';
+
+const replicaLinks = [...bothWays('A', 'B'), ...bothWays('A', 'C'), ...bothWays('B', 'C')];
+/** The links that isolate A and its client. */
+export const partitionLinks = [...bothWays('A', 'B'), ...bothWays('A', 'C')];
+
+export const threeReplicas = {
+  nodes: [
+    { id: 'A', role: 'replica', x: 36, y: 30 },
+    { id: 'B', role: 'replica', x: 62, y: 50 },
+    { id: 'C', role: 'replica', x: 36, y: 78 },
+    { id: 'alice', role: 'client', x: 11, y: 30 },
+    { id: 'bob', role: 'client', x: 90, y: 50 },
+  ],
+  links: [link('alice', 'A'), link('bob', 'B'), link('A', 'B'), link('A', 'C'), link('B', 'C')],
+  params: { giveUpUs: 500_000 },
+  durable: { alice: { home: 'A' }, bob: { home: 'B' } },
+  faults: faults(networkFaults, nodeFaults, 'clock', 'set', 'invoke'),
+  kinds: {
+    read: { short: 'R?', shape: 'square', label: 'read' },
+    write: { short: 'W', shape: 'square', label: 'write' },
+    cas: { short: 'CAS', shape: 'square', label: 'compare-and-set' },
+    forward: { short: 'FWD', shape: 'square', label: 'forwarded call' },
+    answer: { short: 'ANS', shape: 'circle', label: 'answer' },
+    refusal: { short: 'NO', shape: 'circle', label: 'refusal' },
+    replicate: { short: 'REP', shape: 'diamond', label: 'replication message' },
+    replicated: { short: 'ACK', shape: 'circle', label: 'replication acknowledgement' },
+    query: { short: 'Q', shape: 'hexagon', label: 'read request' },
+    value: { short: 'VAL', shape: 'circle', label: 'read reply' },
+    store: { short: 'PUT', shape: 'diamond', label: 'write request' },
+    stored: { short: 'HAS', shape: 'circle', label: 'write reply' },
+  },
+  explore: {
+    depth: 60,
+    states: 200_000,
+    // No timeouts and no resends, so a call that is unanswered at the end stays unanswered.
+    params: { timeoutUs: 0, giveUpUs: 0, resendUs: 0 },
+  },
+};
+
+export const knobs = {
+  policy: {
+    id: 'policy',
+    label: 'Who may answer',
+    bind: { param: 'policy' },
+    kind: [
+      { value: 'leader', label: 'one leader' },
+      { value: 'majority', label: 'a majority' },
+      { value: 'available', label: 'any replica' },
+    ],
+    default: 'leader',
+  },
+  latency: {
+    id: 'latency',
+    label: 'Latency between replicas',
+    bind: { latency: 'uniform', links: replicaLinks, scale: 1000 },
+    kind: { unit: 'ms', min: 2, max: 400, step: 2 },
+    default: 80,
+  },
+  loss: {
+    id: 'loss',
+    label: 'Lost between replicas',
+    bind: { rule: 'loss', links: replicaLinks, scale: 0.01 },
+    kind: { unit: '%', min: 0, max: 100, step: 5 },
+    default: 0,
+  },
+  merge: {
+    id: 'merge',
+    label: 'Conflicting writes',
+    help: 'If any replica may answer: what happens to values written on both sides.',
+    bind: { param: 'merge' },
+    kind: [
+      { value: 'last writer wins', label: 'last writer wins' },
+      { value: 'siblings', label: 'keep both' },
+    ],
+    default: 'last writer wins',
+    advanced: true,
+  },
+  timeout: {
+    id: 'timeout',
+    label: 'Clients wait',
+    bind: { param: 'timeoutUs', scale: 1000 },
+    kind: { unit: 'ms', min: 20, max: 2000, step: 20 },
+    default: 1200,
+    advanced: true,
+  },
+};

@@ -1,0 +1,72 @@
+/** A hundred phones lose their connection at the same moment and all reconnect. */
+
+import {
+  choice,
+  constantLatency,
+  durationOf,
+  faults,
+  link,
+  ms,
+  nodeFaults,
+  param,
+  range,
+  second,
+  set,
+  slider,
+} from '#/course/author';
+import { service } from '../defaults';
+
+export const reconnectStorm = {
+  ...service,
+  seed: 24,
+  nodes: [
+    { id: 'phones', role: 'client', x: 18, y: 50 },
+    { id: 'service', role: 'service', x: 82, y: 50 },
+  ],
+  links: [link('phones', 'service', constantLatency(5 * ms))],
+  params: {
+    callsPerSecond: 0,
+    workers: 1,
+    workUs: 10_000,
+    workShape: 'constant',
+    room: 10,
+    timeoutUs: 5_000_000,
+    retries: 2_000,
+    retryCapUs: 1_600_000,
+  },
+  workload: [{ id: 'reconnect', at: 200 * ms, node: 'phones', op: { f: 'reconnect' } }],
+  stop: { atUs: 12 * second },
+  script: [
+    {
+      id: 'service-down',
+      at: 200 * ms,
+      durationUs: 0,
+      command: set('refusesAll', true),
+      endCommand: set('refusesAll', false),
+    },
+  ],
+  faults: faults(nodeFaults, 'cut', 'mend', 'rule', 'set', 'invoke'),
+  knobs: [
+    choice('wait', 'Wait', param('backOff'), {
+      options: { fixed: 'fixed', exponential: 'doubling', 'full jitter': 'random' },
+      help: 'How long a phone waits before it tries again.',
+      default: 'exponential',
+    }),
+    slider('first-wait', 'First wait', param('retryPauseUs'), range(100, 800, 100, 'ms'), {
+      help: 'How long a phone waits before its second try.',
+      default: 200,
+    }),
+    slider('phones', 'Phones', param('users'), range(10, 150, 10), { default: 100 }),
+    slider('down', 'Service down', durationOf('service-down'), range(0, 5, 1, 's'), {
+      help: 'How long the service rejects every call.',
+      default: 0,
+    }),
+  ],
+  actions: [],
+  kinds: {
+    request: { short: 'REQ', shape: 'square', label: 'call' },
+    answer: { short: 'ANS', shape: 'circle', label: 'answer' },
+    refusal: { short: 'REF', shape: 'diamond', label: 'refusal' },
+  },
+  moments: {},
+} as const;

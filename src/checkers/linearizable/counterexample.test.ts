@@ -1,0 +1,110 @@
+import { describe, expect, it } from 'vitest';
+import type { History, HistoryOperation } from '../history';
+import { type ObjectName, objectNames } from '../names';
+import { getSequentialObject } from '../object-specs';
+import {
+  createRng,
+  type HistoryShape,
+  nonEmptyInitialValues,
+  randomHistory,
+} from '../random-histories.fixture';
+import { bruteForceLinearizable } from './brute-force';
+import { checkLinearizable } from './check-linearizable';
+import { DependencyGraph } from './dependency-graph';
+
+const HISTORY_COUNT = 400;
+
+const generateHistory = (name: ObjectName, seed: number, overrides: Partial<HistoryShape> = {}) =>
+  randomHistory(name, seed, {
+    unknownPercent: 25,
+    operations: 9,
+    initial: seed % 4 === 0 ? nonEmptyInitialValues[name] : null,
+    ...overrides,
+  });
+
+const selectOperations = (history: History, indices: readonly number[]): History => ({
+  ...history,
+  operations: indices.map((index) => history.operations[index] as HistoryOperation),
+});
+
+function buildGraph(
+  { operations, initial }: History,
+  name: ObjectName,
+): { graph: DependencyGraph; all: number[] } {
+  const nonFailed = operations.flatMap((op, index) => (op.outcome === 'failed' ? [] : [index]));
+  const dependencies = getSequentialObject(name).getDependencies(
+    nonFailed.map((index) => operations[index] as HistoryOperation),
+    initial,
+  );
+  const dependenciesByIndex = operations.map((): readonly number[] => []);
+  nonFailed.forEach((index, position) => {
+    dependenciesByIndex[index] = (dependencies[position] ?? []).map((other) => nonFailed[other] as number);
+  });
+  return { graph: new DependencyGraph(operations, dependenciesByIndex), all: nonFailed };
+}
+
+describe.each(objectNames)('counterexamples for a %s', (name) => {
+  it('are violations, and become legal if any operation is removed with its dependents', () => {
+    let violationCount = 0;
+    for (let seed = 0; seed < HISTORY_COUNT; seed++) {
+      const history = generateHistory(name, seed);
+      const { verdict, operations } = checkLinearizable(history, name);
+      if (verdict !== 'violated') continue;
+      violationCount++;
+      const { graph } = buildGraph(history, name);
+      const retained = graph.getClosure(operations);
+      const needed = operations.filter((op) =>
+        bruteForceLinearizable(selectOperations(history, graph.without(retained, [op])), name),
+      );
+      const actual = { isLegal: bruteForceLinearizable(selectOperations(history, operations), name), needed };
+      if (actual.isLegal || needed.length < operations.length) {
+        expect({ history, ...actual }).toEqual({ history, isLegal: false, needed: operations });
+      }
+    }
+    expect(violationCount).toBeGreaterThan(HISTORY_COUNT / 10);
+  });
+
+  it('never come from a legal history: its dependency-closed subsets are legal', () => {
+    let subsetCount = 0;
+    for (let seed = 0; seed < HISTORY_COUNT; seed++) {
+      const history = generateHistory(name, seed, { falsifiedPercent: 0 });
+      if (!bruteForceLinearizable(history, name)) expect(history).toBeNull();
+      const { graph, all } = buildGraph(history, name);
+      const rng = createRng(seed);
+      for (let retained = graph.getClosure(all); retained.size > 1; subsetCount++) {
+        const keys = [...retained.keys()];
+        const remaining = graph.without(retained, [keys[rng(keys.length)] as number]);
+        if (!bruteForceLinearizable(selectOperations(history, remaining), name))
+          expect({ history, remaining }).toBeNull();
+        retained = graph.getClosure(remaining);
+      }
+    }
+    expect(subsetCount).toBeGreaterThan(HISTORY_COUNT);
+  });
+});
+
+it('reports only the two releases when a lock is released twice after many turns', () => {
+  const turns = Array.from({ length: 40 }, (_, i): HistoryOperation => {
+    const type = i % 2 === 0 ? 'acquire' : 'release';
+    return { process: `${(i >> 1) % 4}`, type, start: 2 * i, end: 2 * i + 1, outcome: 'ok' };
+  });
+  const secondRelease: HistoryOperation = {
+    process: '1',
+    type: 'release',
+    start: 90,
+    end: 91,
+    outcome: 'ok',
+  };
+  const check = (operations: readonly HistoryOperation[]) =>
+    checkLinearizable({ name: 'lock', initial: null, operations }, 'mutex');
+  expect(check(turns).verdict).toBe('ok');
+  expect(check([...turns, secondRelease])).toMatchObject({ verdict: 'violated', operations: [39, 40] });
+  const openAcquire: HistoryOperation = {
+    process: '9',
+    type: 'acquire',
+    start: 80,
+    end: null,
+    outcome: 'unknown',
+  };
+  expect(check([...turns, secondRelease, openAcquire]).verdict).toBe('ok');
+});

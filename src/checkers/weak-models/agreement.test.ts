@@ -1,0 +1,164 @@
+/** Compares each checker with brute force, and verifies the model lattice on the same histories. */
+import { beforeAll, describe, expect, it } from 'vitest';
+import type { History } from '../history';
+import { getConditions, implications } from '../lattice';
+import { checkLinearizable } from '../linearizable/check-linearizable';
+import { type ModelName, modelNames } from '../names';
+import { bruteForceCheckers, bruteForceSequential } from './brute-force';
+import { getVerdict } from './check-execution';
+import { definitions } from './check-weak-model';
+import { createExecution } from './execution';
+import { randomReadWriteHistory } from './random-read-write-history.fixture';
+import { checkSequential } from './sequential';
+
+const HISTORIES = 20_000;
+
+type ComparedModel = keyof typeof bruteForceCheckers | 'sequential';
+const names = modelNames.filter(
+  (name): name is ComparedModel => name in bruteForceCheckers || name === 'sequential',
+);
+
+const runChecker = (history: History, name: ComparedModel): boolean | string => {
+  const verdict =
+    name === 'sequential'
+      ? checkSequential(history, 'register', {}).verdict
+      : getVerdict(definitions[name], createExecution(history), {});
+  return verdict === 'ok' ? true : verdict === 'violated' ? false : verdict;
+};
+
+const runBruteForce = (history: History, name: ComparedModel): boolean =>
+  name === 'sequential' ? bruteForceSequential(history, 'register') : bruteForceCheckers[name](history);
+
+/** Returns the implications that the verdicts contradict. */
+function findBrokenImplications(history: History, verdicts: ReadonlyMap<ModelName, boolean>): string[] {
+  const conditions = getConditions(history);
+  return implications.flatMap(({ stronger, weaker, condition }) =>
+    (condition === null || conditions.includes(condition)) && verdicts.get(stronger) && !verdicts.get(weaker)
+      ? [`${stronger} without ${weaker}`]
+      : [],
+  );
+}
+
+/** For each model, a different one to act as a mutant checker that the comparison must catch. */
+const mutants: Readonly<Record<ComparedModel, ComparedModel>> = {
+  sequential: 'causal',
+  causal: 'pram',
+  'causal-convergence': 'weak-causal',
+  'weak-causal': 'causal',
+  pram: 'causal',
+  'read-your-writes': 'monotonic-reads',
+  'monotonic-reads': 'read-your-writes',
+  'monotonic-writes': 'monotonic-reads',
+  'writes-follow-reads': 'weak-causal',
+};
+
+interface Tally {
+  readonly mismatches: { name: string; history: History }[];
+  readonly brokenImplications: { implications: string[]; history: History }[];
+  readonly ok: Map<ModelName, number>;
+  /** How often each mutant would have been caught. */
+  readonly caught: Map<ModelName, number>;
+  /** For each lattice edge, how often only the weaker model held. */
+  readonly separations: Map<string, number>;
+}
+
+function compare(histories: Iterable<History>): Tally {
+  const tally: Tally = {
+    mismatches: [],
+    brokenImplications: [],
+    ok: new Map(),
+    caught: new Map(),
+    separations: new Map(),
+  };
+  const count = <Key>(map: Map<Key, number>, key: Key) => map.set(key, (map.get(key) ?? 0) + 1);
+  for (const history of histories) {
+    const verdicts = new Map<ModelName, boolean>();
+    for (const name of names) {
+      const expected = runBruteForce(history, name);
+      verdicts.set(name, expected);
+      if (expected) count(tally.ok, name);
+      if (runChecker(history, name) !== expected) tally.mismatches.push({ name, history });
+    }
+    for (const name of names)
+      if (verdicts.get(mutants[name]) !== verdicts.get(name)) count(tally.caught, name);
+    verdicts.set('linearizable', checkLinearizable(history, 'register').verdict === 'ok');
+    const broken = findBrokenImplications(history, verdicts);
+    if (broken.length > 0) tally.brokenImplications.push({ implications: broken, history });
+    for (const { stronger, weaker, condition } of implications) {
+      if (condition === null && verdicts.get(weaker) && !verdicts.get(stronger)) {
+        count(tally.separations, `${weaker} without ${stronger}`);
+      }
+    }
+  }
+  return tally;
+}
+
+function* randomHistories(): Generator<History> {
+  for (let seed = 0; seed < HISTORIES; seed++) yield randomReadWriteHistory(seed);
+}
+
+/** Yields all histories of two processes with two operations each, chosen from eight. */
+function* exhaustiveHistories(): Generator<History> {
+  const kinds = ['wx1', 'wx2', 'wy1', 'rx0', 'rx1', 'rx2', 'ry0', 'ry1'];
+  for (let code = 0; code < kinds.length ** 4; code++) {
+    const operations = [0, 1, 2, 3].map((position) => {
+      const [verb, key, value] = [
+        ...(kinds[Math.floor(code / kinds.length ** position) % kinds.length] as string),
+      ];
+      const start = 10 * (position % 2);
+      return {
+        process: position < 2 ? 'P0' : 'P1',
+        type: verb === 'w' ? 'write' : 'read',
+        key: key as string,
+        value: Number(value),
+        start,
+        end: start + 5,
+        outcome: 'ok' as const,
+      };
+    });
+    yield { name: `number ${code}`, initial: 0, operations };
+  }
+}
+
+describe(`on ${HISTORIES} random histories`, () => {
+  let tally: Tally;
+  beforeAll(() => {
+    tally = compare(randomHistories());
+  });
+
+  it('the checkers agree with brute force', () => {
+    expect(tally.mismatches.slice(0, 3)).toEqual([]);
+  });
+  it('every implication in the lattice holds', () => {
+    expect(tally.brokenImplications.slice(0, 3)).toEqual([]);
+  });
+  it('every model accepts some histories and rejects others', () => {
+    for (const name of names) {
+      expect(tally.ok.get(name)).toBeGreaterThan(HISTORIES / 100);
+      expect(tally.ok.get(name)).toBeLessThan(HISTORIES - HISTORIES / 100);
+    }
+  });
+  it('the comparison catches every mutant', () => {
+    expect(names.filter((name) => !tally.caught.get(name))).toEqual([]);
+  });
+  it('adjacent models in the lattice differ on some history', () => {
+    const unconditional = implications.filter(({ condition }) => condition === null);
+    expect(
+      unconditional.filter(({ stronger, weaker }) => !tally.separations.get(`${weaker} without ${stronger}`)),
+    ).toEqual([]);
+  });
+});
+
+describe('on all 4,096 histories of two processes with two operations each', () => {
+  let tally: Tally;
+  beforeAll(() => {
+    tally = compare(exhaustiveHistories());
+  });
+
+  it('the checkers agree with brute force', () => {
+    expect(tally.mismatches.slice(0, 3)).toEqual([]);
+  });
+  it('every implication in the lattice holds', () => {
+    expect(tally.brokenImplications.slice(0, 3)).toEqual([]);
+  });
+});

@@ -1,0 +1,223 @@
+/**
+ * The four session guarantees of Terry and others (1994), as formalized by Viotti and Vukolić (2016).
+ *
+ * Read-your-writes and monotonic reads assume one arbitration order per key, shared by all processes: a read
+ * returns the last write in that order among those visible to it. The order respects each process's own
+ * writes to the key; otherwise, a read of a value that the client itself had overwritten could be explained
+ * by swapping its writes.
+ */
+
+import { buildCausalOrder, formatReader, getReaderSession, splitBySession } from './causal-models';
+import { at, type Execution, INITIAL, restrict, UNDECIDED } from './execution';
+import {
+  type Assignment,
+  asSinglePart,
+  getEffectiveOps,
+  type ModelDefinition,
+  toHistoryIndices,
+  type Witness,
+} from './model-definition';
+import { PartialOrder, type Step } from './partial-order';
+
+const splitByKey = (execution: Execution): readonly Execution[] =>
+  execution.writes.map((_, key) => restrict(execution, (op) => at(execution.ops, op).key === key));
+
+/** Builds program order, without reads-from edges. */
+const buildProgramOrder = (part: Execution, readsFrom: Int32Array): PartialOrder =>
+  new PartialOrder(part, readsFrom, () => false);
+
+/** Merges the per-key write orders by start time into one witness. */
+function buildArbitrationWitness(
+  assignments: readonly Assignment[],
+  buildOrder: (assignment: Assignment) => PartialOrder,
+): Witness {
+  const lists = assignments.map((assignment) =>
+    buildOrder(assignment)
+      .sortTopologically(getEffectiveOps(assignment, 'writes'))
+      .map((op) => at(assignment.part.ops, op)),
+  );
+  const merged: number[] = [];
+  for (;;) {
+    const next = lists.filter((list) => list.length > 0).sort((x, y) => at(x, 0).start - at(y, 0).start)[0];
+    if (next === undefined) return [{ process: null, order: merged }];
+    merged.push(at(next, 0).index);
+    next.shift();
+  }
+}
+
+function buildMonotonicReadsOrder(part: Execution, readsFrom: Int32Array): PartialOrder {
+  const order = buildProgramOrder(part, readsFrom);
+  for (const session of part.sessions) {
+    let previousRead = -1;
+    for (const op of session) {
+      if (order.conflict) return order;
+      const source = at(part.ops, op).isRead ? at(readsFrom, op) : UNDECIDED;
+      if (source === UNDECIDED) continue;
+      if (previousRead !== -1) {
+        const previousSource = at(readsFrom, previousRead);
+        const support: Step[] = [
+          { from: previousSource, to: previousRead, kind: 'read', by: -1 },
+          { from: previousRead, to: op, kind: 'program', by: -1 },
+        ];
+        if (source === INITIAL) order.reportInitialRead(previousSource, op, support);
+        else if (source !== previousSource) order.addEdge(previousSource, source, 'older', op, support);
+      }
+      if (source !== INITIAL) previousRead = op;
+    }
+  }
+  return order;
+}
+
+/** Monotonic reads: a process's reads of a key never go backwards in the arbitration order. */
+export const monotonicReads: ModelDefinition = {
+  model: 'monotonic-reads',
+  okReason: 'The reads of a process never go back, with one order of the writes of each key for all.',
+  formatViolation: () => 'This is against monotonic reads (with one order of the writes of a key for all)',
+  split: splitByKey,
+  check: (part, readsFrom) => buildMonotonicReadsOrder(part, readsFrom).conflict,
+  buildWitness: (_, assignments) =>
+    buildArbitrationWitness(assignments, (assignment) =>
+      buildMonotonicReadsOrder(assignment.part, assignment.readsFrom),
+    ),
+};
+
+/** For each writer session, the read that observed its latest write so far. */
+type LatestReads = Map<number, number>;
+
+/** Returns the session's last write to `key` at or before operation `until`, or -1. */
+function findLastWrite(part: Execution, key: number, until: number): number {
+  for (let id = until; id !== -1; id = at(part.previous, id)) {
+    const { isRead, key: opKey } = at(part.ops, id);
+    if (!isRead && opKey === key) return id;
+  }
+  return -1;
+}
+
+const createProgramStep = (from: number, to: number): Step => ({ from, to, kind: 'program', by: -1 });
+
+function buildMonotonicWritesOrder(part: Execution, readsFrom: Int32Array): PartialOrder {
+  const order = buildProgramOrder(part, readsFrom);
+  const latestReads: LatestReads = new Map();
+  for (const read of getReaderSession(part)) {
+    const source = at(part.ops, read).isRead ? at(readsFrom, read) : UNDECIDED;
+    if (source === UNDECIDED) continue;
+    const { key } = at(part.ops, read);
+    for (const [session, earlier] of latestReads) {
+      const latest = at(readsFrom, earlier);
+      if (source !== INITIAL && at(part.ops, source).session !== session) continue;
+      // Reading the initial value after the observed write itself is left to monotonic reads.
+      const missing = findLastWrite(part, key, source === INITIAL ? at(part.previous, latest) : latest);
+      if (missing === -1) continue;
+      const support: Step[] = [
+        ...(missing === latest ? [] : [createProgramStep(missing, latest)]),
+        { from: latest, to: earlier, kind: 'read', by: -1 },
+        createProgramStep(earlier, read),
+      ];
+      if (source === INITIAL) order.reportInitialRead(missing, read, support);
+      else if (source < missing) order.addEdge(missing, source, 'older', read, support);
+      if (order.conflict) return order;
+    }
+    if (source === INITIAL) continue;
+    const { session } = at(part.ops, source);
+    const previousRead = latestReads.get(session);
+    if (previousRead === undefined || at(readsFrom, previousRead) < source) latestReads.set(session, read);
+  }
+  return order;
+}
+
+/**
+ * Monotonic writes: a process that observes a write also observes its writer's earlier writes.
+ *
+ * A single read cannot violate this, and in Viotti and Vukolić's form no read/write history can. So we
+ * consider all reads of a process together, and assume that observed writes stay visible. The violation is a
+ * read of a writer's later write, followed by a read that misses one of its earlier writes.
+ */
+export const monotonicWrites: ModelDefinition = {
+  model: 'monotonic-writes',
+  okReason:
+    'No process saw a later write and then, in its reads taken together, a key as it was before an earlier write of the same process.',
+  formatViolation: (part) =>
+    `This is against monotonic writes (Terry and others 1994), which one read alone cannot show, but the reads of ${formatReader(part)} together do`,
+  split: splitBySession,
+  check: (part, readsFrom) => buildMonotonicWritesOrder(part, readsFrom).conflict,
+  /** Any order of the writes that respects program order is a witness. */
+  buildWitness: (execution, assignments) => {
+    const observed = new Set(
+      assignments.flatMap(({ part, readsFrom }) =>
+        [...readsFrom].filter((w) => w >= 0).map((w) => at(part.ops, w).index),
+      ),
+    );
+    const undecided = new Int32Array(execution.ops.length).fill(UNDECIDED);
+    const completed = getEffectiveOps({ part: execution, readsFrom: undecided }, 'writes');
+    const open = execution.ops.flatMap((op, id) => (op.isOpen && observed.has(op.index) ? [id] : []));
+    return [
+      {
+        process: null,
+        order: toHistoryIndices(
+          execution,
+          buildProgramOrder(execution, undecided).sortTopologically([...completed, ...open]),
+        ),
+      },
+    ];
+  },
+};
+
+function buildReadYourWritesOrder(part: Execution, readsFrom: Int32Array): PartialOrder {
+  const order = buildProgramOrder(part, readsFrom);
+  for (const session of part.sessions) {
+    let lastOwnWrite = -1;
+    for (const op of session) {
+      if (order.conflict) return order;
+      if (!at(part.ops, op).isRead) {
+        if (!at(part.ops, op).isOpen) lastOwnWrite = op;
+        continue;
+      }
+      const source = at(readsFrom, op);
+      if (lastOwnWrite === -1 || source === UNDECIDED || source === lastOwnWrite) continue;
+      if (source === INITIAL) order.reportInitialRead(lastOwnWrite, op);
+      else order.addEdge(lastOwnWrite, source, 'older', op);
+    }
+  }
+  return order;
+}
+
+/**
+ * Read your writes: a read returns the process's own last write to the key, or a later one in arbitration
+ * order.
+ */
+export const readYourWrites: ModelDefinition = {
+  model: 'read-your-writes',
+  okReason:
+    'Every process sees what it has written itself, with one order of the writes of each key for all.',
+  formatViolation: () => 'This is against read your writes (with one order of the writes of a key for all)',
+  split: splitByKey,
+  check: (part, readsFrom) => buildReadYourWritesOrder(part, readsFrom).conflict,
+  buildWitness: (_, assignments) =>
+    buildArbitrationWitness(assignments, (assignment) =>
+      buildReadYourWritesOrder(assignment.part, assignment.readsFrom),
+    ),
+};
+
+/**
+ * Writes follow reads: in one order of all writes, each write comes after the writes that its process had
+ * read. Other processes need not observe both (that would be causal consistency), so only a cycle violates
+ * this.
+ */
+export const writesFollowReads: ModelDefinition = {
+  model: 'writes-follow-reads',
+  okReason: 'In one order of all writes, each write comes after what its process had read before.',
+  formatViolation: () =>
+    'This is against writes follow reads: no order of the writes puts each after what its process had read before',
+  split: asSinglePart,
+  check: (execution, readsFrom) => buildCausalOrder(execution, readsFrom).conflict,
+  buildWitness: (_, assignments) =>
+    assignments.map((assignment) => ({
+      process: null,
+      order: toHistoryIndices(
+        assignment.part,
+        buildCausalOrder(assignment.part, assignment.readsFrom).sortTopologically(
+          getEffectiveOps(assignment, 'writes'),
+        ),
+      ),
+    })),
+};

@@ -1,0 +1,75 @@
+import { describe, expect, it } from 'vitest';
+import { parseCatalogue } from '#/course/parse-catalogue';
+import { openLink } from '#/scenario/link/open';
+import { loadProtocol } from '#/scenario/protocol';
+import { loadRawCatalogue } from '../load-catalogue';
+import { outputSchemas } from '../output-schemas';
+import { runCli } from '../run-cli';
+
+const rawCatalogue = await loadRawCatalogue();
+const lab = (line: string) => runCli(line.split(' '), { loadCatalogue: async () => rawCatalogue });
+
+async function fuzzJson(line: string) {
+  const { exitCode, stdout } = await lab(`fuzz ${line} --json`);
+  return { exitCode, data: outputSchemas.fuzz.parse(JSON.parse(stdout)) };
+}
+
+describe('lab fuzz', () => {
+  it('finds a violation, shrinks it and exits with 1', async () => {
+    const { data, exitCode } = await fuzzJson('two-phase-commit --mutant forgets --schedules 200');
+    expect(exitCode).toBe(1);
+    expect(data).toMatchObject({ found: true, property: 'consistent', shrunkSteps: 2, calls: 0 });
+    expect(data.steps).toBeGreaterThan(2);
+    expect(data.run?.commands.map((line) => line.replace(/^.*: (\w+ \w+).*$/, '$1'))).toEqual([
+      'crash tm',
+      'restart tm',
+    ]);
+    const opened = await openLink(data.link as string, parseCatalogue(rawCatalogue).catalogue, loadProtocol);
+    expect(opened.ok).toBe(true);
+  });
+  it('exits with 0 and reports the number of schedules when it finds nothing', async () => {
+    const { data, exitCode } = await fuzzJson('two-phase-commit --mutant none --schedules 50');
+    expect(exitCode).toBe(0);
+    expect(data).toMatchObject({ found: false, property: null, schedules: 50, link: null, run: null });
+    const { stdout } = await lab('fuzz two-phase-commit --schedules 50');
+    expect(stdout).toBe('No violation of “consistent” in 50 schedules. That is no proof.\n');
+  });
+  it('exits with 3 when the time limit is reached', async () => {
+    const { data, exitCode } = await fuzzJson('two-phase-commit --schedules 10000000 --seconds 1');
+    expect(exitCode).toBe(3);
+    expect(data.schedules).toBeLessThan(data.requestedSchedules);
+    expect(data.properties).toEqual(['consistent']);
+  });
+  it('validates --property and uses --seed', async () => {
+    const misspelledArgs = 'call --property=charged_at_most_once';
+    expect((await lab(`fuzz ${misspelledArgs}`)).stderr).toMatch(
+      /^Protocol rpc has no property "charged_at_most_once"\. Did you mean charged at most once\?/,
+    );
+    const first = await fuzzJson('two-phase-commit --mutant counts-copies --seed 1');
+    const second = await fuzzJson('two-phase-commit --mutant counts-copies --seed 2');
+    expect(first.data.schedules).not.toBe(second.data.schedules);
+  });
+  it("uses the mutant's own scenario, unless a scenario or knob is given", async () => {
+    const { data, exitCode } = await fuzzJson(
+      'raft --mutant counts-votes-twice --schedules 100 --max-faults 1',
+    );
+    expect(exitCode).toBe(1);
+    expect(data).toMatchObject({ scenario: 'raft-halves', property: 'election safety' });
+    const explicitScenario = await fuzzJson('raft-three --mutant counts-votes-twice --schedules 3');
+    expect(explicitScenario.data).toMatchObject({ scenario: 'raft-three', found: false });
+    const explicitKnob = await fuzzJson('raft --mutant counts-votes-twice --schedules 2 --heartbeat 40');
+    expect(explicitKnob.data.scenario).toBe('raft');
+  });
+  it.each([
+    ['fuzz two-phase-commit --mutant luck', /no mutant called luck\. There are: none, counts-copies/],
+    ['fuzz call --mutant luck', /rpc has no mutant called luck\. There are: none\./],
+    ['fuzz nowhere', /There is no scenario called nowhere/],
+    ['fuzz call --schedules 0', /--schedules.*Expected an integer/],
+    ['fuzz call --colour red', /unknown option '--colour'/],
+    ['fuzz home', /no property to check/],
+  ])('rejects %s', async (line, expected) => {
+    const { stderr, exitCode } = await lab(line);
+    expect(exitCode).toBe(2);
+    expect(stderr).toMatch(expected);
+  });
+});

@@ -1,0 +1,64 @@
+/** `lab verify`: verifies lessons against the simulator. Exits with 1 on a failure, and with 3 if a budget ran out. */
+
+import process from 'node:process';
+import type { RawLesson } from '#/course/parse-catalogue';
+import type { Verdict } from '#/course/verify/verdict';
+import {
+  type ConfigureCommand,
+  createShardOption,
+  formatTable,
+  getExitCode,
+  type Shard,
+  selectShard,
+} from '../command';
+import { projectRoot } from '../load-catalogue';
+import { createNotFoundError } from '../scenario-options';
+import { createVerificationCache, disabledCache, type VerificationCache } from '../verification-cache';
+import { verifyRawLesson } from '../verify-lesson';
+
+export const configure: ConfigureCommand = (command, context) => {
+  command
+    .argument('[lesson]', 'a lesson’s slug (default: all lessons)')
+    .addOption(createShardOption())
+    .action(async (slug: string | undefined, { shard }: { shard?: Shard }) => {
+      // The catalogue is not validated here, so that an invalid lesson gets a failed verdict instead of a warning.
+      const { lessons } = await context.loadCatalogue();
+      const slugs = lessons.map((lesson) => lesson.slug);
+      if (slug !== undefined && !slugs.includes(slug)) throw createNotFoundError('lesson', slug, slugs);
+      const selected = lessons.filter((lesson) => slug === undefined || lesson.slug === slug);
+
+      const cache = context.useVerificationCache ? createVerificationCache(projectRoot) : disabledCache;
+      const verdicts: Verdict[] = [];
+      for (const lesson of selectShard(selected, shard)) {
+        verdicts.push(...(cache.get(lesson) ?? (await verifyAndCache(lesson, cache))));
+      }
+
+      const count = (status: Verdict['verdict']) =>
+        verdicts.filter(({ verdict }) => verdict === status).length;
+      const rows = verdicts.map(({ verdict, lesson, kind, id, detail }) => [
+        verdict === 'failed' ? 'FAILED' : verdict,
+        lesson,
+        `${kind} ${id}`,
+        detail,
+      ]);
+      context.print({
+        json: verdicts,
+        lines: [
+          ...formatTable(rows),
+          `${count('held')} held, ${count('failed')} failed, ${count('unknown')} unknown.`,
+        ],
+        exitCode: getExitCode(count('failed') > 0, count('unknown') > 0),
+      });
+    });
+};
+
+/** Adds the lesson's CPU time to its first verdict. The time is not cached. */
+async function verifyAndCache(lesson: RawLesson, cache: VerificationCache): Promise<readonly Verdict[]> {
+  const startUsage = process.cpuUsage();
+  const verdicts = await verifyRawLesson(lesson);
+  cache.set(lesson, verdicts);
+  const { user, system } = process.cpuUsage(startUsage);
+  return verdicts.map((verdict, i) =>
+    i === 0 ? { ...verdict, cpuSeconds: (user + system) / 1e6 } : verdict,
+  );
+}

@@ -1,0 +1,75 @@
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { parse } from 'yaml';
+import { createLesson } from './create-lesson';
+import { loadRawCatalogue, projectRoot } from './load-catalogue';
+import { runCli } from './run-cli';
+
+let root = '';
+beforeAll(() => {
+  mkdirSync(`${projectRoot}.cache`, { recursive: true });
+  root = mkdtempSync(`${projectRoot}.cache/lessons-`);
+});
+afterAll(() => rmSync(root, { recursive: true, force: true }));
+
+it('creates a lesson that fails verification only on its placeholders', async () => {
+  expect(createLesson(root, ['clocks', 'Time is the network’s "lie"'])).toBe('lessons/17-clocks');
+  expect(createLesson(root, ['later', "It's later"])).toBe('lessons/39-later');
+  expect(createLesson(root, ['33'])).toBe('lessons/33-raft');
+  const { stdout, exitCode } = await runCli(['verify', '--json'], {
+    loadCatalogue: () => loadRawCatalogue(root),
+  });
+  const verdicts = JSON.parse(stdout) as { lesson: string; kind: string; id: string; verdict: string }[];
+  const [placeholders, others] = [true, false].map((isPlaceholder) =>
+    verdicts.filter((v) => (v.kind === 'placeholder') === isPlaceholder),
+  );
+  expect(exitCode).toBe(1);
+  expect(placeholders?.map((v) => v.id)).toEqual(
+    expect.arrayContaining(['lesson.mdx:4', 'scenario.ts:23', 'lesson.ts:6']),
+  );
+  expect(others?.filter((v) => v.verdict !== 'held')).toEqual([]);
+  expect([...new Set(others?.map((v) => v.lesson))]).toEqual(['clocks', 'raft', 'later']);
+});
+
+it('takes the number, title and part from the curriculum', () => {
+  expect(createLesson(root, ['idempotency-keys'])).toBe('lessons/30-idempotency-keys');
+  const page = readFileSync(join(root, 'lessons/30-idempotency-keys/lesson.mdx'), 'utf8');
+  expect(page).toContain('title: "Retry without paying twice"');
+  expect(page).toContain('\npart: 6\n');
+});
+
+it('uses the part of the preceding lesson, unless --part is given', () => {
+  createLesson(root, ['gossip', 'Gossip', '--part', '5', '--number', '40']);
+  createLesson(root, ['rumours', 'Rumours']);
+  expect(readFileSync(join(root, 'lessons/41-rumours/lesson.mdx'), 'utf8')).toContain('\npart: 5\n');
+});
+
+it('writes valid front matter for a title with quotes', () => {
+  const page = readFileSync(join(root, 'lessons/17-clocks/lesson.mdx'), 'utf8');
+  const frontMatter = parse(/^---\n([\s\S]*?)\n---/.exec(page)?.[1] ?? '') as Record<string, unknown>;
+  expect(Object.keys(frontMatter)).toEqual(['title', 'term', 'point', 'say', 'next', 'part', 'terms']);
+  expect(frontMatter.title).toBe('Time is the network’s "lie"');
+});
+
+it('writes formatted files, with short lines and minimal escaping', () => {
+  const files = ['scenario', 'lesson'];
+  const texts = files.map((file) => readFileSync(join(root, `lessons/39-later/${file}.ts`), 'utf8'));
+  expect(Math.max(...texts.flatMap((text) => text.split('\n').map((line) => line.length)))).toBeLessThan(111);
+  expect(texts[0]).toContain(`title: "It's later",`);
+});
+
+it.each([
+  [[], /a slug and a title/],
+  [['other'], /a slug and a title/],
+  [['Clocks', 'T'], /lower-case letters/],
+  [['../out', 'T'], /lower-case letters/],
+  [['clocks', 'Again'], /called clocks already/],
+  [['other', ' '], /1 to 40 characters/],
+  [['other', 'T', '--number', '33'], /33-raft has that number/],
+  [['other', 'T', '--number', '0'], /integer from 1 to 99/],
+  [['other', 'T', '--part', '8'], /--part.*integer from 0 to 7/],
+  [['other', 'T', '--seed', '1'], /unknown option '--seed'/],
+])('rejects %j', (argv, expected) => {
+  expect(() => createLesson(root, argv)).toThrow(expected);
+});

@@ -1,0 +1,130 @@
+/**
+ * Loads lessons from `lessons/NN-slug/` and scenarios from `src/catalogue/<protocol>/scenarios/`.
+ * A scenario is its file's default export. A lesson's `scenario.ts` also exports its variants, and
+ * `lesson.ts` exports the rest of its data.
+ */
+
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import type { RawCatalogue, RawLesson } from '#/course/parse-catalogue';
+import type { Scenario } from '#/scenario/schema/scenario';
+import { UsageError } from './command';
+
+export const projectRoot = fileURLToPath(new URL('../../', import.meta.url));
+
+/**
+ * Imports all lessons and scenarios, without validating them.
+ * @throws {UsageError} If a module fails to load.
+ */
+export async function loadRawCatalogue(root = projectRoot): Promise<RawCatalogue> {
+  return { lessons: await loadLessons(root), scenarios: await loadScenarios(root) };
+}
+
+const listFolders = (path: string): string[] =>
+  existsSync(path)
+    ? readdirSync(path, { withFileTypes: true })
+        .filter((entry) => entry.isDirectory())
+        .map((entry) => entry.name)
+        .sort()
+    : [];
+
+/** Loads the lessons in course order. */
+async function loadLessons(root: string): Promise<RawCatalogue['lessons']> {
+  const lessons: RawLesson[] = [];
+  for (const folder of listFolders(join(root, 'lessons'))) {
+    const slug = /^\d{2}-(.+)$/.exec(folder)?.[1];
+    if (slug === undefined) continue;
+    const directory = join(root, 'lessons', folder);
+    // If a file is missing, schema validation reports the missing fields later.
+    const importIfPresent = async (file: string): Promise<Record<string, unknown>> =>
+      existsSync(join(directory, file))
+        ? importModule(join(directory, file), `lessons/${folder}/${file}`)
+        : {};
+    const { default: scenario, ...variants } = await importIfPresent('scenario.ts');
+    const data = { ...(await importIfPresent('lesson.ts')), scenario };
+    const names = readdirSync(directory).filter((name) => /\.(?:ts|mdx)$/.test(name));
+    const texts = Object.fromEntries(
+      names.sort().map((name) => [name, readFileSync(join(directory, name), 'utf8')]),
+    );
+    lessons.push({ slug, data, variants, files: texts });
+  }
+  return lessons;
+}
+
+async function loadScenarios(root: string): Promise<RawCatalogue['scenarios']> {
+  const scenarios: { source: string; data: unknown }[] = [];
+  const directory = join(root, 'src/catalogue');
+  for (const protocol of listFolders(directory)) {
+    const folder = join(directory, protocol, 'scenarios');
+    if (!existsSync(folder)) continue;
+    for (const file of readdirSync(folder).sort()) {
+      if (!file.endsWith('.ts') || file.endsWith('.test.ts')) continue;
+      const source = `src/catalogue/${protocol}/scenarios/${file}`;
+      scenarios.push({ source, data: (await importModule(join(folder, file), source)).default });
+    }
+  }
+  return scenarios;
+}
+
+export interface ProtocolDefaults {
+  readonly protocol: string;
+  readonly kinds: Scenario['kinds'];
+}
+
+/**
+ * Returns a protocol's scenario defaults, with their import statement and the path of its README, or null if
+ * it has none.
+ */
+export async function findProtocolDefaults(
+  protocol: string,
+  root = projectRoot,
+): Promise<(ProtocolDefaults & { importStatement: string; readme: string | null }) | null> {
+  const directory = join(root, 'src/catalogue');
+  for (const folder of listFolders(directory)) {
+    const path = join(directory, folder, 'defaults.ts');
+    if (!existsSync(path)) continue;
+    const moduleExports = Object.entries(await importModule(path, `src/catalogue/${folder}/defaults.ts`));
+    const match = moduleExports.find(
+      ([, value]) => (value as Partial<ProtocolDefaults>).protocol === protocol,
+    );
+    if (match) {
+      const importStatement = `import { ${match[0]} } from '#/catalogue/${folder}/defaults';`;
+      const readme = `src/protocols/${folder}/README.md`;
+      return {
+        ...(match[1] as ProtocolDefaults),
+        importStatement,
+        readme: existsSync(join(root, readme)) ? readme : null,
+      };
+    }
+  }
+  return null;
+}
+
+/** Returns an import statement for each of a protocol's systems: presets of nodes, links, knobs and actions. */
+export async function findSystemImports(protocol: string, root = projectRoot): Promise<string[]> {
+  const lines: string[] = [];
+  for (const folder of listFolders(join(root, 'src/catalogue'))) {
+    const modulePath = `catalogue/${folder}/systems`;
+    if (!existsSync(join(root, 'src', modulePath))) continue;
+    for (const file of readdirSync(join(root, 'src', modulePath)).sort()) {
+      const moduleExports = Object.entries(
+        await importModule(join(root, 'src', modulePath, file), `src/${modulePath}/${file}`),
+      );
+      const [name] =
+        moduleExports.find(([, system]) => (system as Partial<ProtocolDefaults>).protocol === protocol) ?? [];
+      if (name) lines.push(`import { ${name} } from '#/${modulePath}/${file.replace(/\.ts$/, '')}';`);
+    }
+  }
+  return lines;
+}
+
+async function importModule(path: string, displayPath: string): Promise<Record<string, unknown>> {
+  try {
+    return (await import(/* @vite-ignore */ pathToFileURL(path).href)) as Record<string, unknown>;
+  } catch (error) {
+    throw new UsageError(
+      `${displayPath} cannot be read: ${error instanceof Error ? error.message : String(error)}`,
+    );
+  }
+}

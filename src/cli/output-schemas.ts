@@ -1,0 +1,321 @@
+/**
+ * Schemas of the commands' `--json` output. `lab schema` publishes them, and tests validate real output against them.
+ * Commands import only their types, which keeps zod out of `lab check`.
+ */
+
+import { z } from 'zod';
+import { modelNames } from '#/checkers';
+import { verdictKinds } from '#/course/verify/verdict';
+
+const count = z.int().min(0);
+const fraction = z.number().min(0).max(1).nullable();
+const measurement = z.number().min(0).nullable();
+const descriptions = z.record(z.string(), z.string());
+const resultValues = z.record(z.string(), z.union([z.number(), z.string()]));
+
+const listOutput = z.strictObject({
+  lessons: z.array(z.strictObject({ slug: z.string(), scenarios: z.array(z.string()) })),
+  scenarios: z.array(z.string()).describe('The names of all scenarios, including those of lessons.'),
+});
+
+const protocolOutput = z.strictObject({
+  protocol: z.string(),
+  roles: z.array(z.string()),
+  defaults: z.string().nullable().describe('The import statement for the protocol’s scenario defaults.'),
+  systems: z.array(z.string()).describe('Import statements for its presets of nodes, knobs and actions.'),
+  params: z.array(
+    z.strictObject({
+      name: z.string(),
+      default: z.union([z.string(), z.number(), z.boolean()]),
+      choices: z.array(z.string()).describe('The allowed values of a string parameter; otherwise empty.'),
+    }),
+  ),
+  properties: descriptions.describe('The properties that can be checked, each with a description.'),
+  goals: descriptions,
+  calls: z.array(z.string()).describe('The operations that scenarios invoke on its clients.'),
+  kinds: z.record(z.string(), z.strictObject({ short: z.string(), shape: z.string(), label: z.string() })),
+  scenarios: z.array(z.string()),
+  observers: z.array(z.string()),
+  summarizers: z.record(z.string(), descriptions).describe('By summarizer: the text of each outcome.'),
+  numbers: z
+    .record(z.string(), resultValues)
+    .describe('By summarizer: its values at the end of an example run.'),
+});
+
+const measures = z.strictObject({
+  ratePerSecond: measurement.describe('Calls started. For a node, this includes requests received.'),
+  errorShare: fraction.describe(
+    'The fraction of completed calls (for a node, also of received requests) that failed, are unknown or were rejected.',
+  ),
+  saturationShare: fraction.describe('The fraction of a node’s worker time that was busy.'),
+  p50Ms: measurement.describe('Latency of answered calls; exact, by nearest rank.'),
+  p99Ms: measurement,
+  p999Ms: measurement,
+  queueDepthMean: measurement.describe('The time-weighted mean number of requests waiting for a worker.'),
+  goodputPerSecond: measurement.describe(
+    'Calls answered in time. For a node, work finished while the caller was still waiting.',
+  ),
+  wastedWorkShare: fraction.describe('The fraction of finished worker time whose caller had given up.'),
+  triesPerCall: measurement.describe('Requests sent (for a node, received) per user call.'),
+});
+
+const totals = z.strictObject({
+  calls: count,
+  ok: count,
+  failed: count,
+  unknown: count,
+  requestsSent: count,
+  retriesSent: count,
+  requestsArrived: count,
+  rejected: count,
+  started: count,
+  finished: count,
+  wasted: count,
+  workedMs: z.number(),
+  wastedMs: z.number(),
+  busyMs: z.number(),
+  capacityMs: z.number(),
+  queueDepthMax: count,
+  measured: measures,
+});
+
+const metrics = z
+  .strictObject({
+    bucketMs: z.number(),
+    fromMs: z.number(),
+    toMs: z.number().describe('The end of the last bucket. Totals cover whole buckets.'),
+    users: totals.describe('Totals over all nodes.'),
+    nodes: z.record(z.string(), totals),
+    buckets: z.array(
+      z.strictObject({
+        fromMs: z.number(),
+        toMs: z.number(),
+        users: measures,
+        nodes: z.record(
+          z.string(),
+          z.strictObject({
+            measured: measures,
+            queueDepthMax: count,
+            breakers: descriptions.describe('Circuit breaker states at the end of the bucket, by callee.'),
+          }),
+        ),
+      }),
+    ),
+  })
+  .describe('Load and latency. A measure is null if there were no samples.');
+
+const runOutput = z.strictObject({
+  scenario: z.string(),
+  seed: count,
+  digest: z
+    .string()
+    .regex(/^[0-9a-f]{8}$/)
+    .describe('A hash of the whole trace. It is the same on every machine.'),
+  events: count,
+  virtualMs: z.number().min(0).describe('The time of the last event, in virtual milliseconds.'),
+  ledger: z
+    .strictObject({
+      sent: count,
+      duplicated: count,
+      delivered: count,
+      inFlight: count,
+      held: count,
+      dropped: count,
+    })
+    .describe('Message counts. Invariant: sent + duplicated = delivered + inFlight + held + dropped.'),
+  operations: z.array(
+    z.strictObject({
+      id: z.string(),
+      call: z.string().nullable().describe('The call’s id in the scenario, if it has one.'),
+      node: z.string(),
+      f: z.string(),
+      value: z.json(),
+      invokedMs: z.number(),
+      completedMs: z.number().nullable(),
+      outcome: z.enum(['ok', 'failed', 'unknown', 'open']),
+      response: z
+        .strictObject({ as: z.enum(['value', 'error', 'timeout', 'crash']), value: z.json().optional() })
+        .nullable()
+        .describe('What the caller observed; null while the operation is open.'),
+      late: count.describe('Replies that arrived after the operation completed.'),
+    }),
+  ),
+  outcome: z.string().nullable().describe('How the scenario’s observer classifies the final state.'),
+  result: z.string().nullable().describe('The result sentence that the page shows at the end of the run.'),
+  numbers: resultValues.describe('The values computed by the scenario’s summarizer.'),
+  checks: z.array(z.strictObject({ property: z.string(), holds: z.boolean() })),
+  metrics: metrics.nullable().describe('Null if the protocol has no workers and queues.'),
+});
+
+export const verifyOutput = z.array(
+  z.strictObject({
+    lesson: z.string(),
+    kind: z.enum(verdictKinds),
+    id: z.string(),
+    verdict: z.enum(['held', 'failed', 'unknown']),
+    detail: z.string(),
+    cpuSeconds: z
+      .number()
+      .optional()
+      .describe('The cost of verifying the whole lesson. Set on its first verdict, unless it was cached.'),
+  }),
+);
+
+const terminalStates = z.record(
+  z.string(),
+  z.strictObject({
+    ends: count.describe('The number of terminal states of this kind.'),
+    path: z.array(z.string()).describe('A shortest schedule that reaches one.'),
+  }),
+);
+
+const exploreOutput = z.strictObject({
+  scenario: z.string(),
+  states: count.describe('The number of explored states.'),
+  representedStates: count
+    .nullable()
+    .describe('The number of states before symmetry reduction. Null with partial-order reduction.'),
+  interchangeable: z
+    .array(z.array(z.string()))
+    .describe('Groups of symmetric nodes, with symmetry reduction.'),
+  depth: count.describe('Edges from the initial state to the furthest state.'),
+  complete: z.boolean().describe('False if a bound was reached.'),
+  outcomes: terminalStates,
+  statesPerSecond: count,
+  edges: count,
+  violations: terminalStates.describe('By violated property.'),
+  goals: z
+    .record(
+      z.string(),
+      z.strictObject({
+        holds: z.boolean().nullable().describe('Null if a bound was reached first.'),
+        checked: count.describe('The number of states checked.'),
+        stuck: count.describe('States from which the goal is unreachable.'),
+        undecided: count.describe('States from which every remaining path crosses a bound.'),
+        path: z.array(z.string()).nullable().describe('A shortest path to a stuck state.'),
+      }),
+    )
+    .describe('By goal: whether it is reachable from every state.'),
+});
+
+const fuzzOutput = z.strictObject({
+  scenario: z.string(),
+  properties: z.array(z.string()).describe('The properties that were checked.'),
+  found: z.boolean(),
+  property: z.string().nullable().describe('The violated property.'),
+  schedules: count.describe('Fault schedules that passed, including the fault-free run.'),
+  requestedSchedules: count,
+  events: count,
+  steps: count.nullable().describe('Commands in the counterexample before shrinking.'),
+  shrunkSteps: count
+    .nullable()
+    .describe('Commands after shrinking. Removing any of them makes the run pass.'),
+  calls: count.nullable().describe('Client calls in the shrunk run.'),
+  run: z
+    .strictObject({
+      seed: count,
+      violatedAtMs: z.number().describe('When the violation begins, in virtual milliseconds.'),
+      event: count.describe('The event index at that time.'),
+      commands: z.array(z.string()),
+    })
+    .nullable(),
+  link: z.string().nullable().describe('A URL fragment that opens the shrunk run.'),
+  undecided: z.array(z.string()).describe('The reasons why runs could not be decided.'),
+});
+
+const fuzzReportOutput = z.array(
+  z.strictObject({
+    scenario: z.string(),
+    properties: z.array(
+      z.strictObject({
+        property: z.string(),
+        isGuaranteed: z.boolean().describe('False if the property was checked only for information.'),
+        schedules: count.describe('Fault schedules that passed, including the fault-free run.'),
+        violatedBy: count.nullable().describe('The violating schedule. Schedule 1 is the fault-free run.'),
+        hasUndecided: z.boolean().describe('Whether some runs could not be decided.'),
+        link: z.string().nullable().describe('A URL fragment that opens a violating run.'),
+      }),
+    ),
+    events: count.describe('The total over all schedules.'),
+    truncatedAtUs: count
+      .nullable()
+      .describe('Where runs were cut off, in virtual microseconds, if they were.'),
+    exploration: z
+      .strictObject({
+        maxLost: count,
+        maxDuplicated: count,
+        maxCrashes: count,
+        redelivers: z.boolean(),
+        states: count,
+        complete: z.boolean().describe('False if a bound was reached.'),
+        properties: z.array(z.string()).describe('The properties checked in every state or terminal state.'),
+        violated: z.array(z.string()),
+      })
+      .nullable(),
+  }),
+);
+
+const checkOutput = z
+  .array(
+    z.strictObject({
+      name: z.string(),
+      results: z
+        .partialRecord(
+          z.enum(modelNames),
+          z.strictObject({
+            verdict: z.enum(['ok', 'violated', 'unknown', 'not-applicable']),
+            reason: z.string(),
+            operations: z
+              .array(count)
+              .describe('The 0-based indices of the operations that cause a violation.'),
+            lines: z.array(z.int().min(1)).describe('Their line numbers, if the format is line-based.'),
+          }),
+        )
+        .describe('By model. Without --models, only the applicable ones.'),
+      remarks: z.array(z.string()).optional().describe('What the parser assumed or skipped.'),
+      error: z.string().optional().describe('Why the file could not be read or parsed.'),
+      notChecked: z.string().optional().describe('Why a recognized kind of input cannot be checked.'),
+      clocks: z
+        .strictObject({
+          hosts: count,
+          events: count,
+          ordered: count.describe('Pairs of events that are ordered by happens-before.'),
+          concurrent: count,
+          longestChain: count.describe('Events in the longest known causal chain.'),
+          missing: count.describe('Events that the clocks count but the log does not contain.'),
+        })
+        .optional()
+        .describe('Statistics of a vector clock log, which contains no history.'),
+    }),
+  )
+  .describe('One element per history or unreadable file, in input order.');
+
+const clockOutput = z
+  .array(
+    z.strictObject({
+      id: z.union([z.string(), z.number()]).describe('The event’s id in the script.'),
+      node: z.string(),
+      timestamp: z
+        .union([count, z.strictObject({ l: z.number().min(0), c: count }), z.record(z.string(), count)])
+        .describe(
+          'lamport: a number. vector: a counter for every node. hlc: l in milliseconds, and the counter c.',
+        ),
+      rejected: z.literal(true).optional().describe('The sender’s clock was more than --max-drift-ms ahead.'),
+    }),
+  )
+  .describe('One element per event, in script order.');
+
+export const outputSchemas = {
+  list: listOutput,
+  protocol: protocolOutput,
+  run: runOutput,
+  verify: verifyOutput,
+  explore: exploreOutput,
+  fuzz: fuzzOutput,
+  'fuzz-report': fuzzReportOutput,
+  check: checkOutput,
+  clock: clockOutput,
+} as const;
+
+/** The type of a command's `--json` output. */
+export type JsonOutput<Name extends keyof typeof outputSchemas> = z.infer<(typeof outputSchemas)[Name]>;

@@ -1,0 +1,380 @@
+import { spawnSync } from 'node:child_process';
+import { Command } from 'commander';
+import { describe, expect, it } from 'vitest';
+import type { z } from 'zod';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { parseCatalogue, type RawCatalogue } from '#/course/parse-catalogue';
+import { loadRawCatalogue, projectRoot } from './load-catalogue';
+import { outputSchemas } from './output-schemas';
+import { runCli } from './run-cli';
+import { addKnobOptions } from './scenario-options';
+
+const rawCatalogue = await loadRawCatalogue();
+const lab = (line: string, catalogue: RawCatalogue = rawCatalogue) =>
+  runCli(line.split(' '), { loadCatalogue: async () => catalogue });
+
+async function labJson<K extends keyof typeof outputSchemas>(
+  line: string,
+  command: K,
+  catalogue: RawCatalogue = rawCatalogue,
+) {
+  const output = await lab(`${line} --json`, catalogue);
+  const data = JSON.parse(output.stdout) as unknown;
+  // The schemas are strict, so an undocumented key fails here too.
+  return {
+    data: outputSchemas[command].parse(data) as z.infer<(typeof outputSchemas)[K]>,
+    exitCode: output.exitCode,
+  };
+}
+
+const modifyScenario = (name: string, modify: (copy: Record<string, unknown>) => void): RawCatalogue => {
+  const copy = JSON.parse(
+    JSON.stringify(rawCatalogue.scenarios.find(({ data }) => (data as { name: string }).name === name)?.data),
+  );
+  modify(copy);
+  return { lessons: [], scenarios: [{ source: 'test', data: copy }] };
+};
+
+describe('lab --help', () => {
+  it('lists the commands and exit codes, also without arguments', async () => {
+    const help = await lab('--help');
+    expect(help.exitCode).toBe(0);
+    expect(help.stdout).toMatch(/fuzz-report[\s\S]*Exit codes:/);
+    expect(await runCli([])).toEqual(help);
+  });
+
+  it.each([...Object.keys(outputSchemas), 'schema'])('describes %s', async (command) => {
+    const help = await lab(`${command} --help`);
+    expect(help).toMatchObject({ exitCode: 0, stdout: expect.stringContaining(`Usage: lab ${command}`) });
+    expect(await lab(`help ${command}`)).toEqual(help);
+  });
+
+  it('lists the knobs of the named scenario', async () => {
+    expect((await lab('run neither --help')).stdout).toMatch(/Knobs:[\s\S]*--latency <number>/);
+  });
+
+  it('offers every knob of every scenario as an option', async () => {
+    for (const { name, knobs } of Object.values(parseCatalogue(rawCatalogue).catalogue.scenarios)) {
+      const command = new Command();
+      addKnobOptions(command, { knobs });
+      const flags = command.options.filter((option) => !option.negate).map((option) => option.long);
+      expect(flags, name).toEqual(knobs.map(({ id }) => `--${id}`));
+    }
+  });
+});
+
+describe('lab list', () => {
+  it('lists lessons and scenarios', async () => {
+    const { data, exitCode } = await labJson('list', 'list');
+    expect(exitCode).toBe(0);
+    expect(data.lessons).toContainEqual({ slug: 'neither', scenarios: ['neither'] });
+    expect(data.scenarios).toEqual(expect.arrayContaining(['call', 'home', 'neither']));
+  });
+  it("finds the same scenarios on disk as the app's loaders", () => {
+    const names = rawCatalogue.scenarios.map(({ data }) => (data as { name: string }).name);
+    expect(names.sort()).toEqual(Object.keys(scenarioLoaders).sort());
+  });
+});
+
+describe('lab protocol', () => {
+  it('lists roles, parameters, properties, calls and scenarios', async () => {
+    const { data } = await labJson('protocol rpc', 'protocol');
+    expect(data.roles).toEqual(['client', 'server']);
+    expect(data.params).toContainEqual({
+      name: 'account',
+      default: 'open',
+      choices: ['open', 'empty', 'either'],
+    });
+    expect(data.properties).toHaveProperty(['charged at most once'], 'No call is charged twice.');
+    expect(data.calls).toEqual(['charge']);
+    expect(data.systems).toEqual(["import { oneCharge } from '#/catalogue/rpc/systems/one-charge';"]);
+    expect(data.kinds).toHaveProperty('charge');
+    expect(data.scenarios).toContain('neither');
+    expect((await lab('protocol rpc')).stdout).toContain('charged at most once');
+    expect((await lab('protocol rcp')).stderr).toContain('Did you mean rpc?');
+  });
+  it('links the README, and lists numeric and string results separately', async () => {
+    const { stdout } = await lab('protocol dinner-plan');
+    expect(stdout).toContain('src/protocols/register/README.md');
+    const [numbers, strings] = stdout.slice(stdout.indexOf('Numeric values')).split('String values');
+    expect(numbers).toMatch(/plans +1/);
+    expect(numbers).not.toContain('sushi');
+    expect(strings).toContain('sushi');
+  });
+});
+
+describe('lab run', () => {
+  it('runs a variant of an unfinished lesson', async () => {
+    const lesson = rawCatalogue.lessons.find(({ slug }) => slug === 'neither');
+    if (!lesson) throw new Error('Lesson 1 is missing.');
+    const { scenario } = lesson.data as { scenario: unknown };
+    const draft: RawCatalogue = { lessons: [{ ...lesson, data: { scenario } }], scenarios: [] };
+    const { stdout, stderr, exitCode } = await lab('run neither --variant receiptLost', draft);
+    expect(stdout).toContain('neither, seed');
+    expect(stderr).toContain('lesson neither: claims');
+    expect(exitCode).toBe(0);
+    expect((await lab('run nowhere --variant receiptLost', draft)).stderr).toContain(
+      'no lesson called nowhere',
+    );
+  });
+
+  it('is deterministic for a given seed', async () => {
+    const [first, second, other] = await Promise.all(
+      ['', '', ' --seed 9'].map((flags) => labJson(`run call --loss 50${flags}`, 'run')),
+    );
+    expect(first?.data).toEqual(second?.data);
+    expect(other?.data).toMatchObject({ scenario: 'call', seed: 9 });
+    expect(other?.data.digest).not.toBe(first?.data.digest);
+  });
+  it('accepts knobs before the scenario name', async () => {
+    expect(await lab('--json run --latency 20 neither')).toEqual(
+      await lab('run neither --latency=20 --json'),
+    );
+  });
+
+  it('sets knobs from options', async () => {
+    const { data, exitCode } = await labJson('run neither --account empty --latency 20', 'run');
+    expect(exitCode).toBe(0);
+    expect(data.operations).toMatchObject([
+      { outcome: 'failed', completedMs: 50, response: { as: 'error' } },
+    ]);
+    expect(data.outcome).toBe('error reply, 0 charges');
+  });
+  it("runs a lesson's variant by name", async () => {
+    const { data } = await labJson('run neither --variant receiptLost', 'run');
+    expect(data).toMatchObject({ scenario: 'neither', outcome: 'time-out, 1 charge' });
+    const { data: overridden } = await labJson('run neither --variant receiptLost --replies-lost 0', 'run');
+    expect(overridden.outcome).toBe('receipt, 1 charge');
+  });
+  it('exits with 1 when a property is violated', async () => {
+    const violating = modifyScenario('call', (s) => {
+      s.checks = ['charged at most once'];
+      s.knobs = (s.knobs as { id: string; default: unknown }[]).map((k) =>
+        k.id === 'duplication' ? { ...k, default: 100 } : k,
+      );
+    });
+    const { data, exitCode } = await labJson('run call', 'run', violating);
+    expect(exitCode).toBe(1);
+    expect(data.checks).toEqual([{ property: 'charged at most once', holds: false }]);
+  });
+});
+
+describe('lab run metrics', () => {
+  it('reports totals and buckets, with units in the keys', async () => {
+    const { data } = await labJson('run service', 'run');
+    const { metrics } = data;
+    expect(metrics).toMatchObject({ bucketMs: 200, fromMs: 0, toMs: 15_000 });
+    expect(metrics?.buckets).toHaveLength(75);
+    expect(metrics?.users.calls).toBe(Number(/^(\d+) calls/.exec(data.outcome ?? '')?.[1]));
+    expect(metrics?.users.measured.goodputPerSecond).toBe((metrics?.users.ok ?? 0) / 15);
+    expect(metrics?.nodes.service?.measured.saturationShare).toBeGreaterThan(0.5);
+    expect(metrics?.nodes.client?.measured.saturationShare).toBeNull();
+  });
+  it('prints a table, or nothing for a protocol without load metrics', async () => {
+    const { stdout } = await lab('run service');
+    expect(stdout).toMatch(/rate \/s +errors % +busy %/);
+    expect(stdout).toMatch(/\n {2}service +\d/);
+    expect((await lab('run call')).stdout).not.toContain('rate /s');
+    expect((await labJson('run call', 'run')).data.metrics).toBeNull();
+  });
+});
+
+describe('lab explore', () => {
+  it('reports every outcome and the number of states', async () => {
+    const { data, exitCode } = await labJson('explore neither', 'explore');
+    expect(exitCode).toBe(0);
+    expect(data).toMatchObject({ scenario: 'neither', complete: true, violations: {} });
+    expect(Object.keys(data.outcomes)).toHaveLength(8);
+    expect(data.states).toBeGreaterThan(300);
+    expect(data.outcomes['time-out, 0 charges']?.path[0]).toBe('browser begins a call');
+  });
+  it('exits with 3 when a bound is reached', async () => {
+    const { data, exitCode } = await labJson('explore neither --max-depth 3', 'explore');
+    expect(exitCode).toBe(3);
+    expect(data).toMatchObject({ complete: false, depth: 3 });
+  });
+  it('exits with 1 and prints a path when a property is violated', async () => {
+    const violating = modifyScenario('call', (s) => {
+      s.checks = ['charged at most once'];
+    });
+    const { data, exitCode } = await labJson('explore call', 'explore', violating);
+    expect(exitCode).toBe(1);
+    expect(data.violations['charged at most once']?.path.length).toBeGreaterThan(3);
+  });
+});
+
+describe('lab explore --reduce', () => {
+  it('reports how many states the symmetry-reduced states represent', async () => {
+    const unreduced = await labJson('explore two-phase-commit', 'explore');
+    expect(unreduced.data).toMatchObject({ states: 288, representedStates: 288, interchangeable: [] });
+    const { data, exitCode } = await labJson('explore two-phase-commit --reduce symmetry', 'explore');
+    expect(exitCode).toBe(0);
+    expect(data).toMatchObject({ states: 80, representedStates: 288, depth: 10, complete: true });
+    expect(data.interchangeable).toContainEqual(['rm1', 'rm2', 'rm3']);
+    expect((await lab('explore two-phase-commit --reduce symmetry')).stdout).toContain('They represent 288');
+  });
+  it('finds the same terminal states with partial-order reduction', async () => {
+    const line = 'explore two-phase-commit --redelivers off';
+    const unreduced = await labJson(line, 'explore');
+    const { data } = await labJson(`${line} --reduce order`, 'explore');
+    expect(data.states).toBeLessThan(unreduced.data.states / 2);
+    expect(data.representedStates).toBeNull();
+    const getEndCounts = (output: typeof data) =>
+      Object.entries(output.outcomes).map(([name, end]) => [name, end.ends]);
+    expect(getEndCounts(data)).toEqual(getEndCounts(unreduced.data));
+    expect(getEndCounts(data)).not.toEqual([]);
+  });
+  it('rejects a reduction that does not apply', async () => {
+    const result = await lab('explore call --reduce symmetry');
+    expect([result.exitCode, result.stderr]).toEqual([
+      2,
+      expect.stringContaining('Symmetry reduction failed'),
+    ]);
+    expect((await lab('explore call --reduce luck')).exitCode).toBe(2);
+  });
+});
+
+describe('lab explore --goal', () => {
+  const goal = 'the transaction can still end';
+  const line = 'explore two-phase-commit --goal all --max-crashes 1 --may-crash tm';
+  it('reports a reachable goal, or a path to a state from which it is unreachable', async () => {
+    const restarting = await labJson(line, 'explore');
+    expect(restarting.exitCode).toBe(0);
+    expect(restarting.data.goals[goal]).toMatchObject({ holds: true, stuck: 0, path: null });
+    const stayingDown = await labJson(`${line} --stays-down on`, 'explore');
+    expect(stayingDown.exitCode).toBe(1);
+    expect(stayingDown.data.goals[goal]).toMatchObject({ holds: false, undecided: 0 });
+    expect(stayingDown.data.goals[goal]?.path).toHaveLength(2);
+    expect((await lab(`${line} --stays-down on`)).stdout).toContain(`FAILS: ${goal}: out of reach from`);
+  });
+  it('exits with 3 when a bound is reached, and rejects an unknown goal', async () => {
+    const limited = await labJson(`${line} --max-depth 2`, 'explore');
+    expect(limited.exitCode).toBe(3);
+    expect(limited.data.goals[goal]).toMatchObject({ holds: null });
+    expect((await lab('explore two-phase-commit --goal luck')).exitCode).toBe(2);
+  });
+});
+
+describe('lab verify', () => {
+  // The verify stage of `npm test` covers all lessons.
+  it('verifies every lesson it is given', async () => {
+    const lessons = rawCatalogue.lessons.filter(({ slug }) => slug === 'neither' || slug === 'clocks');
+    const { data, exitCode } = await labJson('verify', 'verify', { ...rawCatalogue, lessons });
+    expect(data.filter((v) => v.verdict !== 'held')).toEqual([]);
+    expect(exitCode).toBe(0);
+    expect(new Set(data.map((v) => v.lesson))).toEqual(new Set(['neither', 'clocks']));
+  });
+  const modify = (mutate: (data: Record<string, unknown>) => void): RawCatalogue => {
+    const lesson = rawCatalogue.lessons.find((l) => l.slug === 'neither');
+    const data = JSON.parse(JSON.stringify(lesson?.data)) as Record<string, unknown>;
+    mutate(data);
+    return { lessons: [{ slug: 'neither', data }], scenarios: [] };
+  };
+  it('exits with 1 when a claim is wrong', async () => {
+    const falseClaim = modify((data) => {
+      const claims = data.claims as { id: string; holds?: boolean }[];
+      for (const claim of claims) if (claim.id === 'receipt-is-proof') claim.holds = false;
+    });
+    const { data, exitCode } = await labJson('verify neither', 'verify', falseClaim);
+    expect(exitCode).toBe(1);
+    expect(data.filter((v) => v.verdict === 'failed').map((v) => v.id)).toEqual(['receipt-is-proof']);
+  });
+  it('exits with 3 when a budget ran out', async () => {
+    const limited = modify((data) => {
+      (data.scenario as { explore: { states: number } }).explore.states = 50;
+    });
+    expect((await labJson('verify', 'verify', limited)).exitCode).toBe(3);
+  });
+  it('reports a schema failure for an invalid lesson', async () => {
+    const { data, exitCode } = await labJson(
+      'verify',
+      'verify',
+      modify((d) => delete d.scenario),
+    );
+    expect(exitCode).toBe(1);
+    expect(data).toMatchObject([{ kind: 'schema', verdict: 'failed' }]);
+  });
+});
+
+describe('invalid input', () => {
+  it.each([
+    ['dance', /unknown command 'dance'/],
+    ['run', /Which scenario\? There are: .*neither/],
+    ['run nobody', /no scenario called nobody\. There are: /],
+    ['run neither --variant recieptLost', /no variant called recieptLost\. Did you mean receiptLost/],
+    ['run nobody --variant calm', /no lesson called nobody/],
+    ['run neither twice', /too many arguments/],
+    ['run neither --seed four', /--seed.*Expected an integer/],
+    ['run neither --seed', /--seed.*argument missing/],
+    ['run neither --seed -1', /--seed.*Expected an integer/],
+    ['run neither --timeout 5', /timeout is a number from 20 to 1000 ms/],
+    ['run neither --timeout soon', /timeout is a number/],
+    ['run neither --account broke', /account is one of open, empty/],
+    ['run neither --warp 9', /unknown option '--warp'/],
+    ['run neither --timeout 50 --timeout 60', /given twice/],
+    ['explore home', /home sets no bounds/],
+    ['explore neither --max-states 0', /integer from 1/],
+    ['verify nothing', /no lesson called nothing\. There are: .*neither/],
+    ['verify --fast 1', /unknown option '--fast'/],
+    ['list --long 1', /unknown option '--long'/],
+    ['schema', /missing required argument 'command'/],
+    ['schema help', /Allowed choices are list, protocol/],
+  ])('%s', async (line, expected) => {
+    const { stdout, stderr, exitCode } = await lab(line);
+    expect([exitCode, stdout]).toEqual([2, '']);
+    expect(stderr).toMatch(expected);
+  });
+});
+
+it('warns about an invalid scenario on stderr, and continues', async () => {
+  const { stderr, exitCode } = await lab('list', {
+    lessons: [],
+    scenarios: [...rawCatalogue.scenarios, { source: 'src/protocols/x/scenarios/y.ts', data: { name: 'y' } }],
+  });
+  expect(exitCode).toBe(0);
+  expect(stderr).toMatch(/^src\/protocols\/x\/scenarios\/y\.ts: title: must be text/);
+});
+
+it('publishes a JSON schema for each command', async () => {
+  for (const command of Object.keys(outputSchemas)) {
+    const { stdout, exitCode } = await lab(`schema ${command} --json`);
+    expect(exitCode).toBe(0);
+    expect(JSON.parse(stdout)).toMatchObject({ $schema: expect.stringContaining('json-schema.org') });
+  }
+});
+
+it('runs as a process', () => {
+  const spawnCli = (...line: string[]) =>
+    spawnSync(process.execPath, ['--import', 'tsx', 'src/cli/main.ts', ...line], {
+      cwd: projectRoot,
+      encoding: 'utf8',
+    });
+  const run = spawnCli('run', 'neither', '--json');
+  expect(run.status).toBe(0);
+  outputSchemas.run.parse(JSON.parse(run.stdout));
+  const failure = spawnCli('run', 'nobody');
+  expect(failure.status).toBe(2);
+  expect(failure.stdout).toBe('');
+  expect(failure.stderr).toMatch(/^There is no scenario called nobody/);
+}, 60_000);
+
+describe('misspelled names', () => {
+  it.each([
+    [
+      'explore two-phase-commit --max-crashes 1 --may-crash coordinator --goal all --stays-down on',
+      /^There is no node called coordinator\. .*There are: /,
+    ],
+    ['explore two-phase-commit --may-crash tn', /no node called tn\. Did you mean tm\?/],
+    ['explore two-phase-commit --gaol all', /Did you mean --goal\?/],
+    ['explore two-phase-commit --mutant nonne', /Did you mean/],
+    ['run rafft', /no scenario called rafft\. Did you mean raft\?/],
+    ['run call --los 50', /'--los'\n\(Did you mean --loss\?/],
+    ['fuzz raft-pair --property linearisable', /Did you mean linearizable\?/],
+    ['verify rafft', /no lesson called rafft\. Did you mean raft\?/],
+    ['exlpore raft', /'exlpore'\n\(Did you mean explore\?/],
+  ])('suggests the closest name: %s', async (line, reason) => {
+    const { stderr, stdout, exitCode } = await lab(line);
+    expect({ stdout, exitCode }).toEqual({ stdout: '', exitCode: 2 });
+    expect(stderr).toMatch(reason);
+  });
+});

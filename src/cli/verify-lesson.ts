@@ -1,0 +1,85 @@
+/** Verifies one lesson's source files. This module is part of the key of the verification cache. */
+
+import { loadScenarios } from '#/catalogue/loaders';
+import type { RawLesson } from '#/course/parse-catalogue';
+import { verifyLesson } from '#/course/verify/lesson';
+import type { ComponentUsage } from '#/course/verify/page';
+import type { Verdict } from '#/course/verify/verdict';
+import { loadProtocol } from '#/scenario/protocol';
+
+/** Returns a verdict for each placeholder, claim and question. A lesson that cannot be loaded gets one failure. */
+export async function verifyRawLesson({ slug, data, files = {} }: RawLesson): Promise<readonly Verdict[]> {
+  const placeholders = findPlaceholders(slug, files);
+  const { scenario, extraScenarios: names } = (data ?? {}) as {
+    scenario?: { protocol?: unknown };
+    extraScenarios?: unknown;
+  };
+  const page = files['lesson.mdx'];
+  try {
+    const components = page === undefined ? undefined : await findComponents(page);
+    const module = await loadProtocol(String(scenario?.protocol ?? 'rpc'));
+    const extraScenarios = await loadScenarios(Array.isArray(names) ? names.map(String) : []);
+    return [...placeholders, ...verifyLesson(slug, data, module, extraScenarios, components)];
+  } catch (error) {
+    const detail = error instanceof Error ? error.message : String(error);
+    return [...placeholders, { lesson: slug, kind: 'schema', id: 'lesson', verdict: 'failed', detail }];
+  }
+}
+
+const PLACEHOLDER = /\bWRITE ([^'"`<]+)/g;
+
+/** Returns a failed verdict for each placeholder that is left from `lesson:new`. */
+function findPlaceholders(lesson: string, files: Readonly<Record<string, string>>): Verdict[] {
+  return Object.entries(files).flatMap(([file, text]) =>
+    text.split('\n').flatMap((line, i) =>
+      [...line.matchAll(PLACEHOLDER)].map(
+        ([, instruction = '']): Verdict => ({
+          lesson,
+          kind: 'placeholder',
+          id: `${file}:${i + 1}`,
+          verdict: 'failed',
+          detail: `Still to write: ${instruction.replace(/[.,\s]+$/, '')}.`,
+        }),
+      ),
+    ),
+  );
+}
+
+interface MdxNode {
+  readonly type: string;
+  readonly name?: string | null;
+  readonly attributes?: readonly { readonly name?: string; readonly value?: unknown }[];
+  readonly children?: readonly MdxNode[];
+  readonly position?: { readonly start: { readonly line: number } };
+}
+
+/**
+ * Lists the components in an MDX page, with their string attributes and line numbers.
+ * @throws {Error} On a syntax error, with its position in the message.
+ */
+export async function findComponents(mdx: string): Promise<readonly ComponentUsage[]> {
+  // The parser is slow to load, and cached lessons do not need it.
+  const [{ createProcessor }, frontmatter, gfm] = await Promise.all([
+    import('@mdx-js/mdx'),
+    import('remark-frontmatter'),
+    import('remark-gfm'),
+  ]);
+  const processor = createProcessor({ remarkPlugins: [frontmatter.default, gfm.default] });
+  try {
+    return collectComponents(processor.parse(mdx) as MdxNode);
+  } catch (error) {
+    // The error for an unclosed tag has its position in the message. Other errors have a `line`.
+    const { line, message } = error as { line?: number; message: string };
+    throw new Error(`lesson.mdx${line === undefined ? '' : `, line ${line}`}: ${message}.`);
+  }
+}
+
+function collectComponents(node: MdxNode): readonly ComponentUsage[] {
+  const nested = (node.children ?? []).flatMap(collectComponents);
+  if (!node.type.startsWith('mdxJsx') || !node.name || !/^[A-Z]/.test(node.name)) return nested;
+  const attributes = (node.attributes ?? []).flatMap(({ name, value }) =>
+    name !== undefined && typeof value === 'string' ? [[name, value] as const] : [],
+  );
+  const line = node.position?.start.line ?? 1;
+  return [{ component: node.name, attributes: Object.fromEntries(attributes), line }, ...nested];
+}

@@ -1,0 +1,127 @@
+import { expect, it } from 'vitest';
+import { loadProtocol } from '#/protocols';
+import { runToEnd } from '#/scenario/finished-run';
+import { scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { findMatch } from '#/sim';
+import { receiptLost, requestLost, smallLesson } from '../small-lesson.fixture';
+import { getTableProgress } from '../verify/challenge';
+import {
+  type AnswerKey,
+  computeAnswerKey,
+  findOrderedPairs,
+  getObservations,
+  gradeDiagnose,
+  gradeOrderAnswer,
+  gradePredict,
+  gradeRun,
+  type KeyedQuestion,
+} from './answer-key';
+
+const rpc = await loadProtocol('rpc');
+const scenario = schema.parse(smallLesson.scenario);
+const computeKey = <K extends AnswerKey['kind']>(question: unknown, kind: K) => {
+  const key = computeAnswerKey(question as KeyedQuestion, scenario, rpc);
+  expect(key.kind).toBe(kind);
+  return key as Extract<AnswerKey, { kind: K }>;
+};
+
+it('finds the correct option and the divergence of a counterfactual', () => {
+  const key = computeKey(smallLesson.prediction, 'predict');
+  expect(gradePredict(key, 'once').isCorrect).toBe(true);
+  const none = gradePredict(key, 'none');
+  expect(none).toMatchObject({ isCorrect: false, counterfactual: { isCorrect: true } });
+  expect(none.outcomes[0]).toMatchObject({ holds: false, actual: '1 in ledger of payment' });
+  // The request arrives at 60 ms in the question's run. In the counterfactual it is dropped 10 ms after
+  // sending.
+  expect(none.counterfactual?.divergence?.right).toMatchObject({ type: 'dropped', at: 20_000 });
+  expect(() => gradePredict(key, 'thrice')).toThrow('no option called thrice');
+});
+
+it('accepts any causal order and names a violated pair otherwise', () => {
+  const key = computeKey(smallLesson.quiz[0], 'order');
+  expect(gradeOrderAnswer(key, ['ask', 'answer', 'loss', 'give-up'])).toEqual({ isCorrect: true });
+  expect(gradeOrderAnswer(key, ['ask', 'give-up', 'answer', 'loss'])).toEqual({ isCorrect: true });
+  expect(gradeOrderAnswer(key, ['ask', 'loss', 'answer', 'give-up'])).toEqual({
+    isCorrect: false,
+    first: 'answer',
+    second: 'loss',
+  });
+  expect(gradeOrderAnswer(key, ['ask', 'answer', 'loss'])).toEqual({ isCorrect: false, incomplete: true });
+  expect(gradeOrderAnswer(key, ['ask', 'ask', 'loss', 'answer'])).toEqual({
+    isCorrect: false,
+    incomplete: true,
+  });
+});
+
+it('orders an injected drop after the send of its message', () => {
+  const { trace } = runToEnd(scenario, rpc, receiptLost as Variant);
+  const [sent, dropped] = [
+    findMatch({ type: 'sent', kind: 'receipt' }, trace),
+    findMatch({ type: 'dropped' }, trace),
+  ] as never[];
+  expect(findOrderedPairs(trace, [dropped as never, sent as never])).toEqual([[1, 0]]);
+});
+
+it('identifies the candidates that a node cannot distinguish', () => {
+  const key = computeKey(smallLesson.quiz[1], 'diagnose');
+  expect(key.isAmbiguous).toBe(true);
+  const both = ['receipt-lost', 'request-lost'];
+  expect(gradeDiagnose(key, { worlds: both, unknowable: true })).toEqual({
+    isCorrect: true,
+    missed: [],
+    extra: [],
+  });
+  expect(gradeDiagnose(key, { worlds: both, unknowable: false }).isCorrect).toBe(false);
+  expect(gradeDiagnose(key, { worlds: ['calm', 'receipt-lost'], unknowable: true })).toEqual({
+    isCorrect: false,
+    missed: ['request-lost'],
+    extra: ['calm'],
+  });
+  expect(key.candidates.find((w) => w.id === 'calm')?.divergence?.right).toMatchObject({ type: 'delivered' });
+});
+
+it('reports which checks of a goal fail', () => {
+  const key = computeKey(smallLesson.quiz[2], 'adversary');
+  expect(key.outcomes[0]).toMatchObject({ holds: false, actual: 'receipt, 1 charge' });
+  const goal = [{ observed: 'time-out, 1 charge' }];
+  const isGoalMet = (variant: unknown) =>
+    gradeRun(goal, runToEnd(scenario, rpc, variant as Variant), scenario, rpc).isMet;
+  expect(isGoalMet(receiptLost)).toBe(true);
+  expect(isGoalMet(requestLost)).toBe(false);
+});
+
+it('hides causes, global time and network counters from a node', () => {
+  const { trace } = runToEnd(scenario, rpc, receiptLost as Variant);
+  const observations = getObservations(trace, 'browser');
+  expect(observations.map(({ entry }) => entry.type)).toEqual([
+    'started',
+    'invoked',
+    'sent',
+    'timer set',
+    'timer fired',
+    'completed',
+  ]);
+  expect(observations.map(({ text }) => text).join()).not.toMatch(/"(id|cause|at|event|nth|copy)"/);
+});
+
+it('distinguishes a skewed clock by local time', () => {
+  const skewed = { ...scenario, nodes: scenario.nodes.map((n) => ({ ...n, offsetUs: 500 })) };
+  const [accurate, offset] = [scenario, skewed].map((s) =>
+    getObservations(runToEnd(s, rpc).trace, 'browser'),
+  );
+  expect(accurate?.map((f) => f.text)).not.toEqual(offset?.map((f) => f.text));
+});
+
+it('tracks table cells and is met once none is open', () => {
+  const table = smallLesson.challenge.target;
+  const partial = getTableProgress(table, new Set(['receipt, 1 charge']));
+  expect(partial.isMet).toBe(false);
+  expect(partial.cells).toEqual([
+    { outcome: 'receipt, 0 charges', status: 'impossible' },
+    { outcome: 'receipt, 1 charge', status: 'seen' },
+    { outcome: 'time-out, 0 charges', status: 'open' },
+    { outcome: 'time-out, 1 charge', status: 'open' },
+  ]);
+  const all = ['receipt, 1 charge', 'time-out, 0 charges', 'time-out, 1 charge'];
+  expect(getTableProgress(table, new Set(all)).isMet).toBe(true);
+});

@@ -1,0 +1,326 @@
+/**
+ * Computes answer keys by simulation and grades answers against them. Verification and the lesson page share
+ * this code.
+ */
+
+import type { ProtocolModule } from '#/protocols';
+import { buildConfig } from '#/scenario/build-config';
+import { evaluateCheck, type FinishedRun, runToEnd } from '#/scenario/finished-run';
+import type { Scenario, Variant } from '#/scenario/schema/scenario';
+import {
+  canonicalJson,
+  causalPast,
+  type Divergence,
+  type Entry,
+  type EntryType,
+  findDivergence,
+  findDivergenceFrom,
+  findMatch,
+  findPredecessors,
+  Simulation,
+  SimulationError,
+} from '#/sim';
+import type { Check } from '../schema/claim';
+import type { Question } from '../schema/quiz';
+
+/** The number of events simulated between comparisons. */
+const BATCH_EVENTS = 2_000;
+
+/** Finds where two variants diverge. Runs them in lockstep, so that neither full trace is simulated or stored. */
+export function findVariantDivergence(
+  scenario: Scenario,
+  module: ProtocolModule,
+  left: Variant,
+  right: Variant,
+): Divergence | null {
+  const [a, b] = [startRun(scenario, module, left), startRun(scenario, module, right)];
+  for (;;) {
+    const isFinished = [a, b].map((side) => side.advance()).every((hasMore) => !hasMore);
+    if (isFinished) return findDivergence(a.trace, b.trace);
+    const progress = findDivergenceFrom(a.trace, b.trace, 0, 0);
+    if (progress.divergence) return progress.divergence;
+    a.trace.splice(0, progress.left);
+    b.trace.splice(0, progress.right);
+  }
+}
+
+function startRun(scenario: Scenario, module: ProtocolModule, variant: Variant) {
+  const trace: Entry[] = [];
+  const sink = (entry: Entry): void => {
+    trace.push(entry);
+  };
+  const simulation = new Simulation(buildConfig(scenario, module, variant), module.protocol, {
+    trace: null,
+    sink,
+  });
+  const advance = (): boolean => {
+    for (let remaining = BATCH_EVENTS; remaining > 0; remaining--) if (!simulation.next()) return false;
+    return true;
+  };
+  return { trace, advance };
+}
+
+/** Returns the pairs of indexes into `entries` that happens-before orders. */
+export function findOrderedPairs(
+  trace: readonly Entry[],
+  entries: readonly Entry[],
+): readonly (readonly [first: number, then: number])[] {
+  const predecessors = findPredecessors(trace);
+  const pairs: [number, number][] = [];
+  entries.forEach((then, j) => {
+    const earlier = causalPast(trace, then.id, predecessors);
+    entries.forEach((first, i) => {
+      if (earlier.has(first.id)) pairs.push([i, j]);
+    });
+  });
+  return pairs;
+}
+
+export type OrderGrade =
+  | { readonly isCorrect: true }
+  | { readonly isCorrect: false; readonly first: string; readonly second: string }
+  /** The order omits or repeats an event. */
+  | { readonly isCorrect: false; readonly incomplete: true };
+
+/** Checks that `order` respects every pair in `before`, and returns the first violated pair if not. */
+function gradeOrder(
+  order: readonly string[],
+  ids: readonly string[],
+  predecessors: readonly (readonly [first: string, then: string])[],
+): OrderGrade {
+  const known = new Set(ids);
+  if (
+    order.length !== ids.length ||
+    new Set(order).size !== ids.length ||
+    !order.every((id) => known.has(id))
+  ) {
+    return { isCorrect: false, incomplete: true };
+  }
+  for (const [first, second] of predecessors) {
+    if (order.indexOf(first) > order.indexOf(second)) return { isCorrect: false, first, second };
+  }
+  return { isCorrect: true };
+}
+
+/** A run as one node observes it, by its own clock. This excludes network faults, remote crashes and pauses. */
+const OBSERVABLE_TYPES: ReadonlySet<EntryType> = new Set<EntryType>([
+  'started',
+  'restarted',
+  'invoked',
+  'completed',
+  'late',
+  'sent',
+  'delivered',
+  'timer set',
+  'timer fired',
+  'timer cancelled',
+  'persisted',
+  'chose',
+]);
+
+/** Entry fields that the node doesn't observe, or already knew. */
+interface HiddenFields {
+  readonly request: unknown;
+  readonly call: string;
+  readonly copy: number;
+  readonly nth: number;
+}
+
+export interface Observation {
+  readonly entry: Entry;
+  readonly text: string;
+}
+
+/**
+ * Returns the entries that a node observes, each serialized without ids, causes, global time or network
+ * counters.
+ */
+export function getObservations(trace: readonly Entry[], node: string): readonly Observation[] {
+  return trace.flatMap((entry) => {
+    if (entry.node !== node || !OBSERVABLE_TYPES.has(entry.type)) return [];
+    const { id, event, at, cause, ...localFields } = entry;
+    const { request, call, copy, nth, ...text } = localFields as typeof localFields & Partial<HiddenFields>;
+    return [{ entry, text: canonicalJson(text) }];
+  });
+}
+
+/** Returns the first entries by which a node can distinguish two runs, or null. */
+export function findLocalDivergence(
+  left: readonly Entry[],
+  right: readonly Entry[],
+  node: string,
+): { readonly left: Entry | null; readonly right: Entry | null } | null {
+  const [a, b] = [getObservations(left, node), getObservations(right, node)];
+  for (let i = 0; i < Math.max(a.length, b.length); i++) {
+    if (a[i]?.text !== b[i]?.text) return { left: a[i]?.entry ?? null, right: b[i]?.entry ?? null };
+  }
+  return null;
+}
+
+export type QuestionOf<K extends Question['kind']> = Extract<Question, { kind: K }>;
+
+/**
+ * The kinds graded here. Kinds that need a checker or many runs have their own modules, so that pages load
+ * them on demand.
+ */
+export type KeyedQuestion = QuestionOf<'predict' | 'order' | 'diagnose' | 'adversary'>;
+
+/** The result of one check. */
+export interface CheckOutcome {
+  readonly check: Check;
+  readonly holds: boolean;
+  /** What the run actually showed. */
+  readonly actual: string;
+}
+
+export interface OptionKey {
+  readonly id: string;
+  readonly isCorrect: boolean;
+  readonly outcomes: readonly CheckOutcome[];
+  /** The run in which a wrong option would be correct, and where it diverges from the actual run. */
+  readonly counterfactual: {
+    readonly run: FinishedRun;
+    readonly isCorrect: boolean;
+    readonly divergence: Divergence | null;
+  } | null;
+}
+
+interface CandidateKey {
+  readonly id: string;
+  /** True if the node observes the same events as in the question's run. */
+  readonly isConsistent: boolean;
+  /** The first entries by which the node can distinguish the runs, or null. */
+  readonly divergence: Divergence | null;
+}
+
+export type AnswerKey =
+  | { readonly kind: 'predict'; readonly run: FinishedRun; readonly options: readonly OptionKey[] }
+  | {
+      readonly kind: 'order';
+      readonly run: FinishedRun;
+      /** The trace entry of each event, or null if it never occurs. */
+      readonly events: readonly { readonly id: string; readonly entry: Entry | null }[];
+      /** All pairs of event ids ordered by happens-before. */
+      readonly before: readonly (readonly [first: string, then: string])[];
+    }
+  | {
+      readonly kind: 'diagnose';
+      readonly run: FinishedRun;
+      readonly candidates: readonly CandidateKey[];
+      /** True if several candidates are consistent with what the node observed. */
+      readonly isAmbiguous: boolean;
+    }
+  | { readonly kind: 'adversary'; readonly run: FinishedRun; readonly outcomes: readonly CheckOutcome[] };
+
+/**
+ * Runs a question's variants and returns its key.
+ * @throws {SimulationError} If a variant is invalid.
+ */
+export function computeAnswerKey(
+  question: KeyedQuestion,
+  scenario: Scenario,
+  module: ProtocolModule,
+  run: (variant: Variant) => FinishedRun = (variant) => runToEnd(scenario, module, variant),
+): AnswerKey {
+  const baseRun = run(question.variant);
+  const evaluateAll = (checks: readonly Check[], target: FinishedRun): readonly CheckOutcome[] =>
+    checks.map((check) => ({ check, ...evaluateCheck(check, target, scenario, module) }));
+  switch (question.kind) {
+    case 'predict':
+      return {
+        kind: 'predict',
+        run: baseRun,
+        options: question.options.map((option) => {
+          const outcomes = evaluateAll(option.checks, baseRun);
+          const alternative =
+            option.counterfactual && 'variant' in option.counterfactual
+              ? option.counterfactual.variant
+              : null;
+          const related = alternative && run(alternative);
+          return {
+            id: option.id,
+            isCorrect: outcomes.every((c) => c.holds),
+            outcomes,
+            counterfactual: alternative &&
+              related && {
+                run: related,
+                isCorrect: evaluateAll(option.checks, related).every((c) => c.holds),
+                divergence: findVariantDivergence(scenario, module, question.variant, alternative),
+              },
+          };
+        }),
+      };
+    case 'order': {
+      const events = question.events.map(({ id, when }) => ({ id, entry: findMatch(when, baseRun.trace) }));
+      const related = events.flatMap(({ id, entry }) => (entry ? [{ id, entry }] : []));
+      const pairs = findOrderedPairs(
+        baseRun.trace,
+        related.map((e) => e.entry),
+      );
+      const before = pairs.map(([i, j]) => [related[i]?.id ?? '', related[j]?.id ?? ''] as const);
+      return { kind: 'order', run: baseRun, events, before };
+    }
+    case 'diagnose': {
+      const candidates = question.candidates.map(({ id, variant }) => {
+        const divergence = findLocalDivergence(baseRun.trace, run(variant).trace, question.node);
+        return { id, isConsistent: divergence === null, divergence };
+      });
+      return {
+        kind: 'diagnose',
+        run: baseRun,
+        candidates,
+        isAmbiguous: candidates.filter((w) => w.isConsistent).length > 1,
+      };
+    }
+    case 'adversary':
+      return { kind: 'adversary', run: baseRun, outcomes: evaluateAll(question.goal, baseRun) };
+  }
+}
+
+type KeyOf<K extends AnswerKey['kind']> = Extract<AnswerKey, { kind: K }>;
+
+/** Returns the key of the chosen option. */
+export function gradePredict(key: KeyOf<'predict'>, id: string): OptionKey {
+  const option = key.options.find((o) => o.id === id);
+  if (!option) throw new SimulationError(`The question has no option called ${id}.`);
+  return option;
+}
+
+/** Checks an order against happens-before. */
+export const gradeOrderAnswer = (key: KeyOf<'order'>, order: readonly string[]): OrderGrade =>
+  gradeOrder(
+    order,
+    key.events.map((e) => e.id),
+    key.before,
+  );
+
+export interface DiagnoseGrade {
+  readonly isCorrect: boolean;
+  /** Consistent candidates that were not marked. */
+  readonly missed: readonly string[];
+  /** Marked candidates that are not consistent. */
+  readonly extra: readonly string[];
+}
+
+/** Grades a diagnosis. `answer.unknowable` is true if the learner said that the node can't know. */
+export function gradeDiagnose(
+  key: KeyOf<'diagnose'>,
+  answer: { readonly worlds: readonly string[]; readonly unknowable: boolean },
+): DiagnoseGrade {
+  const marked = new Set(answer.worlds);
+  const missed = key.candidates.filter((w) => w.isConsistent && !marked.has(w.id)).map((w) => w.id);
+  const extra = key.candidates.filter((w) => !w.isConsistent && marked.has(w.id)).map((w) => w.id);
+  const right = missed.length + extra.length === 0 && answer.unknowable === key.isAmbiguous;
+  return { isCorrect: right, missed, extra };
+}
+
+/** Checks a finished run against the goal of a question or challenge. */
+export function gradeRun(
+  goal: readonly Check[],
+  run: FinishedRun,
+  scenario: Scenario,
+  module: ProtocolModule,
+): { readonly isMet: boolean; readonly outcomes: readonly CheckOutcome[] } {
+  const outcomes = goal.map((check) => ({ check, ...evaluateCheck(check, run, scenario, module) }));
+  return { isMet: outcomes.every((c) => c.holds), outcomes };
+}

@@ -1,0 +1,339 @@
+import { describe, expect, it } from 'vitest';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { loadProtocol } from '#/protocols';
+import { type Scenario, scenario } from '#/scenario/schema/scenario';
+import { question } from '../schema/quiz';
+import { validateScenario } from '../validate';
+import { ScenarioRunner } from '../verify/scenario-runner';
+import type { QuestionOf } from './answer-key';
+import { computeLinearizationPointsKey, findConflict, gradePoints } from './linearization-points';
+import { getQuestionHistory } from './question-history';
+import * as fixtures from './questions.fixture';
+import { rpc, runner, threeNodeScenario, type Untyped, verify } from './questions.fixture';
+import { analyzeReads, gradeStaleReads } from './stale-reads';
+
+it('uses a valid scenario', () => {
+  expect(validateScenario(threeNodeScenario, rpc)).toEqual([]);
+});
+
+describe('stale-reads question', () => {
+  const reads = (change: (q: Untyped) => void = () => {}) => {
+    const copy = structuredClone(fixtures.stale) as Untyped;
+    change(copy.subject.operations);
+    const { initial, operations } = copy.subject;
+    const filled = operations.map((op: Untyped) => ({ outcome: op.end === null ? 'unknown' : 'ok', ...op }));
+    return analyzeReads({ name: 'test', initial, operations: filled });
+  };
+
+  it('counts the writes that lie entirely between the source write and the read', () => {
+    expect(reads()).toEqual([
+      { read: 4, sourceWrite: 2, missedWrites: [] },
+      { read: 5, sourceWrite: null, missedWrites: [1, 2] },
+      { read: 6, sourceWrite: 3, missedWrites: [] },
+    ]);
+  });
+
+  it('ignores incomplete and concurrent writes', () => {
+    const analyzed = reads((ops) => {
+      ops.splice(
+        0,
+        ops.length,
+        { process: 'A', type: 'write', value: 1, start: 0, end: null },
+        { process: 'B', type: 'read', value: 1, start: 10, end: 20 },
+        { process: 'C', type: 'read', value: 0, start: 30, end: 40 },
+        { process: 'B', type: 'write', value: 2, start: 30, end: 50 },
+        { process: 'C', type: 'write', value: 3, start: 45, end: 60 },
+        { process: 'D', type: 'read', value: 2, start: 70, end: 80 },
+        { process: 'E', type: 'read', value: 1, start: 70, end: 80 },
+        { process: 'F', type: 'read', value: 0, start: 55, end: 80 },
+      );
+    });
+    expect(analyzed.map((r) => r.missedWrites)).toEqual([[], [], [], [], [4]]);
+  });
+
+  it('separates keys and ignores failed writes', () => {
+    const analyzed = reads((ops) => {
+      ops[1].key = 'x';
+      ops[3].key = 'x';
+      ops[2].outcome = 'failed';
+      ops[5].value = 1;
+    });
+    expect(analyzed.map((r) => r.missedWrites)).toEqual([[], [1], []]);
+  });
+
+  it.each<[string, (ops: Untyped) => void, RegExp]>([
+    ['a value written twice', (ops) => (ops[1].value = 1), /1 is written twice/],
+    [
+      'a value that was never written',
+      (ops) => (ops[3].value = 9),
+      /Operation 4 returns 9, which was never written/,
+    ],
+    [
+      'a value from the future',
+      (ops) => Object.assign(ops[4], { start: 0, end: 5, value: 3 }),
+      /before its write began/,
+    ],
+  ])('throws for %s', (_, change, expected) => {
+    expect(() => reads(change)).toThrow(expected);
+  });
+
+  it('accepts exactly the stale reads, or "none" if there are none', () => {
+    const key = { reads: reads() };
+    expect(gradeStaleReads(key, { reads: [5], none: false })).toEqual({
+      isCorrect: true,
+      missed: [],
+      extra: [],
+    });
+    expect(gradeStaleReads(key, { reads: [4], none: false })).toEqual({
+      isCorrect: false,
+      missed: [5],
+      extra: [4],
+    });
+    expect(gradeStaleReads(key, { reads: [], none: true })).toMatchObject({ isCorrect: false, missed: [5] });
+    const withoutStale = { reads: key.reads.filter((r) => r.read !== 5) };
+    expect(gradeStaleReads(withoutStale, { reads: [], none: true }).isCorrect).toBe(true);
+    expect(gradeStaleReads(withoutStale, { reads: [], none: false }).isCorrect).toBe(false);
+  });
+
+  it('passes verification and agrees with the linearizability checker', () => {
+    expect(verify(fixtures.stale)).toEqual({
+      verdict: 'held',
+      detail: 'Of 3 reads 5 are stale; linearizable: violated, which agrees.',
+    });
+  });
+
+  it.each<[string, (q: Untyped) => void, RegExp]>([
+    ['a wrong key', (q) => (q.expects = [4]), /question expects 4 to be stale; by the definition 5 are/],
+    ['a key too small', (q) => (q.expects = []), /question expects none to be stale/],
+    ['a note about a write', (q) => q.notes.push({ read: 1, because: 'x' }), /Operation 1 is no read/],
+    [
+      'no near miss',
+      (q) => (q.notes = [{ read: 5, because: 'x' }]),
+      /No note is about a read that looks stale/,
+    ],
+    ['one read', (q) => q.subject.operations.splice(3, 2), /fewer than two reads/],
+    ['a run without a history', (q) => (q.subject = { run: {} }), /rpc has no history/],
+  ])('fails verification with %s', (_, change, expected) => {
+    expect(verify(fixtures.stale, change)).toMatchObject({
+      verdict: 'failed',
+      detail: expect.stringMatching(expected),
+    });
+  });
+});
+
+describe('strongest-model question', () => {
+  it('passes verification against the checkers', () => {
+    expect(verify(fixtures.strongest)).toEqual({
+      verdict: 'held',
+      detail: 'Verdicts: linearizable violated, sequential ok, pram ok.',
+    });
+  });
+
+  it('expects "none" if no model holds', () => {
+    const detail = 'Verdicts: linearizable violated.*pram violated';
+    const addRegression = (q: Untyped) => {
+      q.subject.operations.push(
+        { process: 'B', type: 'read', value: 1, start: 60, end: 70 },
+        { process: 'B', type: 'read', value: 0, start: 80, end: 90 },
+      );
+      q.expects = 'none';
+    };
+    expect(verify(fixtures.strongest, addRegression)).toMatchObject({
+      verdict: 'held',
+      detail: expect.stringMatching(detail),
+    });
+  });
+
+  it.each<[string, (q: Untyped) => void, RegExp]>([
+    [
+      'a key too strong',
+      (q) => (q.expects = 'linearizable'),
+      /question expects linearizable; the checkers say sequential/,
+    ],
+    ['a key too weak', (q) => (q.expects = 'pram'), /question expects pram; the checkers say sequential/],
+    ['a key of none', (q) => (q.expects = 'none'), /question expects none; the checkers say sequential/],
+    ['a model twice', (q) => q.options.push({ model: 'pram' }), /offered twice/],
+    [
+      'two that are strongest',
+      (q) => {
+        q.options = [{ model: 'causal' }, { model: 'causal-convergence' }];
+        q.expects = 'causal';
+      },
+      /Neither of causal and causal-convergence is stronger/,
+    ],
+    [
+      'a model that needs replica states',
+      (q) => q.options.push({ model: 'convergent' }),
+      /convergent does not apply/,
+    ],
+  ])('fails verification with %s', (_, change, expected) => {
+    expect(verify(fixtures.strongest, change)).toMatchObject({
+      verdict: 'failed',
+      detail: expect.stringMatching(expected),
+    });
+  });
+});
+
+describe('linearization-points question', () => {
+  it('passes verification with and without a valid placement', () => {
+    expect(verify(fixtures.points)).toMatchObject({
+      verdict: 'held',
+      detail: 'A placement works, as the checker confirms; 1 decoys do not.',
+    });
+    expect(verify(fixtures.noPlacement)).toMatchObject({
+      verdict: 'held',
+      detail: expect.stringMatching(/^No placement works/),
+    });
+  });
+
+  it.each<[string, (q: Untyped) => void, RegExp]>([
+    ['a wrong key', (q) => (q.expects = 'none'), /question expects none; the checker says/],
+    ['a decoy that works', (q) => (q.decoys[0].order = [2, 3, 1, 4]), /Decoy 1 works/],
+    ['a decoy outside the bars', (q) => (q.decoys[0].order = [4, 2, 3, 1]), /Decoy 1 cannot be placed/],
+    [
+      'a decoy that leaves out what happened',
+      (q) => (q.decoys[0].order = [2, 3]),
+      /Decoy 1 cannot be placed/,
+    ],
+    [
+      'an object without such an operation',
+      (q) => (q.subject.object = 'queue'),
+      /A queue begins with a list/,
+    ],
+    [
+      'an interval too short for a point',
+      (q) => {
+        Object.assign(q.subject.operations[3], { start: 71, end: 71 });
+        q.subject.operations.push({ process: 'C', type: 'read', value: 1, start: 80, end: 100 });
+      },
+      /Operation 4 is too short/,
+    ],
+    [
+      'a history that any placement satisfies',
+      (q) => {
+        q.subject.operations = q.subject.operations.slice(0, 2);
+        q.decoys[0].order = [1, 2];
+      },
+      /question is trivial\. Decoy 1 works/,
+    ],
+  ])('fails verification with %s', (_, change, expected) => {
+    expect(verify(fixtures.points, change)).toMatchObject({
+      verdict: 'failed',
+      detail: expect.stringMatching(expected),
+    });
+  });
+
+  it('fails verification if it expects points and there are none', () => {
+    expect(verify(fixtures.noPlacement, (q) => (q.expects = 'points'))).toMatchObject({ verdict: 'failed' });
+  });
+
+  describe('grading', () => {
+    const pointsQuestion = question.parse(fixtures.points) as QuestionOf<'linearization-points'>;
+    const key = computeLinearizationPointsKey(pointsQuestion, rpc, (v) => runner.run(v));
+    const grade = (points: Record<number, number>) => gradePoints(key, { points, none: false });
+    it('requires a distinct point inside each interval', () => {
+      const [, second] = key.slots;
+      expect(grade({ 1: 5, 2: 0, 3: 60, 4: 180 })).toMatchObject({
+        why: 'outside',
+        operation: second?.number,
+      });
+      expect(grade({ 1: 5, 2: 100, 3: 110 })).toMatchObject({ why: 'outside', operation: 4 });
+      expect(grade({ 1: 100, 2: 100, 3: 110, 4: 200 })).toMatchObject({ why: 'tie', operations: [1, 2] });
+    });
+    it('names the first conflicting operation and its expected result', () => {
+      expect(grade({ 1: 50, 2: 60, 3: 110, 4: 200 })).toMatchObject({
+        why: 'conflict',
+        conflict: { operation: 4, expected: 2, before: [1, 2, 3] },
+      });
+    });
+    it('starts from an invalid placement', () => {
+      expect(grade({ ...key.start })).toMatchObject({ isCorrect: false, why: 'conflict' });
+    });
+  });
+
+  it('finds conflicts for every kind of object', () => {
+    const getConflict = (object: string, initial: unknown, ops: [string, unknown, unknown?][]) => {
+      const operations = ops.map(([type, value, result], i) => ({
+        process: 'A',
+        type,
+        value,
+        ...(result === undefined ? {} : { result }),
+        start: i,
+        end: i + 0.5,
+        outcome: 'ok',
+      }));
+      const getHistory = { object, history: { name: 't', initial, operations } } as Untyped;
+      return findConflict(
+        getHistory,
+        ops.map((_, i) => i + 1),
+      );
+    };
+    expect(
+      getConflict('queue', null, [
+        ['enqueue', 1],
+        ['enqueue', 2],
+        ['dequeue', 2],
+      ]),
+    ).toMatchObject({ operation: 3, expected: 1 });
+    expect(
+      getConflict('counter', 0, [
+        ['add', 2],
+        ['add', 3],
+        ['read', 4],
+      ]),
+    ).toMatchObject({ operation: 3, expected: 5 });
+    expect(getConflict('cas-register', 0, [['cas', [1, 2], true]])).toMatchObject({
+      operation: 1,
+      expected: false,
+    });
+    expect(
+      getConflict('mutex', null, [
+        ['acquire', null],
+        ['acquire', null],
+      ])?.expected,
+    ).toBeUndefined();
+    expect(
+      getConflict('register', 0, [
+        ['write', null],
+        ['read', null],
+      ]),
+    ).toBeNull();
+  });
+});
+
+const module = await loadProtocol('register');
+const register = await scenarioLoaders.register();
+
+describe('getQuestionHistory', () => {
+  const registerRunner = new ScenarioRunner(scenario.parse(register) as Scenario, module);
+  const calls = [
+    { at: 100_000, node: 'alice', op: { f: 'write', value: 1 } },
+    { at: 1_000_000, node: 'bob', op: { f: 'read' } },
+    { at: 5_000_000, node: 'bob', op: { f: 'read' } },
+  ];
+  const getHistory = (workload: unknown) =>
+    getQuestionHistory({ run: { workload: workload as never } }, module, (variant) =>
+      registerRunner.run(variant),
+    );
+
+  it('uses milliseconds, and spaces short operations evenly for display', () => {
+    const { object, history, displayed, isToScale } = getHistory(calls);
+    expect(object).toBe('register');
+    expect(history.operations.map((op) => op.start)).toEqual([100, 1000, 5000]);
+    expect(isToScale).toBe(false);
+    expect(displayed.map((op) => [op.start, op.end])).toEqual([
+      [0, 10],
+      [20, 30],
+      [40, 50],
+    ]);
+  });
+
+  it('rejects more than twelve operations', () => {
+    const many = Array.from({ length: 13 }, (_, i) => ({
+      at: i * 1_000_000,
+      node: 'bob',
+      op: { f: 'read' },
+    }));
+    expect(() => getHistory(many)).toThrow('13 operations; a question is about 12 at most');
+  });
+});

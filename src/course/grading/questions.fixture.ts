@@ -1,0 +1,138 @@
+/** Valid history and partition questions, which tests modify to provoke each error. */
+
+import { loadProtocol } from '#/protocols';
+import { formatIssues } from '#/scenario/schema/format-issues';
+import { type Scenario, scenario } from '#/scenario/schema/scenario';
+import { clonePlain } from '#/sim';
+import type { Authored } from '../schema/lesson';
+import type { Question } from '../schema/quiz';
+import { question } from '../schema/quiz';
+import { smallLesson } from '../small-lesson.fixture';
+import { verifyQuestion } from '../verify/questions';
+import { ScenarioRunner } from '../verify/scenario-runner';
+
+const hints = ['Look at the intervals.', 'What was over when the read began?', 'The write of 1 was over.'];
+const common = { hints, reason: 'So it is.' };
+
+const registerHistory = (
+  operations: [process: string, type: 'read' | 'write', value: number | null, number, number | null][],
+) => ({
+  object: 'register' as const,
+  initial: 0,
+  operations: operations.map(([process, type, value, start, end]) => ({ process, type, value, start, end })),
+});
+
+/** Read 5 is stale by two writes. Read 4 is concurrent with a write, so either value is fresh. */
+export const stale = {
+  ...common,
+  id: 'stale',
+  name: 'Stale reads',
+  kind: 'stale-reads',
+  question: 'Which reads are stale?',
+  subject: registerHistory([
+    ['A', 'write', 1, 0, 20],
+    ['A', 'write', 2, 30, 50],
+    ['A', 'write', 3, 60, 100],
+    ['B', 'read', 2, 70, 90],
+    ['C', 'read', 0, 95, 110],
+    ['B', 'read', 3, 120, 130],
+  ]),
+  expects: [5],
+  notes: [{ read: 4, because: 'The write of 3 is not over.' }],
+} satisfies Authored<Question>;
+
+/** Sequentially consistent but not linearizable: the read of 0 starts after the write of 1 has ended. */
+export const strongest = {
+  ...common,
+  id: 'strongest',
+  name: 'The strongest model',
+  kind: 'strongest-model',
+  question: 'Which is the strongest?',
+  subject: registerHistory([
+    ['A', 'write', 1, 0, 20],
+    ['B', 'read', 0, 30, 50],
+  ]),
+  options: [
+    { model: 'linearizable', because: 'The read began after the write had ended.', misconception: 'M11' },
+    { model: 'sequential' },
+    { model: 'pram' },
+  ],
+  expects: 'sequential',
+} satisfies Authored<Question>;
+
+/** The writes overlap. The reads return 2 and then 1, so the write of 2 must take effect first. */
+export const points = {
+  ...common,
+  id: 'points',
+  name: 'A moment for each operation',
+  kind: 'linearization-points',
+  question: 'Where does each take effect?',
+  subject: registerHistory([
+    ['A', 'write', 1, 0, 100],
+    ['B', 'write', 2, 10, 60],
+    ['C', 'read', 2, 20, 50],
+    ['C', 'read', 1, 70, 90],
+  ]),
+  expects: 'points',
+  decoys: [{ order: [1, 2, 3, 4], because: 'Starting first is not taking effect first.' }],
+} satisfies Authored<Question>;
+
+/** Like `points`, but the reads return 1, 2 and 1, so no placement exists. */
+export const noPlacement = {
+  ...points,
+  id: 'nowhere',
+  subject: registerHistory([
+    ['A', 'write', 1, 0, 100],
+    ['B', 'write', 2, 10, 60],
+    ['C', 'read', 1, 20, 30],
+    ['C', 'read', 2, 40, 50],
+    ['C', 'read', 1, 70, 90],
+  ]),
+  expects: 'none',
+  decoys: [{ order: [1, 3, 2, 4, 5], because: 'The last read would have seen 2.' }],
+} satisfies Authored<Question>;
+
+/** A browser, the service that it calls, and an unused service. */
+export const threeNodes = {
+  ...smallLesson.scenario,
+  nodes: [...smallLesson.scenario.nodes, { id: 'spare', role: 'server', x: 50, y: 90 }],
+  links: [
+    ...smallLesson.scenario.links,
+    { between: ['browser', 'spare'] as [string, string] },
+    { between: ['payment', 'spare'] as [string, string] },
+  ],
+};
+
+export const partition = {
+  ...common,
+  id: 'partition',
+  name: 'Drawing a partition',
+  kind: 'place-partition',
+  question: 'Part the nodes so that no charge is made.',
+  variant: {},
+  maxSides: 3,
+  at: 0,
+  goal: [{ observed: 'time-out, 0 charges' }],
+  solution: [['browser'], ['payment', 'spare']],
+  decoys: [{ sides: [['browser', 'payment'], ['spare']], because: 'Both ends are on one side.' }],
+} satisfies Authored<Question>;
+
+/** A helper that modifies, parses and verifies a question. */
+export const rpc = await loadProtocol('rpc');
+export const threeNodeScenario = scenario.parse(threeNodes) as Scenario;
+export const runner = new ScenarioRunner(threeNodeScenario, rpc);
+
+// biome-ignore lint/suspicious/noExplicitAny: The tests deliberately build invalid questions.
+export type Untyped = any;
+
+export function verify(input: unknown, change: (q: Untyped) => void = () => {}) {
+  const copy = clonePlain(input) as Untyped;
+  change(copy);
+  const parsed = question.safeParse(copy);
+  if (!parsed.success) throw new Error(formatIssues(parsed.error).join('; '));
+  try {
+    return verifyQuestion(runner, parsed.data as Question);
+  } catch (error) {
+    return { verdict: 'failed', detail: (error as Error).message };
+  }
+}

@@ -1,0 +1,61 @@
+/** Feedback on the conditions of a goal that a run doesn't meet. */
+
+import { capitalize, formatCheck, formatTimes } from '#/scenario/format-check';
+import type { CheckOutcome } from './answer-key';
+
+function formatRequirement({
+  is,
+  atLeast,
+  atMost,
+}: {
+  is?: number;
+  atLeast?: number;
+  atMost?: number;
+}): string {
+  if (is !== undefined) return is === 0 ? 'it must never happen' : `it must happen ${formatTimes(is)}`;
+  const parts = [
+    ...(atLeast === undefined ? [] : [`at least ${formatTimes(atLeast)}`]),
+    ...(atMost === undefined ? [] : [`at most ${formatTimes(atMost)}`]),
+  ];
+  return `it must happen ${parts.join(' and ')}`;
+}
+
+/** Returns the distance from `n` to the nearest accepted value. */
+function getGap(
+  { is, atLeast = is, atMost = is }: Extract<CheckOutcome['check'], { number: string }>,
+  n: number,
+): number {
+  return Math.round(100 * Math.max((atLeast ?? n) - n, n - (atMost ?? n))) / 100;
+}
+
+/**
+ * Whether a check's actual value is worth showing. Observer outcomes are internal names, and 0 instead of 1
+ * only means "no".
+ */
+export const isInformative = ({ check, actual }: CheckOutcome): boolean =>
+  !('observed' in check) && !('number' in check && check.is === 1 && actual.endsWith(': 0'));
+
+/**
+ * Returns one message per failed check.
+ * @param labels A clause for each check, in the same order.
+ */
+export function formatUnmetConditions(
+  outcomes: readonly CheckOutcome[],
+  labels: readonly string[] = [],
+): readonly string[] {
+  return outcomes.flatMap(({ check, holds, actual }, i) => {
+    if (holds) return [];
+    const condition = capitalize(labels[i] ?? formatCheck(check));
+    if (!isInformative({ check, holds, actual })) return [`Missing: ${condition}.`];
+    // The label already says what is counted, and the number's name is internal.
+    if ('number' in check)
+      return [
+        `Missing: ${condition}. This run is off by ${getGap(check, Number(actual.split(': ').at(-1)))}.`,
+      ];
+    if (!('count' in check))
+      return [`Missing: ${condition}. In this run: ${actual.replace(/^“.*?”: /, '')}.`];
+    return [
+      `Missing: ${condition}. In this run it happened ${actual}; ${formatRequirement(check as object)}.`,
+    ];
+  });
+}

@@ -1,0 +1,52 @@
+/** The busy-shop scenario as a grid of safeguards against fault scenarios. */
+
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario } from '#/scenario/schema/scenario';
+import { Grid, listChoices } from './grid';
+import type { GridSpec } from './schema/claim';
+
+export const module = await loadProtocol('checkout');
+export const busyShop = scenario.parse(await scenarioLoaders['busy-shop']()) as Scenario;
+
+const variantOptions = busyShop.knobs.find(({ id }) => id === 'storm')?.kind as readonly {
+  readonly value: string;
+}[];
+
+export const spec: GridSpec = {
+  scoreTemplate: '{met} of {all}',
+  switches: ['timeouts', 'retries', 'breaker', 'outbox', 'review'],
+  variants: {
+    knob: 'storm',
+    values: variantOptions.map(({ value }) => value).filter((value) => value !== 'none'),
+  },
+  properties: [
+    { property: 'everybody pays once', short: 'Paid once' },
+    { property: 'one parcel per payment', short: 'One parcel' },
+    { property: 'the shop is open', short: 'Open' },
+    { property: 'no needless calls', short: 'Fair bill' },
+  ],
+  bestScores: [0, 1, 2, 4, 6, 7],
+  bestChoice: ['timeouts', 'retries', 'breaker', 'outbox'],
+};
+
+/** Creates the grid with parameter overrides, such as a longer timeout. */
+export const createGrid = (params: Scenario['params'] = {}, isExhaustive = false): Grid =>
+  new Grid({ ...busyShop, params: { ...busyShop.params, ...params } }, module, spec, isExhaustive);
+
+export const choices = listChoices(spec.switches);
+
+/** Returns the choices of `size` safeguards that pass the most variants, and that score. */
+export function findBestChoices(
+  grid: Grid,
+  size: number,
+): { readonly score: number; readonly choices: readonly string[] } {
+  const scored = choices
+    .filter(({ length }) => length === size)
+    .map((choice) => ({ choice, score: grid.countPassing(choice) }));
+  const bestScore = Math.max(...scored.map(({ score }) => score));
+  return {
+    score: bestScore,
+    choices: scored.filter(({ score }) => score === bestScore).map(({ choice }) => choice.join(' ')),
+  };
+}

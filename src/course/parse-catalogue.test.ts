@@ -1,0 +1,54 @@
+import { expect, it } from 'vitest';
+import { findScenario, parseCatalogue } from './parse-catalogue';
+import { modifyLesson, smallLesson } from './small-lesson.fixture';
+
+const { scenario } = smallLesson;
+const other = { ...scenario, name: 'other' };
+
+it('parses lessons and scenarios', () => {
+  const raw = {
+    lessons: [{ slug: 'small', data: smallLesson }],
+    scenarios: [{ source: 'rpc/scenarios/other', data: other }],
+  };
+  const { catalogue, errors } = parseCatalogue(raw);
+  expect(errors).toEqual([]);
+  expect(
+    catalogue.lessons.map((l) => [l.slug, l.data.quiz.length, l.data.comparisons && 'comparisons']),
+  ).toEqual([['small', 3, 'comparisons']]);
+  expect(findScenario(catalogue, 'other')?.name).toBe('other');
+  expect(findScenario(catalogue, 'nobody')).toBeNull();
+  expect(findScenario(catalogue, 'constructor')).toBeNull();
+});
+
+it('skips an incomplete lesson and reports the missing fields', () => {
+  const { catalogue, errors } = parseCatalogue({
+    lessons: [{ slug: 'small', data: { ...smallLesson, claims: undefined, story: undefined } }],
+    scenarios: [],
+  });
+  expect(catalogue.lessons).toEqual([]);
+  expect(errors).toEqual(['lesson small: claims: must be a list; story: must be of the kind object.']);
+});
+
+it('skips an invalid scenario and reports the invalid paths', () => {
+  const broken = modifyLesson((l) => {
+    (l.scenario.knobs[0] as { kind: unknown }).kind = { unit: 'ms', min: 0, max: 'much', step: 1 };
+    (l.scenario as { pace: number }).pace = 3;
+  }).scenario;
+  const { errors } = parseCatalogue({
+    lessons: [],
+    scenarios: [{ source: 'rpc/scenarios/x', data: broken }],
+  });
+  expect(errors).toEqual([
+    'rpc/scenarios/x: pace: must be at least 100; knobs.0.kind.max: must be a number.',
+  ]);
+});
+
+it('rejects a duplicate scenario name', () => {
+  const scenarios = [
+    { source: 'one', data: other },
+    { source: 'two', data: other },
+  ];
+  expect(parseCatalogue({ lessons: [], scenarios }).errors).toEqual([
+    'two: another scenario is called other already.',
+  ]);
+});

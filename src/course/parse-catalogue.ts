@@ -1,0 +1,68 @@
+/** Parses the raw lessons and scenarios that the CLI or the bundler has loaded. */
+
+import { formatIssues } from '#/scenario/schema/format-issues';
+import { type Scenario, scenario as scenarioSchema } from '#/scenario/schema/scenario';
+import { type LessonData, lessonData } from './schema/lesson';
+
+/** All lessons and scenarios. `Data` is how much of each lesson is loaded; the labs need only its scenario. */
+export interface Catalogue<Data = Pick<LessonData, 'scenario'>> {
+  /** In course order. */
+  readonly lessons: readonly { readonly slug: string; readonly data: Data }[];
+  /** Lesson and standalone scenarios, by name. */
+  readonly scenarios: Readonly<Record<string, Scenario>>;
+}
+
+/** Unvalidated input. */
+export interface RawCatalogue {
+  readonly lessons: readonly RawLesson[];
+  /** `source` says where the scenario came from, for error messages. */
+  readonly scenarios: readonly { readonly source: string; readonly data: unknown }[];
+}
+
+export interface RawLesson {
+  readonly slug: string;
+  readonly data: unknown;
+  /** The lesson's exported variants, by name. Only set when loaded from disk. */
+  readonly variants?: Readonly<Record<string, unknown>>;
+  /** The contents of the lesson's files, by file name. Only set when loaded from disk. */
+  readonly files?: Readonly<Record<string, string>>;
+}
+
+export interface ParsedCatalogue {
+  readonly catalogue: Catalogue<LessonData>;
+  /** One message per skipped lesson or scenario. */
+  readonly errors: readonly string[];
+}
+
+/** Validates raw content against the schemas. Invalid items are skipped and reported in `errors`. */
+export function parseCatalogue(raw: RawCatalogue): ParsedCatalogue {
+  const lessons: { slug: string; data: LessonData }[] = [];
+  const scenarios: Record<string, Scenario> = Object.create(null);
+  const errors: string[] = [];
+  const add = (scenario: Scenario, source: string) => {
+    if (Object.hasOwn(scenarios, scenario.name)) {
+      errors.push(`${source}: another scenario is called ${scenario.name} already.`);
+    } else scenarios[scenario.name] = scenario;
+  };
+  for (const { slug, data } of raw.lessons) {
+    const parsed = lessonData.safeParse(data);
+    if (parsed.success) {
+      lessons.push({ slug, data: parsed.data });
+      add(parsed.data.scenario, `lesson ${slug}`);
+    } else {
+      errors.push(`lesson ${slug}: ${formatIssues(parsed.error).join('; ')}.`);
+      // Keep a valid scenario, so that authors can run it before the lesson is finished.
+      const parsedScenario = scenarioSchema.safeParse((data as { scenario?: unknown } | null)?.scenario);
+      if (parsedScenario.success) add(parsedScenario.data, `lesson ${slug}`);
+    }
+  }
+  for (const { source, data } of raw.scenarios) {
+    const parsed = scenarioSchema.safeParse(data);
+    if (parsed.success) add(parsed.data, source);
+    else errors.push(`${source}: ${formatIssues(parsed.error).join('; ')}.`);
+  }
+  return { catalogue: { lessons, scenarios }, errors };
+}
+
+export const findScenario = (catalogue: Catalogue, name: string): Scenario | null =>
+  Object.hasOwn(catalogue.scenarios, name) ? (catalogue.scenarios[name] ?? null) : null;

@@ -1,0 +1,117 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { modelNames, objectNames } from '#/checkers';
+import { measureNames } from '#/scenario/metrics/measures';
+import { VERBS } from '#/sim';
+import { misconceptions } from './misconceptions';
+import { paperClocks } from './paper-clocks';
+import { generateSchemaReference } from './schema-reference.fixture';
+
+const SCHEMA_FOLDERS = ['schema', '../scenario/schema'].map((folder) => join(import.meta.dirname, folder));
+
+const INTRODUCTION = `# Lesson data reference
+
+Generated from the schemas. To update it, run \`npx vitest run src/course/schema-reference.test.ts -u\`.
+
+| File | Contents |
+|---|---|
+| \`scenario.ts\` | A [scenario](#scenario) as the default export, and its [variants](#variant) as named exports |
+| \`lesson.ts\` | \`story\`, [\`claims\`](#claim), [\`prediction\`](#question), [\`quiz\`](#question) and [\`challenge\`](#challenge); optionally \`comparisons\`, \`figures\` and \`extraScenarios\` (see [lessonData](#lessondata)) |
+| \`lesson.mdx\` | The [front matter](#frontmatter), then prose and [components](COMPONENTS.md) |
+
+Aim for about 220 lines in the two data files together. Misconception ids are listed in [misconceptions.ts](../src/course/misconceptions.ts).
+
+## Authoring API
+
+Import these builders from [\`#/course/author\`](../src/course/author/index.ts). Each returns plain data that matches the schemas below.
+
+| Code | Meaning |
+|---|---|
+| \`adapt(pizzaPaid, { name: 'keys', knobs: { retries: { default: 3 } } })\` | A scenario derived from another. \`knobs\` and \`nodes\` take a new list, or updates by id. \`seed\`, \`actions\` and \`moments\` are optional |
+| \`link('ann', 'A', constantLatency(10 * ms))\` | A link on which every message takes 10 ms |
+| \`bothWays('A', 'B', 'C')\` | The links from A to B and C, and back |
+| \`{ at: 3 * second, command: crash('B') }\` | B crashes after 3 s. Other commands: \`restart\`, \`pause\`, \`resume\`, \`cut\`, \`heal\`, \`rule\`, \`set\`, \`invoke\` |
+| \`timedFault('freeze', 3 * second, 4 * second, pause('B'))\` | B is paused from 3 s to 7 s. Sliders can adjust both times |
+| \`lose(message('A', 'B', 'answer'), 5 * ms)\` | The first answer from A to B is dropped 5 ms after it is sent |
+| \`{ when: { type: 'completed', op: 'ann-saves' }, command: invoke('bob', 'read') }\` | Bob reads as soon as Ann’s call has ended |
+| \`invoke('alice', 'write', 2)\` | A client call: the node, the operation and its optional argument |
+| \`numbers({ orders: 20, pizzas: { atLeast: 21 } })\` | Two [checks](#check) of the summarizer’s numbers; \`run.counts('orders', 20)\` is one |
+| \`run.satisfies('linearizable')\`, \`run.violates('linearizable')\` | Checks that a property holds, or doesn’t |
+| \`run.returns('bob-reads', 0)\`, \`run.endsWith('bob-reads', 'unknown')\` | Checks the return value or the outcome of a call |
+| \`run.has({ type: 'dropped' }, 2)\` | Checks that two messages were dropped; without the number, at least one |
+| \`run.inOrder({ type: 'crashed' }, { type: 'completed' })\` | Checks that both events occur, in this order |
+| \`run.measures('goodput', [5, 8], { atLeast: 15 })\` | Checks a load measure from 5 s to 8 s |
+| \`slider('timeout', 'Timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 })\` | A [knob](#knob) from 20 to 1,000 ms in steps of 10 |
+| \`latency(bothWays('A', 'B'))\`, \`loss(…)\`, \`duplicates(…)\` | In place of \`param\`: binds a slider to a rule of some links |
+| \`startOf('bob-reads')\`, \`durationOf('freeze')\`, \`clockOffsetOf('B')\` | In place of \`param\`: binds a slider to a start time, a fault’s duration or a clock offset |
+| \`choice('policy', 'Who approves?', param('policy'), { options: { leader: 'Only A', majority: 'A majority' }, default: 'leader' })\` | A knob with labeled options. Use \`toggle\` for on and off |
+| \`claim.run('paid-twice', variants.lost, { text, checks })\` | A [claim](#claim) about one variant. Kinds not listed here take the form \`claim.sweep('id', { … })\` |
+| \`claim.always('id', 'linearizable', { text })\` | The property holds in every possible run. Use \`claim.notAlways\` if some run violates it |
+| \`claim.indistinguishable('id', variants.lost, variants.crashed, { text, node, distinguishedBy })\` | A node observes the same events in both variants |
+| \`claim.threshold('id', 'timeout', { text, over: { from, to, step }, check, rows })\` | The knob value from which a check holds |
+| \`row('Slow link', variants.slow).holdsFrom(300)\` | One of its \`rows\`. For \`claim.matrix\`, use \`.holds([true, false])\` |
+| \`claim.consistency('id', registerHistory(0, [['Ann', 'write', 1, 0, 40], ['Bob', 'read', 0, 50, 60]]), { text, verdicts })\` | The checkers’ verdicts on a history: the initial value, then each call with its value, start and end |
+| \`ask.predict('id', 'A lost reply', variants.lost, { question, hints, reason, options })\` | A [question](#question) with its id, name and variant. Some kinds take no variant: \`ask.fillClocks('id', 'Name', { … })\` |
+| \`option('none', 'Not at all', checks).because('…', 'M1').rightIf('the request is lost', variants.other)\` | A wrong option, its misconception, and a variant in which it is right (or \`.neverRight('…')\`). The correct option needs only \`.because('…')\` |
+| \`candidate('lost', 'The request was lost.', variants.lost).because('…')\` | One of the \`candidates\` of \`ask.diagnose\` |
+| \`event('lost', { type: 'dropped' }).label('The reply is lost.')\` | One of the \`events\` of \`ask.order\` |
+| \`defineStory(variants.lost, [step('The reply is lost', { type: 'dropped' }).caption('…')])\` | The story and its steps |
+| \`compare('No retry', variants.lost, 'One retry', variants.retried).difference('…')\` | One of the \`comparisons\` |
+| \`ask.challenge('id', 'Title', { goal, hints, must, solution, decoys })\` | The [challenge](#challenge) |
+| \`decoy(variants.repaired).because('…')\` | One of its \`decoys\`: a near miss that must fail. For \`ask.tune\`, use \`tuneDecoy({ latency: 80 }).because('…')\` |
+| \`must: { 'Nora pays 10 dollars': run.counts('paid', 10) }\` | Labeled checks for a challenge, \`ask.tune\`, \`ask.adversary\` or \`ask.placePartition\` |
+
+Start a scenario from its protocol’s defaults, such as \`adapt(rpc, { … })\` with \`rpc\` from \`#/catalogue/rpc/defaults\`. They define the faults, the message kinds and the observer. \`npm run -s lab -- protocol rpc\` prints the import and the available numbers. To inherit nodes, knobs and actions too, start from one of the systems that it lists, or from a scenario such as \`#/catalogue/orders/scenarios/pizza-paid\`. Result sentences come from the protocol, unless \`results\` overrides them.
+
+You can run a scenario before you write \`lesson.ts\`: \`npm run -s lab -- run <slug>\`.`;
+
+it('keeps lessons/DATA.md up to date', async () => {
+  const sources = [
+    ...SCHEMA_FOLDERS.flatMap((folder) => readdirSync(folder).map((file) => join(folder, file))),
+    join(import.meta.dirname, '../tooling/vite/front-matter.ts'),
+  ].map((path) => readFileSync(path, 'utf8'));
+  const text = generateSchemaReference(sources, ['FrontMatter', 'lessonData'], {
+    measureNames,
+    modelNames,
+    objectNames,
+    paperClocks,
+    misconceptionIds: Object.keys(misconceptions),
+    VERBS,
+  });
+  await expect(`${INTRODUCTION}\n\n${text}\n`).toMatchFileSnapshot('../../lessons/DATA.md');
+});
+
+const source = `
+/** A cat, of any age. */
+const cat = z.strictObject({
+  /** The cat's name. */
+  name,
+  lives: z.optional(z.int().check(z.maximum(9))),
+});
+/** A short name. */
+const name = z.string();
+`;
+
+it('lists each field with its type and comment', () => {
+  expect(generateSchemaReference([source], ['cat'], {})).toBe(
+    [
+      '## cat',
+      'A cat, of any age.',
+      "- `name`: [name](#name). The cat's name.\n- `lives` (optional): a whole number, at most 9.",
+      '## name',
+      'A short name.',
+      'Text.',
+    ].join('\n\n'),
+  );
+});
+
+it('throws for constructs that it cannot describe', () => {
+  expect(() => generateSchemaReference(['const cat = z.cat();'], ['cat'], {})).toThrow(
+    'does not support z.cat',
+  );
+  expect(() => generateSchemaReference(['const cat = z.enum(names);'], ['cat'], {})).toThrow(
+    'cannot resolve names',
+  );
+  expect(() => generateSchemaReference(['const cat = z.array(dog);'], ['cat'], {})).toThrow('the schema dog');
+});

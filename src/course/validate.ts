@@ -1,0 +1,327 @@
+/**
+ * Semantic validation that schemas can't express, mainly that every name refers to something. Each function
+ * returns error messages. Claims and questions are checked separately, in `verify/`.
+ */
+
+import type { ProtocolModule } from '#/protocols';
+import { getActionCommands } from '#/scenario/action-commands';
+import { buildConfig } from '#/scenario/build-config';
+import { type Scalar, validateKnobValue } from '#/scenario/knobs';
+import { getSummarizer } from '#/scenario/result';
+import type { Scenario } from '#/scenario/schema/scenario';
+import { type Command, type Entry, Simulation } from '#/sim';
+import type { LessonData } from './schema/lesson';
+
+/**
+ * Validates references to workload calls. Calls are referenced by id, never by position, because a learner
+ * may add calls before them. For the same reason, goals must not count events.
+ */
+type Fields = Readonly<Record<string, unknown>>;
+
+const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
+
+/** Yields every object in `value`, outermost first. */
+function* walkObjects(value: unknown): Generator<Fields> {
+  if (!isObject(value)) return;
+  yield value;
+  for (const inner of Object.values(value)) yield* walkObjects(inner);
+}
+
+function getCallIds({ workload }: Fields): readonly string[] {
+  if (!Array.isArray(workload)) return [];
+  return workload.flatMap(({ id }: { id?: string }) => (id === undefined ? [] : [id]));
+}
+
+/** Returns the call id that a check or pattern refers to, if any. */
+const getCallReference = ({ op, operation, type }: Fields): unknown =>
+  operation ?? (type === undefined ? undefined : op);
+
+/** Levenshtein distance. */
+function editDistance(a: string, b: string): number {
+  let row = Array.from({ length: b.length + 1 }, (_, i) => i);
+  for (let i = 1; i <= a.length; i++) {
+    const next = [i];
+    for (let j = 1; j <= b.length; j++) {
+      const substitution = (row[j - 1] as number) + (a[i - 1] === b[j - 1] ? 0 : 1);
+      next.push(Math.min(substitution, (row[j] as number) + 1, (next[j - 1] as number) + 1));
+    }
+    row = next;
+  }
+  return row.at(-1) as number;
+}
+
+/** Returns the candidate closest to `input`, or null if there are none. */
+export function findClosest(input: string, candidates: readonly string[]): string | null {
+  const [first] = [...candidates].sort((a, b) => editDistance(input, a) - editDistance(input, b));
+  return first ?? null;
+}
+
+/**
+ * Reports duplicate and unknown call ids.
+ * @param extraSources Other data that may define calls, such as a lesson's extra scenarios.
+ */
+export function validateCallIds(data: unknown, extraSources: readonly unknown[] = []): readonly string[] {
+  const objects = [...walkObjects(data)];
+  const known = [
+    ...new Set(
+      [...objects, ...extraSources.flatMap((source) => [...walkObjects(source)])].flatMap(getCallIds),
+    ),
+  ];
+  const duplicates = objects.flatMap((object) => {
+    const ids = getCallIds(object);
+    return ids.filter((id, i) => ids.indexOf(id) !== i);
+  });
+  const missing = objects.flatMap((object) => {
+    const name = getCallReference(object);
+    return typeof name === 'string' && !known.includes(name) ? [name] : [];
+  });
+  return [
+    ...[...new Set(duplicates)].map((id) => `Two calls of one workload have the id ${id}.`),
+    ...[...new Set(missing)].map((name) => {
+      const closest = findClosest(name, known);
+      const hint = closest === null ? 'Add this id to a call in the workload.' : `Did you mean ${closest}?`;
+      return `No call has the id ${name}. ${hint}`;
+    }),
+  ];
+}
+
+/** Returns the goals that learners' own runs are checked against, each with its id. */
+function getGoals({ challenge, quiz: questions }: LessonData): readonly (readonly [string, unknown])[] {
+  return [
+    ...('checks' in challenge.target ? [[challenge.id, challenge.target.checks] as const] : []),
+    ...questions.flatMap((question) => ('goal' in question ? [[question.id, question.goal] as const] : [])),
+  ];
+}
+
+export function validateGoalPatterns(data: LessonData): readonly string[] {
+  return getGoals(data).flatMap(([id, target]) =>
+    [...walkObjects(target)].some(
+      ({ message, nth, type }) => type !== undefined && (nth ?? message) !== undefined,
+    )
+      ? [
+          `The target of ${id} counts events (nth, message), and a learner may add some. Say what the event is about: op, or holding.`,
+        ]
+      : [],
+  );
+}
+
+function findDuplicates(noun: string, names: readonly string[]): string[] {
+  const duplicates = names.filter((name, i) => names.indexOf(name) !== i);
+  return [...new Set(duplicates)].map((name) => `Two ${noun} are called ${name}.`);
+}
+
+export function validateScenario(scenario: Scenario, module: ProtocolModule): readonly string[] {
+  const errors: string[] = [];
+  const nodes = new Set<string>(scenario.nodes.map((n) => n.id));
+  const requireNode = (id: string, where: string) => {
+    if (!nodes.has(id)) errors.push(`${where} names ${id}, which is not a node.`);
+  };
+  const { protocol } = module;
+  if (scenario.protocol !== protocol.name) errors.push(`The scenario is not of protocol ${protocol.name}.`);
+  errors.push(
+    ...findDuplicates(
+      'knobs',
+      scenario.knobs.map((k) => k.id),
+    ),
+  );
+  errors.push(
+    ...findDuplicates(
+      'actions',
+      scenario.actions.map((a) => a.id),
+    ),
+  );
+  for (const knob of scenario.knobs) {
+    const rejection = validateKnobValue(knob, knob.default);
+    if (rejection !== null) errors.push(`A knob's default is invalid: ${rejection}`);
+  }
+  for (const item of scenario.workload ?? []) requireNode(item.node, 'The workload');
+  for (const id of Object.keys(scenario.durable ?? {})) requireNode(id, 'The initial durable state');
+  for (const id of scenario.explore?.mayCrash ?? []) requireNode(id, 'The bounds');
+  if (scenario.groundTruth) {
+    requireNode(scenario.groundTruth.client, 'groundTruth');
+    requireNode(scenario.groundTruth.server, 'groundTruth');
+  }
+  if (scenario.map) {
+    requireNode(scenario.map.node, 'The map');
+    if (!scenario.knobs.some(({ id }) => id === scenario.map?.knob)) {
+      errors.push(`The map goes by ${scenario.map.knob}, which is not a knob.`);
+    }
+    if (scenario.nodes.length !== 2) {
+      errors.push(`A map has room for two nodes, and there are ${scenario.nodes.length}.`);
+    }
+  }
+  for (const action of scenario.actions) {
+    for (const { command } of getActionCommands(action)) {
+      if ('node' in command) requireNode(command.node, `The action ${action.id}`);
+    }
+  }
+  errors.push(...validateCallIds(scenario), ...validateReferences(scenario, module));
+  if (scenario.observe !== undefined && !Object.hasOwn(module.observers, scenario.observe)) {
+    errors.push(`Protocol ${protocol.name} has no observer called ${scenario.observe}.`);
+  }
+  for (const check of scenario.checks ?? []) {
+    const name = typeof check === 'string' ? check : check.property;
+    if (!Object.hasOwn(module.properties, name)) {
+      errors.push(`Protocol ${protocol.name} has no property "${name}".`);
+    }
+  }
+  const { opening } = scenario;
+  if (opening && 'moment' in opening && !Object.hasOwn(scenario.moments, opening.moment)) {
+    errors.push(`The opening names ${opening.moment}, which is not a moment.`);
+  }
+  if (scenario.actions.filter((a) => a.primary).length > 1) errors.push('More than one action is primary.');
+  return errors.length > 0 ? errors : validateBySimulation(scenario, module);
+}
+
+/** Finds errors that need a simulation: rejected actions and knob limits, and undeclared message kinds. */
+function validateBySimulation(scenario: Scenario, module: ProtocolModule): readonly string[] {
+  try {
+    const bounds = scenario.explore;
+    if (bounds) buildConfig(scenario, module, { params: bounds.params ?? {} });
+    const sent = new Set<string>();
+    const sink = (entry: Entry): void => {
+      if (entry.type === 'sent') sent.add(entry.kind);
+    };
+    const simulation = new Simulation(buildConfig(scenario, module), module.protocol, { trace: null, sink });
+    const actions = scenario.actions.flatMap(({ id, command }) => {
+      const rejection = command ? simulation.validateCommand(command) : null;
+      return command && rejection !== null && !mayBeValidLater(command)
+        ? [`The action ${id} is refused. ${rejection}`]
+        : [];
+    });
+    const limitErrors = scenario.knobs.flatMap((knob) => {
+      const limits =
+        typeof knob.kind === 'object' && 'min' in knob.kind ? [knob.kind.min, knob.kind.max] : [];
+      return limits.flatMap((limit) => {
+        const reason = getStartError(scenario, module, { [knob.id]: limit });
+        return reason === null ? [] : [`An end of ${knob.id} is refused. ${reason}`];
+      });
+    });
+    simulation.run();
+    const undeclared = [...sent].filter((kind) => !Object.hasOwn(scenario.kinds, kind));
+    return [
+      ...actions,
+      ...limitErrors,
+      ...undeclared.map((kind) => `The scenario does not say how to show ${kind} messages.`),
+    ];
+  } catch (error) {
+    return [error instanceof Error ? error.message : String(error)];
+  }
+}
+
+/** Returns why a simulation can't start with these knob values, or null. */
+function getStartError(
+  scenario: Scenario,
+  module: ProtocolModule,
+  knobs: Readonly<Record<string, Scalar>>,
+): string | null {
+  try {
+    new Simulation(buildConfig(scenario, module, { knobs }), module.protocol, { trace: null });
+    return null;
+  } catch (error) {
+    return error instanceof Error ? error.message : String(error);
+  }
+}
+
+/** Validates references between controls, and to the summarizer and its outcomes. */
+function validateReferences(scenario: Scenario, module: ProtocolModule): readonly string[] {
+  const errors: string[] = [];
+  const knobs = new Set(scenario.knobs.map((knob) => knob.id));
+  const actions = new Set(scenario.actions.map((action) => action.id));
+  const scripted = new Set(
+    [...(scenario.workload ?? []), ...(scenario.script ?? [])].flatMap((item) =>
+      'id' in item && item.id !== undefined ? [item.id] : [],
+    ),
+  );
+  const requireId = (known: ReadonlySet<string>, id: string, noun: string) => {
+    if (!known.has(id)) errors.push(`${noun} refers to the unknown id ${id}.`);
+  };
+  for (const id of scenario.primaryKnobs ?? []) requireId(knobs, id, 'primaryKnobs');
+  for (const id of scenario.primaryActions ?? []) requireId(actions, id, 'primaryActions');
+  for (const { id, undo, setKnobs } of scenario.actions) {
+    if (undo !== undefined) requireId(actions, undo, `The action ${id}`);
+    for (const knob of Object.keys(setKnobs ?? {})) requireId(knobs, knob, `The action ${id}`);
+  }
+  for (const { id, bind } of scenario.knobs) {
+    if ('scripted' in bind) requireId(scripted, bind.scripted, `The knob ${id}`);
+  }
+  if (scenario.summarizer !== undefined && !Object.hasOwn(module.summarizers ?? {}, scenario.summarizer)) {
+    errors.push(`Protocol ${module.protocol.name} has no summarizer called ${scenario.summarizer}.`);
+  }
+  const outcomes = getSummarizer(scenario, module)?.outcomes ?? {};
+  for (const outcome of Object.keys(scenario.results ?? {})) {
+    if (!Object.hasOwn(outcomes, outcome)) {
+      const known = Object.keys(outcomes).join(', ') || 'none';
+      errors.push(`results has an entry for ${outcome}, which is not an outcome. There are: ${known}.`);
+    }
+  }
+  return errors;
+}
+
+/** True for commands that are rejected at the start of a run but may be valid later. */
+const mayBeValidLater = ({ verb }: Command): boolean =>
+  ['restart', 'resume', 'disarm', 'mend', 'drop', 'hold', 'release', 'duplicate', 'delay'].includes(verb);
+
+/** Checks that a lesson's extra scenarios exist, are valid for its protocol, and cover every reference. */
+export function validateExtraScenarios(
+  data: LessonData,
+  extraScenarios: Readonly<Record<string, Scenario>>,
+  module: ProtocolModule,
+): readonly string[] {
+  const names = data.extraScenarios ?? [];
+  const missing = names.filter((name) => !Object.hasOwn(extraScenarios, name));
+  const references: readonly { readonly id: string; readonly extraScenario?: string | undefined }[] = [
+    ...data.claims.flatMap((claim) => (claim.kind === 'run' ? [claim] : [])),
+    ...data.quiz.flatMap((question) => ('extraScenario' in question ? [question] : [])),
+  ];
+  return [
+    ...validateCallIds(data, Object.values(extraScenarios)),
+    ...missing.map((name) => `No scenario of the library is called ${name}.`),
+    ...Object.values(extraScenarios).flatMap((extraScenario) =>
+      validateScenario(extraScenario, module).map((problem) => `${extraScenario.name}: ${problem}`),
+    ),
+    ...references.flatMap(({ id, extraScenario }) =>
+      extraScenario === undefined || names.includes(extraScenario)
+        ? []
+        : [`${id} is on ${extraScenario}, which is not in extraScenarios.`],
+    ),
+  ];
+}
+
+/** Validates a lesson's claims and questions. */
+export function validateLesson(data: LessonData): readonly string[] {
+  const errors: string[] = [...validateGoalPatterns(data)];
+  errors.push(
+    ...findDuplicates(
+      'claims',
+      data.claims.map((c) => c.id),
+    ),
+  );
+  errors.push(
+    ...findDuplicates(
+      'questions',
+      [data.prediction, ...data.quiz].map((q) => q.id),
+    ),
+  );
+  for (const question of [data.prediction, ...data.quiz]) {
+    const parts =
+      question.kind === 'predict'
+        ? question.options
+        : question.kind === 'order'
+          ? question.events
+          : question.kind === 'diagnose'
+            ? question.candidates
+            : [];
+    errors.push(
+      ...findDuplicates(
+        `parts of ${question.id}`,
+        parts.map((p) => p.id),
+      ),
+    );
+  }
+  if (data.quiz.length < 3) errors.push('A quiz has at least three questions.');
+  if (new Set(data.quiz.map((q) => q.kind)).size < 2)
+    errors.push('A quiz has questions of at least two kinds.');
+  if (data.claims.length === 0) errors.push('A lesson makes at least one claim.');
+  return errors;
+}

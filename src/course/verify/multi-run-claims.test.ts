@@ -1,0 +1,137 @@
+import { describe, expect, it } from 'vitest';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { loadProtocol } from '#/scenario/protocol';
+import { scenario as scenarioSchema } from '#/scenario/schema/scenario';
+import { type Claim, claim as schema } from '../schema/claim';
+import type { Authored } from '../schema/lesson';
+import { verifyClaim } from './claims';
+import { evaluateProbability } from './multi-run-claims';
+import { ScenarioRunner } from './scenario-runner';
+
+const load = scenarioLoaders['clock-store'];
+if (!load) throw new Error('The sandbox has no clock-store.');
+const runner = new ScenarioRunner(scenarioSchema.parse(await load()), await loadProtocol('clock-store'));
+const verify = (claim: Authored<Claim>) => verifyClaim(runner, schema.parse(claim));
+
+type ClaimOf<K extends Claim['kind']> = Extract<Authored<Claim>, { kind: K }>;
+
+describe('sweep claim', () => {
+  const sweepClaim: ClaimOf<'sweep'> = {
+    id: 'x',
+    kind: 'sweep',
+    text: 'Hybrid stamps lose nothing, however far apart the replicas.',
+    knobs: { stamps: ['hybrid'], latency: [0, 40, 90, 200] },
+    seeds: 2,
+    checks: [{ property: 'no acknowledged write is lost', holds: true }],
+  };
+  it('holds if every run passes, and reports the number of runs', () => {
+    expect(verify(sweepClaim)).toEqual({
+      verdict: 'held',
+      detail:
+        'Tried 4 combinations of settings, each 2 times with different random numbers. The claim holds in all 8 runs.',
+    });
+  });
+  it('fails and names the failing combination', () => {
+    const { verdict, detail } = verify({
+      ...sweepClaim,
+      knobs: { stamps: ['hybrid', 'wall clock'], latency: [0] },
+    });
+    expect(verdict).toBe('failed');
+    expect(detail).toMatch(/^At stamps wall clock, latency 0, seed 1: wanted .*seed 2/);
+  });
+  it('requires between 2 and 5000 runs', () => {
+    const { seeds: _, ...single } = sweepClaim;
+    expect(verify({ ...single, knobs: { latency: [0] } }).verdict).toBe('failed');
+    const many = Array.from({ length: 200 }, (_, i) => i);
+    expect(verify({ ...sweepClaim, knobs: { latency: many, slew: many } }).detail).toMatch(/more than 5000/);
+  });
+});
+
+describe('threshold claim', () => {
+  const twoWrites = (gapMs: number) => ({
+    workload: [
+      { at: 1_500_000, node: 'alice', op: { f: 'write', value: 1 } },
+      { at: 1_500_000 + gapMs * 1_000, node: 'alice', op: { f: 'write', value: 2 } },
+    ],
+  });
+  const thresholdClaim: ClaimOf<'threshold'> = {
+    id: 'x',
+    kind: 'threshold',
+    text: 'From 40 ms on the news is delivered.',
+    knob: 'latency',
+    from: 0,
+    to: 100,
+    step: 20,
+    check: { count: { type: 'delivered', kind: 'news' }, atLeast: 1 },
+    rows: [{ label: 'any gap', variant: twoWrites(100), holdsFrom: 40 }],
+  };
+  it('fails if the check holds below the threshold or fails above it', () => {
+    expect(verify(thresholdClaim)).toMatchObject({
+      verdict: 'failed',
+      detail: expect.stringMatching(/^any gap: at 0 it should not/),
+    });
+    const never = { count: { type: 'crashed' }, atLeast: 1 } as const;
+    expect(verify({ ...thresholdClaim, check: never }).detail).toMatch(/at 40 it should hold/);
+  });
+  it('requires the threshold to lie inside the range', () => {
+    const [row] = thresholdClaim.rows;
+    if (!row) throw new Error('It has one row.');
+    expect(verify({ ...thresholdClaim, rows: [{ ...row, holdsFrom: 0 }] }).verdict).toBe('failed');
+    expect(verify({ ...thresholdClaim, rows: [{ ...row, holdsFrom: 101 }] }).verdict).toBe('failed');
+  });
+  it('holds if the check flips exactly at the threshold', () => {
+    // A receives the first write at 1,510 ms and B the second at 1,600 ms. Replication to B arrives first if
+    // it takes less than the gap.
+    const check = {
+      earlier: { type: 'sent', kind: 'write', to: 'B' },
+      later: { type: 'delivered', to: 'B', kind: 'news' },
+    };
+    const rows = [{ label: 'a gap of 100 ms', variant: twoWrites(100), holdsFrom: 100 }];
+    expect(verify({ ...thresholdClaim, to: 200, check, rows } as ClaimOf<'threshold'>)).toMatchObject({
+      verdict: 'held',
+    });
+  });
+});
+
+describe('frequency claim', () => {
+  const addEntries = (n: number) => ({
+    knobs: { roam: false },
+    workload: [{ at: 100_000, node: 'bob', op: { f: 'add', value: n } }],
+  });
+  const frequencyClaim: ClaimOf<'frequency'> = {
+    id: 'x',
+    kind: 'frequency',
+    text: 'Keys made of the time collide like birthdays.',
+    check: { property: 'no entry is overwritten', holds: false },
+    seeds: 200,
+    confidence: '99 %',
+    rows: [
+      {
+        label: '20 entries',
+        variant: addEntries(20),
+        probability: { birthday: { items: 20, buckets: 1000 } },
+      },
+    ],
+  };
+  it('holds within the confidence interval of the closed form', () => {
+    expect(evaluateProbability({ birthday: { items: 23, buckets: 365 } })).toBeCloseTo(0.5073, 4);
+    expect(evaluateProbability({ birthday: { items: 5, buckets: 4 } })).toBe(1);
+    expect(verify(frequencyClaim)).toMatchObject({
+      verdict: 'held',
+      detail: expect.stringMatching(/17\.4 % ± 6\.9 % expected/),
+    });
+  });
+  it('fails for a different probability or workload', () => {
+    const row = frequencyClaim.rows[0];
+    if (!row) throw new Error('It has one row.');
+    expect(verify({ ...frequencyClaim, rows: [{ ...row, probability: 0.4 }] }).verdict).toBe('failed');
+    expect(verify({ ...frequencyClaim, rows: [{ ...row, variant: addEntries(40) }] }).verdict).toBe('failed');
+  });
+  it('fails if there are too few runs for the probability', () => {
+    const rows = [{ label: 'rare', variant: addEntries(3), probability: 0.003 }];
+    expect(verify({ ...frequencyClaim, rows })).toMatchObject({
+      verdict: 'failed',
+      detail: expect.stringMatching(/too few/),
+    });
+  });
+});

@@ -1,0 +1,147 @@
+/**
+ * Verifies claims that need many runs: sweeps, thresholds and frequencies. Runs are not cached, since there
+ * can be thousands.
+ */
+
+import { evaluateCheck, runToEnd } from '#/scenario/finished-run';
+import { capitalize, formatCheck } from '#/scenario/format-check';
+import type { Variant } from '#/scenario/schema/scenario';
+import type { Check, Claim, Probability } from '../schema/claim';
+import type { ScenarioRunner } from './scenario-runner';
+import { type Finding, failed, failIfAny } from './verdict';
+
+type ClaimOf<K extends Claim['kind']> = Extract<Claim, { kind: K }>;
+type Knobs = NonNullable<Variant['knobs']>;
+
+const MAX_RUNS = 5_000;
+/** The number of errors to include in a finding. */
+const MAX_REPORTED_ERRORS = 3;
+
+const runAndCheck = (runner: ScenarioRunner, check: Check, variant: Variant) =>
+  evaluateCheck(check, runToEnd(runner.scenario, runner.module, variant), runner.scenario, runner.module);
+
+const listSeeds = (last: number): readonly number[] => Array.from({ length: last }, (_, i) => i + 1);
+
+function listCombinations(knobs: ClaimOf<'sweep'>['knobs']): readonly Knobs[] {
+  let result: Knobs[] = [{}];
+  for (const [id, values] of Object.entries(knobs)) {
+    result = result.flatMap((partial) => values.map((value) => ({ ...partial, [id]: value })));
+  }
+  return result;
+}
+
+const formatKnobs = (knobs: Knobs): string =>
+  Object.entries(knobs)
+    .map(([id, value]) => `${id} ${value}`)
+    .join(', ') || 'the default settings';
+
+const formatErrors = (errors: readonly string[]): string => {
+  const omitted = errors.length - MAX_REPORTED_ERRORS;
+  return errors.slice(0, MAX_REPORTED_ERRORS).join(' ') + (omitted > 0 ? ` And ${omitted} more.` : '');
+};
+
+const formatSweepSize = (settings: number, seeds: number | undefined): string => {
+  if (seeds === undefined) return `${settings} combinations of settings`;
+  if (settings === 1) return `${seeds} runs with different random numbers`;
+  return `${settings} combinations of settings, each ${seeds} times with different random numbers`;
+};
+
+export function verifySweep(runner: ScenarioRunner, claim: ClaimOf<'sweep'>): Finding {
+  const settings = listCombinations(claim.knobs);
+  const seeds = claim.seeds === undefined ? [undefined] : listSeeds(claim.seeds);
+  const runs = settings.length * seeds.length;
+  if (runs < 2) return failed('A sweep needs at least two runs.');
+  if (runs > MAX_RUNS) return failed(`${runs} runs are more than ${MAX_RUNS}.`);
+  const errors: string[] = [];
+  for (const knobs of settings) {
+    for (const seed of seeds) {
+      const { variant = {} } = claim;
+      const combined = {
+        ...variant,
+        knobs: { ...variant.knobs, ...knobs },
+        ...(seed === undefined ? {} : { seed }),
+      };
+      const run = runToEnd(runner.scenario, runner.module, combined);
+      for (const check of claim.checks) {
+        const { holds, actual } = evaluateCheck(check, run, runner.scenario, runner.module);
+        const where = `${formatKnobs(knobs)}${seed === undefined ? '' : `, seed ${seed}`}`;
+        if (!holds) errors.push(`At ${where}: wanted ${formatCheck(check)}; the run says: ${actual}.`);
+      }
+    }
+  }
+  if (errors.length > 0) return failed(formatErrors(errors));
+  return failIfAny(
+    [],
+    `Tried ${formatSweepSize(settings.length, claim.seeds)}. The claim holds in all ${runs} runs.`,
+  );
+}
+
+export function verifyThreshold(runner: ScenarioRunner, claim: ClaimOf<'threshold'>): Finding {
+  const { knob, from, to, step, check, rows } = claim;
+  const steps = Math.floor((to - from) / step + 1e-9);
+  if (rows.length * (steps + 1) > MAX_RUNS) return failed(`These are more than ${MAX_RUNS} runs.`);
+  // Round, so that steps of 0.1 don't accumulate floating-point error.
+  const values = Array.from({ length: steps + 1 }, (_, i) => Math.round((from + i * step) * 1e6) / 1e6);
+  const errors = rows.flatMap(({ label, variant, holdsFrom }) => {
+    const below = values.filter((value) => value < holdsFrom).length;
+    if (below === 0 || below === values.length) {
+      return [`${label}: ${holdsFrom} is not inside ${from} to ${to}, so there is no threshold to find.`];
+    }
+    return values.flatMap((value) => {
+      const { holds, actual } = runAndCheck(runner, check, {
+        ...variant,
+        knobs: { ...variant.knobs, [knob]: value },
+      });
+      const expected = value >= holdsFrom;
+      return holds === expected
+        ? []
+        : [`${label}: at ${value} it should ${expected ? '' : 'not '}hold; ${actual}.`];
+    });
+  });
+  if (errors.length > 0) return failed(formatErrors(errors));
+  const { label: name = knob, kind } = runner.scenario.knobs.find(({ id }) => id === knob) ?? {};
+  const unit = typeof kind === 'object' && 'unit' in kind && kind.unit !== '' ? ` ${kind.unit}` : '';
+  const thresholds = rows.map(({ label, holdsFrom }) => `from ${holdsFrom}${unit} on (${label})`).join(', ');
+  return failIfAny(
+    [],
+    `Tried ${rows.length * values.length} runs, with “${name}” from ${from} to ${to}${unit} in steps of ${step}. ${capitalize(formatCheck(check))} ${thresholds}. Below that, it is the other way round.`,
+  );
+}
+
+/** Evaluates a probability. For the birthday problem: 1 − (1 − 1/m)(1 − 2/m)…(1 − (n−1)/m). */
+export function evaluateProbability(probability: Probability): number {
+  if (typeof probability === 'number') return probability;
+  const { items, buckets } = probability.birthday;
+  let noCollision = 1;
+  for (let i = 1; i < items; i++) noCollision *= Math.max(0, 1 - i / buckets);
+  return 1 - noCollision;
+}
+
+/** Two-sided quantiles of the normal distribution. */
+const QUANTILE = { '95 %': 1.96, '99 %': 2.576 } as const;
+/** Below this variance, the normal approximation to the binomial is too inaccurate. */
+const MIN_VARIANCE = 9;
+
+const formatPercent = (x: number): string => `${Math.round(x * 1000) / 10} %`;
+
+export function verifyFrequency(runner: ScenarioRunner, claim: ClaimOf<'frequency'>): Finding {
+  const { check, seeds, confidence, rows } = claim;
+  const errors: string[] = [];
+  const summaries = rows.map(({ label, variant, probability }) => {
+    const expected = evaluateProbability(probability);
+    const variance = seeds * expected * (1 - expected);
+    if (variance < MIN_VARIANCE) {
+      errors.push(`${label}: ${seeds} runs are too few to test a probability of ${formatPercent(expected)}.`);
+      return '';
+    }
+    const successes = listSeeds(seeds).filter(
+      (seed) => runAndCheck(runner, check, { ...variant, seed }).holds,
+    ).length;
+    const margin = (QUANTILE[confidence] * Math.sqrt(variance)) / seeds;
+    const measured = successes / seeds;
+    const text = `${label}: ${formatPercent(measured)}, and ${formatPercent(expected)} ± ${formatPercent(margin)} expected`;
+    if (Math.abs(measured - expected) > margin) errors.push(`${text}.`);
+    return text;
+  });
+  return failIfAny(errors, `${seeds} seeds each, the interval at ${confidence}. ${summaries.join('; ')}.`);
+}

@@ -1,0 +1,476 @@
+/**
+ * Verifies questions: computes each answer key, compares it with the author's expectations, and checks that
+ * every decoy is wrong.
+ */
+
+import { checkHistory } from '#/checkers';
+import type { Variant } from '#/scenario/schema/scenario';
+import { type AnswerKey, computeAnswerKey, type KeyedQuestion, type QuestionOf } from '../grading/answer-key';
+import { computeFillClocksKey } from '../grading/fill-clocks';
+import { computeFillLogKey, type FillLogKey, rowToCells } from '../grading/fill-log';
+import {
+  computeLinearizationPointsKey,
+  findConflict,
+  getPointOrder,
+  gradePoints,
+  placeInOrder,
+} from '../grading/linearization-points';
+import {
+  createPartitionVariant,
+  formatPartition,
+  getPlacementUnits,
+  gradePartition,
+  listPartitions,
+} from '../grading/place-partition';
+import {
+  areDistinguishable,
+  computePredictChartKey,
+  getChartVariants,
+  getDifferenceRatio,
+} from '../grading/predict-chart';
+import { computeStaleReadsKey, gradeStaleReads } from '../grading/stale-reads';
+import { computeStrongestModelKey } from '../grading/strongest-model';
+import { createTuneVariant, getTunableKnobs, gradeTune, type Settings } from '../grading/tune';
+import type { LogRow, Question } from '../schema/quiz';
+import type { ScenarioRunner } from './scenario-runner';
+import { type Finding, failIfAny, failOnThrow, held, unknown } from './verdict';
+
+const bindRun = (runner: ScenarioRunner) => runner.run.bind(runner);
+const formatList = (items: readonly (string | number)[]): string => items.join(', ') || 'none';
+
+function verifyStaleReads(runner: ScenarioRunner, question: QuestionOf<'stale-reads'>): Finding {
+  const key = computeStaleReadsKey(question, runner.module, bindRun(runner));
+  const stale = key.reads.filter((r) => r.missedWrites.length > 0).map((r) => r.read);
+  const errors: string[] = [];
+  if (key.reads.length < 2) errors.push('There is nothing to choose: the history has fewer than two reads.');
+  if (!gradeStaleReads(key, { reads: question.expects, none: question.expects.length === 0 }).isCorrect) {
+    errors.push(
+      `The question expects ${formatList(question.expects)} to be stale; by the definition ${formatList(stale)} are.`,
+    );
+  }
+  for (const { read } of question.notes) {
+    if (!key.reads.some((r) => r.read === read))
+      errors.push(`Operation ${read} is no read that was answered.`);
+  }
+  if (!question.notes.some(({ read }) => !stale.includes(read))) {
+    errors.push('No note is about a read that looks stale and is not.');
+  }
+  // A stale read implies a linearizability violation, so the checker must agree.
+  const verdict = checkHistory(key.history, key.object, 'linearizable').verdict;
+  if (stale.length > 0 && verdict === 'ok') {
+    errors.push('The checker finds the history linearizable, and a linearizable history has no stale read.');
+  }
+  if (errors.length === 0 && verdict === 'unknown') {
+    return unknown('The linearizability checker ran out of budget.');
+  }
+  return failIfAny(
+    errors,
+    `Of ${key.reads.length} reads ${formatList(stale)} are stale; linearizable: ${verdict}, which agrees.`,
+  );
+}
+
+function verifyStrongestModel(runner: ScenarioRunner, question: QuestionOf<'strongest-model'>): Finding {
+  const { options, strongest } = computeStrongestModelKey(question, runner.module, bindRun(runner));
+  const summary = options.map((o) => `${o.model} ${o.checkResult.verdict}`).join(', ');
+  const undecided = options.filter((o) => o.checkResult.verdict === 'unknown').map((o) => o.model);
+  const errors = options
+    .filter((o) => o.checkResult.verdict === 'not-applicable')
+    .map((o) => `${o.model} does not apply to this history.`);
+  const models = options.map((o) => o.model);
+  if (new Set(models).size < models.length) errors.push('A model is offered twice.');
+  if (undecided.length === 0) {
+    if (strongest.length > 1)
+      errors.push(`Neither of ${strongest.join(' and ')} is stronger than the other.`);
+    const answer = strongest[0] ?? 'none';
+    if (answer !== question.expects) {
+      errors.push(`The question expects ${question.expects}; the checkers say ${answer} (${summary}).`);
+    }
+    if (strongest.length === 0 && options.length > 0 && !models.includes('linearizable')) {
+      errors.push('None of the models is satisfied, and the strongest is not among them.');
+    }
+  }
+  if (errors.length === 0 && undecided.length > 0) return unknown(`No verdict for ${undecided.join(', ')}.`);
+  return failIfAny(errors, `Verdicts: ${summary}.`);
+}
+
+function verifyLinearizationPoints(
+  runner: ScenarioRunner,
+  question: QuestionOf<'linearization-points'>,
+): Finding {
+  const key = computeLinearizationPointsKey(question, runner.module, bindRun(runner));
+  const { verdict, reason } = key.checkResult;
+  if (verdict === 'unknown') return unknown(reason);
+  const errors: string[] = [];
+  const actual = verdict === 'ok' ? 'points' : 'none';
+  if (question.expects !== actual) {
+    errors.push(`The question expects ${question.expects}; the checker says: ${reason}`);
+  }
+  if (verdict === 'ok') {
+    const { witness } = key;
+    if (!witness) errors.push('The witness order cannot be placed: some intervals only touch.');
+    else if (!gradePoints(key, { points: witness, none: false }).isCorrect) {
+      errors.push('The witness order is rejected by the object.');
+    }
+  }
+  if (!findConflict(key, getPointOrder(key.start))) {
+    errors.push('The initial placement is valid, so the question is trivial.');
+  }
+  question.decoys.forEach(({ order }, i) => {
+    const points = placeInOrder(key.slots, order);
+    if (!points) errors.push(`Decoy ${i + 1} cannot be placed inside the intervals.`);
+    else if (gradePoints(key, { points, none: false }).isCorrect) errors.push(`Decoy ${i + 1} works.`);
+  });
+  const conclusion = actual === 'none' ? 'No placement works' : 'A placement works';
+  return failIfAny(
+    errors,
+    `${conclusion}, as the checker confirms; ${question.decoys.length} decoys do not.`,
+  );
+}
+
+/** Seven units have 364 partitions into two or three sides. */
+const MAX_PARTITION_UNITS = 7;
+
+function verifyPlacePartition(runner: ScenarioRunner, question: QuestionOf<'place-partition'>): Finding {
+  const units = getPlacementUnits(question, runner.scenario);
+  const errors: string[] = [];
+  const nodes = runner.scenario.nodes.map((n) => n.id as string);
+  const placedIds = units.flat();
+  const unknownIds = placedIds.filter((id) => !nodes.includes(id));
+  if (unknownIds.length > 0) errors.push(`${formatList(unknownIds)} are no nodes of the scenario.`);
+  if (new Set(placedIds).size < placedIds.length) errors.push('A node is in two groups.');
+  if (units.length > MAX_PARTITION_UNITS) {
+    errors.push(
+      `There are ${units.length} units to place, but at most ${MAX_PARTITION_UNITS} can be verified.`,
+    );
+  }
+  if (question.labels && question.labels.length !== question.goal.length) {
+    errors.push(`The goal has ${question.goal.length} checks, and ${question.labels.length} labels.`);
+  }
+  if (units.length < 2) errors.push('There is nothing to partition.');
+  if (errors.length > 0) return failIfAny(errors, '');
+  const grade = (sides: (typeof partitions)[number]) =>
+    gradePartition(question, sides, runner.scenario, runner.module, bindRun(runner));
+  const partitions = listPartitions(units, question.maxSides);
+  const solutions = partitions.filter((sides) => grade(sides).isMet).map(formatPartition);
+  const validPartitions = new Set(partitions.map(formatPartition));
+  if (!solutions.includes(formatPartition(question.solution))) {
+    errors.push(
+      validPartitions.has(formatPartition(question.solution))
+        ? `The solution does not meet the goal. ${runner.getFailures(question.goal, createPartitionVariant(question, runner.scenario, question.solution)).join(' ')}`
+        : 'The solution is no partition that could be drawn here.',
+    );
+  }
+  question.decoys.forEach(({ sides }, i) => {
+    const text = formatPartition(sides);
+    if (!validPartitions.has(text)) errors.push(`Decoy ${i + 1} is no partition that could be drawn here.`);
+    else if (solutions.includes(text)) errors.push(`Decoy ${i + 1} meets the goal.`);
+  });
+  if (solutions.length === 0) errors.push('No partition meets the goal.');
+  if (solutions.length === partitions.length)
+    errors.push('Every partition meets the goal, so the question is trivial.');
+  if (errors.length > 0) return failIfAny(errors, '');
+  return held(
+    `All ${partitions.length} partitions were run; ${solutions.length} meet the goal: ${solutions.join('; ')}.`,
+  );
+}
+
+const formatSettings = (knobs: Settings): string =>
+  Object.entries(knobs)
+    .map(([id, value]) => `${id} ${value}`)
+    .join(', ');
+
+function verifyTune(runner: ScenarioRunner, question: QuestionOf<'tune'>): Finding {
+  const { goal, labels, solution, decoys } = question;
+  const errors = question.knobs
+    .filter((id) => !runner.scenario.knobs.some((knob) => knob.id === id))
+    .map((id) => `${id} is not a knob of the scenario.`);
+  if (labels.length !== goal.length) {
+    errors.push(`The goal has ${goal.length} checks, and ${labels.length} labels.`);
+  }
+  for (const knobs of [solution, ...decoys.map((decoy) => decoy.knobs)]) {
+    const unknownIds = Object.keys(knobs).filter((id) => !question.knobs.includes(id));
+    if (unknownIds.length > 0)
+      errors.push(`${unknownIds.join(', ')} is not adjustable, but is set in ${formatSettings(knobs)}.`);
+  }
+  if (errors.length > 0) return failIfAny(errors, '');
+  const grade = (knobs: Settings) =>
+    gradeTune(question, knobs, runner.scenario, runner.module, (variant) => runner.run(variant));
+  const start = grade({});
+  const decoyGrades = decoys.map(({ knobs }) => grade(knobs));
+  if (start.isMet) errors.push('The start meets the target already.');
+  if (!grade(solution).isMet) {
+    errors.push(
+      `The solution does not meet it. ${runner.getFailures(goal, createTuneVariant(question, solution)).join(' ')}`,
+    );
+  }
+  decoyGrades.forEach(({ isMet }, i) => {
+    if (isMet) errors.push(`Decoy ${i + 1} meets it.`);
+  });
+  labels.forEach((clause, i) => {
+    const everFails = [start, ...decoyGrades].some(({ outcomes }) => outcomes[i]?.holds === false);
+    if (!everFails) errors.push(`The condition "${clause}" holds at the start and for every decoy.`);
+  });
+  if (errors.length > 0) return failIfAny(errors, '');
+  const initialSettings = formatSettings(
+    Object.fromEntries(getTunableKnobs(question, runner.scenario).map((k) => [k.knob.id, k.initial])),
+  );
+  return held(
+    `The start (${initialSettings}) misses the target, ${formatSettings(solution)} meets it, and ${decoys.length} decoys do not.`,
+  );
+}
+
+const formatPercent = (share: number): string => `${Math.floor(share * 100)} %`;
+
+const verifyPredictChart = (runner: ScenarioRunner, question: QuestionOf<'predict-chart'>): Finding =>
+  failOnThrow(() => {
+    const loads = getChartVariants(question).map((variant) => runner.run(variant).metrics);
+    const { options, maxValue } = computePredictChartKey(question, loads);
+    const errors: string[] = [];
+    if (new Set(options.map(({ id }) => id)).size < options.length) errors.push('Two charts have one name.');
+    const correctIds = options.filter((o) => o.isCorrect).map(({ id }) => id);
+    if (correctIds.length !== 1) {
+      errors.push(
+        `Exactly one chart must be correct; the runs make it ${correctIds.join(' and ') || 'none'}.`,
+      );
+    }
+    for (const { id, difference } of question.options) {
+      if (difference === undefined && !correctIds.includes(id)) {
+        errors.push(`${id} is a wrong chart, but has no difference.`);
+      }
+      if (difference !== undefined && correctIds.includes(id)) {
+        errors.push(`${id} is the correct chart, but has a difference.`);
+      }
+    }
+    let minRatio = 1;
+    options.forEach((a, i) => {
+      for (const b of options.slice(i + 1)) {
+        const ratio = getDifferenceRatio(a.series, b.series, maxValue);
+        minRatio = Math.min(minRatio, ratio);
+        if (!areDistinguishable(a.series, b.series, maxValue)) {
+          errors.push(
+            `${a.id} and ${b.id} look alike: they are apart in ${formatPercent(ratio)} of the time only.`,
+          );
+        }
+      }
+    });
+    if (errors.length > 0) return failIfAny(errors, '');
+    return held(
+      `${correctIds[0]} is correct; any two of the ${options.length} are a tenth of their height apart in at least ${formatPercent(minRatio)} of the time.`,
+    );
+  });
+
+type FillLog = QuestionOf<'fill-log'>;
+
+const formatRow = (cells: readonly (number | null)[]): string => cells.map((cell) => cell ?? '–').join(' ');
+
+/** Returns a message for each row that differs from the key. */
+function compareRows(
+  question: FillLog,
+  key: FillLogKey,
+  rows: Readonly<Record<string, LogRow>>,
+): readonly string[] {
+  return Object.entries(rows).flatMap(([node, row]) => {
+    const actual = key.rows.find((keyRow) => keyRow.node === node);
+    if (!actual) return [`${node} is not asked about.`];
+    const text = formatRow(rowToCells(row, question));
+    return text === formatRow(actual.cells)
+      ? []
+      : [`${node} is expected to be ${text}; the run has ${formatRow(actual.cells)}.`];
+  });
+}
+
+export const verifyFillLog = (runner: ScenarioRunner, question: FillLog): Finding =>
+  failOnThrow(() => {
+    const { nodes, expected, decoys, asksCommitted, entries } = question;
+    const key = computeFillLogKey(question, runner.scenario, runner.module);
+    const errors = [...compareRows(question, key, expected)];
+    for (const node of nodes) if (!expected[node]) errors.push(`${node} has no expected row.`);
+    const allRows = [expected, ...decoys.map(({ rows }) => rows)].flatMap((rows) => Object.values(rows));
+    if (allRows.some(({ committed }) => (committed !== undefined) !== (asksCommitted ?? false))) {
+      errors.push('A row must have a commit index if and only if asksCommitted is set.');
+    }
+    if (allRows.some(({ terms }) => terms.length > entries))
+      errors.push(`A row is longer than ${entries} entries.`);
+    decoys.forEach(({ rows, counterfactual }, i) => {
+      if (Object.keys(rows).length === 0) errors.push(`Decoy ${i + 1} has no row.`);
+      const unknownNodes = Object.keys(rows).filter((node) => !nodes.some((id) => id === node));
+      if (unknownNodes.length > 0)
+        errors.push(`Decoy ${i + 1}: ${unknownNodes.join(', ')} is not asked about.`);
+      if (compareRows(question, key, rows).length === 0) errors.push(`Decoy ${i + 1} is what the run has.`);
+      if ('none' in counterfactual) return;
+      const counterfactualKey = computeFillLogKey(
+        { ...question, variant: counterfactual.variant },
+        runner.scenario,
+        runner.module,
+      );
+      for (const text of compareRows(question, counterfactualKey, rows))
+        errors.push(`Decoy ${i + 1} is also wrong in its counterfactual: ${text}`);
+    });
+    if (errors.length > 0) return failIfAny(errors, '');
+    const n = decoys.length;
+    return held(
+      `The run has these logs: ${key.rows.map(({ node, cells }) => `${node} ${formatRow(cells)}`).join('; ')}. Decoys checked: ${n}.`,
+    );
+  });
+
+type FillClocks = QuestionOf<'fill-clocks'>;
+
+/** Checks the preconditions of the clock rules. */
+function validateClockScript({ clock, nodes, events, prefilled, expected }: FillClocks): readonly string[] {
+  const errors: string[] = [];
+  const ids = events.map((e) => e.id);
+  const duplicates = ids.filter((id, i) => ids.indexOf(id) < i);
+  if (duplicates.length > 0) errors.push(`Two events are called ${duplicates.join(', ')}.`);
+  const unknownIds = prefilled.filter((id) => !ids.includes(id));
+  if (unknownIds.length > 0) errors.push(`Unknown prefilled events: ${unknownIds.join(', ')}.`);
+  if (expected.length !== events.length) {
+    errors.push(`There are ${events.length} events, but ${expected.length} expected rows.`);
+  }
+  const sent = new Set<string>();
+  for (const { id, node, kind, message, wallMs } of events) {
+    if (!nodes.includes(node)) errors.push(`${id} happens at ${node}, which is not a node.`);
+    if ((kind === 'local') !== (message === undefined))
+      errors.push(`${id} is ${kind}, and its message does not fit.`);
+    if (clock === 'hlc' && wallMs === undefined) errors.push(`${id} does not say what its clock reads.`);
+    if (kind === 'receive' && !sent.has(message ?? ''))
+      errors.push(`${id} receives ${message}, which was never sent.`);
+    if (kind === 'send') {
+      if (sent.has(message ?? '')) errors.push(`${message} is sent twice.`);
+      sent.add(message ?? '');
+    }
+  }
+  return errors;
+}
+
+export function verifyFillClocks(question: FillClocks): Finding {
+  const errors = [...validateClockScript(question)];
+  if (errors.length > 0) return failIfAny(errors, '');
+  const { events, blankIds } = computeFillClocksKey(question);
+  events.forEach(({ id, row }, i) => {
+    const expectedRow = (question.expected[i] ?? []).join(', ');
+    if (expectedRow !== row.join(', '))
+      errors.push(`${id} is expected to be ${expectedRow}, but the clock gives ${row.join(', ')}.`);
+  });
+  const detectable = new Map<string, string[]>();
+  for (const { id, errors: mistakes } of events) {
+    if (!blankIds.includes(id)) continue;
+    for (const name of Object.keys(mistakes)) detectable.set(name, [...(detectable.get(name) ?? []), id]);
+  }
+  if (blankIds.length < 2) errors.push('There are fewer than two events to fill in.');
+  if (detectable.size < 2) errors.push('Fewer than two common mistakes would change an answer.');
+  if (errors.length > 0) return failIfAny(errors, '');
+  const summary = [...detectable].map(([name, ids]) => `${name} at ${ids.join(' ')}`).join('; ');
+  return held(
+    `The ${question.clock} clock gives all ${events.length} rows as expected. Detectable mistakes: ${summary}.`,
+  );
+}
+
+/**
+ * Verifies one question.
+ * @param variants All of the lesson's variants, used to test options that claim to be wrong in every variant.
+ */
+export function verifyQuestion(
+  runner: ScenarioRunner,
+  question: Question,
+  variants: readonly Variant[] = [],
+): Finding {
+  const computeKey = <K extends AnswerKey['kind']>(keyed: KeyedQuestion & { kind: K }) =>
+    computeAnswerKey(keyed, runner.scenario, runner.module, (variant) => runner.run(variant)) as Extract<
+      AnswerKey,
+      { kind: K }
+    >;
+  switch (question.kind) {
+    case 'predict':
+      return verifyPredict(runner, question, computeKey(question), variants);
+    case 'order':
+      return verifyOrder(computeKey(question));
+    case 'diagnose':
+      return verifyDiagnose(computeKey(question));
+    case 'stale-reads':
+      return verifyStaleReads(runner, question);
+    case 'strongest-model':
+      return verifyStrongestModel(runner, question);
+    case 'linearization-points':
+      return verifyLinearizationPoints(runner, question);
+    case 'place-partition':
+      return verifyPlacePartition(runner, question);
+    case 'fill-clocks':
+      return verifyFillClocks(question);
+    case 'fill-log':
+      return verifyFillLog(runner, question);
+    case 'predict-chart':
+      return verifyPredictChart(runner, question);
+    case 'tune':
+      return verifyTune(runner, question);
+    case 'adversary':
+      return verifyAdversary(runner, question);
+  }
+}
+
+function verifyPredict(
+  runner: ScenarioRunner,
+  question: QuestionOf<'predict'>,
+  key: Extract<AnswerKey, { kind: 'predict' }>,
+  variants: readonly Variant[],
+): Finding {
+  const correctIds = key.options.filter((o) => o.isCorrect).map((o) => o.id);
+  const errors: string[] = [];
+  if (correctIds.length !== 1) {
+    errors.push(`Exactly one option must be right; the run makes it ${correctIds.join(' and ') || 'none'}.`);
+  }
+  for (const option of key.options) {
+    if (option.isCorrect) continue;
+    const authored = question.options.find((o) => o.id === option.id);
+    const counterfactual = authored?.counterfactual;
+    if (!counterfactual)
+      errors.push(`${option.id} is wrong here and names no variant in which it would be right.`);
+    else if ('none' in counterfactual) {
+      const match = variants.find((variant) => runner.getFailures(authored.checks, variant).length === 0);
+      if (match)
+        errors.push(`${option.id} claims to be wrong in every variant, but is right in one of the lesson's.`);
+    } else if (!option.counterfactual?.isCorrect) {
+      const failures = runner.getFailures(authored.checks, counterfactual.variant);
+      errors.push(`${option.id} is not right in its counterfactual either. ${failures.join(' ')}`);
+    }
+  }
+  const others = key.options.length - 1;
+  const subjectText = others === 1 ? 'the other is' : `each of the ${others} others is`;
+  return failIfAny(errors, `${correctIds[0]} is right; ${subjectText} wrong, with a valid counterfactual.`);
+}
+
+function verifyOrder(key: Extract<AnswerKey, { kind: 'order' }>): Finding {
+  const errors = key.events.filter((e) => e.entry === null).map((e) => `The run has no event "${e.id}".`);
+  const ids = key.events.flatMap((e) => (e.entry ? [e.entry.id] : []));
+  if (new Set(ids).size < ids.length) errors.push('Two of the events match the same entry.');
+  if (key.before.length === 0)
+    errors.push('Nothing orders any two of the events: every answer would be right.');
+  const n = key.events.length;
+  const pairs = (n * (n - 1)) / 2;
+  return failIfAny(
+    errors,
+    `${key.before.length} of ${pairs} pairs are ordered by happens-before; the others may go either way.`,
+  );
+}
+
+function verifyDiagnose(key: Extract<AnswerKey, { kind: 'diagnose' }>): Finding {
+  const consistentIds = key.candidates.filter((w) => w.isConsistent).map((w) => w.id);
+  const errors: string[] = [];
+  if (consistentIds.length === 0) errors.push('No candidate is consistent with what the node saw.');
+  if (consistentIds.length === key.candidates.length)
+    errors.push('All candidates are consistent, so the question is trivial.');
+  const conclusion = key.isAmbiguous ? 'it cannot be known which' : 'so it can be known';
+  return failIfAny(errors, `What the node saw fits ${consistentIds.join(', ')}; ${conclusion}.`);
+}
+
+function verifyAdversary(runner: ScenarioRunner, question: QuestionOf<'adversary'>): Finding {
+  const errors: string[] = [];
+  const meetsGoal = (variant: Variant) => runner.getFailures(question.goal, variant).length === 0;
+  if (meetsGoal(question.variant)) errors.push('The start meets the goal already.');
+  const failures = runner.getFailures(question.goal, question.solution);
+  if (failures.length > 0) errors.push(`The solution does not meet the goal. ${failures.join(' ')}`);
+  question.decoys.forEach((decoy, i) => {
+    if (meetsGoal(decoy)) errors.push(`Decoy ${i + 1} meets the goal.`);
+  });
+  const n = question.decoys.length;
+  return failIfAny(errors, `The start does not meet the goal, the solution does, and ${n} decoys do not.`);
+}

@@ -1,0 +1,61 @@
+import type { ProtocolModule } from '#/protocols';
+import { type ExploreScenarioOptions, exploreScenario } from '#/scenario/explore';
+import { evaluateCheck, type FinishedRun, runToEnd } from '#/scenario/finished-run';
+import { formatCheck } from '#/scenario/format-check';
+import type { Scenario, Variant } from '#/scenario/schema/scenario';
+import type { Exploration } from '#/search';
+import { canonicalJson } from '#/sim';
+import type { Check } from '../schema/claim';
+
+/** Runs and explores the variants of one scenario, and caches the results. */
+export class ScenarioRunner {
+  private readonly runs = new Map<string, FinishedRun>();
+  private readonly explorations = new Map<string, Exploration>();
+
+  constructor(
+    readonly scenario: Scenario,
+    readonly module: ProtocolModule,
+  ) {}
+
+  /**
+   * Runs a variant to its end.
+   * @throws {SimulationError} If the variant is invalid.
+   */
+  run(variant: Variant = {}): FinishedRun {
+    return getOrCompute(this.runs, canonicalJson(variant), () =>
+      runToEnd(this.scenario, this.module, variant),
+    );
+  }
+
+  explore(options: ExploreScenarioOptions = {}): Exploration {
+    return getOrCompute(this.explorations, canonicalJson(options), () =>
+      exploreScenario(this.scenario, this.module, options),
+    );
+  }
+
+  /** Returns a message for each check that fails in the variant's run. */
+  getFailures(checks: readonly Check[], variant: Variant): readonly string[] {
+    const run = this.run(variant);
+    return checks.flatMap((check) => {
+      const { holds, actual } = evaluateCheck(check, run, this.scenario, this.module);
+      return holds ? [] : [`Wanted ${formatCheck(check)}; the run says: ${actual}.`];
+    });
+  }
+
+  /** Returns the outcome that the scenario's observer reports for a variant. */
+  getOutcome(variant: Variant): string {
+    return this.observe(this.run(variant));
+  }
+
+  observe(run: FinishedRun): string {
+    return evaluateCheck({ observed: '' }, run, this.scenario, this.module).actual;
+  }
+}
+
+function getOrCompute<T>(cache: Map<string, T>, key: string, compute: () => T): T {
+  const cached = cache.get(key);
+  if (cached !== undefined) return cached;
+  const value = compute();
+  cache.set(key, value);
+  return value;
+}

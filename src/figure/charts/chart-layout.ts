@@ -1,0 +1,312 @@
+/**
+ * Computes a chart's paths, ticks and labels, in CSS pixels. Each bucket is drawn as a flat step, because
+ * interpolation would show an effect before its cause.
+ */
+
+import { bisectLeft, bisectRight, max } from 'd3-array';
+import { scaleLinear, scaleLog } from 'd3-scale';
+import { line as createLineGenerator } from 'd3-shape';
+import type { Frame } from '../timeline/tape/frame';
+import { textWidth } from '../timeline/tape/text-width';
+import { formatChartNumber } from './chart-definitions';
+import type { LineStyle } from './line-styles';
+import type { Series, SeriesSet } from './series';
+
+export const FONT_SIZE = 13;
+const LABEL_HEIGHT = 15;
+const MARKER_WIDTH = 12;
+const LABEL_SPACING = 16;
+
+interface LineEnd {
+  readonly id: string;
+  readonly name: string;
+  readonly value: string;
+  readonly x: number;
+  readonly y: number;
+}
+
+interface EndLabel {
+  readonly id: string;
+  readonly name: string;
+  readonly value: string;
+  /** The start of the text's baseline. The line's marker goes to the left of it. */
+  readonly x: number;
+  readonly y: number;
+  readonly isAbovePlot: boolean;
+}
+
+interface LabelRows {
+  readonly count: number;
+  readonly positions: ReadonlyMap<string, { readonly x: number; readonly y: number }>;
+}
+
+/**
+ * Reserves a position for each label in rows above the plot, assuming a value as wide as `widestValue`. The
+ * rows are always reserved, so that the chart's height stays constant during playback.
+ */
+function layoutLabelRows(
+  names: readonly { id: string; name: string }[],
+  widestValue: string,
+  frame: Frame,
+): LabelRows {
+  const positions = new Map<string, { x: number; y: number }>();
+  let [x, row] = [frame.left, 0];
+  for (const { id, name } of names) {
+    const width = MARKER_WIDTH + textWidth(`${name} ${widestValue}`, FONT_SIZE);
+    if (x > frame.left && x + width > frame.width) [x, row] = [frame.left, row + 1];
+    positions.set(id, { x: x + MARKER_WIDTH, y: 12 + row * LABEL_HEIGHT });
+    x += width + LABEL_SPACING;
+  }
+  return { count: row + 1, positions };
+}
+
+/**
+ * Places labels next to the ends of their lines, pushed apart so that they don't overlap. Near the right edge
+ * they move to the rows above the plot.
+ */
+function placeEndLabels(
+  ends: readonly LineEnd[],
+  rows: LabelRows,
+  frame: Frame,
+  { top, base, offset }: { readonly top: number; readonly base: number; readonly offset: number },
+): readonly EndLabel[] {
+  const maxWidth = max(ends, ({ name, value }) => textWidth(`${name} ${value}`, FONT_SIZE)) ?? 0;
+  const right = max(ends, ({ x }) => x) ?? 0;
+  if (right + offset + MARKER_WIDTH + maxWidth + 2 > frame.width) {
+    return ends.map(({ id, name, value }) => ({
+      id,
+      name,
+      value,
+      isAbovePlot: true,
+      ...(rows.positions.get(id) ?? { x: frame.left, y: 12 }),
+    }));
+  }
+  const labels = ends
+    .map(({ id, name, value, x, y }) => ({
+      id,
+      name,
+      value,
+      isAbovePlot: false,
+      x: x + offset + MARKER_WIDTH,
+      y: y + 4.5,
+    }))
+    .sort((a, b) => a.y - b.y);
+  let minY = top;
+  for (const label of labels) {
+    label.y = Math.max(label.y, minY);
+    minY = label.y + LABEL_HEIGHT;
+  }
+  let maxY = base + 3;
+  for (const label of [...labels].reverse()) {
+    label.y = Math.min(label.y, maxY);
+    maxY = label.y - LABEL_HEIGHT;
+  }
+  return labels;
+}
+
+const TOP_PADDING = 10;
+const BOTTOM_PADDING = 6;
+const MIN_PLOT_HEIGHT = 64;
+/** Labels start one bucket ahead of their line, up to this distance, so that the cursor doesn't cross them. */
+const MAX_LABEL_OFFSET = 40;
+
+interface Axis {
+  readonly scale: 'linear' | 'log';
+  readonly max?: number | undefined;
+  /** A lower bound for the top of the axis. Ignored if `max` is set. */
+  readonly softMax?: number | undefined;
+  readonly isFilled?: boolean | undefined;
+  /** Formats the value at the end of a line. */
+  readonly format: (value: number) => string;
+}
+
+interface LinePath {
+  readonly id: string;
+  readonly lineStyle: LineStyle;
+  readonly d: string;
+  /** The path of the area under the line, if it is filled. */
+  readonly area: string | null;
+  readonly end: { readonly x: number; readonly y: number } | null;
+}
+
+export interface ChartLayout {
+  readonly height: number;
+  readonly top: number;
+  /** The y position of the bottom of the plot. */
+  readonly base: number;
+  readonly ticks: readonly { readonly y: number; readonly text: string }[];
+  readonly lines: readonly LinePath[];
+  readonly labels: readonly EndLabel[];
+}
+
+/** Leaves enough height for one label per line. */
+const getPlotHeight = (lines: number): number => Math.max(MIN_PLOT_HEIGHT, lines * LABEL_HEIGHT);
+
+function getLogDomain(minValue: number, maxValue: number): readonly [number, number] {
+  let low = 1;
+  while (low > minValue) low /= 10;
+  while (low * 10 <= minValue) low *= 10;
+  let high = low * 10;
+  while (high < maxValue) high *= 10;
+  return [low, high];
+}
+
+type Scale = (value: number) => number;
+
+/** Returns the smallest positive value and the largest value. */
+function getValueRange(series: readonly Series[]) {
+  let [minValue, maxValue] = [Number.POSITIVE_INFINITY, 0];
+  for (const { values } of series) {
+    for (const value of values) {
+      if (value === null || value <= 0) continue;
+      if (value < minValue) minValue = value;
+      if (value > maxValue) maxValue = value;
+    }
+  }
+  return { minValue: minValue === Number.POSITIVE_INFINITY ? 1 : minValue, maxValue };
+}
+
+function createYScale(series: readonly Series[], axis: Axis, range: [base: number, top: number]) {
+  const { minValue, maxValue } = getValueRange(series);
+  if (axis.scale === 'log') {
+    const domain = getLogDomain(minValue, Math.max(maxValue, minValue));
+    const scale = scaleLog().domain(domain).range(range).clamp(true);
+    const powersOfTen: number[] = [];
+    for (let at = domain[0]; at <= domain[1] * 1.001; at *= 10) powersOfTen.push(at);
+    const stride = Math.ceil(powersOfTen.length / 4);
+    return { y: scale as Scale, ticks: powersOfTen.filter((_, i) => i % stride === 0) };
+  }
+  const scale = scaleLinear()
+    .domain([0, axis.max ?? Math.max(maxValue, axis.softMax ?? 1)])
+    .range(range);
+  if (axis.max === undefined) scale.nice(2);
+  const ticks = scale.ticks(2);
+  return { y: scale as Scale, ticks: ticks.length > 4 ? ticks.filter((_, i) => i % 2 === 0) : ticks };
+}
+
+type Point = readonly [x: number, y: number];
+
+const toPath = createLineGenerator<Point | null>()
+  .defined((point) => point !== null)
+  .x((point) => (point as Point)[0])
+  .y((point) => (point as Point)[1])
+  .digits(1);
+
+const roundToTenth = (value: number): number => Math.round(value * 10) / 10;
+
+function getStepPath(
+  values: Series['values'],
+  from: number,
+  to: number,
+  x: (edge: number) => number,
+  y: Scale,
+) {
+  let d = '';
+  let isConnected = false;
+  for (let i = from; i < to; i++) {
+    const value = values[i] ?? null;
+    if (value !== null) {
+      d += isConnected ? `V${roundToTenth(y(value))}` : `M${roundToTenth(x(i))},${roundToTenth(y(value))}`;
+      d += `H${roundToTenth(x(i + 1))}`;
+    }
+    isConnected = value !== null;
+  }
+  return d;
+}
+
+/** Buckets narrower than this are downsampled. */
+const COLUMN_WIDTH = 2;
+
+/** Draws the minimum and maximum of each column in time order, which preserves spikes. */
+function getDownsampledPath(
+  values: Series['values'],
+  from: number,
+  to: number,
+  x: (edge: number) => number,
+  y: Scale,
+) {
+  const points: (Point | null)[] = [];
+  let i = from;
+  while (i < to) {
+    const column = Math.floor(x(i) / COLUMN_WIDTH);
+    let [low, high] = [-1, -1];
+    for (; i < to && Math.floor(x(i) / COLUMN_WIDTH) === column; i++) {
+      const value = values[i] ?? null;
+      if (value === null) continue;
+      if (low < 0 || value < (values[low] as number)) low = i;
+      if (high < 0 || value > (values[high] as number)) high = i;
+    }
+    if (low < 0) points.push(null);
+    else {
+      const extremes = low <= high ? [low, high] : [high, low];
+      const at = (column + 0.5) * COLUMN_WIDTH;
+      for (const index of low === high ? [low] : extremes) points.push([at, y(values[index] as number)]);
+    }
+  }
+  return toPath(points) ?? '';
+}
+
+/** Returns the area between a line and the baseline, or null if the line has gaps. */
+function getAreaPath(d: string, fromX: number, toX: number, base: number): string | null {
+  return d === '' || d.lastIndexOf('M') > 0
+    ? null
+    : `${d}L${roundToTenth(toX)},${base}H${roundToTenth(fromX)}Z`;
+}
+
+function layoutLine(
+  line: Series,
+  edges: SeriesSet['edges'],
+  frame: Frame,
+  y: Scale,
+  /** The y position to fill down to, or null for no fill. */
+  fillToY: number | null,
+): LinePath & { last: number | null } {
+  const { id, lineStyle, values } = line;
+  const x = (edge: number) => frame.x(edges[edge] as number);
+  const from = Math.max(0, bisectRight(edges, frame.from) - 1);
+  const to = Math.min(values.length, bisectLeft(edges, frame.from + frame.length));
+  const isDense = (to - from) * COLUMN_WIDTH > frame.right - frame.left;
+  const d = from >= to ? '' : (isDense ? getDownsampledPath : getStepPath)(values, from, to, x, y);
+  const last = from >= to ? null : (values[to - 1] ?? null);
+  const end = last === null ? null : { x: Math.min(x(to), frame.right), y: y(last) };
+  const area = fillToY === null ? null : getAreaPath(d, x(from), x(to), fillToY);
+  return { id, lineStyle, d, area, end, last };
+}
+
+const getLabelOffset = (edges: SeriesSet['edges'], frame: Frame): number => {
+  const [previous, last] = edges.slice(-2);
+  const step = previous === undefined || last === undefined ? 0 : frame.x(last) - frame.x(previous);
+  return Math.max(10, Math.min(MAX_LABEL_OFFSET, step) + 6);
+};
+
+/**
+ * Lays out a chart.
+ * @param height The total height. Defaults to what the labels need.
+ */
+export function layoutChart(
+  { edges, series }: SeriesSet,
+  axis: Axis,
+  frame: Frame,
+  height?: number,
+): ChartLayout {
+  // Use a fixed sample value, so that the number of rows doesn't depend on the data.
+  const rows = layoutLabelRows(series, axis.format(axis.max ?? 8_888), frame);
+  const top = rows.count * LABEL_HEIGHT + TOP_PADDING;
+  const base = height === undefined ? top + getPlotHeight(series.length) : height - BOTTOM_PADDING;
+  const { y, ticks } = createYScale(series, axis, [base, top]);
+  const lines = series.map((line) => ({
+    ...layoutLine(line, edges, frame, y, axis.isFilled && !line.lineStyle.isSecondary ? base : null),
+    name: line.name,
+  }));
+  const ends = lines.flatMap(({ id, name, end, last }) =>
+    end && last !== null ? [{ id, name, value: axis.format(last), ...end }] : [],
+  );
+  return {
+    height: base + BOTTOM_PADDING,
+    top,
+    base,
+    ticks: ticks.map((value) => ({ y: y(value), text: formatChartNumber(value) })),
+    lines: lines.map(({ id, lineStyle, d, area, end }) => ({ id, lineStyle, d, area, end })),
+    labels: placeEndLabels(ends, rows, frame, { top, base, offset: getLabelOffset(edges, frame) }),
+  };
+}

@@ -1,0 +1,158 @@
+/** Turns a run's metrics into the series that charts draw. */
+
+import type { Bucket, Metrics } from '#/scenario/metrics/buckets';
+import type { Scenario } from '#/scenario/schema/scenario';
+import type { Micros } from '#/sim';
+import {
+  type ChartDefinition,
+  type ComputeMeasure,
+  findCallers,
+  findTiers,
+  type LineDefinition,
+  type Tier,
+} from './chart-definitions';
+import { type LineStyle, toSecondaryStyle } from './line-styles';
+
+export interface Series {
+  readonly id: string;
+  readonly name: string;
+  readonly lineStyle: LineStyle;
+  /** One value per bucket, or null if there was nothing to measure. */
+  readonly values: readonly (number | null)[];
+}
+
+/** Series over the same buckets. `edges` holds the bucket boundaries in ascending order. */
+export interface SeriesSet {
+  readonly edges: readonly Micros[];
+  readonly series: readonly Series[];
+}
+
+/** A run's metrics up to the cursor. */
+export interface ChartData {
+  readonly metrics: Metrics;
+  /** The number of completed buckets. */
+  readonly bucketCount: number;
+  /** The boundaries of the completed buckets. */
+  readonly edges: readonly Micros[];
+  readonly tiers: readonly Tier[];
+  readonly callers: readonly Tier[];
+  readonly computeMeasure: ComputeMeasure;
+}
+
+/** Returns the chart data for the buckets that are complete at time `at`. */
+export function getChartData(
+  metrics: Metrics,
+  at: Micros,
+  scenario: Scenario,
+  computeMeasure: ComputeMeasure,
+): ChartData {
+  const count = countCompletedBuckets(metrics, at);
+  const completed = metrics.buckets.slice(0, count);
+  const edges =
+    completed.length === 0 ? [] : [(completed[0] as Bucket).fromUs, ...completed.map((s) => s.toUs)];
+  const [tiers, callers] = [findTiers(metrics, count, scenario), findCallers(metrics, count, scenario)];
+  return { metrics, bucketCount: count, edges, computeMeasure, tiers, callers };
+}
+
+function countCompletedBuckets({ buckets }: Metrics, at: Micros): number {
+  let [low, high] = [0, buckets.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((buckets[middle] as Bucket).toUs <= at) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Returns a line's value over an interval, in axis units. */
+export function computeValue(
+  { metrics, computeMeasure }: Pick<ChartData, 'metrics' | 'computeMeasure'>,
+  { unitFactor }: ChartDefinition,
+  { measure, node }: LineDefinition,
+  fromUs: Micros,
+  toUs: Micros,
+): number | null {
+  const value =
+    node === undefined
+      ? computeMeasure(metrics, measure, fromUs, toUs)
+      : computeMeasure(metrics, measure, fromUs, toUs, node);
+  return value === null ? null : value * unitFactor;
+}
+
+/** Completed buckets never change, so their values are cached, keyed by chart and line count. */
+const valueCache = new WeakMap<Bucket, Map<string, readonly (number | null)[]>>();
+
+function getBucketValues(
+  data: ChartData,
+  chart: ChartDefinition,
+  lines: readonly LineDefinition[],
+  bucket: Bucket,
+): readonly (number | null)[] {
+  const byChart = valueCache.get(bucket) ?? new Map<string, readonly (number | null)[]>();
+  valueCache.set(bucket, byChart);
+  const key = `${chart.id} ${lines.length}`;
+  const cached = byChart.get(key);
+  if (cached) return cached;
+  // Pass only this bucket, to avoid searching all of them.
+  const singleBucket = { ...data, metrics: { ...data.metrics, buckets: [bucket] } };
+  const values = lines.map((line) => computeValue(singleBucket, chart, line, bucket.fromUs, bucket.toUs));
+  byChart.set(key, values);
+  return values;
+}
+
+/** One run in a chart. When there are two, `name` is appended to the name of each line. */
+export interface ChartRun {
+  readonly data: ChartData;
+  readonly name: string | null;
+}
+
+/**
+ * Returns the lines to draw for one or two runs. With two, only the chart's primary line is kept, if it has
+ * one.
+ */
+export function getLines(
+  runs: readonly ChartRun[],
+  chart: ChartDefinition,
+): readonly { readonly line: LineDefinition; readonly run: ChartRun; readonly lineIndex: number }[] {
+  const { primaryLineId } = chart;
+  return runs.flatMap((run, runIndex) =>
+    chart.getLines(run.data.tiers, run.data.callers).flatMap((line, lineIndex) => {
+      if (runs.length === 1) return [{ line, run, lineIndex }];
+      if (primaryLineId !== undefined && line.id !== primaryLineId) return [];
+      const lineStyle = runIndex === 0 ? line.lineStyle : toSecondaryStyle(line.lineStyle);
+      return [
+        {
+          line: { ...line, id: `${line.id} ${runIndex}`, name: `${line.name}, ${run.name}`, lineStyle },
+          run,
+          lineIndex,
+        },
+      ];
+    }),
+  );
+}
+
+/** Returns the values indexed by line, then by bucket. */
+function getValuesByLine(data: ChartData, chart: ChartDefinition): readonly (readonly (number | null)[])[] {
+  const lines = chart.getLines(data.tiers, data.callers);
+  const values = lines.map((): (number | null)[] => []);
+  for (let i = 0; i < data.bucketCount; i++) {
+    const bucketValues = getBucketValues(data, chart, lines, data.metrics.buckets[i] as Bucket);
+    for (let line = 0; line < values.length; line++) values[line]?.push(bucketValues[line] ?? null);
+  }
+  return values;
+}
+
+/** Returns a chart's series for one or two runs. */
+export function getSeries(runs: readonly ChartRun[], chart: ChartDefinition): SeriesSet {
+  const longest = runs.reduce((a, b) => (b.data.edges.length > a.data.edges.length ? b : a));
+  const values = new Map(runs.map((run) => [run, getValuesByLine(run.data, chart)]));
+  return {
+    edges: longest.data.edges,
+    series: getLines(runs, chart).map(({ line: { id, name, lineStyle }, run, lineIndex }) => ({
+      id,
+      name,
+      lineStyle,
+      values: values.get(run)?.[lineIndex] ?? [],
+    })),
+  };
+}

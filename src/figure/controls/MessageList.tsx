@@ -1,0 +1,93 @@
+/** Lists the messages in flight, with buttons for their faults. An alternative to gestures in the diagram. */
+
+import type { Scenario } from '#/scenario/schema/scenario';
+import type { MessageView } from '#/sim';
+import { Button, Chip, type ChipShape, Menu, MoreIcon } from '#/ui';
+import { formatMessage, formatNode } from '../format/names';
+import { formatTime } from '../format/time';
+import { useRun, useRunState, useView } from '../run';
+import { getMessageInterventions, toMenuItems } from './interventions';
+import styles from './MessageList.module.css';
+
+const SHAPES: Readonly<Record<string, ChipShape>> = {
+  square: 'square',
+  circle: 'circle',
+  diamond: 'diamond',
+  hexagon: 'hexagon',
+};
+
+/** Formats a status such as "from browser to payment, due at 84 ms". */
+function formatStatus(message: MessageView, scenario: Scenario): string {
+  const path = `from ${formatNode(scenario, message.from)} to ${formatNode(scenario, message.to)}`;
+  if (message.status === 'held') return `${path}, held on its link`;
+  if (message.status === 'waiting') return `${path}, waiting at the receiver`;
+  return `${path}, due at ${formatTime(message.arrivesAt)}`;
+}
+
+function MessageRow({ message, isSelected }: { message: MessageView; isSelected: boolean }) {
+  const run = useRun();
+  const { scenario } = run;
+  const name = formatMessage(scenario, message);
+  const path = `${name} ${formatStatus(message, scenario)}`;
+  const interventions = getMessageInterventions(message, scenario);
+  const inline = interventions.slice(0, 2);
+  const shape = SHAPES[scenario.kinds[message.kind]?.shape ?? 'square'] ?? 'square';
+  return (
+    <li className={styles.row}>
+      <p className={styles.description}>
+        <Chip
+          shape={message.status === 'held' ? 'tray' : message.copy > 0 ? 'twin' : shape}
+          hue={message.status === 'in flight' ? 'teal' : 'amber'}
+          highlighted={isSelected}
+          onClick={() => run.select({ on: 'message', entry: message.entry })}
+        >
+          {name}
+        </Chip>{' '}
+        {formatStatus(message, scenario)}
+      </p>
+      <span className={styles.buttons}>
+        {inline.map((intervention) => (
+          <Button
+            key={intervention.id}
+            icon={intervention.icon}
+            aria-label={`${intervention.label}: ${path}`}
+            onClick={() => run.dispatch(intervention.command)}
+          >
+            {intervention.label}
+          </Button>
+        ))}
+        {interventions.length > inline.length && (
+          <Menu
+            label={`More: ${path}`}
+            align="end"
+            items={toMenuItems(interventions.slice(inline.length), run)}
+            renderTrigger={(trigger) => (
+              <Button variant="quiet" icon={<MoreIcon />} aria-label={`More: ${path}`} {...trigger} />
+            )}
+          />
+        )}
+      </span>
+    </li>
+  );
+}
+
+const MAX_ROWS = 100;
+
+export function MessageList() {
+  const view = useView();
+  const selection = useRunState((s) => s.selection);
+  const { messages } = view;
+  if (messages.length === 0) return <p className={styles.note}>Nothing is on the way.</p>;
+  return (
+    <ul className={styles.list}>
+      {messages.slice(0, MAX_ROWS).map((message) => (
+        <MessageRow
+          key={`${message.from} ${message.to} ${message.kind} ${message.nth} ${message.copy}`}
+          message={message}
+          isSelected={selection?.on === 'message' && selection.entry === message.entry}
+        />
+      ))}
+      {messages.length > MAX_ROWS && <li className={styles.note}>and {messages.length - MAX_ROWS} more</li>}
+    </ul>
+  );
+}

@@ -1,0 +1,324 @@
+/** The playback buttons and the time readout. The playhead is on the timeline's axis. */
+
+import { useRef } from 'react';
+import {
+  BackIcon,
+  Button,
+  cx,
+  IconButton,
+  Kbd,
+  Menu,
+  Notice,
+  NumberField,
+  PauseIcon,
+  PlayIcon,
+  Popover,
+  RedoIcon,
+  ResetIcon,
+  StepIcon,
+  UndoIcon,
+} from '#/ui';
+import { usePainter } from '../cursor-hooks';
+import { formatCursorTime, formatTime } from '../format/time';
+import { useRun, useRunState } from '../run';
+import styles from './PlaybackBar.module.css';
+import { SHORTCUTS } from './shortcuts';
+
+/** Disables Play while it would reveal the answer to an open question. */
+export interface PlayGate {
+  /** A short sentence for the user. */
+  readonly reason: string;
+  readonly skip: () => void;
+}
+
+export interface PlaybackBarProps {
+  /** Whether Play is the primary button on the screen. */
+  isPrimary?: boolean | undefined;
+  /** True if the text next to the figure steps through a story. Hides the step buttons. */
+  hasStory?: boolean | undefined;
+  gate?: PlayGate | undefined;
+  /** True if it controls two runs side by side. */
+  isComparison?: boolean | undefined;
+  isLab?: boolean | undefined;
+}
+
+export function PlaybackBar({
+  isPrimary = true,
+  hasStory = false,
+  gate,
+  isComparison = false,
+  isLab = false,
+}: PlaybackBarProps) {
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset would put its legend on the row.
+    <div role="group" aria-label="Play" className={styles.row} data-part="play">
+      {gate ? (
+        <>
+          <Button
+            icon={<PlayIcon size={18} />}
+            className={cx(styles.play, styles.gated)}
+            aria-label="Play"
+            unavailable
+          >
+            <span className={styles.buttonLabel}>Play</span>
+          </Button>
+          <span className={styles.gateReason}>{gate.reason}</span>
+          <Button variant="quiet" onClick={gate.skip}>
+            Skip the question
+          </Button>
+        </>
+      ) : (
+        <>
+          {hasStory && <StoryControls />}
+          <PlayButton isPrimary={isPrimary && !hasStory} hasStory={hasStory} isComparison={isComparison} />
+          {!hasStory && <StepButtons />}
+        </>
+      )}
+      <span className={styles.spacer} />
+      {isLab && <LabControls />}
+      <TimeReadout />
+      {/* While Play is gated there is nothing to slow down or restart, and no space for these. */}
+      {!gate && <SpeedMenu />}
+      {!gate && <ResetButton />}
+      <SimulationErrorNotice />
+    </div>
+  );
+}
+
+function PlayButton({
+  isPrimary,
+  hasStory,
+  isComparison,
+}: {
+  isPrimary: boolean;
+  hasStory: boolean;
+  isComparison: boolean;
+}) {
+  const run = useRun();
+  const isPlaying = useRunState((s) => s.mode === 'playing');
+  const isSeeking = useRunState((s) => s.seekTarget !== null);
+  const hasEnded = useRunState((s) => s.hasEnded);
+  const label = isSeeking
+    ? 'Stop'
+    : isPlaying
+      ? 'Pause'
+      : isComparison
+        ? 'Play both'
+        : hasEnded
+          ? 'Play again'
+          : hasStory
+            ? 'Play the rest'
+            : 'Play';
+  return (
+    <Button
+      variant={isPrimary ? 'primary' : 'plain'}
+      className={cx(styles.play, hasStory && styles.playRest)}
+      icon={isPlaying || isSeeking ? <PauseIcon size={18} /> : <PlayIcon size={18} />}
+      onClick={() => run.toggle()}
+    >
+      {label}
+    </Button>
+  );
+}
+
+function StepButtons() {
+  const run = useRun();
+  const isAtStart = useRunState((s) => s.index === 0);
+  const isAtEnd = useRunState((s) => s.hasEnded);
+  return (
+    <>
+      <Button
+        className={styles.step}
+        icon={<BackIcon size={18} />}
+        unavailable={isAtStart}
+        aria-label="Back"
+        onClick={() => run.stepBack()}
+      >
+        <span className={styles.buttonLabel}>Back</span>
+      </Button>
+      <Button
+        className={styles.step}
+        icon={<StepIcon size={18} />}
+        unavailable={isAtEnd}
+        aria-label="Step"
+        onClick={() => run.step()}
+      >
+        <span className={styles.buttonLabel}>Step</span>
+      </Button>
+    </>
+  );
+}
+
+function SpeedMenu() {
+  const run = useRun();
+  const speed = useRunState((s) => s.speed);
+  const formatSpeed = (name: string) => `${name.slice(0, 1).toUpperCase()}${name.slice(1)} speed`;
+  const items = run.speeds.map(({ label }, i) => ({
+    id: label,
+    label: formatSpeed(label),
+    checked: i === speed,
+    onSelect: () => run.setSpeed(i),
+  }));
+  return (
+    <Menu
+      label={formatSpeed(run.speeds[speed]?.label ?? '')}
+      variant="quiet"
+      align="end"
+      className={styles.speed}
+      items={items}
+    />
+  );
+}
+
+function ResetButton() {
+  const run = useRun();
+  return <IconButton label="Start over" icon={<ResetIcon />} onClick={() => run.reset()} />;
+}
+
+/**
+ * Shows the error that stopped the simulation. The live region is always rendered, so that screen readers
+ * announce changes.
+ */
+function SimulationErrorNotice() {
+  const run = useRun();
+  const error = useRunState((s) => s.simulationError);
+  const canUndo = useRunState((s) => s.canUndo);
+  const recoveryButton = canUndo ? (
+    <Button onClick={() => run.undo()}>Undo the last change</Button>
+  ) : (
+    <Button onClick={() => run.reset()}>Start the run again</Button>
+  );
+  return (
+    <div role="status" className={error === null ? undefined : styles.simulationError} data-part="stopped">
+      {error !== null && (
+        <Notice tone="warning" title="The run can’t go on" actions={recoveryButton}>
+          <p>{error}</p>
+        </Notice>
+      )}
+    </div>
+  );
+}
+
+function ShortcutList() {
+  return (
+    <>
+      <p className={styles.shortcutHeading}>Keys, while the focus is in the figure</p>
+      <dl className={styles.shortcuts}>
+        {SHORTCUTS.map(({ keys, description }) => (
+          <div key={description}>
+            <dt>
+              {keys.map((key) => (
+                <Kbd key={key}>{key}</Kbd>
+              ))}
+            </dt>
+            <dd>{description}</dd>
+          </div>
+        ))}
+      </dl>
+    </>
+  );
+}
+
+/** The story's back and next buttons and its progress dots. Shown on narrow screens only. */
+function StoryControls() {
+  const run = useRun();
+  const step = useRunState((s) => s.storyStep ?? -1);
+  const isPlaying = useRunState((s) => s.mode === 'playing');
+  const times = run.storyStepTimes();
+  if (times.length === 0) return null;
+  const isLastStep = step >= times.length - 1;
+  const prefersReducedMotion = () => window.matchMedia('(prefers-reduced-motion: reduce)').matches;
+  return (
+    <span className={styles.story}>
+      <Button
+        className={styles.step}
+        icon={<BackIcon size={18} />}
+        aria-label="One step back"
+        unavailable={step < 0}
+        onClick={() => run.goToStoryStep(step - 1)}
+      />
+      <span className={styles.dots} role="img" aria-label={`Step ${step + 1} of ${times.length}`}>
+        {times.map((_, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: steps have no id.
+          <i key={i} className={cx(i <= step && styles.passed, i === step && styles.current)} />
+        ))}
+      </span>
+      <Button
+        variant="primary"
+        className={styles.next}
+        onClick={() =>
+          isLastStep ? run.goToStoryStep(-1) : run.nextStoryStep(isPlaying || prefersReducedMotion())
+        }
+      >
+        {isLastStep ? 'From the start' : 'Next'}
+        {!isLastStep && <StepIcon size={18} />}
+      </Button>
+    </span>
+  );
+}
+
+const SHORT_RUN_US = 20_000;
+
+/** Shows the cursor's time. A painter updates the text on each frame, bypassing React. */
+function TimeReadout() {
+  const run = useRun();
+  const at = useRunState((s) => s.at);
+  const hasEnded = useRunState((s) => s.hasEnded);
+  const seekTarget = useRunState((s) => s.seekTarget);
+  const textRef = useRef<HTMLSpanElement>(null);
+  // Show whole milliseconds, unless the whole run lasts only a few.
+  const { pace } = run.timeScale().end > SHORT_RUN_US ? { pace: 100_000 } : run.scenario;
+  const lastText = useRef('');
+  usePainter((time) => {
+    const nextText = formatCursorTime(time, pace);
+    if (!textRef.current || nextText === lastText.current) return;
+    lastText.current = nextText;
+    textRef.current.textContent = nextText;
+  });
+  return (
+    <span className={styles.readout} data-part="readout">
+      <span ref={textRef} data-clock="">
+        {formatCursorTime(at, pace)}
+      </span>
+      {seekTarget === null ? hasEnded && <span>, the end</span> : `, running to ${formatTime(seekTarget)}`}
+    </span>
+  );
+}
+
+const STOP_CONDITIONS = [
+  { id: 'delivery', label: 'The next delivery' },
+  { id: 'timeout', label: 'The next timeout' },
+  { id: 'state-change', label: 'The next change of state' },
+  { id: 'end', label: 'The end' },
+] as const;
+
+/** Extra controls in the labs: undo, redo, "Run until" and "Go to". */
+function LabControls() {
+  const run = useRun();
+  const canUndo = useRunState((s) => s.canUndo);
+  const canRedo = useRunState((s) => s.canRedo);
+  const at = useRunState((s) => s.at);
+  const maxMs = Math.floor(run.scenario.stop.atUs / 1000);
+  return (
+    <>
+      <IconButton label="Undo" icon={<UndoIcon />} unavailable={!canUndo} onClick={() => run.undo()} />
+      <IconButton label="Redo" icon={<RedoIcon />} unavailable={!canRedo} onClick={() => run.redo()} />
+      <Menu
+        label="Run until"
+        variant="quiet"
+        items={STOP_CONDITIONS.map((stop) => ({ ...stop, onSelect: () => run.runUntil(stop.id) }))}
+      />
+      <Popover label="Go to" variant="quiet" align="end">
+        <NumberField
+          label="Moment"
+          value={Math.round(at / 1000)}
+          min={0}
+          max={maxMs}
+          unit="ms"
+          onCommit={(ms) => run.seek(ms * 1000)}
+        />
+        <ShortcutList />
+      </Popover>
+    </>
+  );
+}

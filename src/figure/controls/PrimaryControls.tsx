@@ -1,0 +1,118 @@
+/**
+ * The "Make it fail" panel: a scenario's main knobs and fault buttons. Once playback has started, the result
+ * updates while a slider is dragged.
+ */
+
+import type { ReactNode } from 'react';
+import type { Action, Knob, Scenario } from '#/scenario/schema/scenario';
+import { Button, cx } from '#/ui';
+import { useRun, useRunState } from '../run';
+import styles from './PrimaryControls.module.css';
+import { PrimaryKnob } from './PrimaryKnob';
+
+/** Runs a scenario action. If the action has been applied and can be undone, offers that instead. */
+function ActionButton({ action }: { action: Action }) {
+  const run = useRun();
+  useRunState((s) => `${s.recordingId} ${s.branch} ${s.index}`);
+  const { command, undo } = action;
+  const undoAction = undo === undefined ? undefined : run.scenario.actions.find(({ id }) => id === undo);
+  const isApplied =
+    undoAction?.command !== undefined && command !== undefined && run.validateCommand(command) !== null;
+  const currentAction = isApplied ? undoAction : action;
+  // The button stays clickable, and a click shows the reason. At the end of a run it seeks back to where the
+  // action applies.
+  const isPausedMidRun = useRunState((s) => !s.hasEnded && s.mode !== 'playing');
+  const rejection = isPausedMidRun ? run.validateAction(currentAction) : null;
+  return (
+    <Button aria-disabled={rejection !== null || undefined} onClick={() => void run.runAction(currentAction)}>
+      {currentAction.label}
+    </Button>
+  );
+}
+
+export interface PrimaryControlsProps {
+  /** The ids of the knobs to show. Defaults to the scenario's. */
+  knobs?: readonly string[] | undefined;
+  /** Replaces the status hint next to the title. */
+  hint?: ReactNode;
+  /** Shows all of the scenario's actions. */
+  isLab?: boolean | undefined;
+}
+
+const MAX_DEFAULT_KNOBS = 4;
+
+const isSlider = ({ kind }: Knob) => typeof kind === 'object' && 'min' in kind;
+
+/** Returns the primary knobs, sliders first. Without `ids`, takes the scenario's first four. */
+export function getPrimaryKnobs(
+  scenario: Scenario,
+  ids: readonly string[] | undefined = scenario.primaryKnobs,
+): readonly Knob[] {
+  const knobs = ids
+    ? ids.flatMap((id) => scenario.knobs.filter((knob) => knob.id === id))
+    : scenario.knobs.filter((knob) => !knob.advanced).slice(0, MAX_DEFAULT_KNOBS);
+  return [...knobs.filter(isSlider), ...knobs.filter((knob) => !isSlider(knob))];
+}
+
+/** Omits actions that only undo another, because they share that action's button. */
+export const getAllActions = ({ actions }: Scenario): readonly Action[] =>
+  actions.filter(({ id }) => !actions.some(({ undo }) => undo === id));
+
+export function getPrimaryActions({ primaryActions, actions }: Scenario): readonly Action[] {
+  if (primaryActions) return primaryActions.flatMap((id) => actions.filter((action) => action.id === id));
+  return actions.filter((action) => action.primary);
+}
+
+export function PrimaryControls({ knobs, hint, isLab = false }: PrimaryControlsProps) {
+  const run = useRun();
+  const { scenario } = run;
+  const visibleKnobs = getPrimaryKnobs(scenario, knobs).filter(
+    ({ only }) => !only || run.getKnob(only.knob) === only.is,
+  );
+  const actions = isLab ? getAllActions(scenario) : getPrimaryActions(scenario);
+  useRunState((s) => s.recordingId);
+  if (visibleKnobs.length === 0 && actions.length === 0) return null;
+  // Three buttons don't fit next to three knobs.
+  const isCrowded = visibleKnobs.length > 2 && actions.length > 2;
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: a fieldset would put its legend on the line above.
+    <div role="group" aria-label="Make it fail" className={styles.panel} data-part="front">
+      <div className={styles.header}>
+        <b aria-hidden="true">Make it fail</b>
+        <span aria-live="polite">{hint ?? <StatusHint hasSlider={visibleKnobs.some(isSlider)} />}</span>
+      </div>
+      <div
+        className={cx(styles.knobs, isCrowded && styles.crowded)}
+        data-crowded={isCrowded ? '' : undefined}
+      >
+        {visibleKnobs.map((knob) => (
+          <PrimaryKnob key={knob.id} knob={knob} />
+        ))}
+        {actions.length > 0 && (
+          <div className={cx(styles.actions, isLab && styles.allActions)}>
+            {actions.map((action) => (
+              <ActionButton key={action.id} action={action} />
+            ))}
+          </div>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function StatusHint({ hasSlider }: { hasSlider: boolean }) {
+  const { scenario } = useRun();
+  const hasStarted = useRunState((s) => s.hasStarted);
+  const skippedCommands = useRunState((s) => s.skippedCommands);
+  const noEffect = useRunState((s) => s.noEffect);
+  if (skippedCommands > 0) {
+    return skippedCommands === 1
+      ? 'One thing you did no longer fits'
+      : `${skippedCommands} things you did no longer fit`;
+  }
+  if (hasStarted && noEffect) return noEffect === true ? 'That changed nothing in this run' : noEffect;
+  if (scenario.hint) return scenario.hint;
+  return hasStarted
+    ? `${hasSlider ? 'Drag' : 'Press'} one to change the result`
+    : 'Set these, then press Play';
+}

@@ -1,0 +1,69 @@
+/** Checks that every action of every scenario either changes the run or is rejected with a reason. */
+import { expect, it } from 'vitest';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { nullTicker, Player } from '#/player';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Action, type Scenario, scenario as schema } from '#/scenario/schema/scenario';
+import { getAllActions } from './PrimaryControls';
+
+const lessons = import.meta.glob('/lessons/*/scenario.ts', { eager: true, import: 'default' });
+const others = await Promise.all(Object.values(scenarioLoaders).map((load) => load()));
+const scenarios = [...Object.values(lessons), ...others].map((data) => schema.parse(data));
+
+const MAX_EVENTS = 5_000;
+
+/** Serializes the run, without command entries and without the ids that a command shifts. */
+function serializeRun(player: Player): readonly string[] {
+  const { recording, store } = player;
+  const { branch } = store.getState();
+  recording.advance(branch, undefined, MAX_EVENTS);
+  const entries = recording
+    .branch(branch)
+    .trace.filter(({ type }) => type !== 'command')
+    .slice(0, MAX_EVENTS / 2)
+    .map((entry) => JSON.stringify({ ...entry, id: 0, event: 0, cause: 0, causes: 0 }));
+  // Include node labels, because a node can change state without sending anything, like an eavesdropping
+  // router.
+  const nodeLabels = player.lookahead()?.view.nodes.map((node) => node.label);
+  return [...entries, JSON.stringify(nodeLabels)];
+}
+
+async function findIneffectiveActions(scenario: Scenario): Promise<readonly string[]> {
+  const module = await loadProtocol(scenario.protocol);
+  // Under load only the first events are compared, so apply the action before them.
+  const opening = module.meter ? { opening: { atUs: 0 } } : {};
+  const createPlayer = () => new Player({ scenario, module, ticker: nullTicker, ...opening });
+  const baseline = serializeRun(createPlayer()).join();
+  const changesRun = (action: Action, player: Player) =>
+    player.runAction(action) === null && serializeRun(player).join() !== baseline;
+  const isIneffective = (action: Action): boolean => {
+    const early = createPlayer();
+    // A disabled action must also be rejected when run.
+    if (early.validateAction(action) !== null) return early.runAction(action) === null;
+    if (changesRun(action, early)) return false;
+    // Early on, the scenario's own script may do the same as the action, so try again later.
+    const late = createPlayer();
+    if (!module.meter) late.seek(0.9 * late.timeScale().end);
+    return !changesRun(action, late);
+  };
+  return getAllActions(scenario)
+    .filter(isIneffective)
+    .map(({ label }) => `${scenario.name}: ${label}`);
+}
+
+it('every action has an effect', async () => {
+  expect((await Promise.all(scenarios.map(findIneffectiveActions))).flat()).toEqual([]);
+});
+
+it('detects an action without an effect in every scenario', async () => {
+  for (const scenario of scenarios) {
+    const [from, to] = scenario.links[0]?.between ?? [];
+    const noOp = {
+      id: 'x',
+      label: 'Nothing',
+      command: { verb: 'rule', links: [{ from, to }], rules: {} },
+    };
+    const withNoOp = schema.parse({ ...scenario, faults: ['rule'], actions: [noOp] });
+    expect(await findIneffectiveActions(withNoOp)).toEqual([`${scenario.name}: Nothing`]);
+  }
+});

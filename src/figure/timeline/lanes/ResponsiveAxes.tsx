@@ -1,0 +1,47 @@
+/** The time axis and what stands on it again, for narrower and lower windows; `ResponsiveFallbacks` says why. */
+
+import { cx } from '#/ui';
+import type { ResponsiveHeights } from '../../network/ResponsiveFallbacks';
+import { AxisPicture, type AxisPictureProps, useAxisFrame } from './AxisPicture';
+import styles from './TimeAxis.module.css';
+
+const PHONE_WIDTH = 358;
+/** In the lowest window that still holds the whole figure. */
+const LOWEST = 160;
+
+interface ResponsiveAxesProps extends Omit<AxisPictureProps, 'frame'> {
+  /** In a window that is wide enough. */
+  width: number;
+  leftOf: (width: number) => number;
+  early: ResponsiveHeights | undefined;
+}
+
+export function ResponsiveAxes({ early, width, height, ...rest }: ResponsiveAxesProps) {
+  return (
+    <>
+      <EarlyAxis {...rest} className={styles.phone} width={PHONE_WIDTH} height={early?.phone ?? height} />
+      {early && <EarlyAxis {...rest} className={styles.low} width={width} height={early.low} />}
+      {early && <EarlyAxis {...rest} className={styles.lowest} width={width} height={LOWEST} />}
+    </>
+  );
+}
+
+interface EarlyAxisProps extends Omit<ResponsiveAxesProps, 'early'> {
+  className: string | undefined;
+}
+
+function EarlyAxis({ className, width, leftOf, height, ...drawn }: EarlyAxisProps) {
+  const frame = useAxisFrame(drawn.timeScale, width, leftOf(width));
+  return (
+    <svg
+      className={cx(styles.sheet, className)}
+      aria-hidden="true"
+      focusable="false"
+      height={height}
+      viewBox={`0 0 ${width} ${height}`}
+      preserveAspectRatio="none"
+    >
+      <AxisPicture {...drawn} frame={frame} height={height} />
+    </svg>
+  );
+}

@@ -1,0 +1,117 @@
+/** Parsers for Jepsen's two history formats: text logs and EDN. Nemesis events are skipped in both. */
+
+import { parseEdnForms, parseEdnValue } from './edn-parser';
+import { normalizeValue, parseEventMaps } from './event-maps';
+import { historyFromEvents } from './history-from-events';
+import { type Dialect, eventTypes, type HistoryEvent } from './pair-events';
+import type { ParseOptions } from './parse-options';
+import { getLineNumbers, type Line, MAX_CHARACTERS, ParseError, splitLines } from './source-text';
+import type { ParsedHistory } from './validate-history';
+
+/** The prefix that Jepsen's logger puts before an event. */
+const LOGGER_PREFIX = /^.*?\bjepsen\.util\b\s*[-:]?\s+(?=\S+\s+:|\d+\s*$)/;
+/** The start of an event, after any prefix. */
+const EVENT_START = /(?:^|\s)(?=(?:\d+|:[\w-]+)[ \t]+:(?:invoke|ok|fail|info)[ \t]+:[a-z])/;
+
+/** Returns the column where a line's event starts, or -1. */
+function findEventStart(line: string): number {
+  const prefix = LOGGER_PREFIX.exec(line);
+  if (prefix) return prefix[0].length;
+  const match = EVENT_START.exec(line);
+  return match ? match.index + match[0].length : -1;
+}
+
+export const isJepsenLine = (line: string): boolean => findEventStart(line) >= 0;
+
+const LOG_DIALECT: Dialect = { isNilUnknown: false, isFailedCasMismatch: true };
+
+/**
+ * Parses the rest of a `:fail` or `:info` line: the value, then an optional error. Some loggers write only
+ * the error.
+ */
+function parseFailure(text: string, offset: number): Pick<HistoryEvent, 'value' | 'hasError'> {
+  const [first = '', ...errorColumns] = text.split('\t');
+  const errorFlag = errorColumns.some((word) => word.trim() !== '') ? { hasError: true as const } : {};
+  try {
+    const [form, ...extraForms] = parseEdnForms(first, offset);
+    const value = form?.value ?? null;
+    const isErrorKeyword = typeof value === 'string' && value.startsWith(':');
+    return { value, ...errorFlag, ...(extraForms.length > 0 || isErrorKeyword ? { hasError: true } : {}) };
+  } catch (error) {
+    if (error instanceof ParseError) return { value: null, ...errorFlag };
+    throw error;
+  }
+}
+
+function parseEventLine({ text, offset: start, number }: Line, from: number): HistoryEvent | null {
+  let offset = from;
+  const takeWord = (pattern: RegExp, expected: string): string => {
+    const match = /^\S*/.exec(text.slice(offset))?.[0] ?? '';
+    if (!pattern.test(match))
+      throw new ParseError(start + offset, `Expected ${expected}, found ${match || 'the end of the line'}.`);
+    offset += match.length;
+    offset += /^\s*/.exec(text.slice(offset))?.[0].length ?? 0;
+    return match;
+  };
+  const process = takeWord(/^(?:\d+|:[\w-]+)$/, 'the number of a process');
+  if (process.startsWith(':')) return null;
+  const typeName = takeWord(/^:(?:invoke|ok|fail|info)$/, ':invoke, :ok, :fail or :info').slice(1);
+  const type = eventTypes.find((eventType) => eventType === typeName) ?? 'info';
+  const f = takeWord(/^:[a-z][\w-]*$/, 'a function, as :read').slice(1);
+  const rest = text.slice(offset);
+  const payload =
+    type === 'invoke' || type === 'ok'
+      ? { value: parseEdnValue(rest, start + offset) }
+      : parseFailure(rest, start + offset);
+  return {
+    process,
+    type,
+    f,
+    ...payload,
+    value: normalizeValue(f, payload.value),
+    time: number,
+    line: number,
+    offset: start,
+  };
+}
+
+/**
+ * Parses `jepsen.log`, console output, `history.txt` or porcupine's test data. An event is `3 :invoke :write
+ * 1` after an optional logger prefix, and its line number serves as its time. By default, a failed cas means
+ * that the comparison failed.
+ * @throws {ParseError}
+ */
+export function parseJepsenLog(text: string, name: string, options: ParseOptions): readonly ParsedHistory[] {
+  const lines = splitLines(text, MAX_CHARACTERS).filter((line) => line.text.trim() !== '');
+  // A file that starts with an event must contain only events. A log may contain other lines.
+  const isLog = findEventStart(lines[0]?.text ?? '') !== 0;
+  const events = lines.flatMap((line) => {
+    const from = findEventStart(line.text);
+    if (from < 0 && isLog) return [];
+    return parseEventLine(line, Math.max(from, 0)) ?? [];
+  });
+  if (!lines.some((line) => isJepsenLine(line.text))) {
+    const lineFormat = 'INFO  jepsen.util - process :type :function value';
+    throw new ParseError(0, `A line of a Jepsen log is "${lineFormat}", and there is none here.`);
+  }
+  return [historyFromEvents(events, name, options, LOG_DIALECT)];
+}
+
+const EDN_DIALECT: Dialect = { isNilUnknown: true, isFailedCasMismatch: false };
+
+/**
+ * Parses a Jepsen or Knossos EDN history: event maps, either in sequence or in one vector. Their order serves
+ * as time. By default, `:fail` means that the operation had no effect, and a read of nil means that the
+ * result is unknown.
+ * @throws {ParseError}
+ */
+export function parseJepsenEdn(text: string, name: string, options: ParseOptions): readonly ParsedHistory[] {
+  const forms = parseEdnForms(text, 0, true);
+  const lines = getLineNumbers(
+    text,
+    forms.map(({ offset }) => offset),
+  );
+  const maps = forms.map(({ offset, value }, i) => ({ map: value, offset, line: lines[i] ?? 1 }));
+  const { events, remarks } = parseEventMaps(maps);
+  return [historyFromEvents(events, name, options, EDN_DIALECT, remarks)];
+}

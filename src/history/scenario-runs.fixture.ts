@@ -1,0 +1,65 @@
+/** Runs catalogue scenarios with faults derived from plain integers, for property-based tests. */
+
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { loadProtocol, type ProtocolModule } from '#/protocols';
+import { buildConfig } from '#/scenario/build-config';
+import type { Scenario } from '#/scenario/schema/scenario';
+import { type Command, type Entry, extractOperations, type OperationRecord, Simulation } from '#/sim';
+
+interface LoadedScenario {
+  readonly scenario: Scenario;
+  readonly module: ProtocolModule;
+}
+
+export const loadedScenarios: readonly LoadedScenario[] = await Promise.all(
+  Object.values(scenarioLoaders).map(async (load) => {
+    const scenario = (await load()) as Scenario;
+    return { scenario, module: await loadProtocol(scenario.protocol) };
+  }),
+);
+
+/** Runs `events` events, then injects a fault. Both indices wrap around. */
+type FaultStep = readonly [events: number, faultIndex: number, nodeIndex: number];
+
+function createFaultCommand({ scenario }: LoadedScenario, faultIndex: number, nodeIndex: number): Command {
+  const node = scenario.nodes[nodeIndex % scenario.nodes.length]?.id as Scenario['nodes'][number]['id'];
+  const links = scenario.links.flatMap(({ between: [from, to] }) => [
+    { from, to },
+    { from: to, to: from },
+  ]);
+  const commands: readonly Command[] = [
+    { verb: 'crash', node, disk: 'kept' },
+    { verb: 'crash', node, disk: 'kept', afterEffect: 1 },
+    { verb: 'restart', node },
+    { verb: 'pause', node },
+    { verb: 'resume', node },
+    { verb: 'rule', links, rules: { loss: 0.4, duplicate: 0.4, reorder: 0.5 } },
+    { verb: 'cut', links: links.slice(0, 2) },
+    { verb: 'mend', links },
+  ];
+  return commands[faultIndex % commands.length] as Command;
+}
+
+interface RunOutput {
+  readonly trace: readonly Entry[];
+  readonly operations: readonly OperationRecord[];
+}
+
+/** Runs the fault steps, followed by `extraEvents` more events. */
+export function runWithFaults(
+  loaded: LoadedScenario,
+  seed: number,
+  steps: readonly FaultStep[],
+  extraEvents = 40,
+): RunOutput {
+  const simulation = new Simulation(
+    buildConfig(loaded.scenario, loaded.module, { seed }),
+    loaded.module.protocol,
+  );
+  for (const [events, faultIndex, node] of steps) {
+    for (let i = 0; i < events; i++) simulation.next();
+    simulation.apply(createFaultCommand(loaded, faultIndex, node));
+  }
+  for (let i = 0; i < extraEvents; i++) simulation.next();
+  return { trace: simulation.trace, operations: extractOperations(simulation.trace) };
+}

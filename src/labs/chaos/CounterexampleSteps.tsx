@@ -1,0 +1,149 @@
+/** The faults of a counterexample and the events that caused the violation. Clicking a step seeks to it. */
+
+import { useMemo } from 'react';
+import { formatCommand, formatEntry, formatTime, useStateOfRun } from '#/figure';
+import type { Player } from '#/player';
+import type { Counterexample } from '#/scenario/fuzz';
+import type { Scenario } from '#/scenario/schema/scenario';
+import type { Entry } from '#/sim';
+import { cx } from '#/ui';
+import styles from './CounterexampleSteps.module.css';
+
+interface PlaybackProps {
+  /** Null until the figure has mounted. */
+  player: Player | null;
+  scenario: Scenario;
+  /** Seeks to just after an event, and selects the trace entry. */
+  goTo: (event: number, entry?: number) => void;
+}
+
+interface StepItem {
+  readonly event: number;
+  /** The ID of the event's first trace entry. */
+  readonly entry?: number;
+  readonly at: number;
+  readonly text: string;
+}
+
+const MAX_LISTED_STEPS = 40;
+
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** Describes how many faults and calls shrinking removed. */
+export function formatShrinkSummary(
+  { originalStepCount, steps, variant }: Counterexample,
+  scenario: Scenario,
+): string {
+  const [calls, original] = [variant.workload?.length, scenario.workload?.length ?? 0];
+  return [
+    formatFaultCount(originalStepCount, steps.length),
+    calls === undefined ? '' : formatCallCount(calls, original),
+  ]
+    .filter((text) => text !== '')
+    .join(' ');
+}
+
+function formatFaultCount(original: number, remaining: number): string {
+  if (original === 0) return 'No fault is needed: the run breaks by itself.';
+  const prefix = `It was found with ${original === 1 ? 'one fault' : `${original}  faults`} ;`;
+  if (remaining === 0) return `${prefix} none of them is needed.`;
+  return remaining === 1
+    ? `${prefix} one is left. Without it the run does not break.`
+    : `${prefix} ${remaining} are left. Each of them is needed.`;
+}
+
+function formatCallCount(remaining: number, original: number): string {
+  if (remaining >= original) return '';
+  const total = original === 1 ? 'one call' : `${original} calls`;
+  if (remaining === 0) return `No call is needed: of ${total} none is left.`;
+  return `Of ${total} ${remaining === 1 ? 'one is' : `${remaining} are`} left.`;
+}
+
+export function FaultSteps({
+  counterexample,
+  ...playback
+}: PlaybackProps & { counterexample: Counterexample }) {
+  const { scenario } = playback;
+  const { steps } = counterexample;
+  return (
+    <>
+      <h3>The faults</h3>
+      <p>{formatShrinkSummary(counterexample, scenario)}</p>
+      {steps.length > 0 && (
+        <Steps
+          name="done"
+          items={steps.map(({ at, command, index }) => ({
+            event: index + 1,
+            at,
+            text: capitalize(formatCommand(command, scenario)),
+          }))}
+          {...playback}
+        />
+      )}
+    </>
+  );
+}
+
+export function CausalSteps({
+  explanation,
+  ...playback
+}: PlaybackProps & { explanation: Counterexample['explanation'] }) {
+  const { player, scenario } = playback;
+  const { causalPast } = explanation;
+  const lastEvent = causalPast.at(-1) ?? 0;
+  const items = useMemo(
+    () => (player ? describeEvents(player, causalPast, scenario) : []),
+    [player, causalPast, scenario],
+  );
+  return (
+    <>
+      <h3>How it came to this</h3>
+      <p>
+        {causalPast.length < lastEvent
+          ? `Of ${lastEvent} events ${causalPast.length} led to it: these alone violate the property. Press one to see the run there.`
+          : 'Everything up to that moment counts. Press a step to see the run there.'}
+      </p>
+      {items.length > MAX_LISTED_STEPS && <p>The last {MAX_LISTED_STEPS} of them:</p>}
+      <Steps name="past" items={items.slice(-MAX_LISTED_STEPS)} {...playback} />
+    </>
+  );
+}
+
+/** Describes each event by its first trace entry. */
+function describeEvents(player: Player, past: readonly number[], scenario: Scenario): readonly StepItem[] {
+  const first = new Map<number, Entry>();
+  for (const entry of player.recording.traceAt(0, past.at(-1) ?? 0)) {
+    if (entry.type !== 'note' && !first.has(entry.event)) first.set(entry.event, entry);
+  }
+  return past.flatMap((event) => {
+    const entry = first.get(event);
+    return entry ? [{ event, at: entry.at, entry: entry.id, text: formatEntry(entry, scenario) }] : [];
+  });
+}
+
+interface StepsProps extends PlaybackProps {
+  name: string;
+  items: readonly StepItem[];
+}
+
+function Steps({ goTo, name, player, items }: StepsProps) {
+  return (
+    <ol className={styles.steps} data-steps={name}>
+      {items.map(({ at, entry, event, text }) => (
+        <li key={event}>
+          <button type="button" className={styles.step} onClick={() => goTo(event, entry)}>
+            <span className={styles.time}>{formatTime(at)}</span>
+            <span>{text}</span>
+            {player && <CurrentMarker player={player} event={event} />}
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** Marks the step that the figure is showing. */
+function CurrentMarker({ event, player }: { event: number; player: Player }) {
+  const isCurrent = useStateOfRun(player, (s) => s.index === event && s.branch === 0);
+  return <span className={cx(styles.marker, isCurrent && styles.current)}>{isCurrent && 'here'}</span>;
+}

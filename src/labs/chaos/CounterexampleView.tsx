@@ -1,0 +1,105 @@
+/**
+ * Shows a shrunk counterexample: the violation, the faults and events that led to it, and a figure that
+ * replays it.
+ */
+
+import { useEffect, useRef, useState } from 'react';
+import { formatTime } from '#/figure';
+import type { Player } from '#/player';
+import type { ProtocolModule } from '#/protocols';
+import type { Counterexample } from '#/scenario/fuzz';
+import type { Scenario } from '#/scenario/schema/scenario';
+import { Button, ButtonLink, CopyButton, LinkIcon } from '#/ui';
+import { ScenarioFigure } from '../sandbox/ScenarioFigure';
+import { CausalSteps, FaultSteps } from './CounterexampleSteps';
+import styles from './CounterexampleView.module.css';
+import { describeProperty } from './describe-property';
+
+interface CounterexampleViewProps {
+  scenario: Scenario;
+  module: ProtocolModule;
+  counterexample: Counterexample;
+  /** The misconception behind the selected mutant, if any. */
+  misconception: string | undefined;
+  /** The URL of the sandbox page, to which a share link's hash is appended. */
+  labUrl: string;
+}
+
+export function CounterexampleView({
+  scenario,
+  module,
+  counterexample,
+  misconception,
+  labUrl,
+}: CounterexampleViewProps) {
+  const { at, explanation, index, link, moment, property, steps, variant, payload } = counterexample;
+  const [player, setPlayer] = useState<Player | null>(null);
+  const title = useRef<HTMLHeadingElement>(null);
+  const figure = useRef<HTMLDivElement>(null);
+  // Move focus to the result, unless the user has moved on to something else.
+  useEffect(() => {
+    const { activeElement } = document;
+    if (activeElement === document.body || activeElement?.closest('[data-part=search-form]'))
+      title.current?.focus();
+  }, []);
+  const goTo = (event: number, entry?: number): void => {
+    player?.pause();
+    player?.goTo(0, event);
+    player?.select(entry === undefined ? null : { on: 'entry', id: entry });
+    figure.current?.scrollIntoView({ block: 'nearest' });
+  };
+  const described = describeProperty(module, property);
+  const playback = { player, scenario, goTo };
+  return (
+    <section className={styles.counterexample} aria-labelledby="found-title" data-part="found">
+      <div className={styles.explanation}>
+        <h2 id="found-title" ref={title} tabIndex={-1}>
+          The smallest run that was found
+        </h2>
+        <div className={styles.verdict} data-part="verdict">
+          <p>
+            <strong>
+              Broken at {formatTime(at)}: {described.name}.
+            </strong>{' '}
+            {described.description}
+          </p>
+          {explanation.sentence !== described.description && (
+            <p className={styles.cause}>{explanation.sentence}</p>
+          )}
+          {misconception !== undefined && (
+            <p className={styles.misconception}>The misconception behind this bug: “{misconception}”</p>
+          )}
+          <Button onClick={() => goTo(index, moment.entries[0]?.id)}>See the moment it breaks</Button>
+        </div>
+        <FaultSteps counterexample={counterexample} {...playback} />
+        <CausalSteps explanation={explanation} {...playback} />
+        <div className={styles.actions}>
+          <CopyButton
+            icon={<LinkIcon />}
+            text={() => link && `${new URL(labUrl, window.location.href).href}${link}`}
+            successMessage="Link copied. It opens this run at the moment it breaks."
+            failureMessage="This run is too long for a link."
+          >
+            Copy link to this run
+          </CopyButton>
+          {link && <ButtonLink href={`${labUrl}${link}`}>Open it in the lab</ButtonLink>}
+        </div>
+      </div>
+      <div ref={figure} className={styles.figure}>
+        <ScenarioFigure
+          key={payload.digest}
+          scenario={scenario}
+          module={module}
+          variant={variant}
+          steps={steps}
+          opening={payload.cursor}
+          marks={[at]}
+          violationAt={at}
+          size="lesson"
+          isSandbox
+          onPlayer={setPlayer}
+        />
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,167 @@
+/** The form of the chaos search: scenario, mutant, property, number of schedules and seed. */
+
+import type { ProtocolModule } from '#/protocols';
+import { getDefaultProperties } from '#/scenario/fuzz';
+import type { Scenario } from '#/scenario/schema/scenario';
+import { NumberField, Select } from '#/ui';
+import styles from './Chaos.module.css';
+import { describeProperty } from './describe-property';
+
+export interface FuzzFormOptions {
+  readonly mutant: string;
+  /** Empty selects all default properties. */
+  readonly property: string;
+  readonly schedules: number;
+  readonly seed: number;
+}
+
+export const NO_MUTANT = 'none';
+const SCHEDULE_COUNTS = [100, 1_000, 5_000, 20_000];
+
+interface FuzzSettingsProps {
+  scenario: Scenario;
+  module: ProtocolModule;
+  scenarios: readonly Scenario[];
+  options: FuzzFormOptions;
+  onScenario: (name: string) => void;
+  onChange: (asked: FuzzFormOptions) => void;
+}
+
+const removeHyphens = (name: string): string => name.replaceAll('-', ' ');
+export const formatProtocolName = (name: string): string =>
+  name.charAt(0).toUpperCase() + removeHyphens(name).slice(1);
+
+/** Returns the properties that are checked if none is selected. */
+const getCheckedProperties = (
+  scenario: Scenario,
+  module: ProtocolModule,
+  mutant: string,
+): readonly string[] => getDefaultProperties(scenario, module, mutant === NO_MUTANT ? undefined : mutant);
+
+export function FuzzSettings({
+  scenario,
+  module,
+  scenarios,
+  options,
+  onScenario,
+  onChange,
+}: FuzzSettingsProps) {
+  const change = (changes: Partial<FuzzFormOptions>) => onChange({ ...options, ...changes });
+  const mutants = module.choices.mutant ?? [];
+  const defaults = getCheckedProperties(scenario, module, options.mutant);
+  const getName = (name: string) => describeProperty(module, name).name;
+  const onlyDefault = defaults.length === 1 ? defaults[0] : undefined;
+  const selected = options.property === '' ? onlyDefault : options.property;
+  return (
+    <div className={styles.settings}>
+      <Select
+        label="System"
+        value={scenario.name}
+        options={scenarios.map(({ name, protocol, title }) => ({
+          value: name,
+          label: title,
+          group: formatProtocolName(protocol),
+        }))}
+        onChange={onScenario}
+      />
+      {mutants.length > 0 && (
+        <Select
+          label="Built"
+          value={options.mutant}
+          options={mutants.map((name) => ({
+            value: name,
+            label: name === NO_MUTANT ? 'as it should be' : `wrong: ${removeHyphens(name)}`,
+          }))}
+          onChange={(mutant) => change({ mutant, property: '' })}
+        />
+      )}
+      <Select
+        label="Property"
+        value={options.property}
+        options={[
+          {
+            value: '',
+            label: onlyDefault === undefined ? `all properties (${defaults.length})` : getName(onlyDefault),
+          },
+          ...Object.keys(module.properties)
+            .filter((name) => name !== onlyDefault)
+            .map((name) => ({ value: name, label: getName(name) })),
+        ]}
+        hint={
+          selected === undefined
+            ? defaults.map(getName).join(', ')
+            : describeProperty(module, selected).description
+        }
+        onChange={(name) => change({ property: name })}
+      />
+      <Select
+        label="Schedules at most"
+        value={String(options.schedules)}
+        options={SCHEDULE_COUNTS.map((n) => ({ value: String(n), label: n.toLocaleString('en-GB') }))}
+        hint="A schedule is one run with one random sequence of faults."
+        onChange={(n) => change({ schedules: Number(n) })}
+      />
+      <NumberField
+        label="Seed"
+        value={options.seed}
+        min={0}
+        max={4_294_967_295}
+        hint="A different seed gives different schedules."
+        onCommit={(seed) => change({ seed })}
+      />
+    </div>
+  );
+}
+
+/** A label for each kind of fault. Commands that end a fault have none. */
+const FAULT_LABELS: Readonly<Record<string, string>> = {
+  crash: 'crashes and restarts',
+  cut: 'cut links',
+  drop: 'lost messages',
+  delay: 'late messages',
+  duplicate: 'duplicated messages',
+  rule: 'links that lose, duplicate or reorder',
+  pause: 'pauses',
+  clock: 'clocks that go wrong',
+  slow: 'slow machines',
+  hold: 'messages held back',
+};
+
+const formatFaults = (verbs: readonly string[]): string =>
+  verbs
+    .flatMap((verb) => (FAULT_LABELS[verb] === undefined ? [] : [FAULT_LABELS[verb]]))
+    .join(', ')
+    .replace(/, ([^,]*)$/, ' and $1');
+
+const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/**
+ * Describes the selected mutant: the misconception behind it, the property it violates and the faults that
+ * expose it.
+ */
+export function MutantDescription({ module, mutant }: { module: ProtocolModule; mutant: string }) {
+  const selected = mutant === NO_MUTANT ? undefined : module.mutants?.[mutant];
+  const assumed = formatFaults(module.protocol.assumes);
+  if (!selected) {
+    if (!module.mutants || assumed === '') return null;
+    return (
+      <dl className={styles.mutant} data-part="mutant">
+        <dt>What it is built for</dt>
+        <dd>{capitalize(assumed)}. The search injects these faults, and it should find nothing.</dd>
+      </dl>
+    );
+  }
+  const property = describeProperty(module, selected.breaks);
+  return (
+    <dl className={styles.mutant} data-part="mutant">
+      <dt>What people think</dt>
+      <dd>{selected.misconception}</dd>
+      <dt>What that breaks</dt>
+      <dd>
+        “{property.name}”: {property.description}
+      </dd>
+      <dt>When</dt>
+      <dd>Under {formatFaults(selected.faults)}, which it should be built for.</dd>
+    </dl>
+  );
+}

@@ -1,0 +1,82 @@
+/** Creates a player for a scenario and renders it in a figure. */
+
+import { useEffect, useMemo } from 'react';
+import { Figure, type FigurePart, KnobEffectProvider } from '#/figure';
+import { animationTicker, nullTicker, Player, type PlayerOptions } from '#/player';
+import type { ProtocolModule } from '#/protocols';
+import { createSandboxScenario } from '#/scenario/sandbox-scenario';
+import type { Scenario, Variant } from '#/scenario/schema/scenario';
+import type { Step } from '#/sim';
+import { adviseOnChange, createKnobEffectSource } from './knob-analysis';
+
+export interface ScenarioFigureProps {
+  scenario: Scenario;
+  module: ProtocolModule;
+  variant?: Variant;
+  steps?: readonly Step[];
+  /** The initial position. Defaults to the scenario's opening. */
+  opening?: PlayerOptions['opening'] | undefined;
+  /** Offers every fault and setting, not only those of the scenario. */
+  isSandbox?: boolean;
+  hide?: readonly FigurePart[];
+  locked?: boolean;
+  size?: 'small' | 'lesson' | 'lab';
+  /** Virtual times to mark on the time bar, in microseconds. */
+  marks?: readonly number[] | undefined;
+  /** The virtual time of a property violation, in microseconds. */
+  violationAt?: number | undefined;
+  /** Called with each new player. */
+  onPlayer?: (player: Player) => void;
+}
+
+const DEFAULT_VARIANT: Variant = {};
+const NO_STEPS: readonly Step[] = [];
+
+export function ScenarioFigure({
+  scenario,
+  module,
+  variant = DEFAULT_VARIANT,
+  steps = NO_STEPS,
+  opening,
+  isSandbox = false,
+  hide,
+  locked,
+  size = 'lab',
+  marks,
+  violationAt,
+  onPlayer,
+}: ScenarioFigureProps) {
+  const player = useMemo(
+    () =>
+      new Player({
+        scenario,
+        module,
+        variant,
+        steps,
+        ...(isSandbox ? { sandbox: createSandboxScenario(scenario, module, variant) } : {}),
+        ...(opening ? { opening } : {}),
+        ticker: typeof requestAnimationFrame === 'function' ? animationTicker : nullTicker,
+      }),
+    [scenario, module, variant, steps, opening, isSandbox],
+  );
+  useEffect(() => {
+    onPlayer?.(player);
+    return () => player.pause();
+  }, [player, onPlayer]);
+  useEffect(() => (isSandbox ? adviseOnChange(player) : undefined), [isSandbox, player]);
+  const knobEffects = useMemo(() => (isSandbox ? createKnobEffectSource(player) : null), [isSandbox, player]);
+  return (
+    <KnobEffectProvider value={knobEffects}>
+      <Figure
+        run={player}
+        size={size}
+        hide={hide}
+        locked={locked}
+        marks={marks}
+        violationAt={violationAt}
+        label={scenario.title}
+        caption={scenario.summary}
+      />
+    </KnobEffectProvider>
+  );
+}

@@ -1,0 +1,56 @@
+import { expect, it, vi } from 'vitest';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import type { KnobEffect } from '#/figure';
+import { nullTicker, Player } from '#/player';
+import { loadProtocol } from '#/scenario/protocol';
+import { createSandboxScenario } from '#/scenario/sandbox-scenario';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
+import * as jobs from '#/workers/simulation-jobs';
+import { createTestClient } from '#/workers/test-client.fixture';
+import { adviseOnChange, createKnobEffectSource } from './knob-analysis';
+
+const payments: Scenario = schema.parse(await scenarioLoaders.payments());
+const service = await loadProtocol('service');
+
+const player = () =>
+  new Player({
+    scenario: payments,
+    sandbox: createSandboxScenario(payments, service),
+    module: service,
+    ticker: nullTicker,
+  });
+
+it('says what to do first when a setting has no effect under load', async () => {
+  const subject = player();
+  const { client } = createTestClient(jobs);
+  const run = vi.spyOn(client, 'run');
+  const waitForAnalysis = async (count: number) => {
+    await vi.waitUntil(() => run.mock.results.length === count, 60_000);
+    await run.mock.results.at(-1)?.value;
+  };
+  const stop = adviseOnChange(subject, client);
+  subject.runUntil('end');
+  subject.setKnobs({ failures: 2 }, true);
+  subject.setKnobs({ failures: 2 });
+  await waitForAnalysis(1);
+  expect(subject.store.getState().noEffect).toBe('Changes nothing yet. First switch “Circuit breaker” on.');
+  subject.setKnobs({ breaker: true });
+  await waitForAnalysis(2);
+  expect(subject.store.getState().noEffect).toBe(false);
+  stop();
+  vi.useFakeTimers();
+  subject.setKnobs({ breaker: false });
+  expect(vi.getTimerCount()).toBe(0);
+  vi.useRealTimers();
+});
+
+it('shows every setting when no worker is available', async () => {
+  const subject = player();
+  const statuses: (KnobEffect | 'all')[] = [];
+  createKnobEffectSource(subject).analyze((status) => statuses.push(status));
+  await vi.waitUntil(() => statuses.includes('all'), 60_000);
+  expect(statuses).toEqual([
+    ...subject.scenario.knobs.map(({ id }) => ({ id, isIneffective: false })),
+    'all',
+  ]);
+});

@@ -1,0 +1,160 @@
+/**
+ * The reference for the MDX components, shown in the gallery and rendered to lessons/COMPONENTS.md. Its type
+ * requires an entry for every component and prop.
+ */
+
+import type { ComponentProps } from 'react';
+import type { LessonData } from '#/course/schema/lesson';
+import { builtInChipKinds } from './components/chip-specs';
+import type { mdxComponents } from './mdx-components';
+
+type MdxComponents = typeof mdxComponents;
+type ComponentName = keyof MdxComponents;
+
+export interface ComponentDoc {
+  readonly name: ComponentName;
+  readonly description: string;
+  /** The fields of the lesson's data that it uses. */
+  readonly reads: readonly (keyof LessonData)[];
+  readonly props: readonly { readonly name: string; readonly description: string }[];
+  /** MDX source. */
+  readonly example: string;
+}
+
+type ComponentDocs = {
+  readonly [N in ComponentName]: Omit<ComponentDoc, 'name' | 'props'> & {
+    readonly props: { readonly [P in keyof Required<ComponentProps<MdxComponents[N]>>]: string };
+  };
+};
+
+const docs: ComponentDocs = {
+  Intro: {
+    description: 'The opening text and the lesson’s interactive figure. The learner’s runs are saved.',
+    reads: ['scenario'],
+    props: {
+      withPrediction:
+        'Places the prediction here and blocks Play until it is answered. Use it if the run would give away the answer.',
+      children:
+        'A description of the figure and a numbered list of tasks. Each task names its controls in bold.',
+    },
+    example:
+      '<Intro>\n\nA browser has asked a service to charge a card.\n\n1. Press **Play**.\n2. Drag **Requests lost** to 100 %.\n\n</Intro>',
+  },
+  Prediction: {
+    description: 'The opening prediction. Choosing a confidence locks it for good.',
+    reads: ['prediction'],
+    props: {},
+    example: '<Prediction />',
+  },
+  Story: {
+    description: 'A run told in captioned steps, at the learner’s pace.',
+    reads: ['story'],
+    props: {},
+    example: '<Story />',
+  },
+  Chip: {
+    description: `A word with its icon from the figure. Hovering it highlights the matching event. Built-in kinds: ${builtInChipKinds.join(', ')}.`,
+    reads: ['scenario'],
+    props: { kind: 'One of the scenario’s message kinds, or a built-in kind.', children: 'The word.' },
+    example: 'The <Chip kind="dropped">request was lost</Chip>.',
+  },
+  Term: {
+    description:
+      'A technical term with its definition in a popover, or inline in print. The lesson must make sense without the definition.',
+    reads: [],
+    props: { definition: 'One sentence.', children: 'The word.' },
+    example: 'a <Term definition="Done twice, it has the effect of done once.">idempotent</Term> call',
+  },
+  Claims: {
+    description: 'Lists claims with their verification results, or “Not run” if there is none.',
+    reads: ['claims'],
+    props: { only: 'Comma-separated claim ids. Defaults to all claims.' },
+    example: '<Claims only="retry-is-not-safe" />',
+  },
+  Comparison: {
+    description: 'Two runs on one timeline, with the same seed and faults and one difference.',
+    reads: ['comparisons'],
+    props: { name: 'The name of one of the lesson’s comparisons.' },
+    example: '<Comparison name="retry" />',
+  },
+  Variant: {
+    description:
+      'Shows a variant in the figure while its text is being read. List the variant under `figures` in `lesson.ts`.',
+    reads: ['figures'],
+    props: { name: 'A key of `figures`.', children: 'What is different in this variant, and what to try.' },
+    example: '<Variant name="slowReply">\n\nPress **Play**: the reply comes too late.\n\n</Variant>',
+  },
+  Challenge: {
+    description:
+      'The challenge, solved by the learner’s runs. Each cell of an outcome table saves the run that filled it.',
+    reads: ['challenge', 'scenario'],
+    props: {},
+    example: '<Challenge />',
+  },
+  Grid: {
+    description:
+      'Switches and a table of variants against properties. Each row is a run that can be played in the figure.',
+    reads: ['claims', 'scenario'],
+    props: { claim: 'The id of a claim of kind `grid`.' },
+    example: '<Grid claim="habits" />',
+  },
+  Checklist: {
+    description:
+      'Six questions about each remote call in the learner’s own system, with a first step for every “no”. It is saved with their progress, and can be copied or printed.',
+    reads: [],
+    props: {},
+    example: '<Checklist />',
+  },
+  Pitfalls: {
+    description: 'An incident in a real system. Cite it under Sources.',
+    reads: [],
+    props: { title: 'The system, the incident and its date.', children: 'What happened.' },
+    example: '<Pitfalls title="Charged, and charged again: Twilio, 18 July 2013">\n\nProse.\n\n</Pitfalls>',
+  },
+  Limitations: {
+    description: 'A collapsed list of the simulation’s simplifications.',
+    reads: [],
+    props: { children: 'A list.' },
+    example: '<Limitations>\n\n- One client and one service.\n\n</Limitations>',
+  },
+  Quiz: {
+    description:
+      'Three to six questions, graded by simulation. Kinds: predict, order, diagnose, adversary, stale-reads, strongest-model, linearization-points, place-partition, tune, fill-clocks, fill-log, predict-chart.',
+    reads: ['quiz'],
+    props: {},
+    example: '<Quiz />',
+  },
+  Sources: {
+    description: 'The lesson’s references.',
+    reads: [],
+    props: { children: 'A list of references: author, title, venue, date and link.' },
+    example: '<Sources>\n\n- [RFC 9110](https://www.rfc-editor.org/rfc/rfc9110), 2022.\n\n</Sources>',
+  },
+};
+
+export const componentReference: readonly ComponentDoc[] = Object.entries(docs).map(([name, doc]) => ({
+  ...doc,
+  name: name as ComponentName,
+  props: Object.entries(doc.props).map(([prop, description]) => ({ name: prop, description })),
+}));
+
+/** Renders the reference as Markdown. */
+export function formatComponentReference(components: readonly ComponentDoc[] = componentReference): string {
+  const preamble = [
+    '# Lesson components',
+    'Generated from `src/lesson/component-reference.ts`. A test fails if this file is out of date; regenerate it with `npx vitest run src/lesson/component-reference -u`.',
+    'A `lesson.mdx` file consists of prose and these components, and has no imports. Headings, lists, tables, code and links are plain Markdown. The page has one figure, which shows the run of the Intro, Story, Variant or Challenge being read. A Comparison spans the full width.',
+  ];
+  const sections = components.map(({ name, description, reads, props, example }) =>
+    [
+      `## ${name}`,
+      description,
+      reads.length > 0 ? `Reads: ${reads.map((field) => `\`${field}\``).join(', ')}.` : '',
+      props.map((prop) => `- \`${prop.name}\`: ${prop.description}`).join('\n'),
+      `\`\`\`mdx\n${example}\n\`\`\``,
+    ]
+      .filter((part) => part !== '')
+      .join('\n\n'),
+  );
+  return `${[...preamble, ...sections].join('\n\n')}\n`;
+}

@@ -1,0 +1,65 @@
+/** Two runs on one timeline, with the same seed and faults and one difference. */
+
+import { useEffect, useState } from 'react';
+import { Comparison } from '#/figure';
+import { PlayerPair } from '#/player';
+import type { Variant } from '#/scenario/schema/scenario';
+import { useLesson } from '../page/LessonContext';
+import { linkPlayers } from '../players/link-players';
+import { createPlayer } from '../players/use-player';
+import styles from './LessonComparison.module.css';
+
+interface ComparedRunsProps {
+  left: Variant;
+  right: Variant;
+  names: { readonly left: string; readonly right: string };
+  /** What is different in the right run, as a clause. */
+  difference: string;
+}
+
+function ComparedRuns({ left, right, names, difference }: ComparedRunsProps) {
+  const { simulator, players } = useLesson();
+  const [{ comparison, linkedPlayers, divergenceUs }] = useState(() => {
+    const { scenario, module } = simulator;
+    const createSide = (variant: Variant) =>
+      createPlayer({ scenario, module, variant, opening: { atUs: 0 } });
+    const created = new PlayerPair(createSide(left), createSide(right));
+    // Open at the end, with both results visible.
+    created.seek(created.combined.timeScale().end);
+    // A long run would keep seeking during hydration and no longer match the server's HTML.
+    if (!created.combined.isAtEnd()) created.seek(0);
+    return {
+      comparison: created,
+      linkedPlayers: linkPlayers(created),
+      divergenceUs: created.findFirstDifference(),
+    };
+  });
+
+  useEffect(() => {
+    if (!comparison.combined.isAtEnd()) comparison.seek(comparison.combined.timeScale().end);
+    const unregisters = [players.add(comparison.left), players.add(comparison.right)];
+    return () => {
+      for (const unregister of unregisters) unregister();
+      comparison.combined.pause();
+    };
+  }, [comparison, players]);
+
+  return <Comparison {...linkedPlayers} names={names} difference={difference} divergenceUs={divergenceUs} />;
+}
+
+export interface LessonComparisonProps {
+  /** The name of one of the lesson's comparisons. */
+  name: string;
+}
+
+export function LessonComparison({ name }: LessonComparisonProps) {
+  const { data } = useLesson();
+  const pair = data.comparisons?.[name];
+  if (!pair) throw new Error(`This lesson has no comparison called ${name}.`);
+  const { names = { left: 'As it was', right: 'With one thing changed' }, ...runs } = pair;
+  return (
+    <div className={styles.wide} data-part="lesson-comparison" data-wide="">
+      <ComparedRuns {...runs} names={names} />
+    </div>
+  );
+}

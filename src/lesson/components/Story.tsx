@@ -1,0 +1,158 @@
+/**
+ * The story: a run told in steps. Next plays to the next step and shows its caption. Seeking in the figure
+ * and clicking a step keep text and run in sync.
+ */
+
+import { useEffect, useMemo } from 'react';
+import type { QuestionOf } from '#/course/grading/answer-key';
+import { formatTime, getSnapshotSize } from '#/figure';
+import { Button, cx, StepIcon } from '#/ui';
+import { useLesson, usePartState } from '../page/LessonContext';
+import { useFigureRun } from '../page/use-figure-run';
+import { prefersReducedMotion, usePlayerState } from '../players/use-player';
+import { useLessonProgress } from '../progress/use-progress';
+import { PredictFeedback } from '../questions/PredictFeedback';
+import styles from './Story.module.css';
+import { isAnsweredByStory, STORY_ID } from './use-predicted-run';
+
+export function Story() {
+  const { storyPlayer, data, dispatch, base, slug } = useLesson();
+  const { steps } = data.story;
+  const size = getSnapshotSize(data.scenario);
+  const figureRun = useMemo(
+    () => ({
+      player: storyPlayer,
+      label: 'The run, step by step',
+      hasStory: true,
+      hint: 'Set by the story. Move one to try your own run.',
+    }),
+    [storyPlayer],
+  );
+  const { ref, show } = useFigureRun(figureRun);
+  const playerStep = usePlayerState(storyPlayer, (state) => state.storyStep ?? -1);
+  const isPlaying = usePlayerState(storyPlayer, (state) => state.mode === 'playing');
+  const runKey = usePlayerState(storyPlayer, (state) => `${state.recordingId} ${state.branch}`);
+  const times = useMemo(() => (runKey === '' ? [] : storyPlayer.storyStepTimes()), [storyPlayer, runKey]);
+  const isModified = times.some((at) => at === null) || storyPlayer.isModified();
+  // The captions may be false for a modified run.
+  const currentStep = isModified ? -1 : playerStep;
+  const lastStep = steps.length - 1;
+
+  useEffect(() => {
+    if (playerStep < 0) return;
+    const isFinished = playerStep === lastStep;
+    dispatch({ type: isFinished ? 'LAST_STORY_STEP' : 'STORY_STEP' }, (progress) => {
+      const reached = Math.max(progress.beats, playerStep + 1);
+      if (reached === progress.beats && (progress.told || !isFinished)) return progress;
+      return { ...progress, beats: reached, told: progress.told || isFinished };
+    });
+  }, [playerStep, lastStep, dispatch]);
+
+  function goToStep(target: number, mode: 'jump' | 'play'): void {
+    show();
+    if (isModified) storyPlayer.restoreDefaults();
+    if (mode === 'jump') storyPlayer.goToStoryStep(target);
+    // Skip the animation if it is already playing, or if reduced motion is preferred.
+    else storyPlayer.nextStoryStep(isPlaying || prefersReducedMotion());
+  }
+
+  return (
+    <div ref={ref} data-part="story">
+      <PredictionReminder />
+      <section id={STORY_ID} tabIndex={-1} className={styles.story} aria-label="The run, step by step">
+        <ol className={styles.steps}>
+          {steps.map(({ title, caption }, i) => (
+            <li
+              key={caption}
+              className={cx(i < currentStep && styles.past, i === currentStep && styles.current)}
+            >
+              <button
+                type="button"
+                className={styles.step}
+                aria-current={i === currentStep ? 'step' : undefined}
+                onClick={() => goToStep(i, 'jump')}
+              >
+                <span className={styles.title}>{title ?? caption}</span>
+                <span className={styles.time}>
+                  {isModified || times[i] == null ? '' : formatTime(times[i] ?? 0)}
+                </span>
+              </button>
+              <p className={styles.caption}>{caption}</p>
+              {/* Loaded only when visible: in print and without JavaScript. */}
+              <img
+                className={styles.snapshot}
+                src={`${base}learn/${slug}/step-${i + 1}.svg`}
+                alt={`The figure at step ${i + 1}: ${title ?? caption}`}
+                loading="lazy"
+                {...size}
+              />
+            </li>
+          ))}
+        </ol>
+        <p className="visually-hidden" aria-live="polite">
+          {steps[currentStep]?.caption}
+        </p>
+        <div className={styles.actions}>
+          <Button
+            variant="primary"
+            className={styles.next}
+            data-next=""
+            onClick={() =>
+              goToStep(playerStep >= lastStep ? -1 : playerStep, playerStep >= lastStep ? 'jump' : 'play')
+            }
+          >
+            {isModified ? 'Back to the story' : playerStep >= lastStep ? 'From the start' : 'Next'}
+            {!isModified && playerStep < lastStep && <StepIcon size={18} />}
+          </Button>
+          <Button unavailable={playerStep < 0} onClick={() => goToStep(playerStep - 1, 'jump')}>
+            Back
+          </Button>
+          <span className={styles.position}>
+            {isModified
+              ? 'Your own run'
+              : playerStep < 0
+                ? `${steps.length} steps`
+                : `Step ${playerStep + 1} of ${steps.length}`}
+          </span>
+        </div>
+      </section>
+      <PredictionVerdict />
+    </div>
+  );
+}
+
+/** Reminds the learner of their prediction until the story ends. */
+function PredictionReminder() {
+  const { data, slug } = useLesson();
+  const saved = useLessonProgress(slug).bet;
+  const question = data.prediction as QuestionOf<'predict'>;
+  const chosen = question.options.find(({ id }) => id === saved?.option);
+  const isFinished = usePartState('story') === 'finished';
+  if (!chosen || isFinished || !isAnsweredByStory(data)) return null;
+  return (
+    <p className={styles.predicted}>
+      You predicted: <b>{chosen.text.replace(/\.$/, '')}</b>. Press <b>Next</b> until the last step to see if
+      you were right.
+    </p>
+  );
+}
+
+/** Compares the prediction with the run once the story has ended. */
+function PredictionVerdict() {
+  const { data, slug, dispatch } = useLesson();
+  const saved = useLessonProgress(slug).bet;
+  const predictionState = usePartState('prediction');
+  const isFinished = usePartState('story') === 'finished';
+  const isShown = saved !== null && predictionState !== 'open' && isFinished;
+  useEffect(() => {
+    if (!isShown || predictionState === 'revealed') return;
+    dispatch({ type: 'REVEAL' }, (lesson) => ({ ...lesson, reconciled: true }));
+  }, [isShown, predictionState, dispatch]);
+  return (
+    <div aria-live="polite" className={styles.verdict} data-part="verdict">
+      {isShown && saved && isAnsweredByStory(data) && (
+        <PredictFeedback question={data.prediction as QuestionOf<'predict'>} chosen={saved.option} />
+      )}
+    </div>
+  );
+}

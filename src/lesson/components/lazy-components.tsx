@@ -1,0 +1,18 @@
+/** Lazy wrappers for MDX components that few lessons use and that need JavaScript. */
+
+import { clientLazy } from '#/figure';
+import type { GridProps } from './Grid';
+import styles from './lazy-components.module.css';
+
+const lazyGrid = clientLazy<GridProps>(() => import('./Grid').then((m) => m.Grid));
+const lazyChecklist = clientLazy<object>(() => import('../checklist/Checklist').then((m) => m.Checklist));
+
+export function Grid(props: GridProps) {
+  const Component = lazyGrid.useComponent();
+  return Component ? <Component {...props} /> : <div className={styles.placeholder} />;
+}
+
+export function Checklist() {
+  const Component = lazyChecklist.useComponent();
+  return Component ? <Component /> : <div className={styles.placeholder} />;
+}

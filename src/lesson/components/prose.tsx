@@ -1,0 +1,69 @@
+/** MDX components that frame prose. */
+
+import { type ReactNode, useId } from 'react';
+import { Disclosure, Popover } from '#/ui';
+import styles from './prose.module.css';
+
+export interface PitfallsProps {
+  /** The system, the incident and its date. */
+  title: string;
+  children: ReactNode;
+}
+
+/** Describes an incident in a real system. */
+export function Pitfalls({ title, children }: PitfallsProps) {
+  const id = useId();
+  return (
+    <aside className={styles.pitfalls} aria-labelledby={id}>
+      <p className={styles.kicker}>Where it bites</p>
+      <h3 id={id}>{title}</h3>
+      {children}
+    </aside>
+  );
+}
+
+export interface LimitationsProps {
+  /** A list of the simulation's simplifications. */
+  children: ReactNode;
+}
+
+export function Limitations({ children }: LimitationsProps) {
+  return (
+    <Disclosure summary="What this model leaves out">
+      <div className="prose">{children}</div>
+    </Disclosure>
+  );
+}
+
+export interface SourcesProps {
+  /** A list of references: author, title, venue, date and link. */
+  children: ReactNode;
+}
+
+export function Sources({ children }: SourcesProps) {
+  const id = useId();
+  return (
+    <section className={styles.sources} aria-labelledby={id}>
+      <h2 id={id}>Sources</h2>
+      {children}
+    </section>
+  );
+}
+
+export interface TermProps {
+  /** One sentence. The lesson must make sense without it. */
+  definition: string;
+  children: ReactNode;
+}
+
+/** A technical term with its definition in a popover, or inline in print. */
+export function Term({ definition, children }: TermProps) {
+  return (
+    <dfn className={styles.term}>
+      <Popover label={children} variant="quiet" inline className={styles.trigger}>
+        <span>{definition}</span>
+      </Popover>
+      <span className="print-only"> ({definition})</span>
+    </dfn>
+  );
+}

@@ -1,0 +1,32 @@
+/** The components available in `lesson.mdx`. */
+
+import type { PageComponentName } from '#/course/verify/page';
+import { Challenge } from './challenge/Challenge';
+import { Chip } from './components/Chip';
+import { Claims } from './components/Claims';
+import { Intro } from './components/Intro';
+import { LessonComparison } from './components/LessonComparison';
+import { LessonVariant } from './components/LessonVariant';
+import { Checklist, Grid } from './components/lazy-components';
+import { Prediction } from './components/Prediction';
+import { Limitations, Pitfalls, Sources, Term } from './components/prose';
+import { Story } from './components/Story';
+import { Quiz } from './questions/Quiz';
+
+export const mdxComponents = {
+  Intro,
+  Prediction,
+  Story,
+  Chip,
+  Term,
+  Claims,
+  Comparison: LessonComparison,
+  Variant: LessonVariant,
+  Challenge,
+  Grid,
+  Checklist,
+  Pitfalls,
+  Limitations,
+  Quiz,
+  Sources,
+} satisfies Readonly<Record<PageComponentName, unknown>>;

@@ -1,0 +1,47 @@
+/** Runs a lesson's variants and computes answer keys from them, with caching. */
+
+import { type AnswerKey, computeAnswerKey, type KeyedQuestion } from '#/course/grading/answer-key';
+import { findFirstMatches } from '#/course/verify/find-first-matches';
+import type { ProtocolModule } from '#/protocols';
+import { type FinishedRun, runToEnd } from '#/scenario/finished-run';
+import type { Scenario, Variant } from '#/scenario/schema/scenario';
+import type { Micros, Pattern } from '#/sim';
+
+export interface LessonSimulator {
+  readonly scenario: Scenario;
+  readonly module: ProtocolModule;
+  /** Runs a variant to its end. Returns the same object for equal variants. */
+  runToEnd(variant: Variant): FinishedRun;
+  /** Returns when each pattern first matches, omitting those that never do. Simulates only as far as needed. */
+  findMatchTimes(variant: Variant, patterns: readonly Pattern[]): readonly Micros[];
+  /** Returns a question's answer key, cached by question id. */
+  getAnswerKey<K extends KeyedQuestion['kind']>(
+    question: KeyedQuestion & { kind: K },
+  ): Extract<AnswerKey, { kind: K }>;
+}
+
+export function createLessonSimulator(scenario: Scenario, module: ProtocolModule): LessonSimulator {
+  const runs = new Map<string, FinishedRun>();
+  const keys = new Map<string, AnswerKey>();
+  const simulator: LessonSimulator = {
+    scenario,
+    module,
+    runToEnd: (variant) =>
+      getOrCreate(runs, JSON.stringify(variant), () => runToEnd(scenario, module, variant)),
+    findMatchTimes: (variant, patterns) =>
+      findFirstMatches({ scenario, module }, variant, patterns).flatMap((entry) => entry?.at ?? []),
+    getAnswerKey: (question) =>
+      getOrCreate(keys, question.id, () =>
+        computeAnswerKey(question, scenario, module, simulator.runToEnd),
+      ) as never,
+  };
+  return simulator;
+}
+
+function getOrCreate<T>(cache: Map<string, T>, key: string, create: () => T): T {
+  const cached = cache.get(key);
+  if (cached !== undefined) return cached;
+  const value = create();
+  cache.set(key, value);
+  return value;
+}

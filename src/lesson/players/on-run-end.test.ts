@@ -1,0 +1,88 @@
+import { describe, expect, it, vi } from 'vitest';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { gradeRun } from '#/course/grading/answer-key';
+import { nullTicker, Player } from '#/player';
+import type { FinishedRun } from '#/scenario/finished-run';
+import { simulateFullRun } from '#/scenario/full-run';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario } from '#/scenario/schema/scenario';
+import type { Command } from '#/sim';
+import { lesson01 } from '../lesson-01.fixture';
+import { prepareLesson } from '../prepare-lesson';
+import { loadSavedRun, onRunEnd, toSavedRun } from './on-run-end';
+
+const { data, module } = await prepareLesson(lesson01);
+const createPlayer = () => new Player({ scenario: data.scenario, module, ticker: nullTicker });
+const cut = data.scenario.actions.find((a) => a.id === 'cut')?.command as Command;
+
+describe('replay', () => {
+  it('reproduces a saved run', () => {
+    const original = createPlayer();
+    original.dispatch(cut);
+    original.runUntil('end');
+    const savedRun = toSavedRun(original);
+    expect(savedRun.steps.map((step) => step.command.verb)).toEqual(['cut']);
+    const replayed = createPlayer();
+    expect(loadSavedRun(replayed, JSON.parse(JSON.stringify(savedRun)))).toBeNull();
+    expect(replayed.store.getState().index).toBe(0);
+    replayed.runUntil('end');
+    expect(replayed.view().digest).toBe(original.view().digest);
+  });
+
+  it('returns an error message for a run that no longer applies', () => {
+    const player = createPlayer();
+    const outdatedRun = { steps: [{ index: 9_999, at: 1, command: cut }] } as never;
+    expect(loadSavedRun(player, outdatedRun)).toMatch(/earlier version/);
+    player.runUntil('end');
+    expect(player.store.getState().isComplete).toBe(true);
+  });
+});
+
+describe('onRunEnd', () => {
+  it('fires once each time the end is reached', () => {
+    const player = createPlayer();
+    const listener = vi.fn();
+    const unsubscribe = onRunEnd(player, listener);
+    player.step();
+    expect(listener).not.toHaveBeenCalled();
+    player.runUntil('end');
+    expect(listener).toHaveBeenCalledTimes(1);
+    player.select(null);
+    expect(listener).toHaveBeenCalledTimes(1);
+    player.rewind();
+    player.runUntil('end');
+    expect(listener).toHaveBeenCalledTimes(2);
+    unsubscribe();
+    player.reset();
+    player.runUntil('end');
+    expect(listener).toHaveBeenCalledTimes(2);
+  });
+
+  it('does not fire while the playhead is being dragged', () => {
+    const player = createPlayer();
+    const listener = vi.fn();
+    onRunEnd(player, listener);
+    player.seek(data.scenario.stop.atUs, true);
+    expect(listener).not.toHaveBeenCalled();
+    player.endSeek();
+    expect(listener).toHaveBeenCalledTimes(1);
+  });
+});
+
+it('waits for the metrics of a load run, which match the verifier’s', async () => {
+  const service = scenario.parse(await scenarioLoaders.service()) as Scenario;
+  const serviceModule = await loadProtocol('service');
+  const player = new Player({ scenario: service, module: serviceModule, ticker: nullTicker });
+  const results: FinishedRun[] = [];
+  onRunEnd(player, (run) => results.push(run));
+  player.runUntil('end');
+  expect(results).toEqual([]);
+  await player.loadMetrics();
+  await vi.waitFor(() => expect(results).toHaveLength(1));
+  const [run] = results as [FinishedRun];
+  expect(run.metrics).toEqual(simulateFullRun(service, serviceModule).metrics);
+  const to = service.stop.atUs;
+  const goodput = (atLeast: number) => [{ measure: 'goodput', from: 0, to, atLeast } as const];
+  expect(gradeRun(goodput(13), run, service, serviceModule).isMet).toBe(true);
+  expect(gradeRun(goodput(14), run, service, serviceModule).isMet).toBe(false);
+});

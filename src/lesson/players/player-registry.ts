@@ -1,0 +1,34 @@
+/** Tracks the players whose figures are on the page, so that chips can highlight events in them. */
+
+import type { Player } from '#/player';
+
+export class PlayerRegistry {
+  private readonly players = new Set<Player>();
+  private readonly listeners = new Set<() => void>();
+  private readonly unsubscribes = new Map<Player, () => void>();
+
+  /** Registers a player. Returns a function that removes it. */
+  add = (player: Player): (() => void) => {
+    this.players.add(player);
+    this.unsubscribes.set(player, player.store.subscribe(this.notify));
+    this.notify();
+    return () => {
+      this.players.delete(player);
+      this.unsubscribes.get(player)?.();
+      this.unsubscribes.delete(player);
+      this.notify();
+    };
+  };
+
+  getAll = (): readonly Player[] => [...this.players];
+
+  /** Calls `listener` whenever a player's state changes, or one is added or removed. */
+  subscribe = (listener: () => void): (() => void) => {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  };
+
+  private notify = (): void => {
+    for (const listener of this.listeners) listener();
+  };
+}

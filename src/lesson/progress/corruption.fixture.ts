@@ -1,0 +1,160 @@
+/** A property test that corrupts valid progress and checks that no data is lost. */
+
+import fc from 'fast-check';
+import { expect } from 'vitest';
+import { FakeBrowser } from './fake-browser.fixture';
+import { parseProgress } from './parse-progress';
+import { LEGACY_KEY, PROGRESS_KEY } from './progress';
+
+const createStep = (index: number) => ({
+  index,
+  at: index * 10,
+  command: { verb: 'pause', node: 'browser' },
+});
+const createRun = (n: number) => ({ steps: [createStep(n), createStep(n + 1)] });
+const createLesson = (n: number) => ({
+  touched: true,
+  bet: { option: `o${n}`, confidence: 'certain' },
+  reconciled: true,
+  beats: n,
+  told: false,
+  answers: {
+    q1: [{ answer: { kind: 'predict', option: 'a' }, right: true, hints: 0 }],
+    q2: [
+      { answer: { kind: 'adversary', run: createRun(n) }, right: false, hints: 2, confidence: 'guessing' },
+    ],
+  },
+  puzzle: { hints: 1, cells: { once: { run: createRun(n), hints: 0 } }, ruledOut: ['never'], met: false },
+  done: false,
+  finishedOn: null,
+  at: n,
+});
+const slugs = ['neither', 'cap', 'clocks'];
+const validProgress = {
+  version: 2,
+  lessons: Object.fromEntries(slugs.map((slug, i) => [slug, createLesson(i + 1)])),
+  runs: { neither: [{ ...createRun(1), made: 1 }], raft: [{ ...createRun(2), made: 2 }] },
+  route: { name: 'interview', at: 5 },
+  checklist: { calls: [{ name: 'Payments', answers: { timeouts: 'no' } }], own: 'Who is called?', at: 6 },
+  forgotten: 0,
+  runsDeleted: 0,
+};
+
+type Path = readonly string[];
+const listPaths = (value: unknown, path: Path = []): Path[] =>
+  typeof value === 'object' && value !== null
+    ? Object.entries(value).flatMap(([key, child]) => [[...path, key], ...listPaths(child, [...path, key])])
+    : [];
+const paths = listPaths(validProgress);
+
+const nestedArray = (levels: number): unknown => (levels === 0 ? 1 : [nestedArray(levels - 1)]);
+const hostileValues: readonly unknown[] = [
+  ...[null, true, 0, -1, 0.5, 1e308, 2 ** 53, '', 'x'.repeat(5_000), '\u202e\u0000\ud800', [], {}],
+  ...[
+    [null],
+    { length: 1e9 },
+    nestedArray(500),
+    Array(5_000).fill(0),
+    { verb: 'eval' },
+    '<img src=x onerror=alert(1)>',
+  ],
+  ...[{ constructor: 1 }, { toString: 'no' }, { toJSON: 'no' }],
+];
+const hostileKeys = [
+  '__proto__',
+  'constructor',
+  'toString',
+  'hasOwnProperty',
+  'length',
+  '',
+  'x'.repeat(200),
+  '-1',
+];
+
+const corruption = fc.oneof(
+  fc.record({
+    kind: fc.constant('value' as const),
+    path: fc.constantFrom(...paths),
+    value: fc.oneof(fc.constantFrom(...hostileValues), fc.jsonValue({ maxDepth: 3 })),
+  }),
+  fc.record({
+    kind: fc.constant('name' as const),
+    path: fc.constantFrom(...paths),
+    name: fc.constantFrom(...hostileKeys),
+  }),
+  fc.record({ kind: fc.constant('truncate' as const), path: fc.constantFrom(...paths), at: fc.nat(3_000) }),
+);
+
+/**
+ * Serializes the valid progress with the corruptions applied. Builds the JSON by hand so that any key is
+ * possible.
+ */
+function serializeCorrupted(
+  corruptions: readonly (typeof corruption extends fc.Arbitrary<infer M> ? M : never)[],
+): string {
+  const write = (value: unknown, path: Path): string => {
+    const match = corruptions.find((candidate) => candidate.path.join('\n') === path.join('\n'));
+    if (match?.kind === 'value') return JSON.stringify(match.value);
+    if (Array.isArray(value)) return `[${value.map((child, i) => write(child, [...path, `${i}`])).join()}]`;
+    if (typeof value !== 'object' || value === null) return JSON.stringify(value);
+    const members = Object.entries(value).map(([key, child]) => {
+      const childPath = [...path, key];
+      const rename = corruptions.find(
+        (candidate) => candidate.kind === 'name' && candidate.path.join('\n') === childPath.join('\n'),
+      );
+      const name = rename?.kind === 'name' ? rename.name : key;
+      return `${JSON.stringify(name)}:${write(child, childPath)}`;
+    });
+    return `{${members.join()}}`;
+  };
+  const text = write(validProgress, []);
+  const truncation = corruptions.find((candidate) => candidate.kind === 'truncate');
+  return truncation?.kind === 'truncate' ? text.slice(0, truncation.at) : text;
+}
+
+/** Upper bound on writes while a page loads, however corrupt the stored value is. */
+const MAX_WRITES = 8;
+
+export async function checkCorruptionRecovery(numRuns: number): Promise<void> {
+  const corruptionLists = fc.array(corruption, { minLength: 1, maxLength: 3 });
+  await fc.assert(
+    fc.asyncProperty(
+      corruptionLists,
+      fc.constantFrom(PROGRESS_KEY, LEGACY_KEY),
+      async (corruptions, name) => {
+        const text = serializeCorrupted(corruptions);
+        const browser = new FakeBrowser();
+        browser.storage.setItem(name, text);
+        const page = await browser.open();
+        expect(browser.writeCount).toBeLessThan(MAX_WRITES);
+
+        // Uncorrupted lessons load intact.
+        const affectsAllLessons = corruptions.some(
+          ({ kind, path }) => kind === 'truncate' || path.length < 2,
+        );
+        const corruptedSlugs = new Set(corruptions.map(({ path }) => path[1]));
+        const intactSlugs = affectsAllLessons ? [] : slugs.filter((slug) => !corruptedSlugs.has(slug));
+        for (const slug of intactSlugs) expect(page.getLesson(slug)).toEqual(validProgress.lessons[slug]);
+
+        // The value was either fully parsed or preserved verbatim.
+        const result = parseProgress(text);
+        const { quarantinedKeys, hasNewerVersion } = page.store.getState().storageStatus;
+        if (!result.ok || result.invalidPaths.length > 0) {
+          expect(
+            hasNewerVersion ? [browser.storage.getItem(name)] : quarantinedKeys.map(page.readQuarantined),
+          ).toContain(text);
+        }
+
+        // New progress is saved and can be read back.
+        page.update('raft', (current) => ({ ...current, told: true }));
+        const reloaded = await browser.open();
+        expect(reloaded.exportJson()).toBe(
+          hasNewerVersion && name === PROGRESS_KEY ? reloaded.exportJson() : page.exportJson(),
+        );
+        expect(parseProgress(page.exportJson())).toMatchObject({ ok: true, invalidPaths: [] });
+        expect(Object.getOwnPropertyNames(Object.prototype)).not.toContain('touched');
+      },
+    ),
+    { numRuns },
+  );
+}

@@ -1,0 +1,250 @@
+/**
+ * Parses untrusted progress from storage or a file. Each field is validated separately, so one bad value
+ * doesn't invalidate the rest. Loaded lazily.
+ */
+
+import type * as z from 'zod/mini';
+import { type Checklist, MAX_CALLS } from './checklist';
+import { exceedsLessonLimits, exceedsRunLimits, MAX_CHARACTERS, trimLesson, trimRuns } from './limits';
+import { isJsonObject, type JsonObject, migrate } from './migrations';
+import { emptyLessonProgress, emptyProgress, type LessonProgress, type Progress, VERSION } from './progress';
+import {
+  attemptSchema,
+  booleanSchema,
+  callSchema,
+  cellSchema,
+  countSchema,
+  customItemSchema,
+  dateSchema,
+  predictionSchema,
+  routeNameSchema,
+  storedRunSchema,
+  stringSchema,
+  timestampSchema,
+} from './schema';
+
+export type ParseResult =
+  | {
+      readonly ok: true;
+      readonly progress: Progress;
+      /** Paths of the values that were dropped, such as "lessons.cap.runs.3". */
+      readonly invalidPaths: readonly string[];
+    }
+  /** The whole input was rejected. `reason` is shown to the learner. */
+  | { readonly ok: false; readonly reason: string; readonly isNewerVersion: boolean };
+
+type Dictionary<T> = Readonly<Record<string, T>>;
+
+const reject = (reason: string, isNewerVersion = false): ParseResult => ({
+  ok: false,
+  reason,
+  isNewerVersion,
+});
+
+/** Returns the format version: 0 for data without a version field, or null if this is not progress. */
+function getVersion(value: JsonObject): number | null {
+  if (!('version' in value)) return 'lessons' in value || 'bets' in value ? 0 : null;
+  const { version } = value;
+  return Number.isInteger(version) && (version as number) >= 0 ? (version as number) : null;
+}
+
+const isSlug = (slug: string): boolean => /^[a-z0-9]+(?:-[a-z0-9]+)*$/.test(slug);
+
+/** Maximum keys examined per record, far above any real number of lessons, scenarios or questions. */
+const MAX_KEYS = 1_000;
+/** Total number of values in invalid fields after which parsing gives up. */
+const INVALID_VALUE_BUDGET = 100_000;
+
+/** Counts nested values, stopping once the count exceeds `max`. */
+function countValues(value: unknown, max: number): number {
+  let count = 0;
+  const stack: unknown[] = [value];
+  while (stack.length > 0 && count <= max) {
+    const item = stack.pop();
+    count++;
+    if (typeof item !== 'object' || item === null) continue;
+    const children = Object.values(item);
+    if (children.length > max) return max + 1;
+    for (const child of children) stack.push(child);
+  }
+  return count;
+}
+
+/** Parses the fields of one document and collects the paths of invalid ones. */
+class FieldParser {
+  readonly invalidPaths: string[] = [];
+  private budget = INVALID_VALUE_BUDGET;
+
+  /**
+   * Returns the parsed value in an array, or an empty array. Invalid values use up the budget by size, which
+   * bounds the running time.
+   */
+  private tryParse<T>(schema: z.ZodMiniType<T>, value: unknown, path: string): T[] {
+    const size = countValues(value, this.budget);
+    if (size <= this.budget) {
+      const result = schema.safeParse(value);
+      if (result.success) return [result.data];
+      this.budget -= size;
+    }
+    this.invalidPaths.push(path);
+    return [];
+  }
+
+  /** Parses one value, or returns `fallback` if it is missing or invalid. */
+  field<T>(schema: z.ZodMiniType<T>, value: unknown, fallback: T, path: string): T {
+    if (value === undefined) return fallback;
+    const [parsed] = this.tryParse(schema, value, path);
+    return parsed === undefined ? fallback : parsed;
+  }
+
+  list<T>(schema: z.ZodMiniType<T>, value: unknown, path: string): T[] {
+    if (value === undefined) return [];
+    if (!Array.isArray(value)) {
+      this.invalidPaths.push(path);
+      return [];
+    }
+    const items: T[] = [];
+    for (const [i, item] of value.entries()) {
+      items.push(...this.tryParse(schema, item, `${path}.${i}`));
+      if (this.budget <= 0) break;
+    }
+    return items;
+  }
+
+  /**
+   * Parses each entry of a record. `parseEntry` returns an empty array for an entry that it has reported as
+   * invalid.
+   */
+  record<T>(
+    value: unknown,
+    path: string,
+    parseEntry: (item: unknown, path: string, key: string) => T[],
+  ): Dictionary<T> {
+    if (value === undefined) return {};
+    const keys = isJsonObject(value) ? Object.keys(value) : [];
+    if (!isJsonObject(value) || keys.length > MAX_KEYS) this.invalidPaths.push(path);
+    const items: (readonly [string, T])[] = [];
+    for (const key of keys.slice(0, MAX_KEYS)) {
+      const entryPath = `${path}.${key}`;
+      // Never a valid key, and unsafe to assign.
+      if (key === '__proto__') this.invalidPaths.push(entryPath);
+      else
+        for (const parsed of parseEntry((value as JsonObject)[key], entryPath, key))
+          items.push([key, parsed]);
+    }
+    return Object.fromEntries(items);
+  }
+
+  checklist(value: unknown): Checklist {
+    if (value === undefined) return emptyProgress.checklist;
+    if (!isJsonObject(value)) {
+      this.invalidPaths.push('checklist');
+      return emptyProgress.checklist;
+    }
+    const calls = this.list(callSchema, value.calls, 'checklist.calls');
+    if (calls.length > MAX_CALLS) this.invalidPaths.push('checklist.calls');
+    return {
+      calls: calls.slice(0, MAX_CALLS),
+      own: this.field(customItemSchema, value.own, '', 'checklist.own'),
+      at: this.field(timestampSchema, value.at, 0, 'checklist.at'),
+    };
+  }
+
+  lesson(value: unknown, path: string): LessonProgress[] {
+    if (!isJsonObject(value)) {
+      this.invalidPaths.push(path);
+      return [];
+    }
+    const puzzle = value.puzzle === undefined || isJsonObject(value.puzzle) ? value.puzzle : {};
+    if (puzzle !== value.puzzle) this.invalidPaths.push(`${path}.puzzle`);
+    const parseField = <K extends keyof LessonProgress>(key: K, schema: z.ZodMiniType<LessonProgress[K]>) =>
+      this.field(schema, value[key], emptyLessonProgress[key], `${path}.${key}`);
+    const challengePath = `${path}.puzzle`;
+    const lesson: LessonProgress = {
+      touched: parseField('touched', booleanSchema),
+      bet: parseField('bet', predictionSchema),
+      reconciled: parseField('reconciled', booleanSchema),
+      beats: parseField('beats', countSchema),
+      told: parseField('told', booleanSchema),
+      answers: this.record(value.answers, `${path}.answers`, (attempts, entryPath) => {
+        const parsed = this.list(attemptSchema, attempts, entryPath);
+        return parsed.length > 0 ? [parsed] : [];
+      }),
+      puzzle: {
+        hints: this.field(countSchema, puzzle?.hints, 0, `${challengePath}.hints`),
+        cells: this.record(puzzle?.cells, `${challengePath}.cells`, (item, entryPath) =>
+          this.list(cellSchema, [item], entryPath),
+        ),
+        ruledOut: this.list(stringSchema, puzzle?.ruledOut, `${challengePath}.ruledOut`),
+        met: this.field(booleanSchema, puzzle?.met, false, `${challengePath}.met`),
+      },
+      done: parseField('done', booleanSchema),
+      finishedOn: parseField('finishedOn', dateSchema),
+      at: parseField('at', timestampSchema),
+    };
+    if (exceedsLessonLimits(lesson)) this.invalidPaths.push(path);
+    return [trimLesson(lesson)];
+  }
+}
+
+/** Unknown top-level keys are reported rather than dropped silently. */
+const knownKeys: ReadonlySet<string> = new Set(Object.keys(emptyProgress));
+
+function parseFields(value: JsonObject): ParseResult {
+  const parser = new FieldParser();
+  const withValidSlug =
+    (parseLesson: (value: unknown, path: string) => LessonProgress[]) =>
+    (item: unknown, path: string, slug: string) => {
+      if (isSlug(slug)) return parseLesson(item, path);
+      parser.invalidPaths.push(path);
+      return [];
+    };
+  const { route } = value;
+  const parseTimestamp = (timestamp: unknown, path: string) =>
+    parser.field(timestampSchema, timestamp, 0, path);
+  const progress: Progress = {
+    version: VERSION,
+    lessons: parser.record(
+      value.lessons,
+      'lessons',
+      withValidSlug((item, path) => parser.lesson(item, path)),
+    ),
+    runs: parser.record(value.runs, 'runs', (runs, path) => {
+      const items = parser.list(storedRunSchema, runs, path);
+      if (exceedsRunLimits(items)) parser.invalidPaths.push(path);
+      return [trimRuns(items)];
+    }),
+    route: isJsonObject(route)
+      ? {
+          name: parser.field(routeNameSchema, route.name, null, 'route.name'),
+          at: parseTimestamp(route.at, 'route.at'),
+        }
+      : emptyProgress.route,
+    checklist: parser.checklist(value.checklist),
+    forgotten: parseTimestamp(value.forgotten, 'forgotten'),
+    runsDeleted: parseTimestamp(value.runsDeleted, 'runsDeleted'),
+  };
+  if (route !== undefined && !isJsonObject(route)) parser.invalidPaths.push('route');
+  parser.invalidPaths.push(...Object.keys(value).filter((key) => !knownKeys.has(key)));
+  return { ok: true, progress, invalidPaths: parser.invalidPaths };
+}
+
+/** Parses and migrates serialized progress. Never throws. */
+export function parseProgress(text: string): ParseResult {
+  if (text.length > MAX_CHARACTERS) return reject('It is too large to be progress from this lab.');
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    return reject('It is not JSON, so it is not progress from this lab.');
+  }
+  const version = isJsonObject(value) ? getVersion(value) : null;
+  if (version === null) return reject('It is JSON, but not progress from this lab.');
+  if (version > VERSION) {
+    return reject(
+      `It was written by a newer version of the lab (${version}; this one reads up to ${VERSION}). Reload the page to get the newer lab, then try again.`,
+      true,
+    );
+  }
+  return parseFields(migrate(value as JsonObject, version));
+}

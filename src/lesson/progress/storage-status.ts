@@ -1,0 +1,80 @@
+/** The state of progress storage. */
+
+export interface StorageStatus {
+  /** False if nothing survives closing the page. */
+  readonly isPersistent: boolean;
+  /** True if the parser could not be loaded. Nothing is written in that case. */
+  readonly parserFailed: boolean;
+  /** True if storage holds progress from a newer version of the app. */
+  readonly hasNewerVersion: boolean;
+  /** What no longer fits into storage. */
+  readonly overflow: 'runs' | 'all' | null;
+  /** Keys of values that could not be fully parsed. */
+  readonly quarantinedKeys: readonly string[];
+  /**
+   * True if the current key holds a value that can be neither parsed nor moved. Nothing is written in that
+   * case.
+   */
+  readonly isBlocked: boolean;
+}
+
+export const healthyStatus: StorageStatus = {
+  isPersistent: true,
+  parserFailed: false,
+  hasNewerVersion: false,
+  overflow: null,
+  quarantinedKeys: [],
+  isBlocked: false,
+};
+
+/** Describes storage problems for the learner, or returns null if there are none. */
+export function formatStorageWarning({
+  isPersistent,
+  parserFailed,
+  hasNewerVersion,
+  overflow,
+  quarantinedKeys,
+  isBlocked,
+}: StorageStatus): string | null {
+  const sentences: string[] = [];
+  if (!isPersistent) {
+    sentences.push(
+      'This browser does not let the lab keep anything. Your progress lasts until you close this page; save it as a file to take it with you.',
+    );
+  }
+  if (parserFailed) {
+    sentences.push(
+      'What this browser keeps of your progress could not be read this time. Nothing of it was changed; reload the page to try again.',
+    );
+  }
+  if (hasNewerVersion) {
+    sentences.push(
+      'This browser also keeps progress from a newer version of the lab. It was left as it is. Reload the page to get the newer version.',
+    );
+  }
+  if (quarantinedKeys.length > 0) {
+    sentences.push(
+      'Part of your progress could not be read. Everything else is here, and the unreadable part is kept as it was. Download it, or try again after the lab has been updated.',
+    );
+  }
+  if (hasNewerVersion && isBlocked) {
+    sentences.push(
+      'What you do now lasts until you close this page; save your progress as a file to take it with you.',
+    );
+  } else if (isBlocked) {
+    sentences.push(
+      'There is no room to put it aside, so what you do now lasts until you close this page. Download the unreadable part and delete it here to make room.',
+    );
+  }
+  if (overflow === 'runs') {
+    sentences.push(
+      'This browser has no room left for more saved runs. Your answers are kept, but new runs last only until you close this page. Export your progress to a file, then delete the saved runs to make room.',
+    );
+  }
+  if (overflow === 'all') {
+    sentences.push(
+      'This browser has no room left for your progress. What you do now lasts until you close this page. Export your progress to a file, then delete the saved runs to make room.',
+    );
+  }
+  return sentences.length > 0 ? sentences.join(' ') : null;
+}

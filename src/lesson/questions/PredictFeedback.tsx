@@ -1,0 +1,43 @@
+/** Feedback on a prediction: the verdict, the explanation and the general rule. */
+
+import type { RefObject } from 'react';
+import { gradePredict, type QuestionOf } from '#/course/grading/answer-key';
+import { useLesson } from '../page/LessonContext';
+import styles from './Card.module.css';
+import { Explanation } from './Explanation';
+
+export interface PredictFeedbackProps {
+  question: QuestionOf<'predict'>;
+  /** Id of the chosen option. */
+  chosen: string;
+  heading?: RefObject<HTMLHeadingElement | null>;
+}
+
+export function PredictFeedback({ question, chosen, heading }: PredictFeedbackProps) {
+  const { simulator } = useLesson();
+  const { isCorrect } = gradePredict(simulator.getAnswerKey(question), chosen);
+  const option = question.options.find((candidate) => candidate.id === chosen);
+  if (!option) return null;
+  const { counterfactual } = option;
+  return (
+    <>
+      <h3 ref={heading} tabIndex={-1} className={styles.heading}>
+        {isCorrect ? 'Right.' : 'Not quite.'}
+      </h3>
+      {!isCorrect && (
+        <p>
+          The right answer:{' '}
+          <b>
+            {
+              question.options.find(({ id }) => gradePredict(simulator.getAnswerKey(question), id).isCorrect)
+                ?.text
+            }
+          </b>
+        </p>
+      )}
+      <Explanation answer={isCorrect ? { because: option.because } : option} />
+      {!isCorrect && counterfactual && 'none' in counterfactual && <p>{counterfactual.none}</p>}
+      {question.reason !== option.because && <p>{question.reason}</p>}
+    </>
+  );
+}

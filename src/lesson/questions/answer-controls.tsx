@@ -1,0 +1,58 @@
+/** Controls shared by predictions, questions and challenges. */
+
+import { Button, ButtonRow, cx } from '#/ui';
+import { type Confidence, confidences } from '../progress/answer';
+import styles from './Card.module.css';
+
+export interface HintsProps {
+  hints: readonly string[];
+  count: number;
+}
+
+/**
+ * Shows the hints requested so far. The number remaining is hidden, to discourage clicking through to the
+ * last one.
+ */
+export function Hints({ hints, count }: HintsProps) {
+  return (
+    <div className={styles.hints} aria-live="polite">
+      {hints.slice(0, count).map((hint) => (
+        <p key={hint} className={styles.hint}>
+          {hint}
+        </p>
+      ))}
+    </div>
+  );
+}
+
+export interface HintButtonProps extends HintsProps {
+  onMore: () => void;
+}
+
+export function HintButton({ hints, count, onMore }: HintButtonProps) {
+  const isExhausted = count >= hints.length;
+  return (
+    <Button unavailable={isExhausted} onClick={onMore}>
+      {count === 0 ? 'Hint' : isExhausted ? 'No further hint' : 'Another hint'}
+    </Button>
+  );
+}
+
+interface ConfidenceButtonsProps {
+  legend: string;
+  onSelect: (confidence: Confidence) => void;
+}
+
+/** Asks for the learner's confidence. Choosing one locks the answer. */
+export const ConfidenceButtons = ({ legend, onSelect }: ConfidenceButtonsProps) => (
+  <fieldset className={cx(styles.confidence, styles.interactive)}>
+    <legend>{legend}</legend>
+    <ButtonRow>
+      {confidences.map((value) => (
+        <Button key={value} onClick={() => onSelect(value)}>
+          {`${value.slice(0, 1).toUpperCase()}${value.slice(1)}`}
+        </Button>
+      ))}
+    </ButtonRow>
+  </fieldset>
+);

@@ -1,0 +1,83 @@
+import { describe, expect, it } from 'vitest';
+import { gradeOrderAnswer, type QuestionOf } from '#/course/grading/answer-key';
+import { lesson01 } from '../lesson-01.fixture';
+import { createLessonSimulator } from '../page/lesson-simulator';
+import { prepareLesson } from '../prepare-lesson';
+import type { Answer } from '../progress/answer';
+import { isCorrectAnswer, shuffleEvents } from './grading';
+
+const { module } = await prepareLesson(lesson01);
+const simulator = createLessonSimulator(lesson01.scenario, module);
+const findQuestion = <K extends 'diagnose' | 'adversary'>(kind: K) =>
+  lesson01.quiz.find((q) => q.kind === kind) as QuestionOf<K>;
+const order: QuestionOf<'order'> = {
+  id: 'order',
+  name: 'Events in order',
+  kind: 'order',
+  question: 'Put the events of the story into an order.',
+  hints: ['Begin.', 'Go on.', 'End.'],
+  variant: lesson01.story.variant,
+  reason: 'A message arrives after it was sent.',
+  events: [
+    { id: 'ask', text: 'The browser asks.', when: { type: 'sent', kind: 'charge' } },
+    { id: 'write', text: 'The charge is written.', when: { type: 'persisted', key: 'ledger' } },
+    { id: 'answer', text: 'The receipt leaves.', when: { type: 'sent', kind: 'receipt' } },
+    { id: 'loss', text: 'The receipt is lost.', when: { type: 'dropped', kind: 'receipt' } },
+    { id: 'give-up', text: 'The browser gives up.', when: { type: 'completed', seen: 'timeout' } },
+  ],
+};
+
+describe('grading', () => {
+  it('accepts only the correct option of the prediction', () => {
+    const right = ['none', 'once', 'twice'].filter((option) =>
+      isCorrectAnswer(simulator, lesson01.prediction, { kind: 'predict', option }),
+    );
+    expect(right).toEqual(['once']);
+  });
+
+  it('accepts exactly the orders consistent with happens-before', () => {
+    const grade = (text: string) =>
+      isCorrectAnswer(simulator, order, { kind: 'order', events: text.split(' ') });
+    expect(grade('ask write answer loss give-up')).toBe(true);
+    expect(grade('ask give-up write answer loss')).toBe(true);
+    expect(grade('ask answer write loss give-up')).toBe(false);
+    expect(grade('ask write loss answer give-up')).toBe(false);
+    expect(grade('ask')).toBe(false);
+  });
+
+  it('shuffles all events into an incorrect order', () => {
+    const start = shuffleEvents(simulator, order);
+    expect([...start].sort()).toEqual(order.events.map((e) => e.id).sort());
+    expect(gradeOrderAnswer(simulator.getAnswerKey(order), start).isCorrect).toBe(false);
+  });
+
+  it('requires all indistinguishable variants and the `unknowable` flag', () => {
+    const diagnose = findQuestion('diagnose');
+    const indistinguishable = ['request-lost', 'receipt-lost', 'crash-before', 'crash-after'];
+    const grade = (worlds: string[], unknowable: boolean) =>
+      isCorrectAnswer(simulator, diagnose, { kind: 'diagnose', worlds, unknowable });
+    expect(grade(indistinguishable, true)).toBe(true);
+    expect(grade(indistinguishable, false)).toBe(false);
+    expect(grade([...indistinguishable, 'slow'], true)).toBe(false);
+    expect(grade(['receipt-lost'], true)).toBe(false);
+  });
+
+  it('rejects an adversary answer without a run', () => {
+    expect(isCorrectAnswer(simulator, findQuestion('adversary'), { kind: 'adversary', run: null })).toBe(
+      false,
+    );
+    expect(
+      isCorrectAnswer(simulator, findQuestion('adversary'), { kind: 'adversary', run: { steps: [] } }),
+    ).toBe(true);
+  });
+
+  it('rejects an answer of a different kind', () => {
+    for (const quizQuestion of lesson01.quiz) {
+      const answer: Answer =
+        quizQuestion.kind === 'predict'
+          ? { kind: 'adversary', run: { steps: [] } }
+          : { kind: 'predict', option: 'once' };
+      expect(isCorrectAnswer(simulator, quizQuestion, answer)).toBe(false);
+    }
+  });
+});

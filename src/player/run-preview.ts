@@ -1,0 +1,140 @@
+/** Looks ahead to the end of a run, to fit its time scale and locate its story steps before it is played. */
+
+import { findFirstMatches } from '#/course/verify/find-first-matches';
+import type { Scenario } from '#/scenario/schema/scenario';
+import {
+  type Entry,
+  extractOperations,
+  findMatch,
+  type Micros,
+  type OperationRecord,
+  type Step,
+  type View,
+} from '#/sim';
+import type { PlayerRecording } from './player-recording';
+import type { Session } from './session';
+import type { PlayerStore } from './store';
+import { createLinearScale, createTimeScale, type TimeScale } from './time-scale';
+
+/** A branch simulated to its end. Views must not draw any of it that lies after the cursor. */
+export interface Lookahead {
+  readonly trace: readonly Entry[];
+  readonly operations: readonly OperationRecord[];
+  readonly view: View;
+  /** The time at which playback ends. */
+  readonly end: Micros;
+}
+
+/** A run with more events than this after its last command has no lookahead. */
+const MAX_LOOKAHEAD_EVENTS = 20_000;
+/** For scenario data that has not been through its schema, which supplies the default. */
+const DEFAULT_PACE_US = 100_000;
+
+interface BranchPreview {
+  readonly recording: PlayerRecording;
+  readonly key: string;
+  readonly lookahead: Lookahead | null;
+  readonly timeScale: TimeScale;
+  /** The entry that each story step matches, or null if none does. Without a lookahead, found on demand. */
+  storyEntries: readonly (Entry | null)[] | null;
+}
+
+/** Caches the lookahead of the current branch until a command or a new recording changes it. */
+export class RunPreview {
+  /** Replaces the run's own time scale, so that two runs can share one. */
+  timeScaleOverride: TimeScale | null = null;
+  private cached: BranchPreview | null = null;
+
+  constructor(
+    private readonly store: PlayerStore,
+    private readonly session: Session,
+  ) {}
+
+  /** Null for a run that is too long. */
+  get lookahead(): Lookahead | null {
+    return this.current().lookahead;
+  }
+
+  /** The same object for as long as the run is unchanged. */
+  get timeScale(): TimeScale {
+    return this.timeScaleOverride ?? this.current().timeScale;
+  }
+
+  storyStepTimes(): readonly (Micros | null)[] {
+    return (this.current().storyEntries ?? []).map((entry) => entry?.at ?? null);
+  }
+
+  /** Returns the event index of a story step, or null if the run never reaches it. */
+  findStoryStep(step: number): number | null {
+    const preview = this.current();
+    const { scenario, module, options } = this.session;
+    if (options.story) {
+      const patterns = options.story.map(({ until }) => until);
+      preview.storyEntries ??= findFirstMatches({ scenario, module }, options.variant ?? {}, patterns);
+    }
+    return preview.storyEntries?.[step]?.event ?? null;
+  }
+
+  /** Returns the last story step at or before an event index: −1 before the first, null without a story. */
+  storyStepAt(index: number): number | null {
+    if (!this.session.options.story) return null;
+    return (this.current().storyEntries ?? []).findLastIndex((entry) => entry && entry.event <= index);
+  }
+
+  /**
+   * Records branch 0 up to `until` or the end of playback, whichever is earlier. The lookahead continues from
+   * the frontier, so calling this before a seek avoids simulating the same events twice.
+   */
+  recordTowardsEnd(until: Micros, maxEvents: number): void {
+    const { recording, scenario, module } = this.session;
+    if (module.meter) return;
+    const start = recording.frontier(0);
+    const match = scenario.until ? recording.advanceToMatch(0, scenario.until, maxEvents, until) : null;
+    const end = getEarlyEnd(match, recording.branch(0).steps) ?? until;
+    recording.advance(0, Math.min(end, until), maxEvents - (recording.frontier(0) - start));
+  }
+
+  private current(): BranchPreview {
+    const { recording } = this.session;
+    const { branch } = this.store.state;
+    const key = `${branch}:${recording.branch(branch).steps.length}`;
+    if (this.cached?.recording !== recording || this.cached.key !== key) {
+      this.cached = { recording, key, ...this.compute(branch) };
+    }
+    return this.cached;
+  }
+
+  private compute(branch: number): Omit<BranchPreview, 'recording' | 'key'> {
+    const { recording, scenario, module, options } = this.session;
+    // Runs under load are long, and are always played to their time limit.
+    const lookahead = module.meter ? null : lookAhead(recording, branch, scenario);
+    if (!lookahead) {
+      const { atUs } = scenario.stop;
+      const lengthMs = (atUs * 1_000) / (scenario.pace ?? DEFAULT_PACE_US);
+      return { lookahead, timeScale: createLinearScale(atUs, lengthMs), storyEntries: null };
+    }
+    const timeScale = createTimeScale({
+      traces: [lookahead.trace],
+      end: lookahead.end,
+      compressIdleTime: scenario.compressIdleTime !== false,
+      isRoutine: module.isRoutine ?? (() => false),
+    });
+    const storyEntries = (options.story ?? []).map(({ until }) => findMatch(until, lookahead.trace) ?? null);
+    return { lookahead, timeScale, storyEntries };
+  }
+}
+
+function lookAhead(recording: PlayerRecording, branch: number, scenario: Scenario): Lookahead | null {
+  const outcome = recording.previewToEnd(branch, MAX_LOOKAHEAD_EVENTS);
+  if (!outcome) return null;
+  const { trace, view } = outcome;
+  const lastEntryAt = trace.findLast(({ type }) => type !== 'timer cancelled')?.at ?? 0;
+  const match = scenario.until && findMatch(scenario.until, trace);
+  const end = getEarlyEnd(match, recording.branch(branch).steps) ?? Math.min(scenario.stop.atUs, lastEntryAt);
+  return { trace, view, operations: extractOperations(trace), end };
+}
+
+/** Playback ends at the entry that matches the scenario's `until` pattern, unless a user command comes later. */
+function getEarlyEnd(match: Entry | null | undefined, steps: readonly Step[]): Micros | null {
+  return match && steps.every((step) => !('at' in step) || step.at <= match.at) ? match.at : null;
+}

@@ -1,0 +1,171 @@
+import type { StoreApi } from 'zustand/vanilla';
+import type { ProtocolModule } from '#/protocols';
+import type { Metrics } from '#/scenario/metrics/buckets';
+import { getResult, type Result } from '#/scenario/result';
+import type { Scenario } from '#/scenario/schema/scenario';
+import {
+  causalFuture,
+  causalPast,
+  type Entry,
+  extractOperations,
+  findPredecessors,
+  firstEntryId,
+  getEntry,
+  type Micros,
+  type OperationRecord,
+  type Recording,
+  type View,
+} from '#/sim';
+import type { PlayerOptions, Session } from './session';
+import type { PlayerState, PlayerStore, Selection } from './store';
+
+/** The read-only part of a player that the lazily loaded analyses use. */
+export interface ReadableRun extends Pick<RunReader, 'view' | 'trace' | 'operations'> {
+  readonly options: PlayerOptions;
+  readonly scenario: Scenario;
+  readonly module: ProtocolModule;
+  readonly store: StoreApi<PlayerState>;
+}
+
+/** The ids of the entries that could have influenced an entry, and of those that it could have influenced. */
+export interface CausalCones {
+  readonly past: ReadonlySet<number>;
+  readonly future: ReadonlySet<number>;
+}
+
+/** In a longer trace, causal cones are limited to `CONE_RADIUS` entries on each side. */
+const MAX_FULL_CONE_ENTRIES = 20_000;
+const CONE_RADIUS = 3_000;
+
+interface PositionCache {
+  readonly recording: Recording;
+  readonly branch: number;
+  readonly index: number;
+  readonly trace: readonly Entry[];
+  operations?: readonly OperationRecord[];
+  cones?: CausalCones & { readonly entryId: number };
+}
+
+/** Derives data from the run at the cursor, at most once per position. Never reveals anything after the cursor. */
+export class RunReader {
+  private cache: PositionCache | null = null;
+  private cachedResult: { readonly key: string; readonly result: Result | null } | null = null;
+
+  constructor(
+    private readonly store: PlayerStore,
+    private readonly session: Session,
+  ) {}
+
+  view(): View {
+    const { branch, index } = this.store.state;
+    return this.session.recording.viewAt(branch, index);
+  }
+
+  trace(): readonly Entry[] {
+    return this.getCache().trace;
+  }
+
+  pinnedEntries(): readonly Entry[] {
+    const { branch, index } = this.store.state;
+    return this.session.recording.pinnedEntriesAt(branch, index);
+  }
+
+  operations(): readonly OperationRecord[] {
+    const cache = this.getCache();
+    cache.operations ??= extractOperations(cache.trace);
+    return cache.operations;
+  }
+
+  metrics(): Metrics | null {
+    const { branch, at } = this.store.state;
+    return this.session.metricsAt?.(branch, at) ?? null;
+  }
+
+  /** For a complete run, returns the metrics up to its time limit, or up to the cursor if it hit its event limit. */
+  finalMetrics(): Metrics | null {
+    const { branch, at, index } = this.store.state;
+    const { atUs, events } = this.session.scenario.stop;
+    return this.session.metricsAt?.(branch, events !== undefined && index >= events ? at : atUs) ?? null;
+  }
+
+  result(includeMetrics = true): Result | null {
+    const { recordingId, branch, index, hasMetrics } = this.store.state;
+    const metrics = includeMetrics ? this.metrics() : null;
+    const key = `${recordingId}:${branch}:${index}:${includeMetrics && hasMetrics}:${metrics?.buckets.length}`;
+    if (this.cachedResult?.key !== key) {
+      const run = { view: this.view(), operations: this.operations(), metrics };
+      this.cachedResult = { key, result: getResult(this.session.scenario, this.session.module, run) };
+    }
+    return this.cachedResult.result;
+  }
+
+  checkProperty(name: string): boolean | null {
+    const { properties } = this.session.module;
+    const property = Object.hasOwn(properties, name) ? properties[name] : undefined;
+    return property ? property.holds(this.view(), this.operations()) : null;
+  }
+
+  causalCones(): CausalCones | null {
+    const cache = this.getCache();
+    const entryId = findSelectedEntry(this.store.state.selection, cache.trace);
+    if (entryId === null || !getEntry(cache.trace, entryId)) return null;
+    if (cache.cones?.entryId !== entryId) cache.cones = { entryId, ...computeCones(cache.trace, entryId) };
+    return cache.cones;
+  }
+
+  timeSpan(): Micros {
+    const { recording, scenario } = this.session;
+    const { branch } = this.store.state;
+    const end = this.session.endTime(branch) ?? recording.frontierTime(branch) + scenario.pace;
+    return Math.max(scenario.pace * 4, Math.min(end, scenario.stop.atUs));
+  }
+
+  /** Returns the time of the event after the cursor, or null if there is none. */
+  nextEventTime(): Micros | null {
+    const { recording } = this.session;
+    const { branch, index } = this.store.state;
+    return index < recording.frontier(branch)
+      ? recording.timeAt(branch, index + 1)
+      : recording.nextAt(branch);
+  }
+
+  private getCache(): PositionCache {
+    const { recording } = this.session;
+    const { branch, index } = this.store.state;
+    if (this.cache?.recording !== recording || this.cache.branch !== branch || this.cache.index !== index) {
+      this.cache = { recording, branch, index, trace: recording.traceAt(branch, index) };
+    }
+    return this.cache;
+  }
+}
+
+/** A selected node or link stands for its most recent entry. */
+function findSelectedEntry(selection: Selection, trace: readonly Entry[]): number | null {
+  switch (selection?.on) {
+    case undefined:
+      return null;
+    case 'entry':
+      return selection.id;
+    case 'message':
+      return selection.entry;
+    case 'node':
+      return trace.findLast(({ node }) => node === selection.id)?.id ?? null;
+    case 'link': {
+      const { from, to } = selection.link;
+      const isOnLink = (entry: Entry) =>
+        'kind' in entry &&
+        ((entry.from === from && entry.to === to) || (entry.from === to && entry.to === from));
+      return trace.findLast(isOnLink)?.id ?? null;
+    }
+  }
+}
+
+function computeCones(trace: readonly Entry[], id: number): CausalCones {
+  const offset = id - firstEntryId(trace);
+  const entries =
+    trace.length <= MAX_FULL_CONE_ENTRIES
+      ? trace
+      : trace.slice(Math.max(0, offset - CONE_RADIUS), offset + CONE_RADIUS);
+  const predecessors = findPredecessors(entries);
+  return { past: causalPast(entries, id, predecessors), future: causalFuture(entries, id, predecessors) };
+}

@@ -1,0 +1,99 @@
+import type { Context, Micros, Role } from '#/sim';
+import type { CallerParams } from '../policies/caller';
+import type { PoolPolicy } from '../policies/pool';
+import type { ArrivalParams, Distribution } from '../service/workload';
+
+export interface Request {
+  /** The caller's call ID, and the attempt number within that call, from 1. */
+  readonly call: number;
+  readonly nth: number;
+  /** How long the caller will wait for this attempt. Sent only if deadline propagation is enabled. */
+  readonly leftUs?: Micros;
+}
+
+export interface Reply {
+  readonly call: number;
+  readonly nth: number;
+  /** The job ID that the callee assigned to the request. */
+  readonly job: number;
+}
+
+/** Bodies are kept small, because a run can have a million messages. */
+export interface CascadeMessages {
+  request: Request;
+  /** The work was done. */
+  answer: Reply;
+  /** The work was certainly not done. */
+  refusal: Reply;
+  /** The callee gave up and does not know whether the work was done. */
+  failure: Reply;
+}
+
+export type ReplyKind = Exclude<keyof CascadeMessages, 'request'>;
+
+/** Tier parameters apply to all tiers. Users share only the backoff settings. */
+export interface CascadeParams extends CallerParams, ArrivalParams {
+  /** The timeout of one user attempt. */
+  readonly userTimeoutUs: number;
+  readonly userRetries: number;
+  /** The deadline of a whole user call, including retries and backoff. 0 disables it. */
+  readonly deadlineUs: number;
+  /** Workers and mean work time of every tier but the last, which is the database. */
+  readonly workers: number;
+  readonly workUs: number;
+  readonly databaseWorkers: number;
+  readonly databaseWorkUs: number;
+  readonly workShape: Distribution;
+  /** A multiplier on the database's work time. */
+  readonly slowdown: number;
+  /** The queue capacity of each tier. */
+  readonly room: number;
+  readonly order: PoolPolicy['order'];
+  /** The timeout of the tier above the database. Each tier further up waits `timeoutStepUs` longer. */
+  readonly timeoutUs: number;
+  readonly timeoutStepUs: number;
+  /** Enables deadline propagation. */
+  readonly deadlineTravels: boolean;
+  /** Makes tiers reject requests whose deadline has passed. */
+  readonly shedsLate: boolean;
+  /** With `shedsLate`, queued requests with less time left than this are rejected too. */
+  readonly leastLeftUs: number;
+}
+
+export const DEFAULT_PARAMS: CascadeParams = {
+  arrivals: 'open',
+  callsPerSecond: 2_000,
+  users: 1_000,
+  thinkUs: 500_000,
+  userTimeoutUs: 1_000_000,
+  userRetries: 0,
+  deadlineUs: 0,
+  workers: 240,
+  workUs: 2_000,
+  databaseWorkers: 20,
+  databaseWorkUs: 6_000,
+  workShape: 'exponential',
+  slowdown: 1,
+  room: 500,
+  order: 'first in, first out',
+  timeoutUs: 50_000,
+  timeoutStepUs: 100_000,
+  retries: 2,
+  backOff: 'exponential',
+  retryPauseUs: 20_000,
+  retryCapUs: 1_000_000,
+  budget: false,
+  budgetPercent: 10,
+  budgetBurst: 100,
+  breaker: false,
+  breakerWindow: 100,
+  breakerFailures: 50,
+  breakerOpenUs: 1_000_000,
+  breakerProbes: 5,
+  deadlineTravels: false,
+  shedsLate: false,
+  leastLeftUs: 0,
+};
+
+export type CascadeContext = Context<CascadeMessages, CascadeParams>;
+export type CascadeRole<State> = Role<State, CascadeMessages, CascadeParams>;

@@ -1,0 +1,65 @@
+/** The orders, messages and durable data of the checkout protocol. */
+
+import type { Context, Role } from '#/sim';
+import type { CheckoutParams } from './params';
+
+/** Identifies an order: the customer and their order number. */
+export type Order = { readonly from: string; readonly n: number };
+
+/** An order in the busy shop. `buyer` is the customer's number within the crowd. */
+export type CrowdOrder = Order & { readonly buyer: number };
+
+/** An order in the shop's database. `message` is set if an outbox entry was saved in the same write. */
+type SavedOrder = Order & { readonly message?: true };
+
+type Charge = Order & { readonly amount: number };
+
+export type ChargeRequest = Order & {
+  /** The purchase ID and attempt number, which match a reply to its request. */
+  readonly purchase: number;
+  readonly nth: number;
+  /** The address of the payment service, as far as the shop knows. */
+  readonly address: number;
+};
+
+export interface CheckoutMessages {
+  order: Order | CrowdOrder;
+  thanks: Pick<Order, 'n'> | Pick<CrowdOrder, 'buyer'>;
+  sorry: Pick<CrowdOrder, 'buyer'>;
+  /** A page request or its response. The body is the time of the request. */
+  page: number;
+  charge: ChargeRequest;
+  receipt: ChargeRequest;
+  refusal: ChargeRequest;
+  ship: Order;
+  shipped: Order;
+}
+
+export interface CheckoutDisk {
+  orders: readonly SavedOrder[];
+  /** Orders that the warehouse has acknowledged. */
+  sent: readonly Order[];
+  parcels: readonly Order[];
+  charges: readonly Charge[];
+  address: number;
+}
+
+export type CheckoutContext = Context<CheckoutMessages, CheckoutParams, CheckoutDisk>;
+export type CheckoutRole<State> = Role<State, CheckoutMessages, CheckoutParams, CheckoutDisk>;
+
+export type OrderListKey = Exclude<keyof CheckoutDisk, 'address'>;
+
+/** Example: "customer 2". */
+export const formatOrder = ({ from, n }: Order): string => `${from} ${n}`;
+
+export const isSameOrder = (a: Order, b: Order): boolean => a.n === b.n && a.from === b.from;
+
+/** Returns whether one of the node's durable lists contains the order. */
+export function hasOrder(ctx: CheckoutContext, key: OrderListKey, order: Order): boolean {
+  const list = ctx.list(key);
+  for (let i = 0; i < (list?.length ?? 0); i++) {
+    const item = list?.[i];
+    if (item && isSameOrder(item, order)) return true;
+  }
+  return false;
+}

@@ -1,0 +1,41 @@
+/** Checks that the example in `src/protocols/README.md` matches these fixtures exactly, and that it works. */
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { validateScenario } from '#/course/validate';
+import { simulateFullRun } from '#/scenario/full-run';
+import { getResult } from '#/scenario/result';
+import { scenario, type Variant } from '#/scenario/schema/scenario';
+import { notes } from './notes.fixture';
+import oneNote from './one-note.fixture';
+
+const readme = readFileSync(join(import.meta.dirname, '../README.md'), 'utf8');
+
+it.each(['notes', 'one-note'])('appears verbatim in the README: %s', (file) => {
+  const text = readFileSync(join(import.meta.dirname, `${file}.fixture.ts`), 'utf8');
+  expect(readme).toContain(`\`\`\`ts\n${text}\`\`\`\n`);
+});
+
+const oneNoteScenario = scenario.parse(oneNote);
+const run = (variant: Variant) => simulateFullRun(oneNoteScenario, notes, variant);
+
+it('has a valid scenario', () => {
+  expect(validateScenario(oneNoteScenario, notes)).toEqual([]);
+});
+
+it.each([
+  [{}, 'ok', '1 note stored, and the client knows.'],
+  [{ knobs: { 'replies-lost': 100 } }, 'unknown', '1 note stored. The client knows of 0.'],
+])('with the variant %j, ends its operation as %s', (variant, outcome, expectedText) => {
+  const { view, operations, metrics } = run(variant);
+  expect(operations.map((call) => call.outcome)).toEqual([outcome]);
+  expect(getResult(oneNoteScenario, notes, { view, operations, metrics })?.text).toBe(expectedText);
+  expect(notes.properties['saved means stored']?.holds(view, operations)).toBe(true);
+});
+
+it('violates its property if a note is lost', () => {
+  const { view, operations } = run({});
+  const nodes = view.nodes.map((node) => ({ ...node, durable: {} }));
+  expect(notes.properties['saved means stored']?.holds({ ...view, nodes }, operations)).toBe(false);
+});

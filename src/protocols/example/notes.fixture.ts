@@ -1,0 +1,81 @@
+/** A client saves notes on a server. */
+
+import { defineProtocol, type OperationRecord, type Role, type View } from '#/sim';
+import type { ProtocolModule } from '../module';
+import { diskOf, nodesOf } from '../selectors';
+
+interface Messages {
+  save: { call: string; note: string };
+  saved: { call: string };
+}
+
+interface Params {
+  timeoutUs: number;
+}
+
+interface Disk {
+  notes: readonly string[];
+}
+
+/** Writes first and replies second. */
+const server: Role<null, Messages, Params, Disk> = {
+  init: () => null,
+  onMessage(ctx, _state, { from, kind, body }) {
+    if (kind !== 'save') return;
+    ctx.append('notes', body.note);
+    ctx.send(from, 'saved', { call: body.call });
+  },
+};
+
+/** Waits for the reply until the timeout. */
+const client: Role<null, Messages, Params, Disk> = {
+  init: () => null,
+  onInvoke(ctx, _state, { id, value }) {
+    for (const to of ctx.nodes('server')) ctx.send(to, 'save', { call: id, note: String(value) });
+    ctx.after('timeout', ctx.params.timeoutUs, id);
+  },
+  onMessage(ctx, _state, { body }) {
+    ctx.cancel('timeout');
+    ctx.complete(body.call, 'ok', { as: 'value', value: 'saved' });
+  },
+  onTimer(ctx, _state, { data }) {
+    ctx.complete(String(data), 'unknown', { as: 'timeout' });
+  },
+};
+
+const getNotes = (view: View) => nodesOf(view, 'server').flatMap((node) => diskOf<Disk>(node).notes ?? []);
+const getConfirmed = (ops: readonly OperationRecord[]) => ops.filter(({ outcome }) => outcome === 'ok');
+
+export const notes: ProtocolModule = {
+  protocol: defineProtocol<Messages, Params, Disk>({
+    name: 'notes',
+    roles: { client, server },
+    // The faults under which the properties must hold.
+    assumes: ['drop', 'delay', 'cut', 'mend', 'rule'],
+    params: { timeoutUs: 200_000 },
+  }),
+  // Labels for the state of a run, which claims and questions refer to.
+  observers: { stored: (view) => `${getNotes(view).length} stored` },
+  // The result sentence under the figure, at any point in a run.
+  summarizers: {
+    saved: {
+      outcomes: {
+        confirmed: { text: '{stored|note|notes} stored, and the client knows.', tone: 'good' },
+        unconfirmed: { text: '{stored|note|notes} stored. The client knows of {known}.', tone: 'apart' },
+      },
+      summarize({ view, operations }) {
+        const numbers = { stored: getNotes(view).length, known: getConfirmed(operations).length };
+        return { outcome: numbers.stored === numbers.known ? 'confirmed' : 'unconfirmed', numbers };
+      },
+    },
+  },
+  // The fuzzer and the model checker try to violate these.
+  properties: {
+    'saved means stored': {
+      description: 'A note that the client knows to be saved is on the server.',
+      holds: (view, ops) => getConfirmed(ops).every(({ value }) => getNotes(view).includes(String(value))),
+    },
+  },
+  limitations: ['The server never runs out of space.'],
+  choices: {},
+};

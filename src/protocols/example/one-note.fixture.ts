@@ -1,0 +1,36 @@
+/** One note, from a laptop to a server. */
+
+import { constantLatency, faults, link, ms, second } from '#/course/author';
+
+export default {
+  name: 'one-note',
+  title: 'One note',
+  summary: 'A laptop saves a note on a server. Each message takes 50 ms.',
+  protocol: 'notes',
+  seed: 1,
+  nodes: [
+    { id: 'laptop', role: 'client', x: 18, y: 50 },
+    { id: 'server', role: 'server', x: 82, y: 50 },
+  ],
+  links: [link('laptop', 'server', constantLatency(50 * ms))],
+  workload: [{ id: 'laptop-saves', at: 10 * ms, node: 'laptop', op: { f: 'save', value: 'buy milk' } }],
+  stop: { atUs: second },
+  faults: faults('drop', 'delay', 'cut', 'mend', 'rule'),
+  knobs: [
+    {
+      id: 'replies-lost',
+      label: 'Replies lost',
+      bind: { rule: 'loss', links: [{ from: 'server', to: 'laptop' }], scale: 0.01 },
+      kind: { unit: '%', min: 0, max: 100, step: 5 },
+      default: 0,
+    },
+  ],
+  actions: [],
+  kinds: {
+    save: { short: 'SAV', shape: 'square', label: 'note' },
+    saved: { short: 'OK', shape: 'circle', label: 'answer' },
+  },
+  moments: {},
+  checks: ['saved means stored'],
+  observe: 'stored',
+};

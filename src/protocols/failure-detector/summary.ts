@@ -1,0 +1,111 @@
+/** Observers and result sentences for the failure detector. */
+
+import type { View } from '#/sim';
+import { diskOf, nodesOf, stateOf } from '../selectors';
+import type { Summarizer } from '../summarizer';
+import type { AskerState, DetectorDisk, Peer, Verdict } from './types';
+
+const getPeers = (view: View): [string, Peer][] =>
+  Object.entries(stateOf<AskerState>(nodesOf(view, 'asker')[0])?.peers ?? {});
+
+const getSilentPeers = (view: View): string[] =>
+  getPeers(view).flatMap(([name, peer]) => (peer.silentUs > 0 ? [name] : []));
+
+export function formatSilentPeers(view: View): string {
+  const silentPeers = getSilentPeers(view);
+  return silentPeers.length === 0 ? 'all answer' : `nothing from ${silentPeers.join(', ')}`;
+}
+
+/** Reports which peers answered and which are silent. */
+export const heartbeatSummarizer: Summarizer = {
+  outcomes: {
+    'nothing asked': { text: 'Nothing has been asked yet.', tone: 'plain' },
+    asked: { text: '{asker} has asked {peers}, and waits.', tone: 'waiting' },
+    answered: { text: '{peers} answered, so {asker} knows what is running.', tone: 'good' },
+    silence: { text: '{asker} hears nothing from {peers}, and can’t tell why.', tone: 'apart' },
+  },
+  summarize({ view }) {
+    const asker = nodesOf(view, 'asker')[0]?.id ?? 'The asker';
+    const peers = getPeers(view);
+    const toNumbers = (peerNames: readonly string[]) => ({ asker, peers: peerNames.join(' and ') });
+    const silentPeers = getSilentPeers(view);
+    if (peers.length === 0) return { outcome: 'nothing asked' };
+    if (silentPeers.length > 0) return { outcome: 'silence', numbers: toNumbers(silentPeers) };
+    const pendingPeers = peers.flatMap(([name, { unanswered }]) => (unanswered > 0 ? [name] : []));
+    if (pendingPeers.length > 0) return { outcome: 'asked', numbers: toNumbers(pendingPeers) };
+    return { outcome: 'answered', numbers: toNumbers(peers.map(([name]) => name)) };
+  },
+};
+
+const getVerdicts = (view: View): readonly Verdict[] =>
+  nodesOf(view, 'asker').flatMap((node) => diskOf<DetectorDisk>(node).verdicts ?? []);
+
+interface VerdictCounts {
+  /** The number of `dead` verdicts, the distinct servers they name, and how many were correct and wrong. */
+  readonly declared: number;
+  readonly servers: number;
+  readonly dead: number;
+  readonly wrong: number;
+  /** Seconds of silence before the first correct verdict, or 0. */
+  readonly after: number;
+}
+
+export function countVerdicts(view: View): VerdictCounts {
+  const isDown = (peer: string) => view.nodes.some(({ id, status }) => id === peer && status === 'crashed');
+  const allVerdicts = getVerdicts(view);
+  const deaths = allVerdicts.flatMap((verdict, i) => {
+    if (verdict.is !== 'dead') return [];
+    const nextVerdict = allVerdicts.slice(i + 1).find(({ peer }) => peer === verdict.peer);
+    return [{ ...verdict, isCorrect: nextVerdict ? !nextVerdict.wasAlive : isDown(verdict.peer) }];
+  });
+  const correct = deaths.filter(({ isCorrect }) => isCorrect);
+  return {
+    declared: deaths.length,
+    servers: new Set(deaths.map(({ peer }) => peer)).size,
+    dead: correct.length,
+    wrong: deaths.length - correct.length,
+    after: Math.round((correct[0]?.silentUs ?? 0) / 100_000) / 10,
+  };
+}
+
+/** Example: "3 declared dead, 1 was". */
+export function formatVerdictCounts(view: View): string {
+  const { declared, dead } = countVerdicts(view);
+  return `${declared} declared dead, ${dead} ${dead === 1 ? 'was' : 'were'}`;
+}
+
+function classifyVerdicts(view: View, { declared, servers, dead, wrong }: VerdictCounts): string {
+  const crashed = nodesOf(view, 'answerer').filter(({ status }) => status === 'crashed').length;
+  if (declared === 0) return crashed > 0 ? 'crash not noticed' : 'no verdict';
+  if (wrong === 0) return 'right';
+  if (declared > servers) return 'again and again';
+  return dead === 0 ? 'all alive' : 'some alive';
+}
+
+/** Reports how many verdicts were correct, which the detector itself cannot know. */
+export const verdictSummarizer: Summarizer = {
+  outcomes: {
+    'no verdict': { text: 'No server has been declared dead.', tone: 'good' },
+    'crash not noticed': { text: 'A server has crashed. The monitor hasn’t noticed yet.', tone: 'apart' },
+    right: {
+      text: 'Right: {dead|server|servers} declared dead after {after} s of silence.',
+      tone: 'good',
+    },
+    'some alive': {
+      text: '{declared} servers were declared dead. {wrong|of them was|of them were} alive.',
+      tone: 'bad',
+    },
+    'all alive': {
+      text: '{declared|server was|servers were} declared dead. Nothing had crashed.',
+      tone: 'bad',
+    },
+    'again and again': {
+      text: 'Servers declared dead {declared} times: {wrong|false alarm|false alarms}.',
+      tone: 'bad',
+    },
+  },
+  summarize({ view }) {
+    const counts = countVerdicts(view);
+    return { outcome: classifyVerdicts(view, counts), numbers: { ...counts } };
+  },
+};

@@ -1,0 +1,52 @@
+/**
+ * The lock service. It grants the lock to one server at a time, for the lease duration, with an increasing
+ * fencing token.
+ */
+
+import type { NodeId } from '#/sim';
+import type { LeaseContext, LeaseRole } from './types';
+
+interface LockState {
+  /** `unknown` after a restart, when the previous holder's lease may still be valid. */
+  holder: NodeId | 'unknown' | null;
+  token: number;
+  queue: NodeId[];
+}
+
+const KEY = 'lock number';
+
+const expiryTimer = (token: number): string => `lease ${token}`;
+
+function grantNext(ctx: LeaseContext, state: LockState): void {
+  const [server, ...others] = state.queue;
+  state.holder = server ?? null;
+  state.queue = others;
+  if (server === undefined) return;
+  state.token++;
+  ctx.persist(KEY, state.token);
+  ctx.send(server, 'lock', { number: state.token });
+  ctx.after(expiryTimer(state.token), ctx.params.leaseUs);
+}
+
+export const lockService: LeaseRole<LockState> = {
+  init: (): LockState => ({ holder: null, token: 0, queue: [] }),
+  onRecover(ctx, durable): LockState {
+    const token = durable[KEY] ?? 0;
+    if (token > 0) ctx.after(expiryTimer(token), ctx.params.leaseUs);
+    return { holder: token > 0 ? 'unknown' : null, token, queue: [] };
+  },
+  onMessage(ctx, state, { kind, from, body }) {
+    if (kind === 'ask') {
+      if (state.holder !== from && !state.queue.includes(from)) state.queue.push(from);
+      if (state.holder === null) grantNext(ctx, state);
+    } else if (body.number === state.token && state.holder !== null) {
+      ctx.cancel(expiryTimer(state.token));
+      grantNext(ctx, state);
+    }
+  },
+  onTimer: grantNext,
+  describe({ holder, token }) {
+    const label = holder === null ? 'free' : `${holder} has lock ${token}`;
+    return { label, facts: [{ name: 'last number', value: String(token) }] };
+  },
+};

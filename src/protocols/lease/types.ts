@@ -1,0 +1,38 @@
+import type { Context, Role } from '#/sim';
+
+/** A fencing token: it increases with every grant of the lock. */
+export type Lock = { readonly number: number };
+
+export type Booking = Lock & { readonly guest: string; readonly by: string };
+
+export interface LeaseMessages {
+  ask: null;
+  lock: Lock;
+  release: Lock;
+  read: Lock;
+  table: Lock & { readonly isFree: boolean };
+  write: Lock & { readonly guest: string };
+  done: Lock;
+  refused: Lock;
+}
+
+/** What the storage validates: nothing, the tokens of writes, all tokens, or that the table is still free. */
+export const STORAGE_CHECKS = ['nothing', 'numbers of writes', 'all numbers', 'free table'] as const;
+
+export interface LeaseParams {
+  readonly leaseUs: number;
+  /** The time between a server's read and its write. */
+  readonly workUs: number;
+  /** Whether a server checks its lease before writing. */
+  readonly looks: boolean;
+  readonly checks: (typeof STORAGE_CHECKS)[number];
+}
+
+export interface LeaseDisk {
+  'lock number': number;
+  'highest lock number': number;
+  bookings: readonly Booking[];
+}
+
+export type LeaseContext = Context<LeaseMessages, LeaseParams, LeaseDisk>;
+export type LeaseRole<State> = Role<State, LeaseMessages, LeaseParams, LeaseDisk>;

@@ -1,0 +1,120 @@
+import { describe, expect, it } from 'vitest';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { validateScenario } from '#/course/validate';
+import { runToEnd } from '#/scenario/finished-run';
+import { loadProtocol } from '#/scenario/protocol';
+import { getResult } from '#/scenario/result';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { nodeId } from '#/sim';
+
+const module = await loadProtocol('news');
+const loadScenario = async (name: 'pizza-camera' | 'pizza-tracker') =>
+  schema.parse(await scenarioLoaders[name]()) as Scenario;
+const [camera, tracker] = [await loadScenario('pizza-camera'), await loadScenario('pizza-tracker')];
+
+const getResultText = (scenario: Scenario, knobs: Variant['knobs'] = {}) =>
+  getResult(scenario, module, { ...runToEnd(scenario, module, { knobs }), metrics: null })?.text;
+const getNumbers = (scenario: Scenario, knobs: Variant['knobs'] = {}) => {
+  const { view } = runToEnd(scenario, module, { knobs });
+  const summarizer = module.summarizers?.[scenario.summarizer ?? ''];
+  return summarizer?.summarize({ view, operations: [], load: null }).numbers ?? {};
+};
+
+it.each([camera, tracker])('$name is well formed', (scenario) => {
+  expect(validateScenario(scenario, module)).toEqual([]);
+});
+
+it('keeps result sentences complete and within 60 characters throughout a run', () => {
+  const sentences = [camera, tracker].flatMap((scenario) =>
+    Array.from({ length: 40 }, (_, i) => {
+      const stop = { atUs: Math.round((scenario.stop.atUs * (i + 1)) / 40) };
+      return (
+        getResultText({ ...scenario, stop }, scenario === camera ? { picture: 300 } : { answer: 47 }) ?? ''
+      );
+    }),
+  );
+  expect(sentences.filter((sentence) => sentence.length > 60 || /[{}]|undefined|NaN/.test(sentence))).toEqual(
+    [],
+  );
+});
+
+describe('a camera over the oven', () => {
+  it('shows the pizza in time only if the link has enough bandwidth', () => {
+    expect(getResultText(camera)).toBe('Sam saw the finished pizza 1 s late. It’s good.');
+    expect(getResultText(camera, { picture: 150 })).toBe('Sam saw the finished pizza 17 s late. It’s burnt.');
+    expect(getResultText(camera, { picture: 300, link: 250 })).toBe(
+      'Sam saw the finished pizza 17 s late. It’s burnt.',
+    );
+  });
+  it('has less delay with a shorter buffer', () => {
+    const getDelay = (buffer: number) => getNumbers(camera, { picture: 150, buffer }).late;
+    expect([getDelay(2), getDelay(5), getDelay(50)]).toEqual([3, 6, 17]);
+    const short = getNumbers(camera, { picture: 150, buffer: 2 });
+    expect(short).toMatchObject({ missing: 19, picture: 150, bandwidth: 125 });
+  });
+  it('shows a raw pizza on the tablet when it is already burnt', () => {
+    const stop = { atUs: 91_500_000 };
+    const getLabels = (picture: number) =>
+      runToEnd({ ...camera, stop }, module, { knobs: { picture } }).view.nodes.map(({ label }) => label);
+    expect(getLabels(150)).toEqual(['pizza burnt', 'pizza raw']);
+    // The pizza was seen in time and taken out.
+    expect(getLabels(120)).toEqual(['oven empty', 'oven empty']);
+  });
+  it('falls further behind with each picture exactly when the link is too slow', () => {
+    for (let picture = 50; picture <= 300; picture += 25) {
+      const { trace } = runToEnd(camera, module, { knobs: { picture } });
+      const delaysUs = trace.flatMap((entry) =>
+        entry.type === 'delivered' && entry.kind === 'picture'
+          ? [entry.at - (entry.body as { at: number }).at]
+          : [],
+      );
+      const isGrowing = delaysUs.every((us, i) => i === 0 || us > (delaysUs[i - 1] ?? 0));
+      expect({ picture, grows: isGrowing }).toEqual({ picture, grows: picture > 125 });
+    }
+  });
+});
+
+describe('a pizza tracker', () => {
+  it('bills 57 polls that return nothing new', () => {
+    expect(getResultText(tracker)).toBe('60 messages, 3 with news: $108 per million customers.');
+    expect(getNumbers(tracker)).toMatchObject({ messages: 60, news: 3, dollars: 108, late: 0.8 });
+  });
+  it('is faster and cheaper with push', () => {
+    expect(getNumbers(tracker, { learns: 'is told' })).toMatchObject({
+      messages: 3,
+      dollars: 5.4,
+      late: 0.1,
+    });
+    expect(getNumbers(tracker, { learns: 'both', 'ask-every': 30, answer: 2 }).dollars).toBe(5.76);
+    expect(getNumbers(tracker, { 'ask-every': 5, answer: 2 })).toMatchObject({ dollars: 2.16, late: 4.8 });
+    expect(getNumbers(tracker, { 'ask-every': 10 })).toMatchObject({ dollars: 10.8, late: 9.7 });
+  });
+  const dropThirdMessage = (kind: string, from: string, to: string, knobs: Variant['knobs']) => {
+    const message = { from: nodeId(from), to: nodeId(to), kind, nth: 3 };
+    const script: Variant['script'] = [
+      { when: { type: 'sent', kind, message: 3 }, command: { verb: 'drop', message } },
+    ];
+    const run = runToEnd(tracker, module, { knobs, script });
+    const isOnTime = module.properties['news is shown within 5 s']?.holds(run.view, run.operations);
+    return { text: getResult(tracker, module, { ...run, metrics: null })?.text, isOnTime };
+  };
+  it('bills a lost message', () => {
+    const { text: getResultText } = dropThirdMessage('change', 'tracker', 'phone', {
+      learns: 'both',
+      'ask-every': 5,
+      answer: 2,
+    });
+    // Twelve answers of 2 kB, and three changes of 20 kB.
+    expect(getResultText).toBe('15 messages, 3 with news: $7.56 per million customers.');
+  });
+  const neverDelivered = { text: 'The courier says “at the door”. Nora doesn’t know.', isOnTime: false };
+  it('recovers from a lost push only if it also polls', () => {
+    const runWithMode = (mode: string) =>
+      dropThirdMessage('change', 'tracker', 'phone', { learns: mode, 'ask-every': 5 });
+    expect(runWithMode('is told')).toEqual(neverDelivered);
+    expect(runWithMode('both')).toMatchObject({ text: expect.stringContaining('$'), isOnTime: true });
+  });
+  it('counts an undelivered update as late', () => {
+    expect(dropThirdMessage('report', 'courier', 'tracker', {})).toEqual(neverDelivered);
+  });
+});

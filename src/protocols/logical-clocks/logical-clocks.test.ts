@@ -1,0 +1,101 @@
+import { describe, expect, it } from 'vitest';
+import pizzaLogs from '#/catalogue/logical-clocks/scenarios/pizza-logs';
+import { validateScenario } from '#/course/validate';
+import { runToEnd } from '#/scenario/finished-run';
+import { loadProtocol } from '#/scenario/protocol';
+import { getResult } from '#/scenario/result';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { nodeId } from '#/sim';
+
+const module = await loadProtocol('relay');
+const logs = schema.parse(pizzaLogs) as Scenario;
+
+const runScenario = (knobs: Variant['knobs'] = {}, variant: Variant = {}) => {
+  const run = runToEnd(logs, module, { ...variant, knobs });
+  const merged = module.mergeLogs?.(run.view);
+  return {
+    log: merged?.lines.map(({ text, isBeforeCause }) => `${isBeforeCause ? '! ' : ''}${text}`),
+    numbers: merged?.lines.map(({ timestamps }) => timestamps[1]).join(' '),
+    text: getResult(logs, module, { ...run, metrics: null })?.text,
+  };
+};
+
+it('is well formed', () => {
+  expect(validateScenario(logs, module)).toEqual([]);
+});
+
+describe('the merged log', () => {
+  it('sorted by wall clock, puts effects first if a clock is off by more than the latency', () => {
+    expect(runScenario()).toEqual({
+      log: [
+        ...['! pizza 1 paid', 'pizza 1 ordered', 'pizza 1 in the oven'],
+        ...['! pizza 2 paid', 'pizza 2 ordered', 'pizza 2 in the oven', 'door opened'],
+      ],
+      numbers: '2 1 3 3 2 4 1',
+      text: 'The log says: pizza 1 paid, then pizza 1 ordered.',
+    });
+    expect(runScenario({ 'payment-clock': 200 }).text).toBe(
+      'The log says: pizza 1 in the oven, then pizza 1 paid.',
+    );
+    expect(runScenario({ 'payment-clock': -40 }).text).toBe('Every line stands below its cause.');
+  });
+
+  it('sorted by Lamport number, puts causes first and orders concurrent lines arbitrarily', () => {
+    expect(runScenario({ sort: 'number' })).toEqual({
+      log: [
+        ...['pizza 1 ordered', 'door opened', 'pizza 2 ordered', 'pizza 1 paid'],
+        ...['pizza 2 paid', 'pizza 1 in the oven', 'pizza 2 in the oven'],
+      ],
+      numbers: '1 1 2 2 3 3 4',
+      text: 'Every line stands below its cause.',
+    });
+  });
+
+  it('advances the door’s Lamport clock on a message from the kitchen', () => {
+    const command = { verb: 'invoke', node: nodeId('kitchen'), op: { f: 'tell', value: 'door' } } as const;
+    const result = runScenario({ sort: 'number' }, { script: [{ at: 1_300_000, command }] });
+    expect(result.numbers).toBe('1 2 2 3 3 4 5');
+  });
+});
+
+describe('a backup as of 1,000 ms, sorted by timestamp', () => {
+  const takeBackup = (timestamps: string, clock = -200) => {
+    const params = { sort: 'timestamp', timestamps, backupUs: 1_000_000 };
+    const shop = { ...logs, summarizer: 'backup' };
+    const run = runToEnd(shop, module, { knobs: { 'payment-clock': clock }, params });
+    const { lines = [], cut } = module.mergeLogs?.(run.view) ?? {};
+    return {
+      saved: lines.slice(0, cut?.after).map(({ text, timestamps }) => `${text}, ${timestamps[1]}`),
+      text: getResult(shop, module, { ...run, metrics: null })?.text,
+    };
+  };
+  it('contains a payment without its order if a wall clock is slow', () => {
+    expect(takeBackup('clock')).toEqual({
+      saved: [
+        'pizza 1 paid, 440 ms',
+        'pizza 1 ordered, 600 ms',
+        'pizza 1 in the oven, 680 ms',
+        'pizza 2 paid, 940 ms',
+      ],
+      text: 'In the backup, pizza 2 is paid, but not ordered.',
+    });
+  });
+  it('contains the cause of every effect with hybrid timestamps', () => {
+    expect(takeBackup('hybrid')).toEqual({
+      saved: ['pizza 1 ordered, 600 ms', 'pizza 1 paid, 600 ms + 1', 'pizza 1 in the oven, 680 ms'],
+      text: 'The backup makes sense.',
+    });
+  });
+  it('omits lines whose timestamps a fast clock has pushed past the cutoff', () => {
+    expect(takeBackup('hybrid', 400).saved).toEqual(['pizza 1 ordered, 600 ms']);
+  });
+});
+
+it('logs a duplicated job only once', () => {
+  const command = {
+    verb: 'duplicate',
+    message: { from: nodeId('shop'), to: nodeId('payment'), kind: 'job', nth: 1 },
+  } as const;
+  const duplicated: Variant = { script: [{ when: { type: 'sent', kind: 'job' }, afterUs: 1000, command }] };
+  expect(runScenario({}, duplicated).log).toEqual(runScenario().log);
+});

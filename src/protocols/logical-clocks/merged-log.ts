@@ -1,0 +1,64 @@
+/** Merges the logs of all servers into one sorted list. */
+
+import type { NodeId, View } from '#/sim';
+import type { MergedLog } from '../module';
+import { diskOf, nodesOf, paramsOf } from '../selectors';
+import { formatClock } from '../time/timestamp';
+import { isBefore, ZERO_TIME } from './timestamps';
+import { type ClockDisk, type ClockParams, formatLine, isCause, type LogLine, type SortKey } from './types';
+
+export interface MergedLine extends LogLine {
+  readonly node: NodeId;
+  /** Always false if there is no backup. */
+  readonly isInBackup: boolean;
+  /** This line's cause, if it is sorted below this line or, with a backup, is missing from the backup. */
+  readonly misplacedCause: LogLine | null;
+}
+
+const compare = (sortKey: SortKey, a: LogLine, b: LogLine): number =>
+  sortKey === 'timestamp' ? Number(isBefore(b, a)) - Number(isBefore(a, b)) : a[sortKey] - b[sortKey];
+
+/** Ties are broken by the order of the servers in the scenario. */
+export function mergeLines(view: View): readonly MergedLine[] {
+  const { sort, backupUs } = paramsOf<ClockParams>(view);
+  const lines = nodesOf(view, 'server')
+    .flatMap((node) => (diskOf<ClockDisk>(node).log ?? []).map((line) => ({ ...line, node: node.id })))
+    .sort((a, b) => compare(sort, a, b))
+    .map((line) => ({ ...line, isInBackup: backupUs > 0 && (line.time ?? ZERO_TIME).l <= backupUs }));
+  return lines.map((line, i) => {
+    const candidates = lines
+      .slice(i + 1)
+      .filter(({ isInBackup }) => backupUs === 0 || isInBackup !== line.isInBackup);
+    return { ...line, misplacedCause: candidates.find((other) => isCause(other, line)) ?? null };
+  });
+}
+
+const COLUMNS: Readonly<Record<SortKey, readonly [string, string]>> = {
+  clock: ['Clock', 'No.'],
+  number: ['Clock', 'No.'],
+  timestamp: ['Clock', 'Timestamp'],
+};
+
+export function createMergedLog(view: View): MergedLog {
+  const { sort, backupUs } = paramsOf<ClockParams>(view);
+  const lines = mergeLines(view);
+  return {
+    columns: COLUMNS[sort],
+    sortColumn: sort === 'clock' ? 0 : 1,
+    lines: lines.map((line) => ({
+      node: line.node,
+      timestamps: [
+        `${Math.round(line.clock / 1000)} ms`,
+        sort === 'timestamp' ? formatClock(line.time ?? ZERO_TIME) : String(line.number),
+      ],
+      text: formatLine(line),
+      isBeforeCause: line.misplacedCause !== null,
+    })),
+    ...(backupUs > 0 && {
+      cut: {
+        after: lines.filter(({ isInBackup }) => isInBackup).length,
+        text: `Backup as of ${formatClock({ l: backupUs, c: 0 })}`,
+      },
+    }),
+  };
+}

@@ -1,0 +1,74 @@
+/** The log lines, messages and parameters of the logical clocks protocol. */
+
+import type { Context, HybridTimestamp, Micros, NodeId } from '#/sim';
+
+/** A piece of work that servers pass along. */
+export interface Job {
+  /** The ID of the operation that started the job. Names need not be unique. */
+  readonly call: string;
+  /** The display name, such as "pizza 1". */
+  readonly job: string;
+  /** The position in the job's causal chain, from 0. */
+  readonly step: number;
+}
+
+export interface LogLine extends Job {
+  /** The logged text, such as "ordered". */
+  readonly says: string;
+  /** The server's wall clock time. */
+  readonly clock: Micros;
+  /** The Lamport number. */
+  readonly number: number;
+  /** The wall clock or hybrid timestamp, if timestamps are enabled. */
+  readonly time?: HybridTimestamp;
+}
+
+export const isCause = (line: Job, effect: Job): boolean =>
+  line.call === effect.call && line.step === effect.step - 1;
+
+export const formatLine = ({ job, says }: Pick<LogLine, 'job' | 'says'>): string => `${job} ${says}`;
+
+/** A server's configuration, which scenarios put on its disk. */
+interface Task {
+  /** The text to log for each job. */
+  readonly says: string;
+  /** The server that does the next step, if any. */
+  readonly next?: NodeId;
+}
+
+export interface Timestamped {
+  /** The latest known timestamp. Omitted if timestamps are disabled. */
+  time?: HybridTimestamp;
+}
+
+/** A server's clocks. Copied into every message and log line. */
+export interface ServerState extends Timestamped {
+  /** The Lamport clock: the largest number written or received. */
+  number: number;
+}
+
+export interface ClockMessages {
+  job: Job & ServerState;
+  /** Carries only the sender's clocks. */
+  tell: ServerState;
+}
+
+export const SORT_KEYS = ['clock', 'number', 'timestamp'] as const;
+export type SortKey = (typeof SORT_KEYS)[number];
+
+/** `none`: Lamport numbers only. `clock`: the local wall clock. `hybrid`: a hybrid logical clock. */
+export const TIMESTAMP_MODES = ['none', 'clock', 'hybrid'] as const;
+
+export interface ClockParams {
+  readonly sort: SortKey;
+  readonly timestamps: (typeof TIMESTAMP_MODES)[number];
+  /** The timestamp up to which a backup includes lines, or 0 for no backup. */
+  readonly backupUs: Micros;
+}
+
+export interface ClockDisk {
+  task: Task;
+  log: readonly LogLine[];
+}
+
+export type ClockContext = Context<ClockMessages, ClockParams, ClockDisk>;

@@ -1,0 +1,86 @@
+import { describe, expect, it } from 'vitest';
+import { loadMutantScenario } from '#/catalogue/mutant-scenario';
+import data from '#/catalogue/or-set/scenarios/two-phones';
+import { validateScenario } from '#/course/validate';
+import { exploreScenario } from '#/scenario/explore';
+import { runToEnd } from '#/scenario/finished-run';
+import { fuzzScenario } from '#/scenario/fuzz';
+import { getScenarioChecks } from '#/scenario/properties';
+import { loadProtocol } from '#/scenario/protocol';
+import { getResult } from '#/scenario/result';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { MUTANTS } from './mutants';
+
+const phones = schema.parse(data) as Scenario;
+const module = await loadProtocol('shared-list');
+const properties = getScenarioChecks(phones, module);
+
+const getSummary = (knobs: Variant['knobs'] = {}, overrides: Variant = {}) => {
+  const run = runToEnd(phones, module, { ...overrides, knobs });
+  return getResult(phones, module, { ...run, metrics: null })?.text;
+};
+
+it('is well formed', () => {
+  expect(validateScenario(phones, module)).toEqual([]);
+});
+
+describe('two offline edits', () => {
+  it('are both preserved by the observed-remove set', () => {
+    expect(getSummary()).toBe('Both lists say ham. That is right.');
+    expect(getSummary({ sam: 0.6 })).toBe(getSummary());
+  });
+  it('are lost or undone under the other rules', () => {
+    expect(getSummary({ merge: 'last writer wins' })).toBe(
+      'Both lists say cheese and ham. But Kim deleted the cheese.',
+    );
+    expect(getSummary({ merge: 'last writer wins', sam: 0.6 })).toBe('Both lists are empty. Missing: ham.');
+    expect(getSummary({ merge: 'last writer wins', offline: 0 })).toBe(getSummary());
+    expect(getSummary({ merge: 'grow-only set', offline: 0 })).toBe(
+      getSummary({ merge: 'last writer wins' }),
+    );
+  });
+  it('remove only the additions they have observed', () => {
+    const command = { verb: 'invoke', node: 'sam', op: { f: 'add', value: 'cheese' } };
+    const summaryAfterAddAt = (at: number) => getSummary({}, { script: [{ at, command }] } as never);
+    expect(summaryAfterAddAt(800_000)).toBe('Both lists say cheese and ham. That is right.');
+    expect(summaryAfterAddAt(200_000)).toBe('Both lists say ham. That is right.');
+  });
+});
+
+describe('model checking', () => {
+  it('finds no violation for two replicas with a duplicate and a crash', () => {
+    expect(exploreScenario(phones, module, { properties })).toMatchObject({ complete: true, violations: {} });
+  });
+  it('finds no violation for three replicas', () => {
+    const rules = phones.links[0]?.rules;
+    const ann = { id: 'ann', role: 'replica', x: 50, y: 80 };
+    const threePhones = schema.parse({
+      ...data,
+      nodes: [...data.nodes, ann],
+      links: [...data.links, ...['kim', 'sam'].map((id) => ({ between: [id, 'ann'], rules }))],
+      durable: { ...data.durable, ann: data.durable.kim },
+    }) as Scenario;
+    const bounds = { maxDuplicated: 0, maxCrashes: 0 };
+    const result = exploreScenario(threePhones, module, { properties, bounds });
+    expect(result).toMatchObject({ complete: true, violations: {} });
+  });
+});
+
+describe('mutants', () => {
+  it.each(Object.entries(MUTANTS))('%s is caught by fuzzing', async (mutant, { breaks }) => {
+    const { scenario, variant } = (await loadMutantScenario(module, mutant)) ?? {
+      scenario: phones,
+      variant: {},
+    };
+    const search = fuzzScenario(scenario, module, {
+      mutant,
+      variant,
+      schedules: 200,
+      extraEvents: 0,
+      maxShrinkRuns: 100,
+    });
+    let next = search.next();
+    while (!next.done) next = search.next();
+    expect(next.value.counterexample?.property).toBe(breaks);
+  });
+});

@@ -1,0 +1,110 @@
+/**
+ * Detects consistency anomalies in a chat from its operation history alone. Posts are identified by their
+ * text, which must be unique.
+ */
+
+import type { OperationRecord } from '#/sim';
+import type { Property } from '../module';
+
+type Operations = readonly OperationRecord[];
+
+/** A completed read, with the texts of the posts it returned, in order. */
+interface Read {
+  readonly operation: OperationRecord;
+  readonly posts: readonly string[];
+}
+
+const getPostText = ({ value }: OperationRecord): string => String(value);
+const getWrites = (operations: Operations): Operations => operations.filter(({ f }) => f === 'append');
+
+function getReads(operations: Operations): readonly Read[] {
+  const texts = getWrites(operations).map(getPostText);
+  return operations.flatMap((call) => {
+    if (call.f !== 'get' || call.seen?.as !== 'value') return [];
+    const chat = String(call.seen.value ?? '');
+    const visibleTexts = texts.filter((text) => chat.includes(text));
+    return [{ operation: call, posts: visibleTexts.sort((a, b) => chat.indexOf(a) - chat.indexOf(b)) }];
+  });
+}
+
+const endedBefore = (a: OperationRecord, b: OperationRecord): boolean =>
+  a.outcome === 'ok' && a.completedEntry !== null && a.completedEntry < b.invokedEntry;
+
+/** Finds a read that misses a post that was written or read before it started. */
+export function findStaleRead(
+  operations: Operations,
+): { readonly reader: string; readonly missing: string } | null {
+  const reads = getReads(operations);
+  for (const { operation, posts } of reads) {
+    const requiredTexts = [
+      ...getWrites(operations).flatMap((post) => (endedBefore(post, operation) ? [getPostText(post)] : [])),
+      ...reads.flatMap((other) => (endedBefore(other.operation, operation) ? other.posts : [])),
+    ];
+    const missing = requiredTexts.find((text) => !posts.includes(text));
+    if (missing !== undefined) return { reader: operation.node, missing };
+  }
+  return null;
+}
+
+/** Finds two reads that have different posts at the same position. */
+export function findOrderConflict(
+  operations: Operations,
+): { readonly readers: readonly [string, string]; readonly posts: readonly [string, string] } | null {
+  const reads = getReads(operations);
+  for (const [i, a] of reads.entries()) {
+    for (const b of reads.slice(i + 1)) {
+      const position = a.posts.findIndex(
+        (text, index) => b.posts[index] !== undefined && b.posts[index] !== text,
+      );
+      if (position < 0) continue;
+      const posts = [a.posts[position] as string, b.posts[position] as string] as const;
+      return { readers: [a.operation.node, b.operation.node], posts };
+    }
+  }
+  return null;
+}
+
+/** Finds a read in which a post is not preceded by everything its author had read or written. */
+export function findMissingCause(
+  operations: Operations,
+): { readonly reader: string; readonly answer: string; readonly missing: string } | null {
+  const reads = getReads(operations);
+  for (const post of getWrites(operations)) {
+    const answer = getPostText(post);
+    const dependencies = [
+      ...reads.flatMap(({ operation, posts }) =>
+        operation.process === post.process && endedBefore(operation, post) ? posts : [],
+      ),
+      ...getWrites(operations).flatMap((earlierWrite) =>
+        earlierWrite.process === post.process && endedBefore(earlierWrite, post)
+          ? [getPostText(earlierWrite)]
+          : [],
+      ),
+    ];
+    for (const { operation, posts } of reads) {
+      if (!posts.includes(answer)) continue;
+      const precedingPosts = posts.slice(0, posts.indexOf(answer));
+      const missing = dependencies.find((text) => !precedingPosts.includes(text));
+      if (missing !== undefined) return { reader: operation.node, answer, missing };
+    }
+  }
+  return null;
+}
+
+const forbidAnomaly = (description: string, findAnomaly: (operations: Operations) => unknown): Property => ({
+  description,
+  holds: (_view, operations) => findAnomaly(operations) === null,
+  isMonotonic: true,
+});
+
+export const chatProperties: Readonly<Record<string, Property>> = {
+  'nobody sees an old chat': forbidAnomaly(
+    'People who look see every post that was sent before.',
+    findStaleRead,
+  ),
+  'all see one order': forbidAnomaly('All who look see the posts in the same order.', findOrderConflict),
+  'no answer comes alone': forbidAnomaly(
+    'Nobody sees an answer without the post that it answers.',
+    findMissingCause,
+  ),
+};

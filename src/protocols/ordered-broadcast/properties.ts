@@ -1,0 +1,33 @@
+/** Ordering properties over the posts that each screen has delivered. */
+
+import type { View } from '#/sim';
+import type { Property } from '../module';
+import { nodesOf } from '../selectors';
+import { getNodePosts, hasAllDependencies, isSamePost, type Post } from './types';
+
+const getScreens = (view: View): readonly (readonly Post[])[] => nodesOf(view, 'screen').map(getNodePosts);
+
+/** Returns whether one list is a prefix of the other. */
+const isPrefixConsistent = (a: readonly Post[], b: readonly Post[]): boolean =>
+  a.every((post, i) => b[i] === undefined || isSamePost(post, b[i]));
+
+/**
+ * A post follows everything its author had seen, and its operation completes on local delivery. So this
+ * property holds exactly when the run is sequentially consistent.
+ */
+export const totalOrder: Property = {
+  description: 'All screens show the posts in the same order, though some may be late.',
+  holds(view) {
+    const screens = getScreens(view);
+    return screens.every((a, i) => screens.slice(i + 1).every((b) => isPrefixConsistent(a, b)));
+  },
+};
+
+/** Returns the first post that was delivered before one of its dependencies. */
+export const findCausalViolation = (posts: readonly Post[]): Post | undefined =>
+  posts.find((post, i) => !hasAllDependencies(post, posts.slice(0, i)));
+
+export const causalOrder: Property = {
+  description: 'No screen shows a reply before the post it replies to.',
+  holds: (view) => getScreens(view).every((posts) => findCausalViolation(posts) === undefined),
+};

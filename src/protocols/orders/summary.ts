@@ -1,0 +1,162 @@
+/** Result sentences for the pizza scenarios. */
+
+import type { View } from '#/sim';
+import { nodesOf, paramsOf, statesOf, totalOf } from '../selectors';
+import type { Summarizer } from '../summarizer';
+import type { AppState } from './app';
+import type { KitchenState } from './kitchen';
+import type { OrdersParams } from './params';
+import type { RouterState } from './router';
+import { type AppOrder, createIsBaked, getLedger, getOrders, getTotals, type Totals } from './totals';
+
+function classifyTotals({ orders, extra, none, isInProgress }: Totals): string {
+  if (orders === 0 && extra === 0) return 'nothing ordered';
+  if (isInProgress) return extra > 0 ? 'too many so far' : 'under way';
+  if (none > 0) return extra > 0 ? 'too many and too few' : 'too few';
+  return extra > 0 ? 'too many' : 'one each';
+}
+
+const TOTALS_TEXT = '{orders|order|orders}, {pizzas|pizza|pizzas}';
+
+/** Reports whether each customer got exactly one pizza. */
+export const pizzasSummarizer: Summarizer = {
+  outcomes: {
+    'nothing ordered': { text: 'Nobody has ordered yet.', tone: 'plain' },
+    'under way': { text: `${TOTALS_TEXT} so far.`, tone: 'waiting' },
+    'too many so far': { text: `${TOTALS_TEXT} so far. Nobody ordered {extra} of them.`, tone: 'bad' },
+    'one each': { text: `${TOTALS_TEXT}. Every customer got one.`, tone: 'good' },
+    'too many': { text: `${TOTALS_TEXT}. Nobody ordered {extra} of them.`, tone: 'bad' },
+    'too few': { text: `${TOTALS_TEXT}. {none|customer|customers} got none.`, tone: 'bad' },
+    'too many and too few': { text: `${TOTALS_TEXT}, but {none|customer|customers} got none.`, tone: 'bad' },
+  },
+  summarize({ view }) {
+    const { isInProgress, ...numbers } = getTotals(view);
+    return { outcome: classifyTotals({ isInProgress, ...numbers }), numbers };
+  },
+};
+
+const hasTimedOut = ({ status }: AppOrder): boolean => status === 'silence' || status === 'late confirmation';
+const getFirstApp = (view: View): string => nodesOf(view, 'app')[0]?.id ?? 'app';
+const isKitchenDown = (view: View): boolean =>
+  nodesOf(view, 'kitchen').every(({ status }) => status === 'crashed');
+
+/** Counts the orders that timed out even though they were baked. */
+export const countFalseAlarms = (view: View): number =>
+  getOrders(view).filter(hasTimedOut).filter(createIsBaked(view)).length;
+
+/** Checks the timeouts that the first app set for orders to a crashed kitchen. */
+export function detectsCrashWithin(view: View, limitUs: number): boolean {
+  const isBaked = createIsBaked(view);
+  const unfulfilled = getOrders(view).filter((order) => order.from === getFirstApp(view) && !isBaked(order));
+  return !isKitchenDown(view) || unfulfilled.every(({ timeoutUs }) => timeoutUs <= limitUs);
+}
+
+/** Reports false alarms, and how quickly the first app detected the crash. */
+export const alarmsSummarizer: Summarizer = {
+  outcomes: {
+    'no alarm': { text: '{orders|order|orders}, and no alarm.', tone: 'good' },
+    'false alarms': { text: '{alarms|false alarm|false alarms} so far. Nothing is broken.', tone: 'bad' },
+    'crash not noticed': { text: 'The kitchen is down. The {who} hasn’t noticed.', tone: 'apart' },
+    'crash noticed': {
+      text: 'No false alarm. The {who} noticed the crash after {noticed} ms.',
+      tone: 'good',
+    },
+    'crash noticed, false alarms': {
+      text: '{alarms|false alarm|false alarms}. The {who} noticed the crash after {noticed} ms.',
+      tone: 'bad',
+    },
+  },
+  summarize({ view }) {
+    const firstApp = getFirstApp(view);
+    const orders = getOrders(view);
+    const isBaked = createIsBaked(view);
+    const firstDetection = orders.find(
+      (order) => order.from === firstApp && hasTimedOut(order) && !isBaked(order),
+    );
+    const numbers = {
+      who: firstApp,
+      orders: orders.length,
+      alarms: countFalseAlarms(view),
+      noticed: Math.round((firstDetection?.timeoutUs ?? 0) / 1000),
+    };
+    if (!isKitchenDown(view)) return { outcome: numbers.alarms > 0 ? 'false alarms' : 'no alarm', numbers };
+    if (!firstDetection) return { outcome: 'crash not noticed', numbers };
+    return { outcome: numbers.alarms > 0 ? 'crash noticed, false alarms' : 'crash noticed', numbers };
+  },
+};
+
+/** Reports how many orders went to the kitchen's old address, and for how long after the move. */
+export const moveSummarizer: Summarizer = {
+  outcomes: {
+    'not moved': { text: '{pizzas|pizza|pizzas} so far. The kitchen is where it was.', tone: 'plain' },
+    'moved, none wrong': { text: 'The kitchen has moved. No order went wrong.', tone: 'good' },
+    'wrong address': {
+      text: '{wrong|order|orders} went to the hairdresser, the last after {last} s.',
+      tone: 'bad',
+    },
+  },
+  summarize({ view }) {
+    const kitchens = statesOf<KitchenState>(view, 'kitchen');
+    const misdirectedCount = kitchens.reduce((sum, kitchen) => sum + kitchen.misdirected, 0);
+    const lastUs = Math.max(0, ...kitchens.map(({ lastMisdirectedUs }) => lastMisdirectedUs));
+    const lookupCount = totalOf<AppState>(view, 'app', ({ address }) => address.lookupCount);
+    const { pizzas } = getTotals(view);
+    const numbers = {
+      pizzas,
+      wrong: misdirectedCount,
+      last: Math.floor(lastUs / 1_000_000),
+      lookUps: lookupCount,
+    };
+    if (misdirectedCount > 0) return { outcome: 'wrong address', numbers };
+    const hasMoved = kitchens.some(({ movedAtUs }) => movedAtUs !== null);
+    return { outcome: hasMoved ? 'moved, none wrong' : 'not moved', numbers };
+  },
+};
+
+/** Reports the orders whose address the kitchen could not read because of the rename. */
+export const renameSummarizer: Summarizer = {
+  outcomes: {
+    'nothing ordered': { text: 'Nobody has ordered yet.', tone: 'plain' },
+    'all with an address': { text: '{pizzas|pizza|pizzas}, each with an address.', tone: 'good' },
+    'no address': { text: '{lost|pizza|pizzas} had no address, and nobody saw an error.', tone: 'bad' },
+  },
+  summarize({ view }) {
+    const baked = getLedger(view);
+    const unfulfilled = baked.filter(({ to }) => to === null).length;
+    const dualReadSeconds = paramsOf<OrdersParams>(view).readsBothUs / 1_000_000;
+    const numbers = { pizzas: baked.length, lost: unfulfilled, both: dualReadSeconds };
+    if (baked.length === 0) return { outcome: 'nothing ordered', numbers };
+    return { outcome: unfulfilled > 0 ? 'no address' : 'all with an address', numbers };
+  },
+};
+
+/** Reports what the attacker, who is the learner, gained: extra pizzas or a card number. */
+export const attackSummarizer: Summarizer = {
+  outcomes: {
+    'nothing ordered': { text: 'Nora hasn’t ordered yet.', tone: 'plain' },
+    'on its way': { text: 'Nora’s order goes through your router.', tone: 'waiting' },
+    'as ordered': { text: 'Sam baked what Nora ordered. You got nothing.', tone: 'good' },
+    'card read': { text: 'Nora gets her pizza. You have her card number.', tone: 'bad' },
+    changed: { text: 'Nora ordered {ordered|pizza|pizzas}. Sam baked {pizzas}.', tone: 'bad' },
+    'changed, card read': {
+      text: 'Sam baked {pizzas} pizzas, not {ordered}. You have Nora’s card.',
+      tone: 'bad',
+    },
+    stopped: { text: 'You got nothing. Nora waits for {missing|pizza|pizzas}.', tone: 'plain' },
+  },
+  summarize({ view }) {
+    const { isInProgress, ...totals } = getTotals(view);
+    const hasCard = statesOf<RouterState>(view, 'router').some(({ knowsCard }) => knowsCard);
+    const numbers = {
+      ...totals,
+      missing: totals.ordered - totals.pizzas + totals.extra,
+      cards: hasCard ? 1 : 0,
+      protections: ['encrypts', 'seals', 'checksCertificate'].filter((name) => view.params[name]).length,
+    };
+    if (totals.extra > 0) return { outcome: hasCard ? 'changed, card read' : 'changed', numbers };
+    if (totals.orders === 0) return { outcome: 'nothing ordered', numbers };
+    if (isInProgress) return { outcome: 'on its way', numbers };
+    if (hasCard) return { outcome: 'card read', numbers };
+    return { outcome: numbers.missing > 0 ? 'stopped' : 'as ordered', numbers };
+  },
+};

@@ -1,0 +1,90 @@
+/** The orders, messages and durable data of the orders protocol. */
+
+import type { Context, NodeId, Role } from '#/sim';
+import type { OrdersParams } from './params';
+
+/** Identifies an order: the app that placed it, and its number there. */
+export type OrderId = { readonly from: NodeId; readonly n: number };
+
+/** The name of the field that holds the delivery address, before and after the rename. */
+export type AddressField = 'address' | 'deliverTo';
+
+/** The field names that the kitchen understands. */
+export type ReadableFields = Readonly<Record<AddressField, boolean>>;
+
+/** An order sent directly to the kitchen. */
+export type PlainOrder = OrderId & { readonly amount: number } & Readonly<
+    Partial<Record<AddressField, string>>
+  >;
+
+/** An order sent through the router, as text that may be encrypted and authenticated. `n` is also the nonce. */
+export type SecureOrder = OrderId & {
+  readonly bytes: readonly number[];
+  readonly isHidden: boolean;
+  /** The message authentication code. */
+  readonly seal: number | null;
+};
+
+/** The first handshake message. `key` is the sender's public key. */
+export type Hello = OrderId & { readonly key: number };
+export type Certificate = Hello & { readonly signature: number };
+
+/** An order that the kitchen has fulfilled. */
+export type LedgerEntry = OrderId & {
+  readonly amount: number;
+  /** The delivery address. Null if the kitchen could not read it; omitted if orders carry none. */
+  readonly to?: string | null;
+};
+
+/** An order's status at the app. A `late confirmation` arrived after the app gave up. */
+export type OrderStatus =
+  | 'nothing yet'
+  | 'confirmation'
+  | 'silence'
+  | 'late confirmation'
+  | 'wrong address'
+  | 'false certificate';
+
+/** An order as the app tracks it. */
+export interface PlacedOrder {
+  readonly n: number;
+  /** Pizzas, or dollars in the payments protocol. */
+  readonly amount: number;
+  readonly attempts: number;
+  readonly status: OrderStatus;
+  /** The timeout of the latest attempt. */
+  readonly timeoutUs: number;
+  /** The send time on the app's monotonic clock. 0 unless the timeout is adaptive. */
+  readonly sentAtUs: number;
+  /** The operation to complete, or null for a generated order. */
+  readonly op: string | null;
+}
+
+export interface OrdersMessages {
+  order: PlainOrder | SecureOrder;
+  confirmation: OrderId;
+  'wrong address': OrderId;
+  /** An address lookup and its reply. */
+  where: null;
+  here: { readonly place: NodeId | null };
+  hello: Hello;
+  certificate: Certificate;
+}
+
+export interface OrdersDisk {
+  ledger: readonly LedgerEntry[];
+  /** Idempotency keys that were saved separately from the ledger. */
+  numbers: readonly OrderId[];
+  place: NodeId | null;
+  field: AddressField;
+  reads: ReadableFields;
+  'moved at': number;
+}
+
+export type OrdersContext = Context<OrdersMessages, OrdersParams, OrdersDisk>;
+export type OrdersRole<State> = Role<State, OrdersMessages, OrdersParams, OrdersDisk>;
+
+/** Example: "phone 1". */
+export const formatOrderId = ({ from, n }: OrderId): string => `${from} ${n}`;
+
+export const isSameOrder = (a: OrderId, b: OrderId): boolean => a.n === b.n && a.from === b.from;

@@ -1,0 +1,40 @@
+/** The messages, parameters and persistent state of single-decree Paxos. `n` is always a ballot number. */
+
+import type { Context, Role } from '#/sim';
+
+export type Proposal = { readonly n: number; readonly value: string };
+
+export interface PaxosMessages {
+  prepare: { readonly n: number };
+  promise: { readonly n: number; readonly last: Proposal | null };
+  accept: Proposal;
+  accepted: { readonly n: number };
+  refusal: { readonly n: number; readonly promised: number };
+}
+
+export interface PaxosParams {
+  /** The duration of an acceptor's disk write. */
+  readonly saveUs: number;
+  /** A proposer's timeout for one ballot. */
+  readonly patienceUs: number;
+  /** The maximum random backoff after a rejection. */
+  readonly waitUs: number;
+  /** Whether acceptors send rejections, which are an optimization. */
+  readonly refuses: boolean;
+  /** Whether acceptors send `accepted`, so that proposers learn the chosen value. */
+  readonly reports: boolean;
+  /** Bounds the ballot number for model checking; 0 is unbounded. */
+  readonly maxNumber: number;
+  readonly mutant: string;
+}
+
+export interface PaxosDisk {
+  /** Every proposal that an acceptor has accepted. It reports only the last; the property checks read all. */
+  accepted: readonly Proposal[];
+  promised: number;
+  /** A proposer's latest ballot. */
+  number: number;
+}
+
+export type PaxosContext = Context<PaxosMessages, PaxosParams, PaxosDisk>;
+export type PaxosRole<State> = Role<State, PaxosMessages, PaxosParams, PaxosDisk>;

@@ -1,0 +1,63 @@
+/** The causal past of a counterexample must be a valid untimed execution that violates the same property. */
+
+import { expect, it } from 'vitest';
+import { loadMutantScenario } from '#/catalogue/mutant-scenario';
+import { buildConfig } from '#/scenario/build-config';
+import { type Counterexample, fuzzScenario } from '#/scenario/fuzz';
+import { openRun } from '#/scenario/link/open';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Choice, type Entry, Recording, UntimedSimulation } from '#/sim';
+import { raft } from './index';
+import type { MutantName } from './mutant-names';
+import { mutants } from './mutants';
+
+const module = await loadProtocol('raft');
+
+const NO_FAULTS = { maxLost: 0, maxDuplicated: 0, maxCrashes: 0 };
+
+/** Converts an event to a model-checker choice, or null if it has no equivalent. */
+function toChoice(entries: readonly Entry[]): Choice | null {
+  const chose = entries.flatMap((e) => (e.type === 'chose' ? [e.value] : []));
+  const first = entries.find((e) => ['delivered', 'timer fired', 'invoked'].includes(e.type));
+  if (first?.type === 'delivered') {
+    const { copy, from, kind, nth, to } = first;
+    return { do: 'deliver', message: { copy, from, kind, nth, to }, chose };
+  }
+  if (first?.type === 'timer fired')
+    return { do: 'fire', node: first.node as never, timer: first.name, chose };
+  return first?.type === 'invoked' ? { do: 'invoke', node: first.node as never, chose } : null;
+}
+
+async function findCounterexample(mutant: MutantName) {
+  const instance = await loadMutantScenario(module, mutant);
+  if (!instance) throw new Error(`${mutant} has no fuzz scenario`);
+  const { scenario, variant } = instance;
+  const search = fuzzScenario(scenario, module, { mutant, variant, schedules: 300, extraEvents: 5_000 });
+  let next = search.next();
+  while (!next.done) next = search.next();
+  return { scenario, found: next.value.counterexample as Counterexample };
+}
+
+it.each<MutantName>([
+  'votes-for-any-log',
+  'does-not-step-down',
+  'counts-reachable',
+  'counts-late-votes',
+  'commits-what-does-not-fit',
+])('reproduces the violation of %s from its causal past alone', async (mutant) => {
+  const { found, scenario } = await findCounterexample(mutant);
+  const link = openRun(found.payload, scenario, module);
+  expect(link.ok).toBe(true);
+  const config = buildConfig(scenario, module, found.variant);
+  const run = new Recording(config, raft.protocol, { steps: found.steps });
+  run.advance(0, found.at);
+  const choices = found.explanation.causalPast.flatMap((event) => toChoice(run.entriesAt(0, event)) ?? []);
+  expect(choices).toHaveLength(found.explanation.steps);
+  const simulation = new UntimedSimulation({ ...config, script: [] }, raft.protocol, NO_FAULTS);
+  const isViolated = () => !raft.properties[mutants[mutant].breaks]?.holds(simulation.view(), []);
+  choices.forEach((choice, i) => {
+    expect([i, isViolated()]).toEqual([i, false]);
+    simulation.take(choice);
+  });
+  expect(isViolated()).toBe(true);
+});

@@ -1,0 +1,98 @@
+/**
+ * A register replicated with Raft. Section numbers refer to Ongaro and Ousterhout, "In Search of an
+ * Understandable Consensus Algorithm" (extended version, 2014); "thesis" is Ongaro, "Consensus: Bridging
+ * Theory and Practice" (2014).
+ * Lesson pages load this module lazily, so it must not import `./mutants`.
+ */
+
+import { defineProtocol } from '#/sim';
+import type { ProtocolModule } from '../module';
+import { formatClientOutcomes } from '../selectors';
+import { client } from './client';
+import { formatMessage, isRoutine, laneLabels } from './describe';
+import { mutantNames } from './mutant-names';
+import {
+  electionSafety,
+  everyOperationAnswered,
+  formatCommitIndexes,
+  formatLeaders,
+  formatLogs,
+  goals,
+  leaderAvailable,
+  leaderCompleteness,
+  logMatching,
+  stateMachineSafety,
+} from './properties';
+import { server } from './server';
+import { INITIAL_VALUE } from './state';
+import { raftSummary } from './summary';
+import type { RaftDisk, RaftMessages, RaftParams } from './types';
+
+export const raftCore: ProtocolModule = {
+  protocol: defineProtocol<RaftMessages, RaftParams, RaftDisk>({
+    name: 'raft',
+    roles: { client, server },
+    // Disk loss is not tolerated. Clock faults are, except with lease reads.
+    assumes: [
+      'drop',
+      'hold',
+      'release',
+      'delay',
+      'duplicate',
+      'cut',
+      'mend',
+      'rule',
+      'crash',
+      'restart',
+      'pause',
+      'resume',
+      'slow',
+      'clock',
+    ],
+    params: {
+      mutant: 'none',
+      electionMinUs: 150_000,
+      electionMaxUs: 300_000,
+      heartbeatUs: 50_000,
+      preVote: false,
+      reads: 'read index',
+      driftBoundPercent: 1,
+      maxEntries: 0,
+      snapshotEvery: 0,
+      timeoutUs: 2_000_000,
+      retryUs: 200_000,
+      maxTerm: 0,
+    },
+  }),
+  formatMessage,
+  goals,
+  laneLabels,
+  isRoutine,
+  summarizers: { cluster: raftSummary },
+  symmetric: { roles: ['server'], sets: ['members', 'votes'] },
+  observers: {
+    leaders: formatLeaders,
+    logs: formatLogs,
+    commits: formatCommitIndexes,
+    ends: formatClientOutcomes,
+  },
+  properties: {
+    'election safety': electionSafety,
+    'log matching': logMatching,
+    'leader completeness': leaderCompleteness,
+    'state-machine safety': stateMachineSafety,
+    'a leader serves': leaderAvailable,
+    'every operation answered': everyOperationAnswered,
+  },
+  limitations: [
+    'Members change one at a time: no joint consensus, and a new server counts before it has caught up.',
+    'A snapshot is sent whole, and leadership is never handed over on purpose.',
+    'A leader that hears from no majority does not step down by itself.',
+    'The log is for one register, and a client’s session never ends.',
+    'Disks are reliable: there are no torn writes and no corruption.',
+  ],
+  choices: { mutant: mutantNames, reads: ['read index', 'lease', 'log'] },
+  history: { object: 'cas-register', initial: INITIAL_VALUE, ignoredOps: ['add', 'remove'] },
+  getMaxDriftPpm: ({ driftBoundPercent, reads }) =>
+    reads === 'lease' ? Number(driftBoundPercent) * 10_000 : 0,
+};

@@ -1,0 +1,64 @@
+/**
+ * Single-server membership changes (thesis, §4.1). The latest configuration in the log applies, committed or
+ * not, and each change adds or removes one server, so old and new majorities overlap. A leader starts a
+ * change only after committing the previous one and an entry of its own term. Without the second rule, two
+ * leaders can make conflicting changes (Ongaro, raft-dev, 10 July 2015).
+ */
+
+import type { NodeId } from '#/sim';
+import { MEMBERS } from './disk';
+import { getEntries, getSnapshot, lastIndex, snapshotIndex, termAt } from './log';
+import { hasMutation } from './mutant-names';
+import { getMembers, initProgress, isMember, type ServerState } from './state';
+import { becomeFollower } from './term';
+import type { RaftContext } from './types';
+
+/** Recomputes the configuration after the log has changed. */
+export function refreshMembers(ctx: RaftContext, state: ServerState): void {
+  const snapshot = getSnapshot(ctx);
+  const members = ctx.durable(MEMBERS);
+  const disk = { log: getEntries(ctx), ...(snapshot && { snapshot }), ...(members && { members }) };
+  state.members = getMembers(disk, ctx.nodes('server'));
+  if (state.role !== 'leader') return;
+  for (const member of state.members) {
+    if (member === ctx.self || state.nextIndex[member] !== undefined) continue;
+    initProgress(state, member, lastIndex(ctx));
+  }
+}
+
+/** Returns the configuration after adding or removing `server`, or the reason for rejecting the change. */
+export function proposeMembers(
+  ctx: RaftContext,
+  state: ServerState,
+  f: string,
+  server: unknown,
+): { readonly members: readonly string[] } | { readonly why: string } {
+  const { members } = state;
+  if (!ctx.nodes('server').includes(server as NodeId)) return { why: 'there is no such server' };
+  const name = server as string;
+  if (members.includes(name) === (f === 'add')) {
+    return { why: f === 'add' ? 'it is a member already' : 'it is no member' };
+  }
+  const base = snapshotIndex(ctx);
+  const hasPendingChange = getEntries(ctx).some(
+    (e) => e.f === 'members' && e.index > state.commitIndex && e.index > base,
+  );
+  if (hasPendingChange) return { why: 'another change is not yet committed' };
+  const hasCommittedInTerm = termAt(ctx, state.commitIndex) === state.currentTerm;
+  if (!hasCommittedInTerm && !hasMutation(ctx, 'changes-members-at-once')) {
+    return { why: 'the leader has not yet committed an entry of its term' };
+  }
+  if (f === 'add') return { members: [...members, name].sort() };
+  return members.length === 1
+    ? { why: 'it is the only member' }
+    : { members: members.filter((m) => m !== name) };
+}
+
+/** "A leader that is removed from the configuration steps down once the Cnew entry is committed" (thesis, §4.2.2). */
+export function stepDownIfRemoved(ctx: RaftContext, state: ServerState): void {
+  if (isMember(ctx, state)) return;
+  const hasPendingChange = getEntries(ctx).some((e) => e.f === 'members' && e.index > state.commitIndex);
+  if (hasPendingChange) return;
+  state.leader = '';
+  becomeFollower(ctx, state);
+}

@@ -1,0 +1,31 @@
+/** The names of Raft's mutants. Their descriptions are in `./mutants`, which lesson pages do not load. */
+
+import type { RaftContext } from './types';
+
+/** The values of the `mutant` parameter. `none` is correct Raft. */
+export const mutantNames = [
+  'none',
+  'forgets-vote',
+  'clears-vote-on-following',
+  'counts-old-terms',
+  'votes-for-any-log',
+  'counts-reachable',
+  'does-not-step-down',
+  'accepts-old-leaders',
+  'answers-before-storing',
+  'cuts-on-every-append',
+  'counts-votes-twice',
+  'counts-late-votes',
+  'keeps-its-vote',
+  'commits-what-does-not-fit',
+  'reads-without-asking',
+  'skips-the-no-op',
+  'runs-retries-again',
+  'lease-without-margin',
+  'lease-from-the-answer',
+  'changes-members-at-once',
+] as const;
+
+export type MutantName = Exclude<(typeof mutantNames)[number], 'none'>;
+
+export const hasMutation = (ctx: RaftContext, name: MutantName): boolean => ctx.params.mutant === name;

@@ -1,0 +1,122 @@
+/** Under random faults, correct Raft satisfies the properties of Figure 3 and the mutants violate them. */
+
+import { describe, expect, it, vi } from 'vitest';
+import { checkHistory } from '#/checkers';
+import { buildHistory } from '#/scenario/history';
+import { extractOperations, Simulation } from '#/sim';
+import { raft } from './index';
+import type { MutantName } from './mutant-names';
+import { mutants } from './mutants';
+import { createFaultyConfig, type FaultOptions } from './random-faults.fixture';
+
+// These tests perform many runs, possibly on a loaded machine.
+vi.setConfig({ testTimeout: 60_000 });
+
+const RUNS = 50;
+/** Elections are so frequent that messages from one overlap the next. */
+const fastTimeouts = { electionMinUs: 50_000, electionMaxUs: 100_000, heartbeatUs: 20_000 };
+
+/** Returns the properties violated at the end of a run, and counts of operation outcomes. */
+function checkRun(
+  seed: number,
+  options: FaultOptions,
+): { violations: string[]; ok: number; unknown: number } {
+  const simulation = new Simulation(createFaultyConfig(seed, options), raft.protocol).run();
+  const operations = extractOperations(simulation.trace);
+  const view = simulation.view();
+  const names = Object.keys(raft.properties).filter((name) => name !== 'every operation answered');
+  const violations = names.filter((name) => !raft.properties[name]?.holds(view, operations));
+  const history = buildHistory(`seed ${seed}`, operations, raft);
+  if (history) {
+    const { verdict, reason } = checkHistory(history, 'cas-register', 'linearizable');
+    if (verdict === 'violated') violations.push('linearizable');
+    else if (verdict !== 'ok') throw new Error(`Seed ${seed}: ${reason}`);
+  }
+  const ok = operations.filter((op) => op.outcome === 'ok').length;
+  return { violations, ok, unknown: operations.length - ok };
+}
+
+describe(`all properties hold in ${RUNS} random fault schedules`, () => {
+  it.each<[string, FaultOptions]>([
+    ['default parameters', {}],
+    [
+      'three servers with short timeouts, one entry at a time',
+      { servers: 3, extraFaults: 15, params: { ...fastTimeouts, maxEntries: 1 } },
+    ],
+    ['pre-vote and reads through the log', { params: { preVote: true, reads: 'log' } }],
+    ['snapshots', { extraFaults: 8, params: { snapshotEvery: 3 } }],
+    ['lease reads, clocks that drift within the bound', { driftPpm: 9_000, params: { reads: 'lease' } }],
+    ['read index, large clock drift', { driftPpm: 200_000 }],
+    [
+      'membership changes, with pre-vote and snapshots',
+      { changesMembers: true, params: { preVote: true, snapshotEvery: 4 } },
+    ],
+  ])('%s', (_, options) => {
+    let [ok, unknown] = [0, 0];
+    for (let seed = 1; seed <= RUNS; seed++) {
+      const run = checkRun(seed, options);
+      expect({ seed, violations: run.violations }).toEqual({ seed, violations: [] });
+      ok += run.ok;
+      unknown += run.unknown;
+    }
+    // The faults had an effect, and enough operations succeeded to make the check meaningful.
+    expect(ok).toBeGreaterThan(RUNS * 8);
+    expect(unknown).toBeGreaterThan(RUNS / 10);
+  });
+});
+
+describe('random fault schedules', () => {
+  const threeFastServers: FaultOptions = { servers: 3, extraFaults: 20, params: fastTimeouts };
+  it.each<[MutantName, number, FaultOptions]>([
+    [
+      'forgets-vote',
+      949,
+      {
+        ...threeFastServers,
+        extraFaults: 30,
+        crashesOn: ['RequestVote'],
+        params: { ...fastTimeouts, electionMaxUs: 90_000 },
+      },
+    ],
+    [
+      'counts-old-terms',
+      105,
+      { extraFaults: 20, crashesOn: ['AppendEntries', 'Appended', 'Vote'], params: fastTimeouts },
+    ],
+    ['votes-for-any-log', 2, threeFastServers],
+    ['counts-reachable', 2, threeFastServers],
+    ['does-not-step-down', 4, threeFastServers],
+    ['accepts-old-leaders', 271, threeFastServers],
+    ['cuts-on-every-append', 40, threeFastServers],
+    ['counts-votes-twice', 2, { extraFaults: 10 }],
+    ['counts-late-votes', 15, threeFastServers],
+    ['clears-vote-on-following', 29, threeFastServers],
+    ['keeps-its-vote', 1, threeFastServers],
+    ['commits-what-does-not-fit', 2, threeFastServers],
+    ['reads-without-asking', 19, threeFastServers],
+    ['skips-the-no-op', 6, threeFastServers],
+    ['runs-retries-again', 28, threeFastServers],
+  ])('catch %s and pass correct Raft', (mutant, seed, options) => {
+    const params = { ...options.params, ...raft.mutants?.[mutant]?.params };
+    expect(checkRun(seed, { ...options, params }).violations).toEqual([]);
+    const { violations } = checkRun(seed, { ...options, params: { ...params, mutant } });
+    expect(violations).toContain(mutants[mutant].breaks);
+  });
+  it.each<[MutantName, number, RegExp]>([
+    ['does-not-step-down', 4, /^S1 and S3 have both led term 3\.$/],
+    [
+      'votes-for-any-log',
+      2,
+      /^Entry \d+ of term \d+ was committed in term \d+, and S\d came to lead term \d+ /,
+    ],
+    [
+      'commits-what-does-not-fit',
+      2,
+      /^As entry \d+, S\d has \S+ of term \d+, and (S\d|alice|bob) has \S+ of/,
+    ],
+  ])('explain the violation by %s', (mutant, seed, pattern) => {
+    const options = { ...threeFastServers, params: { ...fastTimeouts, mutant } };
+    const view = new Simulation(createFaultyConfig(seed, options), raft.protocol).run().view();
+    expect(raft.properties[mutants[mutant].breaks]?.explainViolation?.(view, [])).toMatch(pattern);
+  });
+});

@@ -1,0 +1,145 @@
+/**
+ * Local execution with asynchronous replication, used by the leader and, under the `available` policy, by
+ * every replica. A crash can interrupt the effects, whose order is: persist, reply, replicate.
+ */
+
+import type { Json, NodeId } from '#/sim';
+import {
+  applyEdit,
+  type Cell,
+  isEqual,
+  mergeLatest,
+  mergeSiblings,
+  readCell,
+  writeVersion,
+  writeWithVector,
+} from './cell';
+import { findServedCall, getCell, persistChange, readRecord } from './disk';
+import { getLeader, getPeers, getPolicy, type ReplicaState, sendReply } from './state';
+import type { ClientRequest, RegisterContext, RegisterMessage } from './types';
+
+const RESEND_TIMER = 'tell again';
+
+function sendUpdate(
+  ctx: RegisterContext,
+  state: ReplicaState,
+  peer: NodeId,
+  key: string,
+  change: number,
+): void {
+  ctx.send(peer, 'replicate', { key, cell: getCell(ctx, state, key), change });
+}
+
+const hasUnackedUpdates = (state: ReplicaState): boolean =>
+  Object.values(state.unacked).some((keys) => Object.keys(keys).length > 0);
+
+/**
+ * Sends a key's cell to all peers, and resends it every `resendUs` until acknowledged. With `resendUs` 0, it
+ * is sent once and not acknowledged.
+ */
+function replicateKey(ctx: RegisterContext, state: ReplicaState, key: string): void {
+  const { changes } = readRecord(ctx);
+  const resendUs = ctx.params.resendUs;
+  const wasIdle = !hasUnackedUpdates(state);
+  for (const peer of getPeers(ctx)) {
+    sendUpdate(ctx, state, peer, key, changes);
+    if (resendUs > 0) state.unacked[peer] = { ...state.unacked[peer], [key]: changes };
+  }
+  if (resendUs > 0 && wasIdle) ctx.after(RESEND_TIMER, resendUs);
+}
+
+/** True if this replica is responsible for replicating the key. */
+function shouldReplicate(ctx: RegisterContext, key: string): boolean {
+  const policy = getPolicy(ctx, key);
+  return policy === 'available' || (policy === 'leader' && ctx.self === getLeader(ctx));
+}
+
+/** Replicates all keys after a restart, when acknowledgements have been forgotten. */
+export function replicateAllKeys(ctx: RegisterContext, state: ReplicaState): void {
+  for (const key of Object.keys(readRecord(ctx).cells))
+    if (shouldReplicate(ctx, key)) replicateKey(ctx, state, key);
+}
+
+export function resendUpdates(ctx: RegisterContext, state: ReplicaState): void {
+  const resendUs = ctx.params.resendUs;
+  if (resendUs === 0 || !hasUnackedUpdates(state)) return;
+  for (const peer of getPeers(ctx)) {
+    const keys = state.unacked[peer] ?? {};
+    for (const key of Object.keys(keys)) sendUpdate(ctx, state, peer, key, keys[key] as number);
+  }
+  ctx.after(RESEND_TIMER, resendUs);
+}
+
+export const isResendTimer = (name: string): boolean => name === RESEND_TIMER;
+
+/** Merges a peer's cell into the local one. */
+export function onReplicate(
+  ctx: RegisterContext,
+  state: ReplicaState,
+  message: RegisterMessage<'replicate'>,
+): void {
+  const { key, cell, change } = message.body;
+  const local = getCell(ctx, state, key);
+  const keepsSiblings = getPolicy(ctx, key) === 'available' && ctx.params.merge === 'siblings';
+  const merged = keepsSiblings ? mergeSiblings(local, cell) : mergeLatest(local, cell);
+  if (!isEqual(merged, local)) persistChange(ctx, { key, cell: merged });
+  if (ctx.params.resendUs > 0) ctx.send(message.from, 'replicated', { key, change });
+}
+
+export function onReplicated(
+  ctx: RegisterContext,
+  state: ReplicaState,
+  message: RegisterMessage<'replicated'>,
+): void {
+  const { key, change } = message.body;
+  const { [key]: last, ...rest } = state.unacked[message.from] ?? {};
+  if (last === change) state.unacked[message.from] = rest;
+  if (!hasUnackedUpdates(state)) ctx.cancel(RESEND_TIMER);
+}
+
+export function readLocally(
+  ctx: RegisterContext,
+  state: ReplicaState,
+  { call, key }: ClientRequest,
+  from: NodeId,
+): void {
+  sendReply(ctx, from, call, readCell(getCell(ctx, state, key)));
+}
+
+/** Returns the cell after a local write, under the configured versioning rule. */
+function applyWrite(ctx: RegisterContext, key: string, cell: Cell, value: Json): Cell {
+  const { merge, versions } = ctx.params;
+  if (getPolicy(ctx, key) !== 'available') return writeVersion(cell, value, ctx.self);
+  if (merge === 'siblings') return writeWithVector(cell, value, ctx.self, versions === 'one per replica');
+  if (versions !== 'wall clock') return writeVersion(cell, value, ctx.self);
+  // By this clock the write may be older than the stored value. It is then acknowledged but lost.
+  return mergeLatest(cell, { versions: [{ value, n: ctx.now(), by: ctx.self }] });
+}
+
+export function executeLocally(
+  ctx: RegisterContext,
+  state: ReplicaState,
+  request: ClientRequest,
+  from: NodeId,
+): void {
+  const { f, call, key, value } = request;
+  if (f === 'read') return readLocally(ctx, state, request, from);
+  const served = findServedCall(ctx, call);
+  if (served !== null) {
+    if (served.answer !== undefined) sendReply(ctx, from, call, served.answer);
+    return;
+  }
+  const cell = getCell(ctx, state, key);
+  const [expected, next] = (f === 'cas' ? value : [null, value]) as readonly [Json, Json];
+  if (f === 'cas' && !isEqual(readCell(cell), expected)) {
+    persistChange(ctx, { call, answer: false });
+    sendReply(ctx, from, call, false);
+    return;
+  }
+  const edit = applyEdit(f, cell, next);
+  const result = edit ? edit.result : f === 'cas' ? true : value;
+  const updated = applyWrite(ctx, key, cell, edit ? edit.next : next);
+  persistChange(ctx, { key, cell: updated, call, answer: result, isReplicated: true });
+  sendReply(ctx, from, call, result);
+  replicateKey(ctx, state, key);
+}

@@ -1,0 +1,95 @@
+/** A test cluster: three replicas with alice at A, bob at B and carol at C. Every link takes 10 ms. */
+
+import {
+  type Command,
+  extractOperations,
+  type Json,
+  type LinkRef,
+  nodeId,
+  type OperationRecord,
+  Simulation,
+  type SimulationConfig,
+} from '#/sim';
+import type { ProtocolModule } from '../module';
+
+export const ms = (n: number) => n * 1000;
+
+export const bothWays = (a: string, b: string): LinkRef[] => [
+  { from: nodeId(a), to: nodeId(b) },
+  { from: nodeId(b), to: nodeId(a) },
+];
+/** The links that isolate A and alice. */
+export const partitionLinks = [...bothWays('A', 'B'), ...bothWays('A', 'C')];
+
+export type Call = readonly [at: number, client: string, f: string, value?: Json];
+export type TimedCommand = readonly [at: number, command: Command];
+
+export const isolateA = (at: number): TimedCommand => [at, { verb: 'cut', links: partitionLinks }];
+export const heal = (at: number): TimedCommand => [at, { verb: 'mend', links: partitionLinks }];
+export const crash = (at: number, node: string, overrides: object = {}): TimedCommand => [
+  at,
+  { verb: 'crash', node: nodeId(node), disk: 'kept', ...overrides },
+];
+export const restart = (at: number, node: string): TimedCommand => [
+  at,
+  { verb: 'restart', node: nodeId(node) },
+];
+
+const rules = { latency: { profile: 'constant', us: ms(10) } } as const;
+const pairs = [
+  ['A', 'B'],
+  ['A', 'C'],
+  ['B', 'C'],
+  ['alice', 'A'],
+  ['bob', 'B'],
+  ['carol', 'C'],
+] as const;
+
+export const createConfig = (
+  params: Record<string, string | number | boolean>,
+  calls: readonly Call[],
+  commands: readonly TimedCommand[] = [],
+): SimulationConfig => ({
+  seed: 1,
+  nodes: [
+    ...['A', 'B', 'C'].map((id) => ({ id: nodeId(id), role: 'replica' })),
+    ...['alice', 'bob', 'carol'].map((id) => ({ id: nodeId(id), role: 'client' })),
+  ],
+  links: pairs.map(([a, b]) => ({ between: [nodeId(a), nodeId(b)], rules })),
+  params,
+  workload: calls.map(([at, client, f, value]) => ({
+    at: ms(at),
+    node: nodeId(client),
+    op: { f, ...(value === undefined ? {} : { value }) },
+  })),
+  script: commands.map(([at, command]) => ({ at: ms(at), command })),
+  stop: { atUs: ms(10_000) },
+});
+
+/** Formats an operation's outcome, such as `ok value 1`. */
+export function formatOutcome({ outcome, seen }: OperationRecord): string {
+  const value = seen?.value === undefined ? '' : ` ${JSON.stringify(seen.value)}`;
+  return `${outcome} ${seen?.as ?? 'nothing'}${value}`;
+}
+
+/** Runs the calls to completion. `results` lists their outcomes in invocation order. */
+export function runCluster(
+  module: ProtocolModule,
+  params: Record<string, string | number | boolean>,
+  calls: readonly Call[],
+  commands: readonly TimedCommand[] = [],
+) {
+  const simulation = new Simulation(createConfig(params, calls, commands), module.protocol, {
+    freeze: true,
+  }).run();
+  const operations = extractOperations(simulation.trace);
+  const view = simulation.view();
+  return {
+    simulation,
+    view,
+    operations,
+    results: operations.map(formatOutcome),
+    values: module.observers.values?.(view),
+    violations: Object.keys(module.properties).filter((p) => !module.properties[p]?.holds(view, operations)),
+  };
+}

@@ -1,0 +1,131 @@
+/** Display of registers: replica details, timeline labels and message labels. */
+
+import type { Description, Json } from '#/sim';
+import type { LaneLabels } from '../module';
+import { asMessage } from '../selectors';
+import { type Cell, createCell, getLatestVersion, unionItems } from './cell';
+import { getRecord } from './disk';
+import { type ReplicaState, supportsCas } from './state';
+import type { RegisterDisk, RegisterMessages, RegisterSpec, ReplicaRecord } from './types';
+
+export const formatValue = (value: Json): string =>
+  typeof value === 'string' ? value : JSON.stringify(value);
+
+export const formatCell = ({ versions }: Cell): string =>
+  versions.map(({ value }) => formatValue(value)).join(' or ');
+
+/** Formats a cell with its version number or vector, such as "A1 B1". Siblings are shown without. */
+function formatVersionedCell(cell: Cell): string {
+  const { n } = getLatestVersion(cell);
+  if (n === 0 || cell.versions.length > 1) return formatCell(cell);
+  const vector = Object.entries(cell.seen ?? {}).map(([by, count]) => `${by}${count}`);
+  return `${formatCell(cell)} (${vector.sort().join(' ') || n})`;
+}
+
+/** Formats sibling lists as their union. */
+const formatList = ({ versions }: Cell): string => unionItems(versions.map(({ value }) => value)).join(', ');
+
+export const getCellFormatter = ({ edit, showsVersion }: RegisterSpec): ((cell: Cell) => string) =>
+  showsVersion ? formatVersionedCell : edit === 'add' ? formatList : formatCell;
+
+function formatVersion(cell: Cell): string {
+  if (cell.versions.length > 1) return `${cell.versions.length} siblings`;
+  const { n, by } = getLatestVersion(cell);
+  return n === 0 ? 'initial value' : `version ${n} by ${by}`;
+}
+
+/** Returns all cells, including accounts that were never written. */
+function getVisibleCells(spec: RegisterSpec, durable: Partial<RegisterDisk>): Readonly<Record<string, Cell>> {
+  const accounts = (spec.keys ?? []).filter((key) => supportsCas(spec, key));
+  const initialCells = accounts.map((key) => [key, createCell(spec.initial)]);
+  return { ...Object.fromEntries(initialCells), ...getRecord(durable).cells };
+}
+
+export function describe(
+  spec: RegisterSpec,
+  state: ReplicaState,
+  durable: Partial<RegisterDisk>,
+): Description {
+  const cells = getVisibleCells(spec, durable);
+  const keys = Object.keys(cells).sort();
+  // Fixed keys are omitted to save space under the node.
+  const keyPrefix = (key: string) => (key === '' || spec.keys ? '' : `${key} `);
+  const format = getCellFormatter(spec);
+  const contents = keys.map((key) => `${keyPrefix(key)}${format(cells[key] as Cell)}`);
+  const value = contents.join(', ') || formatCell(createCell(spec.initial));
+  const label = spec.valueLabel ? `${spec.valueLabel} ${value}` : value;
+  const rounds = Object.values(state.rounds).map(({ request, phase, responders }) => {
+    return `${request.call}: ${phase}, ${responders.length} so far`;
+  });
+  const laggingPeers = Object.keys(state.unacked).filter(
+    (peer) => Object.keys(state.unacked[peer] ?? {}).length > 0,
+  );
+  return {
+    label: state.isLeader ? `leads, ${label}` : label,
+    emphasis: state.isLeader ? 'filled' : 'ring',
+    facts: [
+      ...keys.map((key) => {
+        const cell = cells[key] as Cell;
+        return { name: key || 'value', value: `${formatCell(cell)}, ${formatVersion(cell)}` };
+      }),
+      { name: 'quorum rounds', value: rounds.join('; ') || 'no' },
+      { name: 'waits for the leader', value: Object.keys(state.forwarded).join(', ') || 'no' },
+      { name: 'not yet acknowledged by', value: laggingPeers.join(', ') || 'nobody' },
+    ],
+  };
+}
+
+/** Labels a change as "100 → 40". Lists, and a feed's first post, show only the new value. */
+export const createChangeLabeler =
+  (spec: RegisterSpec): NonNullable<LaneLabels['change']> =>
+  ({ key: diskKey, value }, before) => {
+    if (diskKey !== 'register') return null;
+    const newCells = (value as ReplicaRecord).cells;
+    const oldCells = (before as ReplicaRecord | undefined)?.cells ?? {};
+    const format = getCellFormatter({ ...spec, showsVersion: false });
+    const labels = Object.entries(newCells).flatMap(([key, cell]) => {
+      const old: Cell | undefined = oldCells[key];
+      if (old && format(old) === format(cell)) return [];
+      if (spec.edit === 'add') return [format(cell)];
+      if (!old && spec.keys && !supportsCas(spec, key)) return [format(cell)];
+      return [`${format(old ?? createCell(spec.initial))} → ${format(cell)}`];
+    });
+    return labels.length === 0 ? null : labels.join(', ');
+  };
+
+const EDIT_PREFIXES: Readonly<Record<string, string>> = { choose: '', add: '+ ', remove: '− ' };
+
+/** Labels an edit with the new plan, or the item added or removed. */
+export const formatEditCall: NonNullable<LaneLabels['call']> = ({ f, value }) =>
+  Object.hasOwn(EDIT_PREFIXES, f) ? `${EDIT_PREFIXES[f]}${formatValue(value)}` : null;
+
+/** Labels a compare-and-set on an account as a withdrawal or deposit. */
+export const formatAccountCall: NonNullable<LaneLabels['call']> = ({ f, value }, result) => {
+  const change = Array.isArray(value) ? value : (value as { value?: Json } | null)?.value;
+  if (f !== 'cas' || !Array.isArray(change)) return null;
+  const amount = Number(change[0]) - Number(change[1]);
+  if (result?.as === 'error') return 'gets an error';
+  if (result?.as !== 'value') return amount > 0 ? `wants ${amount}` : `pays ${-amount}`;
+  if (amount < 0) return result.value === false ? 'refused' : `paid ${-amount}`;
+  return result.value === false ? 'gets nothing' : `gets ${amount}`;
+};
+
+type RawMessage = { readonly kind: string; readonly body: Json };
+
+/** Creates a message formatter that shows cells as their destination replica does. */
+export const createMessageFormatter =
+  (spec: RegisterSpec) =>
+  (message: RawMessage): string | null => {
+    const { body } = asMessage<RegisterMessages>(message);
+    return 'cell' in body ? getCellFormatter(spec)(body.cell) : formatMessage(message);
+  };
+
+export function formatMessage(message: RawMessage): string | null {
+  const { kind, body } = asMessage<RegisterMessages>(message);
+  if ('cell' in body) return formatCell(body.cell);
+  if (kind === 'replicated' || kind === 'stored') return 'ok';
+  if (kind === 'refusal') return 'no';
+  if (kind === 'cas' && Array.isArray(body.value)) return body.value.map(formatValue).join(' → ');
+  if (kind === 'write' || kind === 'add' || kind === 'choose') return formatValue(body.value);
+  return null;
+}

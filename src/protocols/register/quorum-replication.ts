@@ -1,0 +1,162 @@
+/**
+ * The `majority` and `quorum` policies.
+ * `majority` is the multi-writer ABD register (Attiya, Bar-Noy and Dolev): query a majority, then store the
+ * result on a majority. Reads write back what they found; without `writeBack`, a later read may return an
+ * older value.
+ * ABD cannot implement compare-and-set. Where that is offered, all updates go through the first replica,
+ * which therefore always holds the latest version. Reads still use any majority.
+ */
+
+import type { Json, NodeId } from '#/sim';
+import { isEqual, mergeLatest, readCell, writeVersion } from './cell';
+import { findServedCall, getCell, persistChange } from './disk';
+import {
+  cancelPeerTimeout,
+  getPeers,
+  getPolicy,
+  getQuorumSize,
+  type QuorumRound,
+  type ReplicaState,
+  sendRejection,
+  sendReply,
+  startPeerTimeout,
+} from './state';
+import type { ClientRequest, RegisterContext, RegisterMessage } from './types';
+
+export function serveViaMajority(
+  ctx: RegisterContext,
+  state: ReplicaState,
+  request: ClientRequest,
+  from: NodeId,
+): void {
+  const { call, f, key } = request;
+  if (Object.hasOwn(state.rounds, call)) return;
+  const served = f === 'read' ? null : findServedCall(ctx, call);
+  if (served !== null) return;
+  state.rounds[call] = {
+    request,
+    from,
+    phase: 'querying',
+    responders: [ctx.self],
+    latest: getCell(ctx, state, key),
+    answer: null,
+  };
+  for (const peer of getPeers(ctx)) ctx.send(peer, 'query', { call, key });
+  startPeerTimeout(ctx, call);
+}
+
+/** Counts a reply. Returns null if it is a duplicate or belongs to another phase. */
+function countReply(
+  ctx: RegisterContext,
+  round: QuorumRound,
+  phase: QuorumRound['phase'],
+  from: NodeId,
+): 'enough' | 'more' | null {
+  if (round.phase !== phase || round.responders.includes(from)) return null;
+  round.responders = [...round.responders, from].sort();
+  return round.responders.length >= getQuorumSize(ctx, round) ? 'enough' : 'more';
+}
+
+export function onQuery(ctx: RegisterContext, state: ReplicaState, message: RegisterMessage<'query'>): void {
+  const { call, key } = message.body;
+  ctx.send(message.from, 'value', { call, cell: getCell(ctx, state, key) });
+}
+
+export function onValue(ctx: RegisterContext, state: ReplicaState, message: RegisterMessage<'value'>): void {
+  const { call, cell } = message.body;
+  const round = state.rounds[call];
+  if (!round) return;
+  const progress = countReply(ctx, round, 'querying', message.from);
+  if (progress === null) return;
+  round.latest = mergeLatest(round.latest, cell);
+  if (progress !== 'enough') return;
+  if (getPolicy(ctx, round.request.key) !== 'quorum') return startStorePhase(ctx, state, round);
+  round.answer = readCell(round.latest);
+  completeRound(ctx, state, round);
+}
+
+/** The second phase: decides the new value, persists it and sends it to all peers. */
+function startStorePhase(ctx: RegisterContext, state: ReplicaState, round: QuorumRound): void {
+  const { f, call, key, value } = round.request;
+  const local = getCell(ctx, state, key);
+  const latest = mergeLatest(local, round.latest);
+  const [expected, next] = (f === 'cas' ? value : [null, value]) as readonly [Json, Json];
+  const isUpdate = f === 'write' || (f === 'cas' && isEqual(readCell(latest), expected));
+  const cell = isUpdate ? writeVersion(latest, next, ctx.self) : latest;
+  round.answer = f === 'read' ? readCell(latest) : f === 'cas' ? isUpdate : value;
+  if (f === 'read' && !ctx.params.writeBack) return completeRound(ctx, state, round);
+  round.phase = 'storing';
+  round.responders = [ctx.self];
+  round.latest = cell;
+  const isChanged = !isEqual(cell, local);
+  if (f !== 'read') persistChange(ctx, { key, cell, call, answer: round.answer });
+  else if (isChanged) persistChange(ctx, { key, cell });
+  for (const peer of getPeers(ctx)) ctx.send(peer, 'store', { call, key, cell });
+}
+
+export function onStore(ctx: RegisterContext, state: ReplicaState, message: RegisterMessage<'store'>): void {
+  const { call, key, cell } = message.body;
+  const local = getCell(ctx, state, key);
+  const merged = mergeLatest(local, cell);
+  if (merged !== local) persistChange(ctx, { key, cell: merged });
+  ctx.send(message.from, 'stored', { call });
+}
+
+export function onStored(
+  ctx: RegisterContext,
+  state: ReplicaState,
+  message: RegisterMessage<'stored'>,
+): void {
+  const round = state.rounds[message.body.call];
+  if (round && countReply(ctx, round, 'storing', message.from) === 'enough') completeRound(ctx, state, round);
+}
+
+function completeRound(ctx: RegisterContext, state: ReplicaState, round: QuorumRound): void {
+  const { call } = round.request;
+  delete state.rounds[call];
+  cancelPeerTimeout(ctx, call);
+  sendReply(ctx, round.from, call, round.answer);
+}
+
+/**
+ * Gives up on a round. In the query phase the call has definitely failed, and this is persisted so that a
+ * duplicate cannot succeed. In the store phase the outcome is unknown.
+ */
+export function abortRound(ctx: RegisterContext, state: ReplicaState, call: string): void {
+  const round = state.rounds[call];
+  if (!round) return;
+  delete state.rounds[call];
+  const isRead = round.request.f === 'read';
+  const hasFailed = isRead || round.phase === 'querying';
+  if (!isRead && round.phase === 'querying') persistChange(ctx, { call });
+  sendRejection(ctx, round.from, call, 'unavailable', hasFailed ? 'failed' : 'unknown');
+}
+
+/**
+ * The `quorum` policy. A write is acknowledged once `writeCopies` replicas have it; a read returns the latest
+ * of `readCopies` values. Reads see all completed writes if W + R > N. This is not linearizable: reads do not
+ * write back, and concurrent writers may choose the same version number.
+ */
+export function serveViaQuorum(
+  ctx: RegisterContext,
+  state: ReplicaState,
+  request: ClientRequest,
+  from: NodeId,
+): void {
+  const { call, f, key, value } = request;
+  const isRead = f === 'read';
+  if (Object.hasOwn(state.rounds, call) || (!isRead && findServedCall(ctx, call) !== null)) return;
+  const local = getCell(ctx, state, key);
+  const latest = isRead ? local : writeVersion(local, value, ctx.self);
+  const result = isRead ? readCell(local) : value;
+  const phase = isRead ? 'querying' : 'storing';
+  const round: QuorumRound = { request, from, phase, responders: [ctx.self], latest, answer: result };
+  state.rounds[call] = round;
+  const isLocalOnly = getQuorumSize(ctx, round) <= 1;
+  if (!isRead) {
+    persistChange(ctx, { key, cell: latest, call, answer: result });
+    for (const peer of getPeers(ctx)) ctx.send(peer, 'store', { call, key, cell: latest });
+  } else if (!isLocalOnly) for (const peer of getPeers(ctx)) ctx.send(peer, 'query', { call, key });
+  if (isLocalOnly) completeRound(ctx, state, round);
+  else startPeerTimeout(ctx, call);
+}

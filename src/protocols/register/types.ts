@@ -1,0 +1,83 @@
+/** The messages, parameters and persistent state of the replicated registers. */
+
+import type { Context, Json, Message, NodeId, Role } from '#/sim';
+import type { Cell, Edit } from './cell';
+
+/** Configures one protocol of the register family. */
+export interface RegisterSpec {
+  readonly initial: Json;
+  /** Whether compare-and-set is supported, or the keys that support it. */
+  readonly cas: boolean | readonly string[];
+  /** A fixed set of keys, each with its own policy. By default any key is allowed, under one policy. */
+  readonly keys?: readonly string[];
+  /** A display name for the value, such as "balance". */
+  readonly valueLabel?: string;
+  /** A read-modify-write operation that replaces `write`. */
+  readonly edit?: Edit;
+  readonly showsVersion?: boolean;
+}
+
+export type OperationName = 'read' | 'write' | 'cas' | Edit;
+
+export interface ClientRequest {
+  /** The client and its serial number, such as `alice/3`. */
+  readonly call: string;
+  readonly f: OperationName;
+  readonly key: string;
+  readonly value: Json;
+}
+
+export interface RegisterMessages extends Record<OperationName, ClientRequest> {
+  forward: ClientRequest;
+  answer: { readonly call: string; readonly value: Json };
+  refusal: { readonly call: string; readonly why: string; readonly known: 'failed' | 'unknown' };
+  replicate: { readonly key: string; readonly cell: Cell; readonly change: number };
+  replicated: { readonly key: string; readonly change: number };
+  query: { readonly call: string; readonly key: string };
+  value: { readonly call: string; readonly cell: Cell };
+  store: { readonly call: string; readonly key: string; readonly cell: Cell };
+  stored: { readonly call: string };
+}
+
+type Policy = 'leader' | 'majority' | 'available' | 'quorum';
+
+export interface RegisterParams {
+  readonly policy?: Policy;
+  /** Per-key policies, such as `accountPolicy`. */
+  readonly [perKey: `${string}Policy`]: Policy;
+  readonly followerReads: boolean;
+  readonly writeBack: boolean;
+  readonly merge: 'last writer wins' | 'siblings';
+  readonly versions: 'counter' | 'wall clock' | 'one per replica';
+  /** The client's timeout; 0 waits forever. */
+  readonly timeoutUs: number;
+  /** A replica's timeout for its peers; 0 waits forever. */
+  readonly giveUpUs: number;
+  /** The interval for resending unacknowledged updates; 0 sends once. */
+  readonly resendUs: number;
+  /** W and R, under the `quorum` policy. */
+  readonly writeCopies?: number;
+  readonly readCopies?: number;
+}
+
+/** Everything a replica persists, written as one record. */
+export type ReplicaRecord = {
+  readonly cells: Readonly<Record<string, Cell>>;
+  /** Each client's last call and its result. A call without a result was rejected permanently. */
+  readonly served: Readonly<Record<string, { readonly nth: number; readonly answer?: Json }>>;
+  /** Counts replicated changes, so that an acknowledgement can name one. */
+  readonly changes: number;
+};
+
+export interface RegisterDisk {
+  register: ReplicaRecord;
+  /** On a client: the replica it talks to. */
+  home: NodeId;
+}
+
+export type RegisterMessage<Kind extends keyof RegisterMessages = keyof RegisterMessages> = Extract<
+  Message<RegisterMessages>,
+  { readonly kind: Kind }
+>;
+export type RegisterContext = Context<RegisterMessages, RegisterParams, RegisterDisk>;
+export type RegisterRole<State> = Role<State, RegisterMessages, RegisterParams, RegisterDisk>;

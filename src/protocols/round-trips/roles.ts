@@ -1,0 +1,87 @@
+/** The phone and server roles. The phone requests dishes sequentially, in parallel, or in one batch. */
+
+import type { Context, NodeId, Role } from '#/sim';
+
+export const REQUEST_STRATEGIES = ['one by one', 'together', 'in one request'] as const;
+
+export interface MenuMessages {
+  request: DishRange;
+  answer: DishRange;
+}
+
+export interface MenuParams {
+  readonly dishes: number;
+  /** The server's work time per dish. */
+  readonly workUs: number;
+  readonly way: (typeof REQUEST_STRATEGIES)[number];
+}
+
+type MenuContext = Context<MenuMessages, MenuParams>;
+type MenuRole<State> = Role<State, MenuMessages, MenuParams>;
+
+export interface PhoneState {
+  /** The operation that opened the menu, or null before that. */
+  op: string | null;
+  /** The numbers of the dishes received. */
+  dishes: number[];
+  requests: number;
+}
+
+/** Dishes are numbered from 1. */
+type DishRange = { readonly from: number; readonly count: number };
+
+function requestDishes(ctx: MenuContext, state: PhoneState, from: number, count: number): void {
+  const server = ctx.nodes('server')[0];
+  if (server === undefined) return;
+  state.requests++;
+  ctx.send(server, 'request', { from, count });
+}
+
+function openMenu(ctx: MenuContext, state: PhoneState, op: string): void {
+  Object.assign(state, { op, dishes: [], requests: 0 });
+  const dishCount = ctx.params.dishes;
+  const strategy = ctx.params.way;
+  if (strategy === 'in one request') requestDishes(ctx, state, 1, dishCount);
+  else if (strategy === 'one by one') requestDishes(ctx, state, 1, 1);
+  else for (let n = 1; n <= dishCount; n++) requestDishes(ctx, state, n, 1);
+}
+
+export const phone: MenuRole<PhoneState> = {
+  init: (): PhoneState => ({ op: null, dishes: [], requests: 0 }),
+  onInvoke: (ctx, state, op) => openMenu(ctx, state, op.id),
+  onMessage(ctx, state, message) {
+    const { from, count } = message.body;
+    // A duplicate answer must not trigger another request.
+    if (state.op === null || state.dishes.includes(from)) return;
+    for (let n = from; n < from + count; n++) state.dishes.push(n);
+    const dishCount = ctx.params.dishes;
+    if (state.dishes.length >= dishCount)
+      ctx.complete(state.op, 'ok', { as: 'value', value: state.dishes.length });
+    else if (ctx.params.way === 'one by one') requestDishes(ctx, state, from + 1, 1);
+  },
+  describe: ({ dishes, requests }: PhoneState) => ({
+    label: dishes.length === 1 ? '1 dish' : `${dishes.length} dishes`,
+    emphasis: 'filled',
+    facts: [{ name: 'requests', value: String(requests) }],
+  }),
+};
+
+interface ServerState {
+  jobs: number;
+}
+
+/** Works on any number of requests concurrently. */
+export const server: MenuRole<ServerState> = {
+  init: () => ({ jobs: 0 }),
+  onMessage(ctx, state, { from, body }) {
+    ctx.after(`request ${++state.jobs}`, body.count * ctx.params.workUs, { dishes: body, to: from });
+  },
+  onTimer(ctx, _state, timer) {
+    const { dishes, to } = timer.data as { dishes: DishRange; to: NodeId };
+    ctx.send(to, 'answer', dishes);
+  },
+  describe: ({ jobs }) => ({
+    label: jobs === 1 ? '1 request' : `${jobs} requests`,
+    facts: [{ name: 'requests', value: String(jobs) }],
+  }),
+};

@@ -1,0 +1,76 @@
+/** Saga properties: which transactions took effect, compared with what the customer was told. */
+
+import type { View } from '#/sim';
+import type { Property } from '../module';
+import { diskOf, nodesOf, stateOf } from '../selectors';
+import type { CoordinatorDisk, CoordinatorState, SagaResult } from './coordinator';
+import type { ServiceDisk } from './service';
+
+interface SagaOutcome {
+  /** Services whose transaction is done and not compensated. */
+  readonly bookedServices: readonly string[];
+  readonly isAtomic: boolean;
+  /** Null if the saga has not ended, or the coordinator has forgotten it. */
+  readonly reportedResult: SagaResult | null;
+  readonly isInProgress: boolean;
+}
+
+const SAGA_RESULTS: readonly string[] = ['completed', 'compensated', 'left halfway'] satisfies SagaResult[];
+
+/** Returns the IDs of all sagas known to the coordinator or to any service. */
+const getSagaIds = (view: View): readonly string[] => {
+  const [coordinatorNode] = nodesOf(view, 'sec');
+  const coordinatorIds = Object.keys(stateOf<CoordinatorState>(coordinatorNode)?.sagas ?? {});
+  const serviceIds = nodesOf(view, 'service').flatMap(({ durable }) => Object.keys(durable));
+  return [...new Set([...coordinatorIds, ...serviceIds])];
+};
+
+function getOutcome(view: View, sagaId: string): SagaOutcome {
+  const [coordinatorNode] = nodesOf(view, 'sec');
+  const services = nodesOf(view, 'service');
+  const bookedServices = services
+    .filter((node) => diskOf<ServiceDisk>(node)[sagaId] === 'done')
+    .map(({ id }) => id);
+  const loggedStatus = diskOf<CoordinatorDisk>(coordinatorNode).log?.findLast(
+    (record) => record.saga === sagaId,
+  )?.is;
+  const sagaState = stateOf<CoordinatorState>(coordinatorNode)?.sagas[sagaId];
+  const status = sagaState?.status ?? loggedStatus;
+  const hasGivenUp =
+    sagaState?.status === 'compensating' && sagaState.attempts === view.params.compensationTries;
+  const reportedResult =
+    status !== undefined && SAGA_RESULTS.includes(status) ? (status as SagaResult) : null;
+  return {
+    bookedServices,
+    isAtomic: bookedServices.length === 0 || bookedServices.length === services.length,
+    reportedResult,
+    isInProgress: reportedResult === null && status !== undefined && !hasGivenUp,
+  };
+}
+
+export const getOutcomes = (view: View): readonly SagaOutcome[] =>
+  getSagaIds(view).map((sagaId) => getOutcome(view, sagaId));
+
+export const allOrNothing: Property = {
+  description: 'Once nobody works on a trip any more, it has all of its bookings or none.',
+  holds: (view) => getOutcomes(view).every(({ isInProgress, isAtomic }) => isInProgress || isAtomic),
+};
+
+export const resultIsTruthful: Property = {
+  description: 'If a customer is told “booked”, everything is booked. Otherwise nothing is.',
+  holds: (view) =>
+    getOutcomes(view).every(
+      ({ bookedServices, isAtomic, reportedResult }) =>
+        reportedResult === null ||
+        (isAtomic && bookedServices.length > 0 === (reportedResult === 'completed')),
+    ),
+  explainViolation: (view) => {
+    const violation = getOutcomes(view).find(
+      ({ reportedResult, bookedServices }) =>
+        reportedResult !== null && reportedResult !== 'completed' && bookedServices.length > 0,
+    );
+    return violation
+      ? `The customer was told that it didn’t work, and has a ${violation.bookedServices.join(' and a ')}.`
+      : null;
+  },
+};

@@ -1,0 +1,118 @@
+/**
+ * Generates calls and work durations. An `open` workload is a Poisson process, independent of earlier calls.
+ * A `closed` workload has a fixed number of users, each of whom thinks, calls, and waits for the result
+ * before thinking again.
+ */
+
+import { type Context, type Latency, type Micros, sampleLatency } from '#/sim';
+
+export const DISTRIBUTIONS = ['constant', 'uniform', 'exponential', 'long-tailed'] as const;
+export type Distribution = (typeof DISTRIBUTIONS)[number];
+
+/**
+ * Returns a distribution with the given mean. A Pareto with shape 1.5 has a mean of three times its minimum,
+ * less 2 % for truncation.
+ */
+export function withMean(distribution: Distribution, meanUs: Micros): Latency {
+  if (distribution === 'constant') return { profile: distribution, us: meanUs };
+  if (distribution === 'uniform') return { profile: distribution, minUs: 0, maxUs: 2 * meanUs };
+  if (distribution === 'exponential') return { profile: distribution, minUs: 0, meanUs };
+  return { profile: distribution, minUs: Math.round(meanUs / 3) };
+}
+
+/**
+ * Samples a duration from the simulator's integer tables. One choice seeds the sample and `sampleIndex`,
+ * which must not repeat, varies it, so the 2^20 outcomes of a choice do not limit the tail.
+ */
+export const sampleDurationUs = (
+  ctx: Pick<Context, 'choose'>,
+  latency: Latency,
+  sampleIndex: number,
+): Micros =>
+  latency.profile === 'constant'
+    ? latency.us
+    : sampleLatency(latency, ctx.choose(1 << 20), 0, 0, sampleIndex);
+
+export const ARRIVAL_MODES = ['open', 'closed'] as const;
+
+export interface ArrivalParams {
+  readonly arrivals: (typeof ARRIVAL_MODES)[number];
+  /** The arrival rate of an open workload. */
+  readonly callsPerSecond: number;
+  /** The number of users in a closed workload, and their mean think time. */
+  readonly users: number;
+  readonly thinkUs: number;
+}
+
+type ArrivalContext = Pick<Context<unknown, ArrivalParams>, 'params' | 'after' | 'choose'>;
+
+export interface ArrivalState {
+  /** Users who are thinking or waiting. */
+  activeUsers: number;
+  sampleCount: number;
+}
+
+const ARRIVAL_TIMER = 'next call';
+const THINK_TIMER = 'a user has thought';
+/** How often a closed or paused workload checks for parameter changes. */
+const POLL_INTERVAL_US = 1_000_000;
+
+function startThinking(ctx: ArrivalContext, state: ArrivalState, user: number): void {
+  const thinkTime = withMean('exponential', ctx.params.thinkUs);
+  ctx.after(`${THINK_TIMER}: ${user}`, sampleDurationUs(ctx, thinkTime, state.sampleCount++), user);
+}
+
+function scheduleArrival(ctx: ArrivalContext, state: ArrivalState): void {
+  const { arrivals, callsPerSecond: rate } = ctx.params;
+  if (arrivals === 'closed' || rate <= 0) return ctx.after(ARRIVAL_TIMER, POLL_INTERVAL_US);
+  ctx.after(
+    ARRIVAL_TIMER,
+    sampleDurationUs(ctx, withMean('exponential', Math.round(1_000_000 / rate)), state.sampleCount++),
+  );
+}
+
+function addUsers(ctx: ArrivalContext, state: ArrivalState): void {
+  if (ctx.params.arrivals !== 'closed') return;
+  while (state.activeUsers < ctx.params.users) startThinking(ctx, state, state.activeUsers++);
+}
+
+export function startArrivals(ctx: ArrivalContext): ArrivalState {
+  const state: ArrivalState = { activeUsers: 0, sampleCount: 0 };
+  addUsers(ctx, state);
+  scheduleArrival(ctx, state);
+  return state;
+}
+
+/**
+ * Handles a workload timer, and returns false for any other timer.
+ * @param startCall Receives the user's number, or null in an open workload.
+ */
+export function handleArrivalTimer(
+  ctx: ArrivalContext,
+  state: ArrivalState,
+  timer: { readonly name: string; readonly data: unknown },
+  startCall: (user: number | null) => void,
+): boolean {
+  if (timer.name === ARRIVAL_TIMER) {
+    if (ctx.params.arrivals === 'open' && ctx.params.callsPerSecond > 0) startCall(null);
+    addUsers(ctx, state);
+    scheduleArrival(ctx, state);
+    return true;
+  }
+  if (!timer.name.startsWith(THINK_TIMER)) return false;
+  if (retainUser(ctx, state)) startCall(timer.data as number);
+  return true;
+}
+
+/** Removes one user and returns false if there are more users than configured. */
+function retainUser(ctx: ArrivalContext, state: ArrivalState): boolean {
+  const targetUsers = ctx.params.arrivals === 'closed' ? ctx.params.users : 0;
+  if (state.activeUsers <= targetUsers) return true;
+  state.activeUsers--;
+  return false;
+}
+
+/** Lets a user think again after their call has ended. */
+export function releaseUser(ctx: ArrivalContext, state: ArrivalState, user: number | null): void {
+  if (user !== null && retainUser(ctx, state)) startThinking(ctx, state, user);
+}

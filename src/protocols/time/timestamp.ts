@@ -1,0 +1,46 @@
+/** Timestamps for last-writer-wins, from the wall clock or a hybrid logical clock. */
+
+import { canonicalJson, type HybridTimestamp, hybridClock, type Json } from '#/sim';
+import type { Cell, StoreContext, Timestamp } from './types';
+
+const isHybrid = (ctx: StoreContext): boolean => ctx.params.stamps === 'hybrid';
+
+export const INITIAL_CLOCK: HybridTimestamp = hybridClock.init([]);
+
+/**
+ * Advances the hybrid clock for a local event or a received timestamp. Does nothing with wall-clock
+ * timestamps.
+ */
+export function tickClock(
+  ctx: StoreContext,
+  clock: HybridTimestamp,
+  received: HybridTimestamp | null = null,
+): HybridTimestamp {
+  if (!isHybrid(ctx)) return clock;
+  const event = { node: ctx.self, wall: ctx.now() };
+  return received === null ? hybridClock.local(clock, event) : hybridClock.receive(clock, received, event);
+}
+
+export const createTimestamp = (ctx: StoreContext, clock: HybridTimestamp): Timestamp =>
+  isHybrid(ctx) ? { ...clock, by: ctx.self } : { l: ctx.now(), c: 0, by: ctx.self };
+
+/** True if `incoming` wins over `stored`. Ties are broken by replica name, then by value. */
+export function isSupersededBy(stored: Cell | undefined, incoming: Cell): boolean {
+  if (stored === undefined) return true;
+  const order = hybridClock.compare(stored.stamp, incoming.stamp);
+  if (order !== 0) return order === -1;
+  if (stored.stamp.by !== incoming.stamp.by) return stored.stamp.by < incoming.stamp.by;
+  return canonicalJson(stored.value) < canonicalJson(incoming.value);
+}
+
+export const maxClock = (a: HybridTimestamp, b: HybridTimestamp): HybridTimestamp =>
+  hybridClock.compare(a, b) === -1 ? b : a;
+
+/** Formats a value, without quotes for strings. */
+export const formatValue = (value: Json): string =>
+  typeof value === 'string' ? value : JSON.stringify(value);
+
+/** Formats a clock value as "420 ms", or "420 ms + 1" with a counter. */
+export const formatClock = ({ l, c }: HybridTimestamp): string => `${l / 1000} ms${c > 0 ? ` + ${c}` : ''}`;
+
+export const formatTimestamp = (stamp: Timestamp): string => `${formatClock(stamp)} by ${stamp.by}`;

@@ -1,0 +1,88 @@
+/** The messages, parameters and persistent state of the `ntp` and `clock-store` protocols. */
+
+import type { Context, Json, Message, Micros, NodeId, Role } from '#/sim';
+
+/** A hybrid logical clock value: physical time `l` in microseconds and counter `c`. */
+type ClockValue = { readonly l: Micros; readonly c: number };
+
+/** Wall-clock timestamps have c = 0. `by` is the replica that accepted the write. */
+export type Timestamp = ClockValue & { readonly by: string };
+
+export type Cell = {
+  readonly value: Json;
+  /** The timestamp, formatted for display. */
+  readonly stamped: string;
+  readonly stamp: Timestamp;
+  /** The ID of the call that wrote the value. */
+  readonly call: string;
+};
+
+export type Cells = Readonly<Record<string, Cell>>;
+
+export type ClientRequest = {
+  readonly call: string;
+  readonly key: string;
+  readonly value: Json;
+  /** The latest timestamp that the client has observed. */
+  readonly seen: ClockValue;
+};
+
+export interface Reply {
+  readonly call: string;
+  readonly value?: Json;
+  readonly clock: ClockValue;
+}
+
+export type ReplyKind = 'done' | 'value' | 'kept';
+
+/** `nth` is a poll number, or the call ID of a write that needs a timestamp. */
+export type TimeRequest = { readonly nth: number | string; readonly t0: Micros };
+
+export interface TimeMessages extends Record<ReplyKind, Reply> {
+  ask: TimeRequest;
+  time: TimeRequest & { readonly t1: Micros; readonly t2: Micros };
+  read: ClientRequest;
+  write: ClientRequest;
+  put: ClientRequest;
+  news: { readonly cells: Cells; readonly clock: ClockValue };
+}
+
+export interface SyncParams {
+  readonly pollUs: Micros;
+  readonly discipline: 'off' | 'watch' | 'step' | 'slew' | 'ntpd';
+  readonly slewPpm: number;
+  readonly stepAboveUs: Micros;
+  readonly serverWorkUs: Micros;
+}
+
+export interface StoreParams extends SyncParams {
+  readonly stamps: 'wall clock' | 'hybrid' | 'asked';
+  /** Commit wait: the delay between timestamping a write and storing and acknowledging it. */
+  readonly waitUs: Micros;
+  /** Sends each call to the next replica, like a load balancer. */
+  readonly roam: boolean;
+  /** 0 disables gossip. */
+  readonly gossipUs: Micros;
+  readonly timeoutUs: Micros;
+  /** The resolution of time-based keys. */
+  readonly keyUs: Micros;
+  readonly initial: number;
+}
+
+export interface TimeDisk {
+  store: Cells;
+  /** Values keyed by their insertion time. */
+  entries: Readonly<Record<string, Json>>;
+  /** On a client: its first replica, and whether it stays there despite `roam`. */
+  home: NodeId;
+  stays: boolean;
+}
+
+export type TimeMessage<Kind extends keyof TimeMessages = keyof TimeMessages> = Extract<
+  Message<TimeMessages>,
+  { readonly kind: Kind }
+>;
+export type SyncContext = Context<TimeMessages, SyncParams, TimeDisk>;
+export type SyncRole<State> = Role<State, TimeMessages, SyncParams, TimeDisk>;
+export type StoreContext = Context<TimeMessages, StoreParams, TimeDisk>;
+export type StoreRole<State> = Role<State, TimeMessages, StoreParams, TimeDisk>;

@@ -1,0 +1,68 @@
+/**
+ * Checks logical timestamps against the causal order of the trace, for every catalogue scenario with random
+ * seeds.
+ */
+
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { runToEnd } from '#/scenario/finished-run';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
+import {
+  areConcurrent,
+  causalPast,
+  computeTimestamps,
+  findPredecessors,
+  hybridClock,
+  vectorClock,
+} from '#/sim';
+
+const cases = await Promise.all(
+  Object.values(scenarioLoaders).map(async (load) => {
+    const scenario: Scenario = schema.parse(await load());
+    return { scenario, module: await loadProtocol(scenario.protocol) };
+  }),
+);
+
+it.each(cases.map((testCase) => [testCase.scenario.name, testCase] as const))(
+  '%s: vector clocks match happens-before exactly, and Lamport and hybrid clocks never contradict it',
+  (_, { scenario, module }) => {
+    fc.assert(
+      fc.property(fc.nat(4_000_000_000), fc.nat(1_000_000), (seed, index) => {
+        const links = scenario.links.flatMap(({ between: [from, to] }) => [
+          { from, to },
+          { from: to, to: from },
+        ]);
+        const rules = { loss: 0.1, duplicate: 0.2, reorder: 0.3 };
+        const script = [{ at: 0, command: { verb: 'rule', links, rules } as const }];
+        // Some runs have millions of events.
+        const truncated = { ...scenario, stop: { ...scenario.stop, events: 1000 } };
+        const { trace } = runToEnd(truncated, module, { seed, script });
+        const [lamport, vector, hlc] = [
+          computeTimestamps(trace, 'lamport'),
+          computeTimestamps(trace, 'vector'),
+          computeTimestamps(trace, 'hlc'),
+        ];
+        const id = index % trace.length;
+        if (trace[id]?.node === null) return;
+        const pastIds = causalPast(trace, id, findPredecessors(trace));
+        let mismatch = '';
+        for (const { id: other, node } of trace) {
+          if (node === null || other === id) continue;
+          const [eventVector, otherVector] = [vector[id], vector[other]];
+          if (!eventVector || !otherVector) mismatch = `no timestamp: ${other}`;
+          else if ((vectorClock.compare(otherVector, eventVector) === -1) !== pastIds.has(other))
+            mismatch = `vector of ${other}`;
+          else if (pastIds.has(other) && areConcurrent(otherVector, eventVector))
+            mismatch = `concurrent: ${other}`;
+          if (!pastIds.has(other)) continue;
+          if ((lamport[other] as number) >= (lamport[id] as number)) mismatch = `Lamport of ${other}`;
+          if (hybridClock.compare(hlc[other] as never, hlc[id] as never) !== -1) mismatch = `HLC of ${other}`;
+        }
+        expect(mismatch).toBe('');
+      }),
+      { numRuns: 25 },
+    );
+  },
+);

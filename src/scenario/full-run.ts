@@ -1,0 +1,137 @@
+/**
+ * Simulates a run from start to end in bounded memory, computing metrics along the way. Workers advance it in
+ * batches.
+ */
+
+import type { ProtocolModule } from '#/protocols';
+import {
+  type Entry,
+  type EntryOf,
+  extractOperations,
+  type OperationRecord,
+  Simulation,
+  SimulationError,
+  type Step,
+  type View,
+} from '#/sim';
+import { buildConfig } from './build-config';
+import type { Metrics } from './metrics/buckets';
+import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from './metrics/fold';
+import type { Scenario, Variant } from './schema/scenario';
+
+export interface FullRun {
+  /** The scenario's nodes, with their labels. */
+  readonly nodes: Scenario['nodes'];
+  /** Null if the protocol has no meter. */
+  readonly metrics: Metrics | null;
+  readonly view: View;
+  readonly operations: readonly OperationRecord[];
+  /** The scripted and manual commands. Undefined for runs taken from the player. */
+  readonly commands?: readonly EntryOf<'command'>[];
+  /** Null if the trace was not retained. */
+  readonly trace: readonly Entry[] | null;
+}
+
+export class IncrementalRun {
+  private readonly simulation: Simulation;
+  private readonly metricsUpTo: (at: number) => Metrics | null;
+  /** The entries that make up operations. There are few, so all are retained. */
+  private readonly operationEntries: Entry[] = [];
+  private readonly commands: EntryOf<'command'>[] = [];
+  /** The trace so far, or null once it exceeds the limit. */
+  private trace: Entry[] | null;
+  private nextStep = 0;
+  private isFinished = false;
+
+  /**
+   * @param maxTraceEntries The trace is retained if it has at most this many entries.
+   * @throws {SimulationError} If the variant is invalid.
+   */
+  constructor(
+    private readonly scenario: Scenario,
+    module: ProtocolModule,
+    variant: Variant = {},
+    private readonly steps: readonly Step[] = [],
+    maxTraceEntries = 0,
+  ) {
+    this.trace = maxTraceEntries > 0 ? [] : null;
+    const config = buildConfig(scenario, module, variant);
+    const fold = createMetricsFold(module, config, getDefaultBucketWidth(scenario.stop.atUs));
+    const state = fold?.init();
+    this.metricsUpTo = (at) => (state ? getMetricsAt(state, at) : null);
+    const sink = (entry: Entry): void => {
+      if (state) fold?.update(state, entry);
+      if (this.trace && this.trace.push(entry) > maxTraceEntries) this.trace = null;
+      if (entry.type === 'invoked' || entry.type === 'completed' || entry.type === 'late')
+        this.operationEntries.push(entry);
+      else if (entry.type === 'command') this.commands.push(entry);
+    };
+    this.simulation = new Simulation(config, module.protocol, { trace: null, sink });
+  }
+
+  /**
+   * Simulates up to `events` events and returns whether more remain.
+   * @throws {SimulationError} If a step doesn't fit the run.
+   */
+  advance(events: number): boolean {
+    for (let remaining = events; remaining > 0; remaining--) {
+      const step = this.steps[this.nextStep];
+      if (step?.index === this.simulation.index) {
+        if (!('command' in step))
+          throw new SimulationError('A timed run cannot contain model-checker choices.');
+        this.simulation.apply(step.command, step.at);
+        this.nextStep++;
+      } else if (!this.simulation.next()) {
+        if (step) throw new SimulationError(`The run ends before its step at event ${step.index}.`);
+        this.isFinished = true;
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** The number of events simulated so far. */
+  get events(): number {
+    return this.simulation.index;
+  }
+
+  /** The fraction of the scenario's duration simulated so far. */
+  get progress(): number {
+    return this.isFinished ? 1 : Math.min(1, this.simulation.now / Math.max(1, this.scenario.stop.atUs));
+  }
+
+  /** Returns the completed buckets, or null if the protocol has no meter. */
+  metrics(): Metrics | null {
+    // A run that hit the event limit is unknown after its last event. Any other is idle until its stop time.
+    const { atUs, events } = this.scenario.stop;
+    const isTruncated = events !== undefined && this.simulation.index >= events;
+    return this.metricsUpTo(this.isFinished && !isTruncated ? atUs : this.simulation.now);
+  }
+
+  result(): FullRun {
+    return {
+      nodes: this.scenario.nodes,
+      metrics: this.metrics(),
+      view: this.simulation.view(),
+      operations: extractOperations(this.operationEntries),
+      commands: this.commands,
+      trace: this.trace,
+    };
+  }
+}
+
+/**
+ * Simulates a whole run synchronously.
+ * @throws {SimulationError} If the variant is invalid or a step doesn't fit the run.
+ */
+export function simulateFullRun(
+  scenario: Scenario,
+  module: ProtocolModule,
+  variant: Variant = {},
+  steps: readonly Step[] = [],
+  maxTraceEntries = 0,
+): FullRun {
+  const run = new IncrementalRun(scenario, module, variant, steps, maxTraceEntries);
+  while (run.advance(Number.MAX_SAFE_INTEGER));
+  return run.result();
+}

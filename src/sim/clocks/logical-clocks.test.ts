@@ -1,0 +1,227 @@
+/** Example-based tests of each clock's rules, and property tests of the invariants from its paper. */
+
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import {
+  areConcurrent,
+  compareLamportTotal,
+  findChangedSlots,
+  type HybridTimestamp,
+  hybridClock,
+  type LogicalClock,
+  lamportClock,
+  vectorClock,
+} from './logical-clocks';
+
+const [A, B] = [
+  { node: 'A', wall: 10 },
+  { node: 'B', wall: 4 },
+];
+
+describe('lamport', () => {
+  it('increments, and jumps past a received timestamp', () => {
+    const sent = lamportClock.send(lamportClock.local(0, A), A);
+    expect([sent, lamportClock.receive(0, sent, B), lamportClock.receive(7, sent, B)]).toEqual([2, 3, 8]);
+  });
+  it('breaks ties by node name', () => {
+    const [a, b] = [
+      { timestamp: 2, node: 'A' },
+      { timestamp: 2, node: 'B' },
+    ];
+    expect([compareLamportTotal(a, b), compareLamportTotal(b, a), compareLamportTotal(a, a)]).toEqual([
+      -1, 1, 0,
+    ]);
+    expect(compareLamportTotal({ timestamp: 3, node: 'A' }, b)).toBe(1);
+  });
+});
+
+describe('vector', () => {
+  it('increments its own slot and merges the others', () => {
+    const sent = vectorClock.send(vectorClock.init(['A', 'B']), A);
+    const received = vectorClock.receive({ A: 0, B: 5 }, sent, B);
+    expect([sent, received]).toEqual([
+      { A: 1, B: 0 },
+      { A: 1, B: 6 },
+    ]);
+    expect(findChangedSlots({ A: 0, B: 5 }, received)).toEqual(['A', 'B']);
+  });
+  it('treats a missing slot as 0', () => {
+    expect(vectorClock.compare({ A: 1 }, { A: 1, B: 0 })).toBe(0);
+    expect(vectorClock.compare({ A: 1 }, { B: 1 })).toBe(null);
+    expect([areConcurrent({ A: 1 }, { B: 1 }), areConcurrent({ A: 1 }, { A: 1, B: 1 })]).toEqual([
+      true,
+      false,
+    ]);
+  });
+  it.each(['constructor', '__proto__', '7'])('supports a node named %s', (node) => {
+    const one = vectorClock.local(vectorClock.init(['A', node]), { node, wall: 0 });
+    const two = vectorClock.receive(vectorClock.init([]), one, { node, wall: 0 });
+    expect([Object.entries(one), Object.entries(two)]).toEqual([
+      expect.arrayContaining([[node, 1]]),
+      expect.arrayContaining([[node, 2]]),
+    ]);
+  });
+});
+
+describe('hybrid', () => {
+  it('follows each branch of figure 5', () => {
+    const at = (wall: number) => ({ node: 'A', wall });
+    const current: HybridTimestamp = { l: 10, c: 2 };
+    expect(hybridClock.local(current, at(9))).toEqual({ l: 10, c: 3 });
+    expect(hybridClock.send(current, at(10))).toEqual({ l: 10, c: 3 });
+    expect(hybridClock.local(current, at(11))).toEqual({ l: 11, c: 0 });
+    // The maximum is shared, or comes from the node, the message or the physical clock.
+    expect(hybridClock.receive(current, { l: 10, c: 6 }, at(3))).toEqual({ l: 10, c: 7 });
+    expect(hybridClock.receive(current, { l: 10, c: 1 }, at(10))).toEqual({ l: 10, c: 3 });
+    expect(hybridClock.receive(current, { l: 9, c: 6 }, at(3))).toEqual({ l: 10, c: 3 });
+    expect(hybridClock.receive(current, { l: 12, c: 6 }, at(12))).toEqual({ l: 12, c: 7 });
+    expect(hybridClock.receive(current, { l: 12, c: 6 }, at(13))).toEqual({ l: 13, c: 0 });
+  });
+  it('propagates the largest time through nodes with slow clocks', () => {
+    const first = hybridClock.send(hybridClock.init([]), { node: '0', wall: 10 });
+    const second = hybridClock.receive(hybridClock.init([]), first, { node: '1', wall: 1 });
+    const third = hybridClock.send(second, { node: '1', wall: 2 });
+    const fourth = hybridClock.receive(hybridClock.init([]), third, { node: '2', wall: 2 });
+    expect([first, second, third, fourth]).toEqual([
+      { l: 10, c: 0 },
+      { l: 10, c: 1 },
+      { l: 10, c: 2 },
+      { l: 10, c: 3 },
+    ]);
+    expect(hybridClock.local(second, { node: '1', wall: 13 })).toEqual({ l: 13, c: 0 });
+  });
+});
+
+/** A sequence of events: the node, the event it receives from (if any), and the elapsed time. */
+const plans = fc.array(
+  fc.record({ node: fc.nat(3), receivesFrom: fc.option(fc.nat(60), { nil: null }), elapsed: fc.nat(3) }),
+  { maxLength: 60 },
+);
+const offsets = fc.array(fc.nat(12), { minLength: 4, maxLength: 4 });
+
+interface Event<S> {
+  readonly node: string;
+  readonly wall: number;
+  readonly timestamp: S;
+  /** The indexes of the events that happen before it. */
+  readonly past: ReadonlySet<number>;
+}
+
+/** Runs a plan. If `ticks` is false, physical time never advances. */
+function execute<S>(
+  clock: LogicalClock<S>,
+  plan: readonly { node: number; receivesFrom: number | null; elapsed: number }[],
+  clockOffsets: readonly number[],
+  ticks = true,
+): Event<S>[] {
+  const events: Event<S>[] = [];
+  const lastAt = new Map<string, number>();
+  // Start at 1, because (0, 0) is the timestamp before any event.
+  let now = 1;
+  for (const { node: n, receivesFrom, elapsed } of plan) {
+    const node = 'abcd'[n] as string;
+    const previous = lastAt.get(node);
+    // Different nodes may act at the same time, but each acts at most once per tick.
+    now +=
+      ticks && events[previous ?? -1]?.wall === now + (clockOffsets[n] as number)
+        ? elapsed + 1
+        : ticks
+          ? elapsed
+          : 0;
+    const site = { node, wall: now + (clockOffsets[n] as number) };
+    const current =
+      previous === undefined ? clock.init([...'abcd']) : (events[previous] as Event<S>).timestamp;
+    const from =
+      receivesFrom !== null && receivesFrom < events.length ? (events[receivesFrom] as Event<S>) : null;
+    const source = from !== null && from.node !== node ? receivesFrom : null;
+    const causes = [previous, source].filter((i) => i !== undefined && i !== null);
+    const past = new Set(causes.flatMap((i) => [i, ...(events[i]?.past ?? [])]));
+    const timestamp =
+      source === null
+        ? clock.local(current, site)
+        : clock.receive(current, (from as Event<S>).timestamp, site);
+    lastAt.set(node, events.push({ node, wall: site.wall, timestamp, past }) - 1);
+  }
+  return events;
+}
+
+/** Describes the first pair of events that fails the predicate, or returns an empty string. */
+function findFailingPair<S>(
+  events: readonly Event<S>[],
+  predicate: (a: S, b: S, isBefore: boolean) => boolean,
+): string {
+  for (const [j, b] of events.entries()) {
+    for (const [i, a] of events.entries()) {
+      if (i !== j && !predicate(a.timestamp, b.timestamp, b.past.has(i))) return `events ${i} and ${j}`;
+    }
+  }
+  return '';
+}
+
+const noOffsets = [0, 0, 0, 0];
+
+describe('on any execution', () => {
+  it('Lamport timestamps respect happens-before', () => {
+    fc.assert(
+      fc.property(plans, (plan) => {
+        const events = execute(lamportClock, plan, noOffsets);
+        expect(findFailingPair(events, (a, b, isBefore) => !isBefore || a < b)).toBe('');
+      }),
+    );
+  });
+  it('a smaller Lamport timestamp does not imply happens-before', () => {
+    const plan = [0, 1, 1].map((node) => ({ node, receivesFrom: null, elapsed: 1 }));
+    const [a, , b] = execute(lamportClock, plan, noOffsets);
+    expect([(a?.timestamp as number) < (b?.timestamp as number), b?.past.has(0)]).toEqual([true, false]);
+  });
+  it('vector order equals happens-before', () => {
+    fc.assert(
+      fc.property(plans, (plan) => {
+        const events = execute(vectorClock, plan, noOffsets);
+        expect(
+          findFailingPair(events, (a, b, isBefore) => (vectorClock.compare(a, b) === -1) === isBefore),
+        ).toBe('');
+      }),
+    );
+  });
+  it('hybrid timestamps respect happens-before and stay within ε of physical time', () => {
+    fc.assert(
+      fc.property(plans, offsets, (plan, clockOffsets) => {
+        const events = execute(hybridClock, plan, clockOffsets);
+        const epsilon = Math.max(...clockOffsets) - Math.min(...clockOffsets);
+        for (const { wall, timestamp } of events) {
+          expect(timestamp.l).toBeGreaterThanOrEqual(wall);
+          expect(timestamp.l - wall).toBeLessThanOrEqual(epsilon);
+        }
+        expect(
+          findFailingPair(events, (a, b, isBefore) => !isBefore || hybridClock.compare(a, b) === -1),
+        ).toBe('');
+      }),
+    );
+  });
+  it('the hybrid counter is bounded by the earlier events with the same l, and by N (ε + 1)', () => {
+    fc.assert(
+      fc.property(plans, offsets, (plan, clockOffsets) => {
+        const events = execute(hybridClock, plan, clockOffsets);
+        const epsilon = Math.max(...clockOffsets) - Math.min(...clockOffsets);
+        for (const { timestamp, past } of events) {
+          const sameLCount = [...past].filter((i) => events[i]?.timestamp.l === timestamp.l).length;
+          expect(timestamp.c).toBeLessThanOrEqual(sameLCount);
+          expect(timestamp.c).toBeLessThanOrEqual(4 * (epsilon + 1));
+        }
+      }),
+      { numRuns: 300 },
+    );
+  });
+  it('the hybrid counter is unbounded if physical time stops', () => {
+    const frozenPlan = Array.from({ length: 300 }, () => ({ node: 0, receivesFrom: null, elapsed: 0 }));
+    const events = execute(hybridClock, frozenPlan, [5, 5, 5, 5], false);
+    expect(events.at(-1)?.timestamp).toEqual({ l: 6, c: 299 });
+  });
+  it('findFailingPair reports a failing pair', () => {
+    const plan = [0, 0].map((node) => ({ node, receivesFrom: null, elapsed: 1 }));
+    expect(
+      findFailingPair(execute(lamportClock, plan, noOffsets), (a, b, isBefore) => !isBefore || a > b),
+    ).toBe('events 0 and 1');
+  });
+});

@@ -1,0 +1,133 @@
+/** One timeline of a recording: its steps, its retained trace, and the checkpoints used for seeking. */
+
+import type { Command } from '../faults/command';
+import { type SimulationState, sizeOfState } from '../runtime/state';
+import { type Entry, isPinned } from '../trace/entry';
+import type { Choice } from '../untimed/untimed-simulation';
+import type { Micros } from '../values';
+import { SortedColumn } from './sorted-column';
+
+/** An input to a run, applied after `index` events: a command at a virtual time, or a choice in an untimed run. */
+export type Step =
+  | { readonly index: number; readonly at: Micros; readonly command: Command }
+  | { readonly index: number; readonly choice: Choice };
+
+export interface Checkpoint {
+  readonly index: number;
+  readonly state: SimulationState;
+  /** The approximate number of values that this state does not share with other states. */
+  readonly size: number;
+  /** The recording's fold state at this position. */
+  folded: unknown;
+}
+
+export interface Branch {
+  readonly id: number;
+  readonly parent: number | null;
+  /** The number of events shared with the parent. */
+  readonly forkedAt: number;
+  /** The command that was applied or undone to create this branch. Null for the root branch. */
+  readonly cause: { readonly command: Command; readonly at: Micros; readonly isUndo: boolean } | null;
+  readonly steps: Step[];
+  /** The entries up to the frontier. Long runs retain only a suffix; see `firstEntryId`. */
+  readonly trace: Entry[];
+  /** Entries that are retained even after `trace` is trimmed; see `isPinned`. */
+  readonly pinnedEntries: Entry[];
+  /** The entry count and virtual time after each event, starting at position 0. */
+  readonly entryCounts: SortedColumn;
+  readonly times: SortedColumn;
+  checkpoints: Checkpoint[];
+  /** The minimum number of events between checkpoints. */
+  spacing: number;
+  /** The earliest position of the next checkpoint. */
+  nextCheckpointAt: number;
+  /** The recording's fold state at the frontier. */
+  folded: unknown;
+}
+
+const INITIAL_SPACING = 250;
+/** If either limit is exceeded, every second checkpoint is dropped, at the cost of longer replays. */
+const MAX_CHECKPOINTS = 200;
+const MAX_CHECKPOINT_VALUES = 4_000_000;
+/** Large states are checkpointed less often, so that copying stays a small share of the run time. */
+const EVENTS_PER_VALUE = 0.05;
+
+export function createRootBranch(trace: readonly Entry[], state: SimulationState): Branch {
+  return {
+    id: 0,
+    parent: null,
+    forkedAt: 0,
+    cause: null,
+    steps: [],
+    trace: [...trace],
+    pinnedEntries: trace.filter(isPinned),
+    entryCounts: SortedColumn.of(trace.length),
+    times: SortedColumn.of(0),
+    checkpoints: [{ index: 0, state, size: sizeOfState(state), folded: null }],
+    spacing: INITIAL_SPACING,
+    nextCheckpointAt: 0,
+    folded: null,
+  };
+}
+
+/**
+ * Creates a branch that shares the first `index` events with `from`.
+ * @param trace The retained entries up to `index`.
+ */
+export function forkBranch(
+  from: Branch,
+  id: number,
+  index: number,
+  cause: Branch['cause'],
+  trace: Entry[],
+  folded: unknown,
+): Branch {
+  return {
+    id,
+    parent: from.id,
+    forkedAt: index,
+    cause,
+    steps: from.steps.filter((step) => step.index < index),
+    trace,
+    pinnedEntries: from.pinnedEntries.filter((entry) => entry.event <= index),
+    entryCounts: from.entryCounts.fork(index + 1),
+    times: from.times.fork(index + 1),
+    checkpoints: from.checkpoints.filter((c) => c.index <= index),
+    spacing: from.spacing,
+    nextCheckpointAt: index,
+    folded,
+  };
+}
+
+/** Returns whether a checkpoint should be taken at this position. */
+export const isCheckpointDue = ({ spacing, nextCheckpointAt }: Branch, index: number): boolean =>
+  index % spacing === 0 && index >= nextCheckpointAt;
+
+/** Adds a checkpoint at the frontier, and thins out the checkpoints if they exceed the limits. */
+export function addCheckpoint(branch: Branch, index: number, state: SimulationState, folded: unknown): void {
+  const size = sizeOfState(state);
+  branch.checkpoints.push({ index, state, size, folded });
+  branch.nextCheckpointAt = index + Math.floor(size * EVENTS_PER_VALUE);
+  for (;;) {
+    const values = branch.checkpoints.reduce((sum, checkpoint) => sum + checkpoint.size, 0);
+    const isWithinLimits = branch.checkpoints.length <= MAX_CHECKPOINTS && values <= MAX_CHECKPOINT_VALUES;
+    if (isWithinLimits || branch.checkpoints.length < 3) return;
+    branch.spacing *= 2;
+    branch.checkpoints = branch.checkpoints.filter((checkpoint) => checkpoint.index % branch.spacing === 0);
+  }
+}
+
+/** Returns the last checkpoint at or before a position. */
+export function checkpointBefore({ checkpoints }: Branch, index: number): Checkpoint {
+  let low = 0;
+  let high = checkpoints.length - 1;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if ((checkpoints[middle] as Checkpoint).index <= index) low = middle;
+    else high = middle - 1;
+  }
+  return checkpoints[low] as Checkpoint;
+}
+
+/** Returns the last position at or before a virtual time. */
+export const indexAt = (branch: Pick<Branch, 'times'>, at: Micros): number => branch.times.findLastAtMost(at);

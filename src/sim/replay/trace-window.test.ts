@@ -1,0 +1,278 @@
+/** A recording that trims its traces must behave like one that retains everything. */
+
+import fc from 'fast-check';
+import { expect, it, vi } from 'vitest';
+import type { Role } from '../protocol';
+import { type Intervention, selectCommand, selectTime } from '../testing/interventions';
+import { ring, ringConfig } from '../testing/ring';
+import { causalFuture, causalPast } from '../trace/causality';
+import { type Entry, type Fold, firstEntryId, getEntry, isPinned, totalEntryCount } from '../trace/entry';
+import { Recording, type RecordingOptions } from './recording';
+import { SortedColumn } from './sorted-column';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+/** Entry counts by type, and a hash that depends on their order. */
+interface Tally {
+  counts: Record<string, number>;
+  hash: number;
+  last: number;
+}
+const tally: Fold<Tally> = {
+  init: () => ({ counts: {}, hash: 7, last: -1 }),
+  update(state, { id, type, at }) {
+    if (id !== state.last + 1) throw new Error(`Entry ${id} was folded after ${state.last}.`);
+    state.last = id;
+    state.counts[type] = (state.counts[type] ?? 0) + 1;
+    state.hash = Math.imul(state.hash ^ at, 16777619);
+  },
+  copy: (state) => ({ ...state, counts: { ...state.counts } }),
+};
+const foldEntries = (entries: readonly Entry[]): Tally => {
+  const state = tally.init();
+  for (const entry of entries) tally.update(state, entry);
+  return state;
+};
+
+interface UserAction extends Intervention {
+  readonly back: number;
+  readonly undo: boolean;
+}
+
+/** Builds a recording by advancing, seeking back, applying commands and undoing them. */
+function buildRecording(
+  seed: number,
+  actions: readonly UserAction[],
+  options: RecordingOptions<Tally>,
+  hasFold = true,
+): Recording<Tally> {
+  const recording = new Recording(ringConfig(seed, 4_000), ring, {
+    ...options,
+    ...(hasFold ? { fold: tally } : {}),
+  });
+  let id = 0;
+  for (const action of actions) {
+    recording.advance(id, undefined, action.events);
+    const index = Math.max(0, recording.frontier(id) - action.back);
+    if (action.undo) {
+      id = recording.undoLastCommand(id, index)?.branch ?? id;
+      continue;
+    }
+    const now = recording.timeAt(id, index);
+    const next = index < recording.frontier(id) ? recording.timeAt(id, index + 1) : recording.nextAt(id);
+    const command = selectCommand(recording.viewAt(id, index), ring, action);
+    const result = recording.applyCommand(id, index, selectTime(now, next, action), command);
+    if (result.rejection === null) id = result.branch;
+  }
+  recording.advance(id, undefined, 50);
+  return recording;
+}
+
+const actions = fc.array(
+  fc.record({
+    // Stays below the limit of events per instant, since a command can create a zero-latency loop.
+    events: fc.nat(900),
+    verb: fc.nat(999),
+    detail: fc.nat(1 << 30),
+    back: fc.oneof(fc.constant(0), fc.nat(1_500)),
+    undo: fc.integer({ min: 0, max: 4 }).map((n) => n === 0),
+  }),
+  { maxLength: 10 },
+);
+const seeks = fc.array(
+  fc.record({ branch: fc.nat(99), fraction: fc.double({ min: 0, max: 1, noNaN: true }) }),
+  {
+    minLength: 4,
+    maxLength: 16,
+  },
+);
+
+it.each([1, 50, 700])('a window of %i entries affects only how much of the trace is retained', (window) => {
+  fc.assert(
+    fc.property(fc.integer(), actions, seeks, (seed, list, targets) => {
+      const full = buildRecording(seed, list, {});
+      const trimmed = buildRecording(seed, list, { window });
+      expect(trimmed.branches.length).toBe(full.branches.length);
+      for (const { branch, fraction } of targets) {
+        const id = branch % full.branches.length;
+        expect(trimmed.branch(id).trace.length).toBeLessThan(2 * window + 1);
+        expect(trimmed.frontier(id)).toBe(full.frontier(id));
+        const index = Math.floor(fraction * full.frontier(id));
+        expect(trimmed.viewAt(id, index)).toEqual(full.viewAt(id, index));
+        expect(trimmed.timeAt(id, index)).toBe(full.timeAt(id, index));
+        const all = full.traceAt(id, index);
+        const some = trimmed.traceAt(id, index);
+        expect(some.length).toBeGreaterThanOrEqual(Math.min(window, all.length));
+        expect(some).toEqual(all.slice(firstEntryId(some)));
+        expect(totalEntryCount(some)).toBe(all.length);
+        expect(trimmed.pinnedEntriesAt(id, index)).toEqual(all.filter(isPinned));
+        expect(trimmed.entriesAt(id, index)).toEqual(full.entriesAt(id, index));
+        expect(trimmed.foldedAt(id, index)).toEqual(foldEntries(all));
+        expect(full.foldedAt(id, index)).toEqual(foldEntries(all));
+      }
+    }),
+    { numRuns: 15 },
+  );
+});
+
+it('scanEntries replays trimmed entries and stops on request', () => {
+  const full = new Recording(ringConfig(3, 2_000), ring);
+  const trimmed = new Recording(ringConfig(3, 2_000), ring, { window: 100 });
+  full.advance(0);
+  trimmed.advance(0);
+  const visited: Entry[] = [];
+  trimmed.scanEntries(0, (entry) => {
+    visited.push(entry);
+    return visited.length === 1_234;
+  });
+  expect(visited).toEqual(full.branch(0).trace.slice(0, 1_234));
+  expect(firstEntryId(trimmed.branch(0).trace)).toBeGreaterThan(1_234);
+});
+
+it('entriesAt returns all entries of an event that is larger than the window', () => {
+  const full = new Recording(ringConfig(3, 300), ring);
+  const trimmed = new Recording(ringConfig(3, 300), ring, { window: 1 });
+  full.advance(0);
+  trimmed.advance(0);
+  const counts = Array.from({ length: 301 }, (_, index) => {
+    const entries = trimmed.entriesAt(0, index);
+    expect(entries).toEqual(full.entriesAt(0, index));
+    return entries.length;
+  });
+  expect(Math.max(...counts)).toBeGreaterThan(2);
+});
+
+it('seeking does not feed entries to the frontier fold twice', () => {
+  let updateCount = 0;
+  const counting: Fold<Tally> = {
+    ...tally,
+    update(state, entry) {
+      updateCount++;
+      tally.update(state, entry);
+    },
+  };
+  const recording = new Recording(ringConfig(4, 3_000), ring, { window: 60, fold: counting });
+  for (let i = 0; i < 30; i++) {
+    recording.advance(0, undefined, 100);
+    recording.viewAt(0, 37 * i);
+    recording.traceAt(0, 61 * i);
+  }
+  expect(updateCount).toBe(totalEntryCount(recording.branch(0).trace));
+});
+
+it('a fold attached later catches up on every branch and checkpoint', () => {
+  const list: UserAction[] = [
+    { events: 1_900, verb: 3, detail: 9, back: 0, undo: false },
+    { events: 700, verb: 5, detail: 77, back: 900, undo: false },
+    { events: 300, verb: 6, detail: 1, back: 0, undo: false },
+  ];
+  const early = buildRecording(8, list, { window: 40 });
+  const late = buildRecording(8, list, { window: 40 }, false);
+  expect(late.branches.length).toBeGreaterThan(1);
+  expect(late.foldedAt(0, 100)).toBeNull();
+  late.attachFold(tally);
+  for (const { id } of early.branches) {
+    late.advance(id, undefined, 33);
+    early.advance(id, undefined, 33);
+    for (const index of [0, 500, 1_500, early.frontier(id)])
+      expect(late.foldedAt(id, index)).toEqual(early.foldedAt(id, index));
+  }
+});
+
+it('a protocol error rolls the fold back to the last complete event', () => {
+  const reference = new Recording(ringConfig(4, 3_000), ring, { fold: tally });
+  reference.advance(0, undefined, 900);
+  const until = reference.timeAt(0, 900);
+  const player = ring.roles.player as Role;
+  const failing: Role = {
+    ...player,
+    onMessage(ctx, state, message) {
+      player.onMessage?.(ctx, state, message);
+      if (ctx.monotonic() > until * 1.01) throw new Error('no further');
+    },
+  };
+  const failingProtocol = { ...ring, roles: { player: failing } };
+  const recording = new Recording(ringConfig(4, 3_000), failingProtocol, { window: 60, fold: tally });
+  expect(() => recording.advance(0)).toThrow('no further');
+  const frontier = recording.frontier(0);
+  expect(frontier).toBeGreaterThan(850);
+  reference.advance(0, undefined, Math.max(0, frontier - 900));
+  expect(recording.foldedAt(0, frontier)).toEqual(reference.foldedAt(0, frontier));
+  expect(recording.traceAt(0, frontier).at(-1)).toEqual(reference.traceAt(0, frontier).at(-1));
+});
+
+it('a long run keeps a bounded number of evenly spaced checkpoints and stays seekable', () => {
+  const recording = new Recording(ringConfig(5, 205_000), ring, { window: 1_000 });
+  recording.advance(0);
+  const { checkpoints } = recording.branch(0);
+  expect(checkpoints.length).toBeLessThanOrEqual(200);
+  expect(checkpoints.reduce((sum, { size }) => sum + size, 0)).toBeLessThanOrEqual(4_000_000);
+  checkpoints.slice(1).forEach(({ index }, i) => {
+    const before = checkpoints[i] as (typeof checkpoints)[number];
+    // The ring's state keeps growing, so checkpoints become less frequent.
+    expect(index - before.index).toBeGreaterThanOrEqual(before.size * 0.05 - 1);
+    expect(index - before.index).toBeLessThanOrEqual(before.size * 0.05 + 16_000);
+  });
+  expect(checkpoints[1]?.index).toBeLessThanOrEqual(16_000);
+  const short = new Recording(ringConfig(5, 205_000), ring);
+  short.advance(0, undefined, 1_999);
+  expect(recording.viewAt(0, 1_999)).toEqual(short.viewAt(0, 1_999));
+  expect(recording.traceAt(0, 1_999).slice(-1_000)).toEqual(short.traceAt(0, 1_999).slice(-1_000));
+});
+
+it('entry lookups and causality work on a trimmed trace', () => {
+  const recording = new Recording(ringConfig(6, 2_000), ring);
+  recording.advance(0);
+  const { trace } = recording.branch(0);
+  const trimmed = trace.slice(-300);
+  const [first, end] = [firstEntryId(trimmed), totalEntryCount(trimmed)];
+  expect(end).toBe(trace.length);
+  expect(getEntry(trimmed, first - 1)).toBeUndefined();
+  expect(getEntry(trimmed, first)).toBe(trace[first]);
+  expect(getEntry(trimmed, end)).toBeUndefined();
+  const retainedIds = (ids: ReadonlySet<number>) =>
+    [...ids].filter((id) => id >= first).sort((a, b) => a - b);
+  for (const id of [first, first + 150, end - 1]) {
+    // A causal path between retained entries never passes through a trimmed one.
+    expect(retainedIds(causalPast(trimmed, id))).toEqual([...causalPast(trimmed, id)].sort((a, b) => a - b));
+    expect(retainedIds(causalPast(trace, id))).toEqual(retainedIds(causalPast(trimmed, id)));
+    expect(retainedIds(causalFuture(trace, id))).toEqual(retainedIds(causalFuture(trimmed, id)));
+  }
+});
+
+it('SortedColumn behaves like an array, and its forks are independent', () => {
+  fc.assert(
+    fc.property(
+      fc.array(fc.nat(2 ** 40), { maxLength: 50 }),
+      fc.nat(12_000),
+      fc.nat(12_000),
+      (some, long, at) => {
+        const steps = [...some, ...Array.from({ length: long }, (_, i) => i % 7)];
+        let sum = 0;
+        const numbers = steps.map((step) => {
+          sum += step;
+          return sum;
+        });
+        const column = SortedColumn.of(...numbers.slice(0, 3));
+        for (const n of numbers.slice(3)) column.push(n);
+        const fork = column.fork(Math.min(at, numbers.length));
+        column.push(sum);
+        fork.push(2 ** 41);
+        expect(column.length).toBe(numbers.length + 1);
+        expect([column.at(at), column.at(-2)]).toEqual([[...numbers, sum].at(at), numbers.at(-1)]);
+        expect(Array.from({ length: fork.length }, (_, i) => fork.at(i))).toEqual([
+          ...numbers.slice(0, at),
+          2 ** 41,
+        ]);
+        const max = numbers[at] ?? sum;
+        expect(column.findLastAtMost(max)).toBe(
+          Math.max(
+            0,
+            [...numbers, sum].findLastIndex((n) => n <= max),
+          ),
+        );
+      },
+    ),
+    { numRuns: 60 },
+  );
+});

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { shop, shopConfig } from '../testing/shop';
+import { createLiveView } from './live-view';
+import { Simulation } from './simulation';
+
+it('matches the snapshot view after every event', () => {
+  const simulation = new Simulation(shopConfig(3), shop);
+  let checkedCount = 0;
+  while (simulation.next() && checkedCount < 200) {
+    const [liveView, view] = [createLiveView(simulation), simulation.view()];
+    const { index, at, entries, digest, params, links, messages, ledger } = liveView;
+    const nodes = liveView.nodes.map((n) => {
+      const { id, role, status, state, durable, queuedCalls, armed, label, emphasis, facts } = n;
+      const { timers, wall, monotonic, offsetUs, driftPpm, slew, slowdown, open } = n;
+      const common = {
+        id,
+        role,
+        status,
+        state,
+        durable,
+        queuedCalls,
+        armed,
+        label,
+        emphasis,
+        facts,
+      };
+      const rest = { timers, wall, monotonic, offsetUs, driftPpm, slowdown, open };
+      return slew === undefined ? { ...common, ...rest } : { ...common, ...rest, slew };
+    });
+    expect({ index, at, entries, digest, params, links, messages, ledger, nodes }).toEqual(view);
+    checkedCount++;
+  }
+  expect(checkedCount).toBeGreaterThan(20);
+});

@@ -1,0 +1,39 @@
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import { hashCachedString, hashString } from './digest';
+
+const names = fc.constantFrom(
+  '',
+  'term',
+  'round',
+  'entries',
+  'élan',
+  'naïve',
+  'λ',
+  '時',
+  'x'.repeat(41),
+  'x'.repeat(300),
+);
+const digest = fc.integer({ min: -(2 ** 31), max: 2 ** 31 - 1 });
+
+it('hashCachedString equals hashString for new and recurring strings', () => {
+  fc.assert(
+    fc.property(
+      digest,
+      fc.array(fc.oneof(names, fc.string({ unit: 'binary' })), { maxLength: 60 }),
+      (start, texts) => {
+        let hash = start;
+        for (const text of texts) {
+          const expected = hashString(hash, text);
+          expect(hashCachedString(hash, text)).toBe(expected);
+          expect(hashCachedString(hash, text)).toBe(expected);
+          hash = expected;
+        }
+      },
+    ),
+  );
+});
+
+it('hashCachedString stays correct once its cache is full', () => {
+  for (let i = 0; i < 2_000; i++) expect(hashCachedString(i, `word ${i}`)).toBe(hashString(i, `word ${i}`));
+});

@@ -1,0 +1,32 @@
+// A worker thread that fuzzes five-server Raft with its share of the schedules.
+import { parentPort, workerData } from 'node:worker_threads';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { fuzzScenario } from '#/scenario/fuzz';
+import { loadProtocol } from '#/scenario/protocol';
+import { scenario as schema } from '#/scenario/schema/scenario';
+
+export interface FuzzShard {
+  readonly seed: number;
+  readonly schedules: number;
+}
+
+export interface ShardResult {
+  readonly survived: number;
+  readonly events: number;
+  readonly violatedProperty: string | null;
+  readonly undecided: number;
+}
+
+const { schedules, seed } = workerData as FuzzShard;
+const scenario = schema.parse(await scenarioLoaders.raft());
+const fuzzer = fuzzScenario(scenario, await loadProtocol('raft'), { schedules, seed });
+let next = fuzzer.next();
+while (!next.done) next = fuzzer.next();
+const { events, counterexample, schedules: survived, undecided } = next.value;
+const outcome: ShardResult = {
+  survived,
+  events,
+  violatedProperty: counterexample?.property ?? null,
+  undecided: undecided.length,
+};
+parentPort?.postMessage(outcome);

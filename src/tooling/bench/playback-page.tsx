@@ -1,0 +1,65 @@
+// The page for the playback benchmark: `cascading` in a lesson figure, opened at `?from=` seconds. `?idle`
+// runs an empty frame loop instead.
+import { createRoot } from 'react-dom/client';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { Figure } from '#/figure';
+import { animationTicker, Player } from '#/player';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
+import '#/ui/global.css';
+
+declare global {
+  interface Window {
+    playing: {
+      play(): void;
+      pause(): void;
+      seek(seconds: number): void;
+      isSeeking(): boolean;
+      at(): number;
+      events(): number;
+      /** Requests every frame from now on, so that all are recorded. */
+      requestAllFrames(): void;
+    };
+  }
+}
+
+const query = new URLSearchParams(location.search);
+const root = document.getElementById('root') as HTMLElement;
+
+async function startFigure(): Promise<void> {
+  const load = scenarioLoaders.cascading as () => Promise<unknown>;
+  const scenario = schema.parse(await load()) as Scenario;
+  const module = await loadProtocol(scenario.protocol);
+  const opening = { atUs: Number(query.get('from') ?? 0) * 1_000_000 };
+  const player = new Player({ scenario, module, opening, ticker: animationTicker });
+  await player.loadMetrics();
+  createRoot(root).render(<Figure run={player} size="lesson" />);
+  window.playing = {
+    play: () => player.play(),
+    pause: () => player.pause(),
+    seek: (seconds) => player.seek(seconds * 1_000_000),
+    isSeeking: () => player.store.getState().seekTarget !== null,
+    at: () => player.now() / 1_000_000,
+    events: () => player.store.getState().index,
+    requestAllFrames: loop,
+  };
+}
+
+function loop(): void {
+  requestAnimationFrame(loop);
+}
+
+function startIdlePage(): void {
+  window.playing = {
+    play: loop,
+    pause: () => {},
+    seek: () => {},
+    isSeeking: () => false,
+    at: () => 0,
+    events: () => 0,
+    requestAllFrames: loop,
+  };
+}
+
+if (query.has('idle')) startIdlePage();
+else void startFigure();

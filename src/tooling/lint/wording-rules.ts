@@ -1,0 +1,134 @@
+/** Rules for the text that learners read: lessons, documents and string literals in the app. */
+
+import {
+  blankCode,
+  blankOut,
+  example,
+  getLineNumber,
+  isFixture,
+  isLintSource,
+  isMarkdown,
+  isScript,
+  isTest,
+  type Rule,
+  type SourceFile,
+  type Violation,
+} from './rule';
+import { scanScript, type TextSpan } from './scan-script';
+
+function findReadableText(file: SourceFile): TextSpan[] {
+  const { path, text } = file;
+  if (isLintSource(path)) return [];
+  if (isMarkdown(path)) return [{ text: blankCode(text).replace(/\{[^{}\n]*\}/g, blankOut), offset: 0 }];
+  return /^(?:src|lessons)\//.test(path) && isScript(path) && !isTest(path) ? scanScript(file).strings : [];
+}
+
+function findMatches(file: SourceFile, span: TextSpan, pattern: RegExp, advice: string): Violation[] {
+  return [...span.text.matchAll(pattern)].map((match) => ({
+    path: file.path,
+    line: getLineNumber(file.text, span.offset + match.index),
+    message: `“${match[0].trim()}”: ${advice}.`,
+  }));
+}
+
+const EXCLAMATION = /[\p{L}\p{N})"”’]!+(?=$|[\s"”’)<])/gmu;
+const EMOJI = /\p{Emoji_Presentation}/gu;
+const MARKETING_WORD =
+  /\b(?:seamless(?:ly)?|effortless(?:ly)?|blazing(?:ly)?|world-class|cutting-edge|best-in-class|revolutionary|game-chang\w+|supercharge\w*|next-level|powerful|stunning)\b/gi;
+
+const neutralTone: Rule = {
+  name: 'neutral tone',
+  fix: 'state the fact plainly',
+  check: (files) =>
+    files.flatMap((file) =>
+      findReadableText(file).flatMap((span) => [
+        ...findMatches(file, span, EXCLAMATION, 'no exclamation marks'),
+        ...findMatches(file, span, EMOJI, 'no emoji'),
+        ...findMatches(file, span, MARKETING_WORD, 'no marketing words'),
+      ]),
+    ),
+  invalid: [
+    example('an exclamation in a page', 'lessons/01-a/lesson.mdx', 'The message is lost!'),
+    example('an exclamation in a string', 'lessons/01-a/lesson.ts', "const quiz = { right: 'Well done!' };"),
+    example('an exclamation in JSX', 'src/lesson/a.tsx', 'const element = <p>Well done!</p>;'),
+    example('an emoji', 'README.md', 'Break it \u{1F525} yourself.'),
+    example('a marketing word', 'README.md', 'A powerful lab.'),
+  ],
+  valid: [
+    example('code in a page', 'lessons/01-a/lesson.mdx', 'Write `!lost` here.\n\n```ts\nif (!lost) go!\n```'),
+    example('an image', 'README.md', '![The figure of lesson 01](public/screenshot.png)'),
+    example('negation', 'src/lesson/a.tsx', 'const element = <p hidden={!open}>{a !== b}</p>;'),
+    example('arrows and check marks', 'src/figure/a.ts', "const label = 'a → b ✓';"),
+  ],
+};
+
+/** Archaic, non-standard or impersonal phrases, each with its replacement and a sentence that must fail. */
+const UNCLEAR_PHRASES: readonly (readonly [pattern: RegExp, replacement: string, sample: string])[] = [
+  [/\btime-outs?\b/gi, 'timeout', 'The time-out is over.'],
+  [/\b(?:whoever|whomever|whosoever)\b/gi, 'any replica, the client that…', 'Ask whoever leads.'],
+  [/\bin vain\b/gi, 'and gets no reply', 'Alice waits in vain.'],
+  [/\banew\b/gi, 'again', 'It is written anew.'],
+  [/\b(?:un)?lawful\b/gi, 'allowed', 'Both orders are lawful.'],
+  [/\b(?:mend|mends|mended|mending|unmended)\b/gi, 'repair, or fix', 'Mend the network'],
+  [
+    /\b(?:calls|requests|messages|events|bytes|MB|kB|ms|\d+) a second\b/gi,
+    'per second',
+    'Make 50 calls a second.',
+  ],
+  [
+    /\bturn(?:s|ed|ing)?(?: \w+){0,4} away\b/gi,
+    'reject requests (load shedding)',
+    'Turn half the users away',
+  ],
+  [/\bstand(?:s|ing)? for election\b/gi, 'start an election', 'S4 stands for election.'],
+  [/\bthe news\b/gi, 'the update, the replication message', 'The news is late.'],
+  [
+    /(?:^|[.,;:] |\b(?:that|what|if|when|how) )one (?:can|could|would|may|must|has|asks|knows|believes|sees)\b/gi,
+    'you, or name who acts',
+    'This is how one knows.',
+  ],
+  [/\bbring(?:s|ing)? it about\b/gi, 'make', 'Bring it about that both fail.'],
+];
+
+/** Identifiers that are stored in runs, links or saved progress. The UI never shows them as they are. */
+const SERIALIZED_NAMES = /^time-out of (?:(?:call )?\d+)?$|\btime-out, \d charges?(?=$|')|^turned away$/g;
+
+const CHECKED_PATHS = /^(?:lessons\/.*\.(?:mdx|ts)|src\/.*\.tsx?|.*(?:README|CONTRIBUTING|CHANGELOG)\.md)$/;
+
+const plainLanguage: Rule = {
+  name: 'plain language',
+  fix: 'say it as you would to a colleague (see CONTRIBUTING.md)',
+  check: (files) =>
+    files
+      .filter(({ path }) => CHECKED_PATHS.test(path) && !isFixture(path))
+      .flatMap((file) =>
+        findReadableText(file)
+          // A string without a space is an identifier, not prose.
+          .filter(({ text }) => /\S\s+\S/.test(text))
+          .map(({ text, offset }) => ({ text: text.replace(SERIALIZED_NAMES, blankOut), offset }))
+          .flatMap((span) =>
+            UNCLEAR_PHRASES.flatMap(([pattern, replacement]) =>
+              findMatches(file, span, pattern, `write ${replacement}`),
+            ),
+          ),
+      ),
+  invalid: [
+    example('a phrase in a README', 'src/search/README.md', 'Ask whoever leads.'),
+    example(
+      'a phrase in a template literal',
+      'src/cli/a.ts',
+      "const quiz = `{ reason: 'The time-out is over.' }`;",
+    ),
+    ...UNCLEAR_PHRASES.map(([, , sample]) =>
+      example(sample, 'lessons/01-a/a.ts', `const label = '${sample}';`),
+    ),
+  ],
+  valid: [
+    example('an identifier', 'src/sim/a.ts', "const verb = 'mend';"),
+    example('a serialized name', 'src/protocols/a.ts', "const timer = 'time-out of ';"),
+    example('standard terms', 'lessons/01-a/lesson.mdx', 'Any replica may answer, at 50 calls per second.'),
+    example('"one" as a number', 'lessons/01-a/lesson.mdx', 'Ask this one again: one reply is enough.'),
+  ],
+};
+
+export const wordingRules: readonly Rule[] = [neutralTone, plainLanguage];

@@ -1,0 +1,81 @@
+/**
+ * Generates virtual modules from `lessons/`: `virtual:lessons` (all front matter), `virtual:lesson-loaders`
+ * (a lazy import per slug) and `virtual:lesson-scenarios` (only the scenarios).
+ * Front matter is not exported from the MDX, because Fast Refresh needs a module that exports only
+ * components.
+ */
+import { join } from 'node:path';
+import type { Plugin } from 'vite';
+import { type LessonFolder, readLessons, toListedLesson } from './front-matter';
+import { type ClaimResult, loadClaimResults } from './lesson-verification';
+
+const indexId = '\0virtual:lessons';
+const loadersId = '\0virtual:lesson-loaders';
+const scenariosId = '\0virtual:lesson-scenarios';
+const lessonId = '\0virtual:lesson/';
+
+/** Puts a lesson's slug in its chunk name, so that a new service worker can tell which lessons were cached. */
+export const chunkFileNames = ({ facadeModuleId: id }: { facadeModuleId?: string | null }): string =>
+  id?.startsWith(lessonId)
+    ? `assets/lesson.${id.slice(lessonId.length)}.[hash].js`
+    : 'assets/[name]-[hash].js';
+
+export function lessonModules(): Plugin {
+  let root = '.';
+  let isBuild = false;
+  return {
+    name: 'faultline:lesson-modules',
+    configResolved(config) {
+      root = config.root;
+      isBuild = config.command === 'build';
+    },
+    // The filters spare the bundler a call into JavaScript for every other module.
+    resolveId: { filter: { id: /^virtual:lesson/ }, handler: (source) => `\0${source}` },
+    load: {
+      filter: { id: /virtual:lesson/ },
+      async handler(id) {
+        if ([indexId, loadersId, scenariosId].includes(id)) this.addWatchFile(join(root, 'lessons'));
+        if (id === indexId) {
+          const lessons = readLessons(root);
+          for (const { folder } of lessons) this.addWatchFile(join(root, folder, 'lesson.mdx'));
+          return `export const lessons = ${JSON.stringify(lessons.map(toListedLesson))};`;
+        }
+        if (id === loadersId) {
+          const loaders = readLessons(root).map(
+            (l) => `${JSON.stringify(l.slug)}: () => import('virtual:lesson/${l.slug}')`,
+          );
+          return `export const lessonLoaders = { ${loaders.join(', ')} };`;
+        }
+        if (id === scenariosId) return generateScenariosModule(readLessons(root));
+        if (!id.startsWith(lessonId)) return undefined;
+        const lesson = readLessons(root, id.slice(lessonId.length))[0];
+        if (!lesson) throw new Error(`There is no lesson called ${id.slice(lessonId.length)}.`);
+        this.addWatchFile(join(root, lesson.folder, 'lesson.mdx'));
+        return generateLessonModule(lesson, isBuild ? await loadClaimResults(root, lesson.slug) : {});
+      },
+    },
+  };
+}
+
+const generateScenariosModule = (lessons: readonly LessonFolder[]): string =>
+  [
+    ...lessons.map(({ folder }, i) => `import s${i} from '/${folder}/scenario.ts';`),
+    `export const lessonScenarios = [${lessons.map(({ slug }, i) => `{ source: '${slug}', data: s${i} }`)}];`,
+  ].join('\n');
+
+/** Generates the `LessonModule` for one lesson, which becomes one chunk. */
+function generateLessonModule(
+  { folder, say, startsWithPrediction }: LessonFolder,
+  claimResults: Record<string, ClaimResult>,
+): string {
+  return [
+    `import Body from '/${folder}/lesson.mdx';`,
+    `import * as lesson from '/${folder}/lesson.ts';`,
+    `import scenario from '/${folder}/scenario.ts';`,
+    `export { Body };`,
+    `export const takeaways = ${JSON.stringify(say)};`,
+    `export const startsWithPrediction = ${startsWithPrediction};`,
+    `export const claimResults = ${JSON.stringify(claimResults)};`,
+    `export const data = { ...lesson, scenario };`,
+  ].join('\n');
+}

@@ -1,0 +1,91 @@
+/** Runs `lab verify` for the build and for the development server. A failed check stops the build. */
+
+import { execFile } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
+import { availableParallelism } from 'node:os';
+import type { Plugin } from 'vite';
+
+export interface ClaimResult {
+  verdict: string;
+  detail: string;
+}
+
+interface Verdict extends ClaimResult {
+  lesson: string;
+  kind: string;
+  id: string;
+}
+
+/**
+ * Returns a lesson's claim results by ID.
+ * @param output The JSON printed by `lab verify`.
+ * @throws If any of the lesson's checks failed, or it has no verdicts.
+ */
+export function parseClaimResults(output: string, slug: string): Record<string, ClaimResult> {
+  const verdicts = (JSON.parse(output) as Verdict[]).filter(({ lesson }) => lesson === slug);
+  if (verdicts.length === 0) throw new Error(`Verification gave no verdicts for ${slug}.`);
+  const failures = verdicts.filter((v) => v.verdict !== 'held');
+  if (failures.length > 0) {
+    throw new Error(failures.map((v) => `${v.kind} ${v.id}: ${v.verdict}. ${v.detail}`).join('\n'));
+  }
+  const claims = verdicts.filter((v) => v.kind === 'claim');
+  return Object.fromEntries(claims.map(({ id, verdict, detail }) => [id, { verdict, detail }]));
+}
+
+let cachedOutput: Promise<string> | undefined;
+
+/**
+ * Returns a lesson's claim results. Reads them from the file that the test runner has just written, if there
+ * is one. Otherwise it verifies all lessons once.
+ */
+export async function loadClaimResults(root: string, slug: string): Promise<Record<string, ClaimResult>> {
+  const { FAULTLINE_VERIFICATION: reportPath } = process.env;
+  cachedOutput ??= reportPath ? readFile(reportPath, 'utf8') : verifyInParallel(root);
+  return parseClaimResults(await cachedOutput, slug);
+}
+
+async function verifyInParallel(root: string): Promise<string> {
+  const length = Math.min(availableParallelism(), 16);
+  const shards = Array.from({ length }, (_, i) => runVerifier(root, ['--shard', `${i + 1}/${length}`]));
+  return JSON.stringify((await Promise.all(shards)).flat());
+}
+
+/** Runs `lab verify` in a child process. Rejects with its stderr if it printed no verdicts. */
+function runVerifier(root: string, args: readonly string[], signal?: AbortSignal): Promise<Verdict[]> {
+  const commandArgs = ['--import', 'tsx', 'src/cli/main.ts', 'verify', ...args, '--json'];
+  return new Promise<string>((resolve, reject) => {
+    // A failed check also gives a non-zero exit code, but then stdout has the verdicts.
+    execFile(
+      process.execPath,
+      commandArgs,
+      { cwd: root, maxBuffer: 2 ** 26, signal },
+      (error, stdout, stderr) =>
+        stdout === '' ? reject(new Error(stderr || error?.message)) : resolve(stdout),
+    );
+  }).then((output) => JSON.parse(output));
+}
+
+/** Verifies a lesson on request from `app/lesson/LiveVerification.tsx`, in the development server. */
+export function liveVerification(): Plugin {
+  let notifySaved = () => {};
+  return {
+    name: 'faultline:live-verification',
+    apply: 'serve',
+    watchChange: (file) => (/\.(?:ts|mdx)$/.test(file) ? notifySaved() : undefined),
+    configureServer({ ws, config }) {
+      notifySaved = () => ws.send('faultline:saved');
+      const running = new Map<string, AbortController>();
+      ws.on('faultline:verify', async (lesson: unknown) => {
+        if (typeof lesson !== 'string' || !/^[a-z0-9][a-z0-9-]*$/.test(lesson)) return;
+        // Abort an outdated run, which would waste CPU and might finish last.
+        running.get(lesson)?.abort();
+        const controller = new AbortController();
+        running.set(lesson, controller);
+        const verdicts = await runVerifier(config.root, [lesson], controller.signal).catch((error: Error) => [
+          { lesson, kind: 'schema', id: 'lesson', verdict: 'failed', detail: error.message },
+        ]);
+        if (!controller.signal.aborted) ws.send('faultline:verified', verdicts);
+      });
+    },
+  };
+}

@@ -1,0 +1,36 @@
+/** Estimates how long a lesson takes from its source files. */
+
+export interface LessonLength {
+  readonly words: number;
+  /** Includes the opening prediction. */
+  readonly questions: number;
+  readonly playbackMs: number;
+}
+
+const WORDS_PER_MINUTE = 200;
+
+/** The opening run and the story each play for at most 15 s. */
+const TWO_RUNS_MS = 30_000;
+
+export function estimateMinutes({ words, questions, playbackMs }: LessonLength): number {
+  return Math.ceil(words / WORDS_PER_MINUTE + questions + playbackMs / 60_000);
+}
+
+/** Measures a lesson from its MDX source and its data source. */
+export function measureLesson(page: string, data: string): LessonLength {
+  return {
+    words: countWords(page),
+    questions: (data.match(/^\s*question:/gm) ?? []).length,
+    playbackMs: TWO_RUNS_MS,
+  };
+}
+
+/** Counts visible words, without front matter, tags, URLs or the list of sources. */
+export function countWords(page: string): number {
+  const text = page
+    .replace(/^---\r?\n[\s\S]*?\r?\n---/, '')
+    .replace(/<Sources>[\s\S]*?<\/Sources>/g, '')
+    .replace(/<[^>]*>/g, ' ')
+    .replace(/\]\([^)]*\)/g, ' ');
+  return (text.match(/[\p{L}\p{N}][\p{L}\p{N}’'.,-]*/gu) ?? []).length;
+}

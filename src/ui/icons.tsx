@@ -1,0 +1,96 @@
+/**
+ * The icon set: Lucide for general icons, and our own drawings for faults.
+ * Icons are always `aria-hidden`, so the control that shows one needs a label.
+ */
+
+import * as lucide from 'lucide-react';
+import type { ReactNode } from 'react';
+
+export interface IconProps {
+  /** Width and height in CSS pixels. Defaults to 20. */
+  size?: number;
+  className?: string | undefined;
+}
+
+/* @__NO_SIDE_EFFECTS__ */
+function fromLucide(Source: lucide.LucideIcon, fill = 'none') {
+  return function Icon({ size = 20, className = '' }: IconProps) {
+    return <Source size={size} className={className} fill={fill} aria-hidden="true" />;
+  };
+}
+
+/* @__NO_SIDE_EFFECTS__ */
+function fromShapes(shapes: ReactNode) {
+  return function Icon({ size = 20, className }: IconProps) {
+    return (
+      <svg
+        className={className}
+        width={size}
+        height={size}
+        viewBox="0 0 20 20"
+        fill="none"
+        stroke="currentColor"
+        strokeWidth={1.75}
+        strokeLinecap="round"
+        strokeLinejoin="round"
+        aria-hidden="true"
+      >
+        {shapes}
+      </svg>
+    );
+  };
+}
+
+export const LinkIcon = fromLucide(lucide.Link);
+export const CopyIcon = fromLucide(lucide.Copy);
+export const SunIcon = fromLucide(lucide.Sun);
+export const MoonIcon = fromLucide(lucide.Moon);
+export const SystemIcon = fromLucide(lucide.Monitor);
+export const CloseIcon = fromLucide(lucide.X);
+export const ChevronDownIcon = fromLucide(lucide.ChevronDown);
+export const ChevronRightIcon = fromLucide(lucide.ChevronRight);
+export const PlusIcon = fromLucide(lucide.Plus);
+export const MinusIcon = fromLucide(lucide.Minus);
+export const MoreIcon = fromLucide(lucide.Ellipsis);
+export const DownloadIcon = fromLucide(lucide.Download);
+export const UploadIcon = fromLucide(lucide.Upload);
+export const CheckIcon = fromLucide(lucide.Check);
+export const MenuIcon = fromLucide(lucide.Menu);
+export const InfoIcon = fromLucide(lucide.Info);
+export const WarningIcon = fromLucide(lucide.TriangleAlert);
+export const StopIcon = fromLucide(lucide.OctagonAlert);
+export const FullScreenIcon = fromLucide(lucide.Maximize);
+export const PlayIcon = fromLucide(lucide.Play, 'currentColor');
+export const PauseIcon = fromLucide(lucide.Pause, 'currentColor');
+export const StepIcon = fromLucide(lucide.SkipForward);
+export const BackIcon = fromLucide(lucide.SkipBack);
+export const ResetIcon = fromLucide(lucide.RotateCcw);
+export const UndoIcon = fromLucide(lucide.Undo2);
+export const RedoIcon = fromLucide(lucide.Redo2);
+export const RestartIcon = fromLucide(lucide.Power);
+export const HoldIcon = fromLucide(lucide.ArrowDownToLine);
+export const ReleaseIcon = fromLucide(lucide.ArrowUpFromLine);
+export const DelayIcon = fromLucide(lucide.Clock);
+export const DuplicateIcon = fromLucide(lucide.CopyPlus);
+
+export const CutIcon = fromShapes(<path d="M2 10h5M13 10h5M12 3.5l-4 13" />);
+export const HealIcon = fromShapes(<path d="M2 10h16M7.5 6.5 4 10l3.5 3.5M12.5 6.5 16 10l-3.5 3.5" />);
+export const CrashIcon = fromShapes(
+  <>
+    <circle cx="10" cy="10" r="7" strokeDasharray="3 2.5" />
+    <path d="m7.2 7.2 5.6 5.6m0-5.6-5.6 5.6" />
+  </>,
+);
+export const DropIcon = fromShapes(
+  <>
+    <rect x="3" y="5" width="14" height="10" rx="2" strokeDasharray="3 2.2" />
+    <path d="m7.5 7.5 5 5m0-5-5 5" />
+  </>,
+);
+export const PartitionIcon = fromShapes(
+  <>
+    <path d="M10 2.5v15" strokeDasharray="3.5 2.5" />
+    <circle cx="4.5" cy="10" r="2" />
+    <circle cx="15.5" cy="10" r="2" />
+  </>,
+);

@@ -1,0 +1,122 @@
+/** Tracks a native popover's open state, and keeps it positioned on scroll and resize. */
+import { type RefObject, useEffect, useEffectEvent, useId, useRef, useState } from 'react';
+
+const GAP_PX = 6;
+const MARGIN_PX = 8;
+
+/** Positions `panel` below `anchor`, or above if it doesn't fit. The panel must be open to have a size. */
+function positionAtAnchor(panel: HTMLElement, anchor: Element, align: 'start' | 'end'): void {
+  const rect = anchor.getBoundingClientRect();
+  const width = panel.offsetWidth;
+  const height = panel.offsetHeight;
+  const below = rect.bottom + GAP_PX;
+  const above = rect.top - GAP_PX - height;
+  const top = below + height > innerHeight - MARGIN_PX && above >= MARGIN_PX ? above : below;
+  const left = align === 'start' ? rect.left : rect.right - width;
+  setPosition(panel, left, top);
+}
+
+/** Positions `panel` so that it doesn't cover `element`: to the left if it fits, otherwise above or below. */
+function positionOutside(panel: HTMLElement, element: Element): void {
+  const rect = element.getBoundingClientRect();
+  const width = panel.offsetWidth;
+  const fitsLeft = rect.left - GAP_PX - width >= MARGIN_PX;
+  const above = rect.top - GAP_PX - MARGIN_PX;
+  const below = innerHeight - rect.bottom - GAP_PX - MARGIN_PX;
+  panel.style.setProperty(
+    'max-height',
+    `${fitsLeft ? innerHeight - 2 * MARGIN_PX : Math.max(above, below)}px`,
+  );
+  const height = panel.offsetHeight;
+  if (fitsLeft) setPosition(panel, rect.left - GAP_PX - width, rect.bottom - height);
+  else
+    setPosition(
+      panel,
+      rect.left + MARGIN_PX,
+      above >= height ? rect.top - GAP_PX - height : rect.bottom + GAP_PX,
+    );
+}
+
+/** Clamps to the viewport. Uses the CSSOM, because the CSP forbids style attributes. */
+function setPosition(panel: HTMLElement, left: number, top: number): void {
+  const clamp = (position: number, size: number, viewportSize: number) =>
+    Math.max(MARGIN_PX, Math.min(position, viewportSize - MARGIN_PX - size));
+  panel.style.setProperty('left', `${clamp(left, panel.offsetWidth, innerWidth)}px`);
+  panel.style.setProperty('top', `${clamp(top, panel.offsetHeight, innerHeight)}px`);
+}
+
+export interface PopoverControls {
+  id: string;
+  open: boolean;
+  panel: RefObject<HTMLDivElement | null>;
+  trigger: RefObject<HTMLButtonElement | null>;
+  /** Opens next to `anchor`, or the trigger by default. Focus returns there on close. */
+  show: (anchor?: HTMLElement) => void;
+  hide: () => void;
+}
+
+export interface PopoverOptions {
+  align: 'start' | 'end';
+  /** Avoids covering the trigger's parent element. */
+  avoidParent?: boolean;
+  /** Called after the panel is open and positioned. */
+  onOpen?: () => void;
+  onClose?: () => void;
+}
+
+export function usePopover({ align, avoidParent = false, onOpen, onClose }: PopoverOptions): PopoverControls {
+  const id = useId();
+  const [open, setOpen] = useState(false);
+  const panel = useRef<HTMLDivElement>(null);
+  const trigger = useRef<HTMLButtonElement>(null);
+  const anchor = useRef<HTMLElement | null>(null);
+  const notifyOpen = useEffectEvent(() => onOpen?.());
+  const notifyClose = useEffectEvent(() => onClose?.());
+
+  useEffect(() => {
+    const element = panel.current;
+    if (!element) return;
+    const handleToggle = (event: Event) => {
+      // Ignore toggle events from nested popovers.
+      if (event.target !== element) return;
+      setOpen((event as ToggleEvent).newState === 'open');
+    };
+    element.addEventListener('toggle', handleToggle);
+    return () => element.removeEventListener('toggle', handleToggle);
+  }, []);
+
+  useEffect(() => {
+    const element = panel.current;
+    const anchorElement = anchor.current ?? trigger.current;
+    if (!open || !element || !anchorElement) return;
+    const parent = avoidParent ? anchorElement.parentElement : null;
+    const reposition = () =>
+      parent ? positionOutside(element, parent) : positionAtAnchor(element, anchorElement, align);
+    reposition();
+    element.dataset.placed = '';
+    // Lazy content changes the panel's size.
+    const observer = new ResizeObserver(reposition);
+    observer.observe(element);
+    addEventListener('resize', reposition);
+    addEventListener('scroll', reposition, { capture: true, passive: true });
+    notifyOpen();
+    return () => {
+      delete element.dataset.placed;
+      anchor.current = null;
+      observer.disconnect();
+      removeEventListener('resize', reposition);
+      removeEventListener('scroll', reposition, { capture: true });
+      notifyClose();
+    };
+  }, [open, align, avoidParent]);
+
+  function show(anchorElement?: HTMLElement): void {
+    anchor.current = anchorElement ?? null;
+    const source = anchorElement ?? trigger.current;
+    // The source tells the browser where focus goes back to. Older type definitions lack the parameter.
+    const element = panel.current as { showPopover?: (options?: { source?: Element }) => void } | null;
+    element?.showPopover?.(source ? { source } : {});
+  }
+
+  return { id, open, panel, trigger, show, hide: () => panel.current?.hidePopover?.() };
+}
