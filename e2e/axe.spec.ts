@@ -2,7 +2,7 @@
 
 import { button, lessonFigure, openPanel, seekToEnd, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { pointer } from './support/input-driver';
+import { pointerDriver } from './support/input-driver';
 import { answerCorrectly, answerIncorrectly } from './support/quiz';
 import { selectTheme, themes } from './support/themes';
 
@@ -29,22 +29,22 @@ for (const theme of themes) {
     await axe(`lesson, ${theme}`);
     const scanFigure = (state: string) => axe(`lesson, ${theme}, ${state}`, '[data-lesson-figure]');
     const figure = lessonFigure(page);
-    await figure.locator('[data-spot=node]').last().click();
+    await figure.locator('[data-hit-target=node]').last().click();
     await expect(page.getByRole('menuitem').first()).toBeVisible();
     await scanFigure('menu open');
     await page.getByRole('menuitem', { name: /^Crash( C)?$/ }).click();
-    await figure.locator('[data-spot=link]').first().click();
-    await scanFigure('one down, the link cut');
+    await figure.locator('[data-hit-target=link]').first().click();
+    await scanFigure('node crashed and link cut');
     const tabs = figure.getByRole('group', { name: 'More about this run' }).getByRole('button');
     for (const name of await tabs.allInnerTexts()) {
       await openPanel(figure, name);
       await scanFigure(`${name} open`);
     }
-    await seekToEnd(figure, pointer(page));
+    await seekToEnd(figure, pointerDriver(page));
     await scanFigure('at its end');
-    await answerIncorrectly(page, pointer(page));
+    await answerIncorrectly(page, pointerDriver(page));
     await axe(`lesson, ${theme}, quiz wrong`, '[data-question=retry]');
-    await answerCorrectly(page, pointer(page));
+    await answerCorrectly(page, pointerDriver(page));
     await axe(`lesson, ${theme}, quiz right`);
   });
 }
@@ -55,11 +55,11 @@ test('axe reports low contrast in the dark theme', async ({ page, axe }) => {
   await selectTheme(page, 'Dark');
   await page.evaluate(() => {
     const text = document.createElement('p');
-    text.textContent = 'Hardly to be read.';
+    text.textContent = 'Low-contrast text.';
     text.style.color = '#333';
     document.querySelector('main')?.append(text);
   });
-  await expect(axe('pale words')).rejects.toThrow('color-contrast');
+  await expect(axe('low-contrast text')).rejects.toThrow('color-contrast');
 });
 
 test('axe reports elements added since the last scan', { tag: '@firefox' }, async ({ page, axe }) => {
@@ -68,4 +68,15 @@ test('axe reports elements added since the last scan', { tag: '@firefox' }, asyn
   await axe('before');
   await page.locator('main').evaluate((main) => main.append(document.createElement('button')));
   await expect(axe('a button without a name')).rejects.toThrow('button-name');
+});
+
+test('axe rejects an image without a name', async ({ page, axe }) => {
+  await page.route('**/broken.html', (route) =>
+    route.fulfill({
+      contentType: 'text/html',
+      body: '<!doctype html><html lang="en"><title>x</title><link rel="icon" href="data:,"><main><h1>x</h1><img src="data:image/gif;base64,R0lGODlhAQABAAAAACH5BAEKAAEALAAAAAABAAEAAAICTAEAOw=="></main></html>',
+    }),
+  );
+  await page.goto('broken.html');
+  await expect(axe('an image without a name')).rejects.toThrow('image-alt');
 });

@@ -1,6 +1,14 @@
 // Input before hydration is queued and replayed exactly once. Figure scripts load on the first interaction.
 
-import { button, lessonFigure, part, result, timeSlider, waitForPage, waitForShell } from './support/actions';
+import {
+  button,
+  getByPart,
+  lessonFigure,
+  resultLine,
+  timeSlider,
+  waitForPage,
+  waitForShell,
+} from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 
 /** Opens a page with its scripts blocked. Returns a function that unblocks them. */
@@ -32,12 +40,12 @@ test('replays clicks and slider changes made before hydration', {
   await expect(figure.getByRole('log')).toBeVisible();
   await expect(figure.getByRole('slider', { name: 'Requests lost' })).toHaveValue('100');
   await timeSlider(figure).press('End');
-  await expect(result(figure)).toHaveText('Nothing was charged. The browser doesn’t know.');
+  await expect(resultLine(figure)).toHaveText('Nothing was charged. The browser doesn’t know.');
 });
 
 test('keeps an answer selected before hydration', async ({ page }) => {
   const unblockScripts = await openWithScriptsBlocked(page, 'learn/neither/');
-  const prediction = part(page, 'bet');
+  const prediction = getByPart(page, 'prediction');
   await prediction.getByRole('radio', { name: 'Once' }).check({ force: true });
   unblockScripts();
   await waitForHydration(page);
@@ -49,8 +57,8 @@ test('keeps an answer selected before hydration', async ({ page }) => {
 test('replays a click on the prerendered figure', { tag: '@firefox' }, async ({ page }) => {
   await page.goto('learn/neither/');
   await waitForPage(page);
-  const box = await page.locator('[data-spot=node]').first().boundingBox();
-  if (!box) throw new Error('The node has no place.');
+  const box = await page.locator('[data-hit-target=node]').first().boundingBox();
+  if (!box) throw new Error('The node has no bounding box.');
   await page.reload();
   await waitForShell(page);
   await page.mouse.click(box.x + box.width / 2, box.y + box.height / 2);
@@ -63,12 +71,12 @@ const VIEWPORTS = [PHONE, LAPTOP, { width: 1280, height: 800 }];
 
 /** Returns the timeline labels that are clipped. Runs in the page. */
 function findClippedLabels(): string[] {
-  const box = document.querySelector('[data-lesson-figure] [data-part=over-time]');
-  const bounds = box?.getBoundingClientRect();
-  if (!box || !bounds) throw new Error('There is no time line.');
-  const text = [...box.querySelectorAll('svg text')].filter((item) => item.checkVisibility());
-  if (text.length < 5) throw new Error('The time line is not drawn.');
-  return text
+  const timeline = document.querySelector('[data-lesson-figure] [data-part=time-diagram]');
+  const bounds = timeline?.getBoundingClientRect();
+  if (!timeline || !bounds) throw new Error('There is no timeline.');
+  const labels = [...timeline.querySelectorAll('svg text')].filter((item) => item.checkVisibility());
+  if (labels.length < 5) throw new Error('The timeline is not drawn.');
+  return labels
     .filter((item) => {
       const { left, right, top, bottom } = item.getBoundingClientRect();
       return left < bounds.left || right > bounds.right || top < bounds.top - 3 || bottom > bounds.bottom + 3;
@@ -78,14 +86,14 @@ function findClippedLabels(): string[] {
 
 /** Returns the top coordinate of each figure part and timeline label. Runs in the page. */
 function measureParts(): Record<string, number> {
-  const found: Record<string, number> = {};
-  const parts = '[data-part], [data-part=over-time] svg text';
-  for (const item of document.querySelectorAll(`[data-lesson-figure] :is(${parts})`)) {
+  const topByName: Record<string, number> = {};
+  const selector = '[data-part], [data-part=time-diagram] svg text';
+  for (const item of document.querySelectorAll(`[data-lesson-figure] :is(${selector})`)) {
     if (!item.checkVisibility() || item.closest('[data-part=logs]')) continue;
     const name = item.getAttribute('data-part') ?? item.textContent ?? '';
-    found[name] ??= Math.round(item.getBoundingClientRect().top);
+    topByName[name] ??= Math.round(item.getBoundingClientRect().top);
   }
-  return found;
+  return topByName;
 }
 
 for (const size of VIEWPORTS) {
@@ -103,11 +111,11 @@ for (const size of VIEWPORTS) {
       await waitForPage(page);
       await page.waitForLoadState('networkidle');
       const after = await page.evaluate(measureParts);
-      const moved = Object.keys(before).filter((item) => {
-        const now = after[item];
-        return now !== undefined && Math.abs(now - (before[item] as number)) > 2;
+      const shiftedParts = Object.keys(before).filter((item) => {
+        const newTop = after[item];
+        return newTop !== undefined && Math.abs(newTop - (before[item] as number)) > 2;
       });
-      expect(moved, slug).toEqual([]);
+      expect(shiftedParts, slug).toEqual([]);
       expect(Object.keys(after).filter((item) => item in before).length).toBeGreaterThan(10);
       await page.unroute('**/assets/*.js');
     }
@@ -122,18 +130,18 @@ for (const size of VIEWPORTS) {
 for (const size of [PHONE, LAPTOP]) {
   test(`loads figure scripts only after the first interaction (${size.width} px wide)`, async ({ page }) => {
     await page.setViewportSize(size);
-    const scripts = () =>
+    const countScripts = () =>
       page.evaluate(
         () => performance.getEntriesByType('resource').filter(({ name }) => /\.js$/.test(name)).length,
       );
     await page.goto('learn/neither/');
     await waitForShell(page);
     await page.waitForLoadState('networkidle');
-    const before = await scripts();
+    const before = await countScripts();
     await expect(page.locator('html')).not.toHaveAttribute('data-interacted');
     await page.mouse.move(100, 100);
     await waitForHydration(page);
-    expect(await scripts()).toBeGreaterThan(before);
+    expect(await countScripts()).toBeGreaterThan(before);
   });
 }
 
@@ -146,27 +154,27 @@ test('shows Play as busy before hydration, and plays once', async ({ page }) => 
   await expect(play).toHaveAttribute('aria-busy', 'true');
   unblockScripts();
   await waitForHydration(page);
-  await expect(result(figure)).toHaveText('Charged once, and the browser has the receipt.');
+  await expect(resultLine(figure)).toHaveText('Charged once, and the browser has the receipt.');
   await expect(figure.locator('[aria-busy]')).toHaveCount(0);
 });
 
 test('disables Play until the prediction is answered, also before hydration', async ({ page }) => {
   const unblockScripts = await openWithScriptsBlocked(page, 'learn/network-is-reliable/');
-  const row = lessonFigure(page).locator('[data-part=play]');
-  const resultText = await row.innerText();
+  const playbackBar = lessonFigure(page).locator('[data-part=play]');
+  const resultText = await playbackBar.innerText();
   expect(resultText).toContain('Answer first.');
-  await expect(button(row, 'Play')).toHaveAttribute('aria-disabled', 'true');
-  await button(row, 'Play').click({ force: true });
-  await expect(button(row, 'Play')).not.toHaveAttribute('aria-busy');
+  await expect(button(playbackBar, 'Play')).toHaveAttribute('aria-disabled', 'true');
+  await button(playbackBar, 'Play').click({ force: true });
+  await expect(button(playbackBar, 'Play')).not.toHaveAttribute('aria-busy');
   unblockScripts();
   await waitForPage(page);
-  await expect.poll(() => row.innerText()).toBe(resultText);
+  await expect.poll(() => playbackBar.innerText()).toBe(resultText);
   await page.reload();
   await waitForShell(page);
-  await button(row, 'Skip the question').click();
+  await button(playbackBar, 'Skip the question').click();
   await waitForHydration(page);
-  await expect(button(row, 'Play')).not.toHaveAttribute('aria-disabled');
-  await expect(row).not.toContainText('Answer first.');
+  await expect(button(playbackBar, 'Play')).not.toHaveAttribute('aria-disabled');
+  await expect(playbackBar).not.toContainText('Answer first.');
 });
 
 test('loads the figure without interaction if the URL has an anchor', async ({ page }) => {

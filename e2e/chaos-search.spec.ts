@@ -1,20 +1,20 @@
 // The chaos search: finding, shrinking, replaying and sharing a counterexample.
 import type { Page } from '@playwright/test';
-import { button, part, waitForPage, watchClipboard } from './support/actions';
+import { button, getByPart, waitForPage, watchClipboard } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { keyboard } from './support/input-driver';
+import { keyboardDriver } from './support/input-driver';
 import { selectTheme, themes } from './support/themes';
 
 test("finds a mutant's bug, marks the violation and shares the run by link", { tag: '@smoke' }, async ({
   page,
 }) => {
-  const copied = await watchClipboard(page);
+  const readClipboard = await watchClipboard(page);
   await page.goto('chaos/');
   await waitForPage(page);
   await page.getByLabel('System', { exact: true }).selectOption('two-phase-commit');
   await page.getByLabel('Built').selectOption({ label: 'wrong: forgets' });
   await button(page, 'Search for a run that breaks it').click();
-  const counterexample = page.locator('[data-part=found]');
+  const counterexample = page.locator('[data-part=counterexample]');
   await expect(
     counterexample.getByRole('heading', { name: 'The smallest run that was found' }),
   ).toBeVisible();
@@ -24,18 +24,18 @@ test("finds a mutant's bug, marks the violation and shares the run by link", { t
   await expect(page.getByText(/^This browser runs no worker/)).toHaveCount(0);
   await expect(counterexample).toContainText('No resource manager commits while another aborts.');
   await expect(counterexample.locator('[data-part=figure]')).toBeVisible();
-  await expect(counterexample.locator('[data-breaking]')).toBeVisible();
+  await expect(counterexample.locator('[data-violation]')).toBeVisible();
   await button(page, 'Copy link to this run').click();
   await expect(page.getByText(/^Link copied/)).toBeVisible();
-  const link = await copied();
-  expect(link).toMatch(/\/lab\/#s=v1\./);
+  const link = await readClipboard();
+  expect(link).toMatch(/\/lab\/#s=v2\./);
   await page.goto(link);
   await waitForPage(page);
   await expect(page.getByRole('figure', { name: 'All of them, or none' })).toBeVisible();
   await expect(page.getByText('That run cannot be shown')).toHaveCount(0);
 });
 
-const SEARCH = 'Search for a run that breaks it';
+const SEARCH_BUTTON = 'Search for a run that breaks it';
 
 async function openChaosSearch(page: Page): Promise<void> {
   await page.goto('chaos/');
@@ -45,21 +45,21 @@ async function openChaosSearch(page: Page): Promise<void> {
 test('reports no violation for a correct protocol, claims no proof, and can be stopped', async ({ page }) => {
   await openChaosSearch(page);
   await page.getByLabel('Built').selectOption({ label: 'as it should be' });
-  await expect(part(page, 'mutant')).toContainText('it should find nothing');
+  await expect(getByPart(page, 'mutant')).toContainText('it should find nothing');
   await page.getByLabel('Schedules at most').selectOption('100');
-  await button(page, SEARCH).click();
-  const status = part(page, 'fuzz-status');
+  await button(page, SEARCH_BUTTON).click();
+  const status = getByPart(page, 'fuzz-status');
   await expect(status).toContainText('in 100 schedules. That is no proof.');
   await expect(status.locator('[data-schedules=survived]')).toHaveCount(100);
   await expect(status).not.toContainText(/proved/i);
   await expect(page.getByText('The bug is still there')).toHaveCount(0);
   await page.getByLabel('Schedules at most').selectOption('20000');
-  await button(page, SEARCH).click();
+  await button(page, SEARCH_BUTTON).click();
   await button(page, 'Stop').click();
   await expect(status).toContainText(
     /^Stopped after [\d,]+ schedules? without a violation\. That is no proof\./,
   );
-  await expect(button(page, SEARCH)).toBeFocused();
+  await expect(button(page, SEARCH_BUTTON)).toBeFocused();
 });
 
 test('falls back to the main thread without workers, and says so', async ({ page }) => {
@@ -67,8 +67,8 @@ test('falls back to the main thread without workers, and says so', async ({ page
     Reflect.deleteProperty(window, 'Worker');
   });
   await openChaosSearch(page);
-  await button(page, SEARCH).click();
-  await expect(part(page, 'found')).toBeVisible();
+  await button(page, SEARCH_BUTTON).click();
+  await expect(getByPart(page, 'counterexample')).toBeVisible();
   await expect(page.getByText(/^This browser runs no worker/)).toBeVisible();
 });
 
@@ -81,35 +81,35 @@ test('finds and steps through a Raft bug by keyboard on a phone', async ({ page,
   await expect(system).toHaveValue('raft-halves');
   await page.getByLabel('Built').selectOption('forgets-vote');
   await expect(system).toHaveValue('raft-row');
-  await expect(part(page, 'mutant')).toContainText('A server need not write down whom it voted for');
-  const input = keyboard(page);
-  await input.press(button(page, SEARCH));
-  const counterexample = part(page, 'found');
+  await expect(getByPart(page, 'mutant')).toContainText('A server need not write down whom it voted for');
+  const input = keyboardDriver(page);
+  await input.press(button(page, SEARCH_BUTTON));
+  const counterexample = getByPart(page, 'counterexample');
   // Focus moves to the result.
   await expect(
     counterexample.getByRole('heading', { name: 'The smallest run that was found' }),
   ).toBeFocused();
-  await expect(part(page, 'fuzz-status').locator('[data-schedules=broken]')).toHaveCount(1);
-  await expect(part(page, 'verdict')).toContainText(/S\d and S\d have both led term \d+\./);
-  await expect(part(page, 'verdict')).toContainText('The misconception behind this bug');
+  await expect(getByPart(page, 'fuzz-status').locator('[data-schedules=broken]')).toHaveCount(1);
+  await expect(getByPart(page, 'verdict')).toContainText(/S\d and S\d have both led term \d+\./);
+  await expect(getByPart(page, 'verdict')).toContainText('The misconception behind this bug');
   for (const theme of themes) {
     await selectTheme(page, theme);
     await axe(`chaos, found, ${theme}`, 'main');
   }
   // Each step seeks to its event. The last one is the violation, which the timeline marks.
   const steps = counterexample.locator('[data-steps=past]').getByRole('button');
-  const violationMark = part(page, 'lanes').locator('[data-breaking]');
+  const violationMark = getByPart(page, 'lanes').locator('[data-violation]');
   await expect(steps.last()).toContainText('here');
   await expect(violationMark).toHaveCount(1);
-  const time = counterexample.getByRole('slider', { name: 'Time', exact: true });
-  const violationTime = await time.inputValue();
+  const timeSlider = counterexample.getByRole('slider', { name: 'Time', exact: true });
+  const violationTime = await timeSlider.inputValue();
   await input.press(steps.first());
   await expect(steps.first()).toContainText('here');
-  expect(Number(await time.inputValue())).toBeLessThan(Number(violationTime));
+  expect(Number(await timeSlider.inputValue())).toBeLessThan(Number(violationTime));
   await input.press(button(page, 'See the moment it breaks'));
-  await expect(time).toHaveValue(violationTime);
+  await expect(timeSlider).toHaveValue(violationTime);
   // This mutant has a scenario small enough to model-check, which gives the shortest counterexample.
-  const modelCheckPanel = part(page, 'model-check');
+  const modelCheckPanel = getByPart(page, 'model-check');
   await input.press(button(modelCheckPanel, 'Try every schedule'));
   await expect(modelCheckPanel).toContainText(/“election safety” is broken after \d+ steps/);
   await expect(

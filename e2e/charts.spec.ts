@@ -1,21 +1,21 @@
 // Load charts and the circuit breaker's statechart.
 import type { Locator, Page } from '@playwright/test';
-import { button, goTo, openPanel, part, waitForPage } from './support/actions';
+import { button, getByPart, goTo, openPanel, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { keyboard } from './support/input-driver';
+import { keyboardDriver } from './support/input-driver';
 import { selectTheme, themes } from './support/themes';
 
-async function openService(page: Page): Promise<Locator> {
+async function openServiceScenario(page: Page): Promise<Locator> {
   await page.goto('lab/');
   await waitForPage(page);
   await page.getByLabel('Scenario', { exact: true }).selectOption('service');
   const figure = page.getByRole('figure', { name: 'A service and its queue' });
   await openPanel(figure, 'Charts');
-  await expect(part(page, 'charts')).toBeVisible();
+  await expect(getByPart(page, 'charts')).toBeVisible();
   return figure;
 }
 
-const chart = (page: Page, name: string): Locator => page.locator(`[data-chart=${name}]`);
+const getChart = (page: Page, name: string): Locator => page.locator(`[data-chart=${name}]`);
 
 async function enableBreaker(figure: Locator): Promise<void> {
   if (!(await figure.getByRole('switch', { name: 'Circuit breaker' }).isVisible()))
@@ -28,10 +28,10 @@ async function enableBreaker(figure: Locator): Promise<void> {
 
 /** Returns a cursor's x coordinate on the screen. */
 const getScreenX = async (line: Locator): Promise<number> =>
-  line.evaluate((e) => (e as SVGGElement).getScreenCTM()?.e ?? Number.NaN);
+  line.evaluate((element) => (element as SVGGElement).getScreenCTM()?.e ?? Number.NaN);
 
 test("charts share the timeline's cursor, and clicking a chart seeks", async ({ page, axe }) => {
-  const figure = await openService(page);
+  const figure = await openServiceScenario(page);
   await goTo(figure, 5_900_000);
   const lines = page.locator('[data-chart] [data-cursor]');
   await expect(lines).toHaveCount(4);
@@ -39,16 +39,16 @@ test("charts share the timeline's cursor, and clicking a chart seeks", async ({ 
   if (!firstCursor) throw new Error('There is no chart.');
   for (const line of await lines.all())
     expect(await getScreenX(line)).toBeCloseTo(await getScreenX(firstCursor), 0);
-  await expect(chart(page, 'queue').locator('[data-label=service]')).toContainText('service');
-  await expect(chart(page, 'queue')).toContainText('Queue in the 200 ms up to 5,800 ms: service');
+  await expect(getChart(page, 'queue').locator('[data-label=service]')).toContainText('service');
+  await expect(getChart(page, 'queue')).toContainText('Queue in the 200 ms up to 5,800 ms: service');
   await expect(page.locator('[data-trigger]').first()).toContainText('The service slows down');
   for (const theme of themes) {
     await selectTheme(page, theme);
     await axe(`charts, ${theme}`, '[data-part=charts]');
   }
 
-  const plot = chart(page, 'rate').locator('svg');
-  await plot.evaluate((e) => e.scrollIntoView({ block: 'center' }));
+  const plot = getChart(page, 'rate').locator('svg');
+  await plot.evaluate((element) => element.scrollIntoView({ block: 'center' }));
   const box = await plot.boundingBox();
   if (!box) throw new Error('The chart is not on the screen.');
   const [x, y] = [box.x + box.width / 3, box.y + box.height / 2];
@@ -65,15 +65,15 @@ test("charts share the timeline's cursor, and clicking a chart seeks", async ({ 
 });
 
 test('selects charts and shows them as tables by keyboard', async ({ page, axe }) => {
-  const figure = await openService(page);
+  const figure = await openServiceScenario(page);
   await goTo(figure, 9_000_000);
-  const input = keyboard(page);
-  await input.press(button(part(page, 'charts'), 'Wasted work'));
-  await expect(chart(page, 'wasted')).toBeVisible();
-  await input.press(button(part(page, 'charts'), 'Calls made and answered'));
-  await expect(chart(page, 'rate')).toHaveCount(0);
-  await input.press(button(chart(page, 'latency'), 'Latency as a table'));
-  const table = chart(page, 'latency').getByRole('table');
+  const input = keyboardDriver(page);
+  await input.press(button(getByPart(page, 'charts'), 'Wasted work'));
+  await expect(getChart(page, 'wasted')).toBeVisible();
+  await input.press(button(getByPart(page, 'charts'), 'Calls made and answered'));
+  await expect(getChart(page, 'rate')).toHaveCount(0);
+  await input.press(button(getChart(page, 'latency'), 'Latency as a table'));
+  const table = getChart(page, 'latency').getByRole('table');
   await expect(table).toBeVisible();
   await expect(table.getByRole('columnheader')).toHaveText(['From, to', 'p50', 'p99', 'p99.9']);
   expect(await table.getByRole('row').count()).toBeLessThanOrEqual(61);
@@ -81,13 +81,13 @@ test('selects charts and shows them as tables by keyboard', async ({ page, axe }
 });
 
 test("draws the breaker's current state, and links each transition to its time", async ({ page, axe }) => {
-  const figure = await openService(page);
-  await expect(part(page, 'statechart')).toHaveCount(0);
+  const figure = await openServiceScenario(page);
+  await expect(getByPart(page, 'statechart')).toHaveCount(0);
   await goTo(figure, 0);
   await enableBreaker(figure);
   await figure.getByRole('slider', { name: 'Calls per second', exact: true }).fill('45');
   await goTo(figure, 7_300_000);
-  const statechart = part(page, 'statechart');
+  const statechart = getByPart(page, 'statechart');
   const currentState = statechart.locator('[data-now=true]');
   await expect(currentState).toHaveCount(1);
   await expect(currentState.locator('text').filter({ hasText: 'now' })).toHaveCount(1);
@@ -102,35 +102,35 @@ test("draws the breaker's current state, and links each transition to its time",
   }
   const transition = statechart.getByRole('list', { name: 'State changes' }).getByRole('button').nth(1);
   const [, to] = (await transition.innerText()).split('→');
-  await keyboard(page).press(transition);
+  await keyboardDriver(page).press(transition);
   await expect(currentState).toHaveAttribute('data-state', to?.trim() ?? '');
   await expect(transition).toBeVisible();
 });
 
 test('charts and statechart fit a phone with readable text', async ({ page, axe }) => {
   await page.setViewportSize({ width: 360, height: 740 });
-  const figure = await openService(page);
+  const figure = await openServiceScenario(page);
   await goTo(figure, 0);
   await enableBreaker(figure);
   await goTo(figure, 6_500_000);
-  await expect(part(page, 'statechart')).toBeVisible();
+  await expect(getByPart(page, 'statechart')).toBeVisible();
   await openPanel(figure, 'Charts');
   for (const name of ['charts', 'statechart']) {
-    const pageWidth = await part(page, name).evaluate((e) => {
-      const all = [e, ...e.querySelectorAll('svg, button, p')];
-      return Math.max(...all.map((element) => element.getBoundingClientRect().right));
+    const rightEdge = await getByPart(page, name).evaluate((element) => {
+      const elements = [element, ...element.querySelectorAll('svg, button, p')];
+      return Math.max(...elements.map((element) => element.getBoundingClientRect().right));
     });
-    expect(pageWidth, name).toBeLessThanOrEqual(360);
-    const sizes = await part(page, name)
+    expect(rightEdge, name).toBeLessThanOrEqual(360);
+    const fontSizes = await getByPart(page, name)
       .locator('svg text')
-      .evaluateAll((all) =>
-        all.map((text) => {
+      .evaluateAll((elements) =>
+        elements.map((text) => {
           const svg = text.closest('svg') as SVGSVGElement;
           const scale = svg.getBoundingClientRect().width / svg.viewBox.baseVal.width;
           return Number.parseFloat(getComputedStyle(text).fontSize) * scale;
         }),
       );
-    expect(Math.min(...sizes), name).toBeGreaterThanOrEqual(12.9);
+    expect(Math.min(...fontSizes), name).toBeGreaterThanOrEqual(12.9);
   }
   await axe('charts on a phone', '[data-part=charts]');
 });
@@ -138,13 +138,17 @@ test('charts and statechart fit a phone with readable text', async ({ page, axe 
 test('distinguishes lines by dash pattern in forced-colours mode', async ({ page }) => {
   // Debian's Firefox ignores emulated forced colours. The dash patterns apply either way.
   await page.emulateMedia({ forcedColors: 'active' });
-  const figure = await openService(page);
+  const figure = await openServiceScenario(page);
   await goTo(figure, 9_000_000);
-  const lines = chart(page, 'latency').locator('[data-line]');
-  const strokes = await lines.evaluateAll((all) => all.map((line) => getComputedStyle(line).stroke));
-  const forced = await page.evaluate(() => matchMedia('(forced-colors: active)').matches);
-  expect(new Set(strokes).size).toBe(forced ? 1 : 3);
-  const dashes = await lines.evaluateAll((all) => all.map((line) => line.getAttribute('stroke-dasharray')));
+  const lines = getChart(page, 'latency').locator('[data-line]');
+  const strokes = await lines.evaluateAll((elements) =>
+    elements.map((line) => getComputedStyle(line).stroke),
+  );
+  const hasForcedColours = await page.evaluate(() => matchMedia('(forced-colors: active)').matches);
+  expect(new Set(strokes).size).toBe(hasForcedColours ? 1 : 3);
+  const dashes = await lines.evaluateAll((elements) =>
+    elements.map((line) => line.getAttribute('stroke-dasharray')),
+  );
   expect(new Set(dashes).size).toBe(3);
 });
 
@@ -154,6 +158,6 @@ test('does not download chart code for a lesson without load metrics', async ({ 
   await page.goto('learn/neither/');
   await waitForPage(page);
   await expect(page.getByRole('figure').first()).toBeVisible();
-  await expect(part(page, 'charts')).toHaveCount(0);
+  await expect(getByPart(page, 'charts')).toHaveCount(0);
   expect(requestedUrls.filter((url) => /\/(Charts|Statechart|measuring)-/i.test(url))).toEqual([]);
 });

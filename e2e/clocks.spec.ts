@@ -22,7 +22,7 @@ async function openScenario(page: Page, scenario: keyof typeof titles): Promise<
   return figure;
 }
 
-async function goTo(page: Page, figure: Locator, ms: number): Promise<void> {
+async function goToMs(page: Page, figure: Locator, ms: number): Promise<void> {
   await button(figure, 'Go to').click();
   const field = page.getByLabel(/^Moment/).filter({ visible: true });
   await field.press('ControlOrMeta+a');
@@ -31,31 +31,31 @@ async function goTo(page: Page, figure: Locator, ms: number): Promise<void> {
   await field.press('Escape');
 }
 
-const badges = (figure: Locator): Locator => figure.locator('[data-stamp]');
-const dial = (figure: Locator, node: string): Locator => figure.locator(`[data-clock-of="${node}"]`);
+const getTimestampBadges = (figure: Locator): Locator => figure.locator('[data-timestamp]');
+const getClockDial = (figure: Locator, node: string): Locator => figure.locator(`[data-clock-of="${node}"]`);
 
 test('shows logical timestamps on the timeline and in the event table', async ({ page }) => {
   const figure = await openScenario(page, 'clock-store');
-  await goTo(page, figure, 1700);
-  await expect(badges(figure)).toHaveCount(0);
-  const choice = figure.getByLabel('Stamps on the tape');
-  await choice.selectOption('Lamport clock');
-  await expect(badges(figure).first()).toBeAttached();
+  await goToMs(page, figure, 1700);
+  await expect(getTimestampBadges(figure)).toHaveCount(0);
+  const clockSelect = figure.getByLabel('Stamps on the tape');
+  await clockSelect.selectOption('Lamport clock');
+  await expect(getTimestampBadges(figure).first()).toBeAttached();
   await openPanel(figure, 'Table');
-  const cells = figure.getByRole('columnheader', { name: 'Lamport clock' });
-  await expect(cells).toBeVisible();
+  const columnHeader = figure.getByRole('columnheader', { name: 'Lamport clock' });
+  await expect(columnHeader).toBeVisible();
   // Clicking a timestamp selects its event.
-  await badges(figure).last().click();
+  await getTimestampBadges(figure).last().click();
   await openPanel(figure, 'Inspector');
   await expect(figure.getByText('Lamport clock', { exact: true }).last()).toBeVisible();
 
   await openPanel(figure, 'Clocks');
-  await choice.selectOption('Vector clock');
-  await expect(badges(figure).first()).toHaveAttribute('data-stamp', /^\d+( \d+){4}$/);
-  await choice.selectOption('Interval that holds true time');
+  await clockSelect.selectOption('Vector clock');
+  await expect(getTimestampBadges(figure).first()).toHaveAttribute('data-timestamp', /^\d+( \d+){4}$/);
+  await clockSelect.selectOption('Interval that holds true time');
   await expect(figure.locator('[data-interval=holds]').first()).toBeAttached();
-  await choice.selectOption('None');
-  await expect(figure.locator('[data-stamp], [data-interval]')).toHaveCount(0);
+  await clockSelect.selectOption('None');
+  await expect(figure.locator('[data-timestamp], [data-interval]')).toHaveCount(0);
 });
 
 test('a clock dial animates between events, and its label describes the offset and slew', async ({
@@ -64,23 +64,23 @@ test('a clock dial animates between events, and its label describes the offset a
   const figure = await openScenario(page, 'leap');
   // Close the panel to leave space for the dials.
   await button(figure, 'Clocks').click();
-  await goTo(page, figure, 3100);
-  await expect(dial(figure, 'A')).toHaveText('−1,000 ms');
+  await goToMs(page, figure, 3100);
+  await expect(getClockDial(figure, 'A')).toHaveText('−1,000 ms');
   await expect(
     figure.getByRole('button', { name: /^B:.*its clock is off by −\d+ ms, being slewed/ }),
   ).toBeAttached();
   await expect(figure.getByRole('button', { name: /^A:.*its clock is off by −1,000 ms/ })).toBeAttached();
   await button(figure, 'Play').click();
-  const seen = new Set<string | null>();
+  const dialTexts = new Set<string | null>();
   await expect
-    .poll(async () => seen.add(await dial(figure, 'B').textContent()).size, 'texts of a dial')
+    .poll(async () => dialTexts.add(await getClockDial(figure, 'B').textContent()).size, 'texts of a dial')
     .toBeGreaterThan(3);
   await button(figure, 'Pause').click();
 });
 
 test('steps and slews a clock by keyboard, and undoes both', async ({ page }) => {
   const figure = await openScenario(page, 'ntp');
-  await figure.locator('[data-spot=node][data-name=B]').click();
+  await figure.locator('[data-hit-target=node][data-name=B]').click();
   await page.keyboard.press('Escape');
   await openPanel(figure, 'Inspector');
   const field = figure.getByLabel('Move it by');
@@ -88,16 +88,16 @@ test('steps and slews a clock by keyboard, and undoes both', async ({ page }) =>
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('-70');
   await page.keyboard.press('Enter');
-  const step = button(figure, 'Step by −70 ms');
-  const node = figure.locator('[data-spot=node][data-name=B]');
-  const before = await node.getAttribute('aria-label');
-  await step.focus();
+  const stepButton = button(figure, 'Step by −70 ms');
+  const node = figure.locator('[data-hit-target=node][data-name=B]');
+  const initialLabel = await node.getAttribute('aria-label');
+  await stepButton.focus();
   await page.keyboard.press('Enter');
-  await expect(node).not.toHaveAccessibleName(before ?? '');
+  await expect(node).not.toHaveAccessibleName(initialLabel ?? '');
   await button(figure, 'Slew by −70 ms').press('Enter');
   await expect(node).toHaveAccessibleName(/being slewed by −70 ms more/);
   for (const _ of [1, 2]) await button(figure, /^Undo/).click();
-  await expect(node).toHaveAccessibleName(before ?? '');
+  await expect(node).toHaveAccessibleName(initialLabel ?? '');
 });
 
 for (const theme of themes) {
@@ -107,12 +107,12 @@ for (const theme of themes) {
   }) => {
     const figure = await openScenario(page, 'leap');
     await selectTheme(page, theme);
-    await goTo(page, figure, 3030);
+    await goToMs(page, figure, 3030);
     for (const kind of ['Vector clock', 'Hybrid logical clock', 'Interval that holds true time']) {
       await figure.getByLabel('Stamps on the tape').selectOption(kind);
       await axe(`${kind}, ${theme}`, '[data-part=figure]');
     }
-    await figure.locator('[data-spot=node][data-name=B]').click();
+    await figure.locator('[data-hit-target=node][data-name=B]').click();
     await page.keyboard.press('Escape');
     await openPanel(figure, 'Inspector');
     await axe(`the form of a clock, ${theme}`, '[data-part=figure]');

@@ -1,8 +1,8 @@
 // Live consistency verdicts on the current run, with and without workers and a network.
 import type { Locator, Page } from '@playwright/test';
-import { button, openPanel, part, seekToEnd, waitForPage } from './support/actions';
+import { button, getByPart, openPanel, seekToEnd, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { keyboard, pointer } from './support/input-driver';
+import { keyboardDriver, pointerDriver } from './support/input-driver';
 import { startIsolatedSite } from './support/isolated-site';
 import { selectTheme, themes } from './support/themes';
 
@@ -21,9 +21,9 @@ const watchWorkers = (page: Page) =>
 const getWorkerUrls = (page: Page) =>
   page.evaluate(() => (window as unknown as { workerUrls: string[] }).workerUrls);
 
-const verdict = (page: Page, model: string): Locator => page.locator(`[data-model=${model}]`);
+const getVerdict = (page: Page, model: string): Locator => page.locator(`[data-model=${model}]`);
 const waitForCheck = (page: Page) =>
-  expect(page.locator('[data-part=verdicts] [data-stale=false]')).toBeVisible({ timeout: 30_000 });
+  expect(page.locator('[data-part=consistency] [data-stale=false]')).toBeVisible({ timeout: 30_000 });
 
 /** Lets any replica of the register answer, then partitions the network. */
 async function partitionRegister(page: Page): Promise<Locator> {
@@ -45,55 +45,57 @@ test('checks a run as it grows, and lists the operations that violate the model'
   await watchWorkers(page);
   await openLab(page);
   const figure = await partitionRegister(page);
-  await seekToEnd(figure, pointer(page));
-  await expect(verdict(page, 'linearizable')).toHaveText('linearizable: violated');
+  await seekToEnd(figure, pointerDriver(page));
+  await expect(getVerdict(page, 'linearizable')).toHaveText('linearizable: violated');
   await waitForCheck(page);
   // The lab also starts simulation workers.
-  const [worker, ...more] = (await getWorkerUrls(page)).filter((url) => url.includes('checker.worker'));
-  expect(more).toEqual([]);
+  const [worker, ...otherWorkers] = (await getWorkerUrls(page)).filter((url) =>
+    url.includes('checker.worker'),
+  );
+  expect(otherWorkers).toEqual([]);
   expect(worker).toMatch(/^http.*\/some\/deep\/base\/assets\//);
-  await expect(part(page, 'narration')).toContainText('Linearizable: violated.');
+  await expect(getByPart(page, 'narration')).toContainText('Linearizable: violated.');
 
-  await verdict(page, 'linearizable').click();
-  await expect(part(page, 'reason')).toContainText('Violated.');
-  const blamed = part(page, 'reason').getByRole('listitem').getByRole('button').first();
-  await blamed.click();
-  await expect(blamed).toHaveAttribute('aria-pressed', 'true');
+  await getVerdict(page, 'linearizable').click();
+  await expect(getByPart(page, 'reason')).toContainText('Violated.');
+  const blamedOperation = getByPart(page, 'reason').getByRole('listitem').getByRole('button').first();
+  await blamedOperation.click();
+  await expect(blamedOperation).toHaveAttribute('aria-pressed', 'true');
   for (const theme of themes) {
     await selectTheme(page, theme);
-    await axe(`a violation and its reason, ${theme}`, '[data-part=verdicts]');
+    await axe(`a violation and its reason, ${theme}`, '[data-part=consistency]');
   }
 
   // Seeking back clears the verdict.
   await figure.getByRole('slider', { name: 'Time' }).press('Home');
-  await expect(part(page, 'verdicts')).toContainText('there is no operation');
-  await expect(verdict(page, 'linearizable')).toHaveText('linearizable: not checked yet');
-  await axe('nothing to check', '[data-part=verdicts]');
+  await expect(getByPart(page, 'consistency')).toContainText('there is no operation');
+  await expect(getVerdict(page, 'linearizable')).toHaveText('linearizable: not checked yet');
+  await axe('nothing to check', '[data-part=consistency]');
 });
 
 test('verdicts and their explanations can be opened by keyboard', async ({ page }) => {
   await openLab(page);
   const figure = await partitionRegister(page);
-  const input = keyboard(page);
+  const input = keyboardDriver(page);
   await seekToEnd(figure, input);
-  await expect(verdict(page, 'linearizable')).toHaveText('linearizable: violated');
-  await input.press(verdict(page, 'pram'));
-  await expect(verdict(page, 'pram')).toHaveAttribute('aria-expanded', 'true');
-  await expect(part(page, 'reason')).toContainText('PRAM.');
-  await input.press(verdict(page, 'linearizable'));
-  await expect(part(page, 'reason')).toContainText('To blame');
+  await expect(getVerdict(page, 'linearizable')).toHaveText('linearizable: violated');
+  await input.press(getVerdict(page, 'pram'));
+  await expect(getVerdict(page, 'pram')).toHaveAttribute('aria-expanded', 'true');
+  await expect(getByPart(page, 'reason')).toContainText('PRAM.');
+  await input.press(getVerdict(page, 'linearizable'));
+  await expect(getByPart(page, 'reason')).toContainText('To blame');
 });
 
 test("exports the run's history up to the current time", async ({ page, browserName, axe }) => {
   await openLab(page);
   const figure = await partitionRegister(page);
-  await seekToEnd(figure, pointer(page));
+  await seekToEnd(figure, pointerDriver(page));
   // Debian's Firefox emits no download event.
   const download = browserName === 'chromium' ? page.waitForEvent('download') : null;
-  const save = button(page, 'Save this run');
-  await save.scrollIntoViewIfNeeded();
-  await pointer(page).selectMenuItem(save, 'History, as JSON');
-  await expect(part(page, 'export').getByRole('status')).toHaveText(
+  const saveButton = button(page, 'Save this run');
+  await saveButton.scrollIntoViewIfNeeded();
+  await pointerDriver(page).selectMenuItem(saveButton, 'History, as JSON');
+  await expect(getByPart(page, 'export').getByRole('status')).toHaveText(
     'Saved as far as it is shown: register-history.json.',
   );
   expect((await download)?.suggestedFilename() ?? 'register-history.json').toBe('register-history.json');
@@ -104,27 +106,27 @@ test('verdicts fit a phone', async ({ page, axe }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await openLab(page);
   const figure = await partitionRegister(page);
-  await seekToEnd(figure, pointer(page));
-  await verdict(page, 'linearizable').click();
-  await expect(part(page, 'reason')).toBeVisible();
+  await seekToEnd(figure, pointerDriver(page));
+  await getVerdict(page, 'linearizable').click();
+  await expect(getByPart(page, 'reason')).toBeVisible();
   const { scroll, client } = await page.evaluate(() => ({
     scroll: document.documentElement.scrollWidth,
     client: document.documentElement.clientWidth,
   }));
   expect(scroll).toBeLessThanOrEqual(client);
-  for (const box of await page.locator('[data-model]').all()) {
-    expect((await box.boundingBox())?.height).toBeGreaterThanOrEqual(44);
+  for (const verdictButton of await page.locator('[data-model]').all()) {
+    expect((await verdictButton.boundingBox())?.height).toBeGreaterThanOrEqual(44);
   }
-  await axe('verdicts on a phone', '[data-part=verdicts]');
+  await axe('verdicts on a phone', '[data-part=consistency]');
 });
 
 test('checks on the main thread without workers', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, 'Worker'));
   await openLab(page);
   const figure = await partitionRegister(page);
-  await seekToEnd(figure, pointer(page));
+  await seekToEnd(figure, pointerDriver(page));
   await waitForCheck(page);
-  await expect(verdict(page, 'linearizable')).toHaveText(/linearizable: (violated|unknown)/);
+  await expect(getVerdict(page, 'linearizable')).toHaveText(/linearizable: (violated|unknown)/);
 });
 
 test('shows no verdicts and loads no checker for a scenario without a history', async ({ page }) => {
@@ -132,7 +134,7 @@ test('shows no verdicts and loads no checker for a scenario without a history', 
   page.on('request', (request) => requestedUrls.push(request.url()));
   await openLab(page);
   await expect(page.getByRole('figure').first()).toBeVisible();
-  await expect(part(page, 'verdicts')).toHaveCount(0);
+  await expect(getByPart(page, 'consistency')).toHaveCount(0);
   expect(requestedUrls.filter((url) => /judg|check(er|s)\b/i.test(url))).toEqual([]);
 });
 
@@ -141,7 +143,7 @@ test('checks offline after one visit', async ({ browser }) => {
   await server.close();
   await openLab(page);
   const figure = await partitionRegister(page);
-  await seekToEnd(figure, pointer(page));
-  await expect(verdict(page, 'linearizable')).toHaveText('linearizable: violated');
+  await seekToEnd(figure, pointerDriver(page));
+  await expect(getVerdict(page, 'linearizable')).toHaveText('linearizable: violated');
   await cleanUp();
 });

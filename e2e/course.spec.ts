@@ -8,24 +8,24 @@ test('lists every lesson within two screens, and links only those that exist', a
   await waitForPage(page);
   const lessons = page.locator('section[aria-labelledby^=part-] li');
   await expect(lessons).toHaveCount(38);
-  const unwritten = lessons.filter({ hasText: /not yet$/ });
-  await expect(unwritten.getByRole('link')).toHaveCount(0);
-  const written = lessons.filter({ hasText: /\d+ min$/ });
-  expect((await written.count()) + (await unwritten.count())).toBe(38);
-  await expect(written.getByRole('link')).toHaveCount(await written.count());
-  const end = await lessons.evaluateAll((all) =>
+  const plannedLessons = lessons.filter({ hasText: /not yet$/ });
+  await expect(plannedLessons.getByRole('link')).toHaveCount(0);
+  const availableLessons = lessons.filter({ hasText: /\d+ min$/ });
+  expect((await availableLessons.count()) + (await plannedLessons.count())).toBe(38);
+  await expect(availableLessons.getByRole('link')).toHaveCount(await availableLessons.count());
+  const listBottom = await lessons.evaluateAll((all) =>
     Math.max(...all.map((element) => element.getBoundingClientRect().bottom)),
   );
-  expect(end).toBeLessThanOrEqual(1600);
+  expect(listBottom).toBeLessThanOrEqual(1600);
 });
 
 test('the selected learning path determines the next lesson', { tag: '@smoke' }, async ({ page }) => {
-  const next = page
+  const nextLessonLink = page
     .getByRole('navigation', { name: 'Next lesson' })
     .getByRole('link', { name: /^Start lesson/ });
   await page.goto('learn/clocks/');
   await waitForPage(page);
-  const inOrder = await next.innerText();
+  const defaultLinkText = await nextLessonLink.innerText();
   await page.goto('course/');
   await waitForPage(page);
   await page.getByRole('link', { name: 'Follow this route' }).click();
@@ -34,8 +34,8 @@ test('the selected learning path determines the next lesson', { tag: '@smoke' },
   await page.goto('learn/cap/');
   await waitForPage(page);
   // The interview path skips these lessons.
-  await expect(next).not.toHaveText(/Start lesson (11|12|17)$/);
-  expect(inOrder).toMatch(/^Start lesson \d+$/);
+  await expect(nextLessonLink).not.toHaveText(/Start lesson (11|12|17)$/);
+  expect(defaultLinkText).toMatch(/^Start lesson \d+$/);
 });
 
 test('collapses learning paths on a phone until they are opened', async ({ page }) => {
@@ -43,8 +43,8 @@ test('collapses learning paths on a phone until they are opened', async ({ page 
   await page.goto('course/#outage');
   await waitForPage(page);
   await expect(page.getByText('It stayed down after the fix')).toBeVisible();
-  const follow = page.getByRole('link', { name: 'Follow this route' });
-  await expect(follow).toBeHidden();
+  const followPathLink = page.getByRole('link', { name: 'Follow this route' });
+  await expect(followPathLink).toBeHidden();
   await page.getByRole('button', { name: 'I have an interview' }).click();
-  await expect(follow).toBeVisible();
+  await expect(followPathLink).toBeVisible();
 });

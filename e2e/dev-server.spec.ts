@@ -5,14 +5,14 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { button, part, waitForPage } from './support/actions';
+import { button, getByPart, waitForPage } from './support/actions';
 import { startDevServer, waitForFirstBundle } from './support/dev-server';
 import { test as base, expect } from './support/fixtures';
 
-const project = fileURLToPath(new URL('../', import.meta.url));
-const COPIED =
+const projectRoot = fileURLToPath(new URL('../', import.meta.url));
+const COPIED_PATHS =
   'src public lessons/01-neither index.html package.json package-lock.json tsconfig.json vite.config.ts';
-const SLOW = { timeout: 60_000 };
+const LONG_TIMEOUT = { timeout: 60_000 };
 
 const createLesson = (cwd: string) =>
   once(spawn(process.execPath, ['--import', 'tsx', 'src/cli/lesson-new.ts', '30'], { cwd }), 'exit');
@@ -21,8 +21,9 @@ const test = base.extend<{ copy: string }>({
   // biome-ignore lint/correctness/noEmptyPattern: Playwright reads a fixture's dependencies from this pattern.
   copy: async ({}, use) => {
     const copy = mkdtempSync(join(tmpdir(), 'faultline with spaces '));
-    for (const path of COPIED.split(' ')) cpSync(join(project, path), join(copy, path), { recursive: true });
-    symlinkSync(join(project, 'node_modules'), join(copy, 'node_modules'), 'junction');
+    for (const path of COPIED_PATHS.split(' '))
+      cpSync(join(projectRoot, path), join(copy, path), { recursive: true });
+    symlinkSync(join(projectRoot, 'node_modules'), join(copy, 'node_modules'), 'junction');
     await use(copy);
     rmSync(copy, { recursive: true, maxRetries: 3 });
   },
@@ -34,7 +35,7 @@ const test = base.extend<{ copy: string }>({
 });
 
 test('shows each saved change and reports failed verification', async ({ page, copy }) => {
-  const save = (name: string, before: string, after: string) => {
+  const editLessonFile = (name: string, before: string, after: string) => {
     const file = join(copy, 'lessons/01-neither', name);
     writeFileSync(file, readFileSync(file, 'utf8').replace(before, after));
   };
@@ -43,28 +44,28 @@ test('shows each saved change and reports failed verification', async ({ page, c
   await page.goto('chaos/');
   await waitForPage(page);
   await button(page, 'Search for a run that breaks it').click();
-  await expect(part(page, 'found')).toBeVisible(SLOW);
+  await expect(getByPart(page, 'counterexample')).toBeVisible(LONG_TIMEOUT);
   await expect(page.getByText(/^This browser runs no worker/)).toHaveCount(0);
   for (const route of ['', 'learn/neither/']) {
     await page.goto(route);
     await waitForPage(page);
   }
   expect(await page.evaluate(() => performance.getEntriesByType('resource').length)).toBeLessThan(100);
-  await expect(part(page, 'claims').first()).toContainText('Confirmed:', SLOW);
-  await expect(part(page, 'verification')).toHaveCount(0);
+  await expect(getByPart(page, 'claims').first()).toContainText('Confirmed:', LONG_TIMEOUT);
+  await expect(getByPart(page, 'verification')).toHaveCount(0);
 
-  save('lesson.mdx', 'A browser has just', 'WRITE A toaster has just');
+  editLessonFile('lesson.mdx', 'A browser has just', 'WRITE A toaster has just');
   await expect(page.locator('main')).toContainText('A toaster has just');
-  await expect(part(page, 'verification')).toContainText('Still to write: A toaster', SLOW);
-  save('lesson.mdx', 'title: Succeed', 'title: Return');
-  await expect(page.locator('main h1')).toContainText('Return', SLOW);
-  save('lesson.ts', '}, 0)', '}, 5)');
-  await expect(part(page, 'verification')).toContainText('claim too-late:', SLOW);
+  await expect(getByPart(page, 'verification')).toContainText('Still to write: A toaster', LONG_TIMEOUT);
+  editLessonFile('lesson.mdx', 'title: Succeed', 'title: Return');
+  await expect(page.locator('main h1')).toContainText('Return', LONG_TIMEOUT);
+  editLessonFile('lesson.ts', '}, 0)', '}, 5)');
+  await expect(getByPart(page, 'verification')).toContainText('claim too-late:', LONG_TIMEOUT);
 
   await createLesson(copy);
-  await expect(page.locator('main')).toContainText('Lesson 1 of 2', SLOW);
+  await expect(page.locator('main')).toContainText('Lesson 1 of 2', LONG_TIMEOUT);
   await page.goto('learn/idempotency-keys/');
-  await expect(part(page, 'verification')).toContainText('Still to write', SLOW);
+  await expect(getByPart(page, 'verification')).toContainText('Still to write', LONG_TIMEOUT);
   await page.close();
 });
 
@@ -83,13 +84,13 @@ test('finds a lesson created during startup, and clears a build error once it is
 
   const file = join(copy, 'lessons/30-idempotency-keys/lesson.ts');
   const original = readFileSync(file, 'utf8');
-  const error = page.locator('vite-error-overlay');
+  const errorOverlay = page.locator('vite-error-overlay');
   writeFileSync(file, `${original} const = ;`);
-  await expect(error).toBeAttached(SLOW);
+  await expect(errorOverlay).toBeAttached(LONG_TIMEOUT);
   await page.reload();
-  await expect(error).toBeAttached(SLOW);
+  await expect(errorOverlay).toBeAttached(LONG_TIMEOUT);
   writeFileSync(file, original);
-  await expect(error).toHaveCount(0, SLOW);
-  await expect(page.locator('main')).toContainText('WRITE', SLOW);
+  await expect(errorOverlay).toHaveCount(0, LONG_TIMEOUT);
+  await expect(page.locator('main')).toContainText('WRITE', LONG_TIMEOUT);
   await page.close();
 });

@@ -1,8 +1,8 @@
 // Embedded figures: hidden panels, locked faults and blocked storage.
 
-import { button, lessonFigure, result, timeSlider, waitForPage, watchClipboard } from './support/actions';
+import { button, lessonFigure, resultLine, timeSlider, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { pointer } from './support/input-driver';
+import { pointerDriver } from './support/input-driver';
 
 /** Opens a same-origin page that contains only an iframe, as a blog would. */
 async function openInFrame(page: Page, url: string) {
@@ -27,9 +27,9 @@ test('an embedded figure plays, hides the listed panels and has no fault control
   await expect(button(figure, 'Log')).toHaveCount(0);
   await expect(button(figure, 'Table')).toHaveCount(1);
   await expect(figure.getByRole('group', { name: 'Make it fail' })).toHaveCount(0);
-  await expect(figure.locator('[data-spot]')).toHaveCount(0);
+  await expect(figure.locator('[data-hit-target]')).toHaveCount(0);
   await timeSlider(figure).press('End');
-  await expect(result(figure)).toHaveText('Charged once, and the browser has the receipt.');
+  await expect(resultLine(figure)).toHaveText('Charged once, and the browser has the receipt.');
 });
 
 test('ignores unknown panel names', async ({ page }) => {
@@ -38,26 +38,26 @@ test('ignores unknown panel names', async ({ page }) => {
   await expect(button(figure, 'Log')).toHaveCount(1);
   await figure.getByRole('slider', { name: 'Requests lost' }).press('End');
   await timeSlider(figure).press('End');
-  await expect(result(figure)).toHaveText('Nothing was charged. The browser doesn’t know.');
+  await expect(resultLine(figure)).toHaveText('Nothing was charged. The browser doesn’t know.');
 });
 
 test('the embed code reproduces the current run', { tag: '@smoke' }, async ({ page }) => {
-  const copied = await watchClipboard(page);
+  const readClipboard = await watchClipboard(page);
   await page.goto('learn/neither/');
   await waitForPage(page);
   const figure = lessonFigure(page);
   await figure.getByRole('slider', { name: 'Replies lost' }).press('End');
   await timeSlider(figure).press('End');
-  await pointer(page).selectMenuItem(button(figure, 'Share'), 'Copy embed code');
-  await expect.poll(copied).toContain('<iframe');
-  const url = /src="([^"]+)"/.exec(await copied())?.[1] ?? '';
+  await pointerDriver(page).selectMenuItem(button(figure, 'Share'), 'Copy embed code');
+  await expect.poll(readClipboard).toContain('<iframe');
+  const url = /src="([^"]+)"/.exec(await readClipboard())?.[1] ?? '';
   const frame = await openInFrame(page, url);
-  await expect(result(frame.getByRole('figure'))).toHaveText(
+  await expect(resultLine(frame.getByRole('figure'))).toHaveText(
     'The card was charged. The browser doesn’t know.',
   );
-  const damaged = await openInFrame(page, `${url.slice(0, -6)}`);
-  await expect(damaged.getByText('The run in this link cannot be shown')).toBeVisible();
-  await expect(damaged.getByRole('figure')).toBeVisible();
+  const corruptLinkFrame = await openInFrame(page, `${url.slice(0, -6)}`);
+  await expect(corruptLinkFrame.getByText('The run in this link cannot be shown')).toBeVisible();
+  await expect(corruptLinkFrame.getByRole('figure')).toBeVisible();
 });
 
 test.describe('with storage blocked', () => {
@@ -75,7 +75,7 @@ test.describe('with storage blocked', () => {
   test('an embedded figure works', async ({ page }) => {
     const frame = await openInFrame(page, 'embed/neither/');
     await timeSlider(frame.getByRole('figure')).press('End');
-    await expect(result(frame.getByRole('figure'))).toHaveText(
+    await expect(resultLine(frame.getByRole('figure'))).toHaveText(
       'Charged once, and the browser has the receipt.',
     );
   });

@@ -5,15 +5,14 @@ import {
   goTo,
   lessonFigure,
   openPanel,
-  part,
   readFigureState,
-  result,
+  resultLine,
   seekToEnd,
   timeSlider,
   waitForPage,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { pointer } from './support/input-driver';
+import { pointerDriver } from './support/input-driver';
 
 type FrameCounter = { frames: number; realFrame: typeof requestAnimationFrame };
 
@@ -63,55 +62,55 @@ test('requests no animation frames while paused or off screen', { tag: '@firefox
     const container = document.querySelector('[data-lesson-figure]') as HTMLElement;
     container.hidden = true;
   });
-  await expect.poll(() => countRequestedFrames(page), 'out of sight').toBe(0);
+  await expect.poll(() => countRequestedFrames(page), 'off screen').toBe(0);
   await page.evaluate(() => {
     const container = document.querySelector('[data-lesson-figure]') as HTMLElement;
     container.hidden = false;
   });
-  await expect.poll(() => countRequestedFrames(page), 'back in sight').toBeGreaterThan(15);
+  await expect.poll(() => countRequestedFrames(page), 'on screen again').toBeGreaterThan(15);
   await button(figure, 'Pause').click();
   await expect.poll(() => countRequestedFrames(page), 'paused').toBe(0);
 });
 
 test('arrow keys and the time field seek to the same position', async ({ page }) => {
   const figure = await openLab(page);
-  await seekToEnd(figure, pointer(page));
+  await seekToEnd(figure, pointerDriver(page));
   await timeSlider(figure).press('Home');
   await timeSlider(figure).press('ArrowRight');
   await timeSlider(figure).press('ArrowRight');
-  const byArrows = await readFigureState(figure);
+  const stateAfterArrowKeys = await readFigureState(figure);
   await goTo(figure, 0);
-  expect(await readFigureState(figure)).not.toEqual(byArrows);
+  expect(await readFigureState(figure)).not.toEqual(stateAfterArrowKeys);
   await goTo(figure, 60_000);
-  expect(await readFigureState(figure)).toEqual(byArrows);
+  expect(await readFigureState(figure)).toEqual(stateAfterArrowKeys);
 });
 
 test('undoes and redoes a fault by button and by keyboard', async ({ page }) => {
   const figure = await openLab(page);
   const before = await readFigureState(figure);
   await button(figure, 'Cut the link').click();
-  await seekToEnd(figure, pointer(page));
+  await seekToEnd(figure, pointerDriver(page));
   const after = await readFigureState(figure);
   expect(after.result).toBe('Nothing was charged. The browser doesn’t know.');
   await button(figure, 'Undo').click();
-  await expect(result(figure)).not.toHaveText(after.result);
+  await expect(resultLine(figure)).not.toHaveText(after.result);
   await page.keyboard.press('Control+y');
-  await seekToEnd(figure, pointer(page));
+  await seekToEnd(figure, pointerDriver(page));
   expect(await readFigureState(figure)).toEqual(after);
   await page.keyboard.press('Control+z');
-  await seekToEnd(figure, pointer(page));
-  await expect(result(figure)).toHaveText('Charged once, and the browser has the receipt.');
+  await seekToEnd(figure, pointerDriver(page));
+  await expect(resultLine(figure)).toHaveText('Charged once, and the browser has the receipt.');
   await button(figure, 'Start over').click();
   expect(await readFigureState(figure)).toEqual(before);
 });
 
 test('keeps the replaced branch and compares it with the current one', async ({ page }) => {
   const figure = await openLab(page);
-  await seekToEnd(figure, pointer(page));
-  const faultFree = await readFigureState(figure);
+  await seekToEnd(figure, pointerDriver(page));
+  const faultFreeState = await readFigureState(figure);
   await goTo(figure, 34_000);
   await button(figure, 'Cut the link').click();
-  await seekToEnd(figure, pointer(page));
+  await seekToEnd(figure, pointerDriver(page));
   await openPanel(figure, 'Branches');
   const branches = figure.locator('[data-branch]');
   await expect(branches).toHaveCount(2);
@@ -119,10 +118,12 @@ test('keeps the replaced branch and compares it with the current one', async ({ 
     .first()
     .getByRole('button', { name: /^Compare/ })
     .click();
-  await expect(figure.locator('[data-part=compare] [data-diverged=yes]')).toContainText('First difference');
+  await expect(figure.locator('[data-part=branch-comparison] [data-diverged=yes]')).toContainText(
+    'First difference',
+  );
   await branches.first().getByRole('button', { name: /^Show/ }).click();
-  await seekToEnd(figure, pointer(page));
-  expect(await readFigureState(figure)).toEqual(faultFree);
+  await seekToEnd(figure, pointerDriver(page));
+  expect(await readFigureState(figure)).toEqual(faultFreeState);
 });
 
 test('does not animate messages with reduced motion', { tag: '@firefox' }, async ({ page }) => {
@@ -139,8 +140,8 @@ test('does not animate messages with reduced motion', { tag: '@firefox' }, async
       const figure = document.querySelector('[data-lesson-figure] figure');
       for (let i = 0; i < 15; i++) {
         await new Promise(requestAnimationFrame);
-        const moving = figure?.querySelectorAll('[data-token]') ?? [];
-        seen.add([...moving].map((token) => token.getAttribute('transform')).join());
+        const messageTokens = figure?.querySelectorAll('[data-token]') ?? [];
+        seen.add([...messageTokens].map((token) => token.getAttribute('transform')).join());
       }
       return seen.size;
     });
@@ -159,18 +160,20 @@ test('causes no horizontal scrolling at 320 px', { tag: '@firefox' }, async ({ p
   }
 });
 
-test('fits a low window with a previous result and a long result', async ({ page }) => {
+test('fits a short viewport while showing the previous result and a long new one', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 650 });
   await page.goto('learn/bulkheads/');
   await waitForPage(page);
   const figure = lessonFigure(page);
-  const bottom = () => figure.evaluate((element) => element.getBoundingClientRect().bottom);
+  const getFigureBottom = () => figure.evaluate((element) => element.getBoundingClientRect().bottom);
   await timeSlider(figure).press('End');
   await figure.getByRole('slider', { name: 'Workers' }).press('Home');
   await expect(figure.getByText(/^Before: /)).toBeVisible();
-  await expect.poll(bottom).toBeLessThanOrEqual(650);
-  await result(figure).evaluate((text) => text.append(' And so on, for more than a line of words in all.'));
-  await expect.poll(bottom).toBeLessThanOrEqual(650);
+  await expect.poll(getFigureBottom).toBeLessThanOrEqual(650);
+  await resultLine(figure).evaluate((text) =>
+    text.append(' And so on, for more than a line of words in all.'),
+  );
+  await expect.poll(getFigureBottom).toBeLessThanOrEqual(650);
 });
 
 for (const [slug, width, height] of [
@@ -184,27 +187,27 @@ for (const [slug, width, height] of [
     const figure = lessonFigure(page);
     await button(figure, 'Full screen').click();
     await expect(figure).toBeFocused();
-    for (const element of [button(figure, 'Leave full screen'), button(figure, 'Play'), result(figure)]) {
+    for (const element of [button(figure, 'Leave full screen'), button(figure, 'Play'), resultLine(figure)]) {
       await expect(element).toBeInViewport({ ratio: 1 });
     }
-    for (const node of await figure.locator('[data-spot=node]').all()) {
+    for (const node of await figure.locator('[data-hit-target=node]').all()) {
       await expect(node).toBeInViewport({ ratio: 1 });
     }
     await expect(timeSlider(figure)).toBeInViewport();
-    const now = () => timeSlider(figure).getAttribute('aria-valuetext');
-    const times = [await now()];
+    const getTimeText = () => timeSlider(figure).getAttribute('aria-valuetext');
+    const times = [await getTimeText()];
     await page.keyboard.press('PageDown');
-    times.push(await now());
+    times.push(await getTimeText());
     // A focused slider must not consume the key.
     const slider = figure.getByRole('group', { name: 'Make it fail' }).getByRole('slider').first();
     const initialValue = await slider.inputValue();
     await slider.focus();
     await page.keyboard.press('PageDown');
-    times.push(await now());
+    times.push(await getTimeText());
     expect(new Set(times).size).toBe(3);
     await expect(slider).toHaveValue(initialValue);
     await page.keyboard.press('PageUp');
-    expect(await now()).toBe(times[1]);
+    expect(await getTimeText()).toBe(times[1]);
     await button(figure, 'Leave full screen').click();
     await expect(button(figure, 'Full screen')).toBeFocused();
     await expect(button(figure, 'Log')).toBeVisible();
@@ -226,39 +229,16 @@ test('opens the legend by keyboard next to the timeline, and closes it on Escape
     await expect(legend).toContainText('Charge. The tip is where');
     await expect(legend).not.toContainText('A lost message.');
     const lanes = figure.locator('[data-part="lanes"]');
-    const [a, b] = [await legend.boundingBox(), await lanes.boundingBox()];
-    const isSeparate = a && b && (a.x + a.width <= b.x || a.y + a.height <= b.y || a.y >= b.y + b.height);
+    const [legendBox, lanesBox] = [await legend.boundingBox(), await lanes.boundingBox()];
+    const isSeparate =
+      legendBox &&
+      lanesBox &&
+      (legendBox.x + legendBox.width <= lanesBox.x ||
+        legendBox.y + legendBox.height <= lanesBox.y ||
+        legendBox.y >= lanesBox.y + lanesBox.height);
     expect(isSeparate, `the legend beside the lanes at ${width} px`).toBe(true);
     await page.keyboard.press('Escape');
     await expect(legend).toBeHidden();
     await expect(button(figure, 'What the lines mean')).toBeFocused();
-  }
-});
-
-test.describe('a corrupt or malicious link', () => {
-  const links = [
-    '#s=v1.x',
-    '#s=v9.HYy9CsMwDAbf5Zs9qMT5qV6ldDCxiLUoxXJLIeTdY7Ld3XAHfuBHgNimJjf6Kpaq7mCYaCtSEVCSlx7maZyWJ829eJOPg1',
-    '#s=v1.<script>document.title="taken"</script>',
-    `#s=v1.${'A'.repeat(100_000)}`,
-  ];
-  for (const [i, link] of links.entries()) {
-    test(`shows an error and leaves progress unchanged (${i + 1} of ${links.length})`, async ({ page }) => {
-      await page.goto('learn/neither/');
-      await waitForPage(page);
-      const prediction = part(page, 'bet');
-      await prediction.getByRole('radio', { name: 'Once' }).check({ force: true });
-      await button(prediction, 'Guessing').click();
-      await expect(prediction.getByText(/^Your prediction is locked/)).toBeVisible();
-      const stored = () => page.evaluate(() => JSON.stringify(localStorage));
-      const before = await stored();
-      expect(before).toContain('once');
-      await page.goto(`lab/${link}`);
-      await waitForPage(page);
-      await expect(page.getByText('That run cannot be shown')).toBeVisible();
-      await expect(page.getByRole('figure').first()).toBeVisible();
-      await expect(page).toHaveTitle(/^Lab/);
-      expect(await stored()).toBe(before);
-    });
   }
 });

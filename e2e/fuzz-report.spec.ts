@@ -27,11 +27,11 @@ test("shows the model's limits, its properties and the latest fuzzing results", 
   if (report === null) await expect(summary).toHaveText(/^Not run/);
   else {
     const scenarioReport = report.scenarios.find(({ scenario }) => scenario === 'neither');
-    const passed = scenarioReport?.properties.find(
+    const passedProperty = scenarioReport?.properties.find(
       ({ isGuaranteed, violatedBy }) => isGuaranteed && violatedBy === null,
     );
     await expect(summary).toContainText(
-      `${formatNumber(passed?.schedules ?? Number.NaN)} schedules of such faults`,
+      `${formatNumber(passedProperty?.schedules ?? Number.NaN)} schedules of such faults`,
     );
     await expect(summary).toContainText(
       `all ${formatNumber(scenarioReport?.exploration?.states ?? Number.NaN)} states`,

@@ -1,10 +1,10 @@
 // Opens each sample file in the history lab and expects the same result as from the CLI.
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { expectedResults } from '../src/history/expected-results.fixture';
-import { button, part } from './support/actions';
+import { button, getByPart } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { expectVerdict, openFile, openHistoryLab, waitForCheck } from './support/history-lab';
+import { expectVerdict, openFile, openHistoryLab, typeInto, waitForCheck } from './support/history-lab';
 
 const casesDir = fileURLToPath(new URL('../src/history/cases/', import.meta.url));
 
@@ -23,11 +23,14 @@ async function expectResult(page: Page, verdict: string, text: RegExp): Promise<
     await expect(page.getByRole('figure', { name: /^Space-time diagram/ })).toContainText(text);
     return button(page, 'Close the log').click();
   }
-  await expect(part(page, 'open')).toContainText('on the timeline. Undo');
+  await expect(getByPart(page, 'open-panel')).toContainText('on the timeline. Undo');
   await waitForCheck(page);
   await expectVerdict(page, 'linearizable', verdict);
   // Parser remarks appear next to the file, and the explanation next to the verdict.
-  const texts = await Promise.all([part(page, 'open').innerText(), part(page, 'reason').innerText()]);
+  const texts = await Promise.all([
+    getByPart(page, 'open-panel').innerText(),
+    getByPart(page, 'reason').innerText(),
+  ]);
   expect(texts.join(' ')).toMatch(text);
 }
 
@@ -40,8 +43,19 @@ test('gives the same result as the CLI for every sample file', async ({ page }) 
       await openFile(page, 'between.txt', '?');
       await expect(page.getByRole('alert')).toContainText('between.txt');
       const file = files.find((item) => item.startsWith(name)) as string;
-      await openFile(page, file, readFileSync(`${casesDir}${file}`, 'utf8'));
+      await getByPart(page, 'file-input').setInputFiles(`${casesDir}${file}`);
       await expectResult(page, verdict, text);
     });
   }
+});
+
+test('keeps initial values per key after a reload', async ({ page }) => {
+  await openHistoryLab(page);
+  await getByPart(page, 'file-input').setInputFiles(`${casesDir}44-per-key-initial.json`);
+  await expectResult(page, 'violated', /give each key its own/);
+  await typeInto(page, 'Initial value', '{"x":9,"y":4}');
+  await expectVerdict(page, 'linearizable', 'ok');
+  await page.reload();
+  await expect(page.getByLabel('Initial value', { exact: true })).toHaveValue('{"x":9,"y":4}');
+  await expectVerdict(page, 'linearizable', 'ok');
 });

@@ -1,10 +1,10 @@
 // The home page, for new and for returning visitors.
 
-import { button, result, waitForPage, waitForShell } from './support/actions';
+import { button, resultLine, waitForPage, waitForShell } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 
-const start = (page: Page) => page.getByRole('link', { name: /^Start with lesson 1/ });
-const strips = (page: Page) => page.locator('[data-strip]');
+const startLink = (page: Page) => page.getByRole('link', { name: /^Start with lesson 1/ });
+const getObservationRows = (page: Page) => page.locator('[data-strip]');
 /** Returns the labels of the visible primary buttons. */
 const getPrimaryButtons = (page: Page) =>
   page.evaluate(() => {
@@ -17,9 +17,9 @@ const getPrimaryButtons = (page: Page) =>
 test('three different faults look the same to node A', { tag: ['@smoke', '@firefox'] }, async ({ page }) => {
   await page.goto('');
   await waitForPage(page);
-  await expect(strips(page)).toHaveCount(4);
+  await expect(getObservationRows(page)).toHaveCount(4);
   expect(await getPrimaryButtons(page)).toEqual(['Cut the link']);
-  for (const [fault, undoLabel, next] of [
+  for (const [fault, undoLabel, nextPrimaryButton] of [
     ['Cut the link', 'Repair the link', 'Crash B'],
     ['Crash B', 'Restart B', 'Make B slow'],
     ['Make B slow', 'Make B fast', 'Start with lesson 1 14 min'],
@@ -27,10 +27,10 @@ test('three different faults look the same to node A', { tag: ['@smoke', '@firef
     await button(page, fault).click();
     await expect(button(page, undoLabel)).toBeFocused();
     await expect(page.getByRole('status').first()).toHaveText(/Is B down\?|look the same/);
-    expect((await getPrimaryButtons(page))[0]?.slice(0, 10)).toBe(next.slice(0, 10));
+    expect((await getPrimaryButtons(page))[0]?.slice(0, 10)).toBe(nextPrimaryButton.slice(0, 10));
   }
   expect(await getPrimaryButtons(page)).toHaveLength(1);
-  const [healthy, ...faulty] = await strips(page)
+  const [healthy, ...faulty] = await getObservationRows(page)
     .locator('svg')
     .evaluateAll((all) => all.map((element) => element.outerHTML));
   expect(faulty).toHaveLength(3);
@@ -53,16 +53,16 @@ test('the layout does not shift on the first tap on a phone', { tag: '@firefox' 
   const page = await context.newPage();
   await page.goto('');
   await waitForShell(page);
-  const cut = button(page, /^(Cut|Repair) the link$/);
+  const cutButton = button(page, /^(Cut|Repair) the link$/);
   // Use page coordinates, because the browser may scroll to the tapped element.
   const getButtonRect = () =>
-    cut.evaluate((element) => {
+    cutButton.evaluate((element) => {
       const { x, y, width, height } = element.getBoundingClientRect();
       return [x, y + scrollY, width, height].map(Math.round);
     });
   const before = await getButtonRect();
   // Debian's Firefox has no touch emulation.
-  await (browserName === 'firefox' ? cut.click() : cut.tap());
+  await (browserName === 'firefox' ? cutButton.click() : cutButton.tap());
   await expect(button(page, 'Repair the link')).toBeVisible();
   expect(await getButtonRect()).toEqual(before);
   await expect(page.getByRole('status').first()).toHaveText('A hears nothing. Is B down?');
@@ -106,12 +106,12 @@ test('shows a returning visitor where they stopped, from the first paint', { tag
   await expect(page.getByText(/^Step 2 of \d: /)).toBeVisible();
   const figure = page.getByRole('figure');
   await expect(figure.locator('[data-part=lanes]')).toBeVisible();
-  await expect(result(figure)).toHaveText('The card is charged. A reply is on its way.');
+  await expect(resultLine(figure)).toHaveText('The card is charged. A reply is on its way.');
   await expect(page.getByRole('heading', { name: 'Your route: before an interview' })).toBeVisible();
   await expect(page.locator('main').getByRole('link', { name: 'CAP' })).toBeVisible();
   await expect(continueLink).toHaveText(/Continue \d+ min left/);
   expect((await continueLink.boundingBox())?.y).toBe(before?.y);
-  await expect(start(page)).toBeHidden();
+  await expect(startLink(page)).toBeHidden();
   await continueLink.click();
   await expect(page).toHaveURL(/learn\/neither\/$/);
 });
@@ -121,6 +121,6 @@ test('shows the first-visit page without JavaScript', async ({ browser, baseURL 
   const page = await context.newPage();
   await page.goto('');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/Is B down\?$/);
-  await expect(start(page)).toBeVisible();
+  await expect(startLink(page)).toBeVisible();
   await context.close();
 });

@@ -1,7 +1,7 @@
 import type { Locator } from '@playwright/test';
 import { button, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { bar, openHistoryLab as openHistory } from './support/history-lab';
+import { openHistoryLab, operationBar } from './support/history-lab';
 
 // Playwright's keyboard has only the US layout.
 const press = (target: Locator, key: string, code: string, ctrlKey = false) =>
@@ -10,7 +10,7 @@ const press = (target: Locator, key: string, code: string, ctrlKey = false) =>
 test('fault, undo, redo and menu keys work on a Cyrillic layout', { tag: '@smoke' }, async ({ page }) => {
   await page.goto('lab/');
   await waitForPage(page);
-  const node = page.locator('[data-spot=node]').last();
+  const node = page.locator('[data-hit-target=node]').last();
   await press(node, 'с', 'KeyC');
   await expect(node).toHaveAccessibleName(/crashed|down/);
   await press(node, 'я', 'KeyZ', true);
@@ -18,14 +18,14 @@ test('fault, undo, redo and menu keys work on a Cyrillic layout', { tag: '@smoke
   await press(node, 'н', 'KeyY', true);
   await expect(node).toHaveAccessibleName(/crashed|down/);
 
-  await page.locator('[data-spot=node]').first().press('Enter');
+  await page.locator('[data-hit-target=node]').first().press('Enter');
   await press(page.getByRole('menuitem').first(), 'з', 'KeyP');
   await expect(page.getByRole('menuitem', { name: /^P/ }).first()).toBeFocused();
 });
 
 test('undo works in the history editor on a Cyrillic layout', async ({ page }) => {
-  await openHistory(page);
-  const operations = bar(page, /./);
+  await openHistoryLab(page);
+  const operations = operationBar(page, /./);
   const count = await operations.count();
   await button(page, 'Add operation').click();
   await expect(operations).toHaveCount(count + 1);

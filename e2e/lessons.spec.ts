@@ -1,7 +1,7 @@
 // Layout, story, comparison and accessibility checks for every lesson.
 
 import type { Locator } from '@playwright/test';
-import { button, openLesson, part, result, timeSlider } from './support/actions';
+import { button, getByPart, openLesson, resultLine, timeSlider } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { lessonSlugs } from './support/lesson-slugs';
 import { findClippedText, findOverlaps } from './support/text-layout';
@@ -22,20 +22,20 @@ async function expectFirstScreen(page: Page, figure: Locator, height: number): P
   await page.evaluate(() => scrollTo(0, 0));
   expect(await getBottom(page.locator('main h1'))).toBeLessThan(height);
   await expect(page.locator('main .subtitle'), 'the main idea').toBeInViewport({ ratio: 1 });
-  expect(await page.evaluate(findSmallText), 'letters under 13 pixels').toEqual([]);
+  expect(await page.evaluate(findSmallText), 'text smaller than 13 px').toEqual([]);
   expect(await getBottom(figure), 'the whole figure').toBeLessThanOrEqual(height);
   await expect(button(figure, 'Play')).toBeInViewport({ ratio: 1 });
-  await expect(result(figure)).toBeInViewport({ ratio: 1 });
+  await expect(resultLine(figure)).toBeInViewport({ ratio: 1 });
   const primaryControls = figure.getByRole('group', { name: 'Make it fail' });
   const controls = primaryControls
     .getByRole('slider')
     .or(primaryControls.getByRole('combobox'))
     .or(primaryControls.getByRole('switch'));
-  const all = controls
+  const allControls = controls
     .or(primaryControls.getByRole('radiogroup'))
     .or(primaryControls.getByRole('group'))
     .or(primaryControls.getByRole('button'));
-  expect(await all.count(), 'things that make it fail').toBeGreaterThanOrEqual(2);
+  expect(await allControls.count(), 'number of fault controls').toBeGreaterThanOrEqual(2);
 }
 
 const getPageWidth = (page: Page): Promise<number> =>
@@ -43,16 +43,16 @@ const getPageWidth = (page: Page): Promise<number> =>
 
 /** Returns all visible text smaller than 13 px. Runs in the page. */
 function findSmallText(): string[] {
-  const text: string[] = [];
+  const smallTexts: string[] = [];
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
     const { data, parentElement: parent } = walker.currentNode as Text;
     if (!parent?.checkVisibility({ visibilityProperty: true }) || !data.trim()) continue;
     // Skip visually hidden text, which is 1 px wide.
     if (parent.getBoundingClientRect().width < 2) continue;
-    if (Number.parseFloat(getComputedStyle(parent).fontSize) < 13) text.push(data.trim());
+    if (Number.parseFloat(getComputedStyle(parent).fontSize) < 13) smallTexts.push(data.trim());
   }
-  return text;
+  return smallTexts;
 }
 
 const PHONE = { width: 390, height: 844 };
@@ -60,10 +60,10 @@ const PHONE = { width: 390, height: 844 };
 /** Checks the initial phone layout: Play is visible, the figure is near the top, and nothing overflows. */
 async function expectPhoneLayout(page: Page, figure: Locator): Promise<void> {
   await expect(button(figure, 'Play')).toBeInViewport({ ratio: 1 });
-  expect(await getBottom(figure), 'a screen and a half').toBeLessThanOrEqual(1.5 * PHONE.height);
+  expect(await getBottom(figure), 'bottom of the figure').toBeLessThanOrEqual(1.5 * PHONE.height);
   expect(await getPageWidth(page)).toBeLessThanOrEqual(PHONE.width);
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(9000);
-  expect(await page.evaluate(findSmallText), 'letters under 13 pixels').toEqual([]);
+  expect(await page.evaluate(findSmallText), 'text smaller than 13 px').toEqual([]);
 }
 
 /** Checks for overlapping text at the start, middle and end of the run, and for clipped text in `container`. */
@@ -75,7 +75,7 @@ async function expectReadableText(figure: Locator, container = figure): Promise<
     await expect
       .poll(
         async () => [...(await findOverlaps(figure)), ...(await findClippedText(container))],
-        `words that can’t be read, ${100 * fraction} % into the run`,
+        `overlapping or clipped text, ${100 * fraction} % into the run`,
       )
       .toEqual([]);
   }
@@ -91,26 +91,26 @@ test('findOverlaps detects overlapping text and a line through text', async ({ p
     overlay.textContent = 'Laid over it';
     overlay.style.position = 'absolute';
     title.after(overlay);
-    const [below, above] = [title.getBoundingClientRect(), overlay.getBoundingClientRect()];
-    overlay.style.translate = `${below.left - above.left}px ${below.top - above.top}px`;
+    const [titleRect, overlayRect] = [title.getBoundingClientRect(), overlay.getBoundingClientRect()];
+    overlay.style.translate = `${titleRect.left - overlayRect.left}px ${titleRect.top - overlayRect.top}px`;
     const name = element.querySelector('[data-part=lanes] text') as SVGTextElement;
     const line = element.querySelector('[data-now]') as SVGPathElement;
     line.setAttribute('transform', 'translate(20 0)');
     name.parentElement?.append(line);
   });
-  const found = await findOverlaps(figure);
-  expect(found).toContainEqual(expect.stringMatching(/^“.+” .* and “Laid over it”/));
-  expect(found).toContainEqual(expect.stringMatching(/^“Browser”.* and the playhead/));
+  const problems = await findOverlaps(figure);
+  expect(problems).toContainEqual(expect.stringMatching(/^“.+” .* and “Laid over it”/));
+  expect(problems).toContainEqual(expect.stringMatching(/^“Browser”.* and the playhead/));
 });
 
 test('findClippedText detects scrolling parts and clipped text', async ({ page }) => {
   const figure = await openLesson(page, 'neither');
-  await figure.locator('[data-part=front]').evaluate(({ style }) => {
+  await figure.locator('[data-part=primary-controls]').evaluate(({ style }) => {
     Object.assign(style, { height: '20px', minHeight: '0', overflow: 'auto' });
   });
-  const found = await findClippedText(figure);
-  expect(found).toContainEqual(expect.stringMatching(/^scrolls: Make it fail/));
-  expect(found).toContain('cut off: Timeout');
+  const problems = await findClippedText(figure);
+  expect(problems).toContainEqual(expect.stringMatching(/^scrolls: Make it fail/));
+  expect(problems).toContain('cut off: Timeout');
 });
 
 test('End seeks to the end of the time axis, and not beyond', async ({ page }) => {
@@ -122,7 +122,7 @@ test('End seeks to the end of the time axis, and not beyond', async ({ page }) =
 test('scrolling to a variant loads it, and scrolling back restores the opening run', async ({ page }) => {
   const figure = await openLesson(page, 'neither');
   const delay = figure.getByRole('slider', { name: 'Network delay' });
-  await part(page, 'variant').evaluate((text) => text.scrollIntoView({ block: 'center' }));
+  await getByPart(page, 'variant').evaluate((text) => text.scrollIntoView({ block: 'center' }));
   await expect(delay).toHaveValue('150');
   await page.evaluate(() => scrollTo(0, 0));
   await expect(delay).toHaveValue('50');
@@ -139,7 +139,7 @@ for (const slug of lessonSlugs) {
     await test.step('on a phone', async () => {
       await expect(async () => expectPhoneLayout(page, figure)).toPass({ timeout: 10_000 });
       // The tab row scrolls horizontally on a phone.
-      await expectReadableText(figure, figure.locator('[data-part=front]'));
+      await expectReadableText(figure, figure.locator('[data-part=primary-controls]'));
     });
     for (const [width, height] of LAPTOP_VIEWPORTS) {
       await test.step(`${width} × ${height}`, async () => {
@@ -153,20 +153,20 @@ for (const slug of lessonSlugs) {
     await test.step('Next advances the story and the run', async () => {
       // With reduced motion, steps jump instead of playing.
       await page.emulateMedia({ reducedMotion: 'reduce' });
-      const story = part(page, 'beats').getByRole('region', { name: 'The run, step by step' });
+      const story = getByPart(page, 'story').getByRole('region', { name: 'The run, step by step' });
       const steps = story.getByRole('listitem');
-      const now = async () => Number(await timeSlider(figure).inputValue());
+      const getTime = async () => Number(await timeSlider(figure).inputValue());
       const times: number[] = [];
       for (let step = 0; step < (await steps.count()); step++) {
         await button(story, 'Next').click();
         await expect(story).toContainText(`Step ${step + 1} of ${await steps.count()}`);
         await expect(steps.nth(step).getByRole('paragraph')).toBeVisible();
         // Seeking in a long run takes several frames.
-        await expect.poll(now, `step ${step + 1} is later`).toBeGreaterThanOrEqual(times.at(-1) ?? 0);
-        times.push(await now());
-        await expect.poll(() => findOverlaps(figure), `words at step ${step + 1}`).toEqual([]);
+        await expect.poll(getTime, `step ${step + 1} is later`).toBeGreaterThanOrEqual(times.at(-1) ?? 0);
+        times.push(await getTime());
+        await expect.poll(() => findOverlaps(figure), `overlapping text at step ${step + 1}`).toEqual([]);
       }
-      expect(new Set(times).size, 'moments that the story shows').toBeGreaterThan(1);
+      expect(new Set(times).size, 'distinct times in the story').toBeGreaterThan(1);
     });
     await test.step('a comparison opens with both results', async () => {
       for (const comparison of await page.locator('[data-part=comparison]').all()) {
@@ -175,23 +175,23 @@ for (const slug of lessonSlugs) {
         await expect(results).toHaveCount(2);
         expect((await comparison.boundingBox())?.height, 'on one screen').toBeLessThanOrEqual(800);
         for (const element of await results.all())
-          await expect(result(element.locator('..'))).toHaveText(/[^…]$/);
+          await expect(resultLine(element.locator('..'))).toHaveText(/[^…]$/);
         for (const size of [PHONE, { width: 1366, height: 650 }]) {
           await page.setViewportSize(size);
           await expect
-            .poll(() => findOverlaps(comparison), `words in a comparison, ${size.width} wide`)
+            .poll(() => findOverlaps(comparison), `overlapping text in a comparison, ${size.width} wide`)
             .toEqual([]);
         }
       }
     });
-    await test.step('the run of the challenge', async () => {
-      await part(page, 'puzzle').getByRole('button', { name: 'Go to the figure' }).press('Enter');
+    await test.step('the challenge run plays to its end', async () => {
+      await getByPart(page, 'challenge').getByRole('button', { name: 'Go to the figure' }).press('Enter');
       await expect(figure.locator('[data-part=play] button').first()).toBeFocused();
       await timeSlider(figure).press('End');
       await expect(figure).toContainText('the end');
       await expect.poll(() => findOverlaps(figure)).toEqual([]);
     });
-    await expect(result(figure)).not.toBeEmpty();
+    await expect(resultLine(figure)).not.toBeEmpty();
 
     for (const theme of themes) {
       await selectTheme(page, theme);

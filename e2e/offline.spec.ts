@@ -1,26 +1,26 @@
 // The labs, and lessons that were opened or downloaded, work offline, also after an update.
 import { readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { button, openLesson, result, waitForPage, watchClipboard } from './support/actions';
+import { button, openLesson, resultLine, waitForPage, watchClipboard } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { pointer } from './support/input-driver';
+import { pointerDriver } from './support/input-driver';
 import { startIsolatedSite } from './support/isolated-site';
 import { completeLesson, copyRunLink, expectLinkOpens, expectProgressRestored } from './support/user-journey';
 
 test('a new user completes lesson 1 offline after one visit', { tag: '@firefox' }, async ({ browser }) => {
-  let copied = async () => '';
+  let readClipboard = async () => '';
   const { server, monitor, page, cleanUp } = await startIsolatedSite(browser, async (newPage) => {
-    copied = await watchClipboard(newPage);
+    readClipboard = await watchClipboard(newPage);
   });
   await server.close();
   monitor.allow(
     /learn\/neither\/ \(|ERR_CONNECTION_REFUSED$/,
     'lesson pages try the network before the cache',
   );
-  const input = pointer(page);
+  const input = pointerDriver(page);
   await completeLesson(page, input);
   await expectProgressRestored(page);
-  const { link, snapshot } = await copyRunLink(page, input, copied);
+  const { link, snapshot } = await copyRunLink(page, input, readClipboard);
   await expectLinkOpens(page, link, snapshot);
   await page.getByLabel('Scenario', { exact: true }).selectOption({ label: 'Are you there?' });
   await expect(page.getByRole('figure', { name: 'Are you there?' })).toBeVisible();
@@ -29,10 +29,10 @@ test('a new user completes lesson 1 offline after one visit', { tag: '@firefox' 
   await cleanUp();
 });
 
-const OFFLINE = /learn\/|assets\/lesson\.|REFUSED|ERR_FAILED/;
+const OFFLINE_ERRORS = /learn\/|assets\/lesson\.|REFUSED|ERR_FAILED/;
 const downloadButton = (page: Page) => button(page, /^Download the course \(\d\.\d MB\)$/);
 const expectLessonWorks = async (page: Page, slug: string) =>
-  expect(result(await openLesson(page, slug))).not.toBeEmpty();
+  expect(resultLine(await openLesson(page, slug))).not.toBeEmpty();
 
 async function expectLessonMissing(page: Page, slug: string): Promise<void> {
   await page.goto(`learn/${slug}/`);
@@ -63,7 +63,7 @@ test('opened lessons work offline; other lessons and failed downloads show instr
   await openLesson(page, 'sagas');
   await expect(downloadButton(page)).toBeVisible();
   await server.close();
-  monitor.allow(OFFLINE, 'the server is gone');
+  monitor.allow(OFFLINE_ERRORS, 'the server is gone');
   for (const slug of ['cap', 'sagas']) await expectLessonWorks(page, slug);
   await expectLessonMissing(page, 'paxos');
   await downloadButton(page).click();
@@ -71,8 +71,8 @@ test('opened lessons work offline; other lessons and failed downloads show instr
   await cleanUp();
 });
 
-for (const cached of ['one lesson', 'the course', 'a version that kept everything']) {
-  test(`an update first downloads the previously cached lessons: ${cached}`, async ({ browser }) => {
+for (const cachedContent of ['one lesson', 'the course', 'an old version that precached all lessons']) {
+  test(`an update first downloads the previously cached lessons: ${cachedContent}`, async ({ browser }) => {
     const { root, server, monitor, page, cleanUp } = await startIsolatedSite(
       browser,
       undefined,
@@ -81,20 +81,20 @@ for (const cached of ['one lesson', 'the course', 'a version that kept everythin
     await expect(downloadButton(page)).toBeVisible();
     await page.goto('course/');
     await expect(downloadButton(page)).toBeVisible();
-    if (cached === 'the course') {
+    if (cachedContent === 'the course') {
       await downloadButton(page).click();
       await expect(page.getByText('The whole course works offline.')).toBeVisible();
-    } else if (cached !== 'one lesson')
+    } else if (cachedContent !== 'one lesson')
       await page.evaluate((url) => caches.delete(`lessons of ${url}`), server.url);
     simulateRelease(root);
     await page.evaluate(async () => void (await navigator.serviceWorker.ready).update());
     await expect(button(page, 'Update')).toBeVisible({ timeout: 60_000 });
     await server.close();
-    monitor.allow(OFFLINE, 'the server is gone');
+    monitor.allow(OFFLINE_ERRORS, 'the server is gone');
     await Promise.all([page.waitForEvent('load'), button(page, 'Update').click()]);
     await waitForPage(page);
     await Promise.all([page.waitForRequest(/lesson\.cap\.new/), expectLessonWorks(page, 'cap')]);
-    await (cached === 'one lesson' ? expectLessonMissing : expectLessonWorks)(page, 'paxos');
+    await (cachedContent === 'one lesson' ? expectLessonMissing : expectLessonWorks)(page, 'paxos');
     await cleanUp();
   });
 }

@@ -1,6 +1,6 @@
 // A printed lesson has its text, a blank prediction box, the figure and every story step.
 
-import { lessonFigure, part, waitForPage } from './support/actions';
+import { getByPart, lessonFigure, waitForPage } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 
 /**
@@ -9,8 +9,8 @@ import { expect, type Page, test } from './support/fixtures';
  */
 async function emulatePrint(page: Page, isPrinting: boolean): Promise<void> {
   await page.evaluate((isPrinting) => {
-    const always = 'all and (min-width: 0px)';
-    const [from, to] = isPrinting ? ['print', always] : [always, 'print'];
+    const alwaysMatches = 'all and (min-width: 0px)';
+    const [from, to] = isPrinting ? ['print', alwaysMatches] : [alwaysMatches, 'print'];
     const rewriteRules = (rules: CSSRuleList): void => {
       for (const rule of rules) {
         if (rule instanceof CSSMediaRule && rule.media.mediaText === from) {
@@ -27,18 +27,18 @@ async function emulatePrint(page: Page, isPrinting: boolean): Promise<void> {
 test('a lesson prints as a handout', { tag: '@firefox' }, async ({ page }) => {
   await page.goto('learn/neither/');
   await waitForPage(page);
-  const blank = part(page, 'bet').getByText('Your prediction, in your own words');
-  await expect(blank).toBeHidden();
-  const pictures = part(page, 'beats').getByRole('img', { name: /^The figure at step/ });
-  await expect(pictures).toHaveCount(0);
+  const blankPredictionBox = getByPart(page, 'prediction').getByText('Your prediction, in your own words');
+  await expect(blankPredictionBox).toBeHidden();
+  const stepImages = getByPart(page, 'story').getByRole('img', { name: /^The figure at step/ });
+  await expect(stepImages).toHaveCount(0);
   await emulatePrint(page, true);
-  await expect(blank).toBeVisible();
+  await expect(blankPredictionBox).toBeVisible();
   await expect(page.locator('main h1')).toBeVisible();
   await expect(
     page.getByText('When no reply comes back, you can’t tell whether your request ran.'),
   ).toBeVisible();
   // Controls are not printed.
-  await expect(part(page, 'bet').getByRole('button', { name: 'Hint' })).toBeHidden();
+  await expect(getByPart(page, 'prediction').getByRole('button', { name: 'Hint' })).toBeHidden();
   await expect(page.getByRole('group', { name: 'Theme' })).toBeHidden();
   await expect(page.getByRole('button', { name: 'Play', exact: true }).filter({ visible: true })).toHaveCount(
     0,
@@ -46,6 +46,6 @@ test('a lesson prints as a handout', { tag: '@firefox' }, async ({ page }) => {
   // The figure is printed, and each story step as text and as an image.
   await expect(lessonFigure(page)).toBeVisible();
   for (const text of ['The browser asks', 'The service charges the card', 'The receipt is lost'])
-    await expect(part(page, 'beats').getByText(text, { exact: true })).toBeVisible();
-  await expect(pictures).toHaveCount(4);
+    await expect(getByPart(page, 'story').getByText(text, { exact: true })).toBeVisible();
+  await expect(stepImages).toHaveCount(4);
 });

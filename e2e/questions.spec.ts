@@ -33,27 +33,27 @@ test('question figures do not narrow the rest of the gallery', async ({ page }) 
   expect(textWidth).toBeGreaterThan(0.9 * mainWidth);
 });
 
-test('points are placed by keyboard alone', async ({ page }) => {
+test('linearization points can be placed by keyboard alone', async ({ page }) => {
   await page.goto('gallery/');
   await waitForPage(page);
-  const questionEl = question(page, 'points');
-  await questionEl.getByRole('checkbox', { name: 'It never took effect' }).focus();
+  const questionCard = question(page, 'points');
+  await questionCard.getByRole('checkbox', { name: 'It never took effect' }).focus();
   await page.keyboard.press('Space');
   // Order the write of 2 before its read, and the write of 1 just before the final read.
-  await questionEl.getByRole('slider', { name: '2, write 2 by B' }).focus();
+  await questionCard.getByRole('slider', { name: '2, write 2 by B' }).focus();
   await page.keyboard.press('Home');
-  await questionEl.getByRole('button', { name: 'After the point behind it: 1, write 1 by A' }).focus();
+  await questionCard.getByRole('button', { name: 'After the point behind it: 1, write 1 by A' }).focus();
   await page.keyboard.press('Enter');
-  await expect(questionEl.getByRole('checkbox', { name: 'It never took effect' })).toBeChecked();
-  await expect(questionEl.getByRole('slider', { name: '1, write 1 by A' })).toHaveAttribute(
+  await expect(questionCard.getByRole('checkbox', { name: 'It never took effect' })).toBeChecked();
+  await expect(questionCard.getByRole('slider', { name: '1, write 1 by A' })).toHaveAttribute(
     'aria-valuetext',
     '4 of 4, after 4, read → 1 by C',
   );
-  await questionEl.getByRole('button', { name: 'Before the point ahead of it: 1, write 1 by A' }).focus();
+  await questionCard.getByRole('button', { name: 'Before the point ahead of it: 1, write 1 by A' }).focus();
   await page.keyboard.press('Enter');
-  await questionEl.getByRole('button', { name: 'Certain' }).focus();
+  await questionCard.getByRole('button', { name: 'Certain' }).focus();
   await page.keyboard.press('Enter');
-  await expect(questionEl).toHaveAttribute('data-state', 'right');
+  await expect(questionCard).toHaveAttribute('data-state', 'right');
   await expect(page.locator(':focus')).toHaveText('So it can have been');
 });
 
@@ -82,19 +82,19 @@ test('tuning and clock questions can be answered by keyboard', async ({ page }) 
   await expect(clockQuestion).toHaveAttribute('data-state', 'right');
 });
 
-test('a dragged point is clamped to its operation', { tag: '@firefox' }, async ({ page }) => {
+test('a dragged linearization point is clamped to its operation', { tag: '@firefox' }, async ({ page }) => {
   await page.goto('gallery/');
   await waitForPage(page);
-  const questionEl = question(page, 'points');
-  await questionEl.scrollIntoViewIfNeeded();
-  const bar = questionEl.locator('[data-operation="2"] rect').last();
+  const questionCard = question(page, 'points');
+  await questionCard.scrollIntoViewIfNeeded();
+  const bar = questionCard.locator('[data-operation="2"] rect').last();
   const box = await bar.boundingBox();
   if (!box) throw new Error('The bar is not drawn.');
   await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
   await page.mouse.down();
   await page.mouse.move(box.x + box.width + 200, box.y + box.height / 2, { steps: 4 });
   await page.mouse.up();
-  const slider = questionEl.getByRole('slider', { name: '2, write 2 by B' });
+  const slider = questionCard.getByRole('slider', { name: '2, write 2 by B' });
   await expect(slider).toHaveValue((await slider.getAttribute('max')) ?? '');
 });
 
@@ -103,9 +103,9 @@ for (const theme of themes) {
     await page.goto('gallery/');
     await waitForPage(page);
     await selectTheme(page, theme);
-    const locked = ['stale', 'strongest', 'points', 'nowhere', 'partition', 'filled', 'logs'];
-    const all = [...locked, 'tuned'];
-    for (const id of all) await question(page, id).scrollIntoViewIfNeeded();
+    const confidenceQuestionIds = ['stale', 'strongest', 'points', 'nowhere', 'partition', 'filled', 'logs'];
+    const allQuestionIds = [...confidenceQuestionIds, 'tuned'];
+    for (const id of allQuestionIds) await question(page, id).scrollIntoViewIfNeeded();
     // One scan for all questions, because each scan reads the whole page.
     await axe(`questions, ${theme}`, '[data-question]');
     await question(page, 'stale').getByLabel('4, read').check();
@@ -116,16 +116,16 @@ for (const theme of themes) {
     const cells = question(page, 'filled').getByRole('textbox');
     for (const cell of await cells.all()) await cell.pressSequentially('4');
     await question(page, 'logs').getByRole('button', { name: 'Begin with the logs above' }).click();
-    for (const id of locked) {
+    for (const id of confidenceQuestionIds) {
       await question(page, id).getByRole('button', { name: 'Certain' }).click();
       await expect(question(page, id)).toHaveAttribute('data-state', id === 'nowhere' ? 'right' : 'wrong');
     }
     const tuneQuestion = question(page, 'tuned');
     await tuneQuestion.getByRole('button', { name: /^Run it/ }).click();
     await expect(tuneQuestion.getByText('Wanted: Bob reads 1. Not so')).toBeVisible();
-    await axe(`answered, and one not yet, ${theme}`, '[data-question]');
+    await axe(`all but the tuning question answered, ${theme}`, '[data-question]');
     await tuneQuestion.getByRole('button', { name: /^Show me/ }).click();
     await expect(tuneQuestion).toHaveAttribute('data-state', 'wrong');
-    await axe(`tuned, shown, ${theme}`, '[data-question=tuned]');
+    await axe(`tuning solution revealed, ${theme}`, '[data-question=tuned]');
   });
 }

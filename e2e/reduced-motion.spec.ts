@@ -4,9 +4,9 @@ import { expect, test } from './support/fixtures';
 test('style changes start no transition with reduced motion', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openLesson(page, 'neither');
-  const started = await page.locator('main h1').evaluate((title) => {
+  const animationCount = await page.locator('main h1').evaluate((title) => {
     title.style.color = 'red';
     return title.getAnimations().length;
   });
-  expect(started).toBe(0);
+  expect(animationCount).toBe(0);
 });

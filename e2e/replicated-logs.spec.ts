@@ -1,8 +1,8 @@
 // The table of replicated logs in Raft figures.
 import type { Locator, Page } from '@playwright/test';
-import { button, part, waitForPage } from './support/actions';
+import { button, getByPart, waitForPage } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { pointer } from './support/input-driver';
+import { pointerDriver } from './support/input-driver';
 import { selectTheme, themes } from './support/themes';
 
 async function openLab(page: Page, scenario: string, title: string): Promise<Locator> {
@@ -12,22 +12,23 @@ async function openLab(page: Page, scenario: string, title: string): Promise<Loc
   }
   await page.getByLabel('Scenario', { exact: true }).selectOption(scenario);
   const figure = page.getByRole('figure', { name: title });
-  await expect(part(page, 'logs')).toBeVisible();
+  await expect(getByPart(page, 'logs')).toBeVisible();
   return figure;
 }
 
-const row = (page: Page, server: string): Locator => part(page, 'logs').locator(`tr[data-node=${server}]`);
-const cells = (page: Page, server: string): Locator => row(page, server).getByRole('cell');
+const getLogRow = (page: Page, server: string): Locator =>
+  getByPart(page, 'logs').locator(`tr[data-node=${server}]`);
+const getLogCells = (page: Page, server: string): Locator => getLogRow(page, server).getByRole('cell');
 
 test("shows each entry's term, and marks committed entries by border and text", async ({ page, axe }) => {
   const figure = await openLab(page, 'raft', 'Raft on five servers');
   const table = figure.getByRole('table', { name: 'Logs', exact: true });
   await expect(table.getByRole('columnheader')).toHaveText([/^Server/, 'entry 1', 'entry 2']);
   // The leader has committed Alice's write, but the followers don't know yet.
-  await expect(cells(page, 'S1')).toHaveText(['term 1 no-op, committed', 'term 1 1, committed']);
-  await expect(cells(page, 'S2')).toHaveText(['term 1 no-op, committed', 'term 1 1, only stored']);
+  await expect(getLogCells(page, 'S1')).toHaveText(['term 1 no-op, committed', 'term 1 1, committed']);
+  await expect(getLogCells(page, 'S2')).toHaveText(['term 1 no-op, committed', 'term 1 1, only stored']);
   const getBorderStyle = (server: string, nth: number) =>
-    cells(page, server)
+    getLogCells(page, server)
       .nth(nth)
       .evaluate((cell) => getComputedStyle(cell).borderLeftStyle);
   expect(await getBorderStyle('S1', 1)).toBe('solid');
@@ -35,16 +36,18 @@ test("shows each entry's term, and marks committed entries by border and text", 
   expect(await getBorderStyle('S2', 1)).toBe('dashed');
 
   // A crashed server's row shows its disk, and the layout doesn't shift.
-  const input = pointer(page);
+  const input = pointerDriver(page);
   const getRowRect = () =>
-    row(page, 'S5').evaluate((line) => {
-      const [rowRect, table] = [line, line.closest('table') as Element].map((e) => e.getBoundingClientRect());
+    getLogRow(page, 'S5').evaluate((rowElement) => {
+      const [rowRect, table] = [rowElement, rowElement.closest('table') as Element].map((e) =>
+        e.getBoundingClientRect(),
+      );
       return [rowRect?.width, (rowRect?.y ?? 0) - (table?.y ?? 0)];
     });
   const before = await getRowRect();
   await input.press(button(figure, 'Crash S2'));
-  await expect(row(page, 'S2').getByRole('rowheader')).toHaveText('S2 crashed');
-  await expect(cells(page, 'S2')).toHaveText(['term 1 no-op, on disk', 'term 1 1, on disk']);
+  await expect(getLogRow(page, 'S2').getByRole('rowheader')).toHaveText('S2 crashed');
+  await expect(getLogCells(page, 'S2')).toHaveText(['term 1 no-op, on disk', 'term 1 1, on disk']);
   expect(await getRowRect()).toEqual(before);
   expect(await getBorderStyle('S2', 0)).toBe('dashed');
   for (const theme of themes) {
@@ -52,29 +55,36 @@ test("shows each entry's term, and marks committed entries by border and text", 
     await axe(`logs, one server down, ${theme}`, '[data-part=logs]');
   }
   await input.press(button(figure, 'Restart S2'));
-  await expect(row(page, 'S2').getByRole('rowheader')).toHaveText('S2 follower');
-  await expect(cells(page, 'S2').nth(0)).toHaveText(/^term 1 no-op, (only stored|committed)$/);
+  await expect(getLogRow(page, 'S2').getByRole('rowheader')).toHaveText('S2 follower');
+  await expect(getLogCells(page, 'S2').nth(0)).toHaveText(/^term 1 no-op, (only stored|committed)$/);
 });
 
 test('shows diverging logs, and scrolls long ones by keyboard', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 740 });
   await openLab(page, 'raft-figure-8', 'A majority has it, and it is not committed');
-  await expect(row(page, 'S5').getByRole('rowheader')).toHaveText('S5 crashed');
-  await expect(cells(page, 'S5')).toHaveText(['term 1 1.1, on disk', 'term 3 3.2, on disk', '']);
-  await expect(cells(page, 'S2')).toHaveText(['term 1 1.1, only stored', 'term 2 2.2, only stored', '']);
+  await expect(getLogRow(page, 'S5').getByRole('rowheader')).toHaveText('S5 crashed');
+  await expect(getLogCells(page, 'S5')).toHaveText(['term 1 1.1, on disk', 'term 3 3.2, on disk', '']);
+  await expect(getLogCells(page, 'S2')).toHaveText([
+    'term 1 1.1, only stored',
+    'term 2 2.2, only stored',
+    '',
+  ]);
 
   await openLab(page, 'raft-figure-7', 'What may be in a follower’s log');
-  const frame = page.getByRole('region', { name: /^Logs/ });
-  const getScrollLeft = () => frame.evaluate((box) => box.scrollLeft);
+  const scrollContainer = page.getByRole('region', { name: /^Logs/ });
+  const getScrollLeft = () => scrollContainer.evaluate((box) => box.scrollLeft);
   // It starts scrolled to the newest entries.
   await expect.poll(getScrollLeft).toBeGreaterThan(100);
-  await part(page, 'logs').scrollIntoViewIfNeeded();
-  const latest = await getScrollLeft();
-  await frame.focus();
+  await getByPart(page, 'logs').scrollIntoViewIfNeeded();
+  const initialScrollLeft = await getScrollLeft();
+  await scrollContainer.focus();
   await page.keyboard.press('ArrowLeft');
-  await expect.poll(getScrollLeft).toBeLessThan(latest);
-  const [box, name] = [await frame.boundingBox(), await row(page, 'd').getByRole('rowheader').boundingBox()];
-  expect(Math.abs((name?.x ?? 0) - (box?.x ?? 0))).toBeLessThan(8);
+  await expect.poll(getScrollLeft).toBeLessThan(initialScrollLeft);
+  const [box, headerBox] = [
+    await scrollContainer.boundingBox(),
+    await getLogRow(page, 'd').getByRole('rowheader').boundingBox(),
+  ];
+  expect(Math.abs((headerBox?.x ?? 0) - (box?.x ?? 0))).toBeLessThan(8);
   const pageWidth = await page.evaluate(() => document.documentElement.scrollWidth);
   expect(pageWidth).toBeLessThanOrEqual(360);
 });

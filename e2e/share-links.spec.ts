@@ -2,15 +2,16 @@
 
 import {
   button,
+  getByPart,
   lessonFigure,
   readFigureState,
-  result,
+  resultLine,
   timeSlider,
   waitForPage,
   watchClipboard,
 } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { pointer } from './support/input-driver';
+import { pointerDriver } from './support/input-driver';
 
 interface FrameLog {
   /** The result text of each frame, without consecutive duplicates. */
@@ -25,8 +26,8 @@ function recordFrames(): void {
   Object.assign(window, { frameLog });
   const isVisible = (element: Element) =>
     element.checkVisibility({ visibilityProperty: true, opacityProperty: true, contentVisibilityAuto: true });
-  const record = (all: string[], now: string) => {
-    if (now !== '' && now !== all.at(-1)) all.push(now);
+  const record = (values: string[], value: string) => {
+    if (value !== '' && value !== values.at(-1)) values.push(value);
   };
   const onFrame = () => {
     requestAnimationFrame(onFrame);
@@ -35,7 +36,7 @@ function recordFrames(): void {
       [...document.querySelectorAll(`main :is(${selector})`)].filter(isVisible);
     const results = findVisible('[data-part=result] p').map(({ textContent }) => textContent);
     record(frameLog.results, results.join(' | '));
-    const controls = findVisible('[data-part=front] input, select').map(
+    const controls = findVisible('[data-part=primary-controls] input, select').map(
       (element) => (element as HTMLInputElement).value,
     );
     record(frameLog.settings, controls.join(' '));
@@ -55,32 +56,32 @@ async function copyRun(
   slug: string,
   menuItem: 'Copy link' | 'Copy embed code',
 ): Promise<CopiedRun> {
-  const copied = await watchClipboard(page);
+  const readClipboard = await watchClipboard(page);
   await page.goto(`learn/${slug}/`);
   await waitForPage(page);
   const figure = lessonFigure(page);
-  const initialResult = await result(figure).innerText();
+  const initialResult = await resultLine(figure).innerText();
   await figure.getByRole('group', { name: 'Make it fail' }).getByRole('slider').first().press('End');
   await timeSlider(figure).press('End');
-  await expect(result(figure)).not.toHaveText(initialResult);
-  await pointer(page).selectMenuItem(button(figure, 'Share'), menuItem);
-  await expect.poll(copied).toContain('#s=v1.');
-  return { text: await copied(), resultText: await result(figure).innerText() };
+  await expect(resultLine(figure)).not.toHaveText(initialResult);
+  await pointerDriver(page).selectMenuItem(button(figure, 'Share'), menuItem);
+  await expect.poll(readClipboard).toContain('#s=v2.');
+  return { text: await readClipboard(), resultText: await resultLine(figure).innerText() };
 }
 
-/** Opens `url` in a new page and returns what it frameLog until the shared run appeared. */
+/** Opens `url` in a new page and returns what it showed until the shared run appeared. */
 async function recordPageLoad(page: Page, url: string, resultText: string): Promise<FrameLog> {
   const newPage = await page.context().newPage();
   await newPage.addInitScript(recordFrames);
   await newPage.goto(url);
   await waitForPage(newPage);
-  await expect(result(newPage.getByRole('figure').first())).toHaveText(resultText);
+  await expect(resultLine(newPage.getByRole('figure').first())).toHaveText(resultText);
   const frameLog = await newPage.evaluate(() => (window as unknown as { frameLog: FrameLog }).frameLog);
   await newPage.close();
   return frameLog;
 }
 
-test('a shared run is the first run frameLog in the lab', async ({ page }) => {
+test('a shared run is the first run shown in the lab', async ({ page }) => {
   for (const slug of ['neither', 'clocks']) {
     const { text, resultText } = await copyRun(page, slug, 'Copy link');
     const frameLog = await recordPageLoad(page, text, resultText);
@@ -89,14 +90,14 @@ test('a shared run is the first run frameLog in the lab', async ({ page }) => {
   }
 });
 
-test('an embedded run is the first run frameLog', async ({ page }) => {
+test('an embedded run is the first run shown', async ({ page }) => {
   const { text, resultText } = await copyRun(page, 'neither', 'Copy embed code');
   const frameLog = await recordPageLoad(page, /src="([^"]+)"/.exec(text)?.[1] ?? '', resultText);
   expect(frameLog.results).toEqual([resultText]);
   expect(frameLog.settings).toHaveLength(1);
 });
 
-test('the frame recorder detects a prerendered run that is frameLog first', async ({ page }) => {
+test('the frame recorder detects a prerendered run that is shown first', async ({ page }) => {
   const { text, resultText } = await copyRun(page, 'neither', 'Copy link');
   // Disable the CSS rule that hides the prerendered run.
   await page.context().route('**/*.css', async (route) => {
@@ -111,22 +112,64 @@ test('the frame recorder detects a prerendered run that is frameLog first', asyn
   expect(frameLog.results.at(-1)).toBe(resultText);
 });
 
+test('a link from an older version opens its scenario with a notice', async ({ page }) => {
+  // A version 1 link to the scenario `bank`, which is not the lab's default.
+  const link =
+    '#s=v1.dY1LCsMwDETvMmsv8ms-vkrpwolFYkLsYLulEHz3yi0pdFGtNELvzYEHZClAdjaW3muYyCpvHCRGZVcILCosnIpC913dDXwJkfYAeT1grKYncxcBFSGHIo_A5LZNWQ3JBeRHpiefLQLWae7B6EYO2oSVw0p7REriq6uaj65sq38-TyEqH3-NKd349-6D8_n1tPWnrcm2lHtnxhkaqO3rvu6QXg';
+  for (const path of ['lab/', 'embed/bank/']) {
+    await page.goto(`${path}${link}`);
+    await waitForPage(page);
+    await expect(page.getByText(/came from an older version of the lab/).first()).toBeVisible();
+    const figure = page.getByRole('figure').first();
+    await timeSlider(figure).press('End');
+    await expect(resultLine(figure)).toHaveText('Alice got 60. Bob got nothing: 40 left.');
+  }
+});
+
 test('a link reproduces the end of a long run', async ({ page }) => {
-  const copied = await watchClipboard(page);
+  const readClipboard = await watchClipboard(page);
   await page.goto('learn/cascading/');
   await waitForPage(page);
   const figure = lessonFigure(page);
   await timeSlider(figure).press('End');
   await expect(timeSlider(figure)).toHaveAttribute('aria-valuetext', /^38 seconds/);
   const snapshot = await readFigureState(figure);
-  await pointer(page).selectMenuItem(button(figure, 'Share'), 'Copy link');
-  await expect.poll(copied).toContain('/lab/#s=v1.');
-  const first = await copied();
-  await page.goto(first);
+  await pointerDriver(page).selectMenuItem(button(figure, 'Share'), 'Copy link');
+  await expect.poll(readClipboard).toContain('/lab/#s=v2.');
+  const link = await readClipboard();
+  await page.goto(link);
   await waitForPage(page);
-  const tiers = page.getByRole('figure', { name: 'Four tiers and a database that slows down' });
-  await expect.poll(() => readFigureState(tiers)).toEqual(snapshot);
+  const labFigure = page.getByRole('figure', { name: 'Four tiers and a database that slows down' });
+  await expect.poll(() => readFigureState(labFigure)).toEqual(snapshot);
   await expect(page.getByText('This run came out differently here')).toHaveCount(0);
   await button(page, 'Copy link to this run').click();
-  await expect.poll(copied).toBe(first);
+  await expect.poll(readClipboard).toBe(link);
+});
+
+test.describe('a corrupt or malicious link', () => {
+  const links = [
+    '#s=v2.x',
+    '#s=v9.HYy9CsMwDAbf5Zs9qMT5qV6ldDCxiLUoxXJLIeTdY7Ld3XAHfuBHgNimJjf6Kpaq7mCYaCtSEVCSlx7maZyWJ829eJOPg1',
+    '#s=v2.<script>document.title="taken"</script>',
+    `#s=v2.${'A'.repeat(100_000)}`,
+  ];
+  for (const [i, link] of links.entries()) {
+    test(`shows an error and leaves progress unchanged (${i + 1} of ${links.length})`, async ({ page }) => {
+      await page.goto('learn/neither/');
+      await waitForPage(page);
+      const prediction = getByPart(page, 'prediction');
+      await prediction.getByRole('radio', { name: 'Once' }).check({ force: true });
+      await button(prediction, 'Guessing').click();
+      await expect(prediction.getByText(/^Your prediction is locked/)).toBeVisible();
+      const readStorage = () => page.evaluate(() => JSON.stringify(localStorage));
+      const before = await readStorage();
+      expect(before).toContain('once');
+      await page.goto(`lab/${link}`);
+      await waitForPage(page);
+      await expect(page.getByText('That run cannot be shown')).toBeVisible();
+      await expect(page.getByRole('figure').first()).toBeVisible();
+      await expect(page).toHaveTitle(/^Lab/);
+      expect(await readStorage()).toBe(before);
+    });
+  }
 });

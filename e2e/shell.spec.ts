@@ -34,13 +34,11 @@ test.describe('prerendered pages', () => {
     const wordCount = (await page.locator('main').innerText()).split(/\s+/).length;
     expect(wordCount).toBeGreaterThan(500);
     // Each story step has a lazy-loaded image.
-    const pictures = page.getByRole('img', { name: /^The figure at step/ });
-    await expect(pictures).toHaveCount(4);
-    for (const picture of await pictures.all()) {
-      await picture.scrollIntoViewIfNeeded();
-      await expect
-        .poll(() => picture.evaluate((img: HTMLImageElement) => img.naturalWidth))
-        .toBeGreaterThan(0);
+    const stepImages = page.getByRole('img', { name: /^The figure at step/ });
+    await expect(stepImages).toHaveCount(4);
+    for (const image of await stepImages.all()) {
+      await image.scrollIntoViewIfNeeded();
+      await expect.poll(() => image.evaluate((img: HTMLImageElement) => img.naturalWidth)).toBeGreaterThan(0);
     }
     // Controls that need JavaScript are hidden.
     await expect(page.getByRole('group', { name: 'Theme' })).toBeHidden();
@@ -213,9 +211,9 @@ test('the shell has no axe violations in either theme', async ({ page, axe }) =>
 test.describe('unknown URLs', () => {
   test('404.html loads its styles and links home from any depth', async ({ page, monitor, baseURL }) => {
     monitor.allow(/404|ERR_FAILED/, 'the address is missing on purpose');
-    const missing = readFileSync(join(dist, '404.html'), 'utf8');
+    const notFoundHtml = readFileSync(join(dist, '404.html'), 'utf8');
     await page.route('**/no/such/page', (route) =>
-      route.fulfill({ status: 404, contentType: 'text/html', body: missing }),
+      route.fulfill({ status: 404, contentType: 'text/html', body: notFoundHtml }),
     );
     await page.goto('no/such/page');
     await waitForPage(page);
@@ -263,7 +261,7 @@ test.describe('offline', () => {
       await expect(page.locator('main h1').filter({ visible: true })).toHaveCount(1);
     }
     // Again, with a query and a hash.
-    await page.goto('lab/?hide=log#s=v1.x');
+    await page.goto('lab/?hide=log#s=v2.x');
     await waitForPage(page);
     await page.reload();
     await waitForPage(page);
@@ -292,12 +290,15 @@ test('an update waits until the user accepts it', { tag: '@firefox' }, async ({ 
   await expect(page.getByRole('button', { name: 'Update' })).toHaveCount(0);
 
   // Simulate a release: change one page and its revision in the service worker.
-  const changed = readFileSync(join(root, 'index.html'), 'utf8').replace('<h2 ', '<h2 data-version="2" ');
-  writeFileSync(join(root, 'index.html'), changed);
-  const worker = readFileSync(join(root, 'sw.js'), 'utf8');
-  const next = worker.replace(/(url:"index\.html",revision:")[0-9a-f]{32}/, `$1${'0'.repeat(32)}`);
-  expect(next).not.toBe(worker);
-  writeFileSync(join(root, 'sw.js'), next);
+  const updatedHtml = readFileSync(join(root, 'index.html'), 'utf8').replace('<h2 ', '<h2 data-version="2" ');
+  writeFileSync(join(root, 'index.html'), updatedHtml);
+  const workerSource = readFileSync(join(root, 'sw.js'), 'utf8');
+  const updatedWorker = workerSource.replace(
+    /(url:"index\.html",revision:")[0-9a-f]{32}/,
+    `$1${'0'.repeat(32)}`,
+  );
+  expect(updatedWorker).not.toBe(workerSource);
+  writeFileSync(join(root, 'sw.js'), updatedWorker);
 
   await page.reload();
   const updateButton = page.getByRole('button', { name: 'Update' });
@@ -307,15 +308,15 @@ test('an update waits until the user accepts it', { tag: '@firefox' }, async ({ 
   await expect(updateButton).toBeVisible();
   await expect(page.locator('h2[data-version]')).toHaveCount(0);
 
-  const other = await context.newPage();
-  await other.goto('lab/');
-  await waitForPage(other);
+  const otherTab = await context.newPage();
+  await otherTab.goto('lab/');
+  await waitForPage(otherTab);
   await updateButton.click();
   await expect(page.locator('h2[data-version="2"]')).toHaveCount(1);
   await waitForPage(page);
   await expect(updateButton).toHaveCount(0);
   // The other tab shows a notice instead of reloading.
-  await expect(other.getByText('Another tab has updated the app.')).toBeVisible();
+  await expect(otherTab.getByText('Another tab has updated the app.')).toBeVisible();
   await cleanUp();
 });
 
@@ -326,16 +327,16 @@ test('an open page can load lazy chunks after another tab has updated', async ({
 
   // Simulate a release in which the space-time chunk no longer exists on the server.
   const [chunk] = readdirSync(join(root, 'assets')).filter((name) => /^SpaceTimeView-.*\.js$/.test(name));
-  const worker = readFileSync(join(root, 'sw.js'), 'utf8');
-  const next = worker.replace(new RegExp(`\\{url:"assets/${chunk}",revision:null\\},?`), '');
-  expect(next).not.toBe(worker);
-  writeFileSync(join(root, 'sw.js'), next);
+  const workerSource = readFileSync(join(root, 'sw.js'), 'utf8');
+  const updatedWorker = workerSource.replace(new RegExp(`\\{url:"assets/${chunk}",revision:null\\},?`), '');
+  expect(updatedWorker).not.toBe(workerSource);
+  writeFileSync(join(root, 'sw.js'), updatedWorker);
   rmSync(join(root, 'assets', chunk ?? ''));
 
-  const other = await context.newPage();
-  await other.goto('');
-  await waitForPage(other);
-  await button(other, 'Update').click();
+  const otherTab = await context.newPage();
+  await otherTab.goto('');
+  await waitForPage(otherTab);
+  await button(otherTab, 'Update').click();
   await expect(page.getByText('Another tab has updated the app.')).toBeVisible();
   await page.getByLabel('Paste a history').fill('a {"a":1}\nasks\nb {"a":1,"b":1}\nhears');
   await button(page, 'Open what is pasted').click();

@@ -1,4 +1,4 @@
-import { button, openLesson, part, result, timeSlider } from './support/actions';
+import { button, getByPart, openLesson, resultLine, timeSlider } from './support/actions';
 import { expect, test } from './support/fixtures';
 import { lessonSlugs } from './support/lesson-slugs';
 
@@ -8,7 +8,7 @@ for (const slug of lessonSlugs) {
     if (await button(figure, 'Play').isEnabled()) await button(figure, 'Play').click();
     else {
       // This lesson asks for a prediction before it plays.
-      const prediction = part(page, 'bet');
+      const prediction = getByPart(page, 'prediction');
       await prediction.getByRole('radio').first().press('Space');
       await button(prediction, 'Certain').press('Enter');
       await button(prediction, 'Run it').press('Enter');
@@ -16,6 +16,6 @@ for (const slug of lessonSlugs) {
     await expect(timeSlider(figure)).not.toHaveValue('0');
     await timeSlider(figure).press('End');
     await expect(figure).toContainText('the end');
-    await expect(result(figure)).not.toBeEmpty();
+    await expect(resultLine(figure)).not.toBeEmpty();
   });
 }

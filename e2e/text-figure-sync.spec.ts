@@ -1,8 +1,8 @@
 // The figure must show the run that the visible text describes.
 
-import { button, openLesson, part, predictIncorrectly, result } from './support/actions';
+import { button, getByPart, openLesson, predictIncorrectly, resultLine } from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { pointer } from './support/input-driver';
+import { pointerDriver } from './support/input-driver';
 import { question } from './support/quiz';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -12,28 +12,31 @@ const isOnTop = (element: Element) => {
   const { x, y, height } = element.getBoundingClientRect();
   return element.contains(document.elementFromPoint(x + 30, y + height - 15));
 };
-const verdict = (page: Page) => part(page, 'bet').getByRole('heading', { name: /^(Right|Not quite)\.$/ });
+const getFeedbackHeading = (page: Page) =>
+  getByPart(page, 'prediction').getByRole('heading', { name: /^(Right|Not quite)\.$/ });
 
 async function predictAndRun(page: Page): Promise<void> {
-  await part(page, 'bet').getByRole('radio').first().check({ force: true });
-  await button(part(page, 'bet'), 'Certain').click();
-  await expect(verdict(page)).toHaveCount(0);
+  await getByPart(page, 'prediction').getByRole('radio').first().check({ force: true });
+  await button(getByPart(page, 'prediction'), 'Certain').click();
+  await expect(getFeedbackHeading(page)).toHaveCount(0);
   await button(page, 'Run it').click();
 }
 
-test('an opening prediction plays the opening run, and a modified run leaves the story', async ({ page }) => {
+test('a prediction about the opening run plays that run, and changing a control exits the story', async ({
+  page,
+}) => {
   const figure = await openLesson(page, 'linearizability');
   await predictAndRun(page);
-  await expect(result(figure)).toHaveText('Bob read 0 after the write of 1 had ended.');
-  await expect(verdict(page)).toBeVisible();
-  const story = part(page, 'beats');
+  await expect(resultLine(figure)).toHaveText('Bob read 0 after the write of 1 had ended.');
+  await expect(getFeedbackHeading(page)).toBeVisible();
+  const story = getByPart(page, 'story');
   await button(story, 'Next').click();
   await expect(story).toContainText('Step 1 of 4');
   await figure.getByRole('slider', { name: 'Bob reads at' }).press('End');
   await expect(story).toContainText('Your own run');
   await expect(story.locator('[aria-current]')).toHaveCount(0);
-  await part(page, 'comparison').evaluate(scrollToCentre);
-  await expect(part(page, 'comparison').getByRole('listitem')).toContainText([
+  await getByPart(page, 'comparison').evaluate(scrollToCentre);
+  await expect(getByPart(page, 'comparison').getByRole('listitem')).toContainText([
     'Not linearizable',
     'Linearizable',
   ]);
@@ -41,12 +44,12 @@ test('an opening prediction plays the opening run, and a modified run leaves the
 
 test('a question shows its run until the next question', async ({ page }) => {
   const figure = await openLesson(page, 'cascading');
-  const questionEl = question(page, 'how-many');
-  await questionEl.getByRole('radio', { name: '81' }).check({ force: true });
-  await button(questionEl, 'Certain').click();
-  await expect(result(figure)).toHaveText('1 call so far, and 54 requests to the database.');
-  await button(questionEl, 'Next question').click();
-  await expect(result(figure)).toHaveText('Nobody has called yet.');
+  const questionCard = question(page, 'how-many');
+  await questionCard.getByRole('radio', { name: '81' }).check({ force: true });
+  await button(questionCard, 'Certain').click();
+  await expect(resultLine(figure)).toHaveText('1 call so far, and 54 requests to the database.');
+  await button(questionCard, 'Next question').click();
+  await expect(resultLine(figure)).toHaveText('Nobody has called yet.');
 });
 
 test('the sticky figure on a phone hides for predictions and comparisons, and covers no step', async ({
@@ -55,15 +58,15 @@ test('the sticky figure on a phone hides for predictions and comparisons, and co
   await page.setViewportSize({ width: 390, height: 844 });
   const figure = await openLesson(page, 'neither');
   for (const name of ['comparison', 'prediction']) {
-    await part(page, 'variant').evaluate(scrollToCentre);
-    await expect(result(figure)).toBeVisible();
-    await part(page, name).evaluate(scrollToCentre);
-    await expect(result(figure)).toBeHidden();
+    await getByPart(page, 'variant').evaluate(scrollToCentre);
+    await expect(resultLine(figure)).toBeVisible();
+    await getByPart(page, name).evaluate(scrollToCentre);
+    await expect(resultLine(figure)).toBeHidden();
   }
-  await predictIncorrectly(page, pointer(page));
+  await predictIncorrectly(page, pointerDriver(page));
   await button(page, 'Run it').click();
-  await expect(result(figure)).toBeVisible();
-  const step = part(page, 'beats').locator('[aria-current]');
+  await expect(resultLine(figure)).toBeVisible();
+  const step = getByPart(page, 'story').locator('[aria-current]');
   await expect(async () => {
     const gap = ((await step.boundingBox())?.y ?? 0) - ((await figure.boundingBox())?.height ?? 0);
     expect(gap).toBeGreaterThan(0);
@@ -78,10 +81,10 @@ for (const width of [1280, 390]) {
     await page.setViewportSize({ width, height: 800 });
     const figure = await openLesson(page, 'pacelc');
     await predictAndRun(page);
-    await expect(verdict(page)).toBeVisible({ timeout: 30_000 });
-    await expect(result(figure)).toContainText('customers saw $10');
-    await expect(result(figure)).toBeInViewport();
-    await expect(part(page, 'beats')).not.toContainText('You predicted');
+    await expect(getFeedbackHeading(page)).toBeVisible({ timeout: 30_000 });
+    await expect(resultLine(figure)).toContainText('customers saw $10');
+    await expect(resultLine(figure)).toBeInViewport();
+    await expect(getByPart(page, 'story')).not.toContainText('You predicted');
   });
 }
 
@@ -89,8 +92,8 @@ test('a prediction about the story plays the story, not the opening run', async 
   await page.setViewportSize({ width: 390, height: 844 });
   await openLesson(page, 'topology-does-not-change');
   await predictAndRun(page);
-  await expect(part(page, 'beats')).toContainText('Step 1 of');
-  await expect.poll(() => part(page, 'beats').locator('[aria-current]').evaluate(isOnTop)).toBe(true);
+  await expect(getByPart(page, 'story')).toContainText('Step 1 of');
+  await expect.poll(() => getByPart(page, 'story').locator('[aria-current]').evaluate(isOnTop)).toBe(true);
 });
 
 test('a comparison does not cover the figure while the text before it is read', async ({ page }) => {

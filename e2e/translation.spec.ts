@@ -1,9 +1,17 @@
 // The same actions must produce the same text with and without a translator.
 
-import { button, lessonFigure, openPanel, part, result, timeSlider, waitForPage } from './support/actions';
+import {
+  button,
+  getByPart,
+  lessonFigure,
+  openPanel,
+  resultLine,
+  timeSlider,
+  waitForPage,
+} from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
-import { model, waitForCheck } from './support/history-lab';
-import { pointer } from './support/input-driver';
+import { modelButton, waitForCheck } from './support/history-lab';
+import { pointerDriver } from './support/input-driver';
 import { question } from './support/quiz';
 
 type Strategy = 'wrap' | 'merge' | 'edit';
@@ -14,16 +22,17 @@ type Strategy = 'wrap' | 'merge' | 'edit';
  */
 function installTranslator(strategy: Strategy): void {
   const MARK = '\u200b';
-  const font = (text: string) => Object.assign(document.createElement('font'), { textContent: text + MARK });
+  const createFontElement = (text: string) =>
+    Object.assign(document.createElement('font'), { textContent: text + MARK });
   const translate = {
-    wrap: (text: Text) => text.replaceWith(font(text.data)),
+    wrap: (text: Text) => text.replaceWith(createFontElement(text.data)),
     // Joins adjacent text nodes and splits them elsewhere, with the same DOM methods that React uses.
     merge(text: Text) {
       const parent = text.parentElement as Element;
-      const wrapper = parent.insertBefore(font(''), text);
+      const wrapper = parent.insertBefore(createFontElement(''), text);
       let sentence = '';
       while (wrapper.nextSibling instanceof Text) sentence += parent.removeChild(wrapper.nextSibling).data;
-      wrapper.append(...sentence.split(/(?= )/).map(font));
+      wrapper.append(...sentence.split(/(?= )/).map(createFontElement));
     },
     edit(text: Text) {
       text.data += MARK;
@@ -65,7 +74,7 @@ const seek =
 const answerQuiz =
   (name: RegExp): Step =>
   async (page) => {
-    await pointer(page).selectRadio(question(page, 'retry').getByRole('radio', { name }));
+    await pointerDriver(page).selectRadio(question(page, 'retry').getByRole('radio', { name }));
     await button(question(page, 'retry'), 'Certain').click();
   };
 
@@ -74,7 +83,8 @@ const journeys: Record<string, Step[]> = {
     visit('learn/neither/'),
     seek('End'),
     (page) => lessonFigure(page).getByRole('slider', { name: 'Requests lost' }).press('End'),
-    (page) => pointer(page).selectRadio(part(page, 'bet').getByRole('radio', { name: 'Once' })),
+    (page) =>
+      pointerDriver(page).selectRadio(getByPart(page, 'prediction').getByRole('radio', { name: 'Once' })),
     press('Next'),
     press('Next'),
   ],
@@ -87,7 +97,7 @@ const journeys: Record<string, Step[]> = {
   ],
   history: [
     visit('history/'),
-    (page) => model(page, 'sequential').click(),
+    (page) => modelButton(page, 'sequential').click(),
     (page) => press('Add operation')(page).then(() => waitForCheck(page)),
     (page) => press('Undo')(page).then(() => waitForCheck(page)),
   ],
@@ -128,19 +138,19 @@ for (const [name, steps] of Object.entries(journeys)) {
       browser,
     }) => {
       // A separate context, so that the two pages don't share progress.
-      const reference = await browser.newPage({ reducedMotion: 'reduce', serviceWorkers: 'block' });
+      const untranslatedPage = await browser.newPage({ reducedMotion: 'reduce', serviceWorkers: 'block' });
       await page.emulateMedia({ reducedMotion: 'reduce' });
       await page.addInitScript(installTranslator, strategy);
       try {
         for (const [index, step] of steps.entries()) {
-          await Promise.all([step(reference), step(page)]);
+          await Promise.all([step(untranslatedPage), step(page)]);
           await expect.poll(() => page.locator('main h1').textContent()).toContain('\u200b');
           await expect(async () => {
-            expect(await readText(page), `after step ${index + 1}`).toEqual(await readText(reference));
+            expect(await readText(page), `after step ${index + 1}`).toEqual(await readText(untranslatedPage));
           }).toPass({ timeout: 20_000 });
         }
       } finally {
-        await reference.close();
+        await untranslatedPage.close();
       }
     });
   }
@@ -151,7 +161,7 @@ test('translates a new result again and leaves other translations in place', asy
   await visit('learn/neither/')(page);
   const heading = await page.locator('main h1 font').elementHandle();
   await seek('End')(page);
-  await expect(result(lessonFigure(page)).locator('font').first()).toContainText('Charged once');
+  await expect(resultLine(lessonFigure(page)).locator('font').first()).toContainText('Charged once');
   expect(await heading?.evaluate((node) => node.isConnected)).toBe(true);
 });
 

@@ -2,19 +2,19 @@
 
 import { waitForPage, waitForShell, watchClipboard } from './support/actions';
 import { expect, test } from './support/fixtures';
-import { keyboard, pointer } from './support/input-driver';
+import { keyboardDriver, pointerDriver } from './support/input-driver';
 import { completeLesson, copyRunLink, expectLinkOpens, expectProgressRestored } from './support/user-journey';
 
 test('a new user completes lesson 1 by pointer, returns and shares a run', {
   tag: ['@smoke', '@firefox'],
 }, async ({ page, browser, monitor, baseURL }) => {
-  const input = pointer(page);
-  const copied = await watchClipboard(page);
+  const input = pointerDriver(page);
+  const readClipboard = await watchClipboard(page);
   await page.goto('');
   await waitForShell(page);
   await completeLesson(page, input);
   await expectProgressRestored(page);
-  const { link, snapshot } = await copyRunLink(page, input, copied);
+  const { link, snapshot } = await copyRunLink(page, input, readClipboard);
   expect(snapshot.result).toBe('The card was charged. The browser doesn’t know.');
 
   const recipientContext = await browser.newContext({ ...(baseURL ? { baseURL } : {}) });
@@ -31,12 +31,12 @@ test('a new user completes lesson 1 by pointer, returns and shares a run', {
 test('a new user completes lesson 1 by keyboard, returns and copies a link', {
   tag: ['@smoke', '@firefox'],
 }, async ({ page }) => {
-  const input = keyboard(page);
-  const copied = await watchClipboard(page);
+  const input = keyboardDriver(page);
+  const readClipboard = await watchClipboard(page);
   await page.goto('');
   await waitForShell(page);
   await completeLesson(page, input);
   await expectProgressRestored(page);
-  const { link, snapshot } = await copyRunLink(page, input, copied);
+  const { link, snapshot } = await copyRunLink(page, input, readClipboard);
   await expectLinkOpens(page, link, snapshot);
 });

@@ -19,7 +19,7 @@ test.describe('WebKit', { tag: '@webkit' }, () => {
       await expectText(page, FIGURE).toContain('the end');
       await expectText(page, `${FIGURE} [data-part=result] p`).toContain('Charged once');
       // The first slider is "Requests lost".
-      await page.press(`${FIGURE} [data-part=front] input[type=range]`, 'End');
+      await page.press(`${FIGURE} [data-part=primary-controls] input[type=range]`, 'End');
       await expectText(page, `${FIGURE} [data-part=result] p`).toContain('Nothing was charged');
     }));
 

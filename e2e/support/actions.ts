@@ -17,27 +17,31 @@ export async function waitForPage(page: Page): Promise<void> {
   await expect(page.locator('html')).toHaveAttribute('data-hydrated', '', STARTUP_TIMEOUT);
 }
 
-export const part = (page: Page, name: string): Locator => page.locator(`[data-part=${name}]`);
+/** Finds an element by its `data-part` attribute, which the app uses as a test ID. */
+export const getByPart = (page: Page, name: string): Locator => page.locator(`[data-part=${name}]`);
 export const lessonFigure = (page: Page): Locator => page.locator('[data-lesson-figure] figure').first();
 export const button = (scope: Locator | Page, name: string | RegExp): Locator =>
   scope.getByRole('button', { name, exact: true });
 export const timeSlider = (figure: Locator): Locator =>
   figure.getByRole('slider', { name: 'Time', exact: true });
-export const result = (figure: Locator): Locator => figure.locator('[data-part=result] p').first();
+/** Finds the sentence that summarizes the run's result. */
+export const resultLine = (figure: Locator): Locator => figure.locator('[data-part=result] p').first();
 
 /** Opens a panel of the figure's drawer, unless it is open already. */
 export async function openPanel(figure: Locator, name: string): Promise<Locator> {
-  const opener = figure.getByRole('group', { name: 'More about this run' }).getByRole('button', { name });
-  if ((await opener.getAttribute('aria-expanded')) !== 'true') await opener.click();
+  const tabButton = figure.getByRole('group', { name: 'More about this run' }).getByRole('button', { name });
+  if ((await tabButton.getAttribute('aria-expanded')) !== 'true') await tabButton.click();
   return figure.locator('[data-drawer]');
 }
 
 /** Reads the time, result and node labels, for comparing two displays of a run. */
 export async function readFigureState(figure: Locator) {
   return {
-    moment: await timeSlider(figure).getAttribute('aria-valuetext'),
-    result: await result(figure).innerText(),
-    nodes: await figure.locator('[data-spot=node]').evaluateAll((all) => all.map((n) => n.ariaLabel)),
+    timeText: await timeSlider(figure).getAttribute('aria-valuetext'),
+    result: await resultLine(figure).innerText(),
+    nodes: await figure
+      .locator('[data-hit-target=node]')
+      .evaluateAll((all) => all.map((node) => node.ariaLabel)),
   };
 }
 
@@ -65,7 +69,7 @@ export async function cutLinkOnHomePage(page: Page, input: InputDriver): Promise
 }
 
 export async function predictIncorrectly(page: Page, input: InputDriver): Promise<void> {
-  const prediction = part(page, 'bet');
+  const prediction = getByPart(page, 'prediction');
   await input.selectRadio(prediction.getByRole('radio', { name: 'Not at all' }));
   await input.press(button(prediction, 'Certain'));
   await expect(prediction.getByText('Your prediction is locked. You were certain.')).toBeFocused();
@@ -73,32 +77,34 @@ export async function predictIncorrectly(page: Page, input: InputDriver): Promis
 }
 
 export async function playStory(page: Page, input: InputDriver): Promise<void> {
-  const story = part(page, 'beats').getByRole('region', { name: 'The run, step by step' });
-  await input.press(button(part(page, 'bet'), 'Run it'));
+  const story = getByPart(page, 'story').getByRole('region', { name: 'The run, step by step' });
+  await input.press(button(getByPart(page, 'prediction'), 'Run it'));
   for (const step of [1, 2, 3, 4]) {
     await expect(story).toContainText(`Step ${step} of 4`);
     // Next works even while the previous step is still playing.
     if (step < 4) await input.press(button(story, 'Next'));
   }
-  await expect(result(lessonFigure(page))).toHaveText('The card was charged. The browser doesn’t know.');
+  await expect(resultLine(lessonFigure(page))).toHaveText('The card was charged. The browser doesn’t know.');
 }
 
 export async function expectPredictionFeedback(page: Page): Promise<void> {
-  const feedback = part(page, 'reconcile');
+  const feedback = getByPart(page, 'prediction-feedback');
   await expect(feedback.getByRole('heading', { name: 'Not quite.' })).toBeVisible();
   await expect(feedback).toContainText('The card had been charged before the reply was sent.');
 }
 
 /** Finds an in-flight message by the start of its accessible name. */
-export const message = (figure: Locator, name: string): Locator =>
-  figure.locator('[data-spot=message]').and(figure.getByRole('button', { name: new RegExp(`^${name}`) }));
+export const messageToken = (figure: Locator, name: string): Locator =>
+  figure
+    .locator('[data-hit-target=message]')
+    .and(figure.getByRole('button', { name: new RegExp(`^${name}`) }));
 
 export async function seekToEnd(figure: Locator, input: InputDriver): Promise<void> {
   await input.seekToEnd(timeSlider(figure));
 }
 
 export const duplicateRequest = (figure: Locator, input: InputDriver): Promise<void> =>
-  input.selectMenuItem(message(figure, 'charge 1 '), 'Duplicate');
+  input.selectMenuItem(messageToken(figure, 'charge 1 '), 'Duplicate');
 
 /** Seeks to a time in microseconds by typing it into the Go to field. */
 export async function goTo(figure: Locator, us: number): Promise<void> {

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import { type APIRequestContext, expect } from '@playwright/test';
 
-const STARTUP = { timeout: 60_000 };
+const STARTUP_TIMEOUT = { timeout: 60_000 };
 const URL_PATTERN = /http:\S+\//;
 
 /** Starts the server of `npm start` in `cwd`, and resolves as soon as it prints its URL. */
@@ -27,7 +27,7 @@ export async function startDevServer(cwd = fileURLToPath(new URL('../../', impor
     });
   }
   try {
-    await expect.poll(() => output, STARTUP).toMatch(URL_PATTERN);
+    await expect.poll(() => output, STARTUP_TIMEOUT).toMatch(URL_PATTERN);
   } catch (error) {
     await stop();
     throw error;
@@ -37,5 +37,5 @@ export async function startDevServer(cwd = fileURLToPath(new URL('../../', impor
 
 /** Waits until Vite serves the app instead of its placeholder page. */
 export function waitForFirstBundle(request: APIRequestContext): Promise<void> {
-  return expect.poll(async () => (await request.get('')).text(), STARTUP).toContain('id="root"');
+  return expect.poll(async () => (await request.get('')).text(), STARTUP_TIMEOUT).toContain('id="root"');
 }

@@ -12,17 +12,17 @@ declare const axe: typeof Axe;
 
 const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 
-/** Returns one message per violating element. Throws if the selector `within` matches nothing. */
-async function findAxeViolations(page: Page, options: Axe.RunOptions, within?: string): Promise<string[]> {
+/** Returns one message per violating element. Throws if `selector` matches nothing. */
+async function findAxeViolations(page: Page, options: Axe.RunOptions, selector?: string): Promise<string[]> {
   if (await page.evaluate(() => typeof axe === 'undefined')) await page.evaluate(`${axeSource}; undefined`);
   return page.evaluate(
-    async ([options, within]) => {
-      const { violations } = await axe.run(within ?? document, { ...options, resultTypes: ['violations'] });
+    async ([options, selector]) => {
+      const { violations } = await axe.run(selector ?? document, { ...options, resultTypes: ['violations'] });
       return violations.flatMap(({ id, help, nodes }) =>
         nodes.map(({ target }) => `${id}: ${help} (${target.join(' ')})`),
       );
     },
-    [options, within] as const,
+    [options, selector] as const,
   );
 }
 
@@ -38,7 +38,7 @@ export type ErrorMonitor = {
 };
 
 /** Leaving a page while it loads cancels its requests, which is not an error. */
-const cancelled = /ERR_ABORTED|NS_BINDING_ABORTED|cancelled/i;
+const CANCELLED_REQUEST = /ERR_ABORTED|NS_BINDING_ABORTED|cancelled/i;
 
 export function createErrorMonitor(origin: string): ErrorMonitor {
   const errors: string[] = [];
@@ -60,7 +60,7 @@ export function createErrorMonitor(origin: string): ErrorMonitor {
       context.on('weberror', (error) => report(`thrown: ${error.error().stack ?? error.error().message}`));
       context.on('requestfailed', (request) => {
         const reason = request.failure()?.errorText ?? 'unknown';
-        if (!cancelled.test(reason)) report(`request failed: ${request.url()} (${reason})`);
+        if (!CANCELLED_REQUEST.test(reason)) report(`request failed: ${request.url()} (${reason})`);
       });
       context.on('response', (response) => {
         if (response.status() >= 400) report(`status ${response.status()}: ${response.url()}`);
@@ -75,8 +75,8 @@ export function createErrorMonitor(origin: string): ErrorMonitor {
 
 type Fixtures = {
   monitor: ErrorMonitor;
-  /** Runs axe on the page, or on the selector `within`. `state` labels a failure. */
-  axe: (state: string, within?: string) => Promise<void>;
+  /** Runs axe on the page, or only within `selector`. `label` appears in the failure message. */
+  axe: (label: string, selector?: string) => Promise<void>;
 };
 
 export const test = base.extend<Fixtures>({
@@ -89,20 +89,20 @@ export const test = base.extend<Fixtures>({
         Object.defineProperty(navigator, 'serviceWorker', { value: undefined }),
       );
       await use(monitor);
-      expect(monitor.errors, 'the page logged, threw or was refused something').toEqual([]);
+      expect(monitor.errors, 'console errors, exceptions and failed requests').toEqual([]);
     },
     { auto: true },
   ],
   axe: async ({ page, browserName }, use) => {
-    await use(async (state, within) => {
+    await use(async (label, selector) => {
       // Avoids redundant scans. Chromium checks all rules in the light theme and only contrast in the dark
       // one. Firefox is slow, so it checks only whole pages, without contrast.
       const isFirefox = browserName === 'firefox';
-      if (isFirefox && within !== undefined) return;
+      if (isFirefox && selector !== undefined) return;
       const isDark = (await page.locator('html').getAttribute('data-theme')) === 'dark';
       const chromiumOptions = isDark ? { runOnly: ['color-contrast'] } : {};
       const options = isFirefox ? { rules: { 'color-contrast': { enabled: false } } } : chromiumOptions;
-      expect(await findAxeViolations(page, options, within), `axe, ${state}`).toEqual([]);
+      expect(await findAxeViolations(page, options, selector), `axe, ${label}`).toEqual([]);
     });
   },
 });

@@ -3,15 +3,15 @@ import type { Locator } from '@playwright/test';
 import { button, waitForPage } from './actions';
 import { expect, type Page } from './fixtures';
 
-export const bar = (page: Page, name: string | RegExp): Locator =>
+export const operationBar = (page: Page, name: string | RegExp): Locator =>
   page.getByRole('group', { name: 'Operations on the timeline' }).getByRole('button', { name });
-export const model = (page: Page, name: string): Locator => page.locator(`[data-model="${name}"]`);
+export const modelButton = (page: Page, name: string): Locator => page.locator(`[data-model="${name}"]`);
 export const expectAnyVerdict = (page: Page, name: string) =>
-  expect(model(page, name)).toHaveAttribute('data-verdict', /./);
+  expect(modelButton(page, name)).toHaveAttribute('data-verdict', /./);
 export const waitForCheck = (page: Page) =>
-  expect(page.locator('[data-part=job]')).toHaveAttribute('data-mode', 'done');
+  expect(page.locator('[data-part=check-status]')).toHaveAttribute('data-mode', 'done');
 export const expectVerdict = async (page: Page, name: string, verdict: string) => {
-  await expect(model(page, name), name).toHaveAttribute('data-verdict', verdict);
+  await expect(modelButton(page, name), name).toHaveAttribute('data-verdict', verdict);
 };
 
 export async function openHistoryLab(page: Page): Promise<void> {
@@ -28,19 +28,25 @@ export async function typeInto(page: Page, label: string, text: string): Promise
   await page.keyboard.type(text);
 }
 
-export async function paste(page: Page, text: string): Promise<void> {
+export async function pasteHistory(page: Page, text: string): Promise<void> {
   await typeInto(page, 'Paste a history', text);
   await button(page, 'Open what is pasted').click();
 }
 
 export const openFile = (page: Page, name: string, text: string): Promise<void> =>
   page
-    .locator('[data-part=file]')
+    .locator('[data-part=file-input]')
     .setInputFiles({ name, mimeType: 'application/json', buffer: Buffer.from(text) });
 
-export const op = (process: string, typeInto: string, value: unknown, start: number, end: number | null) => ({
+export const createOperation = (
+  process: string,
+  type: string,
+  value: unknown,
+  start: number,
+  end: number | null,
+) => ({
   process,
-  type: typeInto,
+  type,
   value,
   start,
   end,

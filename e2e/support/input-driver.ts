@@ -14,9 +14,9 @@ export type InputDriver = {
   /** Moves a slider to its maximum. */
   maximize(slider: Locator): Promise<void>;
   /** Seeks to the end of a run. */
-  seekToEnd(time: Locator): Promise<void>;
+  seekToEnd(timeSlider: Locator): Promise<void>;
   /** Moves focus from a text section to the figure. */
-  focusFigure(from: Locator): Promise<void>;
+  focusFigure(section: Locator): Promise<void>;
 };
 
 /** Finds an item of the open menu. Its name may end with a shortcut letter. */
@@ -25,7 +25,7 @@ function findMenuItem(page: Page, text: string): Locator {
   return page.getByRole('menuitem', { name }).or(page.getByRole('menuitemcheckbox', { name }));
 }
 
-export function pointer(page: Page): InputDriver {
+export function pointerDriver(page: Page): InputDriver {
   /**
    * Returns the centre of an element that is already in the viewport. Playwright's `click` scrolls first, in
    * Firefox even when it needn't, which can move a wide section over the sticky figure.
@@ -33,7 +33,7 @@ export function pointer(page: Page): InputDriver {
   async function getCentre(target: Locator): Promise<{ x: number; y: number }> {
     await expect(target).toBeInViewport({ ratio: 1 });
     const box = await target.boundingBox();
-    if (!box) throw new Error('It has no place in the picture.');
+    if (!box) throw new Error('The target has no bounding box.');
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
   }
 
@@ -57,11 +57,11 @@ export function pointer(page: Page): InputDriver {
     async maximize(slider) {
       await slider.scrollIntoViewIfNeeded();
       const box = await slider.boundingBox();
-      if (!box) throw new Error('The slider is not in sight.');
+      if (!box) throw new Error('The slider has no bounding box.');
       await slider.click({ position: { x: box.width - 2, y: box.height / 2 } });
     },
     // The timeline covers the time slider, so use the keyboard.
-    seekToEnd: (time) => time.press('End'),
+    seekToEnd: (timeSlider) => timeSlider.press('End'),
     focusFigure: async () => {},
   };
 }
@@ -73,12 +73,14 @@ function planTabs(elements: Element[]): { key: string; stops: number } | null {
   const active = document.activeElement ?? document.body;
   const [target] = elements;
   if (!target || elements.includes(active)) return null;
-  const before = active.compareDocumentPosition(target) & Node.DOCUMENT_POSITION_PRECEDING;
-  const isBackward = Boolean(before) && !active.contains(target);
-  const all = [...document.querySelectorAll('a[href], button, input, select, summary, [tabindex="0"]')];
+  const precedesActive = active.compareDocumentPosition(target) & Node.DOCUMENT_POSITION_PRECEDING;
+  const isBackward = Boolean(precedesActive) && !active.contains(target);
+  const focusables = [
+    ...document.querySelectorAll('a[href], button, input, select, summary, [tabindex="0"]'),
+  ];
   const hasPosition = (element: Node, other: Node, position: number) =>
     Boolean(element.compareDocumentPosition(other) & position);
-  const between = all.filter((element) => {
+  const tabStopsBetween = focusables.filter((element) => {
     if (
       !(element instanceof HTMLElement) ||
       element.tabIndex < 0 ||
@@ -87,13 +89,17 @@ function planTabs(elements: Element[]): { key: string; stops: number } | null {
       return false;
     if (!element.checkVisibility({ visibilityProperty: true })) return false;
     const [first, last] = isBackward ? [target, active] : [active, target];
-    const after = first === document.body || hasPosition(first, element, Node.DOCUMENT_POSITION_FOLLOWING);
-    return after && hasPosition(last, element, Node.DOCUMENT_POSITION_PRECEDING);
+    const followsFirst =
+      first === document.body || hasPosition(first, element, Node.DOCUMENT_POSITION_FOLLOWING);
+    return followsFirst && hasPosition(last, element, Node.DOCUMENT_POSITION_PRECEDING);
   });
-  return { key: isBackward ? 'Shift+Tab' : 'Tab', stops: Math.max(1, Math.floor(between.length * 0.8)) };
+  return {
+    key: isBackward ? 'Shift+Tab' : 'Tab',
+    stops: Math.max(1, Math.floor(tabStopsBetween.length * 0.8)),
+  };
 }
 
-export function keyboard(page: Page): InputDriver {
+export function keyboardDriver(page: Page): InputDriver {
   const { keyboard: keys } = page;
 
   const isFocused = (target: Locator) =>
@@ -141,12 +147,12 @@ export function keyboard(page: Page): InputDriver {
       await tabTo(slider);
       await keys.press('End');
     },
-    async seekToEnd(time) {
-      await tabTo(time);
+    async seekToEnd(timeSlider) {
+      await tabTo(timeSlider);
       await keys.press('End');
     },
-    async focusFigure(from) {
-      const link = from.getByRole('button', { name: 'Go to the figure' });
+    async focusFigure(section) {
+      const link = section.getByRole('button', { name: 'Go to the figure' });
       await tabTo(link);
       await keys.press('Enter');
       await expect(link).not.toBeFocused();

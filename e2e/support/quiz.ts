@@ -5,24 +5,24 @@ import type { InputDriver } from './input-driver';
 
 export const question = (page: Page, id: string): Locator => page.locator(`[data-question="${id}"]`);
 
-async function predict(questionEl: Locator, input: InputDriver, option: RegExp): Promise<void> {
-  await input.selectRadio(questionEl.getByRole('radio', { name: option }));
-  await input.press(button(questionEl, 'Certain'));
+async function submitAnswer(questionCard: Locator, input: InputDriver, option: RegExp): Promise<void> {
+  await input.selectRadio(questionCard.getByRole('radio', { name: option }));
+  await input.press(button(questionCard, 'Certain'));
 }
 
 export async function answerIncorrectly(page: Page, input: InputDriver): Promise<void> {
-  const questionEl = question(page, 'retry');
-  await predict(questionEl, input, /^Once\./);
-  await expect(questionEl).toHaveAttribute('data-state', 'wrong');
-  await expect(questionEl.getByRole('heading', { name: 'Not quite.' })).toBeFocused();
-  await expect(questionEl).toContainText('Only its reply was lost, so the retry added a second charge.');
+  const questionCard = question(page, 'retry');
+  await submitAnswer(questionCard, input, /^Once\./);
+  await expect(questionCard).toHaveAttribute('data-state', 'wrong');
+  await expect(questionCard.getByRole('heading', { name: 'Not quite.' })).toBeFocused();
+  await expect(questionCard).toContainText('Only its reply was lost, so the retry added a second charge.');
 }
 
 export async function answerCorrectly(page: Page, input: InputDriver): Promise<void> {
-  const questionEl = question(page, 'retry');
-  await input.press(button(questionEl, 'Try again'));
-  await predict(questionEl, input, /^Twice\.$/);
-  await expect(questionEl).toHaveAttribute('data-state', 'right');
+  const questionCard = question(page, 'retry');
+  await input.press(button(questionCard, 'Try again'));
+  await submitAnswer(questionCard, input, /^Twice\.$/);
+  await expect(questionCard).toHaveAttribute('data-state', 'right');
 }
 
 async function goToNextQuestion(page: Page, input: InputDriver): Promise<void> {
@@ -31,34 +31,34 @@ async function goToNextQuestion(page: Page, input: InputDriver): Promise<void> {
   await expect(page.locator('[data-part=quiz] > li:focus')).toBeVisible();
 }
 
-async function diagnose(page: Page, input: InputDriver): Promise<void> {
-  const questionEl = question(page, 'which-world');
+async function answerDiagnosisQuestion(page: Page, input: InputDriver): Promise<void> {
+  const questionCard = question(page, 'which-world');
   const options = ['The request was lost.', 'The receipt was lost.', /crashed before/, /crashed after/];
-  for (const name of options) await input.press(questionEl.getByRole('checkbox', { name }));
-  await input.press(button(questionEl, 'Certain'));
-  await expect(questionEl).toHaveAttribute('data-state', 'right');
+  for (const name of options) await input.press(questionCard.getByRole('checkbox', { name }));
+  await input.press(button(questionCard, 'Certain'));
+  await expect(questionCard).toHaveAttribute('data-state', 'right');
 }
 
 async function answerAdversaryQuestion(page: Page, input: InputDriver): Promise<void> {
-  const questionEl = question(page, 'two-for-one');
-  await input.press(button(questionEl, 'Begin'));
-  await input.focusFigure(questionEl);
+  const questionCard = question(page, 'two-for-one');
+  await input.press(button(questionCard, 'Begin'));
+  await input.focusFigure(questionCard);
   const figure = lessonFigure(page);
   // A run that misses the goal gets feedback, without a penalty.
   await seekToEnd(figure, input);
-  await expect(questionEl.getByText('Not yet: this run ended with')).toBeVisible();
-  await input.press(button(questionEl, 'New run'));
-  await input.focusFigure(questionEl);
+  await expect(questionCard.getByText('Not yet: this run ended with')).toBeVisible();
+  await input.press(button(questionCard, 'New run'));
+  await input.focusFigure(questionCard);
   await duplicateRequest(figure, input);
   await seekToEnd(figure, input);
-  await expect(questionEl).toHaveAttribute('data-state', 'right');
+  await expect(questionCard).toHaveAttribute('data-state', 'right');
 }
 
 export async function completeQuiz(page: Page, input: InputDriver): Promise<void> {
   await answerIncorrectly(page, input);
   await answerCorrectly(page, input);
   await goToNextQuestion(page, input);
-  await diagnose(page, input);
+  await answerDiagnosisQuestion(page, input);
   await goToNextQuestion(page, input);
   await answerAdversaryQuestion(page, input);
 }

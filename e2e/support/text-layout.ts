@@ -16,10 +16,10 @@ function scanOverlaps(root: Element): string[] {
     readonly layer: Element | null;
     readonly isLine: boolean;
   }
-  /** Tolerance in pixels, since glyphs have rounded edges. */
+  /** Glyph boxes may overlap by this much, since glyphs have rounded edges. */
   const TOLERANCE_PX = 1.5;
   const EMPTY_BOX: Box = { left: 0, top: 0, right: 0, bottom: 0 };
-  const canvas = document.createElement('canvas').getContext('2d') as CanvasRenderingContext2D;
+  const context = document.createElement('canvas').getContext('2d') as CanvasRenderingContext2D;
 
   const intersect = (a: Box, b: Box): Box => ({
     left: Math.max(a.left, b.left),
@@ -59,8 +59,8 @@ function scanOverlaps(root: Element): string[] {
     line: DOMRect,
     { fontWeight, fontSize, fontFamily }: CSSStyleDeclaration,
   ): Box {
-    canvas.font = `${fontWeight} ${fontSize} ${fontFamily}`;
-    const metrics = canvas.measureText(text);
+    context.font = `${fontWeight} ${fontSize} ${fontFamily}`;
+    const metrics = context.measureText(text);
     const scale = line.height / (metrics.fontBoundingBoxAscent + metrics.fontBoundingBoxDescent);
     const baseline = line.top + metrics.fontBoundingBoxAscent * scale;
     const top = baseline - metrics.actualBoundingBoxAscent * scale;
@@ -122,13 +122,15 @@ function scanOverlaps(root: Element): string[] {
   const formatFragment = ({ text, box: { left, top, right, bottom } }: Fragment) =>
     `${text} (${Math.round(right - left)} × ${Math.round(bottom - top)} at ${Math.round(left)}, ${Math.round(top)})`;
   /** The same text drawn twice at one position, in two colours, is not an overlap. */
-  const isSame = (a: Fragment, b: Fragment) =>
+  const isDuplicate = (a: Fragment, b: Fragment) =>
     a.text === b.text && Math.abs(a.box.left - b.box.left) < 1 && Math.abs(a.box.top - b.box.top) < 1;
   return fragments.flatMap((a, i) =>
     fragments
       .slice(i + 1)
       // Text drawn after a line has a halo that hides the line.
-      .filter((b) => !a.isLine && a.layer === b.layer && hasArea(intersect(a.box, b.box)) && !isSame(a, b))
+      .filter(
+        (b) => !a.isLine && a.layer === b.layer && hasArea(intersect(a.box, b.box)) && !isDuplicate(a, b),
+      )
       .map((b) => `${formatFragment(a)} and ${formatFragment(b)}`),
   );
 }
@@ -142,28 +144,32 @@ export const findOverlaps = (element: Locator): Promise<string[]> => element.eva
 function scanClippedText(root: Element): string[] {
   /** A line box is taller than its glyphs. */
   const TOLERANCE_PX = 3;
-  const found: string[] = [];
-  for (const box of [root, ...root.querySelectorAll('*')]) {
-    if (!(box instanceof HTMLElement) || box.clientWidth < 2) continue;
-    const { overflow } = getComputedStyle(box);
+  const problems: string[] = [];
+  for (const container of [root, ...root.querySelectorAll('*')]) {
+    if (!(container instanceof HTMLElement) || container.clientWidth < 2) continue;
+    const { overflow } = getComputedStyle(container);
     if (overflow === 'visible') continue;
-    const overflowPx = Math.max(box.scrollWidth - box.clientWidth, box.scrollHeight - box.clientHeight);
-    if (/auto|scroll/.test(overflow) && overflowPx > 1) found.push(`scrolls: ${box.innerText.slice(0, 40)}`);
-    const { left, top, right, bottom } = box.getBoundingClientRect();
-    const texts = document.createTreeWalker(box, NodeFilter.SHOW_TEXT);
-    while (texts.nextNode()) {
-      const { parentElement: parent, data } = texts.currentNode as Text;
+    const overflowPx = Math.max(
+      container.scrollWidth - container.clientWidth,
+      container.scrollHeight - container.clientHeight,
+    );
+    if (/auto|scroll/.test(overflow) && overflowPx > 1)
+      problems.push(`scrolls: ${container.innerText.slice(0, 40)}`);
+    const { left, top, right, bottom } = container.getBoundingClientRect();
+    const walker = document.createTreeWalker(container, NodeFilter.SHOW_TEXT);
+    while (walker.nextNode()) {
+      const { parentElement: parent, data } = walker.currentNode as Text;
       if (!data.trim() || !parent?.checkVisibility({ visibilityProperty: true })) continue;
       if (parent.closest('svg, .visually-hidden') || parent.offsetWidth < 2) continue;
       const range = document.createRange();
-      range.selectNodeContents(texts.currentNode);
+      range.selectNodeContents(walker.currentNode);
       const textRect = range.getBoundingClientRect();
       const isClippedSideways = Math.max(left - textRect.left, textRect.right - right) > 1;
       if (isClippedSideways || Math.max(top - textRect.top, textRect.bottom - bottom) > TOLERANCE_PX)
-        found.push(`cut off: ${data}`);
+        problems.push(`cut off: ${data}`);
     }
   }
-  return found;
+  return problems;
 }
 
 export const findClippedText = (parent: Locator): Promise<string[]> => parent.evaluate(scanClippedText);

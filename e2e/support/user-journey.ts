@@ -5,14 +5,14 @@ import {
   cutLinkOnHomePage,
   duplicateRequest,
   expectPredictionFeedback,
+  getByPart,
   lessonFigure,
-  message,
+  messageToken,
   openPanel,
-  part,
   playStory,
   predictIncorrectly,
   readFigureState,
-  result,
+  resultLine,
   seekToEnd,
   waitForPage,
   waitForShell,
@@ -31,13 +31,13 @@ const changeSetting =
   };
 const loseReplies: Action = (figure, input) =>
   input.maximize(figure.getByRole('slider', { name: 'Replies lost', exact: true }));
-const dropRequest: Action = (figure, input) => input.drop(message(figure, 'charge 1 '));
+const dropRequest: Action = (figure, input) => input.drop(messageToken(figure, 'charge 1 '));
 
 /** Each reachable cell of lesson 1's outcome table, with the actions that lead to it. */
 const runs: readonly { readonly cell: string; readonly actions: readonly Action[] }[] = [
-  { cell: 'time-out, 0 charges', actions: [dropRequest] },
-  { cell: 'time-out, 1 charge', actions: [loseReplies] },
-  { cell: 'time-out, 2 charges', actions: [duplicateRequest, loseReplies] },
+  { cell: 'timeout, 0 charges', actions: [dropRequest] },
+  { cell: 'timeout, 1 charge', actions: [loseReplies] },
+  { cell: 'timeout, 2 charges', actions: [duplicateRequest, loseReplies] },
   { cell: 'receipt, 1 charge', actions: [] },
   { cell: 'receipt, 2 charges', actions: [duplicateRequest] },
   { cell: 'error reply, 0 charges', actions: [changeSetting('Account')] },
@@ -46,7 +46,7 @@ const runs: readonly { readonly cell: string; readonly actions: readonly Action[
 ];
 
 async function fillOutcomeTable(page: Page, input: InputDriver): Promise<void> {
-  const challenge = part(page, 'puzzle');
+  const challenge = getByPart(page, 'challenge');
   const table = challenge.getByRole('table', { name: 'What your runs have shown so far' });
   const figure = lessonFigure(page);
   for (const { cell, actions } of runs) {
@@ -71,10 +71,10 @@ export async function completeLesson(page: Page, input: InputDriver): Promise<vo
 
   const figure = lessonFigure(page);
   await seekToEnd(figure, input);
-  await expect(result(figure)).toHaveText('Charged once, and the browser has the receipt.');
+  await expect(resultLine(figure)).toHaveText('Charged once, and the browser has the receipt.');
   await input.maximize(figure.getByRole('slider', { name: 'Requests lost' }));
   await seekToEnd(figure, input);
-  await expect(result(figure)).toHaveText('Nothing was charged. The browser doesn’t know.');
+  await expect(resultLine(figure)).toHaveText('Nothing was charged. The browser doesn’t know.');
   await predictIncorrectly(page, input);
   await playStory(page, input);
   await expectPredictionFeedback(page);
@@ -87,24 +87,26 @@ export async function expectProgressRestored(page: Page): Promise<void> {
   await page.reload();
   // A lesson with saved progress hydrates without an interaction.
   await waitForShell(page);
-  const prediction = part(page, 'bet');
+  const prediction = getByPart(page, 'prediction');
   await expect(prediction.getByText('Your prediction is locked. You were certain.')).toBeVisible();
   await expect(prediction.getByRole('radio', { name: 'Not at all' })).toBeChecked();
   await expectPredictionFeedback(page);
-  await expect(part(page, 'puzzle').getByRole('button', { name: /^Play again the run/ })).toHaveCount(8);
-  await expect(part(page, 'puzzle')).toContainText('Done, without a hint.');
+  await expect(getByPart(page, 'challenge').getByRole('button', { name: /^Play again the run/ })).toHaveCount(
+    8,
+  );
+  await expect(getByPart(page, 'challenge')).toContainText('Done, without a hint.');
   await expectLessonDone(page);
 }
 
 /** Changes the opening run and copies its link. Returns the link and the figure's state. */
-export async function copyRunLink(page: Page, input: InputDriver, copied: () => Promise<string>) {
+export async function copyRunLink(page: Page, input: InputDriver, readClipboard: () => Promise<string>) {
   const figure = lessonFigure(page);
   await input.maximize(figure.getByRole('slider', { name: 'Replies lost' }));
   await seekToEnd(figure, input);
   await input.selectMenuItem(button(figure, 'Share'), 'Copy link');
-  await expect.poll(copied).toContain('/lab/#s=v1.');
-  const link = await copied();
-  expect(link.length, 'a link fits wherever links are pasted').toBeLessThan(2_000);
+  await expect.poll(readClipboard).toContain('/lab/#s=v2.');
+  const link = await readClipboard();
+  expect(link.length, 'link length').toBeLessThan(2_000);
   return { link, snapshot: await readFigureState(figure) };
 }
 

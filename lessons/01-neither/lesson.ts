@@ -1,4 +1,4 @@
-import { ask, candidate, claim, compare, decoy, defineStory, option, run, step } from '#/course/author';
+import { ask, candidate, claim, compare, defineStory, nearMiss, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** The reply is lost, and neither side is notified. */
@@ -12,7 +12,7 @@ export const story = defineStory(variants.receiptLost, [
   step('The receipt is lost', { type: 'dropped', kind: 'receipt' }).caption(
     'The service thinks it has answered. The browser is still waiting. Nobody gets an error message.',
   ),
-  step('The browser gives up', { type: 'completed', seen: 'timeout' }).caption(
+  step('The browser gives up', { type: 'completed', observation: 'timeout' }).caption(
     'In 200 ms the browser has learned nothing. The card was charged, and the browser doesn’t know.',
   ),
 ]);
@@ -32,14 +32,14 @@ export const claims = [
   claim.reachable('eight-cells', {
     text: 'Exactly eight of the nine outcomes can happen.',
     outcomes: {
-      'receipt, 1 charge': variants.calm,
-      'receipt, 2 charges': variants.requestCopied,
+      'receipt, 1 charge': variants.faultFree,
+      'receipt, 2 charges': variants.requestDuplicated,
       'error reply, 0 charges': variants.declined,
       'error reply, 1 charge': variants.printerFails,
-      'error reply, 2 charges': variants.copiedAndPrinterFails,
-      'time-out, 0 charges': variants.requestLost,
-      'time-out, 1 charge': variants.receiptLost,
-      'time-out, 2 charges': variants.copiedAndUnheard,
+      'error reply, 2 charges': variants.duplicatedAndPrinterFails,
+      'timeout, 0 charges': variants.requestLost,
+      'timeout, 1 charge': variants.receiptLost,
+      'timeout, 2 charges': variants.duplicatedAndReceiptsLost,
     },
   }),
   claim.always('receipt-is-proof', 'a receipt means a charge', {
@@ -63,14 +63,14 @@ export const claims = [
     node: 'browser',
     distinguishedBy: { node: 'payment', list: 'ledger', length: 1 },
   }),
-  claim.run('patience-does-not-help', variants.patientButLost, {
+  claim.run('patience-does-not-help', variants.longTimeoutReceiptLost, {
     text: 'With a timeout five times as long, a lost reply still ends the same way.',
-    checks: [{ observed: 'time-out, 1 charge' }],
+    checks: [{ observed: 'timeout, 1 charge' }],
   }),
   claim.run('too-late', variants.slowReply, {
     text: 'With a delay of 150 ms each way nothing is lost, and the receipt still comes too late.',
     checks: [
-      { observed: 'time-out, 1 charge' },
+      { observed: 'timeout, 1 charge' },
       run.has({ type: 'late' }, 1),
       run.has({ type: 'dropped' }, 0),
     ],
@@ -108,7 +108,7 @@ export const prediction = ask.predict('bet', 'A lost reply', variants.receiptLos
     ),
     option('twice', 'Twice', expectCharges(2))
       .because('This browser doesn’t retry, and the network makes no copies. One request, one charge.', 'M23')
-      .rightIf('the network delivers the request twice', variants.copiedAndUnheard),
+      .rightIf('the network delivers the request twice', variants.duplicatedAndReceiptsLost),
   ],
 });
 
@@ -173,7 +173,7 @@ export const quiz = [
       ),
     ],
   }),
-  ask.adversary('two-for-one', 'Two charges without a retry', variants.calm, {
+  ask.adversary('two-for-one', 'Two charges without a retry', variants.faultFree, {
     question:
       'Make the card get charged twice while the browser receives a receipt. The browser never retries.',
     hints: [
@@ -184,8 +184,8 @@ export const quiz = [
     reason:
       'The network delivered one request twice, and the service charged for each. Even a browser that never retries can cause two charges.',
     goal: [{ observed: 'receipt, 2 charges' }],
-    solution: variants.requestCopied,
-    decoys: [variants.receiptLost, variants.copiedAndUnheard],
+    solution: variants.requestDuplicated,
+    nearMisses: [variants.receiptLost, variants.duplicatedAndReceiptsLost],
   }),
 ];
 
@@ -199,7 +199,7 @@ export const challenge = ask.challenge('outcome-table', 'What the browser saw, a
   ],
   target: {
     outcomes: 'all reachable',
-    rows: ['receipt', 'error reply', 'time-out'],
+    rows: ['receipt', 'error reply', 'timeout'],
     columns: ['0 charges', '1 charge', '2 charges'],
     impossible: {
       'receipt, 0 charges':
@@ -207,17 +207,17 @@ export const challenge = ask.challenge('outcome-table', 'What the browser saw, a
     },
   },
   solution: [
-    variants.calm,
-    variants.requestCopied,
+    variants.faultFree,
+    variants.requestDuplicated,
     variants.declined,
     variants.printerFails,
-    variants.copiedAndPrinterFails,
+    variants.duplicatedAndPrinterFails,
     variants.requestLost,
     variants.receiptLost,
-    variants.copiedAndUnheard,
+    variants.duplicatedAndReceiptsLost,
   ],
-  decoys: [
-    decoy(variants.slowReply).because('It fills one cell. Seven others are left.'),
-    decoy(variants.crashAfterWrite).because('It fills a cell that a lost receipt fills as well.'),
+  nearMisses: [
+    nearMiss(variants.slowReply).because('It fills one cell. Seven others are left.'),
+    nearMiss(variants.crashAfterWrite).because('It fills a cell that a lost receipt fills as well.'),
   ],
 });

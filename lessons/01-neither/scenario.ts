@@ -52,21 +52,23 @@ const crashPayment = (afterEffect: number): ScriptItem => ({
   command: crash('payment', { afterEffect, on: 'charge' }),
 });
 
-export const calm: Variant = {};
+export const faultFree: Variant = {};
 export const requestLost: Variant = { script: [loseRequest()] };
 /** Loses every receipt, using the slider. */
 export const receiptLost: Variant = { knobs: { 'replies-lost': 100 } };
 /** Loses only the first receipt; a second one gets through. */
 export const firstReceiptLost: Variant = { script: [loseReceipt()] };
-export const requestCopied: Variant = { script: [duplicateRequest] };
-export const copiedAndUnheard: Variant = { script: [duplicateRequest, loseReceipt(1), loseReceipt(2)] };
+export const requestDuplicated: Variant = { script: [duplicateRequest] };
+export const duplicatedAndReceiptsLost: Variant = {
+  script: [duplicateRequest, loseReceipt(1), loseReceipt(2)],
+};
 export const declined: Variant = { knobs: { account: 'empty' } };
 export const printerFails: Variant = { knobs: { receipts: 'fail' } };
-export const copiedAndPrinterFails: Variant = { knobs: { receipts: 'fail' }, script: [duplicateRequest] };
+export const duplicatedAndPrinterFails: Variant = { knobs: { receipts: 'fail' }, script: [duplicateRequest] };
 export const crashBeforeWrite: Variant = { script: [crashPayment(0)] };
 export const crashAfterWrite: Variant = { script: [crashPayment(1)] };
 export const slowReply: Variant = { knobs: { latency: 150 } };
-export const patientButLost: Variant = { knobs: { timeout: 1000 }, script: [loseReceipt()] };
+export const longTimeoutReceiptLost: Variant = { knobs: { timeout: 1000 }, script: [loseReceipt()] };
 
 export const retryAfterLostRequest: Variant = { knobs: { retries: 1 }, script: [loseRequest()] };
 export const retryAfterLostReceipt: Variant = { knobs: { retries: 1 }, script: [loseReceipt()] };

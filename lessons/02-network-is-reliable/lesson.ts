@@ -1,10 +1,10 @@
-import { ask, claim, compare, decoy, defineStory, numbers, option, run, step } from '#/course/author';
+import { ask, claim, compare, defineStory, nearMiss, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
-const secondOrderBaked = { type: 'persisted', key: 'ledger', holding: 2 } as const;
+const secondOrderBaked = { type: 'persisted', key: 'ledger', contains: 2 } as const;
 
 /** A lost confirmation causes a second pizza, without any visible error. */
-export const story = defineStory(variants.forgetful, [
+export const story = defineStory(variants.noDeduplication, [
   step('Sam bakes Nora’s pizza', secondOrderBaked).caption(
     'Nora’s order is number 2. It arrives, Sam bakes a pizza, and his kitchen sends a confirmation.',
   ),
@@ -23,13 +23,13 @@ export const story = defineStory(variants.forgetful, [
 ]);
 
 export const comparisons = {
-  memory: compare('Sam forgets', variants.forgetful, 'Sam remembers', variants.remembers).difference(
+  memory: compare('Sam forgets', variants.noDeduplication, 'Sam remembers', variants.deduplicated).difference(
     'in the second run, the kitchen remembers order numbers',
   ),
 };
 
 export const claims = [
-  claim.run('too-many', variants.forgetful, {
+  claim.run('too-many', variants.noDeduplication, {
     text: 'The app gets 20 confirmations for 20 orders, and Sam bakes 29 pizzas.',
     checks: [
       run.counts('orders', 20),
@@ -43,23 +43,23 @@ export const claims = [
   }),
   claim.sweep('always-twenty', {
     text: 'In 100 runs with different losses, a kitchen that remembers always bakes exactly 20 pizzas.',
-    knobs: { memory: ['with the work'] },
+    knobs: { deduplication: ['with the work'] },
     seeds: 100,
     checks: numbers({ pizzas: 20, none: 0 }),
   }),
   claim.sweep('always-more', {
     text: 'In 100 runs with different losses, a kitchen that forgets always bakes more than 20 pizzas.',
-    knobs: { memory: ['never'] },
+    knobs: { deduplication: ['never'] },
     seeds: 100,
     checks: numbers({ pizzas: { atLeast: 21 } }),
   }),
-  claim.run('per-order', variants.twoThousand, {
+  claim.run('per-order', variants.twoThousandOrders, {
     text: 'With 2,000 orders, Sam bakes about 1.4 pizzas per order.',
     checks: numbers({ pizzas: { atLeast: 2700, atMost: 2900 } }),
   }),
 ];
 
-export const prediction = ask.predict('bet', 'Twenty orders on a bad link', variants.forgetful, {
+export const prediction = ask.predict('bet', 'Twenty orders on a bad link', variants.noDeduplication, {
   question:
     'Twenty customers order one pizza each. The link loses 3 messages in 10, so the app repeats each order until it gets a confirmation. How many pizzas does Sam bake?',
   hints: [
@@ -77,7 +77,7 @@ export const prediction = ask.predict('bet', 'Twenty orders on a bad link', vari
         'Some orders arrive, and only their confirmation gets lost. The app repeats those too, and Sam bakes them again.',
         'M4',
       )
-      .rightIf('the kitchen remembers order numbers', variants.remembers),
+      .rightIf('the kitchen remembers order numbers', variants.deduplicated),
     option('more', 'More than 20', run.counts('pizzas', { atLeast: 21 })).because(
       'If only the confirmation got lost, Sam has already baked the pizza. Then he bakes it again.',
     ),
@@ -106,7 +106,7 @@ export const quiz = [
         .rightIf('the app sends each order only once', variants.sentOnce),
     ],
   }),
-  ask.predict('good-link', 'An impatient app on a perfect link', variants.impatientNothingLost, {
+  ask.predict('good-link', 'An impatient app on a perfect link', variants.shortTimeoutNothingLost, {
     question:
       'The link is perfect: no message gets lost. A confirmation is back after 100 ms, but the app repeats an order after 60 ms. The kitchen remembers nothing. How many pizzas for 20 orders?',
     hints: [
@@ -139,7 +139,7 @@ export const quiz = [
       'Each lost confirmation costs Sam one pizza. Nora’s app sees only one order and one confirmation.',
     goal: numbers({ orders: 1, pizzas: 3 }),
     solution: variants.twoConfirmationsLost,
-    decoys: [variants.oneConfirmationLost, variants.orderLost],
+    nearMisses: [variants.oneConfirmationLost, variants.orderLost],
   }),
 ];
 
@@ -151,18 +151,18 @@ export const challenge = ask.challenge('twenty-for-twenty', 'Twenty orders, twen
     'A confirmation can’t be back before 100 ms. An app that repeats earlier always sends an order twice.',
     'Set Kitchen remembers to order numbers. Then open More settings and drag Repeat after to 150 ms.',
   ],
-  start: variants.impatient,
+  start: variants.shortTimeout,
   must: {
     'Sam bakes exactly 20 pizzas': run.counts('pizzas', 20),
     'every customer gets one': run.counts('none', 0),
     'the app sends at most 50 orders': run.has({ type: 'sent', kind: 'order' }, { atMost: 50 }),
     'at least 15 messages get lost': run.has({ type: 'dropped' }, { atLeast: 15 }),
   },
-  solution: [variants.remembers],
-  decoys: [
-    decoy(variants.impatientRemembers).because('Sam bakes 20 pizzas, but the app sends 59 orders.'),
-    decoy(variants.sentOnce).because('Only 15 orders arrive, so 5 customers stay hungry.'),
-    decoy(variants.forgetful).because('The app is patient, but Sam still bakes 29 pizzas.'),
-    decoy(variants.nothingLost).because('You have repaired the link. Real links don’t have that slider.'),
+  solution: [variants.deduplicated],
+  nearMisses: [
+    nearMiss(variants.shortTimeoutDeduplicated).because('Sam bakes 20 pizzas, but the app sends 59 orders.'),
+    nearMiss(variants.sentOnce).because('Only 15 orders arrive, so 5 customers stay hungry.'),
+    nearMiss(variants.noDeduplication).because('The app is patient, but Sam still bakes 29 pizzas.'),
+    nearMiss(variants.nothingLost).because('You have repaired the link. Real links don’t have that slider.'),
   ],
 });

@@ -10,7 +10,7 @@ export default adapt(pizzaLost, {
     { id: 'app', role: 'app', label: 'App', x: 18, y: 50 },
     { id: 'kitchen', role: 'kitchen', label: 'Sam', x: 82, y: 50 },
   ],
-  primaryKnobs: ['lost', 'sends', 'memory'],
+  primaryKnobs: ['lost', 'sends', 'deduplication'],
   results: {
     'too many so far':
       '{orders|order|orders}, {pizzas|pizza|pizzas} so far. {extra|is a duplicate|are duplicates}.',
@@ -19,15 +19,17 @@ export default adapt(pizzaLost, {
 });
 
 /** The default: 30% loss, the app retries until confirmed, and Sam doesn't deduplicate. */
-export const forgetful: Variant = {};
-export const remembers: Variant = { knobs: { memory: 'with the work' } };
+export const noDeduplication: Variant = {};
+export const deduplicated: Variant = { knobs: { deduplication: 'with the work' } };
 export const sentOnce: Variant = { knobs: { sends: 'once' } };
 
 /** Retries after 60 ms, although a confirmation takes 100 ms. */
-export const impatient: Variant = { knobs: { 'repeat-after': 60 } };
-export const impatientRemembers: Variant = { knobs: { 'repeat-after': 60, memory: 'with the work' } };
+export const shortTimeout: Variant = { knobs: { 'repeat-after': 60 } };
+export const shortTimeoutDeduplicated: Variant = {
+  knobs: { 'repeat-after': 60, deduplication: 'with the work' },
+};
 export const nothingLost: Variant = { knobs: { lost: 0 } };
-export const impatientNothingLost: Variant = { knobs: { lost: 0, 'repeat-after': 60 } };
+export const shortTimeoutNothingLost: Variant = { knobs: { lost: 0, 'repeat-after': 60 } };
 
 const withOneWayLoss = (from: string, to: string): Variant => ({
   knobs: { lost: 0 },
@@ -37,7 +39,7 @@ export const onlyOrdersLost = withOneWayLoss('app', 'kitchen');
 export const onlyConfirmationsLost = withOneWayLoss('kitchen', 'app');
 
 /** Enough orders for the random losses to average out. */
-export const twoThousand: Variant = { params: { orders: 2000, everyUs: 8_000 } };
+export const twoThousandOrders: Variant = { params: { orders: 2000, intervalUs: 8_000 } };
 
 /** One order and no loss. */
 export const oneOrder: Variant = { knobs: { lost: 0 }, params: { orders: 1 } };

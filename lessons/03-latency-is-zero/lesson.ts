@@ -2,14 +2,14 @@ import {
   ask,
   claim,
   compare,
-  decoy,
   defineStory,
   event,
+  nearMiss,
   numbers,
   option,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
@@ -41,7 +41,7 @@ export const comparisons = {
 const expectMs = (expected: number) => run.counts('ms', expected);
 
 export const claims = [
-  claim.run('next-door', variants.nextDoor, {
+  claim.run('next-door', variants.nearby, {
     text: 'Next door to the server, 12 requests take 61 ms.',
     checks: [expectMs(61), run.counts('trips', 12)],
   }),
@@ -57,13 +57,13 @@ export const claims = [
     text: 'One request for the whole menu takes 230 ms.',
     checks: [expectMs(230), run.counts('trips', 1)],
   }),
-  claim.run('together', variants.together, {
+  claim.run('together', variants.parallelRequests, {
     text: 'Twelve requests at the same time take 175 ms.',
     checks: [expectMs(175)],
   }),
   claim.sweep('never-faster', {
     text: 'Nothing you can set brings a dish to Sydney in less than 170 ms.',
-    knobs: { dishes: [1, 12, 30], work: [0, 0.5, 5], way: ['one by one', 'together', 'in one request'] },
+    knobs: { dishes: [1, 12, 30], work: [0, 0.5, 5], strategy: ['sequential', 'parallel', 'batched'] },
     checks: numbers({ ms: { atLeast: 170 } }),
   }),
 ];
@@ -83,7 +83,7 @@ export const prediction = ask.predict('bet', 'The menu in Sydney', variants.sydn
         'The server does the same work, but now each request and each answer travels for 85 ms.',
         'M26',
       )
-      .rightIf('Nora is 10 km from the server', variants.nextDoor),
+      .rightIf('Nora is 10 km from the server', variants.nearby),
     option('once', '0.23 s: the work, and one trip there and back.', expectMs(230))
       .because('The phone makes that trip for every dish, so it makes it 12 times.', 'M27')
       .rightIf('the phone asks for everything in one request', variants.oneRequest),
@@ -94,7 +94,7 @@ export const prediction = ask.predict('bet', 'The menu in Sydney', variants.sydn
 });
 
 export const quiz = [
-  ask.predict('fast-server-next-door', 'A faster server next door', variants.fastServerNextDoor, {
+  ask.predict('fast-server-next-door', 'A faster server next door', variants.fastServerNearby, {
     question:
       'Nora is back in London, next door to the server. There, the menu takes 61 ms. You make the server 10 times faster. How long does the menu take now?',
     hints: [
@@ -113,7 +113,7 @@ export const quiz = [
         numbers({ ms: { atLeast: 55, atMost: 65 } }),
       )
         .because('That was so in Sydney, where almost all of the time was travel. Next door it is work.')
-        .rightIf('the server stays as it is', variants.nextDoor),
+        .rightIf('the server stays as it is', variants.nearby),
     ],
   }),
   ask.order('two-dishes', 'Two dishes, one by one', variants.twoDishes, {
@@ -146,9 +146,9 @@ export const quiz = [
       'the menu has as many dishes as possible': run.counts('dishes', { atLeast: 5 }),
     },
     solution: { dishes: 5 },
-    decoys: [
-      tuneDecoy({ dishes: 6 }).because('Six dishes take 1,050 ms.'),
-      tuneDecoy({ dishes: 4 }).because('Four dishes take 700 ms. There is time for one more.'),
+    nearMisses: [
+      tuneNearMiss({ dishes: 6 }).because('Six dishes take 1,050 ms.'),
+      tuneNearMiss({ dishes: 4 }).because('Four dishes take 700 ms. There is time for one more.'),
     ],
     reason: 'Far from the server, you can afford only a few round trips. Count them.',
   }),
@@ -167,10 +167,12 @@ export const challenge = ask.challenge('quarter-second', 'Load the menu in a qua
     'she sees 12 dishes': run.counts('dishes', { atLeast: 12 }),
     'she is in Sydney': run.counts('km', { atLeast: 17_000 }),
   },
-  solution: [variants.oneRequest, variants.together],
-  decoys: [
-    decoy(variants.fastServer).because('The server is 10 times faster, and Nora still waits over 2 s.'),
-    decoy(variants.halfTheMenu).because('Half of the menu takes half of the time, which is still over 1 s.'),
-    decoy(variants.nextDoor).because('That is fast, but Nora isn’t in Sydney any more.'),
+  solution: [variants.oneRequest, variants.parallelRequests],
+  nearMisses: [
+    nearMiss(variants.fastServer).because('The server is 10 times faster, and Nora still waits over 2 s.'),
+    nearMiss(variants.halfTheMenu).because(
+      'Half of the menu takes half of the time, which is still over 1 s.',
+    ),
+    nearMiss(variants.nearby).because('That is fast, but Nora isn’t in Sydney any more.'),
   ],
 });

@@ -24,16 +24,16 @@ export default adapt(pizzaMenu, {
     },
     dishes: { advanced: true },
     work: { label: 'Server work', help: 'How long the server works on each dish.' },
-    way: {
+    strategy: {
       label: 'Requests',
       kind: [
-        { value: 'one by one', label: 'one by one' },
-        { value: 'together', label: 'all together' },
-        { value: 'in one request', label: 'one for all' },
+        { value: 'sequential', label: 'one by one' },
+        { value: 'parallel', label: 'all together' },
+        { value: 'batched', label: 'one for all' },
       ],
     },
   },
-  primaryKnobs: ['distance', 'work', 'way'],
+  primaryKnobs: ['distance', 'work', 'strategy'],
   until: { type: 'completed' },
   results: {
     'not opened': 'Nora is {where}. She opens the menu.',
@@ -45,11 +45,11 @@ export default adapt(pizzaMenu, {
 
 // The default: Nora is in Sydney.
 export const sydney: Variant = {};
-export const nextDoor: Variant = { knobs: { distance: 10 } };
+export const nearby: Variant = { knobs: { distance: 10 } };
 export const fastServer: Variant = { knobs: { work: 0.5 } };
 export const noWork: Variant = { knobs: { work: 0 } };
-export const fastServerNextDoor: Variant = { knobs: { work: 0.5, distance: 10 } };
-export const oneRequest: Variant = { knobs: { way: 'in one request' } };
-export const together: Variant = { knobs: { way: 'together' } };
+export const fastServerNearby: Variant = { knobs: { work: 0.5, distance: 10 } };
+export const oneRequest: Variant = { knobs: { strategy: 'batched' } };
+export const parallelRequests: Variant = { knobs: { strategy: 'parallel' } };
 export const halfTheMenu: Variant = { knobs: { dishes: 6 } };
 export const twoDishes: Variant = { knobs: { dishes: 2 } };

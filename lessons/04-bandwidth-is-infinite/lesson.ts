@@ -2,18 +2,18 @@ import {
   ask,
   claim,
   compare,
-  decoy,
   defineStory,
+  nearMiss,
   numbers,
   option,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
 /** The pictures exceed the link's bandwidth by 20%. */
-export const story = defineStory(variants.sharp, [
+export const story = defineStory(variants.largePictures, [
   step('The second picture has to wait', { type: 'sent', kind: 'picture', nth: 2 }).caption(
     'The link needs 1.2 s for a picture, and the next one comes after 1 s. So it waits for 0.2 s.',
   ),
@@ -34,7 +34,7 @@ export const story = defineStory(variants.sharp, [
 export const comparisons = {
   buffer: compare(
     'Room for 100 pictures',
-    variants.sharp,
+    variants.largePictures,
     'Room for 2 pictures',
     variants.shortBuffer,
   ).difference('in the second run, only 2 pictures can wait, and the others are dropped'),
@@ -46,11 +46,11 @@ export const claims = [
     knobs: { picture: [50, 75, 100, 120, 125] },
     checks: numbers({ late: { atMost: 1 } }),
   }),
-  claim.run('a-little-too-much', variants.aLittleSmaller, {
+  claim.run('a-little-too-much', variants.slightlySmallerPictures, {
     text: 'Pictures of 140 kB are only 12 % too large for the link, and Sam sees the pizza 11 s late.',
     checks: numbers({ late: 11 }),
   }),
-  claim.run('nothing-lost', variants.sharp, {
+  claim.run('nothing-lost', variants.largePictures, {
     text: 'With 150 kB, Sam sees the pizza 17 s late, and not one picture is lost.',
     checks: numbers({ late: 17, missing: 0 }),
   }),
@@ -58,13 +58,13 @@ export const claims = [
     text: 'With room for 2 pictures, 19 pictures are missing, and Sam sees the pizza 3 s late.',
     checks: numbers({ late: 3, missing: 19 }),
   }),
-  claim.run('burst', variants.burst, {
+  claim.run('burst', variants.bandwidthDrop, {
     text: 'If the link is slow for only 10 s, it catches up, and no picture is lost.',
     checks: numbers({ late: { atMost: 1 }, missing: 0 }),
   }),
 ];
 
-export const prediction = ask.predict('bet', 'What the tablet shows after 80 s', variants.sharp, {
+export const prediction = ask.predict('bet', 'What the tablet shows after 80 s', variants.largePictures, {
   question: 'The pizza is done after 80 s. What does Sam see on the tablet at that moment?',
   hints: [
     'The camera sends 150 kB per second, and the link carries 125 kB. Where do the other 25 kB go?',
@@ -82,7 +82,7 @@ export const prediction = ask.predict('bet', 'What the tablet shows after 80 s',
         'Every picture waits a little longer than the one before. After 80 s, that is a long time.',
         'M28',
       )
-      .rightIf('a picture has 120 kB', variants.small),
+      .rightIf('a picture has 120 kB', variants.smallPictures),
     option(
       'gaps',
       'The oven 3 s ago. Some pictures are missing.',
@@ -118,10 +118,13 @@ export const quiz = [
       ),
       option('worse', 'Over 30 s late. There is twice as much data.', numbers({ late: { atLeast: 30 } }))
         .because('There is twice as much data, but the link also carries twice as much.')
-        .rightIf('a picture has 175 kB, and the link still carries 125 kB per second', variants.muchSharper),
+        .rightIf(
+          'a picture has 175 kB, and the link still carries 125 kB per second',
+          variants.veryLargePictures,
+        ),
     ],
   }),
-  ask.predict('burst', 'Ten seconds on a shared link', variants.burst, {
+  ask.predict('burst', 'Ten seconds on a shared link', variants.bandwidthDrop, {
     question:
       'The link carries 250 kB per second, and a picture has 150 kB. From 20 s to 30 s, somebody else uses the link, and only 50 kB per second are left. How late does Sam see the finished pizza?',
     hints: [
@@ -140,7 +143,7 @@ export const quiz = [
         )
         .rightIf(
           'the link carries 150 kB per second, exactly what the camera sends',
-          variants.burstWithoutRoom,
+          variants.bandwidthDropNoHeadroom,
         ),
     ],
   }),
@@ -158,9 +161,9 @@ export const quiz = [
       'the pictures are as large as possible': run.counts('picture', { atLeast: 80 }),
     },
     solution: { picture: 80 },
-    decoys: [
-      tuneDecoy({ picture: 90 }).because('That is only 10 kB too much, but the delay adds up.'),
-      tuneDecoy({ picture: 60 }).because(
+    nearMisses: [
+      tuneNearMiss({ picture: 90 }).because('That is only 10 kB too much, but the delay adds up.'),
+      tuneNearMiss({ picture: 60 }).because(
         'Sam sees the pizza in time, but there is room for larger pictures.',
       ),
     ],
@@ -183,9 +186,11 @@ export const challenge = ask.challenge('save-the-pizza', 'Save the pizza, and ke
     'the link carries at most 125 kB per second': run.counts('bandwidth', { atMost: 125 }),
   },
   solution: [variants.withBuffer(5), variants.shortBuffer],
-  decoys: [
-    decoy(variants.withBuffer(50)).because('With room for 50 pictures, Sam still sees the pizza 17 s late.'),
-    decoy(variants.small).because('The pizza is saved, but the pictures aren’t sharp.'),
-    decoy(variants.linkDoubled).because('The pizza is saved, but Sam can’t get a faster link.'),
+  nearMisses: [
+    nearMiss(variants.withBuffer(50)).because(
+      'With room for 50 pictures, Sam still sees the pizza 17 s late.',
+    ),
+    nearMiss(variants.smallPictures).because('The pizza is saved, but the pictures aren’t sharp.'),
+    nearMiss(variants.linkDoubled).because('The pizza is saved, but Sam can’t get a faster link.'),
   ],
 });

@@ -30,10 +30,10 @@ export default adapt(pizzaCamera, {
 });
 
 // The default: 150 kB per picture.
-export const sharp: Variant = {};
-export const small: Variant = { knobs: { picture: 120 } };
-export const aLittleSmaller: Variant = { knobs: { picture: 140 } };
-export const muchSharper: Variant = { knobs: { picture: 175 } };
+export const largePictures: Variant = {};
+export const smallPictures: Variant = { knobs: { picture: 120 } };
+export const slightlySmallerPictures: Variant = { knobs: { picture: 140 } };
+export const veryLargePictures: Variant = { knobs: { picture: 175 } };
 export const withBuffer = (buffer: number): Variant => ({ knobs: { buffer } });
 export const shortBuffer = withBuffer(2);
 
@@ -54,7 +54,7 @@ const withBandwidthDrop = (normalKBPerSecond: number): Variant => ({
     { at: 30 * second, command: setBandwidth(normalKBPerSecond) },
   ],
 });
-export const burst = withBandwidthDrop(250);
-export const burstWithoutRoom = withBandwidthDrop(150);
+export const bandwidthDrop = withBandwidthDrop(250);
+export const bandwidthDropNoHeadroom = withBandwidthDrop(150);
 
 export const slowLink: Variant = { knobs: { link: 80 } };

@@ -3,8 +3,8 @@ import {
   candidate,
   claim,
   compare,
-  decoy,
   defineStory,
+  nearMiss,
   numbers,
   option,
   run,
@@ -13,7 +13,7 @@ import {
 import * as variants from './scenario';
 
 /** The order is encrypted, yet one flipped bit turns it into nine pizzas. */
-export const story = defineStory(variants.flipped, [
+export const story = defineStory(variants.bitFlipped, [
   step('Phone and shop agree on a key', { type: 'sent', kind: 'certificate', from: 'router' }).caption(
     'The shop has answered Nora’s hello. Your router passes both messages on, but it can’t work out the key.',
   ),
@@ -34,9 +34,9 @@ export const story = defineStory(variants.flipped, [
 export const comparisons = {
   certificate: compare(
     'Certificate ignored',
-    variants.posed,
+    variants.impersonated,
     'Certificate checked',
-    variants.posedAndChecked,
+    variants.impersonatedWithCertificate,
   ).difference('in the second run, the phone checks the certificate'),
 };
 
@@ -44,30 +44,30 @@ const expectExtraPizzas = (expected: number) => run.counts('extra', expected);
 const expectCardsRead = (expected: number) => run.counts('cards', expected);
 
 export const claims = [
-  claim.run('one-bit', variants.flipped, {
+  claim.run('one-bit', variants.bitFlipped, {
     text: 'One flipped bit turns an encrypted order for 1 pizza into 9 pizzas, and Nora’s phone says “confirmed”.',
     checks: [run.counts('pizzas', 9), expectCardsRead(0), run.endsWith('nora-orders', 'ok')],
   }),
-  claim.run('one-byte-changes', variants.flipped, {
+  claim.run('one-byte-changes', variants.bitFlipped, {
     text: 'On its way, the encrypted byte 44 (68) becomes 4c (76).',
     checks: [
-      run.has({ type: 'sent', kind: 'order', from: 'phone', holding: 0x44 }, 1),
-      run.has({ type: 'sent', kind: 'order', from: 'phone', holding: 0x4c }, 0),
-      run.has({ type: 'sent', kind: 'order', from: 'router', holding: 0x4c }, 1),
+      run.has({ type: 'sent', kind: 'order', from: 'phone', contains: 0x44 }, 1),
+      run.has({ type: 'sent', kind: 'order', from: 'phone', contains: 0x4c }, 0),
+      run.has({ type: 'sent', kind: 'order', from: 'router', contains: 0x4c }, 1),
     ],
   }),
-  claim.run('seal-shows-changes', variants.flippedAndSealed, {
+  claim.run('seal-shows-changes', variants.bitFlippedWithSeal, {
     text: 'If the order is sealed, the kitchen throws the changed order away.',
     checks: numbers({ pizzas: 0 }),
   }),
-  claim.run('posing-beats-both', variants.posed, {
+  claim.run('posing-beats-both', variants.impersonated, {
     text: 'Encrypt and Seal are on. If your router poses as the shop, it still learns the card number.',
     checks: [expectCardsRead(1), expectExtraPizzas(8), run.endsWith('nora-orders', 'ok')],
   }),
   claim.sweep('all-three-protect', {
     text: 'With all three switches on, your router tries each attack of this lesson. It learns nothing and adds no pizza.',
-    variant: variants.allOn,
-    knobs: { attack: ['none', 'read', 'flip', 'pose', 'copy', 'copy with another number'] },
+    variant: variants.allProtections,
+    knobs: { attack: ['none', 'read', 'flip', 'impersonate', 'copy', 'copy with another number'] },
     checks: [expectExtraPizzas(0), expectCardsRead(0)],
   }),
   claim.run('not-without-encryption', variants.threeOrders('seal', 'certificate'), {
@@ -82,7 +82,7 @@ export const claims = [
 
 const expectPizzas = (expected: number) => numbers({ pizzas: expected });
 
-export const prediction = ask.predict('bet', 'A flipped bit in an encrypted order', variants.flipped, {
+export const prediction = ask.predict('bet', 'A flipped bit in an encrypted order', variants.bitFlipped, {
   question:
     'Nora’s order is encrypted: “order 1: 1 pizza, card …”. You can’t read it, but you know in which place the number of pizzas stands. You flip one bit there. What does Sam bake?',
   hints: [
@@ -97,7 +97,7 @@ export const prediction = ask.predict('bet', 'A flipped bit in an encrypted orde
         'It can. Only one letter of the order has changed, and the result still reads like an order.',
         'M30',
       )
-      .rightIf('the order is also sealed', variants.flippedAndSealed),
+      .rightIf('the order is also sealed', variants.bitFlippedWithSeal),
     option('one', 'One pizza. You can’t change what you can’t read.', expectPizzas(1))
       .because('You don’t have to read the order. It is enough to know where the number stands.', 'M31')
       .rightIf('you only look at the order, and flip nothing', variants.readEncrypted),
@@ -108,7 +108,7 @@ export const prediction = ask.predict('bet', 'A flipped bit in an encrypted orde
 });
 
 export const quiz = [
-  ask.predict('copy', 'An exact copy of an order', variants.copied, {
+  ask.predict('copy', 'An exact copy of an order', variants.replayed, {
     question:
       'All three switches are on, and the kitchen remembers order numbers, as in lesson 2. You can’t change Nora’s order, so you send it to the kitchen twice, exactly as it is. How many pizzas does Sam bake?',
     hints: [
@@ -120,16 +120,19 @@ export const quiz = [
     options: [
       option('none', 'None. The seal shows that somebody interfered.', expectPizzas(0))
         .because('You changed nothing, so the seal is right on both copies.')
-        .rightIf('you flip a bit instead of sending a copy', variants.flippedAllOn),
+        .rightIf('you flip a bit instead of sending a copy', variants.bitFlippedAllProtections),
       option('one', 'One.', expectPizzas(1)).because(
         'Both copies have the same order number, and the kitchen remembers it.',
       ),
       option('two', 'Two. The seal is right on both copies.', expectPizzas(2))
         .because('The seals are right, but the kitchen has already had an order with this number.')
-        .rightIf('the order isn’t sealed, and you give the copy another number', variants.renumbered),
+        .rightIf(
+          'the order isn’t sealed, and you give the copy another number',
+          variants.replayedWithNewNumber,
+        ),
     ],
   }),
-  ask.diagnose('what-the-phone-sees', 'What a confirmation can hide', variants.untouched, {
+  ask.diagnose('what-the-phone-sees', 'What a confirmation can hide', variants.noAttack, {
     question:
       'You are Nora’s phone. Your orders are encrypted, but neither sealed nor is the certificate checked. The shop has just confirmed your order. What may have happened on the way?',
     hints: [
@@ -141,22 +144,23 @@ export const quiz = [
       'A confirmation says that the shop got an order. It doesn’t say that it was your order, or that nobody else saw it.',
     node: 'phone',
     candidates: [
-      candidate('untouched', 'The router passed everything on.', variants.untouched).because(
+      candidate('untouched', 'The router passed everything on.', variants.noAttack).because(
         'This is how it should be.',
       ),
       candidate('looked', 'The router kept a copy of the encrypted order.', variants.readEncrypted).because(
         'Reading leaves no trace.',
       ),
-      candidate('flipped', 'The router flipped a bit, and Sam baked nine pizzas.', variants.flipped).because(
-        'The confirmation names only the order, not the number of pizzas.',
-        'M30',
-      ),
+      candidate(
+        'flipped',
+        'The router flipped a bit, and Sam baked nine pizzas.',
+        variants.bitFlipped,
+      ).because('The confirmation names only the order, not the number of pizzas.', 'M30'),
       candidate('posed', 'The router posed as the shop.', {
-        knobs: { attack: 'pose', encrypt: true },
+        knobs: { attack: 'impersonate', encrypt: true },
       }).because('Then a different certificate arrived. The phone could have noticed, if it had checked.'),
     ],
   }),
-  ask.adversary('harm-anyway', 'Harm despite every protection', variants.allOn, {
+  ask.adversary('harm-anyway', 'Harm despite every protection', variants.allProtections, {
     question: 'All three switches are on, and they stay on. Make Nora wait for a pizza that never comes.',
     hints: [
       'You can’t read the order or change what Sam bakes. What else can a router do?',
@@ -166,8 +170,8 @@ export const quiz = [
     reason:
       'Nothing on the phone or in the kitchen can force a router to deliver a message. TLS shows you that something is wrong. It can’t get your order through.',
     goal: numbers({ protections: 3, missing: 1 }),
-    solution: variants.flippedAllOn,
-    decoys: [variants.allOn, variants.copied, variants.flippedAndSealed],
+    solution: variants.bitFlippedAllProtections,
+    nearMisses: [variants.allProtections, variants.replayed, variants.bitFlippedWithSeal],
   }),
 ];
 
@@ -185,13 +189,13 @@ export const challenge = ask.challenge('change-sides', 'Now protect Nora from yo
     'Sam bakes only the order that nobody changed': run.counts('pizzas', 1),
   },
   solution: [variants.threeOrders('encrypt', 'seal', 'certificate')],
-  decoys: [
-    decoy(variants.threeOrders('encrypt', 'seal')).because(
+  nearMisses: [
+    nearMiss(variants.threeOrders('encrypt', 'seal')).because(
       'For the third order, the phone agrees on a key with your router.',
     ),
-    decoy(variants.threeOrders('encrypt', 'certificate')).because(
+    nearMiss(variants.threeOrders('encrypt', 'certificate')).because(
       'Sam can’t see that somebody has changed the second order.',
     ),
-    decoy(variants.threeOrders('seal', 'certificate')).because('Your router reads the card number.'),
+    nearMiss(variants.threeOrders('seal', 'certificate')).because('Your router reads the card number.'),
   ],
 });

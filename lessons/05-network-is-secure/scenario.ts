@@ -31,16 +31,16 @@ const withAttack = (attack: string, ...protections: readonly string[]): Variant 
 });
 
 export const readEncrypted = withAttack('read', 'encrypt');
-export const untouched = withAttack('none', 'encrypt');
-export const flipped = withAttack('flip', 'encrypt');
-export const flippedAndSealed = withAttack('flip', 'encrypt', 'seal');
-export const posed = withAttack('pose', 'encrypt', 'seal');
-export const posedAndChecked = withAttack('pose', 'encrypt', 'seal', 'certificate');
+export const noAttack = withAttack('none', 'encrypt');
+export const bitFlipped = withAttack('flip', 'encrypt');
+export const bitFlippedWithSeal = withAttack('flip', 'encrypt', 'seal');
+export const impersonated = withAttack('impersonate', 'encrypt', 'seal');
+export const impersonatedWithCertificate = withAttack('impersonate', 'encrypt', 'seal', 'certificate');
 
-export const allOn = withAttack('read', 'encrypt', 'seal', 'certificate');
-export const flippedAllOn = withAttack('flip', 'encrypt', 'seal', 'certificate');
-export const copied = withAttack('copy', 'encrypt', 'seal', 'certificate');
-export const renumbered = withAttack('copy with another number', 'encrypt', 'certificate');
+export const allProtections = withAttack('read', 'encrypt', 'seal', 'certificate');
+export const bitFlippedAllProtections = withAttack('flip', 'encrypt', 'seal', 'certificate');
+export const replayed = withAttack('copy', 'encrypt', 'seal', 'certificate');
+export const replayedWithNewNumber = withAttack('copy with another number', 'encrypt', 'certificate');
 
 /**
  * Three orders in sequence. The router reads the first, flips a bit in the second and impersonates the shop

@@ -2,17 +2,17 @@ import {
   ask,
   claim,
   compare,
-  decoy,
   defineStory,
+  nearMiss,
   numbers,
   option,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
-const secondLookupReply = (to: string) => ({ type: 'delivered', kind: 'here', to, nth: 2 }) as const;
+const secondLookupReply = (to: string) => ({ type: 'delivered', kind: 'address', to, nth: 2 }) as const;
 
 /** The address book updates immediately, but the phones learn the new address one by one. */
 export const story = defineStory(variants.moved, [
@@ -42,29 +42,29 @@ export const comparisons = {
 export const claims = [
   claim.run('kept-30', variants.moved, {
     text: 'If phones keep an address for 30 s, 32 orders go wrong, with 6 look-ups.',
-    checks: numbers({ wrong: 32, lookUps: 6 }),
+    checks: numbers({ misdirected: 32, lookups: 6 }),
   }),
-  claim.run('kept-5', variants.keptShortly, {
+  claim.run('kept-5', variants.shortTtl, {
     text: 'If phones keep an address for 5 s, 5 orders go wrong, with 26 look-ups.',
-    checks: numbers({ wrong: 5, lookUps: 26 }),
+    checks: numbers({ misdirected: 5, lookups: 26 }),
   }),
-  claim.run('kept-0', variants.keptNothing, {
+  claim.run('kept-0', variants.noCache, {
     text: 'If phones keep nothing, no order goes wrong, with 77 look-ups.',
-    checks: numbers({ wrong: 0, lookUps: 77 }),
+    checks: numbers({ misdirected: 0, lookups: 77 }),
   }),
   claim.sweep('never-longer', {
     text: 'Whenever the phones start, no order goes wrong later than 30 s after the move.',
-    variant: variants.anyStart,
-    knobs: { 'address-kept': [30] },
+    variant: variants.randomStart,
+    knobs: { 'address-ttl': [30] },
     seeds: 40,
-    checks: numbers({ wrong: { atLeast: 1 }, last: { atMost: 30 } }),
+    checks: numbers({ misdirected: { atLeast: 1 }, last: { atMost: 30 } }),
   }),
   claim.sweep('overlap-is-enough', {
     text: 'If the old kitchen stays open for 30 s, no order goes wrong, whenever the phones start.',
-    variant: variants.anyStart,
-    knobs: { 'stays-open': [30] },
+    variant: variants.randomStart,
+    knobs: { 'grace-period': [30] },
     seeds: 40,
-    checks: numbers({ wrong: 0 }),
+    checks: numbers({ misdirected: 0 }),
   }),
 ];
 
@@ -78,23 +78,25 @@ export const prediction = ask.predict('bet', 'Orders after the kitchen moves', v
   ],
   reason: 'A phone that has just looked up the address keeps the old one for almost 30 s.',
   options: [
-    option('not-at-all', 'Not at all: the address book is right.', run.counts('wrong', 0))
+    option('not-at-all', 'Not at all: the address book is right.', run.counts('misdirected', 0))
       .because(
         'The book is right, but the phones don’t look at it. They use the address that they have kept.',
         'M24',
       )
-      .rightIf('phones look up the address for every order', variants.keptNothing),
-    option('thirty', 'For up to 30 s', numbers({ wrong: { atLeast: 1 }, last: { atMost: 30 } })).because(
-      'Each phone goes to the old place until its 30 s are over. Then it asks the book again.',
-    ),
+      .rightIf('phones look up the address for every order', variants.noCache),
+    option(
+      'thirty',
+      'For up to 30 s',
+      numbers({ misdirected: { atLeast: 1 }, last: { atMost: 30 } }),
+    ).because('Each phone goes to the old place until its 30 s are over. Then it asks the book again.'),
     option('for-ever', 'Until somebody restarts the phones', run.counts('last', { atLeast: 31 }))
       .because('These phones forget an address after 30 s, and then they look it up again.', 'M32')
-      .rightIf('phones never forget an address', variants.keptForEver),
+      .rightIf('phones never forget an address', variants.cachedForever),
   ],
 });
 
 export const quiz = [
-  ask.predict('looks-again', 'A new look-up after an error', variants.asksAgain, {
+  ask.predict('looks-again', 'A new look-up after an error', variants.lookupAfterError, {
     question:
       'Now a phone that hears “no pizza here” forgets the address, and looks it up for its next order. Three phones order every 2 s. How many orders go to the hairdresser?',
     hints: [
@@ -104,18 +106,18 @@ export const quiz = [
     ],
     reason: 'A failed call is a good reason to look up the address again. It still costs you that call.',
     options: [
-      option('none', 'None', run.counts('wrong', 0))
+      option('none', 'None', run.counts('misdirected', 0))
         .because('A phone learns that the address is wrong only by trying it.', 'M24')
         .rightIf('the old kitchen stays open for 30 s', variants.openLongEnough),
-      option('three', '3, one per phone', run.counts('wrong', 3)).because(
+      option('three', '3, one per phone', run.counts('misdirected', 3)).because(
         'Each phone sends one order to the old place, hears “no pizza here”, and asks the address book.',
       ),
-      option('thirty-two', '32, as before', run.counts('wrong', 32))
+      option('thirty-two', '32, as before', run.counts('misdirected', 32))
         .because('A phone no longer waits until its 30 s are over.')
         .rightIf('phones ignore the answer', variants.moved),
     ],
   }),
-  ask.predict('book-down', 'The address book is down', variants.bookDownNothingKept, {
+  ask.predict('book-down', 'The address book is down', variants.addressBookDownNoCache, {
     question:
       'The kitchen stays where it is. Phones keep no address: they ask the address book for every order. The address book is down for 10 s. What happens to the 15 orders in that time?',
     hints: [
@@ -127,7 +129,7 @@ export const quiz = [
     options: [
       option('fine', 'Sam bakes them all: his kitchen is open.', numbers({ pizzas: 76 }))
         .because('No order reaches the kitchen, because the phones don’t know where to send it.')
-        .rightIf('phones keep an address for 30 s', variants.bookDownKept),
+        .rightIf('phones keep an address for 30 s', variants.addressBookDownCached),
       option('none', 'Sam gets none of them.', numbers({ pizzas: 61 })).because(
         'Without an address, a phone can’t send its order. So a kept address also has its good side.',
       ),
@@ -141,15 +143,17 @@ export const quiz = [
       'It must forget that address before the old kitchen closes.',
       'Don’t go much lower than that, or the phones ask too often.',
     ],
-    knobs: ['address-kept'],
+    knobs: ['address-ttl'],
     must: {
-      'no order goes wrong': run.counts('wrong', 0),
-      'the phones need at most 9 look-ups': run.counts('lookUps', { atMost: 9 }),
+      'no order goes wrong': run.counts('misdirected', 0),
+      'the phones need at most 9 look-ups': run.counts('lookups', { atMost: 9 }),
     },
-    solution: { 'address-kept': 20 },
-    decoys: [
-      tuneDecoy({ 'address-kept': 30 }).because('Some phones still go to the old place after it has closed.'),
-      tuneDecoy({ 'address-kept': 10 }).because('No order goes wrong, but the phones need 14 look-ups.'),
+    solution: { 'address-ttl': 20 },
+    nearMisses: [
+      tuneNearMiss({ 'address-ttl': 30 }).because(
+        'Some phones still go to the old place after it has closed.',
+      ),
+      tuneNearMiss({ 'address-ttl': 10 }).because('No order goes wrong, but the phones need 14 look-ups.'),
     ],
     reason: 'The old place has to stay open at least as long as phones keep an address.',
   }),
@@ -165,14 +169,14 @@ export const challenge = ask.challenge('no-wrong-order', 'Move without losing an
   ],
   must: {
     'the kitchen moves': run.has({ type: 'invoked', node: 'old' }),
-    'no order goes to the hairdresser': run.counts('wrong', 0),
-    'the address book is asked at most 10 times': run.counts('lookUps', { atMost: 10 }),
+    'no order goes to the hairdresser': run.counts('misdirected', 0),
+    'the address book is asked at most 10 times': run.counts('lookups', { atMost: 10 }),
   },
   solution: [variants.openLongEnough],
-  decoys: [
-    decoy(variants.keptNothing).because('No order goes wrong, but the phones ask the address book 77 times.'),
-    decoy(variants.keptShortly).because('5 orders go wrong, and the phones ask the address book 26 times.'),
-    decoy(variants.openTooShort).because('Ivy’s phone has the old address for 29 s after the move.'),
-    decoy({}).because('The kitchen has to move.'),
+  nearMisses: [
+    nearMiss(variants.noCache).because('No order goes wrong, but the phones ask the address book 77 times.'),
+    nearMiss(variants.shortTtl).because('5 orders go wrong, and the phones ask the address book 26 times.'),
+    nearMiss(variants.openTooShort).because('Ivy’s phone has the old address for 29 s after the move.'),
+    nearMiss({}).because('The kitchen has to move.'),
   ],
 });

@@ -21,10 +21,10 @@ export default adapt(pizzaMoved, {
   ],
   stop: { atUs: 60 * second },
   knobs: {
-    'address-kept': { label: 'Address kept', kind: secondsRange },
-    'stays-open': { label: 'Old kitchen open', kind: secondsRange },
+    'address-ttl': { label: 'Address kept', kind: secondsRange },
+    'grace-period': { label: 'Old kitchen open', kind: secondsRange },
   },
-  results: { 'moved, none wrong': 'No order went wrong. It took {lookUps|look-up|look-ups}.' },
+  results: { 'moved, none wrong': 'No order went wrong. It took {lookups|look-up|look-ups}.' },
 });
 
 const MOVE_AT_US = 20_000_000;
@@ -38,19 +38,19 @@ const withMove = (knobs: NonNullable<Variant['knobs']> = {}): Variant => ({
 
 /** Phones cache an address for 30 s, and the old kitchen closes immediately. */
 export const moved = withMove();
-export const keptNothing = withMove({ 'address-kept': 0 });
-export const keptShortly = withMove({ 'address-kept': 5 });
+export const noCache = withMove({ 'address-ttl': 0 });
+export const shortTtl = withMove({ 'address-ttl': 5 });
 /** The address is cached for longer than the run lasts. */
-export const keptForEver: Variant = { ...withMove(), params: { addressKeptUs: 3_600_000_000 } };
+export const cachedForever: Variant = { ...withMove(), params: { addressTtlUs: 3_600_000_000 } };
 
-export const openLongEnough = withMove({ 'stays-open': 30 });
-export const openTooShort = withMove({ 'stays-open': 20 });
-export const asksAgain = withMove({ 'asks-again': true });
+export const openLongEnough = withMove({ 'grace-period': 30 });
+export const openTooShort = withMove({ 'grace-period': 20 });
+export const lookupAfterError = withMove({ 'repeat-lookup': true });
 
 /** The phones start at random times. */
-export const anyStart: Variant = {
+export const randomStart: Variant = {
   ...withMove(),
-  params: { firstUs: 0, staggerUs: 0, spreadUs: 19_900_000 },
+  params: { initialDelayUs: 0, staggerUs: 0, spreadUs: 19_900_000 },
 };
 
 const withAddressBookOutage = (knobs: NonNullable<Variant['knobs']>): Variant => ({
@@ -61,5 +61,5 @@ const withAddressBookOutage = (knobs: NonNullable<Variant['knobs']>): Variant =>
   ],
 });
 /** The kitchen doesn't move, and the address book is down for 10 s. */
-export const bookDownNothingKept = withAddressBookOutage({ 'address-kept': 0 });
-export const bookDownKept = withAddressBookOutage({ 'address-kept': 30 });
+export const addressBookDownNoCache = withAddressBookOutage({ 'address-ttl': 0 });
+export const addressBookDownCached = withAddressBookOutage({ 'address-ttl': 30 });

@@ -3,18 +3,18 @@ import {
   candidate,
   claim,
   compare,
-  decoy,
   defineStory,
+  nearMiss,
   numbers,
   option,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
 /** All teams deploy at the same instant, while one order is in flight. */
-export const story = defineStory(variants.atOnce, [
+export const story = defineStory(variants.simultaneous, [
   step('An order leaves', { type: 'sent', kind: 'order', from: 'phone', message: 7 }).caption(
     'It is 1.75 s. The phone app writes the customer’s street under “address”, as always.',
   ),
@@ -25,7 +25,7 @@ export const story = defineStory(variants.atOnce, [
     type: 'persisted',
     node: 'kitchen',
     key: 'ledger',
-    holding: null,
+    contains: null,
   }).caption(
     'The kitchen looks under “deliverTo” and finds nothing. An empty field isn’t an error, so Sam bakes.',
   ),
@@ -38,9 +38,12 @@ export const story = defineStory(variants.atOnce, [
 ]);
 
 export const comparisons = {
-  both: compare('New name only', variants.kitchenFirst, 'Both names for 5 s', variants.expanded).difference(
-    'in the second run, the kitchen reads both names for 5 s',
-  ),
+  both: compare(
+    'New name only',
+    variants.kitchenFirst,
+    'Both names for 5 s',
+    variants.expandThenContract,
+  ).difference('in the second run, the kitchen reads both names for 5 s'),
 };
 
 const expectLost = (expected: number) => run.counts('lost', expected);
@@ -61,13 +64,13 @@ export const claims = [
   }),
   claim.sweep('both-names', {
     text: 'If the kitchen learns the new name first, and reads both until the last old order has come, no pizza is lost.',
-    variant: variants.expanded,
+    variant: variants.expandThenContract,
     knobs: { 'phone-deploys': [2, 3, 4, 5, 6], 'web-deploys': [2, 3, 4, 5, 6] },
     checks: [expectLost(0)],
   }),
 ];
 
-export const prediction = ask.predict('bet', 'All teams deploy at once', variants.atOnce, {
+export const prediction = ask.predict('bet', 'All teams deploy at once', variants.simultaneous, {
   question:
     'The next Friday, both teams sit in one room and count down. The phone app, the web shop and the kitchen all deploy in the same instant. How many pizzas have no address?',
   hints: [
@@ -80,7 +83,7 @@ export const prediction = ask.predict('bet', 'All teams deploy at once', variant
   options: [
     option('none', 'None. Old and new never meet.', expectLost(0))
       .because('They do meet: one order left before the instant, and arrived after it.', 'M24')
-      .rightIf('the kitchen reads both names for 1 s', variants.atOnceWithBoth),
+      .rightIf('the kitchen reads both names for 1 s', variants.simultaneousWithOverlap),
     option('one', 'One.', expectLost(1)).because(
       'One order from the phone app was on its way. It used the old name.',
     ),
@@ -105,7 +108,7 @@ export const quiz = [
     options: [
       option('none', 'None. No app writes the old name after 6 s.', expectLost(0))
         .because('That is true, but an order that was written before 6 s arrives after 6 s.', 'M24')
-        .rightIf('the kitchen reads both names for 5 s', variants.expanded),
+        .rightIf('the kitchen reads both names for 5 s', variants.expandThenContract),
       option('one', 'One.', expectLost(1)).because(
         'The last old order from the phone app arrives 50 ms too late.',
       ),
@@ -114,7 +117,7 @@ export const quiz = [
         .rightIf('the kitchen reads only the new name', variants.kitchenFirst),
     ],
   }),
-  ask.diagnose('what-the-app-team-sees', 'What an empty error log can hide', variants.expanded, {
+  ask.diagnose('what-the-app-team-sees', 'What an empty error log can hide', variants.expandThenContract, {
     question:
       'You are on the phone app’s team. You deployed at 6 s. Every order was confirmed, and your error log is empty. What may have happened?',
     hints: [
@@ -126,7 +129,7 @@ export const quiz = [
       'A confirmation says that the kitchen took the order. It doesn’t say that the kitchen understood it. Count the pizzas without an address instead.',
     node: 'phone',
     candidates: [
-      candidate('fine', 'Every pizza has an address.', variants.expanded).because(
+      candidate('fine', 'Every pizza has an address.', variants.expandThenContract).because(
         'The kitchen reads both names for long enough.',
       ),
       candidate(
@@ -152,20 +155,20 @@ export const quiz = [
       'The first new order arrives soon after 6 s. The last old order arrives soon after 8 s.',
       'Let the kitchen deploy at 6 s.',
     ],
-    knobs: ['kitchen-deploys', 'reads-both'],
+    knobs: ['kitchen-deploys', 'dual-read'],
     must: {
       'every pizza has an address': run.counts('lost', 0),
-      'the kitchen reads both names for at most 2.5 s': run.counts('both', { atMost: 2.5 }),
+      'the kitchen reads both names for at most 2.5 s': run.counts('dualReadSeconds', { atMost: 2.5 }),
     },
-    solution: { 'kitchen-deploys': 6, 'reads-both': 2.5 },
-    decoys: [
-      tuneDecoy({ 'kitchen-deploys': 6, 'reads-both': 1 }).because(
+    solution: { 'kitchen-deploys': 6, 'dual-read': 2.5 },
+    nearMisses: [
+      tuneNearMiss({ 'kitchen-deploys': 6, 'dual-read': 1 }).because(
         'The web shop still writes the old name when the kitchen drops it.',
       ),
-      tuneDecoy({ 'kitchen-deploys': 2, 'reads-both': 7 }).because(
+      tuneNearMiss({ 'kitchen-deploys': 2, 'dual-read': 7 }).because(
         'No pizza is lost, but the kitchen reads both names for much longer than it has to.',
       ),
-      tuneDecoy({ 'kitchen-deploys': 8, 'reads-both': 2.5 }).because(
+      tuneNearMiss({ 'kitchen-deploys': 8, 'dual-read': 2.5 }).because(
         'The phone app writes the new name before the kitchen can read it.',
       ),
     ],
@@ -183,13 +186,15 @@ export const challenge = ask.challenge('one-second', 'Rename the field in one se
   ],
   must: {
     'every pizza has an address': run.counts('lost', 0),
-    'the kitchen reads both names for at most 1 s': run.counts('both', { atMost: 1 }),
+    'the kitchen reads both names for at most 1 s': run.counts('dualReadSeconds', { atMost: 1 }),
   },
-  solution: [variants.closeTogether, variants.atOnceWithBoth],
-  decoys: [
-    decoy(variants.bothTooLong).because('No pizza is lost, but the kitchen reads both names for 5 s.'),
-    decoy(variants.bothTooEarly).because('The kitchen drops the old name 3 s before the apps do.'),
-    decoy(variants.bothTooLate).because('The apps write the new name 1 s before the kitchen can read it.'),
-    decoy(variants.atOnce).because('One order was on its way, written the old way.'),
+  solution: [variants.closeTogether, variants.simultaneousWithOverlap],
+  nearMisses: [
+    nearMiss(variants.overlapTooLong).because('No pizza is lost, but the kitchen reads both names for 5 s.'),
+    nearMiss(variants.overlapTooEarly).because('The kitchen drops the old name 3 s before the apps do.'),
+    nearMiss(variants.overlapTooLate).because(
+      'The apps write the new name 1 s before the kitchen can read it.',
+    ),
+    nearMiss(variants.simultaneous).because('One order was on its way, written the old way.'),
   ],
 });

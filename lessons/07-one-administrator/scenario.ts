@@ -23,7 +23,7 @@ export default adapt(pizzaRenamed, {
     'kitchen-deploys': createDeployKnob('Kitchen deploys', 2),
     'phone-deploys': createDeployKnob('Phone deploys', 6),
     'web-deploys': createDeployKnob('Web deploys', 6),
-    'reads-both': { label: 'Reads both for' },
+    'dual-read': { label: 'Reads both for' },
   },
   results: {
     'all with an address': '{pizzas|pizza|pizzas}, and each has an address.',
@@ -36,22 +36,22 @@ const withDeployTimes = (kitchen: number, phone: number, web: number, overlapSec
     'kitchen-deploys': kitchen,
     'phone-deploys': phone,
     'web-deploys': web,
-    'reads-both': overlapSeconds,
+    'dual-read': overlapSeconds,
   },
 });
 
 export const kitchenFirst: Variant = {};
 export const appsFirst = withDeployTimes(6, 2, 2);
-export const atOnce = withDeployTimes(2, 2, 2);
-export const atOnceWithBoth = withDeployTimes(2, 2, 2, 1);
-export const expanded = withDeployTimes(2, 6, 6, 5);
+export const simultaneous = withDeployTimes(2, 2, 2);
+export const simultaneousWithOverlap = withDeployTimes(2, 2, 2, 1);
+export const expandThenContract = withDeployTimes(2, 6, 6, 5);
 /** The kitchen drops the old name at the same instant as the apps. */
 export const droppedTooSoon = withDeployTimes(2, 6, 6, 4);
 
 export const closeTogether = withDeployTimes(5.5, 6, 6, 1);
-export const bothTooEarly = withDeployTimes(2, 6, 6, 1);
-export const bothTooLong = withDeployTimes(2, 6, 6, 5);
-export const bothTooLate = withDeployTimes(7, 6, 6, 1);
+export const overlapTooEarly = withDeployTimes(2, 6, 6, 1);
+export const overlapTooLong = withDeployTimes(2, 6, 6, 5);
+export const overlapTooLate = withDeployTimes(7, 6, 6, 1);
 
 /** The web shop belongs to another company, which deploys two seconds after the phone app does. */
 export const partnerLate = withDeployTimes(2, 6, 8);

@@ -3,18 +3,18 @@ import {
   candidate,
   claim,
   compare,
-  decoy,
   defineStory,
+  nearMiss,
   numbers,
   option,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
 /** Polling returns sixty replies, of which only three contain an update. */
-export const story = defineStory(variants.asksEverySecond, [
+export const story = defineStory(variants.pollEverySecond, [
   step('The first answer', { type: 'delivered', kind: 'answer' }).caption(
     'It says “not yet”. It has 20 kB, like every answer: the whole page with Nora’s order.',
   ),
@@ -32,30 +32,30 @@ export const story = defineStory(variants.asksEverySecond, [
 export const comparisons = {
   lost: compare(
     'Only told',
-    variants.toldLastLost,
+    variants.pushLastLost,
     'Told, and asks',
-    variants.toldAndAsksLastLost,
+    variants.pushAndPollLastLost,
   ).difference('in the second run, the phone also asks every 5 s'),
 };
 
 export const claims = [
-  claim.run('not-yet', variants.asksEverySecond, {
+  claim.run('not-yet', variants.pollEverySecond, {
     text: 'Of 60 answers, 3 bring news. All 60 together cost $108 per million customers.',
     checks: numbers({ messages: 60, news: 3, dollars: 108, late: 0.9 }),
   }),
-  claim.run('ask-less', variants.asksEvery(10), {
+  claim.run('ask-less', variants.withPollInterval(10), {
     text: 'If the phone asks every 10 s, the bill is $10.80, and a change can wait for almost 9 s.',
     checks: numbers({ dollars: 10.8, late: 8.9 }),
   }),
-  claim.run('told', variants.told, {
+  claim.run('told', variants.push, {
     text: 'If the tracker sends only changes, the bill is $5.40, and Nora knows after 0.1 s.',
     checks: numbers({ messages: 3, dollars: 5.4, late: 0.1 }),
   }),
-  claim.run('lost', variants.toldLastLost, {
+  claim.run('lost', variants.pushLastLost, {
     text: 'If the last change gets lost and the phone never asks, Nora doesn’t learn that the pizza is there.',
     checks: [run.counts('news', 2), run.violates('news is shown within 5 s')],
   }),
-  claim.run('both', variants.toldAndAsksLastLost, {
+  claim.run('both', variants.pushAndPollLastLost, {
     text: 'If the phone also asks every 5 s, and answers are small, Nora knows in time, for $7.56.',
     checks: [run.counts('news', 3), run.counts('dollars', 7.56), run.satisfies('news is shown within 5 s')],
   }),
@@ -63,7 +63,7 @@ export const claims = [
 
 const expectUpdates = (expected: number) => numbers({ news: expected });
 
-export const prediction = ask.predict('bet', 'Sixty answers in a minute', variants.asksEverySecond, {
+export const prediction = ask.predict('bet', 'Sixty answers in a minute', variants.pollEverySecond, {
   question:
     'Nora’s phone asks 60 times in a minute, and gets 60 answers. How many of them tell her something new?',
   hints: [
@@ -89,7 +89,7 @@ export const prediction = ask.predict('bet', 'Sixty answers in a minute', varian
 });
 
 export const quiz = [
-  ask.predict('ask-less', 'Asking every ten seconds', variants.asksEvery(10), {
+  ask.predict('ask-less', 'Asking every ten seconds', variants.withPollInterval(10), {
     question:
       'Nora’s phone now asks every 10 s instead of every second. The bill falls from $108 to $10.80. What does Nora notice?',
     hints: [
@@ -101,7 +101,7 @@ export const quiz = [
     options: [
       option('nothing', 'Nothing. She knows as soon as before.', numbers({ late: { atMost: 1 } }))
         .because('A change that happens right after an answer waits for the next question, up to 10 s.')
-        .rightIf('the tracker tells the phone about each change', variants.told),
+        .rightIf('the tracker tells the phone about each change', variants.push),
       option(
         'late',
         'She sees all three changes, some of them many seconds late.',
@@ -109,7 +109,7 @@ export const quiz = [
       ).because('The courier left at 11.2 s. The phone asked at 20 s, and heard it almost 9 s late.'),
       option('missed', 'She never hears that the pizza is on its way.', expectUpdates(2))
         .because('The phone asks at 20 s, before the next change. So it sees each of the three.')
-        .rightIf('the phone asks every 30 s', variants.asksEvery(30)),
+        .rightIf('the phone asks every 30 s', variants.withPollInterval(30)),
     ],
   }),
   ask.diagnose('silence', 'Half a minute without an update', variants.changeLost, {
@@ -137,11 +137,11 @@ export const quiz = [
       candidate(
         'delivered',
         'The pizza is at the door, and the message about it arrived.',
-        variants.told,
+        variants.push,
       ).because('Then the phone would have heard “at the door”.'),
     ],
   }),
-  ask.tune('how-often', 'How often to ask', variants.asksEverySecond, {
+  ask.tune('how-often', 'How often to ask', variants.pollEverySecond, {
     question:
       'The phone can only ask, and each answer has 20 kB. How often should it ask, so that Nora knows within 5 s and the bill stays below $30?',
     hints: [
@@ -149,15 +149,17 @@ export const quiz = [
       'A change can wait for as long as the phone pauses between two questions.',
       'Asking every second costs $108. Asking every 4 s costs a quarter of that.',
     ],
-    knobs: ['ask-every'],
+    knobs: ['poll-interval'],
     must: {
       'Nora knows within 5 s': run.satisfies('news is shown within 5 s'),
       'the bill is at most $30': run.counts('dollars', { atMost: 30 }),
     },
-    solution: { 'ask-every': 4 },
-    decoys: [
-      tuneDecoy({ 'ask-every': 2 }).because('Nora knows soon enough, but 30 answers cost $54.'),
-      tuneDecoy({ 'ask-every': 10 }).because('That costs only $10.80, but a change can wait for 10 s.'),
+    solution: { 'poll-interval': 4 },
+    nearMisses: [
+      tuneNearMiss({ 'poll-interval': 2 }).because('Nora knows soon enough, but 30 answers cost $54.'),
+      tuneNearMiss({ 'poll-interval': 10 }).because(
+        'That costs only $10.80, but a change can wait for 10 s.',
+      ),
     ],
     reason: 'Ask as rarely as you can bear to be late.',
   }),
@@ -176,14 +178,14 @@ export const challenge = ask.challenge('cheap-and-sure', 'Get the pizza while it
     'Nora knows of every change within 5 s': run.satisfies('news is shown within 5 s'),
     'the bill is at most $10': run.counts('dollars', { atMost: 10 }),
   },
-  solution: [variants.toldAndAsksLastLost],
-  decoys: [
-    decoy(variants.changeLost).because(
+  solution: [variants.pushAndPollLastLost],
+  nearMisses: [
+    nearMiss(variants.changeLost).because(
       'The message got lost, and Nora never learns that the pizza is there.',
     ),
-    decoy(variants.bigAnswersLastLost).because(
+    nearMiss(variants.bigAnswersLastLost).because(
       'Nora knows in time, but twelve answers of 20 kB cost too much.',
     ),
-    decoy(variants.asksRarelyLastLost).because('It’s cheap, but the pizza waits at the door for 12 s.'),
+    nearMiss(variants.slowPollLastLost).because('It’s cheap, but the pizza waits at the door for 12 s.'),
   ],
 });

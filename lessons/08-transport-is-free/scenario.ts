@@ -3,7 +3,7 @@
 import pizzaTracker from '#/catalogue/live-updates/scenarios/pizza-tracker';
 import { adapt, crash, lose, message, ms, type ScriptItem, second, type Variant } from '#/course/author';
 
-export const report = (at: number, status: string) => ({
+export const createReport = (at: number, status: string) => ({
   at,
   node: 'courier',
   op: { f: 'report', value: status },
@@ -15,9 +15,9 @@ export default adapt(pizzaTracker, {
   nodes: { phone: { label: 'Nora' } },
   /** Timed so that no polling interval lines up with the reports: each is late by most of an interval. */
   workload: [
-    report(11_200_000, 'on its way'),
-    report(28_200_000, 'nearby'),
-    report(48_200_000, 'at the door'),
+    createReport(11_200_000, 'on its way'),
+    createReport(28_200_000, 'nearby'),
+    createReport(48_200_000, 'at the door'),
   ],
   verdicts: [
     { property: 'news is shown within 5 s', yes: 'Nora knows within 5 s', no: 'Nora knows too late' },
@@ -28,36 +28,36 @@ const loseChange = (nth: number): ScriptItem => lose(message('tracker', 'phone',
 /** Loses the third update, "at the door". */
 const loseLastChange = [loseChange(3)];
 
-export const asksEverySecond: Variant = {};
-export const asksEvery = (seconds: number, answer = 20): Variant => ({
-  knobs: { 'ask-every': seconds, answer },
+export const pollEverySecond: Variant = {};
+export const withPollInterval = (seconds: number, answer = 20): Variant => ({
+  knobs: { 'poll-interval': seconds, answer },
 });
-export const told: Variant = { knobs: { learns: 'is told' } };
-export const toldAndAsks: Variant = { knobs: { learns: 'both', 'ask-every': 5, answer: 2 } };
+export const push: Variant = { knobs: { delivery: 'push' } };
+export const pushAndPoll: Variant = { knobs: { delivery: 'both', 'poll-interval': 5, answer: 2 } };
 
-export const toldLastLost: Variant = {
-  knobs: { learns: 'is told', 'ask-every': 5, answer: 2 },
+export const pushLastLost: Variant = {
+  knobs: { delivery: 'push', 'poll-interval': 5, answer: 2 },
   script: loseLastChange,
 };
-export const toldAndAsksLastLost: Variant = { ...toldAndAsks, script: loseLastChange };
+export const pushAndPollLastLost: Variant = { ...pushAndPoll, script: loseLastChange };
 export const bigAnswersLastLost: Variant = {
-  knobs: { learns: 'both', 'ask-every': 5 },
+  knobs: { delivery: 'both', 'poll-interval': 5 },
   script: loseLastChange,
 };
-export const asksRarelyLastLost: Variant = {
-  knobs: { learns: 'both', 'ask-every': 30, answer: 2 },
+export const slowPollLastLost: Variant = {
+  knobs: { delivery: 'both', 'poll-interval': 30, answer: 2 },
   script: loseLastChange,
 };
 
 export const reportsEverySecond: Variant = {
-  workload: Array.from({ length: 60 }, (_, i) => report(i * 1_000_000 + 500_000, `${60 - i} s to go`)),
+  workload: Array.from({ length: 60 }, (_, i) => createReport(i * 1_000_000 + 500_000, `${60 - i} s to go`)),
 };
-export const reportsArrivalOnly: Variant = { workload: [report(48_200_000, 'at the door')] };
+export const reportsArrivalOnly: Variant = { workload: [createReport(48_200_000, 'at the door')] };
 
 /** Updates are pushed, and the last one is "nearby". */
 export const stillUnderWay: Variant = {
-  ...told,
-  workload: [report(11_200_000, 'on its way'), report(28_200_000, 'nearby')],
+  ...push,
+  workload: [createReport(11_200_000, 'on its way'), createReport(28_200_000, 'nearby')],
 };
-export const changeLost: Variant = { ...told, script: loseLastChange };
-export const trackerCrashed: Variant = { ...told, script: [{ at: 40 * second, command: crash('tracker') }] };
+export const changeLost: Variant = { ...push, script: loseLastChange };
+export const trackerCrashed: Variant = { ...push, script: [{ at: 40 * second, command: crash('tracker') }] };

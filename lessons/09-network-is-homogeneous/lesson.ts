@@ -2,20 +2,20 @@ import {
   ask,
   claim,
   compare,
-  decoy,
   defineStory,
   event,
+  nearMiss,
   numbers,
   option,
   row,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
 /** A timeout that suits the office network fails on the ferry. */
-export const story = defineStory(variants.halfASecond, [
+export const story = defineStory(variants.fixedTimeout, [
   step('The office has its answer', { type: 'delivered', kind: 'confirmation', to: 'office' }).caption(
     'All four have ordered at the same moment. The office gets its confirmation after 10 ms.',
   ),
@@ -36,13 +36,13 @@ export const story = defineStory(variants.halfASecond, [
 ]);
 
 export const comparisons = {
-  measured: compare('One timeout', variants.halfASecond, 'Measured', variants.measured).difference(
+  measured: compare('One timeout', variants.fixedTimeout, 'Measured', variants.adaptiveTimeout).difference(
     'in the second run, each app measures its own link',
   ),
 };
 
 export const claims = [
-  claim.run('half-a-second', variants.halfASecond, {
+  claim.run('half-a-second', variants.fixedTimeout, {
     text: 'With 500 ms for all, there are 9 false alarms, and the office notices the crash after 500 ms.',
     checks: numbers({ alarms: 9, noticed: 500 }),
   }),
@@ -58,7 +58,7 @@ export const claims = [
     check: run.violates('a crash is noticed within 50 ms'),
     rows: [row('One timeout for all', {}).holdsFrom(60)],
   }),
-  claim.run('measured', variants.measured, {
+  claim.run('measured', variants.adaptiveTimeout, {
     text: 'If each app measures its link, there is no false alarm, and the office notices the crash after 14 ms.',
     checks: numbers({ alarms: 0, noticed: 14 }),
   }),
@@ -68,7 +68,7 @@ export const claims = [
   }),
 ];
 
-export const prediction = ask.predict('bet', 'One timeout for four networks', variants.halfASecond, {
+export const prediction = ask.predict('bet', 'One timeout for four networks', variants.fixedTimeout, {
   question:
     'For the first 9 s, nothing is broken. Each app places 9 orders in that time, and reports a failure if it has no confirmation after 500 ms. How many failures do the four apps report?',
   hints: [
@@ -94,7 +94,7 @@ export const prediction = ask.predict('bet', 'One timeout for four networks', va
 });
 
 export const quiz = [
-  ask.predict('be-generous', 'A long timeout for every app', variants.waits(2000), {
+  ask.predict('be-generous', 'A long timeout for every app', variants.withTimeout(2000), {
     question:
       'To be safe, you set the timeout to 2 s for everybody. The false alarms stop. Then the kitchen crashes. How long does the office wait before it knows?',
     hints: [
@@ -106,13 +106,13 @@ export const quiz = [
     options: [
       option('soon', 'Hardly longer than usual: its answers take 10 ms', numbers({ noticed: { atMost: 50 } }))
         .because('The app doesn’t know that 10 ms is usual. It waits for the whole 2 s.', 'M37')
-        .rightIf('each app measures its link', variants.measured),
+        .rightIf('each app measures its link', variants.adaptiveTimeout),
       option('all', '2 s', numbers({ noticed: 2000 })).because(
         'No answer comes, so the app waits until its timeout is over.',
       ),
     ],
   }),
-  ask.order('in-order', 'An order from the ferry', variants.halfASecond, {
+  ask.order('in-order', 'An order from the ferry', variants.fixedTimeout, {
     question: 'The ferry orders a pizza, and the timeout is 500 ms. In which order do these things happen?',
     hints: [
       'Each way takes 300 ms.',
@@ -147,11 +147,11 @@ export const quiz = [
       'the office notices the crash within 500 ms': run.counts('noticed', { atMost: 500 }),
     },
     solution: { timeout: 500 },
-    decoys: [
-      tuneDecoy({ timeout: 400 }).because(
+    nearMisses: [
+      tuneNearMiss({ timeout: 400 }).because(
         'That suits the ferry today, but some of the train’s answers take longer.',
       ),
-      tuneDecoy({ timeout: 1000 }).because(
+      tuneNearMiss({ timeout: 1000 }).because(
         'There is no false alarm, but the office waits longer than it has to.',
       ),
     ],
@@ -167,16 +167,16 @@ export const challenge = ask.challenge('fool-it', 'Fool an app that measures', {
     'What does an app see if only the confirmation gets lost?',
     'Pause while a confirmation is on its way back to the ferry, and drag it off its link.',
   ],
-  start: variants.measured,
+  start: variants.adaptiveTimeout,
   must: {
     'there is exactly one false alarm': run.counts('alarms', 1),
     'the office notices the crash within 50 ms': run.satisfies('a crash is noticed within 50 ms'),
   },
   solution: [variants.confirmationLost],
-  decoys: [
-    decoy(variants.measured).because('Every confirmation comes in time.'),
-    decoy(variants.orderLost).because('The order got lost, so no pizza was baked. The alarm is right.'),
-    decoy(variants.waits(40)).because(
+  nearMisses: [
+    nearMiss(variants.adaptiveTimeout).because('Every confirmation comes in time.'),
+    nearMiss(variants.orderLost).because('The order got lost, so no pizza was baked. The alarm is right.'),
+    nearMiss(variants.withTimeout(40)).because(
       'The office notices soon, but the other three report one failure after another.',
     ),
   ],

@@ -30,8 +30,8 @@ export default adapt(pizzaTimeout, {
       help: 'How long an app waits for a confirmation before it reports a failure.',
       default: 500,
     }),
-    choice('patience', 'Timeout is', param('patience'), {
-      options: { fixed: 'fixed', learned: 'measured' },
+    choice('timeout-mode', 'Timeout is', param('timeoutMode'), {
+      options: { fixed: 'fixed', adaptive: 'measured' },
       help: 'An app can measure how long confirmations take on its own link, and wait a little longer than that.',
       default: 'fixed',
     }),
@@ -40,7 +40,7 @@ export default adapt(pizzaTimeout, {
       default: 300,
     }),
   ],
-  primaryKnobs: ['timeout', 'patience', 'ferry-delay'],
+  primaryKnobs: ['timeout', 'timeout-mode', 'ferry-delay'],
   verdicts: [
     { property: 'no false alarm', yes: 'No false alarm', no: 'False alarms' },
     { property: 'a crash is noticed within 50 ms', yes: 'No late alarm', no: 'Late alarm' },
@@ -51,15 +51,18 @@ const loseFifthMessage = (from: string, to: string, kind: string) => [
   lose(message(from, to, kind, 5), 2_000),
 ];
 
-export const halfASecond: Variant = {};
-export const waits = (timeoutMs: number): Variant => ({ knobs: { timeout: timeoutMs } });
-export const measured: Variant = { knobs: { patience: 'learned' } };
+export const fixedTimeout: Variant = {};
+export const withTimeout = (timeoutMs: number): Variant => ({ knobs: { timeout: timeoutMs } });
+export const adaptiveTimeout: Variant = { knobs: { 'timeout-mode': 'adaptive' } };
 export const ferryInPort: Variant = { knobs: { 'ferry-delay': 5 } };
 
 export const confirmationLost: Variant = {
-  ...measured,
+  ...adaptiveTimeout,
   script: loseFifthMessage('kitchen', 'office', 'confirmation'),
 };
-export const orderLost: Variant = { ...measured, script: loseFifthMessage('office', 'kitchen', 'order') };
+export const orderLost: Variant = {
+  ...adaptiveTimeout,
+  script: loseFifthMessage('office', 'kitchen', 'order'),
+};
 
 export const ferryCloser: Variant = { knobs: { 'ferry-delay': 200, timeout: 300 } };

@@ -4,9 +4,9 @@ import {
   candidate,
   claim,
   compare,
-  decoy,
   defineStory,
   ms,
+  nearMiss,
   option,
   row,
   run,
@@ -56,7 +56,7 @@ export const claims = [
       run.satisfies('linearizable'),
     ],
   }),
-  claim.indistinguishable('cannot-know', variants.neverRepaired, variants.neverRepairedBobAlone, {
+  claim.indistinguishable('cannot-know', variants.neverHealed, variants.neverHealedBobOnly, {
     text: 'During the cut, B can’t tell whether Alice has taken out 60: both runs look the same to it.',
     node: 'B',
     distinguishedBy: run.counts('paid', 120),
@@ -65,11 +65,14 @@ export const claims = [
     text: 'We tried five policies with B cut off. None of them answers every request and is always consistent.',
     properties: ['every operation answered', 'linearizable'],
     rows: [
-      row('Only A', variants.busy('leader')).holds([false, true]),
+      row('Only A', variants.withMixedWorkload('leader')).holds([false, true]),
       row('Only A, but any replica answers reads', variants.anyReplicaReads).holds([false, false]),
-      row('A majority', variants.busy('majority')).holds([false, true]),
-      row('Any replica, which keeps the newer value', variants.busy('available')).holds([true, false]),
-      row('Any replica, which keeps both values', variants.keepsBoth).holds([true, false]),
+      row('A majority', variants.withMixedWorkload('majority')).holds([false, true]),
+      row('Any replica, which keeps the newer value', variants.withMixedWorkload('available')).holds([
+        true,
+        false,
+      ]),
+      row('Any replica, which keeps both values', variants.keepsSiblings).holds([true, false]),
     ],
     rowsSatisfyingAll: [],
     bounds: { cut: partitionLinks },
@@ -78,8 +81,8 @@ export const claims = [
     text: 'Without a cut, a majority answers both withdrawals and is always consistent.',
     properties: ['every operation answered', 'linearizable'],
     rows: [
-      row('A majority', variants.twice('majority')).holds([true, true]),
-      row('Any replica', variants.twice('available')).holds([true, false]),
+      row('A majority', variants.withTwoWithdrawals('majority')).holds([true, true]),
+      row('Any replica', variants.withTwoWithdrawals('available')).holds([true, false]),
     ],
     rowsSatisfyingAll: ['A majority'],
   }),
@@ -102,7 +105,7 @@ export const prediction = ask.predict('bet', 'A withdrawal while B is cut off', 
       .rightIf('any replica may approve', variants.anyReplica),
     option('declined', 'Nothing. Only 40 are left.', run.returns('bob-withdraws', false))
       .because('B can’t know that. The update about Alice’s withdrawal never reaches it.', 'M24')
-      .rightIf('the network is not cut', variants.byMajorityUncut),
+      .rightIf('the network is not cut', variants.byMajorityNoPartition),
     option('silence', 'An error message. B can’t reach the others.', [
       run.endsWith('bob-withdraws', 'unknown'),
       run.returns('alice-withdraws', true),
@@ -114,12 +117,12 @@ export const prediction = ask.predict('bet', 'A withdrawal while B is cut off', 
         'A and C can still reach each other. Two of three are a majority, so Alice gets her money.',
         'M18',
       )
-      .rightIf('A and C can’t reach each other either', variants.byMajorityInThree),
+      .rightIf('A and C can’t reach each other either', variants.byMajorityThreeWaySplit),
   ],
 });
 
 export const quiz = [
-  ask.placePartition('draw', 'A partition that stops Alice', variants.byMajorityUncut, {
+  ask.placePartition('draw', 'A partition that stops Alice', variants.byMajorityNoPartition, {
     question:
       'A majority must approve. Split the network into two sides so that A refuses Alice’s withdrawal. No replica crashes.',
     hints: [
@@ -134,7 +137,7 @@ export const quiz = [
       ['alice', 'A'],
       ['B', 'C', 'bob'],
     ],
-    decoys: [
+    nearMisses: [
       {
         sides: [
           ['alice', 'A', 'C'],
@@ -165,7 +168,7 @@ export const quiz = [
         run.satisfies('nobody overdraws'),
       ])
         .because('The copies agree and obey the rule, but 120 was paid out of 100.', 'M10')
-        .rightIf('the network is never cut', variants.uncut),
+        .rightIf('the network is never cut', variants.noPartition),
       option('short', 'No. All copies say 40, but 120 was paid out.', [
         run.violates('nobody overdraws'),
         run.satisfies('replicas agree'),
@@ -175,7 +178,7 @@ export const quiz = [
         .rightIf('a majority must approve: then B keeps its old copy', variants.byMajority),
     ],
   }),
-  ask.diagnose('what-was-it', 'What Bob’s error can mean', variants.aloneCut, {
+  ask.diagnose('what-was-it', 'What Bob’s error can mean', variants.bobOnlyPartition, {
     question:
       'A majority must approve, and every withdrawal goes through A. Bob asked B for 60. B passed this on to A, heard nothing, and gave Bob an error. What may have happened?',
     hints: [
@@ -185,20 +188,24 @@ export const quiz = [
     ],
     node: 'bob',
     candidates: [
-      candidate('cut', 'B was cut off from A and C.', variants.aloneCut).because(
+      candidate('cut', 'B was cut off from A and C.', variants.bobOnlyPartition).because(
         'B’s message to A was lost.',
       ),
-      candidate('crashed', 'A had crashed.', variants.aloneCrashed).because(
+      candidate('crashed', 'A had crashed.', variants.bobOnlyCrash).because(
         'Nobody was there to answer. To B, that looks the same.',
       ),
-      candidate('one-way', 'The 60 were booked, and only A’s reply was lost.', variants.aloneOneWay).because(
+      candidate(
+        'one-way',
+        'The 60 were booked, and only A’s reply was lost.',
+        variants.bobOnlyOneWayCut,
+      ).because(
         'A partition can block one direction only. A booked the withdrawal, and Bob got no money.',
         'M18',
       ),
       candidate(
         'no-money',
         'Alice had taken out 60 before, and A said no.',
-        variants.byMajorityUncut,
+        variants.byMajorityNoPartition,
       ).because('Then Bob would have got a “no” from A. That is an answer, not an error.'),
     ],
     reason: 'A machine never sees a partition. It only sees that no answer comes.',
@@ -220,15 +227,15 @@ export const challenge = ask.challenge('lucky', 'Get away with it', {
     ),
     'it ends after Bob has his answer': run.inOrder(
       { type: 'completed', op: 'bob-withdraws' },
-      { type: 'command', verb: 'mend' },
+      { type: 'command', verb: 'heal' },
     ),
     'nobody gets an error': run.satisfies('every operation answered'),
     'at most 100 is paid out': run.satisfies('nobody overdraws'),
   },
   solution: [variants.cutLater],
-  decoys: [
-    decoy(variants.anyReplica).because('B hasn’t heard about Alice’s withdrawal, so 120 is paid out.'),
-    decoy(variants.byMajority).because('The account is right, but Bob gets an error.'),
-    decoy(variants.uncut).because('The network was never cut.'),
+  nearMisses: [
+    nearMiss(variants.anyReplica).because('B hasn’t heard about Alice’s withdrawal, so 120 is paid out.'),
+    nearMiss(variants.byMajority).because('The account is right, but Bob gets an error.'),
+    nearMiss(variants.noPartition).because('The network was never cut.'),
   ],
 });

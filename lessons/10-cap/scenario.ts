@@ -17,7 +17,7 @@ export default adapt(cashMachines, {
     depth: 80,
     states: 400_000,
     // Disables timeouts and resends, so a call that is unanswered at the end stays unanswered forever.
-    params: { timeoutUs: 0, giveUpUs: 0, resendUs: 0 },
+    params: { timeoutUs: 0, peerTimeoutUs: 0, resendUs: 0 },
   },
 });
 
@@ -26,12 +26,12 @@ const cutLinks = (links: typeof partitionLinks): ScriptItem => ({ at: FAULT_AT_U
 const majority = { policy: 'majority' };
 
 /** The default: any replica may approve. */
-export const uncut: Variant = {};
+export const noPartition: Variant = {};
 export const anyReplica: Variant = { knobs: { cut: 1 } };
-export const neverRepaired: Variant = { script: [cutLinks(partitionLinks)] };
+export const neverHealed: Variant = { script: [cutLinks(partitionLinks)] };
 export const byMajority: Variant = { knobs: { ...majority, cut: 1 } };
-export const byMajorityUncut: Variant = { knobs: majority };
-export const byMajorityInThree: Variant = {
+export const byMajorityNoPartition: Variant = { knobs: majority };
+export const byMajorityThreeWaySplit: Variant = {
   knobs: majority,
   script: [cutLinks([...partitionLinks, ...bothWays('A', 'C')])],
 };
@@ -39,37 +39,37 @@ export const byMajorityInThree: Variant = {
 export const cutLater: Variant = { knobs: { cut: 1, 'cut-start': 80 } };
 
 const bobOnlyWorkload = [{ id: 'bob-withdraws', at: 90 * ms, node: 'bob', op: withdrawal }];
-/** Like `neverRepaired`, but without Alice's withdrawal. */
-export const neverRepairedBobAlone: Variant = { ...neverRepaired, workload: bobOnlyWorkload };
+/** Like `neverHealed`, but without Alice's withdrawal. */
+export const neverHealedBobOnly: Variant = { ...neverHealed, workload: bobOnlyWorkload };
 
 const withBobOnly = (...script: ScriptItem[]): Variant => ({
   knobs: majority,
   workload: bobOnlyWorkload,
   script,
 });
-export const aloneCut = withBobOnly(cutLinks(partitionLinks));
+export const bobOnlyPartition = withBobOnly(cutLinks(partitionLinks));
 /** Messages from A and C to B are lost; messages from B arrive. */
-export const aloneOneWay = withBobOnly(
+export const bobOnlyOneWayCut = withBobOnly(
   cutLinks([
     { from: 'A', to: 'B' },
     { from: 'C', to: 'B' },
   ]),
 );
-export const aloneCrashed = withBobOnly({ at: FAULT_AT_US, command: crash('A') });
+export const bobOnlyCrash = withBobOnly({ at: FAULT_AT_US, command: crash('A') });
 
 const readBalance = { f: 'read' };
 /** Exhaustive exploration preserves the order of each client's calls and ignores their times. */
 const createCalls = (node: string, ...ops: (typeof readBalance)[]) => ops.map((op, at) => ({ at, node, op }));
-export const twice = (policy: string): Variant => ({
+export const withTwoWithdrawals = (policy: string): Variant => ({
   params: { policy },
   workload: [...createCalls('alice', withdrawal), ...createCalls('bob', withdrawal)],
 });
-export const busy = (policy: string, extraParams: Variant['params'] = {}): Variant => ({
+export const withMixedWorkload = (policy: string, extraParams: Variant['params'] = {}): Variant => ({
   params: { policy, ...extraParams },
   workload: [
     ...createCalls('alice', withdrawal, readBalance),
     ...createCalls('bob', readBalance, withdrawal),
   ],
 });
-export const anyReplicaReads = busy('leader', { followerReads: true });
-export const keepsBoth = busy('available', { merge: 'siblings' });
+export const anyReplicaReads = withMixedWorkload('leader', { followerReads: true });
+export const keepsSiblings = withMixedWorkload('available', { merge: 'siblings' });

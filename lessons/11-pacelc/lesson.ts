@@ -2,19 +2,19 @@ import {
   ask,
   claim,
   compare,
-  decoy,
   defineStory,
+  nearMiss,
   numbers,
   option,
   row,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
 /** Both writes and reads wait for two replicas. */
-export const story = defineStory(variants.two, [
+export const story = defineStory(variants.writeTwoReadTwo, [
   step('Singapore has the new price', { type: 'persisted', node: 'singapore' }).caption(
     'Two copies must have it before Leo hears “saved”. So Singapore sends it on, and waits.',
   ),
@@ -30,28 +30,28 @@ export const story = defineStory(variants.two, [
 ]);
 
 export const comparisons = {
-  wait: compare('One copy', variants.fast, 'Two copies', variants.two).difference(
+  wait: compare('One copy', variants.writeOneReadOne, 'Two copies', variants.writeTwoReadTwo).difference(
     'in the second run, saving and reading each wait for two copies',
   ),
 };
 
 export const claims = [
-  claim.run('old-without-a-fault', variants.fast, {
+  claim.run('old-without-a-fault', variants.writeOneReadOne, {
     text: 'No message is lost and no server fails, and two of two customers see an old price.',
-    checks: [run.counts('old', 2), run.has({ type: 'dropped' }, 0), run.violates('linearizable')],
+    checks: [run.counts('stale', 2), run.has({ type: 'dropped' }, 0), run.violates('linearizable')],
   }),
-  claim.threshold('overlap', 'look', {
+  claim.threshold('overlap', 'read-quorum', {
     text: 'If messages to New York are slow, saving to 2 copies and reading 2 shows everybody the new price. Reading only 1 doesn’t.',
     over: { from: 1, to: 3, step: 1 },
-    check: run.counts('old', 0),
+    check: run.counts('stale', 0),
     rows: [
-      row('Saved to 1 copy', variants.slowly(1, 1)).holdsFrom(3),
-      row('Saved to 2 copies', variants.slowly(2, 1)).holdsFrom(2),
+      row('Saved to 1 copy', variants.withQuorumsAndSlowLink(1, 1)).holdsFrom(3),
+      row('Saved to 2 copies', variants.withQuorumsAndSlowLink(2, 1)).holdsFrom(2),
     ],
   }),
-  claim.run('both-two', variants.two, {
+  claim.run('both-two', variants.writeTwoReadTwo, {
     text: 'If saving and reading each wait for two copies, Leo waits for 200 ms, and Ann for 100 ms.',
-    checks: numbers({ saved: 200, looked: 100, old: 0 }),
+    checks: numbers({ writeMs: 200, readMs: 100, stale: 0 }),
   }),
 ];
 
@@ -65,20 +65,20 @@ export const prediction = ask.predict('bet', 'Write one copy, read two', variant
   ],
   reason: 'A second copy helps only if it has the change.',
   options: [
-    option('fast', 'The new price, as fast as before', numbers({ old: 0, looked: { atMost: 20 } }))
+    option('fast', 'The new price, as fast as before', numbers({ stale: 0, readMs: { atMost: 20 } }))
       .because('The second copy is in another city, so asking it takes time.', 'M20')
-      .rightIf('Leo’s change waits for all copies, and customers read one', variants.saveAll),
-    option('slower', 'The new price, but slower', numbers({ old: 0, looked: { atLeast: 50 } }))
+      .rightIf('Leo’s change waits for all copies, and customers read one', variants.writeAll),
+    option('slower', 'The new price, but slower', numbers({ stale: 0, readMs: { atLeast: 50 } }))
       .because('Dublin and New York ask each other, and neither has the new price yet.', 'M38')
-      .rightIf('Leo’s change waits for two copies as well', variants.two),
-    option('old', 'The old price, and slower', numbers({ old: 2, looked: { atLeast: 50 } })).because(
+      .rightIf('Leo’s change waits for two copies as well', variants.writeTwoReadTwo),
+    option('old', 'The old price, and slower', numbers({ stale: 2, readMs: { atLeast: 50 } })).because(
       'They wait for a second copy, and that copy has the old price too.',
     ),
   ],
 });
 
 export const quiz = [
-  ask.tune('fast-reads', 'Fast reads of a fresh price', variants.slowly(1, 1), {
+  ask.tune('fast-reads', 'Fast reads of a fresh price', variants.withQuorumsAndSlowLink(1, 1), {
     question:
       'Thousands of customers look at the price, and it changes once a month. Choose settings so that everybody sees the new price, even if messages to New York take 400 ms. Nobody may wait longer than 20 ms to see the price.',
     hints: [
@@ -86,19 +86,23 @@ export const quiz = [
       'If only one copy is asked, every copy must have the new price.',
       'Save to three copies, and read one.',
     ],
-    knobs: ['save', 'look'],
+    knobs: ['write-quorum', 'read-quorum'],
     must: {
-      'everybody sees the new price': run.counts('old', 0),
-      'a customer waits for at most 20 ms': run.counts('looked', { atMost: 20 }),
+      'everybody sees the new price': run.counts('stale', 0),
+      'a customer waits for at most 20 ms': run.counts('readMs', { atMost: 20 }),
     },
-    solution: { save: 3, look: 1 },
-    decoys: [
-      tuneDecoy({ save: 2, look: 1 }).because('New York doesn’t have the new price yet.'),
-      tuneDecoy({ save: 2, look: 2 }).because('Everybody sees the new price, but the customers wait.'),
+    solution: { 'write-quorum': 3, 'read-quorum': 1 },
+    nearMisses: [
+      tuneNearMiss({ 'write-quorum': 2, 'read-quorum': 1 }).because(
+        'New York doesn’t have the new price yet.',
+      ),
+      tuneNearMiss({ 'write-quorum': 2, 'read-quorum': 2 }).because(
+        'Everybody sees the new price, but the customers wait.',
+      ),
     ],
     reason: 'You can choose who waits. If there are many reads and few changes, let the changes wait.',
   }),
-  ask.predict('slow-copy', 'A write and a slow copy', variants.slowly(3, 1), {
+  ask.predict('slow-copy', 'A write and a slow copy', variants.withQuorumsAndSlowLink(3, 1), {
     question:
       'Leo’s change waits for all three copies. Then messages between Singapore and New York get slow: they take 400 ms. What happens?',
     hints: [
@@ -108,19 +112,19 @@ export const quiz = [
     ],
     reason: 'If you wait for all copies, the slowest one decides how long it takes.',
     options: [
-      option('old', 'Ann sees the old price.', numbers({ old: { atLeast: 1 } }))
+      option('old', 'Ann sees the old price.', numbers({ stale: { atLeast: 1 } }))
         .because('Leo hears “saved” only when New York has the new price, too.')
-        .rightIf('Leo’s change waits for only two copies', variants.slowly(2, 1)),
-      option('leo', 'Leo waits for more than 800 ms.', numbers({ saved: { atLeast: 800 } })).because(
+        .rightIf('Leo’s change waits for only two copies', variants.withQuorumsAndSlowLink(2, 1)),
+      option('leo', 'Leo waits for more than 800 ms.', numbers({ writeMs: { atLeast: 800 } })).because(
         'His change waits for the slowest copy, there and back.',
       ),
       option(
         'nothing',
         'Leo hears “saved” after 200 ms. Two copies are enough.',
-        numbers({ saved: { atMost: 200 } }),
+        numbers({ writeMs: { atMost: 200 } }),
       )
         .because('He asked for three copies, and the third one is slow.')
-        .rightIf('his change waits for two copies', variants.slowly(2, 2)),
+        .rightIf('his change waits for two copies', variants.withQuorumsAndSlowLink(2, 2)),
     ],
   }),
   ask.predict('ask-all', 'A read that asks every copy', variants.readAll, {
@@ -133,13 +137,13 @@ export const quiz = [
     ],
     reason: 'The farthest copy that must answer decides how long it takes.',
     options: [
-      option('one', '20 ms. New York has a copy of its own.', numbers({ looked: { atMost: 20 } }))
+      option('one', '20 ms. New York has a copy of its own.', numbers({ readMs: { atMost: 20 } }))
         .because('Its own copy isn’t enough. New York also waits for Dublin and Singapore.', 'M26')
-        .rightIf('only one copy is asked', variants.fast),
-      option('near', '100 ms. Dublin is near.', numbers({ looked: 100 }))
+        .rightIf('only one copy is asked', variants.writeOneReadOne),
+      option('near', '100 ms. Dublin is near.', numbers({ readMs: 100 }))
         .because('Dublin answers first, but New York must also wait for Singapore.')
         .rightIf('only two copies are asked', variants.readTwo),
-      option('far', '240 ms. Singapore is far away.', numbers({ looked: 240 })).because(
+      option('far', '240 ms. Singapore is far away.', numbers({ readMs: 240 })).because(
         'The question travels to Singapore and back, which takes 220 ms. Ann’s own way takes 20 ms.',
       ),
     ],
@@ -154,15 +158,17 @@ export const challenge = ask.challenge('luck', 'Show an old price after “saved
     'Leo waits for Singapore and Dublin. What if the update needs longer to New York?',
     'Set “Copies to save” to 2, “Copies to read” to 1 and “Singapore–NY” to 400 ms.',
   ],
-  start: variants.saveTwo,
+  start: variants.writeTwo,
   must: {
-    'Leo waits for a second copy': run.counts('saved', { atLeast: 200 }),
-    'somebody sees the old price': run.counts('old', { atLeast: 1 }),
+    'Leo waits for a second copy': run.counts('writeMs', { atLeast: 200 }),
+    'somebody sees the old price': run.counts('stale', { atLeast: 1 }),
   },
-  solution: [variants.slowly(2, 1)],
-  decoys: [
-    decoy(variants.fast).because('Leo doesn’t wait for a second copy.'),
-    decoy(variants.slowly(2, 2)).because('New York asks Dublin, which has the new price.'),
-    decoy(variants.slowly(3, 1)).because('Leo waits until New York has the new price, too.'),
+  solution: [variants.withQuorumsAndSlowLink(2, 1)],
+  nearMisses: [
+    nearMiss(variants.writeOneReadOne).because('Leo doesn’t wait for a second copy.'),
+    nearMiss(variants.withQuorumsAndSlowLink(2, 2)).because('New York asks Dublin, which has the new price.'),
+    nearMiss(variants.withQuorumsAndSlowLink(3, 1)).because(
+      'Leo waits until New York has the new price, too.',
+    ),
   ],
 });

@@ -6,24 +6,24 @@ export default adapt(geoReplicas, {
   title: 'One price in three cities',
   summary:
     'A pizza chain keeps a copy of its price in Dublin, New York and Singapore. Leo, in Singapore, changes it from $10 to $12. 20 ms after it is saved, Bob looks at the price in Dublin, and Ann in New York.',
-  primaryKnobs: ['save', 'look', 'link'],
+  primaryKnobs: ['write-quorum', 'read-quorum', 'link'],
   opening: { atUs: 5 * ms },
 });
 
 /** Sets how many replicas a write waits for, and how many a read queries. */
-export const copies = (writeQuorum: number, readQuorum: number): Variant => ({
-  knobs: { save: writeQuorum, look: readQuorum },
+export const withQuorums = (writeQuorum: number, readQuorum: number): Variant => ({
+  knobs: { 'write-quorum': writeQuorum, 'read-quorum': readQuorum },
 });
 
 const SLOW_LATENCY_MS = 400;
-/** Like `copies`, with a slow link between Singapore and New York. */
-export const slowly = (writeQuorum: number, readQuorum: number): Variant => ({
-  knobs: { save: writeQuorum, look: readQuorum, link: SLOW_LATENCY_MS },
+/** Like `withQuorums`, with a slow link between Singapore and New York. */
+export const withQuorumsAndSlowLink = (writeQuorum: number, readQuorum: number): Variant => ({
+  knobs: { 'write-quorum': writeQuorum, 'read-quorum': readQuorum, link: SLOW_LATENCY_MS },
 });
 
-export const fast = copies(1, 1);
-export const readTwo = copies(1, 2);
-export const readAll = copies(1, 3);
-export const saveTwo = copies(2, 1);
-export const saveAll = copies(3, 1);
-export const two = copies(2, 2);
+export const writeOneReadOne = withQuorums(1, 1);
+export const readTwo = withQuorums(1, 2);
+export const readAll = withQuorums(1, 3);
+export const writeTwo = withQuorums(2, 1);
+export const writeAll = withQuorums(3, 1);
+export const writeTwoReadTwo = withQuorums(2, 2);

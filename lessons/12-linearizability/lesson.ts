@@ -1,8 +1,8 @@
-import { ask, claim, compare, decoy, defineStory, option, run, step } from '#/course/author';
+import { ask, claim, compare, defineStory, nearMiss, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** A write has completed, but a later read doesn't see it. */
-export const story = defineStory(variants.ownCopy, [
+export const story = defineStory(variants.localReads, [
   step('Alice starts to write 1', { type: 'invoked', op: 'alice-writes' }).caption(
     'Her bar starts here. The write can take effect from now on.',
   ),
@@ -18,13 +18,13 @@ export const story = defineStory(variants.ownCopy, [
 ]);
 
 export const comparisons = {
-  leader: compare('B answers itself', variants.ownCopy, 'B asks A', variants.throughA).difference(
+  leader: compare('B answers itself', variants.localReads, 'B asks A', variants.leaderReads).difference(
     'in the second run, B asks A before it answers Bob',
   ),
 };
 
 export const claims = [
-  claim.run('stale', variants.ownCopy, {
+  claim.run('stale', variants.localReads, {
     text: 'Bob starts after Alice’s write of 1 has ended, and he reads 0. The run is not linearizable.',
     checks: [
       run.inOrder({ type: 'completed', op: 'alice-writes' }, { type: 'invoked', op: 'bob-reads' }),
@@ -34,7 +34,7 @@ export const claims = [
       run.violates('linearizable'),
     ],
   }),
-  claim.consistency('beside', variants.besideAWrite, {
+  claim.consistency('beside', variants.concurrentReads, {
     text: 'While a write is running, one read may return the old value and another the new one.',
     verdicts: { linearizable: 'ok' },
   }),
@@ -42,7 +42,7 @@ export const claims = [
     text: 'After one read has returned the new value, no later read may return the old one.',
     verdicts: { linearizable: 'violated' },
   }),
-  claim.consistency('unanswered', variants.unanswered, {
+  claim.consistency('unanswered', variants.pendingWrite, {
     text: 'A write that never got an answer may take effect at any later time.',
     verdicts: { linearizable: 'ok' },
   }),
@@ -56,7 +56,7 @@ export const claims = [
   }),
 ];
 
-export const prediction = ask.predict('bet', 'A read from B’s own copy', variants.ownCopy, {
+export const prediction = ask.predict('bet', 'A read from B’s own copy', variants.localReads, {
   question:
     'At 30 ms, Alice hears that 1 is written. At 40 ms, Bob asks B, which answers from its own copy. What does Bob read?',
   hints: [
@@ -68,13 +68,13 @@ export const prediction = ask.predict('bet', 'A read from B’s own copy', varia
   options: [
     option('new', 'He reads 1. The write is done.', run.returns('bob-reads', 1))
       .because('The write is done at A. The update hasn’t reached B yet.', 'M24')
-      .rightIf('B asks A before it answers', variants.throughA),
+      .rightIf('B asks A before it answers', variants.leaderReads),
     option('old', 'He reads 0. B doesn’t have the update yet.', run.returns('bob-reads', 0)).because(
       'B answers from its own copy, and the update is still on its way.',
     ),
     option('refused', 'An error. B knows that its copy is old.', run.endsWith('bob-reads', 'failed'))
       .because('B can’t know that. It has never heard of the write.', 'M24')
-      .rightIf('B must ask A, and the link between them is cut', variants.cutOff),
+      .rightIf('B must ask A, and the link between them is cut', variants.partitioned),
   ],
 });
 
@@ -87,11 +87,11 @@ export const quiz = [
       'A read comes after the write whose value it returns, and before the next write.',
       'Put Carol’s read before the second write, and Bob’s read after it.',
     ],
-    subject: variants.pointsFit,
+    subject: variants.linearizableHistory,
     expects: 'points',
     reason:
       'A bar shows when an operation can take effect. An operation that starts first can still come last.',
-    decoys: [
+    nearMisses: [
       { order: [1, 3, 4, 2], because: 'In this order, Bob reads 2 before anybody has written it.' },
       { order: [1, 2, 3, 4], because: 'In this order, Carol reads 1 although the value is already 2.' },
     ],
@@ -104,10 +104,10 @@ export const quiz = [
       'Bob’s read must come after the second write. Carol’s must come before it.',
       'Bob’s bar ends at 46, and Carol’s starts at 54. The second write would have to be before 46 and after 54.',
     ],
-    subject: variants.noPoints,
+    subject: variants.nonLinearizableHistory,
     expects: 'none',
     reason: 'After one read has returned the new value, no later read may return the old one.',
-    decoys: [
+    nearMisses: [
       { order: [1, 3, 4, 2], because: 'In this order, Bob reads 2 before anybody has written it.' },
       { order: [1, 2, 3, 4], because: 'In this order, Carol reads 1 after 2 was written.' },
     ],
@@ -120,7 +120,7 @@ export const quiz = [
       'A newer write counts only if it ended before the read started.',
       'The write of 2 ends at 40, and the write of 3 ends at 64. Which reads start later and return something older?',
     ],
-    subject: variants.whoIsBehind,
+    subject: variants.oneStaleRead,
     expects: [6],
     reason: 'A read that overlaps a write may miss it. A read that starts after the write has ended may not.',
     notes: [
@@ -140,10 +140,10 @@ export const quiz = [
       'It can take effect at any time after it started, or never. But here somebody has read the 1.',
       'The reads of 0 end by 34, and the read of 1 starts at 40. Put the write in between.',
     ],
-    subject: variants.unanswered,
+    subject: variants.pendingWrite,
     expects: 'points',
     reason: 'A write without an answer may take effect much later, or never.',
-    decoys: [
+    nearMisses: [
       { order: [1, 2, 3, 4], because: 'If the write takes effect first, both reads of 0 are wrong.' },
       {
         order: [2, 3, 4],
@@ -170,10 +170,10 @@ export const challenge = ask.challenge('old-but-allowed', 'An old value that is 
     'Bob reads 0': run.returns('bob-reads', 0),
     'the run is linearizable': run.satisfies('linearizable'),
   },
-  solution: [variants.besideTheWrite],
-  decoys: [
-    decoy(variants.ownCopy).because('Bob starts after the write has ended, so he may not read 0.'),
-    decoy(variants.beforeTheWrite).because('Bob starts before Alice does.'),
-    decoy(variants.afterTheUpdate).because('B already has the update, so Bob reads 1.'),
+  solution: [variants.duringTheWrite],
+  nearMisses: [
+    nearMiss(variants.localReads).because('Bob starts after the write has ended, so he may not read 0.'),
+    nearMiss(variants.beforeTheWrite).because('Bob starts before Alice does.'),
+    nearMiss(variants.afterTheUpdate).because('B already has the update, so Bob reads 1.'),
   ],
 });

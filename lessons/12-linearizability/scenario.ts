@@ -10,24 +10,24 @@ export default adapt(twoReplicas, {
   until: { type: 'completed', nth: 2 },
   opening: { atUs: 5 * ms },
   verdicts: [{ model: 'linearizable', yes: 'Linearizable', no: 'Not linearizable' }],
-  explore: { depth: 60, states: 200_000, params: { timeoutUs: 0, giveUpUs: 0, resendUs: 0 } },
+  explore: { depth: 60, states: 200_000, params: { timeoutUs: 0, peerTimeoutUs: 0, resendUs: 0 } },
 });
 
 const replicaLinks = bothWays('A', 'B');
 
-export const ownCopy: Variant = {};
-export const throughA: Variant = { knobs: { reads: 'leader' } };
-export const cutOff: Variant = {
+export const localReads: Variant = {};
+export const leaderReads: Variant = { knobs: { reads: 'leader' } };
+export const partitioned: Variant = {
   knobs: { reads: 'leader' },
   script: [{ at: 5 * ms, command: cut(replicaLinks) }],
 };
 /** Bob's read starts while Alice's write is in progress. */
-export const besideTheWrite: Variant = { knobs: { 'bob-start': 20 } };
+export const duringTheWrite: Variant = { knobs: { 'bob-start': 20 } };
 export const beforeTheWrite: Variant = { knobs: { 'bob-start': 0 } };
 export const afterTheUpdate: Variant = { knobs: { 'bob-start': 120 } };
 
 /** A read that is concurrent with a write may return either value. */
-export const besideAWrite = registerHistory(0, [
+export const concurrentReads = registerHistory(0, [
   ['Alice', 'write', 1, 0, 40],
   ['Bob', 'read', 0, 6, 16],
   ['Carol', 'read', 1, 12, 26],
@@ -39,28 +39,28 @@ export const newThenOld = registerHistory(0, [
   ['Bob', 'read', 0, 20, 32],
 ]);
 /** The write never returns. The reads show that it took effect, and the earliest time at which it could have. */
-export const unanswered = registerHistory(0, [
+export const pendingWrite = registerHistory(0, [
   ['Alice', 'write', 1, 0, null],
   ['Bob', 'read', 0, 8, 20],
   ['Carol', 'read', 0, 16, 34],
   ['Bob', 'read', 1, 40, 52],
 ]);
 /** Two writes and two long reads that have a valid linearization. */
-export const pointsFit = registerHistory(0, [
+export const linearizableHistory = registerHistory(0, [
   ['Alice', 'write', 1, 0, 24],
   ['Alice', 'write', 2, 34, 70],
   ['Bob', 'read', 2, 16, 62],
   ['Carol', 'read', 1, 28, 50],
 ]);
-/** Like `pointsFit`, but Bob's read returns before Carol's starts. */
-export const noPoints = registerHistory(0, [
+/** Like `linearizableHistory`, but Bob's read returns before Carol's starts. */
+export const nonLinearizableHistory = registerHistory(0, [
   ['Alice', 'write', 1, 0, 20],
   ['Alice', 'write', 2, 26, 80],
   ['Bob', 'read', 2, 32, 46],
   ['Carol', 'read', 1, 54, 70],
 ]);
 /** One read is stale, one is fresh, and one only looks stale. */
-export const whoIsBehind = registerHistory(0, [
+export const oneStaleRead = registerHistory(0, [
   ['Alice', 'write', 1, 0, 12],
   ['Bob', 'read', 1, 16, 26],
   ['Alice', 'write', 2, 20, 40],

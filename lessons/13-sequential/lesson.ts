@@ -1,18 +1,18 @@
-import { ask, claim, compare, decoy, defineStory, event, option, row, run, step } from '#/course/author';
+import { ask, claim, compare, defineStory, event, nearMiss, option, row, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** A server in Lisbon orders all buzzes, so Ann comes second although she pressed first. */
-export const story = defineStory(variants.lisbon, [
+export const story = defineStory(variants.lisbonSequencer, [
   step('Ann presses first', { type: 'invoked', op: 'ann-buzzes' }).caption(
     'Oslo doesn’t show her name yet. It asks Lisbon for a number, and that takes 30 ms.',
   ),
   step('Ben gets number 1', { type: 'completed', op: 'ben-buzzes' }).caption(
     'Ben presses 10 ms after Ann. Lisbon hasn’t heard of Ann yet, so it gives him number 1.',
   ),
-  step('Ann gets number 2', { type: 'persisted', node: 'Lisbon', holding: 'Ann' }).caption(
+  step('Ann gets number 2', { type: 'persisted', node: 'Lisbon', contains: 'Ann' }).caption(
     'Now her buzz is in Lisbon. Oslo’s screen is still empty: it is late.',
   ),
-  step('Oslo shows Ben first', { type: 'persisted', node: 'Oslo', holding: 'Ben' }).caption(
+  step('Oslo shows Ben first', { type: 'persisted', node: 'Oslo', contains: 'Ben' }).caption(
     'Oslo shows number 1, although Ann stands right there. Both screens agree.',
   ),
   step('Ann sees her own name', { type: 'completed', op: 'ann-buzzes' }).caption(
@@ -23,20 +23,20 @@ export const story = defineStory(variants.lisbon, [
 export const comparisons = {
   order: compare(
     'Nobody sets the order',
-    variants.nobody,
+    variants.noSequencer,
     'Lisbon sets the order',
-    variants.lisbon,
+    variants.lisbonSequencer,
   ).difference('in the second run, Lisbon gives every buzz its number'),
 };
 
 const SAME_ORDER = 'all screens show one order';
 
 export const claims = [
-  claim.run('two-winners', variants.nobody, {
+  claim.run('two-winners', variants.noSequencer, {
     text: 'Ben presses 10 ms after Ann, and each screen shows its own player first.',
     checks: [
-      variants.first('Oslo', 'Ann'),
-      variants.first('Lisbon', 'Ben'),
+      variants.expectShownFirst('Oslo', 'Ann'),
+      variants.expectShownFirst('Lisbon', 'Ben'),
       run.counts('winners', 2),
       run.violates(SAME_ORDER),
     ],
@@ -53,23 +53,27 @@ export const claims = [
   }),
   claim.always('one-order', SAME_ORDER, {
     text: 'If Lisbon sets the order, both screens show the same order in every possible run of this small world.',
-    params: { order: 'by the last' },
+    params: { order: 'last is sequencer' },
   }),
   claim.notAlways('no-order', SAME_ORDER, {
     text: 'If nobody sets the order, the screens differ in some runs.',
-    params: { order: 'as it arrives' },
+    params: { order: 'arrival' },
   }),
-  claim.consistency('late', variants.late, {
+  claim.consistency('late', variants.laggingScreen, {
     text: 'A late screen is allowed by sequential consistency, but not by linearizability.',
     verdicts: { sequential: 'ok', linearizable: 'violated' },
   }),
-  claim.run('waits', variants.lisbon, {
+  claim.run('waits', variants.lisbonSequencer, {
     text: 'Ann waits 60 ms until she sees her own name.',
-    checks: [run.counts('waited', 60), variants.first('Oslo', 'Ben'), variants.first('Lisbon', 'Ben')],
+    checks: [
+      run.counts('waited', 60),
+      variants.expectShownFirst('Oslo', 'Ben'),
+      variants.expectShownFirst('Lisbon', 'Ben'),
+    ],
   }),
 ];
 
-export const prediction = ask.predict('bet', 'One server sets the order', variants.lisbon, {
+export const prediction = ask.predict('bet', 'One server sets the order', variants.lisbonSequencer, {
   question:
     'Now a server in Lisbon gives every buzz its number, and both screens follow the numbers. Ann presses first, and Ben 10 ms later. Who is first on the screens?',
   hints: [
@@ -81,23 +85,23 @@ export const prediction = ask.predict('bet', 'One server sets the order', varian
     'The numbers follow the order in which the buzzes reach Lisbon, not the order in which people press.',
   options: [
     option('ann', 'Ann, on both screens. She pressed first.', [
-      variants.first('Oslo', 'Ann'),
-      variants.first('Lisbon', 'Ann'),
+      variants.expectShownFirst('Oslo', 'Ann'),
+      variants.expectShownFirst('Lisbon', 'Ann'),
     ])
       .because('Lisbon can’t know that. When Ben presses, Ann’s buzz is still on its way.', 'M24')
-      .rightIf('the server that gives the numbers is in Oslo', variants.oslo),
+      .rightIf('the server that gives the numbers is in Oslo', variants.osloSequencer),
     option('own', 'On each screen, the player who is there', [
-      variants.first('Oslo', 'Ann'),
-      variants.first('Lisbon', 'Ben'),
+      variants.expectShownFirst('Oslo', 'Ann'),
+      variants.expectShownFirst('Lisbon', 'Ben'),
     ])
       .because(
         'Oslo doesn’t show Ann’s name until it has her number. By then it knows that Ben is number 1.',
         'M39',
       )
-      .rightIf('nobody sets the order', variants.nobody),
+      .rightIf('nobody sets the order', variants.noSequencer),
     option('ben', 'Ben, on both screens', [
-      variants.first('Oslo', 'Ben'),
-      variants.first('Lisbon', 'Ben'),
+      variants.expectShownFirst('Oslo', 'Ben'),
+      variants.expectShownFirst('Lisbon', 'Ben'),
     ]).because('His buzz is in Lisbon first, so he gets number 1. Ann’s buzz needs 30 ms to get there.'),
   ],
 });
@@ -111,7 +115,7 @@ export const quiz = [
       'Linearizability: after a write has ended, every new read must see it.',
       'Oslo reads “nobody” after Ben’s buzz has ended. Can you still find one order for all steps?',
     ],
-    subject: variants.late,
+    subject: variants.laggingScreen,
     expects: 'sequential',
     reason: 'A screen may be late. It only has to show the same order as the others.',
     options: [
@@ -146,7 +150,7 @@ export const quiz = [
       },
     ],
   }),
-  ask.predict('near', 'Two buzzes on a fast network', variants.nobodyNear, {
+  ask.predict('near', 'Two buzzes on a fast network', variants.noSequencerLowLatency, {
     question:
       'Nobody sets the order, and a message takes only 5 ms. Ben presses 10 ms after Ann. Who is first on the screens?',
     hints: [
@@ -158,18 +162,18 @@ export const quiz = [
       'Two changes can only be seen in different orders if both are made before either has reached the other side.',
     options: [
       option('ann', 'Ann, on both screens', [
-        variants.first('Oslo', 'Ann'),
-        variants.first('Lisbon', 'Ann'),
+        variants.expectShownFirst('Oslo', 'Ann'),
+        variants.expectShownFirst('Lisbon', 'Ann'),
       ]).because('Her name is on Lisbon’s screen before Ben presses.'),
       option('own', 'On each screen, the player who is there', [
-        variants.first('Oslo', 'Ann'),
-        variants.first('Lisbon', 'Ben'),
+        variants.expectShownFirst('Oslo', 'Ann'),
+        variants.expectShownFirst('Lisbon', 'Ben'),
       ])
         .because('Ann’s buzz is in Lisbon after 5 ms, before Ben presses.', 'M39')
-        .rightIf('a message takes 30 ms', variants.nobody),
+        .rightIf('a message takes 30 ms', variants.noSequencer),
     ],
   }),
-  ask.order('order', 'How a buzz gets its number', variants.lisbon, {
+  ask.order('order', 'How a buzz gets its number', variants.lisbonSequencer, {
     question: 'Lisbon sets the order. Ann presses first, and Ben 10 ms later. Put the events in order.',
     hints: [
       'Nobody sees a name before it has a number.',
@@ -193,16 +197,16 @@ export const challenge = ask.challenge('ann-wins', 'Let Ann win in Lisbon', {
     'Ann’s buzz must be in Lisbon before Ben presses. It needs 30 ms.',
     'Drag Ben buzzes after to 40 ms.',
   ],
-  start: variants.lisbon,
+  start: variants.lisbonSequencer,
   must: {
     'Lisbon sets the order': run.has({ type: 'sent', kind: 'request', from: 'Oslo' }),
-    'Oslo shows Ann first': variants.first('Oslo', 'Ann'),
-    'Lisbon shows Ann first': variants.first('Lisbon', 'Ann'),
+    'Oslo shows Ann first': variants.expectShownFirst('Oslo', 'Ann'),
+    'Lisbon shows Ann first': variants.expectShownFirst('Lisbon', 'Ann'),
   },
-  solution: [variants.lisbonLater, variants.lisbonNear],
-  decoys: [
-    decoy(variants.lisbon).because('Ben gets number 1 while Ann’s buzz is still on its way.'),
-    decoy(variants.oslo).because('Ann is first, but now Oslo sets the order.'),
-    decoy(variants.nobodyLater).because('Ann is first, but nobody sets the order.'),
+  solution: [variants.lisbonLongGap, variants.lisbonLowLatency],
+  nearMisses: [
+    nearMiss(variants.lisbonSequencer).because('Ben gets number 1 while Ann’s buzz is still on its way.'),
+    nearMiss(variants.osloSequencer).because('Ann is first, but now Oslo sets the order.'),
+    nearMiss(variants.noSequencerLongGap).because('Ann is first, but nobody sets the order.'),
   ],
 });

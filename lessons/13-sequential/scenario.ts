@@ -12,23 +12,23 @@ export default adapt(quizShow, {
   },
 });
 
-export const nobody: Variant = {};
-export const lisbon: Variant = { knobs: { order: 'by the last' } };
-export const oslo: Variant = { knobs: { order: 'by the first' } };
-export const nobodyNear: Variant = { knobs: { latency: 5 } };
-export const nobodyLater: Variant = { knobs: { gap: 40 } };
-export const lisbonLater: Variant = { knobs: { order: 'by the last', gap: 40 } };
-export const lisbonNear: Variant = { knobs: { order: 'by the last', latency: 5 } };
+export const noSequencer: Variant = {};
+export const lisbonSequencer: Variant = { knobs: { order: 'last is sequencer' } };
+export const osloSequencer: Variant = { knobs: { order: 'first is sequencer' } };
+export const noSequencerLowLatency: Variant = { knobs: { latency: 5 } };
+export const noSequencerLongGap: Variant = { knobs: { gap: 40 } };
+export const lisbonLongGap: Variant = { knobs: { order: 'last is sequencer', gap: 40 } };
+export const lisbonLowLatency: Variant = { knobs: { order: 'last is sequencer', latency: 5 } };
 
 const screenUpdate = (node: string, name: string) =>
-  ({ type: 'persisted', node, key: 'screen', holding: name }) as const;
+  ({ type: 'persisted', node, key: 'screen', contains: name }) as const;
 
 /** Asserts that the screen at `node` shows `name` first. */
-export const first = (node: string, name: 'Ann' | 'Ben') =>
+export const expectShownFirst = (node: string, name: 'Ann' | 'Ben') =>
   run.inOrder(screenUpdate(node, name), screenUpdate(node, name === 'Ann' ? 'Ben' : 'Ann'));
 
 /** Oslo's screen lags, then catches up. */
-export const late = registerHistory('nobody', [
+export const laggingScreen = registerHistory('nobody', [
   ['Ben', 'write', 'Ben', 0, 10],
   ['Lisbon', 'read', 'Ben', 14, 22],
   ['Oslo', 'read', 'nobody', 28, 36],

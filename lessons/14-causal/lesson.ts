@@ -1,35 +1,49 @@
-import { ask, claim, compare, decoy, defineStory, event, numbers, option, run, step } from '#/course/author';
+import {
+  ask,
+  claim,
+  compare,
+  defineStory,
+  event,
+  nearMiss,
+  numbers,
+  option,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** A "yes" arrives before its question, and a table is deleted. */
-export const story = defineStory(variants.atOnce, [
+export const story = defineStory(variants.immediateDelivery, [
   step('Ann asks back', { type: 'invoked', op: 'ann-asks' }).caption(
     'Do customers still use the table? Bob gets her question after 0.1 s. Cem will get it after 5 s.',
   ),
-  step('Bob answers', { type: 'sent', from: 'Bob', kind: 'post', holding: variants.ANSWER }).caption(
+  step('Bob answers', { type: 'sent', from: 'Bob', kind: 'post', contains: variants.ANSWER }).caption(
     'He has read Ann’s question, and writes “Yes.” to both of them.',
   ),
-  step('Cem sees a “Yes.”', variants.shown(variants.ANSWER)).caption(
+  step('Cem sees a “Yes.”', variants.screenUpdate(variants.ANSWER)).caption(
     'His screen says: “Delete it? Yes.” Nothing tells him that a message is missing.',
   ),
-  step('Cem deletes the table', variants.shown('Deleted.')).caption(
+  step('Cem deletes the table', variants.screenUpdate('Deleted.')).caption(
     'He has waited 1 s. Customers were still using it.',
   ),
-  step('The question arrives', variants.shown(variants.QUESTION)).caption(
+  step('The question arrives', variants.screenUpdate(variants.QUESTION)).caption(
     'It is 1.8 s too late. No message was lost, and no link changed the order of its messages.',
   ),
 ]);
 
 export const comparisons = {
-  held: compare('Shown at once', variants.atOnce, 'Shown after the question', variants.held).difference(
-    'in the second run, a reply waits for its question',
-  ),
+  held: compare(
+    'Shown at once',
+    variants.immediateDelivery,
+    'Shown after the question',
+    variants.causalOrder,
+  ).difference('in the second run, a reply waits for its question'),
 };
 
 const NO_REPLY_FIRST = 'no reply comes first';
 
 export const claims = [
-  claim.run('deleted', variants.atOnce, {
+  claim.run('deleted', variants.immediateDelivery, {
     text: 'Every message arrives and every link keeps its order, and still Cem sees the answer before the question.',
     checks: [
       variants.answerFirst,
@@ -38,25 +52,25 @@ export const claims = [
       run.has({ type: 'dropped' }, 0),
     ],
   }),
-  claim.run('held', variants.held, {
+  claim.run('held', variants.causalOrder, {
     text: 'If replies wait, Bob’s “Yes.” comes up on Cem’s screen right after Ann’s question.',
     checks: [
-      run.inOrder(variants.arrived(variants.ANSWER), variants.arrived(variants.QUESTION)),
+      run.inOrder(variants.postDelivery(variants.ANSWER), variants.postDelivery(variants.QUESTION)),
       variants.questionFirst,
       run.counts('acted', 0),
     ],
   }),
   claim.always('never-alone', NO_REPLY_FIRST, {
     text: 'If replies wait, no possible order of events shows a reply before its question.',
-    params: { order: 'causes first' },
+    params: { order: 'causal' },
   }),
   claim.notAlways('alone', NO_REPLY_FIRST, {
     text: 'If everything is shown at once, some orders of events show a reply before its question.',
-    params: { order: 'as it arrives' },
+    params: { order: 'arrival' },
   }),
   claim.notAlways('unrelated', 'all screens show one order', {
     text: 'Even if replies wait, two screens can show unrelated messages in different orders.',
-    params: { order: 'causes first' },
+    params: { order: 'causal' },
     bounds: {
       workload: [
         { at: 0, node: 'Ann', op: { f: 'post', value: 'Pizza today?' } },
@@ -66,7 +80,7 @@ export const claims = [
   }),
 ];
 
-export const prediction = ask.predict('bet', 'A question on a slow link', variants.atOnce, {
+export const prediction = ask.predict('bet', 'A question on a slow link', variants.immediateDelivery, {
   question:
     'Ann asks: “Still used?” Bob reads it and answers: “Yes.” Both write to everybody. Every link delivers its messages in the order in which they were sent, but Ann’s link to Cem takes 5 s. What does Cem see?',
   hints: [
@@ -78,16 +92,16 @@ export const prediction = ask.predict('bet', 'A question on a slow link', varian
   options: [
     option('in-order', 'The question, then “Yes.”', [
       variants.questionFirst,
-      run.inOrder(variants.arrived(variants.QUESTION), variants.arrived(variants.ANSWER)),
+      run.inOrder(variants.postDelivery(variants.QUESTION), variants.postDelivery(variants.ANSWER)),
     ])
       .because('The links keep their order, but these are two links. Bob’s is faster.', 'M40')
-      .rightIf('Ann writes both messages', variants.annSaysBoth),
+      .rightIf('Ann writes both messages', variants.annPostsBoth),
     option('together', 'Both at once, after 5 s. The “Yes.” waits for its question.', [
       variants.questionFirst,
-      run.inOrder(variants.arrived(variants.ANSWER), variants.arrived(variants.QUESTION)),
+      run.inOrder(variants.postDelivery(variants.ANSWER), variants.postDelivery(variants.QUESTION)),
     ])
       .because('Nobody has told Cem’s app to wait. It shows each message when it arrives.', 'M41')
-      .rightIf('replies are shown after their question', variants.held),
+      .rightIf('replies are shown after their question', variants.causalOrder),
     option('answer', '“Yes.”, then the question', variants.answerFirst).because(
       'Bob’s answer takes a fast link, and the question takes a slow one.',
     ),
@@ -105,9 +119,9 @@ export const quiz = [
     reason: 'Delaying a single message is enough. Nothing has to be lost or changed.',
     goal: numbers({ acted: 1 }),
     solution: variants.questionToCemDelayed,
-    decoys: [variants.questionToBobDelayed, variants.answerDelayed],
+    nearMisses: [variants.questionToBobDelayed, variants.answerDelayed],
   }),
-  ask.predict('lost', 'A reply to a lost question', variants.lostAndHeld, {
+  ask.predict('lost', 'A reply to a lost question', variants.lostCausal, {
     question:
       'Replies wait for their question. But Ann’s question to Cem gets lost, and nobody sends it again. What does Cem see of Bob’s “Yes.”?',
     hints: [
@@ -117,10 +131,10 @@ export const quiz = [
     ],
     reason: 'If replies wait, a lost message holds up everything that depends on it, until it is sent again.',
     options: [
-      option('later', 'He sees it, after a while.', run.has(variants.shown(variants.ANSWER)))
+      option('later', 'He sees it, after a while.', run.has(variants.screenUpdate(variants.ANSWER)))
         .because('The app has no time limit here. It waits for the question.')
-        .rightIf('replies are shown at once', variants.lostAndAtOnce),
-      option('never', 'Nothing', run.has(variants.shown(variants.ANSWER), 0)).because(
+        .rightIf('replies are shown at once', variants.lostImmediate),
+      option('never', 'Nothing', run.has(variants.screenUpdate(variants.ANSWER), 0)).because(
         'The answer is in Cem’s app, but the app doesn’t show it without its question.',
       ),
     ],
@@ -141,7 +155,7 @@ export const quiz = [
       { model: 'causal', because: 'Neither buzz is a reply to the other, so each screen may choose.' },
     ],
   }),
-  ask.order('order', 'How the messages reach Cem', variants.atOnce, {
+  ask.order('order', 'How the messages reach Cem', variants.immediateDelivery, {
     question: 'Replies are shown at once, and Ann’s question takes 5 s to Cem. Put the events in order.',
     hints: [
       'Bob can only answer what he has read.',
@@ -151,11 +165,11 @@ export const quiz = [
     reason: 'To Cem, the effect comes before its cause.',
     events: [
       event('ask', { type: 'invoked', op: 'ann-asks' }).label('Ann asks'),
-      event('read', { type: 'persisted', node: 'Bob', holding: variants.QUESTION }).label(
+      event('read', { type: 'persisted', node: 'Bob', contains: variants.QUESTION }).label(
         'Bob sees the question',
       ),
-      event('answer', variants.shown(variants.ANSWER)).label('Cem sees “Yes.”'),
-      event('question', variants.shown(variants.QUESTION)).label('Cem sees the question'),
+      event('answer', variants.screenUpdate(variants.ANSWER)).label('Cem sees “Yes.”'),
+      event('question', variants.screenUpdate(variants.QUESTION)).label('Cem sees the question'),
     ],
   }),
 ];
@@ -174,9 +188,9 @@ export const challenge = ask.challenge('quick-bob', 'A quick answer does harm', 
     'Cem deletes the table': run.counts('acted', 1),
   },
   solution: [variants.quickBob],
-  decoys: [
-    decoy(variants.lessQuickBob).because('The question comes 0.2 s before Cem would delete the table.'),
-    decoy(variants.quickBobHeld).because('Bob is quick, but his answer waits for the question.'),
-    decoy(variants.atOnce).because('The table is gone, but Ann’s messages take 5 s.'),
+  nearMisses: [
+    nearMiss(variants.lessQuickBob).because('The question comes 0.2 s before Cem would delete the table.'),
+    nearMiss(variants.quickBobCausal).because('Bob is quick, but his answer waits for the question.'),
+    nearMiss(variants.immediateDelivery).because('The table is gone, but Ann’s messages take 5 s.'),
   ],
 });

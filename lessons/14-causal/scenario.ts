@@ -28,15 +28,15 @@ export default adapt(oldTable, {
 export const QUESTION = 'Still used?';
 export const ANSWER = 'Yes.';
 
-const causalDelivery = { hold: 'causes first' };
+const causalDelivery = { hold: 'causal' };
 
 /** Ann's question takes 5 s to reach Cem, and Bob's answer takes 0.1 s. */
-export const atOnce: Variant = {};
-export const held: Variant = { knobs: causalDelivery };
+export const immediateDelivery: Variant = {};
+export const causalOrder: Variant = { knobs: causalDelivery };
 export const notDelayed: Variant = { knobs: { 'ann-to-cem': 0.1 } };
 
 /** Ann answers her own question, so both messages use the same link. */
-export const annSaysBoth: Variant = {
+export const annPostsBoth: Variant = {
   workload: [
     { id: 'cem-asks', at: 200 * ms, node: 'Cem', op: { f: 'post', value: 'Delete it?' } },
     { id: 'ann-asks', at: second, node: 'Ann', op: { f: 'post', value: QUESTION } },
@@ -49,7 +49,7 @@ const twoSecondLatency = { 'ann-to-cem': 2 };
 export const twoSecondsLate: Variant = { knobs: twoSecondLatency };
 export const quickBob: Variant = { knobs: { ...twoSecondLatency, reply: 0.5 } };
 export const lessQuickBob: Variant = { knobs: { ...twoSecondLatency, reply: 1 } };
-export const quickBobHeld: Variant = { knobs: { ...twoSecondLatency, ...causalDelivery, reply: 0.5 } };
+export const quickBobCausal: Variant = { knobs: { ...twoSecondLatency, ...causalDelivery, reply: 0.5 } };
 
 const delayPost = (from: string, to: string) =>
   inFlight(delay(message(from, to, 'post'), 5_000_000), 50 * ms);
@@ -58,16 +58,16 @@ export const questionToBobDelayed: Variant = { ...notDelayed, script: [delayPost
 export const answerDelayed: Variant = { ...notDelayed, script: [delayPost('Bob', 'Cem')] };
 
 const loseQuestion = lose(message('Ann', 'Cem', 'post'), 50 * ms);
-export const lostAndHeld: Variant = { ...held, script: [loseQuestion] };
-export const lostAndAtOnce: Variant = { script: [loseQuestion] };
+export const lostCausal: Variant = { ...causalOrder, script: [loseQuestion] };
+export const lostImmediate: Variant = { script: [loseQuestion] };
 
-export const shown = (text: string) =>
-  ({ type: 'persisted', node: 'Cem', key: 'screen', holding: text }) as const;
-export const arrived = (text: string) =>
-  ({ type: 'delivered', to: 'Cem', kind: 'post', holding: text }) as const;
+export const screenUpdate = (text: string) =>
+  ({ type: 'persisted', node: 'Cem', key: 'screen', contains: text }) as const;
+export const postDelivery = (text: string) =>
+  ({ type: 'delivered', to: 'Cem', kind: 'post', contains: text }) as const;
 
-export const questionFirst = run.inOrder(shown(QUESTION), shown(ANSWER));
-export const answerFirst = run.inOrder(shown(ANSWER), shown(QUESTION));
+export const questionFirst = run.inOrder(screenUpdate(QUESTION), screenUpdate(ANSWER));
+export const answerFirst = run.inOrder(screenUpdate(ANSWER), screenUpdate(QUESTION));
 
 /** The quiz show from lesson 13: two concurrent writes, seen in a different order on each screen. */
 export const twoOrders = registerHistory('nobody', [

@@ -3,13 +3,13 @@ import {
   candidate,
   claim,
   compare,
-  decoy,
   defineStory,
+  nearMiss,
   numbers,
   option,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
@@ -24,7 +24,7 @@ export const story = defineStory(variants.offline, [
   step('Sam adds ham', { type: 'completed', op: 'sam-adds' }).caption(
     'There is no cheese on his copy. Now the two lists differ.',
   ),
-  step('Kim comes back', { type: 'command', verb: 'mend' }).caption(
+  step('Kim comes back', { type: 'command', verb: 'heal' }).caption(
     'Her phone is online again. With the next try, the phones send each other their lists.',
   ),
   step('The latest list wins', { type: 'persisted', node: 'K', nth: 2 }).caption(
@@ -33,7 +33,7 @@ export const story = defineStory(variants.offline, [
 ]);
 
 export const comparisons = {
-  merge: compare('Latest list wins', variants.offline, 'Join them', variants.joined).difference(
+  merge: compare('Latest list wins', variants.offline, 'Join them', variants.merged).difference(
     'in the second run, the phones join two lists that differ',
   ),
 };
@@ -43,7 +43,7 @@ const replicasAgree = run.satisfies('replicas agree');
 export const claims = [
   claim.run('saved-and-gone', variants.offline, {
     text: 'Kim’s phone said that the cheese was saved. In the end both lists agree, and it is gone.',
-    checks: [run.returns('kim-adds', 'flour, cheese'), replicasAgree, run.counts('gone', 1)],
+    checks: [run.returns('kim-adds', 'flour, cheese'), replicasAgree, run.counts('lostCount', 1)],
   }),
   claim.always('agrees-in-every-order', 'replicas agree', {
     text: 'If every message arrives, both lists are the same in the end, in whatever order things happen.',
@@ -51,7 +51,7 @@ export const claims = [
   claim.sweep('joined-loses-nothing', {
     text: 'If the phones join the lists, nothing is lost, however long Kim’s phone is offline.',
     knobs: { merge: ['siblings'], offline: [0, 1, 2, 4, 6, 8], sam: [0.5, 1, 3, 6] },
-    checks: [replicasAgree, run.counts('gone', 0)],
+    checks: [replicasAgree, run.counts('lostCount', 0)],
   }),
   claim.sweep('agree-after-a-retry', {
     text: 'The lists agree again, however long Kim’s phone is offline.',
@@ -77,7 +77,7 @@ export const prediction = ask.predict('bet', 'The latest list wins', variants.of
       .rightIf('Kim’s phone is offline for only 1 s', variants.brieflyOffline),
     option('apart', 'Kim’s list and Sam’s list still differ.', run.violates('replicas agree'))
       .because('The phones send their lists again until they arrive. Nobody has to repair anything.', 'M43')
-      .rightIf('her phone goes offline again at once, and stays so', variants.neverBack),
+      .rightIf('her phone goes offline again at once, and stays so', variants.staysOffline),
     option('lost', 'Flour, ham. The cheese is gone.', { observed: 'K flour, ham, S flour, ham' }).because(
       'Sam’s list is the latest, and there is no cheese on it.',
     ),
@@ -103,9 +103,9 @@ export const quiz = [
       option('ham', 'The ham', { observed: 'K flour, cheese, S flour, cheese' }).because(
         'Kim changed her list last, so it replaces Sam’s list.',
       ),
-      option('nothing', 'Nothing', numbers({ gone: 0 }))
+      option('nothing', 'Nothing', numbers({ lostCount: 0 }))
         .because('The phones keep one of the two lists, and neither has all the items.', 'M42')
-        .rightIf('the phones join the lists', variants.samFirstJoined),
+        .rightIf('the phones join the lists', variants.samFirstMerged),
     ],
   }),
   ask.diagnose('what-sam-knows', 'What Sam’s list can hide', variants.offline, {
@@ -118,14 +118,14 @@ export const quiz = [
     reason: 'A copy can’t show what it doesn’t know. It looks complete, even if something is missing.',
     node: 'sam',
     candidates: [
-      candidate('alone', 'Kim added nothing.', variants.samAlone).because('Then your list is complete.'),
+      candidate('alone', 'Kim added nothing.', variants.samOnly).because('Then your list is complete.'),
       candidate('offline', 'Kim added cheese, and her phone is offline.', variants.offline).because(
         'Her list hasn’t reached your phone.',
       ),
       candidate(
         'joined',
         'Kim added cheese, and the phones will join the lists later.',
-        variants.joined,
+        variants.merged,
       ).because('That happens later. At this moment you see the same.'),
       candidate('online', 'Kim added cheese, and her phone was online.', variants.onlyJustOffline).because(
         'Then the cheese would have been on your list.',
@@ -143,16 +143,16 @@ export const quiz = [
     ],
     knobs: ['offline'],
     must: {
-      'nothing is missing': run.counts('gone', 0),
+      'nothing is missing': run.counts('lostCount', 0),
       'Kim’s phone is offline when she adds the cheese': run.inOrder(
         { type: 'completed', op: 'kim-adds' },
-        { type: 'command', verb: 'mend' },
+        { type: 'command', verb: 'heal' },
       ),
     },
     solution: { offline: 1 },
-    decoys: [
-      tuneDecoy({ offline: 0 }).because('Nothing is missing, but Kim’s phone is never offline.'),
-      tuneDecoy({ offline: 3 }).because('Sam adds the ham before he sees the cheese.'),
+    nearMisses: [
+      tuneNearMiss({ offline: 0 }).because('Nothing is missing, but Kim’s phone is never offline.'),
+      tuneNearMiss({ offline: 3 }).because('Sam adds the ham before he sees the cheese.'),
     ],
     reason: 'A change is in danger until every other copy has it.',
   }),
@@ -170,9 +170,9 @@ export const challenge = ask.challenge('no-ham', 'Lose the ham instead', {
     'both lists say flour and cheese, and nothing else': { observed: 'K flour, cheese, S flour, cheese' },
   },
   solution: [variants.samFirst],
-  decoys: [
-    decoy(variants.offline).because('Sam’s list is the latest, so the cheese is lost.'),
-    decoy(variants.samWaits).because('Sam has seen the cheese, so nothing is lost.'),
-    decoy(variants.samFirstJoined).because('The phones join the two lists, so nothing is lost.'),
+  nearMisses: [
+    nearMiss(variants.offline).because('Sam’s list is the latest, so the cheese is lost.'),
+    nearMiss(variants.samWaits).because('Sam has seen the cheese, so nothing is lost.'),
+    nearMiss(variants.samFirstMerged).because('The phones join the two lists, so nothing is lost.'),
   ],
 });

@@ -1,7 +1,7 @@
-import { add, phoneLinks, twoLists } from '#/catalogue/register/systems/two-lists';
+import { add, phoneLinks, sharedShoppingList } from '#/catalogue/register/systems/shared-shopping-list';
 import { adapt, cut, ms, second, type Variant } from '#/course/author';
 
-export default adapt(twoLists, {
+export default adapt(sharedShoppingList, {
   name: 'eventual',
   title: 'A shopping list on two phones',
   summary:
@@ -12,22 +12,22 @@ export default adapt(twoLists, {
     depth: 60,
     states: 50_000,
     // Disables timeouts and resends, so each list is sent once.
-    params: { timeoutUs: 0, giveUpUs: 0, resendUs: 0, versions: 'counter' },
+    params: { timeoutUs: 0, peerTimeoutUs: 0, resendUs: 0, versions: 'counter' },
   },
 });
 
 const mergeSiblings = { merge: 'siblings' };
 
 export const offline: Variant = {};
-export const joined: Variant = { knobs: mergeSiblings };
+export const merged: Variant = { knobs: mergeSiblings };
 export const brieflyOffline: Variant = { knobs: { offline: 1 } };
 export const onlyJustOffline: Variant = { knobs: { offline: 0 } };
 /** Kim's phone stays offline until the run ends. */
-export const neverBack: Variant = { script: [{ at: 4600 * ms, command: cut(phoneLinks) }] };
+export const staysOffline: Variant = { script: [{ at: 4600 * ms, command: cut(phoneLinks) }] };
 export const samWaits: Variant = { knobs: { sam: 6 } };
 export const samFirst: Variant = { knobs: { sam: 0.5 } };
-export const samFirstJoined: Variant = { knobs: { ...mergeSiblings, sam: 0.5 } };
+export const samFirstMerged: Variant = { knobs: { ...mergeSiblings, sam: 0.5 } };
 
 const samAddsHam = { id: 'sam-adds', at: 3 * second, node: 'sam', op: add('ham') };
 /** Only Sam adds an item. */
-export const samAlone: Variant = { workload: [samAddsHam] };
+export const samOnly: Variant = { workload: [samAddsHam] };

@@ -1,8 +1,19 @@
-import { ask, claim, compare, decoy, defineStory, option, row, run, step, tuneDecoy } from '#/course/author';
+import {
+  ask,
+  claim,
+  compare,
+  defineStory,
+  nearMiss,
+  option,
+  row,
+  run,
+  step,
+  tuneNearMiss,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** With no consistency guarantee, three people plan two different dinners. */
-export const story = defineStory(variants.none, [
+export const story = defineStory(variants.eventual, [
   step('Two ideas at once', { type: 'invoked', op: 'bob-writes' }).caption(
     'Ann writes “Pizza?”, and Bob writes “Sushi?”. Neither has seen the other’s message.',
   ),
@@ -18,7 +29,7 @@ export const story = defineStory(variants.none, [
 ]);
 
 export const comparisons = {
-  ends: compare('One copy', variants.oneCopy, 'Causes first', variants.causesFirst).difference(
+  ends: compare('One copy', variants.linearizable, 'Causes first', variants.causal).difference(
     'in the second run, the servers only promise that causes come first',
   ),
 };
@@ -26,36 +37,36 @@ export const comparisons = {
 export const claims = [
   claim.matrix('steps', {
     text: 'Each step down allows one more surprise, in all possible runs of this small chat.',
-    properties: [...variants.PROMISES],
+    properties: [...variants.PROPERTIES],
     rows: [
       row('One copy', { params: { order: 'one copy' } }).holds([true, true, true]),
-      row('One order', { params: { order: 'by the first' } }).holds([false, true, true]),
-      row('Causes first', { params: { order: 'causes first' } }).holds([false, false, true]),
-      row('No promise', { params: { order: 'as it arrives' } }).holds([false, false, false]),
+      row('One order', { params: { order: 'first is sequencer' } }).holds([false, true, true]),
+      row('Causes first', { params: { order: 'causal' } }).holds([false, false, true]),
+      row('No promise', { params: { order: 'arrival' } }).holds([false, false, false]),
     ],
     rowsSatisfyingAll: ['One copy'],
   }),
-  claim.run('one-copy', variants.oneCopy, {
+  claim.run('one-copy', variants.linearizable, {
     text: 'With one copy, Cem waits for 180 ms, and the run is linearizable.',
     checks: [run.counts('surprises', 0), run.counts('waited', 180), run.satisfies('linearizable')],
   }),
-  claim.run('one-order', variants.oneOrder, {
+  claim.run('one-order', variants.sequential, {
     text: 'With one order, Cem sees an old chat at once. The run is sequentially consistent, but not linearizable.',
     checks: [run.counts('waited', 0), run.violates('linearizable'), run.satisfies('sequential')],
   }),
-  claim.run('causes-first', variants.causesFirst, {
+  claim.run('causes-first', variants.causal, {
     text: 'If only causes come first, no single order fits what everybody saw.',
     checks: [run.violates('sequential'), run.satisfies('no answer comes alone')],
   }),
-  claim.run('luck', variants.noneFast, {
+  claim.run('luck', variants.eventualFast, {
     text: 'With fast messages, nobody sees an answer alone, although nothing is promised.',
     checks: [run.satisfies('no answer comes alone')],
   }),
 ];
 
-const [noStaleReads, sameOrder, causalOrder] = variants.PROMISES;
+const [noStaleReads, sameOrder, causalOrder] = variants.PROPERTIES;
 
-export const prediction = ask.predict('bet', 'From one order to causes first', variants.causesFirst, {
+export const prediction = ask.predict('bet', 'From one order to causes first', variants.causal, {
   question:
     'You go one step down, from “One order” to “Causes first”. Which surprise can happen now that couldn’t happen before?',
   hints: [
@@ -67,13 +78,13 @@ export const prediction = ask.predict('bet', 'From one order to causes first', v
   options: [
     option('alone', 'Somebody sees “OK.” without the message that it answers.', run.violates(causalOrder))
       .because('That is the one surprise that this promise rules out.', 'M44')
-      .rightIf('the servers promise nothing', variants.none),
+      .rightIf('the servers promise nothing', variants.eventual),
     option('old', 'None. Somebody may see an old chat, but that was possible before.', [
       run.violates(noStaleReads),
       run.satisfies(sameOrder),
     ])
       .because('Ann’s and Bob’s servers don’t agree on which idea came first.', 'M41')
-      .rightIf('one server still gives out the order', variants.oneOrder),
+      .rightIf('one server still gives out the order', variants.sequential),
     option('orders', 'Two people see the messages in different orders.', [
       run.violates(sameOrder),
       run.satisfies(causalOrder),
@@ -90,7 +101,7 @@ export const quiz = [
       'It had, so he should see it if there were one copy.',
       'Is there one order that explains all answers, if times don’t matter?',
     ],
-    subject: variants.oldNote,
+    subject: variants.staleRead,
     expects: 'sequential',
     reason: 'An old answer breaks linearizability, and nothing else.',
     options: [
@@ -123,7 +134,7 @@ export const quiz = [
       },
     ],
   }),
-  ask.tune('weakest', 'A promise for your chat', variants.none, {
+  ask.tune('weakest', 'A promise for your chat', variants.eventual, {
     question:
       'You build a chat. Nobody may see an answer without its question. And nobody may wait, neither to write nor to look at the chat. Which promise do you choose?',
     hints: [
@@ -131,16 +142,16 @@ export const quiz = [
       'With “Causes first” and with “None”. Which of them keeps answers after their questions?',
       'Choose “Causes first”.',
     ],
-    knobs: ['promise'],
+    knobs: ['consistency'],
     must: {
       'no answer comes alone': run.satisfies(causalOrder),
       'nobody waits to look': run.counts('waited', 0),
       'nobody waits to write': run.counts('wrote', 0),
     },
-    solution: { promise: 'causes first' },
-    decoys: [
-      tuneDecoy({ promise: 'one copy' }).because('Cem waits for 180 ms to see the chat.'),
-      tuneDecoy({ promise: 'by the first' }).because(
+    solution: { consistency: 'causal' },
+    nearMisses: [
+      tuneNearMiss({ consistency: 'one copy' }).because('Cem waits for 180 ms to see the chat.'),
+      tuneNearMiss({ consistency: 'first is sequencer' }).because(
         'Everybody can look at once, but Ann waits for 60 ms when she writes.',
       ),
     ],
@@ -156,12 +167,12 @@ export const challenge = ask.challenge('surprises', 'Which promise allows which 
     'All messages are fast now. What if Bob’s message to Cem takes longer?',
     'Drag Bob to Cem to 150 ms, and play a run with each promise again.',
   ],
-  start: variants.oneCopyFast,
+  start: variants.linearizableFast,
   target: {
     outcomes: 'all reachable',
     rows: ['One copy', 'One order', 'Causes first', 'No promise'],
     columns: ['old chat', 'two orders', 'answer alone'],
-    by: { param: 'order', values: [...variants.ORDERS], properties: [...variants.PROMISES] },
+    axes: { param: 'order', values: [...variants.DELIVERY_ORDERS], properties: [...variants.PROPERTIES] },
     impossible: {
       'One copy, old chat': 'Everybody looks at the same copy, and it has every message that was sent.',
       'One copy, two orders': 'There is only one copy, so there is only one order.',
@@ -171,9 +182,11 @@ export const challenge = ask.challenge('surprises', 'Which promise allows which 
       'Causes first, answer alone': 'A server holds an answer back until the question is there.',
     },
   },
-  solution: [variants.oneOrder, variants.causesFirst, variants.none],
-  decoys: [
-    decoy(variants.noneFast).because('If all messages are fast, every answer comes after its question.'),
-    decoy(variants.oneOrderLater).because('When Cem looks, everything has arrived.'),
+  solution: [variants.sequential, variants.causal, variants.eventual],
+  nearMisses: [
+    nearMiss(variants.eventualFast).because(
+      'If all messages are fast, every answer comes after its question.',
+    ),
+    nearMiss(variants.sequentialLateRead).because('When Cem looks, everything has arrived.'),
   ],
 });

@@ -1,22 +1,22 @@
-import { threeChats } from '#/catalogue/ordered-broadcast/systems/three-chats';
+import { groupChat } from '#/catalogue/ordered-broadcast/systems/group-chat';
 import { adapt, registerHistory, type Variant } from '#/course/author';
 
 const appendToChat = (node: string, value: string) => ({ node, op: { f: 'append', value } });
 const readChat = (node: string) => ({ node, op: { f: 'get' } });
 
-export default adapt(threeChats, {
+export default adapt(groupChat, {
   name: 'spectrum',
   title: 'One chat, four promises',
   summary:
     'Ann, Bob and Cem plan their dinner in a chat. Each of them uses a server nearby. Ann writes “Pizza?”, and Bob writes “Sushi?” at the same time. Ann looks at the chat and writes “OK.” Then Bob and Cem look.',
   compressIdleTime: false,
-  primaryKnobs: ['promise', 'bob-to-cem', 'cem-looks'],
+  primaryKnobs: ['consistency', 'bob-to-cem', 'cem-looks'],
   verdicts: [
     { model: 'linearizable', yes: 'Linearizable', no: 'Not linearizable' },
     { model: 'sequential', yes: 'Sequential', no: 'Not sequential' },
     { property: 'no answer comes alone', yes: 'Causal', no: 'Not causal' },
   ],
-  summarizer: 'chatting',
+  summarizer: 'chat',
   explore: {
     ...{ depth: 80, states: 200_000 },
     workload: [
@@ -29,24 +29,24 @@ export default adapt(threeChats, {
   },
 });
 
-export const ORDERS = ['one copy', 'by the first', 'causes first', 'as it arrives'] as const;
+export const DELIVERY_ORDERS = ['one copy', 'first is sequencer', 'causal', 'arrival'] as const;
 /** The properties that the three anomalies violate, starting with the anomaly that most models allow. */
-export const PROMISES = ['nobody sees an old chat', 'all see one order', 'no answer comes alone'] as const;
+export const PROPERTIES = ['nobody sees an old chat', 'all see one order', 'no answer comes alone'] as const;
 
-export const oneCopy: Variant = {};
-export const oneOrder: Variant = { knobs: { promise: 'by the first' } };
-export const causesFirst: Variant = { knobs: { promise: 'causes first' } };
-export const none: Variant = { knobs: { promise: 'as it arrives' } };
+export const linearizable: Variant = {};
+export const sequential: Variant = { knobs: { consistency: 'first is sequencer' } };
+export const causal: Variant = { knobs: { consistency: 'causal' } };
+export const eventual: Variant = { knobs: { consistency: 'arrival' } };
 
 /** Speeds up the slow link, so that all messages are fast. */
 const fastLink = { 'bob-to-cem': 30 };
-export const oneCopyFast: Variant = { knobs: fastLink };
-export const noneFast: Variant = { knobs: { ...fastLink, promise: 'as it arrives' } };
+export const linearizableFast: Variant = { knobs: fastLink };
+export const eventualFast: Variant = { knobs: { ...fastLink, consistency: 'arrival' } };
 /** Cem reads after all messages have arrived. */
-export const oneOrderLater: Variant = { knobs: { promise: 'by the first', 'cem-looks': 300 } };
+export const sequentialLateRead: Variant = { knobs: { consistency: 'first is sequencer', 'cem-looks': 300 } };
 
 /** Cem's read is stale, but violates no ordering. */
-export const oldNote = registerHistory('nothing', [
+export const staleRead = registerHistory('nothing', [
   ['Ann', 'write', 'Pizza?', 0, 10],
   ['Bob', 'read', 'Pizza?', 14, 22],
   ['Cem', 'read', 'nothing', 28, 36],

@@ -2,13 +2,13 @@ import {
   ask,
   candidate,
   claim,
-  decoy,
   defineStory,
+  nearMiss,
   option,
   row,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
@@ -52,9 +52,9 @@ export const claims = [
     over: { from: -300, to: 300, step: 10 },
     check: expectNoWriteLost,
     rows: [
-      row('60 ms apart', variants.withGap(variants.right, 60)).holdsFrom(-60),
-      row('150 ms apart', variants.withGap(variants.right, 150)).holdsFrom(-150),
-      row('250 ms apart', variants.withGap(variants.right, 250)).holdsFrom(-250),
+      row('60 ms apart', variants.withGap(variants.accurateClocks, 60)).holdsFrom(-60),
+      row('150 ms apart', variants.withGap(variants.accurateClocks, 150)).holdsFrom(-150),
+      row('250 ms apart', variants.withGap(variants.accurateClocks, 250)).holdsFrom(-250),
       row('60 ms apart, A 120 ms fast', variants.aFast).holdsFrom(60),
       row('60 ms apart, A 120 ms slow', { knobs: { 'a-clock': -120 } }).holdsFrom(-180),
     ],
@@ -83,7 +83,7 @@ export const prediction = ask.predict('bet', 'A’s clock is fast', variants.aFa
   options: [
     option('off', 'Off. B’s clock is right, so B knows which write is newer.', expectBobReads('off'))
       .because('B compares its timestamp with A’s. A’s is wrong, and it is later.', 'M6')
-      .rightIf('A’s clock is right too', variants.right),
+      .rightIf('A’s clock is right too', variants.accurateClocks),
     option('on', 'On. Ann’s “off” is gone.', expectBobReads('on')).because(
       '“On” has the timestamp 540, and “off” only 480. So B keeps “on”.',
     ),
@@ -92,7 +92,10 @@ export const prediction = ask.predict('bet', 'A’s clock is fast', variants.aFa
       run.violates('replicas agree'),
     ])
       .because('Both replicas follow the same rule, so they soon agree. They agree on the wrong value.')
-      .rightIf('both clocks are right, and the link between A and B is cut', variants.cutAndRight),
+      .rightIf(
+        'both clocks are right, and the link between A and B is cut',
+        variants.partitionAccurateClocks,
+      ),
   ],
 });
 
@@ -127,7 +130,7 @@ export const quiz = [
     reason: '“Done” means that a replica took your write. It doesn’t mean that your write is still there.',
     node: 'ann',
     candidates: [
-      candidate('right', 'Both clocks are right, and the lamp is off.', variants.right).because(
+      candidate('right', 'Both clocks are right, and the lamp is off.', variants.accurateClocks).because(
         'You hear “done” twice.',
       ),
       candidate('b-slow', 'B’s clock is 120 ms slow, and the lamp is still on.', variants.bSlow).because(
@@ -153,12 +156,12 @@ export const quiz = [
     knobs: ['gap'],
     must: {
       'no acknowledged write is lost': run.satisfies('no acknowledged write is lost'),
-      'Ann waits at most 140 ms': run.counts('between', { atMost: 140 }),
+      'Ann waits at most 140 ms': run.counts('gapMs', { atMost: 140 }),
     },
     solution: { gap: 130 },
-    decoys: [
-      tuneDecoy({ gap: 120 }).because('“Off” gets a timestamp 10 ms before the one of “on”.'),
-      tuneDecoy({ gap: 200 }).because('Nothing is lost, but Ann waits longer than she needs to.'),
+    nearMisses: [
+      tuneNearMiss({ gap: 120 }).because('“Off” gets a timestamp 10 ms before the one of “on”.'),
+      tuneNearMiss({ gap: 200 }).because('Nothing is lost, but Ann waits longer than she needs to.'),
     ],
     reason: 'Two clocks can put two writes in order only if the writes are further apart than the clocks.',
   }),
@@ -172,22 +175,22 @@ export const challenge = ask.challenge('lost-to-a-clock', 'Lose a write that cam
     '“Off” disappears if B’s clock is more than 200 ms behind A’s clock.',
     'Make A’s clock 120 ms fast and B’s clock 120 ms slow.',
   ],
-  start: variants.withGap(variants.right, 200),
+  start: variants.withGap(variants.accurateClocks, 200),
   must: {
     'an acknowledged write is lost': run.violates('no acknowledged write is lost'),
-    'the writes are at least 200 ms apart': run.counts('between', { atLeast: 200 }),
-    'no clock is wrong by more than 120 ms': run.counts('wrong', { atMost: 120 }),
+    'the writes are at least 200 ms apart': run.counts('gapMs', { atLeast: 200 }),
+    'no clock is wrong by more than 120 ms': run.counts('clockErrorMs', { atMost: 120 }),
   },
-  solution: [variants.withGap(variants.pulledApart, 200)],
-  decoys: [
-    decoy(variants.withGap(variants.bSlow, 200)).because(
+  solution: [variants.withGap(variants.oppositeSkews, 200)],
+  nearMisses: [
+    nearMiss(variants.withGap(variants.bSlow, 200)).because(
       'B’s clock is 120 ms behind A’s. You need over 200.',
     ),
-    decoy(variants.withGap(variants.bothSlow, 200)).because('Both clocks are slow, so they agree.'),
-    decoy({ knobs: { 'a-clock': -120, 'b-clock': 120, gap: 200 } }).because(
+    nearMiss(variants.withGap(variants.bothSlow, 200)).because('Both clocks are slow, so they agree.'),
+    nearMiss({ knobs: { 'a-clock': -120, 'b-clock': 120, gap: 200 } }).because(
       'B’s clock is ahead of A’s, so “off” gets the later timestamp.',
     ),
-    decoy({ knobs: { 'b-clock': -250, gap: 200 } }).because('B’s clock is wrong by more than 120 ms.'),
-    decoy(variants.pulledApart).because('The two writes are only 60 ms apart.'),
+    nearMiss({ knobs: { 'b-clock': -250, gap: 200 } }).because('B’s clock is wrong by more than 120 ms.'),
+    nearMiss(variants.oppositeSkews).because('The two writes are only 60 ms apart.'),
   ],
 });

@@ -1,7 +1,7 @@
-import { lamp } from '#/catalogue/time/systems/lamp';
+import { replicatedLamp } from '#/catalogue/time/systems/replicated-lamp';
 import { adapt, bothWays, cut, lose, message, ms, type Variant } from '#/course/author';
 
-export default adapt(lamp, {
+export default adapt(replicatedLamp, {
   name: 'clocks',
   title: 'One lamp, two clocks',
   summary:
@@ -11,18 +11,18 @@ export default adapt(lamp, {
 });
 
 /** Both clocks are accurate. */
-export const right: Variant = {};
+export const accurateClocks: Variant = {};
 export const bSlow: Variant = { knobs: { 'b-clock': -120 } };
 export const bFast: Variant = { knobs: { 'b-clock': 120 } };
 export const aFast: Variant = { knobs: { 'a-clock': 120 } };
 export const bothSlow: Variant = { knobs: { 'a-clock': -120, 'b-clock': -120 } };
 /** Each clock is off by 120 ms, so they are 240 ms apart. */
-export const pulledApart: Variant = { knobs: { 'a-clock': 120, 'b-clock': -120 } };
+export const oppositeSkews: Variant = { knobs: { 'a-clock': 120, 'b-clock': -120 } };
 
 export const withGap = (variant: Variant, gap: number): Variant => ({ knobs: { ...variant.knobs, gap } });
 
 const replicaLinks = bothWays('A', 'B');
-export const cutAndRight: Variant = { script: [{ at: 300 * ms, command: cut(replicaLinks) }] };
+export const partitionAccurateClocks: Variant = { script: [{ at: 300 * ms, command: cut(replicaLinks) }] };
 
 /** The acknowledgement of Ann's "off" is lost. */
 export const answerLost: Variant = { script: [lose(message('B', 'ann', 'done'), 10 * ms)] };

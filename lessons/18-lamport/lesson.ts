@@ -2,20 +2,20 @@ import {
   ask,
   candidate,
   claim,
-  decoy,
   defineStory,
   event,
+  nearMiss,
   numbers,
   option,
   row,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
 /** The same orders, with Lamport timestamps. */
-export const story = defineStory(variants.byNumber, [
+export const story = defineStory(variants.byLamportTimestamp, [
   step('Pizza 1 is ordered', { type: 'persisted', node: 'shop' }).caption(
     'Shop hasn’t seen any number yet, so its line gets number 1. The message to Payment carries that 1.',
   ),
@@ -58,7 +58,7 @@ export const claims = [
   }),
   claim.sweep('never-above', {
     text: 'Sorted by Lamport number, no effect stands above its cause, however wrong Payment’s clock is.',
-    variant: variants.byNumber,
+    variant: variants.byLamportTimestamp,
     knobs: { 'payment-clock': [-500, -200, -50, 0, 50, 200, 500], latency: [10, 40, 200] },
     checks: numbers({ misplaced: 0, effects: 4 }),
   }),
@@ -68,7 +68,7 @@ export const claims = [
     schedules: 200,
     seed: 18,
   }),
-  claim.run('last-and-first', variants.byNumber, {
+  claim.run('last-and-first', variants.byLamportTimestamp, {
     text: 'The door opens after everything else, and its line gets number 1.',
     checks: [
       run.inOrder({ type: 'persisted', node: 'kitchen', nth: 2 }, { type: 'persisted', node: 'door' }),
@@ -82,7 +82,7 @@ const expectDoorTimestamp = (expected: number) => numbers({ 'number of door': ex
 const secondOrderLogged = { type: 'persisted', node: 'shop', nth: 2 } as const;
 const bakingLogged = { type: 'persisted', node: 'kitchen' } as const;
 
-export const prediction = ask.predict('bet', 'The door’s first number', variants.byNumber, {
+export const prediction = ask.predict('bet', 'The door’s first number', variants.byLamportTimestamp, {
   question:
     'The newest line is “pizza 2 in the oven”, with number 4. Now the door opens. It hasn’t received a single message. Which number does its line get?',
   hints: [
@@ -105,7 +105,7 @@ export const prediction = ask.predict('bet', 'The door’s first number', varian
 });
 
 export const quiz = [
-  ask.predict('smaller-number', 'What a smaller number means', variants.byNumber, {
+  ask.predict('smaller-number', 'What a smaller number means', variants.byLamportTimestamp, {
     question:
       '“Pizza 2 ordered” has number 2. “Pizza 1 in the oven” has number 3. Can pizza 1 have been in the oven before pizza 2 was ordered?',
     hints: [
@@ -122,13 +122,13 @@ export const quiz = [
           'Pizza 1 was in the oven 420 ms earlier. Shop didn’t know that, and counted on from 1.',
           'M7',
         )
-        .rightIf('pizza 2 is ordered 20 ms after pizza 1', variants.ordersTogether),
+        .rightIf('pizza 2 is ordered 20 ms after pizza 1', variants.overlappingOrders),
       option('oven', 'Yes. The numbers don’t tell you which came first.', [
         run.inOrder(bakingLogged, secondOrderLogged),
       ]).because('No message connects the two lines. Here, pizza 1 was in the oven 420 ms earlier.'),
     ],
   }),
-  ask.diagnose('what-the-door-knows', 'What the door knows', variants.byNumber, {
+  ask.diagnose('what-the-door-knows', 'What the door knows', variants.byLamportTimestamp, {
     question:
       'You are the door. You have just opened, and your line got number 1. What may have happened before?',
     hints: [
@@ -139,13 +139,13 @@ export const quiz = [
     reason: 'Number 1 says that no message has reached you. It doesn’t say that nothing has happened.',
     node: 'door',
     candidates: [
-      candidate('nothing', 'Nothing. Nobody has ordered a pizza.', variants.onlyTheDoor).because(
+      candidate('nothing', 'Nothing. Nobody has ordered a pizza.', variants.doorOnly).because(
         'You haven’t heard anything, and there was nothing to hear.',
       ),
       candidate(
         'two-pizzas',
         'Two pizzas were ordered, and both are in the oven.',
-        variants.byNumber,
+        variants.byLamportTimestamp,
       ).because('Six lines were written, and none of the messages went to you.', 'M7'),
       candidate('lost', 'The kitchen sent you a message, and it got lost.', variants.unlockLost).because(
         'A lost message brings you no number.',
@@ -155,7 +155,7 @@ export const quiz = [
       ),
     ],
   }),
-  ask.order('possible-order', 'Five lines without numbers', variants.byNumber, {
+  ask.order('possible-order', 'Five lines without numbers', variants.byLamportTimestamp, {
     question: 'You find five lines without clocks or numbers. Put them in an order that can have happened.',
     hints: [
       'Which lines led to which other lines?',
@@ -182,12 +182,12 @@ export const quiz = [
     knobs: ['latency'],
     must: {
       'every line stands below its cause': run.satisfies('every line stands below its cause'),
-      'pizza 1 is in the oven within 250 ms': run.counts('took', { atMost: 250 }),
+      'pizza 1 is in the oven within 250 ms': run.counts('durationMs', { atMost: 250 }),
     },
     solution: { latency: 110 },
-    decoys: [
-      tuneDecoy({ latency: 80 }).because('Payment’s line is 20 ms too early.'),
-      tuneDecoy({ latency: 150 }).because('The log is right, but the pizza waits for 300 ms.'),
+    nearMisses: [
+      tuneNearMiss({ latency: 80 }).because('Payment’s line is 20 ms too early.'),
+      tuneNearMiss({ latency: 150 }).because('The log is right, but the pizza waits for 300 ms.'),
     ],
     reason: 'The faster your network is, the better your clocks have to be.',
   }),
@@ -201,16 +201,16 @@ export const challenge = ask.challenge('door-last', 'Put the door where it belon
     'The door has to see a large number before it opens.',
     'Let the kitchen send the door a message after pizza 2 has gone into the oven. Press Unlock.',
   ],
-  start: variants.byNumber,
+  start: variants.byLamportTimestamp,
   must: {
     'the door’s line is the last one': run.counts('below door', 0),
     'the list is sorted by Lamport number': run.counts('numbered', 1),
   },
   solution: [variants.unlocked],
-  decoys: [
-    decoy(variants.opensLater).because('The door opens much later. But it still hasn’t seen any number.'),
-    decoy(variants.doorClockAhead).because('Its clock is fast, but Lamport numbers don’t use clocks.'),
-    decoy(variants.unlockedTooLate).because('The message reaches the door only after it has opened.'),
-    decoy(variants.byClock).because('The door is last, but the list is sorted by clock.'),
+  nearMisses: [
+    nearMiss(variants.opensLater).because('The door opens much later. But it still hasn’t seen any number.'),
+    nearMiss(variants.doorClockAhead).because('Its clock is fast, but Lamport numbers don’t use clocks.'),
+    nearMiss(variants.unlockedTooLate).because('The message reaches the door only after it has opened.'),
+    nearMiss(variants.byClock).because('The door is last, but the list is sorted by clock.'),
   ],
 });

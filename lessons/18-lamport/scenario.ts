@@ -7,18 +7,18 @@ export default adapt(pizzaLogs, { name: 'lamport' });
 
 /** Payment's clock is 200 ms slow, and the log is sorted by wall-clock time. */
 export const byClock: Variant = {};
-export const byNumber: Variant = { knobs: { sort: 'number' } };
+export const byLamportTimestamp: Variant = { knobs: { sort: 'number' } };
 
 const withUnlockAt = (at: number): Variant => ({
-  ...byNumber,
-  script: [{ at, command: invoke('kitchen', 'tell', 'door') }],
+  ...byLamportTimestamp,
+  script: [{ at, command: invoke('kitchen', 'notify', 'door') }],
 });
 /** The kitchen unlocks the door before it opens. */
 export const unlocked: Variant = withUnlockAt(1_300_000);
 export const unlockedTooLate: Variant = withUnlockAt(1_590_000);
 export const unlockLost: Variant = {
   ...unlocked,
-  script: [...(unlocked.script ?? []), lose(message('kitchen', 'door', 'tell'), 10 * ms)],
+  script: [...(unlocked.script ?? []), lose(message('kitchen', 'door', 'notify'), 10 * ms)],
 };
 
 const openDoor = (at: number) => ({ at, node: 'door', op: { f: 'open', value: 'door' } });
@@ -26,7 +26,7 @@ const orderPizza = (at: number, pizza: string) => ({ at, node: 'shop', op: { f: 
 
 /** The door has already opened three times. */
 export const busyDoor: Variant = {
-  ...byNumber,
+  ...byLamportTimestamp,
   workload: [
     ...[700_000, 900_000].map(openDoor),
     orderPizza(600_000, 'pizza 1'),
@@ -35,19 +35,19 @@ export const busyDoor: Variant = {
   ],
 };
 /** The door opens, and there are no orders. */
-export const onlyTheDoor: Variant = { ...byNumber, workload: [openDoor(1_600_000)] };
+export const doorOnly: Variant = { ...byLamportTimestamp, workload: [openDoor(1_600_000)] };
 /** Pizza 2 is ordered before pizza 1 reaches the oven. */
-export const ordersTogether: Variant = {
-  ...byNumber,
+export const overlappingOrders: Variant = {
+  ...byLamportTimestamp,
   workload: [orderPizza(600_000, 'pizza 1'), orderPizza(620_000, 'pizza 2'), openDoor(1_600_000)],
 };
 /** The door opens long after all other events. */
 export const opensLater: Variant = {
-  ...byNumber,
+  ...byLamportTimestamp,
   workload: [orderPizza(600_000, 'pizza 1'), orderPizza(1_100_000, 'pizza 2'), openDoor(2_500_000)],
 };
 export const doorClockAhead: Variant = {
-  ...byNumber,
+  ...byLamportTimestamp,
   script: [{ at: 0, command: { verb: 'clock', node: 'door', offsetUs: 1_000_000 } }],
 };
 export const withDelay = (latency: number, clockOffsetMs = -200): Variant => ({

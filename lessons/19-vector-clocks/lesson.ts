@@ -2,14 +2,14 @@ import {
   ask,
   claim,
   compare,
-  decoy,
   defineStory,
+  nearMiss,
   numbers,
   option,
   row,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
@@ -33,19 +33,19 @@ export const story = defineStory(variants.cemDecides, [
 ]);
 
 export const comparisons = {
-  version: compare('One number', variants.oneNumber, 'One per phone', variants.perPhone).difference(
+  version: compare('One number', variants.singleCounter, 'One per phone', variants.vectorClocks).difference(
     'in the second run, each phone has a counter of its own',
   ),
 };
 
 export const claims = [
-  claim.run('one-number-loses', variants.oneNumber, {
+  claim.run('one-number-loses', variants.singleCounter, {
     text: 'With one number, the phones keep sushi. Pizza is gone, although Bob had never seen it.',
     checks: [
       run.endsWith('ann-chooses', 'ok'),
       run.returns('bob-chooses', 'no plan'),
       run.counts('plans', 1),
-      run.counts('gone', 1),
+      run.counts('lostCount', 1),
       run.satisfies('replicas agree'),
     ],
   }),
@@ -55,7 +55,7 @@ export const claims = [
     check: run.counts('plans', 1),
     rows: [
       row('A message takes 50 ms', { knobs: { version: 'siblings', latency: 50 } }).holdsFrom(50),
-      row('A message takes 100 ms', variants.perPhone).holdsFrom(100),
+      row('A message takes 100 ms', variants.vectorClocks).holdsFrom(100),
       row('A message takes 200 ms', variants.slowMessages).holdsFrom(200),
     ],
   }),
@@ -66,11 +66,15 @@ export const claims = [
   }),
   claim.run('cem-replaces-both', variants.cemDecides, {
     text: 'Cem has seen both plans. His tacos replace them on every phone.',
-    checks: [run.returns('cem-chooses', ['pizza', 'sushi']), run.counts('plans', 1), run.counts('gone', 0)],
+    checks: [
+      run.returns('cem-chooses', ['pizza', 'sushi']),
+      run.counts('plans', 1),
+      run.counts('lostCount', 0),
+    ],
   }),
 ];
 
-export const prediction = ask.predict('bet', 'Two plans, 50 ms apart', variants.perPhone, {
+export const prediction = ask.predict('bet', 'Two plans, 50 ms apart', variants.vectorClocks, {
   question:
     'Now each phone has its own counter. Ann chooses pizza, and 50 ms later Bob chooses sushi. A message takes 100 ms. What do the phones show at the end?',
   hints: [
@@ -82,7 +86,7 @@ export const prediction = ask.predict('bet', 'Two plans, 50 ms apart', variants.
   options: [
     option('sushi', 'Sushi. Bob chose last.', [run.counts('plans', 1), run.returns('bob-chooses', 'pizza')])
       .because('Bob chose last, but he hadn’t seen Ann’s plan. So his plan doesn’t replace hers.', 'M24')
-      .rightIf('Bob waits for 300 ms, and sees pizza first', variants.perPhoneLater),
+      .rightIf('Bob waits for 300 ms, and sees pizza first', variants.vectorClocksLongGap),
     option('both', 'Pizza and sushi, on every phone.', numbers({ plans: 2 })).because(
       'Neither Ann nor Bob had seen the other plan. So the phones keep both.',
     ),
@@ -93,7 +97,7 @@ export const prediction = ask.predict('bet', 'Two plans, 50 ms apart', variants.
 });
 
 export const quiz = [
-  ask.predict('later', 'Two plans, 300 ms apart', variants.perPhoneLater, {
+  ask.predict('later', 'Two plans, 300 ms apart', variants.vectorClocksLongGap, {
     question:
       'Each phone has its own counter. This time Bob waits for 300 ms before he chooses sushi. What do the phones show at the end?',
     hints: [
@@ -105,7 +109,7 @@ export const quiz = [
     options: [
       option('both', 'Pizza and sushi. No plan is ever dropped.', numbers({ plans: 2 }))
         .because('Bob had seen pizza, and replaced it on purpose. That isn’t a conflict.', 'M46')
-        .rightIf('Bob waits for only 50 ms', variants.perPhone),
+        .rightIf('Bob waits for only 50 ms', variants.vectorClocks),
       option('sushi', 'Only sushi', [run.counts('plans', 1), run.returns('bob-chooses', 'pizza')]).because(
         'His version is A1 B1. It contains A1, so sushi replaces pizza.',
       ),
@@ -154,12 +158,12 @@ export const quiz = [
     knobs: ['gap'],
     must: {
       'the phones show one plan': run.counts('plans', 1),
-      'Bob waits for at most 210 ms': run.counts('waited', { atMost: 210 }),
+      'Bob waits for at most 210 ms': run.counts('gapMs', { atMost: 210 }),
     },
     solution: { gap: 200 },
-    decoys: [
-      tuneDecoy({ gap: 150 }).because('Ann’s plan isn’t on Bob’s phone yet.'),
-      tuneDecoy({ gap: 300 }).because('There is no conflict, but Bob waits longer than he has to.'),
+    nearMisses: [
+      tuneNearMiss({ gap: 150 }).because('Ann’s plan isn’t on Bob’s phone yet.'),
+      tuneNearMiss({ gap: 300 }).because('There is no conflict, but Bob waits longer than he has to.'),
     ],
     reason: 'A conflict doesn’t need a failure. Two changes within one message delay are enough.',
   }),
@@ -174,10 +178,10 @@ export const challenge = ask.challenge('three-plans', 'Get three plans side by s
     'Choose “One per phone”. Press “Cem chooses tacos” at the very beginning, before you press Play.',
   ],
   must: { 'all phones show three plans': run.counts('plans', 3) },
-  solution: [variants.threeAtOnce],
-  decoys: [
-    decoy(variants.cemBetween).because('Cem had seen pizza, so his tacos replace it. Two plans are left.'),
-    decoy(variants.cemDecides).because('Cem had seen both plans, so his tacos replace both.'),
-    decoy(variants.threeWithOneNumber).because('With one number, the phones keep only one plan.'),
+  solution: [variants.threeConcurrent],
+  nearMisses: [
+    nearMiss(variants.cemBetween).because('Cem had seen pizza, so his tacos replace it. Two plans are left.'),
+    nearMiss(variants.cemDecides).because('Cem had seen both plans, so his tacos replace both.'),
+    nearMiss(variants.threeWithSingleCounter).because('With one number, the phones keep only one plan.'),
   ],
 });

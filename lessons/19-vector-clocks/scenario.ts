@@ -1,7 +1,7 @@
-import { choose, FIRST_CHOICE_US, twoPlans } from '#/catalogue/register/systems/two-plans';
+import { choose, FIRST_CHOICE_US, sharedDinnerPlan } from '#/catalogue/register/systems/shared-dinner-plan';
 import { adapt, bothWays, cut, ms, type Variant } from '#/course/author';
 
-export default adapt(twoPlans, {
+export default adapt(sharedDinnerPlan, {
   name: 'vector-clocks',
   title: 'One dinner, three phones',
   summary:
@@ -26,9 +26,9 @@ const createWorkload = (
     op: choose(dish),
   }));
 
-export const oneNumber: Variant = {};
-export const perPhone: Variant = { knobs: versionVectors };
-export const perPhoneLater: Variant = { knobs: { ...versionVectors, gap: 300 } };
+export const singleCounter: Variant = {};
+export const vectorClocks: Variant = { knobs: versionVectors };
+export const vectorClocksLongGap: Variant = { knobs: { ...versionVectors, gap: 300 } };
 export const bobFirst: Variant = {
   knobs: versionVectors,
   workload: createWorkload([0, 'bob', 'sushi'], [300, 'ann', 'pizza']),
@@ -43,8 +43,8 @@ const withCemChoosingAt = (offsetMs: number): Variant => ({
     { at: FIRST_CHOICE_US + offsetMs * 1000, command: { verb: 'invoke', node: 'cem', op: choose('tacos') } },
   ],
 });
-export const threeAtOnce: Variant = { knobs: versionVectors, ...withCemChoosingAt(60) };
-export const threeWithOneNumber: Variant = withCemChoosingAt(60);
+export const threeConcurrent: Variant = { knobs: versionVectors, ...withCemChoosingAt(60) };
+export const threeWithSingleCounter: Variant = withCemChoosingAt(60);
 /** Cem has received Ann's plan, but not yet Bob's. */
 export const cemBetween: Variant = { knobs: versionVectors, ...withCemChoosingAt(120) };
 /** Cem has received both plans. */

@@ -1,4 +1,4 @@
-import { ask, claim, decoy, defineStory, numbers, option, run, step, tuneDecoy } from '#/course/author';
+import { ask, claim, defineStory, nearMiss, numbers, option, run, step, tuneNearMiss } from '#/course/author';
 import * as variants from './scenario';
 
 /** The same orders, with hybrid timestamps. */
@@ -76,7 +76,7 @@ export const prediction = ask.predict('bet', 'A hybrid timestamp on a slow clock
       .rightIf('timestamps come from the clocks', variants.byClock),
     option('true', '1,140 ms, the right time', expectPaymentTimestamp(1140, 0))
       .because('Payment can’t know the right time. It knows its own clock and the message.', 'M47')
-      .rightIf('Payment’s clock is right', variants.clocksAreRight),
+      .rightIf('Payment’s clock is right', variants.accurateClocks),
     option('larger', '1,100 ms, plus a counter', expectPaymentTimestamp(1100, 1)).because(
       'It takes the larger time and counts, so the payment comes right after its order.',
     ),
@@ -114,7 +114,7 @@ export const quiz = [
   ask.predict(
     'fast-clock',
     'A backup with a fast clock',
-    variants.asOf(700, variants.withClock(200, 'clock')),
+    variants.withBackupAt(700, variants.withClock(200, 'clock')),
     {
       question:
         'Timestamps come from the clocks again, and Payment’s clock is 200 ms fast. What does a backup as of 700 ms say about pizza 1?',
@@ -128,10 +128,10 @@ export const quiz = [
       options: [
         option('all', 'Ordered, paid and in the oven', expectBackupLines(1, 1, 1))
           .because('All of that has happened by 700 ms. But Payment’s line says 840 ms.', 'M6')
-          .rightIf('Payment’s clock is right', variants.asOf(700, variants.withClock(0, 'clock'))),
+          .rightIf('Payment’s clock is right', variants.withBackupAt(700, variants.withClock(0, 'clock'))),
         option('ordered', 'Only ordered', expectBackupLines(1, 0, 0))
           .because('The kitchen’s clock is right, so its line has 680 ms and is in the backup.')
-          .rightIf('timestamps are hybrid', variants.asOf(700, variants.withClock(200))),
+          .rightIf('timestamps are hybrid', variants.withBackupAt(700, variants.withClock(200))),
         option('unpaid', 'Ordered and in the oven, but not paid', expectBackupLines(1, 0, 1)).because(
           'Payment’s line has the timestamp 840 ms. So the backup has the effect without its cause.',
         ),
@@ -152,9 +152,9 @@ export const quiz = [
       'pizza 2 isn’t in the oven': run.counts('saved of kitchen', 1),
     },
     solution: { backup: 1140 },
-    decoys: [
-      tuneDecoy({ backup: 960 }).because('The payment is there, but its order isn’t.', 'M6'),
-      tuneDecoy({ backup: 1200 }).because('Now pizza 2 is in the oven, too.'),
+    nearMisses: [
+      tuneNearMiss({ backup: 960 }).because('The payment is there, but its order isn’t.', 'M6'),
+      tuneNearMiss({ backup: 1200 }).because('Now pizza 2 is in the oven, too.'),
     ],
     reason: 'You can find a good moment if you know every cause. A hybrid clock makes every moment good.',
   }),
@@ -175,14 +175,18 @@ export const challenge = ask.challenge('missed-oven', 'Make the backup miss a pi
     'timestamps are hybrid': run.counts('hybrid', 1),
   },
   solution: [variants.withClock(400)],
-  decoys: [
-    decoy(variants.withClock(300)).because('Payment tells the kitchen 940 ms. That still is in the backup.'),
-    decoy(variants.withClock(-500)).because(
+  nearMisses: [
+    nearMiss(variants.withClock(300)).because(
+      'Payment tells the kitchen 940 ms. That still is in the backup.',
+    ),
+    nearMiss(variants.withClock(-500)).because(
       'A slow clock pulls nobody ahead. The kitchen keeps its own time.',
     ),
-    decoy(variants.withClock(400, 'clock')).because(
+    nearMiss(variants.withClock(400, 'clock')).because(
       'With timestamps from the clocks, the kitchen doesn’t care what Payment’s clock shows.',
     ),
-    decoy(variants.asOf(660, variants.hybrid)).because('At 660 ms, the pizza isn’t in the oven yet.'),
+    nearMiss(variants.withBackupAt(660, variants.hybrid)).because(
+      'At 660 ms, the pizza isn’t in the oven yet.',
+    ),
   ],
 });

@@ -50,11 +50,11 @@ export default adapt(shop, {
 /** Payment's clock is 200 ms slow, and each line is timestamped by its server's wall clock. */
 export const byClock: Variant = {};
 export const hybrid: Variant = { knobs: { timestamps: 'hybrid' } };
-export const clocksAreRight: Variant = { knobs: { timestamps: 'hybrid', 'payment-clock': 0 } };
+export const accurateClocks: Variant = { knobs: { timestamps: 'hybrid', 'payment-clock': 0 } };
 
 export const withClock = (offsetMs: number, timestamps: 'clock' | 'hybrid' = 'hybrid'): Variant => ({
   knobs: { timestamps, 'payment-clock': offsetMs },
 });
-export const asOf = (backupMs: number, { knobs }: Variant = byClock): Variant => ({
+export const withBackupAt = (backupMs: number, { knobs }: Variant = byClock): Variant => ({
   knobs: { ...knobs, backup: backupMs },
 });

@@ -1,8 +1,19 @@
-import { ask, claim, compare, decoy, defineStory, option, row, run, step, tuneDecoy } from '#/course/author';
+import {
+  ask,
+  claim,
+  compare,
+  defineStory,
+  nearMiss,
+  option,
+  row,
+  run,
+  step,
+  tuneNearMiss,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** The servers wait out the clock uncertainty, so the writes are ordered correctly. */
-export const story = defineStory(variants.waits, [
+export const story = defineStory(variants.commitWait, [
   step('A gives “ordered” a timestamp', { type: 'delivered', kind: 'write', to: 'A' }).caption(
     'It is 28 ms. A’s clock is 7 ms fast, so the timestamp is 35 ms. Now A waits for 14 ms.',
   ),
@@ -15,13 +26,13 @@ export const story = defineStory(variants.waits, [
   step('B gives “cancelled” a timestamp', { type: 'delivered', kind: 'write', to: 'B' }).caption(
     'It is 49 ms. B’s clock is 7 ms slow, so the timestamp is 42 ms. That is later than 35 ms.',
   ),
-  step('Both servers keep “cancelled”', { type: 'delivered', kind: 'news', nth: 2 }).caption(
+  step('Both servers keep “cancelled”', { type: 'delivered', kind: 'gossip', nth: 2 }).caption(
     'It has the later timestamp. Nobody bakes the pizza.',
   ),
 ]);
 
 export const comparisons = {
-  price: compare('Wait', variants.waits, 'Ask', variants.asks).difference(
+  price: compare('Wait', variants.commitWait, 'Ask', variants.timestampServer).difference(
     'in the second run, the servers ask for timestamps instead of waiting',
   ),
 };
@@ -43,8 +54,8 @@ export const claims = [
   }),
   claim.sweep('twice-the-error', {
     text: 'If no clock is off by more than 7 ms, a wait of 14 ms is always enough to keep “cancelled”.',
-    variant: variants.waits,
-    knobs: { error: [0, 1, 2, 3, 4, 5, 6, 7], news: [1, 40, 100] },
+    variant: variants.commitWait,
+    knobs: { error: [0, 1, 2, 3, 4, 5, 6, 7], 'replication-delay': [1, 40, 100] },
     checks: [bothCancelled],
   }),
   claim.threshold('how-long', 'wait', {
@@ -57,11 +68,11 @@ export const claims = [
   }),
   claim.sweep('one-clock', {
     text: 'If all timestamps come from one server, both servers keep “cancelled”, however wrong the other clocks are.',
-    variant: variants.asks,
+    variant: variants.timestampServer,
     knobs: { error: [0, 7, 20, 30], distance: [1, 20, 50] },
     checks: [bothCancelled],
   }),
-  claim.run('nothing-saved', variants.cutOff, {
+  claim.run('nothing-saved', variants.timestampServerUnreachable, {
     text: 'If no server can reach the timestamp server, nothing is saved.',
     checks: [run.has({ type: 'persisted' }, 0), run.endsWith('shop-orders', 'unknown')],
   }),
@@ -79,7 +90,7 @@ export const prediction = ask.predict('bet', 'A message without a timestamp', va
   options: [
     option('causes', '“Cancelled”, because hybrid clocks put causes first', bothCancelled)
       .because('They do that only if a message brings the timestamp. The bank’s message doesn’t.', 'M48')
-      .rightIf('A’s update reaches B before the order is cancelled', variants.heardInTime),
+      .rightIf('A’s update reaches B before the order is cancelled', variants.fastReplication),
     option('later', '“Cancelled”, because it was saved 7 ms later', bothCancelled)
       .because('The two clocks are 14 ms apart. 7 ms don’t make up for that.', 'M6')
       .rightIf('the clocks are off by only 2 ms', variants.withError(2, variants.hybrid)),
@@ -90,7 +101,7 @@ export const prediction = ask.predict('bet', 'A message without a timestamp', va
 });
 
 export const quiz = [
-  ask.predict('worse-than-promised', 'Clocks that are worse than promised', variants.badClocksWait, {
+  ask.predict('worse-than-promised', 'Clocks that are worse than promised', variants.commitWaitLargeError, {
     question:
       'The servers wait for 14 ms, because no clock should be off by more than 7 ms. Today the clocks are off by 20 ms. What happens?',
     hints: [
@@ -102,7 +113,7 @@ export const quiz = [
     options: [
       option('right', 'The servers keep “cancelled”, because they have waited', bothCancelled)
         .because('They have waited for 14 ms. But the clocks are 40 ms apart.', 'M6')
-        .rightIf('the clocks are off by 7 ms', variants.waits),
+        .rightIf('the clocks are off by 7 ms', variants.commitWait),
       option('error', 'The billing service gets an error', [
         run.has({ type: 'completed', node: 'bank', outcome: 'failed' }),
       ])
@@ -114,7 +125,7 @@ export const quiz = [
       ]).because('Both saves are done. The later one is gone.'),
     ],
   }),
-  ask.predict('server-unreachable', 'The timestamp server is cut off', variants.cutOff, {
+  ask.predict('server-unreachable', 'The timestamp server is cut off', variants.timestampServerUnreachable, {
     question:
       'The servers ask for every timestamp. Now the network to the timestamp server is cut, and the shop saves “ordered” at A. What happens?',
     hints: [
@@ -133,25 +144,25 @@ export const quiz = [
       ]).because('A can’t save the order without a timestamp.'),
     ],
   }),
-  ask.tune('good-clocks', 'Fast saves with good clocks', variants.withError(5, variants.asks), {
+  ask.tune('good-clocks', 'Fast saves with good clocks', variants.withError(5, variants.timestampServer), {
     question: 'Your clocks are off by at most 5 ms. Get the order cancelled, with no save longer than 20 ms.',
     hints: [
       'You can wait, or you can ask. Which of them is quicker here?',
       'Asking takes 40 ms. The two clocks are only 10 ms apart.',
       'Use the clocks, and wait for 10 ms.',
     ],
-    knobs: ['stamps', 'wait'],
+    knobs: ['timestamps', 'wait'],
     must: {
       'both servers keep “cancelled”': bothCancelled,
-      'no save takes longer than 20 ms': run.counts('took', { atMost: 20 }),
+      'no save takes longer than 20 ms': run.counts('writeMs', { atMost: 20 }),
     },
-    solution: { stamps: 'wall clock', wait: 10 },
-    decoys: [
-      tuneDecoy({ stamps: 'wall clock', wait: 0 }).because(
+    solution: { timestamps: 'wall clock', wait: 10 },
+    nearMisses: [
+      tuneNearMiss({ timestamps: 'wall clock', wait: 0 }).because(
         'That is quick, but the clocks are 10 ms apart.',
         'M6',
       ),
-      tuneDecoy({ stamps: 'wall clock', wait: 20 }).because(
+      tuneNearMiss({ timestamps: 'wall clock', wait: 20 }).because(
         'The order is cancelled, but you wait longer than you need to.',
       ),
     ],
@@ -173,18 +184,18 @@ export const challenge = ask.challenge('bad-clocks', 'Bad clocks, quick saves', 
   start: withLargeClockError(variants.byClock),
   must: {
     'both servers keep “cancelled”': { observed: 'A cancelled, B cancelled' },
-    'no save takes longer than 50 ms': run.counts('took', { atMost: 50 }),
-    'the clocks are off by 30 ms': run.counts('wrong', { atLeast: 30 }),
+    'no save takes longer than 50 ms': run.counts('writeMs', { atMost: 50 }),
+    'the clocks are off by 30 ms': run.counts('clockErrorMs', { atLeast: 30 }),
   },
-  solution: [withLargeClockError(variants.asks)],
-  decoys: [
-    decoy(withLargeClockError({ knobs: { wait: 60 } })).because(
+  solution: [withLargeClockError(variants.timestampServer)],
+  nearMisses: [
+    nearMiss(withLargeClockError({ knobs: { wait: 60 } })).because(
       'The order is cancelled, but a save takes 66 ms.',
     ),
-    decoy(withLargeClockError({ knobs: { wait: 40 } })).because(
+    nearMiss(withLargeClockError({ knobs: { wait: 40 } })).because(
       'That is too short. The clocks are 60 ms apart.',
     ),
-    decoy(withLargeClockError(variants.hybrid)).because(
+    nearMiss(withLargeClockError(variants.hybrid)).because(
       'B hasn’t heard of any timestamp when the order is cancelled.',
     ),
   ],

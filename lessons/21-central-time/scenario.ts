@@ -7,27 +7,27 @@ export default adapt(cancelledOrder, {
   summary:
     'A pizza shop keeps its orders on two servers, A and B. The shop saves “ordered” at A. When that is done, it asks the bank for the money. The bank refuses, and tells the shop’s billing service, which saves “cancelled” at B. A’s clock is 7 ms fast, B’s is 7 ms slow. They can also ask a timestamp server, T, which is 20 ms away.',
   compressIdleTime: false,
-  primaryKnobs: ['error', 'wait', 'stamps'],
+  primaryKnobs: ['error', 'wait', 'timestamps'],
   opening: { atUs: 23 * ms },
-  until: { type: 'delivered', kind: 'news', nth: 2 },
+  until: { type: 'delivered', kind: 'gossip', nth: 2 },
 });
 
 /** Each server uses its own clock and replies immediately. */
 export const byClock: Variant = {};
-export const hybrid: Variant = { knobs: { stamps: 'hybrid' } };
+export const hybrid: Variant = { knobs: { timestamps: 'hybrid' } };
 /** The wait equals the skew between the two clocks. */
-export const waits: Variant = { knobs: { wait: 14 } };
-export const asks: Variant = { knobs: { stamps: 'asked' } };
+export const commitWait: Variant = { knobs: { wait: 14 } };
+export const timestampServer: Variant = { knobs: { timestamps: 'oracle' } };
 
 export const withError = (error: number, { knobs }: Variant = byClock): Variant => ({
   knobs: { ...knobs, error },
 });
 
 /** B learns of the order before the bank replies. */
-export const heardInTime: Variant = { knobs: { stamps: 'hybrid', news: 1 } };
+export const fastReplication: Variant = { knobs: { timestamps: 'hybrid', 'replication-delay': 1 } };
 
-export const cutOff: Variant = {
-  ...asks,
+export const timestampServerUnreachable: Variant = {
+  ...timestampServer,
   script: [
     {
       at: 10 * ms,
@@ -39,4 +39,4 @@ export const cutOff: Variant = {
   ],
 };
 
-export const badClocksWait: Variant = withError(20, waits);
+export const commitWaitLargeError: Variant = withError(20, commitWait);

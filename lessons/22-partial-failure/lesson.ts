@@ -3,18 +3,18 @@ import {
   candidate,
   claim,
   compare,
-  decoy,
   defineStory,
+  nearMiss,
   numbers,
   option,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
 const monitorVerdict = (peer: string, status: 'dead' | 'back') =>
-  ({ type: 'persisted', key: 'verdicts', holding: peer, nth: status === 'dead' ? 1 : 2 }) as const;
+  ({ type: 'persisted', key: 'verdicts', contains: peer, nth: status === 'dead' ? 1 : 2 }) as const;
 
 /** Three different faults look the same, and two servers that were declared dead come back. */
 export const story = defineStory(variants.threeFaults, [
@@ -40,14 +40,14 @@ export const comparisons = {
     '4 missed answers',
     variants.threeFaults,
     '10 missed answers',
-    variants.patient,
+    variants.highLimit,
   ).difference('in the second run, the monitor waits for 10 missed answers'),
 };
 
 export const claims = [
   claim.run('three-declared', variants.threeFaults, {
     text: 'The monitor declares three servers dead, and two of them are alive.',
-    checks: numbers({ servers: 3, wrong: 2 }),
+    checks: numbers({ servers: 3, falseAlarms: 2 }),
   }),
   claim.indistinguishable('crash-or-freeze', variants.crashed, variants.frozen, {
     text: 'The monitor can’t tell a crashed server from a frozen server: it sees exactly the same.',
@@ -59,9 +59,9 @@ export const claims = [
     node: 'monitor',
     distinguishedBy: run.counts('dead', 1),
   }),
-  claim.run('patience', variants.patient, {
+  claim.run('patience', variants.highLimit, {
     text: 'If the monitor waits for 10 missed answers, it declares only A dead, after 4.9 s of silence.',
-    checks: numbers({ servers: 1, wrong: 0, after: 4.9 }),
+    checks: numbers({ servers: 1, falseAlarms: 0, after: 4.9 }),
   }),
 ];
 
@@ -79,7 +79,7 @@ export const prediction = ask.predict('bet', 'Crashed, frozen or unplugged', var
   options: [
     option('one', 'Only A. The others aren’t dead.', expectDeclaredDead(1))
       .because('That is true, but the monitor can’t know it. From B and C it hears nothing either.', 'M49')
-      .rightIf('the monitor waits for 10 missed answers', variants.patient),
+      .rightIf('the monitor waits for 10 missed answers', variants.highLimit),
     option('two', 'A and C. B is only slow.', expectDeclaredDead(2))
       .because('A frozen server answers as little as a dead one.', 'M49')
       .rightIf('B freezes for only 1 s', variants.shortFreeze),
@@ -142,13 +142,13 @@ export const quiz = [
     ],
     knobs: ['limit'],
     must: {
-      'B isn’t declared dead': run.counts('wrong', 0),
+      'B isn’t declared dead': run.counts('falseAlarms', 0),
       'A is declared dead after at most 3 s of silence': run.counts('after', { atMost: 3 }),
     },
     solution: { limit: 6 },
-    decoys: [
-      tuneDecoy({ limit: 4 }).because('The monitor declares B dead during its pause.'),
-      tuneDecoy({ limit: 9 }).because('B is safe, but A is found only after 4.4 s.', 'M37'),
+    nearMisses: [
+      tuneNearMiss({ limit: 4 }).because('The monitor declares B dead during its pause.'),
+      tuneNearMiss({ limit: 9 }).because('B is safe, but A is found only after 4.4 s.', 'M37'),
     ],
     reason: 'Choose a limit just above the pauses that you know are normal.',
   }),
@@ -162,20 +162,22 @@ export const challenge = ask.challenge('find-the-dead', 'Find the dead server', 
     'If that number is too low, the monitor declares healthy servers dead. If it is too high, it notices the crash too late.',
     'Each further missed answer adds half a second of silence. Drag Missed answers to 6.',
   ],
-  start: variants.badNetwork(4),
+  start: variants.withLossyNetwork(4),
   must: {
     'A is declared dead': run.counts('dead', 1),
-    'no other server is declared dead': run.counts('wrong', 0),
+    'no other server is declared dead': run.counts('falseAlarms', 0),
     'A has been silent for at most 3 s': run.counts('after', { atMost: 3 }),
     'at least 8 of B’s answers are missing': run.has(
       { type: 'timer fired', node: 'monitor', name: 'wait for B' },
       { atLeast: 8 },
     ),
   },
-  solution: [variants.badNetwork(6)],
-  decoys: [
-    decoy(variants.badNetwork(2)).because('There are six false alarms.'),
-    decoy(variants.badNetwork(5)).because('B is declared dead too, because of the freeze and a lost answer.'),
-    decoy(variants.badNetwork(8)).because('No false alarm, but A is found only after 3.9 s.'),
+  solution: [variants.withLossyNetwork(6)],
+  nearMisses: [
+    nearMiss(variants.withLossyNetwork(2)).because('There are six false alarms.'),
+    nearMiss(variants.withLossyNetwork(5)).because(
+      'B is declared dead too, because of the freeze and a lost answer.',
+    ),
+    nearMiss(variants.withLossyNetwork(8)).because('No false alarm, but A is found only after 3.9 s.'),
   ],
 });

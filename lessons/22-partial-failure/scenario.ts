@@ -21,7 +21,7 @@ const at = 3 * second;
 
 /** A crashes, B pauses for 4 s, C is unplugged for 4 s, and the monitor allows 4 missed replies. */
 export const threeFaults: Variant = {};
-export const patient: Variant = { knobs: { limit: 10 } };
+export const highLimit: Variant = { knobs: { limit: 10 } };
 export const shortFreeze: Variant = { knobs: { frozen: 1 } };
 
 /** Turns off the default faults, so that a script can inject its own. */
@@ -52,6 +52,6 @@ export const monitorFrozen = withOnlyFaults(
 export const longPause: Variant = { knobs: { frozen: 3, unplugged: 0 } };
 
 /** Adds 30% loss of replies. */
-export const badNetwork = (limit: number): Variant => ({
+export const withLossyNetwork = (limit: number): Variant => ({
   knobs: { lost: 30, frozen: 2, unplugged: 0, limit },
 });

@@ -2,9 +2,9 @@ import {
   ask,
   claim,
   compare,
-  decoy,
   defineStory,
   event,
+  nearMiss,
   numbers,
   option,
   row,
@@ -14,7 +14,7 @@ import {
 import * as variants from './scenario';
 
 /** A pauses, B takes over, and A resumes as if it still held the lease. */
-export const story = defineStory(variants.twoInCharge, [
+export const story = defineStory(variants.splitBrain, [
   step('A sees a free table', { type: 'delivered', to: 'A', kind: 'table' }).caption(
     'Server A has lock 1 for 3 s. The storage says that the table is free, so A starts to book it for Nora.',
   ),
@@ -33,7 +33,7 @@ export const story = defineStory(variants.twoInCharge, [
 ]);
 
 export const comparisons = {
-  numbers: compare('No checks', variants.twoInCharge, 'Lock numbers', variants.numbered).difference(
+  numbers: compare('No checks', variants.splitBrain, 'Lock numbers', variants.fenced).difference(
     'in the second run, the storage refuses old lock numbers',
   ),
 };
@@ -44,17 +44,17 @@ export const claims = [
     properties: ['the table is booked at most once', 'somebody gets the table'],
     rows: [
       row('nothing', { knobs: { checks: 'nothing' } }).holds([false, true]),
-      row('numbers of writes', { knobs: { checks: 'numbers of writes' } }).holds([false, true]),
-      row('all numbers', { knobs: { checks: 'all numbers' } }).holds([true, true]),
+      row('write tokens', { knobs: { checks: 'write tokens' } }).holds([false, true]),
+      row('all tokens', { knobs: { checks: 'all tokens' } }).holds([true, true]),
       row('the table', { knobs: { checks: 'free table' } }).holds([true, true]),
     ],
-    rowsSatisfyingAll: ['all numbers', 'the table'],
+    rowsSatisfyingAll: ['all tokens', 'the table'],
   }),
-  claim.run('nobody-notices', variants.twoInCharge, {
+  claim.run('nobody-notices', variants.splitBrain, {
     text: 'The table is booked twice, and both servers report success.',
     checks: [run.counts('bookings', 2), run.endsWith('nora-books', 'ok'), run.endsWith('bob-books', 'ok')],
   }),
-  claim.run('a-look-can-help', variants.looks, {
+  claim.run('a-look-can-help', variants.checksClock, {
     text: 'If A looks at its clock before it books, it sees in this run that its lease is over.',
     checks: [run.counts('bookings', 1), run.endsWith('bob-books', 'ok')],
   }),
@@ -68,7 +68,7 @@ const expectBookings = (expected: number) => run.counts('bookings', expected);
 const expectWritesFromA = (expected: number) => run.has({ type: 'sent', from: 'A', kind: 'write' }, expected);
 const expectBookedBy = (node: string) => run.endsWith(node === 'A' ? 'nora-books' : 'bob-books', 'ok');
 
-export const prediction = ask.predict('bet', 'A frozen server wakes up', variants.twoInCharge, {
+export const prediction = ask.predict('bet', 'A frozen server wakes up', variants.splitBrain, {
   question:
     'Server A has the lock, and reads that the table is free. Then it freezes. After 3 s, server B gets the lock and books the table for Bob. What happens when A wakes up?',
   hints: [
@@ -83,13 +83,13 @@ export const prediction = ask.predict('bet', 'A frozen server wakes up', variant
       expectWritesFromA(0),
     ])
       .because('Nothing tells A that its lease is over, and it doesn’t look at its clock.', 'M15')
-      .rightIf('A looks at its clock before it books', variants.looks),
+      .rightIf('A looks at its clock before it books', variants.checksClock),
     option('refused', 'A sends its booking, and the storage refuses it.', [
       expectBookings(1),
       expectWritesFromA(1),
     ])
       .because('This storage does what it is told. It doesn’t know which server has the lock.', 'M50')
-      .rightIf('the storage checks lock numbers', variants.numbered),
+      .rightIf('the storage checks lock numbers', variants.fenced),
     option('twice', 'A books the same table for Nora.', expectBookings(2)).because(
       'For A, no time has passed. It believes that it has the lock and that the table is free.',
     ),
@@ -113,13 +113,13 @@ export const quiz = [
       ),
       option('bob', 'Only Bob', [expectBookings(1), expectBookedBy('B')])
         .because('B has to wait for the lock, and A wakes up before B gets it.')
-        .rightIf('a lease lasts 3 s, and the storage checks lock numbers', variants.numbered),
+        .rightIf('a lease lasts 3 s, and the storage checks lock numbers', variants.fenced),
       option('both', 'Both of them', expectBookings(2))
         .because('For that, B must get the lock while A is frozen.')
-        .rightIf('a lease lasts 3 s', variants.twoInCharge),
+        .rightIf('a lease lasts 3 s', variants.splitBrain),
     ],
   }),
-  ask.order('in-order', 'How a table gets booked twice', variants.twoInCharge, {
+  ask.order('in-order', 'How a table gets booked twice', variants.splitBrain, {
     question: 'A freezes, and the table gets booked twice. Put these events in an order that can happen.',
     hints: [
       'What must A believe when it books the table for Nora?',
@@ -139,7 +139,7 @@ export const quiz = [
       ),
     ],
   }),
-  ask.adversary('careful-servers', 'Servers that check their clocks', variants.careful, {
+  ask.adversary('careful-servers', 'Servers that check their clocks', variants.checksClockNoPause, {
     question:
       'No server freezes, and each one looks at its clock before it books. The storage checks nothing. You are the network. Get the table booked twice.',
     hints: [
@@ -151,7 +151,7 @@ export const quiz = [
       'The check was right when A made it, and wrong when the booking arrived. Only the storage can check at that moment.',
     goal: [expectBookings(2)],
     solution: variants.bookingLate,
-    decoys: [variants.bookingSoon, variants.carefulFrozen],
+    nearMisses: [variants.bookingSlightlyLate, variants.checksClockPaused],
   }),
 ];
 
@@ -163,17 +163,19 @@ export const challenge = ask.challenge('between-read-and-write', 'Book the table
     'So A’s booking must arrive after B has read, and before B books.',
     'B gets the lock when A’s lease is over. Let A wake up just then.',
   ],
-  start: variants.refusedLate,
+  start: variants.resumesAfterWrite,
   must: {
     'the table is booked twice': run.counts('bookings', 2),
     'the storage checks lock numbers': run.has({ type: 'persisted', key: 'highest lock number' }),
   },
-  solution: [variants.between],
-  decoys: [
-    decoy(variants.inTime).because(
+  solution: [variants.resumesBetweenReadAndWrite],
+  nearMisses: [
+    nearMiss(variants.resumesInTime).because(
       'A wakes up while it still has the lock. B then sees that the table is taken.',
     ),
-    decoy(variants.numbered).because('This storage checks the numbers of reads as well, so it refuses A.'),
-    decoy(variants.twoInCharge).because('The table is booked twice, but the storage doesn’t check anything.'),
+    nearMiss(variants.fenced).because('This storage checks the numbers of reads as well, so it refuses A.'),
+    nearMiss(variants.splitBrain).because(
+      'The table is booked twice, but the storage doesn’t check anything.',
+    ),
   ],
 });

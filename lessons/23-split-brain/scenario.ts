@@ -6,26 +6,26 @@ import { adapt, delay, inFlight, message, ms, type Variant } from '#/course/auth
 export default adapt(lastTable, { name: 'split-brain' });
 
 /** A pauses for 5 s, its lease expires after 3 s, and storage checks nothing. */
-export const twoInCharge: Variant = {};
-export const numbered: Variant = { knobs: { checks: 'all numbers' } };
-export const looks: Variant = { knobs: { looks: true } };
+export const splitBrain: Variant = {};
+export const fenced: Variant = { knobs: { checks: 'all tokens' } };
+export const checksClock: Variant = { knobs: { 'checks-lease': true } };
 export const longLease: Variant = { knobs: { lease: 10 } };
 
 /**
  * Fencing tokens are checked only on writes. The pause decides whether A resumes before, between or after B's
  * read and write.
  */
-const withWriteFencing = (freeze: number): Variant => ({ knobs: { checks: 'numbers of writes', freeze } });
-export const refusedLate = withWriteFencing(5);
-export const between = withWriteFencing(3);
-export const inTime = withWriteFencing(2);
+const withWriteFencing = (freeze: number): Variant => ({ knobs: { checks: 'write tokens', freeze } });
+export const resumesAfterWrite = withWriteFencing(5);
+export const resumesBetweenReadAndWrite = withWriteFencing(3);
+export const resumesInTime = withWriteFencing(2);
 
 /** No server pauses, and each checks its clock before booking. */
-export const careful: Variant = { knobs: { looks: true, freeze: 0 } };
+export const checksClockNoPause: Variant = { knobs: { 'checks-lease': true, freeze: 0 } };
 const withDelayedBooking = (seconds: number): Variant => ({
-  ...careful,
+  ...checksClockNoPause,
   script: [inFlight(delay(message('A', 'storage', 'write'), seconds * 1_000_000), 2 * ms)],
 });
 export const bookingLate = withDelayedBooking(4);
-export const bookingSoon = withDelayedBooking(1);
-export const carefulFrozen: Variant = { knobs: { looks: true, freeze: 5 } };
+export const bookingSlightlyLate = withDelayedBooking(1);
+export const checksClockPaused: Variant = { knobs: { 'checks-lease': true, freeze: 5 } };

@@ -1,4 +1,4 @@
-import { ask, claim, compare, decoy, defineStory, option, run, step, tuneDecoy } from '#/course/author';
+import { ask, claim, compare, defineStory, nearMiss, option, run, step, tuneNearMiss } from '#/course/author';
 import * as variants from './scenario';
 
 // Time windows, in seconds.
@@ -12,7 +12,7 @@ export const story = defineStory(variants.collapse, [
   step('The database gets slow', { type: 'command', verb: 'set' }).caption(
     'Until now, every user got an answer. Now the database can handle only 28 requests per second, and users make 50 calls.',
   ),
-  step('Its queue is full', { type: 'sent', kind: 'refusal', from: 'database' }).caption(
+  step('Its queue is full', { type: 'sent', kind: 'rejection', from: 'database' }).caption(
     '50 requests are waiting, and the last one waits 1.8 s. Stock gives up after 400 ms and sends its request again.',
   ),
   step('The database is fast again', { type: 'command', verb: 'set', nth: 2 }).caption(
@@ -50,7 +50,7 @@ export const claims = [
     text: 'If the database’s answers get lost, one call from a user becomes 27 requests to the database.',
     checks: [run.has({ type: 'sent', kind: 'request', to: 'database' }, 27)],
   }),
-  claim.run('ended-by-less', variants.allRejected, {
+  claim.run('ended-by-less', variants.loadShedding, {
     text: 'If every call is rejected from 25 s to 30 s, the shop answers at least 45 calls per second afterwards.',
     checks: [
       run.measures('goodput', [18, 25], { atMost: 0 }),
@@ -140,9 +140,9 @@ export const quiz = [
       ),
     },
     solution: { retries: 1 },
-    decoys: [
-      tuneDecoy({ retries: 0 }).because('The database gets 1 request. There is room for a retry.'),
-      tuneDecoy({ retries: 3 }).because('Four times four times four is 64 requests.', 'M3'),
+    nearMisses: [
+      tuneNearMiss({ retries: 0 }).because('The database gets 1 request. There is room for a retry.'),
+      tuneNearMiss({ retries: 3 }).because('Four times four times four is 64 requests.', 'M3'),
     ],
     reason: 'In a chain of services, one retry more at each of them multiplies the load on the last one.',
   }),
@@ -200,8 +200,8 @@ export const challenge = ask.challenge('survive', 'Let the shop recover by itsel
     'each service may retry twice': run.counts('retries', { atLeast: 2 }),
   },
   solution: [variants.withBudget],
-  decoys: [
-    decoy(variants.noRetries).because('The shop recovers, but a single lost message now fails a call.'),
-    decoy(variants.neverSlow).because('The database has to be slow for ten seconds.'),
+  nearMisses: [
+    nearMiss(variants.noRetries).because('The shop recovers, but a single lost message now fails a call.'),
+    nearMiss(variants.neverSlow).because('The database has to be slow for ten seconds.'),
   ],
 });

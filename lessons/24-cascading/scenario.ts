@@ -7,7 +7,7 @@ export default adapt(fourTiers, {
   summary:
     'Users send 50 calls per second to web. Web calls orders, orders calls stock, and stock calls the database. A service that gets no answer within 400 ms tries again, up to twice. The database can handle 83 requests per second. From 6 s to 16 s it is three times slower.',
   // The initial run plays for 13 s of real time.
-  pace: 2_900_000,
+  playbackUsPerSecond: 2_900_000,
   primaryKnobs: ['slowdown', 'retries', 'rate', 'timeout'],
   charts: ['rate', 'queue', 'tries'],
 });
@@ -17,10 +17,10 @@ export const collapse: Variant = {};
 export const neverSlow: Variant = { knobs: { slowdown: 1 } };
 export const noRetries: Variant = { knobs: { retries: 0 } };
 export const withBudget: Variant = { knobs: { budget: true } };
-export const longQueue: Variant = { knobs: { budget: true, room: 150 } };
+export const longQueue: Variant = { knobs: { budget: true, 'queue-capacity': 150 } };
 
 /** Long after the slowdown has ended, all load is shed for five seconds. */
-export const allRejected: Variant = {
+export const loadShedding: Variant = {
   script: [
     { at: 25 * second, command: set('callsPerSecond', 0) },
     { at: 30 * second, command: set('callsPerSecond', 50) },

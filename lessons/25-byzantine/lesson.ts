@@ -1,4 +1,15 @@
-import { ask, candidate, claim, compare, decoy, defineStory, option, row, run, step } from '#/course/author';
+import {
+  ask,
+  candidate,
+  claim,
+  compare,
+  defineStory,
+  nearMiss,
+  option,
+  row,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** A sends conflicting orders, and neither B nor C can tell who is lying. */
@@ -39,7 +50,7 @@ export const claims = [
     node: 'C',
     distinguishedBy: disagreement,
   }),
-  claim.run('careful-rule', variants.carefulCLies, {
+  claim.run('careful-rule', variants.refuseOnConflictCLies, {
     text: 'If servers don’t pay when in doubt, one lie from C is enough to stop a payment that A has ordered.',
     checks: [run.violates('an honest order is followed')],
   }),
@@ -116,7 +127,7 @@ export const quiz = [
       ),
     ],
   }),
-  ask.predict('careful-rule', 'If in doubt, don’t pay', variants.carefulCLies, {
+  ask.predict('careful-rule', 'If in doubt, don’t pay', variants.refuseOnConflictCLies, {
     question:
       'The servers get a safer rule: if the two stories differ, don’t pay. This time A is honest, and tells both to pay. C tells B that A said “don’t pay”. What does B do?',
     hints: [
@@ -172,10 +183,10 @@ export const challenge = ask.challenge('two-liars', 'Split four servers', {
     'the honest servers do different things': run.violates('honest servers agree'),
   },
   solution: [variants.twoLiars],
-  decoys: [
-    decoy(variants.fourALiesToD).because('B, C and D compare what they heard, and the majority decides.'),
-    decoy(variants.fourCLies).because('D tells B the truth, and outvotes C.'),
-    decoy(variants.twoLiarsAgree).because('A tells B and D the same, so C can’t split them.'),
-    decoy(variants.aLies).because('There are only three servers.'),
+  nearMisses: [
+    nearMiss(variants.fourALiesToD).because('B, C and D compare what they heard, and the majority decides.'),
+    nearMiss(variants.fourCLies).because('D tells B the truth, and outvotes C.'),
+    nearMiss(variants.twoLiarsAgree).because('A tells B and D the same, so C can’t split them.'),
+    nearMiss(variants.aLies).because('There are only three servers.'),
   ],
 });

@@ -27,7 +27,7 @@ export const bLies: Variant = {
 /** A lies to C, and C's own lie turns it back into the truth. */
 export const bothLie = withLieTo('C', { 'c-lies': 'C to B' });
 
-const fourServers = { fourth: true };
+const fourServers = { 'fourth-server': true };
 export const fourHonest = withLieTo('nobody', fourServers);
 export const fourNoPayment: Variant = { ...fourHonest, workload: noPaymentWorkload };
 export const fourALiesToC = withLieTo('C', fourServers);
@@ -41,5 +41,5 @@ export const signedALies = withLieTo('C', signedMessages);
 export const signedCLies = withLieTo('nobody', { ...signedMessages, 'c-lies': 'C to B' });
 
 /** A server that gets conflicting answers doesn't pay. */
-const refuseOnConflict = { 'in-doubt': 'don’t pay' };
-export const carefulCLies = withLieTo('nobody', { ...refuseOnConflict, 'c-lies': 'C to B' });
+const refuseOnConflict = { 'tie-break': 'don’t pay' };
+export const refuseOnConflictCLies = withLieTo('nobody', { ...refuseOnConflict, 'c-lies': 'C to B' });

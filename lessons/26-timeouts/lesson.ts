@@ -3,12 +3,12 @@ import {
   candidate,
   claim,
   compare,
-  decoy,
   defineStory,
+  nearMiss,
   option,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
@@ -22,13 +22,13 @@ export const story = defineStory(variants.slow, [
   step('The database gets slow', { type: 'command', verb: 'set' }).caption(
     'Until now, every user got an answer. Now the database can handle only 28 requests per second, and 50 arrive. The others wait in a queue.',
   ),
-  step('The first user gives up', { type: 'timer fired', node: 'users', name: 'time-out of 234' }).caption(
+  step('The first user gives up', { type: 'timer fired', node: 'users', name: 'timeout of 234' }).caption(
     'This user has waited 1 s and leaves. The request stays in the queue, because nobody removes it.',
   ),
   step('The database answers anyway', { type: 'sent', kind: 'answer', from: 'database', nth: 234 }).caption(
     'It has done the work, and the answer is right. But the user has left.',
   ),
-  step('Its queue is full', { type: 'sent', kind: 'refusal', from: 'database' }).caption(
+  step('Its queue is full', { type: 'sent', kind: 'rejection', from: 'database' }).caption(
     '100 requests are waiting. The next one has already waited 2 s, so its user has left too. That is now true of every request that the database starts.',
   ),
   step('Always busy, always too late', { type: 'sent', kind: 'request', from: 'users', nth: 620 }).caption(
@@ -37,9 +37,12 @@ export const story = defineStory(variants.slow, [
 ]);
 
 export const comparisons = {
-  'time-left': compare('Plain requests', variants.slow, 'Deadline sent', variants.timeLeft).difference(
-    'in the second run, each request says how long its caller will still wait',
-  ),
+  'time-left': compare(
+    'Plain requests',
+    variants.slow,
+    'Deadline sent',
+    variants.deadlinePropagation,
+  ).difference('in the second run, each request says how long its caller will still wait'),
 };
 
 export const claims = [
@@ -59,14 +62,14 @@ export const claims = [
   }),
   claim.sweep('time-left', {
     text: 'With the time left in each request, at least 24 users per second get an answer.',
-    variant: variants.timeLeft,
+    variant: variants.deadlinePropagation,
     knobs: {},
     seeds: 5,
     checks: [run.measures('goodput', afterQueueFills, { atLeast: 24 })],
   }),
   claim.sweep('time-to-finish', {
     text: 'If the database also starts work that can’t end in time, at most 18 users per second get an answer.',
-    variant: variants.noTimeToFinish,
+    variant: variants.noDeadlineMargin,
     knobs: {},
     seeds: 5,
     checks: [run.measures('goodput', afterQueueFills, { atMost: 18 })],
@@ -88,12 +91,12 @@ export const prediction = ask.predict('bet', 'Users leave after one second', var
         'More requests arrive than the database can handle, so each one waits longer than the last.',
         'M28',
       )
-      .rightIf('the database is only 1.5 times slower', variants.aLittleSlow),
+      .rightIf('the database is only 1.5 times slower', variants.slightlySlow),
     option('capacity', 'About 28, as many as the database can handle', [
       run.measures('goodput', afterQueueFills, { atLeast: 20, atMost: 35 }),
     ])
       .because('The database does handle 28 requests per second. But their users have already left.', 'M53')
-      .rightIf('each request says how long its caller will still wait', variants.timeLeft),
+      .rightIf('each request says how long its caller will still wait', variants.deadlinePropagation),
     option('none', 'None', run.measures('goodput', afterQueueFills, { atMost: 0 })).because(
       'Every request waits in the queue for more than 1 s, and by then its user has left.',
     ),
@@ -119,7 +122,7 @@ export const quiz = [
       },
       {
         id: 'never',
-        variant: variants.aLittleSlow,
+        variant: variants.slightlySlow,
         difference: 'the database is 1.5 times slower, and can handle 55 requests per second',
         because: 'The database gets more requests than it can handle, so the queue grows every second.',
         misconception: 'M28',
@@ -141,7 +144,7 @@ export const quiz = [
       'The slow database needs 36 ms for a request. How many can it handle within 1 s?',
       'With room for 10, the last request waits about 0.4 s.',
     ],
-    knobs: ['room'],
+    knobs: ['queue-capacity'],
     must: {
       'at least 50 users per second get an answer before 3 s': run.measures('goodput', beforeSlowdown, {
         atLeast: 50,
@@ -150,16 +153,19 @@ export const quiz = [
         atLeast: 24,
       }),
     },
-    solution: { room: 10 },
-    decoys: [
-      tuneDecoy({ room: 0 }).because(
+    solution: { 'queue-capacity': 10 },
+    nearMisses: [
+      tuneNearMiss({ 'queue-capacity': 0 }).because(
         'Nobody waits. But even a fast database must let a request wait for a moment.',
       ),
-      tuneDecoy({ room: 200 }).because('A longer queue only makes every request wait longer.', 'M22'),
+      tuneNearMiss({ 'queue-capacity': 200 }).because(
+        'A longer queue only makes every request wait longer.',
+        'M22',
+      ),
     ],
     reason: 'A queue should be so short that callers are still there when their turn comes.',
   }),
-  ask.diagnose('what-is-it-doing', 'Your request after you give up', variants.stillAtWork, {
+  ask.diagnose('what-is-it-doing', 'Your request after you give up', variants.stillProcessing, {
     question:
       'You have waited 1 s for an answer, and given up. You hear nothing more. What may the database be doing with your request?',
     hints: [
@@ -170,7 +176,7 @@ export const quiz = [
     reason: 'Your timeout tells you nothing about the work. It may still be going on.',
     node: 'users',
     candidates: [
-      candidate('at-work', 'It is still working on it.', variants.stillAtWork).because(
+      candidate('at-work', 'It is still working on it.', variants.stillProcessing).because(
         'Your timeout doesn’t stop the work.',
       ),
       candidate('never-came', 'It never got the request.', variants.requestLost).because(
@@ -200,12 +206,16 @@ export const challenge = ask.challenge('useful-work', 'Make the database work fo
     }),
     // A faster database would answer more in these three seconds, regardless of other settings.
     'the database is three times slower': run.measures('goodput', whileQueueFills, { atMost: 31 }),
-    'users wait at most 1 s': run.counts('patience', { atMost: 1 }),
+    'users wait at most 1 s': run.counts('userTimeoutSeconds', { atMost: 1 }),
   },
-  solution: [variants.timeLeft, variants.shortQueue],
-  decoys: [
-    decoy(variants.shortWebTimeout).because('Web gives up after 0.3 s, but the requests stay in the queue.'),
-    decoy(variants.patientUsers).because('Users who wait 4 s get answers, but these users leave after 1 s.'),
-    decoy(variants.aLittleSlow).because('The database has to be three times slower.'),
+  solution: [variants.deadlinePropagation, variants.shortQueue],
+  nearMisses: [
+    nearMiss(variants.shortWebTimeout).because(
+      'Web gives up after 0.3 s, but the requests stay in the queue.',
+    ),
+    nearMiss(variants.longUserTimeout).because(
+      'Users who wait 4 s get answers, but these users leave after 1 s.',
+    ),
+    nearMiss(variants.slightlySlow).because('The database has to be three times slower.'),
   ],
 });

@@ -7,24 +7,24 @@ export default adapt(chainOfServices, {
   summary:
     'Users make 50 calls per second to a web server, which asks a database for each of them. The database can handle 83 requests per second. After 3 s it is three times slower. A user waits 1 s and then leaves.',
   // The initial run plays for 10 s of real time.
-  pace: 1_300_000,
-  primaryKnobs: ['slowdown', 'patience', 'time-left'],
-  summarizer: 'busyFor',
+  playbackUsPerSecond: 1_300_000,
+  primaryKnobs: ['slowdown', 'user-timeout', 'propagate-deadline'],
+  summarizer: 'utilization',
   charts: ['rate', 'queue', 'wasted'],
 });
 
 // The default: the database is three times slower from 3 s on.
 export const slow: Variant = {};
-export const aLittleSlow: Variant = { knobs: { slowdown: 1.5 } };
+export const slightlySlow: Variant = { knobs: { slowdown: 1.5 } };
 export const twiceAsSlow: Variant = { knobs: { slowdown: 2 } };
 
-export const timeLeft: Variant = { knobs: { 'time-left': true } };
+export const deadlinePropagation: Variant = { knobs: { 'propagate-deadline': true } };
 /** Servers skip only expired requests, so they start work that can't finish in time. */
-export const noTimeToFinish: Variant = { ...timeLeft, params: { leastLeftUs: 0 } };
+export const noDeadlineMargin: Variant = { ...deadlinePropagation, params: { minRemainingUs: 0 } };
 
-export const patientUsers: Variant = { knobs: { patience: 4 } };
+export const longUserTimeout: Variant = { knobs: { 'user-timeout': 4 } };
 export const shortWebTimeout: Variant = { knobs: { 'web-timeout': 0.3 } };
-export const shortQueue: Variant = { knobs: { room: 10 } };
+export const shortQueue: Variant = { knobs: { 'queue-capacity': 10 } };
 
 /** A single call at 8 s, whose outcome is still unknown when the run ends. */
 const withSingleCall = (overrides: Variant): Variant => ({
@@ -33,11 +33,13 @@ const withSingleCall = (overrides: Variant): Variant => ({
   ...overrides,
   params: { callsPerSecond: 0, ...overrides.params },
 });
-export const stillAtWork = withSingleCall({ params: { databaseWorkUs: 60 * second, workShape: 'constant' } });
+export const stillProcessing = withSingleCall({
+  params: { databaseWorkUs: 60 * second, workDistribution: 'constant' },
+});
 export const requestLost = withSingleCall({
   script: [{ at: 0, command: cut([{ from: 'web', to: 'database' }]) }],
 });
 export const answerLost = withSingleCall({
   script: [{ at: 0, command: cut([{ from: 'database', to: 'web' }]) }],
 });
-export const rejected = withSingleCall({ params: { databaseWorkers: 0, room: 0 } });
+export const rejected = withSingleCall({ params: { databaseWorkers: 0, queueCapacity: 0 } });

@@ -2,23 +2,23 @@ import {
   ask,
   claim,
   compare,
-  decoy,
   defineStory,
   event,
+  nearMiss,
   numbers,
   option,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
 /** Phones that are rejected together retry together. */
-export const story = defineStory(variants.doubling, [
+export const story = defineStory(variants.exponentialBackoff, [
   step('100 phones call at once', { type: 'sent', kind: 'request', nth: 100 }).caption(
     'They lost their connection in the same moment, so they all try again in the same moment.',
   ),
-  step('89 phones are rejected', { type: 'sent', kind: 'refusal', nth: 89 }).caption(
+  step('89 phones are rejected', { type: 'sent', kind: 'rejection', nth: 89 }).caption(
     'The service works for one phone, and 10 can wait. There is no room for the others.',
   ),
   step('All 89 come back together', { type: 'sent', kind: 'request', nth: 189 }).caption(
@@ -33,7 +33,7 @@ export const story = defineStory(variants.doubling, [
 ]);
 
 export const comparisons = {
-  random: compare('Doubling', variants.doubling, 'Random', variants.random).difference(
+  random: compare('Doubling', variants.exponentialBackoff, 'Random', variants.fullJitter).difference(
     'in the second run, each phone waits a random time',
   ),
 };
@@ -46,18 +46,18 @@ export const claims = [
   }),
   claim.sweep('random', {
     text: 'With random waits, the phones need at most 320 calls, and the last one is back within 2.5 s.',
-    variant: variants.random,
+    variant: variants.fullJitter,
     knobs: {},
     seeds: 5,
-    checks: numbers({ calls: { atMost: 320 }, took: { atMost: 2.5 } }),
+    checks: numbers({ calls: { atMost: 320 }, seconds: { atMost: 2.5 } }),
   }),
-  claim.run('down-fixed', variants.downFixed, {
+  claim.run('down-fixed', variants.outageFixedBackoff, {
     text: 'If the service is down for 3 s, phones with a fixed wait make 2,005 calls.',
     checks: numbers({ calls: 2_005 }),
   }),
 ];
 
-export const prediction = ask.predict('bet', 'Each phone doubles its wait', variants.doubling, {
+export const prediction = ask.predict('bet', 'Each phone doubles its wait', variants.exponentialBackoff, {
   question:
     'With a fixed wait of 200 ms, the phones need 505 calls, and the last one is back after 1.9 s. Now each phone doubles its wait: 200 ms, 400 ms, 800 ms. What changes?',
   hints: [
@@ -72,20 +72,20 @@ export const prediction = ask.predict('bet', 'Each phone doubles its wait', vari
         'The phones call less often, but still all together. Each time, the service accepts only 11.',
         'M54',
       )
-      .rightIf('each phone waits a random time', variants.random),
-    option('nothing', 'Almost nothing.', numbers({ calls: 505, took: { atMost: 3 } }))
+      .rightIf('each phone waits a random time', variants.fullJitter),
+    option('nothing', 'Almost nothing.', numbers({ calls: 505, seconds: { atMost: 3 } }))
       .because('The number of calls stays the same. But the phones wait much longer between them.', 'M55')
-      .rightIf('the wait doesn’t grow', variants.fixed),
+      .rightIf('the wait doesn’t grow', variants.fixedBackoff),
     option(
       'later',
       'The phones need just as many calls as before, and the last one is back much later.',
-      numbers({ calls: 505, took: { atLeast: 10 } }),
+      numbers({ calls: 505, seconds: { atLeast: 10 } }),
     ).because('The same phones call together each time. Only the time between their calls grows.'),
   ],
 });
 
 export const quiz = [
-  ask.predict('down-for-3-s', 'Random waits in an outage', variants.downRandom, {
+  ask.predict('down-for-3-s', 'Random waits in an outage', variants.outageFullJitter, {
     question:
       'This time the service is down for 3 s, and rejects every call. With a fixed wait of 200 ms, the 100 phones make 2,005 calls. Now each phone waits a random time, from a range that doubles. How many calls do they make?',
     hints: [
@@ -97,13 +97,13 @@ export const quiz = [
     options: [
       option('same', 'About 2,000', numbers({ calls: { atLeast: 1_800 } }))
         .because('The phones wait longer and longer, so each of them calls less often.', 'M55')
-        .rightIf('the phones always wait 200 ms', variants.downFixed),
+        .rightIf('the phones always wait 200 ms', variants.outageFixedBackoff),
       option('fewer', 'About 750', numbers({ calls: { atLeast: 650, atMost: 850 } })).because(
         'The waits grow, so each phone calls less and less often while the service is down.',
       ),
       option('as-before', 'About 300, as if it had never been down', numbers({ calls: { atMost: 350 } }))
         .because('Each phone calls several times before the service is back.')
-        .rightIf('the service is never down', variants.random),
+        .rightIf('the service is never down', variants.fullJitter),
     ],
   }),
   ask.tune('more-phones', 'Bringing 120 phones back', variants.morePhones, {
@@ -116,23 +116,23 @@ export const quiz = [
     ],
     knobs: ['wait', 'first-wait'],
     must: {
-      'the last phone is back within 3 s': run.counts('took', { atMost: 3 }),
+      'the last phone is back within 3 s': run.counts('seconds', { atMost: 3 }),
       'the phones make at most 350 calls': run.counts('calls', { atMost: 350 }),
     },
     solution: { wait: 'full jitter', 'first-wait': 400 },
-    decoys: [
-      tuneDecoy({ wait: 'fixed', 'first-wait': 200 }).because(
+    nearMisses: [
+      tuneNearMiss({ wait: 'fixed', 'first-wait': 200 }).because(
         'The phones are back in time, but they make 715 calls.',
         'M55',
       ),
-      tuneDecoy({ wait: 'exponential', 'first-wait': 800 }).because(
+      tuneNearMiss({ wait: 'exponential', 'first-wait': 800 }).because(
         'A longer wait doesn’t spread the phones. They still come back together.',
         'M54',
       ),
     ],
     reason: 'Random waits spread the calls, so the service always has some work, and never too much.',
   }),
-  ask.order('waves', 'How 100 phones retry', variants.doubling, {
+  ask.order('waves', 'How 100 phones retry', variants.exponentialBackoff, {
     question: '100 phones call at once, and each doubles its wait. Put these events in order.',
     hints: [
       'A phone waits only after it has been rejected.',
@@ -142,7 +142,7 @@ export const quiz = [
     reason: 'Each wave is 11 phones smaller than the one before, because the service has room for 11.',
     events: [
       event('first', { type: 'sent', kind: 'request', nth: 100 }).label('100 phones call.'),
-      event('rejected', { type: 'sent', kind: 'refusal', nth: 89 }).label('89 phones have been rejected.'),
+      event('rejected', { type: 'sent', kind: 'rejection', nth: 89 }).label('89 phones have been rejected.'),
       event('second', { type: 'sent', kind: 'request', nth: 189 }).label('89 phones call again.'),
       event('third', { type: 'sent', kind: 'request', nth: 267 }).label('78 phones call again.'),
       event('last', { type: 'sent', kind: 'request', nth: 505 }).label('One phone is left, and calls.'),
@@ -161,12 +161,12 @@ export const challenge = ask.challenge('everybody-back', 'Reconnect 100 phones w
   must: {
     'there are at least 100 phones': run.counts('phones', { atLeast: 100 }),
     'all of them are connected again': run.counts('back', { atLeast: 100 }),
-    'the last phone is back within 3 s': run.counts('took', { atMost: 3 }),
+    'the last phone is back within 3 s': run.counts('seconds', { atMost: 3 }),
     'the phones make fewer than 350 calls': run.counts('calls', { atMost: 349 }),
   },
-  solution: [variants.random],
-  decoys: [
-    decoy(variants.fixed).because('The phones are back after 1.9 s, but they need 505 calls.'),
-    decoy(variants.doubling).because('The last phone is back after 11 s.'),
+  solution: [variants.fullJitter],
+  nearMisses: [
+    nearMiss(variants.fixedBackoff).because('The phones are back after 1.9 s, but they need 505 calls.'),
+    nearMiss(variants.exponentialBackoff).because('The last phone is back after 11 s.'),
   ],
 });

@@ -7,19 +7,19 @@ export default adapt(reconnectStorm, {
   summary:
     'A hundred phones lose their connection to a service at the same moment, and reconnect at once. The service needs 10 ms for each phone, and 10 can wait. It rejects the others, and they try again later.',
   // The initial run plays for 10 s of real time.
-  pace: 1_200_000,
+  playbackUsPerSecond: 1_200_000,
   primaryKnobs: ['wait', 'first-wait', 'phones', 'down'],
-  summarizer: 'allBack',
+  summarizer: 'reconnect',
   charts: ['arrivals', 'saturation'],
 });
 
 /** The default: a hundred phones, each doubling its wait from an initial 200 ms. */
-export const doubling: Variant = {};
-export const fixed: Variant = { knobs: { wait: 'fixed' } };
-export const random: Variant = { knobs: { wait: 'full jitter' } };
+export const exponentialBackoff: Variant = {};
+export const fixedBackoff: Variant = { knobs: { wait: 'fixed' } };
+export const fullJitter: Variant = { knobs: { wait: 'full jitter' } };
 
 const outage = { down: 3 };
-export const downFixed: Variant = { knobs: { wait: 'fixed', ...outage } };
-export const downRandom: Variant = { knobs: { wait: 'full jitter', ...outage } };
+export const outageFixedBackoff: Variant = { knobs: { wait: 'fixed', ...outage } };
+export const outageFullJitter: Variant = { knobs: { wait: 'full jitter', ...outage } };
 
 export const morePhones: Variant = { knobs: { phones: 120 } };

@@ -1,4 +1,15 @@
-import { ask, claim, compare, decoy, defineStory, event, numbers, option, run, step } from '#/course/author';
+import {
+  ask,
+  claim,
+  compare,
+  defineStory,
+  event,
+  nearMiss,
+  numbers,
+  option,
+  run,
+  step,
+} from '#/course/author';
 import * as variants from './scenario';
 
 /** A breaker cycles through all of its states. */
@@ -6,13 +17,13 @@ export const story = defineStory(variants.withBreaker, [
   step('Payments crashes', { type: 'crashed', node: 'payments' }).caption(
     'Until now, every customer could pay. The breaker is closed: all calls go through.',
   ),
-  step('The breaker opens', { type: 'timer fired', node: 'shop', name: 'time-out of call 60' }).caption(
+  step('The breaker opens', { type: 'timer fired', node: 'shop', name: 'timeout of call 60' }).caption(
     'Five customers have waited 0.5 s and got no reply. The breaker opens, and the shop stops calling payments. The chart counts the customers’ calls, which go on.',
   ),
   step('One call may try', { type: 'sent', kind: 'request', from: 'shop', message: 68 }).caption(
     'For one second, every customer saw an error at once. Now the breaker is half-open: it lets a single call through.',
   ),
-  step('Still dead', { type: 'timer fired', node: 'shop', name: 'time-out of call 92' }).caption(
+  step('Still dead', { type: 'timer fired', node: 'shop', name: 'timeout of call 92' }).caption(
     'That call has timed out too. The breaker opens again, for another second.',
   ),
   step('The breaker closes', { type: 'delivered', kind: 'answer', to: 'shop', message: 56 }).caption(
@@ -24,7 +35,7 @@ export const comparisons = {
   breaker: compare('No breaker', variants.withoutBreaker, 'Circuit breaker', variants.withBreaker).difference(
     'in the second run, the shop has a circuit breaker',
   ),
-  flaky: compare('No breaker', variants.flakyWithout, 'Circuit breaker', variants.flaky).difference(
+  flaky: compare('No breaker', variants.flakyWithoutBreaker, 'Circuit breaker', variants.flaky).difference(
     'in the second run, the shop has a circuit breaker',
   ),
 };
@@ -52,7 +63,7 @@ export const claims = [
   }),
   claim.sweep('flaky-without', {
     text: 'If 40 % of the requests get lost, more than half of the customers can pay, in each of five runs.',
-    variant: variants.flakyWithout,
+    variant: variants.flakyWithoutBreaker,
     knobs: { breaker: [false] },
     seeds: 5,
     checks: numbers({ share: { atLeast: 51 } }),
@@ -79,7 +90,7 @@ export const prediction = ask.predict('bet', 'A breaker on a bad link', variants
   options: [
     option('more', 'More than 70 %. The breaker protects the customers.', numbers({ share: { atLeast: 70 } }))
       .because('A breaker only stops calls. It can’t bring back a request that got lost.', 'M56')
-      .rightIf('only 10 % of the requests get lost', variants.hardlyFlaky),
+      .rightIf('only 10 % of the requests get lost', variants.slightlyFlaky),
     option(
       'same',
       'About 61 %, as before. It stops only calls that would fail anyway.',
@@ -115,7 +126,7 @@ export const quiz = [
       ),
     ],
   }),
-  ask.predict('short-outage', 'A breaker after a short outage', variants.longerThanTheOutage, {
+  ask.predict('short-outage', 'A breaker after a short outage', variants.openLongerThanOutage, {
     question:
       'Payments is down for only 1 s, from 3 s to 4 s. The breaker stays open for 5 s before it tries again. What happens between 5 s and 8 s?',
     hints: [
@@ -127,7 +138,7 @@ export const quiz = [
     options: [
       option('works', 'Customers can pay again.', [run.measures('goodput', [5, 8], { atLeast: 15 })])
         .because('Payments is back, but the shop doesn’t ask. The breaker is still open.')
-        .rightIf('the breaker tries again after 0.5 s', variants.soonClosed),
+        .rightIf('the breaker tries again after 0.5 s', variants.openBriefly),
       option('nobody', 'Nobody can pay.', [run.measures('goodput', [5, 8], { atMost: 0 })]).because(
         'The breaker opened at about 3.5 s, so the next call goes through at about 8.5 s.',
       ),
@@ -142,13 +153,13 @@ export const quiz = [
     ],
     reason: 'Closed, open, half-open, open again, half-open, closed.',
     events: [
-      event('fifth', { type: 'timer fired', node: 'shop', name: 'time-out of call 60' }).label(
+      event('fifth', { type: 'timer fired', node: 'shop', name: 'timeout of call 60' }).label(
         'The fifth call times out.',
       ),
       event('probe', { type: 'sent', kind: 'request', from: 'shop', message: 68 }).label(
         'The breaker lets a single call through.',
       ),
-      event('failed', { type: 'timer fired', node: 'shop', name: 'time-out of call 92' }).label(
+      event('failed', { type: 'timer fired', node: 'shop', name: 'timeout of call 92' }).label(
         'That call times out too.',
       ),
       event('answered', { type: 'delivered', kind: 'answer', to: 'shop', message: 56 }).label(
@@ -174,11 +185,11 @@ export const challenge = ask.challenge('flaky-then-dead', 'First it fails someti
     'the dead service gets at most 20 calls': run.has(droppedAtCrashedService, { atLeast: 1, atMost: 20 }),
   },
   solution: [variants.flakyThenDead({ breaker: true, failures: 9 })],
-  decoys: [
-    decoy(variants.flakyThenDead({ breaker: true, failures: 6 })).because(
+  nearMisses: [
+    nearMiss(variants.flakyThenDead({ breaker: true, failures: 6 })).because(
       'The breaker opens in the first part, although most calls succeed.',
     ),
-    decoy(variants.flakyThenDead({})).because(
+    nearMiss(variants.flakyThenDead({})).because(
       'Without a breaker, the dead service gets 96 calls, and each of these customers waits.',
     ),
   ],

@@ -24,9 +24,9 @@ export const withBreaker: Variant = { knobs: { breaker: true } };
 
 /** The payment service is up, but many of the shop's requests are lost. */
 const withLoss = (knobs: Knobs): Variant => ({ knobs: { down: 0, lost: 40, ...knobs } });
-export const flakyWithout = withLoss({});
+export const flakyWithoutBreaker = withLoss({});
 export const flaky = withLoss({ breaker: true });
-export const hardlyFlaky = withLoss({ breaker: true, lost: 10 });
+export const slightlyFlaky = withLoss({ breaker: true, lost: 10 });
 export const flakyTolerant = withLoss({ breaker: true, failures: 9 });
 
 /** The payment service is up, but slow. */
@@ -39,8 +39,8 @@ export const slightlySlow = withSlowdown(3);
 
 /** The payment service is down for only one second. */
 const withShortOutage = (open: number): Variant => ({ knobs: { breaker: true, down: 1, open } });
-export const longerThanTheOutage = withShortOutage(5);
-export const soonClosed = withShortOutage(0.5);
+export const openLongerThanOutage = withShortOutage(5);
+export const openBriefly = withShortOutage(0.5);
 
 /**
  * Flaky for five seconds, then down for five. The script sets the loss too, so that the slider can't solve

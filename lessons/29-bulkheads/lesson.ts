@@ -1,8 +1,8 @@
-import { ask, claim, compare, decoy, defineStory, numbers, option, run, step } from '#/course/author';
+import { ask, claim, compare, defineStory, nearMiss, numbers, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** Within a third of a second, all six workers are blocked on reviews. */
-export const story = defineStory(variants.shared, [
+export const story = defineStory(variants.sharedPool, [
   step('The reviews get slow', { type: 'command', verb: 'set' }).caption(
     'Until now, the shop got its reviews in 50 ms, and some of its workers were always free. From now on, it takes 2 s.',
   ),
@@ -15,7 +15,7 @@ export const story = defineStory(variants.shared, [
   step('The customer gives up', {
     type: 'timer fired',
     node: 'customers',
-    name: 'time-out of call 94',
+    name: 'timeout of call 94',
   }).caption(
     'Nobody has taken the order for 1 s. The queue has room for 20 requests, and the shop rejects new ones whenever it is full.',
   ),
@@ -28,7 +28,7 @@ export const story = defineStory(variants.shared, [
 ]);
 
 export const comparisons = {
-  pools: compare('Shared', variants.shared, 'Separate', variants.separate).difference(
+  pools: compare('Shared', variants.sharedPool, 'Separate', variants.separatePools).difference(
     'in the second run, three workers are only for reviews, and three only for orders',
   ),
 };
@@ -38,21 +38,21 @@ export const claims = [
     text: 'With shared workers, at least 200 orders fail, in each of five runs.',
     knobs: { pools: ['shared'] },
     seeds: 5,
-    checks: numbers({ unordered: { atLeast: 200 } }),
+    checks: numbers({ failedOrders: { atLeast: 200 } }),
   }),
   claim.sweep('separate', {
     text: 'With three workers of their own, no order fails, in each of five runs.',
     knobs: { pools: ['split'] },
     seeds: 5,
-    checks: numbers({ orders: { atLeast: 300 }, unordered: 0 }),
+    checks: numbers({ orders: { atLeast: 300 }, failedOrders: 0 }),
   }),
   claim.run('twice-the-workers', variants.withWorkers(12), {
     text: 'With twelve shared workers, more than 200 orders still fail.',
-    checks: numbers({ unordered: { atLeast: 201 } }),
+    checks: numbers({ failedOrders: { atLeast: 201 } }),
   }),
 ];
 
-export const prediction = ask.predict('bet', 'Orders while reviews are slow', variants.shared, {
+export const prediction = ask.predict('bet', 'Orders while reviews are slow', variants.sharedPool, {
   question:
     'Reviews get 40× slower at 3 s. An order needs a worker of the shop, but no reviews. How many orders fail?',
   hints: [
@@ -62,24 +62,24 @@ export const prediction = ask.predict('bet', 'Orders while reviews are slow', va
   ],
   reason: 'Soon all workers are waiting for the slow service. Then none is left for the orders.',
   options: [
-    option('none', 'None. Orders don’t need reviews.', numbers({ unordered: 0 }))
+    option('none', 'None. Orders don’t need reviews.', numbers({ failedOrders: 0 }))
       .because('They don’t need reviews, but they need the same workers.', 'M58')
-      .rightIf('orders have three workers of their own', variants.separate),
+      .rightIf('orders have three workers of their own', variants.separatePools),
     option(
       'some',
       'A few. Everything gets a little slower.',
-      numbers({ unordered: { atLeast: 1, atMost: 100 } }),
+      numbers({ failedOrders: { atLeast: 1, atMost: 100 } }),
     )
       .because('The workers aren’t a little slower. They all wait for reviews, and do nothing else.', 'M59')
-      .rightIf('reviews get only 4× slower', variants.slower(4)),
-    option('most', 'Almost all orders from then on', numbers({ unordered: { atLeast: 200 } })).because(
+      .rightIf('reviews get only 4× slower', variants.withSlowdown(4)),
+    option('most', 'Almost all orders from then on', numbers({ failedOrders: { atLeast: 200 } })).because(
       'All six workers wait for reviews, so nobody is left to take an order.',
     ),
   ],
 });
 
 export const quiz = [
-  ask.predict('impatient', 'Customers who leave sooner', variants.impatient, {
+  ask.predict('impatient', 'Customers who leave sooner', variants.withShortTimeout, {
     question:
       'Now customers and visitors wait only 0.3 s, and then they leave. Workers are shared, and reviews get 40× slower. Does that save the orders?',
     hints: [
@@ -92,16 +92,16 @@ export const quiz = [
       option(
         'saved',
         'Yes. Visitors leave earlier, so workers are free earlier.',
-        numbers({ unordered: { atMost: 20 } }),
+        numbers({ failedOrders: { atMost: 20 } }),
       )
         .because('The visitors leave, but their workers go on waiting for the reviews.')
-        .rightIf('orders have workers of their own', variants.impatientSeparate),
-      option('same', 'No. Most orders still fail.', numbers({ unordered: { atLeast: 200 } })).because(
+        .rightIf('orders have workers of their own', variants.shortTimeoutSeparatePools),
+      option('same', 'No. Most orders still fail.', numbers({ failedOrders: { atLeast: 200 } })).because(
         'All six workers still wait for reviews, even if nobody wants to read them any more.',
       ),
     ],
   }),
-  ask.predictChart('all-answers', 'Answers with separate workers', variants.separate, {
+  ask.predictChart('all-answers', 'Answers with separate workers', variants.separatePools, {
     question:
       'Three workers are for reviews, and three for orders. Reviews get 40× slower at 3 s. Which chart shows the answers per second, to customers and visitors together?',
     hints: [
@@ -114,24 +114,24 @@ export const quiz = [
     options: [
       {
         id: 'half',
-        variant: variants.separate,
+        variant: variants.separatePools,
         because: 'Customers still get their answers. Visitors don’t.',
       },
       {
         id: 'nothing',
-        variant: variants.shared,
+        variant: variants.sharedPool,
         difference: 'all workers are shared',
         because: 'Three workers never touch reviews, so they go on taking orders.',
       },
       {
         id: 'everything',
-        variant: variants.slower(1),
+        variant: variants.withSlowdown(1),
         difference: 'reviews don’t get slow',
         because: 'The reviews are still slow, and visitors leave after 1 s.',
       },
     ],
   }),
-  ask.predict('good-day', 'Separate workers on a quiet day', variants.calmSplit(3, 1), {
+  ask.predict('good-day', 'Separate workers on a quiet day', variants.withSplitPoolsNoSlowdown(3, 1), {
     question:
       'On a quiet day, nothing gets slow, and the shop has only 3 workers. Shared, they serve all customers and visitors. Now 2 of them take only orders, and 1 only reviews. What happens?',
     hints: [
@@ -141,10 +141,13 @@ export const quiz = [
     ],
     reason: 'Separate workers can’t help each other. So you need more of them.',
     options: [
-      option('nothing', 'Everybody is served, as before.', numbers({ unread: { atMost: 5 } }))
+      option('nothing', 'Everybody is served, as before.', numbers({ failedReads: { atMost: 5 } }))
         .because('One worker has too much to do, and the other two can’t help.')
-        .rightIf('there are 6 workers, and 3 of them are for reviews', variants.calmSplit(6, 3)),
-      option('readers', 'Many visitors see no reviews.', numbers({ unread: { atLeast: 100 } })).because(
+        .rightIf(
+          'there are 6 workers, and 3 of them are for reviews',
+          variants.withSplitPoolsNoSlowdown(6, 3),
+        ),
+      option('readers', 'Many visitors see no reviews.', numbers({ failedReads: { atLeast: 100 } })).because(
         'One worker can’t serve 30 visitors per second, and the other two may not help.',
       ),
     ],
@@ -162,22 +165,24 @@ export const challenge = ask.challenge('four-workers', 'Four workers are enough'
   must: {
     'the shop has at most 4 workers': run.counts('workers', { atMost: 4 }),
     'at least 300 orders arrive': run.counts('orders', { atLeast: 300 }),
-    'no order fails': run.counts('unordered', 0),
+    'no order fails': run.counts('failedOrders', 0),
     // With any settings, slow reviews leave most visitors without a review.
-    'reviews are slow from 3 s on': run.counts('unread', { atLeast: 200 }),
+    'reviews are slow from 3 s on': run.counts('failedReads', { atLeast: 200 }),
     'at least 23 visitors per second see reviews before 3 s': run.measures('goodput', [0, 3], {
       node: 'readers',
       atLeast: 23,
     }),
   },
-  solution: [variants.split(4, 2)],
-  decoys: [
-    decoy(variants.withWorkers(4)).because('Slow reviews take all four workers.'),
-    decoy(variants.split(4, 1)).because(
+  solution: [variants.withSplitPools(4, 2)],
+  nearMisses: [
+    nearMiss(variants.withWorkers(4)).because('Slow reviews take all four workers.'),
+    nearMiss(variants.withSplitPools(4, 1)).because(
       'One worker can’t answer 30 visitors per second, even on a good day.',
     ),
-    decoy(variants.split(4, 3)).because('One worker can’t handle 30 orders per second.'),
-    decoy(variants.calmSplit(4, 2)).because('The reviews have to get slow.'),
-    decoy(variants.split(6, 3)).because('All orders go through, but Sam can’t afford six workers.'),
+    nearMiss(variants.withSplitPools(4, 3)).because('One worker can’t handle 30 orders per second.'),
+    nearMiss(variants.withSplitPoolsNoSlowdown(4, 2)).because('The reviews have to get slow.'),
+    nearMiss(variants.withSplitPools(6, 3)).because(
+      'All orders go through, but Sam can’t afford six workers.',
+    ),
   ],
 });

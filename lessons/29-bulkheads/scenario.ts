@@ -7,28 +7,28 @@ export default adapt(sharedWorkers, {
   summary:
     'Customers send 30 orders per second to a pizza shop. Visitors ask it for reviews, 30 times per second, and for each of them the shop asks a review service. After 3 s, that service is 40 times slower. The shop has 6 workers.',
   // The initial run plays for 10 s of real time.
-  pace: 1_200_000,
+  playbackUsPerSecond: 1_200_000,
   primaryKnobs: ['slower', 'workers', 'for-reviews', 'pools'],
-  summarizer: 'ordered',
+  summarizer: 'bulkhead',
   charts: ['callers'],
 });
 
 // The default: reviews become 40 times slower at 3 s.
-export const shared: Variant = {};
-export const separate: Variant = { knobs: { pools: 'split' } };
-export const slower = (factor: number): Variant => ({ knobs: { slower: factor } });
+export const sharedPool: Variant = {};
+export const separatePools: Variant = { knobs: { pools: 'split' } };
+export const withSlowdown = (factor: number): Variant => ({ knobs: { slower: factor } });
 export const withWorkers = (workers: number): Variant => ({ knobs: { workers } });
 
 /** Separate pools, with `forReviews` of the `workers` reserved for reviews. */
-export const split = (workers: number, forReviews: number): Variant => ({
+export const withSplitPools = (workers: number, forReviews: number): Variant => ({
   knobs: { pools: 'split', workers, 'for-reviews': forReviews },
 });
 
 const shortTimeout = { timeoutUs: 300_000 };
-export const impatient: Variant = { params: shortTimeout };
-export const impatientSeparate: Variant = { ...separate, params: shortTimeout };
+export const withShortTimeout: Variant = { params: shortTimeout };
+export const shortTimeoutSeparatePools: Variant = { ...separatePools, params: shortTimeout };
 
 const noSlowdown = { slower: 1 };
-export const calmSplit = (workers: number, forReviews: number): Variant => ({
-  knobs: { ...split(workers, forReviews).knobs, ...noSlowdown },
+export const withSplitPoolsNoSlowdown = (workers: number, forReviews: number): Variant => ({
+  knobs: { ...withSplitPools(workers, forReviews).knobs, ...noSlowdown },
 });

@@ -3,8 +3,8 @@ import {
   candidate,
   claim,
   compare,
-  decoy,
   defineStory,
+  nearMiss,
   numbers,
   option,
   row,
@@ -33,7 +33,7 @@ export const story = defineStory(variants.crashBetween, [
 ]);
 
 export const comparisons = {
-  'one-write': compare('Two writes', variants.crashBetween, 'One write', variants.oneWrite).difference(
+  'one-write': compare('Two writes', variants.crashBetween, 'One write', variants.atomicWrite).difference(
     'in the second run, the service saves the key and the charge in one write',
   ),
 };
@@ -52,14 +52,14 @@ export const claims = [
   }),
   claim.notAlways('a-duplicate-is-enough', 'charged at most once', {
     text: 'If the key is saved after the charge, a duplicated request is enough to charge twice.',
-    params: { memory: 'after the work', retries: 0 },
+    params: { deduplication: 'after the work', retries: 0 },
     bounds: { maxLost: 0, maxCrashes: 0, maxDuplicated: 1 },
   }),
   claim.run('paid-twenty', variants.receiptLost, {
     text: 'The receipt gets lost, the phone tries again, and Nora pays 20 dollars.',
     checks: [{ observed: 'receipt, 20 dollars' }],
   }),
-  claim.run('paid-ten', variants.recognised, {
+  claim.run('paid-ten', variants.deduplicated, {
     text: 'If the service knows the key, the phone still tries again, and Nora pays 10 dollars.',
     checks: [{ observed: 'receipt, 10 dollars' }, run.has({ type: 'sent', kind: 'order' }, 2)],
   }),
@@ -88,7 +88,7 @@ export const prediction = ask.predict('bet', 'A crash between charge and key', v
         'The phone does send the same key. But the service crashed before it could save that key.',
         'M3',
       )
-      .rightIf('the service saves the key and the charge in one write', variants.oneWrite),
+      .rightIf('the service saves the key and the charge in one write', variants.atomicWrite),
     option('twice', 'Twice', expectPaid(20)).because(
       'The service doesn’t know the key, so it charges the card again.',
     ),
@@ -111,13 +111,13 @@ export const quiz = [
           'The service can recognise a purchase only by its key, and the page has made a new one.',
           'M3',
         )
-        .rightIf('the second request has the same key', variants.recognised),
+        .rightIf('the second request has the same key', variants.deduplicated),
       option('twenty', '20 dollars: each key is charged once.', expectPaid(20)).because(
         'The service did everything right. The page told it that these are two purchases.',
       ),
     ],
   }),
-  ask.diagnose('quick-answer', 'What a quick receipt can mean', variants.oneWrite, {
+  ask.diagnose('quick-answer', 'What a quick receipt can mean', variants.atomicWrite, {
     question:
       'You are Nora’s phone. A receipt usually takes 180 ms. Your first request got none. Your second request gets a receipt after only 100 ms. What may have happened to the first?',
     hints: [
@@ -136,12 +136,12 @@ export const quiz = [
       candidate(
         'receipt-lost',
         'The card was charged, and the receipt got lost.',
-        variants.recognised,
+        variants.deduplicated,
       ).because('The service knows the key, so it only sends the receipt again.'),
       candidate(
         'crash-after',
         'The card was charged, and the service crashed before it sent the receipt.',
-        variants.oneWrite,
+        variants.atomicWrite,
       ).because('The charge and the key survive the crash.'),
       candidate(
         'crash-before',
@@ -162,7 +162,7 @@ export const quiz = [
       'The key was saved, and the charge wasn’t. The service takes the key as proof that the card was charged.',
     goal: [{ observed: 'receipt, 0 dollars' }],
     solution: variants.keyFirstCrash,
-    decoys: [variants.keyFirstLaterCrash, variants.keyFirstRequestLost],
+    nearMisses: [variants.keyFirstLaterCrash, variants.keyFirstRequestLost],
   }),
 ];
 
@@ -174,18 +174,24 @@ export const challenge = ask.challenge('one-charge', 'Two crashes, one charge', 
     'The service must never have a charge without its key, or a key without its charge.',
     'Set Key is saved to with charge. Then the phone needs one more try.',
   ],
-  start: variants.badEvening,
+  start: variants.twoCrashes,
   must: {
     'Nora pays exactly 10 dollars': run.counts('paid', 10),
     'her phone gets a receipt': run.endsWith('nora-pays', 'ok'),
     'the service crashes': run.has({ type: 'crashed', node: 'till' }),
     'a receipt gets lost': run.has({ type: 'dropped', kind: 'confirmation' }),
   },
-  solution: [variants.solved],
-  decoys: [
-    decoy(variants.givenUp).because('Nora is charged once, but her phone gives up before a receipt arrives.'),
-    decoy(variants.afterCharge).because('The second crash comes after a charge, before its key is saved.'),
-    decoy(variants.beforeCharge).because('The first crash leaves a key without a charge. Nora pays nothing.'),
-    decoy(variants.repaired).because('No receipt gets lost. You have repaired the network.'),
+  solution: [variants.twoCrashesAtomic],
+  nearMisses: [
+    nearMiss(variants.twoCrashesTooFewRetries).because(
+      'Nora is charged once, but her phone gives up before a receipt arrives.',
+    ),
+    nearMiss(variants.twoCrashesKeyAfter).because(
+      'The second crash comes after a charge, before its key is saved.',
+    ),
+    nearMiss(variants.twoCrashesKeyBefore).because(
+      'The first crash leaves a key without a charge. Nora pays nothing.',
+    ),
+    nearMiss(variants.twoCrashesNoLoss).because('No receipt gets lost. You have repaired the network.'),
   ],
 });

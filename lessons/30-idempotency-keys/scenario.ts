@@ -3,7 +3,7 @@
 import pizzaPaid from '#/catalogue/orders/scenarios/pizza-paid';
 import { adapt, crash, lose, message, ms, restart, type ScriptItem, type Variant } from '#/course/author';
 
-const whenAtomic = { param: 'memory', is: 'with the work' };
+const whenAtomic = { param: 'deduplication', is: 'with the work' };
 
 export default adapt(pizzaPaid, {
   name: 'idempotency-keys',
@@ -28,11 +28,11 @@ const keyBeforeCharge = createKeyKnobs('before the work');
 const keyWithCharge = createKeyKnobs('with the work');
 
 export const receiptLost: Variant = {};
-export const recognised: Variant = { knobs: { 'saves-key': 'with the work' } };
+export const deduplicated: Variant = { knobs: { 'saves-key': 'with the work' } };
 
 /** The service charges, then crashes before saving the key. */
 export const crashBetween: Variant = { knobs: keyAfterCharge, script: crashAndRestart(1) };
-export const oneWrite: Variant = { knobs: keyWithCharge, script: crashAndRestart(1) };
+export const atomicWrite: Variant = { knobs: keyWithCharge, script: crashAndRestart(1) };
 
 /** The key is saved before the charge. */
 export const keyFirst: Variant = { knobs: keyBeforeCharge };
@@ -59,10 +59,13 @@ const withTwoCrashes = (keyTiming: string, retries: number, receiptLossSeconds =
   knobs: { 'saves-key': keyTiming, retries, 'no-receipts': receiptLossSeconds },
   script: [...crashAndRestart(0), ...crashAndRestart(1, 2)],
 });
-export const badEvening = withTwoCrashes('never', 2);
-export const solved = withTwoCrashes('with the work', 3);
-export const givenUp = withTwoCrashes('with the work', 2);
-export const afterCharge = withTwoCrashes('after the work', 3);
+export const twoCrashes = withTwoCrashes('never', 2);
+export const twoCrashesAtomic = withTwoCrashes('with the work', 3);
+export const twoCrashesTooFewRetries = withTwoCrashes('with the work', 2);
+export const twoCrashesKeyAfter = withTwoCrashes('after the work', 3);
 /** The second request finds its key, so there is no second charge to crash after. */
-export const beforeCharge: Variant = { ...withTwoCrashes('before the work', 3), script: crashAndRestart(0) };
-export const repaired = withTwoCrashes('with the work', 2, 0);
+export const twoCrashesKeyBefore: Variant = {
+  ...withTwoCrashes('before the work', 3),
+  script: crashAndRestart(0),
+};
+export const twoCrashesNoLoss = withTwoCrashes('with the work', 2, 0);

@@ -3,9 +3,9 @@ import {
   candidate,
   claim,
   compare,
-  decoy,
   defineStory,
   event,
+  nearMiss,
   numbers,
   option,
   row,
@@ -44,23 +44,23 @@ export const claims = [
     text: 'The shop crashes. If it has an outbox, and the warehouse ignores repeats, every order still gets exactly one parcel.',
     properties: ['every order has a parcel', 'every parcel has an order', 'no order has two parcels'],
     rows: [
-      row('save, then tell', variants.design('after saving', false)).holds([false, true, true]),
-      row('tell, then save', variants.design('before saving', false)).holds([true, false, true]),
-      row('outbox', variants.design('outbox', false)).holds([true, true, false]),
-      row('outbox, repeats ignored', variants.design('outbox', true)).holds([true, true, true]),
+      row('save, then tell', variants.withDesign('after saving', false)).holds([false, true, true]),
+      row('tell, then save', variants.withDesign('before saving', false)).holds([true, false, true]),
+      row('outbox', variants.withDesign('outbox', false)).holds([true, true, false]),
+      row('outbox, repeats ignored', variants.withDesign('outbox', true)).holds([true, true, true]),
     ],
     rowsSatisfyingAll: ['outbox, repeats ignored'],
   }),
   claim.always('two-crashes-and-a-loss', 'every order has a parcel', {
     text: 'With an outbox, every order gets a parcel, even after two crashes and a lost message.',
-    params: { tells: 'outbox', recognises: true },
+    params: { notification: 'outbox', deduplicates: true },
     bounds: { maxLost: 1, maxCrashes: 2 },
   }),
   claim.run('one-missing', variants.savesFirst, {
     text: 'The shop crashes after it has saved an order. It has four orders in the end, and the warehouse sends three parcels.',
     checks: numbers({ paid: 4, parcels: 3 }),
   }),
-  claim.run('one-too-many', variants.tellsFirst, {
+  claim.run('one-too-many', variants.notifiesFirst, {
     text: 'If the shop tells the warehouse first, the same crash sends a parcel for which the shop has no order.',
     checks: numbers({ paid: 3, parcels: 4 }),
   }),
@@ -94,7 +94,7 @@ export const prediction = ask.predict('bet', 'A crash after saving an order', va
 });
 
 export const quiz = [
-  ask.predict('lost', 'A lost message without an outbox', variants.lostForGood, {
+  ask.predict('lost', 'A lost message without an outbox', variants.messageLostNoOutbox, {
     question:
       'This shop has no outbox, and it doesn’t crash. It saves the first order and tells the warehouse, but the message gets lost. What happens to that order?',
     hints: [
@@ -129,7 +129,7 @@ export const quiz = [
       candidate('answer-lost', 'Your answer got lost.', variants.answerLostOutbox).because(
         'The shop has no answer, so it sends the message again.',
       ),
-      candidate('crashed', 'The shop crashed before it noted your answer.', variants.backInTime).because(
+      candidate('crashed', 'The shop crashed before it noted your answer.', variants.restartsInTime).because(
         'After the restart, the message is still in the outbox.',
       ),
       candidate('second-lamp', 'The customer has bought a second lamp.', variants.twoOrders).because(
@@ -141,7 +141,7 @@ export const quiz = [
       ),
     ],
   }),
-  ask.order('steps', 'The steps of an outbox', variants.quietOutbox, {
+  ask.order('steps', 'The steps of an outbox', variants.faultFreeOutbox, {
     question: 'Put the steps of an order in a shop with an outbox into a possible order.',
     hints: [
       'The shop must be able to crash after each step.',
@@ -166,21 +166,21 @@ export const challenge = ask.challenge('two-lamps', 'Two lamps for one order', {
     'When does the warehouse have the message, while the shop doesn’t know it yet?',
     'Pause when a parcel is sent, before the answer is back at the shop. Press Crash the shop, and play on.',
   ],
-  start: variants.quietOutbox,
+  start: variants.faultFreeOutbox,
   must: {
     'somebody gets two parcels': run.counts('extra', { atLeast: 1 }),
     'the shop crashes once': run.has({ type: 'crashed', node: 'shop' }, 1),
-    'you drop no message': run.has({ type: 'dropped', reason: 'dropped by hand' }, 0),
+    'you drop no message': run.has({ type: 'dropped', reason: 'dropped manually' }, 0),
   },
-  solution: [variants.crashBeforeNoting],
-  decoys: [
-    decoy(variants.crashAfterNoting).because(
+  solution: [variants.crashBeforeMarkedSent],
+  nearMisses: [
+    nearMiss(variants.crashAfterMarkedSent).because(
       'The shop had already noted that the warehouse has the message.',
     ),
-    decoy(variants.outbox).because(
+    nearMiss(variants.outbox).because(
       'The shop crashed before it sent the message. So it sent it once, after the crash.',
     ),
-    decoy(variants.messageLost).because(
+    nearMiss(variants.messageLost).because(
       'The first message never arrived. The second one is the first that the warehouse sees.',
     ),
   ],

@@ -7,8 +7,8 @@ export default adapt(lampShop, { name: 'outbox' });
 
 /** The shop crashes between the two steps of the second order. */
 export const savesFirst: Variant = {};
-export const tellsFirst: Variant = { knobs: { tells: 'before saving' } };
-export const outbox: Variant = { knobs: { tells: 'outbox' } };
+export const notifiesFirst: Variant = { knobs: { notification: 'before saving' } };
+export const outbox: Variant = { knobs: { notification: 'outbox' } };
 
 const shipMessage = (nth: number) => ({ from: 'shop', to: 'warehouse', kind: 'ship', nth });
 
@@ -19,7 +19,7 @@ const crashAfterSending = (afterUs: number): ScriptItem[] => [
 ];
 
 const withoutDefaultCrash = (notifyMode: string, script: ScriptItem[] = []): Variant => ({
-  knobs: { tells: notifyMode, down: 0 },
+  knobs: { notification: notifyMode, down: 0 },
   script,
 });
 
@@ -32,25 +32,25 @@ export const crashBeforeSaving: Variant = {
   ],
 };
 
-export const quietOutbox = withoutDefaultCrash('outbox');
-export const crashBeforeNoting = withoutDefaultCrash('outbox', crashAfterSending(60_000));
-export const crashAfterNoting = withoutDefaultCrash('outbox', crashAfterSending(120_000));
+export const faultFreeOutbox = withoutDefaultCrash('outbox');
+export const crashBeforeMarkedSent = withoutDefaultCrash('outbox', crashAfterSending(60_000));
+export const crashAfterMarkedSent = withoutDefaultCrash('outbox', crashAfterSending(120_000));
 export const messageLost = withoutDefaultCrash('outbox', [lose(shipMessage(1), 25 * ms)]);
 
-export const lostForGood = withoutDefaultCrash('after saving', messageLost.script as ScriptItem[]);
+export const messageLostNoOutbox = withoutDefaultCrash('after saving', messageLost.script as ScriptItem[]);
 
 const loseReply: ScriptItem[] = [lose(message('warehouse', 'shop', 'shipped'), 25 * ms)];
 export const answerLostOutbox = withoutDefaultCrash('outbox', loseReply);
 
 /** The shop restarts just when it would have resent the message had it stayed up. */
-export const backInTime = withoutDefaultCrash('outbox', [
+export const restartsInTime = withoutDefaultCrash('outbox', [
   { when: { type: 'sent', kind: 'ship' }, afterUs: 60 * ms, command: crash('shop') },
   { when: { type: 'sent', kind: 'ship' }, afterUs: 500 * ms, command: restart('shop') },
 ]);
 
 /** Ann buys a second lamp half a second after the first. */
 export const twoOrders: Variant = {
-  ...quietOutbox,
+  ...faultFreeOutbox,
   workload: [500_000, 1_000_000, 2_500_000, 4_500_000, 6_500_000].map((at) => ({
     at,
     node: 'customers',
@@ -58,6 +58,6 @@ export const twoOrders: Variant = {
   })),
 };
 
-export const design = (notifyMode: string, isDeduplicating: boolean): Variant => ({
-  knobs: { tells: notifyMode, recognises: isDeduplicating },
+export const withDesign = (notifyMode: string, isDeduplicating: boolean): Variant => ({
+  knobs: { notification: notifyMode, deduplicates: isDeduplicating },
 });

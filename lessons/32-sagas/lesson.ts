@@ -3,9 +3,9 @@ import {
   candidate,
   claim,
   compare,
-  decoy,
   defineStory,
   event,
+  nearMiss,
   option,
   row,
   run,
@@ -14,7 +14,7 @@ import {
 import * as variants from './scenario';
 
 /** A cancellation overtakes its request, which leaves a flight booked. */
-export const story = defineStory(variants.late, [
+export const story = defineStory(variants.lateRequest, [
   step('The request gets stuck', { type: 'held' }).caption(
     'The travel site asks the airline for a flight. The request is stuck in the network for 2 s.',
   ),
@@ -33,12 +33,15 @@ export const story = defineStory(variants.late, [
 ]);
 
 export const comparisons = {
-  remembers: compare('Undo forgotten', variants.late, 'Undo remembered', variants.lateRemembered).difference(
-    'in the second run, the airline remembers which trips were cancelled',
-  ),
+  remembers: compare(
+    'Undo forgotten',
+    variants.lateRequest,
+    'Undo remembered',
+    variants.lateRequestRemembered,
+  ).difference('in the second run, the airline remembers which trips were cancelled'),
 };
 
-const compensationWithMemory = { fails: true, remembers: true };
+const compensationWithMemory = { compensates: true, remembers: true };
 
 export const claims = [
   claim.notAlways('late-is-enough', 'all or nothing', {
@@ -50,7 +53,7 @@ export const claims = [
     text: 'With undo, a log, and an airline that remembers cancelled trips, Nora never keeps half a trip. If one is missing, she can.',
     properties: ['all or nothing', 'the customer is told the truth'],
     rows: [
-      row('no undo', { knobs: { ...compensationWithMemory, fails: false } }).holds([false, false]),
+      row('no undo', { knobs: { ...compensationWithMemory, compensates: false } }).holds([false, false]),
       row('airline forgets', { knobs: { ...compensationWithMemory, remembers: false } }).holds([
         false,
         false,
@@ -60,11 +63,11 @@ export const claims = [
     ],
     rowsSatisfyingAll: ['all three'],
   }),
-  claim.run('no-hotel', variants.stops, {
+  claim.run('no-hotel', variants.noCompensation, {
     text: 'The hotel is full, and Nora has a flight but no hotel.',
     checks: [{ observed: 'told left halfway, flight booked' }],
   }),
-  claim.run('undone', variants.undoes, {
+  claim.run('undone', variants.compensates, {
     text: 'If the site undoes its steps, Nora has neither.',
     checks: [{ observed: 'told cancelled, nothing booked' }],
   }),
@@ -72,7 +75,7 @@ export const claims = [
 
 const expectObserved = (observed: string) => [{ observed }];
 
-export const prediction = ask.predict('bet', 'A booking stuck in the network', variants.late, {
+export const prediction = ask.predict('bet', 'A booking stuck in the network', variants.lateRequest, {
   question:
     'The request for the flight is stuck in the network for 2 s. After 1 s, the site gives up and cancels the flight. Then it tells Nora “cancelled”. What is booked in the end?',
   hints: [
@@ -84,13 +87,13 @@ export const prediction = ask.predict('bet', 'A booking stuck in the network', v
   options: [
     option('nothing', 'Nothing', expectObserved('told cancelled, nothing booked'))
       .because('The cancellation was sent later, but it arrived first. It found nothing to cancel.', 'M5')
-      .rightIf('the airline remembers which trips were cancelled', variants.lateRemembered),
+      .rightIf('the airline remembers which trips were cancelled', variants.lateRequestRemembered),
     option('flight', 'A flight', expectObserved('told cancelled, flight booked')).because(
       'The request arrives after its cancellation, and the airline books the flight.',
     ),
     option('both', 'A flight and a hotel', expectObserved('told completed, flight and hotel booked'))
       .because('The site has given up. It never asks the hotel.', 'M62')
-      .rightIf('the site waits 3 s, and the hotel has a room', variants.latePatient),
+      .rightIf('the site waits 3 s, and the hotel has a room', variants.lateRequestLongTimeout),
   ],
 });
 
@@ -112,7 +115,7 @@ export const quiz = [
       ).because('The site hears nothing, so it sends the cancellation again.'),
       option('flight', 'The flight: its cancellation is lost.', expectObserved('told nothing, flight booked'))
         .because('Only that message is lost. The site gets no reply, so it sends another one.')
-        .rightIf('the site sends a cancellation only once', variants.cancellationLostForGood),
+        .rightIf('the site sends a cancellation only once', variants.cancellationLostNoRetry),
     ],
   }),
   ask.order('undo-order', 'Undoing a trip', variants.hotelFull, {
@@ -124,11 +127,11 @@ export const quiz = [
     ],
     reason: 'First the steps, one by one. After a failure, the site undoes them, the last one first.',
     events: [
-      event('booked', { type: 'persisted', node: 'flight', holding: 'done' }).label(
+      event('booked', { type: 'persisted', node: 'flight', contains: 'done' }).label(
         'The airline books the flight',
       ),
-      event('refused', { type: 'sent', kind: 'refused' }).label('The hotel says that it is full'),
-      event('undone', { type: 'persisted', node: 'flight', holding: 'compensated' }).label(
+      event('refused', { type: 'sent', kind: 'rejected' }).label('The hotel says that it is full'),
+      event('undone', { type: 'persisted', node: 'flight', contains: 'compensated' }).label(
         'The airline cancels the flight',
       ),
       event('told', { type: 'completed' }).label('Nora is told “cancelled”'),
@@ -156,7 +159,7 @@ export const quiz = [
       candidate(
         'late',
         'It is late, and will arrive after the cancellation.',
-        variants.lateRemembered,
+        variants.lateRequestRemembered,
       ).because('The airline remembers the cancelled trip, and ignores the request when it comes.', 'M1'),
       candidate(
         'hotel-full',
@@ -181,10 +184,10 @@ export const challenge = ask.challenge('forgotten-flight', 'Leave Nora with half
     'the site crashes': run.has({ type: 'crashed', node: 'site' }),
   },
   solution: [variants.noLogCrash],
-  decoys: [
-    decoy(variants.noLog).because('The hotel is full, so the site cancels the flight.'),
-    decoy(variants.noLogEarlyCrash).because('The site crashes before it books anything, and then starts.'),
-    decoy(variants.noLogLateCrash).because('The site has cancelled the flight before it crashes.'),
-    decoy(variants.logCrash).because('The site has a log. After the restart, it cancels the flight.'),
+  nearMisses: [
+    nearMiss(variants.noLog).because('The hotel is full, so the site cancels the flight.'),
+    nearMiss(variants.noLogEarlyCrash).because('The site crashes before it books anything, and then starts.'),
+    nearMiss(variants.noLogLateCrash).because('The site has cancelled the flight before it crashes.'),
+    nearMiss(variants.logCrash).because('The site has a log. After the restart, it cancels the flight.'),
   ],
 });

@@ -5,21 +5,23 @@ import { adapt, crash, lose, message, ms, restart, type ScriptItem, type Variant
 
 export default adapt(trip, {
   name: 'sagas',
-  knobs: { fails: { default: false }, remembers: { default: false } },
+  knobs: { compensates: { default: false }, remembers: { default: false } },
   // No checks, because the initial run shows the failure.
   checks: [],
 });
 
-const compensation = { fails: true };
-const compensationWithMemory = { fails: true, remembers: true };
+const compensation = { compensates: true };
+const compensationWithMemory = { compensates: true, remembers: true };
 
-export const stops: Variant = {};
-export const undoes: Variant = { knobs: compensation };
+export const noCompensation: Variant = {};
+export const compensates: Variant = { knobs: compensation };
 
 /** The flight request is delayed by 2 s, and the site times out after 1 s. */
-export const late: Variant = { knobs: { ...compensation, late: 2 } };
-export const lateRemembered: Variant = { knobs: { ...compensationWithMemory, late: 2 } };
-export const latePatient: Variant = { knobs: { ...compensation, late: 2, waits: 3, 'hotel-full': false } };
+export const lateRequest: Variant = { knobs: { ...compensation, late: 2 } };
+export const lateRequestRemembered: Variant = { knobs: { ...compensationWithMemory, late: 2 } };
+export const lateRequestLongTimeout: Variant = {
+  knobs: { ...compensation, late: 2, timeout: 3, 'hotel-full': false },
+};
 
 const loseMessage = (from: string, to: string, kind: string): ScriptItem =>
   lose(message(from, to, kind), 25 * ms);
@@ -27,7 +29,7 @@ export const cancellationLost: Variant = {
   knobs: compensationWithMemory,
   script: [loseMessage('site', 'flight', 'compensation')],
 };
-export const cancellationLostForGood: Variant = { ...cancellationLost, params: { compensationTries: 1 } };
+export const cancellationLostNoRetry: Variant = { ...cancellationLost, params: { compensationTries: 1 } };
 export const requestLost: Variant = {
   knobs: compensationWithMemory,
   script: [loseMessage('site', 'flight', 'transaction')],

@@ -1,12 +1,12 @@
-import { ask, claim, compare, decoy, defineStory, event, option, run, step } from '#/course/author';
+import { ask, claim, compare, defineStory, event, nearMiss, option, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** An election, a write, and a second election that the write survives. */
-export const story = defineStory(variants.threeHaveIt, [
+export const story = defineStory(variants.storedOnThree, [
   step('S1 asks for votes', { type: 'sent', kind: 'RequestVote' }).caption(
     'No server leads yet. S1’s timeout is the first to end. S1 starts term 1, votes for itself, and asks the others.',
   ),
-  step('S1 leads term 1', { type: 'persisted', node: 'S1', key: 'led' }).caption(
+  step('S1 leads term 1', { type: 'persisted', node: 'S1', key: 'leaderships' }).caption(
     'Three of five servers have voted for S1. Each server votes only once per term, so no other server can win this term.',
   ),
   step('Alice writes “red”', { type: 'persisted', node: 'S1', key: 'log', nth: 2 }).caption(
@@ -28,7 +28,7 @@ export const story = defineStory(variants.threeHaveIt, [
   step('Two servers say no', { type: 'delivered', kind: 'Vote', from: 'S5', to: 'S4' }).caption(
     'S2 and S3 have “red” in their logs and S4 doesn’t, so they refuse. S4 gets two votes of five: its own and S5’s.',
   ),
-  step('S3 leads term 3', { type: 'persisted', node: 'S3', key: 'led' }).caption(
+  step('S3 leads term 3', { type: 'persisted', node: 'S3', key: 'leaderships' }).caption(
     'S3 has “red”, so nobody has a reason to refuse. S3 now sends S4 and S5 what they missed.',
   ),
   step('Bob reads “red”', { type: 'completed', op: 'bob-reads' }).caption(
@@ -37,9 +37,12 @@ export const story = defineStory(variants.threeHaveIt, [
 ]);
 
 export const comparisons = {
-  stored: compare('Three have “red”', variants.threeHaveIt, 'Two have “red”', variants.twoHaveIt).difference(
-    'in the second run, S2 misses the write too',
-  ),
+  stored: compare(
+    'Three have “red”',
+    variants.storedOnThree,
+    'Two have “red”',
+    variants.storedOnTwo,
+  ).difference('in the second run, S2 misses the write too'),
 };
 
 /** Seven servers with the logs from Figure 7 of the Raft paper. */
@@ -54,7 +57,7 @@ const safetyChecks = [
 ] as const;
 
 export const claims = [
-  claim.run('kept-by-voters', variants.threeHaveIt, {
+  claim.run('kept-by-voters', variants.storedOnThree, {
     text: 'S4 lacks “red” and isn’t elected. S3 has “red” and is.',
     checks: [
       run.endsWith('alice-writes-red', 'ok'),
@@ -62,45 +65,45 @@ export const claims = [
         { type: 'sent', from: 'S4', kind: 'RequestVote' },
         { type: 'sent', from: 'S3', kind: 'RequestVote' },
       ),
-      run.has({ type: 'persisted', node: 'S4', key: 'led' }, 0),
+      run.has({ type: 'persisted', node: 'S4', key: 'leaderships' }, 0),
       run.returns('bob-reads', 'red'),
       ...safetyChecks,
     ],
   }),
-  claim.run('any-log', variants.anyLogWins, {
+  claim.run('any-log', variants.votesForAnyLog, {
     text: 'If servers vote without comparing logs, S4 is elected and “red” is lost, although Alice had her answer.',
     checks: [
       run.endsWith('alice-writes-red', 'ok'),
-      run.has({ type: 'persisted', node: 'S4', key: 'led' }, 1),
+      run.has({ type: 'persisted', node: 'S4', key: 'leaderships' }, 1),
       run.returns('bob-reads', 0),
       run.violates('leader completeness'),
     ],
   }),
-  claim.run('two-are-too-few', variants.twoHaveIt, {
+  claim.run('two-are-too-few', variants.storedOnTwo, {
     text: 'With “red” on two servers only, S4 is elected and “red” is lost. Alice never had an answer.',
     checks: [
       run.endsWith('alice-writes-red', 'unknown'),
-      run.has({ type: 'persisted', node: 'S4', key: 'led' }, 1),
+      run.has({ type: 'persisted', node: 'S4', key: 'leaderships' }, 1),
       run.returns('bob-reads', 0),
       ...safetyChecks,
     ],
   }),
   claim.run('same-timeouts', variants.sameTimeouts, {
     text: 'If all five servers have the same election timeout, none of them is ever elected.',
-    checks: [run.has({ type: 'persisted', key: 'led' }, 0)],
+    checks: [run.has({ type: 'persisted', key: 'leaderships' }, 0)],
   }),
-  claim.run('seven-votes', variants.calm, {
+  claim.run('seven-votes', variants.faultFree, {
     extraScenario: 'raft-figure-7',
     text: 'The new leader makes all six followers’ logs equal to its own.',
     checks: [
-      run.has({ type: 'persisted', key: 'led' }, 1),
+      run.has({ type: 'persisted', key: 'leaderships' }, 1),
       ...['leader', 'a', 'b', 'c', 'd', 'e', 'f'].map((node) => ({ node, list: 'log', length: 11 })),
       ...safetyChecks.slice(0, 4),
     ],
   }),
 ];
 
-export const prediction = ask.predict('bet', 'The leader answers and crashes', variants.threeHaveIt, {
+export const prediction = ask.predict('bet', 'The leader answers and crashes', variants.storedOnThree, {
   question:
     'S1 leads. Three servers store Alice’s “red”: S1, S2 and S3. S1 answers her and crashes. S4, which missed “red”, is the first to ask for votes. Later Bob reads the value, which was 0 before. What does he get?',
   hints: [
@@ -113,10 +116,10 @@ export const prediction = ask.predict('bet', 'The leader answers and crashes', v
   options: [
     option('nothing', 'He reads 0. S4 asks first, so it becomes the leader.', run.returns('bob-reads', 0))
       .because('Asking first isn’t enough. S2 and S3 have “red” in their logs and refuse to vote for S4.')
-      .rightIf('servers vote without comparing logs', variants.anyLogWins),
+      .rightIf('servers vote without comparing logs', variants.votesForAnyLog),
     option('red', '“red”. A server that has it becomes the leader.', [
       run.returns('bob-reads', 'red'),
-      run.has({ type: 'persisted', node: 'S4', key: 'led' }, 0),
+      run.has({ type: 'persisted', node: 'S4', key: 'leaderships' }, 0),
     ]).because('S4 gets only two votes. S3 asks next, has “red”, and is elected.'),
     option(
       'silence',
@@ -132,7 +135,7 @@ export const prediction = ask.predict('bet', 'The leader answers and crashes', v
 });
 
 export const quiz = [
-  ask.order('one-write', 'The steps of one write', variants.calm, {
+  ask.order('one-write', 'The steps of one write', variants.faultFree, {
     question:
       'Nothing fails, and S1 leads. Alice writes “red”. Put these events in an order that can happen.',
     hints: [
@@ -170,16 +173,16 @@ export const quiz = [
     options: [
       option('old', 'He reads 0. S4 and S5 agree with each other.', run.returns('bob-reads', 0))
         .because('Crashed servers still count. S4 can get two votes of five, so it never leads.')
-        .rightIf('only S1 crashes, and S2 never got “red”', variants.twoHaveIt),
+        .rightIf('only S1 crashes, and S2 never got “red”', variants.storedOnTwo),
       option('none', 'No answer.', run.endsWith('bob-reads', 'unknown')).because(
         'S4 and S5 can’t elect a leader, so nobody answers Bob.',
       ),
       option('red', '“red”. It was committed.', run.returns('bob-reads', 'red'))
         .because('“red” is safe on three disks, but no running server has it.', 'M20')
-        .rightIf('S2 and S3 stay up', variants.threeHaveIt),
+        .rightIf('S2 and S3 stay up', variants.storedOnThree),
     ],
   }),
-  ask.fillLog('figure-7', 'Logs after an election', variants.calm, {
+  ask.fillLog('figure-7', 'Logs after an election', variants.faultFree, {
     extraScenario: 'raft-figure-7',
     question:
       'Seven servers with different logs. The one called leader has just been elected in term 8 and sends its first entry. What is in the logs of d and f when d has stored that entry?',
@@ -188,7 +191,7 @@ export const quiz = [
       'A follower that has it stores the new entry after it, and deletes whatever stood there.',
       'd has entry 10 of term 6, so its two entries of term 7 go. f has an entry of term 3 there, and refuses.',
     ],
-    pauseAt: { type: 'persisted', node: 'leader', key: 'led' },
+    pauseAt: { type: 'persisted', node: 'leader', key: 'leaderships' },
     at: { type: 'persisted', node: 'd', key: 'log', nth: 2 },
     when: 'd has the first entry of term 8',
     nodes: ['d', 'f'],
@@ -197,7 +200,7 @@ export const quiz = [
       d: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8] },
       f: { terms: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3] },
     },
-    decoys: [
+    nearMisses: [
       {
         rows: { d: { terms: [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7] } },
         because:
@@ -229,15 +232,15 @@ export const challenge = ask.challenge('lose-red', 'Make “red” disappear', {
     'At 410 ms, lose the messages from S1 to S2, S4 and S5, and crash S1. Then play to the end.',
   ],
   must: {
-    'S1 stores “red”': run.has({ type: 'persisted', node: 'S1', key: 'log', holding: 'red' }),
+    'S1 stores “red”': run.has({ type: 'persisted', node: 'S1', key: 'log', contains: 'red' }),
     'Bob reads 0': run.returns('bob-reads', 0),
   },
-  solution: [variants.twoHaveIt, variants.caughtInTime],
-  decoys: [
-    decoy(variants.leaderCrashes).because('All five servers had stored “red” before S1 crashed.'),
-    decoy(variants.threeHaveIt).because(
+  solution: [variants.storedOnTwo, variants.droppedThenCrashed],
+  nearMisses: [
+    nearMiss(variants.leaderCrashes).because('All five servers had stored “red” before S1 crashed.'),
+    nearMiss(variants.storedOnThree).because(
       'Three servers have “red”, and no server can lead without one of them.',
     ),
-    decoy(variants.sentAgain).because('S1 still leads, and sends “red” again until it arrives.'),
+    nearMiss(variants.droppedThenResent).because('S1 still leads, and sends “red” again until it arrives.'),
   ],
 });

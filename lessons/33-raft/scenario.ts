@@ -23,11 +23,11 @@ const cutFromLeader = (...servers: string[]): ScriptItem => ({
 });
 const crashLeader: ScriptItem = { when: writeCompleted, command: crash('S1') };
 
-export const calm: Variant = {};
+export const faultFree: Variant = {};
 export const leaderCrashes: Variant = { script: [crashLeader] };
 /** S4 and S5 miss the write. S1 crashes as soon as Alice gets her reply. */
-export const threeHaveIt: Variant = { script: [cutFromLeader('S4', 'S5'), crashLeader] };
-export const anyLogWins: Variant = { ...threeHaveIt, params: { mutant: 'votes-for-any-log' } };
+export const storedOnThree: Variant = { script: [cutFromLeader('S4', 'S5'), crashLeader] };
+export const votesForAnyLog: Variant = { ...storedOnThree, params: { mutant: 'votes-for-any-log' } };
 export const threeDown: Variant = {
   script: [
     cutFromLeader('S4', 'S5'),
@@ -37,7 +37,7 @@ export const threeDown: Variant = {
 };
 
 /** S2 also misses the write, so it is never committed. S1 crashes at the same moment. */
-export const twoHaveIt: Variant = {
+export const storedOnTwo: Variant = {
   script: [cutFromLeader('S2', 'S4', 'S5'), { at: 440 * ms, command: crash('S1') }],
 };
 
@@ -45,7 +45,9 @@ export const twoHaveIt: Variant = {
 const dropAppends = ['S2', 'S4', 'S5'].map(
   (to): ScriptItem => ({ at: 412 * ms, command: drop(message('S1', to, 'AppendEntries', 6)) }),
 );
-export const caughtInTime: Variant = { script: [...dropAppends, { at: 413 * ms, command: crash('S1') }] };
-export const sentAgain: Variant = { script: dropAppends };
+export const droppedThenCrashed: Variant = {
+  script: [...dropAppends, { at: 413 * ms, command: crash('S1') }],
+};
+export const droppedThenResent: Variant = { script: dropAppends };
 
 export const sameTimeouts: Variant = { knobs: { 'election-min': 300 } };

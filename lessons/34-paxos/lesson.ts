@@ -3,9 +3,9 @@ import {
   candidate,
   claim,
   compare,
-  decoy,
   defineStory,
   event,
+  nearMiss,
   option,
   run,
   step,
@@ -13,7 +13,7 @@ import {
 import * as variants from './scenario';
 
 /** The quorums of Ann's and Bob's servers overlap in one storage server, which is enough. */
-export const story = defineStory(variants.oneInCommon, [
+export const story = defineStory(variants.overlappingQuorums, [
   step('Ann’s server asks', { type: 'delivered', to: 'ann', kind: 'promise', nth: 2 }).caption(
     'It can reach only S1 and S2. Both say that they have stored nothing, so the seat is free.',
   ),
@@ -32,7 +32,7 @@ export const story = defineStory(variants.oneInCommon, [
 ]);
 
 export const comparisons = {
-  asking: compare('Ask first', variants.crashed, 'Just write', variants.withoutAsking).difference(
+  asking: compare('Ask first', variants.crashed, 'Just write', variants.withoutPrepare).difference(
     'in the second run, the servers write without asking',
   ),
 };
@@ -43,9 +43,9 @@ export const claims = [
   }),
   claim.notAlways('no-promise', 'one value is chosen', {
     text: 'If the storage servers answer but don’t keep their promise, two attempts are enough to sell the seat twice.',
-    params: { mutant: 'promises-nothing', maxNumber: 2 },
+    params: { mutant: 'promises-nothing', maxBallot: 2 },
   }),
-  claim.run('sold-twice', variants.withoutAsking, {
+  claim.run('sold-twice', variants.withoutPrepare, {
     text: 'If nobody asks first, Ann and Bob are both told that the seat is theirs.',
     checks: [run.returns('ann-books', 'Ann'), run.returns('bob-books', 'Bob')],
   }),
@@ -56,7 +56,7 @@ export const claims = [
   }),
   claim.sweep('random-waits', {
     text: 'With random waits of up to 200 ms, the seat was sold in each of 100 runs.',
-    knobs: { crashes: [false], 'bob-starts': [110, 120, 130, 140], wait: [200] },
+    knobs: { crashes: [false], 'bob-starts': [110, 120, 130, 140], backoff: [200] },
     seeds: 25,
     checks: [run.has({ type: 'completed', outcome: 'ok' }, 2)],
   }),
@@ -108,14 +108,14 @@ export const quiz = [
       candidate(
         'told',
         'S2 and S3 have stored “Ann”, and Ann was told that she has the seat.',
-        variants.annWasTold,
+        variants.annAcknowledged,
       ).because('If you wrote “Bob” now, two people would have the same seat.'),
       candidate('none', 'No storage server has stored “Ann”.', variants.noneStored).because(
         'Then S2 would have nothing to report.',
       ),
     ],
   }),
-  ask.order('overtaken', 'Two servers want one seat', variants.overtaken, {
+  ask.order('overtaken', 'Two servers want one seat', variants.preempted, {
     question:
       'Nothing fails. Ann’s server asks first, and Bob’s server asks 50 ms later. Put these events in an order that can happen.',
     hints: [
@@ -130,7 +130,7 @@ export const quiz = [
       event('second', { type: 'persisted', node: 'S2', key: 'promised', nth: 2 }).label(
         'S2 promises Bob’s server to refuse attempts below 2.',
       ),
-      event('refused', { type: 'sent', from: 'S2', to: 'ann', kind: 'refusal' }).label(
+      event('refused', { type: 'sent', from: 'S2', to: 'ann', kind: 'rejection' }).label(
         'S2 refuses to store “Ann”.',
       ),
       event('stored', { type: 'persisted', node: 'S2', key: 'accepted' }).label('S2 stores “Bob”.'),
@@ -149,9 +149,9 @@ export const quiz = [
       'When Ann’s server asks S1 and S2 to store “Ann”, drag these two messages off their links.',
     ],
     reason: 'One copy of three isn’t a majority. If Bob’s server doesn’t see that copy, “Bob” wins.',
-    goal: [run.has({ type: 'persisted', key: 'accepted', holding: 'Ann' }), run.returns('bob-books', 'Bob')],
-    solution: variants.onlyLast,
-    decoys: [variants.onlyFirst, variants.twoHaveIt],
+    goal: [run.has({ type: 'persisted', key: 'accepted', contains: 'Ann' }), run.returns('bob-books', 'Bob')],
+    solution: variants.storedOnS3,
+    nearMisses: [variants.storedOnS1, variants.storedOnS2AndS3],
   }),
 ];
 
@@ -163,19 +163,21 @@ export const challenge = ask.challenge('nobody-gets-it', 'Keep the seat empty', 
     'Bob’s server must ask after Ann’s has asked, and before “Ann” is stored. And then the same must happen to Bob.',
     'Set Bob starts after to 120 ms.',
   ],
-  start: variants.calm,
+  start: variants.faultFree,
   must: {
     'nobody gets the seat': { observed: 'nothing' },
     'no server crashes': run.has({ type: 'crashed' }, 0),
     'no server is paused': run.has({ type: 'paused' }, 0),
     'every message arrives': run.has({ type: 'dropped' }, 0),
   },
-  solution: [variants.endless],
-  decoys: [
-    decoy(variants.overtaken).because(
+  solution: [variants.livelock],
+  nearMisses: [
+    nearMiss(variants.preempted).because(
       'Bob’s server asks so early that it is done before Ann’s server can try again.',
     ),
-    decoy(variants.inTime).because('Bob’s server asks too late: “Ann” is already stored.'),
-    decoy(variants.randomWaits).because('The servers wait for random times, so one of them gets through.'),
+    nearMiss(variants.inTime).because('Bob’s server asks too late: “Ann” is already stored.'),
+    nearMiss(variants.randomBackoff).because(
+      'The servers wait for random times, so one of them gets through.',
+    ),
   ],
 });

@@ -28,20 +28,20 @@ const crashNode = (node: string): ScriptItem => ({ at: 300 * ms, command: crash(
 export const crashed: Variant = {};
 export const bobEarly: Variant = { knobs: { 'bob-starts': 100 } };
 export const twoDown: Variant = { script: [crashNode('S1'), crashNode('S2')] };
-export const withoutAsking: Variant = { knobs: { asks: 'writes-without-asking' } };
+export const withoutPrepare: Variant = { knobs: { prepare: 'skips-prepare' } };
 
 /** Each proposer reaches only two of the three storage servers, and only S2 is reached by both. */
-export const oneInCommon: Variant = { script: [disconnect('ann', 'S3'), disconnect('bob', 'S1')] };
+export const overlappingQuorums: Variant = { script: [disconnect('ann', 'S3'), disconnect('bob', 'S1')] };
 
 /** No crashes. Bob's server starts while Ann's is still proposing. */
-const withRace = (bobStartMs: number, wait = 0): Variant => ({
-  knobs: { crashes: false, 'bob-starts': bobStartMs, wait },
+const withRace = (bobStartMs: number, backoff = 0): Variant => ({
+  knobs: { crashes: false, 'bob-starts': bobStartMs, backoff },
 });
-export const calm: Variant = { knobs: { crashes: false } };
-export const overtaken = withRace(50);
-export const endless = withRace(120);
+export const faultFree: Variant = { knobs: { crashes: false } };
+export const preempted = withRace(50);
+export const livelock = withRace(120);
 export const inTime = withRace(200);
-export const randomWaits = withRace(120, 200);
+export const randomBackoff = withRace(120, 200);
 
 /** Bob's server reaches only S1 and S2, so it can't know what S3 has accepted. */
 const withS3Unreachable = (...serversMissingAccept: string[]): Variant => ({
@@ -50,9 +50,9 @@ const withS3Unreachable = (...serversMissingAccept: string[]): Variant => ({
 export const twoStored = withS3Unreachable('S1');
 export const oneStored = withS3Unreachable('S1', 'S3');
 export const noneStored = withS3Unreachable('S1', 'S2', 'S3');
-export const annWasTold: Variant = { ...withS3Unreachable('S1'), knobs: { crashes: false } };
+export const annAcknowledged: Variant = { ...withS3Unreachable('S1'), knobs: { crashes: false } };
 
 /** Only one storage server has accepted "Ann". The outcome depends on whether Bob's server hears from it. */
-export const onlyLast: Variant = { script: dropAccepts('S1', 'S2') };
-export const onlyFirst: Variant = { script: dropAccepts('S2', 'S3') };
-export const twoHaveIt: Variant = { script: dropAccepts('S1') };
+export const storedOnS3: Variant = { script: dropAccepts('S1', 'S2') };
+export const storedOnS1: Variant = { script: dropAccepts('S2', 'S3') };
+export const storedOnS2AndS3: Variant = { script: dropAccepts('S1') };

@@ -1,8 +1,8 @@
-import { ask, claim, compare, decoy, defineStory, option, row, run, step } from '#/course/author';
+import { ask, claim, compare, defineStory, nearMiss, option, row, run, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** The latest list overwrites the other and brings the cheese back. */
-export const story = defineStory(variants.latest, [
+export const story = defineStory(variants.lastWriterWins, [
   step('Both phones are offline', { type: 'command', verb: 'cut' }).caption(
     'Kim and Sam can still use their lists. Each phone has a copy.',
   ),
@@ -12,7 +12,7 @@ export const story = defineStory(variants.latest, [
   step('Sam adds ham', { type: 'completed', op: 'sam-adds' }).caption(
     'His list still has the cheese. Now it says cheese and ham.',
   ),
-  step('The phones are online again', { type: 'command', verb: 'mend' }).caption(
+  step('The phones are online again', { type: 'command', verb: 'heal' }).caption(
     'With the next try, they send each other their lists.',
   ),
   step('One list replaces the other', { type: 'persisted', node: 'kim', nth: 2 }).caption(
@@ -21,9 +21,12 @@ export const story = defineStory(variants.latest, [
 ]);
 
 export const comparisons = {
-  changes: compare('Keep the latest list', variants.latest, 'Keep changes', variants.remembered).difference(
-    'in the second run, the phones keep all changes',
-  ),
+  changes: compare(
+    'Keep the latest list',
+    variants.lastWriterWins,
+    'Keep changes',
+    variants.observedRemove,
+  ).difference('in the second run, the phones keep all changes'),
 };
 
 export const claims = [
@@ -31,9 +34,9 @@ export const claims = [
     text: 'With each rule, both phones show the same list in the end. If they keep all changes, nothing gets lost, and nothing comes back.',
     properties: ['the lists agree', 'nothing added gets lost', 'nothing deleted comes back'],
     rows: [
-      row('latest list', variants.latest).holds([true, false, false]),
-      row('both lists', variants.joined).holds([true, true, false]),
-      row('all changes', variants.remembered).holds([true, true, true]),
+      row('latest list', variants.lastWriterWins).holds([true, false, false]),
+      row('both lists', variants.growOnly).holds([true, true, false]),
+      row('all changes', variants.observedRemove).holds([true, true, true]),
     ],
     rowsSatisfyingAll: ['all changes'],
     // Kim makes two changes, so that either list can be the latest one.
@@ -46,9 +49,9 @@ export const claims = [
       ],
     },
   }),
-  claim.run('cheese-is-back', variants.latest, {
+  claim.run('cheese-is-back', variants.lastWriterWins, {
     text: 'Kim deletes the cheese, and in the end it is on both lists.',
-    checks: [{ observed: 'kim cheese, ham; sam cheese, ham' }, run.counts('items back', 1)],
+    checks: [{ observed: 'kim cheese, ham; sam cheese, ham' }, run.counts('items resurrected', 1)],
   }),
   claim.sweep('both-kept', {
     text: 'If the phones remember changes, both lists say ham, however long they are offline.',
@@ -59,7 +62,7 @@ export const claims = [
 
 const expectBothLists = (list: string) => [{ observed: `kim ${list}; sam ${list}` }];
 
-export const prediction = ask.predict('bet', 'Two offline edits', variants.latest, {
+export const prediction = ask.predict('bet', 'Two offline edits', variants.lastWriterWins, {
   question:
     'Both phones are offline. Kim deletes the cheese. Later, Sam adds ham. Then the phones are online again, and keep the latest list. What do both lists say in the end?',
   hints: [
@@ -71,7 +74,7 @@ export const prediction = ask.predict('bet', 'Two offline edits', variants.lates
   options: [
     option('ham', 'Ham', expectBothLists('ham'))
       .because('Kim’s deletion was saved on her phone. Then Sam’s list replaced her whole list.', 'M42')
-      .rightIf('the phones remember changes', variants.remembered),
+      .rightIf('the phones remember changes', variants.observedRemove),
     option('nothing', 'Nothing: both lists are empty.', expectBothLists('empty'))
       .because('Kim’s list is empty, but it isn’t the latest one.', 'M64')
       .rightIf('Sam adds the ham before Kim deletes the cheese', variants.kimLast),
@@ -82,7 +85,7 @@ export const prediction = ask.predict('bet', 'Two offline edits', variants.lates
 });
 
 export const quiz = [
-  ask.predict('online-deletion', 'A deletion when lists are joined', variants.joinedOnline, {
+  ask.predict('online-deletion', 'A deletion when lists are joined', variants.growOnlyOnline, {
     question:
       'The phones keep both lists: every item that is on either of them. This time they are online. Kim deletes the cheese at 1 s. Is it still gone at the end?',
     hints: [
@@ -94,7 +97,7 @@ export const quiz = [
     options: [
       option('gone', 'Yes. The phones are online, so there is no conflict.', expectBothLists('ham'))
         .because('Sam’s phone doesn’t see a deletion. It sees a list on which the cheese is missing.')
-        .rightIf('the phones remember changes', variants.rememberedOnline),
+        .rightIf('the phones remember changes', variants.observedRemoveOnline),
       option('back', 'No. The cheese comes back.', expectBothLists('cheese, ham')).because(
         'Sam’s phone puts the cheese back, and Kim’s phone takes that over.',
       ),
@@ -112,13 +115,13 @@ export const quiz = [
     options: [
       option('ham', 'Ham. The cheese is deleted.', expectBothLists('ham'))
         .because('Only the first cheese is deleted. The second one is another addition.', 'M64')
-        .rightIf('the phones remember only the names of deleted items', variants.cheeseForEver),
+        .rightIf('the phones remember only the names of deleted items', variants.twoPhaseSet),
       option('both', 'Cheese and ham', expectBothLists('cheese, ham')).because(
         'The new cheese has a new number, and nobody has deleted that one.',
       ),
     ],
   }),
-  ask.adversary('lose-the-ham', 'Making the ham disappear', variants.latest, {
+  ask.adversary('lose-the-ham', 'Making the ham disappear', variants.lastWriterWins, {
     question: 'These phones keep the latest list. Make Sam’s ham disappear from both lists.',
     hints: [
       'Whose list must be the latest?',
@@ -128,7 +131,7 @@ export const quiz = [
     reason: 'The latest list wins, even if its last change was about something else.',
     goal: expectBothLists('empty'),
     solution: variants.kimLast,
-    decoys: [variants.online, variants.kimLastRemembered],
+    nearMisses: [variants.online, variants.kimLastObservedRemove],
   }),
 ];
 
@@ -148,10 +151,14 @@ export const challenge = ask.challenge('cheese-stays', 'Deleted last, and still 
       { type: 'completed', op: 'kim-deletes' },
     ),
   },
-  solution: [variants.unseen],
-  decoys: [
-    decoy(variants.seen).because('The phones are online. Kim sees Sam’s cheese, and deletes it too.'),
-    decoy(variants.tooLate).because('Sam adds his cheese after Kim’s deletion.'),
-    decoy(variants.unseenLatest).because('The phones keep the latest list. That is Kim’s, and it is empty.'),
+  solution: [variants.addUnobserved],
+  nearMisses: [
+    nearMiss(variants.addObserved).because(
+      'The phones are online. Kim sees Sam’s cheese, and deletes it too.',
+    ),
+    nearMiss(variants.addAfterDelete).because('Sam adds his cheese after Kim’s deletion.'),
+    nearMiss(variants.addUnobservedLastWriterWins).because(
+      'The phones keep the latest list. That is Kim’s, and it is empty.',
+    ),
   ],
 });

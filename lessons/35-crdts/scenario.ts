@@ -15,25 +15,25 @@ type Operation = NonNullable<Variant['workload']>[number]['op'];
 const orSet = { merge: 'observed-remove set' };
 const growOnlySet = { merge: 'grow-only set' };
 
-export const latest: Variant = {};
-export const remembered: Variant = { knobs: orSet };
-export const joined: Variant = { knobs: growOnlySet };
-export const joinedOnline: Variant = { knobs: { ...growOnlySet, offline: 0 } };
-export const rememberedOnline: Variant = { knobs: { ...orSet, offline: 0 } };
+export const lastWriterWins: Variant = {};
+export const observedRemove: Variant = { knobs: orSet };
+export const growOnly: Variant = { knobs: growOnlySet };
+export const growOnlyOnline: Variant = { knobs: { ...growOnlySet, offline: 0 } };
+export const observedRemoveOnline: Variant = { knobs: { ...orSet, offline: 0 } };
 export const online: Variant = { knobs: { offline: 0 } };
 
 /** Kim's deletion is the latest change. */
 export const kimLast: Variant = { knobs: { sam: 0.6 } };
-export const kimLastRemembered: Variant = { knobs: { ...orSet, sam: 0.6 } };
+export const kimLastObservedRemove: Variant = { knobs: { ...orSet, sam: 0.6 } };
 
 const addCheese = { f: 'add', value: 'cheese' } satisfies Operation;
 
 /** Kim adds cheese again, with both phones online. */
 export const cheeseAgain: Variant = {
-  ...rememberedOnline,
+  ...observedRemoveOnline,
   script: [{ at: 1500 * ms, command: { verb: 'invoke', node: 'kim', op: addCheese } }],
 };
-export const cheeseForEver: Variant = {
+export const twoPhaseSet: Variant = {
   ...cheeseAgain,
   params: { merge: 'two-phase set' },
   knobs: { offline: 0 },
@@ -51,7 +51,11 @@ const samAddsCheese = (knobs: NonNullable<Variant['knobs']>): Variant => ({
   ],
 });
 export const twoCheeses: Variant = samAddsCheese({ offline: 0 });
-export const unseen: Variant = samAddsCheese({ offline: 2, sam: 0.6 });
-export const seen: Variant = samAddsCheese({ offline: 0, sam: 0.6 });
-export const tooLate: Variant = samAddsCheese({ offline: 2, sam: 2 });
-export const unseenLatest: Variant = samAddsCheese({ offline: 2, sam: 0.6, merge: 'last writer wins' });
+export const addUnobserved: Variant = samAddsCheese({ offline: 2, sam: 0.6 });
+export const addObserved: Variant = samAddsCheese({ offline: 0, sam: 0.6 });
+export const addAfterDelete: Variant = samAddsCheese({ offline: 2, sam: 2 });
+export const addUnobservedLastWriterWins: Variant = samAddsCheese({
+  offline: 2,
+  sam: 0.6,
+  merge: 'last writer wins',
+});

@@ -3,8 +3,8 @@ import {
   candidate,
   claim,
   compare,
-  decoy,
   defineStory,
+  nearMiss,
   numbers,
   option,
   run,
@@ -17,13 +17,13 @@ export const story = defineStory(variants.tenComments, [
   step('Your second comment gets lost', { type: 'dropped', kind: 'order' }).caption(
     'The first comment got an answer, so your phone says “sent”. The second never reaches the server.',
   ),
-  step('“Not sent”, and that’s true', { type: 'completed', seen: 'timeout' }).caption(
+  step('“Not sent”, and that’s true', { type: 'completed', observation: 'timeout' }).caption(
     'After 1 s, no answer has come. Your phone guesses that the comment got lost. This time it’s right.',
   ),
   step('Now an answer gets lost', { type: 'dropped', kind: 'confirmation' }).caption(
     'Your third comment reaches the server, and your friends see it. Only the answer gets lost.',
   ),
-  step('“Not sent”, and that’s a lie', { type: 'completed', seen: 'timeout', nth: 2 }).caption(
+  step('“Not sent”, and that’s a lie', { type: 'completed', observation: 'timeout', nth: 2 }).caption(
     'Again, no answer has come. To your phone, both cases look the same, so it says the same.',
   ),
   step('Two of five are wrong', { type: 'completed', nth: 10 }).caption(
@@ -32,16 +32,19 @@ export const story = defineStory(variants.tenComments, [
 ]);
 
 export const comparisons = {
-  numbers: compare('Repeats shown', variants.keptTrying, 'Repeats ignored', variants.recognised).difference(
-    'in the second run, the server recognises the comment’s number, and shows it once',
-  ),
+  numbers: compare(
+    'Repeats shown',
+    variants.automaticRetry,
+    'Repeats ignored',
+    variants.deduplicated,
+  ).difference('in the second run, the server recognises the comment’s number, and shows it once'),
 };
 
 export const claims = [
   claim.sweep('always-once', {
     text: 'In 100 runs with different losses, all 10 comments end as “sent”, and your friends see each once.',
-    variant: variants.tenRecognised,
-    knobs: { memory: ['with the work'] },
+    variant: variants.tenDeduplicated,
+    knobs: { deduplication: ['with the work'] },
     seeds: 100,
     checks: numbers({ sent: 10, shown: 10, twice: 0 }),
   }),
@@ -51,15 +54,15 @@ export const claims = [
       'not sent, 0 shown': variants.commentDropped,
       'not sent, 1 shown': variants.answerDropped,
       'not sent, 2 shown': variants.twoAnswersLost,
-      'sent, 1 shown': variants.allWell,
-      'sent, 2 shown': variants.triedAgain,
+      'sent, 1 shown': variants.faultFree,
+      'sent, 2 shown': variants.manualRetry,
     },
   }),
   claim.run('four-in-ten', variants.thousandComments, {
     text: 'Of 1,000 comments, about half are marked “not sent”. Friends see about 4 in 10 of those.',
-    checks: numbers({ unsent: { atLeast: 470, atMost: 550 }, wrong: { atLeast: 170, atMost: 250 } }),
+    checks: numbers({ unsent: { atLeast: 470, atMost: 550 }, mislabelled: { atLeast: 170, atMost: 250 } }),
   }),
-  claim.run('tried-again', variants.triedAgain, {
+  claim.run('tried-again', variants.manualRetry, {
     text: 'The phone says “not sent”, you send the comment again, and your friends see it twice.',
     checks: [{ observed: 'sent, 2 shown' }],
   }),
@@ -75,15 +78,15 @@ export const prediction = ask.predict('bet', 'Five comments marked “not sent�
   ],
   reason: '“Not sent” is a guess. Here, it’s wrong for 2 of 5 comments.',
   options: [
-    option('none', 'None of them', numbers({ wrong: 0 }))
+    option('none', 'None of them', numbers({ mislabelled: 0 }))
       .because('Some comments did reach the server. Only its answers got lost.', 'M1')
       .rightIf('only comments get lost, and no answers', variants.onlyCommentsLost),
     option(
       'some',
       'Some of them',
-      numbers({ unsent: 5, wrong: { atLeast: 1 }, right: { atLeast: 1 } }),
+      numbers({ unsent: 5, mislabelled: { atLeast: 1 }, labelledCorrectly: { atLeast: 1 } }),
     ).because('Sometimes the comment gets lost, sometimes only the answer.'),
-    option('all', 'All of them', numbers({ right: 0 }))
+    option('all', 'All of them', numbers({ labelledCorrectly: 0 }))
       .because('Some comments got lost on their way to the server.', 'M65')
       .rightIf('only answers get lost, and no comments', variants.onlyAnswersLost),
   ],
@@ -111,16 +114,16 @@ export const quiz = [
       candidate(
         'refused',
         'The server refused the comment, and your phone heard that.',
-        variants.refused,
+        variants.rejected,
       ).because('A refusal is an answer. Then your phone can say “refused”.'),
       candidate(
         'refusal-lost',
         'The server refused the comment, and the refusal got lost.',
-        variants.refusalLost,
+        variants.rejectionLost,
       ).because('A lost refusal is silence, too.'),
     ],
   }),
-  ask.predict('comments-closed', 'The server refuses a comment', variants.refusedWhileTrying, {
+  ask.predict('comments-closed', 'The server refuses a comment', variants.rejectedWhileRetrying, {
     question:
       'Nora has closed the comments, so the server refuses yours. Your phone keeps trying after a timeout. The connection is good. What does your phone say in the end?',
     hints: [
@@ -135,13 +138,13 @@ export const quiz = [
       ),
       option('sending', '“Sending”: it tries again and again.', { observed: 'sending, 0 shown' })
         .because('It tries again only if no answer comes. A refusal is an answer.')
-        .rightIf('the train never leaves the tunnel', variants.tunnelWithoutEnd),
+        .rightIf('the train never leaves the tunnel', variants.permanentPartition),
       option('sent', '“Sent”', { observed: 'sent, 1 shown' })
         .because('The server doesn’t show the comment, and says so.')
-        .rightIf('Nora hasn’t closed the comments', variants.openWhileTrying),
+        .rightIf('Nora hasn’t closed the comments', variants.acceptedWhileRetrying),
     ],
   }),
-  ask.adversary('make-it-lie', 'Making the phone get it wrong', variants.allWell, {
+  ask.adversary('make-it-lie', 'Making the phone get it wrong', variants.faultFree, {
     question:
       'The connection is good, and your phone doesn’t try again by itself. You are the network. Your friends must see the comment, and your phone must say “not sent”.',
     hints: [
@@ -152,7 +155,7 @@ export const quiz = [
     reason: 'One lost message is enough to make “not sent” a lie.',
     goal: [{ observed: 'not sent, 1 shown' }],
     solution: variants.answerDropped,
-    decoys: [variants.commentDropped, variants.refusalLost],
+    nearMisses: [variants.commentDropped, variants.rejectionLost],
   }),
 ];
 
@@ -170,10 +173,12 @@ export const challenge = ask.challenge('ten-comments', 'Ten comments, no lies', 
     'your friends see none twice': run.counts('twice', 0),
     'answers get lost': run.has({ type: 'dropped', kind: 'confirmation' }),
   },
-  solution: [variants.tenRecognised],
-  decoys: [
-    decoy(variants.tenKeptTrying).because('All comments are sent, but the server shows some of them twice.'),
-    decoy(variants.tenPatient).because('A lost answer never arrives, however long your phone waits.'),
-    decoy(variants.tenRepaired).because('No answer gets lost. You have repaired the connection.'),
+  solution: [variants.tenDeduplicated],
+  nearMisses: [
+    nearMiss(variants.tenWithRetries).because(
+      'All comments are sent, but the server shows some of them twice.',
+    ),
+    nearMiss(variants.tenLongTimeout).because('A lost answer never arrives, however long your phone waits.'),
+    nearMiss(variants.tenNoLoss).because('No answer gets lost. You have repaired the connection.'),
   ],
 });

@@ -6,22 +6,22 @@ import { adapt, bothWays, cut, invoke, lose, message, ms, rule, type Variant } f
 export default adapt(birthday, { name: 'optimistic-ui' });
 
 const autoRetry = { 'after-timeout': 'until confirmed' };
-const deduplication = { memory: 'with the work' };
+const deduplication = { deduplication: 'with the work' };
 const goodSignal = { 'no-signal': 0 };
 
 /** The reply is lost, and the user retries as soon as the phone shows "not sent". */
-export const triedAgain: Variant = { script: [{ at: 1500 * ms, command: invoke('phone', 'again') }] };
+export const manualRetry: Variant = { script: [{ at: 1500 * ms, command: invoke('phone', 'resend') }] };
 /** The second reply is lost too. */
 export const twoAnswersLost: Variant = {
-  script: [...(triedAgain.script ?? []), lose(message('server', 'phone', 'confirmation', 2), 75 * ms)],
+  script: [...(manualRetry.script ?? []), lose(message('server', 'phone', 'confirmation', 2), 75 * ms)],
 };
 
 /** The phone retries automatically. */
-export const keptTrying: Variant = { knobs: autoRetry };
-export const recognised: Variant = { knobs: { ...autoRetry, ...deduplication } };
+export const automaticRetry: Variant = { knobs: autoRetry };
+export const deduplicated: Variant = { knobs: { ...autoRetry, ...deduplication } };
 
 const loseMessage = (kind: string, from: string, to: string) => [lose(message(from, to, kind), 75 * ms)];
-export const allWell: Variant = { knobs: goodSignal };
+export const faultFree: Variant = { knobs: goodSignal };
 export const commentDropped: Variant = { knobs: goodSignal, script: loseMessage('order', 'phone', 'server') };
 export const answerDropped: Variant = {
   knobs: goodSignal,
@@ -30,14 +30,17 @@ export const answerDropped: Variant = {
 
 /** The server rejects new comments. */
 const rejectComments = [{ at: 0, command: invoke('server', 'move out') }];
-export const refused: Variant = { knobs: goodSignal, script: rejectComments };
-export const refusalLost: Variant = {
+export const rejected: Variant = { knobs: goodSignal, script: rejectComments };
+export const rejectionLost: Variant = {
   knobs: goodSignal,
   script: [...rejectComments, ...loseMessage('wrong address', 'server', 'phone')],
 };
-export const refusedWhileTrying: Variant = { knobs: { ...goodSignal, ...autoRetry }, script: rejectComments };
-export const openWhileTrying: Variant = { knobs: { ...goodSignal, ...autoRetry } };
-export const tunnelWithoutEnd: Variant = {
+export const rejectedWhileRetrying: Variant = {
+  knobs: { ...goodSignal, ...autoRetry },
+  script: rejectComments,
+};
+export const acceptedWhileRetrying: Variant = { knobs: { ...goodSignal, ...autoRetry } };
+export const permanentPartition: Variant = {
   knobs: { ...goodSignal, ...autoRetry },
   script: [{ at: 0, command: cut(bothWays('phone', 'server')) }],
 };
@@ -53,13 +56,13 @@ const withBadSignal = (knobs: Variant['knobs'] = {}): Variant => ({
   })),
 });
 export const tenComments = withBadSignal();
-export const tenKeptTrying = withBadSignal(autoRetry);
-export const tenRecognised = withBadSignal({ ...autoRetry, ...deduplication });
-export const tenPatient = withBadSignal({ ...deduplication, timeout: 5000 });
-export const tenRepaired = withBadSignal({ lost: 0 });
+export const tenWithRetries = withBadSignal(autoRetry);
+export const tenDeduplicated = withBadSignal({ ...autoRetry, ...deduplication });
+export const tenLongTimeout = withBadSignal({ ...deduplication, timeout: 5000 });
+export const tenNoLoss = withBadSignal({ lost: 0 });
 
 const withOneWayLoss = (from: string, to: string): Variant => ({
-  ...tenRepaired,
+  ...tenNoLoss,
   script: [{ at: 0, command: rule([{ from, to }], { loss: 0.3 }) }],
 });
 export const onlyCommentsLost = withOneWayLoss('phone', 'server');
@@ -68,6 +71,6 @@ export const onlyAnswersLost = withOneWayLoss('server', 'phone');
 /** Enough comments for the random losses to average out. */
 export const thousandComments: Variant = {
   knobs: { ...goodSignal, lost: 30 },
-  params: { orders: 1000, everyUs: 10_000 },
+  params: { orders: 1000, intervalUs: 10_000 },
   workload: [],
 };

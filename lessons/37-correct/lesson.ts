@@ -3,18 +3,18 @@ import {
   candidate,
   claim,
   compare,
-  decoy,
   defineStory,
+  nearMiss,
   numbers,
   option,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
 /** Messages to the warehouse are lost, yet every customer sees a success. */
-export const story = defineStory(variants.green, [
+export const story = defineStory(variants.greenDashboard, [
   step('All is well', { type: 'delivered', kind: 'thanks', nth: 5 }).caption(
     'Customers pay, the shop tells the warehouse, and thanks them. A few workers do it all.',
   ),
@@ -33,13 +33,13 @@ export const story = defineStory(variants.green, [
 ]);
 
 export const comparisons = {
-  outbox: compare('No outbox', variants.green, 'Outbox', variants.outbox).difference(
+  outbox: compare('No outbox', variants.greenDashboard, 'Outbox', variants.outbox).difference(
     'in the second run, the shop keeps each message until the warehouse confirms it',
   ),
 };
 
 export const claims = [
-  claim.run('green', variants.green, {
+  claim.run('green', variants.greenDashboard, {
     text: 'No customer sees an error, and answers are fast. At least 5 customers have paid and get no parcel.',
     checks: [
       run.satisfies('nobody sees an error'),
@@ -64,7 +64,7 @@ const NO_ERRORS = 'nobody sees an error';
 const FAST_ANSWERS = 'answers are fast';
 const ONE_PARCEL_PER_PAYMENT = 'one parcel per payment';
 
-export const prediction = ask.predict('bet', 'Which check notices lost messages', variants.green, {
+export const prediction = ask.predict('bet', 'Which check notices lost messages', variants.greenDashboard, {
   question:
     'The link from the shop to the warehouse is full for a while, and messages get lost. The shop has no outbox. Which of these checks turns red?',
   hints: [
@@ -105,10 +105,10 @@ export const quiz = [
       ]).because('The shop says no, and charges nothing.'),
       option('nothing', 'Nobody sees an error.', run.satisfies(NO_ERRORS))
         .because('Without payments, the shop can’t sell. Good habits don’t change that.')
-        .rightIf('payments is up', variants.goodCalm),
+        .rightIf('payments is up', variants.faultFreeAllSafeguards),
     ],
   }),
-  ask.diagnose('customers-view', 'What “thank you” can hide', variants.green, {
+  ask.diagnose('customers-view', 'What “thank you” can hide', variants.greenDashboard, {
     question:
       'You are the customers. Everybody was thanked, though some had to wait for a second. What may have happened to your orders?',
     hints: [
@@ -122,7 +122,7 @@ export const quiz = [
       candidate(
         'lost',
         'The link to the warehouse was full, and some orders got lost.',
-        variants.green,
+        variants.greenDashboard,
       ).because('The shop thanked you after 1 s without an answer from the warehouse.'),
       candidate(
         'kept',
@@ -132,7 +132,7 @@ export const quiz = [
       candidate('down', 'Payments was down.', variants.paymentsDown).because(
         'Then some of you would have seen an error.',
       ),
-      candidate('calm', 'Nothing was wrong.', variants.calm).because(
+      candidate('calm', 'Nothing was wrong.', variants.faultFree).because(
         'Then nobody would have waited for a second.',
       ),
     ],
@@ -148,12 +148,12 @@ export const quiz = [
     reason: 'Payments now recognises an order that it has charged already.',
     knobs: ['retries', 'timeouts'],
     must: {
-      'nobody pays twice': run.counts('twice', 0),
+      'nobody pays twice': run.counts('chargedTwice', 0),
       'the shop keeps its other promises': run.counts('survived', 1),
     },
     solution: { retries: true, timeouts: true },
-    decoys: [
-      tuneDecoy({ retries: false, timeouts: false }).because(
+    nearMisses: [
+      tuneNearMiss({ retries: false, timeouts: false }).because(
         'Without timeouts, the shop doesn’t call again. But its workers wait for ever.',
       ),
     ],
@@ -174,9 +174,9 @@ export const challenge = ask.challenge('honest-errors', 'Errors that harm nobody
     'everybody who has paid gets one parcel': run.satisfies('one parcel per payment'),
   },
   solution: [variants.paymentsDown],
-  decoys: [
-    decoy(variants.outbox).because('All promises are kept, but nobody sees an error.'),
-    decoy(variants.paidTwice).because('Customers pay twice.'),
-    decoy(variants.green).because('Parcels are missing.'),
+  nearMisses: [
+    nearMiss(variants.outbox).because('All promises are kept, but nobody sees an error.'),
+    nearMiss(variants.paidTwice).because('Customers pay twice.'),
+    nearMiss(variants.greenDashboard).because('Parcels are missing.'),
   ],
 });

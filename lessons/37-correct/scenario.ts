@@ -3,7 +3,7 @@
 import busyShop from '#/catalogue/checkout/scenarios/busy-shop';
 import { adapt, type Variant } from '#/course/author';
 
-const knobDefaults: Readonly<Record<string, string | boolean>> = { storm: 'full link', outbox: false };
+const knobDefaults: Readonly<Record<string, string | boolean>> = { incident: 'full link', outbox: false };
 
 export default adapt(busyShop, {
   name: 'correct',
@@ -11,7 +11,7 @@ export default adapt(busyShop, {
   summary:
     'Ninety customers buy a lamp each within 36 s. The link to the warehouse is full twice, for 5 s each: half of the messages get lost, and the others are 3 s late. The shop has good habits, but no outbox.',
   knobs: busyShop.knobs.map((knob) => ({ ...knob, default: knobDefaults[knob.id] ?? true })),
-  primaryKnobs: ['storm', 'outbox', 'timeouts'],
+  primaryKnobs: ['incident', 'outbox', 'timeouts'],
   until: { type: 'timer fired', name: 'next page', nth: 180 },
   summarizer: 'dashboard',
   verdicts: [
@@ -21,16 +21,16 @@ export default adapt(busyShop, {
 });
 
 /** No outbox, and a congested link to the warehouse. */
-export const green: Variant = {};
+export const greenDashboard: Variant = {};
 export const outbox: Variant = { knobs: { outbox: true } };
-export const calm: Variant = { knobs: { storm: 'none' } };
+export const faultFree: Variant = { knobs: { incident: 'none' } };
 
-const withAllSafeguards = (fault: string): Variant => ({ knobs: { storm: fault, outbox: true } });
+const withAllSafeguards = (fault: string): Variant => ({ knobs: { incident: fault, outbox: true } });
 export const paymentsDown = withAllSafeguards('no payments');
-export const goodCalm = withAllSafeguards('none');
+export const faultFreeAllSafeguards = withAllSafeguards('none');
 
 /** Without timeouts, workers block forever. */
 export const stuck: Variant = {
-  knobs: { storm: 'slow charges', outbox: true, timeouts: false, breaker: false },
+  knobs: { incident: 'slow charges', outbox: true, timeouts: false, breaker: false },
 };
-export const paidTwice: Variant = { knobs: { storm: 'replies lost', outbox: true, retries: false } };
+export const paidTwice: Variant = { knobs: { incident: 'replies lost', outbox: true, retries: false } };

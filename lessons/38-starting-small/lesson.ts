@@ -2,14 +2,14 @@ import {
   ask,
   claim,
   compare,
-  decoy,
   defineStory,
   event,
+  nearMiss,
   numbers,
   option,
   run,
   step,
-  tuneDecoy,
+  tuneNearMiss,
 } from '#/course/author';
 import * as variants from './scenario';
 
@@ -39,8 +39,8 @@ export const claims = [
   claim.grid('habits', {
     text: 'In this shop, the best four further habits are timeouts, safe retries, circuit breakers and an outbox.',
     scoreTemplate: 'Your shop survives {met} of {all} storms.',
-    switches: [...variants.habits],
-    variants: { knob: 'storm', values: [...variants.storms] },
+    switches: [...variants.SAFEGUARDS],
+    variants: { knob: 'incident', values: [...variants.FAULT_SCHEDULES] },
     properties: [
       { property: 'everybody pays once', short: 'Paid once' },
       { property: 'one parcel per payment', short: 'One parcel' },
@@ -53,7 +53,7 @@ export const claims = [
 ];
 
 const expectSurvived = numbers({ survived: 1 });
-const expectDoubleCharge = numbers({ twice: { atLeast: 1 } });
+const expectDoubleCharge = numbers({ chargedTwice: { atLeast: 1 } });
 const expectClosed = [run.violates('the shop is open')];
 
 export const prediction = ask.predict('bet', 'A timeout as the only habit', variants.timeouts, {
@@ -71,7 +71,7 @@ export const prediction = ask.predict('bet', 'A timeout as the only habit', vari
       .rightIf('payments also recognises orders', variants.timeoutsAndRetries),
     option('closed', 'It stops: all workers wait for payments.', expectClosed)
       .because('The timeouts free the workers. That is what they are for.')
-      .rightIf('the calls have no timeouts', variants.nothing),
+      .rightIf('the calls have no timeouts', variants.noSafeguards),
     option('twice', 'It stays open, and some customers pay twice.', expectDoubleCharge).because(
       'The second call charges the card again.',
     ),
@@ -79,7 +79,7 @@ export const prediction = ask.predict('bet', 'A timeout as the only habit', vari
 });
 
 export const quiz = [
-  ask.predict('phones', 'Customers on a train', variants.phonesRetries, {
+  ask.predict('phones', 'Customers on a train', variants.slowPhonesRetries, {
     question:
       'Some customers are on a train. Each message takes 2.5 s, so they tap “Buy” again after 4 s. Which single habit is enough here?',
     hints: [
@@ -94,10 +94,10 @@ export const quiz = [
       ),
       option('none', 'None: customers will pay twice whatever you do.', expectDoubleCharge)
         .because('With safe retries, the second tap charges nothing.')
-        .rightIf('the shop has no safe retries', variants.phonesNothing),
+        .rightIf('the shop has no safe retries', variants.slowPhonesNoSafeguards),
     ],
   }),
-  ask.tune('replies', 'Surviving lost replies', variants.nothing, {
+  ask.tune('replies', 'Surviving lost replies', variants.noSafeguards, {
     question: 'Back to the lost replies. Turn on what the shop needs to survive them, and nothing else.',
     hints: [
       'Without timeouts, the shop stops.',
@@ -108,14 +108,14 @@ export const quiz = [
     knobs: ['timeouts', 'retries', 'breaker', 'outbox'],
     must: {
       'the shop survives the storm': run.counts('survived', 1),
-      'at most two habits are on': run.counts('habits', { atMost: 2 }),
+      'at most two habits are on': run.counts('safeguards', { atMost: 2 }),
     },
     solution: { timeouts: true, retries: true, breaker: false, outbox: false },
-    decoys: [
-      tuneDecoy({ timeouts: true, retries: false, breaker: true, outbox: false }).because(
+    nearMisses: [
+      tuneNearMiss({ timeouts: true, retries: false, breaker: true, outbox: false }).because(
         'Customers still pay twice.',
       ),
-      tuneDecoy({ timeouts: true, retries: true, breaker: true, outbox: true }).because(
+      tuneNearMiss({ timeouts: true, retries: true, breaker: true, outbox: true }).because(
         'It works, but you had time for only two.',
       ),
     ],
@@ -146,15 +146,19 @@ export const challenge = ask.challenge('three-habits', 'Three habits against a f
     'There is one habit against each of them.',
     'Turn on Timeouts, Safe retries and Outbox.',
   ],
-  start: variants.link,
+  start: variants.congestedLink,
   must: {
     'the shop keeps its four promises': run.counts('survived', 1),
-    'at most three habits are on': run.counts('habits', { atMost: 3 }),
+    'at most three habits are on': run.counts('safeguards', { atMost: 3 }),
     'messages to the warehouse get lost': run.has({ type: 'dropped', kind: 'ship' }),
   },
-  solution: [variants.linkSolved],
-  decoys: [
-    decoy(variants.linkNoRetries).because('Some orders arrive twice, and the warehouse sends two parcels.'),
-    decoy(variants.linkNoTimeouts).because('Workers wait for the warehouse for ever, and the shop stops.'),
+  solution: [variants.congestedLinkSolved],
+  nearMisses: [
+    nearMiss(variants.congestedLinkNoRetries).because(
+      'Some orders arrive twice, and the warehouse sends two parcels.',
+    ),
+    nearMiss(variants.congestedLinkNoTimeouts).because(
+      'Workers wait for the warehouse for ever, and the shop stops.',
+    ),
   ],
 });

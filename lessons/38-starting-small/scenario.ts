@@ -8,10 +8,10 @@ export default adapt(busyShop, {
   until: { type: 'timer fired', name: 'next page', nth: 180 },
 });
 
-export const habits = ['timeouts', 'retries', 'breaker', 'outbox', 'review'] as const;
-type Safeguard = (typeof habits)[number];
+export const SAFEGUARDS = ['timeouts', 'retries', 'breaker', 'outbox', 'review'] as const;
+type Safeguard = (typeof SAFEGUARDS)[number];
 
-export const storms = [
+export const FAULT_SCHEDULES = [
   'replies lost',
   'slow charges',
   'full link',
@@ -21,22 +21,22 @@ export const storms = [
   'no payments',
   'slow phones',
 ] as const;
-type FaultScheduleName = (typeof storms)[number];
+type FaultScheduleName = (typeof FAULT_SCHEDULES)[number];
 
 const withSafeguards = (fault: FaultScheduleName, ...enabled: readonly Safeguard[]): Variant => ({
   knobs: {
-    storm: fault,
-    ...Object.fromEntries(habits.map((safeguard) => [safeguard, enabled.includes(safeguard)])),
+    incident: fault,
+    ...Object.fromEntries(SAFEGUARDS.map((safeguard) => [safeguard, enabled.includes(safeguard)])),
   },
 });
 
-export const nothing = withSafeguards('replies lost');
+export const noSafeguards = withSafeguards('replies lost');
 export const timeouts = withSafeguards('replies lost', 'timeouts');
 export const timeoutsAndRetries = withSafeguards('replies lost', 'timeouts', 'retries');
-export const phonesNothing = withSafeguards('slow phones');
-export const phonesRetries = withSafeguards('slow phones', 'retries');
+export const slowPhonesNoSafeguards = withSafeguards('slow phones');
+export const slowPhonesRetries = withSafeguards('slow phones', 'retries');
 
-export const link = withSafeguards('full link');
-export const linkSolved = withSafeguards('full link', 'timeouts', 'retries', 'outbox');
-export const linkNoRetries = withSafeguards('full link', 'timeouts', 'outbox', 'breaker');
-export const linkNoTimeouts = withSafeguards('full link', 'retries', 'outbox');
+export const congestedLink = withSafeguards('full link');
+export const congestedLinkSolved = withSafeguards('full link', 'timeouts', 'retries', 'outbox');
+export const congestedLinkNoRetries = withSafeguards('full link', 'timeouts', 'outbox', 'breaker');
+export const congestedLinkNoTimeouts = withSafeguards('full link', 'retries', 'outbox');

@@ -20,7 +20,7 @@ interface Props {
 const noop = () => {};
 const renderFailure = (failure: Failure) => <PageFailure {...failure} />;
 
-/** Loads the fuzz reports that the build published (null if there are none), and links to the lab. */
+/** Returns a loader for the fuzz reports that the build published, and the lab's URL for replaying them. */
 const createReportSource = (path: string) => ({
   load: async () => (await fetch(hrefTo(path, '/fuzz-reports.json'))).json(),
   labUrl: hrefTo(path, '/lab/'),
@@ -43,7 +43,7 @@ export function App({ page, navigate = noop, onRendered }: Props) {
       <FuzzReportProvider value={reportSource}>
         {/* The inner boundary keeps navigation working if a page throws. The outer one catches errors in the shell. */}
         <ErrorBoundary resetKey={page.path} fallback={renderFailure}>
-          <Shell bare={page.route.page === 'embed'}>
+          <Shell isEmbed={page.route.page === 'embed'}>
             <div key={page.path} className="page">
               <ErrorBoundary fallback={renderFailure}>{page.element}</ErrorBoundary>
             </div>

@@ -1,3 +1,4 @@
+/** Delays loading and hydrating a page's figures until the user interacts with the page. */
 import { type ReactElement, Suspense, use, useEffect } from 'react';
 import { getLessonStatus, getProgressStore } from '#/lesson';
 import type { Route } from './router';
@@ -39,7 +40,7 @@ function Content({ content }: Props) {
   return element;
 }
 
-/** Resolves on the first interaction, for a URL with a hash, or if the lesson has saved progress. */
+/** Resolves on the user's first interaction, or sooner if the URL has a hash or the lesson has saved progress. */
 export function waitForInteraction(route: Route): Promise<unknown> {
   if (location.hash !== '' || 'interacted' in document.documentElement.dataset) return Promise.resolve();
   const interaction = new Promise((resolve) =>

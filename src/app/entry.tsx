@@ -9,7 +9,7 @@ import { canonicalPath, startRouter } from './router';
 import { installTranslationGuard } from './translation-guard';
 import './styles';
 
-// One build works under any base path, because this chunk is always one folder below it.
+// The app's base path, derived from this chunk's URL: the chunk is always one folder below it.
 const base = import.meta.env.DEV ? '/' : new URL(/* @vite-ignore */ '../', import.meta.url).pathname;
 
 async function start(): Promise<void> {
@@ -35,7 +35,8 @@ async function start(): Promise<void> {
   const isPrerendered = container.dataset.path === path;
   const page = await loadPage(path, isPrerendered ? waitForInteraction : undefined).catch(
     (error: unknown) => {
-      // The service worker answers with `shell.html`, which has this path, only when the server doesn't answer.
+      // `-/-/` is the placeholder path of `shell.html`, which the service worker serves when the server is
+      // unreachable.
       if (container.dataset.path === '-/-/') return loadNotDownloadedPage(path);
       throw error;
     },
@@ -44,8 +45,8 @@ async function start(): Promise<void> {
   const navigate = startRouter<Page>({
     base,
     load: (next) => loadPage(next),
-    show: (next, isPrerendered) =>
-      startTransition(() => root.render(<App page={next} navigate={navigate} onRendered={isPrerendered} />)),
+    show: (next, onRendered) =>
+      startTransition(() => root.render(<App page={next} navigate={navigate} onRendered={onRendered} />)),
   });
   const root = mount(
     container,

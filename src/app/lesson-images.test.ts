@@ -3,7 +3,7 @@ import { renderLessonImages } from './lesson-images';
 
 const stripTags = (svg = '') => svg.replaceAll(/<[^>]+>/g, ' ');
 
-test('renders an image of the opening and of each story step', async () => {
+test('renders an image of the initial state and of each story step', async () => {
   const images = await renderLessonImages('neither');
   expect(images.map(({ name }) => name)).toEqual([
     'opening.svg',
@@ -12,28 +12,28 @@ test('renders an image of the opening and of each story step', async () => {
     'step-3.svg',
     'step-4.svg',
   ]);
-  const [opening, , charged, lost] = images.map(({ svg }) => stripTags(svg));
+  const [opening, , chargedStep, receiptLostStep] = images.map(({ svg }) => stripTags(svg));
   expect(opening).toContain('charge 10');
-  expect(charged).toContain('1 charge');
-  expect(charged).not.toContain('receipt lost');
-  expect(lost).toContain('receipt lost');
+  expect(chargedStep).toContain('1 charge');
+  expect(chargedStep).not.toContain('receipt lost');
+  expect(receiptLostStep).toContain('receipt lost');
 });
 
 test("uses the scenario's label for a call, also if its outcome is unknown", async () => {
-  const last = stripTags((await renderLessonImages('cap')).at(-1)?.svg);
-  expect(last).toContain('wants 60: unknown');
-  expect(last).not.toMatch(/\bcas\b/);
+  const lastImage = stripTags((await renderLessonImages('cap')).at(-1)?.svg);
+  expect(lastImage).toContain('wants 60: unknown');
+  expect(lastImage).not.toMatch(/\bcas\b/);
 });
 
 test('includes the load chart of a lesson about load', async () => {
-  const last = (await renderLessonImages('cascading')).at(-1);
-  expect(last?.svg).toContain('data-chart="rate"');
+  const lastImage = (await renderLessonImages('cascading')).at(-1);
+  expect(lastImage?.svg).toContain('data-chart="rate"');
 });
 
 test('includes the map only for a scenario that has one', async () => {
-  const land = /class="[^"]*land[^"]*"[^>]*><path/;
-  expect((await renderLessonImages('latency-is-zero'))[0]?.svg).toMatch(land);
-  expect((await renderLessonImages('neither'))[0]?.svg).not.toMatch(land);
+  const landPattern = /class="[^"]*land[^"]*"[^>]*><path/;
+  expect((await renderLessonImages('latency-is-zero'))[0]?.svg).toMatch(landPattern);
+  expect((await renderLessonImages('neither'))[0]?.svg).not.toMatch(landPattern);
 });
 
 test('throws for an unknown lesson', async () => {

@@ -1,4 +1,4 @@
-/** Renders static SVG images of a lesson's figure: the opening, and each story step. */
+/** Renders static SVG images of a lesson's figure: its initial state ("opening"), and each story step. */
 import { lessonLoaders } from 'virtual:lesson-loaders';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { renderSnapshot } from '#/figure';
@@ -16,7 +16,7 @@ export async function renderLessonImages(slug: string): Promise<LessonImage[]> {
   if (!lesson) throw new Error(`There is no lesson called ${slug}.`);
   const { scenario, story } = lesson.data;
   const module = await loadProtocol(scenario.protocol);
-  const opening = await renderSnapshot(createPlayer({ scenario, module }), { network: true });
+  const opening = await renderSnapshot(createPlayer({ scenario, module }), { networkOnly: true });
   const images = [{ name: 'opening.svg', svg: renderToStaticMarkup(opening) }];
   const storyPlayer = createStoryPlayer(lesson.data, module);
   for (const step of story.steps.keys()) {

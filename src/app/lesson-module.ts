@@ -17,9 +17,12 @@ export interface LessonModule {
 export interface ListedLesson {
   slug: string;
   number: number;
+  /** The number of the course part that contains the lesson. */
   part: number;
   title: string;
+  /** The technical term that the lesson teaches. */
   term: string;
+  /** The main idea in one sentence, shown as the subtitle. */
   point: string;
   /** The teaser shown at the end of the previous lesson. */
   next: string;

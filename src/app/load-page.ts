@@ -30,26 +30,26 @@ type PageContent = Omit<Page, 'path'>;
 /** Resolves when deferred content should start loading. Undefined loads it immediately. */
 type LoadTrigger = ((route: Route) => Promise<unknown>) | undefined;
 
-export async function loadPage(path: string, until?: LoadTrigger): Promise<Page> {
-  return { path, ...(await loadRoute(matchRoute(path), until)) };
+export async function loadPage(path: string, trigger?: LoadTrigger): Promise<Page> {
+  return { path, ...(await loadRoute(matchRoute(path), trigger)) };
 }
 
-/** Loads content now, or after `until` resolves. */
+/** Loads content now, or after `trigger` resolves. */
 async function loadDeferred(
   route: Route,
-  until: LoadTrigger,
+  trigger: LoadTrigger,
   load: () => Promise<ReactElement>,
 ): Promise<ReactElement> {
-  const content = until ? until(route).then(() => loadWithRetry(load)) : await load();
+  const content = trigger ? trigger(route).then(() => loadWithRetry(load)) : await load();
   return createElement(Deferred, { content });
 }
 
-async function loadRoute(route: Route, until: LoadTrigger): Promise<PageContent> {
+async function loadRoute(route: Route, trigger: LoadTrigger): Promise<PageContent> {
   switch (route.page) {
     case 'home': {
-      const [{ Home }, first] = await Promise.all([
+      const [{ Home }, firstVisit] = await Promise.all([
         import('./pages/Home'),
-        loadDeferred(route, until, async () => {
+        loadDeferred(route, trigger, async () => {
           const [{ FirstVisit }, { loadHomeScenario }] = await Promise.all([
             import('./home/FirstVisit'),
             import('./home/load-home-scenario'),
@@ -59,8 +59,11 @@ async function loadRoute(route: Route, until: LoadTrigger): Promise<PageContent>
         }),
       ]);
       const title = 'Faultline: a lab for distributed systems';
-      const home = createElement(Home, { first });
-      return { ...createPage(route, title, siteDescription, home), hasDeferredContent: until !== undefined };
+      const home = createElement(Home, { firstVisit });
+      return {
+        ...createPage(route, title, siteDescription, home),
+        hasDeferredContent: trigger !== undefined,
+      };
     }
     case 'course': {
       const { Course } = await import('./pages/Course');
@@ -74,10 +77,10 @@ async function loadRoute(route: Route, until: LoadTrigger): Promise<PageContent>
       if (frontMatter === undefined || load === undefined) return loadNotFoundPage();
       const [{ Lesson }, body] = await Promise.all([
         import('./pages/Lesson'),
-        loadDeferred(route, until, async () => {
+        loadDeferred(route, trigger, async () => {
           const [{ LessonBody }, { prepareLesson }, { data, ...lesson }] = await Promise.all([
             import('./lesson/LessonBody'),
-            import('./lesson/prepare'),
+            import('./lesson/prepare-lesson'),
             load(),
           ]);
           const prepared = await prepareLesson(data);
@@ -88,7 +91,7 @@ async function loadRoute(route: Route, until: LoadTrigger): Promise<PageContent>
       const title = `${frontMatter.title} · Faultline`;
       return {
         ...createPage(route, title, frontMatter.point, lesson),
-        hasDeferredContent: until !== undefined,
+        hasDeferredContent: trigger !== undefined,
       };
     }
     case 'lab': {
@@ -96,9 +99,14 @@ async function loadRoute(route: Route, until: LoadTrigger): Promise<PageContent>
       const catalogue = await loadCatalogue();
       const scenario = catalogue.lessons[0]?.data.scenario ?? Object.values(catalogue.scenarios)[0];
       if (!scenario) return loadNotFoundPage();
-      const first = { scenario, module: await loadProtocol(scenario.protocol) };
+      const initialSystem = { scenario, module: await loadProtocol(scenario.protocol) };
       const description = 'Run any scenario with every fault and setting, and share the run as a link.';
-      return createPage(route, 'Lab · Faultline', description, createElement(Lab, { first, catalogue }));
+      return createPage(
+        route,
+        'Lab · Faultline',
+        description,
+        createElement(Lab, { initialSystem, catalogue }),
+      );
     }
     case 'gallery': {
       if (!import.meta.env.DEV) return loadNotFoundPage();
@@ -112,8 +120,8 @@ async function loadRoute(route: Route, until: LoadTrigger): Promise<PageContent>
       const modules = Object.fromEntries(
         await Promise.all(protocolNames.map(async (name) => [name, await loadProtocol(name)] as const)),
       );
-      const { register, 'raft-figure-8': logs } = catalogue.scenarios;
-      const samples = [register && createSampleLesson(register), logs && createLogLesson(logs)];
+      const { register, 'raft-figure-8': logScenario } = catalogue.scenarios;
+      const samples = [register && createSampleLesson(register), logScenario && createLogLesson(logScenario)];
       const questions = await Promise.all(samples.flatMap((sample) => sample ?? []).map(prepareLesson));
       const description = 'Every figure, sign and control of Faultline in every state, drawn from fixtures.';
       return createPage(
@@ -137,14 +145,14 @@ async function loadRoute(route: Route, until: LoadTrigger): Promise<PageContent>
       const catalogue = await loadCatalogue();
       const scenario = catalogue.scenarios[DEFAULT_CHAOS_SCENARIO];
       if (!scenario) return loadNotFoundPage();
-      const first = { scenario, module: await loadProtocol(scenario.protocol) };
+      const initialSystem = { scenario, module: await loadProtocol(scenario.protocol) };
       const description =
         'Pick a system and a property. The lab tries random fault schedules until one violates it, then shrinks that run.';
       return createPage(
         route,
         'Chaos search · Faultline',
         description,
-        createElement(Chaos, { first, catalogue }),
+        createElement(Chaos, { initialSystem, catalogue }),
       );
     }
     case 'embed': {

@@ -37,8 +37,8 @@ export async function listPaths(): Promise<string[]> {
 /** Renders a page to HTML. An unknown path gives the 404 page. */
 export async function renderPage(path: string): Promise<RenderedPage> {
   const page = await loadPage(path);
-  const file = page.route.page.replace(/^./, (letter) => letter.toUpperCase());
-  const modules = [`/src/app/pages/${file}.tsx`];
+  const componentName = page.route.page.replace(/^./, (letter) => letter.toUpperCase());
+  const modules = [`/src/app/pages/${componentName}.tsx`];
   return {
     html: renderToString(<App page={page} />),
     title: page.title,

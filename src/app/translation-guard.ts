@@ -45,10 +45,10 @@ function recordTranslation(records: MutationRecord[]): void {
   if (records.length === 0) return;
   const childLists = new Map<Node, Node[]>();
   for (const { type, target, oldValue, addedNodes, removedNodes } of records) {
-    const isEdit = type === 'characterData';
-    if (isEdit && !originalText.has(target)) originalText.set(target, oldValue);
-    if (!isEdit && ![...removedNodes].some(isText) && ![...addedNodes].some(isFont)) continue;
-    const parent = isEdit ? target.parentNode : target;
+    const isTextEdit = type === 'characterData';
+    if (isTextEdit && !originalText.has(target)) originalText.set(target, oldValue);
+    if (!isTextEdit && ![...removedNodes].some(isText) && ![...addedNodes].some(isFont)) continue;
+    const parent = isTextEdit ? target.parentNode : target;
     // React replaces a textarea's text through `defaultValue`, which is not wrapped.
     if (!parent || isFont(parent) || parent.nodeName === 'TEXTAREA') continue;
     if (!originalChildren.has(parent)) childLists.set(parent, [...parent.childNodes]);
@@ -73,8 +73,12 @@ function restoreSentence(node: Node): void {
   if (!wasTranslated) return;
   isRestoring = true;
   try {
-    for (let at: Node | null = node; at; at = originalParent.get(at) ?? at.parentNode) {
-      if (originalChildren.has(at)) restoreSubtree(at);
+    for (
+      let ancestor: Node | null = node;
+      ancestor;
+      ancestor = originalParent.get(ancestor) ?? ancestor.parentNode
+    ) {
+      if (originalChildren.has(ancestor)) restoreSubtree(ancestor);
     }
   } finally {
     observer.takeRecords();
@@ -101,7 +105,7 @@ function restoreSubtree(node: Node): void {
 }
 
 /** Applies one of the app's writes to the original nodes, without recording it as a translation. */
-function write<T>(node: Node, apply: () => T): T {
+function applyWrite<T>(node: Node, apply: () => T): T {
   if (isRestoring || isTranslatorRunning) return apply();
   restoreSentence(node);
   const result = apply();
@@ -109,23 +113,23 @@ function write<T>(node: Node, apply: () => T): T {
   return result;
 }
 
-const descriptorOf = (name: keyof Node) => Object.getOwnPropertyDescriptor(Node.prototype, name) ?? {};
+const getDescriptor = (name: keyof Node) => Object.getOwnPropertyDescriptor(Node.prototype, name) ?? {};
 
 function wrapWrites(): void {
   for (const name of ['appendChild', 'insertBefore', 'removeChild'] as const) {
     const method = Node.prototype[name];
     Object.defineProperty(Node.prototype, name, {
       value(this: Node, ...args: unknown[]) {
-        return write(this, () => Reflect.apply(method, this, args));
+        return applyWrite(this, () => Reflect.apply(method, this, args));
       },
     });
   }
   for (const name of ['nodeValue', 'textContent'] as const) {
-    const { set } = descriptorOf(name);
+    const { set } = getDescriptor(name);
     Object.defineProperty(Node.prototype, name, {
       set(this: Node, text: string | null) {
         const parent = this.parentNode;
-        write(this, () => {
+        applyWrite(this, () => {
           // React updates an only child through `firstChild`, which may be a translator's node that was just removed.
           if (parent && !this.parentNode) parent.textContent = text;
           else set?.call(this, text);
@@ -135,13 +139,16 @@ function wrapWrites(): void {
   }
 }
 
-/** Hydration compares text, runs late for each Suspense boundary, and yields to the translator between nodes. */
+/**
+ * Makes React read the original text during hydration. Otherwise it would see translated text and report a
+ * mismatch. Restoring once is not enough, because the translator can run between any two nodes.
+ */
 function wrapHydrationReads(): void {
   // No public API says whether React is rendering. Its async dispatcher `A` is set only then.
   // e2e/translation.spec.ts fails if an upgrade changes that.
   const internals = Reflect.get(React, '__CLIENT_INTERNALS_DO_NOT_USE_OR_WARN_USERS_THEY_CANNOT_UPGRADE');
   for (const name of ['firstChild', 'nextSibling', 'nodeValue', 'textContent'] as const) {
-    const { get } = descriptorOf(name);
+    const { get } = getDescriptor(name);
     Object.defineProperty(Node.prototype, name, {
       get(this: Node) {
         if (internals?.A && !isRestoring) restoreSentence(this);
@@ -152,8 +159,8 @@ function wrapHydrationReads(): void {
 }
 
 /**
- * Built-in translators have their own prototypes and bypass the wrappers. One that is injected as a page script shares
- * ours, and is recognised by creating `<font>` elements, which the app never does.
+ * Detects translators that run as a page script. Unlike built-in ones, they go through our wrappers, so their
+ * writes must be told apart from the app's. They create `<font>` elements, which the app never does.
  */
 function detectInPageTranslator(): void {
   const createElement = document.createElement.bind(document);

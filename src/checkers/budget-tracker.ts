@@ -54,7 +54,9 @@ export class BudgetTracker {
     const stepsBefore = this.steps;
     const child = new BudgetTracker({
       budget: { steps, bytes: this.bytesLeft },
-      ...(this.#onProgress && { onProgress: (used: number) => this.#onProgress?.(stepsBefore + used) }),
+      ...(this.#onProgress && {
+        onProgress: (usedSteps: number) => this.#onProgress?.(stepsBefore + usedSteps),
+      }),
     });
     try {
       return action(child);

@@ -1,6 +1,7 @@
 /**
- * Example histories for the model lattice: one per edge that satisfies the weaker model but not the stronger,
- * and one per session guarantee that violates only that guarantee. All use registers with initial value 0.
+ * Example histories for the model lattice. Each implication has an example that satisfies the weaker model
+ * but not the stronger one. Each session guarantee has an anomaly that violates only that guarantee. All use
+ * registers with initial value 0.
  */
 
 import type { History, HistoryOperation } from './history';
@@ -67,7 +68,7 @@ const replyWithoutPost = createHistory('a reply without its post', [
   'Cem reads post 0 80-90',
 ]);
 
-const changeOfMind = createHistory('a change of mind', [
+const alternatingReads = createHistory('a change of mind', [
   'P0 writes x 1 0-10',
   'P1 writes x 2 0-10',
   'P1 reads x 1 20-30',
@@ -144,7 +145,7 @@ export const examples: readonly Example[] = [
   createExample(
     'weak-causal',
     'causal',
-    changeOfMind,
+    alternatingReads,
     'P1 takes 1 for the later write and then 2; each read makes sense, both together do not.',
   ),
   createExample(

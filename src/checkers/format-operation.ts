@@ -79,8 +79,8 @@ export function formatPastPerfect(op: Op, subjectOp: Op, adverb = ''): string {
   return `${subject}${adverb} ${getVerbPhrases(op)[1]} ${formatInterval(op)}`;
 }
 
-export const formatList = (parts: readonly string[], conjunction = 'and'): string =>
-  parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} ${conjunction} ${parts.at(-1)}`;
+export const formatList = (items: readonly string[], conjunction = 'and'): string =>
+  items.length < 2 ? items.join('') : `${items.slice(0, -1).join(', ')} ${conjunction} ${items.at(-1)}`;
 
 /** Returns true if `a` ended before `b` started. Within one process, equal times also count. */
 export function precedes(a: Op, b: Op): boolean {

@@ -36,9 +36,17 @@ export interface History {
   readonly name: string;
   /** The initial value of every key; null means empty. For `multi-register`, an object of values by key. */
   readonly initial: Json;
+  /** Overrides `initial` for individual keys of a keyed object. */
+  readonly initialByKey?: ReadonlyMap<string, Json>;
   readonly operations: readonly HistoryOperation[];
   /** The final value of each replica at quiescence, if recorded. */
   readonly replicas?: Readonly<Record<string, Json>>;
+}
+
+/** Returns the value that a key holds before the first operation. */
+export function getInitialValue({ initial, initialByKey }: History, key: string | undefined): Json {
+  const value = key === undefined ? undefined : initialByKey?.get(key);
+  return value === undefined ? initial : value;
 }
 
 /** Returns true if the operation completed successfully. */

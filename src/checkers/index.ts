@@ -4,11 +4,12 @@ export { checkHistory } from './check-history';
 export type { Budget, CheckOptions, CheckResult, CheckVerdict } from './check-result';
 export { DEFAULT_BUDGET } from './check-result';
 export { anomalies, examples } from './examples';
-export { type History, type HistoryOperation, isOk, isOpen } from './history';
+export { getInitialValue, type History, type HistoryOperation, isOk, isOpen } from './history';
 export {
   getConditions,
   getImpliedModels,
   implications,
 } from './lattice';
+export { isLinearizable } from './linearizable/check-linearizable';
 export { type ModelName, modelNames, type ObjectName, objectNames } from './names';
-export { getSequentialObject, jsonEquals } from './object-specs';
+export { canonicalJson, findHistoryError, getSequentialObject, jsonEquals } from './object-specs';

@@ -10,13 +10,13 @@ const satisfies = (history: History, model: ModelName): boolean => {
   expect(['ok', 'violated']).toContain(verdict);
   return verdict === 'ok';
 };
-const unconditional = implications.filter(({ condition }) => condition === null);
+const unconditionalImplications = implications.filter(({ condition }) => condition === null);
 
 describe('examples', () => {
   it('has exactly one example per unconditional implication', () => {
     const formatEdge = ({ weaker, stronger }: { weaker: ModelName; stronger: ModelName }) =>
       `${stronger} > ${weaker}`;
-    expect(examples.map(formatEdge).sort()).toEqual(unconditional.map(formatEdge).sort());
+    expect(examples.map(formatEdge).sort()).toEqual(unconditionalImplications.map(formatEdge).sort());
   });
   it.each(examples)('$name satisfies $weaker but not $stronger', ({ weaker, stronger, history, caption }) => {
     expect(satisfies(history, weaker)).toBe(true);
@@ -56,10 +56,10 @@ describe('getImpliedModels', () => {
   });
   it('treats the three causal models as equivalent with one writer per key', () => {
     expect(getImpliedModels('causal')).not.toContain('causal-convergence');
-    const impliedWithOneWriter = (model: ModelName) => getImpliedModels(model, ['one-writer']);
-    expect(impliedWithOneWriter('causal')).toEqual(impliedWithOneWriter('causal-convergence'));
-    expect(impliedWithOneWriter('weak-causal')).toEqual(impliedWithOneWriter('causal-convergence'));
-    expect(impliedWithOneWriter('pram')).not.toContain('weak-causal');
+    const getImpliedWithOneWriter = (model: ModelName) => getImpliedModels(model, ['one-writer']);
+    expect(getImpliedWithOneWriter('causal')).toEqual(getImpliedWithOneWriter('causal-convergence'));
+    expect(getImpliedWithOneWriter('weak-causal')).toEqual(getImpliedWithOneWriter('causal-convergence'));
+    expect(getImpliedWithOneWriter('pram')).not.toContain('weak-causal');
   });
   it('detects whether a history has one writer per key', () => {
     const getExampleConditions = (name: string) =>

@@ -21,12 +21,12 @@ export interface Implication {
   readonly condition: Condition | null;
 }
 
-const always = (stronger: ModelName, weaker: ModelName): Implication => ({
+const createImplication = (stronger: ModelName, weaker: ModelName): Implication => ({
   stronger,
   weaker,
   condition: null,
 });
-const withOneWriter = (stronger: ModelName, weaker: ModelName): Implication => ({
+const createOneWriterImplication = (stronger: ModelName, weaker: ModelName): Implication => ({
   stronger,
   weaker,
   condition: 'one-writer',
@@ -37,22 +37,22 @@ const withOneWriter = (stronger: ModelName, weaker: ModelName): Implication => (
  * first applies.
  */
 export const implications: readonly Implication[] = [
-  always('linearizable', 'sequential'),
-  always('sequential', 'causal'),
-  always('sequential', 'causal-convergence'),
-  always('causal', 'pram'),
-  always('causal', 'weak-causal'),
-  always('causal-convergence', 'weak-causal'),
-  always('causal-convergence', 'read-your-writes'),
-  always('causal-convergence', 'monotonic-reads'),
-  always('pram', 'monotonic-writes'),
-  always('weak-causal', 'monotonic-writes'),
-  always('weak-causal', 'writes-follow-reads'),
+  createImplication('linearizable', 'sequential'),
+  createImplication('sequential', 'causal'),
+  createImplication('sequential', 'causal-convergence'),
+  createImplication('causal', 'pram'),
+  createImplication('causal', 'weak-causal'),
+  createImplication('causal-convergence', 'weak-causal'),
+  createImplication('causal-convergence', 'read-your-writes'),
+  createImplication('causal-convergence', 'monotonic-reads'),
+  createImplication('pram', 'monotonic-writes'),
+  createImplication('weak-causal', 'monotonic-writes'),
+  createImplication('weak-causal', 'writes-follow-reads'),
   // With one writer, processes cannot disagree on the write order, so the three causal models coincide.
-  withOneWriter('weak-causal', 'causal'),
-  withOneWriter('weak-causal', 'causal-convergence'),
-  withOneWriter('pram', 'read-your-writes'),
-  withOneWriter('pram', 'monotonic-reads'),
+  createOneWriterImplication('weak-causal', 'causal'),
+  createOneWriterImplication('weak-causal', 'causal-convergence'),
+  createOneWriterImplication('pram', 'read-your-writes'),
+  createOneWriterImplication('pram', 'monotonic-reads'),
 ];
 
 /** Returns the model and all models that it implies under the given conditions, from strong to weak. */

@@ -90,14 +90,19 @@ const writeTypes: Readonly<Record<ObjectName, readonly string[]>> = {
 
 /**
  * Generates an invocation.
- * @param nth A sequence number, used to make values unique.
+ * @param sequenceNumber A sequence number, used to make values unique.
  */
-function randomInvocation(object: ObjectName, shape: HistoryShape, nth: number, rng: Rng): Invocation {
+function randomInvocation(
+  object: ObjectName,
+  shape: HistoryShape,
+  sequenceNumber: number,
+  rng: Rng,
+): Invocation {
   const isRead = rng(100) < shape.readPercent;
   const types = (isRead ? readTypes : writeTypes)[object];
   const type = types[rng(types.length)] as string;
   const randomValue = (): Json => {
-    const number = shape.values === 0 ? nth : rng(shape.values);
+    const number = shape.values === 0 ? sequenceNumber : rng(shape.values);
     if (object !== 'kv') return 1 + number;
     return shape.values === 0 ? `x${number}y` : 'abcdefgh'.charAt(number);
   };
@@ -123,9 +128,9 @@ function getResult(object: ObjectName, state: State, { type, value }: Invocation
   if (type === 'pop') return { value: list.at(-1) ?? null };
   if (object !== 'multi-register') return {};
   const registers = { ...(state as Record<string, Json>) };
-  const steps = (value as readonly (readonly [string, string, Json])[]).map(([verb, key, written]) => {
-    if (verb === 'write') registers[key] = written;
-    return [verb, key, verb === 'write' ? written : (registers[key] ?? null)];
+  const steps = (value as readonly (readonly [string, string, Json])[]).map(([verb, key, writtenValue]) => {
+    if (verb === 'write') registers[key] = writtenValue;
+    return [verb, key, verb === 'write' ? writtenValue : (registers[key] ?? null)];
   });
   return { value: steps };
 }
@@ -141,22 +146,22 @@ function falsifyResult(
   if (op.type === 'read' && object === 'counter') return { ...op, value: (op.value as number) + 1 };
   const state = pastStates[rng(pastStates.length)] as State;
   if (object === 'multi-register') {
-    const torn = Object.fromEntries(
+    const mixedState = Object.fromEntries(
       ['x', 'y', 'z'].map((key) => [
         key,
         (pastStates[rng(pastStates.length)] as Record<string, Json>)[key] ?? null,
       ]),
     );
-    return { ...op, ...getResult(object, torn, op) };
+    return { ...op, ...getResult(object, mixedState, op) };
   }
   const writeType = writeTypes[object][0] as string;
-  const inventedWrite: HistoryOperation = { ...op, type: writeType, value: rng(2) === 0 ? 1 : 'a' };
-  const other = rng(3) > 0 ? state : getSequentialObject(object).apply(state, inventedWrite);
+  const syntheticWrite: HistoryOperation = { ...op, type: writeType, value: rng(2) === 0 ? 1 : 'a' };
+  const other = rng(3) > 0 ? state : getSequentialObject(object).apply(state, syntheticWrite);
   return { ...op, ...getResult(object, other ?? state, op) };
 }
 
 /** Alternates acquire and release for each process. */
-const nextLockOperation = (
+const getNextLockOperation = (
   operations: readonly HistoryOperation[],
   process: string,
 ): Pick<Invocation, 'type'> => ({
@@ -204,8 +209,8 @@ export function randomHistory(
     if (client.invocation === null) {
       if (invokedCount++ < shape.operations) {
         const invocation = randomInvocation(name, shape, invokedCount, rng);
-        const turn = name === 'mutex' ? nextLockOperation(operations, client.process) : {};
-        Object.assign(client, { invocation: { ...invocation, ...turn }, start: now });
+        const lockOperation = name === 'mutex' ? getNextLockOperation(operations, client.process) : {};
+        Object.assign(client, { invocation: { ...invocation, ...lockOperation }, start: now });
       }
       return;
     }
@@ -246,9 +251,9 @@ export function randomHistory(
     );
     Object.assign(client, { invocation: null, result: null });
   };
-  for (let turn = 0; invokedCount < shape.operations && turn < 50 * shape.operations; turn++)
+  for (let round = 0; invokedCount < shape.operations && round < 50 * shape.operations; round++)
     advanceClient(rng(clients.length));
-  for (let turn = 0; turn < 4; turn++)
+  for (let round = 0; round < 4; round++)
     for (const clientIndex of clients.keys())
       if (clients[clientIndex]?.invocation) advanceClient(clientIndex);
   for (const { process, invocation, start } of clients) {

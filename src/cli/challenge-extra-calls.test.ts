@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest';
 import { parseCatalogue } from '#/course/parse-catalogue';
-import { evaluateCheck, runToEnd } from '#/scenario/finished-run';
+import { evaluateCheck } from '#/scenario/evaluate-check';
+import { runToEnd } from '#/scenario/finished-run';
 import { loadProtocol } from '#/scenario/protocol';
 import type { Variant } from '#/scenario/schema/scenario';
 import { loadRawCatalogue } from './load-catalogue';
 
 const { catalogue } = parseCatalogue(await loadRawCatalogue());
 
-/** The lesson, the id of an action that the learner triggers, and its time in microseconds. */
+/** Each case is a lesson, the id of a button that the learner also presses, and its time in microseconds. */
 it.each([
   ['cap', 'take-b', 2_500_000],
   ['cap', 'take-a', 300_000],

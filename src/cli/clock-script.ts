@@ -6,7 +6,7 @@
  */
 
 import { type JsonPath, parseJsonDocument } from '#/history/json-parser';
-import { ParseError, type ParseFailure, tryParse } from '#/history/source-text';
+import { ParseError, type ParseFailure, tryParse } from '#/history/parser-utils';
 import type { Json } from '#/sim';
 
 const MAX_EVENTS = 20_000;
@@ -41,7 +41,7 @@ const isObject = (value: Json | undefined): value is JsonObject =>
 
 function parseNodes(value: Json | undefined, errorAt: CreateError): readonly string[] {
   if (!Array.isArray(value)) throw errorAt(['nodes'], 'nodes must be a list of names.');
-  if (value.length === 0) throw errorAt(['nodes'], 'There are no nodes.');
+  if (value.length === 0) throw errorAt(['nodes'], 'There are not nodes.');
   if (value.length > MAX_NODES) throw errorAt(['nodes'], `There may be at most ${MAX_NODES} nodes.`);
   value.forEach((name: Json, i) => {
     if (!isName(name)) throw errorAt(['nodes', i], `A node name must be a string, not ${formatValue(name)}.`);

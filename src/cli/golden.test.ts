@@ -19,8 +19,8 @@ import { loadRawCatalogue } from './load-catalogue';
 const EVENTS_BETWEEN_FAULTS = 15;
 const MAX_TIME_US = 60_000_000;
 
-const sources = await loadRawCatalogue();
-const { catalogue } = parseCatalogue(sources);
+const rawCatalogue = await loadRawCatalogue();
+const { catalogue } = parseCatalogue(rawCatalogue);
 
 async function describeRun(scenario: Scenario, variant: Variant = {}): Promise<string> {
   const module = await loadProtocol(scenario.protocol);
@@ -64,7 +64,7 @@ describe('golden files', () => {
   it('match the run of every lesson variant', async () => {
     const lines: string[] = [];
     for (const { slug, data } of catalogue.lessons) {
-      const exports = sources.lessons.find((lesson) => lesson.slug === slug)?.variants ?? {};
+      const exports = rawCatalogue.lessons.find((lesson) => lesson.slug === slug)?.variants ?? {};
       for (const [name, value] of Object.entries(exports)) {
         const parsed = variantSchema.safeParse(value);
         if (parsed.success) lines.push(`${slug}/${name}: ${await describeRun(data.scenario, parsed.data)}\n`);

@@ -59,19 +59,19 @@ export default adapt(rpc, {
     slider('replies-lost', 'Replies lost', loss([reply]), range(0, 100, 5, '%'), { default: 0 }),
     slider('timeout', 'Timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 }),
   ],
-  moments: { asked: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } } },
+  moments: { requested: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } } },
   opening: { atUs: 30 * ms },
   explore: { maxLost: 1, depth: 30, states: 10_000 },
 });
 
-// A world is the scenario with something changed, such as a slider.
+// A variant is the scenario with something changed, such as a slider.
 // To see how one ends, run: npm run -s lab -- run ${slug} --variant replyLost
 export const calm: Variant = {};
 export const requestLost: Variant = { knobs: { 'requests-lost': 100 } };
 export const replyLost: Variant = { knobs: { 'replies-lost': 100 } };
 `;
 
-const LESSON_SOURCE = `import { ask, candidate, claim, decoy, defineStory, event, option, step } from '#/course/author';
+const LESSON_SOURCE = `import { ask, candidate, claim, defineStory, event, nearMiss, option, step } from '#/course/author';
 import * as variants from './scenario';
 
 /** The run that the page walks through, step by step. */
@@ -88,7 +88,7 @@ export const story = defineStory(variants.replyLost, [
 export const claims = [
   claim.run('main-idea', variants.replyLost, {
     text: 'WRITE what this run shows, in under 25 words.',
-    checks: [{ observed: 'time-out, 1 charge' }],
+    checks: [{ observed: 'timeout, 1 charge' }],
   }),
 ];
 
@@ -115,7 +115,7 @@ export const quiz = [
     events: [
       event('ask', { type: 'sent', kind: 'charge' }).label('WRITE what happens first'),
       event('write', { type: 'persisted', key: 'ledger' }).label('WRITE what happens next'),
-      event('give-up', { type: 'completed', seen: 'timeout' }).label('WRITE what happens last'),
+      event('give-up', { type: 'completed', observation: 'timeout' }).label('WRITE what happens last'),
     ],
   }),
   ask.diagnose('which-cause', 'WRITE a short name', variants.replyLost, {
@@ -135,9 +135,9 @@ export const quiz = [
     question: 'WRITE what the reader must make happen in the figure.',
     hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
     reason: 'WRITE what this shows.',
-    goal: [{ observed: 'time-out, 1 charge' }],
+    goal: [{ observed: 'timeout, 1 charge' }],
     solution: variants.replyLost,
-    decoys: [variants.requestLost],
+    nearMisses: [variants.requestLost],
   }),
 ];
 
@@ -145,9 +145,9 @@ export const quiz = [
 export const challenge = ask.challenge('challenge', 'WRITE a short title', {
   goal: 'WRITE what the reader must make happen.',
   hints: ['WRITE a first hint.', 'WRITE a second hint.', 'WRITE a hint that almost gives the answer.'],
-  must: { 'WRITE the goal as a clause': { observed: 'time-out, 0 charges' } },
+  must: { 'WRITE the goal as a clause': { observed: 'timeout, 0 charges' } },
   solution: [variants.requestLost],
-  decoys: [decoy(variants.replyLost).because('WRITE why this comes close and is not enough.')],
+  nearMisses: [nearMiss(variants.replyLost).because('WRITE why this comes close but is not enough.')],
 });
 `;
 

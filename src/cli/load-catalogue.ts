@@ -101,7 +101,10 @@ export async function findProtocolDefaults(
   return null;
 }
 
-/** Returns an import statement for each of a protocol's systems: presets of nodes, links, knobs and actions. */
+/**
+ * Returns an import statement for each file in a protocol's `systems` folder. A system is a preset of nodes,
+ * links, knobs and actions.
+ */
 export async function findSystemImports(protocol: string, root = projectRoot): Promise<string[]> {
   const lines: string[] = [];
   for (const folder of listFolders(join(root, 'src/catalogue'))) {

@@ -152,7 +152,7 @@ export const verifyOutput = z.array(
     lesson: z.string(),
     kind: z.enum(verdictKinds),
     id: z.string(),
-    verdict: z.enum(['held', 'failed', 'unknown']),
+    verdict: z.enum(['passed', 'failed', 'unknown']),
     detail: z.string(),
     cpuSeconds: z
       .number()
@@ -269,6 +269,10 @@ const checkOutput = z
               .array(count)
               .describe('The 0-based indices of the operations that cause a violation.'),
             lines: z.array(z.int().min(1)).describe('Their line numbers, if the format is line-based.'),
+            warnings: z
+              .array(z.string())
+              .optional()
+              .describe('The remarks that the verdict may depend on, such as ignored operations.'),
           }),
         )
         .describe('By model. Without --models, only the applicable ones.'),

@@ -1,12 +1,13 @@
 import { readFileSync, statSync } from 'node:fs';
+import { decodeText } from '#/history/decode-text';
 import { UsageError } from './command';
 
 /** Larger than the input limit of every parser, at three bytes of UTF-8 per UTF-16 code unit. */
 const MAX_FILE_BYTES = 64 * 1024 * 1024;
 
 /**
- * Reads a UTF-8 file.
- * @throws {UsageError} If it is missing, unreadable, too large or not valid UTF-8.
+ * Reads a UTF-8 or UTF-16 file.
+ * @throws {UsageError} If it is missing, unreadable, too large or not valid text.
  */
 export function readTextFile(path: string): string {
   let bytes: Uint8Array;
@@ -20,13 +21,7 @@ export function readTextFile(path: string): string {
     if (code === 'EISDIR') throw new UsageError(`${path} is a folder, not a file.`);
     throw new UsageError(`${path} cannot be read: ${error instanceof Error ? error.message : String(error)}`);
   }
-  try {
-    return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
-  } catch {
-    const validPrefix = new TextDecoder().decode(bytes).split('\uFFFD')[0] ?? '';
-    const lines = validPrefix.split('\n');
-    throw new UsageError(
-      `${path}:${lines.length}:${(lines.at(-1) ?? '').length + 1}: The file is not valid UTF-8.`,
-    );
-  }
+  const decoded = decodeText(bytes);
+  if (typeof decoded === 'string') return decoded;
+  throw new UsageError(`${path}:${decoded.line}:${decoded.column}: ${decoded.reason}`);
 }

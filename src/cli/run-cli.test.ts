@@ -10,15 +10,15 @@ import { runCli } from './run-cli';
 import { addKnobOptions } from './scenario-options';
 
 const rawCatalogue = await loadRawCatalogue();
-const lab = (line: string, catalogue: RawCatalogue = rawCatalogue) =>
+const runLab = (line: string, catalogue: RawCatalogue = rawCatalogue) =>
   runCli(line.split(' '), { loadCatalogue: async () => catalogue });
 
-async function labJson<K extends keyof typeof outputSchemas>(
+async function runLabJson<K extends keyof typeof outputSchemas>(
   line: string,
   command: K,
   catalogue: RawCatalogue = rawCatalogue,
 ) {
-  const output = await lab(`${line} --json`, catalogue);
+  const output = await runLab(`${line} --json`, catalogue);
   const data = JSON.parse(output.stdout) as unknown;
   // The schemas are strict, so an undocumented key fails here too.
   return {
@@ -37,20 +37,20 @@ const modifyScenario = (name: string, modify: (copy: Record<string, unknown>) =>
 
 describe('lab --help', () => {
   it('lists the commands and exit codes, also without arguments', async () => {
-    const help = await lab('--help');
+    const help = await runLab('--help');
     expect(help.exitCode).toBe(0);
     expect(help.stdout).toMatch(/fuzz-report[\s\S]*Exit codes:/);
     expect(await runCli([])).toEqual(help);
   });
 
   it.each([...Object.keys(outputSchemas), 'schema'])('describes %s', async (command) => {
-    const help = await lab(`${command} --help`);
+    const help = await runLab(`${command} --help`);
     expect(help).toMatchObject({ exitCode: 0, stdout: expect.stringContaining(`Usage: lab ${command}`) });
-    expect(await lab(`help ${command}`)).toEqual(help);
+    expect(await runLab(`help ${command}`)).toEqual(help);
   });
 
   it('lists the knobs of the named scenario', async () => {
-    expect((await lab('run neither --help')).stdout).toMatch(/Knobs:[\s\S]*--latency <number>/);
+    expect((await runLab('run neither --help')).stdout).toMatch(/Knobs:[\s\S]*--latency <number>/);
   });
 
   it('offers every knob of every scenario as an option', async () => {
@@ -65,7 +65,7 @@ describe('lab --help', () => {
 
 describe('lab list', () => {
   it('lists lessons and scenarios', async () => {
-    const { data, exitCode } = await labJson('list', 'list');
+    const { data, exitCode } = await runLabJson('list', 'list');
     expect(exitCode).toBe(0);
     expect(data.lessons).toContainEqual({ slug: 'neither', scenarios: ['neither'] });
     expect(data.scenarios).toEqual(expect.arrayContaining(['call', 'home', 'neither']));
@@ -78,7 +78,7 @@ describe('lab list', () => {
 
 describe('lab protocol', () => {
   it('lists roles, parameters, properties, calls and scenarios', async () => {
-    const { data } = await labJson('protocol rpc', 'protocol');
+    const { data } = await runLabJson('protocol rpc', 'protocol');
     expect(data.roles).toEqual(['client', 'server']);
     expect(data.params).toContainEqual({
       name: 'account',
@@ -90,11 +90,11 @@ describe('lab protocol', () => {
     expect(data.systems).toEqual(["import { oneCharge } from '#/catalogue/rpc/systems/one-charge';"]);
     expect(data.kinds).toHaveProperty('charge');
     expect(data.scenarios).toContain('neither');
-    expect((await lab('protocol rpc')).stdout).toContain('charged at most once');
-    expect((await lab('protocol rcp')).stderr).toContain('Did you mean rpc?');
+    expect((await runLab('protocol rpc')).stdout).toContain('charged at most once');
+    expect((await runLab('protocol rcp')).stderr).toContain('Did you mean rpc?');
   });
   it('links the README, and lists numeric and string results separately', async () => {
-    const { stdout } = await lab('protocol dinner-plan');
+    const { stdout } = await runLab('protocol dinner-plan');
     expect(stdout).toContain('src/protocols/register/README.md');
     const [numbers, strings] = stdout.slice(stdout.indexOf('Numeric values')).split('String values');
     expect(numbers).toMatch(/plans +1/);
@@ -109,31 +109,31 @@ describe('lab run', () => {
     if (!lesson) throw new Error('Lesson 1 is missing.');
     const { scenario } = lesson.data as { scenario: unknown };
     const draft: RawCatalogue = { lessons: [{ ...lesson, data: { scenario } }], scenarios: [] };
-    const { stdout, stderr, exitCode } = await lab('run neither --variant receiptLost', draft);
+    const { stdout, stderr, exitCode } = await runLab('run neither --variant receiptLost', draft);
     expect(stdout).toContain('neither, seed');
     expect(stderr).toContain('lesson neither: claims');
     expect(exitCode).toBe(0);
-    expect((await lab('run nowhere --variant receiptLost', draft)).stderr).toContain(
+    expect((await runLab('run nowhere --variant receiptLost', draft)).stderr).toContain(
       'no lesson called nowhere',
     );
   });
 
   it('is deterministic for a given seed', async () => {
     const [first, second, other] = await Promise.all(
-      ['', '', ' --seed 9'].map((flags) => labJson(`run call --loss 50${flags}`, 'run')),
+      ['', '', ' --seed 9'].map((flags) => runLabJson(`run call --loss 50${flags}`, 'run')),
     );
     expect(first?.data).toEqual(second?.data);
     expect(other?.data).toMatchObject({ scenario: 'call', seed: 9 });
     expect(other?.data.digest).not.toBe(first?.data.digest);
   });
   it('accepts knobs before the scenario name', async () => {
-    expect(await lab('--json run --latency 20 neither')).toEqual(
-      await lab('run neither --latency=20 --json'),
+    expect(await runLab('--json run --latency 20 neither')).toEqual(
+      await runLab('run neither --latency=20 --json'),
     );
   });
 
   it('sets knobs from options', async () => {
-    const { data, exitCode } = await labJson('run neither --account empty --latency 20', 'run');
+    const { data, exitCode } = await runLabJson('run neither --account empty --latency 20', 'run');
     expect(exitCode).toBe(0);
     expect(data.operations).toMatchObject([
       { outcome: 'failed', completedMs: 50, response: { as: 'error' } },
@@ -141,9 +141,12 @@ describe('lab run', () => {
     expect(data.outcome).toBe('error reply, 0 charges');
   });
   it("runs a lesson's variant by name", async () => {
-    const { data } = await labJson('run neither --variant receiptLost', 'run');
-    expect(data).toMatchObject({ scenario: 'neither', outcome: 'time-out, 1 charge' });
-    const { data: overridden } = await labJson('run neither --variant receiptLost --replies-lost 0', 'run');
+    const { data } = await runLabJson('run neither --variant receiptLost', 'run');
+    expect(data).toMatchObject({ scenario: 'neither', outcome: 'timeout, 1 charge' });
+    const { data: overridden } = await runLabJson(
+      'run neither --variant receiptLost --replies-lost 0',
+      'run',
+    );
     expect(overridden.outcome).toBe('receipt, 1 charge');
   });
   it('exits with 1 when a property is violated', async () => {
@@ -153,7 +156,7 @@ describe('lab run', () => {
         k.id === 'duplication' ? { ...k, default: 100 } : k,
       );
     });
-    const { data, exitCode } = await labJson('run call', 'run', violating);
+    const { data, exitCode } = await runLabJson('run call', 'run', violating);
     expect(exitCode).toBe(1);
     expect(data.checks).toEqual([{ property: 'charged at most once', holds: false }]);
   });
@@ -161,7 +164,7 @@ describe('lab run', () => {
 
 describe('lab run metrics', () => {
   it('reports totals and buckets, with units in the keys', async () => {
-    const { data } = await labJson('run service', 'run');
+    const { data } = await runLabJson('run service', 'run');
     const { metrics } = data;
     expect(metrics).toMatchObject({ bucketMs: 200, fromMs: 0, toMs: 15_000 });
     expect(metrics?.buckets).toHaveLength(75);
@@ -171,25 +174,25 @@ describe('lab run metrics', () => {
     expect(metrics?.nodes.client?.measured.saturationShare).toBeNull();
   });
   it('prints a table, or nothing for a protocol without load metrics', async () => {
-    const { stdout } = await lab('run service');
+    const { stdout } = await runLab('run service');
     expect(stdout).toMatch(/rate \/s +errors % +busy %/);
     expect(stdout).toMatch(/\n {2}service +\d/);
-    expect((await lab('run call')).stdout).not.toContain('rate /s');
-    expect((await labJson('run call', 'run')).data.metrics).toBeNull();
+    expect((await runLab('run call')).stdout).not.toContain('rate /s');
+    expect((await runLabJson('run call', 'run')).data.metrics).toBeNull();
   });
 });
 
 describe('lab explore', () => {
   it('reports every outcome and the number of states', async () => {
-    const { data, exitCode } = await labJson('explore neither', 'explore');
+    const { data, exitCode } = await runLabJson('explore neither', 'explore');
     expect(exitCode).toBe(0);
     expect(data).toMatchObject({ scenario: 'neither', complete: true, violations: {} });
     expect(Object.keys(data.outcomes)).toHaveLength(8);
     expect(data.states).toBeGreaterThan(300);
-    expect(data.outcomes['time-out, 0 charges']?.path[0]).toBe('browser begins a call');
+    expect(data.outcomes['timeout, 0 charges']?.path[0]).toBe('browser begins a call');
   });
   it('exits with 3 when a bound is reached', async () => {
-    const { data, exitCode } = await labJson('explore neither --max-depth 3', 'explore');
+    const { data, exitCode } = await runLabJson('explore neither --max-depth 3', 'explore');
     expect(exitCode).toBe(3);
     expect(data).toMatchObject({ complete: false, depth: 3 });
   });
@@ -197,7 +200,7 @@ describe('lab explore', () => {
     const violating = modifyScenario('call', (s) => {
       s.checks = ['charged at most once'];
     });
-    const { data, exitCode } = await labJson('explore call', 'explore', violating);
+    const { data, exitCode } = await runLabJson('explore call', 'explore', violating);
     expect(exitCode).toBe(1);
     expect(data.violations['charged at most once']?.path.length).toBeGreaterThan(3);
   });
@@ -205,18 +208,20 @@ describe('lab explore', () => {
 
 describe('lab explore --reduce', () => {
   it('reports how many states the symmetry-reduced states represent', async () => {
-    const unreduced = await labJson('explore two-phase-commit', 'explore');
+    const unreduced = await runLabJson('explore two-phase-commit', 'explore');
     expect(unreduced.data).toMatchObject({ states: 288, representedStates: 288, interchangeable: [] });
-    const { data, exitCode } = await labJson('explore two-phase-commit --reduce symmetry', 'explore');
+    const { data, exitCode } = await runLabJson('explore two-phase-commit --reduce symmetry', 'explore');
     expect(exitCode).toBe(0);
     expect(data).toMatchObject({ states: 80, representedStates: 288, depth: 10, complete: true });
     expect(data.interchangeable).toContainEqual(['rm1', 'rm2', 'rm3']);
-    expect((await lab('explore two-phase-commit --reduce symmetry')).stdout).toContain('They represent 288');
+    expect((await runLab('explore two-phase-commit --reduce symmetry')).stdout).toContain(
+      'They represent 288',
+    );
   });
   it('finds the same terminal states with partial-order reduction', async () => {
     const line = 'explore two-phase-commit --redelivers off';
-    const unreduced = await labJson(line, 'explore');
-    const { data } = await labJson(`${line} --reduce order`, 'explore');
+    const unreduced = await runLabJson(line, 'explore');
+    const { data } = await runLabJson(`${line} --reduce order`, 'explore');
     expect(data.states).toBeLessThan(unreduced.data.states / 2);
     expect(data.representedStates).toBeNull();
     const getEndCounts = (output: typeof data) =>
@@ -225,12 +230,12 @@ describe('lab explore --reduce', () => {
     expect(getEndCounts(data)).not.toEqual([]);
   });
   it('rejects a reduction that does not apply', async () => {
-    const result = await lab('explore call --reduce symmetry');
+    const result = await runLab('explore call --reduce symmetry');
     expect([result.exitCode, result.stderr]).toEqual([
       2,
       expect.stringContaining('Symmetry reduction failed'),
     ]);
-    expect((await lab('explore call --reduce luck')).exitCode).toBe(2);
+    expect((await runLab('explore call --reduce luck')).exitCode).toBe(2);
   });
 });
 
@@ -238,20 +243,20 @@ describe('lab explore --goal', () => {
   const goal = 'the transaction can still end';
   const line = 'explore two-phase-commit --goal all --max-crashes 1 --may-crash tm';
   it('reports a reachable goal, or a path to a state from which it is unreachable', async () => {
-    const restarting = await labJson(line, 'explore');
+    const restarting = await runLabJson(line, 'explore');
     expect(restarting.exitCode).toBe(0);
     expect(restarting.data.goals[goal]).toMatchObject({ holds: true, stuck: 0, path: null });
-    const stayingDown = await labJson(`${line} --stays-down on`, 'explore');
+    const stayingDown = await runLabJson(`${line} --stays-down on`, 'explore');
     expect(stayingDown.exitCode).toBe(1);
     expect(stayingDown.data.goals[goal]).toMatchObject({ holds: false, undecided: 0 });
     expect(stayingDown.data.goals[goal]?.path).toHaveLength(2);
-    expect((await lab(`${line} --stays-down on`)).stdout).toContain(`FAILS: ${goal}: out of reach from`);
+    expect((await runLab(`${line} --stays-down on`)).stdout).toContain(`FAILS: ${goal}: out of reach from`);
   });
   it('exits with 3 when a bound is reached, and rejects an unknown goal', async () => {
-    const limited = await labJson(`${line} --max-depth 2`, 'explore');
+    const limited = await runLabJson(`${line} --max-depth 2`, 'explore');
     expect(limited.exitCode).toBe(3);
     expect(limited.data.goals[goal]).toMatchObject({ holds: null });
-    expect((await lab('explore two-phase-commit --goal luck')).exitCode).toBe(2);
+    expect((await runLab('explore two-phase-commit --goal luck')).exitCode).toBe(2);
   });
 });
 
@@ -259,8 +264,8 @@ describe('lab verify', () => {
   // The verify stage of `npm test` covers all lessons.
   it('verifies every lesson it is given', async () => {
     const lessons = rawCatalogue.lessons.filter(({ slug }) => slug === 'neither' || slug === 'clocks');
-    const { data, exitCode } = await labJson('verify', 'verify', { ...rawCatalogue, lessons });
-    expect(data.filter((v) => v.verdict !== 'held')).toEqual([]);
+    const { data, exitCode } = await runLabJson('verify', 'verify', { ...rawCatalogue, lessons });
+    expect(data.filter((v) => v.verdict !== 'passed')).toEqual([]);
     expect(exitCode).toBe(0);
     expect(new Set(data.map((v) => v.lesson))).toEqual(new Set(['neither', 'clocks']));
   });
@@ -275,7 +280,7 @@ describe('lab verify', () => {
       const claims = data.claims as { id: string; holds?: boolean }[];
       for (const claim of claims) if (claim.id === 'receipt-is-proof') claim.holds = false;
     });
-    const { data, exitCode } = await labJson('verify neither', 'verify', falseClaim);
+    const { data, exitCode } = await runLabJson('verify neither', 'verify', falseClaim);
     expect(exitCode).toBe(1);
     expect(data.filter((v) => v.verdict === 'failed').map((v) => v.id)).toEqual(['receipt-is-proof']);
   });
@@ -283,10 +288,10 @@ describe('lab verify', () => {
     const limited = modify((data) => {
       (data.scenario as { explore: { states: number } }).explore.states = 50;
     });
-    expect((await labJson('verify', 'verify', limited)).exitCode).toBe(3);
+    expect((await runLabJson('verify', 'verify', limited)).exitCode).toBe(3);
   });
   it('reports a schema failure for an invalid lesson', async () => {
-    const { data, exitCode } = await labJson(
+    const { data, exitCode } = await runLabJson(
       'verify',
       'verify',
       modify((d) => delete d.scenario),
@@ -320,14 +325,14 @@ describe('invalid input', () => {
     ['schema', /missing required argument 'command'/],
     ['schema help', /Allowed choices are list, protocol/],
   ])('%s', async (line, expected) => {
-    const { stdout, stderr, exitCode } = await lab(line);
+    const { stdout, stderr, exitCode } = await runLab(line);
     expect([exitCode, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(expected);
   });
 });
 
 it('warns about an invalid scenario on stderr, and continues', async () => {
-  const { stderr, exitCode } = await lab('list', {
+  const { stderr, exitCode } = await runLab('list', {
     lessons: [],
     scenarios: [...rawCatalogue.scenarios, { source: 'src/protocols/x/scenarios/y.ts', data: { name: 'y' } }],
   });
@@ -337,7 +342,7 @@ it('warns about an invalid scenario on stderr, and continues', async () => {
 
 it('publishes a JSON schema for each command', async () => {
   for (const command of Object.keys(outputSchemas)) {
-    const { stdout, exitCode } = await lab(`schema ${command} --json`);
+    const { stdout, exitCode } = await runLab(`schema ${command} --json`);
     expect(exitCode).toBe(0);
     expect(JSON.parse(stdout)).toMatchObject({ $schema: expect.stringContaining('json-schema.org') });
   }
@@ -373,7 +378,7 @@ describe('misspelled names', () => {
     ['verify rafft', /no lesson called rafft\. Did you mean raft\?/],
     ['exlpore raft', /'exlpore'\n\(Did you mean explore\?/],
   ])('suggests the closest name: %s', async (line, reason) => {
-    const { stderr, stdout, exitCode } = await lab(line);
+    const { stderr, stdout, exitCode } = await runLab(line);
     expect({ stdout, exitCode }).toEqual({ stdout: '', exitCode: 2 });
     expect(stderr).toMatch(reason);
   });

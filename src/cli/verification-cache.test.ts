@@ -3,8 +3,8 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { RawLesson } from '#/course/parse-catalogue';
-import type { Verdict } from '#/course/verify/verdict';
-import { createVerificationCache, KEY_FILES, KEY_LAYERS } from './verification-cache';
+import type { ItemVerdict } from '#/course/verify/verdict';
+import { CACHE_KEY_FILES, CACHE_KEY_FOLDERS, createVerificationCache } from './verification-cache';
 
 let root = '';
 
@@ -15,13 +15,19 @@ function writeFile(path: string, text: string): void {
 
 beforeEach(() => {
   root = mkdtempSync(join(tmpdir(), 'verify-'));
-  for (const path of [...KEY_FILES, ...KEY_LAYERS.map((layer) => `src/${layer}/a.ts`)])
+  for (const path of [...CACHE_KEY_FILES, ...CACHE_KEY_FOLDERS.map((layer) => `src/${layer}/a.ts`)])
     writeFile(path, 'original');
 });
 afterEach(() => rmSync(root, { recursive: true }));
 
 const lesson: RawLesson = { slug: 'a', data: {}, files: { 'lesson.ts': 'original' } };
-const passing: Verdict = { lesson: 'a', kind: 'quiz', id: 'q', verdict: 'held', detail: 'The key matches.' };
+const passing: ItemVerdict = {
+  lesson: 'a',
+  kind: 'quiz',
+  id: 'q',
+  verdict: 'passed',
+  detail: 'The key matches.',
+};
 
 /** Each call creates a new cache, as a new process would. */
 const openCache = (env = {}) => createVerificationCache(root, env);

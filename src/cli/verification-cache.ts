@@ -4,11 +4,14 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { z } from 'zod';
 import type { RawLesson } from '#/course/parse-catalogue';
-import type { Verdict } from '#/course/verify/verdict';
+import type { ItemVerdict } from '#/course/verify/verdict';
 import { verifyOutput } from './output-schemas';
 
-/** With a lesson's own files and the Node version, these are everything that can change a verdict. */
-export const KEY_LAYERS = [
+/**
+ * The inputs of the cache key. Together with a lesson's own files and the Node version, they are everything
+ * that can change a verdict.
+ */
+export const CACHE_KEY_FOLDERS = [
   'sim',
   'protocols',
   'checkers',
@@ -18,15 +21,15 @@ export const KEY_LAYERS = [
   'course',
   'catalogue',
 ];
-export const KEY_FILES = ['package-lock.json', 'src/cli/load-catalogue.ts', 'src/cli/verify-lesson.ts'];
+export const CACHE_KEY_FILES = ['package-lock.json', 'src/cli/load-catalogue.ts', 'src/cli/verify-lesson.ts'];
 
 const cacheEntry = z.strictObject({ hash: z.string(), verdicts: verifyOutput });
 
 export interface VerificationCache {
   /** Returns null if the lesson is not cached or anything in its key has changed. */
-  readonly get: (lesson: RawLesson) => readonly Verdict[] | null;
-  /** Stores the verdicts only if all of them held. */
-  readonly set: (lesson: RawLesson, verdicts: readonly Verdict[]) => void;
+  readonly get: (lesson: RawLesson) => readonly ItemVerdict[] | null;
+  /** Stores the verdicts only if all of them passed. */
+  readonly set: (lesson: RawLesson, verdicts: readonly ItemVerdict[]) => void;
 }
 
 export const disabledCache: VerificationCache = { get: () => null, set: () => undefined };
@@ -49,7 +52,7 @@ export function createVerificationCache(
       return entry && entry.hash === hashLesson(lesson) ? entry.verdicts : null;
     },
     set(lesson, verdicts) {
-      if (verdicts.some(({ verdict }) => verdict !== 'held')) return;
+      if (verdicts.some(({ verdict }) => verdict !== 'passed')) return;
       mkdirSync(directory, { recursive: true });
       writeFileSync(
         join(directory, `${lesson.slug}.json`),
@@ -69,13 +72,13 @@ function readEntry(path: string): z.infer<typeof cacheEntry> | null {
 }
 
 function hashEngine(root: string): string {
-  const sources = KEY_LAYERS.flatMap((layer) =>
+  const sources = CACHE_KEY_FOLDERS.flatMap((layer) =>
     readdirSync(join(root, 'src', layer), { recursive: true, encoding: 'utf8' })
       .filter((path) => /\.(?:ts|json)$/.test(path) && !/\.(?:test|fixture)\.ts$/.test(path))
       .sort()
       .map((path) => join('src', layer, path)),
   );
-  const contents = [...KEY_FILES, ...sources].flatMap((path) => [
+  const contents = [...CACHE_KEY_FILES, ...sources].flatMap((path) => [
     path,
     readFileSync(join(root, path), 'utf8'),
   ]);

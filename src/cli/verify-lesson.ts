@@ -1,14 +1,18 @@
-/** Verifies one lesson's source files. This module is part of the key of the verification cache. */
+/** Verifies one lesson's source files. Changing this file invalidates the verification cache. */
 
 import { loadScenarios } from '#/catalogue/loaders';
 import type { RawLesson } from '#/course/parse-catalogue';
 import { verifyLesson } from '#/course/verify/lesson';
-import type { ComponentUsage } from '#/course/verify/page';
-import type { Verdict } from '#/course/verify/verdict';
+import type { ComponentUsage } from '#/course/verify/page-components';
+import type { ItemVerdict } from '#/course/verify/verdict';
 import { loadProtocol } from '#/scenario/protocol';
 
 /** Returns a verdict for each placeholder, claim and question. A lesson that cannot be loaded gets one failure. */
-export async function verifyRawLesson({ slug, data, files = {} }: RawLesson): Promise<readonly Verdict[]> {
+export async function verifyRawLesson({
+  slug,
+  data,
+  files = {},
+}: RawLesson): Promise<readonly ItemVerdict[]> {
   const placeholders = findPlaceholders(slug, files);
   const { scenario, extraScenarios: names } = (data ?? {}) as {
     scenario?: { protocol?: unknown };
@@ -29,11 +33,11 @@ export async function verifyRawLesson({ slug, data, files = {} }: RawLesson): Pr
 const PLACEHOLDER = /\bWRITE ([^'"`<]+)/g;
 
 /** Returns a failed verdict for each placeholder that is left from `lesson:new`. */
-function findPlaceholders(lesson: string, files: Readonly<Record<string, string>>): Verdict[] {
+function findPlaceholders(lesson: string, files: Readonly<Record<string, string>>): ItemVerdict[] {
   return Object.entries(files).flatMap(([file, text]) =>
     text.split('\n').flatMap((line, i) =>
       [...line.matchAll(PLACEHOLDER)].map(
-        ([, instruction = '']): Verdict => ({
+        ([, instruction = '']): ItemVerdict => ({
           lesson,
           kind: 'placeholder',
           id: `${file}:${i + 1}`,

@@ -1,6 +1,6 @@
 /**
- * The course outline: eight parts and 38 lessons, in reading order. A lesson is available if its folder
- * exists, and its front matter then overrides the entry here.
+ * The course outline: eight parts (groups of lessons) and 38 lessons, in reading order. A lesson is available
+ * if its folder exists. Its front matter then overrides the entry here.
  */
 interface PlannedLesson {
   /** 1 to 38; the prefix of the lesson's folder. */
@@ -28,7 +28,12 @@ function definePart(
   return {
     number,
     title,
-    lessons: lessons.map(([slug, term, name], i) => ({ number: firstNumber + i, slug, term, title: name })),
+    lessons: lessons.map(([slug, term, lessonTitle], i) => ({
+      number: firstNumber + i,
+      slug,
+      term,
+      title: lessonTitle,
+    })),
   };
 }
 

@@ -1,4 +1,7 @@
-/** The busy-shop scenario as a grid of safeguards against fault scenarios. */
+/**
+ * A test grid for the busy-shop scenario: combinations of five safeguards, each run under several fault
+ * variants.
+ */
 
 import { scenarioLoaders } from '#/catalogue/loaders';
 import { loadProtocol } from '#/scenario/protocol';
@@ -9,7 +12,7 @@ import type { GridSpec } from './schema/claim';
 export const module = await loadProtocol('checkout');
 export const busyShop = scenario.parse(await scenarioLoaders['busy-shop']()) as Scenario;
 
-const variantOptions = busyShop.knobs.find(({ id }) => id === 'storm')?.kind as readonly {
+const variantOptions = busyShop.knobs.find(({ id }) => id === 'incident')?.kind as readonly {
   readonly value: string;
 }[];
 
@@ -17,7 +20,7 @@ export const spec: GridSpec = {
   scoreTemplate: '{met} of {all}',
   switches: ['timeouts', 'retries', 'breaker', 'outbox', 'review'],
   variants: {
-    knob: 'storm',
+    knob: 'incident',
     values: variantOptions.map(({ value }) => value).filter((value) => value !== 'none'),
   },
   properties: [

@@ -1,16 +1,13 @@
 import { expect, it } from 'vitest';
 import { choices, createGrid, findBestChoices, spec } from './grid.fixture';
 
-it.each([true, false])(
-  'gives the same 256 cells with shared and with exhaustive runs (metrics: %s)',
-  (metrics) => {
-    const [shared, exhaustive] = [createGrid({ metrics }), createGrid({ metrics }, true)];
-    for (const variant of spec.variants.values)
-      for (const choice of choices)
-        expect(shared.cell(choice, variant)).toEqual(exhaustive.cell(choice, variant));
-    expect(exhaustive.runs).toBe(256);
-  },
-);
+it.each([true, false])('gives the same 256 cells with and without reusing runs (metrics: %s)', (metrics) => {
+  const [cached, exhaustive] = [createGrid({ metrics }), createGrid({ metrics }, true)];
+  for (const variant of spec.variants.values)
+    for (const choice of choices)
+      expect(cached.getCell(choice, variant)).toEqual(exhaustive.getCell(choice, variant));
+  expect(exhaustive.runCount).toBe(256);
+});
 
 const SECOND_US = 1_000_000;
 const settings = {
@@ -23,13 +20,13 @@ const settings = {
   '1 try': { tries: 1 },
   '3 workers': { workers: 3 },
   '8 workers': { workers: 8 },
-  'breaker after 3': { openAfter: 3 },
-  'breaker after 10': { openAfter: 10 },
+  'breaker after 3': { breakerFailures: 3 },
+  'breaker after 10': { breakerFailures: 10 },
   'breaker open for 2 s': { openUs: 2 * SECOND_US },
-  'customers wait for 8 s': { tapAgainUs: 8 * SECOND_US },
+  'customers wait for 8 s': { resubmitAfterUs: 8 * SECOND_US },
   'pages take 50 ms': { pageUs: 50_000 },
   'payments takes 200 ms': { chargeUs: 200_000 },
-  'outbox waits for 1 s': { againUs: SECOND_US },
+  'outbox waits for 1 s': { resendIntervalUs: SECOND_US },
 } as const;
 
 it.each(Object.entries(settings))('keeps the same four best safeguards with: %s', (_, params) => {

@@ -4,10 +4,10 @@ import { validateScenario } from './validate';
 
 it('uses a valid scenario', () => expect(validateScenario(busyShop, module)).toEqual([]));
 
-it('needs different safeguards for each variant', () => {
+it('finds the minimal safeguards for each fault variant', () => {
   const grid = createGrid();
   const findMinimalChoices = (variant: string) => {
-    const passing = choices.filter((choice) => grid.cell(choice, variant).violated.length === 0);
+    const passing = choices.filter((choice) => grid.getCell(choice, variant).violated.length === 0);
     const isMinimal = (choice: readonly string[]) =>
       !passing.some(
         (other) => other.length < choice.length && other.every((safeguard) => choice.includes(safeguard)),
@@ -27,11 +27,11 @@ it('needs different safeguards for each variant', () => {
     'slow phones': ['retries'],
   });
   expect([0, 1, 2, 3, 4, 5].map((size) => findBestChoices(grid, size).score)).toEqual([0, 1, 2, 4, 6, 7]);
-  expect(grid.runs).toBeLessThan(45);
+  expect(grid.runCount).toBeLessThan(45);
 });
 
 it('passes without safeguards when there are no faults', () => {
-  expect(createGrid().cell([], 'none').violated).toEqual([]);
+  expect(createGrid().getCell([], 'none').violated).toEqual([]);
 });
 
 it.each([
@@ -42,5 +42,5 @@ it.each([
   ['review', 'new address', 'the shop is open'],
 ])('without %s, the variant “%s” violates the expected property', (safeguard, variant, property) => {
   const others = spec.switches.filter((other) => other !== safeguard);
-  expect(createGrid().cell(others, variant).violated).toContain(property);
+  expect(createGrid().getCell(others, variant).violated).toContain(property);
 });

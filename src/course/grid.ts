@@ -1,6 +1,9 @@
 /**
- * Evaluates the cells of a grid claim. A run reports which switches it read, and two choices that agree on
- * those produce the same run, so one run decides many cells. `isExhaustive` disables this sharing, for tests.
+ * Evaluates a table of runs: each combination of some on/off knobs (a choice), under each of several fault
+ * variants.
+ *
+ * A run reports which switches it read. Two choices that agree on those switches produce the same run, so it
+ * is simulated only once. Tests turn this off with `isExhaustive`.
  */
 
 import type { ProtocolModule } from '#/protocols';
@@ -28,7 +31,7 @@ interface CachedRun {
 export class Grid {
   private readonly cache = new Map<string, CachedRun[]>();
   /** The number of runs simulated so far. */
-  runs = 0;
+  runCount = 0;
 
   constructor(
     private readonly scenario: Scenario,
@@ -37,13 +40,13 @@ export class Grid {
     private readonly isExhaustive = false,
   ) {}
 
-  /** Returns the variant that plays a cell. */
-  variant(choice: Choice, variantValue: string): Variant {
+  /** Returns the scenario variant that a cell stands for. */
+  getVariant(choice: Choice, variantValue: string): Variant {
     const switches = this.spec.switches.map((id) => [id, choice.includes(id)] as const);
     return { knobs: { ...Object.fromEntries(switches), [this.spec.variants.knob]: variantValue } };
   }
 
-  /** Returns the cell if an earlier run decides it, or null. */
+  /** Returns the cell if an equivalent choice has already been simulated, or null. */
   getCachedCell(choice: Choice, variantValue: string): GridCell | null {
     const isEquivalent = (cached: CachedRun) =>
       (this.isExhaustive ? this.spec.switches : cached.switchesRead).every(
@@ -52,28 +55,28 @@ export class Grid {
     return this.cache.get(variantValue)?.find(isEquivalent)?.cell ?? null;
   }
 
-  cell(choice: Choice, variantValue: string): GridCell {
+  getCell(choice: Choice, variantValue: string): GridCell {
     const cached = this.getCachedCell(choice, variantValue);
     if (cached) return cached;
-    const run = runToEnd(this.scenario, this.module, this.variant(choice, variantValue));
-    const params = new Set(this.module.getUsedFlags?.(run.trace) ?? []);
+    const run = runToEnd(this.scenario, this.module, this.getVariant(choice, variantValue));
+    const paramsRead = new Set(this.module.getUsedFlags?.(run.trace) ?? []);
     const switchesRead = this.spec.switches.filter((id) => {
       const bind = this.scenario.knobs.find((knob) => knob.id === id)?.bind;
-      return !this.module.getUsedFlags || !bind || !('param' in bind) || params.has(bind.param);
+      return !this.module.getUsedFlags || !bind || !('param' in bind) || paramsRead.has(bind.param);
     });
-    const broken = this.spec.properties.flatMap(({ property }) =>
+    const violated = this.spec.properties.flatMap(({ property }) =>
       this.module.properties[property]?.holds(run.view, run.operations) ? [] : [property],
     );
-    const cell = { violated: broken, text: getResult(this.scenario, this.module, run)?.text ?? '' };
+    const cell = { violated, text: getResult(this.scenario, this.module, run)?.text ?? '' };
     this.cache.set(variantValue, [...(this.cache.get(variantValue) ?? []), { choice, switchesRead, cell }]);
-    this.runs++;
+    this.runCount++;
     return cell;
   }
 
   /** Counts the variants in which a choice violates no property. */
   countPassing(choice: Choice): number {
     return this.spec.variants.values.filter(
-      (variantValue) => this.cell(choice, variantValue).violated.length === 0,
+      (variantValue) => this.getCell(choice, variantValue).violated.length === 0,
     ).length;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Common misconceptions, which wrong answers refer to by id. Never reuse an id: notes and links may refer to
- * it.
+ * Common misconceptions about distributed systems, which wrong answers refer to by id. Never reuse an id,
+ * because notes and links may refer to it.
  */
 
 export const misconceptions = {

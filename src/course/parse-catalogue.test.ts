@@ -32,14 +32,14 @@ it('skips an incomplete lesson and reports the missing fields', () => {
 it('skips an invalid scenario and reports the invalid paths', () => {
   const broken = modifyLesson((l) => {
     (l.scenario.knobs[0] as { kind: unknown }).kind = { unit: 'ms', min: 0, max: 'much', step: 1 };
-    (l.scenario as { pace: number }).pace = 3;
+    (l.scenario as { playbackUsPerSecond: number }).playbackUsPerSecond = 3;
   }).scenario;
   const { errors } = parseCatalogue({
     lessons: [],
     scenarios: [{ source: 'rpc/scenarios/x', data: broken }],
   });
   expect(errors).toEqual([
-    'rpc/scenarios/x: pace: must be at least 100; knobs.0.kind.max: must be a number.',
+    'rpc/scenarios/x: playbackUsPerSecond: must be at least 100; knobs.0.kind.max: must be a number.',
   ]);
 });
 

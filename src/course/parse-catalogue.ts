@@ -4,7 +4,10 @@ import { formatIssues } from '#/scenario/schema/format-issues';
 import { type Scenario, scenario as scenarioSchema } from '#/scenario/schema/scenario';
 import { type LessonData, lessonData } from './schema/lesson';
 
-/** All lessons and scenarios. `Data` is how much of each lesson is loaded; the labs need only its scenario. */
+/**
+ * All lessons and scenarios. `Data` is the subset of each lesson's fields that is loaded. By default that is
+ * only its scenario.
+ */
 export interface Catalogue<Data = Pick<LessonData, 'scenario'>> {
   /** In course order. */
   readonly lessons: readonly { readonly slug: string; readonly data: Data }[];
@@ -39,7 +42,7 @@ export function parseCatalogue(raw: RawCatalogue): ParsedCatalogue {
   const lessons: { slug: string; data: LessonData }[] = [];
   const scenarios: Record<string, Scenario> = Object.create(null);
   const errors: string[] = [];
-  const add = (scenario: Scenario, source: string) => {
+  const addScenario = (scenario: Scenario, source: string) => {
     if (Object.hasOwn(scenarios, scenario.name)) {
       errors.push(`${source}: another scenario is called ${scenario.name} already.`);
     } else scenarios[scenario.name] = scenario;
@@ -48,17 +51,17 @@ export function parseCatalogue(raw: RawCatalogue): ParsedCatalogue {
     const parsed = lessonData.safeParse(data);
     if (parsed.success) {
       lessons.push({ slug, data: parsed.data });
-      add(parsed.data.scenario, `lesson ${slug}`);
+      addScenario(parsed.data.scenario, `lesson ${slug}`);
     } else {
       errors.push(`lesson ${slug}: ${formatIssues(parsed.error).join('; ')}.`);
       // Keep a valid scenario, so that authors can run it before the lesson is finished.
       const parsedScenario = scenarioSchema.safeParse((data as { scenario?: unknown } | null)?.scenario);
-      if (parsedScenario.success) add(parsedScenario.data, `lesson ${slug}`);
+      if (parsedScenario.success) addScenario(parsedScenario.data, `lesson ${slug}`);
     }
   }
   for (const { source, data } of raw.scenarios) {
     const parsed = scenarioSchema.safeParse(data);
-    if (parsed.success) add(parsed.data, source);
+    if (parsed.success) addScenario(parsed.data, source);
     else errors.push(`${source}: ${formatIssues(parsed.error).join('; ')}.`);
   }
   return { catalogue: { lessons, scenarios }, errors };

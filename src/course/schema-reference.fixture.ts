@@ -9,7 +9,7 @@ interface Node {
   readonly type: string;
   readonly start: number;
   readonly end: number;
-  readonly [part: string]: unknown;
+  readonly [field: string]: unknown;
 }
 
 interface Declaration {
@@ -30,7 +30,7 @@ interface Description {
   readonly summary: string;
   readonly details?: readonly string[];
   readonly optional?: boolean;
-  /** The unit of its length limits. */
+  /** The unit to print after a length limit, such as " characters". */
   readonly unit?: string;
 }
 
@@ -63,9 +63,9 @@ function readFile(text: string): SourceFile {
 
 /** Returns the doc comment directly before a node, as one line. */
 function getDocComment({ start }: Node, { comments, text }: SourceFile): string {
-  const before = comments.findLast((comment) => comment.end <= start);
-  if (!before?.value.startsWith('*') || text.slice(before.end, start).trim() !== '') return '';
-  return before.value
+  const comment = comments.findLast((comment) => comment.end <= start);
+  if (!comment?.value.startsWith('*') || text.slice(comment.end, start).trim() !== '') return '';
+  return comment.value
     .replace(/^\*|\n\s*\*/g, ' ')
     .replace(/\s+/g, ' ')
     .trim();
@@ -128,8 +128,8 @@ export function generateSchemaReference(
       );
     }
     const name = String(ast['name']);
-    const known = resolve(name, file);
-    if (known) return evaluate(known.value, known.file);
+    const declaration = resolve(name, file);
+    if (declaration) return evaluate(declaration.value, declaration.file);
     if (Object.hasOwn(lists, name)) return lists[name];
     throw new Error(`The reference cannot resolve ${name}: add it to lists.`);
   }
@@ -160,14 +160,17 @@ export function generateSchemaReference(
   function describe(ast: Node, file: SourceFile): Description {
     if (ast.type === 'TSAsExpression') return describe(asNode(ast['expression']), file);
     if (ast.type === 'Identifier') {
-      const known = resolve(String(ast['name']), file);
-      if (!known) throw new Error(`The reference does not know the schema ${String(ast['name'])}.`);
-      if (!sections.has(known.name)) {
-        sections.set(known.name, { ...known, summary: '' });
-        sections.set(known.name, { ...known, ...describe(known.value, known.file) });
+      const declaration = resolve(String(ast['name']), file);
+      if (!declaration) throw new Error(`The reference does not know the schema ${String(ast['name'])}.`);
+      if (!sections.has(declaration.name)) {
+        sections.set(declaration.name, { ...declaration, summary: '' });
+        sections.set(declaration.name, { ...declaration, ...describe(declaration.value, declaration.file) });
       }
-      const unit = sections.get(known.name)?.unit;
-      return { summary: `[${known.name}](#${known.name.toLowerCase()})`, ...(unit ? { unit } : {}) };
+      const unit = sections.get(declaration.name)?.unit;
+      return {
+        summary: `[${declaration.name}](#${declaration.name.toLowerCase()})`,
+        ...(unit ? { unit } : {}),
+      };
     }
     const args = asNodes(ast['arguments']);
     const callee = asNode(ast['callee']);
@@ -184,7 +187,7 @@ export function generateSchemaReference(
 
   /** Describes a call to a Zod constructor, such as `z.array(…)`. */
   function describeConstructor(method: string, args: readonly Node[], file: SourceFile): Description {
-    const inner = () => describe(asNode(args.at(-1)), file);
+    const describeInner = () => describe(asNode(args.at(-1)), file);
     if (method === 'string') return { summary: 'text', unit: ' characters' };
     if (Object.hasOwn(PRIMITIVE_LABELS, method)) return { summary: PRIMITIVE_LABELS[method] ?? '' };
     switch (method) {
@@ -194,21 +197,21 @@ export function generateSchemaReference(
       case 'discriminatedUnion':
         return { summary: 'one of these', details: describeAlternatives(asNode(args.at(-1)), file) };
       case 'optional':
-        return { ...inner(), optional: true };
+        return { ...describeInner(), optional: true };
       case '_default':
         return { ...describe(asNode(args[0]), file), optional: true };
       case 'nullable':
-        return { ...inner(), summary: `${inner().summary}, or \`null\`` };
+        return { ...describeInner(), summary: `${describeInner().summary}, or \`null\`` };
       case 'array':
-        return { ...inner(), summary: `a list, each ${inner().summary}`, unit: ' items' };
+        return { ...describeInner(), summary: `a list, each ${describeInner().summary}`, unit: ' items' };
       case 'record':
       case 'partialRecord':
         return {
-          ...inner(),
-          summary: `an object, by ${describe(asNode(args[0]), file).summary}; each ${inner().summary}`,
+          ...describeInner(),
+          summary: `an object, by ${describe(asNode(args[0]), file).summary}; each ${describeInner().summary}`,
         };
       case 'partial':
-        return { summary: `any members of ${inner().summary}` };
+        return { summary: `any members of ${describeInner().summary}` };
       case 'tuple':
         return { summary: `a list of ${asNodes(asNode(args[0])['elements']).length} names` };
       case 'literal':

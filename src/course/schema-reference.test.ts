@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 import { modelNames, objectNames } from '#/checkers';
 import { measureNames } from '#/scenario/metrics/measures';
 import { VERBS } from '#/sim';
+import { clockNames } from './exercise-clocks';
 import { misconceptions } from './misconceptions';
-import { paperClocks } from './paper-clocks';
 import { generateSchemaReference } from './schema-reference.fixture';
 
 const SCHEMA_FOLDERS = ['schema', '../scenario/schema'].map((folder) => join(import.meta.dirname, folder));
@@ -58,8 +58,8 @@ Import these builders from [\`#/course/author\`](../src/course/author/index.ts).
 | \`event('lost', { type: 'dropped' }).label('The reply is lost.')\` | One of the \`events\` of \`ask.order\` |
 | \`defineStory(variants.lost, [step('The reply is lost', { type: 'dropped' }).caption('…')])\` | The story and its steps |
 | \`compare('No retry', variants.lost, 'One retry', variants.retried).difference('…')\` | One of the \`comparisons\` |
-| \`ask.challenge('id', 'Title', { goal, hints, must, solution, decoys })\` | The [challenge](#challenge) |
-| \`decoy(variants.repaired).because('…')\` | One of its \`decoys\`: a near miss that must fail. For \`ask.tune\`, use \`tuneDecoy({ latency: 80 }).because('…')\` |
+| \`ask.challenge('id', 'Title', { goal, hints, must, solution, nearMisses })\` | The [challenge](#challenge) |
+| \`nearMiss(variants.repaired).because('…')\` | One of its \`nearMisses\`: a plausible attempt that must fail. For \`ask.tune\`, use \`tuneNearMiss({ latency: 80 }).because('…')\` |
 | \`must: { 'Nora pays 10 dollars': run.counts('paid', 10) }\` | Labeled checks for a challenge, \`ask.tune\`, \`ask.adversary\` or \`ask.placePartition\` |
 
 Start a scenario from its protocol’s defaults, such as \`adapt(rpc, { … })\` with \`rpc\` from \`#/catalogue/rpc/defaults\`. They define the faults, the message kinds and the observer. \`npm run -s lab -- protocol rpc\` prints the import and the available numbers. To inherit nodes, knobs and actions too, start from one of the systems that it lists, or from a scenario such as \`#/catalogue/orders/scenarios/pizza-paid\`. Result sentences come from the protocol, unless \`results\` overrides them.
@@ -69,20 +69,20 @@ You can run a scenario before you write \`lesson.ts\`: \`npm run -s lab -- run <
 it('keeps lessons/DATA.md up to date', async () => {
   const sources = [
     ...SCHEMA_FOLDERS.flatMap((folder) => readdirSync(folder).map((file) => join(folder, file))),
-    join(import.meta.dirname, '../tooling/vite/front-matter.ts'),
+    join(import.meta.dirname, '../tooling/vite/read-lessons.ts'),
   ].map((path) => readFileSync(path, 'utf8'));
   const text = generateSchemaReference(sources, ['FrontMatter', 'lessonData'], {
     measureNames,
     modelNames,
     objectNames,
-    paperClocks,
+    clockNames,
     misconceptionIds: Object.keys(misconceptions),
     VERBS,
   });
   await expect(`${INTRODUCTION}\n\n${text}\n`).toMatchFileSnapshot('../../lessons/DATA.md');
 });
 
-const source = `
+const exampleSchemaSource = `
 /** A cat, of any age. */
 const cat = z.strictObject({
   /** The cat's name. */
@@ -94,7 +94,7 @@ const name = z.string();
 `;
 
 it('lists each field with its type and comment', () => {
-  expect(generateSchemaReference([source], ['cat'], {})).toBe(
+  expect(generateSchemaReference([exampleSchemaSource], ['cat'], {})).toBe(
     [
       '## cat',
       'A cat, of any age.',

@@ -2,7 +2,7 @@
 
 import type { Authored, LessonData } from './schema/lesson';
 
-const request = { from: 'browser', to: 'payment' };
+const requestLink = { from: 'browser', to: 'payment' };
 const dropFirst = (kind: string, link: { from: string; to: string }) => ({
   script: [
     {
@@ -13,11 +13,11 @@ const dropFirst = (kind: string, link: { from: string; to: string }) => ({
   ],
 });
 export const noFaults = {};
-export const requestLost = dropFirst('charge', request);
+export const requestLost = dropFirst('charge', requestLink);
 export const receiptLost = dropFirst('receipt', { from: 'payment', to: 'browser' });
 const retried = { ...receiptLost, knobs: { retries: 1 } };
 
-const expectCharges = (length: number) => [{ node: 'payment', list: 'ledger', length }];
+const createChargeChecks = (length: number) => [{ node: 'payment', list: 'ledger', length }];
 const hints = ['Look at the link.', 'Follow the request.', 'Count what arrives.'];
 
 export const smallLesson = {
@@ -34,7 +34,7 @@ export const smallLesson = {
     links: [{ between: ['browser', 'payment'], rules: { latency: { profile: 'constant', us: 50_000 } } }],
     workload: [{ id: 'charge', at: 10_000, node: 'browser', op: { f: 'charge', value: 10 } }],
     stop: { atUs: 2_000_000 },
-    pace: 80_000,
+    playbackUsPerSecond: 80_000,
     faults: ['drop', 'cut'],
     knobs: [
       {
@@ -45,7 +45,7 @@ export const smallLesson = {
         default: 0,
       },
     ],
-    actions: [{ id: 'cut', label: 'Cut', command: { verb: 'cut', links: [request] }, primary: true }],
+    actions: [{ id: 'cut', label: 'Cut', command: { verb: 'cut', links: [requestLink] }, primary: true }],
     kinds: {
       charge: { short: 'CHG', shape: 'square', label: 'charge request' },
       receipt: { short: 'RCP', shape: 'circle', label: 'receipt' },
@@ -60,18 +60,18 @@ export const smallLesson = {
     {
       id: 'lost',
       kind: 'run',
-      text: 'A lost receipt ends in a time-out with one charge.',
+      text: 'A lost receipt ends in a timeout with one charge.',
       variant: receiptLost,
-      checks: [{ observed: 'time-out, 1 charge' }, { count: { type: 'dropped' }, is: 1 }],
+      checks: [{ observed: 'timeout, 1 charge' }, { count: { type: 'dropped' }, is: 1 }],
     },
     {
       id: 'three',
       kind: 'reachable',
-      text: 'Three ends can be reached.',
+      text: 'Three outcomes are reachable.',
       outcomes: {
         'receipt, 1 charge': noFaults,
-        'time-out, 0 charges': requestLost,
-        'time-out, 1 charge': receiptLost,
+        'timeout, 0 charges': requestLost,
+        'timeout, 1 charge': receiptLost,
       },
     },
     {
@@ -111,16 +111,16 @@ export const smallLesson = {
       {
         id: 'none',
         text: 'Not at all.',
-        checks: expectCharges(0),
+        checks: createChargeChecks(0),
         misconception: 'M1',
         because: 'The request arrived.',
         counterfactual: { variant: requestLost, difference: 'the request is lost' },
       },
-      { id: 'once', text: 'Once.', checks: expectCharges(1), because: 'It was written once.' },
+      { id: 'once', text: 'Once.', checks: createChargeChecks(1), because: 'It was written once.' },
       {
         id: 'often',
         text: 'Nine times.',
-        checks: expectCharges(9),
+        checks: createChargeChecks(9),
         because: 'Nobody asks nine times.',
         counterfactual: { none: 'No variant of this lesson asks nine times.' },
       },
@@ -156,13 +156,13 @@ export const smallLesson = {
           id: 'receipt-lost',
           text: 'The receipt was lost.',
           variant: receiptLost,
-          because: 'The same lane.',
+          because: 'The browser sees the same events.',
         },
         {
           id: 'request-lost',
           text: 'The request was lost.',
           variant: requestLost,
-          because: 'The same lane.',
+          because: 'The browser sees the same events.',
         },
         { id: 'calm', text: 'Nothing was lost.', variant: noFaults, because: 'An answer comes.' },
       ],
@@ -175,9 +175,9 @@ export const smallLesson = {
       hints,
       variant: noFaults,
       reason: 'The answer was lost.',
-      goal: [{ observed: 'time-out, 1 charge' }],
+      goal: [{ observed: 'timeout, 1 charge' }],
       solution: receiptLost,
-      decoys: [requestLost],
+      nearMisses: [requestLost],
     },
   ],
   challenge: {
@@ -187,12 +187,12 @@ export const smallLesson = {
     hints,
     target: {
       outcomes: 'all reachable',
-      rows: ['receipt', 'time-out'],
+      rows: ['receipt', 'timeout'],
       columns: ['0 charges', '1 charge'],
       impossible: { 'receipt, 0 charges': 'It is written first.' },
     },
     solution: [noFaults, requestLost, receiptLost],
-    decoys: [{ variant: requestLost, why: 'It is one cell.' }],
+    nearMisses: [{ variant: requestLost, because: 'It is one cell.' }],
   },
   story: {
     variant: receiptLost,

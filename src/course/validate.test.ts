@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 import type { LessonData } from './schema/lesson';
 import { findClosest, validateCallIds, validateGoalPatterns } from './validate';
 
-const call = (id: string) => ({ id, at: 0, node: 'bob', op: { f: 'read' } });
-const variant = { workload: [call('bob-reads'), call('alice-writes')] };
+const createCall = (id: string) => ({ id, at: 0, node: 'bob', op: { f: 'read' } });
+const variant = { workload: [createCall('bob-reads'), createCall('alice-writes')] };
 
 it('finds the closest candidate', () => {
   expect(findClosest('bob-read', ['alice-writes', 'bob-reads', 'bob-writes'])).toBe('bob-reads');
@@ -11,12 +11,12 @@ it('finds the closest candidate', () => {
 });
 
 it('reports an unknown call id with a suggestion', () => {
-  const claims = (operation: string, op: string) => ({
+  const createClaim = (operation: string, op: string) => ({
     variant,
     checks: [{ operation }, { count: { type: 'completed', op } }],
   });
-  expect(validateCallIds(claims('bob-reads', 'alice-writes'))).toEqual([]);
-  expect(validateCallIds(claims('bob-raeds', 'alice/1'))).toEqual([
+  expect(validateCallIds(createClaim('bob-reads', 'alice-writes'))).toEqual([]);
+  expect(validateCallIds(createClaim('bob-raeds', 'alice/1'))).toEqual([
     'No call has the id bob-raeds. Did you mean bob-reads?',
     'No call has the id alice/1. Did you mean alice-writes?',
   ]);
@@ -27,21 +27,21 @@ it('reports an unknown call id with a suggestion', () => {
 });
 
 it('reports duplicate ids only within one workload', () => {
-  expect(validateCallIds([variant, { workload: [call('bob-reads')] }])).toEqual([]);
-  expect(validateCallIds({ workload: [call('bob-reads'), call('bob-reads')] })).toEqual([
+  expect(validateCallIds([variant, { workload: [createCall('bob-reads')] }])).toEqual([]);
+  expect(validateCallIds({ workload: [createCall('bob-reads'), createCall('bob-reads')] })).toEqual([
     'Two calls of one workload have the id bob-reads.',
   ]);
 });
 
-it('rejects goals that count events', () => {
-  const lesson = (pattern: object, goal: object = {}) =>
+it('rejects goals that identify an event by its position', () => {
+  const createLesson = (pattern: object, goal: object = {}) =>
     ({
       challenge: { id: 'cut', target: { checks: [{ count: { type: 'sent', ...pattern }, is: 1 }] } },
       quiz: [{ id: 'reach', goal: [{ earlier: { type: 'sent', ...goal } }] }],
     }) as LessonData;
-  expect(validateGoalPatterns(lesson({ kind: 'ask', holding: 'green' }))).toEqual([]);
-  expect(validateGoalPatterns(lesson({ nth: 2 }))).toHaveLength(1);
-  expect(validateGoalPatterns(lesson({}, { message: 1 }))).toEqual([
-    'The target of reach counts events (nth, message), and a learner may add some. Say what the event is about: op, or holding.',
+  expect(validateGoalPatterns(createLesson({ kind: 'ask', contains: 'green' }))).toEqual([]);
+  expect(validateGoalPatterns(createLesson({ nth: 2 }))).toHaveLength(1);
+  expect(validateGoalPatterns(createLesson({}, { message: 1 }))).toEqual([
+    'The target of reach identifies an event by position (nth or message), which changes if a learner adds events. Use op or contains instead.',
   ]);
 });

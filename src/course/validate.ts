@@ -12,10 +12,6 @@ import type { Scenario } from '#/scenario/schema/scenario';
 import { type Command, type Entry, Simulation } from '#/sim';
 import type { LessonData } from './schema/lesson';
 
-/**
- * Validates references to workload calls. Calls are referenced by id, never by position, because a learner
- * may add calls before them. For the same reason, goals must not count events.
- */
 type Fields = Readonly<Record<string, unknown>>;
 
 const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null;
@@ -57,12 +53,12 @@ export function findClosest(input: string, candidates: readonly string[]): strin
 }
 
 /**
- * Reports duplicate and unknown call ids.
+ * Reports duplicate and unknown ids of workload calls.
  * @param extraSources Other data that may define calls, such as a lesson's extra scenarios.
  */
 export function validateCallIds(data: unknown, extraSources: readonly unknown[] = []): readonly string[] {
   const objects = [...walkObjects(data)];
-  const known = [
+  const knownIds = [
     ...new Set(
       [...objects, ...extraSources.flatMap((source) => [...walkObjects(source)])].flatMap(getCallIds),
     ),
@@ -71,14 +67,14 @@ export function validateCallIds(data: unknown, extraSources: readonly unknown[] 
     const ids = getCallIds(object);
     return ids.filter((id, i) => ids.indexOf(id) !== i);
   });
-  const missing = objects.flatMap((object) => {
+  const unknownNames = objects.flatMap((object) => {
     const name = getCallReference(object);
-    return typeof name === 'string' && !known.includes(name) ? [name] : [];
+    return typeof name === 'string' && !knownIds.includes(name) ? [name] : [];
   });
   return [
     ...[...new Set(duplicates)].map((id) => `Two calls of one workload have the id ${id}.`),
-    ...[...new Set(missing)].map((name) => {
-      const closest = findClosest(name, known);
+    ...[...new Set(unknownNames)].map((name) => {
+      const closest = findClosest(name, knownIds);
       const hint = closest === null ? 'Add this id to a call in the workload.' : `Did you mean ${closest}?`;
       return `No call has the id ${name}. ${hint}`;
     }),
@@ -93,13 +89,14 @@ function getGoals({ challenge, quiz: questions }: LessonData): readonly (readonl
   ];
 }
 
+/** Rejects goals that identify an event by its position, which changes when a learner adds calls or messages. */
 export function validateGoalPatterns(data: LessonData): readonly string[] {
   return getGoals(data).flatMap(([id, target]) =>
     [...walkObjects(target)].some(
       ({ message, nth, type }) => type !== undefined && (nth ?? message) !== undefined,
     )
       ? [
-          `The target of ${id} counts events (nth, message), and a learner may add some. Say what the event is about: op, or holding.`,
+          `The target of ${id} identifies an event by position (nth or message), which changes if a learner adds events. Use op or contains instead.`,
         ]
       : [],
   );
@@ -113,8 +110,8 @@ function findDuplicates(noun: string, names: readonly string[]): string[] {
 export function validateScenario(scenario: Scenario, module: ProtocolModule): readonly string[] {
   const errors: string[] = [];
   const nodes = new Set<string>(scenario.nodes.map((n) => n.id));
-  const requireNode = (id: string, where: string) => {
-    if (!nodes.has(id)) errors.push(`${where} names ${id}, which is not a node.`);
+  const requireNode = (id: string, location: string) => {
+    if (!nodes.has(id)) errors.push(`${location} names ${id}, which is not a node.`);
   };
   const { protocol } = module;
   if (scenario.protocol !== protocol.name) errors.push(`The scenario is not of protocol ${protocol.name}.`);
@@ -144,10 +141,10 @@ export function validateScenario(scenario: Scenario, module: ProtocolModule): re
   if (scenario.map) {
     requireNode(scenario.map.node, 'The map');
     if (!scenario.knobs.some(({ id }) => id === scenario.map?.knob)) {
-      errors.push(`The map goes by ${scenario.map.knob}, which is not a knob.`);
+      errors.push(`The map refers to ${scenario.map.knob}, which is not a knob.`);
     }
     if (scenario.nodes.length !== 2) {
-      errors.push(`A map has room for two nodes, and there are ${scenario.nodes.length}.`);
+      errors.push(`A map requires exactly two nodes, but there are ${scenario.nodes.length}.`);
     }
   }
   for (const action of scenario.actions) {
@@ -167,26 +164,29 @@ export function validateScenario(scenario: Scenario, module: ProtocolModule): re
   }
   const { opening } = scenario;
   if (opening && 'moment' in opening && !Object.hasOwn(scenario.moments, opening.moment)) {
-    errors.push(`The opening names ${opening.moment}, which is not a moment.`);
+    errors.push(`The opening names ${opening.moment}, which is not in moments.`);
   }
   if (scenario.actions.filter((a) => a.primary).length > 1) errors.push('More than one action is primary.');
   return errors.length > 0 ? errors : validateBySimulation(scenario, module);
 }
 
-/** Finds errors that need a simulation: rejected actions and knob limits, and undeclared message kinds. */
+/**
+ * Finds the errors that only a simulation shows: actions that the simulator rejects, slider limits that it
+ * rejects, and message kinds that the scenario doesn't declare.
+ */
 function validateBySimulation(scenario: Scenario, module: ProtocolModule): readonly string[] {
   try {
     const bounds = scenario.explore;
     if (bounds) buildConfig(scenario, module, { params: bounds.params ?? {} });
-    const sent = new Set<string>();
+    const sentKinds = new Set<string>();
     const sink = (entry: Entry): void => {
-      if (entry.type === 'sent') sent.add(entry.kind);
+      if (entry.type === 'sent') sentKinds.add(entry.kind);
     };
     const simulation = new Simulation(buildConfig(scenario, module), module.protocol, { trace: null, sink });
-    const actions = scenario.actions.flatMap(({ id, command }) => {
+    const actionErrors = scenario.actions.flatMap(({ id, command }) => {
       const rejection = command ? simulation.validateCommand(command) : null;
       return command && rejection !== null && !mayBeValidLater(command)
-        ? [`The action ${id} is refused. ${rejection}`]
+        ? [`The action ${id} is rejected. ${rejection}`]
         : [];
     });
     const limitErrors = scenario.knobs.flatMap((knob) => {
@@ -194,15 +194,15 @@ function validateBySimulation(scenario: Scenario, module: ProtocolModule): reado
         typeof knob.kind === 'object' && 'min' in knob.kind ? [knob.kind.min, knob.kind.max] : [];
       return limits.flatMap((limit) => {
         const reason = getStartError(scenario, module, { [knob.id]: limit });
-        return reason === null ? [] : [`An end of ${knob.id} is refused. ${reason}`];
+        return reason === null ? [] : [`The minimum or maximum of ${knob.id} is rejected. ${reason}`];
       });
     });
     simulation.run();
-    const undeclared = [...sent].filter((kind) => !Object.hasOwn(scenario.kinds, kind));
+    const undeclared = [...sentKinds].filter((kind) => !Object.hasOwn(scenario.kinds, kind));
     return [
-      ...actions,
+      ...actionErrors,
       ...limitErrors,
-      ...undeclared.map((kind) => `The scenario does not say how to show ${kind} messages.`),
+      ...undeclared.map((kind) => `The message kind ${kind} is missing from kinds.`),
     ];
   } catch (error) {
     return [error instanceof Error ? error.message : String(error)];
@@ -223,18 +223,18 @@ function getStartError(
   }
 }
 
-/** Validates references between controls, and to the summarizer and its outcomes. */
+/** Checks that the knobs, actions, summarizer and outcomes that the scenario refers to exist. */
 function validateReferences(scenario: Scenario, module: ProtocolModule): readonly string[] {
   const errors: string[] = [];
   const knobs = new Set(scenario.knobs.map((knob) => knob.id));
   const actions = new Set(scenario.actions.map((action) => action.id));
-  const scripted = new Set(
+  const scriptedIds = new Set(
     [...(scenario.workload ?? []), ...(scenario.script ?? [])].flatMap((item) =>
       'id' in item && item.id !== undefined ? [item.id] : [],
     ),
   );
-  const requireId = (known: ReadonlySet<string>, id: string, noun: string) => {
-    if (!known.has(id)) errors.push(`${noun} refers to the unknown id ${id}.`);
+  const requireId = (knownIds: ReadonlySet<string>, id: string, noun: string) => {
+    if (!knownIds.has(id)) errors.push(`${noun} refers to the unknown id ${id}.`);
   };
   for (const id of scenario.primaryKnobs ?? []) requireId(knobs, id, 'primaryKnobs');
   for (const id of scenario.primaryActions ?? []) requireId(actions, id, 'primaryActions');
@@ -243,7 +243,7 @@ function validateReferences(scenario: Scenario, module: ProtocolModule): readonl
     for (const knob of Object.keys(setKnobs ?? {})) requireId(knobs, knob, `The action ${id}`);
   }
   for (const { id, bind } of scenario.knobs) {
-    if ('scripted' in bind) requireId(scripted, bind.scripted, `The knob ${id}`);
+    if ('scripted' in bind) requireId(scriptedIds, bind.scripted, `The knob ${id}`);
   }
   if (scenario.summarizer !== undefined && !Object.hasOwn(module.summarizers ?? {}, scenario.summarizer)) {
     errors.push(`Protocol ${module.protocol.name} has no summarizer called ${scenario.summarizer}.`);
@@ -251,8 +251,8 @@ function validateReferences(scenario: Scenario, module: ProtocolModule): readonl
   const outcomes = getSummarizer(scenario, module)?.outcomes ?? {};
   for (const outcome of Object.keys(scenario.results ?? {})) {
     if (!Object.hasOwn(outcomes, outcome)) {
-      const known = Object.keys(outcomes).join(', ') || 'none';
-      errors.push(`results has an entry for ${outcome}, which is not an outcome. There are: ${known}.`);
+      const knownIds = Object.keys(outcomes).join(', ') || 'none';
+      errors.push(`results has an entry for ${outcome}, which is not an outcome. There are: ${knownIds}.`);
     }
   }
   return errors;
@@ -260,30 +260,30 @@ function validateReferences(scenario: Scenario, module: ProtocolModule): readonl
 
 /** True for commands that are rejected at the start of a run but may be valid later. */
 const mayBeValidLater = ({ verb }: Command): boolean =>
-  ['restart', 'resume', 'disarm', 'mend', 'drop', 'hold', 'release', 'duplicate', 'delay'].includes(verb);
+  ['restart', 'resume', 'disarm', 'heal', 'drop', 'hold', 'release', 'duplicate', 'delay'].includes(verb);
 
-/** Checks that a lesson's extra scenarios exist, are valid for its protocol, and cover every reference. */
+/** Checks that a lesson's extra scenarios exist and are valid, and that claims and questions use only those. */
 export function validateExtraScenarios(
   data: LessonData,
   extraScenarios: Readonly<Record<string, Scenario>>,
   module: ProtocolModule,
 ): readonly string[] {
   const names = data.extraScenarios ?? [];
-  const missing = names.filter((name) => !Object.hasOwn(extraScenarios, name));
+  const unknownNames = names.filter((name) => !Object.hasOwn(extraScenarios, name));
   const references: readonly { readonly id: string; readonly extraScenario?: string | undefined }[] = [
     ...data.claims.flatMap((claim) => (claim.kind === 'run' ? [claim] : [])),
     ...data.quiz.flatMap((question) => ('extraScenario' in question ? [question] : [])),
   ];
   return [
     ...validateCallIds(data, Object.values(extraScenarios)),
-    ...missing.map((name) => `No scenario of the library is called ${name}.`),
+    ...unknownNames.map((name) => `No catalogue scenario is called ${name}.`),
     ...Object.values(extraScenarios).flatMap((extraScenario) =>
       validateScenario(extraScenario, module).map((problem) => `${extraScenario.name}: ${problem}`),
     ),
     ...references.flatMap(({ id, extraScenario }) =>
       extraScenario === undefined || names.includes(extraScenario)
         ? []
-        : [`${id} is on ${extraScenario}, which is not in extraScenarios.`],
+        : [`${id} uses ${extraScenario}, which is not in extraScenarios.`],
     ),
   ];
 }
@@ -304,7 +304,7 @@ export function validateLesson(data: LessonData): readonly string[] {
     ),
   );
   for (const question of [data.prediction, ...data.quiz]) {
-    const parts =
+    const items =
       question.kind === 'predict'
         ? question.options
         : question.kind === 'order'
@@ -314,14 +314,14 @@ export function validateLesson(data: LessonData): readonly string[] {
             : [];
     errors.push(
       ...findDuplicates(
-        `parts of ${question.id}`,
-        parts.map((p) => p.id),
+        `options, events or candidates of ${question.id}`,
+        items.map((p) => p.id),
       ),
     );
   }
-  if (data.quiz.length < 3) errors.push('A quiz has at least three questions.');
+  if (data.quiz.length < 3) errors.push('A quiz needs at least three questions.');
   if (new Set(data.quiz.map((q) => q.kind)).size < 2)
-    errors.push('A quiz has questions of at least two kinds.');
-  if (data.claims.length === 0) errors.push('A lesson makes at least one claim.');
+    errors.push('A quiz needs questions of at least two kinds.');
+  if (data.claims.length === 0) errors.push('A lesson needs at least one claim.');
   return errors;
 }

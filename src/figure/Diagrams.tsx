@@ -1,6 +1,6 @@
 /**
  * The network and the timeline of a run, with `children` between them. When space is short, the network
- * shrinks first, then the timeline. At most one other diagram appears next to the network.
+ * shrinks first, then the timeline. A statechart or a log table may appear next to the network.
  */
 
 import { type ReactNode, useMemo, useRef, useState } from 'react';
@@ -16,33 +16,33 @@ import { LegendButton } from './panels/LegendButton';
 import type { MergedLogTableProps } from './panels/MergedLogTable';
 import type { ReplicatedLogsProps } from './panels/ReplicatedLogs';
 import { useRun, useRunState, useView } from './run';
+import { EventTimeline } from './timeline/events/EventTimeline';
+import type { Overlay } from './timeline/events/overlay';
+import { TimeWindowProvider } from './timeline/events/TimeWindowProvider';
 import { Lanes } from './timeline/lanes/Lanes';
-import { EventTimeline } from './timeline/tape/EventTimeline';
-import type { Overlay } from './timeline/tape/overlay';
-import { TimeWindowProvider } from './timeline/tape/TimeWindowProvider';
 import { useElementSize } from './use-element-size';
 
 interface DiagramsProps {
-  isShown: (part: FigurePart) => boolean;
+  isPartVisible: (part: FigurePart) => boolean;
   locked: boolean;
   isSmall: boolean;
   isLab: boolean;
   violationAt?: number | undefined;
-  marks?: readonly number[] | undefined;
+  markerTimes?: readonly number[] | undefined;
   /** Consistency annotations on the operations. */
   overlay?: Overlay | undefined;
-  /** True if timestamps are shown, which needs the wide tape. */
+  /** True if logical timestamps are shown. Only `EventTimeline` can draw them. */
   hasTimestamps: boolean;
   children: ReactNode;
 }
 
 export function Diagrams({
-  isShown,
+  isPartVisible,
   locked,
   isLab,
   isSmall,
   violationAt,
-  marks,
+  markerTimes,
   overlay,
   hasTimestamps,
   children,
@@ -54,58 +54,59 @@ export function Diagrams({
   const [sizes] = useState(() => getDiagramSizes(scenario));
   const networkHeight = useElementSize(networkRef, 'clientHeight') || sizes.network.preferred;
   const timelineHeight = useElementSize(timelineRef, 'clientHeight') || sizes.lanes.preferred;
-  // A scenario that names its charts is about load, so they replace the individual messages.
+  // A scenario that lists `charts` is about load, so its timeline shows a chart instead of individual
+  // messages.
   const showsChart =
-    run.isMetered && isShown('charts') && (scenario.charts !== undefined || !isShown('tape'));
-  // Re-render when the run changes, because the story steps move.
+    run.isMetered && isPartVisible('charts') && (scenario.charts !== undefined || !isPartVisible('timeline'));
+  // Re-render when the run changes, because the times of the story steps change with it.
   const storyKey = useRunState((s) => s.storyStep !== null && `${s.recordingId} ${s.branch}`);
-  const showsStatechart = run.statecharts.length > 0 && isShown('statechart');
+  const showsStatechart = run.statecharts.length > 0 && isPartVisible('statechart');
   return (
     <div
       className={styles.diagrams}
       data-many-lanes={sizes.hasManyLanes || undefined}
       data-spread={sizes.isSpreadOut || undefined}
     >
-      {isShown('network') && (
+      {isPartVisible('network') && (
         <div className={styles.networkRow}>
-          {/* Measured separately: on a phone, including what is stacked below it would make it grow on every measurement. */}
+          {/* The network is measured without the rest of its row. On a phone the row stacks vertically, so measuring all of it would make the network grow each time. */}
           <div ref={networkRef} className={styles.network}>
-            <Network height={networkHeight} early={sizes.network} readOnly={locked} />
+            <Network height={networkHeight} fallbackHeights={sizes.network} readOnly={locked} />
           </div>
           {showsStatechart ? (
             <StatechartSlot isLab={isLab} />
           ) : (
-            isShown('logs') && <ReplicatedLogsSlot height={networkHeight} />
+            isPartVisible('logs') && <ReplicatedLogsSlot height={networkHeight} />
           )}
-          {isShown('logs') && <MergedLogSlot />}
+          {isPartVisible('logs') && <MergedLogSlot />}
         </div>
       )}
       {children}
       <div
         ref={timelineRef}
         className={cx(styles.timeline, hasTimestamps && styles.withTimestamps)}
-        data-part="over-time"
+        data-part="time-diagram"
       >
         {hasTimestamps ? (
-          <TimeWindowProvider stamped>
-            <EventTimeline overlay={overlay} breaksAt={violationAt} />
+          <TimeWindowProvider hasTimestamps>
+            <EventTimeline overlay={overlay} violationAt={violationAt} />
           </TimeWindowProvider>
         ) : showsChart ? (
-          <Lanes height={timelineHeight} early={sizes.lanes} marks={marks}>
+          <Lanes height={timelineHeight} fallbackHeights={sizes.lanes} marks={markerTimes}>
             <LazyLaneChart />
           </Lanes>
         ) : (
-          isShown('tape') && (
+          isPartVisible('timeline') && (
             <Lanes
               height={timelineHeight}
-              early={sizes.lanes}
-              marks={marks ?? (storyKey ? run.storyStepTimes() : undefined)}
-              breaksAt={violationAt}
+              fallbackHeights={sizes.lanes}
+              marks={markerTimes ?? (storyKey ? run.storyStepTimes() : undefined)}
+              violationAt={violationAt}
               overlay={overlay}
             />
           )
         )}
-        {!isSmall && (showsChart || hasTimestamps || isShown('tape')) && <LegendButton />}
+        {!isSmall && (showsChart || hasTimestamps || isPartVisible('timeline')) && <LegendButton />}
       </div>
     </div>
   );

@@ -28,12 +28,12 @@ afterEach(() => {
 interface PlayOptions {
   readonly scenario: Scenario;
   readonly module: ProtocolModule;
-  readonly from: number;
+  readonly startUs: number;
   /** Defaults to the network diagram. */
   readonly render?: ((run: Player) => ReactNode) | undefined;
 }
 
-async function startPlaying({ scenario, module, from, render = () => <Network /> }: PlayOptions) {
+async function startPlaying({ scenario, module, startUs, render = () => <Network /> }: PlayOptions) {
   const ticker = new ManualTicker();
   const run = new Player({ scenario, module, ticker });
   const container = document.createElement('div');
@@ -52,7 +52,7 @@ async function startPlaying({ scenario, module, from, render = () => <Network />
     container.remove();
     unmount = () => {};
   };
-  act(() => run.seek(from));
+  act(() => run.seek(startUs));
   act(() => run.play());
   act(() => ticker.next());
   const observer = new MutationObserver(() => {});
@@ -71,34 +71,34 @@ async function startPlaying({ scenario, module, from, render = () => <Network />
         inFlight: run.view().messages.length,
       };
     });
-  return { run, container, writes: measureFrames };
+  return { run, container, measureFrames };
 }
 
 const rpc = await loadProtocol('rpc');
 
 test('an idle frame writes one position per message and one arc per timer', async () => {
-  const { run, writes: measureFrames } = await startPlaying({
+  const { run, measureFrames } = await startPlaying({
     scenario: sampleScenario,
     module: rpc,
-    from: 12_000,
+    startUs: 12_000,
   });
   const idleFrames = measureFrames(60).filter(({ eventCount }) => eventCount === 0);
   expect(idleFrames.length).toBeGreaterThan(30);
   for (const frame of idleFrames) expect(frame.writes).toBeLessThanOrEqual(2);
-  // Control: the message does move.
+  // Guards against a vacuous pass: the message does move.
   expect(idleFrames.reduce((sum, frame) => sum + frame.writes, 0)).toBeGreaterThan(30);
   expect(run.view().messages).toHaveLength(1);
 });
 
-test('passing messages cause no extra writes in a busy cluster', async () => {
+test('an idle frame in a busy cluster writes only message positions and timer arcs', async () => {
   const scenario = schema.parse(await scenarioLoaders.raft?.());
   const module = await loadProtocol(scenario.protocol);
-  const { container, writes: measureFrames } = await startPlaying({ scenario, module, from: 700_000 });
+  const { container, measureFrames } = await startPlaying({ scenario, module, startUs: 700_000 });
   // One arc per running timer, and one link that fades after its last message.
   const maxOtherWrites = container.querySelectorAll('circle[class*=timer]').length + 1;
   const frameStats = measureFrames(240);
-  for (const { writes: writeCount, eventCount, inFlight } of frameStats) {
-    if (eventCount === 0) expect(writeCount).toBeLessThanOrEqual(inFlight + maxOtherWrites);
+  for (const { writes, eventCount, inFlight } of frameStats) {
+    if (eventCount === 0) expect(writes).toBeLessThanOrEqual(inFlight + maxOtherWrites);
   }
   const events = frameStats.reduce((sum, { eventCount }) => sum + eventCount, 0);
   expect(events).toBeGreaterThan(8);
@@ -109,16 +109,16 @@ test('passing messages cause no extra writes in a busy cluster', async () => {
   expect(eventWrites / events).toBeLessThan(40);
 });
 
-/** Writes other than message positions: the playhead, the elapsed track, the readout and the lane heads. */
+/** Writes other than message positions: the playhead, its track, the time readout and the ends of the lanes. */
 const FIXED_WRITES = 5;
 /** An event redraws the message that arrived, the one that was sent, and their labels. */
 const WRITES_PER_EVENT = 60;
 
 const playFortyMessages = (render: PlayOptions['render']) =>
-  startPlaying({ scenario: busyScenario, module: createBusyModule(8), from: 40_000, render });
+  startPlaying({ scenario: busyScenario, module: createBusyModule(8), startUs: 40_000, render });
 
 test('a figure with forty messages in flight writes little more than their positions', async () => {
-  const { writes: measureFrames } = await playFortyMessages((run) => <Figure run={run} />);
+  const { measureFrames } = await playFortyMessages((run) => <Figure run={run} />);
   const frameStats = measureFrames(120);
   expect(Math.min(...frameStats.map(({ inFlight }) => inFlight))).toBe(40);
   const idleFrames = frameStats.filter(({ eventCount }) => eventCount === 0);
@@ -128,8 +128,8 @@ test('a figure with forty messages in flight writes little more than their posit
     expect(frame.mediaQueries).toBe(0);
     expect(frame.writes).toBeLessThanOrEqual(frame.inFlight + FIXED_WRITES);
   }
-  for (const { eventCount, inFlight, writes: writeCount } of frameStats) {
-    expect(writeCount).toBeLessThanOrEqual(inFlight + FIXED_WRITES + eventCount * WRITES_PER_EVENT);
+  for (const { eventCount, inFlight, writes } of frameStats) {
+    expect(writes).toBeLessThanOrEqual(inFlight + FIXED_WRITES + eventCount * WRITES_PER_EVENT);
   }
 });
 
@@ -138,15 +138,15 @@ function RendersEveryFrame() {
 }
 
 test('the harness detects a component that re-renders on every frame', async () => {
-  const { writes: measureFrames } = await playFortyMessages(() => <RendersEveryFrame />);
+  const { measureFrames } = await playFortyMessages(() => <RendersEveryFrame />);
   expect(measureFrames(10).every(({ renders }) => renders > 0)).toBe(true);
 });
 
 test('the harness detects extra DOM writes', async () => {
-  const { container, writes: measureFrames } = await startPlaying({
+  const { container, measureFrames } = await startPlaying({
     scenario: sampleScenario,
     module: rpc,
-    from: 12_000,
+    startUs: 12_000,
   });
   const [line] = container.querySelectorAll('[data-tokens] path');
   const [frame] = measureFrames(1);

@@ -13,8 +13,8 @@ import { Figure } from './Figure';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 
-const load = scenarioLoaders.cascading as () => Promise<unknown>;
-const scenario = schema.parse(await load()) as Scenario;
+const loadScenario = scenarioLoaders.cascading as () => Promise<unknown>;
+const scenario = schema.parse(await loadScenario()) as Scenario;
 const module = await loadProtocol(scenario.protocol);
 
 const ticker = new ManualTicker();
@@ -65,12 +65,12 @@ test('shows the progress of a long seek and lets the user stop it', async () => 
   act(() => run.seek(20_000_000));
   expect(getPartText(container, 'readout')).toMatch(/, running to 20 s$/);
   advanceFrames(12);
-  const reached = run.now();
-  expect(reached).toBeGreaterThan(0);
-  expect(reached).toBeLessThan(20_000_000);
+  const reachedUs = run.now();
+  expect(reachedUs).toBeGreaterThan(0);
+  expect(reachedUs).toBeLessThan(20_000_000);
   clickButton(container, 'Stop');
   expect(getPartText(container, 'readout')).not.toContain('running');
-  expect(run.now()).toBeGreaterThanOrEqual(Math.floor(reached));
+  expect(run.now()).toBeGreaterThanOrEqual(Math.floor(reachedUs));
   expect(run.store.getState().mode).toBe('paused');
   advanceFrames(5);
   expect(run.now()).toBe(run.store.getState().at);
@@ -81,8 +81,8 @@ test('aggregates busy traffic and says which entries were evicted', async () => 
   act(() => run.play());
   advanceFrames(90);
   act(() => run.pause());
-  expect(container.querySelectorAll('[data-skyline]')).toHaveLength(scenario.nodes.length);
-  expect(container.querySelector('[data-skyline=database] path')?.getAttribute('d')).not.toBe('');
+  expect(container.querySelectorAll('[data-histogram]')).toHaveLength(scenario.nodes.length);
+  expect(container.querySelector('[data-histogram=database] path')?.getAttribute('d')).not.toBe('');
   expect(container.querySelectorAll('[data-gap]')).toHaveLength(0);
   clickButton(container, 'Table');
   const [first] = run.trace();
@@ -92,13 +92,13 @@ test('aggregates busy traffic and says which entries were evicted', async () => 
   );
   // Find a retained entry whose cause was evicted.
   clickButton(container, 'Inspector');
-  const early = run.trace().find((e) => e.cause >= 0 && e.cause < (first?.id ?? 0));
-  act(() => run.select({ on: 'entry', id: early?.id ?? -1 }));
+  const entryWithEvictedCause = run.trace().find((e) => e.cause >= 0 && e.cause < (first?.id ?? 0));
+  act(() => run.select({ on: 'entry', id: entryWithEvictedCause?.id ?? -1 }));
   expect(container.textContent).toContain(
-    `Because of event ${(early?.cause ?? 0) + 1}, which is no longer kept`,
+    `Because of event ${(entryWithEvictedCause?.cause ?? 0) + 1}, which is no longer kept`,
   );
   clickButton(container, 'Go there');
-  expect(run.store.getState().selection).toEqual({ on: 'entry', id: early?.cause });
+  expect(run.store.getState().selection).toEqual({ on: 'entry', id: entryWithEvictedCause?.cause });
   expect(run.trace().at(-1)?.event).toBe(run.store.getState().index);
 });
 

@@ -89,20 +89,21 @@ describe('Figure', () => {
     const run = createPlayer();
     let renders = 0;
     const { query } = mount(run, {}, () => renders++);
-    const token = () => query<SVGGElement>('[data-tokens] > *').outerHTML;
-    const clip = () => query<SVGRectElement>('[data-part=lanes] clipPath rect').getAttribute('width');
+    const getMessageHtml = () => query<SVGGElement>('[data-tokens] > *').outerHTML;
+    const getClipWidth = () => query<SVGRectElement>('[data-part=lanes] clipPath rect').getAttribute('width');
     act(() => run.play());
     act(() => ticker.next());
     renders = 0;
     const snapshots = new Set<string>();
-    // 110 ms play in five seconds, so 15 frames cover 34 to 40 ms, which contain no event.
+    // The 110 ms run plays in five seconds, so 15 frames advance it from 34 to 40 ms. No event falls in that
+    // interval.
     for (let i = 0; i < 15; i++) {
       act(() => ticker.next());
-      snapshots.add(`${token()} ${clip()} ${query<HTMLInputElement>(PLAYHEAD).value}`);
+      snapshots.add(`${getMessageHtml()} ${getClipWidth()} ${query<HTMLInputElement>(PLAYHEAD).value}`);
     }
     expect(snapshots.size).toBe(15);
     expect(renders).toBe(0);
-    // Control: the delivery at 60 ms comes within the next second, and does cause a render.
+    // Guards against a vacuous pass: the delivery at 60 ms does cause a render.
     for (let i = 0; i < 60; i++) act(() => ticker.next());
     expect(renders).toBeGreaterThan(0);
     expect(run.store.getState().index).toBeGreaterThan(1);
@@ -115,15 +116,15 @@ describe('Figure', () => {
     act(() => run.play());
     act(() => ticker.next());
     renders = 0;
-    const from = run.store.getState().index;
+    const startIndex = run.store.getState().index;
     for (let i = 0; i < 120; i++) act(() => ticker.next());
-    const events = run.store.getState().index - from;
-    expect(events).toBeGreaterThan(0);
-    expect(renders).toBeLessThanOrEqual(events + 1);
+    const eventCount = run.store.getState().index - startIndex;
+    expect(eventCount).toBeGreaterThan(0);
+    expect(renders).toBeLessThanOrEqual(eventCount + 1);
   });
 
   test('omits hidden parts, and fault controls when locked', () => {
-    const { container } = mount(createPlayer(), { locked: true, hide: ['tape', 'log'] });
+    const { container } = mount(createPlayer(), { locked: true, hide: ['timeline', 'log'] });
     expect(container.querySelector('[data-part=lanes]')).toBeNull();
     expect(container.textContent).not.toContain('Cut the link');
     expect(container.textContent).not.toContain('Make it fail');
@@ -155,7 +156,7 @@ describe('playback controls', () => {
     );
     click(button('Step'));
     expect(run.now()).toBe(60_000);
-    // Playback milliseconds, out of the 5000 that 110 ms take.
+    // The slider counts playback milliseconds: the 110 ms run plays in 5000.
     expect(range.value).toBe('2727');
     expect(query('[data-part=readout]').textContent).toBe('60 ms');
     click(button('Back'));
@@ -230,12 +231,12 @@ describe('drawer', () => {
     expect(container.querySelector('[role=log] [aria-pressed=true]')).not.toBeNull();
   });
 
-  test('balances the message counts at every step', async () => {
+  test('accounts for every sent message at every step', async () => {
     await act(preloadPanels);
     const run = createPlayer();
     const { query, click, button } = mount(run);
     click(button('Log'));
-    const getCount = (key: string) => Number(query(`[data-ledger=${key}]`).textContent);
+    const getCount = (key: string) => Number(query(`[data-count=${key}]`).textContent);
     for (let i = 0; i < 4; i++) {
       expect(getCount('sent') + getCount('duplicated')).toBe(
         getCount('delivered') + getCount('inFlight') + getCount('held') + getCount('dropped'),
@@ -261,7 +262,7 @@ describe('drawer', () => {
     act(() => run.seek(200_000));
     const divergenceNote = query('[data-diverged]');
     expect(divergenceNote.textContent).toContain('84 ms');
-    expect(container.querySelector('[data-part=compare] [data-parting]')).not.toBeNull();
+    expect(container.querySelector('[data-part=branch-comparison] [data-divergence]')).not.toBeNull();
     click(button('Show: The first run'));
     expect(run.store.getState().branch).toBe(0);
   });
@@ -292,13 +293,13 @@ describe('timeline', () => {
     );
     expect(classes.some((c) => c?.includes('self'))).toBe(true);
     expect(classes.some((c) => c?.includes('future'))).toBe(true);
-    expect(query('[role=log]').innerHTML).toContain('future');
+    expect(query('[role=log]').innerHTML).toContain('causalFuture');
   });
 
   test('shows nothing after the cursor', () => {
     const run = createPlayer();
     const { container } = mount(run);
-    expect(query(container, '[data-part=lanes] [data-heads]').getAttribute('data-heads')).toBe('1');
+    expect(query(container, '[data-part=lanes] [data-arrowheads]').getAttribute('data-arrowheads')).toBe('1');
     expect(query(container, '[data-part=lanes]').textContent).not.toContain('1 charge');
     act(() => run.step());
     expect(query(container, '[data-part=lanes]').textContent).toContain('1 charge');

@@ -26,9 +26,9 @@ import { Drawer, type DrawerTab } from './panels/Drawer';
 import { Narration } from './panels/Narration';
 import { ResultLine } from './panels/ResultLine';
 import { type Run, RunProvider, useRun, useRunState } from './run';
-import { type Share, ShareMenu } from './ShareMenu';
-import type { TimestampChoice } from './timeline/stamps/TimestampControl';
-import { TimestampsProvider, type VisibleTimestamps } from './timeline/tape/timestamp-context';
+import { ShareMenu, type ShareSource } from './ShareMenu';
+import { TimestampsProvider, type VisibleTimestamps } from './timeline/events/timestamp-context';
+import type { TimestampChoice } from './timeline/timestamps/TimestampControl';
 
 export interface FigureProps {
   run: Run;
@@ -54,8 +54,8 @@ export interface FigureProps {
   /** The virtual time at which a property is violated. */
   violationAt?: number | undefined;
   /** Virtual times to mark on the axis, instead of the story steps. */
-  marks?: readonly number[] | undefined;
-  share?: Share | undefined;
+  markerTimes?: readonly number[] | undefined;
+  share?: ShareSource | undefined;
   extraTabs?: readonly DrawerTab[] | undefined;
   /** The accessible name. Defaults to the scenario's title. */
   label?: string | undefined;
@@ -120,7 +120,7 @@ function FigureContent({
   isSecondary = false,
   clock: initialClock,
   violationAt,
-  marks,
+  markerTimes,
   share,
   extraTabs = [],
 }: FigureContentProps) {
@@ -132,14 +132,14 @@ function FigureContent({
   const [consistency, setConsistency] = useState<ConsistencyStatus>();
   const [timestamps, setTimestamps] = useState<VisibleTimestamps | null>(null);
   const [clock, setClock] = useState<TimestampChoice>(initialClock ?? run.scenario.timestamps ?? 'none');
-  const isShown = (part: FigurePart) => !hide.includes(part);
+  const isPartVisible = (part: FigurePart) => !hide.includes(part);
   const isSmall = size === 'small';
   const tabs = isSmall
     ? []
     : [
         ...getDrawerTabs({
           run,
-          isShown,
+          isPartVisible,
           locked,
           primaryKnobs,
           isLab: size === 'lab',
@@ -154,22 +154,22 @@ function FigureContent({
     <TimestampsProvider value={timestamps}>
       {isPresenting && <PresentationHeader />}
       <Diagrams
-        {...{ isShown, locked, violationAt, marks, isSmall }}
+        {...{ isPartVisible, locked, violationAt, markerTimes, isSmall }}
         isLab={size === 'lab'}
         overlay={consistency?.overlay}
         hasTimestamps={clock !== 'none' && !isSmall}
       >
         {controls ??
-          (!locked && isShown('front') && (
+          (!locked && isPartVisible('controls') && (
             <PrimaryControls knobs={primaryKnobs} hint={hint} isLab={size === 'lab'} />
           ))}
         <ResultLine />
       </Diagrams>
-      {isShown('timebar') && (
+      {isPartVisible('playback') && (
         <PlaybackBar isPrimary={!isSecondary} hasStory={hasStory} gate={playGate} isLab={size === 'lab'} />
       )}
       {tabs.length > 0 && (
-        <Drawer tabs={tabs} open={openTab} onOpen={setSelectedTab}>
+        <Drawer tabs={tabs} openTabId={openTab} onOpen={setSelectedTab}>
           {share && <ShareMenu share={share} />}
           <FullScreenButton figureRef={figureRef} />
         </Drawer>
@@ -193,7 +193,7 @@ function useIsPresenting(figureRef: RefObject<HTMLElement | null>): boolean {
   useEffect(() => {
     const focusTarget = isPresenting
       ? figureRef.current
-      : figureRef.current?.querySelector<HTMLElement>('[data-present]');
+      : figureRef.current?.querySelector<HTMLElement>('[data-full-screen]');
     if (isPresenting || wasPresenting.current) focusTarget?.focus({ preventScroll: true });
     wasPresenting.current = isPresenting;
   }, [isPresenting, figureRef]);
@@ -202,8 +202,10 @@ function useIsPresenting(figureRef: RefObject<HTMLElement | null>): boolean {
 
 function FullScreenButton({ figureRef }: { figureRef: RefObject<HTMLElement | null> }) {
   // The browser may refuse, for example in an iframe.
-  const present = () => void figureRef.current?.requestFullscreen?.().catch(() => {});
-  return <IconButton label="Full screen" icon={<FullScreenIcon />} data-present="" onClick={present} />;
+  const enterFullScreen = () => void figureRef.current?.requestFullscreen?.().catch(() => {});
+  return (
+    <IconButton label="Full screen" icon={<FullScreenIcon />} data-full-screen="" onClick={enterFullScreen} />
+  );
 }
 
 function PresentationHeader() {

@@ -21,7 +21,7 @@ async function clickCopyLink(link: string | null): Promise<string> {
   const page = document.createElement('div');
   document.body.append(page);
   const root = createRoot(page);
-  const share = { link: async () => link, embed: async () => link };
+  const share = { createLink: async () => link, createEmbedCode: async () => link };
   await act(async () =>
     root.render(
       <ToastProvider>
@@ -43,8 +43,8 @@ async function clickCopyLink(link: string | null): Promise<string> {
 }
 
 it('copies the link', async () => {
-  expect(await clickCopyLink('#s=v1.run')).toContain('Link copied.');
-  expect(copied).toEqual(['#s=v1.run']);
+  expect(await clickCopyLink('#s=v2.run')).toContain('Link copied.');
+  expect(copied).toEqual(['#s=v2.run']);
 });
 
 it('shows an error and copies nothing if the run is too long for a link', async () => {

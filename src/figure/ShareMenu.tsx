@@ -2,16 +2,16 @@
 
 import { LinkIcon, Menu, useToast } from '#/ui';
 
-export interface Share {
+export interface ShareSource {
   /** Resolves to null if the run is too long for a link. */
-  readonly link: () => Promise<string | null>;
-  readonly embed: () => Promise<string | null>;
+  readonly createLink: () => Promise<string | null>;
+  readonly createEmbedCode: () => Promise<string | null>;
 }
 
 const TOO_LONG_MESSAGE =
   'This run has more steps than a link can hold. Start over, do less by hand, and copy it then.';
 
-export function ShareMenu({ share }: { share: Share }) {
+export function ShareMenu({ share }: { share: ShareSource }) {
   const toast = useToast();
   async function copy(createText: () => Promise<string | null>, successMessage: string): Promise<void> {
     const text = await createText();
@@ -30,11 +30,11 @@ export function ShareMenu({ share }: { share: Share }) {
       align="end"
       icon={<LinkIcon size={16} />}
       items={[
-        { id: 'link', label: 'Copy link', onSelect: () => void copy(share.link, 'Link copied.') },
+        { id: 'link', label: 'Copy link', onSelect: () => void copy(share.createLink, 'Link copied.') },
         {
           id: 'embed',
           label: 'Copy embed code',
-          onSelect: () => void copy(share.embed, 'Embed code copied.'),
+          onSelect: () => void copy(share.createEmbedCode, 'Embed code copied.'),
         },
       ]}
     />

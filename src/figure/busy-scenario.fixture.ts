@@ -16,14 +16,14 @@ export const createBusyModule = (messagesPerNode: number): ProtocolModule => ({
       peer: {
         init(ctx) {
           const next = nodeIds[(nodeIds.indexOf(ctx.self) + 1) % nodeIds.length] as NodeId;
-          for (let i = 0; i < messagesPerNode; i++) ctx.send(next, 'ping', { n: 0 });
+          for (let i = 0; i < messagesPerNode; i++) ctx.send(next, 'ping', { hops: 0 });
           return { received: 0 };
         },
         onMessage(ctx, state: { received: number }, message) {
           state.received++;
-          const { n } = message.body as { n: number };
+          const { hops } = message.body as { hops: number };
           const others = nodeIds.filter((name) => name !== ctx.self);
-          ctx.send(others[(state.received + n) % others.length] as NodeId, 'ping', { n: n + 1 });
+          ctx.send(others[(state.received + hops) % others.length] as NodeId, 'ping', { hops: hops + 1 });
         },
       },
     },
@@ -49,8 +49,8 @@ export const busyScenario: Scenario = {
     })),
   ),
   stop: { atUs: 600_000_000 },
-  pace: 5_000,
-  faults: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'crash', 'restart'],
+  playbackUsPerSecond: 5_000,
+  faults: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'crash', 'restart'],
   knobs: [],
   actions: [],
   kinds: { ping: { short: 'PING', shape: 'square', label: 'ping' } },

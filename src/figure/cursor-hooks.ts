@@ -1,40 +1,43 @@
-/** Reading what moves with every frame: as state that changes rarely, or straight into the page without React. */
+/** Hooks that follow the playback cursor without re-rendering on every animation frame. */
 
 import { useCallback, useLayoutEffect, useRef, useSyncExternalStore } from 'react';
 import type { Micros } from '#/sim';
 import { useReducedMotion } from './network/use-reduced-motion';
 import { type Run, useRun } from './run';
 
-/** Re-renders only when what `pick` makes of the moving cursor changes. It must be a plain value. */
-export function useCursorSelector<T extends string | number | boolean>(pick: (run: Run) => T): T {
+/** Evaluates `selector` on every animation frame, and re-renders only when its result changes. */
+export function useCursorSelector<T extends string | number | boolean>(selector: (run: Run) => T): T {
   const run = useRun();
   const subscribe = useCallback((listener: () => void) => run.onPaint(listener), [run]);
   return useSyncExternalStore(
     subscribe,
-    () => pick(run),
-    () => pick(run),
+    () => selector(run),
+    () => selector(run),
   );
 }
 
-/** The cursor as this reader wants to see it: from event to event where motion is not welcome. */
+/** Returns a getter for the time to draw. If the user prefers reduced motion, it jumps from event to event. */
 export function useDisplayCursor(): () => Micros {
   const run = useRun();
-  const still = useReducedMotion();
-  return useCallback(() => (still ? run.store.getState().at : run.now()), [run, still]);
+  const prefersReducedMotion = useReducedMotion();
+  return useCallback(
+    () => (prefersReducedMotion ? run.store.getState().at : run.now()),
+    [run, prefersReducedMotion],
+  );
 }
 
-/** Nothing to measure or to draw on a server. */
+/** `useLayoutEffect` in the browser, and a no-op on the server. */
 export const useIsomorphicLayoutEffect: typeof useLayoutEffect =
   typeof document === 'undefined' ? () => {} : useLayoutEffect;
 
-/** Calls `paint` with the cursor on each frame while playing, after each jump, and after each render. */
+/** Calls `paint` with the cursor's time on each animation frame, after each seek and after each render. */
 export function usePainter(paint: (at: Micros) => void): void {
   const run = useRun();
-  const cursor = useDisplayCursor();
-  const latest = useRef(paint);
+  const getCursorTime = useDisplayCursor();
+  const paintRef = useRef(paint);
   useIsomorphicLayoutEffect(() => {
-    latest.current = paint;
-    paint(cursor());
+    paintRef.current = paint;
+    paint(getCursorTime());
   });
-  useIsomorphicLayoutEffect(() => run.onPaint(() => latest.current(cursor())), [run, cursor]);
+  useIsomorphicLayoutEffect(() => run.onPaint(() => paintRef.current(getCursorTime())), [run, getCursorTime]);
 }

@@ -1,4 +1,7 @@
-/** The diagram heights from Figure.module.css, in CSS pixels, for server rendering, which cannot measure them. */
+/**
+ * The diagram heights from Figure.module.css, in CSS pixels. Server rendering uses them because it cannot
+ * measure.
+ */
 
 import type { Scenario } from '#/scenario/schema/scenario';
 import { isSingleRow } from './network/node-placement';
@@ -27,12 +30,12 @@ export function getDiagramSizes(scenario: Scenario): DiagramSizes {
     isSpreadOut,
     network: {
       preferred: isSpreadOut ? 250 : 206,
-      low: SHORT_WINDOW_HEIGHTS.network,
+      shortWindow: SHORT_WINDOW_HEIGHTS.network,
       phone: isSpreadOut ? 190 : 116,
     },
     lanes: {
       preferred: hasManyLanes ? 232 : 213,
-      low: SHORT_WINDOW_HEIGHTS.lanes,
+      shortWindow: SHORT_WINDOW_HEIGHTS.lanes,
       phone: hasManyLanes ? 190 : 176,
     },
   };

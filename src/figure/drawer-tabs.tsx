@@ -9,10 +9,10 @@ import type { ConsistencyPanelProps, ConsistencyStatus } from './panels/consiste
 import type { DrawerTab } from './panels/Drawer';
 import styles from './panels/Drawer.module.css';
 import { type Run, useRun } from './run';
-import { LazyTimestampControl } from './timeline/stamps/LazyTimestampControl';
-import type { TimestampChoice } from './timeline/stamps/TimestampControl';
-import { TimeWindowProvider } from './timeline/tape/TimeWindowProvider';
-import type { VisibleTimestamps } from './timeline/tape/timestamp-context';
+import { TimeWindowProvider } from './timeline/events/TimeWindowProvider';
+import type { VisibleTimestamps } from './timeline/events/timestamp-context';
+import { LazyTimestampControl } from './timeline/timestamps/LazyTimestampControl';
+import type { TimestampChoice } from './timeline/timestamps/TimestampControl';
 
 const lazyPanel = clientLazy<DrawerPanelProps>(() => import('./DrawerPanel').then((m) => m.DrawerPanel));
 const lazyCharts = clientLazy<ChartsProps>(() => import('./charts/Charts').then((m) => m.Charts));
@@ -58,26 +58,25 @@ export const FIGURE_PARTS = [
   'network',
   'statechart',
   'logs',
-  'front',
-  'tape',
-  'truth',
+  'controls',
+  'timeline',
   'charts',
-  'timebar',
+  'playback',
   'log',
   'faults',
   'knobs',
   'inspector',
   'branches',
   'events',
-  'verdicts',
-  'stamps',
-  'trust',
+  'consistency',
+  'timestamps',
+  'model-limits',
 ] as const;
 export type FigurePart = (typeof FIGURE_PARTS)[number];
 
 interface DrawerTabOptions {
   readonly run: Run;
-  readonly isShown: (part: FigurePart) => boolean;
+  readonly isPartVisible: (part: FigurePart) => boolean;
   readonly locked: boolean;
   readonly primaryKnobs: readonly string[] | undefined;
   readonly isLab: boolean;
@@ -89,7 +88,7 @@ interface DrawerTabOptions {
 
 export function getDrawerTabs({
   run,
-  isShown,
+  isPartVisible,
   locked,
   primaryKnobs,
   isLab,
@@ -99,15 +98,19 @@ export function getDrawerTabs({
   const primaryIds = new Set(getPrimaryKnobs(scenario, primaryKnobs).map(({ id }) => id));
   const secondaryKnobs = scenario.knobs.filter(({ id }) => !primaryIds.has(id));
   const tabs: (DrawerTab | false)[] = [
-    isShown('log') && { id: 'log', label: 'Log', panel: <LazyPanel tab="log" /> },
-    isShown('faults') &&
+    isPartVisible('log') && { id: 'log', label: 'Log', panel: <LazyPanel tab="log" /> },
+    isPartVisible('faults') &&
       !locked && { id: 'messages', label: 'Messages', panel: <LazyPanel tab="messages" /> },
-    isShown('faults') && !locked && { id: 'links', label: 'Links', panel: <LazyPanel tab="links" /> },
-    isShown('inspector') && { id: 'inspector', label: 'Inspector', panel: <LazyPanel tab="inspector" /> },
-    isShown('branches') && { id: 'branches', label: 'Branches', panel: <LazyPanel tab="branches" /> },
-    isShown('events') && { id: 'events', label: 'Table', panel: <LazyPanel tab="events" /> },
+    isPartVisible('faults') && !locked && { id: 'links', label: 'Links', panel: <LazyPanel tab="links" /> },
+    isPartVisible('inspector') && {
+      id: 'inspector',
+      label: 'Inspector',
+      panel: <LazyPanel tab="inspector" />,
+    },
+    isPartVisible('branches') && { id: 'branches', label: 'Branches', panel: <LazyPanel tab="branches" /> },
+    isPartVisible('events') && { id: 'events', label: 'Table', panel: <LazyPanel tab="events" /> },
     run.isMetered &&
-      isShown('charts') && {
+      isPartVisible('charts') && {
         id: 'charts',
         label: 'Charts',
         panel: (
@@ -117,26 +120,31 @@ export function getDrawerTabs({
         ),
       },
     run.loadChecker !== null &&
-      isShown('verdicts') && {
-        id: 'verdicts',
+      isPartVisible('consistency') && {
+        id: 'consistency',
         label: 'Consistency',
         panel: <LazyConsistency onChange={bindings.setConsistency} />,
       },
-    isShown('stamps') &&
+    isPartVisible('timestamps') &&
       (isLab || scenario.timestamps !== undefined) && {
-        id: 'stamps',
+        id: 'timestamps',
         label: 'Clocks',
         panel: (
           <LazyTimestampControl
             kind={bindings.clock}
-            onKind={bindings.setClock}
-            onStamps={bindings.setTimestamps}
+            onKindChange={bindings.setClock}
+            onTimestampsChange={bindings.setTimestamps}
           />
         ),
       },
-    isLab && isShown('trust') && { id: 'trust', label: 'Limits of this model', panel: <LazyFuzzReport /> },
+    isLab &&
+      isPartVisible('model-limits') && {
+        id: 'model-limits',
+        label: 'Limits of this model',
+        panel: <LazyFuzzReport />,
+      },
     secondaryKnobs.length > 0 &&
-      isShown('knobs') &&
+      isPartVisible('knobs') &&
       !locked && {
         id: 'knobs',
         label: 'More settings',

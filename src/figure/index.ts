@@ -26,7 +26,7 @@ export { LogsSnapshot } from './panels/ReplicatedLogs';
 export { ToneIcon } from './panels/ToneIcon';
 export { renderSnapshot } from './render-snapshot';
 export { RunProvider, useStateOfRun } from './run';
-export type { Share } from './ShareMenu';
+export type { ShareSource } from './ShareMenu';
 export { formatOperation } from './timeline/history/format-operation';
 export {
   HistoryDiagram,

@@ -1,6 +1,6 @@
 /**
- * The figure at one moment as a picture by itself: the network, and under it what the run was until then. It is drawn from
- * the parts of the figure, for what has no scripts: paper, and pages before they run. Nothing in it can be pressed.
+ * Renders the figure at the cursor as a static SVG: the network, with the timeline so far below it. Used in
+ * print and on pages without JavaScript.
  */
 
 import type { ComponentType, ReactElement } from 'react';
@@ -8,91 +8,108 @@ import type { Micros } from '#/sim';
 import { ElementRegistry } from './network/element-registry';
 import { computeLayout, getMapDistanceKm, getQueueNodes } from './network/layout';
 import { preloadLand } from './network/map/LazyLand';
-import { Picture } from './network/Picture';
-import { getSnapshotSize, LANES, MARGIN, WIDTH } from './network/snapshot-size';
+import { NetworkDiagram } from './network/NetworkDiagram';
+import {
+  getSnapshotSize,
+  SNAPSHOT_MARGIN,
+  SNAPSHOT_TIMELINE_HEIGHT,
+  SNAPSHOT_WIDTH,
+} from './network/snapshot-size';
 import { type Run, RunProvider, useRun } from './run';
-import { AxisPicture, useAxisFrame } from './timeline/lanes/AxisPicture';
+import { AxisPicture, useAxisViewport } from './timeline/lanes/AxisPicture';
 import { LanesDiagram } from './timeline/lanes/LanesDiagram';
 import { getNameColumnWidth } from './timeline/lanes/rows';
 import styles from './timeline/lanes/TimeAxis.module.css';
 
 export interface SnapshotOptions {
-  /** Only the network: what is, without what was. */
-  network?: boolean;
+  /** Omits the timeline. */
+  networkOnly?: boolean;
 }
 
-/** A chart's code and the counts under it are fetched, as in a figure. */
+/** Asynchronous because it first loads the metrics, chart code and map that the scenario needs. */
 export async function renderSnapshot(
   run: Run,
-  { network = false }: SnapshotOptions = {},
+  { networkOnly = false }: SnapshotOptions = {},
 ): Promise<ReactElement> {
-  const measuring = run.isMetered && run.scenario.charts ? await run.loadMetrics?.() : undefined;
-  const metrics = measuring && run.metrics?.();
-  let overTime = <LanesDiagram />;
+  const metricsModule = run.isMetered && run.scenario.charts ? await run.loadMetrics?.() : undefined;
+  const metrics = metricsModule && run.metrics?.();
+  let timelineContent = <LanesDiagram />;
   if (metrics) {
     const [{ LaneChartPlot }, { getChartData }] = await Promise.all([
       import('./charts/LaneChart'),
       import('./charts/series'),
     ]);
     const { at } = run.store.getState();
-    overTime = <LaneChartPlot data={getChartData(metrics, at, run.scenario, measuring.computeMeasure)} />;
+    timelineContent = (
+      <LaneChartPlot data={getChartData(metrics, at, run.scenario, metricsModule.computeMeasure)} />
+    );
   }
-  const land = run.scenario.map && (await preloadLand());
+  const mapBackground = run.scenario.map && (await preloadLand());
   return (
     <RunProvider value={run}>
-      <Still land={land}>{network ? null : overTime}</Still>
+      <Snapshot mapBackground={mapBackground}>{networkOnly ? null : timelineContent}</Snapshot>
     </RunProvider>
   );
 }
 
-interface StillProps {
-  land: ComponentType | undefined;
+interface SnapshotProps {
+  mapBackground: ComponentType | undefined;
   children: ReactElement | null;
 }
 
-function Still({ land, children }: StillProps) {
+function Snapshot({ mapBackground, children }: SnapshotProps) {
   const run = useRun();
   const { scenario } = run;
-  const layout = computeLayout(scenario, WIDTH, undefined, {
-    served: getQueueNodes(run),
+  const layout = computeLayout(scenario, SNAPSHOT_WIDTH, undefined, {
+    queueNodes: getQueueNodes(run),
     km: getMapDistanceKm(run),
   });
   const height = children ? getSnapshotSize(scenario).height : layout.height;
   return (
-    <svg xmlns="http://www.w3.org/2000/svg" width={WIDTH} height={height} viewBox={`0 0 ${WIDTH} ${height}`}>
+    <svg
+      xmlns="http://www.w3.org/2000/svg"
+      width={SNAPSHOT_WIDTH}
+      height={height}
+      viewBox={`0 0 ${SNAPSHOT_WIDTH} ${height}`}
+    >
       <title>{run.result()?.text ?? scenario.title}</title>
-      <rect className={styles.ground} width={WIDTH} height={height} />
-      <Picture
+      <rect className={styles.background} width={SNAPSHOT_WIDTH} height={height} />
+      <NetworkDiagram
         layout={layout}
         view={run.view()}
-        pieces={new ElementRegistry()}
+        registry={new ElementRegistry()}
         selection={null}
-        lightOf={() => null}
-        handles={[]}
-        still={false}
-        land={land}
+        getHighlight={() => null}
+        linkHitTargets={[]}
+        isReducedMotion={false}
+        land={mapBackground}
       />
       {children && (
-        <g className={styles.sheet} transform={`translate(${MARGIN} ${layout.height})`}>
-          <OverTime marks={run.storyStepTimes()}>{children}</OverTime>
+        <g className={styles.sheet} transform={`translate(${SNAPSHOT_MARGIN} ${layout.height})`}>
+          <SnapshotTimeline markerTimes={run.storyStepTimes()}>{children}</SnapshotTimeline>
         </g>
       )}
     </svg>
   );
 }
 
-interface OverTimeProps {
-  marks: readonly (Micros | null)[];
+interface SnapshotTimelineProps {
+  markerTimes: readonly (Micros | null)[];
   children: ReactElement;
 }
 
-function OverTime({ marks, children }: OverTimeProps) {
+function SnapshotTimeline({ markerTimes, children }: SnapshotTimelineProps) {
   const run = useRun();
   const timeScale = run.timeScale();
-  const width = WIDTH - 2 * MARGIN;
-  const frame = useAxisFrame(timeScale, width, getNameColumnWidth(run.scenario, width));
+  const width = SNAPSHOT_WIDTH - 2 * SNAPSHOT_MARGIN;
+  const viewport = useAxisViewport(timeScale, width, getNameColumnWidth(run.scenario, width));
   return (
-    <AxisPicture timeScale={timeScale} frame={frame} height={LANES} marks={marks}>
+    <AxisPicture
+      timeScale={timeScale}
+      viewport={viewport}
+      height={SNAPSHOT_TIMELINE_HEIGHT}
+      marks={markerTimes}
+    >
       {children}
     </AxisPicture>
   );

@@ -1,6 +1,7 @@
 /**
- * The interfaces through which views read and control a run, and the hooks that provide them. `Player` implements
- * them all. Times are microseconds of virtual time.
+ * The interfaces through which views read and control a run, and the hooks that provide them. `Player`
+ * implements them all. Times are microseconds of virtual time. The cursor is the position being shown, and
+ * the frontier is the last event simulated so far.
  */
 
 import { createContext, useContext, useSyncExternalStore } from 'react';
@@ -30,9 +31,15 @@ export interface RunData {
   readonly scenario: Scenario;
   readonly store: { getState(): PlayerState; subscribe(listener: () => void): () => void };
   view(): View;
-  /** The same array while the position is unchanged. A long run keeps only its latest entries, so use `getEntry`. */
+  /**
+   * Returns the same array while the position is unchanged. A long run keeps only its latest entries, so look
+   * them up with `getEntry`.
+   */
   trace(): readonly Entry[];
-  /** Commands and node status changes, which are never evicted. The same array until one is added. */
+  /**
+   * Returns the commands and node status changes, which are never evicted. The array's identity changes only
+   * when one is added.
+   */
   pinnedEntries(): readonly Entry[];
   operations(): readonly OperationRecord[];
   /** Null if the protocol has no summarizer. Pass false to match a server render, which has no metrics. */
@@ -41,7 +48,7 @@ export interface RunData {
   checkProperty(name: string): boolean | null;
 }
 
-/** What a view needs to draw time and animate along it. */
+/** The time information that views need to draw axes and animate. */
 interface RunClock {
   /** The cursor's time. Changes every frame and is fractional during playback. */
   now(): Micros;
@@ -85,7 +92,7 @@ interface SelectionControls {
   select(selection: Selection): void;
   /** Moves the cursor to an entry and selects it. */
   goToEntry(id: number): void;
-  /** The causal past and future of the selection. A node or link stands for its most recent entry. */
+  /** The causal past and future of the selection. For a node or link, uses its most recent entry. */
   causalCones(): CausalCones | null;
 }
 
@@ -100,7 +107,7 @@ interface CommandControls {
   /** Reverts the last command or knob change. */
   undo(): void;
   redo(): void;
-  /** Returns to the opening and discards all commands. Keeps the knobs. */
+  /** Returns to the initial position and discards all commands. Keeps the knobs. */
   reset(): void;
 }
 
@@ -126,11 +133,11 @@ interface BranchControls {
   findDivergence(other: RunData): Divergence | null;
 }
 
-/** What the protocol adds to a figure, at the cursor. */
+/** Protocol-specific data for display, at the cursor. */
 interface ProtocolDisplay {
   readonly statecharts: readonly Statechart[];
   readonly laneLabels: LaneLabels;
-  /** A short label such as "charge 10", or null if the message's kind says enough. */
+  /** A short label such as "charge 10", or null to show only the message's kind. */
   messageLabel(message: { readonly kind: string; readonly body: Json }): string | null;
   /** The utilization of a node, or null if it has no workers. */
   gauge(node: NodeId): Gauge | null;

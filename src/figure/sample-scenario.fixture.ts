@@ -22,7 +22,7 @@ export const sampleScenario: Scenario = {
   links: [{ between: [browser, payment], rules: { latency } }],
   workload: [{ at: 10_000, node: browser, op: { f: 'charge', value: 10 } }],
   stop: { atUs: 2_000_000 },
-  pace: 80_000,
+  playbackUsPerSecond: 80_000,
   faults: [
     'drop',
     'hold',
@@ -30,7 +30,7 @@ export const sampleScenario: Scenario = {
     'delay',
     'duplicate',
     'cut',
-    'mend',
+    'heal',
     'crash',
     'restart',
     'pause',

@@ -4,6 +4,9 @@ import {
   type CheckOptions,
   type CheckResult,
   checkHistory,
+  findHistoryError,
+  getInitialValue,
+  getSequentialObject,
   type History,
   type HistoryOperation,
   isOk,
@@ -11,105 +14,75 @@ import {
   type ModelName,
   type ObjectName,
 } from '#/checkers';
-import type { Json } from '#/sim';
+import { describeIsolation } from './describe-isolation';
+import { resolveInitialValues } from './initial-values';
+import { isJsonObject, toArray } from './json-values';
+import { findImpossibleRead, getReadValues, getWrittenValues } from './observed-values';
+import { suggestInitialValue } from './suggest-initial-value';
 
-interface KeyedValue {
-  readonly key: string | undefined;
-  readonly value: Json;
-}
+/** The step budget of each extra check that is run only to produce a hint. */
+const MAX_HINT_STEPS = 100_000;
 
-const toArray = (value: Json | undefined): readonly Json[] => (Array.isArray(value) ? value : []);
-
-/** Returns a transaction's reads or writes. */
-const getSteps = ({ value }: HistoryOperation, verb: 'read' | 'write'): readonly KeyedValue[] =>
-  toArray(value).flatMap((step) => {
-    const [stepVerb, key, stepValue = null] = toArray(step);
-    return stepVerb === verb ? { key: String(key), value: stepValue } : [];
-  });
-
-/** Returns the values that an operation observed. For a set, each element counts separately. */
-function getReadValues(op: HistoryOperation, object: ObjectName): readonly KeyedValue[] {
-  const { type, key, value, result } = op;
-  if (!isOk(op) || value === undefined || value === null || object === 'counter') return [];
-  if (type === 'txn') return getSteps(op, 'read');
-  if (type === 'cas') return result === false ? [] : [{ key, value: toArray(value)[0] ?? null }];
-  if (object === 'set' && type === 'read') return toArray(value).map((element) => ({ key, value: element }));
-  return ['read', 'get', 'dequeue', 'pop'].includes(type) ? [{ key, value }] : [];
-}
-
-/** Returns the values that an operation writes if it takes effect. */
-function getWrittenValues(op: HistoryOperation): readonly KeyedValue[] {
-  const { type, key, value = null } = op;
-  if (type === 'txn') return getSteps(op, 'write');
-  if (type === 'cas') return [{ key, value: toArray(value)[1] ?? null }];
-  return ['write', 'put', 'enqueue', 'push', 'add'].includes(type) ? [{ key, value }] : [];
-}
-
-function formatSource({ process, line }: HistoryOperation): string {
+function formatProcessAndLine({ process, line }: HistoryOperation): string {
   const name = /^\d+$/.test(process) ? `process ${process}` : process;
   return line === undefined ? name : `${name}, line ${line}`;
 }
 
+/** Returns the values that a read of the key can observe without any write. */
+function getInitialContents(history: History, object: ObjectName, key: string | undefined) {
+  const initial = getInitialValue(history, key);
+  if (object === 'multi-register') return isJsonObject(initial) && key !== undefined ? [initial[key]] : [];
+  return ['set', 'queue', 'stack'].includes(object) ? toArray(initial) : [initial];
+}
+
+const TIMEOUT_ADVICE =
+  'If it timed out, it may have happened: record it as unknown, which is :info in a Jepsen history.';
+
 /** Explains a read of a value whose writes are all recorded as failed. Returns null if there is none. */
-function explainFailedWriteRead(
-  { operations, initial }: History,
+function explainReadOfFailedWrite(
+  history: History,
   object: ObjectName,
   counterexample: readonly number[],
 ): string | null {
+  const { operations } = history;
   for (const index of counterexample) {
     const op = operations[index] as HistoryOperation;
     for (const { key, value } of getReadValues(op, object)) {
-      if (value === null || jsonEquals(value, initial)) continue;
+      if (value === null || getInitialContents(history, object, key).some((item) => jsonEquals(item, value)))
+        continue;
       const writers = operations.filter((other) =>
         getWrittenValues(other).some((written) => written.key === key && jsonEquals(written.value, value)),
       );
-      const [failed, ...otherWriters] = writers;
-      if (!failed || writers.some(({ outcome }) => outcome !== 'failed')) continue;
+      const [failedWrite, ...otherWriters] = writers;
+      if (!failedWrite || writers.some(({ outcome }) => outcome !== 'failed')) continue;
       const valueText = JSON.stringify(value);
-      const writeNoun = ['cas', 'txn', 'put'].includes(failed.type) ? 'write' : failed.type;
+      const writeNoun = ['cas', 'txn', 'put'].includes(failedWrite.type) ? 'write' : failedWrite.type;
       const subject =
         otherWriters.length === 0
           ? `the only ${writeNoun} of ${valueText}`
           : `every ${writeNoun} of ${valueText}`;
       const readVerb = ['dequeue', 'pop'].includes(op.type) ? 'taken out' : 'read';
-      return `${valueText} was ${readVerb} (${formatSource(op)}), but ${subject} is recorded as failed (${formatSource(failed)}). If it timed out, it may have happened: record it as unknown, which is :info in a Jepsen history.`;
+      return `${valueText} was ${readVerb} (${formatProcessAndLine(op)}), but ${subject} is recorded as failed (${formatProcessAndLine(failedWrite)}). ${TIMEOUT_ADVICE}`;
     }
   }
   return null;
 }
 
-/** Suggests an initial value that would explain a counterexample of one operation. */
-function suggestInitialValue(
-  { operations, initial }: History,
-  counterexample: readonly number[],
-): string | null {
-  const op = operations[counterexample[0] ?? -1];
-  if (initial !== null || counterexample.length !== 1 || !op) return null;
-  if (op.type === 'release')
-    return 'If the lock was held when the recording began, say so: it is true at first.';
-  if (op.type === 'txn' || op.value === null || op.value === undefined) return null;
-  const valueText = JSON.stringify(op.type === 'cas' ? (op.value as readonly Json[])[0] : op.value);
-  return `If ${valueText} was there when the recording began, say what the object holds at first.`;
-}
-
-/**
- * Says whether the transactions are at least serializable, which is all that many databases guarantee.
- * Serializability is sequential consistency with one process per transaction.
- */
-function describeSerializability(
-  history: History,
-  counterexample: readonly number[],
-  options: CheckOptions,
-): string | null {
-  const operations = history.operations.map((op, i) => ({ ...op, process: `${i}` }));
-  const { verdict } = checkHistory({ ...history, operations }, 'multi-register', 'sequential', options);
-  if (verdict === 'ok') {
-    return 'It is serializable, though: some order of the transactions explains every answer, if it need not keep to time or to what one process did after another.';
-  }
-  if (verdict !== 'violated') return null;
-  return counterexample.length === 1
-    ? 'It is not serializable either: no order of the transactions explains this answer.'
-    : 'It is not serializable either: no order of the transactions explains every answer. Snapshot isolation may allow it; the lab does not check that yet.';
+/** Reports a read of a counter or set that every model forbids. Returns null if there is none. */
+function checkImpossibleRead(history: History, object: ObjectName): CheckResult | null {
+  const index = findImpossibleRead(history, object);
+  const read = history.operations[index];
+  if (!read || findHistoryError(history, getSequentialObject(object)) !== null) return null;
+  const failedAdd = history.operations.find(
+    ({ type, key, outcome }) => type === 'add' && key === read.key && outcome === 'failed',
+  );
+  const keyText = read.key === undefined ? '' : ` from ${read.key}`;
+  const failureText =
+    object === 'counter' && failedAdd
+      ? ` An add of ${JSON.stringify(failedAdd.value ?? null)} is recorded as failed (${formatProcessAndLine(failedAdd)}). ${TIMEOUT_ADVICE}`
+      : '';
+  const reason = `${JSON.stringify(read.value)} was read${keyText} (${formatProcessAndLine(read)}), but no combination of the adds that may have happened gives that. No consistency model allows this.${failureText}`;
+  return { verdict: 'violated', reason, operations: [index], steps: 0 };
 }
 
 /** Hints for objects that are often replicated without coordination. */
@@ -119,27 +92,39 @@ const eventualConsistencyHints: Partial<Readonly<Record<ObjectName, string>>> = 
 };
 
 /**
- * Like `checkHistory`, but returns `unknown` if no operation completed, and explains violations that may stem
- * from the recording: a write wrongly marked as failed, or a missing initial value.
+ * Like `checkHistory`, but accepts an initial value per key, returns `unknown` if no operation completed, and
+ * explains violations that may stem from the recording: a write wrongly marked as failed, or a missing initial
+ * value.
  */
 export function checkRecordedHistory(
-  history: History,
+  recordedHistory: History,
   object: ObjectName,
   model: ModelName,
   options: CheckOptions = {},
 ): CheckResult {
-  const checkResult = checkHistory(history, object, model, options);
+  const history = resolveInitialValues(recordedHistory, object);
+  const impossibleRead =
+    model === 'linearizable' || model === 'sequential' ? checkImpossibleRead(history, object) : null;
+  const checkResult = impossibleRead ?? checkHistory(history, object, model, options);
   const { verdict, reason, operations } = checkResult;
   if (verdict === 'ok' && history.operations.length > 0 && !history.operations.some(isOk)) {
     const message = 'No operation came back with an answer, so nothing was tested.';
     return { verdict: 'unknown', reason: message, operations: [], steps: checkResult.steps };
   }
-  if (verdict !== 'violated') return checkResult;
-  const failedWriteReason = explainFailedWriteRead(history, object, operations);
-  if (failedWriteReason !== null) return { ...checkResult, reason: failedWriteReason };
-  const hint =
-    object === 'multi-register'
-      ? describeSerializability(history, operations, options)
-      : (suggestInitialValue(history, operations) ?? eventualConsistencyHints[object]);
-  return hint ? { ...checkResult, reason: `${reason} ${hint}` } : checkResult;
+  if (verdict !== 'violated' || model === 'convergent') return checkResult;
+
+  const steps = Math.min(MAX_HINT_STEPS, options.budget?.steps ?? MAX_HINT_STEPS);
+  const hintOptions = { budget: { ...options.budget, steps } };
+  const failedWriteReason = explainReadOfFailedWrite(history, object, operations);
+  const initialHint = suggestInitialValue(history, object, model, operations, hintOptions);
+  const sentences = [failedWriteReason ?? reason];
+  if (failedWriteReason === null && impossibleRead === null) {
+    const weakerModelHint =
+      object === 'multi-register'
+        ? describeIsolation(history, options, hintOptions)
+        : eventualConsistencyHints[object];
+    if (weakerModelHint) sentences.push(weakerModelHint);
+  }
+  if (initialHint !== null) sentences.push(initialHint);
+  return { ...checkResult, reason: sentences.join(' ') };
 }

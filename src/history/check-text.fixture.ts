@@ -13,14 +13,14 @@ export function checkText(text: string, options: ParseOptions = {}, model: Model
       counterexample: [],
     };
   if ('executions' in parsed) {
-    const summaries = parsed.executions.flatMap(({ hosts, events, missing }) => [
+    const summaries = parsed.executions.flatMap(({ hosts, events, gaps }) => [
       `${hosts.length} hosts and ${events.length} events`,
-      ...missing.map((run) => run.text),
+      ...gaps.map((gap) => gap.text),
     ]);
     return { verdict: 'diagram', text: summaries.join('. '), counterexample: [] };
   }
   const [first] = parsed.histories;
-  if (!first) throw new Error('There is no history in it.');
+  if (!first) throw new Error('The text contains no history.');
   const result = checkRecordedHistory(first.history, first.object, model);
   return {
     verdict: result.verdict as string,

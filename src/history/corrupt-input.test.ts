@@ -42,8 +42,8 @@ it.each([
   expect(parseHistories(text)).toMatchObject({ ok: true });
   let rejectedCount = 0;
   fc.assert(
-    fc.property(corruptions, (list) => {
-      const corrupted = corruptText(text, list);
+    fc.property(corruptions, (items) => {
+      const corrupted = corruptText(text, items);
       const result = parseHistories(corrupted);
       if (result.ok) return;
       rejectedCount++;
@@ -60,7 +60,7 @@ it.each([
 });
 
 it('never throws on arbitrary text', () => {
-  const parts = fc.constantFrom(
+  const fragments = fc.constantFrom(
     '{',
     '}',
     '[',
@@ -80,8 +80,8 @@ it('never throws on arbitrary text', () => {
     'nil',
   );
   fc.assert(
-    fc.property(fc.array(fc.oneof(parts, fc.string({ maxLength: 3 }))), (list) => {
-      for (const format of ['json', 'edn', 'jepsen-log'] as const) parseHistories(list.join(''), { format });
+    fc.property(fc.array(fc.oneof(fragments, fc.string({ maxLength: 3 }))), (items) => {
+      for (const format of ['json', 'edn', 'jepsen-log'] as const) parseHistories(items.join(''), { format });
     }),
     { numRuns: 2000 },
   );
@@ -89,7 +89,7 @@ it('never throws on arbitrary text', () => {
 
 it('rejects pathological input quickly', () => {
   const length = 400_000;
-  for (const part of [
+  for (const fragment of [
     '"',
     '[',
     '{',
@@ -105,7 +105,7 @@ it('rejects pathological input quickly', () => {
     '[1 ',
   ])
     for (const format of ['json', 'edn', 'jepsen-log'] as const) {
-      const text = part.repeat(length / part.length);
-      expect(parseHistories(text, { format }).ok && part.trim() !== ';').toBe(false);
+      const text = fragment.repeat(length / fragment.length);
+      expect(parseHistories(text, { format }).ok && fragment.trim() !== ';').toBe(false);
     }
 });

@@ -23,7 +23,10 @@ const REPLACEMENTS = [
   '\t',
 ];
 
-/** Any four non-negative integers. */
+/**
+ * One edit. Any non-negative integers are valid: they wrap around to the available kinds, positions and
+ * characters.
+ */
 type Corruption = readonly [kind: number, offset: number, length: number, replacement: number];
 
 function applyCorruption(text: string, [kindSeed, offset, length, replacement]: Corruption): string {

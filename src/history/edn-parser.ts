@@ -6,7 +6,7 @@
 
 import { parseEDNString } from 'edn-data';
 import type { Json } from '#/sim';
-import { MAX_DEPTH, MAX_OPERATIONS, ParseError } from './source-text';
+import { MAX_DEPTH, MAX_OPERATIONS, ParseError } from './parser-utils';
 
 interface Form {
   readonly offset: number;
@@ -23,10 +23,10 @@ interface Token {
   readonly offset: number;
 }
 
-/** Creates a tokenizer. `base` is the offset of `text` within the file. */
-function createScanner(text: string, base: number) {
+/** Creates a tokenizer. `baseOffset` is the offset of `text` within the file. */
+function createScanner(text: string, baseOffset: number) {
   let offset = 0;
-  const createError = (position: number, reason: string) => new ParseError(base + position, reason);
+  const createError = (position: number, reason: string) => new ParseError(baseOffset + position, reason);
 
   function scanString(start: number): string {
     for (offset = start + 1; offset < text.length; offset++) {
@@ -49,13 +49,13 @@ function createScanner(text: string, base: number) {
     }
     if (offset >= text.length) return null;
     const start = offset;
-    if (text[offset] === '"') return { text: scanString(start), offset: base + start };
+    if (text[offset] === '"') return { text: scanString(start), offset: baseOffset + start };
     TOKEN.lastIndex = offset;
     const match = TOKEN.exec(text)?.[0];
     if (match === undefined || match === '\\')
       throw createError(start, 'The lab reads no characters here, only texts.');
     offset += match.length;
-    return { text: match, offset: base + start };
+    return { text: match, offset: baseOffset + start };
   };
 }
 
@@ -73,15 +73,15 @@ function normalizeAtom({ text, offset }: Token): string {
 
 /**
  * Parses all top-level forms.
- * @param base The offset of `text` within the file.
+ * @param baseOffset The offset of `text` within the file.
  * @param shouldUnwrap If the text is one vector or list, returns its elements instead.
  * @throws {ParseError}
  */
-export function parseEdnForms(text: string, base = 0, shouldUnwrap = false): readonly Form[] {
-  const next = createScanner(text, base);
-  const requireToken = (token: Token | null, open: Token): Token => {
+export function parseEdnForms(text: string, baseOffset = 0, shouldUnwrap = false): readonly Form[] {
+  const nextToken = createScanner(text, baseOffset);
+  const requireToken = (token: Token | null, openingToken: Token): Token => {
     if (token) return token;
-    throw new ParseError(open.offset, `This ${open.text} is never closed.`);
+    throw new ParseError(openingToken.offset, `This ${openingToken.text} is never closed.`);
   };
 
   /**
@@ -92,13 +92,13 @@ export function parseEdnForms(text: string, base = 0, shouldUnwrap = false): rea
     if (depth > MAX_DEPTH)
       throw new ParseError(token.offset, `This is nested deeper than ${MAX_DEPTH} levels.`);
     if (token.text === '#_') {
-      scanForm(requireToken(next(), token), depth + 1, []);
+      scanForm(requireToken(nextToken(), token), depth + 1, []);
       return false;
     }
     if (/^#[A-Za-z]/.test(token.text)) {
       output.push(token.text);
       // Skip discarded forms between a tag and its value.
-      while (!scanForm(requireToken(next(), token), depth + 1, output));
+      while (!scanForm(requireToken(nextToken(), token), depth + 1, output));
       return true;
     }
     if (/^[)\]}]$/.test(token.text)) throw new ParseError(token.offset, `This ${token.text} closes nothing.`);
@@ -107,9 +107,9 @@ export function parseEdnForms(text: string, base = 0, shouldUnwrap = false): rea
     if (closing === undefined) return true;
     let itemCount = 0;
     for (
-      let inner = requireToken(next(), token);
+      let inner = requireToken(nextToken(), token);
       inner.text !== closing;
-      inner = requireToken(next(), token)
+      inner = requireToken(nextToken(), token)
     ) {
       if (scanForm(inner, depth + 1, output)) itemCount++;
     }
@@ -120,7 +120,7 @@ export function parseEdnForms(text: string, base = 0, shouldUnwrap = false): rea
   }
 
   const forms: Form[] = [];
-  const add = (token: Token, depth: number) => {
+  const addForm = (token: Token, depth: number) => {
     // Two events per operation, plus room for nemesis events.
     const maxForms = 3 * MAX_OPERATIONS;
     if (forms.length === maxForms) throw new ParseError(token.offset, `More than ${maxForms} forms.`);
@@ -128,25 +128,25 @@ export function parseEdnForms(text: string, base = 0, shouldUnwrap = false): rea
     if (scanForm(token, depth, tokens))
       forms.push({ offset: token.offset, value: parseForm(tokens.join(' '), token.offset) });
   };
-  const first = next();
+  const first = nextToken();
   const wrapper = shouldUnwrap && first && /^[[(]$/.test(first.text) ? first : null;
-  if (first && !wrapper) add(first, 0);
-  for (let token = next(); token || wrapper; token = next()) {
+  if (first && !wrapper) addForm(first, 0);
+  for (let token = nextToken(); token || wrapper; token = nextToken()) {
     const current: Token = wrapper ? requireToken(token, wrapper) : (token as Token);
     if (wrapper && current.text === CLOSING_BRACKETS[wrapper.text]) {
-      const extra = next();
+      const extra = nextToken();
       if (extra) throw new ParseError(extra.offset, `Nothing may follow the closing ${current.text}.`);
       break;
     }
-    add(current, wrapper ? 1 : 0);
+    addForm(current, wrapper ? 1 : 0);
   }
   return forms;
 }
 
 /** Parses a text that must contain exactly one form. */
-export function parseEdnValue(text: string, base: number): Json {
-  const [form, extra] = parseEdnForms(text, base);
-  if (!form) throw new ParseError(base, 'A value is missing.');
+export function parseEdnValue(text: string, baseOffset: number): Json {
+  const [form, extra] = parseEdnForms(text, baseOffset);
+  if (!form) throw new ParseError(baseOffset, 'A value is missing.');
   if (extra) throw new ParseError(extra.offset, 'One value is enough.');
   return form.value;
 }

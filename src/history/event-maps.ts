@@ -4,15 +4,11 @@
  */
 
 import type { Json } from '#/sim';
+import { isJsonObject } from './json-values';
 import { eventTypes, type HistoryEvent } from './pair-events';
 import type { ParseRemark } from './parse-options';
-import { normalizeTimes } from './precise-time';
-import { ParseError } from './source-text';
-
-type JsonObject = { readonly [name: string]: Json };
-
-export const isMap = (value: Json | undefined): value is JsonObject =>
-  value !== null && typeof value === 'object' && !Array.isArray(value);
+import { ParseError } from './parser-utils';
+import { normalizeTimes } from './precise-numbers';
 
 /** Strips a keyword's colon. Returns undefined for non-strings. */
 const stripColon = (value: Json | undefined): string | undefined =>
@@ -21,11 +17,11 @@ const stripColon = (value: Json | undefined): string | undefined =>
 const getEventType = (value: Json | undefined) =>
   eventTypes.find((eventType) => eventType === stripColon(value)?.toLowerCase());
 
-/** Returns true for an event, as opposed to a whole operation, which has a `start`. */
+/** Distinguishes a Jepsen event from an operation in the native format, which has a `start` field. */
 export const isEvent = (value: Json | undefined): boolean =>
-  isMap(value) && getEventType(value.type) !== undefined && !('start' in value);
+  isJsonObject(value) && getEventType(value.type) !== undefined && !('start' in value);
 
-const VERBS: Readonly<Record<string, string>> = { r: 'read', w: 'write' };
+const STEP_VERBS: Readonly<Record<string, string>> = { r: 'read', w: 'write' };
 
 /** Normalizes the steps of a transaction (`:r` to `read`, keys to strings). Other values are unchanged. */
 export function normalizeValue(f: string, value: Json | undefined): Json | undefined {
@@ -35,9 +31,15 @@ export function normalizeValue(f: string, value: Json | undefined): Json | undef
     const [verb, key, ...rest] = step as readonly Json[];
     const name = typeof key === 'number' ? String(key) : (key ?? null);
     const verbName = stripColon(verb) ?? verb ?? null;
-    return [VERBS[String(verbName)] ?? verbName, name, ...rest];
+    return [STEP_VERBS[String(verbName)] ?? verbName, name, ...rest];
   });
 }
+
+/** Recognizes a list of steps such as `[:r :x 1]`. Elle's histories may omit `:f :txn`. */
+const isTransaction = (value: Json | undefined): boolean =>
+  Array.isArray(value) &&
+  value.length > 0 &&
+  value.every((step) => Array.isArray(step) && /^:?(?:r|w|read|write|append)$/.test(String(step[0])));
 
 /** A map with its position in the text. */
 export interface EventMap {
@@ -52,23 +54,27 @@ function toEvent(
   time: number,
   lastFunctions: Map<string, string>,
 ): HistoryEvent {
-  if (!isMap(map)) throw new ParseError(offset, 'Expected a map, {:process …, :type …, :f …, :value …}.');
+  if (!isJsonObject(map))
+    throw new ParseError(offset, 'Expected a map, {:process …, :type …, :f …, :value …}.');
   const { process, type, f, key, value, error } = map;
   if (typeof process !== 'number' && typeof process !== 'string') {
     throw new ParseError(offset, 'This map names no :process.');
   }
   const eventType = getEventType(type);
   if (!eventType) throw new ParseError(offset, 'The :type of an event is :invoke, :ok, :fail or :info.');
-  const name = stripColon(f) ?? (eventType === 'invoke' ? undefined : lastFunctions.get(String(process)));
-  if (name === undefined) throw new ParseError(offset, 'This map names no function, as :f :read.');
-  lastFunctions.set(String(process), name);
+  const functionName =
+    stripColon(f) ??
+    (eventType === 'invoke' ? undefined : lastFunctions.get(String(process))) ??
+    (isTransaction(value) ? 'txn' : undefined);
+  if (functionName === undefined) throw new ParseError(offset, 'This map names no function, as :f :read.');
+  lastFunctions.set(String(process), functionName);
   return {
     process: String(process),
     type: eventType,
-    f: name,
+    f: functionName,
     ...(key === undefined || key === null ? {} : { key: String(key) }),
-    value: normalizeValue(name, value),
-    ...(error === undefined || error === null ? {} : { hasError: true }),
+    value: normalizeValue(functionName, value),
+    ...(error === undefined || error === null ? {} : { error: JSON.stringify(error) }),
     time,
     line,
     offset,
@@ -76,20 +82,22 @@ function toEvent(
 }
 
 const isNemesis = ({ map }: EventMap): boolean =>
-  isMap(map) && typeof map.process === 'string' && /^(?::.*|nemesis)$/i.test(map.process);
+  isJsonObject(map) && typeof map.process === 'string' && /^(?::.*|nemesis)$/i.test(map.process);
 
 /**
- * Returns the maps' indices sorted by `index`, or else by `time`, and the field used if they were out of
- * order.
+ * Returns the maps' positions, sorted by their `index` field or else by `time`. `sortedBy` names that field,
+ * or is null if they were already in order.
  */
 function sortEvents(maps: readonly EventMap[]): { order: readonly number[]; sortedBy: string | null } {
   const order = [...maps.keys()];
-  for (const name of ['index', 'time']) {
-    const { times } = normalizeTimes(maps.map(({ map }) => (isMap(map) ? (map[name] ?? null) : null)));
+  for (const field of ['index', 'time']) {
+    const { times } = normalizeTimes(
+      maps.map(({ map }) => (isJsonObject(map) ? (map[field] ?? null) : null)),
+    );
     if (times.some((time) => time === null)) continue;
     const getTime = (position: number) => times[position] as number;
     if (order.every((position) => position === 0 || getTime(position) >= getTime(position - 1))) break;
-    return { order: order.sort((x, y) => getTime(x) - getTime(y) || x - y), sortedBy: name };
+    return { order: order.sort((x, y) => getTime(x) - getTime(y) || x - y), sortedBy: field };
   }
   return { order, sortedBy: null };
 }

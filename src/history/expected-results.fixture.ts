@@ -1,8 +1,12 @@
-/** The expected verdict and message for each file in `cases/`, shared by the unit and browser tests. */
+/**
+ * The expected verdict and message for each file in `cases/`, by file name prefix. Shared by the unit and
+ * browser tests.
+ */
 
 export const expectedResults: readonly (readonly [name: string, verdict: string, pattern: RegExp])[] = [
   ['01', 'ok', /2 keys, each checked by itself/],
   ['02', 'violated', /On 2: process 0 read 20/],
+  ['04', 'ok', /1 key, each checked by itself/],
   ['05', 'ok', /every answer is right/],
   ['06', 'ok', /every answer is right/],
   ['07', 'ok', /every answer is right/],
@@ -13,6 +17,7 @@ export const expectedResults: readonly (readonly [name: string, verdict: string,
   ['11-nil-after-write.log', 'violated', /read nothing/],
   ['12', 'violated', /only write of 7 is recorded as failed.*record it as unknown/],
   ['13', 'violated', /only write of 3 is recorded as failed/],
+  ['14', 'violated', /No consistency model allows this.*add of 1 is recorded as failed/],
   ['15', 'ok', /every answer is right/],
   ['16', 'ok', /counted from the first/],
   ['17', 'rejected', /operations as porcupine has them/],
@@ -33,6 +38,7 @@ export const expectedResults: readonly (readonly [name: string, verdict: string,
   ['36', 'ok', /every answer is right/],
   ['38', 'ok', /every answer is right/],
   ['39', 'unknown', /nothing was tested/],
+  ['44', 'violated', /give each key its own: \{"x":9\}/],
   ['47', 'unsupported', /bank test/],
   ['48', 'unsupported', /set test/],
   ['49', 'unsupported', /broadcast test/],
@@ -42,4 +48,9 @@ export const expectedResults: readonly (readonly [name: string, verdict: string,
   ['53', 'rejected', /the page that porcupine draws/],
   ['55', 'rejected', /Another name for it may be frnt/],
   ['56', 'rejected', /cause goes in a circle/],
+  ['60', 'violated', /If 0 was there when the recording began/],
+  ['61', 'violated', /lost update, which snapshot isolation forbids/],
+  ['62', 'ok', /records only completions/],
+  ['63', 'violated', /says the value did not match, and was taken to have found another value/],
+  ['64', 'ok', /every answer is right/],
 ];

@@ -40,12 +40,12 @@ function describeEntry(entry: Entry): string {
       return `${entry.process} begins ${entry.f} ${formatTruncated(entry.value)}`;
     case 'completed':
     case 'late': {
-      const { as, value } = entry.seen;
+      const { as, value } = entry.observation;
       const latePrefix = entry.type === 'late' ? 'late reply to ' : '';
       return `${latePrefix}${entry.op}: ${entry.outcome}, saw ${as === 'value' ? formatTruncated(value) : as}`;
     }
-    case 'waits':
-      return `${entry.what} ${entry.name} waits`;
+    case 'queued':
+      return `${entry.itemType} ${entry.name} waits`;
     case 'chose':
       return `chose ${entry.value} of ${entry.n}`;
     case 'note':
@@ -125,8 +125,8 @@ export function exportMermaid(
 }
 
 /** ShiViz expects zero entries to be omitted. */
-const formatClock = (counts: VectorTimestamp): string =>
-  JSON.stringify(Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0)));
+const formatClock = (clock: VectorTimestamp): string =>
+  JSON.stringify(Object.fromEntries(Object.entries(clock).filter(([, count]) => count > 0)));
 
 /**
  * Exports a trace in ShiViz's default format: a line with the host and its vector clock, then a line with the

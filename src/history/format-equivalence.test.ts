@@ -19,14 +19,14 @@ interface Event {
 }
 
 /** Random event sequences on two registers, not necessarily linearizable. */
-const runs = fc
+const eventSequences = fc
   .array(
     fc.record({
       process: fc.nat(2),
       key: fc.constantFrom('x', 'y'),
       f: fc.constantFrom('read', 'read', 'write'),
       value: fc.integer({ min: 1, max: 3 }),
-      end: fc.constantFrom('ok', 'ok', 'ok', 'info'),
+      completionType: fc.constantFrom('ok', 'ok', 'ok', 'info'),
       duration: fc.nat(3),
     }),
     { minLength: 2, maxLength: 8 },
@@ -34,12 +34,12 @@ const runs = fc
   .map((invocations): readonly Event[] => {
     const events: (Omit<Event, 'index'> & { time: number })[] = [];
     const freeAt = [0, 0, 0];
-    for (const [i, { process, key, f, value, end, duration }] of invocations.entries()) {
+    for (const [i, { process, key, f, value, completionType, duration }] of invocations.entries()) {
       const start = Math.max(freeAt[process] ?? 0, 4 * i);
       freeAt[process] = start + 1 + 4 * duration;
       const common = { process, f, key };
       events.push({ ...common, type: 'invoke', value: f === 'read' ? null : value, time: start });
-      events.push({ ...common, type: end, value, time: start + 0.5 + 4 * duration });
+      events.push({ ...common, type: completionType, value, time: start + 0.5 + 4 * duration });
     }
     return events
       .sort((a, b) => a.time - b.time)
@@ -57,7 +57,7 @@ const toJsonLine = ({ key, value, ...event }: Event): string =>
 
 const formats: Readonly<Record<string, (events: readonly Event[]) => string>> = {
   'EDN with pairs': (events) => events.map((event) => toEdnMap(event, [event.key, event.value])).join('\n'),
-  'EDN with keys by name': (events) =>
+  'EDN with :key fields': (events) =>
     `[${events.map((event) => toEdnMap(event, event.value, `, :key ${toEdn(event.key)}`)).join('\n ')}]`,
   'EDN out of order': (events) =>
     [...events]
@@ -65,11 +65,11 @@ const formats: Readonly<Record<string, (events: readonly Event[]) => string>> = 
       .map((event) => toEdnMap(event, [event.key, event.value]))
       .join('\n'),
   'history.txt': (events) => events.map(toLogLine).join('\n'),
-  'a whole log': (events) =>
+  'a log with unrelated lines': (events) =>
     `INFO jepsen.core: Running:\n{:a 1\n :b 2}\n${events.map((event) => `2026-01-02 INFO [worker] jepsen.util: ${toLogLine(event)}\njava.io.IOException: no`).join('\n')}`,
-  'a list of JSON': (events) => `[${events.map(toJsonLine).join(',\n')}]`,
-  'lines of JSON': (events) => events.map(toJsonLine).join('\n'),
-  'JSON with pairs that are objects': (events) =>
+  'a JSON array': (events) => `[${events.map(toJsonLine).join(',\n')}]`,
+  'JSON Lines': (events) => events.map(toJsonLine).join('\n'),
+  'JSON with { key, value } objects': (events) =>
     JSON.stringify({
       history: events.map(({ key, value, ...event }) => ({ ...event, value: { key, value } })),
     }),
@@ -85,13 +85,13 @@ function getVerdict(text: string): string {
 
 /** Converts the events to native JSON, independently of the code under test. */
 function toNativeJson(events: readonly Event[]): string {
-  const open = new Map<number, Event>();
+  const openInvocations = new Map<number, Event>();
   const operations: HistoryOperation[] = [];
   const crashCounts = new Map<number, number>();
   for (const event of events) {
-    const invocation = open.get(event.process);
+    const invocation = openInvocations.get(event.process);
     if (event.type === 'invoke') {
-      open.set(event.process, event);
+      openInvocations.set(event.process, event);
       continue;
     }
     const { process, key, f, index } = invocation as Event;
@@ -111,7 +111,7 @@ function toNativeJson(events: readonly Event[]): string {
 it.each(Object.keys(formats))('gives the same verdict for %s as for native JSON', (name) => {
   const verdicts = new Set<string>();
   fc.assert(
-    fc.property(runs, (events) => {
+    fc.property(eventSequences, (events) => {
       fc.pre(events.some(({ type, f }) => type === 'invoke' && f === 'read'));
       const expected = getVerdict(toNativeJson(events));
       verdicts.add(expected);

@@ -1,50 +1,105 @@
 /** Builds a history from Jepsen-style events, whichever file format they came from. */
 
 import { inferEventKeys } from './infer-keys';
-import { type Dialect, type HistoryEvent, pairEvents } from './pair-events';
+import { resolveInitialValues } from './initial-values';
+import { findImpossibleRead } from './observed-values';
+import {
+  addInvocations,
+  type CasFailure,
+  casFailures,
+  type Dialect,
+  type HistoryEvent,
+  hasOnlyCompletions,
+  pairEvents,
+} from './pair-events';
 import type { ParseOptions, ParseRemark } from './parse-options';
-import { ParseError } from './source-text';
-import { rejectUnsupportedWorkload } from './unsupported-workloads';
-import { type ParsedHistory, validateHistory } from './validate-history';
+import { ParseError } from './parser-utils';
+import { findUnsupportedWorkload } from './unsupported-workloads';
+import { getMissingResultWarnings, type ParsedHistory, validateHistory } from './validate-history';
 
 const createNilRemark = (count: number): ParseRemark => ({
   text: `${count} ${count === 1 ? 'read' : 'reads'} came back with nil, which says nothing in this form of file, and ${count === 1 ? 'was' : 'were'} passed over. If nil means that nothing was there, the verdict may be another.`,
   choice: { label: 'Take nil for nothing there', options: { nil: 'empty' } },
+  isWarning: true,
 });
 
+const CAS_FAILURE_LABELS: Readonly<Record<CasFailure, string>> = {
+  'mismatch-error': 'with an error that says the value did not match',
+  'no-error': 'without a reason',
+  'unrecognized-error': 'with an error that the lab does not recognize',
+};
+
 /** Says how failed compare-and-sets were interpreted, and offers the alternative. */
-function createCasRemark(count: number, isMismatch: boolean): ParseRemark {
+export function createCasRemark(count: number, failure: CasFailure, isMismatch: boolean): ParseRemark {
   const [noun, verb] = count === 1 ? ['compare-and-set', 'was'] : ['compare-and-sets', 'were'];
+  const prefix = `${count} ${noun} failed ${CAS_FAILURE_LABELS[failure]}, and ${verb}`;
   return isMismatch
     ? {
-        text: `${count} ${noun} failed without a reason, and ${verb} taken to have found another value. If there was another reason, the verdict may be another.`,
+        text: `${prefix} taken to have found another value. If there was another reason, the verdict may be another.`,
         choice: { label: 'Pass them over', options: { cas: 'nothing' } },
+        isWarning: true,
       }
     : {
-        text: `${count} ${noun} failed without a reason, and ${verb} passed over. If another value was found, the verdict may be another.`,
+        text: `${prefix} passed over. If another value was found, the verdict may be another.`,
         choice: { label: 'Take them to have found another value', options: { cas: 'answered' } },
+        isWarning: true,
       };
 }
+
+const ONLY_COMPLETIONS_REMARK: ParseRemark = {
+  text: 'This file records only completions, as Elle allows for transactions. Each operation may have started at any time after the previous one of its process, so the check can miss a stale read.',
+  isWarning: true,
+};
 
 /**
  * Pairs the events into operations and validates the result.
  * @throws {ParseError}
  */
 export function historyFromEvents(
-  rawEvents: readonly HistoryEvent[],
+  events: readonly HistoryEvent[],
   name: string,
   options: ParseOptions,
   dialect: Dialect,
   earlierRemarks: readonly ParseRemark[] = [],
 ): ParsedHistory {
-  if (rawEvents.length === 0)
+  if (events.length === 0)
     throw new ParseError(0, 'No client does anything in it, so there is nothing to check.');
-  rejectUnsupportedWorkload(rawEvents, options);
+  const unsupported = findUnsupportedWorkload(events, options);
+  if (!unsupported) return buildHistory(events, name, options, dialect, earlierRemarks);
+  if (!unsupported.details.choices) throw unsupported;
+
+  // Counter and set workloads are usually only eventually consistent, so they are reported as unsupported.
+  // The exception is a history with a read that even eventual consistency forbids: return it, so that the
+  // violation is reported.
+  let parsed: ParsedHistory;
+  try {
+    parsed = buildHistory(events, name, options, dialect, earlierRemarks);
+  } catch (error) {
+    throw error instanceof ParseError ? unsupported : error;
+  }
+  if (findImpossibleRead(resolveInitialValues(parsed.history, parsed.object), parsed.object) >= 0)
+    return parsed;
+  // Classify the workload again without its keys: a counter's [key, value] pairs would be mistaken for a
+  // set's contents.
+  throw findUnsupportedWorkload(inferEventKeys(events, options).events, options) ?? unsupported;
+}
+
+function buildHistory(
+  rawEvents: readonly HistoryEvent[],
+  name: string,
+  options: ParseOptions,
+  dialect: Dialect,
+  earlierRemarks: readonly ParseRemark[],
+): ParsedHistory {
   const { events, remarks } = inferEventKeys(rawEvents, options);
   const isNilUnknown = options.nil === undefined ? dialect.isNilUnknown : options.nil === 'unknown';
-  const isFailedCasMismatch =
-    options.cas === undefined ? dialect.isFailedCasMismatch : options.cas === 'answered';
-  const paired = pairEvents(events, { isNilUnknown, isFailedCasMismatch });
+  const casMismatches =
+    options.cas === undefined ? dialect.casMismatches : options.cas === 'answered' ? casFailures : [];
+  const needsInvocations = hasOnlyCompletions(events);
+  const paired = pairEvents(needsInvocations ? addInvocations(events) : events, {
+    isNilUnknown,
+    casMismatches,
+  });
   const operations = paired.map(({ operation }) => operation);
   const getOffset = (index: number) => paired[index]?.offset ?? 0;
   const keylessIndex = operations.findIndex(({ key, outcome }) => key === undefined && outcome !== 'failed');
@@ -54,8 +109,13 @@ export function historyFromEvents(
       `Other operations name a key, and this ${operations[keylessIndex]?.type} names none.`,
     );
   }
-  const countAmbiguous = (kind: 'nil' | 'cas') => paired.filter(({ ambiguity }) => ambiguity === kind).length;
-  const [nilCount, casCount] = [countAmbiguous('nil'), countAmbiguous('cas')];
+  const countAmbiguous = (kind: 'nil' | CasFailure) =>
+    paired.filter(({ ambiguity }) => ambiguity === kind).length;
+  const nilCount = countAmbiguous('nil');
+  const casRemarks = casFailures.flatMap((failure) => {
+    const count = countAmbiguous(failure);
+    return count > 0 ? createCasRemark(count, failure, casMismatches.includes(failure)) : [];
+  });
   return validateHistory(
     { name, initial: null, operations },
     { object: null, hasInitial: false },
@@ -64,8 +124,10 @@ export function historyFromEvents(
     [
       ...earlierRemarks,
       ...remarks,
+      ...(needsInvocations ? [ONLY_COMPLETIONS_REMARK] : []),
       ...(nilCount > 0 ? [createNilRemark(nilCount)] : []),
-      ...(casCount > 0 ? [createCasRemark(casCount, isFailedCasMismatch)] : []),
+      ...casRemarks,
+      ...getMissingResultWarnings(paired.flatMap(({ operation, ambiguity }) => (ambiguity ? [] : operation))),
     ],
   );
 }

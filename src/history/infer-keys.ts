@@ -1,15 +1,15 @@
 /**
- * Detects values that are [key, value] pairs, as in Jepsen's tests of independent registers. A register may
- * also hold pairs, and a wrong guess gives a wrong verdict, so the evidence is the invocation of a read: `[x
- * nil]` names a key, and `nil` does not.
+ * Detects values that are [key, value] pairs, as in Jepsen's tests of independent registers. A single
+ * register may also hold pairs, and a wrong guess gives a wrong verdict. So the decision rests on how reads
+ * are invoked: with `[x nil]` if there are keys, and with `nil` if not.
  */
 
 import type { HistoryOperation, ObjectName } from '#/checkers';
 import type { Json } from '#/sim';
-import { isMap } from './event-maps';
-import type { HistoryEvent } from './pair-events';
+import { isJsonObject } from './json-values';
+import { type HistoryEvent, hasOnlyCompletions } from './pair-events';
 import type { ParseChoice, ParseOptions, ParseRemark } from './parse-options';
-import { ParseError } from './source-text';
+import { ParseError } from './parser-utils';
 
 interface KeyValuePair {
   readonly key: string;
@@ -25,10 +25,24 @@ function parsePair(value: Json | undefined): KeyValuePair | null {
     const [key, pairValue = null] = value as readonly Json[];
     return value.length === 2 && isKey(key) ? { key: String(key), value: pairValue } : null;
   }
-  if (!isMap(value)) return null;
+  if (!isJsonObject(value)) return null;
   const { key = value.k, value: pairValue = value.v ?? null, ...otherFields } = value;
   const hasOnlyPairFields = Object.keys(otherFields).every((name) => name === 'k' || name === 'v');
   return hasOnlyPairFields && isKey(key) ? { key: String(key), value: pairValue } : null;
+}
+
+/** Returns true for a flat compare-and-set: `[key expected new]` instead of `[key [expected new]]`. */
+const isFlatCas = (type: string, value: Json | undefined): value is readonly [Json, Json, Json] =>
+  type === 'cas' && Array.isArray(value) && value.length === 3 && isKey(value[0]);
+
+/** Like `parsePair`, but also accepts a flat compare-and-set. */
+const parseKeyedValue = (type: string, value: Json | undefined): KeyValuePair | null =>
+  isFlatCas(type, value) ? { key: String(value[0]), value: value.slice(1) } : parsePair(value);
+
+/** A keyed compare-and-set is `[key [expected new]]` or flat; a plain one is `[expected new]`. */
+function isKeyedCas(type: string, value: Json | undefined): boolean {
+  const pairValue = type === 'cas' ? parseKeyedValue(type, value)?.value : null;
+  return Array.isArray(pairValue) && pairValue.length === 2;
 }
 
 /** Operations that take no argument. */
@@ -42,11 +56,8 @@ const PLAIN_VALUES_CHOICE: ParseChoice = { label: 'Read pairs as plain values', 
 
 /** Returns true for an event that can only occur if values have keys. */
 function isKeyEvidence({ type, f, value }: HistoryEvent): boolean {
-  const pair = type === 'invoke' ? parsePair(value) : null;
-  if (!pair) return false;
-  if (NO_ARGUMENT_TYPES.has(f)) return pair.value === null;
-  // A keyed compare-and-set is `[key [expected new]]`; a plain one is `[expected new]`.
-  return f === 'cas' && Array.isArray(pair.value) && pair.value.length === 2;
+  if (NO_ARGUMENT_TYPES.has(f)) return type === 'invoke' && parsePair(value)?.value === null;
+  return (type === 'invoke' || type === 'ok') && isKeyedCas(f, value);
 }
 
 const mayOmitKey = ({ type, f, value }: HistoryEvent): boolean =>
@@ -54,12 +65,28 @@ const mayOmitKey = ({ type, f, value }: HistoryEvent): boolean =>
 
 const pluralize = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
+/**
+ * Notes that values were parsed as pairs. It offers no alternative if a compare-and-set is `[key expected
+ * new]`, which is only valid with keys.
+ */
+const createPairsRemark = (keyCount: number, hasFlatCas: boolean): ParseRemark => ({
+  text: `Each value is read as a pair of a key and its value: ${pluralize(keyCount, 'key')}, each checked by itself.`,
+  ...(hasFlatCas ? {} : { choice: PLAIN_VALUES_CHOICE }),
+});
+
+const createAmbiguityError = (offset: number, value: Json | undefined): ParseError =>
+  new ParseError(
+    offset,
+    `Each value here is a pair, as ${JSON.stringify(value)}: a key and its value, or the value of one register? The verdict may depend on it.`,
+    { choices: [PAIRS_CHOICE, PLAIN_VALUES_CHOICE] },
+  );
+
 function splitPairs(
   events: readonly HistoryEvent[],
   evidence: HistoryEvent | undefined,
 ): readonly HistoryEvent[] {
   return events.map((event) => {
-    const pair = parsePair(event.value);
+    const pair = parseKeyedValue(event.f, event.value);
     if (pair) return { ...event, ...pair };
     if (mayOmitKey(event)) return event.type === 'invoke' ? event : { ...event, value: undefined };
     const prefix = evidence
@@ -89,19 +116,23 @@ export function inferEventKeys(
   if (evidence || keys === 'pairs') {
     const keyed = splitPairs(events, evidence);
     const count = new Set(keyed.flatMap(({ key }) => key ?? [])).size;
-    const text = `Each value is read as a pair of a key and its value: ${pluralize(count, 'key')}, each checked by itself.`;
-    return { events: keyed, remarks: [{ text, choice: PLAIN_VALUES_CHOICE }] };
+    const hasFlatCas = events.some(({ f, value }) => isFlatCas(f, value));
+    return { events: keyed, remarks: [createPairsRemark(count, hasFlatCas)] };
   }
   const withValues = events.filter(
     (event) => event.f !== 'cas' && event.value !== null && !mayOmitKey(event),
   );
   if (withValues.length === 0 || !withValues.every(({ value }) => parsePair(value))) return unchanged;
+  const [first] = withValues;
+  const keyCount = new Set(withValues.map(({ value }) => parsePair(value)?.key)).size;
+  if (first && keyCount > 1 && hasOnlyCompletions(events))
+    throw createAmbiguityError(first.offset, first.value);
   const text = 'Each value is a pair, and is read as what one register holds, since no read asks for a key.';
-  return { events, remarks: [{ text, choice: PAIRS_CHOICE }] };
+  return { events, remarks: [{ text, choice: PAIRS_CHOICE, isWarning: true }] };
 }
 
 /**
- * Like `inferEventKeys`, for whole operations. They have no invocations to serve as evidence.
+ * Like `inferEventKeys`, for operations in the native format, which don't record how a read was invoked.
  * @throws {ParseError} If the verdict may depend on the interpretation. The error offers both choices.
  */
 export function inferOperationKeys(
@@ -118,18 +149,17 @@ export function inferOperationKeys(
     key === undefined && type !== 'txn' ? (parsePair(value) ?? []) : [],
   );
   const keyNames = new Set(pairs.map(({ key }) => key));
-  if (keys === 'none' || pairs.length < withValues.length || keyNames.size === 0) return unchanged;
-  if (keys === 'pairs') {
-    const keyed = operations.map((op) => ({ ...op, ...parsePair(op.value) }));
-    const text = `Each value is read as a pair of a key and its value: ${pluralize(keyNames.size, 'key')}, each checked by itself.`;
-    return { operations: keyed, remarks: [{ text, choice: PLAIN_VALUES_CHOICE }] };
+  const hasFlatCas = operations.some(({ type, key, value }) => key === undefined && isFlatCas(type, value));
+  if (keys === 'none' || pairs.length < withValues.length || (keyNames.size === 0 && !hasFlatCas))
+    return unchanged;
+  if (keys === 'pairs' || hasFlatCas) {
+    const keyed = operations.map((op) => ({ ...op, ...parseKeyedValue(op.type, op.value) }));
+    const count = new Set(keyed.flatMap(({ key }) => key ?? [])).size;
+    return { operations: keyed, remarks: [createPairsRemark(count, hasFlatCas)] };
   }
   const hasReads = withValues.some(({ type }) => type === 'read' || type === 'get');
-  if (object !== undefined || keyNames.size === 1 || !hasReads) return unchanged;
+  const hasKeyedCas = operations.some(({ type, value }) => isKeyedCas(type, value));
+  if (object !== undefined || (!hasKeyedCas && (keyNames.size === 1 || !hasReads))) return unchanged;
   const first = operations.findIndex(({ value }) => parsePair(value));
-  throw new ParseError(
-    getOffset(first, 'value'),
-    `Each value here is a pair, as ${JSON.stringify(operations[first]?.value)}: a key and its value, or the value of one register? The verdict may depend on it.`,
-    { choices: [PAIRS_CHOICE, PLAIN_VALUES_CHOICE] },
-  );
+  throw createAmbiguityError(getOffset(first, 'value'), operations[first]?.value);
 }

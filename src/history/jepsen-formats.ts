@@ -5,7 +5,7 @@ import { normalizeValue, parseEventMaps } from './event-maps';
 import { historyFromEvents } from './history-from-events';
 import { type Dialect, eventTypes, type HistoryEvent } from './pair-events';
 import type { ParseOptions } from './parse-options';
-import { getLineNumbers, type Line, MAX_CHARACTERS, ParseError, splitLines } from './source-text';
+import { getLineNumbers, type Line, MAX_CHARACTERS, ParseError, splitLines } from './parser-utils';
 import type { ParsedHistory } from './validate-history';
 
 /** The prefix that Jepsen's logger puts before an event. */
@@ -23,22 +23,26 @@ function findEventStart(line: string): number {
 
 export const isJepsenLine = (line: string): boolean => findEventStart(line) >= 0;
 
-const LOG_DIALECT: Dialect = { isNilUnknown: false, isFailedCasMismatch: true };
+const LOG_DIALECT: Dialect = { isNilUnknown: false, casMismatches: ['mismatch-error', 'no-error'] };
 
 /**
  * Parses the rest of a `:fail` or `:info` line: the value, then an optional error. Some loggers write only
  * the error.
  */
-function parseFailure(text: string, offset: number): Pick<HistoryEvent, 'value' | 'hasError'> {
+function parseValueAndError(text: string, offset: number): Pick<HistoryEvent, 'value' | 'error'> {
   const [first = '', ...errorColumns] = text.split('\t');
-  const errorFlag = errorColumns.some((word) => word.trim() !== '') ? { hasError: true as const } : {};
+  const toErrorField = (...parts: readonly string[]) => {
+    const error = [...parts, ...errorColumns].join(' ').trim();
+    return error === '' ? {} : { error };
+  };
   try {
     const [form, ...extraForms] = parseEdnForms(first, offset);
     const value = form?.value ?? null;
     const isErrorKeyword = typeof value === 'string' && value.startsWith(':');
-    return { value, ...errorFlag, ...(extraForms.length > 0 || isErrorKeyword ? { hasError: true } : {}) };
+    const errorParts = extraForms.map((extra) => JSON.stringify(extra.value));
+    return { value, ...toErrorField(isErrorKeyword ? value : '', ...errorParts) };
   } catch (error) {
-    if (error instanceof ParseError) return { value: null, ...errorFlag };
+    if (error instanceof ParseError) return { value: null, ...toErrorField(first) };
     throw error;
   }
 }
@@ -62,7 +66,7 @@ function parseEventLine({ text, offset: start, number }: Line, from: number): Hi
   const payload =
     type === 'invoke' || type === 'ok'
       ? { value: parseEdnValue(rest, start + offset) }
-      : parseFailure(rest, start + offset);
+      : parseValueAndError(rest, start + offset);
   return {
     process,
     type,
@@ -83,11 +87,12 @@ function parseEventLine({ text, offset: start, number }: Line, from: number): Hi
  */
 export function parseJepsenLog(text: string, name: string, options: ParseOptions): readonly ParsedHistory[] {
   const lines = splitLines(text, MAX_CHARACTERS).filter((line) => line.text.trim() !== '');
-  // A file that starts with an event must contain only events. A log may contain other lines.
-  const isLog = findEventStart(lines[0]?.text ?? '') !== 0;
+  // A file that starts with a bare event, like `history.txt`, must contain only events. Logger output may
+  // contain other lines.
+  const allowsOtherLines = findEventStart(lines[0]?.text ?? '') !== 0;
   const events = lines.flatMap((line) => {
     const from = findEventStart(line.text);
-    if (from < 0 && isLog) return [];
+    if (from < 0 && allowsOtherLines) return [];
     return parseEventLine(line, Math.max(from, 0)) ?? [];
   });
   if (!lines.some((line) => isJepsenLine(line.text))) {
@@ -97,7 +102,7 @@ export function parseJepsenLog(text: string, name: string, options: ParseOptions
   return [historyFromEvents(events, name, options, LOG_DIALECT)];
 }
 
-const EDN_DIALECT: Dialect = { isNilUnknown: true, isFailedCasMismatch: false };
+const EDN_DIALECT: Dialect = { isNilUnknown: true, casMismatches: ['mismatch-error'] };
 
 /**
  * Parses a Jepsen or Knossos EDN history: event maps, either in sequence or in one vector. Their order serves

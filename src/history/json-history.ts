@@ -8,15 +8,16 @@
 
 import { type History, type HistoryOperation, type ObjectName, objectNames } from '#/checkers';
 import type { Json } from '#/sim';
-import { isEvent, isMap, parseEventMaps } from './event-maps';
-import { historyFromEvents } from './history-from-events';
+import { isEvent, parseEventMaps } from './event-maps';
+import { createCasRemark, historyFromEvents } from './history-from-events';
 import { inferOperationKeys } from './infer-keys';
 import { type JsonDocument, type JsonPath, parseJsonDocument } from './json-parser';
+import { isJsonObject } from './json-values';
 import type { Dialect } from './pair-events';
 import type { ParseOptions, ParseRemark } from './parse-options';
-import { isTime, normalizeTimes } from './precise-time';
-import { getLineNumbers, MAX_OPERATIONS, ParseError } from './source-text';
-import { type ParsedHistory, validateHistory } from './validate-history';
+import { getLineNumbers, MAX_OPERATIONS, ParseError } from './parser-utils';
+import { isTime, normalizeTimes } from './precise-numbers';
+import { getMissingResultWarnings, type ParsedHistory, validateHistory } from './validate-history';
 
 const OUTCOMES = ['ok', 'failed', 'unknown'] as const;
 const OPERATION_FIELDS = [
@@ -48,7 +49,7 @@ function parseOperation(
   path: JsonPath,
   fail: FailAt,
 ): HistoryOperation {
-  if (!isMap(json)) return fail(path, 'An operation is an object, {"process", "type", …}.');
+  if (!isJsonObject(json)) return fail(path, 'An operation is an object, {"process", "type", …}.');
   for (const name of Object.keys(json)) {
     if (!OPERATION_FIELDS.includes(name)) fail([...path, name], `An operation has no member called ${name}.`);
   }
@@ -84,14 +85,18 @@ function parseObjectName(model: Json | undefined, path: JsonPath, fail: FailAt):
 
 /** Parses the operations, with a remark if their times had to be converted to offsets. */
 function parseOperations(ops: readonly Json[], path: JsonPath, fail: FailAt) {
-  const rawTimes = ops.flatMap((op) => (isMap(op) ? [op.start ?? null, op.end ?? null] : [null, null]));
-  const { times, origin } = normalizeTimes(rawTimes.map((time) => (isTime(time) ? time : null)));
+  const rawTimes = ops.flatMap((op) =>
+    isJsonObject(op) ? [op.start ?? null, op.end ?? null] : [null, null],
+  );
+  const { times, baseTime } = normalizeTimes(rawTimes.map((time) => (isTime(time) ? time : null)));
   const operations = ops.map((op, i) =>
     parseOperation(op, times.slice(2 * i, 2 * i + 2), [...path, i], fail),
   );
-  const text = `Times are counted from the first of them, ${origin}.`;
-  return { operations, remarks: origin === null ? [] : [{ text }] };
+  const text = `Times are counted from the first of them, ${baseTime}.`;
+  return { operations, remarks: baseTime === null ? [] : [{ text }] };
 }
+
+const isFailedCas = ({ type, outcome }: HistoryOperation): boolean => type === 'cas' && outcome === 'failed';
 
 /**
  * Parses one native history: an object with `ops`, or a bare array of operations.
@@ -106,13 +111,14 @@ function parseNativeHistory(
   getOffset: (path: JsonPath) => number,
 ): ParsedHistory {
   const isBareArray = Array.isArray(json);
-  if (!isBareArray && !isMap(json)) return fail(path, 'A history is an object, {"name", "initial", "ops"}.');
+  if (!isBareArray && !isJsonObject(json))
+    return fail(path, 'A history is an object, {"name", "initial", "ops"}.');
   const members = isBareArray ? { ops: json } : json;
   const { ops, initial, replicas, name: statedName, model } = members as { readonly [name: string]: Json };
   const opsPath: JsonPath = isBareArray ? path : [...path, 'ops'];
   if (!Array.isArray(ops)) return fail(opsPath, 'ops is missing or is no list.');
   if (statedName !== undefined && typeof statedName !== 'string') fail([...path, 'name'], 'name is a text.');
-  if (replicas !== undefined && !isMap(replicas)) {
+  if (replicas !== undefined && !isJsonObject(replicas)) {
     return fail([...path, 'replicas'], 'replicas is an object that says what each replica holds at the end.');
   }
   const object = parseObjectName(model, path, fail);
@@ -120,13 +126,22 @@ function parseNativeHistory(
   const getOperationOffset = (index: number, member?: string) =>
     getOffset([...opsPath, index, ...(member === undefined ? [] : [member])]);
   const keyed = inferOperationKeys(parsed.operations, object, options, getOperationOffset);
+  const isCasMismatch = options.cas === 'answered';
+  const failedCasCount = keyed.operations.filter(isFailedCas).length;
   const history: History = {
     name: typeof statedName === 'string' ? statedName : name,
     initial: initial ?? null,
-    operations: keyed.operations,
+    operations: keyed.operations.map((op) =>
+      isCasMismatch && isFailedCas(op) ? { ...op, outcome: 'ok', result: false } : op,
+    ),
     ...(replicas === undefined ? {} : { replicas }),
   };
-  const remarks: readonly ParseRemark[] = [...parsed.remarks, ...keyed.remarks];
+  const remarks: readonly ParseRemark[] = [
+    ...parsed.remarks,
+    ...keyed.remarks,
+    ...(failedCasCount > 0 ? [createCasRemark(failedCasCount, 'no-error', isCasMismatch)] : []),
+    ...getMissingResultWarnings(keyed.operations),
+  ];
   return validateHistory(
     history,
     { object, hasInitial: initial !== undefined },
@@ -140,7 +155,7 @@ function parseNativeHistory(
   );
 }
 
-const JSON_DIALECT: Dialect = { isNilUnknown: false, isFailedCasMismatch: false };
+const JSON_DIALECT: Dialect = { isNilUnknown: false, casMismatches: ['mismatch-error'] };
 
 /** Common names for the field that holds the events. */
 const EVENT_LIST_FIELDS = ['history', 'events', 'ops', 'operations'];
@@ -149,7 +164,7 @@ const EVENT_LIST_FIELDS = ['history', 'events', 'ops', 'operations'];
 function findEventList(root: Json): JsonPath | null {
   const isEventList = (list: Json | undefined) => Array.isArray(list) && isEvent(list[0]);
   if (isEventList(root)) return [];
-  const name = isMap(root) ? EVENT_LIST_FIELDS.find((member) => isEventList(root[member])) : undefined;
+  const name = isJsonObject(root) ? EVENT_LIST_FIELDS.find((member) => isEventList(root[member])) : undefined;
   return name === undefined ? null : [name];
 }
 
@@ -165,7 +180,9 @@ function parseEventList(
   const list = (path.length === 0 ? value : (value as Record<string, Json>)[path[0] as string]) as Json[];
   const maps = list.map((map, i) => ({ map, offset: offsets[i] ?? 0, line: lines[i] ?? 1 }));
   const { events, remarks } = parseEventMaps(maps);
-  return historyFromEvents(events, name, options, JSON_DIALECT, remarks);
+  const initial = isJsonObject(value) ? value.initial : undefined;
+  const optionsWithInitial = initial === undefined ? options : { initial, ...options };
+  return historyFromEvents(events, name, optionsWithInitial, JSON_DIALECT, remarks);
 }
 
 /** @throws {ParseError} */
@@ -181,8 +198,9 @@ export function parseJsonHistories(
   const fail: FailAt = (path, reason) => {
     throw new ParseError(getOffset(path), reason);
   };
-  const countOperations = (json: Json) => (isMap(json) && Array.isArray(json.ops) ? json.ops.length : 0);
-  const isCollection = Array.isArray(root) && !(isMap(root[0]) && 'start' in root[0]);
+  const countOperations = (json: Json) =>
+    isJsonObject(json) && Array.isArray(json.ops) ? json.ops.length : 0;
+  const isCollection = Array.isArray(root) && !(isJsonObject(root[0]) && 'start' in root[0]);
   const histories = isCollection ? (root as readonly Json[]) : [root];
   let operationCount = Array.isArray(root) && !isCollection ? root.length : 0;
   return histories.map((json, i) => {

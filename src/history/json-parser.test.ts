@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { corruptText } from './corrupt-text.fixture';
 import { findOffset, parseJson } from './json-parser';
-import { getPosition, MAX_DEPTH, tryParse } from './source-text';
+import { getPosition, MAX_DEPTH, tryParse } from './parser-utils';
 
 const corruptions = fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat(40), fc.nat()), {
   minLength: 1,
@@ -37,8 +37,8 @@ it('parses what JSON.parse parses', () => {
 
 it('rejects what JSON.parse rejects, with a position', () => {
   fc.assert(
-    fc.property(fc.json({ maxDepth: 4 }), corruptions, (original, list) => {
-      const text = corruptText(original, list);
+    fc.property(fc.json({ maxDepth: 4 }), corruptions, (original, edits) => {
+      const text = corruptText(original, edits);
       const result = parse(text);
       if (parseNatively(text) === undefined) expect(result.ok).toBe(false);
       else if (!result.ok) expect(result.reason).toMatch(/given twice|number|__proto__|nothing in it/);

@@ -4,8 +4,8 @@
  */
 
 import type { Json } from '#/sim';
-import { isLosslessNumber } from './precise-time';
-import { MAX_DEPTH, ParseError } from './source-text';
+import { MAX_DEPTH, ParseError } from './parser-utils';
+import { isLosslessNumber } from './precise-numbers';
 
 export type JsonPath = readonly (string | number)[];
 
@@ -158,10 +158,10 @@ function parse(
       return char === '[' ? parseArray(depth, isOnPath) : parseObject(depth, isOnPath);
     }
     if (char === '-' || (char >= '0' && char <= '9')) return parseNumber();
-    const word = LITERALS.find(([name]) => text.startsWith(name, offset));
-    if (!word) throw createError('a value');
-    offset += word[0].length;
-    return word[1];
+    const literal = LITERALS.find(([name]) => text.startsWith(name, offset));
+    if (!literal) throw createError('a value');
+    offset += literal[0].length;
+    return literal[1];
   }
 
   function parseLines(): Json {

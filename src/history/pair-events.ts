@@ -5,7 +5,8 @@
 
 import { type HistoryOperation, jsonEquals } from '#/checkers';
 import type { Json } from '#/sim';
-import { MAX_OPERATIONS, ParseError } from './source-text';
+import { toArray } from './json-values';
+import { MAX_OPERATIONS, ParseError } from './parser-utils';
 import { OPERATION_TYPES } from './validate-history';
 
 type EventType = 'invoke' | 'ok' | 'fail' | 'info';
@@ -19,8 +20,8 @@ export interface HistoryEvent {
   readonly key?: string;
   /** Undefined if the event has no value. */
   readonly value: Json | undefined;
-  /** Set if a `fail` or `info` event gives an error. */
-  readonly hasError?: true;
+  /** The error of a `fail` or `info` event, as text. */
+  readonly error?: string;
   /** Only the order of times matters. */
   readonly time: number;
   /** 1-based. */
@@ -33,11 +34,31 @@ export interface HistoryEvent {
 export interface Dialect {
   /** True if a completed read of nil means that the result is unknown. */
   readonly isNilUnknown: boolean;
-  /** True if a failed compare-and-set means that the comparison failed, rather than that it never ran. */
-  readonly isFailedCasMismatch: boolean;
+  /**
+   * The kinds of compare-and-set failure that are interpreted as "the value didn't match". All others mean
+   * that the operation had no effect.
+   */
+  readonly casMismatches: readonly CasFailure[];
 }
 
-/** Operations whose value is a result. */
+/**
+ * Classifies a failed compare-and-set by its error. Errors such as timeouts, which show that the comparison
+ * never ran, have no class.
+ */
+export const casFailures = ['mismatch-error', 'no-error', 'unrecognized-error'] as const;
+export type CasFailure = (typeof casFailures)[number];
+
+/** 22 is Maelstrom's code for a failed precondition. */
+const MISMATCH_ERROR = /precondition.?failed|(?:value|cas|compare).?mismatch|^\W*(?:code\W*)?22\b/i;
+const UNAVAILABLE_ERROR = /unavailable|timed?.?out|leader|connect|unreachable|quorum/i;
+
+function classifyCasFailure(error: string | undefined): CasFailure | null {
+  if (error === undefined) return 'no-error';
+  if (MISMATCH_ERROR.test(error)) return 'mismatch-error';
+  return UNAVAILABLE_ERROR.test(error) ? null : 'unrecognized-error';
+}
+
+/** Operations whose `value` is their result rather than their argument. */
 const RESULT_TYPES = new Set(['read', 'get', 'dequeue', 'pop', 'length', 'txn']);
 /** Operations that can be dropped if they have no result. */
 const READ_ONLY_TYPES = new Set(['read', 'get', 'length']);
@@ -49,13 +70,12 @@ interface PairedOperation {
   /** The offset of the invocation. */
   readonly offset: number;
   /** Set if the operation's meaning depends on the dialect. */
-  readonly ambiguity?: 'nil' | 'cas';
+  readonly ambiguity?: 'nil' | CasFailure;
 }
 
 const isNil = (value: Json | undefined): boolean => value === undefined || value === null;
 
 function validateSteps(invocation: HistoryEvent, completion: HistoryEvent): void {
-  const toArray = (value: Json | undefined) => (Array.isArray(value) ? (value as readonly Json[]) : []);
   const invokedSteps = toArray(invocation.value);
   const completedSteps = toArray(completion.value);
   const mismatchIndex = invokedSteps.findIndex((step, i) => {
@@ -87,7 +107,7 @@ function validateCompletion(invocation: HistoryEvent, completion: HistoryEvent):
     );
   }
   if (f === 'txn' && value !== undefined) return validateSteps(invocation, completion);
-  // Unknown operation types are rejected later, by name.
+  // Unknown operation types are rejected later, with a clearer error.
   if (RESULT_TYPES.has(f) || VALUELESS_TYPES.has(f) || !OPERATION_TYPES.has(f) || isNil(value)) return;
   if (jsonEquals(value, invocation.value)) return;
   const [invokedText, completedText] = [invocation.value ?? null, value].map((v) => JSON.stringify(v));
@@ -105,39 +125,56 @@ function toOperation(
 ): Omit<PairedOperation, 'offset'> | null {
   const { f: type, time: start, line } = invocation;
   const key = invocation.key ?? completion?.key;
-  const base = { process, type, ...(key === undefined ? {} : { key }), start, line };
-  const argument = invocation.value === undefined ? {} : { value: invocation.value };
+  const commonFields = { process, type, ...(key === undefined ? {} : { key }), start, line };
+  const argumentField = invocation.value === undefined ? {} : { value: invocation.value };
   if (!completion || completion.type === 'info') {
     if (READ_ONLY_TYPES.has(type)) return null;
-    // An open operation has no result.
-    const openValue = RESULT_TYPES.has(type) && type !== 'txn' ? {} : argument;
-    return { operation: { ...base, ...openValue, end: null, outcome: 'unknown' } };
+    // An operation that never completed has no result.
+    const openValue = RESULT_TYPES.has(type) && type !== 'txn' ? {} : argumentField;
+    return { operation: { ...commonFields, ...openValue, end: null, outcome: 'unknown' } };
   }
   const { value, time: end } = completion;
   if (completion.type === 'fail') {
     if (READ_ONLY_TYPES.has(type)) return null;
-    const isAmbiguousCas = type === 'cas' && !completion.hasError;
+    const casFailure = type === 'cas' ? classifyCasFailure(completion.error) : null;
     const outcomeFields: Pick<HistoryOperation, 'outcome' | 'result'> =
-      isAmbiguousCas && dialect.isFailedCasMismatch
+      casFailure && dialect.casMismatches.includes(casFailure)
         ? { outcome: 'ok', result: false }
         : { outcome: 'failed' };
     return {
-      operation: { ...base, ...argument, ...outcomeFields, end },
-      ...(isAmbiguousCas ? { ambiguity: 'cas' } : {}),
+      operation: { ...commonFields, ...argumentField, ...outcomeFields, end },
+      ...(casFailure ? { ambiguity: casFailure } : {}),
     };
   }
   validateCompletion(invocation, completion);
   const isIgnoredNil = READ_ONLY_TYPES.has(type) && value === null && dialect.isNilUnknown;
   const valueField = !RESULT_TYPES.has(type)
-    ? argument
+    ? argumentField
     : value === undefined || isIgnoredNil
       ? {}
       : { value };
   const resultField = type === 'cas' ? { result: true } : {};
   return {
-    operation: { ...base, ...valueField, ...resultField, end, outcome: 'ok' },
+    operation: { ...commonFields, ...valueField, ...resultField, end, outcome: 'ok' },
     ...(isIgnoredNil ? { ambiguity: 'nil' } : {}),
   };
+}
+
+/** Returns true for a history without invocations, which Elle accepts. */
+export const hasOnlyCompletions = (events: readonly HistoryEvent[]): boolean =>
+  events.every(({ type }) => type !== 'invoke') && events.some(({ value }) => value !== undefined);
+
+/**
+ * Inserts an invocation before each completion, at the earliest possible time: when its process completed the
+ * previous operation. A later time could imply an order that didn't exist, and cause a false violation.
+ */
+export function addInvocations(completions: readonly HistoryEvent[]): readonly HistoryEvent[] {
+  const lastTimes = new Map<string, number>();
+  return completions.flatMap((completion) => {
+    const time = lastTimes.get(completion.process) ?? 0;
+    lastTimes.set(completion.process, completion.time);
+    return [{ ...completion, type: 'invoke', time }, completion];
+  });
 }
 
 /**
@@ -145,28 +182,28 @@ function toOperation(
  * @throws {ParseError} If an event cannot be paired.
  */
 export function pairEvents(events: readonly HistoryEvent[], dialect: Dialect): readonly PairedOperation[] {
-  const open = new Map<string, number>();
+  const openIndexByProcess = new Map<string, number>();
   const operations: (PairedOperation | null)[] = [];
   const invocations: HistoryEvent[] = [];
   const incarnations = new Map<string, number>();
-  const close = (process: string, completion: HistoryEvent | null): void => {
-    const index = open.get(process) as number;
+  const closeOperation = (process: string, completion: HistoryEvent | null): void => {
+    const index = openIndexByProcess.get(process) as number;
     const invocation = invocations[index] as HistoryEvent;
     const incarnation = incarnations.get(process) ?? 1;
     const name = incarnation === 1 ? process : `${process}/${incarnation}`;
     const paired = toOperation(name, invocation, completion, dialect);
     operations[index] = paired && { ...paired, offset: invocation.offset };
     if (paired?.operation.outcome === 'unknown') incarnations.set(process, incarnation + 1);
-    open.delete(process);
+    openIndexByProcess.delete(process);
   };
   for (const event of events) {
     const { process, type, f } = event;
-    const index = open.get(process);
+    const index = openIndexByProcess.get(process);
     if (type === 'invoke') {
-      if (index !== undefined) close(process, null);
+      if (index !== undefined) closeOperation(process, null);
       if (invocations.length === MAX_OPERATIONS)
         throw new ParseError(event.offset, `More than ${MAX_OPERATIONS} operations.`);
-      open.set(process, invocations.length);
+      openIndexByProcess.set(process, invocations.length);
       invocations.push(event);
       continue;
     }
@@ -179,8 +216,8 @@ export function pairEvents(events: readonly HistoryEvent[], dialect: Dialect): r
         `This ends a ${f}, and process ${process} began a ${invocation.f} in line ${invocation.line}.`,
       );
     }
-    close(process, event);
+    closeOperation(process, event);
   }
-  for (const process of [...open.keys()]) close(process, null);
+  for (const process of [...openIndexByProcess.keys()]) closeOperation(process, null);
   return operations.filter((paired): paired is PairedOperation => paired !== null && paired !== undefined);
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type ParseHistoriesOptions, parseHistories } from './parse-histories';
-import { MAX_CHARACTERS } from './source-text';
+import { MAX_CHARACTERS } from './parser-utils';
 
 const parseOrThrow = (text: string, options?: ParseHistoriesOptions) => {
   const result = parseHistories(text, options);
@@ -15,9 +15,9 @@ const getError = (text: string, options?: ParseHistoriesOptions) => {
   return result.ok ? null : `${result.line}:${result.column} ${result.reason}`;
 };
 
-const opJson = (extraFields: string, type = 'read') =>
+const formatOpJson = (extraFields: string, type = 'read') =>
   `{"process":"a","type":"${type}","start":0,"end":1${extraFields}}`;
-const historyJson = (...ops: string[]) => `{"name":"h",\n"ops":[\n${ops.join(',\n')}]}`;
+const formatHistoryJson = (...ops: string[]) => `{"name":"h",\n"ops":[\n${ops.join(',\n')}]}`;
 
 describe('native JSON', () => {
   it('parses one history', () => {
@@ -46,7 +46,7 @@ describe('native JSON', () => {
             ],
           },
           object: 'cas-register',
-          objectFrom: 'operations',
+          objectSource: 'operations',
           remarks: [],
         },
       ],
@@ -61,39 +61,45 @@ describe('native JSON', () => {
   it('takes the object and initial value from the options, or else from the file', () => {
     const text = '{"model":"cas-register","initial":1,"ops":[]}';
     const [fromFile] = parseOrThrow(text);
-    expect(fromFile).toMatchObject({ object: 'cas-register', objectFrom: 'file', history: { initial: 1 } });
+    expect(fromFile).toMatchObject({ object: 'cas-register', objectSource: 'file', history: { initial: 1 } });
     const [fromOptions] = parseOrThrow(text, { object: 'set', initial: [] });
-    expect(fromOptions).toMatchObject({ object: 'set', objectFrom: 'options', history: { initial: [] } });
+    expect(fromOptions).toMatchObject({ object: 'set', objectSource: 'options', history: { initial: [] } });
   });
-  it('lets a process continue after an open operation', () => {
+  it('lets a process continue after an operation with an unknown outcome', () => {
     const ops = parseFirst(
-      historyJson(opJson(',"value":1,"outcome":"unknown"', 'write'), opJson(',"value":2')),
+      formatHistoryJson(formatOpJson(',"value":1,"outcome":"unknown"', 'write'), formatOpJson(',"value":2')),
     );
     expect(ops.map(({ process }) => process)).toEqual(['a', 'a']);
   });
 
   it.each([
-    [historyJson('3'), '3:1 An operation is an object'],
-    [historyJson('{"type":"read","start":0,"end":1}'), '3:1 process is missing'],
-    [historyJson(opJson(',"outcom":"unknown"')), '3:57 An operation has no member called outcom.'],
-    [historyJson(opJson(',"outcome":"lost"')), '3:58 outcome is one of ok, failed, unknown.'],
+    [formatHistoryJson('3'), '3:1 An operation is an object'],
+    [formatHistoryJson('{"type":"read","start":0,"end":1}'), '3:1 process is missing'],
     [
-      historyJson('{"process":"a","type":"read","start":0}'),
+      formatHistoryJson(formatOpJson(',"outcom":"unknown"')),
+      '3:57 An operation has no member called outcom.',
+    ],
+    [formatHistoryJson(formatOpJson(',"outcome":"lost"')), '3:58 outcome is one of ok, failed, unknown.'],
+    [
+      formatHistoryJson('{"process":"a","type":"read","start":0}'),
       '3:1 end is missing or is no number: null means',
     ],
     [
-      historyJson('{"process":"a","type":"read","start":3,"end":1}'),
+      formatHistoryJson('{"process":"a","type":"read","start":3,"end":1}'),
       '3:46 It ends at 1, before it starts at 3.',
     ],
-    [historyJson(opJson('', 'reed')), '3:23 No object has an operation "reed". There are: read, write'],
     [
-      historyJson(opJson(',"value":1'), opJson('', 'push')),
+      formatHistoryJson(formatOpJson('', 'reed')),
+      '3:23 No object has an operation "reed". There are: read, write',
+    ],
+    [
+      formatHistoryJson(formatOpJson(',"value":1'), formatOpJson('', 'push')),
       '4:23 No object has the operations read and push.',
     ],
-    [historyJson(opJson('', 'write')), '3:1 A write needs a value.'],
-    [historyJson(opJson(',"value":[1]', 'cas')), '3:55 A cas needs the pair [expected, new].'],
+    [formatHistoryJson(formatOpJson('', 'write')), '3:1 A write needs a value.'],
+    [formatHistoryJson(formatOpJson(',"value":[1]', 'cas')), '3:55 A cas needs the pair [expected, new].'],
     [
-      historyJson(opJson(''), opJson('')),
+      formatHistoryJson(formatOpJson(''), formatOpJson('')),
       '4:1 Process a does two things at a time: read from 0 to 1, and read from 0.',
     ],
     ['{"ops":{}}', '1:8 ops is missing or is no list.'],
@@ -109,15 +115,15 @@ describe('native JSON', () => {
     expect(getError(text)).toContain(expected);
   });
 
-  it('rejects operations that the requested object lacks', () => {
-    expect(getError(historyJson(opJson('')), { object: 'queue' })).toBe(
+  it('rejects operations that the requested data type does not support', () => {
+    expect(getError(formatHistoryJson(formatOpJson('')), { object: 'queue' })).toBe(
       '3:23 A queue has no operation "read", only enqueue, dequeue and length.',
     );
   });
   it('enforces the size limits', () => {
     expect(getError(' '.repeat(MAX_CHARACTERS + 1))).toMatch(/^1:1 This is longer than the lab reads/);
-    const many = `{"ops":[${'1,'.repeat(200_000)}1]}`;
-    expect(getError(many)).toBe('1:1 More than 200000 operations.');
+    const oversizedHistory = `{"ops":[${'1,'.repeat(200_000)}1]}`;
+    expect(getError(oversizedHistory)).toBe('1:1 More than 200000 operations.');
   });
 });
 
@@ -138,8 +144,8 @@ describe('object inference', () => {
     [['add', 'read'], 'counter'],
   ])('%j: %s', (types, object) => {
     const value = types.includes('cas') || types.includes('txn') ? ',"value":[]' : ',"value":"1"';
-    const failed = `${value},"outcome":"failed"`;
-    const fields = types.includes('add') ? ',"value":1' : failed;
+    const failedFields = `${value},"outcome":"failed"`;
+    const fields = types.includes('add') ? ',"value":1' : failedFields;
     expect(parseTypes(types, fields)).toMatchObject({ histories: [{ object }] });
   });
   it('distinguishes a set from a counter by the values read', () => {
@@ -213,8 +219,8 @@ describe('Jepsen logs', () => {
     expect(getError(toLog('0\t:invoke\t:read\tnil', line, line))).toContain(expected);
   });
   it('accepts events from any logger, and rejects a write that completes with another value', () => {
-    const other = `${toLog('0\t:invoke\t:write\t3')}\njepsn.util - 0\t:ok\t:write\t3`;
-    expect(parseFirst(other)).toMatchObject([{ value: 3, start: 1, end: 2 }]);
+    const mixedLoggers = `${toLog('0\t:invoke\t:write\t3')}\njepsn.util - 0\t:ok\t:write\t3`;
+    expect(parseFirst(mixedLoggers)).toMatchObject([{ value: 3, start: 1, end: 2 }]);
     expect(getError(toLog('0\t:invoke\t:write\t3', '0\t:ok\t:write\t4'))).toMatch(
       /^2:1 This write ends with 4, and/,
     );

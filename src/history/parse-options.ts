@@ -11,17 +11,26 @@ export const nilModes = ['empty', 'unknown'] as const;
 export const casModes = ['answered', 'nothing'] as const;
 
 export interface ParseOptions {
-  /** The object type. Defaults to the one declared in the file, or is inferred from the operations. */
+  /**
+   * The data type, such as register or queue. Defaults to the one declared in the file, or is inferred from
+   * the operations.
+   */
   readonly object?: ObjectName;
-  /** Overrides the initial value. */
+  /**
+   * Overrides the initial value. In a history with keys, a JSON object such as `{"x": 9}` gives each key its
+   * own value.
+   */
   readonly initial?: Json;
   /** Whether values are [key, value] pairs. Inferred by default. */
   readonly keys?: (typeof keyModes)[number];
-  /** Whether a read of nil means an empty object or an unknown result. The default depends on the format. */
+  /**
+   * Whether a read of nil means that no value was stored, or that the result is unknown. The default depends
+   * on the format.
+   */
   readonly nil?: (typeof nilModes)[number];
   /**
-   * Whether a compare-and-set that failed without an error found another value (`answered`) or had no effect
-   * (`nothing`). The default depends on the format.
+   * Whether a compare-and-set that failed found another value (`answered`) or had no effect (`nothing`).
+   * The default depends on its error and on the format. Errors such as timeouts always mean no effect.
    */
   readonly cas?: (typeof casModes)[number];
 }
@@ -37,4 +46,9 @@ export interface ParseChoice {
 export interface ParseRemark {
   readonly text: string;
   readonly choice?: ParseChoice;
+  /** Set if operations were ignored or the verdict may depend on the assumption. Shown beside the verdict. */
+  readonly isWarning?: true;
 }
+
+export const getWarnings = (remarks: readonly ParseRemark[]): readonly string[] =>
+  remarks.flatMap(({ text, isWarning }) => (isWarning ? text : []));

@@ -18,8 +18,11 @@ export const loadedScenarios: readonly LoadedScenario[] = await Promise.all(
   }),
 );
 
-/** Runs `events` events, then injects a fault. Both indices wrap around. */
-type FaultStep = readonly [events: number, faultIndex: number, nodeIndex: number];
+/**
+ * Simulates `eventCount` events, then injects a fault. Both indices wrap around, so any non-negative integers
+ * are valid.
+ */
+type FaultStep = readonly [eventCount: number, faultIndex: number, nodeIndex: number];
 
 function createFaultCommand({ scenario }: LoadedScenario, faultIndex: number, nodeIndex: number): Command {
   const node = scenario.nodes[nodeIndex % scenario.nodes.length]?.id as Scenario['nodes'][number]['id'];
@@ -35,7 +38,7 @@ function createFaultCommand({ scenario }: LoadedScenario, faultIndex: number, no
     { verb: 'resume', node },
     { verb: 'rule', links, rules: { loss: 0.4, duplicate: 0.4, reorder: 0.5 } },
     { verb: 'cut', links: links.slice(0, 2) },
-    { verb: 'mend', links },
+    { verb: 'heal', links },
   ];
   return commands[faultIndex % commands.length] as Command;
 }
@@ -45,21 +48,21 @@ interface RunOutput {
   readonly operations: readonly OperationRecord[];
 }
 
-/** Runs the fault steps, followed by `extraEvents` more events. */
+/** Runs the fault steps, followed by `extraEventCount` more events. */
 export function runWithFaults(
   loaded: LoadedScenario,
   seed: number,
   steps: readonly FaultStep[],
-  extraEvents = 40,
+  extraEventCount = 40,
 ): RunOutput {
   const simulation = new Simulation(
     buildConfig(loaded.scenario, loaded.module, { seed }),
     loaded.module.protocol,
   );
-  for (const [events, faultIndex, node] of steps) {
-    for (let i = 0; i < events; i++) simulation.next();
-    simulation.apply(createFaultCommand(loaded, faultIndex, node));
+  for (const [eventCount, faultIndex, nodeIndex] of steps) {
+    for (let i = 0; i < eventCount; i++) simulation.next();
+    simulation.apply(createFaultCommand(loaded, faultIndex, nodeIndex));
   }
-  for (let i = 0; i < extraEvents; i++) simulation.next();
+  for (let i = 0; i < extraEventCount; i++) simulation.next();
   return { trace: simulation.trace, operations: extractOperations(simulation.trace) };
 }

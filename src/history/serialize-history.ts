@@ -1,8 +1,8 @@
 import type { History, HistoryOperation, ObjectName } from '#/checkers';
 
 function serializeOperation(op: HistoryOperation): string {
-  const { line: _, outcome, ...members } = op;
-  return JSON.stringify(outcome === 'ok' ? members : { ...members, outcome });
+  const { line: _, outcome, ...fields } = op;
+  return JSON.stringify(outcome === 'ok' ? fields : { ...fields, outcome });
 }
 
 /**
@@ -11,13 +11,13 @@ function serializeOperation(op: HistoryOperation): string {
  */
 export function serializeHistory(history: History, object?: ObjectName): string {
   const { name, initial, operations, replicas } = history;
-  const head = [
+  const headerFields = [
     `"name": ${JSON.stringify(name)}`,
     ...(object === undefined ? [] : [`"model": ${JSON.stringify(object)}`]),
     `"initial": ${JSON.stringify(initial)}`,
     ...(replicas === undefined ? [] : [`"replicas": ${JSON.stringify(replicas)}`]),
   ];
   const ops = operations.map((op) => `    ${serializeOperation(op)}`);
-  const list = ops.length === 0 ? '[]' : `[\n${ops.join(',\n')}\n  ]`;
-  return `{\n  ${[...head, `"ops": ${list}`].join(',\n  ')}\n}\n`;
+  const opsJson = ops.length === 0 ? '[]' : `[\n${ops.join(',\n')}\n  ]`;
+  return `{\n  ${[...headerFields, `"ops": ${opsJson}`].join(',\n  ')}\n}\n`;
 }

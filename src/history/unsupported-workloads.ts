@@ -6,22 +6,22 @@
 import type { Json } from '#/sim';
 import type { HistoryEvent } from './pair-events';
 import type { ParseChoice, ParseOptions } from './parse-options';
-import { ParseError } from './source-text';
+import { ParseError } from './parser-utils';
 
 interface Workload {
   /** Completes the sentence "These are the operations of …". */
   readonly label: string;
-  matches(events: readonly HistoryEvent[], names: ReadonlySet<string>): boolean;
+  matches(events: readonly HistoryEvent[], functionNames: ReadonlySet<string>): boolean;
   /** Options that force a check anyway. */
   readonly choice?: ParseChoice;
 }
 
-const getSteps = (value: Json | undefined): readonly (readonly Json[])[] =>
+const parseSteps = (value: Json | undefined): readonly (readonly Json[])[] =>
   Array.isArray(value) && value.every((step) => Array.isArray(step)) ? (value as Json[][]) : [];
 
 /** Returns true if the value is a list of transaction steps with one of the verbs, whatever the event's `f`. */
-const hasSteps = ({ value }: HistoryEvent, ...verbs: readonly string[]): boolean =>
-  getSteps(value).some(([verb]) => typeof verb === 'string' && verbs.includes(verb.replace(/^:/, '')));
+const hasStepWithVerb = ({ value }: HistoryEvent, ...verbs: readonly string[]): boolean =>
+  parseSteps(value).some(([verb]) => typeof verb === 'string' && verbs.includes(verb.replace(/^:/, '')));
 
 /** Sets and counters have the same operations, but a counter's values are always numbers. */
 const isSetEvent = ({ type, f, value }: HistoryEvent): boolean =>
@@ -29,8 +29,8 @@ const isSetEvent = ({ type, f, value }: HistoryEvent): boolean =>
 
 const usesAnyOf =
   (...candidates: readonly string[]) =>
-  (_: readonly HistoryEvent[], names: ReadonlySet<string>): boolean =>
-    candidates.some((name) => names.has(name));
+  (_: readonly HistoryEvent[], functionNames: ReadonlySet<string>): boolean =>
+    candidates.some((name) => functionNames.has(name));
 
 const createLinearizableChoice = (object: 'set' | 'counter'): ParseChoice => ({
   label: `Check it as a linearizable ${object}`,
@@ -41,17 +41,17 @@ const createLinearizableChoice = (object: 'set' | 'counter'): ParseChoice => ({
 const workloads: readonly Workload[] = [
   {
     label: 'Elle’s list-append test: transactions that append to lists and read them',
-    matches: (events) => events.some((event) => hasSteps(event, 'append')),
+    matches: (events) => events.some((event) => hasStepWithVerb(event, 'append')),
   },
   {
     label: 'a long fork test: transactions that write one key or read several',
-    matches: (events) => events.some((event) => event.f !== 'txn' && hasSteps(event, 'r', 'w')),
+    matches: (events) => events.some((event) => event.f !== 'txn' && hasStepWithVerb(event, 'r', 'w')),
   },
   {
     label: 'a test of a log as Kafka keeps it: messages sent and polled, each with its offset',
-    matches: (events, names) =>
-      usesAnyOf('poll', 'subscribe', 'assign')(events, names) ||
-      events.some((event) => hasSteps(event, 'send', 'poll')),
+    matches: (events, functionNames) =>
+      usesAnyOf('poll', 'subscribe', 'assign')(events, functionNames) ||
+      events.some((event) => hasStepWithVerb(event, 'send', 'poll')),
   },
   { label: 'a bank test: transfers, and reads of all accounts at once', matches: usesAnyOf('transfer') },
   {
@@ -63,7 +63,7 @@ const workloads: readonly Workload[] = [
   { label: 'a queue test that drains the queue at its end', matches: usesAnyOf('drain') },
   {
     label: 'a set test: in most such tests every element must be there in the end, and not at once',
-    matches: (events, names) => names.has('add') && events.some(isSetEvent),
+    matches: (events, functionNames) => functionNames.has('add') && events.some(isSetEvent),
     choice: createLinearizableChoice('set'),
   },
   {
@@ -73,14 +73,17 @@ const workloads: readonly Workload[] = [
   },
 ];
 
-/** Throws a ParseError for an unsupported workload, unless the options name an object. */
-export function rejectUnsupportedWorkload(events: readonly HistoryEvent[], { object }: ParseOptions): void {
-  if (object !== undefined) return;
-  const names = new Set(events.map(({ f }) => f));
-  const workload = workloads.find(({ matches }) => matches(events, names));
-  if (!workload) return;
+/** Returns the error for an unsupported workload, or null if it is supported or the options name an object. */
+export function findUnsupportedWorkload(
+  events: readonly HistoryEvent[],
+  { object }: ParseOptions,
+): ParseError | null {
+  if (object !== undefined) return null;
+  const functionNames = new Set(events.map(({ f }) => f));
+  const workload = workloads.find(({ matches }) => matches(events, functionNames));
+  if (!workload) return null;
   const { label, choice } = workload;
-  throw new ParseError(
+  return new ParseError(
     events[0]?.offset ?? 0,
     `These are the operations of ${label}. The lab does not check this yet.`,
     {

@@ -1,6 +1,6 @@
 /**
- * Checks that a parsed history is well-formed, and infers its object type. Consistency is left to the
- * checkers.
+ * Checks that a parsed history is well-formed, and infers its object: the data type, such as register or
+ * queue. Consistency is left to the checkers.
  */
 
 import {
@@ -12,10 +12,12 @@ import {
   type ObjectName,
   objectNames,
 } from '#/checkers';
+import { resolveInitialValues } from './initial-values';
+import { isJsonObject } from './json-values';
 import type { ParseOptions, ParseRemark } from './parse-options';
-import { ParseError } from './source-text';
+import { ParseError } from './parser-utils';
 
-/** Returns the text offsets of a history's parts, for error positions. */
+/** Locates a history's fields in the source text, for error positions. */
 interface HistoryOffsets {
   readonly history: () => number;
   readonly initial: () => number;
@@ -28,7 +30,7 @@ type ObjectSource = 'options' | 'file' | 'operations';
 export interface ParsedHistory {
   readonly history: History;
   readonly object: ObjectName;
-  readonly objectFrom: ObjectSource;
+  readonly objectSource: ObjectSource;
   /** The assumptions that the parser made. */
   readonly remarks: readonly ParseRemark[];
 }
@@ -44,13 +46,15 @@ const formatList = (items: readonly string[]): string =>
 /** Sets and counters have the same operations, so decide by their values. */
 function inferSetOrCounter({ initial, operations }: History): ObjectName {
   const reads = operations.filter((op) => op.type === 'read' && op.outcome === 'ok').map((op) => op.value);
-  const values = [initial, ...reads].filter((value) => value !== null && value !== undefined);
+  const values = [...(isJsonObject(initial) ? Object.values(initial) : [initial]), ...reads].filter(
+    (value) => value !== null && value !== undefined,
+  );
   if (values.length > 0) return values.some((value) => Array.isArray(value)) ? 'set' : 'counter';
   const adds = operations.filter((op) => op.type === 'add');
   return adds.every((op) => Number.isSafeInteger(op.value)) ? 'counter' : 'set';
 }
 
-/** Returns the first object in `objectNames` that supports all the operations. */
+/** Returns the first data type in `objectNames` that supports all the operations. */
 function inferObject(history: History, offsets: HistoryOffsets): ObjectName {
   let candidates: readonly ObjectName[] = objectNames;
   const types: string[] = [];
@@ -93,10 +97,10 @@ function validateProcesses(operations: readonly HistoryOperation[], offsets: His
   // With equal starts, a zero-length operation comes first.
   const getEnd = (index: number) => operations[index]?.end ?? Number.MAX_VALUE;
   order.sort((a, b) => getStart(a) - getStart(b) || getEnd(a) - getEnd(b) || a - b);
-  const last = new Map<string, HistoryOperation>();
+  const lastOperationByProcess = new Map<string, HistoryOperation>();
   for (const index of order) {
     const op = operations[index] as HistoryOperation;
-    const previous = last.get(op.process);
+    const previous = lastOperationByProcess.get(op.process);
     if (previous && previous.end !== null && op.start < previous.end) {
       const overlap = `${previous.type} from ${previous.start} to ${previous.end}, and ${op.type} from ${op.start}`;
       throw new ParseError(
@@ -104,8 +108,17 @@ function validateProcesses(operations: readonly HistoryOperation[], offsets: His
         `Process ${op.process} does two things at a time: ${overlap}. A process does one after another.`,
       );
     }
-    if (!isOpen(op)) last.set(op.process, op);
+    if (!isOpen(op)) lastOperationByProcess.set(op.process, op);
   }
+}
+
+/** Warns about completed reads without a value, which match any state. */
+export function getMissingResultWarnings(operations: readonly HistoryOperation[]): readonly ParseRemark[] {
+  const count = operations.filter(
+    (op) => (op.type === 'read' || op.type === 'get') && isOk(op) && op.value === undefined,
+  ).length;
+  const text = `${count} completed ${count === 1 ? 'read has no value, and was' : 'reads have no value, and were'} ignored.`;
+  return count === 0 ? [] : [{ text, isWarning: true }];
 }
 
 /** What the file declares about the history. */
@@ -137,8 +150,11 @@ export function validateHistory(
   const initial =
     options.initial !== undefined ? options.initial : isEmptyStringDefault ? '' : history.initial;
   const resolved = { ...history, initial };
-  const initialError = getSequentialObject(object).validateInitial(initial);
-  if (initialError !== null) throw new ParseError(offsets.initial(), `A ${object} ${initialError}.`);
+  const { initial: sharedInitial, initialByKey } = resolveInitialValues(resolved, object);
+  for (const value of [sharedInitial, ...(initialByKey?.values() ?? [])]) {
+    const initialError = getSequentialObject(object).validateInitial(value);
+    if (initialError !== null) throw new ParseError(offsets.initial(), `A ${object} ${initialError}.`);
+  }
   resolved.operations.forEach((op, index) => {
     validateOperation(op, object, (member) => offsets.operation(index, member));
   });
@@ -147,7 +163,7 @@ export function validateHistory(
   return {
     history: resolved,
     object,
-    objectFrom: options.object ? 'options' : declared.object ? 'file' : 'operations',
+    objectSource: options.object ? 'options' : declared.object ? 'file' : 'operations',
     remarks: isEmptyStringDefault ? [...remarks, { text }] : remarks,
   };
 }

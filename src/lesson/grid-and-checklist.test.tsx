@@ -25,7 +25,7 @@ const claim: Extract<LessonData['claims'][number], { kind: 'grid' }> = {
   text: 'Two habits against two storms.',
   scoreTemplate: '{met} of {all} survived.',
   switches: ['timeouts', 'retries'],
-  variants: { knob: 'storm', values: ['replies lost', 'slow phones'] },
+  variants: { knob: 'incident', values: ['replies lost', 'slow phones'] },
   properties: [
     { property: 'everybody pays once', short: 'Paid once' },
     { property: 'the shop is open', short: 'Open' },

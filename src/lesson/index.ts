@@ -32,5 +32,5 @@ export {
 export {
   createLogLesson,
   createSampleLesson,
-} from './questions/kinds/samples';
+} from './questions/kinds/sample-questions';
 export { QuestionSamples } from './questions/QuestionSamples';

@@ -1,6 +1,6 @@
 /** The components available in `lesson.mdx`. */
 
-import type { PageComponentName } from '#/course/verify/page';
+import type { PageComponentName } from '#/course/verify/page-components';
 import { Challenge } from './challenge/Challenge';
 import { Chip } from './components/Chip';
 import { Claims } from './components/Claims';

@@ -1,4 +1,7 @@
-/** Load metrics for a recording. Loaded lazily, and only for protocols that have a meter. */
+/**
+ * Collects load metrics (rates, latencies and queue depths) from a recording. Imported lazily, and only for
+ * protocols that define a `meter`.
+ */
 
 import type { ProtocolModule } from '#/protocols';
 import type { Metrics } from '#/scenario/metrics/buckets';
@@ -22,7 +25,8 @@ export function attachMetrics(
   if (!fold) return null;
   (recording as Recording<MetricsAccumulator>).attachFold(fold);
   return (branch, at) => {
-    // Completed buckets never change, so they can be read at the frontier, as long as it is not before `at`.
+    // Read at the last simulated event, which avoids a replay. Buckets that were complete at `at` have not
+    // changed since.
     return getMetricsAt(recording.foldedAt(branch, recording.frontier(branch)) as MetricsAccumulator, at);
   };
 }

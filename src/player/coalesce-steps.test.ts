@@ -9,8 +9,11 @@ import { type Scenario, scenario } from '#/scenario/schema/scenario';
 import type { Micros, Step, View } from '#/sim';
 import { coalesceSteps, createShareLink, loadSavedRun, nullTicker, Player, toSavedRun } from './index';
 
-/** Changes knobs through commands in the middle of a run, as runs saved by older versions do. */
-const getLiveKnobs = (player: Player) =>
+/**
+ * Returns a setter for each knob that dispatches a command in the middle of a run, as in runs saved by older
+ * versions.
+ */
+const getKnobSetters = (player: Player) =>
   player.scenario.knobs
     .filter(({ bind }) => !('scripted' in bind))
     .map((knob) => ({
@@ -19,7 +22,7 @@ const getLiveKnobs = (player: Player) =>
     }));
 
 type CommandStep = Extract<Step, { command: unknown }>;
-const setStep = (index: number, at: number, value: number, param = 'room'): CommandStep => ({
+const createSetStep = (index: number, at: number, value: number, param = 'queueCapacity'): CommandStep => ({
   index,
   at,
   command: { verb: 'set', param, value },
@@ -27,18 +30,22 @@ const setStep = (index: number, at: number, value: number, param = 'room'): Comm
 
 describe('coalesceSteps', () => {
   it('drops superseded commands and renumbers the rest', () => {
-    expect(coalesceSteps([setStep(3, 5, 1), setStep(4, 5, 2), setStep(5, 6, 3), setStep(9, 8, 4)])).toEqual([
-      setStep(3, 6, 3),
-      setStep(7, 8, 4),
-    ]);
+    expect(
+      coalesceSteps([
+        createSetStep(3, 5, 1),
+        createSetStep(4, 5, 2),
+        createSetStep(5, 6, 3),
+        createSetStep(9, 8, 4),
+      ]),
+    ).toEqual([createSetStep(3, 6, 3), createSetStep(7, 8, 4)]);
   });
 
   it.each([
-    ['an event happened in between', [setStep(3, 5, 1), setStep(5, 5, 2)]],
-    ['a different parameter is set', [setStep(3, 5, 1), setStep(4, 5, 2, 'retries')]],
+    ['an event happened in between', [createSetStep(3, 5, 1), createSetStep(5, 5, 2)]],
+    ['a different parameter is set', [createSetStep(3, 5, 1), createSetStep(4, 5, 2, 'retries')]],
     [
       'the commands for one parameter are not adjacent',
-      [setStep(3, 5, 1), setStep(4, 5, 2, 'retries'), setStep(5, 5, 3)],
+      [createSetStep(3, 5, 1), createSetStep(4, 5, 2, 'retries'), createSetStep(5, 5, 3)],
     ],
     [
       'the commands are relative',
@@ -79,7 +86,7 @@ it.each(['call', 'service', 'clock-store', 'raft-three'] as const)(
         module,
         ticker: nullTicker,
       });
-    const knobs = getLiveKnobs(createPlayer());
+    const knobs = getKnobSetters(createPlayer());
     const drag = fc.record({
       at: fc.nat(parsed.stop.atUs / 4),
       knob: fc.nat(knobs.length - 1),
@@ -93,8 +100,8 @@ it.each(['call', 'service', 'clock-store', 'raft-three'] as const)(
           player.seek(at);
           for (const [i, fraction] of fractions.entries()) {
             player.seek((at + i * gapUs) as Micros);
-            const liveKnob = getLiveKnobs(player)[knob];
-            liveKnob?.setValue(valueAt(liveKnob.knob.kind, fraction));
+            const setter = getKnobSetters(player)[knob];
+            setter?.setValue(getValueAtFraction(setter.knob.kind, fraction));
           }
         }
         const { steps } = player.recording.branch(player.store.getState().branch);
@@ -110,19 +117,22 @@ it.each(['call', 'service', 'clock-store', 'raft-three'] as const)(
   },
 );
 
-function valueAt(kind: ReturnType<typeof getLiveKnobs>[number]['knob']['kind'], fraction: number): Scalar {
+function getValueAtFraction(
+  kind: ReturnType<typeof getKnobSetters>[number]['knob']['kind'],
+  fraction: number,
+): Scalar {
   if (kind === 'switch') return fraction > 0.5;
   if ('min' in kind) return kind.min + Math.round((fraction * (kind.max - kind.min)) / kind.step) * kind.step;
   return kind[Math.floor(fraction * (kind.length - 1))]?.value ?? '';
 }
 
 describe('saved runs and share links', () => {
-  const drag = async (times: number) => {
+  const simulateDrag = async (commandCount: number) => {
     const parsed = scenario.parse(await scenarioLoaders.call()) as Scenario;
     const module = await loadProtocol(parsed.protocol);
     const player = new Player({ scenario: parsed, module, ticker: nullTicker });
     player.seek(20_000);
-    for (let i = 0; i < times; i++) player.dispatch({ verb: 'set', param: 'retries', value: i % 4 });
+    for (let i = 0; i < commandCount; i++) player.dispatch({ verb: 'set', param: 'retries', value: i % 4 });
     player.runUntil('end');
     return {
       player,
@@ -131,19 +141,19 @@ describe('saved runs and share links', () => {
   };
 
   it('store a slider drag as one step', async () => {
-    const { player, open } = await drag(700);
+    const { player, open } = await simulateDrag(700);
     expect(toSavedRun(player).steps).toHaveLength(1);
     const opened = await open(createShareLink(player));
     expect(opened.ok && opened.payload.steps).toEqual(toSavedRun(player).steps);
     player.seek(20_000);
     expect((await open(createShareLink(player))).ok).toBe(true);
-    const [from, to] = [player.view().digest, loadSavedRun(player, toSavedRun(player))];
-    expect(to).toBeNull();
-    expect(player.view().digest).not.toBe(from);
+    const digestBeforeLoad = player.view().digest;
+    expect(loadSavedRun(player, toSavedRun(player))).toBeNull();
+    expect(player.view().digest).not.toBe(digestBeforeLoad);
   });
 
   it('include the knob overrides', async () => {
-    const { player, open } = await drag(1);
+    const { player, open } = await simulateDrag(1);
     const [knob] = player.scenario.knobs;
     if (!knob || typeof knob.kind !== 'object' || !('max' in knob.kind)) throw new Error('No slider.');
     player.setKnobs({ [knob.id]: knob.kind.max });

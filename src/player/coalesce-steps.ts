@@ -7,24 +7,29 @@ import type { Command } from '#/sim';
 import type { CommandStep } from './player-recording';
 
 const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
-const hasAllKeys = (next: object, last: object): boolean => Object.keys(last).every((name) => name in next);
+const hasAllKeys = (next: object, previous: object): boolean =>
+  Object.keys(previous).every((name) => name in next);
 
-/** Returns true if `next` overwrites everything that `last` set. */
-function replaces(next: Command, last: Command, isSimultaneous: boolean): boolean {
+/** Returns true if `next` overwrites everything that `previous` set. */
+function replaces(next: Command, previous: Command, isSimultaneous: boolean): boolean {
   switch (next.verb) {
     case 'set':
-      return last.verb === 'set' && last.param === next.param;
+      return previous.verb === 'set' && previous.param === next.param;
     case 'rule':
-      return last.verb === 'rule' && isEqual(last.links, next.links) && hasAllKeys(next.rules, last.rules);
+      return (
+        previous.verb === 'rule' &&
+        isEqual(previous.links, next.links) &&
+        hasAllKeys(next.rules, previous.rules)
+      );
     // Speed and clock changes have an effect as time passes, so only a simultaneous command replaces them.
     case 'slow':
-      return isSimultaneous && last.verb === 'slow' && last.node === next.node;
+      return isSimultaneous && previous.verb === 'slow' && previous.node === next.node;
     case 'clock': {
-      if (!isSimultaneous || last.verb !== 'clock' || last.node !== next.node) return false;
-      const isRelative = [next, last].some(
+      if (!isSimultaneous || previous.verb !== 'clock' || previous.node !== next.node) return false;
+      const isRelative = [next, previous].some(
         ({ stepUs, slewUs }) => stepUs !== undefined || slewUs !== undefined,
       );
-      return !isRelative && hasAllKeys(next, last);
+      return !isRelative && hasAllKeys(next, previous);
     }
     case 'drop':
     case 'hold':
@@ -32,7 +37,7 @@ function replaces(next: Command, last: Command, isSimultaneous: boolean): boolea
     case 'duplicate':
     case 'delay':
     case 'cut':
-    case 'mend':
+    case 'heal':
     case 'crash':
     case 'disarm':
     case 'restart':
@@ -43,8 +48,8 @@ function replaces(next: Command, last: Command, isSimultaneous: boolean): boolea
   }
 }
 
-const supersedes = (next: CommandStep, last: CommandStep): boolean =>
-  next.index === last.index + 1 && replaces(next.command, last.command, next.at === last.at);
+const supersedes = (next: CommandStep, previous: CommandStep): boolean =>
+  next.index === previous.index + 1 && replaces(next.command, previous.command, next.at === previous.at);
 
 /**
  * Drops each step that the next one supersedes, and renumbers the rest. Returns the same array if nothing is
@@ -55,10 +60,10 @@ export function coalesceSteps<S extends CommandStep>(steps: readonly S[]): reado
   let droppedCount = 0;
   for (const step of steps) {
     const shifted = droppedCount === 0 ? step : { ...step, index: step.index - droppedCount };
-    const last = result.at(-1);
-    if (last && supersedes(shifted, last)) {
+    const previous = result.at(-1);
+    if (previous && supersedes(shifted, previous)) {
       droppedCount++;
-      result[result.length - 1] = { ...shifted, index: last.index };
+      result[result.length - 1] = { ...shifted, index: previous.index };
     } else result.push(shifted);
   }
   return droppedCount === 0 ? steps : result;

@@ -11,7 +11,7 @@ export const THROTTLE_MS = 90;
 export class Cursor {
   /** Virtual time. Fractional during playback. */
   time: Micros = 0;
-  /** True if events have passed that the store has not been told about. */
+  /** True if the cursor has passed events that are not yet published to the store. */
   private isDirty = false;
   private msSincePublish = 0;
 
@@ -33,7 +33,7 @@ export class Cursor {
     this.msSincePublish = 0;
     const frontier = recording.frontier(branch);
     const isComplete = recording.nextAt(branch) === null;
-    // The preview follows the store's branch, so switch that first.
+    // `preview` reads the branch from the store, so update the branch before using it.
     this.store.batch(() => {
       this.store.update({ branch });
       this.store.update({
@@ -52,7 +52,10 @@ export class Cursor {
     });
   }
 
-  /** Moves by one frame. Always paints, but updates the store only if events passed, and throttles that if many did. */
+  /**
+   * Advances by one animation frame. Always paints. Updates the store only if the cursor passed events, and
+   * throttles that in a busy run.
+   */
   moveInFrame({ branch, index, at }: Position, elapsedMs: number, throttleMs = THROTTLE_MS): void {
     this.msSincePublish += elapsedMs;
     const eventCount = index - this.store.state.index;
@@ -80,7 +83,7 @@ export class Cursor {
   }
 
   /** Rounds the time to a whole microsecond and publishes it. */
-  snap(): void {
+  roundAndPublish(): void {
     this.flush();
     this.store.update({ at: Math.round(this.time) });
     this.setTime(Math.round(this.time));

@@ -1,6 +1,6 @@
 /**
- * Finds where two runs diverge. Entries are compared incrementally, each once, so a call only costs what is
- * new. Entries that were evicted before they could be compared are skipped.
+ * Finds where two runs diverge. Each call compares only the entries added since the previous one. Entries
+ * that were evicted before they could be compared are skipped.
  */
 
 import { type Divergence, type Entry, findDivergenceFrom, firstEntryId, totalEntryCount } from '#/sim';
@@ -33,22 +33,31 @@ export class DivergenceTracker {
       progress = { key, left: 0, right: 0, divergence: null };
       this.progressByRun.set(right, progress);
     }
-    const [a, b] = [left.trace(), right.trace()];
-    if (!progress.divergence) return this.compare(progress, a, b);
-    const isReached = progress.left < totalEntryCount(a) && progress.right < totalEntryCount(b);
+    const [leftTrace, rightTrace] = [left.trace(), right.trace()];
+    if (!progress.divergence) return this.compare(progress, leftTrace, rightTrace);
+    const isReached =
+      progress.left < totalEntryCount(leftTrace) && progress.right < totalEntryCount(rightTrace);
     return isReached ? progress.divergence : null;
   }
 
-  private compare(progress: ComparisonProgress, a: readonly Entry[], b: readonly Entry[]): Divergence | null {
-    const [i, j] = [progress.left - firstEntryId(a), progress.right - firstEntryId(b)];
-    if (i < 0 || j < 0 || i > a.length || j > b.length) return null;
-    const result = findDivergenceFrom(a, b, i, j);
-    progress.left = firstEntryId(a) + result.left;
-    progress.right = firstEntryId(b) + result.right;
+  private compare(
+    progress: ComparisonProgress,
+    leftTrace: readonly Entry[],
+    rightTrace: readonly Entry[],
+  ): Divergence | null {
+    const [leftOffset, rightOffset] = [
+      progress.left - firstEntryId(leftTrace),
+      progress.right - firstEntryId(rightTrace),
+    ];
+    if (leftOffset < 0 || rightOffset < 0 || leftOffset > leftTrace.length || rightOffset > rightTrace.length)
+      return null;
+    const result = findDivergenceFrom(leftTrace, rightTrace, leftOffset, rightOffset);
+    progress.left = firstEntryId(leftTrace) + result.left;
+    progress.right = firstEntryId(rightTrace) + result.right;
     progress.divergence = result.divergence;
     if (result.divergence) return result.divergence;
     // The runs share a cursor, so an entry that only one of them has is a divergence.
-    const [left, right] = [a[result.left] ?? null, b[result.right] ?? null];
+    const [left, right] = [leftTrace[result.left] ?? null, rightTrace[result.right] ?? null];
     return left || right ? { left, right } : null;
   }
 }

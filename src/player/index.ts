@@ -1,7 +1,7 @@
 /** Plays, seeks and edits a recorded run. Independent of React. */
 
 export { coalesceSteps } from './coalesce-steps';
-export { computeWholeRun } from './compute-run';
+export { computeFullRun } from './compute-full-run';
 export { animationTicker, nullTicker, type Ticker } from './frame-loop';
 export type { LiveChecker, Verdicts } from './live-checker';
 export type { ModelLimits, PropertyStatus } from './model-limits';

@@ -5,13 +5,13 @@ import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
 import { type Protocol, Recording } from '#/sim';
 import { nullTicker, Player } from './index';
 
-const lessons = import.meta.glob('/lessons/0[1-6]-*/scenario.ts', { eager: true, import: 'default' });
+const lessonScenarios = import.meta.glob('/lessons/0[1-6]-*/scenario.ts', { eager: true, import: 'default' });
 
 /** Wraps a protocol so that `calls` counts its `init` calls and the events it handles. */
 function instrument(protocol: Protocol) {
   const calls = { init: 0, events: 0 };
   const roles = Object.entries(protocol.roles).map(([name, role]) => {
-    const counted = new Proxy(role, {
+    const countingRole = new Proxy(role, {
       get(target, key) {
         const member = Reflect.get(target, key);
         if (typeof member !== 'function' || String(key).startsWith('describe')) return member;
@@ -21,7 +21,7 @@ function instrument(protocol: Protocol) {
         };
       },
     });
-    return [name, counted];
+    return [name, countingRole];
   });
   const countCalls = (action: () => void) => {
     Object.assign(calls, { init: 0, events: 0 });
@@ -32,7 +32,7 @@ function instrument(protocol: Protocol) {
 }
 
 /** Returns a setting that moves the scenario's first slider by one step. */
-function nudgeSlider({ knobs }: Scenario): Record<string, number> | null {
+function stepSlider({ knobs }: Scenario): Record<string, number> | null {
   for (const { id, kind, default: value } of knobs) {
     if (typeof kind !== 'object' || !('min' in kind) || typeof value !== 'number') continue;
     return { [id]: value < kind.max ? value + kind.step : value - kind.step };
@@ -40,9 +40,9 @@ function nudgeSlider({ knobs }: Scenario): Record<string, number> | null {
   return null;
 }
 
-const cases = Object.values(lessons).flatMap((data) => {
+const cases = Object.values(lessonScenarios).flatMap((data) => {
   const scenario = schema.parse(data);
-  const knobs = nudgeSlider(scenario);
+  const knobs = stepSlider(scenario);
   return knobs ? [{ name: scenario.name, scenario, knobs }] : [];
 });
 
@@ -77,9 +77,9 @@ describe.each(cases)('a slider change in $name', ({ scenario, knobs }) => {
       player.setKnobs(knobs, true);
       render();
     });
-    const oneRun = countCalls(() => new Recording(player.recording.config, protocol).advance(0));
-    expect(oneRun.events).toBeGreaterThan(0);
-    expect(calls).toEqual(oneRun);
+    const callsForOneRun = countCalls(() => new Recording(player.recording.config, protocol).advance(0));
+    expect(callsForOneRun.events).toBeGreaterThan(0);
+    expect(calls).toEqual(callsForOneRun);
   });
 
   it.each(Object.keys(positions))('notifies the store once %s', async (position) => {

@@ -28,8 +28,8 @@ const scenario: Scenario = {
     op: { f: 'write', value: at / 1000 },
   })),
   stop: { atUs: 2_000_000 },
-  pace: 80_000,
-  faults: ['cut', 'mend'],
+  playbackUsPerSecond: 80_000,
+  faults: ['cut', 'heal'],
   knobs: [],
   actions: [],
   kinds: {},
@@ -67,12 +67,12 @@ function createCheckedPlayer(queue = createQueue(), traceWindow = 1_000) {
   const player = new Player({ scenario, module, ticker: nullTicker, traceWindow });
   const checker = new LiveChecker(player, queue);
   let notifications = 0;
-  const stop = checker.subscribe(() => notifications++);
-  const status = () => {
+  const unsubscribe = checker.subscribe(() => notifications++);
+  const getStatus = () => {
     const { verdicts, isStale } = checker.getState();
     return [verdicts?.models[0]?.reason ?? null, isStale];
   };
-  return { player, checker, stop, status, notifications: () => notifications };
+  return { player, checker, unsubscribe, getStatus, notifications: () => notifications };
 }
 
 beforeEach(() => {
@@ -83,15 +83,15 @@ afterEach(() => vi.useRealTimers());
 
 describe('LiveChecker', () => {
   it('checks only when an operation starts or completes', () => {
-    const { player, status, notifications } = createCheckedPlayer();
+    const { player, getStatus, notifications } = createCheckedPlayer();
     vi.runAllTimers();
-    expect([checks, status()]).toEqual([[], [null, false]]);
+    expect([checks, getStatus()]).toEqual([[], [null, false]]);
     player.seek(10_000);
     vi.runAllTimers();
     expect(checks.map((check) => check.history.operations.length)).toEqual([1]);
-    expect(status()).toEqual([null, true]);
+    expect(getStatus()).toEqual([null, true]);
     latestCheck().finish();
-    expect(status()).toEqual(['1 checked', false]);
+    expect(getStatus()).toEqual(['1 checked', false]);
     const before = notifications();
     player.seek(60_000);
     vi.runAllTimers();
@@ -103,19 +103,19 @@ describe('LiveChecker', () => {
   });
 
   it('does not check a truncated history', () => {
-    const { player, status } = createCheckedPlayer(createQueue(), 5);
+    const { player, getStatus } = createCheckedPlayer(createQueue(), 5);
     player.seek(10_000);
     vi.runAllTimers();
     latestCheck().finish();
-    expect(status()).toEqual(['1 checked', false]);
+    expect(getStatus()).toEqual(['1 checked', false]);
     player.seek(420_000);
     vi.runAllTimers();
     expect(player.operations().length).toBeGreaterThan(0);
-    expect([checks.length, status()]).toEqual([1, [null, false]]);
+    expect([checks.length, getStatus()]).toEqual([1, [null, false]]);
   });
 
   it('keeps the previous verdicts during a check, and queues only the newest request', () => {
-    const { player, status } = createCheckedPlayer();
+    const { player, getStatus } = createCheckedPlayer();
     player.seek(10_000);
     vi.runAllTimers();
     latestCheck().finish();
@@ -123,17 +123,17 @@ describe('LiveChecker', () => {
       player.seek(at);
       vi.advanceTimersByTime(1);
     }
-    expect(status()).toEqual(['1 checked', true]);
+    expect(getStatus()).toEqual(['1 checked', true]);
     latestCheck().finish();
     // The result for 210 ms replaces the older one, but is still stale.
-    expect(status()).toEqual(['2 checked', true]);
+    expect(getStatus()).toEqual(['2 checked', true]);
     expect(checks.map((check) => check.history.operations.length)).toEqual([1, 2, 3]);
     latestCheck().finish('violated');
-    expect(status()).toEqual(['3 checked', false]);
+    expect(getStatus()).toEqual(['3 checked', false]);
   });
 
   it('ignores a result from the future after seeking backwards', () => {
-    const { player, status } = createCheckedPlayer();
+    const { player, getStatus } = createCheckedPlayer();
     player.seek(10_000);
     vi.runAllTimers();
     latestCheck().finish();
@@ -142,13 +142,13 @@ describe('LiveChecker', () => {
     player.seek(210_000);
     vi.advanceTimersByTime(1);
     latestCheck().finish('violated');
-    expect(status()).toEqual(['1 checked', true]);
+    expect(getStatus()).toEqual(['1 checked', true]);
     latestCheck().finish();
-    expect(status()).toEqual(['2 checked', false]);
+    expect(getStatus()).toEqual(['2 checked', false]);
   });
 
   it('reuses cached results after seeking backwards', () => {
-    const { player, status } = createCheckedPlayer();
+    const { player, getStatus } = createCheckedPlayer();
     for (const at of [10_000, 210_000]) {
       player.seek(at);
       vi.runAllTimers();
@@ -156,16 +156,16 @@ describe('LiveChecker', () => {
     }
     player.seek(20_000);
     vi.runAllTimers();
-    expect(status()).toEqual(['1 checked', false]);
+    expect(getStatus()).toEqual(['1 checked', false]);
     player.rewind();
     player.seek(220_000);
     vi.runAllTimers();
-    expect(status()).toEqual(['2 checked', false]);
+    expect(getStatus()).toEqual(['2 checked', false]);
     expect(checks).toHaveLength(2);
   });
 
   it('checks again on a new branch', () => {
-    const { player, status } = createCheckedPlayer();
+    const { player, getStatus } = createCheckedPlayer();
     player.seek(450_000);
     vi.runAllTimers();
     latestCheck().finish();
@@ -174,13 +174,13 @@ describe('LiveChecker', () => {
     latestCheck().finish();
     player.dispatch({ verb: 'cut', links: [{ from: browser, to: payment }] });
     vi.runAllTimers();
-    expect(status()).toEqual(['1 checked', true]);
+    expect(getStatus()).toEqual(['1 checked', true]);
     expect(checks).toHaveLength(3);
   });
 
   it('does nothing without subscribers', () => {
-    const { player, stop } = createCheckedPlayer();
-    stop();
+    const { player, unsubscribe } = createCheckedPlayer();
+    unsubscribe();
     player.seek(410_000);
     vi.runAllTimers();
     expect(checks).toEqual([]);
@@ -189,7 +189,7 @@ describe('LiveChecker', () => {
 
 describe('CheckerQueue', () => {
   it('cancels a superseded check after the grace period', () => {
-    const { player, status } = createCheckedPlayer();
+    const { player, getStatus } = createCheckedPlayer();
     player.seek(10_000);
     vi.advanceTimersByTime(1);
     player.seek(210_000);
@@ -198,7 +198,7 @@ describe('CheckerQueue', () => {
     vi.advanceTimersByTime(200);
     expect(checks.map((check) => check.isCancelled)).toEqual([true, false]);
     latestCheck().finish();
-    expect(status()).toEqual(['2 checked', false]);
+    expect(getStatus()).toEqual(['2 checked', false]);
   });
 
   it('never cancels a check that is still needed', () => {
@@ -216,7 +216,7 @@ describe('CheckerQueue', () => {
     vi.runAllTimers();
     latestCheck().finish();
     latestCheck().finish();
-    expect([first.status(), second.status()]).toEqual([
+    expect([first.getStatus(), second.getStatus()]).toEqual([
       ['1 checked', false],
       ['2 checked', false],
     ]);

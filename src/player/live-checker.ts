@@ -1,7 +1,7 @@
 /**
  * Checks the consistency of a run's history up to the cursor. Starts a check whenever the history changes and
- * keeps the previous verdicts until it finishes. Does nothing without subscribers, and never works inside an
- * animation frame.
+ * keeps the previous verdicts until it finishes. Idle without subscribers. Checks are deferred, so they never
+ * delay an animation frame.
  */
 
 import { type CheckResult, type History, type ModelName, modelNames } from '#/checkers';
@@ -12,7 +12,7 @@ import type { ReadableRun } from './run-reader';
 
 /** Convergence is defined for quiescent replicas, which a live run doesn't have. */
 const MODELS = modelNames.filter((model) => model !== 'convergent');
-/** Small enough to finish before the cursor has moved far. */
+/** The limits of one check, small enough that it finishes before the cursor has moved far. */
 const BUDGET = { steps: 200_000, bytes: 64 * 1024 * 1024 };
 const MAX_CACHED = 200;
 
@@ -41,7 +41,7 @@ export class LiveChecker {
   private unsubscribe: (() => void) | null = null;
   private timer: ReturnType<typeof setTimeout> | null = null;
   /** Identifies the current history. */
-  private key = '';
+  private historyKey = '';
 
   constructor(
     private readonly run: ReadableRun,
@@ -76,7 +76,7 @@ export class LiveChecker {
     this.unsubscribe = null;
     if (this.timer !== null) clearTimeout(this.timer);
     this.timer = null;
-    this.key = '';
+    this.historyKey = '';
     this.queue.cancel(this);
   }
 
@@ -96,18 +96,18 @@ export class LiveChecker {
     const isFullTrace = (run.trace()[0]?.id ?? 0) === 0;
     // Within a branch, the numbers of invoked and completed operations identify the history.
     const completedCount = operations.filter((op) => op.completedEntry !== null).length;
-    const key = `${recordingId} ${branch} ${isFullTrace ? operations.length : 'part'} ${completedCount}`;
-    if (key === this.key) return;
-    this.key = key;
+    const key = `${recordingId} ${branch} ${isFullTrace ? operations.length : 'truncated'} ${completedCount}`;
+    if (key === this.historyKey) return;
+    this.historyKey = key;
     const cached = isFullTrace ? this.cache.get(key) : undefined;
     const history = buildHistory(run.scenario.name, operations, run.module, run.scenario.nodes);
-    const object = getHistoryObject(run.module);
-    if (cached || operations.length === 0 || !history || !object || !isFullTrace) {
+    const objectSpec = getHistoryObject(run.module);
+    if (cached || operations.length === 0 || !history || !objectSpec || !isFullTrace) {
       this.queue.cancel(this);
       return this.setState({ verdicts: cached ?? null, isStale: false });
     }
     this.setState({ ...this.state, isStale: true });
-    this.queue.submit(this, { history, object, models: MODELS, budget: BUDGET }, (results) => {
+    this.queue.submit(this, { history, object: objectSpec, models: MODELS, budget: BUDGET }, (results) => {
       const models = MODELS.map((model, i) => ({ ...(results[i] as CheckResult), model }));
       this.handleVerdicts(key, { recordingId, branch, at, history, operations, models });
     });
@@ -117,7 +117,7 @@ export class LiveChecker {
     this.cache.set(key, verdicts);
     const [oldest] = this.cache.keys();
     if (this.cache.size > MAX_CACHED && oldest !== undefined) this.cache.delete(oldest);
-    if (key === this.key) return this.setState({ verdicts, isStale: false });
+    if (key === this.historyKey) return this.setState({ verdicts, isStale: false });
     // The result is out of date. Show it anyway, unless the cursor has moved backwards or to another branch.
     const current = this.run.store.getState();
     const hasMovedForward =

@@ -41,7 +41,7 @@ const module: ProtocolModule = {
 const scenario: Scenario = {
   name: 'pulse',
   title: 'A pulse',
-  summary: 'Two nodes that never rest.',
+  summary: 'Two nodes that send messages continuously.',
   protocol: 'pulse',
   seed: 1,
   nodes: [
@@ -50,7 +50,7 @@ const scenario: Scenario = {
   ],
   links: [{ between: [a, b], rules: { latency: { profile: 'constant', us: 1_000 } } }],
   stop: { atUs: 2_000_000 },
-  pace: 1_000_000,
+  playbackUsPerSecond: 1_000_000,
   faults: ['pause', 'resume', 'cut'],
   knobs: [],
   actions: [],
@@ -156,8 +156,8 @@ describe('playback of a busy run', () => {
     const ticker = new ManualTicker();
     const player = createPlayer(ticker);
     let [notifications, paints] = [0, 0];
-    player.store.subscribe((now, before) => {
-      if (now.index !== before.index) notifications++;
+    player.store.subscribe((state, before) => {
+      if (state.index !== before.index) notifications++;
     });
     player.onPaint(() => paints++);
     player.play();
@@ -175,7 +175,9 @@ describe('playback of a busy run', () => {
 
   it('never moves the cursor past the simulated frontier', () => {
     const ticker = new ManualTicker();
-    const player = createPlayer(ticker, { overrides: { pace: 40_000_000, stop: { atUs: 4_000_000 } } });
+    const player = createPlayer(ticker, {
+      overrides: { playbackUsPerSecond: 40_000_000, stop: { atUs: 4_000_000 } },
+    });
     player.play();
     ticker.next(16);
     ticker.next(50);
@@ -194,10 +196,10 @@ describe('a truncated trace', () => {
     for (const at of [250_000, 299_000, 100, 40_000, 250_000, 251_000, 0]) {
       full.seek(at);
       truncated.seek(at);
-      const [all, tail] = [full.trace(), truncated.trace()];
-      expect(tail.length).toBeGreaterThanOrEqual(Math.min(500, all.length));
+      const [fullTrace, tail] = [full.trace(), truncated.trace()];
+      expect(tail.length).toBeGreaterThanOrEqual(Math.min(500, fullTrace.length));
       expect(tail.length).toBeLessThanOrEqual(4_000);
-      expect(tail).toEqual(all.slice(all.length - tail.length));
+      expect(tail).toEqual(fullTrace.slice(fullTrace.length - tail.length));
       expect(truncated.view()).toEqual(full.view());
     }
     expect(truncated.recording.branch(0).trace.length).toBeLessThanOrEqual(1_000);
@@ -238,21 +240,21 @@ describe('a truncated trace', () => {
       });
     const left = createRun(undefined);
     const right = createRun([{ at: 100_050, command: { verb: 'cut', links: [{ from: a, to: b }] } }]);
-    const at = (us: number) => {
+    const findDivergenceAt = (us: number) => {
       left.follow(us);
       right.follow(us);
       return left.findDivergence(right);
     };
-    for (let us = 0; us < 100_000; us += 5_000) expect(at(us)).toBeNull();
-    const divergence = at(105_000);
+    for (let us = 0; us < 100_000; us += 5_000) expect(findDivergenceAt(us)).toBeNull();
+    const divergence = findDivergenceAt(105_000);
     expect(divergence?.right).toMatchObject({ type: 'dropped', reason: 'cut' });
-    expect(at(250_000)).toBe(divergence);
-    expect(at(50_000)).toBeNull();
-    expect(at(120_000)).toBe(divergence);
+    expect(findDivergenceAt(250_000)).toBe(divergence);
+    expect(findDivergenceAt(50_000)).toBeNull();
+    expect(findDivergenceAt(120_000)).toBe(divergence);
   });
 });
 
-it('keeps a busy pair in sync and reports no false divergence', () => {
+it('keeps two busy runs in sync and reports no false divergence', () => {
   const ticker = new ManualTicker();
   const leader = createPlayer(ticker);
   const follower = createPlayer(nullTicker, {
@@ -285,30 +287,30 @@ describe('metrics', () => {
     expect(player.metrics()).toBeNull();
     const { computeMeasure } = await player.loadMetrics();
     expect(player.store.getState().hasMetrics).toBe(true);
-    const opened = player.metrics();
-    expect(opened?.buckets.at(-1)?.toUs).toBe(3_000_000);
-    expect(opened && computeMeasure(opened, 'rate', 0, 3_000_000)).toBeGreaterThan(0);
+    const initialMetrics = player.metrics();
+    expect(initialMetrics?.buckets.at(-1)?.toUs).toBe(3_000_000);
+    expect(initialMetrics && computeMeasure(initialMetrics, 'rate', 0, 3_000_000)).toBeGreaterThan(0);
     player.seek(6_000_000);
-    const later = player.metrics();
-    expect(later?.buckets.at(-1)?.toUs).toBe(6_000_000);
+    const laterMetrics = player.metrics();
+    expect(laterMetrics?.buckets.at(-1)?.toUs).toBe(6_000_000);
     player.seek(6_000_001);
-    expect(player.metrics()).toBe(later);
+    expect(player.metrics()).toBe(laterMetrics);
     player.seek(3_000_000);
-    expect(player.metrics()).toEqual(opened);
+    expect(player.metrics()).toEqual(initialMetrics);
   });
 
   it('follow the current branch and are reloaded after a reset', async () => {
     const player = new Player({ ...service, ticker: nullTicker, opening: { atUs: 3_000_000 } });
     await player.loadMetrics();
     player.seek(6_000_000);
-    const first = player.metrics();
+    const originalMetrics = player.metrics();
     player.seek(3_000_000);
     const server = player.scenario.nodes.find((node) => node.role !== 'client')?.id as typeof a;
     expect(player.dispatch({ verb: 'crash', node: server, disk: 'kept' })).toBeNull();
     player.seek(6_000_000);
     expect(player.store.getState().branch).toBe(1);
-    expect(player.metrics()).not.toEqual(first);
-    expect(player.createBranchView(0).metrics()).toEqual(first);
+    expect(player.metrics()).not.toEqual(originalMetrics);
+    expect(player.createBranchView(0).metrics()).toEqual(originalMetrics);
     player.reset();
     expect(player.metrics()).toBeNull();
     await player.loadMetrics();

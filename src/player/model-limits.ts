@@ -28,7 +28,10 @@ export class ModelLimits {
     this.assumes = module.protocol.assumes;
   }
 
-  /** Returns the scenario's guaranteed properties, even if a mutant is active. */
+  /**
+   * Returns the properties that the scenario guarantees. A mutant (a deliberate bug) doesn't remove any from
+   * the list.
+   */
   getProperties(): readonly PropertyStatus[] {
     const { module, options, store } = this.run;
     const view = this.run.view();

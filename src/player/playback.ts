@@ -47,7 +47,7 @@ export class Playback {
 
   pause(): void {
     this.stop('paused');
-    this.cursor.snap();
+    this.cursor.roundAndPublish();
   }
 
   toggle(): void {
@@ -109,8 +109,8 @@ export class Playback {
 
   /**
    * Moves the cursor to another player's time.
-   * @param isPublished True if the leader has published this time. The follower then skips throttling too,
-   * so that views compare both runs at the same time.
+   * @param isPublished True if the other player has published this time to its store. This one then publishes
+   * without throttling, so that views compare both runs at the same time.
    */
   follow(time: Micros, isPublished = true): void {
     const { recording, scenario } = this.session;
@@ -119,7 +119,7 @@ export class Playback {
     recording.advance(branch, Math.min(time, end), MAX_EVENTS_PER_FRAME);
     const at = Math.min(end, recording.clampToRecorded(branch, time));
     const index = recording.indexAt(branch, at);
-    const elapsedMs = ((at - this.cursor.time) * 1000) / scenario.pace;
+    const elapsedMs = ((at - this.cursor.time) * 1000) / scenario.playbackUsPerSecond;
     if (!isPublished && elapsedMs >= 0)
       this.cursor.moveInFrame({ branch, index, at }, elapsedMs, 2 * THROTTLE_MS);
     else if (index !== currentIndex || at < this.cursor.time) this.cursor.moveTo(branch, index, at);

@@ -25,7 +25,7 @@ const scenario: Scenario = {
     },
   ],
   stop: { atUs: 2_000_000 },
-  pace: 80_000,
+  playbackUsPerSecond: 80_000,
   faults: [],
   knobs: [],
   actions: [],

@@ -70,7 +70,7 @@ export class PlayerPair {
   }
 
   /** Returns the time of the first divergence up to the cursor, or null. */
-  divergenceTime(): Micros | null {
+  findDivergenceTime(): Micros | null {
     const divergence = this.findDivergence();
     const times = [divergence?.left, divergence?.right].flatMap((entry) => entry?.at ?? []);
     return times.length > 0 ? Math.min(...times) : null;
@@ -81,7 +81,7 @@ export class PlayerPair {
    * send the same messages but store different data. Bisects by moving the cursor, then restores it.
    */
   findFirstDifference(): Micros | null {
-    const divergenceTime = this.divergenceTime();
+    const divergenceTime = this.findDivergenceTime();
     if (!divergenceTime || this.leader.isMetered) return divergenceTime;
     const now = this.leader.now();
     let [lastSame, firstDifferent] = [0, divergenceTime];

@@ -1,7 +1,7 @@
 /**
- * A `Recording` for interactive use. It defers late commands until the run reaches them, so that a long run
- * can be simulated in slices. It also catches simulation errors, such as a timer that fires forever at one
- * instant, and ends the branch there.
+ * A `Recording` for interactive use. It defers commands far into a run until the simulation reaches them, so
+ * that a long run can be simulated in slices. It also catches simulation errors, such as a timer that fires
+ * forever at one instant, and ends the branch there.
  */
 
 import {
@@ -101,8 +101,8 @@ export class PlayerRecording extends Recording {
   }
 
   /**
-   * Returns the full trace and final view of a branch, without moving its frontier. Returns null if the run
-   * continues for more than `maxEvents` after its last command.
+   * Returns the full trace and final view of a branch, without recording any further events on it. Returns
+   * null if the run continues for more than `maxEvents` after its last command.
    */
   previewToEnd(branch: number, maxEvents: number): { trace: readonly Entry[]; view: View } | null {
     const { steps, trace } = this.branch(branch);
@@ -112,7 +112,8 @@ export class PlayerRecording extends Recording {
       try {
         return this.simulateAhead(branch, remaining);
       } catch {
-        // The copy below ends at the last event before the error.
+        // The simulation failed. Fall back to a copy of the recording, which stops at the last event before
+        // the error.
       }
     }
     const copy = new PlayerRecording(this.config, this.protocol, { steps });
@@ -170,7 +171,7 @@ export class PlayerRecording extends Recording {
     return pendingAt === undefined ? next : Math.min(next ?? pendingAt, pendingAt);
   }
 
-  /** Pending commands are the future of branch 0, so another command before them forks a new branch. */
+  /** While branch 0 has pending commands, a new command would come before them, so it must start a new branch. */
   protected override isAtFrontier(branch: number, index: number): boolean {
     return (
       super.isAtFrontier(branch, index) &&

@@ -27,8 +27,8 @@ const scenario: Scenario = {
   links: [{ between: [browser, payment], rules: { latency: { profile: 'constant', us: 50_000 } } }],
   workload: [{ at: 10_000, node: browser, op: { f: 'charge', value: 10 } }],
   stop: { atUs: 2_000_000 },
-  pace: 80_000,
-  faults: ['cut', 'mend', 'drop'],
+  playbackUsPerSecond: 80_000,
+  faults: ['cut', 'heal', 'drop'],
   knobs: [],
   actions: [],
   kinds: {},
@@ -147,13 +147,13 @@ describe('commands', () => {
     expect(player.dispatch({ verb: 'cut', links: bothDirections })).toBeNull();
     expect(player.branches).toHaveLength(1);
     player.runUntil('end');
-    expect(getOutcome(player)).toBe('time-out, 0 charges');
+    expect(getOutcome(player)).toBe('timeout, 0 charges');
     player.seek(80_000);
-    player.dispatch({ verb: 'mend', links: bothDirections });
+    player.dispatch({ verb: 'heal', links: bothDirections });
     expect(player.branches).toHaveLength(2);
     player.showBranch(0);
     player.runUntil('end');
-    expect(getOutcome(player)).toBe('time-out, 0 charges');
+    expect(getOutcome(player)).toBe('timeout, 0 charges');
   });
 
   it('can be undone and redone', () => {
@@ -166,7 +166,7 @@ describe('commands', () => {
     player.runUntil('end');
     expect(getOutcome(player)).toBe('receipt, 1 charge');
     player.redo();
-    expect(getOutcome(player)).toBe('time-out, 0 charges');
+    expect(getOutcome(player)).toBe('timeout, 0 charges');
   });
 
   it('are rejected with a reason and not recorded if invalid', () => {
@@ -185,7 +185,7 @@ describe('commands', () => {
     for (let i = 0; i < 4; i++) ticker.next(77);
     expect(player.dispatch({ verb: 'cut', links: bothDirections })).toBeNull();
     for (let i = 0; i < 60; i++) ticker.next(100);
-    expect(getOutcome(player)).toBe('time-out, 0 charges');
+    expect(getOutcome(player)).toBe('timeout, 0 charges');
   });
 });
 

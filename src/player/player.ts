@@ -16,8 +16,8 @@ import { type Painter, type PlayerState, PlayerStore, type Selection, SPEEDS } f
 import type { TimeScale } from './time-scale';
 
 /**
- * Plays one run of a scenario. It wires up the parts and exposes them as one flat API, which the interfaces in
- * `figure/run.ts` document. Times are microseconds of virtual time.
+ * Plays one run of a scenario. A facade over the classes in this folder; the interfaces in `figure/run.ts`
+ * document its API. Times are microseconds of virtual time.
  */
 export class Player {
   readonly store: StoreApi<PlayerState>;
@@ -56,9 +56,13 @@ export class Player {
       ? loadOnce(() => import('./live-checker').then((module) => new module.LiveChecker(this)))
       : null;
 
-    // Views scale durations, such as a clock's error, by the pace at which the run is really played.
+    // Replace `pace` (virtual µs per second of playback) with the actual rate, because views scale durations
+    // by it.
     const { end, lengthMs } = preview.timeScale;
-    session.scenario = { ...session.scenario, pace: Math.max(100, Math.round((end * 1_000) / lengthMs)) };
+    session.scenario = {
+      ...session.scenario,
+      playbackUsPerSecond: Math.max(100, Math.round((end * 1_000) / lengthMs)),
+    };
     this.navigator.goToOpening();
   }
 
@@ -78,7 +82,7 @@ export class Player {
     return this.session.recording.branches;
   }
 
-  // The run at the cursor
+  // State at the cursor
   now = () => this.cursor.time;
   isAtEnd = () => this.cursor.isAtEnd();
   view = () => this.reader.view();
@@ -93,7 +97,7 @@ export class Player {
   nextEventTime = () => this.reader.nextEventTime();
   findDivergence = (other: ComparableRun) => this.divergences.find(this, other);
 
-  // The run as a whole
+  // The complete run
   lookahead = () => this.preview.lookahead;
   timeScale = () => this.preview.timeScale;
   timeSpan = () => this.reader.timeSpan();
@@ -139,7 +143,7 @@ export class Player {
   load = (steps: readonly Step[], knobs: KnobValues) => this.editor.load(steps, knobs);
   restoreDefaults = () => this.editor.restoreDefaults();
 
-  // What the protocol adds to a figure
+  // Protocol-specific display data
   gauge = (node: NodeId) => this.module.gauge?.(this.view(), node) ?? null;
   mergedLog = () => this.module.mergeLogs?.(this.view()) ?? null;
   messageLabel = (message: { readonly kind: string; readonly body: Json }) =>

@@ -15,9 +15,9 @@ import type { PlayerStore } from './store';
 const MAX_LIVE_DRAG_ENTRIES = 4_000;
 
 /**
- * Changes a run. A command applies at the cursor, and forks a branch if that is before the frontier. A knob
- * applies to the whole run, which is simulated again with the user's commands at the same times.
- * Methods that return `string | null` return the reason for a rejection, or null on success.
+ * Changes a run. A command applies at the cursor, and starts a new branch if later events are already
+ * recorded. A knob applies to the whole run, which is simulated again with the user's commands at the same
+ * times. Methods that return `string | null` return the reason for a rejection, or null on success.
  */
 export class RunEditor {
   /** The ids of the knobs being dragged. A whole drag is one undo step. */
@@ -43,10 +43,10 @@ export class RunEditor {
   }
 
   dispatch(command: Command): string | null {
-    const noOp = explainNoOp(command, this.reader.view());
+    const noOpReason = explainNoOp(command, this.reader.view());
     // A knob that had no effect may have one after this command.
     this.store.update({ noEffect: false });
-    if (noOp !== null) return this.reject(noOp);
+    if (noOpReason !== null) return this.reject(noOpReason);
     this.playback.cancelSeek();
     const { branch, index, at } = this.cursor.getPosition();
     const result = this.session.recording.applyCommand(branch, index, at, command);
@@ -115,10 +115,13 @@ export class RunEditor {
     );
   }
 
-  /** Applies one of the scenario's actions and starts playback. At the end of a run, goes back to where it applies. */
+  /**
+   * Applies one of the scenario's actions and starts playback. If the run has ended, first seeks back to the
+   * event named by `action.at`, or to the initial position.
+   */
   runAction(action: Action): string | null {
-    const redundancy = this.cursor.isAtEnd() ? null : this.explainRedundantAction(action);
-    if (redundancy !== null) return this.reject(redundancy);
+    const redundancyReason = this.cursor.isAtEnd() ? null : this.explainRedundantAction(action);
+    if (redundancyReason !== null) return this.reject(redundancyReason);
     if (action.setKnobs) {
       const rejection = this.setKnobs(action.setKnobs);
       if (rejection !== null) return rejection;
@@ -126,8 +129,8 @@ export class RunEditor {
     }
     const commands = getActionCommands(action);
     if (commands.length > 0 && this.cursor.isAtEnd()) {
-      const isAtMoment = action.at && this.navigator.runTo(action.at);
-      if (!isAtMoment) this.navigator.goToOpening();
+      const hasReachedEvent = action.at && this.navigator.runTo(action.at);
+      if (!hasReachedEvent) this.navigator.goToOpening();
     }
     const now = Math.round(this.cursor.time);
     for (const { afterUs, command } of commands) {
@@ -142,7 +145,7 @@ export class RunEditor {
     return Object.keys(this.session.knobs).length > 0 || this.getCommands().length > 0;
   }
 
-  /** Starts again at the opening with the current knobs, and with `steps` as the only commands. */
+  /** Restarts at the initial position with the current knobs, and with `steps` as the only commands. */
   reset(steps?: readonly Step[]): void {
     this.store.batch(() => {
       this.playback.stop('paused');
@@ -174,7 +177,10 @@ export class RunEditor {
     });
   }
 
-  /** Records the run again with other knobs. The cursor returns to the opening, its time or the end, as before. */
+  /**
+   * Simulates the run again with new knob values. The cursor stays at the initial position or the end if it
+   * was there, and otherwise keeps its time.
+   */
   private rerun(knobs: KnobValues): void {
     const { session } = this;
     const { hasStarted, hasEnded, at } = this.store.state;
@@ -212,7 +218,10 @@ export class RunEditor {
     return this.session.recording.commandSteps(this.store.state.branch);
   }
 
-  /** Identifies the whole run, or is null if it is too long. Includes the result, which may count things that no event shows, such as a bill. */
+  /**
+   * Returns a string that changes whenever the run does, or null if the run is too long to simulate ahead.
+   * Includes the result text, which may depend on values outside the trace, such as cost.
+   */
   private getFingerprint(): string | null {
     const { lookahead } = this.preview;
     if (!lookahead) return null;
@@ -240,7 +249,7 @@ function explainNoOp(command: Command, { links, nodes }: View): string | null {
     const isSameSpeed = nodes.some((node) => node.id === command.node && node.slowdown === command.factor);
     return isSameSpeed ? `${command.node} has that speed already.` : null;
   }
-  if (verb !== 'cut' && verb !== 'mend') return null;
+  if (verb !== 'cut' && verb !== 'heal') return null;
   const changesLink = links.some(
     ({ from, to, cut }) =>
       cut !== (verb === 'cut') && command.links.some((link) => link.from === from && link.to === to),

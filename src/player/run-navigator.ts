@@ -27,7 +27,10 @@ export class RunNavigator {
     private readonly playback: Playback,
   ) {}
 
-  /** Goes to the initial position, which is also the prerendered one. Late in a long run, that takes several frames. */
+  /**
+   * Goes to the initial position (the scenario's `opening`), which is also the prerendered one. If that is
+   * far into a long run, it takes several frames.
+   */
   goToOpening(): void {
     const { recording, scenario, options } = this.session;
     const { opening = scenario.opening ?? { atUs: 0 } } = options;
@@ -43,8 +46,8 @@ export class RunNavigator {
       recording.advance(0, opening.atUs, MAX_EVENTS_AT_OPENING);
       this.playback.seek(opening.atUs);
     } else {
-      const moment = scenario.moments[opening.moment];
-      if (moment) this.runTo(moment.when);
+      const namedEvent = scenario.moments[opening.moment];
+      if (namedEvent) this.runTo(namedEvent.when);
     }
     this.store.update({ hasStarted: false });
   }

@@ -27,7 +27,7 @@ export interface Lookahead {
 
 /** A run with more events than this after its last command has no lookahead. */
 const MAX_LOOKAHEAD_EVENTS = 20_000;
-/** For scenario data that has not been through its schema, which supplies the default. */
+/** The default `pace`, for scenarios that were not parsed by the schema. */
 const DEFAULT_PACE_US = 100_000;
 
 interface BranchPreview {
@@ -52,21 +52,21 @@ export class RunPreview {
 
   /** Null for a run that is too long. */
   get lookahead(): Lookahead | null {
-    return this.current().lookahead;
+    return this.getCurrent().lookahead;
   }
 
   /** The same object for as long as the run is unchanged. */
   get timeScale(): TimeScale {
-    return this.timeScaleOverride ?? this.current().timeScale;
+    return this.timeScaleOverride ?? this.getCurrent().timeScale;
   }
 
   storyStepTimes(): readonly (Micros | null)[] {
-    return (this.current().storyEntries ?? []).map((entry) => entry?.at ?? null);
+    return (this.getCurrent().storyEntries ?? []).map((entry) => entry?.at ?? null);
   }
 
   /** Returns the event index of a story step, or null if the run never reaches it. */
   findStoryStep(step: number): number | null {
-    const preview = this.current();
+    const preview = this.getCurrent();
     const { scenario, module, options } = this.session;
     if (options.story) {
       const patterns = options.story.map(({ until }) => until);
@@ -78,12 +78,12 @@ export class RunPreview {
   /** Returns the last story step at or before an event index: −1 before the first, null without a story. */
   storyStepAt(index: number): number | null {
     if (!this.session.options.story) return null;
-    return (this.current().storyEntries ?? []).findLastIndex((entry) => entry && entry.event <= index);
+    return (this.getCurrent().storyEntries ?? []).findLastIndex((entry) => entry && entry.event <= index);
   }
 
   /**
-   * Records branch 0 up to `until` or the end of playback, whichever is earlier. The lookahead continues from
-   * the frontier, so calling this before a seek avoids simulating the same events twice.
+   * Records branch 0 up to `until` or the end of playback, whichever is earlier. The lookahead starts from
+   * the last recorded event, so calling this before a seek avoids simulating the same events twice.
    */
   recordTowardsEnd(until: Micros, maxEvents: number): void {
     const { recording, scenario, module } = this.session;
@@ -94,7 +94,7 @@ export class RunPreview {
     recording.advance(0, Math.min(end, until), maxEvents - (recording.frontier(0) - start));
   }
 
-  private current(): BranchPreview {
+  private getCurrent(): BranchPreview {
     const { recording } = this.session;
     const { branch } = this.store.state;
     const key = `${branch}:${recording.branch(branch).steps.length}`;
@@ -106,11 +106,12 @@ export class RunPreview {
 
   private compute(branch: number): Omit<BranchPreview, 'recording' | 'key'> {
     const { recording, scenario, module, options } = this.session;
-    // Runs under load are long, and are always played to their time limit.
-    const lookahead = module.meter ? null : lookAhead(recording, branch, scenario);
+    // Load scenarios (those with a `meter`) are too long to simulate ahead, and always play to their time
+    // limit.
+    const lookahead = module.meter ? null : computeLookahead(recording, branch, scenario);
     if (!lookahead) {
       const { atUs } = scenario.stop;
-      const lengthMs = (atUs * 1_000) / (scenario.pace ?? DEFAULT_PACE_US);
+      const lengthMs = (atUs * 1_000) / (scenario.playbackUsPerSecond ?? DEFAULT_PACE_US);
       return { lookahead, timeScale: createLinearScale(atUs, lengthMs), storyEntries: null };
     }
     const timeScale = createTimeScale({
@@ -124,7 +125,7 @@ export class RunPreview {
   }
 }
 
-function lookAhead(recording: PlayerRecording, branch: number, scenario: Scenario): Lookahead | null {
+function computeLookahead(recording: PlayerRecording, branch: number, scenario: Scenario): Lookahead | null {
   const outcome = recording.previewToEnd(branch, MAX_LOOKAHEAD_EVENTS);
   if (!outcome) return null;
   const { trace, view } = outcome;

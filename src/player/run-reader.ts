@@ -116,8 +116,8 @@ export class RunReader {
   timeSpan(): Micros {
     const { recording, scenario } = this.session;
     const { branch } = this.store.state;
-    const end = this.session.endTime(branch) ?? recording.frontierTime(branch) + scenario.pace;
-    return Math.max(scenario.pace * 4, Math.min(end, scenario.stop.atUs));
+    const end = this.session.endTime(branch) ?? recording.frontierTime(branch) + scenario.playbackUsPerSecond;
+    return Math.max(scenario.playbackUsPerSecond * 4, Math.min(end, scenario.stop.atUs));
   }
 
   /** Returns the time of the event after the cursor, or null if there is none. */
@@ -139,7 +139,7 @@ export class RunReader {
   }
 }
 
-/** A selected node or link stands for its most recent entry. */
+/** Returns the id of the selected entry. For a node or link, that is its most recent entry. */
 function findSelectedEntry(selection: Selection, trace: readonly Entry[]): number | null {
   switch (selection?.on) {
     case undefined:

@@ -37,7 +37,7 @@ export interface Position {
 /** Larger than the trace of any lesson's run. */
 const DEFAULT_TRACE_WINDOW = 40_000;
 
-/** What a player is playing: a scenario, the user's changes to it, and the resulting recording. */
+/** The inputs and output of a player: a scenario, the user's changes to it, and the resulting recording. */
 export class Session {
   scenario: Scenario;
   readonly module: ProtocolModule;
@@ -91,7 +91,7 @@ export class Session {
     if (recording.nextAt(branch) !== null) return null;
     const lastEventAt = recording.frontierTime(branch);
     if (recording.getError(branch) !== null) return lastEventAt;
-    return Math.min(scenario.stop.atUs, lastEventAt + scenario.pace);
+    return Math.min(scenario.stop.atUs, lastEventAt + scenario.playbackUsPerSecond);
   }
 
   private createRecording(steps: readonly Step[]): PlayerRecording {

@@ -7,15 +7,16 @@ import { nullTicker, Player, type Ticker } from './index';
 import { ManualTicker } from './manual-ticker.fixture';
 
 const baseScenario: Scenario = schema.parse(await scenarioLoaders.home());
-const home: Scenario = {
+const failingScenario: Scenario = {
   ...baseScenario,
-  params: { ...baseScenario.params, again: true },
+  params: { ...baseScenario.params, repeats: true },
   stop: { atUs: 8_000_000 },
 };
 // Drop the parameter minimums, so that a zero interval is accepted and the simulation fails.
-const { minimums: _, ...module } = await loadProtocol('ask');
-const zeroInterval: Command = { verb: 'set', param: 'everyUs', value: 0 };
-const createPlayer = (ticker: Ticker = nullTicker) => new Player({ scenario: home, module, ticker });
+const { minimums: _, ...module } = await loadProtocol('failure-detector');
+const zeroInterval: Command = { verb: 'set', param: 'intervalUs', value: 0 };
+const createPlayer = (ticker: Ticker = nullTicker) =>
+  new Player({ scenario: failingScenario, module, ticker });
 
 describe('a simulation error', () => {
   it('pauses playback and reports the error', () => {
@@ -32,7 +33,7 @@ describe('a simulation error', () => {
   it('is reported without throwing when seeking, stepping or running to the end', () => {
     const actions: ((player: Player) => void)[] = [
       (player) => player.runUntil('end'),
-      (player) => player.seek(home.stop.atUs),
+      (player) => player.seek(failingScenario.stop.atUs),
       (player) => player.step(11_000),
     ];
     for (const advance of actions) {
@@ -53,6 +54,6 @@ describe('a simulation error', () => {
     player.undo();
     player.runUntil('end');
     expect(player.store.getState()).toMatchObject({ simulationError: null, isComplete: true });
-    expect(player.now()).toBeGreaterThan(home.stop.atUs - 1_000_000);
+    expect(player.now()).toBeGreaterThan(failingScenario.stop.atUs - 1_000_000);
   });
 });

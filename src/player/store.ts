@@ -1,4 +1,7 @@
-/** The state that all views of a run share, and the store that publishes it. */
+/**
+ * The state that all views of a run share, and the store that publishes it. The cursor is the position being
+ * shown, and the frontier is the last event simulated so far.
+ */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { LinkRef, Micros, NodeId } from '#/sim';
@@ -38,7 +41,7 @@ export interface PlayerState {
   readonly frontier: number;
   /** True if no event follows the frontier. */
   readonly isComplete: boolean;
-  /** True once the user has moved the cursor from the opening position. */
+  /** True once the user has moved the cursor from its initial position. */
   readonly hasStarted: boolean;
   /** True if the cursor is where playback ends. */
   readonly hasEnded: boolean;
@@ -103,7 +106,10 @@ export class PlayerStore {
   readonly api: StoreApi<PlayerState>;
   private readonly painters = new Set<Painter>();
   private pending: { state: PlayerState; needsPaint: boolean } | null = null;
-  /** Read at the last moment, because a subscriber or painter may move the cursor again. */
+  /**
+   * A field rather than an argument, so that each painter gets the latest time even if an earlier one moved
+   * the cursor.
+   */
   private paintTime: Micros = 0;
 
   constructor(hasStory: boolean) {
@@ -120,7 +126,7 @@ export class PlayerStore {
     else this.api.setState(changes);
   }
 
-  /** Runs `action` and publishes only the state that it ends in. */
+  /** Runs `action` and notifies subscribers once, with the final state. */
   batch(action: () => void): void {
     if (this.pending) return action();
     this.pending = { state: this.state, needsPaint: false };

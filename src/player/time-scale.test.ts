@@ -71,7 +71,7 @@ describe('createTimeScale', () => {
   });
 });
 
-const pizzaScenarios = Object.entries(scenarioLoaders).filter(([message]) => message.startsWith('pizza-'));
+const pizzaScenarios = Object.entries(scenarioLoaders).filter(([name]) => name.startsWith('pizza-'));
 it.each(pizzaScenarios)('plays %s in 5 to 15 seconds', async (_, load) => {
   const parsed = scenario.parse(await load()) as Scenario;
   const player = new Player({

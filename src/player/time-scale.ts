@@ -66,13 +66,13 @@ export function createTimeScale({ traces, end, compressIdleTime, isRoutine }: Ti
   if (!compressIdleTime || uncompressedMs <= MAX_LENGTH_MS) {
     return createLinearScale(end, Math.min(MAX_LENGTH_MS, Math.max(MIN_LENGTH_MS, uncompressedMs)));
   }
-  const busy = mergeSpans(
+  const busySpans = mergeSpans(
     [...flights, ...activityTimes.map((at) => ({ from: at, to: at }))],
     MARGIN_MS / targetRate,
     (MIN_GAP_MS - 2 * MARGIN_MS) / targetRate,
     end,
   );
-  return compressGaps(busy, end, targetRate);
+  return compressGaps(busySpans, end, targetRate);
 }
 
 /** Creates a scale that plays `end` microseconds at constant speed in `lengthMs`. */
@@ -131,9 +131,9 @@ function mergeSpans(spans: readonly Span[], margin: number, minGap: number, end:
 }
 
 /** Plays the busy spans at one rate and compresses the gaps. Speeds up if the result would still be too long. */
-function compressGaps(busy: readonly Span[], end: Micros, targetRate: number): TimeScale {
-  const gaps = findGaps(busy, end);
-  const busyUs = busy.reduce((sum, { from, to }) => sum + to - from, 0);
+function compressGaps(busySpans: readonly Span[], end: Micros, targetRate: number): TimeScale {
+  const gaps = findGaps(busySpans, end);
+  const busyUs = busySpans.reduce((sum, { from, to }) => sum + to - from, 0);
   const maxGapsMs = gaps.length * COMPRESSED_GAP_MS;
   const rate = Math.min(
     targetRate,
@@ -145,7 +145,7 @@ function compressGaps(busy: readonly Span[], end: Micros, targetRate: number): T
   const segments: TimeSegment[] = [];
   let ms = 0;
   const spans = [
-    ...busy.map((span) => ({ ...span, isCompressed: false })),
+    ...busySpans.map((span) => ({ ...span, isCompressed: false })),
     ...gaps.map((span) => ({ ...span, isCompressed: true })),
   ];
   for (const { from, to, isCompressed } of spans.sort((a, b) => a.from - b.from)) {
@@ -158,10 +158,10 @@ function compressGaps(busy: readonly Span[], end: Micros, targetRate: number): T
   return createPiecewiseScale(segments, end);
 }
 
-function findGaps(busy: readonly Span[], end: Micros): Span[] {
+function findGaps(busySpans: readonly Span[], end: Micros): Span[] {
   const gaps: Span[] = [];
   let at = 0;
-  for (const { from, to } of busy) {
+  for (const { from, to } of busySpans) {
     if (from > at) gaps.push({ from: at, to: from });
     at = Math.max(at, to);
   }

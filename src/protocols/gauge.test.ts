@@ -19,8 +19,8 @@ it('reports a service’s busy workers and queue length, matching its descriptio
   const reading = gauge('service');
   expect(reading).toMatchObject({ workers: 2, queueCapacity: 20, busy: 2 });
   expect(reading?.waiting).toBeGreaterThan(5);
-  const words = view.nodes.find(({ id }) => id === 'service')?.label;
-  expect(words).toBe(`${reading?.busy} at work, ${reading?.waiting} waiting`);
+  const nodeLabel = view.nodes.find(({ id }) => id === 'service')?.label;
+  expect(nodeLabel).toBe(`${reading?.busy} at work, ${reading?.waiting} waiting`);
   expect(gauge('client')).toBeNull();
 });
 

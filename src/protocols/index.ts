@@ -14,7 +14,7 @@ export type {
 } from './summarizer';
 
 const loaders: Readonly<Record<string, () => Promise<ProtocolModule>>> = {
-  ask: () => import('./failure-detector').then((m) => m.failureDetector),
+  'failure-detector': () => import('./failure-detector').then((m) => m.failureDetector),
   bank: () => import('./register').then((m) => m.bank),
   'bank-and-feed': () => import('./register').then((m) => m.bankAndFeed),
   cascade: () => import('./cascade').then((m) => m.cascade),
@@ -25,21 +25,21 @@ const loaders: Readonly<Record<string, () => Promise<ProtocolModule>>> = {
   'dinner-plan': () => import('./register').then((m) => m.dinnerPlan),
   generals: () => import('./generals').then((m) => m.generals),
   lease: () => import('./lease').then((m) => m.lease),
-  menu: () => import('./round-trips').then((m) => m.roundTrips),
-  news: () => import('./live-updates').then((m) => m.liveUpdates),
+  'round-trips': () => import('./round-trips').then((m) => m.roundTrips),
+  'live-updates': () => import('./live-updates').then((m) => m.liveUpdates),
   ntp: () => import('./time').then((m) => m.ntp),
   orders: () => import('./orders').then((m) => m.orders),
   paxos: () => import('./paxos').then((m) => m.paxos),
   payments: () => import('./orders/payments').then((m) => m.payments),
-  posts: () => import('./ordered-broadcast').then((m) => m.orderedBroadcast),
+  'ordered-broadcast': () => import('./ordered-broadcast').then((m) => m.orderedBroadcast),
   price: () => import('./register').then((m) => m.price),
   raft: () => import('./raft').then((m) => m.raft),
   register: () => import('./register').then((m) => m.register),
-  relay: () => import('./logical-clocks').then((m) => m.logicalClocks),
+  'logical-clocks': () => import('./logical-clocks').then((m) => m.logicalClocks),
   rpc: () => import('./rpc').then((m) => m.rpc),
   saga: () => import('./saga').then((m) => m.saga),
   service: () => import('./service').then((m) => m.service),
-  'shared-list': () => import('./or-set').then((m) => m.orSet),
+  'or-set': () => import('./or-set').then((m) => m.orSet),
   'shopping-list': () => import('./register').then((m) => m.shoppingList),
   'two-phase-commit': () => import('./two-phase-commit').then((m) => m.twoPhaseCommit),
 };
@@ -47,7 +47,7 @@ const loaders: Readonly<Record<string, () => Promise<ProtocolModule>>> = {
 export const protocolNames: readonly string[] = Object.keys(loaders);
 
 /** Smaller builds without mutants, for pages that only run the protocol. */
-const runOnlyLoaders: typeof loaders = {
+const loadersWithoutMutants: typeof loaders = {
   raft: () => import('./raft/core').then((m) => m.raftCore),
 };
 
@@ -56,8 +56,8 @@ const runOnlyLoaders: typeof loaders = {
  * @param variant `'without-mutants'` loads a smaller build, if the protocol has one.
  */
 export function loadProtocol(name: string, variant?: 'without-mutants'): Promise<ProtocolModule> {
-  const table = variant && Object.hasOwn(runOnlyLoaders, name) ? runOnlyLoaders : loaders;
-  const load = Object.hasOwn(table, name) ? table[name] : undefined;
+  const loaderTable = variant && Object.hasOwn(loadersWithoutMutants, name) ? loadersWithoutMutants : loaders;
+  const load = Object.hasOwn(loaderTable, name) ? loaderTable[name] : undefined;
   if (!load) return Promise.reject(new Error(`There is no protocol called ${name}.`));
   return load();
 }

@@ -12,10 +12,10 @@ import {
 } from '#/sim';
 import type { LoadListener } from './meter';
 import type { ProtocolModule } from './module';
-import { stateOf } from './selectors';
+import { getNodeState } from './selectors';
 
 export interface NodeCounters {
-  called: number;
+  callsStarted: number;
   ok: number;
   failed: number;
   unknown: number;
@@ -36,7 +36,7 @@ export interface NodeCounters {
 
 const createCounters = (): NodeCounters => ({
   ...{
-    called: 0,
+    callsStarted: 0,
     ok: 0,
     failed: 0,
     unknown: 0,
@@ -66,7 +66,7 @@ export class CountingListener implements LoadListener {
     this.nodes.set(node, { ...createCounters(), workers });
   }
   onCallStart(node: NodeId): void {
-    this.getCounters(node).called++;
+    this.getCounters(node).callsStarted++;
   }
   onCallEnd(node: NodeId, outcome: Outcome, durationUs: Micros): void {
     const counters = this.getCounters(node);
@@ -143,7 +143,7 @@ export function itMatchesNodeCounters<P>(
 
 /** Returns a node's in-memory state, and throws if the node is down or absent. */
 export function requireState<State>(node: NodeView | undefined): State {
-  const state = stateOf<State>(node);
+  const state = getNodeState<State>(node);
   if (state === null) throw new Error(`${node?.id} is not running.`);
   return state;
 }

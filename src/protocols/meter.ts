@@ -42,14 +42,14 @@ export interface Gauge {
   /** The number of queued requests. */
   readonly waiting: number;
   readonly queueCapacity: number;
-  /** The state of each worker, with null between pools. If omitted, only the queue is drawn. */
+  /** The state of each worker. A null entry separates two pools. If omitted, only the queue is drawn. */
   readonly workerStates?: readonly (WorkerState | null)[];
 }
 
-/** `held`: blocked on another service. */
+/** A `held` worker is blocked, waiting for another service to reply. */
 export type WorkerState = 'idle' | 'working' | 'held';
 
-/** Returns null if the node has no workers or is down. */
+/** Returns a node's gauge, or null if the node has no workers or is down. */
 export type GetGauge = (view: View, node: NodeId) => Gauge | null;
 
 /** Creates one gauge for several pools that share `workers` and `queueCapacity`. */

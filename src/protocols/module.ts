@@ -21,10 +21,11 @@ export interface MergedLog {
     /** True if the line is sorted above the line that caused it. */
     readonly isBeforeCause: boolean;
   }[];
-  /** A divider across the list. `text` names the lines above it. */
+  /** A divider below the first `after` lines, such as the end of a backup. `text` labels the lines above it. */
   readonly cut?: { readonly after: number; readonly text: string };
 }
 
+/** An operation: its function name (`f`, as in Jepsen) and its argument. */
 interface Call {
   readonly f: string;
   readonly value: Json;
@@ -35,14 +36,14 @@ interface DiskWrite {
   readonly value: Json;
 }
 
-/** Short labels for a node's timeline lane, in addition to its messages. Null means no label. */
+/** Formatters for the short labels on a node's row (lane) of the timeline. Null means no label. */
 export interface LaneLabels {
   /** Labels an operation, including its result once known: "gets 60". */
-  readonly call?: (call: Call, seen: Observation | null) => string | null;
+  readonly call?: (call: Call, observation: Observation | null) => string | null;
   /** Labels a change that clients can see: "100 → 40". `before` is the previous value of the key. */
   readonly change?: (write: DiskWrite, before: Json | undefined) => string | null;
   /** Labels the start of leadership: "leads term 1". Returns null if leadership ends, undefined if unchanged. */
-  readonly leads?: (write: DiskWrite) => string | null | undefined;
+  readonly formatLeadership?: (write: DiskWrite) => string | null | undefined;
 }
 
 export interface Property {
@@ -53,7 +54,10 @@ export interface Property {
   readonly isInvariant?: boolean;
   /** True for a property of operations that stays violated once it is violated. Implied by `isInvariant`. */
   readonly isMonotonic?: boolean;
-  /** Explains a violation in one sentence: which node, and how. Returns null if `description` says it all. */
+  /**
+   * Explains a violation in one sentence, naming the node and what it did. Returns null if there is nothing
+   * to add to `description`.
+   */
   readonly explainViolation?: (view: View, operations: readonly OperationRecord[]) => string | null;
 }
 
@@ -74,8 +78,8 @@ interface MutantSetup {
   /** Parameters in addition to the mutant's own. */
   readonly params?: Readonly<Record<string, string | number | boolean>>;
   /**
-   * Overrides of the scenario's bounds for model checking, which finds the shortest counterexample. Omitted
-   * if the bug needs timing or does not violate an invariant.
+   * Overrides the scenario's model checking bounds, for finding the shortest counterexample. Omitted if the
+   * model checker cannot find the bug, because it depends on timing or violates no invariant.
    */
   readonly bounds?: Readonly<Record<string, unknown>>;
 }
@@ -95,8 +99,8 @@ export interface Mutant {
 }
 
 /**
- * Creates a parameter getter for protocols whose mutants are sets of parameter values, which lets a lesson
- * combine several. The active mutant's value overrides the run's own.
+ * Creates a function that reads a parameter, preferring the active mutant's value to the run's own. It is for
+ * protocols that define each mutant as a set of parameter values.
  */
 export const createParamGetter =
   (mutants: Readonly<Record<string, Mutant>>) =>
@@ -106,8 +110,8 @@ export const createParamGetter =
 export interface ProtocolModule {
   readonly protocol: Protocol;
   /**
-   * Returns the feature flags (parameter names) that any node read during a run. Runs that agree on these are
-   * identical, whatever the other flags are.
+   * Returns the feature flags (parameter names) that any node read during a run. Changing any other flag
+   * would give an identical run.
    */
   readonly getUsedFlags?: (trace: readonly Entry[]) => readonly string[];
   /**
@@ -119,15 +123,20 @@ export interface ProtocolModule {
   readonly summarizers?: Readonly<Record<string, Summarizer>>;
   /** Labels a message in at most three short words, such as "charge 10". Returns null if the kind is enough. */
   readonly formatMessage?: (message: { readonly kind: string; readonly body: Json }) => string | null;
-  /** Returns true for background traffic, such as an empty heartbeat. Playback skips periods with nothing else. */
+  /**
+   * Returns true for background traffic, such as an empty heartbeat. Playback skips periods in which all
+   * messages are background traffic.
+   */
   readonly isRoutine?: (message: { readonly kind: string; readonly body: Json }) => boolean;
   readonly laneLabels?: LaneLabels;
   readonly properties: Readonly<Record<string, Property>>;
   /** Reachability goals, keyed by a phrase such as "the transaction can still end". */
   readonly goals?: Readonly<Record<string, Goal>>;
   /**
-   * Enables symmetry reduction in the model checker, which validates the claim. `roles`: roles whose nodes
-   * treat each other's IDs as opaque. `sets`: state fields that are unordered lists of node IDs.
+   * Declares nodes interchangeable, which enables symmetry reduction in the model checker. The checker
+   * validates the declaration.
+   * `roles`: roles whose nodes treat each other's IDs as opaque.
+   * `sets`: state fields that are unordered lists of node IDs.
    */
   readonly symmetric?: { readonly roles: readonly string[]; readonly sets?: readonly string[] };
   /** Short sentences about what real systems have and this model omits. Shown to the user. */
@@ -137,8 +146,8 @@ export interface ProtocolModule {
   /** Lower bounds of numeric parameters for which 0 makes no sense, such as a polling interval. */
   readonly minimums?: Readonly<Record<string, number>>;
   /**
-   * Describes the shared object for the consistency checkers, if there is one. An operation's value is its
-   * operand, or `{key, value}`, and what the client saw is its result.
+   * Describes the shared object, such as a register, for the consistency checkers. Each operation's `value`
+   * must be its argument, or `{key, value}`, and the client's observation is taken as its result.
    * `object`: the checkers' name for the data type.
    * `keys`: the objects, if there are several that can be checked separately.
    * `ignoredOps`: operations that never read or change the object.

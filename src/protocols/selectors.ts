@@ -2,29 +2,29 @@
 
 import type { Message, NodeView, View } from '#/sim';
 
-export const nodesOf = (view: View, role: string): readonly NodeView[] =>
+export const getRoleNodes = (view: View, role: string): readonly NodeView[] =>
   view.nodes.filter((node) => node.role === role);
 
-/** Returns a node's in-memory state, or null if the node is down or absent. The caller names the role's state type. */
-export const stateOf = <State>(node: NodeView | undefined) => (node?.state ?? null) as State | null;
+/** Returns a node's in-memory state as the given type (unchecked), or null if the node is down or absent. */
+export const getNodeState = <State>(node: NodeView | undefined) => (node?.state ?? null) as State | null;
 
-/** Returns a node's durable values; none if the node is absent. The caller names the protocol's disk type. */
-export const diskOf = <Disk>(node: NodeView | undefined) => (node?.durable ?? {}) as Partial<Disk>;
+/** Returns a node's durable values as the given type (unchecked), or an empty object if the node is absent. */
+export const getNodeDisk = <Disk>(node: NodeView | undefined) => (node?.durable ?? {}) as Partial<Disk>;
 
 /** Narrows a message of a view or trace to a protocol's message union. */
 export const asMessage = <Messages>(message: { readonly kind: string; readonly body: unknown }) =>
   message as Message<Messages>;
 
-/** Returns the current parameters of a run. The caller names the protocol's parameter type. */
-export const paramsOf = <P>(view: View) => view.params as P;
+/** Returns the current parameters of a run as the given type (unchecked). */
+export const getRunParams = <P>(view: View) => view.params as P;
 
 /** Returns the in-memory states of a role's running nodes. */
-export const statesOf = <T>(view: View, role: string): readonly T[] =>
-  nodesOf(view, role).flatMap(({ state }) => (state === null ? [] : [state as T]));
+export const getRoleStates = <T>(view: View, role: string): readonly T[] =>
+  getRoleNodes(view, role).flatMap(({ state }) => (state === null ? [] : [state as T]));
 
 /** Sums `count` over a role's running nodes. */
-export const totalOf = <T>(view: View, role: string, count: (state: T) => number): number =>
-  statesOf<T>(view, role).reduce((total, state) => total + count(state), 0);
+export const sumOverRole = <T>(view: View, role: string, count: (state: T) => number): number =>
+  getRoleStates<T>(view, role).reduce((total, state) => total + count(state), 0);
 
 interface OutcomeCounts {
   readonly ok: number;
@@ -34,7 +34,7 @@ interface OutcomeCounts {
 
 /** Lists how each client's operations ended, as far as that client knows. */
 export const formatClientOutcomes = (view: View): string =>
-  nodesOf(view, 'client')
+  getRoleNodes(view, 'client')
     .map(({ id, state }) => {
       const counts = state as OutcomeCounts | null;
       return counts

@@ -25,14 +25,14 @@ export interface StateGraph {
 /** One node's machine at one point in time. */
 export interface MachineInstance {
   readonly node: NodeId;
-  /** The node that the machine tracks, if any. */
+  /** The other node that the machine is about, if any: for a circuit breaker, the callee. */
   readonly target: NodeId | null;
   readonly state: string;
   /** Increases on every state change. Resets when the node restarts. */
   readonly version: number;
   /** The most recent transition and its virtual time, or null before the first. */
   readonly lastTransition: { readonly id: string; readonly at: Micros } | null;
-  /** One sentence about the context that decides the next transition. */
+  /** One sentence about the machine's context, such as how many recent calls have failed. */
   readonly description: string;
 }
 

@@ -6,8 +6,12 @@
 import type { Micros, NodeId, OperationRecord, View } from '#/sim';
 
 /**
- * Selects the icon beside the sentence. `waiting`: still in progress. `good`: as intended. `apart`: a node's
- * knowledge differs from the true state. `bad`: something went wrong. `plain`: none of these.
+ * Selects the icon beside the sentence.
+ * `waiting`: still in progress.
+ * `good`: as intended.
+ * `apart`: a node's knowledge has diverged from the true state.
+ * `bad`: something went wrong.
+ * `plain`: none of these.
  */
 const TONES = ['waiting', 'good', 'apart', 'bad', 'plain'] as const;
 export type Tone = (typeof TONES)[number];
@@ -28,7 +32,7 @@ export interface Outcome {
 export interface LoadMetrics {
   /** Returns a measure over a completed interval, for all users or for one node, or null if there is no data. */
   readonly measure: (measure: string, from: Micros, to: Micros, node?: NodeId) => number | null;
-  /** The end of the last completed bucket. */
+  /** The end of the last completed measurement interval. */
   readonly untilUs: Micros;
 }
 
@@ -42,7 +46,8 @@ export interface RunSnapshot {
 export interface Summary {
   /** A key of the summarizer's `outcomes`. */
   readonly outcome: string;
-  readonly numbers?: Readonly<Record<string, number | string>>;
+  /** The values for the placeholders in the outcome's template. Lesson claims can check the numeric ones. */
+  readonly values?: Readonly<Record<string, number | string>>;
 }
 
 export interface Summarizer {

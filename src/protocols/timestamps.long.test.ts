@@ -36,29 +36,31 @@ it.each(cases.map((testCase) => [testCase.scenario.name, testCase] as const))(
         ]);
         const rules = { loss: 0.1, duplicate: 0.2, reorder: 0.3 };
         const script = [{ at: 0, command: { verb: 'rule', links, rules } as const }];
-        // Some runs have millions of events.
+        // Limit the run, because some scenarios have millions of events.
         const truncated = { ...scenario, stop: { ...scenario.stop, events: 1000 } };
         const { trace } = runToEnd(truncated, module, { seed, script });
-        const [lamport, vector, hlc] = [
+        const [lamportTimestamps, vectorTimestamps, hybridTimestamps] = [
           computeTimestamps(trace, 'lamport'),
           computeTimestamps(trace, 'vector'),
           computeTimestamps(trace, 'hlc'),
         ];
         const id = index % trace.length;
         if (trace[id]?.node === null) return;
-        const pastIds = causalPast(trace, id, findPredecessors(trace));
+        const causalPastIds = causalPast(trace, id, findPredecessors(trace));
         let mismatch = '';
-        for (const { id: other, node } of trace) {
-          if (node === null || other === id) continue;
-          const [eventVector, otherVector] = [vector[id], vector[other]];
-          if (!eventVector || !otherVector) mismatch = `no timestamp: ${other}`;
-          else if ((vectorClock.compare(otherVector, eventVector) === -1) !== pastIds.has(other))
-            mismatch = `vector of ${other}`;
-          else if (pastIds.has(other) && areConcurrent(otherVector, eventVector))
-            mismatch = `concurrent: ${other}`;
-          if (!pastIds.has(other)) continue;
-          if ((lamport[other] as number) >= (lamport[id] as number)) mismatch = `Lamport of ${other}`;
-          if (hybridClock.compare(hlc[other] as never, hlc[id] as never) !== -1) mismatch = `HLC of ${other}`;
+        for (const { id: otherId, node } of trace) {
+          if (node === null || otherId === id) continue;
+          const [eventVector, otherVector] = [vectorTimestamps[id], vectorTimestamps[otherId]];
+          if (!eventVector || !otherVector) mismatch = `no timestamp: ${otherId}`;
+          else if ((vectorClock.compare(otherVector, eventVector) === -1) !== causalPastIds.has(otherId))
+            mismatch = `vector of ${otherId}`;
+          else if (causalPastIds.has(otherId) && areConcurrent(otherVector, eventVector))
+            mismatch = `concurrent: ${otherId}`;
+          if (!causalPastIds.has(otherId)) continue;
+          if ((lamportTimestamps[otherId] as number) >= (lamportTimestamps[id] as number))
+            mismatch = `Lamport of ${otherId}`;
+          if (hybridClock.compare(hybridTimestamps[otherId] as never, hybridTimestamps[id] as never) !== -1)
+            mismatch = `HLC of ${otherId}`;
         }
         expect(mismatch).toBe('');
       }),

@@ -6,8 +6,9 @@ import type { Scenario, Variant } from './schema/scenario';
 type ScriptItem = NonNullable<Scenario['script']>[number];
 
 /**
- * Returns a scenario whose script reproduces a branch. Scripted commands run before other events at the same
- * time, so a manual command that followed an event is shifted by one microsecond.
+ * Returns a scenario whose script reproduces the commands that the user gave in one branch of a recording.
+ * Scripted commands run before other events at the same time, so a command that followed an event is delayed
+ * by one microsecond.
  */
 export function branchToScenario(scenario: Scenario, variant: Variant, branch: Branch): Scenario {
   const script: ScriptItem[] = (variant.rules ?? []).map(({ from, to, rules }) => ({

@@ -16,21 +16,23 @@ import {
   type SimulationConfig,
   SimulationError,
 } from '#/sim';
-import { applyKnobToPreset, type Preset, type Scalar, validateKnobValue } from './knobs';
+import { applyKnobSetting, type KnobSettings, type Scalar, validateKnobValue } from './knobs';
 import type { Scenario, Variant } from './schema/scenario';
 
 type Calls = NonNullable<Scenario['workload']>;
 type Script = NonNullable<Scenario['script']>;
 
 const getAdjustment = (
-  adjustments: Preset['adjustments'],
+  adjustments: KnobSettings['adjustments'],
   id: string | undefined,
-  field: Preset['adjustments'][number]['adjusts'],
+  field: KnobSettings['adjustments'][number]['adjusts'],
 ): number | undefined =>
-  id === undefined ? undefined : adjustments.findLast((m) => m.id === id && m.adjusts === field)?.to;
+  id === undefined
+    ? undefined
+    : adjustments.findLast((adjustment) => adjustment.id === id && adjustment.adjusts === field)?.to;
 
-/** Applies knob adjustments to the workload, keeping it in time order. */
-function adjustWorkload(calls: Calls, adjustments: Preset['adjustments']): Calls {
+/** Applies the start times that knobs set to the workload, keeping it in time order. */
+function adjustWorkload(calls: Calls, adjustments: KnobSettings['adjustments']): Calls {
   const adjusted = calls.map((call) => ({
     ...call,
     at: getAdjustment(adjustments, call.id, 'start') ?? call.at,
@@ -41,7 +43,7 @@ function adjustWorkload(calls: Calls, adjustments: Preset['adjustments']): Calls
 /** Expands timed faults into commands. A fault that outlasts the run gets no end command. */
 function expandScript(
   script: Script,
-  { adjustments, params }: Pick<Preset, 'adjustments' | 'params'>,
+  { adjustments, params }: Pick<KnobSettings, 'adjustments' | 'params'>,
   stopUs: number,
 ): readonly ScriptItem[] {
   return script.flatMap((item): readonly ScriptItem[] => {
@@ -98,7 +100,7 @@ interface MutableLink {
   readonly back: MutableRules;
 }
 
-/** Resolves all rules in both directions, so that changing the forward rules later doesn't affect the way back. */
+/** Resolves all rules in both directions, so that a later change to one direction doesn't affect the other. */
 function resolveLinks(scenario: Scenario): readonly MutableLink[] {
   return scenario.links.map(({ between, rules, back }) => ({
     between: between as readonly [NodeId, NodeId],
@@ -122,7 +124,7 @@ function getRules(links: readonly MutableLink[], { from, to }: LinkRef): Mutable
 /** Returns a node's clock settings. Knobs override the scenario, and later knobs override earlier ones. */
 function resolveClock(
   { id, offsetUs, driftPpm }: Scenario['nodes'][number],
-  clocks: Preset['clocks'],
+  clocks: KnobSettings['clocks'],
 ): { offsetUs?: number; driftPpm?: number } {
   const initial = {
     ...(offsetUs === undefined ? {} : { offsetUs }),
@@ -141,15 +143,15 @@ export function buildConfig(
   module: ProtocolModule,
   variant: Variant = {},
 ): SimulationConfig {
-  const preset: Preset = {
+  const settings: KnobSettings = {
     params: { ...scenario.params, ...variant.params },
     rules: [],
     queues: [],
     clocks: [],
     adjustments: [],
   };
-  for (const knob of scenario.knobs) applyKnobToPreset(preset, knob, knob.default);
-  for (const [param, value] of Object.entries(variant.params ?? {})) preset.params[param] = value;
+  for (const knob of scenario.knobs) applyKnobSetting(settings, knob, knob.default);
+  for (const [param, value] of Object.entries(variant.params ?? {})) settings.params[param] = value;
   for (const [id, value] of Object.entries(variant.knobs ?? {})) {
     const knob = scenario.knobs.find((k) => k.id === id);
     if (!knob) {
@@ -158,10 +160,10 @@ export function buildConfig(
     }
     const error = validateKnobValue(knob, value);
     if (error !== null) throw new SimulationError(error);
-    applyKnobToPreset(preset, knob, value);
+    applyKnobSetting(settings, knob, value);
   }
-  for (const [param, value] of Object.entries(preset.params)) assertValidParam(module, param, value);
-  for (const { node } of preset.clocks) {
+  for (const [param, value] of Object.entries(settings.params)) assertValidParam(module, param, value);
+  for (const { node } of settings.clocks) {
     if (!scenario.nodes.some(({ id }) => id === node))
       throw new SimulationError(`No node is called ${node}.`);
   }
@@ -169,10 +171,10 @@ export function buildConfig(
   assertKnownNames((variant.script ?? []) as readonly ScriptItem[], scenario, module);
 
   const links = resolveLinks(scenario);
-  for (const { links: refs, rules } of preset.rules) {
+  for (const { links: refs, rules } of settings.rules) {
     for (const ref of refs) Object.assign(getRules(links, ref), rules);
   }
-  for (const { links: refs, limit } of preset.queues) {
+  for (const { links: refs, limit } of settings.queues) {
     for (const ref of refs) {
       const rules = getRules(links, ref);
       if (rules.bandwidth) rules.bandwidth = { ...rules.bandwidth, queueLimit: limit };
@@ -184,16 +186,17 @@ export function buildConfig(
     nodes: scenario.nodes.map((node) => ({
       id: node.id,
       role: node.role,
-      ...resolveClock(node, preset.clocks),
+      ...resolveClock(node, settings.clocks),
     })),
     links: links as readonly LinkConfig[],
-    params: preset.params,
+    params: settings.params,
     durable: scenario.durable ?? {},
-    workload: adjustWorkload(variant.workload ?? scenario.workload ?? [], preset.adjustments) as NonNullable<
-      SimulationConfig['workload']
-    >,
+    workload: adjustWorkload(
+      variant.workload ?? scenario.workload ?? [],
+      settings.adjustments,
+    ) as NonNullable<SimulationConfig['workload']>,
     script: [
-      ...expandScript(scenario.script ?? [], preset, scenario.stop.atUs),
+      ...expandScript(scenario.script ?? [], settings, scenario.stop.atUs),
       ...(variant.script ?? []),
     ] as NonNullable<SimulationConfig['script']>,
     stop: scenario.stop as NonNullable<SimulationConfig['stop']>,
@@ -207,7 +210,7 @@ function assertValidParam(module: ProtocolModule, param: string, value: Scalar):
       `Protocol ${module.protocol.name} has no parameter ${param}.${formatSuggestion(param, Object.keys(module.protocol.params))}`,
     );
   if (typeof defaultValue !== typeof value)
-    throw new SimulationError(`${param} wants a ${typeof defaultValue}.`);
+    throw new SimulationError(`${param} must be a ${typeof defaultValue}.`);
   const choices = module.choices[param];
   if (choices && !choices.includes(String(value))) {
     throw new SimulationError(`${param} is one of ${choices.join(', ')}, not ${String(value)}.`);

@@ -2,10 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { scenarioLoaders } from '#/catalogue/loaders';
 import { modelNames } from '#/checkers';
 import { validateScenario } from '#/course/validate';
-import { loadProtocol as loadBare } from '#/protocols';
+import { loadProtocol as loadBaseProtocol } from '#/protocols';
 import { type Json, nodeId, type OperationRecord } from '#/sim';
 import { withConsistencyProperties } from './consistency-properties';
-import { evaluateCheck, runToEnd } from './finished-run';
+import { evaluateCheck } from './evaluate-check';
+import { runToEnd } from './finished-run';
 import { loadProtocol } from './protocol';
 import { type Scenario, scenario as schema, type Variant } from './schema/scenario';
 
@@ -29,30 +30,30 @@ const createOperation = (
   completedAt: at + 1,
   completedEntry: at + 1,
   outcome: 'ok',
-  seen: { as: 'value', value: result },
+  observation: { as: 'value', value: result },
   late: [],
 });
 
 describe('protocol with a history', () => {
   it('has a property for every model except convergence', () => {
-    const present = modelNames.filter((model) => Object.hasOwn(register.properties, model));
-    expect(present).toEqual(modelNames.filter((model) => model !== 'convergent'));
+    const availableModels = modelNames.filter((model) => Object.hasOwn(register.properties, model));
+    expect(availableModels).toEqual(modelNames.filter((model) => model !== 'convergent'));
     expect(register.properties).toHaveProperty(['every operation answered']);
   });
   it('is cached', async () => {
     expect(await loadProtocol('register')).toBe(register);
   });
   it('keeps its own property of the same name', async () => {
-    const bare = await loadBare('register');
+    const baseModule = await loadBaseProtocol('register');
     const custom = { description: 'Its own.', holds: () => true };
-    expect(withConsistencyProperties({ ...bare, properties: { causal: custom } }).properties.causal).toBe(
-      custom,
-    );
+    expect(
+      withConsistencyProperties({ ...baseModule, properties: { causal: custom } }).properties.causal,
+    ).toBe(custom);
   });
 });
 
 it('leaves a protocol without a history unchanged', async () => {
-  expect(await loadProtocol('rpc')).toBe(await loadBare('rpc'));
+  expect(await loadProtocol('rpc')).toBe(await loadBaseProtocol('rpc'));
   await expect(loadProtocol('raft-ish')).rejects.toThrow('no protocol called raft-ish');
 });
 
@@ -76,20 +77,20 @@ describe('consistency property', () => {
 });
 
 it('checks each of several objects separately', async () => {
-  const shared = await loadProtocol('bank-and-feed');
+  const bankAndFeed = await loadProtocol('bank-and-feed');
   const operations = [
     createOperation('alice', 'cas', { key: 'account', value: [100, 40] }, 0, true),
     createOperation('alice', 'write', { key: 'feed', value: 'rain' }, 10, 'rain'),
     createOperation('bob', 'read', { key: 'feed' }, 20, 100),
   ];
-  const holds = (name: string) => shared.properties[name]?.holds(null as never, operations);
+  const holds = (name: string) => bankAndFeed.properties[name]?.holds(null as never, operations);
   expect(holds('linearizable')).toBe(false);
   expect(holds('the account is linearizable')).toBe(true);
   expect(holds('the feed is linearizable')).toBe(false);
   // The weaker models apply, since this register was only read and written.
   expect(holds('the feed is causal')).toBe(true);
   expect(() => holds('causal')).toThrow(/It could not be decided whether the run is causal/);
-  expect(shared.properties['the feed is causal']?.description).toMatch(
+  expect(bankAndFeed.properties['the feed is causal']?.description).toMatch(
     /^Of the feed alone: A client that has seen an effect/,
   );
   const bank = await loadProtocol('bank');

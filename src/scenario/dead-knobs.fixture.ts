@@ -1,4 +1,4 @@
-/** All scenarios, and a helper that finds their dead knobs. */
+/** All scenarios, and a helper that finds dead knobs: controls that never change a run. */
 
 import { scenarioLoaders } from '#/catalogue/loaders';
 import { loadProtocol } from '#/protocols';

@@ -3,25 +3,25 @@ import { loadProtocol } from '#/protocols';
 import { allScenarios, findDeadKnobs } from './dead-knobs.fixture';
 import type { Knob } from './schema/scenario';
 
-it('finds no dead knob in any scenario without load', async () => {
-  const dead: string[] = [];
+it("finds no knob without effect in the scenarios that don't measure load", async () => {
+  const deadKnobs: string[] = [];
   for (const scenario of allScenarios) {
     if ((await loadProtocol(scenario.protocol)).meter) continue;
-    for (const label of await findDeadKnobs(scenario)) dead.push(`${scenario.name}: ${label}`);
+    for (const label of await findDeadKnobs(scenario)) deadKnobs.push(`${scenario.name}: ${label}`);
   }
-  expect(dead).toEqual([]);
+  expect(deadKnobs).toEqual([]);
 });
 
-it('detects a dead knob', async () => {
+it('detects a knob without effect', async () => {
   const call = allScenarios.find(({ name }) => name === 'call');
   if (!call) throw new Error('There is no scenario called call.');
-  const dead: Knob = {
+  const deadKnobs: Knob = {
     id: 'dead',
     label: 'Longest pause',
-    bind: { param: 'retryCapUs', scale: 1000 },
+    bind: { param: 'backoffCapUs', scale: 1000 },
     kind: { unit: 'ms', min: 0, max: 2000, step: 1 },
     default: 1000,
   };
   const noRetries = call.knobs.filter(({ id }) => id !== 'retries');
-  expect(await findDeadKnobs({ ...call, knobs: [...noRetries, dead] })).toEqual(['Longest pause']);
+  expect(await findDeadKnobs({ ...call, knobs: [...noRetries, deadKnobs] })).toEqual(['Longest pause']);
 });

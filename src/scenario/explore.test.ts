@@ -15,9 +15,9 @@ import { buildHistory } from './history';
 import { loadProtocol } from './protocol';
 import { type Scenario, scenario as schema, type Variant } from './schema/scenario';
 
-const call: Scenario = schema.parse(await scenarioLoaders.call());
-const register: Scenario = schema.parse(await scenarioLoaders.register());
-const commit: Scenario = schema.parse(await scenarioLoaders['two-phase-commit']());
+const callScenario: Scenario = schema.parse(await scenarioLoaders.call());
+const registerScenario: Scenario = schema.parse(await scenarioLoaders.register());
+const commitScenario: Scenario = schema.parse(await scenarioLoaders['two-phase-commit']());
 const [rpcModule, registerModule] = [await loadProtocol('rpc'), await loadProtocol('register')];
 const commitModule = await loadProtocol('two-phase-commit');
 
@@ -41,10 +41,10 @@ function serializeHistory(operations: readonly OperationRecord[]): string {
   const history = buildHistory('explored', operations, registerModule)?.operations ?? [];
   return history
     .map((op, i) => {
-      const before = history.flatMap((other, j) =>
+      const predecessors = history.flatMap((other, j) =>
         other.end !== null && other.end < op.start ? [operations[j]?.id] : [],
       );
-      return `${operations[i]?.id} ${op.type} ${JSON.stringify(op.value)} ${op.outcome} after ${before.sort().join(' ')}`;
+      return `${operations[i]?.id} ${op.type} ${JSON.stringify(op.value)} ${op.outcome} after ${predecessors.sort().join(' ')}`;
     })
     .sort()
     .join('; ');
@@ -52,22 +52,22 @@ function serializeHistory(operations: readonly OperationRecord[]): string {
 
 /** Reference implementation: walks every path and collects the final histories. */
 function collectAllHistories(variant: Variant): Set<string> {
-  const params = { ...register.explore?.params, ...variant.params };
-  const config = buildConfig(register, registerModule, { ...variant, params });
-  const none = { maxLost: 0, maxDuplicated: 0, maxCrashes: 0 };
-  const found = new Set<string>();
+  const params = { ...registerScenario.explore?.params, ...variant.params };
+  const config = buildConfig(registerScenario, registerModule, { ...variant, params });
+  const noFaults = { maxLost: 0, maxDuplicated: 0, maxCrashes: 0 };
+  const histories = new Set<string>();
   const crossesCut = (choice: Choice) =>
     choice.do === 'deliver' &&
     cutLinks?.some(({ from, to }) => choice.message.from === from && choice.message.to === to);
   const walk = (path: readonly Choice[]) => {
-    const simulation = new UntimedSimulation(config, registerModule.protocol, none);
+    const simulation = new UntimedSimulation(config, registerModule.protocol, noFaults);
     for (const choice of path) simulation.take(choice);
-    const open = simulation.choices().filter((choice) => !crossesCut(choice));
-    if (open.length === 0) found.add(serializeHistory(extractOperations(simulation.trace)));
-    for (const choice of open) walk([...path, choice]);
+    const enabledChoices = simulation.choices().filter((choice) => !crossesCut(choice));
+    if (enabledChoices.length === 0) histories.add(serializeHistory(extractOperations(simulation.trace)));
+    for (const choice of enabledChoices) walk([...path, choice]);
   };
   walk([]);
-  return found;
+  return histories;
 }
 
 /** Adds a property that always holds and reports its arguments. */
@@ -93,8 +93,12 @@ describe('histories of explored runs', () => {
       states.add(JSON.stringify(view.nodes.map((n) => [n.state, n.durable])));
     });
     const variant = createPartitionedVariant(1);
-    const found = exploreScenario(register, spy, { variant, bounds: { cut: cutLinks }, properties: ['spy'] });
-    expect(found.complete).toBe(true);
+    const exploration = exploreScenario(registerScenario, spy, {
+      variant,
+      bounds: { cut: cutLinks },
+      properties: ['spy'],
+    });
+    expect(exploration.complete).toBe(true);
     expect(histories).toEqual(collectAllHistories(variant));
     // The write ends before, during or after the read: three histories with one final state.
     expect([histories.size, states.size]).toEqual([3, 1]);
@@ -102,23 +106,23 @@ describe('histories of explored runs', () => {
 
   it('finds order violations that merging states would hide', () => {
     const [variant, bounds] = [createPartitionedVariant(1), { cut: cutLinks }];
-    const withoutProperties = exploreScenario(register, registerModule, { variant, bounds });
-    const found = exploreScenario(register, registerModule, {
+    const withoutProperties = exploreScenario(registerScenario, registerModule, { variant, bounds });
+    const exploration = exploreScenario(registerScenario, registerModule, {
       variant,
       bounds,
       properties: ['linearizable'],
     });
     expect(withoutProperties.terminalStates).toBe(1);
-    expect(found.terminalStates).toBeGreaterThan(withoutProperties.terminalStates);
-    const violations = found.violations.linearizable?.count ?? 0;
+    expect(exploration.terminalStates).toBeGreaterThan(withoutProperties.terminalStates);
+    const violations = exploration.violations.linearizable?.count ?? 0;
     expect(violations).toBeGreaterThan(0);
-    expect(violations).toBeLessThan(found.terminalStates);
+    expect(violations).toBeLessThan(exploration.terminalStates);
   });
 
   it('preserves real-time order in an untimed run', () => {
-    const config = buildConfig(register, registerModule, {
+    const config = buildConfig(registerScenario, registerModule, {
       ...createPartitionedVariant(1),
-      params: { ...register.explore?.params, policy: 'available' },
+      params: { ...registerScenario.explore?.params, policy: 'available' },
     });
     const simulation = new UntimedSimulation(config, registerModule.protocol, {
       maxLost: 0,
@@ -131,7 +135,7 @@ describe('histories of explored runs', () => {
         .find(
           (c) => ('node' in c ? `${c.do} ${c.node}` : `${c.message.kind} to ${c.message.to}`) === description,
         );
-      if (!choice) throw new Error(`${description} is no choice.`);
+      if (!choice) throw new Error(`${description} is not an enabled choice.`);
       simulation.take(choice);
     };
     for (const step of ['invoke bob', 'invoke alice', 'write to A', 'answer to alice', 'read to B'])
@@ -154,77 +158,83 @@ describe('histories of explored runs', () => {
 });
 
 /** Reference implementation: breadth-first search over fully serialized states. */
-function exploreNaively(simulation: UntimedSimulation): { states: number; edges: number; ends: number } {
+function exploreNaively(simulation: UntimedSimulation): {
+  states: number;
+  edges: number;
+  terminalStates: number;
+} {
   const keys = new Set([simulation.stateKey()]);
-  const open = [simulation.checkpoint()];
-  let [edges, ends] = [0, 0];
-  for (const state of open) {
+  const queue = [simulation.checkpoint()];
+  let [edges, terminalStates] = [0, 0];
+  for (const state of queue) {
     const choices = simulation.restore(state).choices();
-    if (choices.length === 0) ends++;
+    if (choices.length === 0) terminalStates++;
     const pending = [...choices].reverse();
     for (let choice = pending.pop(); choice; choice = pending.pop()) {
       simulation.restore(state);
-      const taken = simulation.take(choice);
+      const handlerStats = simulation.take(choice);
       edges++;
-      pending.push(...simulation.alternatives(choice, taken));
+      pending.push(...simulation.alternatives(choice, handlerStats));
       if (keys.has(simulation.stateKey())) continue;
       keys.add(simulation.stateKey());
-      open.push(simulation.checkpoint());
+      queue.push(simulation.checkpoint());
     }
   }
-  return { states: keys.size, edges, ends };
+  return { states: keys.size, edges, terminalStates };
 }
 
 describe('exploration with memoized handlers matches a naive search', () => {
-  const none = { maxLost: 0, maxDuplicated: 0, maxCrashes: 0, redelivers: false };
-  const allFaults = { ...none, maxLost: 1, maxDuplicated: 1, maxCrashes: 1 };
+  const noFaults = { maxLost: 0, maxDuplicated: 0, maxCrashes: 0, redelivers: false };
+  const allFaults = { ...noFaults, maxLost: 1, maxDuplicated: 1, maxCrashes: 1 };
   it.each([
-    ['a call with every fault', call, rpcModule, allFaults, { retries: 1 }],
+    ['a call with every fault', callScenario, rpcModule, allFaults, { retries: 1 }],
     [
       'a call to either kind of account',
-      call,
+      callScenario,
       rpcModule,
       { ...allFaults, maxDuplicated: 0 },
       { account: 'either' },
     ],
-    ['a register with every fault', register, registerModule, allFaults, { policy: 'leader' }],
-    ['a transaction, all of it delivered again', commit, commitModule, { ...none, redelivers: true }, {}],
+    ['a register with every fault', registerScenario, registerModule, allFaults, { policy: 'leader' }],
+    ['two-phase commit with redelivery', commitScenario, commitModule, { ...noFaults, redelivers: true }, {}],
   ] as const)('%s', (_, scenario, module, budgets, params) => {
     const workload = (scenario.explore?.workload ?? scenario.workload)?.slice(0, 2);
     const variant = { params: { ...scenario.explore?.params, ...params }, ...(workload ? { workload } : {}) };
     const config = buildConfig(scenario, module, variant);
     const simulation = new UntimedSimulation(config, module.protocol, budgets, { trace: null });
     const bounds = { ...budgets, mayCrash: undefined, cut: undefined };
-    const found = exploreScenario(scenario, module, { bounds, variant });
-    expect(found.complete).toBe(true);
-    const { states, edges, terminalStates } = found;
-    expect({ states, edges, ends: terminalStates }).toEqual(exploreNaively(simulation));
+    const exploration = exploreScenario(scenario, module, { bounds, variant });
+    expect(exploration.complete).toBe(true);
+    const { states, edges, terminalStates } = exploration;
+    expect({ states, edges, terminalStates }).toEqual(exploreNaively(simulation));
     expect(states).toBeGreaterThan(20);
   });
 });
 
 describe('exploration with a cut', () => {
-  const request = [{ from: 'browser', to: 'payment' }] as typeof cutLinks;
-  const reply = [{ from: 'payment', to: 'browser' }] as typeof cutLinks;
-  const ends = (cut: typeof cutLinks) => {
+  const requestLink = [{ from: 'browser', to: 'payment' }] as typeof cutLinks;
+  const replyLink = [{ from: 'payment', to: 'browser' }] as typeof cutLinks;
+  const getOutcomes = (cut: typeof cutLinks) => {
     const bounds = { cut, maxLost: 0, maxDuplicated: 0, maxCrashes: 0, params: { retries: 0 } };
-    return Object.keys(exploreScenario(call, rpcModule, { bounds }).outcomes);
+    return Object.keys(exploreScenario(callScenario, rpcModule, { bounds }).outcomes);
   };
   it('drops messages only in the cut direction', () => {
-    expect(ends(undefined)).toEqual(['receipt, 1 charge', 'time-out, 1 charge']);
-    expect(ends(request)).toEqual(['time-out, 0 charges']);
-    expect(ends(reply)).toEqual(['time-out, 1 charge']);
+    expect(getOutcomes(undefined)).toEqual(['receipt, 1 charge', 'timeout, 1 charge']);
+    expect(getOutcomes(requestLink)).toEqual(['timeout, 0 charges']);
+    expect(getOutcomes(replyLink)).toEqual(['timeout, 1 charge']);
   });
   it('throws for an unknown link', () => {
-    expect(() => ends([{ from: 'browser', to: 'moon' }] as typeof cutLinks)).toThrow(/no node called moon/);
+    expect(() => getOutcomes([{ from: 'browser', to: 'moon' }] as typeof cutLinks)).toThrow(
+      /no node called moon/,
+    );
   });
 });
 
 describe('unknown properties', () => {
   it.each([
-    ['luck', registerModule, register],
-    ['linearizable', rpcModule, call],
-    ['convergent', registerModule, register],
+    ['luck', registerModule, registerScenario],
+    ['linearizable', rpcModule, callScenario],
+    ['convergent', registerModule, registerScenario],
   ])('%s', (property, module, scenario) => {
     expect(() => exploreScenario(scenario, module, { properties: [property] })).toThrow(
       `has no property "${property}"`,

@@ -1,4 +1,4 @@
-/** Model-checks a scenario within its bounds, and formats the results. */
+/** Model-checks a scenario within its bounds. */
 
 import type { ProtocolModule } from '#/protocols';
 import {
@@ -8,7 +8,6 @@ import {
   explore,
   exploreIncrementally,
   type Goal,
-  type GoalResult,
   type StatePredicate,
   type Symmetry,
 } from '#/search';
@@ -37,12 +36,12 @@ export class PartitionedSimulation extends UntimedSimulation {
   }
 
   override take(choice: Choice): HandlerStats {
-    const taken = super.take(choice);
+    const handlerStats = super.take(choice);
     const { core } = this;
     const remaining = core.state.queue.filter((p) => p.type !== 'arrive' || !this.isCut(p.from, p.to));
     core.state.counts.dropped += core.state.queue.length - remaining.length;
     core.state.queue = remaining;
-    return taken;
+    return handlerStats;
   }
 
   private isCut(from: number, to: number): boolean {
@@ -87,7 +86,7 @@ export function exploreScenario(
 }
 
 /** Like `exploreScenario`, but yields progress every few milliseconds so that it can be cancelled. */
-export const exploreScenarioSteps = (
+export const exploreScenarioIncrementally = (
   scenario: Scenario,
   module: ProtocolModule,
   options: ExploreScenarioOptions = {},
@@ -99,7 +98,7 @@ function prepareExploration(
   module: ProtocolModule,
   options: ExploreScenarioOptions,
 ): [UntimedSimulation, ExploreOptions] {
-  if (!scenario.explore) throw new SimulationError(`${scenario.name} sets no bounds to explore within.`);
+  if (!scenario.explore) throw new SimulationError(`${scenario.name} sets no bounds for exploration.`);
   const bounds = { ...scenario.explore, ...options.bounds } as Bounds;
   const nodes = scenario.nodes.map(({ id }) => id as string);
   for (const name of bounds.mayCrash ?? []) assertKnown('node', name, nodes);
@@ -162,8 +161,8 @@ function getSymmetry(scenario: Scenario, { protocol, symmetric }: ProtocolModule
     );
   const mayCrash = (id: NodeId) => bounds.mayCrash === undefined || bounds.mayCrash.includes(id);
   const groups = symmetric.roles.flatMap((role) =>
-    [true, false].map((crashes) =>
-      scenario.nodes.flatMap((n, i) => (n.role === role && mayCrash(n.id) === crashes ? [i] : [])),
+    [true, false].map((canCrash) =>
+      scenario.nodes.flatMap((n, i) => (n.role === role && mayCrash(n.id) === canCrash ? [i] : [])),
     ),
   );
   return { groups, ...(symmetric.sets ? { setKeys: symmetric.sets } : {}) };
@@ -190,64 +189,3 @@ function getPredicates(
 /** True if exploration failed because the protocol reads a clock, which untimed simulations don't have. */
 export const isClockRequiredError = (error: unknown): boolean =>
   error instanceof SimulationError && /untimed simulation has no clocks/.test(error.message);
-
-/** Describes how much of the state space was explored. */
-export const formatCoverage = ({ states, depth, complete }: Exploration): string =>
-  complete
-    ? `all ${states} states, up to ${depth} steps deep`
-    : `${states} states, ${depth} steps deep, then a bound was met`;
-
-/** Describes a goal's reachability, as a clause. */
-export function formatGoalResult({ holds, checked, stuck, undecided }: GoalResult): string {
-  const stateCount = checked === 1 ? 'the one state' : `${checked} states`;
-  if (holds === true)
-    return `in reach from ${checked === 1 ? stateCount : `all ${stateCount}`} that are asked`;
-  const rest = undecided > 0 ? `; not decided for ${undecided} at the bound` : '';
-  if (holds === false) return `out of reach from ${stuck} of ${stateCount} that are asked${rest}`;
-  return undecided > 0
-    ? `not decided: from ${undecided} of ${stateCount} that are asked every way on leads past the bound`
-    : `not decided: in reach from ${stateCount} that are asked, and a bound was met`;
-}
-
-type Labels = Pick<Scenario, 'nodes' | 'kinds'>;
-
-/** Descriptions of timers, by name prefix. */
-const TIMER_DESCRIPTIONS: readonly (readonly [RegExp, string])[] = [
-  [/^(?:work|job|bake|answer|request) /, 'has done its work'],
-  [/^(?:time-out|give up|wait)/, 'stops waiting'],
-];
-
-function formatTimer(timer: string, node: string): string {
-  const description = TIMER_DESCRIPTIONS.find(([prefix]) => prefix.test(timer))?.[1];
-  return description ? `${node} ${description}` : `the ${timer} timer of ${node} goes off`;
-}
-
-function formatChoice(choice: Choice, scenario: Labels | undefined): string {
-  const getLabel = (id: string) => scenario?.nodes.find((node) => node.id === id)?.label ?? id;
-  const formatMessage = (m: { kind: string; nth: number; copy?: number }): string =>
-    `${scenario?.kinds[m.kind]?.label ?? m.kind} ${m.nth}${m.copy ? `, copy ${m.copy}` : ''}`;
-  const hasCrash = 'crashAfter' in choice && choice.crashAfter !== undefined;
-  const crashNote = hasCrash ? `, and it crashes after ${choice.crashAfter} effects` : '';
-  const choiceNote = 'chose' in choice && choice.chose ? `, choosing ${choice.chose.join(', ')}` : '';
-  switch (choice.do) {
-    case 'deliver':
-      return `${getLabel(choice.message.to)} gets ${formatMessage(choice.message)} from ${getLabel(choice.message.from)}${choiceNote}${crashNote}`;
-    case 'lose':
-      return `${formatMessage(choice.message)} to ${getLabel(choice.message.to)} is lost`;
-    case 'duplicate':
-      return `${formatMessage(choice.message)} to ${getLabel(choice.message.to)} is copied`;
-    case 'fire':
-      return `${formatTimer(choice.timer, getLabel(choice.node))}${choiceNote}${crashNote}`;
-    case 'invoke':
-      return `${getLabel(choice.node)} begins a call${choiceNote}${crashNote}`;
-    case 'restart':
-      return `${getLabel(choice.node)} restarts`;
-  }
-}
-
-/**
- * Describes a schedule. With a scenario, it uses display labels ("Payments gets payment request 1 from
- * Nora"), otherwise ids.
- */
-export const formatPath = (path: readonly Choice[], scenario?: Labels): string =>
-  path.map((choice) => formatChoice(choice, scenario)).join('; ');

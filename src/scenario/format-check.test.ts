@@ -3,7 +3,7 @@ import { formatCheck, formatChecks } from './format-check';
 import type { Check } from './schema/check';
 
 const cases: readonly (readonly [Check, string])[] = [
-  [{ observed: 'time-out, 1 charge' }, 'it ends as “time-out, 1 charge”'],
+  [{ observed: 'timeout, 1 charge' }, 'it ends as “timeout, 1 charge”'],
   [{ operation: 'alice-writes', outcome: 'ok' }, '“Alice writes”: succeeds'],
   [
     { operation: 'bob-reads', returned: 'red', outcome: 'ok' },
@@ -22,10 +22,10 @@ const cases: readonly (readonly [Check, string])[] = [
   ],
   [
     {
-      earlier: { type: 'persisted', node: 'S5' as never, key: 'led', nth: 2 },
+      earlier: { type: 'persisted', node: 'S5' as never, key: 'leaderships', nth: 2 },
       later: { type: 'completed', op: 'alice-writes' as never },
     },
-    'S5 writes “led” to its disk for the second time, before “Alice writes” ends',
+    'S5 writes “leaderships” to its disk for the second time, before “Alice writes” ends',
   ],
   [
     { count: { type: 'dropped', reason: 'loss' as never }, is: 2 },
@@ -33,8 +33,8 @@ const cases: readonly (readonly [Check, string])[] = [
   ],
   [
     {
-      earlier: { type: 'delivered', to: 'Cem' as never, kind: 'post', holding: 'Yes.' },
-      later: { type: 'persisted', node: 'Cem' as never, key: 'screen', holding: 'Yes.' },
+      earlier: { type: 'delivered', to: 'Cem' as never, kind: 'post', contains: 'Yes.' },
+      later: { type: 'persisted', node: 'Cem' as never, key: 'screen', contains: 'Yes.' },
     },
     'post with “Yes.” to Cem is delivered, before Cem writes “Yes.” to its “screen”',
   ],

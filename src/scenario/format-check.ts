@@ -60,56 +60,63 @@ function joinWithAnd(names: readonly string[]): string {
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
-export const formatTimes = (n: number): string =>
-  n === 0 ? 'never' : n === 1 ? 'once' : n === 2 ? 'twice' : `${n} times`;
+export const formatTimes = (count: number): string =>
+  count === 0 ? 'never' : count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`;
 
 function formatNumberCheck({ number, is, atLeast, atMost }: CheckWith<'number'>): string {
-  const parts = [
+  const bounds = [
     ...(is === undefined ? [] : [`${is}`]),
     ...(atLeast === undefined ? [] : [`at least ${atLeast}`]),
     ...(atMost === undefined ? [] : [`at most ${atMost}`]),
   ];
-  return `the number “${number}” is ${parts.join(' and ')}`;
+  return `the number “${number}” is ${bounds.join(' and ')}`;
 }
 
 function formatCountCheck({ count, is, atLeast, atMost }: CheckWith<'count'>): string {
   const event = formatPattern(count);
   if (is === 0 || (is === undefined && atMost === 0)) return `it never happens that ${event}`;
-  const parts = [
+  const bounds = [
     ...(is === undefined ? [] : [formatTimes(is)]),
     ...(atLeast === undefined ? [] : [`at least ${formatTimes(atLeast)}`]),
     ...(atMost === undefined ? [] : [`at most ${formatTimes(atMost)}`]),
   ];
-  return `${event} ${parts.join(' and ')}`;
+  return `${event} ${bounds.join(' and ')}`;
 }
 
-const formatOrdinal = (n: number): string => (n === 2 ? 'second' : n === 3 ? 'third' : `${n}th`);
+const formatOrdinal = (position: number): string =>
+  position === 2 ? 'second' : position === 3 ? 'third' : `${position}th`;
 
 const formatContent = (value: Json): string =>
   typeof value === 'string' ? `“${value}”` : canonicalJson(value);
 
-/** Describes the event that a pattern matches. */
+/**
+ * Describes the event that a pattern matches. Fields that the description doesn't use are appended in
+ * parentheses.
+ */
 function formatPattern(pattern: Pattern): string {
   const { type, nth, ...filters } = pattern;
   const fields: Record<string, unknown> = filters;
-  const take = (name: string, prefix: string): string => {
+  const consumeField = (name: string, prefix: string): string => {
     const value = fields[name];
     delete fields[name];
     if (value === undefined) return '';
-    return `${prefix}${name === 'holding' ? formatContent(value as Json) : value}`;
+    return `${prefix}${name === 'contains' ? formatContent(value as Json) : value}`;
   };
-  const description = formatEventType(type, take);
-  const rest = Object.entries(fields).map(([name, value]) => `${name} ${value}`);
+  const description = formatEventType(type, consumeField);
+  const otherFields = Object.entries(fields).map(([name, value]) => `${name} ${value}`);
   const occurrence = nth === undefined || nth === 1 ? '' : ` for the ${formatOrdinal(nth)} time`;
-  return `${description}${occurrence}${rest.length > 0 ? ` (${rest.join(', ')})` : ''}`;
+  return `${description}${occurrence}${otherFields.length > 0 ? ` (${otherFields.join(', ')})` : ''}`;
 }
 
-function formatCall(take: (name: string, prefix: string) => string): string {
-  const id = take('op', '');
+function formatCall(consumeField: (name: string, prefix: string) => string): string {
+  const id = consumeField('op', '');
   return id === '' ? 'a call' : formatCallId(id);
 }
 
-function formatEventType(type: Pattern['type'], take: (name: string, prefix: string) => string): string {
+function formatEventType(
+  type: Pattern['type'],
+  consumeField: (name: string, prefix: string) => string,
+): string {
   switch (type) {
     case 'sent':
     case 'delivered':
@@ -118,38 +125,42 @@ function formatEventType(type: Pattern['type'], take: (name: string, prefix: str
     case 'delayed':
     case 'held':
     case 'released': {
-      const message = `${take('kind', '') || 'a message'}${take('message', ' ')}${take('holding', ' with ')}`;
-      return `${message}${take('from', ' from ')}${take('to', ' to ')} is ${type}`;
+      const message = `${consumeField('kind', '') || 'a message'}${consumeField('message', ' ')}${consumeField('contains', ' with ')}`;
+      return `${message}${consumeField('from', ' from ')}${consumeField('to', ' to ')} is ${type}`;
     }
     case 'invoked':
-      return `${formatCall(take)}${take('node', ' of ')} starts`;
+      return `${formatCall(consumeField)}${consumeField('node', ' of ')} starts`;
     case 'completed': {
-      const [call, owner, outcome] = [formatCall(take), take('node', ' of '), take('outcome', '')];
+      const [call, owner, outcome] = [
+        formatCall(consumeField),
+        consumeField('node', ' of '),
+        consumeField('outcome', ''),
+      ];
       return `${call}${owner} ends${outcome && ` (${outcome})`}`;
     }
     case 'late':
-      return `a late reply to ${formatCall(take)} arrives${take('node', ' at ')}`;
+      return `a late reply to ${formatCall(consumeField)} arrives${consumeField('node', ' at ')}`;
     case 'persisted': {
-      const [key, content] = [take('key', ''), take('holding', '')];
-      const where = content && key ? `its “${key}”` : 'its disk';
-      return `${take('node', '') || 'a node'} writes ${content || (key ? `“${key}”` : 'something')} to ${where}`;
+      const [key, content] = [consumeField('key', ''), consumeField('contains', '')];
+      const destination = content && key ? `its “${key}”` : 'its disk';
+      return `${consumeField('node', '') || 'a node'} writes ${content || (key ? `“${key}”` : 'something')} to ${destination}`;
     }
     case 'command':
-      return `“${take('verb', '') || 'something'}” is done${take('node', ' to ')}`;
+      return `“${consumeField('verb', '') || 'something'}” is done${consumeField('node', ' to ')}`;
     case 'timer fired':
     case 'timer set':
     case 'timer cancelled':
-      return `the timer${take('name', ' ')}${take('node', ' of ')} ${type === 'timer fired' ? 'fires' : `is ${type.slice('timer '.length)}`}`;
+      return `the timer${consumeField('name', ' ')}${consumeField('node', ' of ')} ${type === 'timer fired' ? 'fires' : `is ${type.slice('timer '.length)}`}`;
     default:
-      return `${take('node', '') || 'a node'} ${type}`;
+      return `${consumeField('node', '') || 'a node'} ${type}`;
   }
 }
 
 function formatMeasureCheck({ atLeast, atMost, from, measure, node, to }: CheckWith<'measure'>): string {
-  const parts = [
+  const bounds = [
     atLeast === undefined ? '' : `at least ${formatMeasure(measure, atLeast)}`,
     atMost === undefined ? '' : `at most ${formatMeasure(measure, atMost)}`,
   ].filter((part) => part !== '');
-  const where = node === undefined ? '' : ` at ${node}`;
-  return `${measure}${where} from ${from / 1e6} to ${to / 1e6} s: ${parts.join(' and ')}`;
+  const location = node === undefined ? '' : ` at ${node}`;
+  return `${measure}${location} from ${from / 1e6} to ${to / 1e6} s: ${bounds.join(' and ')}`;
 }

@@ -24,7 +24,7 @@ export function formatCommand(command: Command): string {
     case 'delay':
       return `delay ${formatMessage(command.message)} by ${formatMs(command.byUs)}`;
     case 'cut':
-    case 'mend':
+    case 'heal':
       return `${command.verb} ${formatLinks(command.links)}`;
     case 'rule': {
       const rules = Object.entries(command.rules).map(([name, value]) => `${name} ${JSON.stringify(value)}`);
@@ -70,17 +70,17 @@ export function formatFuzzResult(
   { counterexample, properties, schedules, undecided }: FuzzScenarioResult,
   requested: number,
 ): string {
-  const survived = formatCount(schedules, 'schedule', 'schedules');
+  const passedText = formatCount(schedules, 'schedule', 'schedules');
   if (counterexample) {
     const location =
       counterexample.scheduleNumber === 0
         ? 'without faults'
         : `in fault schedule ${counterexample.scheduleNumber}`;
-    return `“${counterexample.property}” is broken ${location}, after ${survived} without a violation.`;
+    return `“${counterexample.property}” is broken ${location}, after ${passedText} without a violation.`;
   }
   const names = properties.map((name) => `“${name}”`).join(', ');
   const budgetNote =
     schedules < requested ? ` The budget ran out before the ${formatThousands(requested)} asked for.` : '';
   const undecidedNote = undecided.length > 0 ? ` Some runs could not be checked: ${undecided[0]}` : '';
-  return `No violation of ${names} in ${survived}. That is no proof.${budgetNote}${undecidedNote}`;
+  return `No violation of ${names} in ${passedText}. That is no proof.${budgetNote}${undecidedNote}`;
 }

@@ -36,7 +36,7 @@ const variants: readonly Variant[] = [1, 2, 3, 4, 5, 6].map((seed) => ({
   seed,
   params: {
     callsPerSecond: 8 * seed,
-    workShape: seed % 2 ? 'exponential' : 'long-tailed',
+    workDistribution: seed % 2 ? 'exponential' : 'long-tailed',
     breaker: seed === 4,
   },
   script: [{ at: 4_000_000, command: { verb: 'set' as const, param: 'workers', value: 1 + (seed % 4) } }],
@@ -45,7 +45,7 @@ const variants: readonly Variant[] = [1, 2, 3, 4, 5, 6].map((seed) => ({
 describe('service metrics', () => {
   it.each(variants)('match the nodes’ own counters with seed $seed', (variant) => {
     const { metrics, view } = simulateFullRun(service, module, variant);
-    if (!metrics) throw new Error('A service has a meter.');
+    if (!metrics) throw new Error('Expected the service protocol to report metrics.');
     const { users, nodes } = computeTotals(metrics, 0, service.stop.atUs);
     const { client, pool } = readCounters(view);
     const server = nodes['service' as keyof typeof nodes];
@@ -56,11 +56,11 @@ describe('service metrics', () => {
     expect(server?.finished).toBe(pool.finished);
     expect(server?.rejected).toBe((pool.rejectedFull ?? 0) + (pool.rejectedLate ?? 0));
     // The pool's integrals stop at its last event, so extend them to the end of the run.
-    const rest = service.stop.atUs - (pool.updatedAtUs ?? 0);
-    expect(server?.busyUs).toBe((pool.busyIntegralUs ?? 0) + rest * (pool.busy ?? 0));
-    const inService = (pool.jobIntegralUs ?? 0) + rest * ((pool.arrived ?? 0) - countDeparted(pool));
+    const remainingUs = service.stop.atUs - (pool.updatedAtUs ?? 0);
+    expect(server?.busyUs).toBe((pool.busyIntegralUs ?? 0) + remainingUs * (pool.busy ?? 0));
+    const inSystemUs = (pool.jobIntegralUs ?? 0) + remainingUs * ((pool.arrived ?? 0) - countDeparted(pool));
     const queueUs = Math.round((server?.queueMean ?? 0) * service.stop.atUs);
-    expect(queueUs + (server?.busyUs ?? 0)).toBe(inService);
+    expect(queueUs + (server?.busyUs ?? 0)).toBe(inSystemUs);
   });
 
   const countDeparted = ({ finished = 0, rejectedFull = 0, rejectedLate = 0 }: Pool): number =>
@@ -83,9 +83,9 @@ describe('service metrics', () => {
     const actual = metrics?.buckets.flatMap(({ nodes }) =>
       Object.values(nodes).flatMap((n) => n.latenciesUs),
     );
-    const ascending = (list: readonly number[] = []) => [...list].sort((a, b) => a - b);
+    const sortAscending = (list: readonly number[] = []) => [...list].sort((a, b) => a - b);
     expect(latencies.length).toBeGreaterThan(10);
-    expect(ascending(actual)).toEqual(ascending(latencies));
+    expect(sortAscending(actual)).toEqual(sortAscending(latencies));
   });
 });
 
@@ -120,23 +120,30 @@ describe('simulateFullRun', () => {
     const recording = new Recording(buildConfig(service, module), module.protocol);
     const index = recording.advance(0, 2_000_000);
     recording.applyCommand(0, index, 2_000_000, { verb: 'crash', node: 'service' as never, disk: 'kept' });
-    const later = recording.advance(0, 3_000_000);
-    recording.applyCommand(0, later, 3_000_000, { verb: 'restart', node: 'service' as never });
+    const laterIndex = recording.advance(0, 3_000_000);
+    recording.applyCommand(0, laterIndex, 3_000_000, { verb: 'restart', node: 'service' as never });
     const end = recording.advance(0, MAX_TIME_US);
     const { steps } = recording.branch(0);
     const full = simulateFullRun(service, module, {}, steps);
     expect(full.view.digest).toBe(recording.viewAt(0, end).digest);
-    const down = computeTotals(full.metrics as never, 2_200_000, 3_000_000).users;
-    expect([down.arrived, down.finished, down.busyUs, down.callsStarted > 0]).toEqual([0, 0, 0, true]);
-    const beyond = { ...steps[0], index: 1_000_000 } as (typeof steps)[number];
-    expect(() => simulateFullRun(service, module, {}, [beyond])).toThrow('The run ends before its step');
+    const downtimeLoad = computeTotals(full.metrics as never, 2_200_000, 3_000_000).users;
+    expect([
+      downtimeLoad.arrived,
+      downtimeLoad.finished,
+      downtimeLoad.busyUs,
+      downtimeLoad.callsStarted > 0,
+    ]).toEqual([0, 0, 0, true]);
+    const stepAfterEnd = { ...steps[0], index: 1_000_000 } as (typeof steps)[number];
+    expect(() => simulateFullRun(service, module, {}, [stepAfterEnd])).toThrow(
+      'The run ends before its step',
+    );
   });
 
-  it('has no metrics without a meter, and stops at the event limit', async () => {
+  it('has no metrics if the protocol reports none, and stops at the event limit', async () => {
     const { meter: _, ...unmetered } = module;
     expect(simulateFullRun(service, unmetered).metrics).toBeNull();
-    const short: Scenario = { ...service, stop: { ...service.stop, events: 500 } };
-    const { view, metrics } = simulateFullRun(short, module);
+    const shortScenario: Scenario = { ...service, stop: { ...service.stop, events: 500 } };
+    const { view, metrics } = simulateFullRun(shortScenario, module);
     expect(view.index).toBe(500);
     expect(metrics?.buckets).toHaveLength(Math.floor(view.at / getDefaultBucketWidth(service.stop.atUs)));
   });
@@ -145,11 +152,11 @@ describe('simulateFullRun', () => {
 it('gives the same metrics when the fold is copied during a run', () => {
   const { trace } = runToEnd(service, module, { params: { callsPerSecond: 40 } });
   const fold = createMetricsFold(module, buildConfig(service, module), 250_000);
-  if (!fold) throw new Error('A service has a meter.');
-  const straight = fold.init();
+  if (!fold) throw new Error('Expected the service protocol to report metrics.');
+  const uninterrupted = fold.init();
   let copied = fold.init();
   trace.forEach((entry, i) => {
-    fold.update(straight, entry);
+    fold.update(uninterrupted, entry);
     fold.update(copied, entry);
     if (i % 7 === 0) {
       const copy = fold.copy(copied);
@@ -158,25 +165,25 @@ it('gives the same metrics when the fold is copied during a run', () => {
       copied = copy;
     }
   });
-  const [first, second] = [straight, copied].map((state) => getMetricsAt(state, service.stop.atUs));
+  const [first, second] = [uninterrupted, copied].map((state) => getMetricsAt(state, service.stop.atUs));
   expect(first).toEqual(second);
   expect(first?.buckets).toHaveLength(60);
 });
 
 describe('cascade metrics', async () => {
-  const minute: Scenario = schema.parse(await scenarioLoaders.cascading());
-  const tiers = await loadProtocol('cascade');
+  const cascading: Scenario = schema.parse(await scenarioLoaders.cascading());
+  const cascadeModule = await loadProtocol('cascade');
   const script = (seed: number): Scenario['script'] => [
     { at: 500_000, command: { verb: 'set', param: 'slowdown', value: 1 + seed } },
     { at: 2_000_000, command: { verb: 'set', param: 'workers', value: 8 * seed } },
   ];
   it.each([1, 2, 3, 4])('match the tiers’ own counters with seed %i', (seed) => {
-    const scenario: Scenario = { ...minute, script: script(seed), stop: { atUs: 4_000_000 } };
+    const scenario: Scenario = { ...cascading, script: script(seed), stop: { atUs: 4_000_000 } };
     const variant = { seed, params: { callsPerSecond: 150 * seed, userRetries: seed % 2 } };
-    const { metrics, view } = simulateFullRun(scenario, tiers, variant);
+    const { metrics, view } = simulateFullRun(scenario, cascadeModule, variant);
     const { users, nodes } = computeTotals(metrics as never, 0, scenario.stop.atUs);
     expect(users.callsStarted).toBeGreaterThan(300);
-    let sent = 0;
+    let requestsSent = 0;
     for (const { id, role, state } of view.nodes) {
       const actual = nodes[id];
       if (role !== 'tier') {
@@ -186,7 +193,7 @@ describe('cascade metrics', async () => {
           answered,
           abandoned,
         ]);
-        sent += attempts;
+        requestsSent += attempts;
         continue;
       }
       const { pool, attempts } = state as { pool: Pool; attempts: number };
@@ -199,16 +206,16 @@ describe('cascade metrics', async () => {
         busyIntegralUs = 0,
         updatedAtUs = 0,
       } = pool;
-      const rest = scenario.stop.atUs - updatedAtUs;
+      const remainingUs = scenario.stop.atUs - updatedAtUs;
       expect(actual).toMatchObject({
         arrived,
         finished,
         rejected: rejectedFull + rejectedLate,
         tries: attempts,
       });
-      expect(actual?.busyUs).toBe(busyIntegralUs + rest * busy);
-      sent += attempts;
+      expect(actual?.busyUs).toBe(busyIntegralUs + remainingUs * busy);
+      requestsSent += attempts;
     }
-    expect(users.tries).toBe(sent);
+    expect(users.tries).toBe(requestsSent);
   });
 });

@@ -22,7 +22,7 @@ import type { Scenario, Variant } from './schema/scenario';
 export interface FullRun {
   /** The scenario's nodes, with their labels. */
   readonly nodes: Scenario['nodes'];
-  /** Null if the protocol has no meter. */
+  /** Null if the protocol doesn't report load metrics. */
   readonly metrics: Metrics | null;
   readonly view: View;
   readonly operations: readonly OperationRecord[];
@@ -100,9 +100,10 @@ export class IncrementalRun {
     return this.isFinished ? 1 : Math.min(1, this.simulation.now / Math.max(1, this.scenario.stop.atUs));
   }
 
-  /** Returns the completed buckets, or null if the protocol has no meter. */
+  /** Returns the completed buckets, or null if the protocol doesn't report load metrics. */
   metrics(): Metrics | null {
-    // A run that hit the event limit is unknown after its last event. Any other is idle until its stop time.
+    // If the event limit cut the run short, metrics end at its last event. Otherwise they extend to the stop
+    // time.
     const { atUs, events } = this.scenario.stop;
     const isTruncated = events !== undefined && this.simulation.index >= events;
     return this.metricsUpTo(this.isFinished && !isTruncated ? atUs : this.simulation.now);

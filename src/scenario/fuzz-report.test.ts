@@ -53,8 +53,8 @@ describe('createFuzzReport', () => {
   it('skips model checking if the protocol reads clocks, but propagates other errors', async () => {
     const { scenario, module } = await loadScenario('raft-three');
     const explore = { ...scenario.explore, params: { ...scenario.explore?.params, reads: 'lease' } };
-    const leases = { ...scenario, explore } as Scenario;
-    expect(createFuzzReport(leases, module, { ...smallBudget, schedules: 1 }).exploration).toBeNull();
+    const leaseScenario = { ...scenario, explore } as Scenario;
+    expect(createFuzzReport(leaseScenario, module, { ...smallBudget, schedules: 1 }).exploration).toBeNull();
     const unknownObserver = { ...scenario, observe: 'nobody' };
     expect(() => createFuzzReport(unknownObserver, module, { ...smallBudget, schedules: 1 })).toThrow(
       'no observer',
@@ -75,7 +75,7 @@ describe('protocol with a bug', () => {
     return { ...rest, protocol: { ...protocol, params: { ...protocol.params, mutant } } };
   };
 
-  it.each(['counts-copies', 'majority-is-enough', 'prepared-may-abort', 'forgets'])(
+  it.each(['counts-duplicates', 'majority-is-enough', 'prepared-may-abort', 'forgets'])(
     'violates a guarantee: %s',
     (mutant) => {
       const { scenario } = commit;
@@ -104,8 +104,8 @@ describe('informational properties', () => {
       { property: 'linearizable', isGuaranteed: false, schedules: 0, violatedBy: 1 },
     ]);
     const catalogue = { scenarios: { register: register.scenario } } as never;
-    const opened = await openLink(properties[0]?.link as string, catalogue, loadProtocol);
-    expect(opened).toMatchObject({ ok: true });
+    const linkResult = await openLink(properties[0]?.link as string, catalogue, loadProtocol);
+    expect(linkResult).toMatchObject({ ok: true });
     expect(getViolatedGuarantees(createReport(register))).toEqual([]);
   });
 

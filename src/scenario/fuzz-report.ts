@@ -66,7 +66,10 @@ export const DEFAULT_REPORT_BUDGET: FuzzReportBudget = {
   states: 120_000,
 };
 
-/** True for the many small scenarios that exist to expose a mutant. They get a smaller budget. */
+/**
+ * True for the many small scenarios that exist to expose a mutant (a deliberately broken protocol). They get
+ * a smaller budget.
+ */
 const isMutantScenario = ({ name }: Scenario, { mutants = {} }: ProtocolModule): boolean =>
   Object.values(mutants).some(({ setup }) => setup?.bounds !== undefined && setup.scenario === name);
 
@@ -82,7 +85,7 @@ export const getViolatedGuarantees = ({ properties, exploration }: FuzzReport): 
   ...new Set([
     ...properties
       .filter(({ isGuaranteed, violatedBy }) => isGuaranteed && violatedBy !== null)
-      .map((t) => t.property),
+      .map((report) => report.property),
     ...(exploration?.violated ?? []),
   ]),
 ];
@@ -121,7 +124,7 @@ export function createFuzzReport(
       isGuaranteed: guaranteed.includes(property),
       schedules: result.schedules,
       violatedBy: violation && violation.scheduleNumber + 1,
-      hasUndecided: undecided.some((why) => why.startsWith(`${property}: `)),
+      hasUndecided: undecided.some((reason) => reason.startsWith(`${property}: `)),
       link: violation === null ? null : violation.link,
     });
     if (!counterexample) {
@@ -180,13 +183,13 @@ function modelCheck(
     maxDuplicated,
     maxCrashes,
     redelivers = false,
-    states: maxEvents,
+    states: maxStates,
   } = scenario.explore as Bounds;
   try {
     const { states, complete, violations } = exploreScenario(scenario, module, {
       properties,
       // Exploring without properties is fast, so the budget doesn't apply.
-      bounds: { states: properties.length > 0 ? Math.min(maxEvents, budget.states) : maxEvents },
+      bounds: { states: properties.length > 0 ? Math.min(maxStates, budget.states) : maxStates },
     });
     const violated = Object.keys(violations);
     return { maxLost, maxDuplicated, maxCrashes, redelivers, states, complete, properties, violated };

@@ -14,9 +14,9 @@ import { openRun } from './link/open';
 import { loadProtocol } from './protocol';
 import { type Scenario, scenario as schema } from './schema/scenario';
 
-type Name = keyof typeof scenarioLoaders;
+type ScenarioName = keyof typeof scenarioLoaders;
 
-async function loadScenario(name: Name): Promise<{ scenario: Scenario; module: ProtocolModule }> {
+async function loadScenario(name: ScenarioName): Promise<{ scenario: Scenario; module: ProtocolModule }> {
   const scenario = schema.parse(await scenarioLoaders[name]());
   return { scenario, module: await loadProtocol(scenario.protocol) };
 }
@@ -43,12 +43,14 @@ const bank = await loadScenario('bank');
  */
 function violates(
   { module, scenario }: typeof commit,
-  found: NonNullable<FuzzScenarioResult['counterexample']>,
+  counterexample: NonNullable<FuzzScenarioResult['counterexample']>,
   skippedStep = -1,
 ): boolean {
-  const steps = found.steps.filter((_, i) => i !== skippedStep);
-  const simulation = new Simulation(buildConfig(scenario, module, found.variant), module.protocol);
-  const property = module.properties[found.property] as NonNullable<ProtocolModule['properties'][string]>;
+  const steps = counterexample.steps.filter((_, i) => i !== skippedStep);
+  const simulation = new Simulation(buildConfig(scenario, module, counterexample.variant), module.protocol);
+  const property = module.properties[counterexample.property] as NonNullable<
+    ProtocolModule['properties'][string]
+  >;
   let isViolated = false;
   const checkProperty = () => {
     isViolated ||= !property.holds(simulation.view(), extractOperations(simulation.trace));
@@ -83,7 +85,7 @@ describe('finds violations under the assumed faults', () => {
   });
   it.each([
     ['a call that is charged twice', call, { properties: ['charged at most once'] }, 1, undefined],
-    ['a store that trusts its clocks', store, {}, 0, 3],
+    ['a store that orders writes by wall clock', store, {}, 0, 3],
     ['a register whose followers answer reads', register, {}, 0, 2],
     ['a bank in which any replica may pay', bank, { variant: { knobs: { policy: 'available' } } }, 1, 1],
   ] as const)('%s', (_, setup, options, steps, calls) => {
@@ -100,7 +102,11 @@ describe('finds no violation in correct protocols', () => {
     ['two-phase commit', commit, options],
     ['a call, for its guaranteed properties', call, options],
     ['a register with one leader', register, { ...options, variant: { knobs: { 'follower-reads': false } } }],
-    ['a register of majorities', register, { ...options, variant: { knobs: { policy: 'majority' } } }],
+    [
+      'a register with majority quorums',
+      register,
+      { ...options, variant: { knobs: { policy: 'majority' } } },
+    ],
   ] as const)('%s', (_, { module, scenario }, options) => {
     expect(fuzz(scenario, module, options)).toMatchObject({
       counterexample: null,
@@ -111,14 +117,14 @@ describe('finds no violation in correct protocols', () => {
   it('except after disk loss, which is outside the assumptions', () => {
     // Random schedules never lose a disk, so the script does.
     const crash: Command = { verb: 'crash', node: 'tm' as never, disk: 'lost' };
-    const lost = {
+    const diskLossScenario = {
       ...commit.scenario,
       script: [
         { at: 66_500, command: crash },
         { at: 67_000, command: { verb: 'restart', node: 'tm' } },
       ],
     };
-    const { counterexample } = fuzz(lost as never, commit.module, {
+    const { counterexample } = fuzz(diskLossScenario as never, commit.module, {
       schedules: 1,
       properties: ['everybody decides', 'consistent'],
     });
@@ -131,17 +137,17 @@ describe('counterexample', () => {
   it('is deterministic for a seed', () => {
     const { module, scenario } = commit;
     expect(fuzz(scenario, module, mutant)).toEqual(fuzz(scenario, module, mutant));
-    const other = fuzz(scenario, module, { ...mutant, seed: 2, schedules: 500 });
-    expect(other.counterexample?.scheduleNumber).not.toBe(
+    const otherSeedResult = fuzz(scenario, module, { ...mutant, seed: 2, schedules: 500 });
+    expect(otherSeedResult.counterexample?.scheduleNumber).not.toBe(
       fuzz(scenario, module, mutant).counterexample?.scheduleNumber,
     );
   });
   it('opens from its link at the violating event', () => {
     const { module, scenario } = commit;
     const { counterexample } = fuzz(scenario, module, mutant);
-    if (!counterexample) throw new Error('nothing was found');
+    if (!counterexample) throw new Error('Expected a counterexample.');
     expect(openRun(counterexample.payload, scenario, module).ok).toBe(true);
-    expect(counterexample.link).toMatch(/^#s=v1\./);
+    expect(counterexample.link).toMatch(/^#s=v2\./);
     expect(counterexample.payload.cursor).toEqual({ index: counterexample.index, at: counterexample.at });
   });
   it('has an explanation and a causal past', () => {
@@ -149,9 +155,9 @@ describe('counterexample', () => {
     expect(counterexample?.explanation.sentence).toBe(commit.module.properties.consistent?.description);
     expect(counterexample?.explanation.causalPast.at(-1)).toBe(counterexample?.index);
     expect(counterexample?.explanation.steps).toBeLessThan(counterexample?.index ?? 0);
-    const read = fuzz(register.scenario, register.module).counterexample?.explanation;
-    expect(read?.sentence).toMatch(/read/);
-    expect(read?.causalPast.length).toBeGreaterThan(1);
+    const staleReadExplanation = fuzz(register.scenario, register.module).counterexample?.explanation;
+    expect(staleReadExplanation?.sentence).toMatch(/read/);
+    expect(staleReadExplanation?.causalPast.length).toBeGreaterThan(1);
   });
   it('of a final-state property points to where the violation becomes permanent', () => {
     const { counterexample } = fuzz(register.scenario, register.module);
@@ -161,8 +167,8 @@ describe('counterexample', () => {
       register.module.protocol,
     );
     setup.run();
-    const ends = setup.trace.filter((entry) => entry.type === 'completed');
-    expect(ends.map(({ event }) => event)).toContain(counterexample?.index);
+    const completions = setup.trace.filter((entry) => entry.type === 'completed');
+    expect(completions.map(({ event }) => event)).toContain(counterexample?.index);
   });
 });
 

@@ -28,7 +28,7 @@ import { createPayload, type RunPayload } from './link/payload';
 import { getScenarioChecks } from './properties';
 import type { Scenario, Variant } from './schema/scenario';
 
-export type { FuzzProgress as SearchProgress } from '#/search';
+export type { FuzzProgress } from '#/search';
 
 export interface FuzzScenarioOptions {
   readonly variant?: Variant;
@@ -59,7 +59,7 @@ interface Explanation {
    * event. For a property of final states, all events up to that one.
    */
   readonly causalPast: readonly number[];
-  /** How many of these events a learner would have to choose to reproduce it manually. */
+  /** How many of these events a learner would have to trigger to reproduce the violation by hand. */
   readonly steps: number;
 }
 
@@ -76,7 +76,7 @@ export interface Counterexample {
   readonly index: number;
   readonly at: number;
   /** The entries of the violating event, and the observer's outcome before and after it. */
-  readonly moment: {
+  readonly violatingEvent: {
     readonly entries: readonly Entry[];
     readonly before: string | null;
     readonly after: string | null;
@@ -106,8 +106,8 @@ export function getDefaultProperties(scenario: Scenario, module: ProtocolModule,
   const violated = mutant === undefined ? undefined : module.mutants?.[mutant]?.breaks;
   if (violated !== undefined) return [violated];
   const invariants = Object.keys(module.properties).filter((name) => module.properties[name]?.isInvariant);
-  const history = Object.hasOwn(module.properties, 'linearizable') ? ['linearizable'] : [];
-  return [...new Set([...getScenarioChecks(scenario, module), ...invariants, ...history])];
+  const consistencyProperties = Object.hasOwn(module.properties, 'linearizable') ? ['linearizable'] : [];
+  return [...new Set([...getScenarioChecks(scenario, module), ...invariants, ...consistencyProperties])];
 }
 
 function resolveProperties(module: ProtocolModule, names: readonly string[]): readonly Property[] {
@@ -150,14 +150,14 @@ export function* fuzzScenario(
   const properties = options.properties ?? getDefaultProperties(scenario, module, options.mutant);
   const config = buildConfig(scenario, module, variant);
   const mayCrash = scenario.explore?.mayCrash;
-  const trialVariant = ({ seed, calls }: Pick<Trial, 'seed' | 'calls'>): Variant => ({
+  const getTrialVariant = ({ seed, calls }: Pick<Trial, 'seed' | 'calls'>): Variant => ({
     ...variant,
     ...(seed === null ? {} : { seed }),
     ...(calls === config.workload ? {} : { workload: calls as NonNullable<Variant['workload']> }),
   });
   const { counterexample: violation, ...stats } = yield* fuzz({
     protocol: module.protocol,
-    createConfig: (trial) => buildConfig(scenario, module, trialVariant(trial)),
+    createConfig: (trial) => buildConfig(scenario, module, getTrialVariant(trial)),
     workload: config.workload ?? [],
     properties: resolveProperties(module, properties),
     schedules: options.schedules ?? DEFAULTS.schedules,
@@ -172,7 +172,7 @@ export function* fuzzScenario(
     ...(scenario.explore?.cut ? { permanentCuts: scenario.explore.cut as readonly LinkRef[] } : {}),
   });
   const result =
-    violation && buildCounterexample(scenario, module, violation, trialVariant(violation.shrunk.trial));
+    violation && buildCounterexample(scenario, module, violation, getTrialVariant(violation.shrunk.trial));
   return { ...stats, properties, counterexample: result };
 }
 
@@ -205,7 +205,7 @@ function buildCounterexample(
     steps: shrunk.steps,
     index,
     at,
-    moment: { entries, before: observeAt(index - 1), after: observeAt(index) },
+    violatingEvent: { entries, before: observeAt(index - 1), after: observeAt(index) },
     explanation: {
       property,
       sentence: explainViolation(module, property, recording, index),

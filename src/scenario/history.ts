@@ -26,9 +26,13 @@ function getProcessName(process: string, nodes: Nodes): string {
   return label === undefined ? process : epoch === undefined ? label : `${label}#${epoch}`;
 }
 
-function toHistoryOperation(op: OperationRecord, nodes: Nodes, others: readonly string[]): HistoryOperation {
+function toHistoryOperation(
+  op: OperationRecord,
+  nodes: Nodes,
+  ignoredOps: readonly string[],
+): HistoryOperation {
   const { key, value: argument } = splitOperand(op.value);
-  const result = op.seen?.as === 'value' ? (op.seen.value ?? null) : null;
+  const result = op.observation?.as === 'value' ? (op.observation.value ?? null) : null;
   const isOk = op.outcome === 'ok';
   return {
     process: getProcessName(op.process, nodes),
@@ -38,8 +42,8 @@ function toHistoryOperation(op: OperationRecord, nodes: Nodes, others: readonly 
     ...(op.f === 'cas' && isOk ? { result } : {}),
     start: toMs(op.invokedAt),
     end: (isOk || op.outcome === 'failed') && op.completedAt !== null ? toMs(op.completedAt) : null,
-    // Calls that don't concern the object count as failed, so that they have no effect.
-    outcome: others.includes(op.f) ? 'failed' : op.outcome === 'open' ? 'unknown' : op.outcome,
+    // Calls that don't access the shared object are marked as failed, so that checkers ignore them.
+    outcome: ignoredOps.includes(op.f) ? 'failed' : op.outcome === 'open' ? 'unknown' : op.outcome,
   };
 }
 
@@ -66,11 +70,11 @@ export function buildHistory(
   };
 }
 
-/** Like `buildHistory`, but omits calls that don't concern the object, so indexes may differ. */
+/** Like `buildHistory`, but omits calls that don't access the shared object, so indexes may differ. */
 export function buildExportHistory(...args: Parameters<typeof buildHistory>): History | null {
   const history = buildHistory(...args);
-  const others = args[2].history?.ignoredOps ?? [];
+  const ignoredOps = args[2].history?.ignoredOps ?? [];
   return (
-    history && { ...history, operations: history.operations.filter(({ type }) => !others.includes(type)) }
+    history && { ...history, operations: history.operations.filter(({ type }) => !ignoredOps.includes(type)) }
   );
 }

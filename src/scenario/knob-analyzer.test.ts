@@ -26,20 +26,20 @@ describe('KnobAnalyzer', () => {
     const retries = call.knobs.find(({ id }) => id === 'retries') as Knob;
     expect(analyze({ scenario: call }, retries.label)).toBe('raise “Latency, each way”');
     expect(analyze({ scenario: call, knobs: { latency: 200 } }, retries.label)).toBeNull();
-    const lost = { verb: 'drop', message: { from: 'browser', to: 'payment', kind: 'charge', nth: 1 } };
-    const script = [{ at: 10_000, command: lost }] as KnobAnalysisRequest['script'];
+    const dropRequest = { verb: 'drop', message: { from: 'browser', to: 'payment', kind: 'charge', nth: 1 } };
+    const script = [{ at: 10_000, command: dropRequest }] as KnobAnalysisRequest['script'];
     expect(analyze({ scenario: call, script }, retries.label)).toBeNull();
   });
 
   it('finds no prerequisite for an unused parameter or link', () => {
-    const dead: Knob = {
+    const unusedKnob: Knob = {
       id: 'dead',
       label: 'Dead slider',
-      bind: { param: 'retryCapUs', scale: 1000 },
+      bind: { param: 'backoffCapUs', scale: 1000 },
       kind: { unit: 'ms', min: 0, max: 2000, step: 1 },
       default: 0,
     };
-    const scenario = { ...call, knobs: [...call.knobs.filter(({ id }) => id !== 'retries'), dead] };
+    const scenario = { ...call, knobs: [...call.knobs.filter(({ id }) => id !== 'retries'), unusedKnob] };
     expect(analyze({ scenario }, 'Dead slider')).toBe('nothing');
     expect(analyze({ scenario: { ...call, workload: [] } }, 'browser to payment: lost')).toBe('nothing');
   });

@@ -47,7 +47,7 @@ function sampleOtherValues({ kind }: Knob, current: Scalar): readonly Scalar[] {
 
 /** A run, with the parameters and links that it used. */
 export interface ObservedRun {
-  /** The digest at the start and after each event. */
+  /** The trace hash at the start and after each event. */
   readonly digests: readonly number[];
   readonly params: ReadonlySet<string>;
   /** The directions that messages were sent in, as `from to`. */
@@ -148,7 +148,10 @@ function getKnobPrerequisites(knob: Knob, { knobs }: Variant): readonly Prerequi
   }));
 }
 
-/** Performs an action at its own moment, or at the opening. */
+/**
+ * Returns the prerequisite of pressing an action's button, at the action's own trigger event or else at the
+ * figure's start time.
+ */
 function getActionPrerequisite(action: Action, { opening, moments }: Scenario): Prerequisite {
   const atUs = opening && 'atUs' in opening ? opening.atUs : 0;
   const when = action.at ?? (opening && 'moment' in opening ? moments[opening.moment]?.when : undefined);
@@ -195,7 +198,7 @@ export interface KnobAnalysisRequest {
 
 /** Limits in events. The defaults suit a page; tests may use more. */
 export interface EventLimits {
-  /** Longer runs are not compared; only knobs that are never read are detected. */
+  /** For longer runs, only knobs whose setting is never read are detected as ineffective. */
   readonly maxCompared: number;
   /** How far to simulate when trying a prerequisite. */
   readonly maxTrial: number;
@@ -232,7 +235,7 @@ export class KnobAnalyzer {
       ...scenario.knobs.flatMap((knob) => getKnobPrerequisites(knob, this.current)),
       ...scenario.actions.map((action) => getActionPrerequisite(action, scenario)),
       getLossPrerequisite(scenario),
-      // Try only one value of each added slider, since there are many.
+      // The sandbox adds many sliders, so try only one value of each.
       ...this.knobs
         .filter(({ id, bind }) => !this.baseKnobIds.has(id) && 'param' in bind)
         .flatMap((knob) =>
@@ -249,8 +252,10 @@ export class KnobAnalyzer {
   /** True if no value of the knob changes this run. False if the run is too long to tell. */
   isIneffective(knob: Knob): boolean {
     const { run } = this;
-    const isKnown = this.isUnread(knob, run) ? run.isComplete : run.digests.length <= this.limits.maxCompared;
-    return isKnown && !this.hasEffect(knob, this.current, run);
+    const isDecidable = this.isUnread(knob, run)
+      ? run.isComplete
+      : run.digests.length <= this.limits.maxCompared;
+    return isDecidable && !this.hasEffect(knob, this.current, run);
   }
 
   /**
@@ -268,9 +273,9 @@ export class KnobAnalyzer {
       this.trialRuns.set(prerequisite, run);
       return run !== null && this.hasEffect(knob, variant, run);
     };
-    const found = this.prerequisites.find(enablesKnob);
-    if (found || !isBaseKnob || this.run.digests.length > MAX_EVENTS_FOR_PAIRS)
-      return found?.description ?? null;
+    const match = this.prerequisites.find(enablesKnob);
+    if (match || !isBaseKnob || this.run.digests.length > MAX_EVENTS_FOR_PAIRS)
+      return match?.description ?? null;
     const basePrerequisites = this.prerequisites.filter(({ knobIds }) =>
       knobIds.every((id) => this.baseKnobIds.has(id)),
     );

@@ -8,22 +8,22 @@ import { createKnobCommand, readKnobValue } from './knobs';
 import type { Knob, Scenario, Variant } from './schema/scenario';
 import { scenario as schema } from './schema/scenario';
 
-const [a, server] = [nodeId('A'), nodeId('time')];
-const offset: Knob = {
+const [client, server] = [nodeId('A'), nodeId('time')];
+const offsetKnob: Knob = {
   id: 'offset',
   label: 'A’s clock is off by',
-  bind: { clock: 'offset', node: a, scale: 1000 },
+  bind: { clock: 'offset', node: client, scale: 1000 },
   kind: { unit: 'ms', min: -500, max: 500, step: 10 },
   default: 80,
 };
-const drift: Knob = {
+const driftKnob: Knob = {
   id: 'drift',
   label: 'A’s clock drifts by',
-  bind: { clock: 'drift', node: a },
+  bind: { clock: 'drift', node: client },
   kind: { unit: 'ppm', min: -500, max: 500, step: 10 },
   default: 0,
 };
-const behind: Knob = {
+const serverLagKnob: Knob = {
   id: 'behind',
   label: 'The server is behind',
   bind: { clock: 'offset', node: server, scale: -200_000 },
@@ -31,7 +31,7 @@ const behind: Knob = {
   default: false,
 };
 
-const clocks = {
+const clockScenario = {
   name: 'clocks',
   title: 'Two clocks',
   summary: 'A node and a time server.',
@@ -39,71 +39,71 @@ const clocks = {
   seed: 1,
   nodes: [
     { id: server, role: 'time', x: 50, y: 20 },
-    { id: a, role: 'client', x: 50, y: 80, offsetUs: 7_000, driftPpm: 40 },
+    { id: client, role: 'client', x: 50, y: 80, offsetUs: 7_000, driftPpm: 40 },
   ],
-  links: [{ between: [a, server] }],
+  links: [{ between: [client, server] }],
   params: { discipline: 'off' },
   stop: { atUs: 5_000_000 },
-  pace: 100_000,
+  playbackUsPerSecond: 100_000,
   faults: ['clock'],
-  knobs: [offset, drift, behind],
+  knobs: [offsetKnob, driftKnob, serverLagKnob],
   actions: [],
   kinds: {},
   moments: {},
 } satisfies Scenario;
 
 const ntp = await loadProtocol('ntp');
-const start = (variant: Variant = {}, scenario: Scenario = clocks) =>
+const createSimulation = (variant: Variant = {}, scenario: Scenario = clockScenario) =>
   new Simulation(buildConfig(scenario, ntp, variant), ntp.protocol);
 const readKnobs = (simulation: Simulation) => {
   const view = simulation.view();
-  return [offset, drift, behind].map((knob) => readKnobValue(knob, view));
+  return [offsetKnob, driftKnob, serverLagKnob].map((knob) => readKnobValue(knob, view));
 };
 
 describe('clock knobs at the start', () => {
   it('override the node’s clock in the scenario', () => {
-    expect(schema.safeParse(clocks).success).toBe(true);
-    expect(readKnobs(start())).toEqual([80, 0, false]);
-    expect(start().view().nodes[1]).toMatchObject({ wall: 80_000, monotonic: 0 });
+    expect(schema.safeParse(clockScenario).success).toBe(true);
+    expect(readKnobs(createSimulation())).toEqual([80, 0, false]);
+    expect(createSimulation().view().nodes[1]).toMatchObject({ wall: 80_000, monotonic: 0 });
   });
   it('take their values from the variant', () => {
-    expect(readKnobs(start({ knobs: { offset: -120, drift: 200, behind: true } }))).toEqual([
+    expect(readKnobs(createSimulation({ knobs: { offset: -120, drift: 200, behind: true } }))).toEqual([
       -120,
       200,
       true,
     ]);
   });
   it('leave other nodes unchanged', () => {
-    const simulation = start({}, { ...clocks, knobs: [behind] });
+    const simulation = createSimulation({}, { ...clockScenario, knobs: [serverLagKnob] });
     expect(simulation.view().nodes[1]).toMatchObject({ offsetUs: 7_000, driftPpm: 40 });
   });
 });
 
 describe('clock knobs during a run', () => {
   const runTwoSeconds = () => {
-    const simulation = start();
+    const simulation = createSimulation();
     while (simulation.view().at < 2_000_000) simulation.next();
     return simulation;
   };
   it('step the offset and leave the other knobs unchanged', () => {
     const simulation = runTwoSeconds();
     const before = simulation.view().nodes[1];
-    expect(simulation.apply(createKnobCommand(offset, -50, simulation.view()))).toBeNull();
+    expect(simulation.apply(createKnobCommand(offsetKnob, -50, simulation.view()))).toBeNull();
     expect(simulation.view().nodes[1]).toMatchObject({ offsetUs: -50_000, monotonic: before?.monotonic });
     expect(readKnobs(simulation)).toEqual([-50, 0, false]);
   });
   it('change the drift without a jump', () => {
     const simulation = runTwoSeconds();
     const before = simulation.view().nodes[1];
-    expect(simulation.apply(createKnobCommand(drift, 300, simulation.view()))).toBeNull();
+    expect(simulation.apply(createKnobCommand(driftKnob, 300, simulation.view()))).toBeNull();
     expect(simulation.view().nodes[1]).toMatchObject({ wall: before?.wall, driftPpm: 300 });
     expect(readKnobs(simulation)).toEqual([80, 300, false]);
   });
   it('switch between the full offset and zero', () => {
     const simulation = runTwoSeconds();
-    simulation.apply(createKnobCommand(behind, true));
+    simulation.apply(createKnobCommand(serverLagKnob, true));
     expect(simulation.view().nodes[0]?.offsetUs).toBe(-200_000);
-    simulation.apply(createKnobCommand(behind, false));
+    simulation.apply(createKnobCommand(serverLagKnob, false));
     expect([Object.is(simulation.view().nodes[0]?.offsetUs, 0), readKnobs(simulation)[2]]).toEqual([
       true,
       false,
@@ -111,14 +111,14 @@ describe('clock knobs during a run', () => {
   });
   it('reflect changes made by other commands', () => {
     const simulation = runTwoSeconds();
-    simulation.apply({ verb: 'clock', node: a, stepUs: -1_000 });
+    simulation.apply({ verb: 'clock', node: client, stepUs: -1_000 });
     expect(readKnobs(simulation)[0]).toBe(79);
   });
   it('can be undone, restoring a slew in progress', () => {
     const simulation = runTwoSeconds();
-    simulation.apply({ verb: 'clock', node: a, slewUs: 50_000 });
+    simulation.apply({ verb: 'clock', node: client, slewUs: 50_000 });
     const view = simulation.view();
-    const change = createKnobCommand(offset, 0, view);
+    const change = createKnobCommand(offsetKnob, 0, view);
     simulation.apply(change);
     expect(simulation.view().nodes[1]?.slew).toBeUndefined();
     for (const command of invertCommand(view, change) ?? []) expect(simulation.apply(command)).toBeNull();
@@ -131,34 +131,38 @@ describe('clock knobs during a run', () => {
 
 describe('knob validation', () => {
   const getErrors = (...knobs: unknown[]) =>
-    validateScenario({ ...clocks, knobs: [offset, ...(knobs as Knob[])] }, ntp).join('\n');
+    validateScenario({ ...clockScenario, knobs: [offsetKnob, ...(knobs as Knob[])] }, ntp).join('\n');
   it('accepts valid knobs', () => {
-    expect(getErrors(drift, behind)).toBe('');
+    expect(getErrors(driftKnob, serverLagKnob)).toBe('');
   });
   it.each<[string, object, RegExp]>([
-    ['an unknown node', { ...drift, bind: { clock: 'drift', node: 'B' } }, /No node is called B/],
-    ['a drift out of range', { ...drift, kind: { ...(drift.kind as object), max: 1e6 } }, /An end of drift/],
+    ['an unknown node', { ...driftKnob, bind: { clock: 'drift', node: 'B' } }, /No node is called B/],
+    [
+      'a drift out of range',
+      { ...driftKnob, kind: { ...(driftKnob.kind as object), max: 1e6 } },
+      /maximum of drift/,
+    ],
     [
       'an offset over two hours',
-      { ...behind, id: 'x', default: true, bind: { clock: 'offset', node: server, scale: 1e11 } },
+      { ...serverLagKnob, id: 'x', default: true, bind: { clock: 'offset', node: server, scale: 1e11 } },
       /two hours/,
     ],
     [
       'a non-numeric value',
-      { ...drift, kind: [{ value: 'fast', label: 'fast' }], default: 'fast' },
+      { ...driftKnob, kind: [{ value: 'fast', label: 'fast' }], default: 'fast' },
       /whole parts per million/,
     ],
   ])('%s', (_, knob, reason) => {
     expect(getErrors(knob)).toMatch(reason);
   });
   it('rejects an out-of-range value and an unknown binding', () => {
-    expect(() => start({ knobs: { offset: 501 } })).toThrow(/from -500 to 500 ms/);
-    const invalid = { ...clocks, knobs: [{ ...drift, bind: { clock: 'colour', node: 'A' } }] };
+    expect(() => createSimulation({ knobs: { offset: 501 } })).toThrow(/from -500 to 500 ms/);
+    const invalid = { ...clockScenario, knobs: [{ ...driftKnob, bind: { clock: 'colour', node: 'A' } }] };
     expect(schema.safeParse(invalid).success).toBe(false);
   });
   it('rejects an unknown timestamp kind and a negative uncertainty', () => {
     const withTimestamps = {
-      ...clocks,
+      ...clockScenario,
       timestamps: 'hlc',
       uncertainty: { boundUs: 7_000, driftPpm: 200 },
       clocks: true,
@@ -173,22 +177,25 @@ describe('knob validation', () => {
 
 describe('queue limit knob', async () => {
   const camera = schema.parse(await scenarioLoaders['pizza-camera']()) as Scenario;
-  const news = await loadProtocol('news');
-  const create = (knobs: Variant['knobs'] = {}) =>
-    new Simulation(buildConfig(camera, news, { knobs }), news.protocol);
-  const [speed, buffer] = ['link', 'buffer'].map((id) => camera.knobs.find((knob) => knob.id === id)) as [
-    Knob,
-    Knob,
-  ];
+  const liveUpdates = await loadProtocol('live-updates');
+  const createCameraSimulation = (knobs: Variant['knobs'] = {}) =>
+    new Simulation(buildConfig(camera, liveUpdates, { knobs }), liveUpdates.protocol);
+  const [bandwidthKnob, queueKnob] = ['link', 'buffer'].map((id) =>
+    camera.knobs.find((knob) => knob.id === id),
+  ) as [Knob, Knob];
   const readBoth = (simulation: Simulation) => [
-    readKnobValue(speed, simulation.view()),
-    readKnobValue(buffer, simulation.view()),
+    readKnobValue(bandwidthKnob, simulation.view()),
+    readKnobValue(queueKnob, simulation.view()),
   ];
 
   it('is independent of the bandwidth knob, at the start and during a run', () => {
-    expect(readBoth(create({ buffer: 5, link: 250 }))).toEqual([250, 5]);
-    const simulation = create({ buffer: 5 });
-    for (const [knob, value] of [[speed, 200] as const, [buffer, 7] as const, [speed, 300] as const]) {
+    expect(readBoth(createCameraSimulation({ buffer: 5, link: 250 }))).toEqual([250, 5]);
+    const simulation = createCameraSimulation({ buffer: 5 });
+    for (const [knob, value] of [
+      [bandwidthKnob, 200] as const,
+      [queueKnob, 7] as const,
+      [bandwidthKnob, 300] as const,
+    ]) {
       expect(simulation.apply(createKnobCommand(knob, value, simulation.view()))).toBeNull();
     }
     expect(readBoth(simulation)).toEqual([300, 7]);
@@ -212,13 +219,13 @@ it('applies a one-way loss knob to only that direction', async () => {
 it('requires a map to have an existing knob and two nodes', async () => {
   const camera = schema.parse(await scenarioLoaders['pizza-camera']()) as Scenario;
   const map = { node: nodeId('camera'), knob: 'distance', places: [] } as NonNullable<Scenario['map']>;
-  expect(validateScenario({ ...camera, map }, await loadProtocol('news'))).toEqual([
-    'The map goes by distance, which is not a knob.',
+  expect(validateScenario({ ...camera, map }, await loadProtocol('live-updates'))).toEqual([
+    'The map refers to distance, which is not a knob.',
   ]);
   const menu = schema.parse(await scenarioLoaders['pizza-menu']()) as Scenario;
-  const third = { ...menu.nodes[0], id: 'tablet' } as Scenario['nodes'][number];
-  expect(validateScenario(menu, await loadProtocol('menu'))).toEqual([]);
-  expect(validateScenario({ ...menu, nodes: [...menu.nodes, third] }, await loadProtocol('menu'))).toContain(
-    'A map has room for two nodes, and there are 3.',
-  );
+  const thirdNode = { ...menu.nodes[0], id: 'tablet' } as Scenario['nodes'][number];
+  expect(validateScenario(menu, await loadProtocol('round-trips'))).toEqual([]);
+  expect(
+    validateScenario({ ...menu, nodes: [...menu.nodes, thirdNode] }, await loadProtocol('round-trips')),
+  ).toContain('A map requires exactly two nodes, but there are 3.');
 });

@@ -82,7 +82,10 @@ type ScriptBinding = Extract<Knob['bind'], { scripted: string }>;
 type LinkBinding = Exclude<Knob['bind'], { param: string } | ClockBinding | ScriptBinding>;
 type ClockSetting = { readonly offsetUs: Micros } | { readonly driftPpm: number };
 
-/** A new offset steps the clock. A new drift keeps its current reading. */
+/**
+ * Returns the clock setting for a knob value. Changing the offset makes the clock jump; changing the drift
+ * doesn't.
+ */
 function toClockSetting(bind: ClockBinding, value: Scalar, scale = bind.scale ?? 1): ClockSetting {
   // Adding 0 turns −0 into 0, as a JSON round trip would.
   const scaledValue = scaleValue(value, scale) + 0;
@@ -115,8 +118,8 @@ function toLinkRules(bind: LinkBinding, value: Scalar, current: LinkRules | unde
   return { [bind.rule]: Math.round(Number(value) * bind.scale * 1e6) / 1e6 };
 }
 
-/** The settings that knobs collect before a run starts. */
-export interface Preset {
+/** The simulator settings that result from the knob values at the start of a run. */
+export interface KnobSettings {
   readonly params: Record<string, Scalar>;
   readonly rules: { readonly links: readonly LinkRef[]; readonly rules: Partial<LinkRules> }[];
   /** Queue limits, applied after all bandwidth settings. */
@@ -130,31 +133,31 @@ export interface Preset {
   }[];
 }
 
-/** Records a knob's value in `preset`. */
-export function applyKnobToPreset(preset: Preset, knob: Knob, value: Scalar): void {
+/** Records a knob's value in `settings`. */
+export function applyKnobSetting(settings: KnobSettings, knob: Knob, value: Scalar): void {
   const { bind } = knob;
   if ('clock' in bind) {
-    preset.clocks.push({ node: bind.node, setting: toClockSetting(bind, value) });
+    settings.clocks.push({ node: bind.node, setting: toClockSetting(bind, value) });
     for (const { node, scale } of bind.and ?? []) {
-      preset.clocks.push({ node, setting: toClockSetting(bind, value, scale) });
+      settings.clocks.push({ node, setting: toClockSetting(bind, value, scale) });
     }
     return;
   }
   if ('scripted' in bind) {
     const scale = bind.scale ?? 1;
     // Times are rounded to whole microseconds. Values, such as a factor of 1.5, are not.
-    const to =
+    const scaledValue =
       bind.adjusts === 'value' ? Number(value) * scale : (bind.fromUs ?? 0) + scaleValue(value, scale);
-    preset.adjustments.push({ id: bind.scripted, adjusts: bind.adjusts, to });
+    settings.adjustments.push({ id: bind.scripted, adjusts: bind.adjusts, to: scaledValue });
     return;
   }
   if ('queue' in bind) {
-    preset.queues.push({ links: bind.links, limit: Number(value) });
+    settings.queues.push({ links: bind.links, limit: Number(value) });
     return;
   }
   const command = createKnobCommand(knob, value);
-  if (command.verb === 'set') preset.params[command.param] = command.value;
-  else if (command.verb === 'rule') preset.rules.push(command);
+  if (command.verb === 'set') settings.params[command.param] = command.value;
+  else if (command.verb === 'rule') settings.rules.push(command);
 }
 
 /** Reads a knob's current value from a view. */

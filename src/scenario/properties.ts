@@ -28,7 +28,7 @@ export interface ScenarioProperties {
 
 type Params = Readonly<Record<string, Scalar>>;
 
-/** True if the parameters select a mutant, which guarantees nothing. */
+/** True if the parameters select a mutant: a deliberately broken protocol, which guarantees nothing. */
 export const hasMutant = ({ mutant = 'none' }: Params): boolean => mutant !== 'none';
 
 /** Returns the scenario's checks and the protocol's invariants, plus linearizability where it applies. */
@@ -39,8 +39,8 @@ export function getScenarioProperties(
 ): ScenarioProperties {
   const invariants = Object.keys(module.properties).filter((name) => module.properties[name]?.isInvariant);
   const guaranteed = [...new Set([...getScenarioChecks(scenario, module, { params }), ...invariants])];
-  const history = Object.hasOwn(module.properties, 'linearizable') ? ['linearizable'] : [];
-  const informational = history.filter((name) => !guaranteed.includes(name));
+  const consistencyProperties = Object.hasOwn(module.properties, 'linearizable') ? ['linearizable'] : [];
+  const informational = consistencyProperties.filter((name) => !guaranteed.includes(name));
   return hasMutant(params)
     ? { guaranteed: [], informational: [...guaranteed, ...informational] }
     : { guaranteed, informational };

@@ -1,4 +1,7 @@
-/** Builds a run's result sentence from the protocol's summarizer and the scenario's templates. */
+/**
+ * Builds the sentence that describes a run's result. The protocol's summarizer classifies the run and reports
+ * values, which fill in a template.
+ */
 
 import type { LoadMetrics, Outcome, ProtocolModule, Summarizer, Summary, Tone } from '#/protocols';
 import type { OperationRecord, View } from '#/sim';
@@ -35,11 +38,11 @@ function toLoadMetrics(metrics: Metrics | null): LoadMetrics | null {
 }
 
 /** Fills in a template. `{name}` is a number, and `{name|charge|charges}` adds the singular or plural noun. */
-export function formatResult(template: string, numbers: Summary['numbers'] = {}): string {
+export function formatResult(template: string, values: Summary['values'] = {}): string {
   return template.replace(
     /\{([^{}|]+)(?:\|([^{}|]*)\|([^{}|]*))?\}/g,
     (placeholder, name: string, singular?: string, plural?: string) => {
-      const value = Object.hasOwn(numbers, name) ? numbers[name] : undefined;
+      const value = Object.hasOwn(values, name) ? values[name] : undefined;
       if (value === undefined) return placeholder;
       return singular === undefined ? String(value) : `${value} ${value === 1 ? singular : plural}`;
     },
@@ -55,21 +58,21 @@ interface RunState {
 const summarize = (summarizer: Summarizer, { view, operations, metrics }: RunState): Summary =>
   summarizer.summarize({ view, operations, load: toLoadMetrics(metrics) });
 
-/** Returns the summarizer's numbers by name, or an empty object if there is no summarizer. */
+/** Returns the summarizer's values by name, or an empty object if there is no summarizer. */
 export function getResultNumbers(
   scenario: Scenario,
   module: ProtocolModule,
   run: RunState,
-): NonNullable<Summary['numbers']> {
+): NonNullable<Summary['values']> {
   const summarizer = getSummarizer(scenario, module);
-  return (summarizer && summarize(summarizer, run).numbers) ?? {};
+  return (summarizer && summarize(summarizer, run).values) ?? {};
 }
 
 /** Returns the result of a run so far, or null if there is no summarizer. */
 export function getResult(scenario: Scenario, module: ProtocolModule, run: RunState): Result | null {
   const summarizer = getSummarizer(scenario, module);
   if (!summarizer) return null;
-  const { outcome, numbers } = summarize(summarizer, run);
+  const { outcome, values } = summarize(summarizer, run);
   const definition: Outcome | undefined = Object.hasOwn(summarizer.outcomes, outcome)
     ? summarizer.outcomes[outcome]
     : undefined;
@@ -77,7 +80,7 @@ export function getResult(scenario: Scenario, module: ProtocolModule, run: RunSt
     scenario.results && Object.hasOwn(scenario.results, outcome) ? scenario.results[outcome] : undefined;
   return {
     outcome,
-    text: formatResult(override ?? definition?.text ?? outcome, numbers),
+    text: formatResult(override ?? definition?.text ?? outcome, values),
     tone: definition?.tone ?? 'plain',
   };
 }

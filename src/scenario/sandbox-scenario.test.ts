@@ -23,7 +23,7 @@ const call: Scenario = {
     { between: [browser, payment], rules: { latency: { profile: 'constant', us: 50_000 }, loss: 0.25 } },
   ],
   stop: { atUs: 2_000_000 },
-  pace: 80_000,
+  playbackUsPerSecond: 80_000,
   faults: [],
   knobs: [],
   actions: [],
@@ -36,8 +36,8 @@ it('adds a knob for every link rule, defaulting to its current value', async () 
   const extended = createSandboxScenario(call, module).scenario;
   expect(schema.safeParse(extended).success).toBe(true);
   expect(new Set(extended.knobs.map((k) => k.id)).size).toBe(extended.knobs.length);
-  const start = Object.fromEntries(extended.knobs.map((k) => [k.label, k.default]));
-  expect(start).toMatchObject({
+  const defaults = Object.fromEntries(extended.knobs.map((k) => [k.label, k.default]));
+  expect(defaults).toMatchObject({
     Timeout: 200,
     'Retry pause': 0,
     Account: 'open',
@@ -61,19 +61,23 @@ it('applies each added knob from the start of the run', async () => {
     const variant = toBaseVariant({ knobs: { [knob.id]: value } });
     const simulation = new Simulation(buildConfig(call, module, variant), module.protocol);
     expect(readKnobValue(knob, simulation.view()), knob.label).toBe(value);
-    const opened = createSandboxScenario(call, module, variant).scenario.knobs.find(
+    const reopenedKnob = createSandboxScenario(call, module, variant).scenario.knobs.find(
       ({ id }) => id === knob.id,
     );
-    expect(opened?.default, knob.label).toBe(value);
+    expect(reopenedKnob?.default, knob.label).toBe(value);
   }
 });
 
 it('combines two knobs on one direction and passes other settings through', async () => {
   const module = await loadProtocol('rpc');
   const { toBaseVariant } = createSandboxScenario(call, module);
-  const shaped = toBaseVariant({ seed: 7, knobs: { 'shape-0': 'uniform', 'latency-0': 80 } });
+  const variant = toBaseVariant({ seed: 7, knobs: { 'shape-0': 'uniform', 'latency-0': 80 } });
   const latency = { profile: 'uniform', minUs: 40_000, maxUs: 120_000 };
-  expect(shaped).toEqual({ seed: 7, knobs: {}, rules: [{ from: browser, to: payment, rules: { latency } }] });
+  expect(variant).toEqual({
+    seed: 7,
+    knobs: {},
+    rules: [{ from: browser, to: payment, rules: { latency } }],
+  });
   expect(() => buildConfig(call, module, toBaseVariant({ knobs: { unknown: 1 } }))).toThrow(/no knob called/);
 });
 
@@ -102,7 +106,7 @@ it('has no knob whose minimum or maximum makes the simulator throw', async () =>
         const config = buildConfig(scenario, module, sandbox.toBaseVariant({ knobs: { [knob.id]: value } }));
         const simulation = new Simulation(config, module.protocol, { trace: null });
         try {
-          for (let left = MAX_EVENTS; left > 0 && simulation.next(); left--);
+          for (let remaining = MAX_EVENTS; remaining > 0 && simulation.next(); remaining--);
         } catch (error) {
           failures.push(`${name}: ${knob.label} at ${value}: ${error}`);
         }

@@ -6,7 +6,7 @@ import { buildConfig } from './build-config';
 import { createKnobCommand, readKnobValue } from './knobs';
 import type { Knob, Scenario, Variant } from './schema/scenario';
 
-const SHAPES = [
+const LATENCY_PROFILES = [
   { value: 'constant', label: 'always the same' },
   { value: 'uniform', label: 'anything within half of it' },
   { value: 'exponential', label: 'memoryless' },
@@ -22,15 +22,15 @@ const getDirections = (scenario: Scenario): readonly Direction[] =>
     { from: b, to: a },
   ]);
 
-const createKnobId = (prefix: string, n: number): string => `${prefix}-${n}`;
+const createKnobId = (prefix: string, index: number): string => `${prefix}-${index}`;
 
-function createLinkKnobs(direction: Direction, n: number, nodes: Scenario['nodes']): readonly Knob[] {
+function createLinkKnobs(direction: Direction, index: number, nodes: Scenario['nodes']): readonly Knob[] {
   const links = [direction] as never;
   const getLabel = (id: string) => nodes.find((node) => node.id === id)?.label ?? id;
   const name = `${getLabel(direction.from)} to ${getLabel(direction.to)}`;
   const percent = { unit: '%', min: 0, max: 100, step: 1 } as const;
   const createProbabilityKnob = (rule: 'loss' | 'duplicate' | 'reorder', suffix: string): Knob => ({
-    id: createKnobId(rule, n),
+    id: createKnobId(rule, index),
     label: `${name}: ${suffix}`,
     bind: { rule, links, scale: 0.01 },
     kind: percent,
@@ -39,7 +39,7 @@ function createLinkKnobs(direction: Direction, n: number, nodes: Scenario['nodes
   });
   return [
     {
-      id: createKnobId('latency', n),
+      id: createKnobId('latency', index),
       label: `${name}: latency`,
       bind: { latency: 'current', links, scale: 1000 },
       kind: { unit: 'ms', min: 0, max: 2000, step: 1 },
@@ -47,10 +47,10 @@ function createLinkKnobs(direction: Direction, n: number, nodes: Scenario['nodes
       advanced: true,
     },
     {
-      id: createKnobId('shape', n),
+      id: createKnobId('shape', index),
       label: `${name}: shape of the latency`,
       bind: { shape: 'latency', links },
-      kind: SHAPES,
+      kind: LATENCY_PROFILES,
       default: 'constant',
       advanced: true,
     },
@@ -58,7 +58,7 @@ function createLinkKnobs(direction: Direction, n: number, nodes: Scenario['nodes
     createProbabilityKnob('duplicate', 'duplicated'),
     createProbabilityKnob('reorder', 'on a detour'),
     {
-      id: createKnobId('order', n),
+      id: createKnobId('order', index),
       label: `${name}: keeps order`,
       bind: { order: 'fifo', links },
       kind: 'switch',
@@ -66,7 +66,7 @@ function createLinkKnobs(direction: Direction, n: number, nodes: Scenario['nodes
       advanced: true,
     },
     {
-      id: createKnobId('bandwidth', n),
+      id: createKnobId('bandwidth', index),
       label: `${name}: bandwidth, 0 for no limit`,
       bind: { bandwidth: 'bytes-per-second', queueLimit: 10, links, scale: 1000 },
       kind: { unit: 'kB/s', min: 0, max: 1000, step: 1 },
@@ -76,7 +76,7 @@ function createLinkKnobs(direction: Direction, n: number, nodes: Scenario['nodes
   ];
 }
 
-/** Turns a parameter name into a label: `retryPauseUs` becomes "Retry pause". */
+/** Turns a parameter name into a label: `backoffBaseUs` becomes "Backoff base". */
 function formatParamName(param: string): string {
   const spaced = param.replace(/Us$/, '').replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);
   return `${spaced.slice(0, 1).toUpperCase()}${spaced.slice(1)}`;
@@ -84,8 +84,8 @@ function formatParamName(param: string): string {
 
 /** Creates knobs for the parameters that have none. */
 function createParamKnobs(scenario: Scenario, module: ProtocolModule): readonly Knob[] {
-  const known = new Set(scenario.knobs.flatMap((k) => ('param' in k.bind ? [k.bind.param] : [])));
-  const names = Object.keys(module.protocol.params).filter((param) => !known.has(param));
+  const boundParams = new Set(scenario.knobs.flatMap((k) => ('param' in k.bind ? [k.bind.param] : [])));
+  const names = Object.keys(module.protocol.params).filter((param) => !boundParams.has(param));
   return names.flatMap((param): Knob | [] => {
     const label = formatParamName(param);
     const value = scenario.params?.[param] ?? module.protocol.params[param] ?? 0;
@@ -93,17 +93,22 @@ function createParamKnobs(scenario: Scenario, module: ProtocolModule): readonly 
     const common = { id, default: value, advanced: true };
     const choices = module.choices[param];
     if (choices)
-      return { ...common, label, bind: { param }, kind: choices.map((w) => ({ value: w, label: w })) };
+      return {
+        ...common,
+        label,
+        bind: { param },
+        kind: choices.map((choice) => ({ value: choice, label: choice })),
+      };
     if (typeof value === 'boolean') return { ...common, label, bind: { param }, kind: 'switch' };
     // Free-form strings, such as node ids, have no suitable control.
     if (typeof value === 'string') return [];
     const isMicros = param.endsWith('Us');
-    const unit = isMicros ? 1000 : 1;
-    const min = Math.min(Number(value), module.minimums?.[param] ?? 0) / unit;
+    const scale = isMicros ? 1000 : 1;
+    const min = Math.min(Number(value), module.minimums?.[param] ?? 0) / scale;
     return {
       ...common,
       label,
-      default: Number(value) / unit,
+      default: Number(value) / scale,
       bind: { param, ...(isMicros ? { scale: 1000 } : {}) },
       kind: { unit: isMicros ? 'ms' : '', min, max: isMicros ? 2000 : 100, step: 1 },
     };
@@ -125,31 +130,31 @@ export function createSandboxScenario(
 ): SandboxScenario {
   const getInitialView = (target: Variant): View =>
     new Simulation(buildConfig(scenario, module, target), module.protocol).view();
-  const start = getInitialView(variant);
-  const linkKnobs = getDirections(scenario).flatMap((direction, n) =>
-    createLinkKnobs(direction, n, scenario.nodes),
+  const initialView = getInitialView(variant);
+  const linkKnobs = getDirections(scenario).flatMap((direction, index) =>
+    createLinkKnobs(direction, index, scenario.nodes),
   );
-  const added = [...createParamKnobs(scenario, module), ...linkKnobs].map((knob) => ({
+  const addedKnobs = [...createParamKnobs(scenario, module), ...linkKnobs].map((knob) => ({
     ...knob,
-    default: readKnobValue(knob, start),
+    default: readKnobValue(knob, initialView),
   }));
 
   function toBaseVariant({ knobs = {}, ...others }: Variant): Variant {
-    const changed = added.filter(({ id }) => Object.hasOwn(knobs, id));
-    const ids = new Set(changed.map(({ id }) => id));
+    const changedKnobs = addedKnobs.filter(({ id }) => Object.hasOwn(knobs, id));
+    const ids = new Set(changedKnobs.map(({ id }) => id));
     const baseKnobs = Object.fromEntries(Object.entries(knobs).filter(([id]) => !ids.has(id)));
     const params = { ...others.params };
     const rules = new Map<string, { from: string; to: string; rules: Partial<LinkRules> }>();
     for (const direction of others.rules ?? [])
       rules.set(`${direction.from} ${direction.to}`, direction as never);
     let view = getInitialView({ ...others, knobs: baseKnobs });
-    for (const knob of changed) {
+    for (const knob of changedKnobs) {
       const command = createKnobCommand(knob, knobs[knob.id] ?? knob.default, view);
       if (command.verb === 'set') params[command.param] = command.value;
       if (command.verb !== 'rule') continue;
       for (const { from, to } of command.links) {
-        const known = rules.get(`${from} ${to}`)?.rules;
-        rules.set(`${from} ${to}`, { from, to, rules: { ...known, ...command.rules } });
+        const existingRules = rules.get(`${from} ${to}`)?.rules;
+        rules.set(`${from} ${to}`, { from, to, rules: { ...existingRules, ...command.rules } });
       }
       // Update the view, since a later shape knob must keep the mean latency that this knob may have set.
       const links = view.links.map((link) =>
@@ -171,7 +176,7 @@ export function createSandboxScenario(
     scenario: {
       ...scenario,
       faults: VERBS.filter((verb) => verb !== 'set'),
-      knobs: [...scenario.knobs, ...added],
+      knobs: [...scenario.knobs, ...addedKnobs],
     },
     toBaseVariant,
   };

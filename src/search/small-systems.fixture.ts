@@ -13,12 +13,12 @@ function createSinkSystem(
   const [from, to] = [nodeId('sender'), nodeId('sink')];
   const sender: Role = {
     init(ctx) {
-      for (const body of bodies) ctx.send(to, 'letter', body);
+      for (const body of bodies) ctx.send(to, 'item', body);
       return null;
     },
   };
   return {
-    protocol: { name: 'letters', roles: { sender, sink }, assumes: [], params: {} },
+    protocol: { name: 'sender-and-sink', roles: { sender, sink }, assumes: [], params: {} },
     config: {
       seed: 1,
       nodes: [
@@ -90,7 +90,7 @@ export function repeatingTimer(countsTicks = false): { protocol: Protocol; confi
     },
   };
   return {
-    protocol: { name: 'ticking', roles: { clock }, assumes: [], params: {} },
+    protocol: { name: 'repeating-timer', roles: { clock }, assumes: [], params: {} },
     config: { seed: 1, nodes: [{ id: 'clock' as NodeId, role: 'clock' }], links: [] },
   };
 }
@@ -107,7 +107,7 @@ export function hiddenOutcomeClient(): { protocol: Protocol; config: SimulationC
   };
   const id = nodeId('client');
   return {
-    protocol: { name: 'forgetful', roles: { client }, assumes: [], params: {} },
+    protocol: { name: 'hidden-outcome', roles: { client }, assumes: [], params: {} },
     config: {
       seed: 1,
       nodes: [{ id, role: 'client' }],

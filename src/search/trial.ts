@@ -25,11 +25,13 @@ export interface MessageFault {
   readonly messageVerb: 'drop' | 'duplicate' | 'delay';
   /** Waits for a message of this kind. If unset, targets any message in flight, if there is one. */
   readonly kind?: string;
+  /** A random number that picks one of the messages in flight. */
   readonly selector: number;
+  /** The length of a delay; unused by the other verbs. */
   readonly byUs: Micros;
 }
 
-/** From time `at` on, restarts the node `afterUs` after it is first found crashed. */
+/** Watches a node from time `at`. Once the node has crashed, restarts it `afterUs` later. */
 interface RestartAfterCrash {
   readonly at: Micros;
   readonly crashedNode: NodeId;
@@ -68,7 +70,7 @@ export type CommandStep = Extract<Step, { command: unknown }>;
 
 export interface Violation {
   readonly property: string;
-  /** The position at which the violation was detected. */
+  /** The index of the event after which the violation was detected. */
   readonly index: number;
   readonly at: Micros;
 }
@@ -236,7 +238,7 @@ class TrialRunner {
     if (this.checks.onCheck) this.checkProperties(this.finalProperties, true);
   }
 
-  private checkProperties(properties: readonly Property[], isWatchOnly: boolean): void {
+  private checkProperties(properties: readonly Property[], isReportOnly: boolean): void {
     if (properties.length === 0 || this.violation !== null) return;
     const { simulation } = this;
     const { index, now: at } = simulation;
@@ -246,7 +248,7 @@ class TrialRunner {
       const result = this.tryEvaluate(name, () => holds(view, isInvariant ? [] : operations));
       if (result === null) continue;
       this.checks.onCheck?.(name, result, index, at);
-      if (!result && !isWatchOnly) this.violation ??= { property: name, index, at };
+      if (!result && !isReportOnly) this.violation ??= { property: name, index, at };
     }
   }
 

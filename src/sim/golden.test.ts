@@ -6,9 +6,9 @@ import type { Command } from './faults/command';
 import type { Protocol, Role } from './protocol';
 import { Simulation } from './runtime/simulation';
 import { GOLDEN, goldenDigests } from './testing/golden';
-import { ring, ringConfig } from './testing/ring';
+import { ring, ringConfig } from './testing/ring-protocol';
 import { formatEntry } from './testing/scripted-run';
-import { shop, shopConfig } from './testing/shop';
+import { shop, shopConfig } from './testing/shop-protocol';
 import { nodeId } from './values';
 
 it('every golden run has its expected digest', () => {
@@ -28,12 +28,12 @@ it('the digest changes with the seed, a latency or a command', () => {
     rules: { ...first?.rules, latency: { profile: 'uniform', minUs: 2_000, maxUs: 12_001 } },
   };
   const command: Command = { verb: 'clock', node: nodeId('ann'), stepUs: 1 };
-  const others = [
+  const changedDigests = [
     digest({ ...base, seed: 2 }),
     digest({ ...base, links: [slowerLink as (typeof rest)[number], ...rest] }),
     digest({ ...base, script: [{ at: 30_000, command }] }),
   ];
-  expect(new Set([digest(), ...others]).size).toBe(4);
+  expect(new Set([digest(), ...changedDigests]).size).toBe(4);
 });
 
 it('the digest ignores the text of notes', () => {
@@ -59,7 +59,7 @@ it('the trace matches testing/golden-trace.txt', () => {
     { at: 90_000, command: { verb: 'pause', node: ida } },
     { at: 120_000, command: { verb: 'resume', node: ida } },
     { at: 130_000, command: { verb: 'cut', links: [{ from: shopNode, to: ida }] } },
-    { at: 150_000, command: { verb: 'mend', links: [{ from: shopNode, to: ida }] } },
+    { at: 150_000, command: { verb: 'heal', links: [{ from: shopNode, to: ida }] } },
   ] as const;
   const simulation = new Simulation({ ...shopConfig(11, 2), script }, shop).run();
   const actual = `${simulation.trace.map((entry) => `${entry.event}: ${formatEntry(entry)}`).join('\n')}\n`;

@@ -23,13 +23,13 @@ export * from './faults/command';
 export { invertCommand } from './faults/invert-command';
 export { type Latency, sampleLatency } from './faults/latency';
 export { MAX_TIME_US } from './faults/validation';
+export { formatSuggestion } from './name-suggestion';
 export * from './protocol';
 export type { Branch, Step } from './replay/branch';
 export { type CommandResult, Recording, type RecordingOptions } from './replay/recording';
 export type { NumberList } from './replay/sorted-column';
 export { createLiveView } from './runtime/live-view';
 export { Simulation } from './runtime/simulation';
-export { formatSuggestion } from './suggestion';
 export {
   causalFuture,
   causalPast,

@@ -89,7 +89,7 @@ export interface Context<Messages = JsonRecord, P = Params, Disk = JsonRecord> {
   /** Appends a value to a persisted list. */
   append<Key extends keyof Disk & string>(key: Key, value: ListItem<Disk[Key]>): void;
   /** Completes an operation. Further completions are recorded as late replies. */
-  complete(op: string, outcome: Outcome, seen: Observation): void;
+  complete(op: string, outcome: Outcome, observation: Observation): void;
   /**
    * Adds a line to the event log. Notes are not part of the digest.
    * @param text For display only; never parse it.

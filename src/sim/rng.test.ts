@@ -45,16 +45,17 @@ describe('draw', () => {
   });
 
   it('has no correlation between consecutive counts or between streams', () => {
-    const unit = (l: string, i: number) => draw(3, Purpose.loss, hashStreamName(l), i) / 2 ** 32 - 0.5;
-    let across = 0;
-    let along = 0;
+    const drawCentered = (streamName: string, i: number) =>
+      draw(3, Purpose.loss, hashStreamName(streamName), i) / 2 ** 32 - 0.5;
+    let streamCorrelation = 0;
+    let serialCorrelation = 0;
     const n = 20_000;
     for (let i = 0; i < n; i++) {
-      across += unit('a>b', i) * unit('b>a', i) * 12;
-      along += unit('a>b', i) * unit('a>b', i + 1) * 12;
+      streamCorrelation += drawCentered('a>b', i) * drawCentered('b>a', i) * 12;
+      serialCorrelation += drawCentered('a>b', i) * drawCentered('a>b', i + 1) * 12;
     }
-    expect(Math.abs(across / n)).toBeLessThan(0.03);
-    expect(Math.abs(along / n)).toBeLessThan(0.03);
+    expect(Math.abs(streamCorrelation / n)).toBeLessThan(0.03);
+    expect(Math.abs(serialCorrelation / n)).toBeLessThan(0.03);
   });
 });
 
@@ -70,7 +71,7 @@ it('bernoulli is monotonic in the probability', () => {
 });
 
 /** Returns the entries about one link direction, without their ids. */
-const entriesOnLink = (trace: readonly Entry[], from: string, to: string) =>
+const getLinkEntries = (trace: readonly Entry[], from: string, to: string) =>
   trace
     .filter((e) => 'from' in e && e.from === from && e.to === to)
     .map(({ id, event, cause, ...fields }) => fields);
@@ -87,7 +88,7 @@ const rules = {
   reorder: 0.2,
 } as const;
 
-function independenceProperty(extraSeed: number) {
+function independenceProperty(seedOffset: number) {
   return fc.property(fc.integer(), fc.nat(80_000), (seed, at) => {
     const extra: ScriptedCall = [at, 'b', ['send', 'a', 'extra']];
     const baseline = new Simulation(
@@ -95,7 +96,7 @@ function independenceProperty(extraSeed: number) {
       scriptedProtocol,
     ).run();
     const withExtra = new Simulation(
-      scriptedConfig([...traffic, extra], { nodes: 'abc', rules, seed: seed + extraSeed }),
+      scriptedConfig([...traffic, extra], { nodes: 'abc', rules, seed: seed + seedOffset }),
       scriptedProtocol,
     ).run();
     for (const [from, to] of [
@@ -103,11 +104,11 @@ function independenceProperty(extraSeed: number) {
       ['a', 'c'],
       ['c', 'b'],
     ] as const) {
-      expect(entriesOnLink(withExtra.trace, from, to)).toEqual(entriesOnLink(baseline.trace, from, to));
+      expect(getLinkEntries(withExtra.trace, from, to)).toEqual(getLinkEntries(baseline.trace, from, to));
     }
-    const choicesOf = (simulation: Simulation) =>
+    const getChoices = (simulation: Simulation) =>
       simulation.trace.flatMap((e) => (e.type === 'chose' ? [e.value] : []));
-    expect(choicesOf(withExtra)).toEqual(choicesOf(baseline));
+    expect(getChoices(withExtra)).toEqual(getChoices(baseline));
   });
 }
 
@@ -120,7 +121,7 @@ it('the independence test fails if the seed changes', () => {
 });
 
 it('raising the duplication rate adds copies without changing existing ones', () => {
-  const copies = (duplicate: number, seed: number) =>
+  const getDeliveredCopies = (duplicate: number, seed: number) =>
     new Simulation(
       scriptedConfig(traffic, { nodes: 'abc', rules: { ...rules, loss: 0, duplicate }, seed }),
       scriptedProtocol,
@@ -131,10 +132,10 @@ it('raising the duplication rate adds copies without changing existing ones', ()
       );
   fc.assert(
     fc.property(fc.integer(), (seed) => {
-      const many = copies(0.6, seed);
-      const few = copies(0.2, seed);
-      expect(many).toEqual(expect.arrayContaining(few));
-      expect(many.length).toBeGreaterThan(few.length);
+      const highRateCopies = getDeliveredCopies(0.6, seed);
+      const lowRateCopies = getDeliveredCopies(0.2, seed);
+      expect(highRateCopies).toEqual(expect.arrayContaining(lowRateCopies));
+      expect(highRateCopies.length).toBeGreaterThan(lowRateCopies.length);
     }),
     { numRuns: 50 },
   );

@@ -15,7 +15,7 @@ export const Purpose = {
   workload: 8,
 } as const;
 
-function mix(word: number): number {
+function mixBits(word: number): number {
   let h = word ^ (word >>> 16);
   h = Math.imul(h, 0x85ebca6b);
   h ^= h >>> 13;
@@ -27,13 +27,13 @@ function mix(word: number): number {
 export function hashStreamName(name: string): number {
   let h = 0x811c9dc5 | 0;
   for (let i = 0; i < name.length; i++) h = Math.imul(h ^ name.charCodeAt(i), 16777619);
-  return mix(h);
+  return mixBits(h);
 }
 
 /** Returns a uniform integer from 0 to 2^32 − 1. */
 export function draw(seed: number, purpose: number, stream: number, count: number): number {
-  const h = mix(seed ^ Math.imul(purpose, 0x9e3779b1) ^ stream);
-  return mix(h + Math.imul(count + 1, 0x27d4eb2f)) >>> 0;
+  const h = mixBits(seed ^ Math.imul(purpose, 0x9e3779b1) ^ stream);
+  return mixBits(h + Math.imul(count + 1, 0x27d4eb2f)) >>> 0;
 }
 
 /** Returns true with probability `p` (0 to 1). Monotonic: if true for `p`, it is true for any higher `p`. */

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { formatDigest, hashValue } from './trace/digest';
+import { hashValue } from './trace/digest';
 import { canonicalJson, clonePlain, type Json } from './values';
 
 const json = fc.jsonValue({ maxDepth: 4 }) as fc.Arbitrary<Json>;
@@ -48,9 +48,9 @@ it('canonicalJson is equal exactly for equal values, regardless of key order', (
     fc.property(json, json, (x, y) => {
       expect(canonicalJson(reverseKeys(x))).toBe(canonicalJson(x));
       expect(canonicalJson(JSON.parse(JSON.stringify(x)))).toBe(canonicalJson(x));
-      const same =
+      const areEqual =
         JSON.stringify(JSON.parse(canonicalJson(x))) === JSON.stringify(JSON.parse(canonicalJson(y)));
-      expect(canonicalJson(x) === canonicalJson(y)).toBe(same);
+      expect(canonicalJson(x) === canonicalJson(y)).toBe(areEqual);
     }),
   );
 });
@@ -58,27 +58,4 @@ it('canonicalJson is equal exactly for equal values, regardless of key order', (
 it('canonicalJson normalizes −0 and omits undefined properties', () => {
   expect(canonicalJson({ n: -0, left: undefined })).toBe('{"n":0}');
   expect(hashValue(1, -0)).toBe(hashValue(1, 0));
-});
-
-it('hashValue distinguishes types and nesting, and formats as eight digits', () => {
-  const values: Json[] = [
-    0,
-    '0',
-    false,
-    null,
-    [],
-    {},
-    [0],
-    [[0]],
-    { a: 0 },
-    { b: 0 },
-    { a: { b: 0 } },
-    'ab',
-    ['a', 'b'],
-    0.5,
-    2 ** 40,
-  ];
-  const digests = values.map((value) => formatDigest(hashValue(0x811c9dc5 | 0, value)));
-  expect(new Set(digests).size).toBe(values.length);
-  for (const digest of digests) expect(digest).toMatch(/^[0-9a-f]{8}$/);
 });

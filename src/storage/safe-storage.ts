@@ -51,8 +51,8 @@ export function createSafeStorage(getStorage: () => Storage | null | undefined):
 
   const keys = (prefix: string): string[] =>
     attempt((storage) => {
-      const all = Array.from({ length: storage.length }, (_, i) => storage.key(i) ?? '');
-      return all.filter((key) => key.startsWith(prefix)).sort();
+      const allKeys = Array.from({ length: storage.length }, (_, i) => storage.key(i) ?? '');
+      return allKeys.filter((key) => key.startsWith(prefix)).sort();
     }, []);
 
   return {
@@ -70,7 +70,7 @@ export function createSafeStorage(getStorage: () => Storage | null | undefined):
         return true;
       }
       let freeKey = backupKey;
-      for (let n = 2; backupKeys.includes(freeKey); n++) freeKey = `${backupKey}.${n}`;
+      for (let suffix = 2; backupKeys.includes(freeKey); suffix++) freeKey = `${backupKey}.${suffix}`;
       if (write(freeKey, text) === null) {
         remove(key);
         return true;

@@ -39,7 +39,7 @@ function toLinearRgb(hex: string): LinearRgb {
 const dot = (a: LinearRgb, b: LinearRgb): number => a[0] * b[0] + a[1] * b[1] + a[2] * b[2];
 
 /** WCAG 2 contrast ratio of two `#rrggbb` colours, 1 to 21. */
-export function contrast(first: string, second: string): number {
+export function getContrastRatio(first: string, second: string): number {
   const weights: LinearRgb = [0.2126, 0.7152, 0.0722];
   const a = dot(toLinearRgb(first), weights) + 0.05;
   const b = dot(toLinearRgb(second), weights) + 0.05;
@@ -49,8 +49,8 @@ export function contrast(first: string, second: string): number {
 function simulateVision(rgb: LinearRgb, vision: Vision): LinearRgb {
   if (vision === 'normal') return rgb;
   const [r, g, b] = VISION_MATRICES[vision];
-  const clip = (value: number): number => Math.min(1, Math.max(0, value));
-  return [clip(dot(r, rgb)), clip(dot(g, rgb)), clip(dot(b, rgb))];
+  const clamp = (value: number): number => Math.min(1, Math.max(0, value));
+  return [clamp(dot(r, rgb)), clamp(dot(g, rgb)), clamp(dot(b, rgb))];
 }
 
 function toLab(rgb: LinearRgb): Lab {
@@ -61,9 +61,12 @@ function toLab(rgb: LinearRgb): Lab {
   return [116 * y - 16, 500 * (x - y), 200 * (y - z)];
 }
 
-const radians = (degrees: number): number => (degrees * Math.PI) / 180;
+const toRadians = (degrees: number): number => (degrees * Math.PI) / 180;
 
-/** CIEDE2000 difference of two Lab colours (Sharma, Wu and Dalal 2005), all weights 1. */
+/**
+ * CIEDE2000 difference of two Lab colours, with all weights 1. Variable names follow Sharma, Wu and Dalal
+ * 2005.
+ */
 export function ciede2000([l1, a1, b1]: Lab, [l2, a2, b2]: Lab): number {
   const meanC = (Math.hypot(a1, b1) + Math.hypot(a2, b2)) / 2;
   const g = 0.5 * (1 - Math.sqrt(meanC ** 7 / (meanC ** 7 + 25 ** 7)));
@@ -94,27 +97,27 @@ export function ciede2000([l1, a1, b1]: Lab, [l2, a2, b2]: Lab): number {
         : (sum - 360) / 2;
   const dL = l2 - l1;
   const dC = c2 - c1;
-  const dH = 2 * Math.sqrt(c1 * c2) * Math.sin(radians(dh / 2));
+  const dH = 2 * Math.sqrt(c1 * c2) * Math.sin(toRadians(dh / 2));
   const meanL = (l1 + l2) / 2;
   const meanCp = (c1 + c2) / 2;
   const t =
     1 -
-    0.17 * Math.cos(radians(meanH - 30)) +
-    0.24 * Math.cos(radians(2 * meanH)) +
-    0.32 * Math.cos(radians(3 * meanH + 6)) -
-    0.2 * Math.cos(radians(4 * meanH - 63));
+    0.17 * Math.cos(toRadians(meanH - 30)) +
+    0.24 * Math.cos(toRadians(2 * meanH)) +
+    0.32 * Math.cos(toRadians(3 * meanH + 6)) -
+    0.2 * Math.cos(toRadians(4 * meanH - 63));
   const sL = 1 + (0.015 * (meanL - 50) ** 2) / Math.sqrt(20 + (meanL - 50) ** 2);
   const sC = 1 + 0.045 * meanCp;
   const sH = 1 + 0.015 * meanCp * t;
   const rotation =
     -2 *
     Math.sqrt(meanCp ** 7 / (meanCp ** 7 + 25 ** 7)) *
-    Math.sin(radians(60 * Math.exp(-(((meanH - 275) / 25) ** 2))));
+    Math.sin(toRadians(60 * Math.exp(-(((meanH - 275) / 25) ** 2))));
   return Math.sqrt((dL / sL) ** 2 + (dC / sC) ** 2 + (dH / sH) ** 2 + rotation * (dC / sC) * (dH / sH));
 }
 
 /** CIEDE2000 difference of two `#rrggbb` colours as a reader with the given vision sees them. */
-export function difference(first: string, second: string, vision: Vision): number {
+export function getColourDifference(first: string, second: string, vision: Vision): number {
   return ciede2000(
     toLab(simulateVision(toLinearRgb(first), vision)),
     toLab(simulateVision(toLinearRgb(second), vision)),

@@ -2,7 +2,7 @@
 import { useEffectEvent, useLayoutEffect, useState } from 'react';
 
 /** Returns the unique key of the current history entry, assigning one on first use. */
-export function entryKey(): string {
+export function getEntryKey(): string {
   if (!history.state?.key)
     history.replaceState({ key: crypto.getRandomValues(new Uint32Array(2)).join('.') }, '');
   return history.state.key;
@@ -26,24 +26,24 @@ export function useEntrySnapshot<T>(takeSnapshot: () => T | null | undefined): T
   const takeLatest = useEffectEvent(takeSnapshot);
   useLayoutEffect(() => {
     const { pathname } = location;
-    let key = entryKey();
+    let key = getEntryKey();
     setRestored(readSnapshot<T>(key));
     const save = () => writeSnapshot(key, takeLatest());
     const switchEntry = () => {
       save();
-      // This page stays mounted while the next one loads.
-      if (location.pathname !== pathname || key === entryKey()) return;
-      key = entryKey();
+      // Ignore entries of other pages: this page stays mounted while the next one loads.
+      if (location.pathname !== pathname || key === getEntryKey()) return;
+      key = getEntryKey();
       setRestored(readSnapshot<T>(key));
     };
-    const listeners = new AbortController();
-    const { signal } = listeners;
+    const controller = new AbortController();
+    const { signal } = controller;
     addEventListener('popstate', switchEntry, { signal });
     addEventListener('faultline:pushstate', switchEntry, { signal });
     addEventListener('pagehide', save, { signal });
     // Phones discard background tabs without `pagehide`.
     document.addEventListener('visibilitychange', save, { signal });
-    return () => listeners.abort();
+    return () => controller.abort();
   }, []);
   return restored;
 }

@@ -29,7 +29,7 @@ export { Switch, type SwitchProps } from './fields/Switch';
 export { TextField, type TextFieldProps } from './fields/TextField';
 export { type ThemeChoice, ThemeSwitch, type ThemeSwitchProps } from './fields/ThemeSwitch';
 export { useNativeChange } from './fields/use-native-change';
-export { entryKey, pushEntry, useEntrySnapshot } from './history-entry';
+export { getEntryKey, pushEntry, useEntrySnapshot } from './history-entry';
 export * from './icons';
 export { BottomSheet, type BottomSheetProps, Dialog, type DialogProps } from './overlays/Dialog';
 export {
@@ -43,6 +43,6 @@ export {
 export { Popover, type PopoverProps } from './overlays/Popover';
 export { type Toast, ToastProvider, useToast } from './overlays/Toasts';
 export { preloadedFonts } from './preloaded-fonts';
-export { shortcutKey } from './shortcut-key';
+export { getShortcutKey } from './shortcut-key';
 export type { Hue } from './tokens';
 export { hues } from './tokens';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { shortcutKey } from './shortcut-key';
+import { getShortcutKey } from './shortcut-key';
 
 test.each([
   ['Russian', 'я', 'KeyZ', 'z'],
@@ -14,5 +14,5 @@ test.each([
   ['Dvorak', ';', 'KeyZ', ';'],
   ['BÉPO', 'à', 'KeyZ', 'à'],
 ])('%s: reads %s on %s as %s', (_layout, key, code, expected) => {
-  expect(shortcutKey({ key, code })).toBe(expected);
+  expect(getShortcutKey({ key, code })).toBe(expected);
 });

@@ -4,7 +4,7 @@
  * Latin layouts (AZERTY, QWERTZ, Dvorak) use the character that was typed. Other scripts use the QWERTY letter of the
  * physical key, which is also printed on such keyboards.
  */
-export function shortcutKey({ key, code }: Pick<KeyboardEvent, 'key' | 'code'>): string {
+export function getShortcutKey({ key, code }: Pick<KeyboardEvent, 'key' | 'code'>): string {
   // An input method reports "Process" in place of the character.
   const isNonLatin = key === 'Process' || /[^\p{Script=Latin}\p{Script=Common}]/u.test(key);
   const physicalLetter = isNonLatin ? /^Key([A-Z])$/.exec(code)?.[1] : undefined;

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { ciede2000, contrast, difference, type Vision } from './colour.fixture';
+import { ciede2000, getColourDifference, getContrastRatio, type Vision } from './colour.fixture';
 import { backgrounds, type ColourName, graphicColours, hues, lengths, palette, textColours } from './tokens';
 
 const css = readFileSync(new URL('./tokens.css', import.meta.url), 'utf8');
@@ -8,24 +8,24 @@ const css = readFileSync(new URL('./tokens.css', import.meta.url), 'utf8');
 /** The declarations of every rule whose selector list contains the text. */
 function findDeclarations(source: string, selector: string): Record<string, string>[] {
   return [...source.matchAll(/([^{};]*)\{([^{}]*)\}/g)]
-    .filter(([, head = '']) => head.split(',').some((part) => part.trim() === selector))
+    .filter(([, selectors = '']) => selectors.split(',').some((part) => part.trim() === selector))
     .map(([, , body = '']) =>
       Object.fromEntries([...body.matchAll(/--([\w-]+):\s*([^;]+);/g)].map(([, k = '', v = '']) => [k, v])),
     );
 }
 
-const colours = (rules: Record<string, string>[]): Record<string, string> =>
+const mergeColourRules = (rules: Record<string, string>[]): Record<string, string> =>
   Object.assign({}, ...rules.filter((rule) => rule.paper?.startsWith('#')));
 
 describe('tokens.css', () => {
   test('matches the light palette, on the root and in a nested theme', () => {
-    expect(colours(findDeclarations(css, ':root'))).toEqual(palette.light);
-    expect(colours(findDeclarations(css, '[data-theme="light"]'))).toEqual(palette.light);
+    expect(mergeColourRules(findDeclarations(css, ':root'))).toEqual(palette.light);
+    expect(mergeColourRules(findDeclarations(css, '[data-theme="light"]'))).toEqual(palette.light);
   });
 
   test('matches the dark palette, by system preference and by attribute', () => {
-    expect(colours(findDeclarations(css, ':root:not([data-theme="light"])'))).toEqual(palette.dark);
-    expect(colours(findDeclarations(css, '[data-theme="dark"]'))).toEqual(palette.dark);
+    expect(mergeColourRules(findDeclarations(css, ':root:not([data-theme="light"])'))).toEqual(palette.dark);
+    expect(mergeColourRules(findDeclarations(css, '[data-theme="dark"]'))).toEqual(palette.dark);
   });
 
   test('matches the lengths', () => {
@@ -34,13 +34,13 @@ describe('tokens.css', () => {
   });
 
   test('overrides every colour in forced-colours mode', () => {
-    const forced = findDeclarations(css, '[data-theme]').find((rule) => rule.paper === 'Canvas') ?? {};
-    expect(Object.keys(forced)).toEqual(expect.arrayContaining(Object.keys(palette.light)));
+    const forcedColours = findDeclarations(css, '[data-theme]').find((rule) => rule.paper === 'Canvas') ?? {};
+    expect(Object.keys(forcedColours)).toEqual(expect.arrayContaining(Object.keys(palette.light)));
   });
 
   test('fails the comparison if one digit changes', () => {
-    const changed = css.replaceAll('#1c3c96', '#1c3c97');
-    expect(colours(findDeclarations(changed, ':root'))).not.toEqual(palette.light);
+    const modifiedCss = css.replaceAll('#1c3c96', '#1c3c97');
+    expect(mergeColourRules(findDeclarations(modifiedCss, ':root'))).not.toEqual(palette.light);
   });
 });
 
@@ -48,35 +48,38 @@ const themes = ['light', 'dark'] as const;
 
 /** Returns the pairs with less contrast than `ratio`, as "colour on background". */
 function findLowContrast(
-  set: Record<ColourName, string>,
+  themePalette: Record<ColourName, string>,
   names: readonly ColourName[],
   ratio: number,
 ): string[] {
   return names.flatMap((name) =>
     backgrounds
-      .filter((background) => contrast(set[name], set[background]) < ratio)
+      .filter((background) => getContrastRatio(themePalette[name], themePalette[background]) < ratio)
       .map((background) => `${name} on ${background}`),
   );
 }
 
 describe.each(themes)('contrast, %s', (theme) => {
-  const set = palette[theme];
+  const themePalette = palette[theme];
 
-  test('text reaches 4.5 on paper, surface and sunk', () => {
-    expect(findLowContrast(set, textColours, 4.5)).toEqual([]);
+  test('text has a contrast of at least 4.5:1 on every background', () => {
+    expect(findLowContrast(themePalette, textColours, 4.5)).toEqual([]);
   });
 
-  test('graphics reach 3 on paper, surface and sunk', () => {
-    expect(findLowContrast(set, graphicColours, 3)).toEqual([]);
+  test('graphics have a contrast of at least 3:1 on every background', () => {
+    expect(findLowContrast(themePalette, graphicColours, 3)).toEqual([]);
   });
 
-  test('text on a filled hue reaches 4.5', () => {
-    for (const hue of hues) expect(contrast(set[hue], set[`on-${hue}`]), hue).toBeGreaterThanOrEqual(4.5);
+  test('text on a filled shape has a contrast of at least 4.5:1', () => {
+    for (const hue of hues)
+      expect(getContrastRatio(themePalette[hue], themePalette[`on-${hue}`]), hue).toBeGreaterThanOrEqual(4.5);
   });
 
   test('rejects a colour too close to its background', () => {
-    expect(findLowContrast(set, ['rule'], 3)).not.toEqual([]);
-    expect(findLowContrast({ ...set, 'ink-3': set.edge }, textColours, 4.5)).toContain('ink-3 on surface');
+    expect(findLowContrast(themePalette, ['rule'], 3)).not.toEqual([]);
+    expect(findLowContrast({ ...themePalette, 'ink-3': themePalette.edge }, textColours, 4.5)).toContain(
+      'ink-3 on surface',
+    );
   });
 });
 
@@ -86,7 +89,7 @@ const visions: Vision[] = ['normal', 'deutan', 'protan', 'tritan'];
 function minDifference(colourList: readonly string[], visionTypes: readonly Vision[] = visions): number {
   return Math.min(
     ...visionTypes.flatMap((vision) =>
-      colourList.flatMap((a, i) => colourList.slice(i + 1).map((b) => difference(a, b, vision))),
+      colourList.flatMap((a, i) => colourList.slice(i + 1).map((b) => getColourDifference(a, b, vision))),
     ),
   );
 }
@@ -96,14 +99,14 @@ describe('hues are distinguishable with and without colour blindness', () => {
   test.each([
     ['light', 13.5, 11.3],
     ['dark', 15.3, 12.5],
-  ] as const)('%s: at least %d, and %d when blue cones are missing', (theme, min, minTritan) => {
-    const list = hues.map((hue) => palette[theme][hue]);
-    expect(minDifference(list, ['normal', 'deutan', 'protan'])).toBeGreaterThanOrEqual(min);
-    expect(minDifference(list)).toBeGreaterThanOrEqual(minTritan);
+  ] as const)('%s theme: hues differ by at least %d, or %d with tritanopia', (theme, min, minTritan) => {
+    const hueColours = hues.map((hue) => palette[theme][hue]);
+    expect(minDifference(hueColours, ['normal', 'deutan', 'protan'])).toBeGreaterThanOrEqual(min);
+    expect(minDifference(hueColours)).toBeGreaterThanOrEqual(minTritan);
   });
 
   test('rejects a red and a green that look alike with deuteranopia', () => {
-    expect(difference('#b3492d', '#6f7f2f', 'normal')).toBeGreaterThan(20);
+    expect(getColourDifference('#b3492d', '#6f7f2f', 'normal')).toBeGreaterThan(20);
     expect(minDifference(['#b3492d', '#6f7f2f'])).toBeLessThan(11);
   });
 

@@ -2,7 +2,10 @@
 
 export type ThemeName = 'light' | 'dark';
 
-/** Hex colours, keyed by the name of the custom property without its leading dashes. */
+/**
+ * Hex colours, keyed by the name of the custom property without its leading dashes. `tokens.css` explains the
+ * names.
+ */
 export const palette = {
   light: {
     paper: '#fbfaf6',

@@ -41,8 +41,8 @@ export async function checkModels(
     report({ type: 'STARTED', model });
     let result: CheckResult;
     try {
-      const progress = (steps: number) => report({ type: 'STEPS', model, steps });
-      result = check(request.history, request.object, model, { budget, onProgress: progress });
+      const reportSteps = (steps: number) => report({ type: 'STEPS', model, steps });
+      result = check(request.history, request.object, model, { budget, onProgress: reportSteps });
     } catch (error) {
       const message = error instanceof Error ? error.message : String(error);
       result = { verdict: 'unknown', reason: `The checker failed: ${message}`, operations: [], steps: 0 };

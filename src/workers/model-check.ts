@@ -1,7 +1,8 @@
 /** Model-checks a scenario within its bounds, and formats the result for the fuzz lab. */
 
 import type { ProtocolModule } from '#/protocols';
-import { exploreScenarioSteps, formatGoalResult, formatPath, isClockRequiredError } from '#/scenario/explore';
+import { exploreScenarioIncrementally, isClockRequiredError } from '#/scenario/explore';
+import { formatGoalResult, formatPath } from '#/scenario/format-exploration';
 import { getDefaultProperties } from '#/scenario/fuzz';
 import { loadProtocol } from '#/scenario/protocol';
 import type { Bounds, Scenario } from '#/scenario/schema/scenario';
@@ -9,7 +10,7 @@ import type { Exploration } from '#/search';
 
 export interface ModelCheckRequest {
   readonly scenario: Scenario;
-  /** Omit to check the correct protocol. */
+  /** The name of a deliberately broken version of the protocol. Omit it to check the correct one. */
   readonly mutant?: string;
   /**
    * Defaults to the properties that the mutant should violate or, without a mutant, to all guaranteed
@@ -63,7 +64,7 @@ export async function runModelCheck(
   const { bounds, params } = resolveModelCheckConfig(module, scenario, mutant);
   const properties = property === undefined ? getDefaultProperties(scenario, module, mutant) : [property];
   try {
-    const search = exploreScenarioSteps(scenario, module, {
+    const search = exploreScenarioIncrementally(scenario, module, {
       bounds: { ...bounds, states: Math.min(bounds.states ?? MAX_STATES, MAX_STATES) },
       variant: { params },
       properties,
@@ -95,10 +96,10 @@ function toModelCheckResult(exploration: Exploration, properties: readonly strin
       : null,
     goals: firstViolation
       ? []
-      : Object.entries(exploration.goals).map(([name, reach]) => ({
+      : Object.entries(exploration.goals).map(([name, goalResult]) => ({
           name,
-          text: formatGoalResult(reach),
-          holds: reach.holds,
+          text: formatGoalResult(goalResult),
+          holds: goalResult.holds,
         })),
   };
 }

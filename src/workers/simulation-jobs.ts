@@ -2,10 +2,10 @@
 
 import { type FullRun, IncrementalRun } from '#/scenario/full-run';
 import {
+  type FuzzProgress,
   type FuzzScenarioOptions,
   type FuzzScenarioResult,
   fuzzScenario,
-  type SearchProgress,
 } from '#/scenario/fuzz';
 import { type KnobAnalysisRequest, KnobAnalyzer } from '#/scenario/knob-analyzer';
 import { openRun } from '#/scenario/link/open';
@@ -62,15 +62,16 @@ export interface FuzzRequest {
 /** Tries random fault schedules and shrinks the first that violates a property. */
 export async function fuzz(
   { scenario, options }: FuzzRequest,
-  { report, yieldToPage }: JobContext<SearchProgress>,
+  { report, yieldToPage }: JobContext<FuzzProgress>,
 ): Promise<FuzzScenarioResult> {
   const search = fuzzScenario(scenario, await loadProtocol(scenario.protocol), options);
   const sliceMs = yieldToPage ? 8 : 80;
   let deadline = 0;
-  let previous: SearchProgress | undefined;
+  let previous: FuzzProgress | undefined;
   for (let next = search.next(); ; next = search.next()) {
     if (next.done) return next.value;
-    // The page lists every size that shrinking reaches, which must not depend on the machine's speed.
+    // Report every shrinking step, even between time slices, so that the sizes shown don't depend on the
+    // machine's speed.
     const { phase, steps } = next.value;
     const hasShrunk = phase === 'shrinking' && (phase !== previous?.phase || steps !== previous.steps);
     previous = next.value;
@@ -98,13 +99,13 @@ export async function findIneffectiveKnobs(
   { knobId, ...run }: KnobAnalysisRequest & { readonly knobId: string | undefined },
   { report }: JobContext<{ id: string; isIneffective: boolean; prerequisite?: string | null }>,
 ): Promise<void> {
-  const analysis = new KnobAnalyzer(run, await loadProtocol(run.scenario.protocol));
-  const ineffective = [];
-  for (const knob of analysis.knobs.filter(({ id }) => knobId === undefined || id === knobId)) {
-    const isIneffective = analysis.isIneffective(knob);
+  const analyzer = new KnobAnalyzer(run, await loadProtocol(run.scenario.protocol));
+  const ineffectiveKnobs = [];
+  for (const knob of analyzer.knobs.filter(({ id }) => knobId === undefined || id === knobId)) {
+    const isIneffective = analyzer.isIneffective(knob);
     report({ id: knob.id, isIneffective });
-    if (isIneffective) ineffective.push(knob);
+    if (isIneffective) ineffectiveKnobs.push(knob);
   }
-  for (const knob of ineffective)
-    report({ id: knob.id, isIneffective: true, prerequisite: analysis.findPrerequisite(knob) });
+  for (const knob of ineffectiveKnobs)
+    report({ id: knob.id, isIneffective: true, prerequisite: analyzer.findPrerequisite(knob) });
 }

@@ -64,7 +64,7 @@ export class WorkerClient<J extends Jobs> {
     try {
       return await abortable(abortable(api.run(name, input), failure.signal), signal);
     } catch (error) {
-      // Even after an ordinary error: a worker remembers a failed import, so a retry needs a new worker.
+      // Discard the worker after any error. It caches failed imports, so a retry needs a new one.
       worker.terminate();
       this.connection = null;
       throw error;

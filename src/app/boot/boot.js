@@ -4,13 +4,15 @@
 (() => {
   const currentScript = document.currentScript;
   const root = document.documentElement;
-  // Matches saved progress in which any lesson has been started.
-  const hasProgress = /"(touched|told|done)":true|"beats":[1-9]|"bet":\{/;
+  // Matches saved progress in which any lesson has been started, by its field names in any version.
+  const STARTED_PATTERN =
+    /"(isIntroTouched|isStoryFinished|isDone|touched|told|done)":true|"(storyStepsSeen|beats)":[1-9]|"(prediction|bet)":\{/;
   let theme = null;
   try {
     theme = localStorage.getItem('faultline.theme');
-    const saved = ['faultline.progress', 'faultline.progress.2'].map((name) => localStorage.getItem(name));
-    if (hasProgress.test(saved.join())) root.dataset.visitor = 'returning';
+    const keys = ['faultline.progress', 'faultline.progress.2', 'faultline.progress.3'];
+    const saved = keys.map((key) => localStorage.getItem(key));
+    if (STARTED_PATTERN.test(saved.join())) root.dataset.visitor = 'returning';
     // Hides the prerendered default run if the lab is about to restore another one.
     const snapshot = sessionStorage.getItem(`faultline.entry.${history.state?.key}`);
     if (snapshot && location.pathname.endsWith('/lab/')) root.dataset.pendingRun = '';
@@ -19,7 +21,7 @@
   }
   if (theme === 'light' || theme === 'dark') root.dataset.theme = theme;
   root.dataset.scripts = 'on';
-  // The URL names a different run than the prerendered one; see page.css.
+  // The URL points to a run other than the prerendered one, so page.css hides the figure until it loads.
   if (/\/(lab|embed\/[^/#]+)\/[^/#]*#(s|scenario)=/.test(location.href)) root.dataset.pendingRun = '';
   const { entry, chunks = '' } = currentScript?.dataset ?? {};
   if (!entry) return;
@@ -36,7 +38,7 @@
     document.head.append(script);
   };
   // A hidden page is never painted, and some browsers don't report paints, so there is also a short timeout.
-  const afterPaint = () => {
+  const loadAfterPaint = () => {
     let isLoading = false;
     const loadOnce = () => {
       if (isLoading) return;
@@ -47,6 +49,6 @@
     else new PerformanceObserver(loadOnce).observe({ type: 'paint', buffered: true });
     setTimeout(loadOnce, 300);
   };
-  if (document.readyState === 'complete') afterPaint();
-  else addEventListener('load', afterPaint);
+  if (document.readyState === 'complete') loadAfterPaint();
+  else addEventListener('load', loadAfterPaint);
 })();

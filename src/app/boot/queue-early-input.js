@@ -4,13 +4,13 @@
   const root = document.documentElement;
   /** @type {(() => void)[]} */
   const queue = [];
-  const native = 'a[href], input, select, textarea, label, summary';
-  const find = (/** @type {Event} */ event, /** @type {string} */ selector) =>
+  const NATIVE_CONTROLS = 'a[href], input, select, textarea, label, summary';
+  const findTarget = (/** @type {Event} */ event, /** @type {string} */ selector) =>
     event.target instanceof Element ? event.target.closest(selector) : null;
   // Once the shell has hydrated, only events inside `main` are queued.
   const shouldQueue = (/** @type {Event} */ event) =>
-    !('ready' in root.dataset) || find(event, 'main') !== null;
-  const hold = (/** @type {Event} */ event, /** @type {(() => void) | undefined} */ replay) => {
+    !('ready' in root.dataset) || findTarget(event, 'main') !== null;
+  const intercept = (/** @type {Event} */ event, /** @type {(() => void) | undefined} */ replay) => {
     event.preventDefault();
     event.stopImmediatePropagation();
     if (replay) queue.push(replay);
@@ -26,14 +26,14 @@
   /** @type {Record<string, (event: any) => void>} */
   const handlers = {
     click(event) {
-      if (find(event, native)) return;
-      const button = find(event, 'button, [role=button]');
-      const figure = find(event, 'figure');
+      if (findTarget(event, NATIVE_CONTROLS)) return;
+      const button = findTarget(event, 'button, [role=button]');
+      const figure = findTarget(event, 'figure');
       if (button) {
         if (button.matches('[aria-disabled=true]')) return;
-        if (button.matches('[aria-busy=true]')) return hold(event);
+        if (button.matches('[aria-busy=true]')) return intercept(event);
         button.setAttribute('aria-busy', 'true');
-        hold(event, () => {
+        intercept(event, () => {
           button.removeAttribute('aria-busy');
           if (button.isConnected) button.click();
         });
@@ -41,21 +41,21 @@
         // The prerendered figure has no buttons yet, so replay the click by position.
         const { left, top } = figure.getBoundingClientRect();
         const [x, y] = [event.clientX - left, event.clientY - top];
-        hold(event, () => {
-          const now = figure.getBoundingClientRect();
-          const button = document.elementFromPoint(now.left + x, now.top + y)?.closest('button');
+        intercept(event, () => {
+          const rect = figure.getBoundingClientRect();
+          const button = document.elementFromPoint(rect.left + x, rect.top + y)?.closest('button');
           if (button && figure.contains(button)) button.click();
         });
       }
     },
     keydown(event) {
       const { key, target } = event;
-      if (!find(event, 'figure') || /^(Tab|Escape|Shift|Control|Alt|Meta|F\d+)$/.test(key)) return;
-      if (find(event, native)) return;
-      if (/^(Enter| )$/.test(key) && find(event, 'button, [role=button]')) return;
+      if (!findTarget(event, 'figure') || /^(Tab|Escape|Shift|Control|Alt|Meta|F\d+)$/.test(key)) return;
+      if (findTarget(event, NATIVE_CONTROLS)) return;
+      if (/^(Enter| )$/.test(key) && findTarget(event, 'button, [role=button]')) return;
       const { code, ctrlKey, metaKey, shiftKey, altKey } = event;
       const init = { key, code, ctrlKey, metaKey, shiftKey, altKey, bubbles: true, cancelable: true };
-      hold(event, () => target.dispatchEvent(new KeyboardEvent('keydown', init)));
+      intercept(event, () => target.dispatchEvent(new KeyboardEvent('keydown', init)));
     },
     change({ target }) {
       const { type, value } = target;
@@ -90,7 +90,7 @@
     for (const type of Object.keys(handlers)) removeEventListener(type, handleEvent, true);
     for (const replay of queue.splice(0)) {
       // One per task, so that each sees the result of the previous one.
-      await new Promise((next) => setTimeout(next));
+      await new Promise((resolve) => setTimeout(resolve));
       replay();
     }
   });

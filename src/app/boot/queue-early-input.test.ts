@@ -15,7 +15,7 @@ function renderInMain<E extends HTMLElement>(html: string): E {
   return main.firstElementChild as E;
 }
 
-const buttons = (html: string) =>
+const renderButtons = (html: string) =>
   [...renderInMain(`<p>${html}</p>`).children] as [HTMLButtonElement, HTMLButtonElement];
 
 /** Simulates hydration: attaches the page's listeners and dispatches the event. */
@@ -25,7 +25,7 @@ function hydrate(attachListeners: () => void): void {
 }
 
 it('queues a click, marks the button as busy and replays the click once', async () => {
-  const [cut, repair] = buttons('<button>Cut</button><button>Repair</button>');
+  const [cut, repair] = renderButtons('<button>Cut</button><button>Repair</button>');
   const clicks: string[] = [];
   for (const button of [cut, repair]) button.addEventListener('click', () => clicks.push(button.innerHTML));
   for (const button of [cut, cut, repair, cut]) button.click();
@@ -39,7 +39,7 @@ it('queues a click, marks the button as busy and replays the click once', async 
 });
 
 it('ignores clicks on disabled buttons', async () => {
-  const [play, step] = buttons('<button aria-disabled="true">Play</button><button>Step</button>');
+  const [play, step] = renderButtons('<button aria-disabled="true">Play</button><button>Step</button>');
   const clicks: string[] = [];
   for (const button of [play, step]) {
     button.click();
@@ -52,18 +52,18 @@ it('ignores clicks on disabled buttons', async () => {
 
 it('does not intercept native links', () => {
   const link = renderInMain<HTMLAnchorElement>('<a href="#there">There</a>');
-  const followed = vi.fn();
-  link.addEventListener('click', followed);
+  const onClick = vi.fn();
+  link.addEventListener('click', onClick);
   link.click();
-  expect(followed).toHaveBeenCalledTimes(1);
+  expect(onClick).toHaveBeenCalledTimes(1);
 });
 
 it('does not queue clicks on the hydrated shell', () => {
   document.documentElement.dataset.ready = '';
-  const theme = document.querySelector('header button') as HTMLButtonElement;
+  const themeButton = document.querySelector('header button') as HTMLButtonElement;
   const onClick = vi.fn();
-  theme.addEventListener('click', onClick);
-  theme.click();
+  themeButton.addEventListener('click', onClick);
+  themeButton.click();
   expect(onClick).toHaveBeenCalledTimes(1);
 });
 
@@ -72,21 +72,21 @@ it('drops a queued click if its button was removed', async () => {
   const cut = vi.fn();
   button.addEventListener('click', cut);
   button.click();
-  const other = document.querySelector('header button') as HTMLButtonElement;
-  other.click();
+  const headerButton = document.querySelector('header button') as HTMLButtonElement;
+  headerButton.click();
   const onClick = vi.fn();
-  other.addEventListener('click', onClick);
+  headerButton.addEventListener('click', onClick);
   hydrate(() => button.remove());
   await vi.waitFor(() => expect(onClick).toHaveBeenCalled());
   expect(cut).not.toHaveBeenCalled();
 });
 
 it('replays a checkbox change', async () => {
-  const box = renderInMain<HTMLInputElement>('<input type="checkbox">');
-  box.click();
-  expect(box.checked).toBe(true);
+  const checkbox = renderInMain<HTMLInputElement>('<input type="checkbox">');
+  checkbox.click();
+  expect(checkbox.checked).toBe(true);
   const changes: boolean[] = [];
-  hydrate(() => box.addEventListener('change', () => changes.push(box.checked)));
+  hydrate(() => checkbox.addEventListener('change', () => changes.push(checkbox.checked)));
   await vi.waitFor(() => expect(changes).toEqual([true]));
 });
 

@@ -1,4 +1,7 @@
-/** Lists all lessons by part, each with its topic, title and status. */
+/**
+ * Lists all lessons, grouped by part of the course. Each row has the technical term that the lesson teaches,
+ * its title and its status.
+ */
 import { getLessonProgress, summarizeLesson, useAllProgress } from '#/lesson';
 import { Link } from '../router';
 import styles from './CourseMap.module.css';
@@ -11,7 +14,7 @@ export function CourseMap({ parts }: { parts: OutlinePart[] }) {
     <div className={styles.map}>
       {parts.map((part) => (
         <section key={part.number} className={styles.part} aria-labelledby={`part-${part.number}`}>
-          <h3 id={`part-${part.number}`} className={styles.title}>
+          <h3 id={`part-${part.number}`} className={styles.partTitle}>
             {part.title} <span>{formatPartDuration(part)}</span>
           </h3>
           <ol className={styles.lessons}>
@@ -42,7 +45,7 @@ function LessonRow({ lesson }: { lesson: OutlineLesson }) {
       <span className={styles.number}>{number}</span>
       <div>
         <p className={styles.term}>{minutes === null ? term : <Link to={`/learn/${slug}/`}>{term}</Link>}</p>
-        <p className={styles.name}>{title}</p>
+        <p className={styles.lessonTitle}>{title}</p>
       </div>
       <LessonStatusLabel minutes={minutes} summary={summary} />
     </li>

@@ -20,7 +20,7 @@ interface PathCardProps {
 function PathCard({ slug, title, description, children }: PathCardProps) {
   const isInHash = useHash() === `#${slug}`;
   const [isToggled, setToggled] = useState<boolean | null>(null);
-  const open = isToggled ?? isInHash;
+  const isOpen = isToggled ?? isInHash;
   const contentId = useId();
   return (
     <section id={slug} tabIndex={-1} className={styles.path} aria-labelledby={`${contentId}title`}>
@@ -31,13 +31,13 @@ function PathCard({ slug, title, description, children }: PathCardProps) {
         type="button"
         className={styles.toggle}
         aria-label={title}
-        aria-expanded={open}
+        aria-expanded={isOpen}
         aria-controls={contentId}
-        onClick={() => setToggled(!open)}
+        onClick={() => setToggled(!isOpen)}
       >
         <ChevronDownIcon />
       </button>
-      <div id={contentId} className={styles.content} data-open={open || undefined}>
+      <div id={contentId} className={styles.content} data-open={isOpen || undefined}>
         <p className={styles.description}>{description}</p>
         {children}
       </div>
@@ -45,7 +45,7 @@ function PathCard({ slug, title, description, children }: PathCardProps) {
   );
 }
 
-const planned = curriculum.flatMap((part) => part.lessons);
+const plannedLessons = curriculum.flatMap((part) => part.lessons);
 
 interface LessonItemProps {
   slug: string;
@@ -55,14 +55,14 @@ interface LessonItemProps {
 }
 
 /** A lesson in a path. Planned lessons have no link. */
-function LessonItem({ slug, label: text, showsDuration = false }: LessonItemProps) {
+function LessonItem({ slug, label, showsDuration = false }: LessonItemProps) {
   const progress = useAllProgress();
   const lesson = lessons.find((item) => item.slug === slug);
-  const plan = planned.find((item) => item.slug === slug);
-  const linkText = text ?? lesson?.term ?? plan?.term;
+  const plannedLesson = plannedLessons.find((item) => item.slug === slug);
+  const linkText = label ?? lesson?.term ?? plannedLesson?.term;
   return (
     <li>
-      <span className={styles.number}>{plan?.number}</span>
+      <span className={styles.number}>{plannedLesson?.number}</span>
       {lesson ? <Link to={`/learn/${slug}/`}>{linkText}</Link> : <span>{linkText}</span>}
       {(showsDuration || !lesson) && (
         <LessonStatusLabel
@@ -76,21 +76,21 @@ function LessonItem({ slug, label: text, showsDuration = false }: LessonItemProp
   );
 }
 
-function StartPathButton({ route, children }: { route: string; children: string }) {
+function StartPathButton({ pathId, children }: { pathId: string; children: string }) {
   const { path } = useRouteContext();
-  const firstSlug = learningPaths[route]?.find((slug) => lessons.some((lesson) => lesson.slug === slug));
+  const firstSlug = learningPaths[pathId]?.find((slug) => lessons.some((lesson) => lesson.slug === slug));
   return (
     <ButtonLink
-      className={styles.follow}
+      className={styles.startButton}
       href={hrefTo(path, `/learn/${firstSlug}/`)}
-      onClick={() => getProgressStore().chooseRoute(route)}
+      onClick={() => getProgressStore().chooseRoute(pathId)}
     >
       {children}
     </ButtonLink>
   );
 }
 
-const getTitle = (slug: string) => planned.find((item) => item.slug === slug)?.title;
+const getTitle = (slug: string) => plannedLessons.find((item) => item.slug === slug)?.title;
 
 export function LearningPaths() {
   return (
@@ -105,7 +105,7 @@ export function LearningPaths() {
             <LessonItem key={slug} slug={slug} label={getTitle(slug)} />
           ))}
         </ol>
-        <StartPathButton route="minutes">Start the tour</StartPathButton>
+        <StartPathButton pathId="minutes">Start the tour</StartPathButton>
       </PathCard>
       <PathCard
         slug="interview"
@@ -117,7 +117,7 @@ export function LearningPaths() {
             <LessonItem key={slug} slug={slug} showsDuration />
           ))}
         </ol>
-        <StartPathButton route="interview">Follow this route</StartPathButton>
+        <StartPathButton pathId="interview">Follow this route</StartPathButton>
       </PathCard>
       <PathCard
         slug="outage"
@@ -125,15 +125,15 @@ export function LearningPaths() {
         description="Which sentence sounds like yours? Each leads to one lesson."
       >
         <ul>
-          {symptoms.map(([slug, text]) => (
-            <LessonItem key={slug} slug={slug} label={text} />
+          {symptoms.map(([slug, label]) => (
+            <LessonItem key={slug} slug={slug} label={label} />
           ))}
         </ul>
       </PathCard>
       <PathCard
         slug="semester"
         title="I have a semester"
-        description={`All ${planned.length} lessons in order, about three a week.`}
+        description={`All ${plannedLessons.length} lessons in order, about three a week.`}
       >
         <ol>
           {weeks.map(([weekRange, topic]) => (
@@ -143,7 +143,7 @@ export function LearningPaths() {
             </li>
           ))}
         </ol>
-        <StartPathButton route="semester">Start week 1</StartPathButton>
+        <StartPathButton pathId="semester">Start week 1</StartPathButton>
       </PathCard>
     </div>
   );

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { curriculum } from '#/course/curriculum';
 import { buildOutline } from './course-outline';
 
-const neither = { slug: 'neither', number: 1, term: 'T', title: 'Written', minutes: 20, part: 0 };
+const firstLesson = { slug: 'neither', number: 1, term: 'T', title: 'Written', minutes: 20, part: 0 };
 
 describe('buildOutline', () => {
   it('lists every planned lesson, and marks only existing ones as available', () => {
-    const lessons = buildOutline(curriculum, [neither]).flatMap((part) => part.lessons);
+    const lessons = buildOutline(curriculum, [firstLesson]).flatMap((part) => part.lessons);
     expect(lessons).toHaveLength(38);
     expect(lessons.filter((lesson) => lesson.state === 'available').map((lesson) => lesson.slug)).toEqual([
       'neither',
@@ -15,13 +15,13 @@ describe('buildOutline', () => {
   });
 
   it("prefers a lesson's front matter to the curriculum", () => {
-    const [first] = buildOutline(curriculum, [neither])[0]?.lessons ?? [];
+    const [first] = buildOutline(curriculum, [firstLesson])[0]?.lessons ?? [];
     expect(first).toMatchObject({ term: 'T', title: 'Written', minutes: 20 });
   });
 
   it('includes a lesson that is not in the curriculum', () => {
-    const extra = { ...neither, slug: 'extra', number: 39, part: 7 };
-    expect(buildOutline(curriculum, [extra]).at(-1)?.lessons.at(-1)).toMatchObject({
+    const unplannedLesson = { ...firstLesson, slug: 'extra', number: 39, part: 7 };
+    expect(buildOutline(curriculum, [unplannedLesson]).at(-1)?.lessons.at(-1)).toMatchObject({
       slug: 'extra',
       state: 'available',
     });

@@ -26,16 +26,16 @@ export function buildOutline(
   available: readonly AvailableLesson[],
 ): OutlinePart[] {
   const bySlug = new Map(available.map((lesson) => [lesson.slug, lesson]));
-  const planned = new Set(curriculum.flatMap((part) => part.lessons.map((lesson) => lesson.slug)));
+  const plannedSlugs = new Set(curriculum.flatMap((part) => part.lessons.map((lesson) => lesson.slug)));
   return curriculum.map((part) => {
-    const fromPlan = part.lessons.map((plan): OutlineLesson => {
+    const plannedLessons = part.lessons.map((plan): OutlineLesson => {
       const lesson = bySlug.get(plan.slug);
       return lesson ? toOutlineLesson(lesson) : { ...plan, state: 'planned' };
     });
-    const unplanned = available
-      .filter((lesson) => lesson.part === part.number && !planned.has(lesson.slug))
+    const unplannedLessons = available
+      .filter((lesson) => lesson.part === part.number && !plannedSlugs.has(lesson.slug))
       .map(toOutlineLesson);
-    const lessons = [...fromPlan, ...unplanned].sort((a, b) => a.number - b.number);
+    const lessons = [...plannedLessons, ...unplannedLessons].sort((a, b) => a.number - b.number);
     return { number: part.number, title: part.title, lessons };
   });
 }

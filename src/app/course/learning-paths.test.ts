@@ -3,13 +3,13 @@ import { curriculum } from '#/course/curriculum';
 import {
   findNextLesson,
   formatMinutes,
-  formatPathSize,
+  formatPathSummary,
   formatTotalDuration,
   learningPaths,
   symptoms,
 } from './learning-paths';
 
-const planned = curriculum.flatMap((part) => part.lessons.map(({ slug }) => slug));
+const plannedSlugs = curriculum.flatMap((part) => part.lessons.map(({ slug }) => slug));
 const lessons = ['neither', 'cap', 'linearizability', 'clocks', 'raft'].map((slug) => ({
   slug,
   minutes: 14,
@@ -17,7 +17,7 @@ const lessons = ['neither', 'cap', 'linearizability', 'clocks', 'raft'].map((slu
 
 it('paths name only planned lessons, each once', () => {
   for (const slugs of [...Object.values(learningPaths), symptoms.map(([slug]) => slug)]) {
-    expect(slugs.filter((slug) => !planned.includes(slug))).toEqual([]);
+    expect(slugs.filter((slug) => !plannedSlugs.includes(slug))).toEqual([]);
     expect(new Set(slugs).size).toBe(slugs.length);
   }
   expect(learningPaths.interview).toHaveLength(8);
@@ -29,25 +29,25 @@ it.each([
   ['cap', null, 'linearizability'],
   ['cap', 'interview', 'raft'],
   ['cap', 'minutes', 'clocks'],
-  // At the end of a path, or off it, the course order applies.
+  // After a path's last lesson, or for a lesson that is not on the path, the course order applies.
   ['clocks', 'minutes', 'raft'],
   ['linearizability', 'interview', 'clocks'],
-  ['cap', 'a route that is gone', 'linearizability'],
+  ['cap', 'removed-path', 'linearizability'],
   ['cap', 'constructor', 'linearizability'],
   ['raft', null, undefined],
-])('after %s on path %s comes %s', (slug, route, next) => {
-  expect(findNextLesson(slug, route, lessons)?.slug).toBe(next);
+])('after %s on path %s comes %s', (slug, pathId, next) => {
+  expect(findNextLesson(slug, pathId, lessons)?.slug).toBe(next);
 });
 
 it('includes lessons that are not in the curriculum', () => {
-  const more = [...lessons, { slug: 'gossip', minutes: 10 }, { slug: 'rumours', minutes: 10 }];
-  expect(findNextLesson('raft', 'semester', more)?.slug).toBe('gossip');
-  expect(findNextLesson('gossip', null, more)?.slug).toBe('rumours');
+  const extendedLessons = [...lessons, { slug: 'gossip', minutes: 10 }, { slug: 'rumours', minutes: 10 }];
+  expect(findNextLesson('raft', 'semester', extendedLessons)?.slug).toBe('gossip');
+  expect(findNextLesson('gossip', null, extendedLessons)?.slug).toBe('rumours');
 });
 
 it("gives a path's duration only if all its lessons exist", () => {
   expect([45, 60, 104, 463].map(formatMinutes)).toEqual(['45 min', '1 h', '1 h 45 min', '7 h 45 min']);
   expect(formatTotalDuration(['neither', 'cap'], lessons)).toBe('28 min');
   expect(formatTotalDuration(['neither', 'pacelc'], lessons)).toBeNull();
-  expect(formatPathSize('interview', lessons)).toBe('8 lessons');
+  expect(formatPathSummary('interview', lessons)).toBe('8 lessons');
 });

@@ -10,7 +10,7 @@ const allSlugs = curriculum.flatMap((part) => part.lessons.map(({ slug }) => slu
 
 /** The lessons of each path that a learner can follow. */
 export const learningPaths: Readonly<Record<string, readonly string[]>> = {
-  /** Only the opening of each lesson. */
+  /** The ten-minute tour, which covers only the opening section of each lesson. */
   minutes: ['neither', 'network-is-reliable', 'cap', 'clocks', 'cascading'],
   interview: ['neither', 'cap', 'spectrum', 'split-brain', 'retries', 'idempotency-keys', 'outbox', 'raft'],
   semester: allSlugs,
@@ -50,10 +50,10 @@ export const weeks: readonly (readonly [weeks: string, topic: string])[] = [
  */
 export function findNextLesson<L extends { readonly slug: string }>(
   slug: string,
-  path: string | null,
+  pathId: string | null,
   lessons: readonly L[],
 ): L | null {
-  const pathSlugs = (path !== null && Object.hasOwn(learningPaths, path) && learningPaths[path]) || [];
+  const pathSlugs = (pathId !== null && Object.hasOwn(learningPaths, pathId) && learningPaths[pathId]) || [];
   for (const order of [pathSlugs, lessons.map((lesson) => lesson.slug)]) {
     const index = order.indexOf(slug);
     const following =
@@ -67,8 +67,8 @@ export function findNextLesson<L extends { readonly slug: string }>(
 export function formatMinutes(minutes: number): string {
   if (minutes < 60) return `${minutes} min`;
   const rounded = Math.round(minutes / 5) * 5;
-  const rest = rounded % 60;
-  return `${Math.floor(rounded / 60)} h${rest === 0 ? '' : ` ${rest} min`}`;
+  const extraMinutes = rounded % 60;
+  return `${Math.floor(rounded / 60)} h${extraMinutes === 0 ? '' : ` ${extraMinutes} min`}`;
 }
 
 /** Formats the total duration of lessons. Returns null if one of them doesn't exist yet. */
@@ -83,15 +83,15 @@ export function formatTotalDuration(
 }
 
 /** Returns "8 lessons, 1 h 45 min", without the duration if that is unknown. */
-export const formatPathSize = (path: string, lessons: readonly TimedLesson[]): string => {
-  const slugs = learningPaths[path] ?? [];
+export const formatPathSummary = (pathId: string, lessons: readonly TimedLesson[]): string => {
+  const slugs = learningPaths[pathId] ?? [];
   return [`${slugs.length} lessons`, formatTotalDuration(slugs, lessons) ?? []].flat().join(', ');
 };
 
 /** Returns the paths as the home page lists them. Each slug is an anchor on the course page. */
 export const listPaths = (lessons: readonly TimedLesson[]) => [
   { slug: 'minutes', title: 'I have ten minutes', description: 'break five things' },
-  { slug: 'interview', title: 'I have an interview', description: formatPathSize('interview', lessons) },
+  { slug: 'interview', title: 'I have an interview', description: formatPathSummary('interview', lessons) },
   { slug: 'outage', title: 'We had an outage', description: 'find the one like yours' },
-  { slug: 'semester', title: 'I have a semester', description: formatPathSize('semester', lessons) },
+  { slug: 'semester', title: 'I have a semester', description: formatPathSummary('semester', lessons) },
 ];

@@ -14,7 +14,7 @@ export function FaultDemo(demo: FaultDemoState) {
     ? undefined
     : faults.find((fault) => fault !== condition && observations[fault] === undefined);
   /** The active fault's button shows its undo action. */
-  const label = (fault: Fault): string => {
+  const getButtonLabel = (fault: Fault): string => {
     const action = scenario.actions.find(({ id }) => id === fault);
     const undoAction = scenario.actions.find(({ id }) => id === action?.undo);
     return (condition === fault ? undoAction : action)?.label ?? fault;
@@ -40,7 +40,7 @@ export function FaultDemo(demo: FaultDemoState) {
                   icon={<Icon size={18} />}
                   onClick={() => toggleFault(fault)}
                 >
-                  {label(fault)}
+                  {getButtonLabel(fault)}
                 </Button>
               );
             })}

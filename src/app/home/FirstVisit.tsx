@@ -19,9 +19,9 @@ export function FirstVisit({ scenario, module }: Props) {
   const { path } = useRouteContext();
   const demo = useFaultDemo(scenario, module);
   const { isComplete } = demo;
-  const [first] = lessons;
+  const [firstLesson] = lessons;
   return (
-    <div className={styles.visit}>
+    <div className={styles.layout}>
       <div className={styles.question}>
         <PageTitle className={styles.title}>
           A asks B: are you there? Nothing comes back. Is B down?
@@ -35,8 +35,8 @@ export function FirstVisit({ scenario, module }: Props) {
       <div className={styles.figure}>
         <FaultDemo {...demo} />
       </div>
-      <div className={styles.next}>
-        <p className={styles.about}>
+      <div className={styles.nextSteps}>
+        <p className={styles.description}>
           {isComplete ? (
             'Most of this course grows out of this one problem. Lesson 1 shows what it does to a payment.'
           ) : (
@@ -46,20 +46,20 @@ export function FirstVisit({ scenario, module }: Props) {
             </>
           )}
         </p>
-        {first && (
+        {firstLesson && (
           <ButtonLink
-            href={hrefTo(path, `/learn/${first.slug}/`)}
+            href={hrefTo(path, `/learn/${firstLesson.slug}/`)}
             variant={isComplete ? 'primary' : 'plain'}
-            className={styles.start}
+            className={styles.startButton}
           >
-            Start with lesson {first.number} <small>{first.minutes} min</small>
+            Start with lesson {firstLesson.number} <small>{firstLesson.minutes} min</small>
           </ButtonLink>
         )}
         <h2 className={styles.pathsTitle}>Or start with what you need</h2>
         <ul className={styles.paths}>
-          {listPaths(lessons).map(({ slug, title, description: text }) => (
+          {listPaths(lessons).map(({ slug, title, description }) => (
             <li key={slug}>
-              <Link to={`/course/#${slug}`}>{title}</Link> <span>{text}</span>
+              <Link to={`/course/#${slug}`}>{title}</Link> <span>{description}</span>
             </li>
           ))}
         </ul>

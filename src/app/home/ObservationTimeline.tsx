@@ -1,4 +1,7 @@
-/** What A observes in each run, on one time axis. Different faults look the same. */
+/**
+ * One bar per fault, showing how long client A waited and whether it got a reply. All faults produce the same
+ * bar.
+ */
 import { useEffect, useRef } from 'react';
 import { cx } from '#/ui';
 import styles from './ObservationTimeline.module.css';
@@ -18,16 +21,20 @@ const toPercent = (us: number): string => `${(100 * us) / AXIS_LENGTH_US}%`;
 export function ObservationTimeline({ player, condition, isPlaying, observations }: FaultDemoState) {
   return (
     <div>
-      <ul className={styles.strips}>
-        {(Object.keys(CONDITION_LABELS) as Condition[]).map((item) => (
-          <li key={item} className={cx(styles.strip, observations[item] && styles.tried)} data-strip={item}>
-            <span className={styles.name}>{CONDITION_LABELS[item]}</span>
-            {isPlaying && item === condition ? (
+      <ul className={styles.rows}>
+        {(Object.keys(CONDITION_LABELS) as Condition[]).map((rowCondition) => (
+          <li
+            key={rowCondition}
+            className={cx(styles.row, observations[rowCondition] && styles.hasObservation)}
+            data-strip={rowCondition}
+          >
+            <span className={styles.label}>{CONDITION_LABELS[rowCondition]}</span>
+            {isPlaying && rowCondition === condition ? (
               <GrowingBar player={player} />
-            ) : observations[item] ? (
-              <CompletedBar observation={observations[item]} />
+            ) : observations[rowCondition] ? (
+              <CompletedBar observation={observations[rowCondition]} />
             ) : (
-              <span className={styles.untried}>not tried yet</span>
+              <span className={styles.placeholder}>not tried yet</span>
             )}
           </li>
         ))}
@@ -51,8 +58,8 @@ function GrowingBar({ player }: Pick<FaultDemoState, 'player'>) {
   const bar = useRef<SVGRectElement>(null);
   useEffect(() => player.onPaint((at) => bar.current?.setAttribute('width', toPercent(at))), [player]);
   return (
-    <svg className={styles.picture} role="img" aria-label="A waits">
-      <rect ref={bar} className={styles.wait} height="100%" width="0" />
+    <svg className={styles.bar} role="img" aria-label="A waits">
+      <rect ref={bar} className={styles.waitingPeriod} height="100%" width="0" />
       <rect className={styles.request} width="3" height="100%" />
       <text x="12" y="50%" dy="0.35em">
         waits
@@ -66,11 +73,11 @@ function CompletedBar({ observation: { untilUs, hasReply } }: { observation: Obs
   const end = toPercent(untilUs);
   return (
     <svg
-      className={styles.picture}
+      className={styles.bar}
       role="img"
       aria-label={hasReply ? `A waits ${ms} ms and hears “yes”` : `A waits ${ms} ms and hears nothing`}
     >
-      <rect className={styles.wait} height="100%" width={end} />
+      <rect className={styles.waitingPeriod} height="100%" width={end} />
       <rect className={styles.request} width="3" height="100%" />
       <text x="12" y="50%" dy="0.35em">
         waits
@@ -78,9 +85,15 @@ function CompletedBar({ observation: { untilUs, hasReply } }: { observation: Obs
       {hasReply ? (
         <rect className={styles.reply} x={end} width="4" height="100%" />
       ) : (
-        <rect className={styles.silence} x={end} y="1" width="60%" height="34" />
+        <rect className={styles.timeout} x={end} y="1" width="60%" height="34" />
       )}
-      <text className={hasReply ? styles.yes : styles.nothing} x={end} dx="12" y="50%" dy="0.35em">
+      <text
+        className={hasReply ? styles.replyLabel : styles.timeoutLabel}
+        x={end}
+        dx="12"
+        y="50%"
+        dy="0.35em"
+      >
         {hasReply ? 'hears “yes”' : 'nothing'}
       </text>
     </svg>

@@ -27,26 +27,31 @@ export function ReturnVisit() {
   const resumeSlug = progress && findLessonToResume(progress);
   const getSummary = (slug: string, minutes: number) =>
     progress && summarizeLesson(getLessonProgress(progress, slug), minutes);
-  const route = useRoute() ?? '';
-  const pathName = Object.hasOwn(pathNames, route) ? pathNames[route] : null;
-  const listed = pathName ? lessons.filter(({ slug }) => learningPaths[route]?.includes(slug)) : lessons;
+  const pathId = useRoute() ?? '';
+  const pathName = Object.hasOwn(pathNames, pathId) ? pathNames[pathId] : null;
+  const pathLessons = pathName
+    ? lessons.filter(({ slug }) => learningPaths[pathId]?.includes(slug))
+    : lessons;
   const isUnfinished = ({ slug, minutes }: (typeof lessons)[number]) =>
     getSummary(slug, minutes)?.status !== 'done';
-  const unfinished = [...listed.filter(isUnfinished), ...lessons.filter(isUnfinished)];
+  const unfinished = [...pathLessons.filter(isUnfinished), ...lessons.filter(isUnfinished)];
   const lesson = lessons.find(({ slug }) => slug === resumeSlug) ?? unfinished[0] ?? lessons[0];
-  const stepsSeen = progress && lesson ? getLessonProgress(progress, lesson.slug).beats : 0;
+  const stepsSeen = progress && lesson ? getLessonProgress(progress, lesson.slug).storyStepsSeen : 0;
   const preview = useResumePreview(progress && (lesson?.slug ?? null), stepsSeen);
   if (!lesson) return null;
   const summary = getSummary(lesson.slug, lesson.minutes);
-  const firstIndex = Math.max(0, Math.min(listed.indexOf(lesson) - 1, listed.length - MAX_LISTED_LESSONS));
-  const finished = unfinished.length === 0;
+  const firstIndex = Math.max(
+    0,
+    Math.min(pathLessons.indexOf(lesson) - 1, pathLessons.length - MAX_LISTED_LESSONS),
+  );
+  const isCourseDone = unfinished.length === 0;
   return (
-    <div className={styles.returning}>
+    <div className={styles.layout}>
       <div>
         <p className={styles.kicker}>{progress && `Lesson ${lesson.number} · ${lesson.term}`}</p>
         <PageTitle className={styles.title}>
           {resumeSlug === null && progress
-            ? finished
+            ? isCourseDone
               ? 'You have done every lesson'
               : 'Go on with the next lesson'
             : 'Go on where you stopped'}
@@ -55,19 +60,21 @@ export function ReturnVisit() {
         <ButtonLink
           href={hrefTo(path, `/learn/${lesson.slug}/`)}
           variant="primary"
-          className={styles.continue}
+          className={styles.continueButton}
         >
-          {summary?.status === 'new' ? 'Start' : finished ? 'Open it again' : 'Continue'}{' '}
+          {summary?.status === 'new' ? 'Start' : isCourseDone ? 'Open it again' : 'Continue'}{' '}
           <small>
-            {summary && !finished && `${summary.minutesLeft} min${summary.status === 'new' ? '' : ' left'}`}
+            {summary &&
+              !isCourseDone &&
+              `${summary.minutesLeft} min${summary.status === 'new' ? '' : ' left'}`}
           </small>
         </ButtonLink>
-        <h2 className={styles.next}>
+        <h2 className={styles.listHeading}>
           {pathName ? `Your route: ${pathName}` : 'The course'}{' '}
           <Link to="/course/">{pathName ? 'Change' : 'All lessons'}</Link>
         </h2>
         <ul className={styles.list}>
-          {listed.slice(firstIndex, firstIndex + MAX_LISTED_LESSONS).map(({ slug, term, minutes }) => (
+          {pathLessons.slice(firstIndex, firstIndex + MAX_LISTED_LESSONS).map(({ slug, term, minutes }) => (
             <li key={slug}>
               <Link to={`/learn/${slug}/`}>{term}</Link>
               <LessonStatusLabel minutes={minutes} summary={getSummary(slug, minutes)} />
@@ -75,7 +82,7 @@ export function ReturnVisit() {
           ))}
         </ul>
       </div>
-      <div className={styles.picture}>{preview?.figure}</div>
+      <div className={styles.preview}>{preview?.figure}</div>
     </div>
   );
 }

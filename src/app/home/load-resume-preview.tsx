@@ -36,5 +36,5 @@ function PreviewFigure({ data, module, stepsSeen }: Props) {
     player.goToStoryStep(stepsSeen - 1);
     return player;
   });
-  return <Figure run={player} size="small" locked hide={['timebar']} />;
+  return <Figure run={player} size="small" locked hide={['playback']} />;
 }

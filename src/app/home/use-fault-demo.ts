@@ -17,7 +17,8 @@ function findObservation(client: string, trace: readonly Entry[]): Observation |
   for (const entry of trace) {
     if (entry.node !== client) continue;
     if (entry.type === 'delivered') return { untilUs: entry.at, hasReply: true };
-    if (entry.type === 'timer fired' && entry.name !== 'ask') return { untilUs: entry.at, hasReply: false };
+    if (entry.type === 'timer fired' && entry.name !== 'heartbeat')
+      return { untilUs: entry.at, hasReply: false };
   }
   return null;
 }
@@ -27,12 +28,11 @@ export const faults = ['cut', 'crash', 'slow'] as const;
 export type Fault = (typeof faults)[number];
 export type Condition = Fault | 'healthy';
 
-/** The reply is in flight at this time. */
-const OPENING_US = 140_000;
+/** The time at which the figure is paused initially, with the reply in flight. */
+const INITIAL_TIME_US = 140_000;
 /** The request is in flight at this time, so every fault affects it. */
 const FAULT_AT_US = 40_000;
-/** The index of the 2× playback speed. */
-const DOUBLE_SPEED = 3;
+const DOUBLE_SPEED_INDEX = 3;
 
 export interface FaultDemoState {
   readonly player: ReturnType<typeof usePlayer>;
@@ -48,7 +48,7 @@ export interface FaultDemoState {
 }
 
 export function useFaultDemo(scenario: Scenario, module: ProtocolModule): FaultDemoState {
-  const player = usePlayer({ scenario, module, opening: { atUs: OPENING_US } });
+  const player = usePlayer({ scenario, module, opening: { atUs: INITIAL_TIME_US } });
   const isPlaying = usePlayerState(player, (state) => state.mode === 'playing');
   // Re-render after each event, to update the result.
   usePlayerState(player, (state) => state.index);
@@ -65,7 +65,7 @@ export function useFaultDemo(scenario: Scenario, module: ProtocolModule): FaultD
   const toggleFault = (fault: Fault): void => {
     const next = condition === fault ? 'healthy' : fault;
     player.reset();
-    player.setSpeed(DOUBLE_SPEED);
+    player.setSpeed(DOUBLE_SPEED_INDEX);
     player.seek(FAULT_AT_US);
     const action = scenario.actions.find(({ id }) => id === next);
     if (action) player.runAction(action);
@@ -74,8 +74,8 @@ export function useFaultDemo(scenario: Scenario, module: ProtocolModule): FaultD
     setObservations((previous) => ({ ...previous, [next]: observeRun(player) }));
   };
 
-  const ahead = player.lookahead();
-  const finalResult = ahead && getResult(scenario, module, { ...ahead, metrics: null });
+  const precomputedRun = player.lookahead();
+  const finalResult = precomputedRun && getResult(scenario, module, { ...precomputedRun, metrics: null });
   return {
     player,
     condition,

@@ -16,9 +16,9 @@ interface Props {
 export function LessonFooter({ frontMatter, takeaways }: Props) {
   const { path } = useRouteContext();
   const status = useLessonStatus(frontMatter.slug);
-  const next = findNextLesson(frontMatter.slug, useRoute(), lessons);
+  const nextLesson = findNextLesson(frontMatter.slug, useRoute(), lessons);
   return (
-    <section className={styles.ending} aria-labelledby="you-can-say">
+    <section className={styles.footer} aria-labelledby="you-can-say">
       <div>
         <p className={styles.kicker}>
           Lesson {frontMatter.number}
@@ -33,29 +33,29 @@ export function LessonFooter({ frontMatter, takeaways }: Props) {
           ))}
         </ul>
       </div>
-      <nav aria-label="Next lesson" className={styles.next}>
-        {next ? (
+      <nav aria-label="Next lesson" className={styles.nextLesson}>
+        {nextLesson ? (
           <>
             {/* Decorative: the text below describes the lesson. */}
             <img
-              className={styles.picture}
-              src={hrefTo(path, `/learn/${next.slug}/opening.svg`)}
+              className={styles.thumbnail}
+              src={hrefTo(path, `/learn/${nextLesson.slug}/opening.svg`)}
               alt=""
               loading="lazy"
             />
             <p className={styles.kicker}>
-              Next · Lesson {next.number} · {next.minutes} min
+              Next · Lesson {nextLesson.number} · {nextLesson.minutes} min
             </p>
-            <h2 className={styles.title}>{next.title}</h2>
-            <p className={styles.teaser}>{next.next}</p>
+            <h2 className={styles.title}>{nextLesson.title}</h2>
+            <p className={styles.teaser}>{nextLesson.next}</p>
           </>
         ) : (
           <h2 className={styles.title}>That was the course</h2>
         )}
         <p className={styles.links}>
-          {next && (
-            <ButtonLink variant="primary" href={hrefTo(path, `/learn/${next.slug}/`)} rel="next">
-              Start lesson {next.number}
+          {nextLesson && (
+            <ButtonLink variant="primary" href={hrefTo(path, `/learn/${nextLesson.slug}/`)} rel="next">
+              Start lesson {nextLesson.number}
             </ButtonLink>
           )}
           <Link to="/course/">All lessons</Link>

@@ -1,6 +1,6 @@
 /** Development only: verifies the lesson after each save, and lists failures on its page. */
 import { type ReactNode, useEffect, useState } from 'react';
-import type { Verdict } from '#/course/verify/verdict';
+import type { ItemVerdict } from '#/course/verify/verdict';
 import type { LessonModule } from '../lesson-module';
 import styles from './LiveVerification.module.css';
 
@@ -10,10 +10,10 @@ interface Props {
 }
 
 export function LiveVerification({ slug, children }: Props) {
-  const [verdicts, setVerdicts] = useState<readonly Verdict[]>([]);
+  const [verdicts, setVerdicts] = useState<readonly ItemVerdict[]>([]);
   useEffect(() => {
     const requestVerification = () => import.meta.hot?.send('faultline:verify', slug);
-    const handleResults = (results: readonly Verdict[]) =>
+    const handleResults = (results: readonly ItemVerdict[]) =>
       results[0]?.lesson === slug && setVerdicts(results);
     import.meta.hot?.on('faultline:verified', handleResults);
     import.meta.hot?.on('faultline:saved', requestVerification);
@@ -23,7 +23,7 @@ export function LiveVerification({ slug, children }: Props) {
       import.meta.hot?.off('faultline:saved', requestVerification);
     };
   }, [slug]);
-  const failures = verdicts.filter(({ verdict }) => verdict !== 'held');
+  const failures = verdicts.filter(({ verdict }) => verdict !== 'passed');
   const claims = verdicts.filter(({ kind }) => kind === 'claim');
   return (
     <>

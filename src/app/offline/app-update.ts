@@ -10,13 +10,13 @@ import { startDownloads } from './lesson-download';
 /** `waiting`: an update is ready. `activated`: another tab applied it, so this page is outdated. */
 export type UpdateStatus = 'none' | 'waiting' | 'activated';
 
-let update: UpdateStatus = 'none';
-let waiting: ServiceWorker | undefined;
-let isUpdatingHere = false;
+let updateStatus: UpdateStatus = 'none';
+let waitingWorker: ServiceWorker | undefined;
+let isUpdatingInThisTab = false;
 const listeners = new Set<() => void>();
 
 function setStatus(status: UpdateStatus): void {
-  update = status;
+  updateStatus = status;
   for (const listener of listeners) listener();
 }
 
@@ -28,11 +28,11 @@ export async function registerServiceWorker(base: string): Promise<void> {
   const container = navigator.serviceWorker as ServiceWorkerContainer | undefined;
   if (container === undefined) return;
   // The first worker also takes control, but that is not an update.
-  let controlled = container.controller !== null;
+  let hasController = container.controller !== null;
   container.addEventListener('controllerchange', () => {
-    if (isUpdatingHere) location.reload();
-    else if (controlled) setStatus('activated');
-    controlled = true;
+    if (isUpdatingInThisTab) location.reload();
+    else if (hasController) setStatus('activated');
+    hasController = true;
   });
   try {
     const registration = await container.register(`${base}sw.js`, { scope: base });
@@ -44,16 +44,16 @@ export async function registerServiceWorker(base: string): Promise<void> {
 }
 
 function watchForUpdates(registration: ServiceWorkerRegistration, container: ServiceWorkerContainer): void {
-  const offer = (worker: ServiceWorker | null): void => {
+  const offerUpdate = (worker: ServiceWorker | null): void => {
     if (worker === null || container.controller === null) return;
-    waiting = worker;
+    waitingWorker = worker;
     setStatus('waiting');
   };
-  offer(registration.waiting);
+  offerUpdate(registration.waiting);
   registration.addEventListener('updatefound', () => {
     const worker = registration.installing;
     worker?.addEventListener('statechange', () => {
-      if (worker.state === 'installed') offer(worker);
+      if (worker.state === 'installed') offerUpdate(worker);
     });
   });
   // Browsers check for updates on a full page load, but a tab can stay open for days.
@@ -64,12 +64,12 @@ function watchForUpdates(registration: ServiceWorkerRegistration, container: Ser
 
 /** Activates the waiting version and reloads. Only reloads if another tab has activated it already. */
 export function applyUpdate(): void {
-  if (update !== 'waiting' || waiting === undefined) {
+  if (updateStatus !== 'waiting' || waitingWorker === undefined) {
     location.reload();
     return;
   }
-  isUpdatingHere = true;
-  const worker = waiting;
+  isUpdatingInThisTab = true;
+  const worker = waitingWorker;
   // This click may have triggered the figure's scripts to load, and a worker with pending fetches is not
   // replaced.
   void waitForHydration().then(() => worker.postMessage({ type: 'SKIP_WAITING' }));
@@ -83,7 +83,7 @@ function subscribe(listener: () => void): () => void {
 export function useUpdate(): UpdateStatus {
   return useSyncExternalStore(
     subscribe,
-    () => update,
+    () => updateStatus,
     () => 'none',
   );
 }

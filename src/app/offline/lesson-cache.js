@@ -6,24 +6,24 @@
 /**
  * Registers the event handlers. The build appends the call.
  * @param {any} worker The service worker's global scope.
- * @param {{ slug: string, file: string, bytes: number }[]} course Each lesson's script and compressed size.
+ * @param {{ slug: string, file: string, bytes: number }[]} courseLessons Each lesson's script and compressed size.
  */
-// biome-ignore lint/correctness/noUnusedVariables: see above.
-function installLessonCache(worker, course) {
+// biome-ignore lint/correctness/noUnusedVariables: the build appends the call.
+function installLessonCache(worker, courseLessons) {
   const { scope } = worker.registration;
   const cacheName = `lessons of ${scope}`;
   /** A marker entry that stands for all lessons, including future ones. */
-  const ALL = `${scope}whole-course`;
+  const ALL_LESSONS_KEY = `${scope}whole-course`;
   const getSlug = (/** @type {Request} */ { url }) => /\/assets\/lesson\.([^./]+)\.[^/]+$/.exec(url)?.[1];
 
   async function findUncached() {
     const cached = await (await caches.open(cacheName)).keys();
-    return course.filter(({ file }) => !cached.some(({ url }) => url === scope + file));
+    return courseLessons.filter(({ file }) => !cached.some(({ url }) => url === scope + file));
   }
 
   async function cacheLessons(/** @type {'all' | unknown[]} */ slugs) {
     const cache = await caches.open(cacheName);
-    if (slugs === 'all') await cache.put(ALL, new Response());
+    if (slugs === 'all') await cache.put(ALL_LESSONS_KEY, new Response());
     const lessons = (await findUncached()).filter(({ slug }) => slugs === 'all' || slugs.includes(slug));
     await Promise.all(lessons.map(({ file }) => cache.add(scope + file)));
   }
@@ -32,16 +32,17 @@ function installLessonCache(worker, course) {
     // Versions from before this cache existed had precached every lesson.
     const hadAll = worker.registration.active && !(await caches.has(cacheName));
     const cached = await (await caches.open(cacheName)).keys();
-    const wantsAll = hadAll || cached.some(({ url }) => url === ALL);
+    const shouldCacheAll = hadAll || cached.some(({ url }) => url === ALL_LESSONS_KEY);
     // Always cache the first lesson, which the home page links to.
-    await cacheLessons(wantsAll ? 'all' : [course[0]?.slug, ...cached.map(getSlug)]);
+    await cacheLessons(shouldCacheAll ? 'all' : [courseLessons[0]?.slug, ...cached.map(getSlug)]);
   }
 
   /** Moves old lesson scripts to the fallback cache, since old pages may still be open. */
   async function removeOldLessons() {
     const [cache, previousCache] = await Promise.all([caches.open(cacheName), caches.open('earlier')]);
     for (const request of await cache.keys()) {
-      if (request.url === ALL || course.some(({ file }) => request.url === scope + file)) continue;
+      if (request.url === ALL_LESSONS_KEY || courseLessons.some(({ file }) => request.url === scope + file))
+        continue;
       const response = await cache.match(request);
       await cache.delete(request);
       if (response) await previousCache.put(request, response);

@@ -7,8 +7,8 @@ interface DownloadStatus {
   readonly state: 'idle' | 'downloading' | 'failed';
 }
 
-const UNKNOWN: DownloadStatus = { missingBytes: null, state: 'idle' };
-let status = UNKNOWN;
+const INITIAL_STATUS: DownloadStatus = { missingBytes: null, state: 'idle' };
+let status = INITIAL_STATUS;
 let registration: ServiceWorkerRegistration | undefined;
 const openedSlugs = new Set<string>();
 const listeners = new Set<() => void>();
@@ -18,26 +18,25 @@ function setStatus(change: Partial<DownloadStatus>): void {
   for (const listener of listeners) listener();
 }
 
-function requestCaching(keep: 'all' | readonly string[]): void {
-  // A pending version needs its own copies.
-  for (const next of [registration?.installing, registration?.waiting]) next?.postMessage({ keep });
+function requestCaching(slugs: 'all' | readonly string[]): void {
+  // A service worker that is not active yet has different lesson files, so it must cache them too.
+  for (const pendingWorker of [registration?.installing, registration?.waiting])
+    pendingWorker?.postMessage({ keep: slugs });
   if (!registration?.active) return;
   const { port1, port2 } = new MessageChannel();
-  port1.onmessage = ({ data: missing }: MessageEvent<number>) => {
+  port1.onmessage = ({ data: missingBytes }: MessageEvent<number>) => {
     port1.close();
     setStatus(
-      keep === 'all'
-        ? { missingBytes: missing, state: missing > 0 ? 'failed' : 'idle' }
-        : { missingBytes: missing },
+      slugs === 'all' ? { missingBytes, state: missingBytes > 0 ? 'failed' : 'idle' } : { missingBytes },
     );
   };
-  registration.active.postMessage({ keep }, [port2]);
+  registration.active.postMessage({ keep: slugs }, [port2]);
 }
 
 /** Call once. On a first visit, this caches the lessons that were opened before the worker was active. */
-export function startDownloads(registered: ServiceWorkerRegistration): void {
-  registration = registered;
-  if (!registered.active) requestCaching([...openedSlugs]);
+export function startDownloads(newRegistration: ServiceWorkerRegistration): void {
+  registration = newRegistration;
+  if (!newRegistration.active) requestCaching([...openedSlugs]);
   void navigator.serviceWorker.ready.then(() => requestCaching([...openedSlugs]));
 }
 
@@ -60,5 +59,5 @@ export const useDownload = (): DownloadStatus =>
   useSyncExternalStore(
     subscribe,
     () => status,
-    () => UNKNOWN,
+    () => INITIAL_STATUS,
   );

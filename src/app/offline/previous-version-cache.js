@@ -5,14 +5,14 @@
 
 async function cachePreviousVersion() {
   await caches.delete('earlier');
-  const worker = await (await fetch(location.href)).text();
+  const workerSource = await (await fetch(location.href)).text();
   const previousCache = await caches.open('earlier');
   for (const name of (await caches.keys()).filter((item) => item.includes('-precache-'))) {
-    const files = await caches.open(name);
-    for (const request of await files.keys()) {
+    const precache = await caches.open(name);
+    for (const request of await precache.keys()) {
       const assetPath = /\/(assets\/[^/]+)$/.exec(request.url)?.[1];
-      if (assetPath === undefined || worker.includes(`"${assetPath}"`)) continue;
-      const response = await files.match(request);
+      if (assetPath === undefined || workerSource.includes(`"${assetPath}"`)) continue;
+      const response = await precache.match(request);
       if (response) await previousCache.put(request, response);
     }
   }

@@ -1,18 +1,18 @@
 /** The chaos search page: fuzzes a scenario until a property is violated. */
 import type { Catalogue } from '#/course/parse-catalogue';
-import { Chaos as Search } from '#/labs';
+import { Chaos as ChaosSearch } from '#/labs';
 import type { ProtocolModule } from '#/protocols';
 import type { Scenario } from '#/scenario/schema/scenario';
 import { hrefTo, useRouteContext } from '../router';
 import { PageTitle } from '../shell/PageTitle';
-import styles from './Page.module.css';
+import styles from './LabPage.module.css';
 
 interface ChaosProps {
-  first: { readonly scenario: Scenario; readonly module: ProtocolModule };
+  initialSystem: { readonly scenario: Scenario; readonly module: ProtocolModule };
   catalogue: Catalogue;
 }
 
-export function Chaos({ first, catalogue }: ChaosProps) {
+export function Chaos({ initialSystem, catalogue }: ChaosProps) {
   const { path } = useRouteContext();
   return (
     <div className={styles.page}>
@@ -23,7 +23,7 @@ export function Chaos({ first, catalogue }: ChaosProps) {
         property, the lab shrinks it to the steps that matter. Finding nothing is no proof, so the lab also
         says how much it tried.
       </p>
-      <Search first={first} catalogue={catalogue} labUrl={hrefTo(path, '/lab/')} />
+      <ChaosSearch initialSystem={initialSystem} catalogue={catalogue} labUrl={hrefTo(path, '/lab/')} />
     </div>
   );
 }

@@ -5,7 +5,7 @@ import { getLessonProgress, getLessonStatus, useAllProgress } from '#/lesson';
 import { CourseMap } from '../course/CourseMap';
 import { buildOutline } from '../course/course-outline';
 import { LearningPaths } from '../course/LearningPaths';
-import { formatPathSize } from '../course/learning-paths';
+import { formatPathSummary } from '../course/learning-paths';
 import { PageTitle } from '../shell/PageTitle';
 import styles from './Course.module.css';
 
@@ -14,17 +14,20 @@ export function Course() {
   const statuses = lessons.map(({ slug }) =>
     progress ? getLessonStatus(getLessonProgress(progress, slug)) : 'new',
   );
-  const count = (status: string) => statuses.filter((item) => item === status).length;
+  const countLessons = (status: string) => statuses.filter((item) => item === status).length;
   return (
     <>
-      <div className={styles.head}>
+      <div className={styles.header}>
         <PageTitle className={styles.title}>Where do you want to start?</PageTitle>
-        <p>{formatPathSize('semester', lessons)}. Any order works.</p>
+        <p>{formatPathSummary('semester', lessons)}. Any order works.</p>
       </div>
       <LearningPaths />
-      <div className={styles.head}>
+      <div className={styles.header}>
         <h2>All lessons</h2>
-        <p>{count('done') + count('started') > 0 && `${count('done')} done, ${count('started')} started`}</p>
+        <p>
+          {countLessons('done') + countLessons('started') > 0 &&
+            `${countLessons('done')} done, ${countLessons('started')} started`}
+        </p>
       </div>
       <CourseMap parts={buildOutline(curriculum, lessons)} />
     </>

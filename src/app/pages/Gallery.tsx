@@ -4,7 +4,7 @@ import { Gallery as FigureGallery } from '#/labs';
 import { type PreparedLesson, QuestionSamples } from '#/lesson';
 import type { ProtocolModule } from '#/protocols';
 import { PageTitle } from '../shell/PageTitle';
-import styles from './Page.module.css';
+import styles from './LabPage.module.css';
 
 export interface GalleryProps {
   catalogue: Catalogue;

@@ -2,7 +2,7 @@
 import { HistoryLab } from '#/labs';
 import { useHash } from '../router';
 import { PageTitle } from '../shell/PageTitle';
-import styles from './Page.module.css';
+import styles from './LabPage.module.css';
 
 export function History() {
   return (

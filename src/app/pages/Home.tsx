@@ -8,11 +8,10 @@ import { ReturnVisit } from '../home/ReturnVisit';
 import styles from './Home.module.css';
 
 export interface HomeProps {
-  /** The version for a first visit. */
-  first: ReactNode;
+  firstVisit: ReactNode;
 }
 
-export function Home({ first }: HomeProps) {
+export function Home({ firstVisit }: HomeProps) {
   const hasStarted = useHasStartedCourse();
   useEffect(() => {
     // Keep the boot script's choice until progress has loaded.
@@ -22,8 +21,8 @@ export function Home({ first }: HomeProps) {
   }, [hasStarted]);
   return (
     <>
-      <div className={styles.first}>{first}</div>
-      <div className={styles.returning}>
+      <div className={styles.firstVisit}>{firstVisit}</div>
+      <div className={styles.returnVisit}>
         <ReturnVisit />
       </div>
     </>

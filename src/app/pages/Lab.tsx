@@ -6,17 +6,17 @@ import type { ProtocolModule } from '#/protocols';
 import type { Scenario } from '#/scenario/schema/scenario';
 import { useHash } from '../router';
 import { PageTitle } from '../shell/PageTitle';
-import styles from './Page.module.css';
+import styles from './LabPage.module.css';
 
 interface LabProps {
-  first: { readonly scenario: Scenario; readonly module: ProtocolModule };
+  initialSystem: { readonly scenario: Scenario; readonly module: ProtocolModule };
   catalogue: Catalogue;
 }
 
 const save: SavedRunStore['save'] = (scenario, player) =>
   getProgressStore().saveRun(scenario, toSavedRun(player));
 
-export function Lab({ first, catalogue }: LabProps) {
+export function Lab({ initialSystem, catalogue }: LabProps) {
   const runs = useSavedRuns();
   return (
     <div className={styles.page}>
@@ -25,7 +25,12 @@ export function Lab({ first, catalogue }: LabProps) {
         Any scenario, every fault and every knob the engine has. What you do here is a run, and a run fits in
         a link.
       </p>
-      <Sandbox first={first} catalogue={catalogue} hash={useHash()} savedRuns={{ runs, save }} />
+      <Sandbox
+        initialSystem={initialSystem}
+        catalogue={catalogue}
+        hash={useHash()}
+        savedRuns={{ runs, save }}
+      />
     </div>
   );
 }

@@ -16,7 +16,7 @@ interface Props {
 export function Lesson({ frontMatter, body }: Props) {
   return (
     <article className={styles.lesson}>
-      <header className={styles.head}>
+      <header className={styles.header}>
         <p className={styles.kicker}>
           Lesson {frontMatter.number} of {lessons.length} · {frontMatter.minutes} min
         </p>

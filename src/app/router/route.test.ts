@@ -39,7 +39,7 @@ describe('hrefTo', () => {
     ['', '/', './'],
     ['', '/lab/', './lab/'],
     ['lab/', '/', '../'],
-    ['learn/neither/', '/lab/#s=v1.x', '../../lab/#s=v1.x'],
+    ['learn/neither/', '/lab/#s=v2.x', '../../lab/#s=v2.x'],
     ['learn/neither/', '/learn/cap/', '../../learn/cap/'],
     ['deep/and/missing', '/', '../../'],
   ])('from %s to %s is %s', (from, to, href) => {

@@ -14,8 +14,8 @@ export type Route =
   | { page: 'notFound' };
 
 const SLUG_PATTERN = '([a-z0-9]+(?:-[a-z0-9]+)*)';
-const lesson = new RegExp(`^learn/${SLUG_PATTERN}/$`);
-const embed = new RegExp(`^embed/${SLUG_PATTERN}/$`);
+const LESSON_PATH = new RegExp(`^learn/${SLUG_PATTERN}/$`);
+const EMBED_PATH = new RegExp(`^embed/${SLUG_PATTERN}/$`);
 
 /** Returns the route for a path. It doesn't check that a slug or scenario exists. */
 export function matchRoute(path: string): Route {
@@ -25,9 +25,9 @@ export function matchRoute(path: string): Route {
   if (path === 'gallery/') return { page: 'gallery' };
   if (path === 'history/') return { page: 'history' };
   if (path === 'chaos/') return { page: 'chaos' };
-  const slug = lesson.exec(path)?.[1];
+  const slug = LESSON_PATH.exec(path)?.[1];
   if (slug !== undefined) return { page: 'lesson', slug };
-  const scenario = embed.exec(path)?.[1];
+  const scenario = EMBED_PATH.exec(path)?.[1];
   if (scenario !== undefined) return { page: 'embed', scenario };
   return { page: 'notFound' };
 }
@@ -41,7 +41,7 @@ export function canonicalPath(path: string): string {
 }
 
 /**
- * Returns a relative href from one path to another, such as `/lab/#s=v1.…`. It depends only on the depth of
+ * Returns a relative href from one path to another, such as `/lab/#s=v2.…`. It depends only on the depth of
  * `from`, so the server and the client render the same value.
  */
 export function hrefTo(from: string, to: string): string {

@@ -2,19 +2,19 @@
  * A client-side router. It intercepts plain clicks on internal links, loads the page and passes it to `show`.
  * Modified clicks, downloads, external links and failed loads are left to the browser.
  */
-import { entryKey, pushEntry } from '#/ui';
+import { getEntryKey, pushEntry } from '#/ui';
 import { matchRoute } from './route';
 
 const scrollPositions = new Map<string, number>();
 
 /** The history entry on screen. It lags behind the URL while the next page loads. */
-let visibleEntry = '';
+let visibleEntryKey = '';
 
 /** Records the scroll position of each history entry. The browser restores it only for full page loads. */
 function watchScroll(): void {
-  visibleEntry = entryKey();
+  visibleEntryKey = getEntryKey();
   history.scrollRestoration = 'manual';
-  addEventListener('scroll', () => scrollPositions.set(visibleEntry, scrollY), { passive: true });
+  addEventListener('scroll', () => scrollPositions.set(visibleEntryKey, scrollY), { passive: true });
   addEventListener('pagehide', () => {
     history.scrollRestoration = 'auto';
   });
@@ -25,8 +25,8 @@ function watchScroll(): void {
 
 /** Scrolls to the current entry's saved position, or to the top. Call it after the page has rendered. */
 function restoreScroll(): void {
-  visibleEntry = entryKey();
-  scrollTo({ top: scrollPositions.get(visibleEntry) ?? 0, behavior: 'instant' });
+  visibleEntryKey = getEntryKey();
+  scrollTo({ top: scrollPositions.get(visibleEntryKey) ?? 0, behavior: 'instant' });
 }
 
 interface Options<Page> {
@@ -40,28 +40,29 @@ interface Options<Page> {
 
 /** Starts the router. Returns a function that navigates to a path such as '/lab/'. */
 export function startRouter<Page>({ base, load, show }: Options<Page>): (to: string) => void {
-  let latestNavigation = 0;
+  let latestNavigationId = 0;
   let currentUrl = location.pathname + location.search;
   // The URL changes before the new page renders. Until then, links resolve against the old path.
   let renderedPath = location.pathname;
 
   /** Loads and shows `url`, unless a later navigation has started in the meantime. */
-  async function navigate(url: URL, isNew: boolean): Promise<void> {
-    latestNavigation += 1;
-    const navigation = latestNavigation;
+  async function navigate(url: URL, isNewEntry: boolean): Promise<void> {
+    latestNavigationId += 1;
+    const navigationId = latestNavigationId;
     try {
       const page = await load(url.pathname.slice(base.length));
-      if (navigation !== latestNavigation) return;
-      if (isNew) pushEntry(url.href);
+      if (navigationId !== latestNavigationId) return;
+      if (isNewEntry) pushEntry(url.href);
       currentUrl = url.pathname + url.search;
       show(page, () => {
         renderedPath = url.pathname;
         restoreScroll();
-        moveFocus(isNew ? url.hash : '');
+        moveFocus(isNewEntry ? url.hash : '');
       });
     } catch {
-      // The chunk or the network is unavailable. A full page load reports that best.
-      if (navigation === latestNavigation) location.assign(url);
+      // The chunk or the network is unavailable. Fall back to a full page load, which either recovers or
+      // shows the browser's error page.
+      if (navigationId === latestNavigationId) location.assign(url);
     }
   }
 

@@ -8,11 +8,16 @@ import type { Page } from '../load-page';
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 afterEach(() => vi.restoreAllMocks());
 
-const Broken = () => {
+const ThrowingPage = () => {
   throw new Error('Render failed.');
 };
-const page = (path: string, element: Page['element']): Page => ({
-  ...{ path, element, route: { page: 'lab' }, title: path, description: '', hasDeferredContent: false },
+const createPage = (path: string, element: Page['element']): Page => ({
+  path,
+  element,
+  route: { page: 'lab' },
+  title: path,
+  description: '',
+  hasDeferredContent: false,
 });
 
 it('shows an error with recovery actions, and renders the next page normally', () => {
@@ -20,13 +25,13 @@ it('shows an error with recovery actions, and renders the next page normally', (
   const container = document.createElement('div');
   document.body.append(container);
   const root = createRoot(container);
-  act(() => root.render(<App page={page('lab/', <Broken />)} />));
-  const main = () => container.querySelector('main')?.textContent ?? '';
-  expect(main()).toMatch(/This page stopped working.*Render failed\./);
+  act(() => root.render(<App page={createPage('lab/', <ThrowingPage />)} />));
+  const getMainText = () => container.querySelector('main')?.textContent ?? '';
+  expect(getMainText()).toMatch(/This page stopped working.*Render failed\./);
   const buttons = [...container.querySelectorAll('main button')].map((button) => button.textContent);
   expect(buttons).toEqual(['Reload the page', 'Download your progress']);
   expect(container.querySelector('header a')).not.toBeNull();
-  act(() => root.render(<App page={page('chaos/', <h1>Chaos</h1>)} />));
-  expect(main()).toBe('Chaos');
+  act(() => root.render(<App page={createPage('chaos/', <h1>Chaos</h1>)} />));
+  expect(getMainText()).toBe('Chaos');
   act(() => root.unmount());
 });

@@ -1,5 +1,5 @@
 /**
- * The page shell: skip link, header, footer and update notice. Embeds (`bare`) get none of these. On a phone,
+ * The page shell: skip link, header, footer and update notice. Embeds get none of these. On a phone,
  * navigation is in a popover menu, which works without JavaScript.
  */
 import type { ReactNode } from 'react';
@@ -23,12 +23,11 @@ function Logo() {
   );
 }
 
-/** `progress` holds the controls for exporting and importing progress. */
-function Footer({ progress }: { progress?: ReactNode }) {
+function Footer() {
   return (
     <footer className={styles.footer}>
       <OfflineStatus />
-      {progress}
+      <ProgressPanel />
       <p>
         Nothing leaves your browser. Code: MIT. Lessons:{' '}
         <a href="https://creativecommons.org/licenses/by/4.0/" rel="license">
@@ -53,10 +52,10 @@ const NAV_LINKS = [
   ['/chaos/', 'Chaos'],
 ] as const;
 
-export function Shell({ bare, children }: { bare: boolean; children: ReactNode }) {
+export function Shell({ isEmbed, children }: { isEmbed: boolean; children: ReactNode }) {
   const { path } = useRouteContext();
   const theme = useTheme();
-  if (bare) return <main id="main">{children}</main>;
+  if (isEmbed) return <main id="main">{children}</main>;
   return (
     <>
       <a className="skip-link" href="#main">
@@ -90,7 +89,7 @@ export function Shell({ bare, children }: { bare: boolean; children: ReactNode }
       <main id="main" tabIndex={-1} className={styles.main}>
         {children}
       </main>
-      <Footer progress={<ProgressPanel />} />
+      <Footer />
       <UpdateNotice />
     </>
   );

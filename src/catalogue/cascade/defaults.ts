@@ -1,17 +1,20 @@
-/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
+/**
+ * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
+ * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ */
 
 import { faults, nodeFaults } from '#/course/author';
 
 export const cascade = {
   protocol: 'cascade',
-  faults: faults(nodeFaults, 'cut', 'mend', 'rule', 'set', 'invoke'),
+  faults: faults(nodeFaults, 'cut', 'heal', 'rule', 'set', 'invoke'),
   kinds: {
     request: { short: 'REQ', shape: 'square', label: 'request' },
     answer: { short: 'ANS', shape: 'circle', label: 'answer' },
-    refusal: { short: 'REF', shape: 'diamond', label: 'refusal' },
+    rejection: { short: 'REF', shape: 'diamond', label: 'refusal' },
     failure: { short: 'FAIL', shape: 'hexagon', label: 'failure' },
   },
-  observe: 'tally',
+  observe: 'totals',
   checks: [
     'every request is somewhere',
     'every call ends once',

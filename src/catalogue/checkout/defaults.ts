@@ -1,4 +1,7 @@
-/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
+/**
+ * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
+ * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ */
 
 import { faults, networkFaults, nodeFaults } from '#/course/author';
 
@@ -9,12 +12,12 @@ export const checkout = {
     order: { short: 'ORD', shape: 'square', label: 'order' },
     page: { short: 'PAGE', shape: 'square', label: 'page' },
     thanks: { short: 'OK', shape: 'circle', label: 'thanks' },
-    sorry: { short: 'ERR', shape: 'diamond', label: 'error' },
+    error: { short: 'ERR', shape: 'diamond', label: 'error' },
     charge: { short: 'PAY', shape: 'square', label: 'payment request' },
     receipt: { short: 'RCP', shape: 'circle', label: 'receipt' },
-    refusal: { short: 'NO', shape: 'diamond', label: 'refusal' },
+    rejection: { short: 'NO', shape: 'diamond', label: 'refusal' },
     ship: { short: 'SHIP', shape: 'hexagon', label: 'message to the warehouse' },
     shipped: { short: 'OK', shape: 'circle', label: 'answer of the warehouse' },
   },
-  observe: 'storm',
+  observe: 'incident',
 } as const;

@@ -1,4 +1,7 @@
-/** Scripts for eight incidents, one for each fallacy. Each occurs twice, for 5 s. */
+/**
+ * Fault scripts for eight incidents, one for each fallacy of distributed computing. Each occurs twice, for 5
+ * s by default.
+ */
 
 import { bothWays, constantLatency, crash, invoke, restart, rule, second, set } from '#/course/author';
 import type { Incident } from '#/protocols/checkout/params';
@@ -16,22 +19,25 @@ interface Fault {
   readonly durationUs?: number;
 }
 
-const paramFault = (param: string, value: number | boolean, normal: number | boolean): Fault => ({
+const createParamFault = (param: string, value: number | boolean, normalValue: number | boolean): Fault => ({
   command: set(param, value),
-  endCommand: set(param, normal),
+  endCommand: set(param, normalValue),
 });
 
-const linkFault = (
+const createLinkFault = (
   links: Parameters<typeof rule>[0],
   rules: Parameters<typeof rule>[1],
-  normal: Parameters<typeof rule>[1],
+  normalValue: Parameters<typeof rule>[1],
 ): Fault => ({
   command: rule(links, rules),
-  endCommand: rule(links, normal),
+  endCommand: rule(links, normalValue),
 });
 
-/** Crashes the shop `afterEffect` effects into handling a receipt, and restarts it soon after. */
-const crashFault = (afterEffect: number): Fault => ({
+/**
+ * Crashes the shop while it handles a receipt, after `afterEffect` effects such as sends and disk writes, and
+ * restarts it soon after.
+ */
+const createCrashFault = (afterEffect: number): Fault => ({
   command: crash('shop', { afterEffect, on: 'receipt' }),
   endCommand: restart('shop'),
   durationUs: 1.5 * second,
@@ -39,41 +45,45 @@ const crashFault = (afterEffect: number): Fault => ({
 
 const addressChange: Fault = {
   command: invoke('payments', 'move'),
-  // The team notices a moment later.
+  // The shop looks up the new address shortly afterwards.
   endCommand: invoke('shop', 'search'),
   durationUs: 1_000,
 };
 
-const faults: Readonly<Record<Incident, readonly [Fault, Fault]>> = {
-  'replies lost': twice(linkFault(bothWays('shop', 'payments'), { loss: 0.2 }, { loss: 0 })),
-  'slow charges': twice(paramFault('chargeUs', 5_000_000, 60_000)),
-  'full link': twice(
-    linkFault(
+const faultsByIncident: Readonly<Record<Incident, readonly [Fault, Fault]>> = {
+  'replies lost': repeatTwice(createLinkFault(bothWays('shop', 'payments'), { loss: 0.2 }, { loss: 0 })),
+  'slow charges': repeatTwice(createParamFault('chargeUs', 5_000_000, 60_000)),
+  'full link': repeatTwice(
+    createLinkFault(
       [{ from: 'shop', to: 'warehouse' }],
       { loss: 0.5, ...constantLatency(3_000_000) },
       { loss: 0, ...constantLatency(DEFAULT_LATENCY_US) },
     ),
   ),
-  'fake amounts': twice(paramFault('tampered', true, false)),
-  'new address': twice(addressChange),
-  restarts: [crashFault(0), crashFault(1)],
-  'no payments': twice(paramFault('refuses', true, false)),
-  'slow phones': twice(
-    linkFault(bothWays('train', 'shop'), constantLatency(2_500_000), constantLatency(DEFAULT_LATENCY_US)),
+  'fake amounts': repeatTwice(createParamFault('tampered', true, false)),
+  'new address': repeatTwice(addressChange),
+  restarts: [createCrashFault(0), createCrashFault(1)],
+  'no payments': repeatTwice(createParamFault('rejectsCharges', true, false)),
+  'slow phones': repeatTwice(
+    createLinkFault(
+      bothWays('train', 'shop'),
+      constantLatency(2_500_000),
+      constantLatency(DEFAULT_LATENCY_US),
+    ),
   ),
 };
 
-function twice(fault: Fault): readonly [Fault, Fault] {
+function repeatTwice(fault: Fault): readonly [Fault, Fault] {
   return [fault, fault];
 }
 
-export const incidentScript = Object.entries(faults).flatMap(([incident, occurrences]) =>
+export const incidentScript = Object.entries(faultsByIncident).flatMap(([incident, occurrences]) =>
   occurrences.map(({ command, endCommand, durationUs = DURATION_US }, i) => ({
     id: `${incident}, ${i === 0 ? 'first' : 'second'} strike`,
     at: START_TIMES_US[i] as number,
     durationUs,
     command,
     endCommand,
-    only: { param: 'storm', is: incident },
+    only: { param: 'incident', is: incident },
   })),
 );

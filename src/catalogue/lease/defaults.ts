@@ -1,4 +1,7 @@
-/** Scenario defaults: message styles, available faults and the observer. */
+/**
+ * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
+ * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ */
 
 import { faults, networkFaults, nodeFaults } from '#/course/author';
 
@@ -6,14 +9,14 @@ export const lease = {
   protocol: 'lease',
   faults: faults(networkFaults, nodeFaults, 'set', 'invoke'),
   kinds: {
-    ask: { short: 'ASK', shape: 'diamond', label: 'request for the lock' },
+    acquire: { short: 'ASK', shape: 'diamond', label: 'request for the lock' },
     lock: { short: 'LOCK', shape: 'diamond', label: 'lock' },
     release: { short: 'FREE', shape: 'diamond', label: 'lock given back' },
     read: { short: '?', shape: 'square', label: 'question for the table' },
     table: { short: 'TAB', shape: 'circle', label: 'answer about the table' },
     write: { short: 'BOOK', shape: 'square', label: 'booking' },
     done: { short: 'OK', shape: 'circle', label: 'confirmation' },
-    refused: { short: 'NO', shape: 'circle', label: 'refusal' },
+    rejected: { short: 'NO', shape: 'circle', label: 'refusal' },
   },
   observe: 'bookings',
 } as const;

@@ -1,4 +1,7 @@
-/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
+/**
+ * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
+ * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ */
 
 import { faults, networkFaults } from '#/course/author';
 
@@ -9,14 +12,14 @@ export const chat = {
     post: { short: 'MSG', shape: 'square', label: 'message' },
     request: { short: 'NEW', shape: 'square', label: 'new message' },
     saved: { short: 'OK', shape: 'circle', label: 'confirmation' },
-    look: { short: '?', shape: 'hexagon', label: 'request for the chat' },
+    read: { short: '?', shape: 'hexagon', label: 'request for the chat' },
     chat: { short: 'CHAT', shape: 'circle', label: 'chat' },
   },
   observe: 'shown',
 } as const;
 
 export const orderedBroadcast = {
-  protocol: 'posts',
+  protocol: 'ordered-broadcast',
   faults: faults(networkFaults, 'set', 'invoke'),
   kinds: {
     post: { short: 'BUZZ', shape: 'diamond', label: 'buzz' },

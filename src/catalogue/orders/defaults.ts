@@ -1,4 +1,7 @@
-/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
+/**
+ * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
+ * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ */
 
 import { faults, networkFaults, nodeFaults } from '#/course/author';
 
@@ -20,7 +23,7 @@ export const orders = {
     order: { short: 'ORD', shape: 'square', label: 'order' },
     confirmation: { short: 'OK', shape: 'circle', label: 'confirmation' },
   },
-  observe: 'tally',
+  observe: 'totals',
 } as const;
 
 export const payments = {
@@ -30,5 +33,5 @@ export const payments = {
     order: { short: 'PAY', shape: 'square', label: 'payment request' },
     confirmation: { short: 'RCP', shape: 'circle', label: 'receipt' },
   },
-  observe: 'ending',
+  observe: 'outcome',
 } as const;

@@ -4,23 +4,23 @@ import { orders } from './defaults';
 
 type Link = { readonly from: string; readonly to: string };
 
-/** For scenarios with an address book. */
+/** Message styles for scenarios with address lookups. */
 export const addressKinds = {
   ...orders.kinds,
-  where: { short: '?', shape: 'diamond', label: 'question for the address' },
-  here: { short: 'ADR', shape: 'diamond', label: 'address' },
+  lookup: { short: '?', shape: 'diamond', label: 'question for the address' },
+  address: { short: 'ADR', shape: 'diamond', label: 'address' },
   'wrong address': { short: 'NO', shape: 'circle', label: '“no pizza here”' },
 } as const;
 
-/** For scenarios with a router. */
+/** Message styles for scenarios with a certificate handshake. */
 export const handshakeKinds = {
   ...orders.kinds,
   hello: { short: 'HI', shape: 'diamond', label: 'hello' },
   certificate: { short: 'CRT', shape: 'hexagon', label: 'certificate' },
 } as const;
 
-const seconds = (min: number, max: number, step = 1) => ({ unit: 's', min, max, step }) as const;
-const ms = (min: number, max: number, step = 10) => ({ unit: 'ms', min, max, step }) as const;
+const secondsRange = (min: number, max: number, step = 1) => ({ unit: 's', min, max, step }) as const;
+const msRange = (min: number, max: number, step = 10) => ({ unit: 'ms', min, max, step }) as const;
 
 export const lossKnob = (links: readonly Link[]) =>
   ({
@@ -36,7 +36,7 @@ export const timeoutKnob = {
   label: 'Timeout',
   help: 'How long an app waits for a confirmation before it reports a failure.',
   bind: { param: 'timeoutUs', scale: 1000 },
-  kind: ms(10, 5000),
+  kind: msRange(10, 5000),
   default: 500,
 } as const;
 
@@ -45,7 +45,7 @@ export const repeatAfterKnob = {
   id: 'repeat-after',
   label: 'Repeat after',
   help: 'How long the app waits for a confirmation before it sends the order again.',
-  kind: ms(20, 500),
+  kind: msRange(20, 500),
   default: 150,
 } as const;
 
@@ -61,10 +61,10 @@ export const sendModeKnob = {
 } as const;
 
 export const deduplicationKnob = {
-  id: 'memory',
+  id: 'deduplication',
   label: 'Kitchen remembers',
   help: 'If it remembers order numbers, it confirms a repeated order without baking it again.',
-  bind: { param: 'memory' },
+  bind: { param: 'deduplication' },
   kind: [
     { value: 'never', label: 'nothing' },
     { value: 'with the work', label: 'order numbers' },
@@ -107,7 +107,7 @@ export const attackKnob = {
     { value: 'none', label: 'passes orders on' },
     { value: 'read', label: 'reads them' },
     { value: 'flip', label: 'flips one bit' },
-    { value: 'pose', label: 'poses as the shop' },
+    { value: 'impersonate', label: 'poses as the shop' },
     { value: 'copy', label: 'sends a copy too' },
     { value: 'copy with another number', label: 'sends a copy with another number' },
     { value: 'each in turn', label: 'reads, flips, then poses' },
@@ -117,59 +117,62 @@ export const attackKnob = {
 } as const;
 
 export const addressTtlKnob = {
-  id: 'address-kept',
+  id: 'address-ttl',
   label: 'Phones keep an address',
   help: 'How long a phone uses an address before it asks the address book again.',
-  bind: { param: 'addressKeptUs', scale: 1_000_000 },
-  kind: seconds(0, 60),
+  bind: { param: 'addressTtlUs', scale: 1_000_000 },
+  kind: secondsRange(0, 60),
   default: 30,
 } as const;
 
 export const gracePeriodKnob = {
-  id: 'stays-open',
+  id: 'grace-period',
   label: 'Old kitchen stays open',
   help: 'How long it still bakes after the move.',
-  bind: { param: 'staysOpenUs', scale: 1_000_000 },
-  kind: seconds(0, 60),
+  bind: { param: 'gracePeriodUs', scale: 1_000_000 },
+  kind: secondsRange(0, 60),
   default: 0,
 } as const;
 
 export const repeatLookupKnob = {
-  id: 'asks-again',
+  id: 'repeat-lookup',
   label: 'Look up again after a wrong order',
-  bind: { param: 'asksAgain' },
+  bind: { param: 'repeatsLookup' },
   kind: 'switch',
   default: false,
   advanced: true,
 } as const;
 
-/** `id` is the ID of a `deploy` operation in the scenario's workload. */
-export const deployTimeKnob = (id: string, label: string, at: number) =>
+/**
+ * Creates a slider for the time of a deployment. `id` identifies a `deploy` operation in the scenario's
+ * workload.
+ */
+export const deployTimeKnob = (id: string, label: string, defaultSeconds: number) =>
   ({
     id,
     label,
     bind: { scripted: id, adjusts: 'start', scale: 1_000_000 },
-    kind: seconds(0, 12, 0.25),
-    default: at,
+    kind: secondsRange(0, 12, 0.25),
+    default: defaultSeconds,
   }) as const;
 
 export const dualReadKnob = {
-  id: 'reads-both',
+  id: 'dual-read',
   label: 'Kitchen reads both names',
   help: 'How long it still understands the old name after it has learned the new one.',
-  bind: { param: 'readsBothUs', scale: 1_000_000 },
-  kind: seconds(0, 10, 0.25),
+  bind: { param: 'dualReadUs', scale: 1_000_000 },
+  kind: secondsRange(0, 10, 0.25),
   default: 0,
 } as const;
 
 export const timeoutModeKnob = {
-  id: 'patience',
+  id: 'timeout-mode',
   label: 'Each app’s timeout',
   help: 'An app can measure how long confirmations take on its own link, and wait a little longer than that.',
-  bind: { param: 'patience' },
+  bind: { param: 'timeoutMode' },
   kind: [
     { value: 'fixed', label: 'the same for all' },
-    { value: 'learned', label: 'learned from its link' },
+    { value: 'adaptive', label: 'learned from its link' },
   ],
   default: 'fixed',
 } as const;

@@ -1,4 +1,7 @@
-/** Scenario defaults: message styles, available faults and the observer. */
+/**
+ * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
+ * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ */
 
 import { faults, networkFaults, nodeFaults } from '#/course/author';
 
@@ -10,7 +13,7 @@ export const paxos = {
     promise: { short: 'PROM', shape: 'circle', label: 'promise' },
     accept: { short: 'ACC', shape: 'square', label: 'accept request' },
     accepted: { short: 'OK', shape: 'circle', label: 'accept reply' },
-    refusal: { short: 'NO', shape: 'diamond', label: 'refusal' },
+    rejection: { short: 'NO', shape: 'diamond', label: 'refusal' },
   },
   observe: 'chosen',
 } as const;

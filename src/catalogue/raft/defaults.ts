@@ -2,7 +2,7 @@
 
 import { faults, networkFaults, nodeFaults } from '#/course/author';
 
-/** The safety properties of Figure 3. */
+/** The safety properties of Figure 3 in the Raft paper. */
 export const safetyProperties = [
   'election safety',
   'log matching',
@@ -13,7 +13,7 @@ export const safetyProperties = [
 export const raft = {
   protocol: 'raft',
   checks: safetyProperties,
-  pace: 100_000,
+  playbackUsPerSecond: 100_000,
   faults: faults(networkFaults, nodeFaults, 'disarm', 'clock', 'set', 'invoke'),
   kinds: {
     RequestVote: { short: 'VOTE', shape: 'hexagon', label: 'vote request' },
@@ -27,6 +27,6 @@ export const raft = {
     request: { short: 'REQ', shape: 'square', label: 'client request' },
     answer: { short: 'ANS', shape: 'circle', label: 'reply to a client' },
     redirect: { short: 'ELSE', shape: 'circle', label: 'redirect to the leader' },
-    refusal: { short: 'NO', shape: 'circle', label: 'refusal' },
+    rejection: { short: 'NO', shape: 'circle', label: 'refusal' },
   },
 } as const;

@@ -26,7 +26,7 @@ const createEntry = (index: number, term: number, value: string) => ({
   call: '',
 });
 
-/** Creates a log from the terms of its entries, as in the paper's figures. */
+/** Creates a log from the terms of its entries, as in the figures of the Raft paper. */
 export const createLog = (...terms: number[]) =>
   terms.map((term, i) => createEntry(i + 1, term, `${term}.${i + 1}`));
 

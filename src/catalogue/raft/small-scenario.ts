@@ -32,8 +32,8 @@ interface SmallScenarioOptions {
   readonly explore: Readonly<Record<string, unknown>> & { readonly maxTerm: number };
 }
 
-/** Creates a workload item. */
-export const call = (atMs: number, node: string, f: string, value?: unknown) => ({
+/** Creates a client call for a scenario's workload. `f` names the operation, such as `read`. */
+export const createCall = (atMs: number, node: string, f: string, value?: unknown) => ({
   at: atMs * 1000,
   node,
   op: { f, ...(value === undefined ? {} : { value }) },
@@ -102,10 +102,13 @@ export function createSmallScenario(options: SmallScenarioOptions) {
       { id: `restart-${id}`, label: `Restart ${id}`, command: { verb: 'restart', node: id } },
     ]),
     moments: {
-      stands: { label: 'a server starts an election', when: { type: 'sent', kind: 'RequestVote' } },
-      leads: { label: 'a server comes to lead', when: { type: 'persisted', key: 'led' } },
+      'election started': {
+        label: 'a server starts an election',
+        when: { type: 'sent', kind: 'RequestVote' },
+      },
+      elected: { label: 'a server comes to lead', when: { type: 'persisted', key: 'leaderships' } },
     },
-    opening: { moment: 'stands' },
+    opening: { moment: 'election started' },
     observe: 'leaders',
     explore: {
       depth: 60,

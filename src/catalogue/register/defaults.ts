@@ -1,4 +1,7 @@
-/** Scenario defaults: message styles, available faults and the observer. */
+/**
+ * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
+ * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ */
 
 import { faults, networkFaults, nodeFaults } from '#/course/author';
 
@@ -11,7 +14,7 @@ export const bank = {
     cas: { short: 'TAKE', shape: 'square', label: 'withdrawal' },
     forward: { short: 'FWD', shape: 'square', label: 'forwarded withdrawal' },
     answer: { short: 'ANS', shape: 'circle', label: 'answer' },
-    refusal: { short: 'ERR', shape: 'circle', label: 'error' },
+    rejection: { short: 'ERR', shape: 'circle', label: 'error' },
     replicate: { short: 'UPD', shape: 'diamond', label: 'update' },
     replicated: { short: 'ACK', shape: 'circle', label: 'acknowledgement' },
     query: { short: 'ASK', shape: 'hexagon', label: 'balance request' },
@@ -19,7 +22,7 @@ export const bank = {
     store: { short: 'PUT', shape: 'diamond', label: 'new balance' },
     stored: { short: 'OK', shape: 'circle', label: 'acknowledgement' },
   },
-  observe: 'ends',
+  observe: 'outcomes',
 } as const;
 
 export const dinnerPlan = {
@@ -42,7 +45,7 @@ export const price = {
     read: { short: '?', shape: 'square', label: 'question' },
     write: { short: 'NEW', shape: 'square', label: 'new price' },
     answer: { short: 'OK', shape: 'circle', label: 'answer' },
-    refusal: { short: 'ERR', shape: 'circle', label: 'error' },
+    rejection: { short: 'ERR', shape: 'circle', label: 'error' },
     query: { short: 'ASK', shape: 'hexagon', label: 'question to another copy' },
     value: { short: 'HAS', shape: 'circle', label: 'price' },
     store: { short: 'UPD', shape: 'diamond', label: 'update' },
@@ -59,11 +62,11 @@ export const register = {
     write: { short: 'W', shape: 'square', label: 'write' },
     forward: { short: 'FWD', shape: 'square', label: 'forwarded read' },
     answer: { short: 'ANS', shape: 'circle', label: 'answer' },
-    refusal: { short: 'ERR', shape: 'circle', label: 'error' },
+    rejection: { short: 'ERR', shape: 'circle', label: 'error' },
     replicate: { short: 'UPD', shape: 'diamond', label: 'update' },
     replicated: { short: 'ACK', shape: 'circle', label: 'acknowledgement' },
   },
-  observe: 'ends',
+  observe: 'outcomes',
 } as const;
 
 export const shoppingList = {

@@ -15,7 +15,7 @@ export const threeReplicas = {
     { id: 'bob', role: 'client', x: 90, y: 50 },
   ],
   links: [link('alice', 'A'), link('bob', 'B'), link('A', 'B'), link('A', 'C'), link('B', 'C')],
-  params: { giveUpUs: 500_000 },
+  params: { peerTimeoutUs: 500_000 },
   durable: { alice: { home: 'A' }, bob: { home: 'B' } },
   faults: faults(networkFaults, nodeFaults, 'clock', 'set', 'invoke'),
   kinds: {
@@ -24,7 +24,7 @@ export const threeReplicas = {
     cas: { short: 'CAS', shape: 'square', label: 'compare-and-set' },
     forward: { short: 'FWD', shape: 'square', label: 'forwarded call' },
     answer: { short: 'ANS', shape: 'circle', label: 'answer' },
-    refusal: { short: 'NO', shape: 'circle', label: 'refusal' },
+    rejection: { short: 'NO', shape: 'circle', label: 'refusal' },
     replicate: { short: 'REP', shape: 'diamond', label: 'replication message' },
     replicated: { short: 'ACK', shape: 'circle', label: 'replication acknowledgement' },
     query: { short: 'Q', shape: 'hexagon', label: 'read request' },
@@ -36,7 +36,7 @@ export const threeReplicas = {
     depth: 60,
     states: 200_000,
     // No timeouts and no resends, so a call that is unanswered at the end stays unanswered.
-    params: { timeoutUs: 0, giveUpUs: 0, resendUs: 0 },
+    params: { timeoutUs: 0, peerTimeoutUs: 0, resendUs: 0 },
   },
 };
 

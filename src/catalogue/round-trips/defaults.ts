@@ -1,9 +1,12 @@
-/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
+/**
+ * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
+ * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ */
 
 import { faults, networkFaults } from '#/course/author';
 
 export const roundTrips = {
-  protocol: 'menu',
+  protocol: 'round-trips',
   faults: faults(networkFaults, 'slow', 'set', 'invoke'),
   kinds: {
     request: { short: 'ASK', shape: 'square', label: 'request' },

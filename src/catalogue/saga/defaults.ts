@@ -1,4 +1,7 @@
-/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
+/**
+ * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
+ * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ */
 
 import { faults, networkFaults, nodeFaults } from '#/course/author';
 
@@ -9,8 +12,8 @@ export const saga = {
     transaction: { short: 'BOOK', shape: 'square', label: 'booking request' },
     compensation: { short: 'UNDO', shape: 'diamond', label: 'cancellation' },
     done: { short: 'OK', shape: 'circle', label: 'confirmation' },
-    refused: { short: 'NO', shape: 'circle', label: 'refusal' },
+    rejected: { short: 'NO', shape: 'circle', label: 'refusal' },
     compensated: { short: 'GONE', shape: 'circle', label: 'reply to a cancellation' },
   },
-  observe: 'ending',
+  observe: 'outcome',
 } as const;

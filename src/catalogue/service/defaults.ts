@@ -1,4 +1,7 @@
-/** Scenario defaults for this protocol: message styles, allowed faults, and the observer. */
+/**
+ * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
+ * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ */
 
 import { faults, networkFaults, nodeFaults } from '#/course/author';
 
@@ -8,12 +11,8 @@ export const service = {
   kinds: {
     request: { short: 'PAY', shape: 'square', label: 'payment' },
     answer: { short: 'OK', shape: 'circle', label: 'reply' },
-    refusal: { short: 'REF', shape: 'diamond', label: 'refusal' },
+    rejection: { short: 'REF', shape: 'diamond', label: 'refusal' },
   },
-  observe: 'tally',
+  observe: 'totals',
   checks: ['every request is somewhere', 'every call ends once', 'Little’s law'],
 } as const;
-
-/** Returns the options of a choice knob whose values are their own labels. */
-export const labelWithValues = (values: readonly string[]) =>
-  Object.fromEntries(values.map((value) => [value, value]));

@@ -1,4 +1,7 @@
-/** Scenario defaults: message styles, available faults and the observer. */
+/**
+ * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
+ * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ */
 
 import { faults, networkFaults, nodeFaults } from '#/course/author';
 
@@ -10,7 +13,7 @@ export const clockStore = {
     write: { short: 'W', shape: 'square', label: 'write' },
     done: { short: 'ACK', shape: 'circle', label: 'done' },
     value: { short: 'VAL', shape: 'circle', label: 'value' },
-    news: { short: 'UPD', shape: 'hexagon', label: 'update' },
+    gossip: { short: 'UPD', shape: 'hexagon', label: 'update' },
   },
   observe: 'values',
 } as const;
@@ -19,7 +22,7 @@ export const ntp = {
   protocol: 'ntp',
   faults: faults(networkFaults, nodeFaults, 'clock', 'set', 'invoke'),
   kinds: {
-    ask: { short: 'ASK', shape: 'square', label: 'time request' },
+    'time request': { short: 'ASK', shape: 'square', label: 'time request' },
     time: { short: 'TIME', shape: 'circle', label: 'time reply' },
   },
   observe: 'errors',

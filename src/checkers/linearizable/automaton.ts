@@ -42,7 +42,7 @@ export class Automaton {
     account.allocate(this.#table.byteLength);
   }
 
-  initial(initial: Json): number {
+  getInitialStateId(initial: Json): number {
     return this.#getStateId(this.#object.createState(initial));
   }
 
@@ -58,14 +58,14 @@ export class Automaton {
   }
 
   /** Returns the state after an operation of the given class, or `IMPOSSIBLE`. */
-  next(state: number, operation: number): number {
+  next(state: number, classId: number): number {
     const table = this.#table;
     const mask = this.#mask;
-    for (let slot = hash(state, operation) & mask; ; slot = (slot + 1) & mask) {
+    for (let slot = hash(state, classId) & mask; ; slot = (slot + 1) & mask) {
       const offset = 3 * slot;
       const entry = table[offset] as number;
-      if (entry === 0) return this.#computeTransition(state, operation);
-      if (entry === state + 1 && table[offset + 1] === operation) return table[offset + 2] as number;
+      if (entry === 0) return this.#computeTransition(state, classId);
+      if (entry === state + 1 && table[offset + 1] === classId) return table[offset + 2] as number;
     }
   }
 
@@ -73,24 +73,24 @@ export class Automaton {
   prepareLookahead(operations: readonly HistoryOperation[], initial: Json): void {
     const { lookahead } = this.#object;
     if (lookahead) this.#canReach = lookahead.createReachabilityTest(operations, initial);
-    if (lookahead?.findUnobservable)
-      this.#isUnobservable = lookahead.findUnobservable(operations.filter(lookahead.isReader));
+    if (lookahead?.createUnobservableTest)
+      this.#isUnobservable = lookahead.createUnobservableTest(operations.filter(lookahead.hasObservedValue));
   }
 
   /** Returns true if `state` can still lead to the value observed by an operation of the given class. */
-  canReach(state: number, operation: number): boolean {
-    const key = state * 0x200000 + operation;
+  canReach(state: number, classId: number): boolean {
+    const key = state * 0x200000 + classId;
     const existing = this.#reachabilityCache.get(key);
     if (existing !== undefined) return existing;
-    const reader = this.#classes[operation] as HistoryOperation;
+    const reader = this.#classes[classId] as HistoryOperation;
     const isReachable = this.#canReach(this.#states[state] as State, reader);
     this.#account.allocate(CLASS_BYTES);
     this.#reachabilityCache.set(key, isReachable);
     return isReachable;
   }
 
-  #computeTransition(state: number, operation: number): number {
-    const op = this.#classes[operation] as HistoryOperation;
+  #computeTransition(state: number, classId: number): number {
+    const op = this.#classes[classId] as HistoryOperation;
     const next = this.#object.apply(this.#states[state] as State, op);
     const id =
       next === undefined
@@ -99,26 +99,26 @@ export class Automaton {
           ? this.#getUnobservableId(next)
           : this.#getStateId(next);
     if (2 * ++this.#count > this.#mask) this.#grow();
-    this.#put(state + 1, operation, id);
+    this.#put(state + 1, classId, id);
     return id;
   }
 
-  #put(state: number, operation: number, next: number): void {
-    let slot = hash(state - 1, operation) & this.#mask;
+  #put(state: number, classId: number, next: number): void {
+    let slot = hash(state - 1, classId) & this.#mask;
     while (this.#table[3 * slot] !== 0) slot = (slot + 1) & this.#mask;
-    this.#table.set([state, operation, next], 3 * slot);
+    this.#table.set([state, classId, next], 3 * slot);
   }
 
   #grow(): void {
-    const old = this.#table;
+    const oldTable = this.#table;
     this.#mask = 2 * this.#mask + 1;
-    this.#account.allocate(8 * old.length);
-    this.#table = new Int32Array(2 * old.length);
-    for (let offset = 0; offset < old.length; offset += 3) {
-      if (old[offset] !== 0)
-        this.#put(old[offset] as number, old[offset + 1] as number, old[offset + 2] as number);
+    this.#account.allocate(8 * oldTable.length);
+    this.#table = new Int32Array(2 * oldTable.length);
+    for (let offset = 0; offset < oldTable.length; offset += 3) {
+      if (oldTable[offset] !== 0)
+        this.#put(oldTable[offset] as number, oldTable[offset + 1] as number, oldTable[offset + 2] as number);
     }
-    this.#account.release(4 * old.length);
+    this.#account.release(4 * oldTable.length);
   }
 
   #getUnobservableId(state: State): number {
@@ -136,7 +136,7 @@ export class Automaton {
   }
 }
 
-function hash(state: number, operation: number): number {
-  const mixed = Math.imul(state, 0x9e3779b1) ^ Math.imul(operation, 0x85ebca6b);
+function hash(state: number, classId: number): number {
+  const mixed = Math.imul(state, 0x9e3779b1) ^ Math.imul(classId, 0x85ebca6b);
   return mixed ^ (mixed >>> 15);
 }

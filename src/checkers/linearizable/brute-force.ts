@@ -3,7 +3,7 @@
  * that respects real time, without memoization or pruning.
  */
 
-import { type History, type HistoryOperation, isOpen } from '../history';
+import { getInitialValue, type History, type HistoryOperation, isOpen } from '../history';
 import type { ObjectName } from '../names';
 import { getSequentialObject, type State } from '../object-specs';
 
@@ -20,7 +20,7 @@ export function precedes(
 
 export function bruteForceLinearizable(history: History, name: ObjectName): boolean {
   const object = getSequentialObject(name);
-  const all = history.operations.map((op, index) => [op, index] as const);
+  const entries = history.operations.map((op, index) => [op, index] as const);
 
   const hasLegalOrder = (
     remaining: readonly (readonly [HistoryOperation, number])[],
@@ -30,7 +30,10 @@ export function bruteForceLinearizable(history: History, name: ObjectName): bool
     for (const next of remaining) {
       if (remaining.some((b) => b !== next && precedes(b, next))) continue;
       const key = object.isKeyed ? next[0].key : undefined;
-      const nextState = object.apply(states.get(key) ?? object.createState(history.initial), next[0]);
+      const nextState = object.apply(
+        states.get(key) ?? object.createState(getInitialValue(history, key)),
+        next[0],
+      );
       if (nextState === undefined) continue;
       const rest = remaining.filter((b) => b !== next);
       if (hasLegalOrder(rest, new Map(states).set(key, nextState))) return true;
@@ -38,11 +41,11 @@ export function bruteForceLinearizable(history: History, name: ObjectName): bool
     return false;
   };
 
-  const open = all.filter(([op]) => op.outcome !== 'failed' && isOpen(op));
-  for (let mask = 0; mask < 1 << open.length; mask++) {
-    const applied = new Set(open.filter((_, bit) => (mask & (1 << bit)) !== 0));
-    const remaining = all.filter(
-      (entry) => applied.has(entry) || (entry[0].outcome !== 'failed' && !isOpen(entry[0])),
+  const openEntries = entries.filter(([op]) => op.outcome !== 'failed' && isOpen(op));
+  for (let mask = 0; mask < 1 << openEntries.length; mask++) {
+    const appliedOpenEntries = new Set(openEntries.filter((_, bit) => (mask & (1 << bit)) !== 0));
+    const remaining = entries.filter(
+      (entry) => appliedOpenEntries.has(entry) || (entry[0].outcome !== 'failed' && !isOpen(entry[0])),
     );
     if (hasLegalOrder(remaining, new Map())) return true;
   }

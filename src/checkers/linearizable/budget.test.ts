@@ -6,9 +6,9 @@ import { getSequentialObject } from '../object-specs';
 import { etcdLikeHistory, hardHistory, randomHistory } from '../random-histories.fixture';
 import { checkLinearizable } from './check-linearizable';
 import { findLinearization } from './find-linearization';
-import { wingGong } from './wing-gong.fixture';
+import { checkWithWingGong } from './wing-gong.fixture';
 
-const tooHard = hardHistory('kv', 2);
+const intractableHistory = hardHistory('kv', 2);
 const staleRead: readonly HistoryOperation[] = [
   { process: 'S', type: 'put', value: 'new', start: 5_000, end: 5_001, outcome: 'ok' },
   { process: 'S', type: 'get', value: null, start: 5_002, end: 5_003, outcome: 'ok' },
@@ -27,7 +27,8 @@ describe.each(objectNames)('a %s with 20 clients and lost responses', (name) => 
     for (let seed = 0; seed < 3; seed++) {
       const tracker = new BudgetTracker({ budget });
       const outcome = findLinearization(hardHistory(name, seed), getSequentialObject(name), tracker);
-      // The current step always finishes, and it may scan a long memo chain.
+      // The budget may be exceeded slightly, because the last step always finishes and may scan a long hash
+      // chain.
       expect(tracker.steps).toBeLessThan(1.1 * budget.steps);
       expect(tracker.bytes).toBe(0);
       if (outcome.status === 'out-of-steps') expect(tracker.steps).toBeGreaterThanOrEqual(budget.steps);
@@ -37,7 +38,9 @@ describe.each(objectNames)('a %s with 20 clients and lost responses', (name) => 
 
 describe('a history that exceeds the budget', () => {
   it('reports an exhausted step budget', () => {
-    const { verdict, reason, steps } = checkLinearizable(tooHard, 'kv', { budget: { steps: 20_000 } });
+    const { verdict, reason, steps } = checkLinearizable(intractableHistory, 'kv', {
+      budget: { steps: 20_000 },
+    });
     expect({ verdict, reason }).toEqual({
       verdict: 'unknown',
       reason:
@@ -46,13 +49,13 @@ describe('a history that exceeds the budget', () => {
     expect(steps).toBeLessThan(22_000);
   });
   it('reports an exhausted memory budget', () => {
-    const { verdict, reason } = checkLinearizable(tooHard, 'kv', { budget: { bytes: 2 ** 20 } });
+    const { verdict, reason } = checkLinearizable(intractableHistory, 'kv', { budget: { bytes: 2 ** 20 } });
     expect(verdict).toBe('unknown');
     expect(reason).toMatch(/^The memory budget of 1 MB ran out before every order of the 177 operations/);
   });
   it('reports progress repeatedly', () => {
     const reports: number[] = [];
-    checkLinearizable(tooHard, 'kv', {
+    checkLinearizable(intractableHistory, 'kv', {
       budget: { steps: 300_000 },
       onProgress: (steps) => reports.push(steps),
     });
@@ -60,7 +63,7 @@ describe('a history that exceeds the budget', () => {
     expect(reports).toEqual([...reports].sort((x, y) => x - y));
   });
   it('does not hide a violation on another key, in either order', () => {
-    const [hardOps, easyOps] = [withKey(tooHard.operations, 'a'), withKey(staleRead, 'b')];
+    const [hardOps, easyOps] = [withKey(intractableHistory.operations, 'a'), withKey(staleRead, 'b')];
     for (const history of [createHistory(...hardOps, ...easyOps), createHistory(...easyOps, ...hardOps)]) {
       const { verdict, reason, steps } = checkLinearizable(history, 'kv');
       expect({ verdict, reason }).toEqual({
@@ -71,12 +74,12 @@ describe('a history that exceeds the budget', () => {
     }
   });
   it('does not hide a violation on another key when memory runs out', () => {
-    const history = createHistory(...withKey(tooHard.operations, 'a'), ...withKey(staleRead, 'b'));
+    const history = createHistory(...withKey(intractableHistory.operations, 'a'), ...withKey(staleRead, 'b'));
     expect(checkLinearizable(history, 'kv', { budget: { bytes: 2 ** 18 } }).verdict).toBe('violated');
   });
-  it('still reveals a violation that involves few operations', () => {
+  it('still finds a violation that involves few operations', () => {
     const easyOps = withKey(staleRead, 'a').map((op) => ({ ...op, value: op.value === null ? 'zz' : 'new' }));
-    const history = createHistory(...withKey(tooHard.operations, 'a'), ...easyOps);
+    const history = createHistory(...withKey(intractableHistory.operations, 'a'), ...easyOps);
     const { verdict, reason } = checkLinearizable(history, 'kv', { budget: { steps: 20_000 } });
     expect({ verdict, reason }).toMatchObject({
       verdict: 'violated',
@@ -89,7 +92,7 @@ it('agrees with the reference Wing-Gong search on etcd-like histories', () => {
   const counts = { ok: 0, violated: 0 };
   for (let seed = 0; seed < 150; seed++) {
     const history = etcdLikeHistory(seed, 60);
-    const expected = wingGong(history, getSequentialObject('cas-register'), 20_000);
+    const expected = checkWithWingGong(history, getSequentialObject('cas-register'), 20_000);
     if (expected === undefined) continue;
     const { verdict } = checkLinearizable(history, 'cas-register');
     expect(verdict).toBe(expected ? 'ok' : 'violated');

@@ -38,18 +38,18 @@ function validateWitness(history: History, name: ObjectName, order: readonly num
     if (next === undefined) return `${entry[1]} has an illegal result`;
     states.set(key, next);
   }
-  const missing = history.operations.findIndex(
+  const missingIndex = history.operations.findIndex(
     (op, index) => op.outcome !== 'failed' && !isOpen(op) && !order.includes(index),
   );
-  return missing === -1 ? null : `${missing} is missing`;
+  return missingIndex === -1 ? null : `${missingIndex} is missing`;
 }
 
 type Checker = (history: History, name: ObjectName) => CheckResult;
 
 /** Returns the first disagreement with brute force, and counts of the correct verdicts. */
-function compare(checker: Checker, name: ObjectName, histories: number) {
+function compareWithBruteForce(checker: Checker, name: ObjectName, historyCount: number) {
   const counts = { ok: 0, violated: 0 };
-  for (let seed = 0; seed < histories; seed++) {
+  for (let seed = 0; seed < historyCount; seed++) {
     const history = generateHistory(name, seed);
     const { verdict, witness } = checker(history, name);
     const expected = bruteForceLinearizable(history, name) ? 'ok' : 'violated';
@@ -64,47 +64,44 @@ function compare(checker: Checker, name: ObjectName, histories: number) {
 it.each(objectNames)(
   `agrees with brute force on ${HISTORY_COUNT} histories of a %s and returns valid witnesses`,
   (name) => {
-    const { counts, mismatch } = compare(checkLinearizable, name, HISTORY_COUNT);
+    const { counts, mismatch } = compareWithBruteForce(checkLinearizable, name, HISTORY_COUNT);
     expect(mismatch).toBeNull();
     expect(Math.min(counts.ok, counts.violated)).toBeGreaterThan(HISTORY_COUNT / 20);
   },
 );
 
-const withTransform =
+const createMutantChecker =
   (transform: (op: HistoryOperation, index: number) => HistoryOperation[]): Checker =>
   (history, name) => {
-    const verdict = checkLinearizable(
-      { ...history, operations: history.operations.flatMap(transform) },
-      name,
-    );
-    return { ...verdict, witness: checkLinearizable(history, name).witness ?? [] };
+    const result = checkLinearizable({ ...history, operations: history.operations.flatMap(transform) }, name);
+    return { ...result, witness: checkLinearizable(history, name).witness ?? [] };
   };
 
 describe('the comparison catches a mutant checker that', () => {
   it.each<readonly [string, Checker]>([
-    ['drops open operations', withTransform((op) => (isOpen(op) ? [] : [op]))],
+    ['drops open operations', createMutantChecker((op) => (isOpen(op) ? [] : [op]))],
     [
       'treats open operations as completed',
-      withTransform((op) => [isOpen(op) ? { ...op, end: op.start, outcome: 'ok' } : op]),
+      createMutantChecker((op) => [isOpen(op) ? { ...op, end: op.start, outcome: 'ok' } : op]),
     ],
     [
       'treats failed operations as open',
-      withTransform((op) => [op.outcome === 'failed' ? { ...op, outcome: 'unknown' } : op]),
+      createMutantChecker((op) => [op.outcome === 'failed' ? { ...op, outcome: 'unknown' } : op]),
     ],
-    ['ignores real-time order', withTransform((op) => [{ ...op, start: 0 }])],
+    ['ignores real-time order', createMutantChecker((op) => [{ ...op, start: 0 }])],
     [
       'ignores program order when times are equal',
-      withTransform((op, index) => [{ ...op, process: `${index}` }]),
+      createMutantChecker((op, index) => [{ ...op, process: `${index}` }]),
     ],
     [
       'orders different processes when times are equal',
-      withTransform((op) =>
+      createMutantChecker((op) =>
         [op.end === null ? op : { ...op, end: op.end - 0.5 }].filter(
           (entry) => (entry.end ?? entry.start) >= entry.start,
         ),
       ),
     ],
-    ['ignores keys', withTransform(({ key: _, ...op }) => [op])],
+    ['ignores keys', createMutantChecker(({ key: _, ...op }) => [op])],
     [
       'returns the invocation order as the witness',
       (history, name) => ({
@@ -118,7 +115,7 @@ describe('the comparison catches a mutant checker that', () => {
       (history, name) => ({ ...checkLinearizable(history, name), verdict: 'unknown' }),
     ],
   ])('%s', (_title, checker) => {
-    expect(compare(checker, 'cas-register', HISTORY_COUNT).mismatch).not.toBeNull();
+    expect(compareWithBruteForce(checker, 'cas-register', HISTORY_COUNT).mismatch).not.toBeNull();
   });
 });
 

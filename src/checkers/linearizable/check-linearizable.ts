@@ -18,10 +18,10 @@ function reportViolation(
   history: History,
   object: SequentialObject,
   keyIndices: readonly number[],
-  suspects: readonly number[],
+  involvedIndices: readonly number[],
   steps: number,
 ): CheckResult {
-  const counterexample = minimizeCounterexample(history, object, keyIndices, suspects);
+  const counterexample = minimizeCounterexample(history, object, keyIndices, involvedIndices);
   const conflictingPair = object.findConflictingPair?.(
     counterexample.map((index) => history.operations[index] as HistoryOperation),
   );
@@ -29,6 +29,17 @@ function reportViolation(
     ? counterexample.filter((_, position) => conflictingPair.includes(position))
     : counterexample;
   return { verdict: 'violated', reason: explainViolation(history, object, operations), operations, steps };
+}
+
+/**
+ * Like `checkLinearizable`, but skips the counterexample, which can cost more than the search.
+ * @returns Null if the history is malformed or the budget runs out.
+ */
+export function isLinearizable(history: History, name: ObjectName, options: CheckOptions): boolean | null {
+  const object = getSequentialObject(name);
+  if (findHistoryError(history, object) !== null) return null;
+  const { status } = findLinearization(history, object, new BudgetTracker(options));
+  return status === 'linearizable' ? true : status === 'not-linearizable' ? false : null;
 }
 
 export function checkLinearizable(
@@ -49,12 +60,12 @@ export function checkLinearizable(
     return { verdict: 'ok', reason, operations: [], witness: [{ process: null, order }], steps };
   }
   if (outcome.status === 'not-linearizable')
-    return reportViolation(history, object, outcome.indices, outcome.suspects, steps);
+    return reportViolation(history, object, outcome.indices, outcome.involvedIndices, steps);
   // The search ran out of budget, but one or two operations may still reveal a violation.
   for (const keyIndices of outcome.undecided) {
     const probe = new ViolationProbe(history, object, keyIndices);
-    const suspects = probe.probeSingles() ?? probe.probePairs();
-    if (suspects !== null) return reportViolation(history, object, keyIndices, suspects, steps);
+    const involvedIndices = probe.probeSingles() ?? probe.probePairs();
+    if (involvedIndices !== null) return reportViolation(history, object, keyIndices, involvedIndices, steps);
   }
   const [keyIndices] = outcome.undecided;
   const key = history.operations[keyIndices?.[0] ?? 0]?.key;

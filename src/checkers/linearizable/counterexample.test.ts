@@ -53,18 +53,21 @@ describe.each(objectNames)('counterexamples for a %s', (name) => {
       violationCount++;
       const { graph } = buildGraph(history, name);
       const retained = graph.getClosure(operations);
-      const needed = operations.filter((op) =>
-        bruteForceLinearizable(selectOperations(history, graph.without(retained, [op])), name),
+      const requiredOps = operations.filter((op) =>
+        bruteForceLinearizable(selectOperations(history, graph.removeWithDependents(retained, [op])), name),
       );
-      const actual = { isLegal: bruteForceLinearizable(selectOperations(history, operations), name), needed };
-      if (actual.isLegal || needed.length < operations.length) {
-        expect({ history, ...actual }).toEqual({ history, isLegal: false, needed: operations });
+      const actual = {
+        isLegal: bruteForceLinearizable(selectOperations(history, operations), name),
+        requiredOps,
+      };
+      if (actual.isLegal || requiredOps.length < operations.length) {
+        expect({ history, ...actual }).toEqual({ history, isLegal: false, requiredOps: operations });
       }
     }
     expect(violationCount).toBeGreaterThan(HISTORY_COUNT / 10);
   });
 
-  it('never come from a legal history: its dependency-closed subsets are legal', () => {
+  it('cannot be found in a legal history, whose dependency-closed subsets are all legal', () => {
     let subsetCount = 0;
     for (let seed = 0; seed < HISTORY_COUNT; seed++) {
       const history = generateHistory(name, seed, { falsifiedPercent: 0 });
@@ -73,7 +76,7 @@ describe.each(objectNames)('counterexamples for a %s', (name) => {
       const rng = createRng(seed);
       for (let retained = graph.getClosure(all); retained.size > 1; subsetCount++) {
         const keys = [...retained.keys()];
-        const remaining = graph.without(retained, [keys[rng(keys.length)] as number]);
+        const remaining = graph.removeWithDependents(retained, [keys[rng(keys.length)] as number]);
         if (!bruteForceLinearizable(selectOperations(history, remaining), name))
           expect({ history, remaining }).toBeNull();
         retained = graph.getClosure(remaining);
@@ -83,8 +86,8 @@ describe.each(objectNames)('counterexamples for a %s', (name) => {
   });
 });
 
-it('reports only the two releases when a lock is released twice after many turns', () => {
-  const turns = Array.from({ length: 40 }, (_, i): HistoryOperation => {
+it('reports only the two releases when a lock is released twice at the end of a long history', () => {
+  const lockOperations = Array.from({ length: 40 }, (_, i): HistoryOperation => {
     const type = i % 2 === 0 ? 'acquire' : 'release';
     return { process: `${(i >> 1) % 4}`, type, start: 2 * i, end: 2 * i + 1, outcome: 'ok' };
   });
@@ -97,8 +100,11 @@ it('reports only the two releases when a lock is released twice after many turns
   };
   const check = (operations: readonly HistoryOperation[]) =>
     checkLinearizable({ name: 'lock', initial: null, operations }, 'mutex');
-  expect(check(turns).verdict).toBe('ok');
-  expect(check([...turns, secondRelease])).toMatchObject({ verdict: 'violated', operations: [39, 40] });
+  expect(check(lockOperations).verdict).toBe('ok');
+  expect(check([...lockOperations, secondRelease])).toMatchObject({
+    verdict: 'violated',
+    operations: [39, 40],
+  });
   const openAcquire: HistoryOperation = {
     process: '9',
     type: 'acquire',
@@ -106,5 +112,5 @@ it('reports only the two releases when a lock is released twice after many turns
     end: null,
     outcome: 'unknown',
   };
-  expect(check([...turns, secondRelease, openAcquire]).verdict).toBe('ok');
+  expect(check([...lockOperations, secondRelease, openAcquire]).verdict).toBe('ok');
 });

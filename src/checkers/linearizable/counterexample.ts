@@ -1,7 +1,7 @@
 /** Finds and minimizes counterexamples to linearizability by checking dependency-closed subsets of a history. */
 
 import { BudgetTracker } from '../budget-tracker';
-import { type History, type HistoryOperation, isOk } from '../history';
+import { getInitialValue, type History, type HistoryOperation, isOk } from '../history';
 import type { SequentialObject } from '../object-specs';
 import { DependencyGraph } from './dependency-graph';
 import { createSearchJob, runSearches } from './scheduler';
@@ -23,7 +23,8 @@ class SubsetChecker {
     this.#object = object;
     this.#keyIndices = keyIndices;
     const operations = keyIndices.map((index) => history.operations[index] as HistoryOperation);
-    this.graph = new DependencyGraph(operations, object.getDependencies(operations, history.initial));
+    const initial = getInitialValue(history, operations[0]?.key);
+    this.graph = new DependencyGraph(operations, object.getDependencies(operations, initial));
   }
 
   get isExhausted(): boolean {
@@ -56,23 +57,23 @@ class SubsetChecker {
  * Shrinks a violation to a locally minimal counterexample. Each operation is removed together with its
  * dependents, so a read is never reported just because its write was removed.
  * @param keyIndices The history indices of all operations on the key.
- * @param suspects The subset that is known to contain the violation.
+ * @param involvedIndices The subset that is known to contain the violation.
  * @returns Ascending indices into the history.
  */
 export function minimizeCounterexample(
   history: History,
   object: SequentialObject,
   keyIndices: readonly number[],
-  suspects: readonly number[],
+  involvedIndices: readonly number[],
 ): number[] {
   const checker = new SubsetChecker(history, object, keyIndices);
   const positions = new Map(keyIndices.map((index, op) => [index, op]));
-  let retained = checker.graph.getClosure(suspects.map((index) => positions.get(index) as number));
+  let retained = checker.graph.getClosure(involvedIndices.map((index) => positions.get(index) as number));
   for (let size = Math.max(1, retained.size >> 1); !checker.isExhausted; ) {
     let hasShrunk = false;
     for (let from = 0; from < retained.size && !checker.isExhausted; ) {
       const sorted = [...retained.keys()].sort((x, y) => x - y);
-      const remaining = checker.graph.without(retained, sorted.slice(from, from + size));
+      const remaining = checker.graph.removeWithDependents(retained, sorted.slice(from, from + size));
       if (checker.isViolation(remaining)) {
         retained = checker.graph.getClosure(remaining);
         hasShrunk = true;
@@ -128,7 +129,8 @@ export class ViolationProbe {
   /** Returns the history indices of a violation in the closure of one operation, or null. */
   probeSingles(): number[] | null {
     const subsets = this.#completedPositions.map((position) => this.#getClosure([position]));
-    // Smallest first: a result that nothing explains has no dependencies and fails immediately.
+    // Check the smallest subsets first. For example, a read of a value that was never written has no
+    // dependencies, and fails immediately.
     subsets.sort((a, b) => a.length - b.length);
     for (const subset of subsets)
       if (this.#isViolation(subset)) return this.#checker.toHistoryIndices(subset);

@@ -49,7 +49,7 @@ export class DependencyGraph {
   }
 
   /** Returns what remains of a closure after removing some operations and their transitive dependents. */
-  without(closure: ReadonlyMap<number, number>, ops: Iterable<number>): number[] {
+  removeWithDependents(closure: ReadonlyMap<number, number>, ops: Iterable<number>): number[] {
     const removed = new Set(ops);
     for (const op of removed) {
       for (const other of this.#dependents[op] ?? []) {

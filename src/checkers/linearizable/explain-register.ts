@@ -90,20 +90,22 @@ function explainUnwrittenRead(register: RegisterAccesses): string | null {
 /** Matches a read of a value that had certainly been overwritten. */
 function explainStaleRead(register: RegisterAccesses): string | null {
   for (const { op, readValue } of register.reads) {
-    for (const { op: newer, writtenValue } of register.accesses) {
+    for (const { op: newerWrite, writtenValue } of register.accesses) {
       if (
         readValue === null ||
         writtenValue === null ||
         writtenValue === readValue ||
-        newer === op ||
-        !precedes(newer, op)
+        newerWrite === op ||
+        !precedes(newerWrite, op)
       )
         continue;
       const writers = register.getWriters(readValue).filter((writer) => writer !== op);
-      if (!writers.every((writer) => precedes(writer, newer))) continue;
+      if (!writers.every((writer) => precedes(writer, newerWrite))) continue;
       const last = writers.at(-1);
-      const older = last ? `; ${formatCanonical(readValue)} was older (${formatOperation(last)})` : '';
-      return `${formatOperation(op)}, although ${formatPastPerfect(newer, op)}${older}.`;
+      const olderValueNote = last
+        ? `; ${formatCanonical(readValue)} was older (${formatOperation(last)})`
+        : '';
+      return `${formatOperation(op)}, although ${formatPastPerfect(newerWrite, op)}${olderValueNote}.`;
     }
   }
   return null;
@@ -111,47 +113,49 @@ function explainStaleRead(register: RegisterAccesses): string | null {
 
 /** Matches a read of a newer value followed by a read of an older one. */
 function explainReadInversion(register: RegisterAccesses): string | null {
-  for (const { op: first, readValue: newer } of register.reads) {
-    for (const { op: second, readValue: older } of register.reads) {
-      if (newer === null || older === null || newer === older || !precedes(first, second)) continue;
-      const writers = register.getWriters(newer);
-      if (newer === register.initial || writers.length === 0) continue;
-      if (!register.getWriters(older).every((a) => writers.every((other) => precedes(a, other)))) continue;
-      return `${formatOperation(second)}, after ${formatPastPerfect(first, second, ' already')}; ${formatCanonical(newer)} was written later than ${formatCanonical(older)}.`;
+  for (const { op: first, readValue: newerValue } of register.reads) {
+    for (const { op: second, readValue: olderValue } of register.reads) {
+      if (newerValue === null || olderValue === null || newerValue === olderValue || !precedes(first, second))
+        continue;
+      const writers = register.getWriters(newerValue);
+      if (newerValue === register.initial || writers.length === 0) continue;
+      if (!register.getWriters(olderValue).every((a) => writers.every((other) => precedes(a, other))))
+        continue;
+      return `${formatOperation(second)}, after ${formatPastPerfect(first, second, ' already')}; ${formatCanonical(newerValue)} was written later than ${formatCanonical(olderValue)}.`;
     }
   }
   return null;
 }
 
-/** Matches a value that was replaced by more compare-and-sets than it was stored. */
+/** Matches a value that compare-and-sets replaced more often than it was stored. */
 function explainDoubleCas(register: RegisterAccesses): string | null {
   for (const { readValue } of register.reads) {
     if (readValue === null) continue;
-    const users = register.reads.filter(
+    const replacingOps = register.reads.filter(
       (access) =>
         access.readValue === readValue && access.writtenValue !== null && access.writtenValue !== readValue,
     );
     const storeCount = register.countStores(readValue);
-    if (users.length <= storeCount || storeCount === 0) continue;
+    if (replacingOps.length <= storeCount || storeCount === 0) continue;
     const frequency = storeCount === 1 ? 'only once' : `only ${storeCount} times`;
-    return `${formatList(users.map(({ op }) => formatOperation(op)))}, but ${formatCanonical(readValue)} was there ${frequency} in that time.`;
+    return `${formatList(replacingOps.map(({ op }) => formatOperation(op)))}, but ${formatCanonical(readValue)} was there ${frequency} in that time.`;
   }
   return null;
 }
 
 /** Returns evidence that value `a` preceded value `b`, or null. Both must have been stored only once. */
 function findOrderEvidence(register: RegisterAccesses, a: string, b: string): string | null {
-  const [before] = register.getWriters(a);
-  const [after] = register.getWriters(b);
-  if (after === undefined) return null;
-  if (before === undefined) return 'it was there to begin with';
-  if (precedes(before, after)) return `${formatOperation(before)} and ${formatOperation(after)}`;
+  const [writeOfA] = register.getWriters(a);
+  const [writeOfB] = register.getWriters(b);
+  if (writeOfB === undefined) return null;
+  if (writeOfA === undefined) return 'it was there to begin with';
+  if (precedes(writeOfA, writeOfB)) return `${formatOperation(writeOfA)} and ${formatOperation(writeOfB)}`;
   for (const { op, readValue, writtenValue } of register.reads) {
     if (readValue === a && writtenValue === b) return formatOperation(op);
-    if (readValue === a && precedes(op, after))
-      return `${formatOperation(op)}, and only then ${formatOperation(after)}`;
-    if (readValue === b && precedes(before, op))
-      return `${formatOperation(op)}, when ${formatOperation(before)} was done`;
+    if (readValue === a && precedes(op, writeOfB))
+      return `${formatOperation(op)}, and only then ${formatOperation(writeOfB)}`;
+    if (readValue === b && precedes(writeOfA, op))
+      return `${formatOperation(op)}, when ${formatOperation(writeOfA)} was done`;
     const next = register.reads.find((access) => access.readValue === b && precedes(op, access.op));
     if (readValue === a && next) return `${formatOperation(op)} and then ${formatOperation(next.op)}`;
   }
@@ -229,13 +233,13 @@ function explainLostUpdate(ops: readonly Op[]): string | null {
   for (const get of ops) {
     if (get.type !== 'get' || !hasResult(get)) continue;
     const text = typeof get.value === 'string' ? get.value : '';
-    for (const lost of ops) {
-      if (lost.type === 'get' || !precedes(lost, get)) continue;
-      const part = String(lost.value);
-      if (lost.type === 'put' ? text.startsWith(part) : text.includes(part)) continue;
-      const others = puts.filter((put) => put !== lost);
-      if (others.every((put) => precedes(put, lost) || precedes(get, put)))
-        return `${formatOperation(get)}, although ${formatPastPerfect(lost, get)}.`;
+    for (const lostWrite of ops) {
+      if (lostWrite.type === 'get' || !precedes(lostWrite, get)) continue;
+      const fragment = String(lostWrite.value);
+      if (lostWrite.type === 'put' ? text.startsWith(fragment) : text.includes(fragment)) continue;
+      const others = puts.filter((put) => put !== lostWrite);
+      if (others.every((put) => precedes(put, lostWrite) || precedes(get, put)))
+        return `${formatOperation(get)}, although ${formatPastPerfect(lostWrite, get)}.`;
     }
   }
   return null;

@@ -14,20 +14,20 @@ import {
   type Op,
   precedes,
 } from '../format-operation';
-import { type History, isOk } from '../history';
+import { getInitialValue, type History, isOk } from '../history';
 import { canonicalJson, hasResult, jsonEquals, type SequentialObject } from '../object-specs';
 import { explainKv, explainMultiRegister, explainRegister } from './explain-register';
 
 function explainMutex(ops: readonly Op[], initial: Json): string | null {
   if (initial === true || !ops.every((op) => op.type === 'release' || isOk(op))) return null;
-  const [first, second, ...more] = ops.filter((op) => op.type === 'acquire');
+  const [first, second, ...otherAcquires] = ops.filter((op) => op.type === 'acquire');
   const releases = ops.filter((op) => op.type === 'release');
   if (first === undefined) {
     if (releases.length > 2) return null;
     const contradiction = releases.length === 1 ? 'nobody held it' : 'nobody acquired it in between';
     return `${formatList(releases.map(formatOperation))}, but ${contradiction}.`;
   }
-  if (second === undefined || more.length > 0) return null;
+  if (second === undefined || otherAcquires.length > 0) return null;
   if (first.process === second.process) {
     return releases.length === 0
       ? `${formatOperation(first)} and ${formatOperation(second)}, but nobody released it in between.`
@@ -61,19 +61,19 @@ function explainSet(ops: readonly Op[], initial: Json): string | null {
         return `${formatOperation(read)}, before ${formatValue(element)} was there: ${formatOperation(matchingAdds[0] as Op)}.`;
       }
     }
-    const missing = initialElements.find((element) => !hasElement(read, element));
-    if (missing !== undefined) {
-      return `${formatOperation(read)}, without ${formatValue(missing)}, which was there to begin with.`;
+    const missingElement = initialElements.find((element) => !hasElement(read, element));
+    if (missingElement !== undefined) {
+      return `${formatOperation(read)}, without ${formatValue(missingElement)}, which was there to begin with.`;
     }
-    const lost = adds.find((add) => precedes(add, read) && !hasElement(read, add.value));
-    if (lost) return `${formatOperation(read)}, although ${formatPastPerfect(lost, read)}.`;
+    const lostAdd = adds.find((add) => precedes(add, read) && !hasElement(read, add.value));
+    if (lostAdd) return `${formatOperation(read)}, although ${formatPastPerfect(lostAdd, read)}.`;
     for (const earlier of reads) {
-      const vanished = precedes(earlier, read)
+      const missingElement = precedes(earlier, read)
         ? getElements(earlier).find((candidate) => !hasElement(read, candidate))
         : undefined;
-      if (vanished === undefined) continue;
+      if (missingElement === undefined) continue;
       const earlierRead = formatPastPerfect(earlier, read, ' already');
-      return `${formatOperation(read)}, without ${formatValue(vanished)}, although ${earlierRead}, and nothing is ever taken out.`;
+      return `${formatOperation(read)}, without ${formatValue(missingElement)}, although ${earlierRead}, and nothing is ever taken out.`;
     }
   }
   return null;
@@ -82,11 +82,11 @@ function explainSet(ops: readonly Op[], initial: Json): string | null {
 /** Above this many possible sums, only their range is shown. */
 const MAX_LISTED_SUMS = 5;
 
-/** Returns `base` plus each subset of `optional`, or null if there are too many subsets. */
-function getPossibleSums(base: number, optional: readonly number[]): Set<number> | null {
-  if (optional.length > 12) return null;
+/** Returns `base` plus the sum of each subset of `concurrentAmounts`, or null if there are too many subsets. */
+function getPossibleSums(base: number, concurrentAmounts: readonly number[]): Set<number> | null {
+  if (concurrentAmounts.length > 12) return null;
   let sums = new Set([base]);
-  for (const value of optional) sums = new Set([...sums, ...[...sums].map((sum) => sum + value)]);
+  for (const value of concurrentAmounts) sums = new Set([...sums, ...[...sums].map((sum) => sum + value)]);
   return sums;
 }
 
@@ -94,16 +94,16 @@ function explainCounter(ops: readonly Op[], initial: Json): string | null {
   const reads = ops.filter((op) => op.type === 'read' && hasResult(op));
   const adds = ops.filter((op) => op.type === 'add');
   for (const read of reads) {
-    const definite = adds.filter((add) => precedes(add, read)).map((add) => add.value as number);
-    const optional = adds
+    const completedAmounts = adds.filter((add) => precedes(add, read)).map((add) => add.value as number);
+    const concurrentAmounts = adds
       .filter((add) => !precedes(add, read) && !precedes(read, add))
       .map((add) => add.value as number);
-    const possible = getPossibleSums(
-      definite.reduce((sum, value) => sum + value, (initial ?? 0) as number),
-      optional,
+    const possibleSums = getPossibleSums(
+      completedAmounts.reduce((sum, value) => sum + value, (initial ?? 0) as number),
+      concurrentAmounts,
     );
-    if (possible === null || possible.has(read.value as number)) continue;
-    const sorted = [...possible].sort((x, y) => x - y);
+    if (possibleSums === null || possibleSums.has(read.value as number)) continue;
+    const sorted = [...possibleSums].sort((x, y) => x - y);
     const sumsText =
       sorted.length <= MAX_LISTED_SUMS
         ? formatList(sorted.map(String), 'or')
@@ -243,9 +243,9 @@ export function explainViolation(
   operations: readonly number[],
 ): string {
   const ops = operations.map((index) => history.operations[index] as Op);
-  const sentence = explainers[object.name]?.(ops, history.initial) ?? explainGeneric(ops);
-  const keys = new Set(object.isKeyed ? history.operations.map((op) => op.key) : []);
   const key = ops[0]?.key;
+  const sentence = explainers[object.name]?.(ops, getInitialValue(history, key)) ?? explainGeneric(ops);
+  const keys = new Set(object.isKeyed ? history.operations.map((op) => op.key) : []);
   const text = keys.size > 1 && key !== undefined ? `On ${key}: ${sentence}` : sentence;
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -50,17 +50,17 @@ function mustPrecede(entry: OrderEntry, other: OrderEntry): boolean {
   return entry.op.start < other.op.start || entry.index < other.index;
 }
 
-/** Sorts operations with the same linearization point topologically. Empties `tied`. */
-function breakTies(tied: OrderEntry[]): OrderEntry[] {
+/** Sorts operations with the same linearization point topologically. Empties the given array. */
+function breakTies(tiedEntries: OrderEntry[]): OrderEntry[] {
   const order: OrderEntry[] = [];
-  while (tied.length > 0) {
-    const nextIndex = tied.findIndex((entry, entryIndex) =>
-      tied.every(
+  while (tiedEntries.length > 0) {
+    const nextIndex = tiedEntries.findIndex((entry, entryIndex) =>
+      tiedEntries.every(
         (other, otherIndex) =>
           !mustPrecede(other, entry) && (other.keyIndex !== entry.keyIndex || otherIndex >= entryIndex),
       ),
     );
-    order.push(...tied.splice(Math.max(nextIndex, 0), 1));
+    order.push(...tiedEntries.splice(Math.max(nextIndex, 0), 1));
   }
   return order;
 }
@@ -79,8 +79,8 @@ export function mergeLinearizations(
     for (const index of order) {
       const op = operations[index] as HistoryOperation;
       point = Math.max(point, op.start);
-      const tied = entriesByPoint.get(point);
-      if (tied) tied.push({ index, op, keyIndex });
+      const tiedEntries = entriesByPoint.get(point);
+      if (tiedEntries) tiedEntries.push({ index, op, keyIndex });
       else entriesByPoint.set(point, [{ index, op, keyIndex }]);
     }
   });

@@ -1,9 +1,11 @@
 /**
- * The memoization table of the search. A configuration is skipped if a stored one dominates it: same
- * frontier, state and mutators, a superset of its observers, and a subset of its open operations. Any
- * continuation of the new one is then also a continuation of the stored one.
+ * The memoization table of the search. A configuration is a sequence of 32-bit words: the frontier (see
+ * `partition.ts`), the object's state, and three bitsets of linearized operations: mutators, read-only
+ * observers and open operations.
  *
- * A configuration is a sequence of words: frontier, state, then the mutator, observer and open bitsets.
+ * A configuration is skipped if a stored one dominates it. That is the case if the stored one has the same
+ * frontier, state and mutators, at least the same observers, and at most the same open operations. Any
+ * continuation of the new configuration is then also a continuation of the stored one.
  */
 
 import type { MemoryAccount } from '../budget-tracker';
@@ -38,7 +40,7 @@ export class MemoTable {
 
   /**
    * Stores the configuration at `offset` unless it is dominated.
-   * @returns The number of entries probed, n, if it was stored; -1 - n if it is dominated.
+   * @returns The number of entries that were compared if it was stored; otherwise -1 minus that number.
    */
   add(words: Int32Array, offset: number): number {
     const [exactWords, openOffset, size] = [this.#exactWords, this.#openOffset, this.#size];

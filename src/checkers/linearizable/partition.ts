@@ -1,13 +1,13 @@
 /**
- * Preprocesses the operations on one key into typed arrays for the search.
+ * A partition is the operations on one key (porcupine's term), preprocessed into typed arrays for the search.
  *
  * Completed operations are numbered by end time. The frontier is the first one that is not linearized yet,
  * and an operation is pending if it started before the frontier ended. Everything before the frontier is
- * linearized, so a configuration needs only one bit per pending operation. A bit slot is reused once its
- * operation is behind the frontier.
+ * linearized, so a search configuration needs only one bit per pending operation. A bit slot is reused once
+ * its operation is behind the frontier.
  */
 
-import { type History, type HistoryOperation, isOpen } from '../history';
+import { getInitialValue, type History, type HistoryOperation, isOpen } from '../history';
 import { canonicalJson, type SequentialObject } from '../object-specs';
 import type { Automaton } from './automaton';
 
@@ -21,16 +21,19 @@ interface LookaheadIndex {
   /** For each frontier, the position in `readers` of the first reader at or after it. */
   readonly nextReaderAt: Int32Array;
   /**
-   * For each reader, the writes that its value may originate from. No pruning happens until all are
+   * For each reader, the writes that it may have read from. It prunes nothing until all of these are
    * linearized.
    */
-  readonly readerOrigins: readonly (readonly number[])[];
-  /** For each operation, the position in `readers` of a reader that it is an origin of, or -1. */
-  readonly readerByOrigin: Int32Array;
+  readonly candidateWritesByReader: readonly (readonly number[])[];
+  /** For each write, the position in `readers` of a reader that may have read from it, or -1. */
+  readonly readerByWrite: Int32Array;
 }
 
-/** With more origins than this, one is nearly always outstanding, so the reader would prune nothing. */
-const MAX_ORIGINS = 4;
+/**
+ * A reader with more candidate writes is ignored: nearly always one of them is not linearized yet, so it
+ * would prune nothing.
+ */
+const MAX_CANDIDATE_WRITES = 4;
 
 function buildLookaheadIndex(
   ops: readonly HistoryOperation[],
@@ -38,24 +41,24 @@ function buildLookaheadIndex(
   { lookahead }: SequentialObject,
 ): LookaheadIndex | null {
   if (!lookahead) return null;
-  const getOrigins = lookahead.indexOrigins(ops);
+  const getCandidateWrites = lookahead.indexCandidateWrites(ops);
   const readers: number[] = [];
-  const readerOrigins: (readonly number[])[] = [];
+  const candidateWritesByReader: (readonly number[])[] = [];
   const nextReaderAt = new Int32Array(completedCount + 1);
-  const readerByOrigin = new Int32Array(ops.length).fill(-1);
+  const readerByWrite = new Int32Array(ops.length).fill(-1);
   for (let op = 0; op < completedCount; op++) {
     nextReaderAt[op] = readers.length;
     const operation = ops[op] as HistoryOperation;
-    const origins = lookahead.isReader(operation) ? getOrigins(operation) : null;
-    if (origins === null || origins.length > MAX_ORIGINS) continue;
-    for (const origin of origins) readerByOrigin[origin] = readers.length;
+    const candidateWrites = lookahead.hasObservedValue(operation) ? getCandidateWrites(operation) : null;
+    if (candidateWrites === null || candidateWrites.length > MAX_CANDIDATE_WRITES) continue;
+    for (const write of candidateWrites) readerByWrite[write] = readers.length;
     readers.push(op);
-    readerOrigins.push(origins);
+    candidateWritesByReader.push(candidateWrites);
   }
   nextReaderAt[completedCount] = readers.length;
   return readers.length === 0
     ? null
-    : { readers: Int32Array.from(readers), nextReaderAt, readerOrigins, readerByOrigin };
+    : { readers: Int32Array.from(readers), nextReaderAt, candidateWritesByReader, readerByWrite };
 }
 
 /** The operations pending at frontier `f` are `ops[from[f]]` up to, but excluding, `ops[from[f + 1]]`. */
@@ -155,14 +158,14 @@ function findPredecessors(
   const ends = new Set<number | null>();
   for (let index = 0; index < completedCount; index++) ends.add((ops[index] as HistoryOperation).end);
   if (!ops.some((op) => ends.has(op.start))) return predecessors;
-  const last = new Map<string, number>();
+  const lastOpByProcess = new Map<string, number>();
   const byStart = ops.map((_, index) => index);
   const getOp = (index: number) => ops[index] as HistoryOperation;
   byStart.sort((x, y) => getOp(x).start - getOp(y).start || (indices[x] as number) - (indices[y] as number));
   for (const index of byStart) {
-    const previous = last.get(getOp(index).process);
+    const previous = lastOpByProcess.get(getOp(index).process);
     if (previous !== undefined && getOp(previous).end === getOp(index).start) predecessors[index] = previous;
-    if (index < completedCount) last.set(getOp(index).process, index);
+    if (index < completedCount) lastOpByProcess.set(getOp(index).process, index);
   }
   return predecessors;
 }
@@ -195,22 +198,24 @@ function sortOperations(
       ? Number.NEGATIVE_INFINITY
       : (getOp(completedIndices.at(-1) as number).end as number);
   // An open operation is irrelevant if it is read-only or starts after the last response.
-  const open = keyIndices.filter(
+  const openIndices = keyIndices.filter(
     (index) => isOpen(getOp(index)) && getOp(index).start <= lastEnd && !object.isReadOnly(getOp(index)),
   );
-  open.sort((x, y) => {
+  openIndices.sort((x, y) => {
     const [a, b] = [invocations.get(x) as string, invocations.get(y) as string];
     return a < b ? -1 : a > b ? 1 : getOp(x).start - getOp(y).start || x - y;
   });
-  return { indices: [...completedIndices, ...open], completedCount: completedIndices.length };
+  return { indices: [...completedIndices, ...openIndices], completedCount: completedIndices.length };
 }
 
 export function buildPartition(
-  { operations, initial }: History,
+  history: History,
   keyIndices: readonly number[],
   object: SequentialObject,
   automaton: Automaton,
 ): Partition {
+  const { operations } = history;
+  const initial = getInitialValue(history, operations[keyIndices[0] ?? 0]?.key);
   const invocations = new Map<number, string>();
   for (const index of keyIndices) {
     const { type, value } = operations[index] as HistoryOperation;
@@ -219,9 +224,9 @@ export function buildPartition(
   const { indices, completedCount } = sortOperations(operations, keyIndices, object, invocations);
   const ops = indices.map((index) => operations[index] as HistoryOperation);
   const predecessors = findPredecessors(ops, indices, completedCount);
-  const linked = new Set<number>();
+  const linkedOps = new Set<number>();
   for (let index = 0; index < predecessors.length; index++) {
-    if (predecessors[index] !== -1) linked.add(index).add(predecessors[index] as number);
+    if (predecessors[index] !== -1) linkedOps.add(index).add(predecessors[index] as number);
   }
 
   const invocationIds = new Map<string, number>();
@@ -235,7 +240,7 @@ export function buildPartition(
     const key = invocations.get(indices[index] as number) as string;
     const invocationId = invocationIds.get(key) ?? invocationIds.size;
     invocationIds.set(key, invocationId);
-    symmetryIds[index] = linked.has(index) ? -1 - index : invocationId;
+    symmetryIds[index] = linkedOps.has(index) ? -1 - index : invocationId;
     classes[index] = automaton.getClassId(op, invocationId);
     starts[index] = op.start;
     if (index >= completedCount) continue;
@@ -253,13 +258,13 @@ export function buildPartition(
   byStart.sort((x, y) => (starts[x] as number) - (starts[y] as number) || x - y);
   const lookahead = buildLookaheadIndex(ops, completedCount, object);
   automaton.prepareLookahead(ops, initial);
-  const isDeferrable = object.findDeferrable?.(ops) ?? (() => false);
+  const isDeferrable = object.createDeferrableTest?.(ops) ?? (() => false);
   const slots = new Int32Array(completedCount);
   const frontiers = Int32Array.from(starts, (start) => findFrontier(start, ends));
   return {
     indices,
     completedCount,
-    initialState: automaton.initial(initial),
+    initialState: automaton.getInitialStateId(initial),
     classes,
     slots,
     mutators: buildPendingIndex(byStart, { starts, ends }, 0, observerFlags, slots),
@@ -268,9 +273,10 @@ export function buildPartition(
     groups: Int32Array.from(groups),
     openStartFrontiers: frontiers.subarray(completedCount),
     startFrontiers: frontiers.subarray(0, completedCount),
-    // A linked operation may have to be linearized early, to let its successor go.
+    // An operation with a predecessor or successor is never deferred, since its successor may be waiting for
+    // it.
     deferrableFlags: Uint8Array.from(ops.slice(0, completedCount), (op, index) =>
-      !linked.has(index) && isDeferrable(op) ? 1 : 0,
+      !linkedOps.has(index) && isDeferrable(op) ? 1 : 0,
     ),
     isOverwriteOnly: object.isOverwriteOnly?.(ops) ?? false,
     lookahead,

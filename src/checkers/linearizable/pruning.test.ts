@@ -7,27 +7,27 @@ import { checkLinearizable } from './check-linearizable';
 
 /** Builds a history of `lostCount` open writes, two completed writes and one read. */
 function createLostWritesHistory(lostCount: number, readValue: number): History {
-  const op = (process: string, type: string, value: number, start: number, end: number | null) =>
+  const createOp = (process: string, type: string, value: number, start: number, end: number | null) =>
     ({ process, type, value, start, end, outcome: end === null ? 'unknown' : 'ok' }) as HistoryOperation;
   return {
     name: `${lostCount} lost writes`,
     initial: null,
     operations: [
-      ...Array.from({ length: lostCount }, (_, i) => op(`lost ${i}`, 'write', 1000 + i, i, null)),
-      op('c0', 'write', 0, lostCount, lostCount + 20),
-      op('c1', 'write', 1, lostCount + 1, lostCount + 21),
-      op('r', 'read', readValue, lostCount + 30, lostCount + 31),
+      ...Array.from({ length: lostCount }, (_, i) => createOp(`lost ${i}`, 'write', 1000 + i, i, null)),
+      createOp('c0', 'write', 0, lostCount, lostCount + 20),
+      createOp('c1', 'write', 1, lostCount + 1, lostCount + 21),
+      createOp('r', 'read', readValue, lostCount + 30, lostCount + 31),
     ],
   };
 }
 
-it.each([14, 100, 1000])('skips %i open writes that were never read', (lost) => {
+it.each([14, 100, 1000])('skips %i open writes that were never read', (lostCount) => {
   for (const object of ['register', 'cas-register'] as const) {
-    const { verdict, steps } = checkLinearizable(createLostWritesHistory(lost, 0), object);
+    const { verdict, steps } = checkLinearizable(createLostWritesHistory(lostCount, 0), object);
     expect([verdict, steps < 10]).toEqual(['ok', true]);
     // An open write can still explain the read, and a value that was never written is still a violation.
-    expect(checkLinearizable(createLostWritesHistory(lost, 1003), object).verdict).toBe('ok');
-    expect(checkLinearizable(createLostWritesHistory(lost, 7), object).verdict).toBe('violated');
+    expect(checkLinearizable(createLostWritesHistory(lostCount, 1003), object).verdict).toBe('ok');
+    expect(checkLinearizable(createLostWritesHistory(lostCount, 7), object).verdict).toBe('violated');
   }
 });
 
@@ -37,7 +37,7 @@ it.each([
 ] as const)(
   'skips 1,000 open inserts into a %s that were never removed',
   (object, insertType, removeType) => {
-    const lost = Array.from({ length: 1000 }, (_, value): HistoryOperation => {
+    const openInserts = Array.from({ length: 1000 }, (_, value): HistoryOperation => {
       return {
         process: `lost ${value}`,
         type: insertType,
@@ -53,10 +53,10 @@ it.each([
     });
     const check = (operations: readonly HistoryOperation[]) =>
       checkLinearizable({ name: 'lost', initial: null, operations }, object);
-    const { verdict, steps } = check([...lost, ...removals]);
+    const { verdict, steps } = check([...openInserts, ...removals]);
     expect([verdict, steps < 100]).toEqual(['ok', true]);
     const duplicateRemoval = { ...(removals[0] as HistoryOperation), start: 3000, end: 3001 };
-    expect(check([...lost, ...removals, duplicateRemoval]).verdict).toBe('violated');
+    expect(check([...openInserts, ...removals, duplicateRemoval]).verdict).toBe('violated');
   },
 );
 
@@ -88,8 +88,10 @@ it.each([10, 25, 50])('derives the order of 170 appends by %i clients from the f
   const text = history.operations.at(-1)?.value as string;
   const corruptedText = text.replace(/x \d+ 80 y/, '');
   expect(corruptedText).not.toBe(text);
-  const lost = history.operations.map((op) => (op.value === text ? { ...op, value: corruptedText } : op));
-  expect(checkLinearizable({ ...history, operations: lost }, 'kv').verdict).toBe('violated');
+  const corruptedOps = history.operations.map((createOp) =>
+    createOp.value === text ? { ...createOp, value: corruptedText } : createOp,
+  );
+  expect(checkLinearizable({ ...history, operations: corruptedOps }, 'kv').verdict).toBe('violated');
 });
 
 describe('agrees with brute force when many responses are lost', () => {

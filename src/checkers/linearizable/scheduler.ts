@@ -18,11 +18,11 @@ export interface SearchJob {
 
 export type SearchOutcome =
   | { readonly status: 'linearizable'; readonly orders: readonly (readonly number[])[] }
-  /** `suspects` are the operations that the search had reached when it failed. */
+  /** `involvedIndices` are the operations that the search had reached when it failed. */
   | {
       readonly status: 'not-linearizable';
       readonly indices: readonly number[];
-      readonly suspects: readonly number[];
+      readonly involvedIndices: readonly number[];
     }
   /** `undecided` holds the operation indices of each abandoned search. */
   | { readonly status: 'out-of-steps' | 'out-of-memory'; readonly undecided: readonly (readonly number[])[] };
@@ -58,7 +58,7 @@ class JobRunner {
       if (status === 'running') return null;
       return status === 'linearizable'
         ? { status, orders: [this.#search.getOrder()] }
-        : { status, indices: this.job.indices, suspects: this.#search.getReachedOperations() };
+        : { status, indices: this.job.indices, involvedIndices: this.#search.getReachedOperations() };
     } catch (error) {
       if (!(error instanceof BudgetExceededError)) throw error;
       return { status: 'out-of-memory', undecided: [this.job.indices] };
@@ -118,9 +118,9 @@ export function runSearches(
     if (probe !== null && !hasProbed && tracker.steps >= probe.afterSteps) {
       hasProbed = true;
       for (const { job } of running) {
-        const suspects = probe.run(job.indices);
-        if (suspects !== null)
-          return stopAll(running, { status: 'not-linearizable', indices: job.indices, suspects });
+        const involvedIndices = probe.run(job.indices);
+        if (involvedIndices !== null)
+          return stopAll(running, { status: 'not-linearizable', indices: job.indices, involvedIndices });
       }
     }
     // Restart the searches that ran out of shared memory, one at a time.

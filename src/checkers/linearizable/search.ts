@@ -1,13 +1,13 @@
 /**
  * The linearization search for one key: Wing and Gong's depth-first search (1993) with Lowe's memoization
- * (2017).
+ * (2017). See `partition.ts` for the terms frontier, mutator and observer.
  *
  * Pruning skips orders but never changes the verdict. Observers are linearized as soon as the state matches,
  * and deferrable operations as late as possible. Among interchangeable operations, the earliest to end goes
  * first, and an open one is tried only if no completed one can replace it. Dominated configurations are
  * skipped.
  *
- * The search runs in slices and keeps its stack between them, so that several searches can share a budget.
+ * The search can be paused and resumed, so that several searches can share a budget.
  */
 
 import type { MemoryAccount } from '../budget-tracker';
@@ -20,7 +20,7 @@ export type SearchStatus = 'linearizable' | 'not-linearizable' | 'running';
 /** The number of upcoming readers to check when pruning. */
 const LOOKAHEAD_READERS = 16;
 
-const countWords = (bits: number): number => (bits + 31) >> 5;
+const countWords = (bitsetOffset: number): number => (bitsetOffset + 31) >> 5;
 
 export class LinearizationSearch {
   /** The number of configurations explored. */
@@ -47,11 +47,11 @@ export class LinearizationSearch {
       countWords(partition.mutators.slotCount),
       countWords(partition.observers.slotCount),
     ];
-    const open = countWords(partition.openStartFrontiers.length);
+    const openWords = countWords(partition.openStartFrontiers.length);
     this.#observersOffset = 2 + mutatorWords;
     this.#openOffset = this.#observersOffset + observerWords;
-    this.#size = this.#openOffset + open;
-    this.#memo = new MemoTable(account, mutatorWords, observerWords, open);
+    this.#size = this.#openOffset + openWords;
+    this.#memo = new MemoTable(account, mutatorWords, observerWords, openWords);
     this.#stack = new Int32Array(32 * (this.#size + 2));
     account.allocate(
       this.#stack.byteLength + 12 * (partition.mutators.ops.length + partition.observers.ops.length),
@@ -65,8 +65,8 @@ export class LinearizationSearch {
 
   /** Explores at least `steps` configurations, unless the search ends first. */
   run(steps: number): SearchStatus {
-    const until = this.steps + steps;
-    while (this.#status === 'running' && this.steps < until) this.#step();
+    const stepLimit = this.steps + steps;
+    while (this.#status === 'running' && this.steps < stepLimit) this.#step();
     return this.#status;
   }
 
@@ -75,12 +75,15 @@ export class LinearizationSearch {
     const order: number[] = [];
     const stride = this.#size + 2;
     const last = this.#depth;
-    const chosen = Array.from({ length: last }, (_, depth) => this.#stack[depth * stride + this.#size + 1]);
+    const chosenOps = Array.from(
+      { length: last },
+      (_, depth) => this.#stack[depth * stride + this.#size + 1],
+    );
     const frame = new Int32Array(stride);
     frame[1] = this.#partition.initialState;
     this.#stack = frame;
     this.#advance(0, order);
-    for (const op of chosen) {
+    for (const op of chosenOps) {
       this.#linearize(0, op as number);
       order.push(op as number);
       this.#advance(0, order);
@@ -143,9 +146,9 @@ export class LinearizationSearch {
     const frontier = stack[offset] as number;
     const state = stack[offset + 1] as number;
     const first = mutators.from[frontier] as number;
-    const pending = (mutators.from[frontier + 1] as number) - first;
+    const pendingCount = (mutators.from[frontier + 1] as number) - first;
     let cursor = stack[offset + this.#size] as number;
-    for (; cursor < pending; cursor++) {
+    for (; cursor < pendingCount; cursor++) {
       const op = mutators.ops[first + cursor] as number;
       if (this.#isLinearized(offset + 2, op) || (deferrableFlags[op] === 1 && op !== frontier)) continue;
       if (this.#automaton.next(state, classes[op] as number) === IMPOSSIBLE) continue;
@@ -153,8 +156,8 @@ export class LinearizationSearch {
       stack[offset + this.#size] = cursor + 1;
       return op;
     }
-    for (; cursor - pending < groups.length - 1; cursor++) {
-      const group = cursor - pending;
+    for (; cursor - pendingCount < groups.length - 1; cursor++) {
+      const group = cursor - pendingCount;
       const end = groups[group + 1] as number;
       let bit = groups[group] as number;
       while (
@@ -167,7 +170,7 @@ export class LinearizationSearch {
       const next = this.#automaton.next(state, classes[op] as number);
       if (next === IMPOSSIBLE || next === state || !this.#isEnabled(offset, op)) continue;
       if (this.#partition.isOverwriteOnly && !this.#isStateNeeded(offset, next)) continue;
-      if (this.#hasCompletedEquivalent(offset, first, pending, op, next)) continue;
+      if (this.#hasCompletedEquivalent(offset, first, pendingCount, op, next)) continue;
       stack[offset + this.#size] = cursor + 1;
       return op;
     }
@@ -182,7 +185,7 @@ export class LinearizationSearch {
     const { mutators, observers, classes, groups, openStartFrontiers, completedCount } = this.#partition;
     const frontier = this.#stack[offset] as number;
     const state = this.#stack[offset + 1] as number;
-    const needs = (op: number) =>
+    const needsState = (op: number) =>
       this.#automaton.next(next, classes[op] as number) !== IMPOSSIBLE &&
       this.#automaton.next(state, classes[op] as number) === IMPOSSIBLE;
     for (
@@ -191,7 +194,7 @@ export class LinearizationSearch {
       index++
     ) {
       const op = observers.ops[index] as number;
-      if (!this.#isLinearized(offset + this.#observersOffset, op) && needs(op)) return true;
+      if (!this.#isLinearized(offset + this.#observersOffset, op) && needsState(op)) return true;
     }
     for (
       let index = mutators.from[frontier] as number;
@@ -199,7 +202,7 @@ export class LinearizationSearch {
       index++
     ) {
       const op = mutators.ops[index] as number;
-      if (!this.#isLinearized(offset + 2, op) && needs(op)) return true;
+      if (!this.#isLinearized(offset + 2, op) && needsState(op)) return true;
     }
     // An open compare-and-set is a no-op when its comparison fails.
     for (let group = 0; group < groups.length - 1; group++) {
@@ -217,7 +220,7 @@ export class LinearizationSearch {
     const { lookahead, startFrontiers, observerFlags, classes, completedCount } = this.#partition;
     const frontier = this.#stack[offset] as number;
     if (lookahead === null || frontier === completedCount) return true;
-    const isDone = (op: number): boolean => {
+    const isLinearized = (op: number): boolean => {
       if (op >= completedCount) {
         const bit = op - completedCount;
         return ((this.#stack[offset + this.#openOffset + (bit >> 5)] as number) & (1 << (bit & 31))) !== 0;
@@ -231,7 +234,10 @@ export class LinearizationSearch {
     const state = this.#stack[offset + 1] as number;
     const canSatisfy = (position: number): boolean => {
       const reader = lookahead.readers[position] as number;
-      if (isDone(reader) || !(lookahead.readerOrigins[position] as readonly number[]).every(isDone))
+      if (
+        isLinearized(reader) ||
+        !(lookahead.candidateWritesByReader[position] as readonly number[]).every(isLinearized)
+      )
         return true;
       if (this.#automaton.canReach(state, classes[reader] as number)) return true;
       // This reader caused the pruning, so it counts as reached.
@@ -241,14 +247,14 @@ export class LinearizationSearch {
     const from = lookahead.nextReaderAt[frontier] as number;
     const to = Math.min(from + LOOKAHEAD_READERS, lookahead.readers.length);
     for (let position = from; position < to; position++) if (!canSatisfy(position)) return false;
-    const lastReader = lookahead.readerByOrigin[last] as number;
+    const lastReader = lookahead.readerByWrite[last] as number;
     return lastReader < to || canSatisfy(lastReader);
   }
 
-  /** Tests a completed operation's bit in the bitset at offset `bits`. */
-  #isLinearized(bits: number, op: number): boolean {
+  /** Tests a completed operation's bit in the bitset that starts at `bitsetOffset`. */
+  #isLinearized(bitsetOffset: number, op: number): boolean {
     const slot = this.#partition.slots[op] as number;
-    return ((this.#stack[bits + (slot >> 5)] as number) & (1 << (slot & 31))) !== 0;
+    return ((this.#stack[bitsetOffset + (slot >> 5)] as number) & (1 << (slot & 31))) !== 0;
   }
 
   /** Returns true if the operation has no predecessor, or its predecessor is linearized. */
@@ -278,11 +284,17 @@ export class LinearizationSearch {
   }
 
   /** Returns true if a pending completed operation would have the same effect as this open one. */
-  #hasCompletedEquivalent(offset: number, first: number, pending: number, op: number, next: number): boolean {
+  #hasCompletedEquivalent(
+    offset: number,
+    first: number,
+    pendingCount: number,
+    op: number,
+    next: number,
+  ): boolean {
     const { mutators, classes, symmetryIds } = this.#partition;
     const symmetryId = symmetryIds[op] as number;
     if (symmetryId < 0) return false;
-    for (let index = first; index < first + pending; index++) {
+    for (let index = first; index < first + pendingCount; index++) {
       const other = mutators.ops[index] as number;
       if (symmetryIds[other] !== symmetryId || this.#isLinearized(offset + 2, other)) continue;
       if (this.#automaton.next(this.#stack[offset + 1] as number, classes[other] as number) === next)
@@ -293,9 +305,9 @@ export class LinearizationSearch {
 
   #linearize(offset: number, op: number): void {
     const { completedCount, slots, classes } = this.#partition;
-    const open = op >= completedCount;
-    const bit = open ? op - completedCount : (slots[op] as number);
-    const word = offset + (open ? this.#openOffset : 2) + (bit >> 5);
+    const isOpen = op >= completedCount;
+    const bit = isOpen ? op - completedCount : (slots[op] as number);
+    const word = offset + (isOpen ? this.#openOffset : 2) + (bit >> 5);
     this.#stack[word] = (this.#stack[word] as number) | (1 << (bit & 31));
     this.#stack[offset + 1] = this.#automaton.next(this.#stack[offset + 1] as number, classes[op] as number);
   }
@@ -317,23 +329,24 @@ export class LinearizationSearch {
         this.#mark(offset + this.#observersOffset, op);
         order?.push(op);
       }
-      const bits = offset + (observerFlags[frontier] === 1 ? this.#observersOffset : 2);
-      if (!this.#isLinearized(bits, frontier)) return;
+      const bitsetOffset = offset + (observerFlags[frontier] === 1 ? this.#observersOffset : 2);
+      if (!this.#isLinearized(bitsetOffset, frontier)) return;
       const slot = this.#partition.slots[frontier] as number;
-      stack[bits + (slot >> 5)] = (stack[bits + (slot >> 5)] as number) & ~(1 << (slot & 31));
+      stack[bitsetOffset + (slot >> 5)] = (stack[bitsetOffset + (slot >> 5)] as number) & ~(1 << (slot & 31));
       stack[offset] = frontier + 1;
     }
   }
-  #mark(bits: number, op: number): void {
+  #mark(bitsetOffset: number, op: number): void {
     const slot = this.#partition.slots[op] as number;
-    this.#stack[bits + (slot >> 5)] = (this.#stack[bits + (slot >> 5)] as number) | (1 << (slot & 31));
+    this.#stack[bitsetOffset + (slot >> 5)] =
+      (this.#stack[bitsetOffset + (slot >> 5)] as number) | (1 << (slot & 31));
   }
 
   #growStack(): void {
-    const old = this.#stack;
-    this.#account.allocate(2 * old.byteLength);
-    this.#stack = new Int32Array(2 * old.length);
-    this.#stack.set(old);
-    this.#account.release(old.byteLength);
+    const oldStack = this.#stack;
+    this.#account.allocate(2 * oldStack.byteLength);
+    this.#stack = new Int32Array(2 * oldStack.length);
+    this.#stack.set(oldStack);
+    this.#account.release(oldStack.byteLength);
   }
 }

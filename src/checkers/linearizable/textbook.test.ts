@@ -6,7 +6,7 @@ import type { ObjectName } from '../names';
 import { checkLinearizable } from './check-linearizable';
 
 /** One operation. An end of -1 means that it is open. */
-type Line = readonly [
+type OperationRow = readonly [
   process: string,
   type: string,
   value: Json | undefined,
@@ -15,12 +15,12 @@ type Line = readonly [
   result?: boolean,
 ];
 
-const check = (object: ObjectName, lines: readonly Line[], initial: Json = null) =>
+const check = (object: ObjectName, rows: readonly OperationRow[], initial: Json = null) =>
   checkLinearizable(
     {
       name: 'textbook',
       initial,
-      operations: lines.map(
+      operations: rows.map(
         ([process, type, value, start, end, result]): HistoryOperation => ({
           process,
           type,
@@ -35,7 +35,7 @@ const check = (object: ObjectName, lines: readonly Line[], initial: Json = null)
     object,
   );
 
-type Case = readonly [title: string, object: ObjectName, lines: readonly Line[], initial?: Json];
+type Case = readonly [title: string, object: ObjectName, lines: readonly OperationRow[], initial?: Json];
 
 const legalCases: readonly Case[] = [
   [
@@ -122,7 +122,7 @@ const legalCases: readonly Case[] = [
 const violationCases: readonly (readonly [
   title: string,
   object: ObjectName,
-  lines: readonly Line[],
+  lines: readonly OperationRow[],
   initial: Json,
   reason: string,
 ])[] = [
@@ -253,7 +253,7 @@ const violationCases: readonly (readonly [
     'B read x = 1, read y = 0 at 3–4, although A had written x = 1, written y = 1 at 0–2.',
   ],
   [
-    'two hold the lock',
+    'two processes hold the lock at once',
     'mutex',
     [
       ['A', 'acquire', undefined, 0, 2],
@@ -298,23 +298,24 @@ const violationCases: readonly (readonly [
 ];
 
 describe('linearizable histories', () => {
-  it.each(
-    legalCases.map(([title, object, lines, initial = null]) => [title, object, lines, initial] as const),
-  )('%s', (_title, object, lines, initial) => {
-    const { verdict, witness } = check(object, lines, initial);
-    expect(verdict).toBe('ok');
-    expect(witness).toHaveLength(1);
-  });
+  it.each(legalCases.map(([title, object, rows, initial = null]) => [title, object, rows, initial] as const))(
+    '%s',
+    (_title, object, rows, initial) => {
+      const { verdict, witness } = check(object, rows, initial);
+      expect(verdict).toBe('ok');
+      expect(witness).toHaveLength(1);
+    },
+  );
 });
 
 describe('violations and their explanations', () => {
-  it.each(violationCases)('%s', (_title, object, lines, initial, reason) => {
-    expect(check(object, lines, initial)).toMatchObject({ verdict: 'violated', reason });
+  it.each(violationCases)('%s', (_title, object, rows, initial, reason) => {
+    expect(check(object, rows, initial)).toMatchObject({ verdict: 'violated', reason });
   });
 });
 
 describe('malformed histories', () => {
-  it.each<readonly [string, ObjectName, readonly Line[], Json, string]>([
+  it.each<readonly [string, ObjectName, readonly OperationRow[], Json, string]>([
     [
       'an unsupported operation',
       'queue',
@@ -343,7 +344,7 @@ describe('malformed histories', () => {
       'x',
       'A counter begins with a whole number, or with null for 0.',
     ],
-  ])('%s', (_title, object, lines, initial, reason) => {
-    expect(check(object, lines, initial)).toMatchObject({ verdict: 'not-applicable', reason });
+  ])('%s', (_title, object, rows, initial, reason) => {
+    expect(check(object, rows, initial)).toMatchObject({ verdict: 'not-applicable', reason });
   });
 });

@@ -57,7 +57,7 @@ function applyOperation(object: SequentialObject, state: State, op: HistoryOpera
 }
 
 /** Returns whether the history is linearizable, or undefined after `maxSteps`. */
-export function wingGong(
+export function checkWithWingGong(
   history: History,
   object: SequentialObject,
   maxSteps = 50_000_000,

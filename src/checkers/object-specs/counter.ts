@@ -1,6 +1,6 @@
 /** An integer counter with `add` (possibly negative) and `read`. */
 
-import { hasResult, pairwiseDependencies, type SequentialObject } from './sequential-object';
+import { getPairwiseDependencies, hasResult, type SequentialObject } from './sequential-object';
 
 export const counter: SequentialObject = {
   name: 'counter',
@@ -25,7 +25,7 @@ export const counter: SequentialObject = {
   isReadOnly: (op) => op.type === 'read' || op.value === 0,
   /** A read depends on every non-zero add that started before the read ended. */
   getDependencies: (operations) =>
-    pairwiseDependencies(
+    getPairwiseDependencies(
       operations,
       (op, other) =>
         op.type === 'read' &&

@@ -44,8 +44,8 @@ export const kv: SequentialObject = {
   isReadOnly: (op) => op.type === 'get',
   isOverwriteOnly: (operations) => operations.every((op) => op.type !== 'append'),
   lookahead: {
-    isReader: (op) => op.type === 'get' && hasResult(op),
-    indexOrigins(operations) {
+    hasObservedValue: (op) => op.type === 'get' && hasResult(op),
+    indexCandidateWrites(operations) {
       const puts = [...operations.keys()].filter((index) => operations[index]?.type === 'put');
       return ({ value }) =>
         puts.filter((index) => {
@@ -59,7 +59,7 @@ export const kv: SequentialObject = {
         state === null ||
         jsonEquals(state, value) ||
         (typeof state === 'string' && typeof value === 'string' && value.startsWith(state)),
-    findUnobservable(readers) {
+    createUnobservableTest(readers) {
       const readValues = readers.flatMap(({ value }) => (typeof value === 'string' ? [value] : []));
       const texts = [...new Set(readValues)].sort();
       return (state) => typeof state === 'string' && !lowerBound(texts, state)?.startsWith(state);

@@ -2,8 +2,8 @@
 
 import { type HistoryOperation, isOk } from '../history';
 
-const FOREVER = Number.POSITIVE_INFINITY;
-const getEnd = (op: HistoryOperation): number => (isOk(op) ? (op.end as number) : FOREVER);
+const UNBOUNDED_END = Number.POSITIVE_INFINITY;
+const getEnd = (op: HistoryOperation): number => (isOk(op) ? (op.end as number) : UNBOUNDED_END);
 
 interface WriteSemantics {
   /** Returns true if the operation, once completed, has overwritten the previous state. */
@@ -31,19 +31,19 @@ export function findLatestWriters(
     });
     if (candidates.length === 0) return candidates;
     const getOp = (index: number) => operations[index] as HistoryOperation;
-    let lastOverwriteStart = -FOREVER;
+    let lastOverwriteStart = Number.NEGATIVE_INFINITY;
     for (const other of overwriters) {
       if (other !== op && getEnd(other) < op.start)
         lastOverwriteStart = Math.max(lastOverwriteStart, other.start);
     }
-    const started = candidates.filter((index) => getOp(index).start <= getEnd(op));
+    const startedWrites = candidates.filter((index) => getOp(index).start <= getEnd(op));
     // Keep all parts of an appended value, since each is needed to explain the read.
-    if (appends && started.some((index) => appends(getOp(index)))) return started;
-    const possible = started.filter((index) => getEnd(getOp(index)) >= lastOverwriteStart);
-    if (possible.length > 0) return possible;
-    const latest = Math.max(...started.map((index) => getOp(index).start));
-    if (started.length > 0) return started.filter((index) => getEnd(getOp(index)) >= latest);
-    const earliest = Math.min(...candidates.map((index) => getEnd(getOp(index))));
-    return candidates.filter((index) => getOp(index).start <= earliest);
+    if (appends && startedWrites.some((index) => appends(getOp(index)))) return startedWrites;
+    const possibleWrites = startedWrites.filter((index) => getEnd(getOp(index)) >= lastOverwriteStart);
+    if (possibleWrites.length > 0) return possibleWrites;
+    const latestStart = Math.max(...startedWrites.map((index) => getOp(index).start));
+    if (startedWrites.length > 0) return startedWrites.filter((index) => getEnd(getOp(index)) >= latestStart);
+    const earliestEnd = Math.min(...candidates.map((index) => getEnd(getOp(index))));
+    return candidates.filter((index) => getOp(index).start <= earliestEnd);
   });
 }

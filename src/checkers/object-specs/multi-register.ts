@@ -3,7 +3,7 @@
 import type { Json } from '#/sim';
 import type { HistoryOperation } from '../history';
 import { canonicalJson, jsonEquals } from './canonical-json';
-import { hasResult, pairwiseDependencies, type SequentialObject, type State } from './sequential-object';
+import { getPairwiseDependencies, hasResult, type SequentialObject, type State } from './sequential-object';
 
 type Step = readonly ['read' | 'write', string, Json];
 type Registers = { readonly [key: string]: Json };
@@ -64,7 +64,7 @@ export const multiRegister: SequentialObject = {
   getDependencies(operations) {
     const writes = new Map(operations.map((op) => [op, getWrites(op)]));
     const reads = new Map(operations.map((op) => [op, getExternalReads(op)]));
-    return pairwiseDependencies(operations, (op, other) =>
+    return getPairwiseDependencies(operations, (op, other) =>
       (reads.get(op) ?? []).some(([key, value]) => {
         const values = writes.get(other);
         return values?.has(key) === true && jsonEquals(values.get(key), value);

@@ -1,14 +1,15 @@
 /** A mutex. The state doesn't include the holder, so any process may release it. */
 
 import { type HistoryOperation, isOk } from '../history';
-import { pairwiseDependencies, type SequentialObject } from './sequential-object';
+import { getPairwiseDependencies, type SequentialObject } from './sequential-object';
 
 /**
  * Maps each operation of one process to its critical section, identified by the index of the acquire. Returns
  * null if a release has no matching acquire, or if any operation but the last is open.
  *
- * If this succeeds for every process, each release must belong to its own process's acquire: the first
- * release can only match the one acquire before it, and so on.
+ * If this succeeds for every process, then no process releases another's lock in a legal history: the first
+ * release comes after its own acquire, and only one acquire can precede it. The same holds for the next
+ * release, and so on.
  */
 function getCriticalSections(operations: readonly HistoryOperation[]): readonly number[] | null {
   const sections: number[] = [];
@@ -32,11 +33,11 @@ function findRepeatedPair(
   const byStart = [...operations.keys()].sort((x, y) => getOp(x).start - getOp(y).start);
   const sameType = byStart.filter((index) => getOp(index).type === type && isOk(getOp(index)));
   const byEnd = [...sameType].sort((x, y) => getEnd(getOp(x)) - getEnd(getOp(y)));
-  const others = byStart.filter((index) => getOp(index).type !== type);
-  let last = Number.NEGATIVE_INFINITY;
-  const lastEnds = others.map((index) => {
-    last = Math.max(last, getEnd(getOp(index)));
-    return last;
+  const oppositeOps = byStart.filter((index) => getOp(index).type !== type);
+  let maxEnd = Number.NEGATIVE_INFINITY;
+  const maxEnds = oppositeOps.map((index) => {
+    maxEnd = Math.max(maxEnd, getEnd(getOp(index)));
+    return maxEnd;
   });
   let [endedCount, predecessor] = [0, -1];
   for (const index of sameType) {
@@ -46,13 +47,13 @@ function findRepeatedPair(
     }
     if (predecessor < 0) continue;
     // Count the operations of the other type that had started when this one ended.
-    let [low, high] = [0, others.length];
+    let [low, high] = [0, oppositeOps.length];
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (getOp(others[middle] as number).start <= getEnd(getOp(index))) low = middle + 1;
+      if (getOp(oppositeOps[middle] as number).start <= getEnd(getOp(index))) low = middle + 1;
       else high = middle;
     }
-    if (low === 0 || (lastEnds[low - 1] as number) < getOp(predecessor).start) return [predecessor, index];
+    if (low === 0 || (maxEnds[low - 1] as number) < getOp(predecessor).start) return [predecessor, index];
   }
   return null;
 }
@@ -84,7 +85,7 @@ export const mutex: SequentialObject = {
       areSectionsKnown &&= sections !== null;
       for (const [index, op] of processOps.entries()) sectionByOp.set(op, sections?.[index]);
     }
-    return pairwiseDependencies(operations, (op, other) =>
+    return getPairwiseDependencies(operations, (op, other) =>
       areSectionsKnown
         ? op.process === other.process && sectionByOp.get(op) === sectionByOp.get(other)
         : op.type !== other.type && other.start <= (op.end ?? other.start),

@@ -7,14 +7,18 @@ import { canonicalJson, findHistoryError, getSequentialObject, jsonEquals, type 
 
 type Call = Partial<HistoryOperation> & { readonly type: string };
 
-const completed = (call: Call): HistoryOperation => ({
+const createCompletedOp = (call: Call): HistoryOperation => ({
   process: 'C',
   start: 0,
   end: 1,
   outcome: 'ok',
   ...call,
 });
-const open = (call: Call): HistoryOperation => ({ ...completed(call), end: null, outcome: 'unknown' });
+const createOpenOp = (call: Call): HistoryOperation => ({
+  ...createCompletedOp(call),
+  end: null,
+  outcome: 'unknown',
+});
 
 /** Returns the final state, or undefined if any operation is illegal. */
 function applyAll(
@@ -30,25 +34,43 @@ function applyAll(
 }
 
 const legalCases: readonly (readonly [string, ObjectName, readonly HistoryOperation[], State, Json?])[] = [
-  ['reading an empty register', 'register', [completed({ type: 'read', value: null })], null],
-  ['a read without a recorded value', 'register', [completed({ type: 'read' })], 3, 3],
+  ['reading an empty register', 'register', [createCompletedOp({ type: 'read', value: null })], null],
+  ['a read without a recorded value', 'register', [createCompletedOp({ type: 'read' })], 3, 3],
   [
-    'members in another order',
+    'a read of an object with its keys in another order',
     'register',
-    [completed({ type: 'read', value: { b: 1, a: 2 } })],
+    [createCompletedOp({ type: 'read', value: { b: 1, a: 2 } })],
     { a: 2, b: 1 },
     { a: 2, b: 1 },
   ],
-  ['a successful cas', 'cas-register', [completed({ type: 'cas', value: [1, 2], result: true })], 2, 1],
-  ['a failed cas', 'cas-register', [completed({ type: 'cas', value: [1, 2], result: false })], 3, 3],
-  ['an open cas that finds another value', 'cas-register', [open({ type: 'cas', value: [1, 2] })], 3, 3],
-  ['an append to a missing key', 'kv', [completed({ type: 'append', value: 'a' })], 'a'],
-  ['appends in a row', 'kv', ['a', 'b'].map((value) => completed({ type: 'append', value })), 'xab', 'x'],
+  [
+    'a successful cas',
+    'cas-register',
+    [createCompletedOp({ type: 'cas', value: [1, 2], result: true })],
+    2,
+    1,
+  ],
+  ['a failed cas', 'cas-register', [createCompletedOp({ type: 'cas', value: [1, 2], result: false })], 3, 3],
+  [
+    'an open cas that finds another value',
+    'cas-register',
+    [createOpenOp({ type: 'cas', value: [1, 2] })],
+    3,
+    3,
+  ],
+  ['an append to a missing key', 'kv', [createCompletedOp({ type: 'append', value: 'a' })], 'a'],
+  [
+    'appends in a row',
+    'kv',
+    ['a', 'b'].map((value) => createCompletedOp({ type: 'append', value })),
+    'xab',
+    'x',
+  ],
   [
     'a transaction that reads what it wrote',
     'multi-register',
     [
-      completed({
+      createCompletedOp({
         type: 'txn',
         value: [
           ['write', 'x', 1],
@@ -63,7 +85,7 @@ const legalCases: readonly (readonly [string, ObjectName, readonly HistoryOperat
     'an open transaction, whose reads are ignored',
     'multi-register',
     [
-      open({
+      createOpenOp({
         type: 'txn',
         value: [
           ['read', 'x', 9],
@@ -74,15 +96,37 @@ const legalCases: readonly (readonly [string, ObjectName, readonly HistoryOperat
     { x: 0, y: 1 },
     { x: 0 },
   ],
-  ['first in, first out', 'queue', [completed({ type: 'dequeue', value: 1 })], [2], [1, 2]],
-  ['last in, first out', 'stack', [completed({ type: 'pop', value: 2 })], [1], [1, 2]],
-  ['a dequeue from an empty queue', 'queue', [completed({ type: 'dequeue', value: null })], []],
-  ['an open dequeue', 'queue', [open({ type: 'dequeue' })], [2], [1, 2]],
-  ['a length query', 'stack', [completed({ type: 'length', value: 2 })], [1, 2], [1, 2]],
-  ['an acquire and a release', 'mutex', ['acquire', 'release'].map((type) => completed({ type })), false],
-  ['an element twice', 'set', [2, 1, 2].map((value) => completed({ type: 'add', value })), [1, 2]],
-  ['elements in any order', 'set', [completed({ type: 'read', value: [2, 1] })], [1, 2], [2, 1]],
-  ['a sum', 'counter', [5, -2].map((value) => completed({ type: 'add', value })), 4, 1],
+  ['first in, first out', 'queue', [createCompletedOp({ type: 'dequeue', value: 1 })], [2], [1, 2]],
+  ['last in, first out', 'stack', [createCompletedOp({ type: 'pop', value: 2 })], [1], [1, 2]],
+  ['a dequeue from an empty queue', 'queue', [createCompletedOp({ type: 'dequeue', value: null })], []],
+  ['an open dequeue', 'queue', [createOpenOp({ type: 'dequeue' })], [2], [1, 2]],
+  ['a length query', 'stack', [createCompletedOp({ type: 'length', value: 2 })], [1, 2], [1, 2]],
+  [
+    'an acquire and a release',
+    'mutex',
+    ['acquire', 'release'].map((type) => createCompletedOp({ type })),
+    false,
+  ],
+  [
+    'adding an element twice',
+    'set',
+    [2, 1, 2].map((value) => createCompletedOp({ type: 'add', value })),
+    [1, 2],
+  ],
+  [
+    'reading the elements in another order',
+    'set',
+    [createCompletedOp({ type: 'read', value: [2, 1] })],
+    [1, 2],
+    [2, 1],
+  ],
+  [
+    'adding positive and negative amounts',
+    'counter',
+    [5, -2].map((value) => createCompletedOp({ type: 'add', value })),
+    4,
+    1,
+  ],
 ];
 
 describe('legal operations', () => {
@@ -97,25 +141,25 @@ describe('legal operations', () => {
 
 describe('illegal operations', () => {
   it.each<readonly [string, ObjectName, HistoryOperation, Json]>([
-    ['another value', 'register', completed({ type: 'read', value: 2 }), 1],
-    ['a value read from an empty register', 'register', completed({ type: 'read', value: 0 }), null],
+    ['a read of a value that is not stored', 'register', createCompletedOp({ type: 'read', value: 2 }), 1],
+    ['a value read from an empty register', 'register', createCompletedOp({ type: 'read', value: 0 }), null],
     [
       'a cas that succeeds on a mismatch',
       'cas-register',
-      completed({ type: 'cas', value: [1, 2], result: true }),
+      createCompletedOp({ type: 'cas', value: [1, 2], result: true }),
       3,
     ],
     [
       'a cas that fails on a match',
       'cas-register',
-      completed({ type: 'cas', value: [1, 2], result: false }),
+      createCompletedOp({ type: 'cas', value: [1, 2], result: false }),
       1,
     ],
-    ['an append to a non-string', 'kv', completed({ type: 'append', value: 'a' }), 3],
+    ['an append to a non-string', 'kv', createCompletedOp({ type: 'append', value: 'a' }), 3],
     [
-      'half a transaction',
+      'a transaction with one wrong read',
       'multi-register',
-      completed({
+      createCompletedOp({
         type: 'txn',
         value: [
           ['read', 'x', 0],
@@ -124,14 +168,14 @@ describe('illegal operations', () => {
       }),
       { x: 0, y: 1 },
     ],
-    ['a dequeue out of order', 'queue', completed({ type: 'dequeue', value: 2 }), [1, 2]],
-    ['a pop out of order', 'stack', completed({ type: 'pop', value: 1 }), [1, 2]],
-    ['empty when it is not', 'stack', completed({ type: 'pop', value: null }), [1]],
-    ['a wrong count', 'queue', completed({ type: 'length', value: 1 }), null],
-    ['a lock taken twice', 'mutex', completed({ type: 'acquire' }), true],
-    ['a release of a free lock', 'mutex', completed({ type: 'release' }), null],
-    ['a missing element', 'set', completed({ type: 'read', value: [1] }), [1, 2]],
-    ['a wrong sum', 'counter', completed({ type: 'read', value: 1 }), null],
+    ['a dequeue out of order', 'queue', createCompletedOp({ type: 'dequeue', value: 2 }), [1, 2]],
+    ['a pop out of order', 'stack', createCompletedOp({ type: 'pop', value: 1 }), [1, 2]],
+    ['an empty result from a non-empty stack', 'stack', createCompletedOp({ type: 'pop', value: null }), [1]],
+    ['a wrong count', 'queue', createCompletedOp({ type: 'length', value: 1 }), null],
+    ['a lock taken twice', 'mutex', createCompletedOp({ type: 'acquire' }), true],
+    ['a release of a free lock', 'mutex', createCompletedOp({ type: 'release' }), null],
+    ['a missing element', 'set', createCompletedOp({ type: 'read', value: [1] }), [1, 2]],
+    ['a wrong sum', 'counter', createCompletedOp({ type: 'read', value: 1 }), null],
   ])('%s', (_title, name, operation, initial) => {
     expect(applyAll(name, [operation], initial)).toBeUndefined();
   });
@@ -161,13 +205,17 @@ describe.each(objectNames)('a %s', (name) => {
   });
   it('accepts its own operation types and rejects others', () => {
     for (const history of histories) expect(findHistoryError(history, object)).toBeNull();
-    const unsupported = { name: '', initial: null, operations: [completed({ type: 'fly', line: 7 })] };
+    const unsupported = {
+      name: '',
+      initial: null,
+      operations: [createCompletedOp({ type: 'fly', line: 7 })],
+    };
     expect(findHistoryError(unsupported, object)).toMatch(
       /^The operation of line 7 \(fly by C\) cannot be checked: a .* has no operation "fly", only "/,
     );
   });
   it('does not validate failed operations', () => {
-    const failed = { ...completed({ type: 'fly' }), outcome: 'failed' as const };
+    const failed = { ...createCompletedOp({ type: 'fly' }), outcome: 'failed' as const };
     expect(findHistoryError({ name: '', initial: null, operations: [failed] }, object)).toBeNull();
   });
 });
@@ -187,7 +235,7 @@ describe('findHistoryError', () => {
     ['register', { type: 'read', start: Number.NaN }, /its start is no time/],
     ['register', { type: 'read', start: 5, end: 4 }, /it ends before it starts/],
   ])('rejects a malformed operation on a %s: %o', (name, call, reason) => {
-    const history = { name: '', initial: null, operations: [completed(call)] };
+    const history = { name: '', initial: null, operations: [createCompletedOp(call)] };
     expect(findHistoryError(history, getSequentialObject(name))).toMatch(reason);
   });
   it.each<readonly [ObjectName, Json]>([

@@ -4,7 +4,7 @@ import type { Json } from '#/sim';
 import { type HistoryOperation, isOk } from '../history';
 import type { ObjectName } from '../names';
 import { canonicalJson, jsonEquals } from './canonical-json';
-import { hasResult, pairwiseDependencies, type SequentialObject, type State } from './sequential-object';
+import { getPairwiseDependencies, hasResult, type SequentialObject, type State } from './sequential-object';
 
 /** The operation types of a container, and the end that it removes from. */
 interface ContainerKind {
@@ -15,9 +15,8 @@ interface ContainerKind {
 
 /** A summary of the removals that returned one value. */
 interface RemovalSummary {
-  /** The earliest start and the latest end. */
-  from: number;
-  to: number;
+  earliestStart: number;
+  latestEnd: number;
   /** The number of inserts minus the number of these removals. */
   surplus: number;
 }
@@ -31,9 +30,9 @@ function summarizeRemovals(
   for (const op of operations) {
     if (op.type !== removeType || !hasResult(op)) continue;
     const key = canonicalJson(op.value ?? null);
-    const summary = summaries.get(key) ?? { from: op.start, to: op.start, surplus: 0 };
-    summary.from = Math.min(summary.from, op.start);
-    summary.to = Math.max(summary.to, op.end as number);
+    const summary = summaries.get(key) ?? { earliestStart: op.start, latestEnd: op.start, surplus: 0 };
+    summary.earliestStart = Math.min(summary.earliestStart, op.start);
+    summary.latestEnd = Math.max(summary.latestEnd, op.end as number);
     summary.surplus--;
     summaries.set(key, summary);
   }
@@ -69,14 +68,14 @@ function createRemovalTest(
     const key = canonicalJson(value);
     const position = kind.end === 'first' ? itemKeys.indexOf(key) : itemKeys.lastIndexOf(key);
     if (position === -1) return false;
-    const deadline = removals.get(key)?.to ?? Number.POSITIVE_INFINITY;
+    const deadline = removals.get(key)?.latestEnd ?? Number.POSITIVE_INFINITY;
     const [from, to] = kind.end === 'first' ? [0, position] : [position + 1, itemKeys.length];
     let blockerCount = 0;
     for (let index = from; index < to; index++) {
       const other = removals.get(itemKeys[index] as string);
-      if (other && other.from <= deadline) continue;
-      // Its own removals start too late. An unknown removal could take it, but then they would have no copy
-      // left.
+      if (other && other.earliestStart <= deadline) continue;
+      // All removals of this value start too late. A removal with an unknown result could take it, but only
+      // if it was inserted more often than those removals need.
       if (other && other.surplus <= 0) return false;
       blockerCount++;
     }
@@ -101,7 +100,9 @@ function createContainer(
    * Matches inserts of values that are never removed. Matches nothing if a completed operation is a `length`,
    * or a removal without a recorded value.
    */
-  const findNeverRemoved = (operations: readonly HistoryOperation[]): ((op: HistoryOperation) => boolean) => {
+  const createNeverRemovedTest = (
+    operations: readonly HistoryOperation[],
+  ): ((op: HistoryOperation) => boolean) => {
     const completed = operations.filter(isOk);
     if (completed.some((op) => op.type === 'length' || (isRemoval(op) && !hasResult(op)))) return () => false;
     const removedKeys = new Set(completed.filter(isRemoval).map((op) => canonicalJson(op.value ?? null)));
@@ -137,15 +138,15 @@ function createContainer(
     getStateKey: canonicalJson,
     isReadOnly: (op) => op.type === 'length' || isEmptyRemoval(op),
     /** An open insert whose value is never removed or counted is not needed. */
-    findDroppable: findNeverRemoved,
+    createDroppableTest: createNeverRemovedTest,
     /**
-     * In a queue, such a value blocks later ones, so it can wait. In a stack it blocks earlier ones, so it
-     * can't.
+     * In a queue, a value that is never removed blocks all later ones, so it is best inserted as late as
+     * possible. In a stack it blocks the earlier ones instead, so its insert cannot be deferred.
      */
-    findDeferrable: end === 'first' ? findNeverRemoved : () => () => false,
+    createDeferrableTest: end === 'first' ? createNeverRemovedTest : () => () => false,
     lookahead: {
-      isReader: (op) => isRemoval(op) && hasResult(op) && op.value !== null,
-      indexOrigins(operations) {
+      hasObservedValue: (op) => isRemoval(op) && hasResult(op) && op.value !== null,
+      indexCandidateWrites(operations) {
         const insertsByValue = new Map<string, number[]>();
         operations.forEach((op, index) => {
           if (op.type !== insertType) return;
@@ -169,7 +170,7 @@ function createContainer(
         operations.map((op) => [op, op.value === undefined ? null : canonicalJson(op.value)]),
       );
       const isUnknownRemoval = (op: HistoryOperation): boolean => isRemoval(op) && !hasResult(op);
-      return pairwiseDependencies(operations, (op, other) => {
+      return getPairwiseDependencies(operations, (op, other) => {
         if (op.type === 'length') return other.type !== 'length' && !isEmptyRemoval(other);
         if (other.type === 'length' || isEmptyRemoval(other)) return false;
         // A removal with an unknown result may have unblocked any value.

@@ -25,7 +25,7 @@ function getReadValue(op: HistoryOperation): string | null {
   return op.type === 'cas' && !isFailedCas(op) ? canonicalJson(getCasPair(op)[0]) : null;
 }
 
-const behaviour: Omit<SequentialObject, 'name' | 'types'> = {
+const registerSpec: Omit<SequentialObject, 'name' | 'types'> = {
   isKeyed: true,
   validateInitial: () => null,
   validateOperation(op) {
@@ -48,8 +48,8 @@ const behaviour: Omit<SequentialObject, 'name' | 'types'> = {
   getStateKey: canonicalJson,
   isOverwriteOnly: () => true,
   lookahead: {
-    isReader: (op) => isOk(op) && getReadValue(op) !== null,
-    indexOrigins(operations) {
+    hasObservedValue: (op) => isOk(op) && getReadValue(op) !== null,
+    indexCandidateWrites(operations) {
       const writers = new Map<string, number[]>();
       for (const [index, op] of operations.entries()) {
         const value = getWrittenValue(op);
@@ -79,10 +79,10 @@ const behaviour: Omit<SequentialObject, 'name' | 'types'> = {
   },
 };
 
-export const register: SequentialObject = { ...behaviour, name: 'register', types: ['read', 'write'] };
+export const register: SequentialObject = { ...registerSpec, name: 'register', types: ['read', 'write'] };
 
 export const casRegister: SequentialObject = {
-  ...behaviour,
+  ...registerSpec,
   name: 'cas-register',
   types: ['read', 'write', 'cas'],
 };

@@ -14,7 +14,7 @@ export interface SequentialObject {
   readonly name: ObjectName;
   /** The supported operation types. */
   readonly types: readonly string[];
-  /** True if each key is an independent object with the same initial state. */
+  /** True if each key is an independent object. */
   readonly isKeyed: boolean;
   /** Returns an error phrase that completes "A <name> …", or null if the initial value is valid. */
   validateInitial(initial: Json): string | null;
@@ -36,12 +36,12 @@ export interface SequentialObject {
   /** Returns true if every mutator among the operations overwrites the whole state, possibly conditionally. */
   isOverwriteOnly?(operations: readonly HistoryOperation[]): boolean;
   /** Returns a predicate for open operations that can be dropped without changing the verdict. */
-  findDroppable?(operations: readonly HistoryOperation[]): (op: HistoryOperation) => boolean;
+  createDroppableTest?(operations: readonly HistoryOperation[]): (op: HistoryOperation) => boolean;
   /**
    * Returns a predicate for completed operations that can be linearized as late as possible without changing
    * the verdict.
    */
-  findDeferrable?(operations: readonly HistoryOperation[]): (op: HistoryOperation) => boolean;
+  createDeferrableTest?(operations: readonly HistoryOperation[]): (op: HistoryOperation) => boolean;
   /** Lets the search prune states that cannot lead to the results of future reads. */
   readonly lookahead?: Lookahead;
   /** Returns the indices of two operations that conflict regardless of what precedes them, or null. */
@@ -56,13 +56,18 @@ export interface SequentialObject {
 }
 
 interface Lookahead {
-  /** Returns true if the operation observed a value. */
-  isReader(op: HistoryOperation): boolean;
   /**
-   * Returns a function from a reader to the indices of the writes that its value may originate from. The
-   * state before such a write is irrelevant.
+   * Returns true if the operation is a reader: its result reveals a value, as that of a read, a dequeue or a
+   * successful cas does.
    */
-  indexOrigins(operations: readonly HistoryOperation[]): (reader: HistoryOperation) => readonly number[];
+  hasObservedValue(op: HistoryOperation): boolean;
+  /**
+   * Returns a function from a reader to the indices of the writes that it may have read from. The state
+   * before such a write does not affect the reader.
+   */
+  indexCandidateWrites(
+    operations: readonly HistoryOperation[],
+  ): (reader: HistoryOperation) => readonly number[];
   /** Returns a predicate: can `state` lead to the result of this reader, or of an identical one? */
   createReachabilityTest(
     operations: readonly HistoryOperation[],
@@ -72,7 +77,7 @@ interface Lookahead {
    * Returns a predicate for states that cannot lead to any reader's result. They are equivalent until
    * overwritten.
    */
-  findUnobservable?(readers: readonly HistoryOperation[]): (state: State) => boolean;
+  createUnobservableTest?(readers: readonly HistoryOperation[]): (state: State) => boolean;
 }
 
 /** Returns true if the operation completed with a recorded value. */
@@ -84,12 +89,12 @@ export function createRelevanceFilter(
   operations: readonly HistoryOperation[],
 ): (op: HistoryOperation) => boolean {
   const nonFailed = operations.filter(({ outcome }) => outcome !== 'failed');
-  const isDroppable = object.findDroppable?.(nonFailed) ?? (() => false);
+  const isDroppable = object.createDroppableTest?.(nonFailed) ?? (() => false);
   return (op) => op.outcome !== 'failed' && !(isOpen(op) && (object.isReadOnly(op) || isDroppable(op)));
 }
 
 /** Builds `getDependencies` from a pairwise predicate. */
-export function pairwiseDependencies(
+export function getPairwiseDependencies(
   operations: readonly HistoryOperation[],
   dependsOn: (op: HistoryOperation, other: HistoryOperation) => boolean,
 ): number[][] {
@@ -102,8 +107,8 @@ export function pairwiseDependencies(
   });
 }
 
-const formatQuotedList = (words: readonly string[]): string =>
-  words.length === 1 ? `"${words[0]}"` : `"${words.slice(0, -1).join('", "')}" and "${words.at(-1)}"`;
+const formatQuotedList = (items: readonly string[]): string =>
+  items.length === 1 ? `"${items[0]}"` : `"${items.slice(0, -1).join('", "')}" and "${items.at(-1)}"`;
 
 function findOperationError(op: HistoryOperation, object: SequentialObject): string | null {
   if (!object.types.includes(op.type)) {
@@ -117,8 +122,10 @@ function findOperationError(op: HistoryOperation, object: SequentialObject): str
 
 /** Returns why the history is malformed for this object, or null if it is valid. Ignores failed operations. */
 export function findHistoryError(history: History, object: SequentialObject): string | null {
-  const initialError = object.validateInitial(history.initial);
-  if (initialError !== null) return `A ${object.name} ${initialError}.`;
+  for (const initial of [history.initial, ...(history.initialByKey?.values() ?? [])]) {
+    const initialError = object.validateInitial(initial);
+    if (initialError !== null) return `A ${object.name} ${initialError}.`;
+  }
   for (const [index, op] of history.operations.entries()) {
     const error = op.outcome === 'failed' ? null : findOperationError(op, object);
     if (error === null) continue;

@@ -2,7 +2,7 @@
 
 import type { Json } from '#/sim';
 import { canonicalJson, jsonEquals } from './canonical-json';
-import { hasResult, pairwiseDependencies, type SequentialObject } from './sequential-object';
+import { getPairwiseDependencies, hasResult, type SequentialObject } from './sequential-object';
 
 const getElements = (value: Json | undefined): readonly Json[] => (value ?? []) as readonly Json[];
 
@@ -39,8 +39,8 @@ export const set: SequentialObject = {
   getStateKey: canonicalJson,
   isReadOnly: (op) => op.type === 'read',
   lookahead: {
-    isReader: (op) => op.type === 'read' && hasResult(op),
-    indexOrigins: () => () => [],
+    hasObservedValue: (op) => op.type === 'read' && hasResult(op),
+    indexCandidateWrites: () => () => [],
     createReachabilityTest:
       () =>
       (state, { value }) => {
@@ -49,7 +49,7 @@ export const set: SequentialObject = {
       },
   },
   getDependencies: (operations) =>
-    pairwiseDependencies(
+    getPairwiseDependencies(
       operations,
       (op, other) =>
         op.type === 'read' &&

@@ -11,10 +11,10 @@ import { createExecution } from './execution';
 import { randomReadWriteHistory } from './random-read-write-history.fixture';
 import { checkSequential } from './sequential';
 
-const HISTORIES = 20_000;
+const HISTORY_COUNT = 20_000;
 
 type ComparedModel = keyof typeof bruteForceCheckers | 'sequential';
-const names = modelNames.filter(
+const comparedModels = modelNames.filter(
   (name): name is ComparedModel => name in bruteForceCheckers || name === 'sequential',
 );
 
@@ -52,49 +52,50 @@ const mutants: Readonly<Record<ComparedModel, ComparedModel>> = {
   'writes-follow-reads': 'weak-causal',
 };
 
-interface Tally {
+interface ComparisonResult {
   readonly mismatches: { name: string; history: History }[];
   readonly brokenImplications: { implications: string[]; history: History }[];
-  readonly ok: Map<ModelName, number>;
+  readonly okCounts: Map<ModelName, number>;
   /** How often each mutant would have been caught. */
-  readonly caught: Map<ModelName, number>;
+  readonly caughtMutantCounts: Map<ModelName, number>;
   /** For each lattice edge, how often only the weaker model held. */
-  readonly separations: Map<string, number>;
+  readonly separationCounts: Map<string, number>;
 }
 
-function compare(histories: Iterable<History>): Tally {
-  const tally: Tally = {
+function compareWithBruteForce(histories: Iterable<History>): ComparisonResult {
+  const comparison: ComparisonResult = {
     mismatches: [],
     brokenImplications: [],
-    ok: new Map(),
-    caught: new Map(),
-    separations: new Map(),
+    okCounts: new Map(),
+    caughtMutantCounts: new Map(),
+    separationCounts: new Map(),
   };
-  const count = <Key>(map: Map<Key, number>, key: Key) => map.set(key, (map.get(key) ?? 0) + 1);
+  const increment = <Key>(map: Map<Key, number>, key: Key) => map.set(key, (map.get(key) ?? 0) + 1);
   for (const history of histories) {
     const verdicts = new Map<ModelName, boolean>();
-    for (const name of names) {
+    for (const name of comparedModels) {
       const expected = runBruteForce(history, name);
       verdicts.set(name, expected);
-      if (expected) count(tally.ok, name);
-      if (runChecker(history, name) !== expected) tally.mismatches.push({ name, history });
+      if (expected) increment(comparison.okCounts, name);
+      if (runChecker(history, name) !== expected) comparison.mismatches.push({ name, history });
     }
-    for (const name of names)
-      if (verdicts.get(mutants[name]) !== verdicts.get(name)) count(tally.caught, name);
+    for (const name of comparedModels)
+      if (verdicts.get(mutants[name]) !== verdicts.get(name)) increment(comparison.caughtMutantCounts, name);
     verdicts.set('linearizable', checkLinearizable(history, 'register').verdict === 'ok');
-    const broken = findBrokenImplications(history, verdicts);
-    if (broken.length > 0) tally.brokenImplications.push({ implications: broken, history });
+    const contradictions = findBrokenImplications(history, verdicts);
+    if (contradictions.length > 0)
+      comparison.brokenImplications.push({ implications: contradictions, history });
     for (const { stronger, weaker, condition } of implications) {
       if (condition === null && verdicts.get(weaker) && !verdicts.get(stronger)) {
-        count(tally.separations, `${weaker} without ${stronger}`);
+        increment(comparison.separationCounts, `${weaker} without ${stronger}`);
       }
     }
   }
-  return tally;
+  return comparison;
 }
 
 function* randomHistories(): Generator<History> {
-  for (let seed = 0; seed < HISTORIES; seed++) yield randomReadWriteHistory(seed);
+  for (let seed = 0; seed < HISTORY_COUNT; seed++) yield randomReadWriteHistory(seed);
 }
 
 /** Yields all histories of two processes with two operations each, chosen from eight. */
@@ -120,45 +121,47 @@ function* exhaustiveHistories(): Generator<History> {
   }
 }
 
-describe(`on ${HISTORIES} random histories`, () => {
-  let tally: Tally;
+describe(`on ${HISTORY_COUNT} random histories`, () => {
+  let comparison: ComparisonResult;
   beforeAll(() => {
-    tally = compare(randomHistories());
+    comparison = compareWithBruteForce(randomHistories());
   });
 
   it('the checkers agree with brute force', () => {
-    expect(tally.mismatches.slice(0, 3)).toEqual([]);
+    expect(comparison.mismatches.slice(0, 3)).toEqual([]);
   });
   it('every implication in the lattice holds', () => {
-    expect(tally.brokenImplications.slice(0, 3)).toEqual([]);
+    expect(comparison.brokenImplications.slice(0, 3)).toEqual([]);
   });
   it('every model accepts some histories and rejects others', () => {
-    for (const name of names) {
-      expect(tally.ok.get(name)).toBeGreaterThan(HISTORIES / 100);
-      expect(tally.ok.get(name)).toBeLessThan(HISTORIES - HISTORIES / 100);
+    for (const name of comparedModels) {
+      expect(comparison.okCounts.get(name)).toBeGreaterThan(HISTORY_COUNT / 100);
+      expect(comparison.okCounts.get(name)).toBeLessThan(HISTORY_COUNT - HISTORY_COUNT / 100);
     }
   });
   it('the comparison catches every mutant', () => {
-    expect(names.filter((name) => !tally.caught.get(name))).toEqual([]);
+    expect(comparedModels.filter((name) => !comparison.caughtMutantCounts.get(name))).toEqual([]);
   });
   it('adjacent models in the lattice differ on some history', () => {
     const unconditional = implications.filter(({ condition }) => condition === null);
     expect(
-      unconditional.filter(({ stronger, weaker }) => !tally.separations.get(`${weaker} without ${stronger}`)),
+      unconditional.filter(
+        ({ stronger, weaker }) => !comparison.separationCounts.get(`${weaker} without ${stronger}`),
+      ),
     ).toEqual([]);
   });
 });
 
 describe('on all 4,096 histories of two processes with two operations each', () => {
-  let tally: Tally;
+  let comparison: ComparisonResult;
   beforeAll(() => {
-    tally = compare(exhaustiveHistories());
+    comparison = compareWithBruteForce(exhaustiveHistories());
   });
 
   it('the checkers agree with brute force', () => {
-    expect(tally.mismatches.slice(0, 3)).toEqual([]);
+    expect(comparison.mismatches.slice(0, 3)).toEqual([]);
   });
   it('every implication in the lattice holds', () => {
-    expect(tally.brokenImplications.slice(0, 3)).toEqual([]);
+    expect(comparison.brokenImplications.slice(0, 3)).toEqual([]);
   });
 });

@@ -3,36 +3,39 @@
  * open writes, reads-from relations, orders and visibility sets, without memoization or pruning.
  */
 
-import { type History, type HistoryOperation, isOpen } from '../history';
+import { getInitialValue, type History, type HistoryOperation, isOpen } from '../history';
 import type { ModelName, ObjectName } from '../names';
 import { getSequentialObject, jsonEquals, type State } from '../object-specs';
 
-interface Op {
+interface IndexedOp {
   readonly op: HistoryOperation;
   readonly index: number;
 }
 
-const isRead = ({ op }: Op): boolean => op.type === 'read' || op.type === 'get';
-const isWrite = (entry: Op): boolean => !isRead(entry);
+const isRead = ({ op }: IndexedOp): boolean => op.type === 'read' || op.type === 'get';
+const isWrite = (entry: IndexedOp): boolean => !isRead(entry);
 
 /** Session order. An open operation precedes nothing. */
-function sessionOrder(a: Op, b: Op): boolean {
+function precedesInSession(a: IndexedOp, b: IndexedOp): boolean {
   if (a.op.process !== b.op.process || a === b || isOpen(a.op)) return false;
   return a.op.start < b.op.start || (a.op.start === b.op.start && a.index < b.index);
 }
 
 /** Yields the completed operations together with each subset of the open writes. */
-function* enumerateEffectiveSets(history: History): Generator<Op[]> {
-  const all = history.operations.map((op, index) => ({ op, index }));
-  const completed = all.filter(({ op }) => op.outcome !== 'failed' && !isOpen(op));
-  const open = all.filter((entry) => entry.op.outcome !== 'failed' && isOpen(entry.op) && isWrite(entry));
+function* enumerateEffectiveSets(history: History): Generator<IndexedOp[]> {
+  const allOps = history.operations.map((op, index) => ({ op, index }));
+  const completed = allOps.filter(({ op }) => op.outcome !== 'failed' && !isOpen(op));
+  const open = allOps.filter((entry) => entry.op.outcome !== 'failed' && isOpen(entry.op) && isWrite(entry));
   for (let bits = 0; bits < 1 << open.length; bits++) {
     yield [...completed, ...open.filter((_, bit) => (bits & (1 << bit)) !== 0)];
   }
 }
 
 /** Yields all linear extensions of `before`. */
-function* enumerateOrders(ops: readonly Op[], before: (entry: Op, other: Op) => boolean): Generator<Op[]> {
+function* enumerateOrders(
+  ops: readonly IndexedOp[],
+  before: (entry: IndexedOp, other: IndexedOp) => boolean,
+): Generator<IndexedOp[]> {
   if (ops.length === 0) return yield [];
   for (const first of ops) {
     if (ops.some((other) => other !== first && before(other, first))) continue;
@@ -44,88 +47,96 @@ function* enumerateOrders(ops: readonly Op[], before: (entry: Op, other: Op) => 
   }
 }
 
-type ReadsFrom = ReadonlyMap<Op, Op | null>;
+type ReadsFrom = ReadonlyMap<IndexedOp, IndexedOp | null>;
 
 /** Yields every reads-from relation. A null source stands for the initial value. */
 function* enumerateReadsFrom(
   history: History,
-  ops: readonly Op[],
-  all = ops.filter(isRead),
+  ops: readonly IndexedOp[],
+  reads = ops.filter(isRead),
 ): Generator<ReadsFrom> {
-  const [read, ...rest] = all;
+  const [read, ...rest] = reads;
   if (read === undefined) return yield new Map();
-  const sources: (Op | null)[] = ops.filter(
+  const candidateWrites: (IndexedOp | null)[] = ops.filter(
     (entry) => isWrite(entry) && entry.op.key === read.op.key && jsonEquals(entry.op.value, read.op.value),
   );
-  if (jsonEquals(history.initial, read.op.value)) sources.push(null);
-  for (const source of sources) {
+  if (jsonEquals(getInitialValue(history, read.op.key), read.op.value)) candidateWrites.push(null);
+  for (const source of candidateWrites) {
     for (const others of enumerateReadsFrom(history, ops, rest)) yield new Map(others).set(read, source);
   }
 }
 
-type Relation = (entry: Op, other: Op) => boolean;
+type Relation = (entry: IndexedOp, other: IndexedOp) => boolean;
 
 /** Returns the transitive closure of session order and reads-from, or null if it has a cycle. */
-function getCausalOrder(ops: readonly Op[], readsFrom: ReadsFrom): Relation | null {
-  const after = new Map(
+function getCausalOrder(ops: readonly IndexedOp[], readsFrom: ReadsFrom): Relation | null {
+  const successors = new Map(
     ops.map((op) => [
       op,
-      new Set(ops.filter((candidate) => sessionOrder(op, candidate) || readsFrom.get(candidate) === op)),
+      new Set(ops.filter((candidate) => precedesInSession(op, candidate) || readsFrom.get(candidate) === op)),
     ]),
   );
   for (let hasGrown = true; hasGrown; ) {
     hasGrown = false;
-    for (const later of after.values()) {
-      const size = later.size;
-      for (const mid of [...later]) for (const end of after.get(mid) ?? []) later.add(end);
-      hasGrown ||= later.size > size;
+    for (const reachable of successors.values()) {
+      const size = reachable.size;
+      for (const intermediate of [...reachable])
+        for (const end of successors.get(intermediate) ?? []) reachable.add(end);
+      hasGrown ||= reachable.size > size;
     }
   }
-  return ops.some((op) => after.get(op)?.has(op))
+  return ops.some((op) => successors.get(op)?.has(op))
     ? null
-    : (entry, other) => after.get(entry)?.has(other) === true;
+    : (entry, other) => successors.get(entry)?.has(other) === true;
 }
 
-const findLastWrite = (order: readonly Op[], key: string | undefined): Op | null =>
+const findLastWrite = (order: readonly IndexedOp[], key: string | undefined): IndexedOp | null =>
   order.findLast((entry) => isWrite(entry) && entry.op.key === key) ?? null;
 
 /** Returns true if every read returns the latest write in the order. */
-const isLegal = (history: History, order: readonly Op[]): boolean =>
+const isLegal = (history: History, order: readonly IndexedOp[]): boolean =>
   order.every(
     (entry, index) =>
       isWrite(entry) ||
       jsonEquals(
         entry.op.value,
-        (findLastWrite(order.slice(0, index), entry.op.key)?.op ?? { value: history.initial }).value,
+        (
+          findLastWrite(order.slice(0, index), entry.op.key)?.op ?? {
+            value: getInitialValue(history, entry.op.key),
+          }
+        ).value,
       ),
   );
 
-const getProcesses = (ops: readonly Op[]): string[] => [...new Set(ops.map(({ op }) => op.process))];
-const some = <T>(all: Iterable<T>, predicate: (entry: T) => boolean): boolean => {
-  for (const entry of all) if (predicate(entry)) return true;
+const getProcesses = (ops: readonly IndexedOp[]): string[] => [...new Set(ops.map(({ op }) => op.process))];
+const some = <T>(items: Iterable<T>, predicate: (entry: T) => boolean): boolean => {
+  for (const entry of items) if (predicate(entry)) return true;
   return false;
 };
 
 /** Looks for one legal order of all operations, across all keys. */
 export function bruteForceSequential(history: History, name: ObjectName): boolean {
   const object = getSequentialObject(name);
-  const all = history.operations.map((op, index) => ({ op, index }));
-  const hasLegalOrder = (remaining: readonly Op[], states: ReadonlyMap<unknown, State>): boolean =>
+  const allOps = history.operations.map((op, index) => ({ op, index }));
+  const hasLegalOrder = (remaining: readonly IndexedOp[], states: ReadonlyMap<unknown, State>): boolean =>
     remaining.length === 0 ||
     remaining.some((next) => {
-      if (remaining.some((other) => sessionOrder(other, next))) return false;
+      if (remaining.some((other) => precedesInSession(other, next))) return false;
       const key = object.isKeyed ? next.op.key : undefined;
-      const after = object.apply(states.get(key) ?? object.createState(history.initial), next.op);
+      const nextState = object.apply(
+        states.get(key) ?? object.createState(getInitialValue(history, key)),
+        next.op,
+      );
       return (
-        after !== undefined &&
+        nextState !== undefined &&
         hasLegalOrder(
           remaining.filter((other) => other !== next),
-          new Map(states).set(key, after),
+          new Map(states).set(key, nextState),
         )
       );
     });
-  const open = all.filter(({ op }) => op.outcome !== 'failed' && isOpen(op));
-  const completed = all.filter(({ op }) => op.outcome !== 'failed' && !isOpen(op));
+  const open = allOps.filter(({ op }) => op.outcome !== 'failed' && isOpen(op));
+  const completed = allOps.filter(({ op }) => op.outcome !== 'failed' && !isOpen(op));
   return some(Array(1 << open.length).keys(), (bits) =>
     hasLegalOrder([...completed, ...open.filter((_, bit) => (bits & (1 << bit)) !== 0)], new Map()),
   );
@@ -135,7 +146,7 @@ export function bruteForceSequential(history: History, name: ObjectName): boolea
  * Each process needs a legal order of its operations and all writes that respects causality. Each read has
  * one source.
  */
-const causal = (history: History): boolean =>
+const isCausal = (history: History): boolean =>
   some(enumerateEffectiveSets(history), (ops) =>
     some(enumerateReadsFrom(history, ops), (readsFrom) => {
       const causalOrder = getCausalOrder(ops, readsFrom);
@@ -157,7 +168,7 @@ const causal = (history: History): boolean =>
   );
 
 /** There is one order of all writes, and each read returns the last write in its causal past. */
-const causalConvergence = (history: History): boolean =>
+const isCausallyConvergent = (history: History): boolean =>
   some(enumerateEffectiveSets(history), (ops) =>
     some(enumerateReadsFrom(history, ops), (readsFrom) => {
       const causalOrder = getCausalOrder(ops, readsFrom);
@@ -171,7 +182,7 @@ const causalConvergence = (history: History): boolean =>
   );
 
 /** Each read separately needs a legal order of its causal past. */
-const weakCausal = (history: History): boolean =>
+const isWeaklyCausal = (history: History): boolean =>
   some(enumerateEffectiveSets(history), (ops) =>
     some(enumerateReadsFrom(history, ops), (readsFrom) => {
       const causalOrder = getCausalOrder(ops, readsFrom);
@@ -188,20 +199,20 @@ const weakCausal = (history: History): boolean =>
     }),
   );
 
-const pram = (history: History): boolean =>
+const isPram = (history: History): boolean =>
   getProcesses(history.operations.map((op, index) => ({ op, index }))).every((process) =>
     some(enumerateEffectiveSets(history), (ops) =>
       some(
         enumerateOrders(
           ops.filter((entry) => isWrite(entry) || entry.op.process === process),
-          sessionOrder,
+          precedesInSession,
         ),
         (order) => isLegal(history, order),
       ),
     ),
   );
 
-function* enumerateSubsets(ops: readonly Op[]): Generator<Op[]> {
+function* enumerateSubsets(ops: readonly IndexedOp[]): Generator<IndexedOp[]> {
   for (let bits = 0; bits < 1 << ops.length; bits++) yield ops.filter((_, bit) => (bits & (1 << bit)) !== 0);
 }
 
@@ -212,19 +223,22 @@ function* enumerateSubsets(ops: readonly Op[]): Generator<Op[]> {
  */
 function hasVisibility(
   history: History,
-  respects: Relation,
+  mustPrecede: Relation,
   isAllowed: (
-    read: Op,
-    visible: readonly Op[],
-    earlier: ReadonlyMap<Op, readonly Op[]>,
-    order: readonly Op[],
-    ops: readonly Op[],
+    read: IndexedOp,
+    visible: readonly IndexedOp[],
+    earlier: ReadonlyMap<IndexedOp, readonly IndexedOp[]>,
+    order: readonly IndexedOp[],
+    ops: readonly IndexedOp[],
   ) => boolean,
 ): boolean {
   return some(enumerateEffectiveSets(history), (ops) =>
-    some(enumerateOrders(ops.filter(isWrite), respects), (order) => {
+    some(enumerateOrders(ops.filter(isWrite), mustPrecede), (order) => {
       const sortedReads = ops.filter(isRead).sort((x, y) => x.op.start - y.op.start || x.index - y.index);
-      const assignFrom = (position: number, visibleByRead: ReadonlyMap<Op, readonly Op[]>): boolean => {
+      const assignFrom = (
+        position: number,
+        visibleByRead: ReadonlyMap<IndexedOp, readonly IndexedOp[]>,
+      ): boolean => {
         const read = sortedReads[position];
         if (read === undefined) return true;
         const keyWrites = order.filter((write) => write.op.key === read.op.key);
@@ -242,25 +256,25 @@ function hasVisibility(
 }
 
 /** Session order, restricted to one key. */
-const sessionOrderOnKey: Relation = (a, b) => sessionOrder(a, b) && a.op.key === b.op.key;
+const precedesInSessionOnKey: Relation = (a, b) => precedesInSession(a, b) && a.op.key === b.op.key;
 
-const readYourWrites = (history: History): boolean =>
-  hasVisibility(history, sessionOrderOnKey, (read, visible, _, order) =>
+const hasReadYourWrites = (history: History): boolean =>
+  hasVisibility(history, precedesInSessionOnKey, (read, visible, _, order) =>
     order.every(
-      (write) => write.op.key !== read.op.key || !sessionOrder(write, read) || visible.includes(write),
+      (write) => write.op.key !== read.op.key || !precedesInSession(write, read) || visible.includes(write),
     ),
   );
 
-const monotonicReads = (history: History): boolean =>
-  hasVisibility(history, sessionOrderOnKey, (read, visible, earlier) =>
+const hasMonotonicReads = (history: History): boolean =>
+  hasVisibility(history, precedesInSessionOnKey, (read, visible, earlier) =>
     [...earlier].every(
       ([other, before]) =>
-        !sessionOrder(other, read) ||
+        !precedesInSession(other, read) ||
         before.every((write) => write.op.key !== read.op.key || visible.includes(write)),
     ),
   );
 
-const writesFollowReads = (history: History): boolean =>
+const hasWritesFollowReads = (history: History): boolean =>
   hasVisibility(
     history,
     () => false,
@@ -268,7 +282,8 @@ const writesFollowReads = (history: History): boolean =>
       visible.every((write) =>
         order.every(
           (later) =>
-            !sessionOrder(read, later) || (write !== later && order.indexOf(write) < order.indexOf(later)),
+            !precedesInSession(read, later) ||
+            (write !== later && order.indexOf(write) < order.indexOf(later)),
         ),
       ),
   );
@@ -277,7 +292,7 @@ const writesFollowReads = (history: History): boolean =>
  * Terry's definition, applied to all reads of a process: an observed write and its writer's earlier writes
  * stay visible.
  */
-const monotonicWrites = (history: History): boolean =>
+const hasMonotonicWrites = (history: History): boolean =>
   getProcesses(history.operations.map((op, index) => ({ op, index }))).every((process) =>
     some(enumerateEffectiveSets(history), (ops) =>
       some(
@@ -289,16 +304,16 @@ const monotonicWrites = (history: History): boolean =>
         (readsFrom) =>
           [...readsFrom].every(([read, source]) =>
             [...readsFrom].every(([earlier, observed]) => {
-              if (observed === null || !sessionOrder(earlier, read)) return true;
+              if (observed === null || !precedesInSession(earlier, read)) return true;
               const visibleWrites = ops.filter(
                 (write) =>
                   isWrite(write) &&
                   write.op.key === read.op.key &&
-                  (sessionOrder(write, observed) || write === observed),
+                  (precedesInSession(write, observed) || write === observed),
               );
               return source === null
                 ? !visibleWrites.some((write) => write !== observed)
-                : !visibleWrites.some((write) => sessionOrder(source, write));
+                : !visibleWrites.some((write) => precedesInSession(source, write));
             }),
           ),
       ),
@@ -308,12 +323,12 @@ const monotonicWrites = (history: History): boolean =>
 export const bruteForceCheckers: Readonly<
   Record<Exclude<ModelName, 'linearizable' | 'sequential' | 'convergent'>, (history: History) => boolean>
 > = {
-  causal,
-  'causal-convergence': causalConvergence,
-  'weak-causal': weakCausal,
-  pram,
-  'read-your-writes': readYourWrites,
-  'monotonic-reads': monotonicReads,
-  'monotonic-writes': monotonicWrites,
-  'writes-follow-reads': writesFollowReads,
+  causal: isCausal,
+  'causal-convergence': isCausallyConvergent,
+  'weak-causal': isWeaklyCausal,
+  pram: isPram,
+  'read-your-writes': hasReadYourWrites,
+  'monotonic-reads': hasMonotonicReads,
+  'monotonic-writes': hasMonotonicWrites,
+  'writes-follow-reads': hasWritesFollowReads,
 };

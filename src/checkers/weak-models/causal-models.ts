@@ -1,11 +1,14 @@
-/** The causal consistency models (CM, CCv and CC in Bouajjani, Enea, Guerraoui and Hamza, POPL 2017), and PRAM. */
+/**
+ * The causal consistency models (CM, CCv and CC in Bouajjani, Enea, Guerraoui and Hamza, POPL 2017), and
+ * PRAM. A read's source is the write that it reads from.
+ */
 
 import { formatProcess } from '../format-operation';
 import { at, type Execution, INITIAL, restrict, UNDECIDED } from './execution';
 import {
-  asSinglePart,
   getDecidedReads,
   getEffectiveOps,
+  keepUnsplit,
   type ModelDefinition,
   toHistoryIndices,
 } from './model-definition';
@@ -15,7 +18,7 @@ import { type Conflict, findLastBefore, PartialOrder } from './partial-order';
 export const buildCausalOrder = (execution: Execution, readsFrom: Int32Array): PartialOrder =>
   new PartialOrder(execution, readsFrom, () => true);
 
-/** Yields, for each chain, the last write to the read's key that precedes the read. */
+/** Yields the last write to the read's key that precedes the read, from each of the `Execution.chains`. */
 export function* getVisibleWrites(order: PartialOrder, read: number): Generator<number> {
   for (const writes of at(order.execution.writes, at(order.execution.ops, read).key)) {
     const write = findLastBefore(order, writes, read);
@@ -25,13 +28,13 @@ export function* getVisibleWrites(order: PartialOrder, read: number): Generator<
 
 /** Orders each read's source after all other writes that precede the read, until a fixed point or a conflict. */
 function saturate(order: PartialOrder, reads: readonly number[]): void {
-  for (let edges = -1; edges !== order.edgeCount && !order.conflict; ) {
-    edges = order.edgeCount;
+  for (let edgeCount = -1; edgeCount !== order.edgeCount && !order.conflict; ) {
+    edgeCount = order.edgeCount;
     for (const read of reads) {
       const source = at(order.readsFrom, read);
       for (const write of getVisibleWrites(order, read)) {
         if (source === INITIAL) return order.reportInitialRead(write, read);
-        if (write !== source && !order.addEdge(write, source, 'older', read)) return;
+        if (write !== source && !order.addEdge(write, source, 'write-order', read)) return;
       }
     }
   }
@@ -48,7 +51,7 @@ function findStaleRead(order: PartialOrder, execution: Execution): Conflict | nu
     const source = at(order.readsFrom, read);
     for (const write of getVisibleWrites(order, read)) {
       if (source === INITIAL) order.reportInitialRead(write, read);
-      else if (order.isBefore(source, write)) order.addEdge(write, source, 'older', read);
+      else if (order.isBefore(source, write)) order.addEdge(write, source, 'write-order', read);
     }
   }
   return order.conflict;
@@ -65,7 +68,7 @@ export const weakCausal: ModelDefinition = {
     'No read returns a value that had been replaced within what came causally before it (weak causal consistency).',
   formatViolation: () =>
     'This is not even weak causal consistency, where each read by itself fits what came causally before it',
-  split: asSinglePart,
+  split: keepUnsplit,
   check(execution, readsFrom) {
     const order = buildCausalOrder(execution, readsFrom);
     return order.conflict ?? findStaleRead(order, execution);
@@ -74,8 +77,8 @@ export const weakCausal: ModelDefinition = {
     assignments.map((assignment) => ({
       process: null,
       order: toHistoryIndices(
-        assignment.part,
-        buildCausalOrder(assignment.part, assignment.readsFrom).sortTopologically(
+        assignment.subExecution,
+        buildCausalOrder(assignment.subExecution, assignment.readsFrom).sortTopologically(
           getEffectiveOps(assignment, 'all'),
         ),
       ),
@@ -86,12 +89,16 @@ export const weakCausal: ModelDefinition = {
  * Lists a session's operations and all writes in the order that the session saw them. Writes are placed as
  * late as possible, and unobserved ones come last.
  */
-function serializeSession(order: PartialOrder, part: Execution, session: readonly number[]): number[] {
+function serializeSession(
+  order: PartialOrder,
+  subExecution: Execution,
+  session: readonly number[],
+): number[] {
   const sessionOps = new Set(session);
-  const included = getEffectiveOps({ part, readsFrom: order.readsFrom }, 'all').filter(
-    (op) => sessionOps.has(op) || !at(part.ops, op).isRead,
+  const includedOps = getEffectiveOps({ subExecution, readsFrom: order.readsFrom }, 'all').filter(
+    (op) => sessionOps.has(op) || !at(subExecution.ops, op).isRead,
   );
-  const sorted = order.sortTopologically(included);
+  const sorted = order.sortTopologically(includedOps);
   const emitted = new Set<number>();
   const result: number[] = [];
   const add = (op: number) => {
@@ -100,7 +107,7 @@ function serializeSession(order: PartialOrder, part: Execution, session: readonl
     result.push(op);
   };
   for (const op of session) {
-    if (!at(part.ops, op).isRead) continue;
+    if (!at(subExecution.ops, op).isRead) continue;
     for (const earlier of sorted) if (order.isBefore(earlier, op)) add(earlier);
     add(op);
   }
@@ -146,16 +153,16 @@ export const causal: ModelDefinition = {
     'Each process has an order of its own operations and all writes that keeps cause before effect and explains its reads (causal memory).',
   formatViolation: () =>
     'This is not causal memory, where each process has an order of its reads and all writes, cause before effect',
-  split: asSinglePart,
+  split: keepUnsplit,
   check(execution, readsFrom) {
     for (const [, order] of getSessionOrders(execution, readsFrom)) if (order.conflict) return order.conflict;
     return null;
   },
   buildWitness: (execution, assignments) =>
-    assignments.flatMap(({ part, readsFrom }) =>
-      [...getSessionOrders(part, readsFrom)].map(([session, order]) => ({
-        process: at(execution.history.operations, at(part.ops, at(session, 0)).index).process,
-        order: toHistoryIndices(part, serializeSession(order, part, session)),
+    assignments.flatMap(({ subExecution, readsFrom }) =>
+      [...getSessionOrders(subExecution, readsFrom)].map(([session, order]) => ({
+        process: at(execution.history.operations, at(subExecution.ops, at(session, 0)).index).process,
+        order: toHistoryIndices(subExecution, serializeSession(order, subExecution, session)),
       })),
     ),
 };
@@ -171,7 +178,9 @@ function buildArbitrationOrder(execution: Execution, readsFrom: Int32Array): Par
       if (write !== at(readsFrom, read)) arbitrations.push([write, at(readsFrom, read), read]);
     }
   }
-  arbitrations.every(([write, source, read]) => order.addEdge(write, source, 'older', read, causalEdgeCount));
+  arbitrations.every(([write, source, read]) =>
+    order.addEdge(write, source, 'write-order', read, causalEdgeCount),
+  );
   return order;
 }
 
@@ -183,21 +192,21 @@ export const causalConvergence: ModelDefinition = {
   model: 'causal-convergence',
   okReason: 'Cause comes before effect, and one order of all writes decides every read (causal convergence).',
   formatViolation: () => 'This is not causal convergence, where one order of all writes decides every read',
-  split: asSinglePart,
+  split: keepUnsplit,
   check: (execution, readsFrom) => buildArbitrationOrder(execution, readsFrom).conflict,
   buildWitness: (_, assignments) =>
     assignments.map((assignment) => ({
       process: null,
       order: toHistoryIndices(
-        assignment.part,
-        buildArbitrationOrder(assignment.part, assignment.readsFrom).sortTopologically(
+        assignment.subExecution,
+        buildArbitrationOrder(assignment.subExecution, assignment.readsFrom).sortTopologically(
           getEffectiveOps(assignment, 'writes'),
         ),
       ),
     })),
 };
 
-/** Returns one part per process that reads: its operations plus all writes. */
+/** Returns one sub-execution per process that reads: its operations plus all writes. */
 export const splitBySession = (execution: Execution): readonly Execution[] =>
   execution.sessions
     .filter((session) => session.some((op) => at(execution.ops, op).isRead))
@@ -206,21 +215,21 @@ export const splitBySession = (execution: Execution): readonly Execution[] =>
       return restrict(execution, (op) => sessionOps.has(op) || !at(execution.ops, op).isRead);
     });
 
-/** Returns the reading process of a part from `splitBySession`. */
-function getReader(part: Execution): string {
-  const read = at(part.ops, at(part.reads, 0));
-  return at(part.history.operations, read.index).process;
+/** Returns the reading process of a sub-execution from `splitBySession`. */
+function getReader(subExecution: Execution): string {
+  const read = at(subExecution.ops, at(subExecution.reads, 0));
+  return at(subExecution.history.operations, read.index).process;
 }
 
-export const formatReader = (part: Execution): string =>
-  formatProcess(at(part.history.operations, at(part.ops, at(part.reads, 0)).index));
+export const formatReader = (subExecution: Execution): string =>
+  formatProcess(at(subExecution.history.operations, at(subExecution.ops, at(subExecution.reads, 0)).index));
 
-export const getReaderSession = (part: Execution): readonly number[] =>
-  part.sessions.find((session) => session.includes(at(part.reads, 0))) ?? [];
+export const getReaderSession = (subExecution: Execution): readonly number[] =>
+  subExecution.sessions.find((session) => session.includes(at(subExecution.reads, 0))) ?? [];
 
-function buildReaderOrder(part: Execution, readsFrom: Int32Array): PartialOrder {
-  const order = new PartialOrder(part, readsFrom, () => true);
-  if (!order.conflict) saturate(order, getSessionReads(order, getReaderSession(part)));
+function buildReaderOrder(subExecution: Execution, readsFrom: Int32Array): PartialOrder {
+  const order = new PartialOrder(subExecution, readsFrom, () => true);
+  if (!order.conflict) saturate(order, getSessionReads(order, getReaderSession(subExecution)));
   return order;
 }
 
@@ -233,16 +242,20 @@ export const pram: ModelDefinition = {
   model: 'pram',
   okReason:
     'Each process has an order of its own operations and all writes, those of each process as made, that explains its reads (PRAM).',
-  formatViolation: (part) =>
-    `This is not PRAM: ${formatReader(part)} has no order of its reads and all writes that keeps the writes of each process as made`,
+  formatViolation: (subExecution) =>
+    `This is not PRAM: ${formatReader(subExecution)} has no order of its reads and all writes that keeps the writes of each process as made`,
   split: splitBySession,
-  check: (part, readsFrom) => buildReaderOrder(part, readsFrom).conflict,
+  check: (subExecution, readsFrom) => buildReaderOrder(subExecution, readsFrom).conflict,
   buildWitness: (_, assignments) =>
-    assignments.map(({ part, readsFrom }) => ({
-      process: getReader(part),
+    assignments.map(({ subExecution, readsFrom }) => ({
+      process: getReader(subExecution),
       order: toHistoryIndices(
-        part,
-        serializeSession(buildReaderOrder(part, readsFrom), part, getReaderSession(part)),
+        subExecution,
+        serializeSession(
+          buildReaderOrder(subExecution, readsFrom),
+          subExecution,
+          getReaderSession(subExecution),
+        ),
       ),
     })),
 };

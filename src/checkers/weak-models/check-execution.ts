@@ -4,7 +4,7 @@ import { BudgetExceededError, BudgetTracker, formatBudgetExceeded } from '../bud
 import type { CheckOptions, CheckResult } from '../check-result';
 import { at, type Execution, restrict } from './execution';
 import { explainConflict } from './explain-conflict';
-import { findSources, findUnwrittenRead, type Refutation, type SourcesResult } from './find-sources';
+import { findReadsFrom, findUnwrittenRead, type ReadsFromResult, type Refutation } from './find-reads-from';
 import { minimize } from './minimize';
 import { type Assignment, type ModelDefinition, toHistoryIndices } from './model-definition';
 
@@ -13,74 +13,81 @@ const MINIMIZE_BUDGET_DIVISOR = 4;
 
 type Decision =
   | { readonly ok: true; readonly assignments: readonly Assignment[] }
-  | { readonly ok: false; readonly part: Execution; readonly sources: Refutation };
+  | { readonly ok: false; readonly subExecution: Execution; readonly searchResult: Refutation };
 
 /**
- * Finds the sources of one part's reads.
+ * Searches for a reads-from assignment of one sub-execution.
  * @throws {BudgetExceededError}
  */
-function solvePart(definition: ModelDefinition, part: Execution, tracker: BudgetTracker): SourcesResult {
-  // The clocks of one partial order and one fork of it.
-  const bytes = 8 * part.ops.length * part.chains.length;
+function solveSubExecution(
+  definition: ModelDefinition,
+  subExecution: Execution,
+  tracker: BudgetTracker,
+): ReadsFromResult {
+  // The check keeps up to two partial orders at once. Each has a 4-byte vector clock entry per operation and
+  // chain.
+  const bytes = 8 * subExecution.ops.length * subExecution.chains.length;
   tracker.allocate(bytes);
-  const sources = findSources(part, definition.check, tracker);
+  const searchResult = findReadsFrom(subExecution, definition.check, tracker);
   tracker.release(bytes);
-  return sources;
+  return searchResult;
 }
 
 /**
- * Gives each part a small share of the budget first, so that a hard part doesn't hide an easy violation in
- * another.
+ * Gives each sub-execution a small share of the budget first, so that a hard one doesn't hide an easy
+ * violation in another.
  */
 function decide(definition: ModelDefinition, execution: Execution, tracker: BudgetTracker): Decision {
   const unwrittenRead = findUnwrittenRead(execution);
-  if (unwrittenRead) return { ok: false, part: execution, sources: unwrittenRead };
-  const parts = definition.split(execution);
-  const sourcesByPart = new Map<Execution, SourcesResult>();
-  for (const part of parts) {
-    const sources = tracker.withShare(1 / (8 * parts.length), (share) => solvePart(definition, part, share));
-    if (sources?.isFound === false) return { ok: false, part, sources };
-    if (sources) sourcesByPart.set(part, sources);
+  if (unwrittenRead) return { ok: false, subExecution: execution, searchResult: unwrittenRead };
+  const subExecutions = definition.split(execution);
+  const resultsBySubExecution = new Map<Execution, ReadsFromResult>();
+  for (const subExecution of subExecutions) {
+    const searchResult = tracker.withShare(1 / (8 * subExecutions.length), (subTracker) =>
+      solveSubExecution(definition, subExecution, subTracker),
+    );
+    if (searchResult?.isFound === false) return { ok: false, subExecution, searchResult };
+    if (searchResult) resultsBySubExecution.set(subExecution, searchResult);
   }
-  for (const part of parts) {
-    if (sourcesByPart.has(part)) continue;
-    const sources = solvePart(definition, part, tracker);
-    if (!sources.isFound) return { ok: false, part, sources };
-    sourcesByPart.set(part, sources);
+  for (const subExecution of subExecutions) {
+    if (resultsBySubExecution.has(subExecution)) continue;
+    const searchResult = solveSubExecution(definition, subExecution, tracker);
+    if (!searchResult.isFound) return { ok: false, subExecution, searchResult };
+    resultsBySubExecution.set(subExecution, searchResult);
   }
   return {
     ok: true,
-    assignments: parts.flatMap((part) => {
-      const sources = sourcesByPart.get(part);
-      return sources?.isFound ? [{ part, readsFrom: sources.readsFrom }] : [];
+    assignments: subExecutions.flatMap((subExecution) => {
+      const searchResult = resultsBySubExecution.get(subExecution);
+      return searchResult?.isFound ? [{ subExecution, readsFrom: searchResult.readsFrom }] : [];
     }),
   };
 }
 
-/** Like `findSources`, but returns null if the budget runs out. */
-function tryFindSources(
+/** Like `findReadsFrom`, but returns null if the budget runs out. */
+function tryFindReadsFrom(
   definition: ModelDefinition,
-  part: Execution,
+  subExecution: Execution,
   tracker: BudgetTracker,
-): SourcesResult | null {
+): ReadsFromResult | null {
   try {
-    return findSources(part, definition.check, tracker);
+    return findReadsFrom(subExecution, definition.check, tracker);
   } catch (error) {
     if (error instanceof BudgetExceededError) return null;
     throw error;
   }
 }
 
-function getSuspects(part: Execution, { conflictOps }: Refutation): number[] {
-  const suspectSet = new Set(conflictOps);
+function getInvolvedOps(subExecution: Execution, { conflictOps }: Refutation): number[] {
+  const involvedOps = new Set(conflictOps);
   for (const op of conflictOps)
-    for (const write of at(part.candidates, op)) if (write >= 0) suspectSet.add(write);
-  return [...suspectSet].sort((x, y) => x - y);
+    for (const write of at(subExecution.candidates, op)) if (write >= 0) involvedOps.add(write);
+  return [...involvedOps].sort((x, y) => x - y);
 }
 
 function reportViolation(
   definition: ModelDefinition,
-  { part, sources }: Extract<Decision, { ok: false }>,
+  { subExecution, searchResult }: Extract<Decision, { ok: false }>,
   tracker: BudgetTracker,
 ): CheckResult {
   const { budget } = tracker;
@@ -89,29 +96,31 @@ function reportViolation(
   });
   const restrictTo = (ops: readonly number[]): Execution => {
     const set = new Set(ops);
-    return restrict(part, (op) => set.has(op));
+    return restrict(subExecution, (op) => set.has(op));
   };
   const isViolation = (ops: readonly number[]): boolean | null => {
-    const result = tryFindSources(definition, restrictTo(ops), minimizeTracker);
+    const result = tryFindReadsFrom(definition, restrictTo(ops), minimizeTracker);
     return result && !result.isFound;
   };
-  const suspects = getSuspects(part, sources);
-  const allOps = part.ops.map((_, op) => op);
-  const core = restrictTo(minimize(isViolation(suspects) === true ? suspects : allOps, isViolation));
-  const coreResult = tryFindSources(definition, core, minimizeTracker);
-  const duplicateNote = core.reads.some((read) => at(core.candidates, read).length > 1)
+  const involvedOps = getInvolvedOps(subExecution, searchResult);
+  const allOps = subExecution.ops.map((_, op) => op);
+  const counterexample = restrictTo(
+    minimize(isViolation(involvedOps) === true ? involvedOps : allOps, isViolation),
+  );
+  const counterexampleResult = tryFindReadsFrom(definition, counterexample, minimizeTracker);
+  const duplicateNote = counterexample.reads.some((read) => at(counterexample.candidates, read).length > 1)
     ? '. Equal values were written more than once, and whichever was read, it fails; the last way tried'
     : '';
-  const heading = `${definition.formatViolation(core)}${duplicateNote}`;
+  const heading = `${definition.formatViolation(counterexample)}${duplicateNote}`;
   return {
     verdict: 'violated',
     reason:
-      coreResult && !coreResult.isFound
-        ? explainConflict(heading, core, coreResult.conflict)
-        : explainConflict(heading, part, sources.conflict),
+      counterexampleResult && !counterexampleResult.isFound
+        ? explainConflict(heading, counterexample, counterexampleResult.conflict)
+        : explainConflict(heading, subExecution, searchResult.conflict),
     operations: toHistoryIndices(
-      core,
-      core.ops.map((_, op) => op),
+      counterexample,
+      counterexample.ops.map((_, op) => op),
     ).sort((x, y) => x - y),
     steps: tracker.steps + minimizeTracker.steps,
   };

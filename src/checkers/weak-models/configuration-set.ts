@@ -1,4 +1,7 @@
-/** A hash set of fixed-width configurations, which charges its memory to a budget. */
+/**
+ * A hash set of the configurations that a search has visited, each a fixed number of 32-bit words. It charges
+ * its memory to a budget.
+ */
 
 import type { BudgetTracker } from '../budget-tracker';
 
@@ -59,10 +62,10 @@ export class ConfigurationSet {
   }
 
   #growEntries(): void {
-    const old = this.#entries;
-    this.#tracker.allocate(old.byteLength);
-    this.#entries = new Int32Array(2 * old.length);
-    this.#entries.set(old);
+    const oldEntries = this.#entries;
+    this.#tracker.allocate(oldEntries.byteLength);
+    this.#entries = new Int32Array(2 * oldEntries.length);
+    this.#entries.set(oldEntries);
   }
 
   #growSlots(): void {

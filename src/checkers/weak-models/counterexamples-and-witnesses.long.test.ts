@@ -34,25 +34,25 @@ const mayReadFrom = (read: HistoryOperation, write: HistoryOperation): boolean =
 
 describe.each(models)('%s', (model) => {
   const results = histories.map((history) => ({ history, ...checkWeakModel(history, 'register', model) }));
-  const violated = results.filter(({ verdict }) => verdict === 'violated');
+  const violations = results.filter(({ verdict }) => verdict === 'violated');
 
   it('returns a counterexample that is a violation and includes every write it may read from', () => {
-    expect(violated.length).toBeGreaterThan(20);
-    for (const { history, operations } of violated) {
+    expect(violations.length).toBeGreaterThan(20);
+    for (const { history, operations } of violations) {
       expect([...operations].sort((x, y) => x - y)).toEqual(operations);
       expect(satisfies(selectOperations(history, operations), model)).toBe(false);
       for (const index of operations) {
         const read = history.operations[index] as HistoryOperation;
-        const sources = history.operations.flatMap((write, position) =>
+        const candidateWrites = history.operations.flatMap((write, position) =>
           mayReadFrom(read, write) ? [position] : [],
         );
-        expect(operations).toEqual(expect.arrayContaining(sources));
+        expect(operations).toEqual(expect.arrayContaining(candidateWrites));
       }
     }
   });
 
   it('returns a counterexample that becomes legal if any operation is removed with its readers', () => {
-    for (const { history, operations } of violated) {
+    for (const { history, operations } of violations) {
       for (const removed of operations) {
         const write = history.operations[removed] as HistoryOperation;
         const remaining = operations.filter(
@@ -64,7 +64,7 @@ describe.each(models)('%s', (model) => {
   });
 
   it('explains the violation in full sentences that name an involved process', () => {
-    for (const { history, operations, reason } of violated) {
+    for (const { history, operations, reason } of violations) {
       expect(reason).toMatch(/^[A-Z].*\.$/);
       expect(operations.some((index) => reason.includes(history.operations[index]?.process ?? '?'))).toBe(
         true,
@@ -160,7 +160,7 @@ function runInterleavingSearch(history: History, name: ObjectName): boolean {
 
 describe('sequential', () => {
   it.each(objectNames)('agrees with brute force on a %s', (name) => {
-    const tally = { ok: 0, violated: 0 };
+    const counts = { ok: 0, violated: 0 };
     for (let seed = 0; seed < 500; seed++) {
       const history = randomHistory(name, seed, {
         operations: 7,
@@ -173,23 +173,23 @@ describe('sequential', () => {
       const expected = bruteForceSequential(history, name) ? 'ok' : 'violated';
       expect({ history, verdict }).toEqual({ history, verdict: expected });
       expect(runInterleavingSearch(history, name)).toBe(expected === 'ok');
-      tally[expected]++;
+      counts[expected]++;
       if (expected === 'violated')
         expect(bruteForceSequential(selectOperations(history, operations), name)).toBe(false);
     }
-    expect(Math.min(tally.ok, tally.violated)).toBeGreaterThan(25);
+    expect(Math.min(counts.ok, counts.violated)).toBeGreaterThan(25);
   });
 
-  it('makes sound deductions before the search and after choosing sources', () => {
-    const tally = { refuted: 0, guessed: 0 };
+  it('makes sound deductions before the search and after choosing a reads-from assignment', () => {
+    const counts = { refuted: 0, solved: 0 };
     for (const history of histories) {
       const tracker = new BudgetTracker({});
-      const resolved = new RegisterProblem(createExecution(history)).resolveSources(tracker);
+      const resolved = new RegisterProblem(createExecution(history)).resolveReadsFrom(tracker);
       const isSequential = bruteForceSequential(history, 'register');
       expect(runInterleavingSearch(history, 'register')).toBe(isSequential);
       if (resolved.conflict !== null) {
         expect(isSequential).toBe(false);
-        tally.refuted++;
+        counts.refuted++;
         continue;
       }
       const search = new InterleavingSearch(
@@ -200,9 +200,9 @@ describe('sequential', () => {
       );
       if (search.find(Number.POSITIVE_INFINITY) === null) continue;
       expect(isSequential).toBe(true);
-      tally.guessed++;
+      counts.solved++;
     }
-    expect(tally.refuted).toBeGreaterThan(100);
-    expect(tally.guessed).toBeGreaterThan(1_000);
+    expect(counts.refuted).toBeGreaterThan(100);
+    expect(counts.solved).toBeGreaterThan(1_000);
   });
 });

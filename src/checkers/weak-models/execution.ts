@@ -1,14 +1,14 @@
 /**
- * A read/write history, indexed by session and key for the weak models. Times are used only as a heuristic,
- * to choose among writes of equal values.
+ * A read/write history, indexed by session (process) and key for the weak models. Times are used only as a
+ * heuristic, to choose among writes of equal values.
  */
 
-import { type History, type HistoryOperation, isOk, isOpen } from '../history';
+import { getInitialValue, type History, type HistoryOperation, isOk, isOpen } from '../history';
 import { canonicalJson } from '../object-specs';
 
-/** The source of a read that returned the initial value. */
+/** In a reads-from assignment, marks a read that returned the initial value. */
 export const INITIAL = -1;
-/** The source of a read that has not been assigned one yet. */
+/** In a reads-from assignment, marks a read that has not been assigned a write yet. */
 export const UNDECIDED = -2;
 
 /** A read or write. Failed operations and reads without a result are excluded. */
@@ -34,15 +34,17 @@ export interface Execution {
   readonly previous: Int32Array;
   /** Totally ordered sequences: one per session, plus one per open write. */
   readonly chains: readonly (readonly number[])[];
+  /** For each operation, the index of its chain. */
   readonly chain: Int32Array;
+  /** For each operation, its position within its chain. */
   readonly position: Int32Array;
   readonly reads: readonly number[];
   /** For each read, the writes it may have read from, including `INITIAL` if its value matches. */
   readonly candidates: readonly (readonly number[])[];
   /** For each key, its writes grouped by chain, in order. */
   readonly writes: readonly (readonly (readonly number[])[])[];
-  /** The interned initial value. */
-  readonly initial: number;
+  /** The interned initial value of each key. */
+  readonly initialValues: readonly number[];
 }
 
 /** Returns the element at an index that is known to be in range. */
@@ -73,13 +75,13 @@ export function groupBySession(operations: readonly HistoryOperation[]): number[
 /** Builds an execution. The history must contain only reads and writes. */
 export function createExecution(history: History): Execution {
   const valueIds = new Map<string, number>();
-  const intern = (text: string): number => {
-    const existing = valueIds.get(text) ?? valueIds.size;
-    valueIds.set(text, existing);
+  const intern = (valueKey: string): number => {
+    const existing = valueIds.get(valueKey) ?? valueIds.size;
+    valueIds.set(valueKey, existing);
     return existing;
   };
   const keys = new Map<string | undefined, number>();
-  const initial = intern(canonicalJson(history.initial));
+  const initialValues: number[] = [];
   const accesses: Access[] = [];
   groupBySession(history.operations).forEach((indices, session) => {
     for (const index of indices) {
@@ -87,7 +89,10 @@ export function createExecution(history: History): Execution {
       const isReadOp = isRead(op);
       // A read without a result constrains nothing.
       if (isReadOp && (!isOk(op) || op.value === undefined)) continue;
-      if (!keys.has(op.key)) keys.set(op.key, keys.size);
+      if (!keys.has(op.key)) {
+        keys.set(op.key, keys.size);
+        initialValues.push(intern(canonicalJson(getInitialValue(history, op.key))));
+      }
       accesses.push({
         index,
         session,
@@ -101,22 +106,29 @@ export function createExecution(history: History): Execution {
   });
   // An open write whose value is never read can be assumed to have had no effect.
   const readValues = new Set(accesses.filter((op) => op.isRead).map((op) => `${op.key} ${op.value}`));
-  const relevant = accesses.filter((op) => !op.isOpen || readValues.has(`${op.key} ${op.value}`));
-  return buildExecution(history, relevant, initial);
+  const relevantAccesses = accesses.filter((op) => !op.isOpen || readValues.has(`${op.key} ${op.value}`));
+  return buildExecution(history, relevantAccesses, initialValues);
 }
 
-/** Returns the operations selected by `keep`, minus the reads that lost a candidate source. */
+/**
+ * Returns the operations selected by `keep`. A read is also dropped if any write that it may have read from
+ * is dropped.
+ */
 export function restrict(execution: Execution, keep: (op: number) => boolean): Execution {
   const hasAllSources = (op: number) =>
     at(execution.candidates, op).every((write) => write === INITIAL || keep(write));
   return buildExecution(
     execution.history,
     execution.ops.filter((_, op) => keep(op) && hasAllSources(op)),
-    execution.initial,
+    execution.initialValues,
   );
 }
 
-function buildExecution(history: History, ops: readonly Access[], initial: number): Execution {
+function buildExecution(
+  history: History,
+  ops: readonly Access[],
+  initialValues: readonly number[],
+): Execution {
   const sessions: number[][] = [];
   const chains: number[][] = [];
   const previous = new Int32Array(ops.length);
@@ -124,21 +136,21 @@ function buildExecution(history: History, ops: readonly Access[], initial: numbe
   const position = new Int32Array(ops.length);
   const writes: number[][][] = [];
   const writesByValue = new Map<string, number[]>();
-  let [session, mainChain, last] = [-1, -1, -1];
+  let [session, mainChain, lastCompleted] = [-1, -1, -1];
   ops.forEach((op, id) => {
     if (op.session !== session) {
       session = op.session;
-      [mainChain, last] = [-1, -1];
+      [mainChain, lastCompleted] = [-1, -1];
       sessions.push([]);
     }
     sessions.at(-1)?.push(id);
-    previous[id] = last;
+    previous[id] = lastCompleted;
     if (op.isOpen || mainChain === -1) chains.push([]);
     const chainId = op.isOpen || mainChain === -1 ? chains.length - 1 : mainChain;
     const list = at(chains, chainId);
     chain[id] = chainId;
     position[id] = list.push(id) - 1;
-    if (!op.isOpen) [mainChain, last] = [chainId, id];
+    if (!op.isOpen) [mainChain, lastCompleted] = [chainId, id];
     while (writes.length <= op.key) writes.push([]);
     if (op.isRead) return;
     const keyWrites = at(writes, op.key);
@@ -146,19 +158,22 @@ function buildExecution(history: History, ops: readonly Access[], initial: numbe
       keyWrites.at(-1)?.push(id);
     else {
       // An open write may lie between two writes of the session's main chain.
-      const earlier = keyWrites.find((list) => chain[at(list, 0)] === chainId);
-      if (earlier) earlier.push(id);
+      const chainWrites = keyWrites.find((list) => chain[at(list, 0)] === chainId);
+      if (chainWrites) chainWrites.push(id);
       else keyWrites.push([id]);
     }
-    const text = `${op.key} ${op.value}`;
-    const existing = writesByValue.get(text);
+    const valueKey = `${op.key} ${op.value}`;
+    const existing = writesByValue.get(valueKey);
     if (existing) existing.push(id);
-    else writesByValue.set(text, [id]);
+    else writesByValue.set(valueKey, [id]);
   });
   const reads = ops.flatMap((op, id) => (op.isRead ? [id] : []));
   const candidates = ops.map((op) =>
     op.isRead
-      ? [...(op.value === initial ? [INITIAL] : []), ...(writesByValue.get(`${op.key} ${op.value}`) ?? [])]
+      ? [
+          ...(op.value === initialValues[op.key] ? [INITIAL] : []),
+          ...(writesByValue.get(`${op.key} ${op.value}`) ?? []),
+        ]
       : [],
   );
   return {
@@ -172,6 +187,6 @@ function buildExecution(history: History, ops: readonly Access[], initial: numbe
     reads,
     candidates,
     writes,
-    initial,
+    initialValues,
   };
 }

@@ -18,11 +18,12 @@ const formatAction = (execution: Execution, id: number): string => {
   return op.value === null ? `found ${op.key ?? 'it'} empty` : `read ${formatContent(op)}`;
 };
 
-const formatActor = (execution: Execution, id: number): string => formatProcess(getOperation(execution, id));
+const formatOpProcess = (execution: Execution, id: number): string =>
+  formatProcess(getOperation(execution, id));
 const formatEvent = (execution: Execution, id: number): string =>
-  `${formatActor(execution, id)} ${formatAction(execution, id)}`;
+  `${formatOpProcess(execution, id)} ${formatAction(execution, id)}`;
 const formatWrite = (execution: Execution, id: number): string =>
-  `the write of ${formatContent(getOperation(execution, id))} by ${formatActor(execution, id)}`;
+  `the write of ${formatContent(getOperation(execution, id))} by ${formatOpProcess(execution, id)}`;
 
 /** Formats a path, such as `P0 wrote x = 1 and then wrote y = 1, P1 read y = 1 and then read x = 0`. */
 function formatPath(execution: Execution, steps: readonly Step[]): string {
@@ -56,12 +57,15 @@ function formatEvidence(execution: Execution, write: number, read: number): stri
 
 const isBaseStep = ({ kind }: Step): boolean => kind === 'program' || kind === 'read';
 
-/** Formats steps as clauses. Consecutive base steps share one, and each derived step cites its read. */
+/**
+ * Formats steps as clauses. Consecutive program-order and reads-from steps share a clause. Every other step
+ * gets its own, which cites the read that implies it.
+ */
 function formatClauses(execution: Execution, steps: readonly Step[]): string {
-  const parts: string[] = [];
+  const clauses: string[] = [];
   let baseSteps: Step[] = [];
   const flush = () => {
-    if (baseSteps.length > 0) parts.push(formatPath(execution, baseSteps));
+    if (baseSteps.length > 0) clauses.push(formatPath(execution, baseSteps));
     baseSteps = [];
   };
   for (const step of steps) {
@@ -70,15 +74,15 @@ function formatClauses(execution: Execution, steps: readonly Step[]): string {
       continue;
     }
     flush();
-    const { from, to, by, kind } = step;
-    parts.push(
-      kind === 'older'
-        ? `${formatEvidence(execution, from, by)}, so ${formatWrite(execution, from)} comes before ${formatWrite(execution, to)}`
+    const { from, to, impliedByRead, kind } = step;
+    clauses.push(
+      kind === 'write-order'
+        ? `${formatEvidence(execution, from, impliedByRead)}, so ${formatWrite(execution, from)} comes before ${formatWrite(execution, to)}`
         : `${formatEvent(execution, from)}, so before ${formatWrite(execution, to)}`,
     );
   }
   flush();
-  return parts.join('; ');
+  return clauses.join('; ');
 }
 
 /** Formats the details of a conflict, without a full stop. */
@@ -93,18 +97,21 @@ function formatDetails(execution: Execution, { kind, steps, read }: Conflict): s
   const derivedSteps = steps.filter((step) => !isBaseStep(step));
   const firstDerived = derivedSteps[0];
   if (firstDerived === undefined) {
-    if (steps.length === 2 && formatActor(execution, first.from) === formatActor(execution, first.to)) {
+    if (
+      steps.length === 2 &&
+      formatOpProcess(execution, first.from) === formatOpProcess(execution, first.to)
+    ) {
       const [writeOp, readOp] = first.kind === 'read' ? [first.from, first.to] : [second.from, second.to];
       return `${formatEvent(execution, readOp)} and only after that ${formatAction(execution, writeOp)}, which is where it must have come from`;
     }
     return `each comes before the next, and the last before the first: ${formatPath(execution, steps)}`;
   }
-  if (derivedSteps.length > 1 || firstDerived.kind !== 'older') return formatClauses(execution, steps);
+  if (derivedSteps.length > 1 || firstDerived.kind !== 'write-order') return formatClauses(execution, steps);
   const position = steps.indexOf(firstDerived);
   const rest = formatPath(execution, [...steps.slice(position + 1), ...steps.slice(0, position)]);
-  return findEarlierObservation(execution, firstDerived.from, firstDerived.by) === undefined
-    ? `${formatEvent(execution, firstDerived.by)} when ${formatWrite(execution, firstDerived.from)} had replaced it (${rest})`
-    : `${formatEvidence(execution, firstDerived.from, firstDerived.by)}, although ${rest}`;
+  return findEarlierObservation(execution, firstDerived.from, firstDerived.impliedByRead) === undefined
+    ? `${formatEvent(execution, firstDerived.impliedByRead)} when ${formatWrite(execution, firstDerived.from)} had replaced it (${rest})`
+    : `${formatEvidence(execution, firstDerived.from, firstDerived.impliedByRead)}, although ${rest}`;
 }
 
 /** Returns a full sentence: the heading, followed by the details of the conflict. */
@@ -126,12 +133,12 @@ export function explainNoOrder(ops: readonly HistoryOperation[]): string {
   }
   const summary = `No one order of these ${ops.length} operations keeps the order of each process and gives every one of them the answer it got`;
   if (ops.length > MAX_LISTED_OPERATIONS) return `${summary}.`;
-  const lines = new Map<string, string[]>();
+  const phrasesByProcess = new Map<string, string[]>();
   for (const op of ops) {
-    const [past, participle] = getVerbPhrases(op);
+    const [simplePast, participle] = getVerbPhrases(op);
     const keySuffix = op.key === undefined ? '' : ` (${op.key})`;
-    const line = isOpen(op) ? `may have ${participle}${keySuffix}` : `${past}${keySuffix}`;
-    lines.set(formatProcess(op), [...(lines.get(formatProcess(op)) ?? []), line]);
+    const phrase = isOpen(op) ? `may have ${participle}${keySuffix}` : `${simplePast}${keySuffix}`;
+    phrasesByProcess.set(formatProcess(op), [...(phrasesByProcess.get(formatProcess(op)) ?? []), phrase]);
   }
-  return `${summary}: ${[...lines].map(([process, line]) => `${process} ${line.join(' and then ')}`).join('; ')}.`;
+  return `${summary}: ${[...phrasesByProcess].map(([process, phrase]) => `${process} ${phrase.join(' and then ')}`).join('; ')}.`;
 }

@@ -9,7 +9,7 @@
 
 import type { Json } from '#/sim';
 import type { BudgetTracker } from '../budget-tracker';
-import { type History, type HistoryOperation, isOk } from '../history';
+import { getInitialValue, type History, type HistoryOperation, isOk } from '../history';
 import { canonicalJson, type SequentialObject, type State } from '../object-specs';
 import { ConfigurationSet } from './configuration-set';
 import { at } from './execution';
@@ -39,7 +39,7 @@ class TransitionTable {
     this.#tracker = tracker;
   }
 
-  initial(initial: Json): number {
+  getInitialStateId(initial: Json): number {
     return this.#getStateId(this.#object.createState(initial));
   }
 
@@ -100,14 +100,17 @@ export interface InterleavingInput {
   readonly getRequiredCount: ((op: number, chain: number) => number) | null;
   /** For an open operation, the previous completed operation of its process, or -1. */
   readonly previous: ArrayLike<number>;
-  readonly open: readonly boolean[];
-  /** For each write, the number of reads assigned to it. Null if sources are unknown. */
+  readonly openFlags: readonly boolean[];
+  /** For each write, the number of reads assigned to it. Null if `readsFrom` is. */
   readonly readerCounts: Int32Array | null;
-  /** For each read, its assigned write; negative if it has none. */
-  readonly sources: Int32Array | null;
+  /**
+   * For each read, the write that it reads from; negative if it has none. Null for objects other than
+   * registers.
+   */
+  readonly readsFrom: Int32Array | null;
 }
 
-interface Frame {
+interface StackFrame {
   /** The candidates for the next operation, or null until the frame is expanded. */
   choices: readonly number[] | null;
   nextChoice: number;
@@ -121,17 +124,17 @@ export class InterleavingSearch {
   readonly #input: InterleavingInput;
   readonly #tracker: BudgetTracker;
   readonly #transitions: TransitionTable;
-  readonly #classes: Int32Array;
+  readonly #operationIds: Int32Array;
   readonly #isReadOnly: readonly boolean[];
-  readonly #slot: Int32Array;
+  readonly #keyIndices: Int32Array;
   /** The current configuration: the position in each chain, then the state of each key. */
-  readonly #config: Int32Array;
+  readonly #configuration: Int32Array;
   readonly #position: Int32Array;
   /** The last write to each key, or -1 for the initial value. */
-  readonly #writer: Int32Array;
+  readonly #lastWrites: Int32Array;
   readonly #outstandingReads: Int32Array;
   readonly #visited: ConfigurationSet;
-  readonly #stack: Frame[] = [];
+  readonly #stack: StackFrame[] = [];
   #remainingCount: number;
 
   constructor(history: History, object: SequentialObject, input: InterleavingInput, tracker: BudgetTracker) {
@@ -140,26 +143,29 @@ export class InterleavingSearch {
     this.#tracker = tracker;
     this.#transitions = new TransitionTable(object, tracker);
     const ops = input.indices.map((index) => at(history.operations, index));
-    this.#classes = Int32Array.from(ops, (op) => this.#transitions.getOperationId(op));
+    this.#operationIds = Int32Array.from(ops, (op) => this.#transitions.getOperationId(op));
     this.#isReadOnly = ops.map((op) => object.isReadOnly(op));
     const keys = new Map<string | undefined, number>();
-    const getSlot = (op: HistoryOperation) => {
+    const getKeyIndex = (op: HistoryOperation) => {
       const key = object.isKeyed ? op.key : undefined;
       if (!keys.has(key)) keys.set(key, keys.size);
       return keys.get(key) as number;
     };
-    this.#slot = Int32Array.from(ops, getSlot);
-    this.#config = new Int32Array(input.chains.length + keys.size);
-    this.#config.fill(this.#transitions.initial(history.initial), input.chains.length);
+    this.#keyIndices = Int32Array.from(ops, getKeyIndex);
+    this.#configuration = new Int32Array(input.chains.length + keys.size);
+    const initialStateIds = [...keys.keys()].map((key) =>
+      this.#transitions.getInitialStateId(getInitialValue(history, key)),
+    );
+    this.#configuration.set(initialStateIds, input.chains.length);
     this.#position = new Int32Array(ops.length);
     for (const chain of input.chains)
       chain.forEach((op, position) => {
         this.#position[op] = position;
       });
-    this.#writer = new Int32Array(keys.size).fill(-1);
+    this.#lastWrites = new Int32Array(keys.size).fill(-1);
     this.#outstandingReads = input.readerCounts?.slice() ?? new Int32Array(ops.length);
-    this.#remainingCount = input.open.filter((open) => !open).length;
-    this.#visited = new ConfigurationSet(this.#config.length, tracker);
+    this.#remainingCount = input.openFlags.filter((open) => !open).length;
+    this.#visited = new ConfigurationSet(this.#configuration.length, tracker);
     this.#enter(null);
   }
 
@@ -172,16 +178,16 @@ export class InterleavingSearch {
     for (let stepsLeft = steps; this.#stack.length > 0; ) {
       if (this.#remainingCount === 0)
         return this.#stack.flatMap(({ applied }) => applied).map((op) => at(this.#input.indices, op));
-      const top = this.#stack.at(-1) as Frame;
+      const top = this.#stack.at(-1) as StackFrame;
       if (top.choices === null) {
         if (stepsLeft-- === 0) return undefined;
         // Scanning many chains costs more than one step.
         this.#tracker.addSteps(1 + (this.#input.chains.length >> 3));
-        top.choices = this.#visited.add(this.#config) ? this.#choices() : [];
+        top.choices = this.#visited.add(this.#configuration) ? this.#getChoices() : [];
       }
       const choice = top.choices[top.nextChoice++];
       if (choice !== undefined) this.#enter(choice);
-      else this.#undo(this.#stack.pop() as Frame);
+      else this.#undo(this.#stack.pop() as StackFrame);
     }
     return null;
   }
@@ -193,7 +199,7 @@ export class InterleavingSearch {
   }
 
   #enter(choice: number | null): void {
-    const savedState = [...this.#writer, ...this.#config.subarray(this.#input.chains.length)];
+    const savedState = [...this.#lastWrites, ...this.#configuration.subarray(this.#input.chains.length)];
     const applied = choice === null ? [] : [choice];
     if (choice !== null) this.#apply(choice);
     this.#applyReads(applied);
@@ -201,59 +207,60 @@ export class InterleavingSearch {
   }
 
   #next(op: number): number {
-    const state = at(this.#config, this.#input.chains.length + at(this.#slot, op));
-    return this.#transitions.next(state, at(this.#classes, op));
+    const state = at(this.#configuration, this.#input.chains.length + at(this.#keyIndices, op));
+    return this.#transitions.next(state, at(this.#operationIds, op));
   }
 
   /** Returns true if the operation at the head of a chain has no unmet constraints. */
   #isEnabled(op: number): boolean {
-    const { chains, chain, previous, open, getRequiredCount, readerCounts } = this.#input;
+    const { chains, chain, previous, openFlags, getRequiredCount, readerCounts } = this.#input;
     const before = at(previous as Int32Array, op);
-    if (at(open, op) && before !== -1) {
-      if (at(this.#config, at(chain as Int32Array, before)) <= at(this.#position, before)) return false;
+    if (at(openFlags, op) && before !== -1) {
+      if (at(this.#configuration, at(chain as Int32Array, before)) <= at(this.#position, before))
+        return false;
     }
     if (getRequiredCount !== null) {
       const ownChain = at(chain as Int32Array, op);
       for (let other = 0; other < chains.length; other++) {
-        if (other !== ownChain && at(this.#config, other) < getRequiredCount(op, other)) return false;
+        if (other !== ownChain && at(this.#configuration, other) < getRequiredCount(op, other)) return false;
       }
     }
     if (readerCounts === null || at(this.#isReadOnly, op)) return true;
-    const writer = at(this.#writer, at(this.#slot, op));
+    const writer = at(this.#lastWrites, at(this.#keyIndices, op));
     return writer === -1 || at(this.#outstandingReads, writer) === 0;
   }
 
-  #head(chain: number): number | undefined {
-    return at(this.#input.chains, chain)[at(this.#config, chain)];
+  #getChainHead(chain: number): number | undefined {
+    return at(this.#input.chains, chain)[at(this.#configuration, chain)];
   }
 
   #apply(op: number): void {
-    const { chains, chain, open, sources } = this.#input;
-    const slot = at(this.#slot, op);
+    const { chains, chain, openFlags, readsFrom } = this.#input;
+    const keyIndex = at(this.#keyIndices, op);
     const ownChain = at(chain as Int32Array, op);
-    this.#config[chains.length + slot] = this.#next(op);
-    this.#config[ownChain] = at(this.#config, ownChain) + 1;
-    if (!at(open, op)) this.#remainingCount--;
-    if (!at(this.#isReadOnly, op)) this.#writer[slot] = op;
-    else if (sources !== null && at(sources, op) >= 0) {
-      const source = at(sources, op);
+    this.#configuration[chains.length + keyIndex] = this.#next(op);
+    this.#configuration[ownChain] = at(this.#configuration, ownChain) + 1;
+    if (!at(openFlags, op)) this.#remainingCount--;
+    if (!at(this.#isReadOnly, op)) this.#lastWrites[keyIndex] = op;
+    else if (readsFrom !== null && at(readsFrom, op) >= 0) {
+      const source = at(readsFrom, op);
       this.#outstandingReads[source] = at(this.#outstandingReads, source) - 1;
     }
   }
 
-  #undo({ applied, savedState }: Frame): void {
-    const { chains, chain, open, sources } = this.#input;
+  #undo({ applied, savedState }: StackFrame): void {
+    const { chains, chain, openFlags, readsFrom } = this.#input;
     for (const op of applied) {
       const ownChain = at(chain as Int32Array, op);
-      this.#config[ownChain] = at(this.#config, ownChain) - 1;
-      if (!at(open, op)) this.#remainingCount++;
-      if (sources === null || !at(this.#isReadOnly, op)) continue;
-      const source = at(sources, op);
+      this.#configuration[ownChain] = at(this.#configuration, ownChain) - 1;
+      if (!at(openFlags, op)) this.#remainingCount++;
+      if (readsFrom === null || !at(this.#isReadOnly, op)) continue;
+      const source = at(readsFrom, op);
       if (source >= 0) this.#outstandingReads[source] = at(this.#outstandingReads, source) + 1;
     }
-    const slots = this.#writer.length;
-    this.#writer.set(savedState.slice(0, slots));
-    this.#config.set(savedState.slice(slots), chains.length);
+    const keyCount = this.#lastWrites.length;
+    this.#lastWrites.set(savedState.slice(0, keyCount));
+    this.#configuration.set(savedState.slice(keyCount), chains.length);
   }
 
   /** Applies enabled read-only operations until none is left. */
@@ -263,9 +270,9 @@ export class InterleavingSearch {
       before = applied.length;
       for (let chain = 0; chain < chains.length; chain++) {
         for (
-          let op = this.#head(chain);
+          let op = this.#getChainHead(chain);
           op !== undefined && at(this.#isReadOnly, op);
-          op = this.#head(chain)
+          op = this.#getChainHead(chain)
         ) {
           if (this.#next(op) === IMPOSSIBLE || !this.#isEnabled(op)) break;
           this.#apply(op);
@@ -276,22 +283,22 @@ export class InterleavingSearch {
   }
 
   /** Returns the enabled mutators: completed before open, then by start time. */
-  #choices(): number[] {
-    const { chains, chain, open, sources, indices } = this.#input;
+  #getChoices(): number[] {
+    const { chains, chain, openFlags, readsFrom, indices } = this.#input;
     const choices: number[] = [];
     for (let chainId = 0; chainId < chains.length; chainId++) {
-      const op = this.#head(chainId);
+      const op = this.#getChainHead(chainId);
       if (op === undefined || at(this.#isReadOnly, op) || !this.#isEnabled(op)) continue;
       const next = this.#next(op);
       if (next === IMPOSSIBLE) continue;
-      if (at(open, op) && !this.#isNeeded(op, next, sources !== null)) continue;
+      if (at(openFlags, op) && !this.#isNeeded(op, next, readsFrom !== null)) continue;
       choices.push(op);
     }
     const getStart = (op: number) => at(this.#history.operations, at(indices, op)).start;
-    const openRank = (op: number) => (at(open, op) ? 1 : 0);
+    const getOpenRank = (op: number) => (at(openFlags, op) ? 1 : 0);
     return choices.sort(
       (x, y) =>
-        openRank(x) - openRank(y) ||
+        getOpenRank(x) - getOpenRank(y) ||
         getStart(x) - getStart(y) ||
         at(chain as Int32Array, x) - at(chain as Int32Array, y),
     );
@@ -299,13 +306,14 @@ export class InterleavingSearch {
 
   /** Returns true if an open operation changes the state and, for registers, enables a waiting read. */
   #isNeeded(op: number, next: number, isRegister: boolean): boolean {
-    const slot = at(this.#slot, op);
-    if (next === at(this.#config, this.#input.chains.length + slot)) return false;
+    const keyIndex = at(this.#keyIndices, op);
+    if (next === at(this.#configuration, this.#input.chains.length + keyIndex)) return false;
     if (!isRegister) return true;
     return this.#input.chains.some((_, chain) => {
-      const head = this.#head(chain);
-      if (head === undefined || !at(this.#isReadOnly, head) || at(this.#slot, head) !== slot) return false;
-      return this.#transitions.next(next, at(this.#classes, head)) === next;
+      const head = this.#getChainHead(chain);
+      if (head === undefined || !at(this.#isReadOnly, head) || at(this.#keyIndices, head) !== keyIndex)
+        return false;
+      return this.#transitions.next(next, at(this.#operationIds, head)) === next;
     });
   }
 }

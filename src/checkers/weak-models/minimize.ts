@@ -5,10 +5,10 @@
  * (unknown), shrinking stops early.
  */
 export function minimize(
-  suspects: readonly number[],
+  ops: readonly number[],
   isViolation: (retained: readonly number[]) => boolean | null,
 ): readonly number[] {
-  let retained = suspects;
+  let retained = ops;
   for (let size = retained.length >> 1; size >= 1; size >>= 1) {
     for (let end = retained.length; end > 0; end -= size) {
       const candidate = [...retained.slice(0, Math.max(0, end - size)), ...retained.slice(end)];

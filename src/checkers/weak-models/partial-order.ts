@@ -1,8 +1,9 @@
 /**
- * An incrementally built partial order over operations, which detects cycles.
+ * An incrementally built partial order over operations, which detects cycles. It starts with base edges
+ * (program order and reads-from), and models add the derived edges that they imply.
  *
- * Each operation has a vector clock: per chain, the number of operations at or before it. With k chains,
- * adding an edge costs at most k words per operation reached, where a bitset would cost n bits.
+ * Each operation has a vector clock: for each of the `Execution.chains`, the number of operations at or
+ * before it. With k chains, adding an edge updates at most k integers per operation reached.
  */
 
 import { at, type Execution, UNDECIDED } from './execution';
@@ -14,19 +15,23 @@ export interface Step {
   /**
    * `program`: program order.
    * `read`: `to` reads from `from`.
-   * `older`: both write one key, and read `by` returned `to` although `from` precedes that read.
-   * `newer`: `from` reads a value that `to` overwrites.
+   * `write-order`: both write one key, and `impliedByRead` returned the value of `to` although `from`
+   * precedes that read.
+   * `anti-dependency`: `from` reads a value that `to` overwrites.
    */
-  readonly kind: 'program' | 'read' | 'older' | 'newer';
-  /** For `older` and `newer`, the read that implies the edge; otherwise -1. */
-  readonly by: number;
+  readonly kind: 'program' | 'read' | 'write-order' | 'anti-dependency';
+  /** For `write-order` and `anti-dependency`, the read that implies the edge; otherwise -1. */
+  readonly impliedByRead: number;
 }
 
-/** The justification of a derived edge: explicit steps, or a count n meaning the first n edges. */
-type Support = number | readonly Step[];
+/**
+ * Why a derived edge holds: either a list of steps, or the number of edges that existed when it was added.
+ * The steps are then searched among those edges only if they are needed.
+ */
+type Justification = number | readonly Step[];
 
 interface Edge extends Step {
-  readonly support: Support;
+  readonly justification: Justification;
 }
 
 /** The reason why a reads-from assignment is impossible. */
@@ -43,7 +48,7 @@ export interface Conflict {
   /** Operations that are sufficient to reproduce the conflict. */
   readonly ops: readonly number[];
   /** The reads whose choice of source contributed to the conflict. */
-  readonly culpritReads: readonly number[];
+  readonly contributingReads: readonly number[];
 }
 
 export class PartialOrder {
@@ -53,17 +58,17 @@ export class PartialOrder {
   conflict: Conflict | null = null;
   readonly #width: number;
   readonly #clocks: Int32Array;
-  /** The base edges, and their indices by origin. Shared with the orders that are forked from this one. */
+  /** The base edges, and the indices of each operation's outgoing ones. Copies of this order share them. */
   readonly #baseEdges: Edge[];
-  readonly #baseOut: (number[] | undefined)[];
+  readonly #baseEdgesByOp: (number[] | undefined)[];
   /** The derived edges, numbered after the base edges. */
   readonly #derivedEdges: Edge[] = [];
-  readonly #derivedOut = new Map<number, number[]>();
+  readonly #derivedEdgesByOp = new Map<number, number[]>();
   readonly #stack: number[] = [];
 
   /**
-   * @param base A predicate that selects the reads whose reads-from edges are added to program order, or an
-   * order to fork, which must have no derived edges yet.
+   * @param base Either a predicate that selects the reads whose reads-from edges are added to program order,
+   * or an order to copy, which must have no derived edges yet.
    */
   constructor(execution: Execution, readsFrom: Int32Array, base: ((read: number) => boolean) | PartialOrder) {
     this.execution = execution;
@@ -72,12 +77,12 @@ export class PartialOrder {
     if (base instanceof PartialOrder) {
       this.#clocks = base.#clocks.slice();
       this.#baseEdges = base.#baseEdges;
-      this.#baseOut = base.#baseOut;
+      this.#baseEdgesByOp = base.#baseEdgesByOp;
       return;
     }
     this.#clocks = new Int32Array(execution.ops.length * this.#width);
     this.#baseEdges = [];
-    this.#baseOut = new Array(execution.ops.length);
+    this.#baseEdgesByOp = new Array(execution.ops.length);
     execution.ops.forEach((op, id) => {
       const predecessor = at(execution.previous, id);
       if (op.isOpen && predecessor !== -1) this.#addBaseEdge(predecessor, id, 'program');
@@ -106,28 +111,29 @@ export class PartialOrder {
   addEdge(
     from: number,
     to: number,
-    kind: 'older' | 'newer',
-    by: number,
-    support: Support = this.edgeCount,
+    kind: 'write-order' | 'anti-dependency',
+    impliedByRead: number,
+    justification: Justification = this.edgeCount,
   ): boolean {
     if (this.isBefore(from, to)) return true;
-    const edge = { from, to, kind, by, support };
+    const edge = { from, to, kind, impliedByRead, justification };
     if (from === to || this.isBefore(to, from)) {
       const returnPath = from === to ? [] : this.#findPath(to, from, this.edgeCount);
       this.#recordConflict('cycle', [edge, ...returnPath], -1);
       return false;
     }
-    const existing = this.#derivedOut.get(from);
+    const existing = this.#derivedEdgesByOp.get(from);
     if (existing) existing.push(this.edgeCount);
-    else this.#derivedOut.set(from, [this.edgeCount]);
+    else this.#derivedEdgesByOp.set(from, [this.edgeCount]);
     this.#derivedEdges.push(edge);
     this.#propagate(from, to);
     return true;
   }
 
   /** Records that `read` returned the initial value although `write` precedes it. */
-  reportInitialRead(write: number, read: number, support: Support = this.edgeCount): void {
-    const steps = typeof support === 'number' ? this.#findPath(write, read, support) : support;
+  reportInitialRead(write: number, read: number, justification: Justification = this.edgeCount): void {
+    const steps =
+      typeof justification === 'number' ? this.#findPath(write, read, justification) : justification;
     this.#recordConflict('initial', steps, read);
   }
 
@@ -148,13 +154,13 @@ export class PartialOrder {
   }
 
   #addBaseEdge(from: number, to: number, kind: 'program' | 'read'): void {
-    const edge = this.#baseEdges.push({ from, to, kind, by: -1, support: 0 }) - 1;
-    const existing = this.#baseOut[from];
+    const edge = this.#baseEdges.push({ from, to, kind, impliedByRead: -1, justification: 0 }) - 1;
+    const existing = this.#baseEdgesByOp[from];
     if (existing) existing.push(edge);
-    else this.#baseOut[from] = [edge];
+    else this.#baseEdgesByOp[from] = [edge];
   }
 
-  #edge(index: number): Edge {
+  #getEdge(index: number): Edge {
     const baseCount = this.#baseEdges.length;
     return index < baseCount ? at(this.#baseEdges, index) : at(this.#derivedEdges, index - baseCount);
   }
@@ -180,8 +186,8 @@ export class PartialOrder {
       });
     }
     if (doneCount === ops.length) return;
-    const getStart = this.#findCycleNode(inDegrees);
-    this.#recordConflict('cycle', this.#findPath(getStart, getStart, this.edgeCount), -1);
+    const cycleOp = this.#findCycleNode(inDegrees);
+    this.#recordConflict('cycle', this.#findPath(cycleOp, cycleOp, this.edgeCount), -1);
   }
 
   /**
@@ -208,8 +214,8 @@ export class PartialOrder {
   #forEachSuccessor(id: number, visit: (to: number) => void): void {
     const next = at(this.execution.chains, at(this.execution.chain, id))[at(this.execution.position, id) + 1];
     if (next !== undefined) visit(next);
-    for (const edge of this.#baseOut[id] ?? []) visit(at(this.#baseEdges, edge).to);
-    for (const edge of this.#derivedOut.get(id) ?? []) visit(this.#edge(edge).to);
+    for (const edge of this.#baseEdgesByOp[id] ?? []) visit(at(this.#baseEdges, edge).to);
+    for (const edge of this.#derivedEdgesByOp.get(id) ?? []) visit(this.#getEdge(edge).to);
   }
 
   #merge(from: number, to: number): boolean {
@@ -228,9 +234,9 @@ export class PartialOrder {
     if (!this.#merge(from, to)) return;
     stack.push(to);
     for (let id = stack.pop(); id !== undefined; id = stack.pop()) {
-      const reached = id;
-      this.#forEachSuccessor(reached, (next) => {
-        if (this.#merge(reached, next)) stack.push(next);
+      const current = id;
+      this.#forEachSuccessor(current, (next) => {
+        if (this.#merge(current, next)) stack.push(next);
       });
     }
   }
@@ -239,28 +245,31 @@ export class PartialOrder {
    * Returns a shortest path over program order and the first `edgeLimit` edges. Consecutive program steps are
    * merged.
    */
-  #findPath(from: number, to: number, existing: number): Step[] {
+  #findPath(from: number, to: number, edgeLimit: number): Step[] {
     const { chains, chain, position, ops } = this.execution;
-    const cameFrom = new Map<number, Step>();
+    const incomingSteps = new Map<number, Step>();
     const queue = [from];
     const visit = (step: Step) => {
-      if (cameFrom.has(step.to)) return;
-      cameFrom.set(step.to, step);
+      if (incomingSteps.has(step.to)) return;
+      incomingSteps.set(step.to, step);
       queue.push(step.to);
     };
-    for (let head = 0; head < queue.length && !cameFrom.has(to); head++) {
+    for (let head = 0; head < queue.length && !incomingSteps.has(to); head++) {
       const id = at(queue, head);
-      for (const index of this.#baseOut[id] ?? []) if (index < existing) visit(at(this.#baseEdges, index));
-      for (const index of this.#derivedOut.get(id) ?? []) if (index < existing) visit(this.#edge(index));
+      for (const index of this.#baseEdgesByOp[id] ?? [])
+        if (index < edgeLimit) visit(at(this.#baseEdges, index));
+      for (const index of this.#derivedEdgesByOp.get(id) ?? [])
+        if (index < edgeLimit) visit(this.#getEdge(index));
       const next = at(chains, at(chain, id))[at(position, id) + 1];
-      if (next !== undefined) visit({ from: id, to: next, kind: 'program', by: -1 });
+      if (next !== undefined) visit({ from: id, to: next, kind: 'program', impliedByRead: -1 });
     }
     const steps: Step[] = [];
     let id = to;
     do {
-      const step = cameFrom.get(id) as Step;
-      const later = steps[0];
-      if (step.kind === 'program' && later?.kind === 'program') steps[0] = { ...later, from: step.from };
+      const step = incomingSteps.get(id) as Step;
+      const nextStep = steps[0];
+      if (step.kind === 'program' && nextStep?.kind === 'program')
+        steps[0] = { ...nextStep, from: step.from };
       else steps.unshift(step);
       id = step.from;
     } while (id !== from && steps.length <= ops.length);
@@ -271,7 +280,7 @@ export class PartialOrder {
   #recordConflict(kind: Conflict['kind'], steps: readonly Step[], read: number): void {
     if (this.conflict) return;
     const ops = new Set<number>();
-    const culpritReads = new Set<number>();
+    const contributingReads = new Set<number>();
     const pending: Step[] = [...steps];
     const visited = new Set<Step>();
     for (let step = pending.pop(); step; step = pending.pop()) {
@@ -279,27 +288,29 @@ export class PartialOrder {
       visited.add(step);
       ops.add(step.from).add(step.to);
       if (step.kind === 'program') continue;
-      culpritReads.add(step.by === -1 ? step.to : step.by);
-      if (step.by === -1) continue;
-      ops.add(step.by);
-      const source = at(this.readsFrom, step.by);
+      contributingReads.add(step.impliedByRead === -1 ? step.to : step.impliedByRead);
+      if (step.impliedByRead === -1) continue;
+      ops.add(step.impliedByRead);
+      const source = at(this.readsFrom, step.impliedByRead);
       if (source >= 0) ops.add(source);
-      const { support } = step as Edge;
-      // `older` rests on the write preceding the read; `newer` rests on the write following the source.
-      if (typeof support !== 'number') pending.push(...support);
-      else if (step.kind === 'older') pending.push(...this.#findPath(step.from, step.by, support));
-      else if (source >= 0) pending.push(...this.#findPath(source, step.to, support));
+      const { justification } = step as Edge;
+      // A `write-order` edge holds because the write precedes the read. An `anti-dependency` edge holds
+      // because the write follows the one that was read.
+      if (typeof justification !== 'number') pending.push(...justification);
+      else if (step.kind === 'write-order')
+        pending.push(...this.#findPath(step.from, step.impliedByRead, justification));
+      else if (source >= 0) pending.push(...this.#findPath(source, step.to, justification));
     }
     if (read !== -1) {
       ops.add(read);
-      culpritReads.add(read);
+      contributingReads.add(read);
     }
     this.conflict = {
       kind,
       steps,
       read,
       ops: [...ops].sort((x, y) => x - y),
-      culpritReads: [...culpritReads],
+      contributingReads: [...contributingReads],
     };
   }
 }

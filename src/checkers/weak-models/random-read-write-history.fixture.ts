@@ -28,8 +28,8 @@ function createArbitraryStore(ops: readonly Invocation[], initial: Json, rng: Rn
   return {
     write: () => {},
     read({ key }, index) {
-      const until = rng(6) === 0 ? ops.length : index;
-      const writes = ops.slice(0, until).filter((op) => op.isWrite && op.key === key);
+      const visibleCount = rng(6) === 0 ? ops.length : index;
+      const writes = ops.slice(0, visibleCount).filter((op) => op.isWrite && op.key === key);
       const choice = rng(writes.length + 1);
       return writes[choice]?.value ?? initial;
     },
@@ -37,13 +37,13 @@ function createArbitraryStore(ops: readonly Invocation[], initial: Json, rng: Rn
 }
 
 /** Keeps one replica per process. Writes arrive late, optionally in FIFO order and with last-writer-wins. */
-function createReplicatedStore(names: readonly string[], initial: Json, rng: Rng): Store {
+function createReplicatedStore(processes: readonly string[], initial: Json, rng: Rng): Store {
   const [isFifo, isLastWriterWins, isRelaying] = [rng(3) > 0, rng(2) === 0, rng(2) === 0];
   const replicas = new Map(
-    names.map((name) => [name, new Map<string, { timestamp: number; value: Json }>()]),
+    processes.map((name) => [name, new Map<string, { timestamp: number; value: Json }>()]),
   );
   const inbox = new Map(
-    names.map((name) => [name, [] as { from: string; op: Invocation; timestamp: number }[]]),
+    processes.map((name) => [name, [] as { from: string; op: Invocation; timestamp: number }[]]),
   );
   const apply = (name: string, op: Invocation, timestamp: number) => {
     const existing = replicas.get(name)?.get(op.key);
@@ -51,22 +51,22 @@ function createReplicatedStore(names: readonly string[], initial: Json, rng: Rng
       replicas.get(name)?.set(op.key, { timestamp, value: op.value });
   };
   const deliver = (name: string) => {
-    const waiting = inbox.get(name) ?? [];
-    while (waiting.length > 0 && rng(4) === 0) {
-      const pick = waiting[rng(waiting.length)];
-      const first = isFifo ? waiting.find(({ from }) => from === pick?.from) : pick;
+    const pendingWrites = inbox.get(name) ?? [];
+    while (pendingWrites.length > 0 && rng(4) === 0) {
+      const randomWrite = pendingWrites[rng(pendingWrites.length)];
+      const first = isFifo ? pendingWrites.find(({ from }) => from === randomWrite?.from) : randomWrite;
       if (first === undefined) return;
-      waiting.splice(waiting.indexOf(first), 1);
+      pendingWrites.splice(pendingWrites.indexOf(first), 1);
       apply(name, first.op, first.timestamp);
       // Relay the write, after those that this replica received earlier.
       if (isRelaying)
-        for (const other of names) if (other > name) inbox.get(other)?.push({ ...first, from: name });
+        for (const other of processes) if (other > name) inbox.get(other)?.push({ ...first, from: name });
     }
   };
   return {
     write(op, timestamp) {
       apply(op.process, op, timestamp);
-      for (const other of names)
+      for (const other of processes)
         if (other !== op.process) inbox.get(other)?.push({ from: op.process, op, timestamp });
     },
     read({ process, key }) {
@@ -78,21 +78,21 @@ function createReplicatedStore(names: readonly string[], initial: Json, rng: Rng
 
 export function randomReadWriteHistory(seed: number, maxOperations = 7): History {
   const rng = createRng(seed);
-  const names = ['P0', 'P1', 'P2'].slice(0, [1, 2, 2, 2, 3, 3, 3, 3][rng(8)]);
+  const processes = ['P0', 'P1', 'P2'].slice(0, [1, 2, 2, 2, 3, 3, 3, 3][rng(8)]);
   const size = maxOperations - rng(3);
-  const keys = 1 + (rng(3) > 0 ? 1 : 0);
+  const keyCount = 1 + (rng(3) > 0 ? 1 : 0);
   const hasUniqueValues = rng(3) === 0;
-  const values = 1 + rng(3);
+  const valueCount = 1 + rng(3);
   const initial = [null, null, 0, 1][rng(4)] ?? null;
   const writePercent = 35 + rng(30);
   const ops: Invocation[] = Array.from({ length: size }, (_, index) => ({
-    process: names[rng(names.length)] as string,
-    key: 'xy'.charAt(rng(keys)),
+    process: processes[rng(processes.length)] as string,
+    key: 'xy'.charAt(rng(keyCount)),
     isWrite: rng(100) < writePercent,
-    value: hasUniqueValues ? 10 + index : 1 + rng(values),
+    value: hasUniqueValues ? 10 + index : 1 + rng(valueCount),
   }));
   const store =
-    rng(2) === 0 ? createArbitraryStore(ops, initial, rng) : createReplicatedStore(names, initial, rng);
+    rng(2) === 0 ? createArbitraryStore(ops, initial, rng) : createReplicatedStore(processes, initial, rng);
   const operations: HistoryOperation[] = [];
   const running = new Map<string, number>();
   const lastOpenIndex = new Map<string, number>();

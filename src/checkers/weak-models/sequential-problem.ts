@@ -1,7 +1,10 @@
-/** Prepares a history, or a subset of it, for the sequential consistency search. */
+/**
+ * Prepares a history, or a subset of it, for the sequential consistency search. A read's source is the write
+ * that it reads from.
+ */
 
 import type { BudgetTracker } from '../budget-tracker';
-import { type History, type HistoryOperation, isOpen } from '../history';
+import { getInitialValue, type History, type HistoryOperation, isOpen } from '../history';
 import { createRelevanceFilter, type SequentialObject } from '../object-specs';
 import { getVisibleWrites } from './causal-models';
 import {
@@ -14,7 +17,7 @@ import {
   UNDECIDED,
 } from './execution';
 import { explainConflict, explainNoOrder } from './explain-conflict';
-import { findSources, findUnwrittenRead } from './find-sources';
+import { findReadsFrom, findUnwrittenRead } from './find-reads-from';
 import type { InterleavingInput } from './interleaving-search';
 import { type Conflict, findFirstAfter, PartialOrder } from './partial-order';
 
@@ -35,7 +38,7 @@ export interface SequentialProblem {
    * @returns Null if the problem has no sources to choose.
    * @throws {BudgetExceededError}
    */
-  resolveSources(tracker: BudgetTracker): PreparedProblem | null;
+  resolveReadsFrom(tracker: BudgetTracker): PreparedProblem | null;
   /** Explains why no legal order exists. */
   explain(): string;
 }
@@ -44,8 +47,8 @@ export interface SequentialProblem {
 function deduce(execution: Execution, readsFrom: Int32Array): PartialOrder {
   const order = new PartialOrder(execution, readsFrom, () => true);
   const decidedReads = execution.reads.filter((read) => at(readsFrom, read) !== UNDECIDED);
-  for (let edges = -1; edges !== order.edgeCount && !order.conflict; ) {
-    edges = order.edgeCount;
+  for (let edgeCount = -1; edgeCount !== order.edgeCount && !order.conflict; ) {
+    edgeCount = order.edgeCount;
     for (const read of decidedReads) if (!deduceFrom(order, read)) return order;
   }
   return order;
@@ -59,11 +62,11 @@ function deduceFrom(order: PartialOrder, read: number): boolean {
       order.reportInitialRead(write, read);
       return false;
     }
-    if (write !== source && !order.addEdge(write, source, 'older', read)) return false;
+    if (write !== source && !order.addEdge(write, source, 'write-order', read)) return false;
   }
   for (const writes of at(execution.writes, at(execution.ops, read).key)) {
-    const later = source === INITIAL ? at(writes, 0) : findFirstAfter(order, writes, source);
-    if (later !== -1 && !order.addEdge(read, later, 'newer', read)) return false;
+    const laterWrite = source === INITIAL ? at(writes, 0) : findFirstAfter(order, writes, source);
+    if (laterWrite !== -1 && !order.addEdge(read, laterWrite, 'anti-dependency', read)) return false;
   }
   return true;
 }
@@ -95,9 +98,9 @@ export class RegisterProblem implements SequentialProblem {
     return this.#toPrepared(conflict?.ops ?? null, order, sources);
   }
 
-  resolveSources(tracker: BudgetTracker): PreparedProblem {
+  resolveReadsFrom(tracker: BudgetTracker): PreparedProblem {
     const check = (execution: Execution, readsFrom: Int32Array) => deduce(execution, readsFrom).conflict;
-    const result = findSources(this.#execution, check, tracker);
+    const result = findReadsFrom(this.#execution, check, tracker);
     const { order, sources } = this.#deduce(result.isFound ? result.readsFrom : undefined);
     return this.#toPrepared(result.isFound ? null : [...result.conflictOps], order, sources);
   }
@@ -115,9 +118,13 @@ export class RegisterProblem implements SequentialProblem {
   }
 
   /** Runs `deduce` on the given sources, plus those of reads with only one candidate. */
-  #deduce(assigned?: Int32Array): { conflict: Conflict | null; order: PartialOrder; sources: Int32Array } {
+  #deduce(assignedSources?: Int32Array): {
+    conflict: Conflict | null;
+    order: PartialOrder;
+    sources: Int32Array;
+  } {
     const { ops, reads, candidates } = this.#execution;
-    const sources = assigned ?? new Int32Array(ops.length).fill(UNDECIDED);
+    const sources = assignedSources ?? new Int32Array(ops.length).fill(UNDECIDED);
     for (const read of reads) {
       const writes = at(candidates, read);
       if (writes.length === 1) sources[read] = at(writes, 0);
@@ -137,19 +144,20 @@ export class RegisterProblem implements SequentialProblem {
       const source = at(sources, read);
       if (source >= 0) readerCounts[source] = at(readerCounts, source) + 1;
     }
-    const suspects = new Set(conflictOps);
-    for (const op of suspects) for (const write of at(candidates, op)) if (write >= 0) suspects.add(write);
+    const involvedOps = new Set(conflictOps);
+    for (const op of involvedOps)
+      for (const write of at(candidates, op)) if (write >= 0) involvedOps.add(write);
     return {
-      conflict: conflictOps && [...suspects].map((op) => at(ops, op).index),
+      conflict: conflictOps && [...involvedOps].map((op) => at(ops, op).index),
       input: {
         indices: this.indices,
         chains,
         chain,
         previous,
-        open: ops.map((op) => op.isOpen),
+        openFlags: ops.map((op) => op.isOpen),
         getRequiredCount: (op, other) => order.getClock(op, other),
         readerCounts,
-        sources,
+        readsFrom: sources,
       },
     };
   }
@@ -198,17 +206,17 @@ class GenericProblem implements SequentialProblem {
     const chain = new Int32Array(ops.length);
     const previous = new Int32Array(ops.length).fill(-1);
     const mainChains = new Map<string, number>();
-    const last = new Map<string, number>();
+    const lastOpByProcess = new Map<string, number>();
     ops.forEach((op, id) => {
-      const open = isOpen(op);
-      previous[id] = last.get(op.process) ?? -1;
+      const isOpenOp = isOpen(op);
+      previous[id] = lastOpByProcess.get(op.process) ?? -1;
       let chainId = mainChains.get(op.process);
-      if (open || chainId === undefined) chainId = chains.push([]) - 1;
+      if (isOpenOp || chainId === undefined) chainId = chains.push([]) - 1;
       chains[chainId]?.push(id);
       chain[id] = chainId;
-      if (open) return;
+      if (isOpenOp) return;
       mainChains.set(op.process, chainId);
-      last.set(op.process, id);
+      lastOpByProcess.set(op.process, id);
     });
     return {
       conflict: null,
@@ -217,15 +225,15 @@ class GenericProblem implements SequentialProblem {
         chains,
         chain,
         previous,
-        open: ops.map(isOpen),
+        openFlags: ops.map(isOpen),
         getRequiredCount: null,
         readerCounts: null,
-        sources: null,
+        readsFrom: null,
       },
     };
   }
 
-  resolveSources(): null {
+  resolveReadsFrom(): null {
     return null;
   }
 
@@ -236,12 +244,12 @@ class GenericProblem implements SequentialProblem {
   /** Computes the dependencies, ignoring real time. */
   #computeDependencies(): Map<number, number[]> {
     const isKeyed = this.#object.isKeyed;
-    const parts = new Map<string | undefined, number[]>();
+    const indicesByKey = new Map<string | undefined, number[]>();
     for (const index of this.indices) {
       const key = isKeyed ? at(this.#history.operations, index).key : undefined;
-      const part = parts.get(key);
-      if (part) part.push(index);
-      else parts.set(key, [index]);
+      const keyIndices = indicesByKey.get(key);
+      if (keyIndices) keyIndices.push(index);
+      else indicesByKey.set(key, [index]);
     }
     const withoutTimes = (op: HistoryOperation): HistoryOperation => ({
       ...op,
@@ -249,12 +257,12 @@ class GenericProblem implements SequentialProblem {
       end: op.end === null ? null : 0,
     });
     const dependencies = new Map<number, number[]>();
-    for (const part of parts.values()) {
-      const ops = part.map((index) => withoutTimes(at(this.#history.operations, index)));
-      this.#object.getDependencies(ops, this.#history.initial).forEach((others, position) => {
+    for (const [key, keyIndices] of indicesByKey) {
+      const ops = keyIndices.map((index) => withoutTimes(at(this.#history.operations, index)));
+      this.#object.getDependencies(ops, getInitialValue(this.#history, key)).forEach((others, position) => {
         dependencies.set(
-          at(part, position),
-          others.map((other) => at(part, other)),
+          at(keyIndices, position),
+          others.map((other) => at(keyIndices, other)),
         );
       });
     }

@@ -33,9 +33,9 @@ function tryLinearize(
   const outcome = findLinearization(history, object, subTracker);
   tracker.addSteps(Math.min(subTracker.steps, steps));
   if (outcome.status !== 'linearizable') return null;
-  const included = new Set(input.indices);
+  const includedIndices = new Set(input.indices);
   const order = mergeLinearizations(history.operations, outcome.orders).filter((index) =>
-    included.has(index),
+    includedIndices.has(index),
   );
   return respectsChains(order, input) ? order : null;
 }
@@ -43,14 +43,14 @@ function tryLinearize(
 /** Returns true if the order includes every completed operation and respects each chain. */
 function respectsChains(
   order: readonly number[],
-  { indices, chains, previous, open }: InterleavingInput,
+  { indices, chains, previous, openFlags }: InterleavingInput,
 ): boolean {
   const ranks = new Map(order.map((index, rank) => [index, rank]));
   const getRank = (op: number): number | undefined => ranks.get(at(indices, op));
   return chains.every((chain) =>
     chain.every((op, position) => {
       const opRank = getRank(op);
-      if (opRank === undefined) return at(open, op);
+      if (opRank === undefined) return at(openFlags, op);
       const predecessor = position > 0 ? at(chain, position - 1) : (previous[op] as number);
       return predecessor < 0 || (getRank(predecessor) ?? Number.POSITIVE_INFINITY) < opRank;
     }),
@@ -61,12 +61,18 @@ const OK_REASON = 'One order that keeps the order of each process explains every
 
 type Decision =
   | { readonly order: readonly number[] }
-  | { readonly problem: SequentialProblem; readonly suspects: readonly number[] };
+  | { readonly problem: SequentialProblem; readonly involvedIndices: readonly number[] };
 
-/** The budget of a quick search, before falling back to resolving the sources of reads. */
+/**
+ * The budget of a quick search. If it runs out, each read is first assigned a write to read from, which
+ * narrows the search.
+ */
 const QUICK_SEARCH_STEPS_PER_OP = 20;
 
-/** @param isFullHistory Enables the shortcut of trying a linearization first. */
+/**
+ * Finds a legal order, or else the operations that are involved in the violation.
+ * @param isFullHistory Enables the shortcut of trying a linearization first.
+ */
 function decide(
   history: History,
   object: SequentialObject,
@@ -77,26 +83,26 @@ function decide(
   const opCount = problem.indices.length;
   tracker.addSteps(opCount + 1);
   const { conflict, input } = problem.prepare();
-  if (conflict !== null) return { problem, suspects: conflict };
+  if (conflict !== null) return { problem, involvedIndices: conflict };
   const linearization = isFullHistory ? tryLinearize(history, object, input, tracker) : null;
   if (linearization) return { order: linearization };
   const search = new InterleavingSearch(history, object, input, tracker);
   let order = search.find(QUICK_SEARCH_STEPS_PER_OP * (opCount + 1));
   if (order === undefined) {
-    const resolved = tracker.withShare(1 / 3, (subTracker) => problem.resolveSources(subTracker));
-    if (resolved?.conflict) return { problem, suspects: resolved.conflict };
+    const resolved = tracker.withShare(1 / 3, (subTracker) => problem.resolveReadsFrom(subTracker));
+    if (resolved?.conflict) return { problem, involvedIndices: resolved.conflict };
     if (resolved) {
-      const guess = tracker.withShare(1 / 3, (subTracker) =>
+      const resolvedOrder = tracker.withShare(1 / 3, (subTracker) =>
         new InterleavingSearch(history, object, resolved.input, subTracker).find(
           QUICK_SEARCH_STEPS_PER_OP * (opCount + 1),
         ),
       );
-      if (guess) return { order: guess };
+      if (resolvedOrder) return { order: resolvedOrder };
     }
     order = search.find(Number.POSITIVE_INFINITY);
   }
   search.close();
-  return order ? { order } : { problem, suspects: problem.indices };
+  return order ? { order } : { problem, involvedIndices: problem.indices };
 }
 
 /** Returns whether a subproblem has no legal order, or null if the budget runs out. */
@@ -131,12 +137,13 @@ export function checkSequential(history: History, name: ObjectName, options: Che
     });
     const isSubsetViolation = (indices: readonly number[]) =>
       isViolation(history, object, problem.restrict(indices), minimizeTracker);
-    const suspects = isSubsetViolation(decision.suspects) === true ? decision.suspects : problem.indices;
-    const core = problem.restrict(minimize(suspects, isSubsetViolation));
+    const involvedIndices =
+      isSubsetViolation(decision.involvedIndices) === true ? decision.involvedIndices : problem.indices;
+    const counterexample = problem.restrict(minimize(involvedIndices, isSubsetViolation));
     return {
       verdict: 'violated',
-      reason: core.explain(),
-      operations: [...core.indices].sort((x, y) => x - y),
+      reason: counterexample.explain(),
+      operations: [...counterexample.indices].sort((x, y) => x - y),
       steps: tracker.steps + minimizeTracker.steps,
     };
   } catch (error) {

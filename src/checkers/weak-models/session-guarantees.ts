@@ -11,8 +11,8 @@ import { buildCausalOrder, formatReader, getReaderSession, splitBySession } from
 import { at, type Execution, INITIAL, restrict, UNDECIDED } from './execution';
 import {
   type Assignment,
-  asSinglePart,
   getEffectiveOps,
+  keepUnsplit,
   type ModelDefinition,
   toHistoryIndices,
   type Witness,
@@ -23,44 +23,47 @@ const splitByKey = (execution: Execution): readonly Execution[] =>
   execution.writes.map((_, key) => restrict(execution, (op) => at(execution.ops, op).key === key));
 
 /** Builds program order, without reads-from edges. */
-const buildProgramOrder = (part: Execution, readsFrom: Int32Array): PartialOrder =>
-  new PartialOrder(part, readsFrom, () => false);
+const buildProgramOrder = (subExecution: Execution, readsFrom: Int32Array): PartialOrder =>
+  new PartialOrder(subExecution, readsFrom, () => false);
 
 /** Merges the per-key write orders by start time into one witness. */
 function buildArbitrationWitness(
   assignments: readonly Assignment[],
   buildOrder: (assignment: Assignment) => PartialOrder,
 ): Witness {
-  const lists = assignments.map((assignment) =>
+  const writesByKey = assignments.map((assignment) =>
     buildOrder(assignment)
       .sortTopologically(getEffectiveOps(assignment, 'writes'))
-      .map((op) => at(assignment.part.ops, op)),
+      .map((op) => at(assignment.subExecution.ops, op)),
   );
   const merged: number[] = [];
   for (;;) {
-    const next = lists.filter((list) => list.length > 0).sort((x, y) => at(x, 0).start - at(y, 0).start)[0];
+    const next = writesByKey
+      .filter((list) => list.length > 0)
+      .sort((x, y) => at(x, 0).start - at(y, 0).start)[0];
     if (next === undefined) return [{ process: null, order: merged }];
     merged.push(at(next, 0).index);
     next.shift();
   }
 }
 
-function buildMonotonicReadsOrder(part: Execution, readsFrom: Int32Array): PartialOrder {
-  const order = buildProgramOrder(part, readsFrom);
-  for (const session of part.sessions) {
+function buildMonotonicReadsOrder(subExecution: Execution, readsFrom: Int32Array): PartialOrder {
+  const order = buildProgramOrder(subExecution, readsFrom);
+  for (const session of subExecution.sessions) {
     let previousRead = -1;
     for (const op of session) {
       if (order.conflict) return order;
-      const source = at(part.ops, op).isRead ? at(readsFrom, op) : UNDECIDED;
+      const source = at(subExecution.ops, op).isRead ? at(readsFrom, op) : UNDECIDED;
       if (source === UNDECIDED) continue;
       if (previousRead !== -1) {
         const previousSource = at(readsFrom, previousRead);
-        const support: Step[] = [
-          { from: previousSource, to: previousRead, kind: 'read', by: -1 },
-          { from: previousRead, to: op, kind: 'program', by: -1 },
+        const justification: Step[] = [
+          { from: previousSource, to: previousRead, kind: 'read', impliedByRead: -1 },
+          { from: previousRead, to: op, kind: 'program', impliedByRead: -1 },
         ];
-        if (source === INITIAL) order.reportInitialRead(previousSource, op, support);
-        else if (source !== previousSource) order.addEdge(previousSource, source, 'older', op, support);
+        if (source === INITIAL) order.reportInitialRead(previousSource, op, justification);
+        else if (source !== previousSource)
+          order.addEdge(previousSource, source, 'write-order', op, justification);
       }
       if (source !== INITIAL) previousRead = op;
     }
@@ -74,51 +77,61 @@ export const monotonicReads: ModelDefinition = {
   okReason: 'The reads of a process never go back, with one order of the writes of each key for all.',
   formatViolation: () => 'This is against monotonic reads (with one order of the writes of a key for all)',
   split: splitByKey,
-  check: (part, readsFrom) => buildMonotonicReadsOrder(part, readsFrom).conflict,
+  check: (subExecution, readsFrom) => buildMonotonicReadsOrder(subExecution, readsFrom).conflict,
   buildWitness: (_, assignments) =>
     buildArbitrationWitness(assignments, (assignment) =>
-      buildMonotonicReadsOrder(assignment.part, assignment.readsFrom),
+      buildMonotonicReadsOrder(assignment.subExecution, assignment.readsFrom),
     ),
 };
 
 /** For each writer session, the read that observed its latest write so far. */
 type LatestReads = Map<number, number>;
 
-/** Returns the session's last write to `key` at or before operation `until`, or -1. */
-function findLastWrite(part: Execution, key: number, until: number): number {
-  for (let id = until; id !== -1; id = at(part.previous, id)) {
-    const { isRead, key: opKey } = at(part.ops, id);
+/** Returns the session's last write to `key` at or before `lastOp`, or -1. */
+function findLastWrite(subExecution: Execution, key: number, lastOp: number): number {
+  for (let id = lastOp; id !== -1; id = at(subExecution.previous, id)) {
+    const { isRead, key: opKey } = at(subExecution.ops, id);
     if (!isRead && opKey === key) return id;
   }
   return -1;
 }
 
-const createProgramStep = (from: number, to: number): Step => ({ from, to, kind: 'program', by: -1 });
+const createProgramStep = (from: number, to: number): Step => ({
+  from,
+  to,
+  kind: 'program',
+  impliedByRead: -1,
+});
 
-function buildMonotonicWritesOrder(part: Execution, readsFrom: Int32Array): PartialOrder {
-  const order = buildProgramOrder(part, readsFrom);
+function buildMonotonicWritesOrder(subExecution: Execution, readsFrom: Int32Array): PartialOrder {
+  const order = buildProgramOrder(subExecution, readsFrom);
   const latestReads: LatestReads = new Map();
-  for (const read of getReaderSession(part)) {
-    const source = at(part.ops, read).isRead ? at(readsFrom, read) : UNDECIDED;
+  for (const read of getReaderSession(subExecution)) {
+    const source = at(subExecution.ops, read).isRead ? at(readsFrom, read) : UNDECIDED;
     if (source === UNDECIDED) continue;
-    const { key } = at(part.ops, read);
-    for (const [session, earlier] of latestReads) {
-      const latest = at(readsFrom, earlier);
-      if (source !== INITIAL && at(part.ops, source).session !== session) continue;
-      // Reading the initial value after the observed write itself is left to monotonic reads.
-      const missing = findLastWrite(part, key, source === INITIAL ? at(part.previous, latest) : latest);
-      if (missing === -1) continue;
-      const support: Step[] = [
-        ...(missing === latest ? [] : [createProgramStep(missing, latest)]),
-        { from: latest, to: earlier, kind: 'read', by: -1 },
-        createProgramStep(earlier, read),
+    const { key } = at(subExecution.ops, read);
+    for (const [session, earlierRead] of latestReads) {
+      const latestWrite = at(readsFrom, earlierRead);
+      if (source !== INITIAL && at(subExecution.ops, source).session !== session) continue;
+      // A read of the initial value after a read of the same key violates monotonic reads, not this model, so
+      // only the writer's earlier writes count.
+      const missedWrite = findLastWrite(
+        subExecution,
+        key,
+        source === INITIAL ? at(subExecution.previous, latestWrite) : latestWrite,
+      );
+      if (missedWrite === -1) continue;
+      const justification: Step[] = [
+        ...(missedWrite === latestWrite ? [] : [createProgramStep(missedWrite, latestWrite)]),
+        { from: latestWrite, to: earlierRead, kind: 'read', impliedByRead: -1 },
+        createProgramStep(earlierRead, read),
       ];
-      if (source === INITIAL) order.reportInitialRead(missing, read, support);
-      else if (source < missing) order.addEdge(missing, source, 'older', read, support);
+      if (source === INITIAL) order.reportInitialRead(missedWrite, read, justification);
+      else if (source < missedWrite) order.addEdge(missedWrite, source, 'write-order', read, justification);
       if (order.conflict) return order;
     }
     if (source === INITIAL) continue;
-    const { session } = at(part.ops, source);
+    const { session } = at(subExecution.ops, source);
     const previousRead = latestReads.get(session);
     if (previousRead === undefined || at(readsFrom, previousRead) < source) latestReads.set(session, read);
   }
@@ -136,46 +149,54 @@ export const monotonicWrites: ModelDefinition = {
   model: 'monotonic-writes',
   okReason:
     'No process saw a later write and then, in its reads taken together, a key as it was before an earlier write of the same process.',
-  formatViolation: (part) =>
-    `This is against monotonic writes (Terry and others 1994), which one read alone cannot show, but the reads of ${formatReader(part)} together do`,
+  formatViolation: (subExecution) =>
+    `This is against monotonic writes (Terry and others 1994), which one read alone cannot show, but the reads of ${formatReader(subExecution)} together do`,
   split: splitBySession,
-  check: (part, readsFrom) => buildMonotonicWritesOrder(part, readsFrom).conflict,
+  check: (subExecution, readsFrom) => buildMonotonicWritesOrder(subExecution, readsFrom).conflict,
   /** Any order of the writes that respects program order is a witness. */
   buildWitness: (execution, assignments) => {
-    const observed = new Set(
-      assignments.flatMap(({ part, readsFrom }) =>
-        [...readsFrom].filter((w) => w >= 0).map((w) => at(part.ops, w).index),
+    const observedWrites = new Set(
+      assignments.flatMap(({ subExecution, readsFrom }) =>
+        [...readsFrom].filter((w) => w >= 0).map((w) => at(subExecution.ops, w).index),
       ),
     );
-    const undecided = new Int32Array(execution.ops.length).fill(UNDECIDED);
-    const completed = getEffectiveOps({ part: execution, readsFrom: undecided }, 'writes');
-    const open = execution.ops.flatMap((op, id) => (op.isOpen && observed.has(op.index) ? [id] : []));
+    const undecidedReadsFrom = new Int32Array(execution.ops.length).fill(UNDECIDED);
+    const completedWrites = getEffectiveOps(
+      { subExecution: execution, readsFrom: undecidedReadsFrom },
+      'writes',
+    );
+    const openWrites = execution.ops.flatMap((op, id) =>
+      op.isOpen && observedWrites.has(op.index) ? [id] : [],
+    );
     return [
       {
         process: null,
         order: toHistoryIndices(
           execution,
-          buildProgramOrder(execution, undecided).sortTopologically([...completed, ...open]),
+          buildProgramOrder(execution, undecidedReadsFrom).sortTopologically([
+            ...completedWrites,
+            ...openWrites,
+          ]),
         ),
       },
     ];
   },
 };
 
-function buildReadYourWritesOrder(part: Execution, readsFrom: Int32Array): PartialOrder {
-  const order = buildProgramOrder(part, readsFrom);
-  for (const session of part.sessions) {
+function buildReadYourWritesOrder(subExecution: Execution, readsFrom: Int32Array): PartialOrder {
+  const order = buildProgramOrder(subExecution, readsFrom);
+  for (const session of subExecution.sessions) {
     let lastOwnWrite = -1;
     for (const op of session) {
       if (order.conflict) return order;
-      if (!at(part.ops, op).isRead) {
-        if (!at(part.ops, op).isOpen) lastOwnWrite = op;
+      if (!at(subExecution.ops, op).isRead) {
+        if (!at(subExecution.ops, op).isOpen) lastOwnWrite = op;
         continue;
       }
       const source = at(readsFrom, op);
       if (lastOwnWrite === -1 || source === UNDECIDED || source === lastOwnWrite) continue;
       if (source === INITIAL) order.reportInitialRead(lastOwnWrite, op);
-      else order.addEdge(lastOwnWrite, source, 'older', op);
+      else order.addEdge(lastOwnWrite, source, 'write-order', op);
     }
   }
   return order;
@@ -191,10 +212,10 @@ export const readYourWrites: ModelDefinition = {
     'Every process sees what it has written itself, with one order of the writes of each key for all.',
   formatViolation: () => 'This is against read your writes (with one order of the writes of a key for all)',
   split: splitByKey,
-  check: (part, readsFrom) => buildReadYourWritesOrder(part, readsFrom).conflict,
+  check: (subExecution, readsFrom) => buildReadYourWritesOrder(subExecution, readsFrom).conflict,
   buildWitness: (_, assignments) =>
     buildArbitrationWitness(assignments, (assignment) =>
-      buildReadYourWritesOrder(assignment.part, assignment.readsFrom),
+      buildReadYourWritesOrder(assignment.subExecution, assignment.readsFrom),
     ),
 };
 
@@ -208,14 +229,14 @@ export const writesFollowReads: ModelDefinition = {
   okReason: 'In one order of all writes, each write comes after what its process had read before.',
   formatViolation: () =>
     'This is against writes follow reads: no order of the writes puts each after what its process had read before',
-  split: asSinglePart,
+  split: keepUnsplit,
   check: (execution, readsFrom) => buildCausalOrder(execution, readsFrom).conflict,
   buildWitness: (_, assignments) =>
     assignments.map((assignment) => ({
       process: null,
       order: toHistoryIndices(
-        assignment.part,
-        buildCausalOrder(assignment.part, assignment.readsFrom).sortTopologically(
+        assignment.subExecution,
+        buildCausalOrder(assignment.subExecution, assignment.readsFrom).sortTopologically(
           getEffectiveOps(assignment, 'writes'),
         ),
       ),

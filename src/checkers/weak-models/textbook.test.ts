@@ -35,7 +35,7 @@ const allCausal = ['causal', 'causal-convergence', 'weak-causal'] as const;
 const linearizable = 'linearizable';
 const strongModels = ['linearizable', 'sequential'] as const;
 
-const textbook: readonly TextbookCase[] = [
+const textbookCases: readonly TextbookCase[] = [
   createCase(
     'MIT 6.824, example 1',
     [],
@@ -47,7 +47,7 @@ const textbook: readonly TextbookCase[] = [
     createHistory(null, 'C1 x=1 2-8', 'C1 x=2 10-16', 'C2 x?2 4-12', 'C3 x?1 14-20'),
   ),
   createCase(
-    'MIT 6.824, example 4: two see two writes in two orders',
+    'MIT 6.824, example 4: two readers see two writes in different orders',
     [...strongModels, 'causal-convergence', 'monotonic-reads'],
     createHistory(
       null,
@@ -119,9 +119,10 @@ const textbook: readonly TextbookCase[] = [
 const getViolatedModels = (history: History) =>
   modelNames.filter((model) => checkHistory(history, 'register', model).verdict === 'violated');
 const getReason = (history: History, model: ModelName) => checkHistory(history, 'register', model).reason;
-const getHistory = (name: string) => textbook.find((testCase) => testCase.name === name)?.history as History;
+const getHistory = (name: string) =>
+  textbookCases.find((testCase) => testCase.name === name)?.history as History;
 
-it.each(textbook)('$name', ({ history, violated }) => {
+it.each(textbookCases)('$name', ({ history, violated }) => {
   expect(getViolatedModels(history)).toEqual(modelNames.filter((model) => violated.includes(model)));
 });
 
@@ -207,31 +208,31 @@ describe('open and failed operations', () => {
     expect(getViolatedModels(partlyVisible)).toEqual(['linearizable']);
   });
   it('an open write stays visible to a process that has read it', () => {
-    const vanishing = fromOperations(
+    const history = fromOperations(
       parseOpen('P0 x=1 0-0'),
       parseOperation('P1 x?1 1-2'),
       parseOperation('P1 x?0 3-4'),
     );
-    expect(getViolatedModels(vanishing)).toContain('monotonic-reads');
+    expect(getViolatedModels(history)).toContain('monotonic-reads');
   });
   it('an open write follows the earlier operations of its process', () => {
-    const early = fromOperations(
+    const history = fromOperations(
       parseOperation('P0 x=1 0-1'),
       parseOpen('P0 y=1 2-2'),
       parseOperation('P1 y?1 3-4'),
       parseOperation('P1 x?0 5-6'),
     );
-    expect(getViolatedModels(early)).toEqual(expect.arrayContaining(['causal', 'monotonic-writes']));
+    expect(getViolatedModels(history)).toEqual(expect.arrayContaining(['causal', 'monotonic-writes']));
   });
   it('an open write does not precede the later operations of its process', () => {
-    const later = fromOperations(
+    const history = fromOperations(
       parseOpen('P0 x=1 0-0'),
       parseOperation('P0 y=1 2-3'),
       parseOperation('P1 y?1 4-5'),
       parseOperation('P1 x?0 6-7'),
       parseOperation('P1 x?1 8-9'),
     );
-    expect(getViolatedModels(later)).toEqual([]);
+    expect(getViolatedModels(history)).toEqual([]);
   });
   it('a failed write cannot be read', () => {
     const failed = fromOperations(
@@ -268,12 +269,12 @@ describe('applicability', () => {
     expect(checkHistory(createHistory(0, 'P0 x=1 0-1'), 'cas-register', 'pram').verdict).toBe('ok');
   });
   it('accepts gets and puts but rejects appends', () => {
-    const kv = (type: string): History => ({
+    const createKvHistory = (type: string): History => ({
       ...queue,
       operations: [{ ...(queue.operations[0] as HistoryOperation), type, key: 'x', value: 'a' }],
     });
-    expect(checkHistory(kv('put'), 'kv', 'causal').verdict).toBe('ok');
-    expect(checkHistory(kv('append'), 'kv', 'causal').verdict).toBe('not-applicable');
+    expect(checkHistory(createKvHistory('put'), 'kv', 'causal').verdict).toBe('ok');
+    expect(checkHistory(createKvHistory('append'), 'kv', 'causal').verdict).toBe('not-applicable');
   });
 });
 
@@ -307,10 +308,16 @@ describe('budgets', () => {
   it.each(modelNames.filter((model) => model !== 'linearizable' && model !== 'convergent'))(
     '%s reports which budget ran out',
     (model) => {
-      const steps = checkHistory(largeHistory, 'register', model, { budget: { steps: 10 } });
-      expect([steps.verdict, steps.reason]).toEqual(['unknown', expect.stringContaining('10 steps')]);
-      const bytes = checkHistory(largeHistory, 'register', model, { budget: { bytes: 100 } });
-      expect([bytes.verdict, bytes.reason]).toEqual(['unknown', expect.stringContaining('memory')]);
+      const stepsResult = checkHistory(largeHistory, 'register', model, { budget: { steps: 10 } });
+      expect([stepsResult.verdict, stepsResult.reason]).toEqual([
+        'unknown',
+        expect.stringContaining('10 steps'),
+      ]);
+      const bytesResult = checkHistory(largeHistory, 'register', model, { budget: { bytes: 100 } });
+      expect([bytesResult.verdict, bytesResult.reason]).toEqual([
+        'unknown',
+        expect.stringContaining('memory'),
+      ]);
       expect(checkHistory(largeHistory, 'register', model).verdict).not.toBe('unknown');
     },
   );

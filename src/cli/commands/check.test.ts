@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { afterAll, describe, expect, it, vi } from 'vitest';
 import type { z } from 'zod';
 import { UsageError } from '../command';
 import { outputSchemas } from '../output-schemas';
@@ -17,10 +17,10 @@ const createHistory = (name: string, ...ops: Op[]) => ({
 
 const fresh = createHistory('fresh', ['a', 'write', 1, 0, 1], ['b', 'read', 1, 2, 3]);
 const stale = createHistory('stale', ['a', 'write', 1, 0, 1], ['b', 'read', null, 2, 3]);
-const unwrittenRead = createHistory('thin air', ['b', 'read', 7, 2, 3]);
+const unwrittenRead = createHistory('unwritten read', ['b', 'read', 7, 2, 3]);
 /** A history whose linearization takes more than one search step. */
 const concurrentStack = createHistory(
-  'crowd',
+  'concurrent',
   ...Array.from({ length: 9 }, (_, i): Op => [`in ${i}`, 'push', i, 0, 10]),
   ...Array.from({ length: 9 }, (_, i): Op => [`out ${i}`, 'pop', (4 * i) % 9, 11, 12 + i]),
 );
@@ -35,8 +35,8 @@ const files: Readonly<Record<string, string>> = {
   'fresh.json': JSON.stringify(fresh),
   'stale.json': JSON.stringify(stale),
   'many.json': JSON.stringify([fresh, stale, unwrittenRead]),
-  'thin.json': JSON.stringify(createHistory('thin', ['b', 'pop', 7, 2, 3])),
-  'crowd.json': JSON.stringify(concurrentStack),
+  'unwritten.json': JSON.stringify(createHistory('unwritten', ['b', 'pop', 7, 2, 3])),
+  'concurrent.json': JSON.stringify(concurrentStack),
   'none.json': '[]',
   'empty.edn': '',
   'escapes.json': String.raw`{"name":"\u001b[2J\u001b[31mOWNED\u001b]0;title\u0007","ops":[{"process":"\u001b[5mx","type":"write","value":1,"start":0,"end":1},{"process":"b","type":"read","value":2,"start":2,"end":3}]}`,
@@ -47,11 +47,11 @@ const files: Readonly<Record<string, string>> = {
   ].join('\n'),
   'stale.log': log,
   'bad.json': '{"name": "bad",\n "ops": [{]}',
-  'worse.log': `${log}\nINFO  jepsen.util - 0\t:done\t:read\tnil`,
+  'invalid.log': `${log}\nINFO  jepsen.util - 0\t:done\t:read\tnil`,
   'queue.json': JSON.stringify(createHistory('queue', ['a', 'enqueue', 1, 0, 1], ['b', 'dequeue', 1, 2, 3])),
 };
 
-const lab = (line: string) =>
+const runLab = (line: string) =>
   runCli(line.split(' '), {
     readFile: (path) => {
       const text = files[path];
@@ -60,8 +60,8 @@ const lab = (line: string) =>
     },
   });
 
-async function labJson(line: string) {
-  const { stdout, stderr, exitCode } = await lab(`${line} --json`);
+async function runLabJson(line: string) {
+  const { stdout, stderr, exitCode } = await runLab(`${line} --json`);
   expect(stderr).toBe('');
   return {
     data: outputSchemas.check.parse(JSON.parse(stdout)) as z.infer<typeof outputSchemas.check>,
@@ -71,14 +71,14 @@ async function labJson(line: string) {
 
 describe('lab check verdicts', () => {
   it('exits with 0 when every model is satisfied', async () => {
-    const { data, exitCode } = await labJson('check fresh.json --models linearizable');
+    const { data, exitCode } = await runLabJson('check fresh.json --models linearizable');
     expect(exitCode).toBe(0);
     expect(data).toMatchObject([
       { name: 'fresh', results: { linearizable: { verdict: 'ok', operations: [], lines: [] } } },
     ]);
   });
   it('exits with 1 when a model is violated, and lists the offending operations', async () => {
-    const { data, exitCode } = await labJson('check stale.json --models linearizable,sequential');
+    const { data, exitCode } = await runLabJson('check stale.json --models linearizable,sequential');
     expect(exitCode).toBe(1);
     expect(data).toMatchObject([
       {
@@ -91,39 +91,42 @@ describe('lab check verdicts', () => {
     ]);
   });
   it('reports line numbers for a log', async () => {
-    const { data } = await labJson('check stale.log --models linearizable');
+    const { data } = await runLabJson('check stale.log --models linearizable');
     expect(data).toMatchObject([
       { name: 'stale.log', results: { linearizable: { operations: [0, 1], lines: [1, 3] } } },
     ]);
   });
   it('exits with 3 when a budget ran out and nothing is violated', async () => {
-    const { data, exitCode } = await labJson('check crowd.json --models linearizable --steps 1');
+    const { data, exitCode } = await runLabJson('check concurrent.json --models linearizable --steps 1');
     expect(exitCode).toBe(3);
     expect(data[0]?.results.linearizable?.verdict).toBe('unknown');
-    expect((await labJson('check crowd.json --models linearizable')).exitCode).toBe(0);
-    const both = await labJson('check crowd.json thin.json --models linearizable --steps 1');
-    expect(both.data.map(({ results }) => results.linearizable?.verdict)).toEqual(['unknown', 'violated']);
-    expect(both.exitCode).toBe(1);
+    expect((await runLabJson('check concurrent.json --models linearizable')).exitCode).toBe(0);
+    const twoFiles = await runLabJson('check concurrent.json unwritten.json --models linearizable --steps 1');
+    expect(twoFiles.data.map(({ results }) => results.linearizable?.verdict)).toEqual([
+      'unknown',
+      'violated',
+    ]);
+    expect(twoFiles.exitCode).toBe(1);
   });
   it('checks several files, and several histories per file, in order', async () => {
-    const { data, exitCode } = await labJson('check many.json fresh.json --models pram');
+    const { data, exitCode } = await runLabJson('check many.json fresh.json --models pram');
     expect(exitCode).toBe(1);
     expect(data.map(({ name, results }) => [name, results.pram?.verdict])).toEqual([
       ['fresh', 'ok'],
       ['stale', 'ok'],
-      ['thin air', 'violated'],
+      ['unwritten read', 'violated'],
       ['fresh', 'ok'],
     ]);
-    expect(await labJson('check none.json')).toEqual({ data: [], exitCode: 0 });
+    expect(await runLabJson('check none.json')).toEqual({ data: [], exitCode: 0 });
   });
   it('gives the same results for any subset and order of --models', async () => {
-    const { data: all } = await labJson('check many.json');
+    const { data: all } = await runLabJson('check many.json');
     const models = Object.keys(all[0]?.results ?? {});
     expect(models[0]).toBe('linearizable');
-    const reversed = await lab(`check many.json --models ${[...models].reverse().join(',')} --json`);
+    const reversed = await runLab(`check many.json --models ${[...models].reverse().join(',')} --json`);
     expect(reversed.stdout).toBe(`${JSON.stringify(all, null, 2)}\n`);
     for (const model of models) {
-      const { data } = await labJson(`check many.json --models ${model}`);
+      const { data } = await runLabJson(`check many.json --models ${model}`);
       const expected = all.map(({ name, results }) => ({
         name,
         results: { [model]: results[model as 'pram'] },
@@ -132,21 +135,21 @@ describe('lab check verdicts', () => {
     }
   });
   it('omits inapplicable models unless they are requested', async () => {
-    const { data, exitCode } = await labJson('check queue.json');
+    const { data, exitCode } = await runLabJson('check queue.json');
     expect(exitCode).toBe(0);
     expect(Object.keys(data[0]?.results ?? {})).not.toContain('pram');
-    const explicit = await labJson('check queue.json --models pram,linearizable');
+    const explicit = await runLabJson('check queue.json --models pram,linearizable');
     expect(explicit.exitCode).toBe(0);
     expect(explicit.data).toMatchObject([{ results: { pram: { verdict: 'not-applicable' } } }]);
   });
   it('parses --initial as JSON, or else as a string', async () => {
-    const seven = await labJson('check many.json --initial 7 --models linearizable');
-    expect(seven.data[2]?.results.linearizable?.verdict).toBe('ok');
-    const text = await labJson('check many.json --initial seven --models linearizable');
+    const numberInitial = await runLabJson('check many.json --initial 7 --models linearizable');
+    expect(numberInitial.data[2]?.results.linearizable?.verdict).toBe('ok');
+    const text = await runLabJson('check many.json --initial seven --models linearizable');
     expect(text.data[2]?.results.linearizable?.verdict).toBe('violated');
   });
   it('uses the data type given by --model', async () => {
-    const { data } = await labJson('check fresh.json --model cas-register --models linearizable,causal');
+    const { data } = await runLabJson('check fresh.json --model cas-register --models linearizable,causal');
     expect(data).toMatchObject([{ results: { linearizable: { verdict: 'ok' } } }]);
   });
   it('checks hundreds of histories in one call', async () => {
@@ -161,18 +164,31 @@ describe('lab check verdicts', () => {
 
 describe('lab check text output', () => {
   it('shows the data type and the offending operations', async () => {
-    const { stdout } = await lab('check stale.json --models linearizable,sequential');
+    const { stdout } = await runLab('check stale.json --models linearizable,sequential');
     expect(stdout).toContain(
       'stale: 2 operations on a register (inferred from the operations; override with --model)',
     );
     expect(stdout).toMatch(/^ {2}linearizable {2}VIOLATED {2}\S/m);
     expect(stdout).toMatch(/^ {6}ops\[0\] {2}a {2}write\(1\) {3,}from 0 to 1$/m);
     expect(stdout).toMatch(/^ {2}sequential {4}ok {8}\S/m);
-    expect((await lab('check stale.log')).stdout).toMatch(
+    expect((await runLab('check stale.log')).stdout).toMatch(
       /^ {6}line 3 {2}1 {2}read\(null\) {2}from 3 to 4$/m,
     );
-    expect((await lab('check fresh.json --model register')).stdout).toContain('(set by --model)');
-    expect((await lab('check none.json')).stdout).toBe('No histories.\n');
+    expect((await runLab('check fresh.json --model register')).stdout).toContain('(set by --model)');
+    expect((await runLab('check none.json')).stdout).toBe('No histories.\n');
+  });
+});
+
+describe('lab check warnings', () => {
+  it('prints a warning directly below the verdict', async () => {
+    const { stdout } = await runLab('check stale.log --nil unknown');
+    expect(stdout).toMatch(/^ {2}linearizable +ok \(see warning\).*\n +Warning: 1 read came back with nil/m);
+  });
+  it('includes a warning in each JSON result', async () => {
+    const { data } = await runLabJson('check stale.log --nil unknown');
+    expect(data[0]?.results.sequential?.warnings).toEqual([
+      expect.stringMatching(/^1 read came back with nil/),
+    ]);
   });
 });
 
@@ -181,7 +197,7 @@ describe('invalid input', () => {
     ['check', /missing required argument 'files'/],
     ['check nowhere.json', /^There is no file nowhere\.json\.$/m],
     ['check bad.json', /^bad\.json:2:11: Expected a name in quotation marks, found \]\.$/m],
-    ['check worse.log bad.json', /^worse\.log:5:23: Expected :invoke.*\nbad\.json:2:11: /],
+    ['check invalid.log bad.json', /^invalid\.log:5:23: Expected :invoke.*\nbad\.json:2:11: /],
     [
       'check fresh.json --models linear',
       /'linear' is invalid. Allowed choices are linearizable, sequential,/,
@@ -192,7 +208,7 @@ describe('invalid input', () => {
     ['check fresh.json --steps 0', /--steps.*Expected an integer from 1/],
     ['check fresh.json --fast 1', /unknown option '--fast'/],
   ])('%s', async (line, expected) => {
-    const { stdout, stderr, exitCode } = await lab(line);
+    const { stdout, stderr, exitCode } = await runLab(line);
     expect([exitCode, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(expected);
   });
@@ -202,7 +218,7 @@ describe('lab check with an unreadable file in a batch', () => {
   const line = 'check fresh.json empty.edn nowhere.json bad.json stale.json --models linearizable';
 
   it('reports it on stderr, checks the other files and exits with 2', async () => {
-    const { stdout, stderr, exitCode } = await lab(line);
+    const { stdout, stderr, exitCode } = await runLab(line);
     expect(exitCode).toBe(2);
     expect(stderr).toMatch(/^empty\.edn:1:1: .*\nThere is no file nowhere\.json\.\nbad\.json:2:11: /);
     expect(stdout).toMatch(/^fresh: .*\n {2}linearizable {2}ok/);
@@ -210,7 +226,7 @@ describe('lab check with an unreadable file in a batch', () => {
   });
 
   it('includes the error in the JSON output, in input order', async () => {
-    const { stdout, exitCode } = await lab(`${line} --json`);
+    const { stdout, exitCode } = await runLab(`${line} --json`);
     expect(exitCode).toBe(2);
     expect(outputSchemas.check.parse(JSON.parse(stdout))).toMatchObject([
       { name: 'fresh', results: { linearizable: { verdict: 'ok' } } },
@@ -232,6 +248,9 @@ describe('lab check with real files', () => {
   it('reads a file that starts with a byte order mark', async () => {
     expect((await checkRealFile('a.json', `\uFEFF${JSON.stringify(fresh)}`)).exitCode).toBe(0);
   });
+  it('reads UTF-16', async () => {
+    expect((await checkRealFile('b.json', Buffer.from(JSON.stringify(fresh), 'utf16le'))).exitCode).toBe(0);
+  });
   it('reports a missing file, a folder and invalid UTF-8', async () => {
     expect(await checkRealFile('none.json')).toMatchObject({
       exitCode: 2,
@@ -251,17 +270,24 @@ describe('lab check with real files', () => {
 
 describe('lab check with malicious input', () => {
   it('escapes terminal control characters', async () => {
-    const plain = await lab('check escapes.json');
-    expect(plain.stdout).toContain('\\u001b[2J\\u001b[31mOWNED');
-    const data = await lab('check escapes.json --json');
-    const missing = await lab('check \u001b[2J');
-    for (const { stdout, stderr } of [plain, data, missing])
+    const textOutput = await runLab('check escapes.json');
+    expect(textOutput.stdout).toContain('\\u001b[2J\\u001b[31mOWNED');
+    const data = await runLab('check escapes.json --json');
+    const missingFile = await runLab('check \u001b[2J');
+    for (const { stdout, stderr } of [textOutput, data, missingFile])
       expect(stdout + stderr).not.toMatch(/(?!\n)\p{Cc}/u);
     expect(JSON.parse(data.stdout)[0].name).toContain('OWNED');
   });
+  it('parses again if the process got little CPU time before the timeout', async () => {
+    const cpuUsage = vi.spyOn(process, 'cpuUsage');
+    for (const user of [0, 1_000, 0, 60_000_000]) cpuUsage.mockReturnValueOnce({ user, system: 0 });
+    await runLab('check endless.log');
+    expect(cpuUsage).toHaveBeenCalledTimes(4);
+    cpuUsage.mockRestore();
+  }, 30_000);
   it('times out on a pattern with catastrophic backtracking', async () => {
-    const { stderr, exitCode } = await lab('check endless.log');
+    const { stderr, exitCode } = await runLab('check endless.log');
     expect(stderr).toMatch(/^endless\.log:1:1: Parsing timed out\./);
     expect(exitCode).toBe(2);
-  });
+  }, 60_000);
 });

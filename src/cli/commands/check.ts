@@ -16,8 +16,16 @@ import {
   objectNames,
 } from '#/checkers';
 import { checkRecordedHistory } from '#/history/check-recorded-history';
-import { parseInput } from '#/history/parse-input';
-import { casModes, keyModes, nilModes, type ParseChoice, type ParseOptions } from '#/history/parse-options';
+import { getParseTimeLimitMs, parseInput } from '#/history/parse-input';
+import {
+  casModes,
+  getWarnings,
+  keyModes,
+  nilModes,
+  type ParseChoice,
+  type ParseOptions,
+  type ParseRemark,
+} from '#/history/parse-options';
 import { countOrderedPairs, getLamportTimestamps, type SpaceTime } from '#/history/shiviz/space-time';
 import type { ParsedHistory } from '#/history/validate-history';
 import type { Json } from '#/sim';
@@ -55,7 +63,10 @@ export const configure: ConfigureCommand = (command, { readFile, print, warn }) 
       `consistency models (default: all that apply): ${modelNames.join(', ')}`,
       parseModels,
     )
-    .option('--initial <value>', 'the initial value, as JSON or a plain string')
+    .option(
+      '--initial <value>',
+      'the initial value, as JSON or a plain string; {"x":9,"y":4} sets one per key',
+    )
     .addOption(new Option('--keys <mode>', 'whether values are [key value] pairs').choices(keyModes))
     .addOption(new Option('--nil <mode>', 'what a read of nil means').choices(nilModes))
     .addOption(new Option('--cas <mode>', 'what a failed compare-and-set means').choices(casModes))
@@ -115,14 +126,11 @@ function checkFile(file: string, options: CheckOptions, readFile: Environment['r
     ...(nil && { nil }),
     ...(cas && { cas }),
   };
-  const input = runWithTimeout(
-    () => parseInput(text, { name: file, ...parseOptions }),
-    800 + text.length / 100,
-  );
+  const parse = () => parseInput(text, { name: file, ...parseOptions });
+  const limitMs = getParseTimeLimitMs(text);
+  const input = limitMs === null ? parse() : runWithCpuLimit(parse, limitMs);
   if (input === null) {
-    return reportError(
-      `${file}:1:1: Parsing timed out. If the file starts with a pattern, use fewer .* in it.`,
-    );
+    return reportError(`${file}:1:1: Parsing timed out. Use fewer .* in the pattern on this line.`);
   }
   if (input.ok) {
     return 'histories' in input
@@ -138,24 +146,32 @@ function checkFile(file: string, options: CheckOptions, readFile: Environment['r
   return [{ json, lines: [`${file}: not checked`, `  ${input.reason}`, ...hints, ''] }];
 }
 
-/** Returns null on timeout. Unlike a timer, `node:vm` can interrupt a regular expression that is backtracking. */
-function runWithTimeout<T>(action: () => T, timeoutMs: number): T | null {
-  try {
-    return runInNewContext('action()', { action }, { timeout: Math.ceil(timeoutMs) });
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') return null;
-    throw error;
+/**
+ * Returns null if the action needs more than `limitMs` of CPU time. Unlike a timer, `node:vm` can interrupt a
+ * regular expression that is backtracking. Its timeout counts wall-clock time, so on a busy machine the action
+ * runs again with a longer one.
+ */
+function runWithCpuLimit<T>(action: () => T, limitMs: number): T | null {
+  for (let timeoutMs = 1.25 * limitMs; ; timeoutMs *= 2) {
+    const usageBefore = process.cpuUsage();
+    try {
+      return runInNewContext('action()', { action }, { timeout: Math.ceil(timeoutMs) });
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+      const { user, system } = process.cpuUsage(usageBefore);
+      if ((user + system) / 1000 >= limitMs) return null;
+    }
   }
 }
 
-const DATA_TYPE_SOURCES: Readonly<Record<ParsedHistory['objectFrom'], string>> = {
+const DATA_TYPE_SOURCES: Readonly<Record<ParsedHistory['objectSource'], string>> = {
   options: 'set by --model',
   file: 'declared in the file',
   operations: 'inferred from the operations; override with --model',
 };
 
 function reportHistory(
-  { history, object, objectFrom, remarks }: ParsedHistory,
+  { history, object, objectSource, remarks }: ParsedHistory,
   { models, steps, megabytes }: CheckOptions,
 ): Report {
   const budget: Partial<Budget> = {
@@ -167,19 +183,24 @@ function reportHistory(
     .filter(([, { verdict }]) => models !== undefined || verdict !== 'not-applicable');
 
   const { name, initial, operations } = history;
+  const warnings = getWarnings(remarks);
   const toJson = ({ verdict, reason, operations: indices }: CheckResult) => ({
     verdict,
     reason,
     operations: [...indices],
     lines: indices.flatMap((index) => operations[index]?.line ?? []),
+    ...(warnings.length > 0 && { warnings: [...warnings] }),
   });
   const verdictRows = formatTable(
     results.map(([model, { verdict, reason }]) => [
       `  ${model}`,
-      verdict === 'violated' ? 'VIOLATED' : verdict,
+      `${verdict === 'violated' ? 'VIOLATED' : verdict}${warnings.length > 0 && verdict !== 'not-applicable' ? ' (see warning)' : ''}`,
       reason,
     ]),
   );
+  const warningLines = remarks
+    .filter(({ isWarning }) => isWarning)
+    .map((remark) => `    Warning: ${formatRemark(remark)}`);
   const size = `${operations.length} ${operations.length === 1 ? 'operation' : 'operations'}`;
   return {
     json: {
@@ -188,10 +209,11 @@ function reportHistory(
       ...(remarks.length > 0 && { remarks: remarks.map(({ text }) => text) }),
     },
     lines: [
-      `${name}: ${size} on a ${object} (${DATA_TYPE_SOURCES[objectFrom]}), initially ${JSON.stringify(initial)}`,
-      ...remarks.map(({ text, choice }) => `  ${text}${choice ? ` ${formatChoice(choice)}` : ''}`),
+      `${name}: ${size} on a ${object} (${DATA_TYPE_SOURCES[objectSource]}), initially ${JSON.stringify(initial)}`,
+      ...remarks.filter(({ isWarning }) => !isWarning).map((remark) => `  ${formatRemark(remark)}`),
       ...results.flatMap(([, result], i) => [
         verdictRows[i] ?? '',
+        ...(i === 0 ? warningLines : []),
         ...formatOperations(operations, result.operations),
       ]),
       '',
@@ -205,7 +227,7 @@ function reportClockLog(name: string, log: SpaceTime): Report {
     events: log.events.length,
     ...countOrderedPairs(log),
     longestChain: getLamportTimestamps(log).reduce((max, timestamp) => Math.max(max, timestamp), 0),
-    missing: log.missing.reduce((sum, gap) => sum + gap.count, 0),
+    missing: log.gaps.reduce((sum, gap) => sum + gap.count, 0),
   };
   const { hosts, events, ordered, concurrent, longestChain, missing } = clocks;
   return {
@@ -219,6 +241,9 @@ function reportClockLog(name: string, log: SpaceTime): Report {
     ],
   };
 }
+
+const formatRemark = ({ text, choice }: ParseRemark): string =>
+  choice ? `${text} ${formatChoice(choice)}` : text;
 
 /** Formats an alternative way to parse the file, with the options that select it. */
 function formatChoice({ label, options }: ParseChoice): string {

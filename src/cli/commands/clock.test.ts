@@ -28,7 +28,7 @@ const script = {
 };
 type Script = { nodes: unknown; events: unknown };
 
-async function lab(line: string, input: unknown = script) {
+async function runLab(line: string, input: unknown = script) {
   const text = typeof input === 'string' ? input : JSON.stringify(input);
   return runCli(line.split(' '), {
     readFile: (path) => {
@@ -39,7 +39,7 @@ async function lab(line: string, input: unknown = script) {
 }
 
 async function getEntries(kind: string, input: unknown = script) {
-  const { stdout, stderr, exitCode } = await lab(`clock --kind ${kind} s.json --json`, input);
+  const { stdout, stderr, exitCode } = await runLab(`clock --kind ${kind} s.json --json`, input);
   expect([stderr, exitCode]).toEqual(['', 0]);
   return outputSchemas.clock.parse(JSON.parse(stdout));
 }
@@ -56,7 +56,7 @@ describe('lab clock, with a sender whose clock is far ahead', () => {
     ],
   };
   const runHybridClock = async (flags: string) => {
-    const { stdout } = await lab(`clock --kind hlc s.json${flags} --json`, driftScript);
+    const { stdout } = await runLab(`clock --kind hlc s.json${flags} --json`, driftScript);
     return outputSchemas.clock
       .parse(JSON.parse(stdout))
       .map(({ timestamp, rejected }) => [timestamp, rejected ?? false]);
@@ -73,14 +73,14 @@ describe('lab clock, with a sender whose clock is far ahead', () => {
       [{ l: 1000, c: 0 }, true],
       [{ l: 2000, c: 0 }, false],
     ]);
-    expect((await lab('clock --kind hlc s.json --max-drift-ms 500', driftScript)).stdout).toContain(
+    expect((await runLab('clock --kind hlc s.json --max-drift-ms 500', driftScript)).stdout).toContain(
       'message rejected',
     );
-    expect((await lab('clock --kind vector s.json --max-drift-ms 500', driftScript)).exitCode).toBe(2);
+    expect((await runLab('clock --kind vector s.json --max-drift-ms 500', driftScript)).exitCode).toBe(2);
   });
   it('rejects a wall clock time in nanoseconds', async () => {
     const text = '{"nodes":["A"],"events":[{"id":1,"node":"A","kind":"local","wallMs":1767348000000000123}]}';
-    const { stderr, exitCode } = await lab('clock --kind hlc s.json', text);
+    const { stderr, exitCode } = await runLab('clock --kind hlc s.json', text);
     expect([exitCode, stderr]).toEqual([2, expect.stringMatching(/nanoseconds, remove the last six digits/)]);
   });
 });
@@ -143,18 +143,18 @@ describe('lab clock timestamps', () => {
       { constructor: 0, l: 1, c: 0 },
       { constructor: 0, l: 0, c: 1 },
     ]);
-    const { stdout } = await lab('clock --kind vector s.json', { nodes: names, events });
+    const { stdout } = await runLab('clock --kind vector s.json', { nodes: names, events });
     expect(stdout.split('\n')[1]).toBe('l            l            local  constructor 0, l 1, c 0');
   });
 });
 
 it('prints a table without --json', async () => {
   const rows = async (kind: string) =>
-    (await lab(`clock --kind ${kind} s.json`)).stdout.split('\n').slice(4, 6);
+    (await runLab(`clock --kind ${kind} s.json`)).stdout.split('\n').slice(4, 6);
   expect(await rows('lamport')).toEqual(['b3  B  sends n     4', 'c1  C  receives n  5']);
   expect((await rows('vector'))[1]).toBe('c1  C  receives n  A 2, B 3, C 1, D 0');
   expect((await rows('hlc'))[1]).toBe('c1  C  receives n  l 41 ms, c 2');
-  expect((await lab('clock --kind hlc s.json', { nodes: ['A'], events: [] })).stdout).toBe('No events.\n');
+  expect((await runLab('clock --kind hlc s.json', { nodes: ['A'], events: [] })).stdout).toBe('No events.\n');
 });
 
 describe('invalid input', () => {
@@ -178,7 +178,7 @@ describe('invalid input', () => {
     ['clock --kind hlc s.json s.json', /too many arguments/],
     ['clock --kind hlc --seed 3 s.json', /unknown option '--seed'/],
   ])('%s', async (line, expected) => {
-    const { stdout, stderr, exitCode } = await lab(line);
+    const { stdout, stderr, exitCode } = await runLab(line);
     expect([exitCode, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(expected);
   });
@@ -187,7 +187,7 @@ describe('invalid input', () => {
     ['{"nodes": ["A"],\n "events": [}', /^s\.json:2:13: Expected a value, found }/],
     ['[]', /1:1: A script must be an object/],
     [{ events: [] }, /nodes must be a list of names/],
-    [{ nodes: [], events: [] }, /There are no nodes/],
+    [{ nodes: [], events: [] }, /There are not nodes/],
     [{ nodes: ['A', 1], events: [] }, /A node name must be a string, not 1/],
     [{ nodes: ['A', 'B', 'A'], events: [] }, /:1:19: Two nodes are called A/],
     [{ nodes: ['A'] }, /events must be a list/],
@@ -211,7 +211,7 @@ describe('invalid input', () => {
     [withEvent(4, { wallMs: -1 }), /The wallMs of event b3 must be a non-negative number/],
     [withEvent(4, { wallMs: '7' }), /The wallMs of event b3 must be a non-negative number/],
   ])('%#', async (input, expected) => {
-    const { stdout, stderr, exitCode } = await lab('clock --kind hlc s.json --json', input);
+    const { stdout, stderr, exitCode } = await runLab('clock --kind hlc s.json --json', input);
     expect([exitCode, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(expected);
   });

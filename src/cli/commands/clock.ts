@@ -1,7 +1,7 @@
 /** `lab clock`: assigns a Lamport, vector or hybrid timestamp to each event of a script. */
 
 import { Option } from 'commander';
-import { runClockScript } from '#/course/paper-clocks';
+import { runClockScript } from '#/course/exercise-clocks';
 import {
   type HybridTimestamp,
   hybridClock,

@@ -6,14 +6,8 @@
 import { Option } from 'commander';
 import { findScenario } from '#/course/parse-catalogue';
 import type { ProtocolModule } from '#/protocols';
-import {
-  type ExploreScenarioOptions,
-  exploreScenario,
-  formatGoalResult,
-  formatPath,
-  type Reduction,
-  reductions,
-} from '#/scenario/explore';
+import { type ExploreScenarioOptions, exploreScenario, type Reduction, reductions } from '#/scenario/explore';
+import { formatGoalResult, formatPath } from '#/scenario/format-exploration';
 import type { Scalar } from '#/scenario/knobs';
 import { getScenarioChecks } from '#/scenario/properties';
 import type { Scenario, Variant } from '#/scenario/schema/scenario';

@@ -5,12 +5,12 @@ import { runCli } from '../run-cli';
 
 const twoPhaseCommit = (await scenarioLoaders['two-phase-commit']()) as Record<string, unknown>;
 const catalogueWith = (data: unknown) => async () => ({ lessons: [], scenarios: [{ source: 'test', data }] });
-const lab = (line: string, data: unknown = twoPhaseCommit) =>
+const runLab = (line: string, data: unknown = twoPhaseCommit) =>
   runCli(`fuzz-report ${line}`.trim().split(' '), { loadCatalogue: catalogueWith(data) });
 
 describe('lab fuzz-report', () => {
   it('reports the schedules per property and the number of explored states', async () => {
-    const { exitCode, stdout } = await lab('--schedules 20 --json');
+    const { exitCode, stdout } = await runLab('--schedules 20 --json');
     expect(exitCode).toBe(0);
     const [report] = outputSchemas['fuzz-report'].parse(JSON.parse(stdout));
     expect(report).toMatchObject({
@@ -21,21 +21,21 @@ describe('lab fuzz-report', () => {
   });
   it('exits with 1 when a guarantee is violated, and names the schedule', async () => {
     const violatingScenario = { ...twoPhaseCommit, checks: ['everybody decides'] };
-    const { exitCode, stdout } = await lab('--schedules 200', violatingScenario);
+    const { exitCode, stdout } = await runLab('--schedules 200', violatingScenario);
     expect(exitCode).toBe(1);
     expect(stdout).toMatch(/^VIOLATED {2}two-phase-commit {2}everybody decides {2}fails in schedule \d+$/m);
     expect(stdout).toMatch(/^holds {5}two-phase-commit {2}consistent {9}200 schedules$/m);
   });
   it('names the scenario that throws', async () => {
-    const { exitCode, stderr } = await lab('', { ...twoPhaseCommit, observe: 'nothing' });
+    const { exitCode, stderr } = await runLab('', { ...twoPhaseCommit, observe: 'nothing' });
     expect([exitCode, stderr]).toEqual([
       1,
       expect.stringMatching(/two-phase-commit: .*no observer called nothing/),
     ]);
   });
   it('runs only its own shard', async () => {
-    expect(JSON.parse((await lab('--schedules 5 --shard 2/2 --json')).stdout)).toEqual([]);
-    expect((await lab('--shard 2')).stderr).toMatch(/Expected I\/N/);
-    expect((await lab('--shard 3/2')).exitCode).toBe(2);
+    expect(JSON.parse((await runLab('--schedules 5 --shard 2/2 --json')).stdout)).toEqual([]);
+    expect((await runLab('--shard 2')).stderr).toMatch(/Expected I\/N/);
+    expect((await runLab('--shard 3/2')).exitCode).toBe(2);
   });
 });

@@ -7,10 +7,10 @@ import { outputSchemas } from '../output-schemas';
 import { runCli } from '../run-cli';
 
 const rawCatalogue = await loadRawCatalogue();
-const lab = (line: string) => runCli(line.split(' '), { loadCatalogue: async () => rawCatalogue });
+const runLab = (line: string) => runCli(line.split(' '), { loadCatalogue: async () => rawCatalogue });
 
 async function fuzzJson(line: string) {
-  const { exitCode, stdout } = await lab(`fuzz ${line} --json`);
+  const { exitCode, stdout } = await runLab(`fuzz ${line} --json`);
   return { exitCode, data: outputSchemas.fuzz.parse(JSON.parse(stdout)) };
 }
 
@@ -31,7 +31,7 @@ describe('lab fuzz', () => {
     const { data, exitCode } = await fuzzJson('two-phase-commit --mutant none --schedules 50');
     expect(exitCode).toBe(0);
     expect(data).toMatchObject({ found: false, property: null, schedules: 50, link: null, run: null });
-    const { stdout } = await lab('fuzz two-phase-commit --schedules 50');
+    const { stdout } = await runLab('fuzz two-phase-commit --schedules 50');
     expect(stdout).toBe('No violation of “consistent” in 50 schedules. That is no proof.\n');
   });
   it('exits with 3 when the time limit is reached', async () => {
@@ -42,11 +42,11 @@ describe('lab fuzz', () => {
   });
   it('validates --property and uses --seed', async () => {
     const misspelledArgs = 'call --property=charged_at_most_once';
-    expect((await lab(`fuzz ${misspelledArgs}`)).stderr).toMatch(
+    expect((await runLab(`fuzz ${misspelledArgs}`)).stderr).toMatch(
       /^Protocol rpc has no property "charged_at_most_once"\. Did you mean charged at most once\?/,
     );
-    const first = await fuzzJson('two-phase-commit --mutant counts-copies --seed 1');
-    const second = await fuzzJson('two-phase-commit --mutant counts-copies --seed 2');
+    const first = await fuzzJson('two-phase-commit --mutant counts-duplicates --seed 1');
+    const second = await fuzzJson('two-phase-commit --mutant counts-duplicates --seed 2');
     expect(first.data.schedules).not.toBe(second.data.schedules);
   });
   it("uses the mutant's own scenario, unless a scenario or knob is given", async () => {
@@ -61,14 +61,14 @@ describe('lab fuzz', () => {
     expect(explicitKnob.data.scenario).toBe('raft');
   });
   it.each([
-    ['fuzz two-phase-commit --mutant luck', /no mutant called luck\. There are: none, counts-copies/],
+    ['fuzz two-phase-commit --mutant luck', /no mutant called luck\. There are: none, counts-duplicates/],
     ['fuzz call --mutant luck', /rpc has no mutant called luck\. There are: none\./],
     ['fuzz nowhere', /There is no scenario called nowhere/],
     ['fuzz call --schedules 0', /--schedules.*Expected an integer/],
     ['fuzz call --colour red', /unknown option '--colour'/],
     ['fuzz home', /no property to check/],
   ])('rejects %s', async (line, expected) => {
-    const { stderr, exitCode } = await lab(line);
+    const { stderr, exitCode } = await runLab(line);
     expect(exitCode).toBe(2);
     expect(stderr).toMatch(expected);
   });

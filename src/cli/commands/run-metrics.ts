@@ -2,7 +2,7 @@
 
 import type { Metrics } from '#/scenario/metrics/buckets';
 import { type MeasureName, measureNames } from '#/scenario/metrics/measures';
-import { computeTotals, type MeasureValues, type Total } from '#/scenario/metrics/totals';
+import { computeTotals, type LoadWithMeasures, type MeasureValues } from '#/scenario/metrics/totals';
 import { formatTable, mapValues } from '../command';
 import type { JsonOutput } from '../output-schemas';
 
@@ -34,7 +34,7 @@ const toMs = (us: number): number => us / 1000;
 const toMeasuresJson = (values: MeasureValues): MeasuresJson =>
   Object.fromEntries(measureNames.map((name) => [COLUMNS[name].key, values[name]])) as MeasuresJson;
 
-const toTotalJson = (total: Total): TotalJson => ({
+const toTotalJson = (total: LoadWithMeasures): TotalJson => ({
   calls: total.callsStarted,
   ok: total.ok,
   failed: total.failed,

@@ -115,7 +115,7 @@ const toOperationJson = (operation: OperationRecord): OperationJson => ({
   invokedMs: operation.invokedAt / 1000,
   completedMs: operation.completedAt === null ? null : operation.completedAt / 1000,
   outcome: operation.outcome,
-  response: operation.seen as OperationJson['response'],
+  response: operation.observation as OperationJson['response'],
   late: operation.late.length,
 });
 

@@ -2,7 +2,7 @@
 
 import process from 'node:process';
 import type { RawLesson } from '#/course/parse-catalogue';
-import type { Verdict } from '#/course/verify/verdict';
+import type { ItemVerdict } from '#/course/verify/verdict';
 import {
   type ConfigureCommand,
   createShardOption,
@@ -28,12 +28,12 @@ export const configure: ConfigureCommand = (command, context) => {
       const selected = lessons.filter((lesson) => slug === undefined || lesson.slug === slug);
 
       const cache = context.useVerificationCache ? createVerificationCache(projectRoot) : disabledCache;
-      const verdicts: Verdict[] = [];
+      const verdicts: ItemVerdict[] = [];
       for (const lesson of selectShard(selected, shard)) {
         verdicts.push(...(cache.get(lesson) ?? (await verifyAndCache(lesson, cache))));
       }
 
-      const count = (status: Verdict['verdict']) =>
+      const count = (status: ItemVerdict['verdict']) =>
         verdicts.filter(({ verdict }) => verdict === status).length;
       const rows = verdicts.map(({ verdict, lesson, kind, id, detail }) => [
         verdict === 'failed' ? 'FAILED' : verdict,
@@ -45,7 +45,7 @@ export const configure: ConfigureCommand = (command, context) => {
         json: verdicts,
         lines: [
           ...formatTable(rows),
-          `${count('held')} held, ${count('failed')} failed, ${count('unknown')} unknown.`,
+          `${count('passed')} passed, ${count('failed')} failed, ${count('unknown')} unknown.`,
         ],
         exitCode: getExitCode(count('failed') > 0, count('unknown') > 0),
       });
@@ -53,7 +53,7 @@ export const configure: ConfigureCommand = (command, context) => {
 };
 
 /** Adds the lesson's CPU time to its first verdict. The time is not cached. */
-async function verifyAndCache(lesson: RawLesson, cache: VerificationCache): Promise<readonly Verdict[]> {
+async function verifyAndCache(lesson: RawLesson, cache: VerificationCache): Promise<readonly ItemVerdict[]> {
   const startUsage = process.cpuUsage();
   const verdicts = await verifyRawLesson(lesson);
   cache.set(lesson, verdicts);

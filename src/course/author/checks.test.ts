@@ -11,7 +11,7 @@ it('counts events exactly, within a range, or at least once by default', () => {
 it('keeps the labels of a challenge in the order of its checks', () => {
   const must = { 'Bob reads 0': run.returns('bob-reads', 0), 'it is stale': run.violates('linearizable') };
   expect(
-    ask.challenge('id', 'Title', { goal: '', hints: [], solution: [], decoys: [], must }).target,
+    ask.challenge('id', 'Title', { goal: '', hints: [], solution: [], nearMisses: [], must }).target,
   ).toEqual({
     labels: ['Bob reads 0', 'it is stale'],
     checks: [

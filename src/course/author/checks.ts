@@ -9,7 +9,7 @@ type Pattern = CheckWith<'count'>['count'];
 type OperationCheck = CheckWith<'operation'>;
 type MeasureCheck = CheckWith<'measure'>;
 type Bounds = Pick<MeasureCheck, 'atLeast' | 'atMost'>;
-/** An exact number or a range. */
+/** An exact number, or inclusive bounds. */
 type Amount = number | Bounds;
 
 const toBounds = (amount: Amount) => (typeof amount === 'number' ? { is: amount } : amount);
@@ -28,7 +28,7 @@ export const run = {
     returned,
   }),
   endsWith: (operation: string, outcome: NonNullable<OperationCheck['outcome']>) => ({ operation, outcome }),
-  /** A number reported by the scenario's summarizer. */
+  /** Checks a named number that the protocol reports about the run, such as `pizzas`. */
   counts: (number: string, amount: Amount) => ({ number, ...toBounds(amount) }),
   /** The number of events that match the pattern. Defaults to at least one. */
   has: (count: Pattern, amount: Amount = { atLeast: 1 }) => ({ count, ...toBounds(amount) }),

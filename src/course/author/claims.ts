@@ -67,7 +67,7 @@ export const row = (label: string, variant: Variant) => ({
 
 type Value = number | string;
 /** Times are in arbitrary units. `end` is null for a call that never returned. */
-type Call = readonly [
+type CallTuple = readonly [
   process: string,
   type: 'read' | 'write',
   value: Value,
@@ -76,7 +76,7 @@ type Call = readonly [
 ];
 
 /** Builds a register history: `registerHistory(0, [['Alice', 'write', 1, 0, 40], ['Bob', 'read', 0, 6, 16]])`. */
-export const registerHistory = (initial: Value, calls: readonly Call[]) => ({
+export const registerHistory = (initial: Value, calls: readonly CallTuple[]) => ({
   object: 'register' as const,
   initial,
   operations: calls.map(([process, type, value, start, end]) => ({ process, type, value, start, end })),

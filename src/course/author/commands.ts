@@ -35,12 +35,15 @@ export const duplicate = (target: Message) => ({ verb: 'duplicate', message: tar
 export const delay = (target: Message, byUs: number) => ({ verb: 'delay', message: target, byUs }) as const;
 
 export const cut = (links: readonly Link[]) => ({ verb: 'cut', links }) as const;
-export const heal = (links: readonly Link[]) => ({ verb: 'mend', links }) as const;
+export const heal = (links: readonly Link[]) => ({ verb: 'heal', links }) as const;
 
 interface CrashOptions {
   /** With `'lost'`, the disk is empty after the restart. */
   readonly disk?: 'kept' | 'lost';
-  /** Defers the crash to the next message of kind `on`, after this many of the handler's writes and sends. */
+  /**
+   * Delays the crash until the node handles its next message of kind `on`. It then crashes after this many of
+   * the handler's disk writes and sends.
+   */
   readonly afterEffect?: number;
   readonly on?: string;
 }
@@ -75,7 +78,7 @@ const IS_NETWORK_FAULT: Readonly<Record<Fault, boolean>> = {
   delay: true,
   duplicate: true,
   cut: true,
-  mend: true,
+  heal: true,
   rule: true,
   crash: false,
   disarm: false,

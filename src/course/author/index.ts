@@ -1,7 +1,7 @@
 /** The authoring API for scenarios and lessons. Every builder returns plain data, which the schemas validate. */
 
 export type { ScriptItem, Variant } from '../schema/lesson';
-export { adapt } from './adapt';
+export { adapt } from './adapt-scenario';
 export { numbers, run } from './checks';
 export { claim, registerHistory, row } from './claims';
 export {
@@ -41,6 +41,6 @@ export {
   startOf,
   toggle,
 } from './knobs';
-export { ask, candidate, decoy, event, option, tuneDecoy } from './questions';
+export { ask, candidate, event, nearMiss, option, tuneNearMiss } from './questions';
 export { compare, defineStory, step } from './story';
 export { ms, second } from './units';

@@ -7,6 +7,6 @@ it.each([
   [loss([]), '%', 0.01],
   [param('driftPercent'), '%', undefined],
   [{ ...param('timeoutMs'), scale: 1 }, 'ms', 1],
-] as const)('scales a slider bound to %j in %s by %s', (binding, unit, scale) => {
+] as const)('gives a slider with binding %j and unit %s the scale %s', (binding, unit, scale) => {
   expect(slider('a', 'A', binding, range(0, 9, 1, unit), { default: 0 }).bind).toEqual({ ...binding, scale });
 });

@@ -10,7 +10,7 @@ type AuthoredQuestion<K extends Kind> = Authored<Extract<Question, { kind: K }>>
 type QuestionFields<K extends Kind> = Omit<AuthoredQuestion<K>, 'kind' | 'id' | 'name' | 'variant'>;
 type MisconceptionId = NonNullable<Option['misconception']>;
 
-/** Creates the builder for a kind of question about a variant's run. */
+/** Creates the builder for a question kind that is about a simulated run. */
 const createRunBuilder =
   <K extends Kind>(kind: K) =>
   (id: string, name: string, variant: Variant, fields: QuestionFields<K>) => ({
@@ -21,17 +21,17 @@ const createRunBuilder =
     ...fields,
   });
 
-/** Creates the builder for a kind of question that carries its own history or events. */
+/** Creates the builder for a question kind that has its own history or events, and needs no run. */
 const createStaticBuilder =
   <K extends Kind>(kind: K) =>
   (id: string, name: string, fields: QuestionFields<K>) => ({ kind, id, name, ...fields });
 
-/** The goal of a run, as checks keyed by their labels: `{ 'Nora pays 10': run.counts('paid', 10) }`. */
+/** A goal, written as checks keyed by their labels: `{ 'Nora pays 10': run.counts('paid', 10) }`. */
 interface Conditions {
   readonly must: Readonly<Record<string, Authored<Check>>>;
 }
 
-/** Creates the builder for a kind of question in which the learner changes a run to meet a goal. */
+/** Creates the builder for a question kind in which the learner changes a run to meet a goal. */
 const createGoalBuilder =
   <K extends Kind>(kind: K) =>
   (
@@ -63,7 +63,7 @@ export const ask = {
   ) =>
     createRunBuilder('predict')(id, name, variant, {
       ...fields,
-      options: fields.options.map((built) => built.option),
+      options: fields.options.map((entry) => entry.option),
     }),
   order: createRunBuilder('order'),
   diagnose: createRunBuilder('diagnose'),
@@ -95,7 +95,9 @@ export const option = (id: string, text: string, checks: Authored<Check> | reado
       rightIf: (difference: string, variant: Variant): BuiltOption => ({
         option: { ...base, counterfactual: { variant, difference } },
       }),
-      neverRight: (none: string): BuiltOption => ({ option: { ...base, counterfactual: { none } } }),
+      neverRight: (explanation: string): BuiltOption => ({
+        option: { ...base, counterfactual: { none: explanation } },
+      }),
     };
   },
 });
@@ -118,13 +120,16 @@ export const event = (id: string, when: AuthoredQuestion<'order'>['events'][numb
   label: (text: string) => ({ id, text, when }),
 });
 
-/** Builds a near miss that must not solve the challenge: `decoy(variants.repaired).because('…')`. */
-export const decoy = (variant: Variant) => ({
-  because: (explanation: string) => ({ variant, why: explanation }),
+/**
+ * Builds a near miss: a plausible attempt that must not solve the challenge. The explanation says why it
+ * fails.
+ */
+export const nearMiss = (variant: Variant) => ({
+  because: (explanation: string) => ({ variant, because: explanation }),
 });
 
-/** Builds a near miss for `ask.tune`: `tuneDecoy({ latency: 80 }).because('…', 'M7')`. */
-export const tuneDecoy = (knobs: NonNullable<Variant['knobs']>) => ({
+/** Builds a near miss for `ask.tune`: `tuneNearMiss({ latency: 80 }).because('…', 'M7')`. */
+export const tuneNearMiss = (knobs: NonNullable<Variant['knobs']>) => ({
   because: (explanation: string, misconception?: MisconceptionId) => ({
     knobs,
     ...createFeedback(explanation, misconception),
@@ -133,7 +138,7 @@ export const tuneDecoy = (knobs: NonNullable<Variant['knobs']>) => ({
 
 type ChallengeFields = Omit<Authored<Challenge>, 'id' | 'title'>;
 
-/** Builds a challenge, which has either conditions (`must`) or an outcome table to fill (`target`). */
+/** Builds a challenge. Its goal is either labeled checks (`must`) or a table of outcomes to reach (`target`). */
 function challenge(
   id: string,
   title: string,

@@ -4,7 +4,6 @@ import { runToEnd } from '#/scenario/finished-run';
 import { scenario as schema, type Variant } from '#/scenario/schema/scenario';
 import { findMatch } from '#/sim';
 import { receiptLost, requestLost, smallLesson } from '../small-lesson.fixture';
-import { getTableProgress } from '../verify/challenge';
 import {
   type AnswerKey,
   computeAnswerKey,
@@ -16,6 +15,7 @@ import {
   gradeRun,
   type KeyedQuestion,
 } from './answer-key';
+import { getTableProgress } from './outcome-table';
 
 const rpc = await loadProtocol('rpc');
 const scenario = schema.parse(smallLesson.scenario);
@@ -28,12 +28,12 @@ const computeKey = <K extends AnswerKey['kind']>(question: unknown, kind: K) => 
 it('finds the correct option and the divergence of a counterfactual', () => {
   const key = computeKey(smallLesson.prediction, 'predict');
   expect(gradePredict(key, 'once').isCorrect).toBe(true);
-  const none = gradePredict(key, 'none');
-  expect(none).toMatchObject({ isCorrect: false, counterfactual: { isCorrect: true } });
-  expect(none.outcomes[0]).toMatchObject({ holds: false, actual: '1 in ledger of payment' });
+  const noChargeGrade = gradePredict(key, 'none');
+  expect(noChargeGrade).toMatchObject({ isCorrect: false, counterfactual: { isCorrect: true } });
+  expect(noChargeGrade.outcomes[0]).toMatchObject({ holds: false, actual: '1 in ledger of payment' });
   // The request arrives at 60 ms in the question's run. In the counterfactual it is dropped 10 ms after
   // sending.
-  expect(none.counterfactual?.divergence?.right).toMatchObject({ type: 'dropped', at: 20_000 });
+  expect(noChargeGrade.counterfactual?.divergence?.right).toMatchObject({ type: 'dropped', at: 20_000 });
   expect(() => gradePredict(key, 'thrice')).toThrow('no option called thrice');
 });
 
@@ -65,25 +65,27 @@ it('orders an injected drop after the send of its message', () => {
 it('identifies the candidates that a node cannot distinguish', () => {
   const key = computeKey(smallLesson.quiz[1], 'diagnose');
   expect(key.isAmbiguous).toBe(true);
-  const both = ['receipt-lost', 'request-lost'];
-  expect(gradeDiagnose(key, { worlds: both, unknowable: true })).toEqual({
+  const lostMessageIds = ['receipt-lost', 'request-lost'];
+  expect(gradeDiagnose(key, { variants: lostMessageIds, isAmbiguous: true })).toEqual({
     isCorrect: true,
     missed: [],
     extra: [],
   });
-  expect(gradeDiagnose(key, { worlds: both, unknowable: false }).isCorrect).toBe(false);
-  expect(gradeDiagnose(key, { worlds: ['calm', 'receipt-lost'], unknowable: true })).toEqual({
+  expect(gradeDiagnose(key, { variants: lostMessageIds, isAmbiguous: false }).isCorrect).toBe(false);
+  expect(gradeDiagnose(key, { variants: ['calm', 'receipt-lost'], isAmbiguous: true })).toEqual({
     isCorrect: false,
     missed: ['request-lost'],
     extra: ['calm'],
   });
-  expect(key.candidates.find((w) => w.id === 'calm')?.divergence?.right).toMatchObject({ type: 'delivered' });
+  expect(key.candidates.find((candidate) => candidate.id === 'calm')?.divergence?.right).toMatchObject({
+    type: 'delivered',
+  });
 });
 
 it('reports which checks of a goal fail', () => {
   const key = computeKey(smallLesson.quiz[2], 'adversary');
   expect(key.outcomes[0]).toMatchObject({ holds: false, actual: 'receipt, 1 charge' });
-  const goal = [{ observed: 'time-out, 1 charge' }];
+  const goal = [{ observed: 'timeout, 1 charge' }];
   const isGoalMet = (variant: unknown) =>
     gradeRun(goal, runToEnd(scenario, rpc, variant as Variant), scenario, rpc).isMet;
   expect(isGoalMet(receiptLost)).toBe(true);
@@ -106,22 +108,24 @@ it('hides causes, global time and network counters from a node', () => {
 
 it('distinguishes a skewed clock by local time', () => {
   const skewed = { ...scenario, nodes: scenario.nodes.map((n) => ({ ...n, offsetUs: 500 })) };
-  const [accurate, offset] = [scenario, skewed].map((s) =>
+  const [accurateObservations, skewedObservations] = [scenario, skewed].map((s) =>
     getObservations(runToEnd(s, rpc).trace, 'browser'),
   );
-  expect(accurate?.map((f) => f.text)).not.toEqual(offset?.map((f) => f.text));
+  expect(accurateObservations?.map((observation) => observation.text)).not.toEqual(
+    skewedObservations?.map((observation) => observation.text),
+  );
 });
 
-it('tracks table cells and is met once none is open', () => {
+it('marks the challenge as met once every reachable cell is filled', () => {
   const table = smallLesson.challenge.target;
   const partial = getTableProgress(table, new Set(['receipt, 1 charge']));
   expect(partial.isMet).toBe(false);
   expect(partial.cells).toEqual([
     { outcome: 'receipt, 0 charges', status: 'impossible' },
     { outcome: 'receipt, 1 charge', status: 'seen' },
-    { outcome: 'time-out, 0 charges', status: 'open' },
-    { outcome: 'time-out, 1 charge', status: 'open' },
+    { outcome: 'timeout, 0 charges', status: 'open' },
+    { outcome: 'timeout, 1 charge', status: 'open' },
   ]);
-  const all = ['receipt, 1 charge', 'time-out, 0 charges', 'time-out, 1 charge'];
-  expect(getTableProgress(table, new Set(all)).isMet).toBe(true);
+  const reachableOutcomes = ['receipt, 1 charge', 'timeout, 0 charges', 'timeout, 1 charge'];
+  expect(getTableProgress(table, new Set(reachableOutcomes)).isMet).toBe(true);
 });

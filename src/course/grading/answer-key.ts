@@ -5,7 +5,8 @@
 
 import type { ProtocolModule } from '#/protocols';
 import { buildConfig } from '#/scenario/build-config';
-import { evaluateCheck, type FinishedRun, runToEnd } from '#/scenario/finished-run';
+import { evaluateCheck } from '#/scenario/evaluate-check';
+import { type FinishedRun, runToEnd } from '#/scenario/finished-run';
 import type { Scenario, Variant } from '#/scenario/schema/scenario';
 import {
   canonicalJson,
@@ -60,15 +61,15 @@ function startRun(scenario: Scenario, module: ProtocolModule, variant: Variant) 
   return { trace, advance };
 }
 
-/** Returns the pairs of indexes into `entries` that happens-before orders. */
+/** Returns each pair `[i, j]` for which `entries[i]` happens before `entries[j]`. */
 export function findOrderedPairs(
   trace: readonly Entry[],
   entries: readonly Entry[],
-): readonly (readonly [first: number, then: number])[] {
+): readonly (readonly [earlier: number, later: number])[] {
   const predecessors = findPredecessors(trace);
   const pairs: [number, number][] = [];
-  entries.forEach((then, j) => {
-    const earlier = causalPast(trace, then.id, predecessors);
+  entries.forEach((later, j) => {
+    const earlier = causalPast(trace, later.id, predecessors);
     entries.forEach((first, i) => {
       if (earlier.has(first.id)) pairs.push([i, j]);
     });
@@ -79,20 +80,20 @@ export function findOrderedPairs(
 export type OrderGrade =
   | { readonly isCorrect: true }
   | { readonly isCorrect: false; readonly first: string; readonly second: string }
-  /** The order omits or repeats an event. */
+  /** The answer omits or repeats an event. */
   | { readonly isCorrect: false; readonly incomplete: true };
 
-/** Checks that `order` respects every pair in `before`, and returns the first violated pair if not. */
+/** Checks that `order` respects every pair in `predecessors`. If it doesn't, returns the first violated pair. */
 function gradeOrder(
   order: readonly string[],
   ids: readonly string[],
-  predecessors: readonly (readonly [first: string, then: string])[],
+  predecessors: readonly (readonly [earlier: string, later: string])[],
 ): OrderGrade {
-  const known = new Set(ids);
+  const validIds = new Set(ids);
   if (
     order.length !== ids.length ||
     new Set(order).size !== ids.length ||
-    !order.every((id) => known.has(id))
+    !order.every((id) => validIds.has(id))
   ) {
     return { isCorrect: false, incomplete: true };
   }
@@ -102,7 +103,10 @@ function gradeOrder(
   return { isCorrect: true };
 }
 
-/** A run as one node observes it, by its own clock. This excludes network faults, remote crashes and pauses. */
+/**
+ * The trace entries that a node can observe. It cannot observe dropped messages, pauses, or crashes of other
+ * nodes.
+ */
 const OBSERVABLE_TYPES: ReadonlySet<EntryType> = new Set<EntryType>([
   'started',
   'restarted',
@@ -139,8 +143,9 @@ export function getObservations(trace: readonly Entry[], node: string): readonly
   return trace.flatMap((entry) => {
     if (entry.node !== node || !OBSERVABLE_TYPES.has(entry.type)) return [];
     const { id, event, at, cause, ...localFields } = entry;
-    const { request, call, copy, nth, ...text } = localFields as typeof localFields & Partial<HiddenFields>;
-    return [{ entry, text: canonicalJson(text) }];
+    const { request, call, copy, nth, ...observedFields } = localFields as typeof localFields &
+      Partial<HiddenFields>;
+    return [{ entry, text: canonicalJson(observedFields) }];
   });
 }
 
@@ -159,10 +164,7 @@ export function findLocalDivergence(
 
 export type QuestionOf<K extends Question['kind']> = Extract<Question, { kind: K }>;
 
-/**
- * The kinds graded here. Kinds that need a checker or many runs have their own modules, so that pages load
- * them on demand.
- */
+/** The question kinds that this module grades. The others have their own modules, which pages load on demand. */
 export type KeyedQuestion = QuestionOf<'predict' | 'order' | 'diagnose' | 'adversary'>;
 
 /** The result of one check. */
@@ -201,7 +203,7 @@ export type AnswerKey =
       /** The trace entry of each event, or null if it never occurs. */
       readonly events: readonly { readonly id: string; readonly entry: Entry | null }[];
       /** All pairs of event ids ordered by happens-before. */
-      readonly before: readonly (readonly [first: string, then: string])[];
+      readonly before: readonly (readonly [earlier: string, later: string])[];
     }
   | {
       readonly kind: 'diagnose';
@@ -236,15 +238,15 @@ export function computeAnswerKey(
             option.counterfactual && 'variant' in option.counterfactual
               ? option.counterfactual.variant
               : null;
-          const related = alternative && run(alternative);
+          const alternativeRun = alternative && run(alternative);
           return {
             id: option.id,
-            isCorrect: outcomes.every((c) => c.holds),
+            isCorrect: outcomes.every((outcome) => outcome.holds),
             outcomes,
             counterfactual: alternative &&
-              related && {
-                run: related,
-                isCorrect: evaluateAll(option.checks, related).every((c) => c.holds),
+              alternativeRun && {
+                run: alternativeRun,
+                isCorrect: evaluateAll(option.checks, alternativeRun).every((outcome) => outcome.holds),
                 divergence: findVariantDivergence(scenario, module, question.variant, alternative),
               },
           };
@@ -252,12 +254,14 @@ export function computeAnswerKey(
       };
     case 'order': {
       const events = question.events.map(({ id, when }) => ({ id, entry: findMatch(when, baseRun.trace) }));
-      const related = events.flatMap(({ id, entry }) => (entry ? [{ id, entry }] : []));
+      const occurredEvents = events.flatMap(({ id, entry }) => (entry ? [{ id, entry }] : []));
       const pairs = findOrderedPairs(
         baseRun.trace,
-        related.map((e) => e.entry),
+        occurredEvents.map((e) => e.entry),
       );
-      const before = pairs.map(([i, j]) => [related[i]?.id ?? '', related[j]?.id ?? ''] as const);
+      const before = pairs.map(
+        ([i, j]) => [occurredEvents[i]?.id ?? '', occurredEvents[j]?.id ?? ''] as const,
+      );
       return { kind: 'order', run: baseRun, events, before };
     }
     case 'diagnose': {
@@ -269,7 +273,7 @@ export function computeAnswerKey(
         kind: 'diagnose',
         run: baseRun,
         candidates,
-        isAmbiguous: candidates.filter((w) => w.isConsistent).length > 1,
+        isAmbiguous: candidates.filter((candidate) => candidate.isConsistent).length > 1,
       };
     }
     case 'adversary':
@@ -302,16 +306,20 @@ export interface DiagnoseGrade {
   readonly extra: readonly string[];
 }
 
-/** Grades a diagnosis. `answer.unknowable` is true if the learner said that the node can't know. */
+/** Grades a diagnosis. `answer.isAmbiguous` is true if the learner said that the node can't know. */
 export function gradeDiagnose(
   key: KeyOf<'diagnose'>,
-  answer: { readonly worlds: readonly string[]; readonly unknowable: boolean },
+  answer: { readonly variants: readonly string[]; readonly isAmbiguous: boolean },
 ): DiagnoseGrade {
-  const marked = new Set(answer.worlds);
-  const missed = key.candidates.filter((w) => w.isConsistent && !marked.has(w.id)).map((w) => w.id);
-  const extra = key.candidates.filter((w) => !w.isConsistent && marked.has(w.id)).map((w) => w.id);
-  const right = missed.length + extra.length === 0 && answer.unknowable === key.isAmbiguous;
-  return { isCorrect: right, missed, extra };
+  const marked = new Set(answer.variants);
+  const missed = key.candidates
+    .filter((candidate) => candidate.isConsistent && !marked.has(candidate.id))
+    .map((candidate) => candidate.id);
+  const extra = key.candidates
+    .filter((candidate) => !candidate.isConsistent && marked.has(candidate.id))
+    .map((candidate) => candidate.id);
+  const isCorrect = missed.length + extra.length === 0 && answer.isAmbiguous === key.isAmbiguous;
+  return { isCorrect, missed, extra };
 }
 
 /** Checks a finished run against the goal of a question or challenge. */
@@ -322,5 +330,5 @@ export function gradeRun(
   module: ProtocolModule,
 ): { readonly isMet: boolean; readonly outcomes: readonly CheckOutcome[] } {
   const outcomes = goal.map((check) => ({ check, ...evaluateCheck(check, run, scenario, module) }));
-  return { isMet: outcomes.every((c) => c.holds), outcomes };
+  return { isMet: outcomes.every((outcome) => outcome.holds), outcomes };
 }

@@ -10,13 +10,13 @@ import { type Cells, computeFillClocksKey, gradeFillClocks } from './fill-clocks
 type FillClocks = QuestionOf<'fill-clocks'>;
 
 /** A's clock is ahead of B's, and A sends B a message. */
-const hybrid = {
+const hybridQuestionInput = {
   id: 'fill',
   name: 'Filling in timestamps',
   kind: 'fill-clocks',
-  question: 'Which stamps?',
-  hints: ['Look at l.', 'Then at c.', 'b1 has heard of 11.'],
-  reason: 'So it goes.',
+  question: 'Which timestamps?',
+  hints: ['Look at l.', 'Then at c.', 'b1 has received 11.'],
+  reason: 'These are the clock rules.',
   clock: 'hlc',
   nodes: ['A', 'B'],
   events: [
@@ -40,7 +40,7 @@ const hybrid = {
 type Untyped = any;
 
 function parseQuestion(change: (q: Untyped) => void = () => {}): FillClocks {
-  const copy = clonePlain(hybrid) as Untyped;
+  const copy = clonePlain(hybridQuestionInput) as Untyped;
   change(copy);
   const parsed = question.safeParse(copy);
   if (!parsed.success) throw new Error(formatIssues(parsed.error).join('; '));
@@ -50,29 +50,31 @@ function parseQuestion(change: (q: Untyped) => void = () => {}): FillClocks {
 describe('fill-clocks question', () => {
   const hybridQuestion = parseQuestion();
   const key = computeFillClocksKey(hybridQuestion);
-  const correct: Cells = { a2: [11, 1], b1: [11, 2], b2: [11, 3], b3: [15, 0] };
-  const grade = (changes: Cells) =>
-    gradeFillClocks(hybridQuestion, key, { ...correct, ...changes }).filter((row) => !row.isCorrect);
+  const correctAnswers: Cells = { a2: [11, 1], b1: [11, 2], b2: [11, 3], b3: [15, 0] };
+  const getWrongRows = (changes: Cells) =>
+    gradeFillClocks(hybridQuestion, key, { ...correctAnswers, ...changes }).filter((row) => !row.isCorrect);
 
   it('asks for the blank rows and accepts only correct ones', () => {
     expect([key.columns, key.blankIds]).toEqual([
       ['l', 'c'],
       ['a2', 'b1', 'b2', 'b3'],
     ]);
-    expect(grade({})).toEqual([]);
+    expect(getWrongRows({})).toEqual([]);
     expect(gradeFillClocks(hybridQuestion, key, {}).every((row) => !row.isCorrect)).toBe(true);
   });
 
   it.each([
-    ['b1', [4, 0], 'wall'],
+    ['b1', [4, 0], 'copies-wall-clock'],
     ['b1', [11, 0], 'always-resets'],
     ['b1', [11, 1], 'no-increment'],
     ['b2', [11, 2], 'no-increment'],
     ['b3', [15, 4], 'no-reset'],
-    ['b1', [12, 0], 'ticks-l'],
+    ['b1', [12, 0], 'increments-physical-time'],
     ['b1', [13, 0], null],
   ] as const)('attributes %s = %j to the mistake %s', (id, row, error) => {
-    expect(grade({ [id]: row, ...(id === 'b1' ? { b2: [99, 9], b3: [99, 8] } : {}) })[0]).toMatchObject({
+    expect(
+      getWrongRows({ [id]: row, ...(id === 'b1' ? { b2: [99, 9], b3: [99, 8] } : {}) })[0],
+    ).toMatchObject({
       id,
       error,
       isFollowOnError: false,
@@ -80,9 +82,9 @@ describe('fill-clocks question', () => {
   });
 
   it('separates a mistake from its follow-on errors', () => {
-    const rows = grade({ b1: [4, 0], b2: [5, 0] });
+    const rows = getWrongRows({ b1: [4, 0], b2: [5, 0] });
     expect(rows.map(({ id, error, isFollowOnError }) => [id, error, isFollowOnError])).toEqual([
-      ['b1', 'wall', false],
+      ['b1', 'copies-wall-clock', false],
       ['b2', null, true],
     ]);
   });
@@ -94,7 +96,7 @@ describe('fill-clocks question', () => {
         for (const event of q.events) delete event.wallMs;
       });
     const lamport = withClock('lamport', [[1], [2], [3], [4], [5]]);
-    expect(verifyFillClocks(lamport).verdict).toBe('held');
+    expect(verifyFillClocks(lamport).verdict).toBe('passed');
     expect(gradeFillClocks(lamport, computeFillClocksKey(lamport), { b1: [1] })[1]).toMatchObject({
       error: 'ignores-message',
       row: [3],
@@ -106,7 +108,7 @@ describe('fill-clocks question', () => {
       [2, 2],
       [2, 3],
     ]);
-    expect(verifyFillClocks(vector).verdict).toBe('held');
+    expect(verifyFillClocks(vector).verdict).toBe('passed');
     expect(gradeFillClocks(vector, computeFillClocksKey(vector), { b1: [2, 0] })[1]).toMatchObject({
       error: 'no-own-increment',
     });
@@ -114,9 +116,9 @@ describe('fill-clocks question', () => {
 
   it('passes verification against the clock rules', () => {
     const { verdict, detail } = verifyFillClocks(hybridQuestion);
-    expect(verdict).toBe('held');
+    expect(verdict).toBe('passed');
     expect(detail).toMatch(
-      /^The hlc clock gives all 5 rows as expected\. Detectable mistakes: .*wall at a2? ?b1/,
+      /^The hlc clock gives all 5 rows as expected\. Detectable mistakes: .*wall-clock at a2? ?b1/,
     );
   });
 
@@ -127,13 +129,9 @@ describe('fill-clocks question', () => {
       /b1 is expected to be 11, 1, but the clock gives 11, 2/,
     ],
     ['a missing row', (q) => q.expected.pop(), /5 events, but 4 expected rows/],
-    [
-      'a receipt before its sending',
-      (q) => q.events.splice(1, 1),
-      /4 events, and 5|receives m, which was never/,
-    ],
-    ['a node that is not there', (q) => (q.events[0].node = 'Z'), /a1 happens at Z/],
-    ['a missing wall clock', (q) => delete q.events[3].wallMs, /b2 does not say what its clock reads/],
+    ['a receive without a send', (q) => q.events.splice(1, 1), /4 events, and 5|receives m, which was never/],
+    ['an unknown node', (q) => (q.events[0].node = 'Z'), /a1 happens at Z/],
+    ['a missing wall clock', (q) => delete q.events[3].wallMs, /b2 has no wallMs/],
     [
       'a message sent twice',
       (q) => Object.assign(q.events[0], { kind: 'send', message: 'm' }),

@@ -4,10 +4,10 @@ import {
   type ClockError,
   type ClockStep,
   clockErrors,
-  paperClockRules,
+  exerciseClocks,
   type Row,
   runClockScript,
-} from '../paper-clocks';
+} from '../exercise-clocks';
 import type { QuestionOf } from './answer-key';
 
 type FillClocks = QuestionOf<'fill-clocks'>;
@@ -36,7 +36,7 @@ const rowsEqual = (a: readonly (number | null)[] | undefined, b: Row): boolean =
 
 export function computeFillClocksKey(question: FillClocks): FillClocksKey {
   const { clock, nodes, events, prefilled } = question;
-  const { rules, columns, toRow, errors } = paperClockRules[clock];
+  const { rules, columns, toRow, errors } = exerciseClocks[clock];
   const steps = runClockScript(rules, nodes, events);
   return {
     columns: columns(nodes),
@@ -44,10 +44,10 @@ export function computeFillClocksKey(question: FillClocks): FillClocksKey {
     events: events.map((event, i) => {
       const step = steps[i] as ClockStep<unknown>;
       const correctRow = toRow(step.timestamp, nodes);
-      const site = { node: event.node, wall: event.wallMs ?? 0 };
+      const clockContext = { node: event.node, wall: event.wallMs ?? 0 };
       const mistakes = clockErrors.flatMap((name) => {
-        const stamp = errors[name]?.(step, site) ?? null;
-        const mistakenRow = stamp === null ? correctRow : toRow(stamp, nodes);
+        const timestamp = errors[name]?.(step, clockContext) ?? null;
+        const mistakenRow = timestamp === null ? correctRow : toRow(timestamp, nodes);
         return rowsEqual(mistakenRow, correctRow) ? [] : [[name, mistakenRow] as const];
       });
       return { id: event.id, row: correctRow, errors: Object.fromEntries(mistakes) };
@@ -68,7 +68,7 @@ export interface RowGrade {
 
 /** Returns a grade for each event that the learner fills in. */
 export function gradeFillClocks(question: FillClocks, key: FillClocksKey, cells: Cells): readonly RowGrade[] {
-  const { rules, toRow, fromRow } = paperClockRules[question.clock];
+  const { rules, toRow, fromRow } = exerciseClocks[question.clock];
   const { nodes, events } = question;
   const getAnswer = (i: number): readonly number[] | null => {
     const answer = cells[events[i]?.id ?? ''];

@@ -16,28 +16,32 @@ const runner = new ScenarioRunner(
   await loadProtocol('raft'),
 );
 
-const candidacy = { type: 'sent', from: 'S5', kind: 'RequestVote' } as const;
+const voteRequest = { type: 'sent', from: 'S5', kind: 'RequestVote' } as const;
 
 /**
  * Raft paper, figure 8: S1 has replicated its term-2 entry to S3 and S4. S5, with a term-3 entry at that
  * index, is elected.
  */
-const overwritten = {
+const questionInput = {
   id: 'overwritten',
   name: 'Logs after an election',
   kind: 'fill-log',
-  question: 'S5 stands and is elected. What is in this log when S3 has the first entry of S5?',
-  hints: ['What does S5 have?', 'It makes their logs its own.', 'It has an entry of term 3 in place 2.'],
-  reason: 'So it goes.',
+  question: 'S5 wins the election. What is in this log when S3 has the first entry of S5?',
+  hints: [
+    'What does S5 have?',
+    'Followers copy the log of the leader.',
+    'It has an entry of term 3 at index 2.',
+  ],
+  reason: 'The leader overwrites conflicting entries.',
   variant: {},
-  pauseAt: candidacy,
+  pauseAt: voteRequest,
   at: { type: 'persisted', node: 'S3', key: 'log', nth: 4 },
   when: 'S3 has the first entry of S5',
   nodes: ['S3'],
   entries: 4,
   asksCommitted: true,
   expected: { S3: { terms: [1, 3, 5], committed: 0 } },
-  decoys: [
+  nearMisses: [
     {
       rows: { S3: { terms: [1, 2, 5], committed: 0 } },
       because: 'An entry of term 2 was on a majority, and is overwritten all the same.',
@@ -51,7 +55,7 @@ const overwritten = {
 type Untyped = any;
 
 function parseQuestion(change: (q: Untyped) => void = () => {}): QuestionOf<'fill-log'> {
-  const copy = clonePlain(overwritten) as Untyped;
+  const copy = clonePlain(questionInput) as Untyped;
   change(copy);
   const parsed = question.safeParse(copy);
   if (!parsed.success) throw new Error(formatIssues(parsed.error).join('; '));
@@ -63,27 +67,27 @@ describe('fill-log question', () => {
   const key = computeFillLogKey(logQuestion, runner.scenario, runner.module);
   const gradeRow = (...cells: (number | null)[]) => gradeFillLog(logQuestion, key, { S3: cells })[0];
 
-  it('accepts only the log at the moment in question', () => {
+  it('accepts only the log as it is just after the given event', () => {
     expect(key.columns).toEqual(['1', '2', '3', '4', 'committed']);
     expect(key.rows.map(({ node, cells }) => [node, cells])).toEqual([['S3', [1, 3, 5, null, 0]]]);
-    expect(gradeRow(1, 3, 5, null, 0)).toMatchObject({ isCorrect: true, wrongCells: [], decoy: -1 });
+    expect(gradeRow(1, 3, 5, null, 0)).toMatchObject({ isCorrect: true, wrongCells: [], nearMissIndex: -1 });
     for (const row of [[1, 3, 5, 5, 0], [1, 3, 5, null, 1], [1, 3, 5, null, null], []])
       expect(gradeRow(...row)?.isCorrect).toBe(false);
   });
 
-  it('shows the logs at the paused moment', () => {
+  it('shows the logs as they are when the run pauses', () => {
     // S1 is down.
     const logs = key.paused.nodes.flatMap(({ id, log }) =>
       log && id !== 'S1' ? [`${id} ${log.cells.map(({ term }) => term).join(' ')}`] : [],
     );
     expect(logs).toEqual(['S2 1 2', 'S3 1 2', 'S4 1 2', 'S5 1 3']);
     expect(key.paused.atUs).toBeLessThan(key.atUs);
-    const now = computeFillLogKey(
+    const keyWithoutPause = computeFillLogKey(
       parseQuestion((q) => delete q.pauseAt),
       runner.scenario,
       runner.module,
     );
-    expect(now.paused.nodes.map(({ id }) => id)).not.toContain('S3');
+    expect(keyWithoutPause.paused.nodes.map(({ id }) => id)).not.toContain('S3');
   });
 
   it('reports when and by whom a wrong entry is overwritten or written', () => {
@@ -93,7 +97,7 @@ describe('fill-log question', () => {
       column: '2',
       answer: 2,
       expected: 3,
-      overwritten: { by: 'S5' },
+      overwritten: { sender: 'S5' },
       writtenLater: null,
     });
     expect(second?.overwritten?.atUs).toBeLessThanOrEqual(key.atUs);
@@ -107,7 +111,7 @@ describe('fill-log question', () => {
     expect(gradeRow(1, 3, 5, 5, 0)?.wrongCells[0]).toMatchObject({
       column: '4',
       expected: null,
-      writtenLater: { by: 'S5' },
+      writtenLater: { sender: 'S5' },
     });
     expect(gradeRow(9, 3, 5, null, 0)?.wrongCells[0]).toMatchObject({
       column: '1',
@@ -116,15 +120,15 @@ describe('fill-log question', () => {
     });
   });
 
-  it('matches a row to its decoy', () => {
-    expect(gradeRow(1, 2, 5, null, 0)?.decoy).toBe(0);
-    expect(gradeRow(1, 2, 5, 5, 0)?.decoy).toBe(-1);
+  it('matches a row to its near miss', () => {
+    expect(gradeRow(1, 2, 5, null, 0)?.nearMissIndex).toBe(0);
+    expect(gradeRow(1, 2, 5, 5, 0)?.nearMissIndex).toBe(-1);
   });
 
   it('passes verification against the run', () => {
     expect(verifyFillLog(runner, logQuestion)).toEqual({
-      verdict: 'held',
-      detail: 'The run has these logs: S3 1 3 5 – 0. Decoys checked: 1.',
+      verdict: 'passed',
+      detail: 'The run has these logs: S3 1 3 5 – 0. Near misses checked: 1.',
     });
   });
 
@@ -135,17 +139,25 @@ describe('fill-log question', () => {
       /S3 is expected to be 1 2 5 – 0; the run has 1 3 5/,
     ],
     ['a missing expected row', (q) => (q.expected = {}), /S3 has no expected row/],
-    ['a decoy that is right', (q) => (q.decoys[0].rows.S3.terms = [1, 3, 5]), /Decoy 1 is what the run has/],
-    ['a decoy for another node', (q) => (q.decoys[0].rows = { S4: q.expected.S3 }), /S4 is not asked about/],
-    ['an empty decoy', (q) => (q.decoys[0].rows = {}), /Decoy 1 has no row/],
     [
-      'a decoy that is wrong in its counterfactual',
-      (q) => (q.decoys[0].counterfactual = { variant: {}, difference: 'nothing differs' }),
-      /Decoy 1 is also wrong in its counterfactual: S3 is expected to be 1 2 5/,
+      'a near miss that is right',
+      (q) => (q.nearMisses[0].rows.S3.terms = [1, 3, 5]),
+      /Near miss 1 is the correct answer/,
     ],
-    ['too few cells', (q) => (q.entries = 2), /has 3 entries, and there is room for 2/],
-    ['a moment that never comes', (q) => (q.at = { type: 'note' }), /no such moment: at/],
-    ['a node without a log', (q) => (q.nodes = ['alice']), /alice has no log at the moment/],
+    [
+      'a near miss for another node',
+      (q) => (q.nearMisses[0].rows = { S4: q.expected.S3 }),
+      /S4 is not one of the nodes in the question/,
+    ],
+    ['an empty near miss', (q) => (q.nearMisses[0].rows = {}), /Near miss 1 has no row/],
+    [
+      'a near miss that is wrong in its counterfactual',
+      (q) => (q.nearMisses[0].counterfactual = { variant: {}, difference: 'nothing differs' }),
+      /Near miss 1 is also wrong in its counterfactual: S3 is expected to be 1 2 5/,
+    ],
+    ['too few cells', (q) => (q.entries = 2), /has 3 entries, but the question has only 2 cells/],
+    ['an event that never occurs', (q) => (q.at = { type: 'note' }), /No event matches the pattern in at/],
+    ['a node without a log', (q) => (q.nodes = ['alice']), /alice has no log at the event/],
     ['an unrequested commit index', (q) => delete q.asksCommitted, /if and only if asksCommitted/],
   ])('fails verification with %s', (_, change, expected) => {
     const { verdict, detail } = verifyFillLog(runner, parseQuestion(change));

@@ -17,13 +17,13 @@ import type { LogRow } from '../schema/quiz';
 import type { QuestionOf } from './answer-key';
 import type { Cells } from './fill-clocks';
 
-/** The entry that a log index held for some time. */
+/** One of the successive entries at a log index. */
 interface EntryVersion {
   /** Null for no entry. */
   readonly term: number | null;
   readonly fromUs: Micros;
   /** The sender of the message that delivered it, or null, as when a leader appends it. */
-  readonly by: string | null;
+  readonly sender: string | null;
 }
 
 interface LogHistory {
@@ -33,13 +33,13 @@ interface LogHistory {
   readonly versions: ReadonlyMap<string, readonly (readonly EntryVersion[])[]>;
 }
 
-/** Runs a variant and records how the first `entries` indexes of each log change. */
+/** Runs a variant and records how the first `entryCount` indexes of each log change. */
 function recordLogHistory(
   scenario: Scenario,
   module: ProtocolModule,
   variant: Variant,
   patterns: readonly Pattern[],
-  entries: number,
+  entryCount: number,
 ): LogHistory {
   const views: (View | null)[] = patterns.map(() => null);
   const remaining = patterns.map(({ nth }) => nth ?? 1);
@@ -52,16 +52,17 @@ function recordLogHistory(
 
   function inspectEvent(): void {
     const matched = patterns.flatMap((pattern, i) => {
-      const before = remaining[i] as number;
-      const now = before - eventEntries.filter((entry) => matchesPattern(pattern, entry)).length;
-      remaining[i] = now;
-      return before > 0 && now <= 0 ? [i] : [];
+      const remainingBefore = remaining[i] as number;
+      const remainingAfter =
+        remainingBefore - eventEntries.filter((entry) => matchesPattern(pattern, entry)).length;
+      remaining[i] = remainingAfter;
+      return remainingBefore > 0 && remainingAfter <= 0 ? [i] : [];
     });
-    const hasWrite = entries > 0 && eventEntries.some(({ type }) => WRITE_TYPES.has(type));
+    const hasWrite = entryCount > 0 && eventEntries.some(({ type }) => WRITE_TYPES.has(type));
     if (matched.length === 0 && !hasWrite) return;
     const view = simulation.view();
     for (const i of matched) views[i] = view;
-    if (hasWrite) recordVersions(versions, view, eventEntries, entries);
+    if (hasWrite) recordVersions(versions, view, eventEntries, entryCount);
   }
 
   inspectEvent();
@@ -76,20 +77,20 @@ function recordVersions(
   versions: Map<string, EntryVersion[][]>,
   view: View,
   eventEntries: readonly Entry[],
-  entries: number,
+  entryCount: number,
 ): void {
   for (const { id, log } of view.nodes) {
     if (!log) continue;
-    const slots = versions.get(id) ?? Array.from({ length: entries }, (): EntryVersion[] => []);
+    const slots = versions.get(id) ?? Array.from({ length: entryCount }, (): EntryVersion[] => []);
     versions.set(id, slots);
     const delivery = eventEntries.find((entry) => entry.type === 'delivered' && entry.node === id);
-    const by = delivery?.type === 'delivered' ? delivery.from : null;
+    const sender = delivery?.type === 'delivered' ? delivery.from : null;
     slots.forEach((slotVersions, slot) => {
       const term = log.cells[slot + 1 - log.from]?.term ?? null;
       if (slotVersions.length > 0 && slotVersions.at(-1)?.term === term) return;
       // Credit the sender only if it held this entry itself. A vote, for example, delivers no entry.
-      const senderHadEntry = versions.get(by ?? '')?.[slot]?.some((version) => version.term === term);
-      slotVersions.push({ term, fromUs: view.at, by: senderHadEntry ? by : null });
+      const senderHadEntry = versions.get(sender ?? '')?.[slot]?.some((version) => version.term === term);
+      slotVersions.push({ term, fromUs: view.at, sender: senderHadEntry ? sender : null });
     });
   }
 }
@@ -109,29 +110,33 @@ export interface FillLogKey {
   readonly columns: readonly string[];
   readonly rows: readonly LogKeyRow[];
   readonly atUs: Micros;
-  /** The nodes at the paused moment. If that is also the moment in question, the nodes to fill in are omitted. */
+  /**
+   * The nodes' state when the run pauses. If the question asks about that same time, the nodes to fill in are
+   * omitted.
+   */
   readonly paused: { readonly atUs: Micros; readonly nodes: readonly NodeView[] };
 }
 
 export const COMMITTED = 'committed';
 
 /**
- * Runs the question's variant and reads the logs.
- * @throws {SimulationError} If the moment never occurs, or a log is missing, compacted or too long.
+ * Runs the question's variant and reads the logs. @throws {SimulationError} If `at` or `pauseAt` matches no
+ * event, or a log is missing, compacted or too long.
  */
 export function computeFillLogKey(question: FillLog, scenario: Scenario, module: ProtocolModule): FillLogKey {
   const { at, pauseAt = at, variant, entries, nodes } = question;
   const history = recordLogHistory(scenario, module, variant, [at, pauseAt], entries);
   const [targetView, pausedView] = history.views;
   if (!targetView || !pausedView)
-    throw new SimulationError(`The run has no such moment: ${targetView ? 'pauseAt' : 'at'}.`);
+    throw new SimulationError(`No event matches the pattern in ${targetView ? 'pauseAt' : 'at'}.`);
   const rows = nodes.map((node): LogKeyRow => {
     const log = targetView.nodes.find(({ id }) => id === node)?.log;
-    if (!log) throw new SimulationError(`${node} has no log at the moment in question.`);
-    if (log.from > 1) throw new SimulationError(`The log of ${node} begins after entry 1 then.`);
+    if (!log) throw new SimulationError(`${node} has no log at the event in question.`);
+    if (log.from > 1)
+      throw new SimulationError(`The log of ${node} is compacted, so it doesn't start at index 1.`);
     if (log.cells.length > entries) {
       throw new SimulationError(
-        `The log of ${node} has ${log.cells.length} entries, and there is room for ${entries}.`,
+        `The log of ${node} has ${log.cells.length} entries, but the question has only ${entries} cells.`,
       );
     }
     const terms = Array.from({ length: entries }, (_, i) => log.cells[i]?.term ?? null);
@@ -165,9 +170,9 @@ export interface LogCellGrade {
   readonly answer: number | null;
   readonly expected: number | null;
   /** Set if the answer was in this cell earlier: when it was overwritten, and by whose message. */
-  readonly overwritten: { readonly atUs: Micros; readonly by: string | null } | null;
+  readonly overwritten: { readonly atUs: Micros; readonly sender: string | null } | null;
   /** Set if the answer is written to this cell later. */
-  readonly writtenLater: { readonly atUs: Micros; readonly by: string | null } | null;
+  readonly writtenLater: { readonly atUs: Micros; readonly sender: string | null } | null;
 }
 
 export interface LogRowGrade {
@@ -176,25 +181,29 @@ export interface LogRowGrade {
   readonly answer: readonly (number | null)[];
   readonly cells: readonly (number | null)[];
   readonly wrongCells: readonly LogCellGrade[];
-  /** The index of the decoy that matches this row, or -1. */
-  readonly decoy: number;
+  /** The index in `question.nearMisses` of the anticipated wrong answer that equals this row, or -1. */
+  readonly nearMissIndex: number;
 }
 
 const rowsEqual = (a: readonly (number | null)[], b: readonly (number | null)[]): boolean =>
   a.length === b.length && a.every((cell, i) => cell === b[i]);
 
-function traceAnswer(
+function findAnswerInVersions(
   versions: readonly EntryVersion[],
   answer: number | null,
   atUs: Micros,
 ): Pick<LogCellGrade, 'overwritten' | 'writtenLater'> {
   const currentIndex = versions.findLastIndex(({ fromUs }) => fromUs <= atUs);
-  const before = versions.findLastIndex(({ term }, i) => i < currentIndex && term === answer);
-  const after = versions.find(({ term }, i) => i > currentIndex && term === answer);
-  const next = before < 0 ? undefined : versions[before + 1];
+  const earlierIndex = versions.findLastIndex(({ term }, i) => i < currentIndex && term === answer);
+  const laterVersion = versions.find(({ term }, i) => i > currentIndex && term === answer);
+  const overwritingVersion = earlierIndex < 0 ? undefined : versions[earlierIndex + 1];
   return {
-    overwritten: next && answer !== null ? { atUs: next.fromUs, by: next.by } : null,
-    writtenLater: after && answer !== null ? { atUs: after.fromUs, by: after.by } : null,
+    overwritten:
+      overwritingVersion && answer !== null
+        ? { atUs: overwritingVersion.fromUs, sender: overwritingVersion.sender }
+        : null,
+    writtenLater:
+      laterVersion && answer !== null ? { atUs: laterVersion.fromUs, sender: laterVersion.sender } : null,
   };
 }
 
@@ -210,14 +219,14 @@ export function gradeFillLog(question: FillLog, key: FillLogKey, answers: Cells)
           column,
           answer: answer[i] ?? null,
           expected,
-          ...traceAnswer(versions[i] ?? [], answer[i] ?? null, key.atUs),
+          ...findAnswerInVersions(versions[i] ?? [], answer[i] ?? null, key.atUs),
         },
       ];
     });
-    const decoy = question.decoys.findIndex(({ rows }) => {
+    const nearMissIndex = question.nearMisses.findIndex(({ rows }) => {
       const row = rows[node];
       return row !== undefined && wrongCells.length > 0 && rowsEqual(answer, rowToCells(row, question));
     });
-    return { node, isCorrect: wrongCells.length === 0, answer, cells, wrongCells, decoy };
+    return { node, isCorrect: wrongCells.length === 0, answer, cells, wrongCells, nearMissIndex };
   });
 }

@@ -17,16 +17,19 @@ it('uses a valid scenario', () => {
 });
 
 describe('stale-reads question', () => {
-  const reads = (change: (q: Untyped) => void = () => {}) => {
-    const copy = structuredClone(fixtures.stale) as Untyped;
+  const analyzeWithChange = (change: (q: Untyped) => void = () => {}) => {
+    const copy = structuredClone(fixtures.staleReadsQuestion) as Untyped;
     change(copy.subject.operations);
     const { initial, operations } = copy.subject;
-    const filled = operations.map((op: Untyped) => ({ outcome: op.end === null ? 'unknown' : 'ok', ...op }));
-    return analyzeReads({ name: 'test', initial, operations: filled });
+    const withOutcomes = operations.map((op: Untyped) => ({
+      outcome: op.end === null ? 'unknown' : 'ok',
+      ...op,
+    }));
+    return analyzeReads({ name: 'test', initial, operations: withOutcomes });
   };
 
   it('counts the writes that lie entirely between the source write and the read', () => {
-    expect(reads()).toEqual([
+    expect(analyzeWithChange()).toEqual([
       { read: 4, sourceWrite: 2, missedWrites: [] },
       { read: 5, sourceWrite: null, missedWrites: [1, 2] },
       { read: 6, sourceWrite: 3, missedWrites: [] },
@@ -34,7 +37,7 @@ describe('stale-reads question', () => {
   });
 
   it('ignores incomplete and concurrent writes', () => {
-    const analyzed = reads((ops) => {
+    const analyzed = analyzeWithChange((ops) => {
       ops.splice(
         0,
         ops.length,
@@ -52,7 +55,7 @@ describe('stale-reads question', () => {
   });
 
   it('separates keys and ignores failed writes', () => {
-    const analyzed = reads((ops) => {
+    const analyzed = analyzeWithChange((ops) => {
       ops[1].key = 'x';
       ops[3].key = 'x';
       ops[2].outcome = 'failed';
@@ -74,11 +77,11 @@ describe('stale-reads question', () => {
       /before its write began/,
     ],
   ])('throws for %s', (_, change, expected) => {
-    expect(() => reads(change)).toThrow(expected);
+    expect(() => analyzeWithChange(change)).toThrow(expected);
   });
 
   it('accepts exactly the stale reads, or "none" if there are none', () => {
-    const key = { reads: reads() };
+    const key = { reads: analyzeWithChange() };
     expect(gradeStaleReads(key, { reads: [5], none: false })).toEqual({
       isCorrect: true,
       missed: [],
@@ -96,25 +99,33 @@ describe('stale-reads question', () => {
   });
 
   it('passes verification and agrees with the linearizability checker', () => {
-    expect(verify(fixtures.stale)).toEqual({
-      verdict: 'held',
+    expect(verify(fixtures.staleReadsQuestion)).toEqual({
+      verdict: 'passed',
       detail: 'Of 3 reads 5 are stale; linearizable: violated, which agrees.',
     });
   });
 
   it.each<[string, (q: Untyped) => void, RegExp]>([
-    ['a wrong key', (q) => (q.expects = [4]), /question expects 4 to be stale; by the definition 5 are/],
-    ['a key too small', (q) => (q.expects = []), /question expects none to be stale/],
-    ['a note about a write', (q) => q.notes.push({ read: 1, because: 'x' }), /Operation 1 is no read/],
     [
-      'no near miss',
+      'a wrong expected answer',
+      (q) => (q.expects = [4]),
+      /question expects 4 to be stale; by the definition 5 are/,
+    ],
+    ['a missing stale read', (q) => (q.expects = []), /question expects none to be stale/],
+    [
+      'a note about a write',
+      (q) => q.notes.push({ read: 1, because: 'x' }),
+      /Operation 1 is not a completed read/,
+    ],
+    [
+      'no note on a fresh read',
       (q) => (q.notes = [{ read: 5, because: 'x' }]),
       /No note is about a read that looks stale/,
     ],
     ['one read', (q) => q.subject.operations.splice(3, 2), /fewer than two reads/],
     ['a run without a history', (q) => (q.subject = { run: {} }), /rpc has no history/],
   ])('fails verification with %s', (_, change, expected) => {
-    expect(verify(fixtures.stale, change)).toMatchObject({
+    expect(verify(fixtures.staleReadsQuestion, change)).toMatchObject({
       verdict: 'failed',
       detail: expect.stringMatching(expected),
     });
@@ -123,8 +134,8 @@ describe('stale-reads question', () => {
 
 describe('strongest-model question', () => {
   it('passes verification against the checkers', () => {
-    expect(verify(fixtures.strongest)).toEqual({
-      verdict: 'held',
+    expect(verify(fixtures.strongestModelQuestion)).toEqual({
+      verdict: 'passed',
       detail: 'Verdicts: linearizable violated, sequential ok, pram ok.',
     });
   });
@@ -138,23 +149,31 @@ describe('strongest-model question', () => {
       );
       q.expects = 'none';
     };
-    expect(verify(fixtures.strongest, addRegression)).toMatchObject({
-      verdict: 'held',
+    expect(verify(fixtures.strongestModelQuestion, addRegression)).toMatchObject({
+      verdict: 'passed',
       detail: expect.stringMatching(detail),
     });
   });
 
   it.each<[string, (q: Untyped) => void, RegExp]>([
     [
-      'a key too strong',
+      'an expected model that is too strong',
       (q) => (q.expects = 'linearizable'),
       /question expects linearizable; the checkers say sequential/,
     ],
-    ['a key too weak', (q) => (q.expects = 'pram'), /question expects pram; the checkers say sequential/],
-    ['a key of none', (q) => (q.expects = 'none'), /question expects none; the checkers say sequential/],
-    ['a model twice', (q) => q.options.push({ model: 'pram' }), /offered twice/],
     [
-      'two that are strongest',
+      'an expected model that is too weak',
+      (q) => (q.expects = 'pram'),
+      /question expects pram; the checkers say sequential/,
+    ],
+    [
+      'a wrong expected answer of none',
+      (q) => (q.expects = 'none'),
+      /question expects none; the checkers say sequential/,
+    ],
+    ['a duplicate model', (q) => q.options.push({ model: 'pram' }), /offered twice/],
+    [
+      'two incomparable strongest models',
       (q) => {
         q.options = [{ model: 'causal' }, { model: 'causal-convergence' }];
         q.expects = 'causal';
@@ -167,7 +186,7 @@ describe('strongest-model question', () => {
       /convergent does not apply/,
     ],
   ])('fails verification with %s', (_, change, expected) => {
-    expect(verify(fixtures.strongest, change)).toMatchObject({
+    expect(verify(fixtures.strongestModelQuestion, change)).toMatchObject({
       verdict: 'failed',
       detail: expect.stringMatching(expected),
     });
@@ -176,30 +195,30 @@ describe('strongest-model question', () => {
 
 describe('linearization-points question', () => {
   it('passes verification with and without a valid placement', () => {
-    expect(verify(fixtures.points)).toMatchObject({
-      verdict: 'held',
-      detail: 'A placement works, as the checker confirms; 1 decoys do not.',
+    expect(verify(fixtures.pointsQuestion)).toMatchObject({
+      verdict: 'passed',
+      detail: 'A placement works, as the checker confirms; 1 near misses do not.',
     });
-    expect(verify(fixtures.noPlacement)).toMatchObject({
-      verdict: 'held',
+    expect(verify(fixtures.noPlacementQuestion)).toMatchObject({
+      verdict: 'passed',
       detail: expect.stringMatching(/^No placement works/),
     });
   });
 
   it.each<[string, (q: Untyped) => void, RegExp]>([
-    ['a wrong key', (q) => (q.expects = 'none'), /question expects none; the checker says/],
-    ['a decoy that works', (q) => (q.decoys[0].order = [2, 3, 1, 4]), /Decoy 1 works/],
-    ['a decoy outside the bars', (q) => (q.decoys[0].order = [4, 2, 3, 1]), /Decoy 1 cannot be placed/],
+    ['a wrong expected answer', (q) => (q.expects = 'none'), /question expects none; the checker says/],
+    ['a near miss that works', (q) => (q.nearMisses[0].order = [2, 3, 1, 4]), /Near miss 1 works/],
     [
-      'a decoy that leaves out what happened',
-      (q) => (q.decoys[0].order = [2, 3]),
-      /Decoy 1 cannot be placed/,
+      'a near miss outside the intervals',
+      (q) => (q.nearMisses[0].order = [4, 2, 3, 1]),
+      /Near miss 1 cannot be placed/,
     ],
     [
-      'an object without such an operation',
-      (q) => (q.subject.object = 'queue'),
-      /A queue begins with a list/,
+      'a near miss that omits completed operations',
+      (q) => (q.nearMisses[0].order = [2, 3]),
+      /Near miss 1 cannot be placed/,
     ],
+    ['an object of the wrong type', (q) => (q.subject.object = 'queue'), /A queue begins with a list/],
     [
       'an interval too short for a point',
       (q) => {
@@ -212,42 +231,44 @@ describe('linearization-points question', () => {
       'a history that any placement satisfies',
       (q) => {
         q.subject.operations = q.subject.operations.slice(0, 2);
-        q.decoys[0].order = [1, 2];
+        q.nearMisses[0].order = [1, 2];
       },
-      /question is trivial\. Decoy 1 works/,
+      /question is trivial\. Near miss 1 works/,
     ],
   ])('fails verification with %s', (_, change, expected) => {
-    expect(verify(fixtures.points, change)).toMatchObject({
+    expect(verify(fixtures.pointsQuestion, change)).toMatchObject({
       verdict: 'failed',
       detail: expect.stringMatching(expected),
     });
   });
 
   it('fails verification if it expects points and there are none', () => {
-    expect(verify(fixtures.noPlacement, (q) => (q.expects = 'points'))).toMatchObject({ verdict: 'failed' });
+    expect(verify(fixtures.noPlacementQuestion, (q) => (q.expects = 'points'))).toMatchObject({
+      verdict: 'failed',
+    });
   });
 
   describe('grading', () => {
-    const pointsQuestion = question.parse(fixtures.points) as QuestionOf<'linearization-points'>;
+    const pointsQuestion = question.parse(fixtures.pointsQuestion) as QuestionOf<'linearization-points'>;
     const key = computeLinearizationPointsKey(pointsQuestion, rpc, (v) => runner.run(v));
     const grade = (points: Record<number, number>) => gradePoints(key, { points, none: false });
     it('requires a distinct point inside each interval', () => {
       const [, second] = key.slots;
       expect(grade({ 1: 5, 2: 0, 3: 60, 4: 180 })).toMatchObject({
-        why: 'outside',
+        reason: 'outside',
         operation: second?.number,
       });
-      expect(grade({ 1: 5, 2: 100, 3: 110 })).toMatchObject({ why: 'outside', operation: 4 });
-      expect(grade({ 1: 100, 2: 100, 3: 110, 4: 200 })).toMatchObject({ why: 'tie', operations: [1, 2] });
+      expect(grade({ 1: 5, 2: 100, 3: 110 })).toMatchObject({ reason: 'outside', operation: 4 });
+      expect(grade({ 1: 100, 2: 100, 3: 110, 4: 200 })).toMatchObject({ reason: 'tie', operations: [1, 2] });
     });
     it('names the first conflicting operation and its expected result', () => {
       expect(grade({ 1: 50, 2: 60, 3: 110, 4: 200 })).toMatchObject({
-        why: 'conflict',
+        reason: 'conflict',
         conflict: { operation: 4, expected: 2, before: [1, 2, 3] },
       });
     });
     it('starts from an invalid placement', () => {
-      expect(grade({ ...key.start })).toMatchObject({ isCorrect: false, why: 'conflict' });
+      expect(grade({ ...key.start })).toMatchObject({ isCorrect: false, reason: 'conflict' });
     });
   });
 
@@ -262,9 +283,9 @@ describe('linearization-points question', () => {
         end: i + 0.5,
         outcome: 'ok',
       }));
-      const getHistory = { object, history: { name: 't', initial, operations } } as Untyped;
+      const subject = { object, history: { name: 't', initial, operations } } as Untyped;
       return findConflict(
-        getHistory,
+        subject,
         ops.map((_, i) => i + 1),
       );
     };
@@ -329,11 +350,11 @@ describe('getQuestionHistory', () => {
   });
 
   it('rejects more than twelve operations', () => {
-    const many = Array.from({ length: 13 }, (_, i) => ({
+    const tooManyCalls = Array.from({ length: 13 }, (_, i) => ({
       at: i * 1_000_000,
       node: 'bob',
       op: { f: 'read' },
     }));
-    expect(() => getHistory(many)).toThrow('13 operations; a question is about 12 at most');
+    expect(() => getHistory(tooManyCalls)).toThrow('13 operations, but a question may have at most 12');
   });
 });

@@ -18,9 +18,10 @@ import { type Json, SimulationError } from '#/sim';
 import type { QuestionOf } from './answer-key';
 import { getQuestionHistory, type QuestionHistory } from './question-history';
 
-/** The width of the grid. */
+/** Points are placed on a horizontal grid with this many columns. */
 const COLUMNS = 240;
 
+/** The range of grid columns in which an operation's point may be placed. */
 export interface Slot {
   /** The operation's number, from 1. */
   readonly number: number;
@@ -44,11 +45,11 @@ function getScale(operations: readonly HistoryOperation[]): {
   readonly columnsPerUnit: number;
 } {
   const times = operations.flatMap((op) => (op.end === null ? [op.start] : [op.start, op.end]));
-  const from = Math.min(...times);
-  const span = Math.max(1e-9, Math.max(...times) - from);
+  const startTime = Math.min(...times);
+  const span = Math.max(1e-9, Math.max(...times) - startTime);
   // Reserve the last eighth for incomplete operations.
   const width = operations.some((op) => isOpen(op)) ? (COLUMNS * 7) / 8 : COLUMNS;
-  return { from, columnsPerUnit: width / span };
+  return { from: startTime, columnsPerUnit: width / span };
 }
 
 /** Converts columns back to display time. */
@@ -64,12 +65,12 @@ export function pointsToTimes(
 
 /** Returns a slot for each operation that didn't fail. */
 function getSlots(subject: Pick<QuestionHistory, 'displayed'>): readonly Slot[] {
-  const column = createColumnScale(subject);
+  const toColumn = createColumnScale(subject);
   return subject.displayed.flatMap((op, i) => {
     if (op.outcome === 'failed') return [];
     const isIncomplete = isOpen(op);
-    const last = isIncomplete || op.end === null ? COLUMNS : Math.floor(column(op.end) + 1e-6);
-    const first = Math.ceil(column(op.start) - 1e-6);
+    const last = isIncomplete || op.end === null ? COLUMNS : Math.floor(toColumn(op.end) + 1e-6);
+    const first = Math.ceil(toColumn(op.start) - 1e-6);
     return [{ number: i + 1, first, last, isOptional: isIncomplete }];
   });
 }
@@ -94,12 +95,12 @@ export function placeInOrder(slots: readonly Slot[], order: readonly number[]): 
 /** Places each point at `fraction` (0 to 1) of its interval, shifting it if the column is taken. */
 function spreadPoints(slots: readonly Slot[], fraction: number): Points {
   const points: Record<number, number> = {};
-  const taken = new Set<number>();
+  const usedColumns = new Set<number>();
   for (const { number, first, last } of slots) {
     let column = Math.round(first + (last - first) * fraction);
-    while (taken.has(column) && column < last) column++;
-    while (taken.has(column) && column > first) column--;
-    taken.add(column);
+    while (usedColumns.has(column) && column < last) column++;
+    while (usedColumns.has(column) && column > first) column--;
+    usedColumns.add(column);
     points[number] = column;
   }
   return points;
@@ -111,7 +112,10 @@ export interface LinearizationPointsKey extends QuestionHistory {
   readonly checkResult: CheckResult;
   /** A valid placement, derived from the checker's witness, or null. */
   readonly witness: Points | null;
-  /** The initial placement: an invalid one, if a simple layout gives one. */
+  /**
+   * The placement that the learner starts from. It is an invalid one, unless all three default layouts are
+   * valid.
+   */
   readonly start: Points;
 }
 
@@ -124,12 +128,12 @@ export interface PointsAnswer {
 export type PointsGrade =
   | { readonly isCorrect: true; readonly order: readonly number[] | null }
   /** Two points share a column. */
-  | { readonly isCorrect: false; readonly why: 'tie'; readonly operations: readonly [number, number] }
+  | { readonly isCorrect: false; readonly reason: 'tie'; readonly operations: readonly [number, number] }
   /** A required point is missing, or lies outside its interval. */
-  | { readonly isCorrect: false; readonly why: 'outside'; readonly operation: number }
-  | { readonly isCorrect: false; readonly why: 'conflict'; readonly conflict: Conflict }
+  | { readonly isCorrect: false; readonly reason: 'outside'; readonly operation: number }
+  | { readonly isCorrect: false; readonly reason: 'conflict'; readonly conflict: Conflict }
   /** The learner answered "none", but a placement exists. */
-  | { readonly isCorrect: false; readonly why: 'there is one'; readonly witness: Points };
+  | { readonly isCorrect: false; readonly reason: 'placement exists'; readonly witness: Points };
 
 export interface Conflict {
   /** The first operation whose result is impossible. */
@@ -158,7 +162,7 @@ export function computeLinearizationPointsKey(
   if (tooShort) throw new SimulationError(`Operation ${tooShort.number} is too short to put a point in it.`);
   const order = checkResult.witness?.[0]?.order.map((index) => index + 1);
   const witness = checkResult.verdict === 'ok' && order ? placeInOrder(slots, order) : null;
-  const layouts = [0.5, 0, 1].map((at) => spreadPoints(slots, at));
+  const layouts = [0.5, 0, 1].map((position) => spreadPoints(slots, position));
   const start =
     layouts.find((points) => findConflict(subject, getPointOrder(points)) !== null) ?? (layouts[0] as Points);
   return { kind: 'linearization-points', ...subject, slots, checkResult, witness, start };
@@ -209,13 +213,13 @@ export function findConflict(
 export function gradePoints(key: LinearizationPointsKey, { points, none }: PointsAnswer): PointsGrade {
   if (none) {
     return key.witness
-      ? { isCorrect: false, why: 'there is one', witness: key.witness }
+      ? { isCorrect: false, reason: 'placement exists', witness: key.witness }
       : { isCorrect: true, order: null };
   }
   for (const { number, first, last, isOptional } of key.slots) {
-    const at = points[number];
-    if (at === undefined ? !isOptional : at < first || at > last) {
-      return { isCorrect: false, why: 'outside', operation: number };
+    const position = points[number];
+    if (position === undefined ? !isOptional : position < first || position > last) {
+      return { isCorrect: false, reason: 'outside', operation: number };
     }
   }
   const order = getPointOrder(points);
@@ -223,10 +227,10 @@ export function gradePoints(key: LinearizationPointsKey, { points, none }: Point
   if (tieIndex > 0) {
     return {
       isCorrect: false,
-      why: 'tie',
+      reason: 'tie',
       operations: [order[tieIndex - 1] as number, order[tieIndex] as number],
     };
   }
   const conflict = findConflict(key, order);
-  return conflict ? { isCorrect: false, why: 'conflict', conflict } : { isCorrect: true, order };
+  return conflict ? { isCorrect: false, reason: 'conflict', conflict } : { isCorrect: true, order };
 }

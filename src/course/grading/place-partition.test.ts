@@ -12,14 +12,14 @@ import * as fixtures from './questions.fixture';
 import { rpc, runner, threeNodeScenario, type Untyped, verify } from './questions.fixture';
 
 describe('place-partition question', () => {
-  const parsed = question.parse(fixtures.partition) as QuestionOf<'place-partition'>;
+  const parsed = question.parse(fixtures.partitionQuestion) as QuestionOf<'place-partition'>;
 
   it('lists each partition into two or three sides once', () => {
     const units = [['a'], ['b'], ['c'], ['d']];
-    const all = listPartitions(units, 3).map(formatPartition);
+    const partitions = listPartitions(units, 3).map(formatPartition);
     // Stirling numbers of the second kind: S(4,2) = 7 and S(4,3) = 6.
-    expect(all).toHaveLength(13);
-    expect(new Set(all).size).toBe(13);
+    expect(partitions).toHaveLength(13);
+    expect(new Set(partitions).size).toBe(13);
     expect(listPartitions(units, 2)).toHaveLength(7);
     expect(
       listPartitions(
@@ -54,8 +54,8 @@ describe('place-partition question', () => {
   });
 
   it('passes verification by running every partition', () => {
-    expect(verify(fixtures.partition)).toEqual({
-      verdict: 'held',
+    expect(verify(fixtures.partitionQuestion)).toEqual({
+      verdict: 'passed',
       detail:
         'All 4 partitions were run; 3 meet the goal: browser spare | payment; browser | payment spare; browser | payment | spare.',
     });
@@ -63,36 +63,36 @@ describe('place-partition question', () => {
 
   it.each<[string, (q: Untyped) => void, RegExp]>([
     [
-      'a wrong key',
+      'a wrong solution',
       (q) => (q.solution = [['browser', 'payment'], ['spare']]),
       /solution does not meet.*receipt, 1 charge/,
     ],
     [
       'a solution that misses a node',
       (q) => (q.solution = [['browser'], ['payment']]),
-      /solution is no partition/,
+      /solution is not a valid partition/,
     ],
     [
-      'a decoy that works',
-      (q) => (q.decoys[0].sides = [['payment'], ['browser', 'spare']]),
-      /Decoy 1 meets the goal/,
+      'a near miss that works',
+      (q) => (q.nearMisses[0].sides = [['payment'], ['browser', 'spare']]),
+      /Near miss 1 meets the goal/,
     ],
     [
-      'a decoy that cannot be drawn',
-      (q) => (q.decoys[0].sides = [['payment'], ['moon']]),
-      /Decoy 1 is no partition/,
+      'a near miss with an unknown node',
+      (q) => (q.nearMisses[0].sides = [['payment'], ['moon']]),
+      /Near miss 1 is not a valid partition/,
     ],
     [
-      'a goal that nothing meets',
+      'a goal that no partition meets',
       (q) => (q.goal = [{ observed: 'receipt, 9 charges' }]),
       /No partition meets/,
     ],
     [
-      'a goal that all meet',
+      'a goal that every partition meets',
       (q) => (q.goal = [{ count: { type: 'sent', kind: 'charge' }, is: 1 }]),
       /Every partition meets/,
     ],
-    ['a group with an unknown node', (q) => (q.together = [['browser', 'moon']]), /moon are no nodes/],
+    ['a group with an unknown node', (q) => (q.together = [['browser', 'moon']]), /moon are not nodes/],
     [
       'a node in two groups',
       (q) =>
@@ -102,10 +102,10 @@ describe('place-partition question', () => {
         ]),
       /in two groups/,
     ],
-    ['too many labels', (q) => (q.labels = ['One.', 'Two.']), /1 checks, and 2 labels/],
+    ['too many labels', (q) => (q.labels = ['One.', 'Two.']), /1 checks, but 2 labels/],
     ['all in one group', (q) => (q.together = [['browser', 'payment', 'spare']]), /nothing to partition/],
   ])('fails verification with %s', (_, change, expected) => {
-    expect(verify(fixtures.partition, change)).toMatchObject({
+    expect(verify(fixtures.partitionQuestion, change)).toMatchObject({
       verdict: 'failed',
       detail: expect.stringMatching(expected),
     });

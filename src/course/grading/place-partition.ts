@@ -9,7 +9,10 @@ import { type CheckOutcome, gradeRun, type QuestionOf } from './answer-key';
 
 type PlacePartition = QuestionOf<'place-partition'>;
 
-/** Returns the nodes and groups that are placed as a unit, in scenario order. */
+/**
+ * Returns the units that the learner assigns to sides, in scenario order: single nodes, and groups that must
+ * stay together.
+ */
 export function getPlacementUnits(question: Pick<PlacePartition, 'together'>, scenario: Scenario): Sides {
   const groups = question.together ?? [];
   return scenario.nodes.flatMap(({ id }) => {
@@ -37,22 +40,22 @@ export function createPartitionVariant(question: PlacePartition, scenario: Scena
   const { variant, at, until } = question;
   if (links.length === 0) return variant;
   const cut = { at, command: { verb: 'cut' as const, links } };
-  const heal = until === undefined ? [] : [{ at: until, command: { verb: 'mend' as const, links } }];
+  const heal = until === undefined ? [] : [{ at: until, command: { verb: 'heal' as const, links } }];
   return { ...variant, script: [...(variant.script ?? []), cut, ...heal] };
 }
 
 /** Lists every partition of `units` into 2 to `maxSides` unordered sides. */
 export function listPartitions(units: Sides, maxSides: number): readonly Sides[] {
-  const place = (at: number, sides: Sides): readonly Sides[] => {
-    const unit = units[at];
+  const place = (unitIndex: number, sides: Sides): readonly Sides[] => {
+    const unit = units[unitIndex];
     if (!unit) return sides.length > 1 ? [sides] : [];
     const joined = sides.flatMap((_, i) =>
       place(
-        at + 1,
+        unitIndex + 1,
         sides.map((side, j) => (i === j ? [...side, ...unit] : side)),
       ),
     );
-    return sides.length < maxSides ? [...joined, ...place(at + 1, [...sides, unit])] : joined;
+    return sides.length < maxSides ? [...joined, ...place(unitIndex + 1, [...sides, unit])] : joined;
   };
   return place(0, []);
 }

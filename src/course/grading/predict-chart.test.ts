@@ -63,18 +63,18 @@ const computeKey = (q: ReturnType<typeof parseQuestion>) =>
 describe('predict-chart verification', () => {
   it('passes with one correct chart and distinguishable options', () => {
     const { verdict, detail } = verify();
-    expect(verdict).toBe('held');
+    expect(verdict).toBe('passed');
     expect(detail).toMatch(/^b is correct; any two of the 3 are a tenth .* at least \d\d % of the time\.$/);
   });
   it.each<[string, (q: Untyped) => void, string]>([
-    ['none is right', (q) => q.options.splice(1, 1), 'the runs make it none'],
+    ['no option is correct', (q) => q.options.splice(1, 1), 'the correct ones are: none'],
     [
-      'two are right',
+      'two options are correct',
       (q) => q.options.push({ id: 'd', variant: { seed: 24 }, because: 'The same.' }),
-      'the runs make it b and d',
+      'the correct ones are: b and d',
     ],
     [
-      'two look alike',
+      'two charts look alike',
       (q) =>
         q.options.push({ id: 'd', variant: { knobs: { workers: 7 } }, difference: 'seven', because: 'No.' }),
       'a and d look alike',
@@ -91,7 +91,7 @@ describe('predict-chart verification', () => {
       (q) => Object.assign(q, { measure: 'saturation', node: undefined }),
       'at a node',
     ],
-    ['two have one name', (q) => (q.options[2].id = 'a'), 'Two charts have one name.'],
+    ['two options have the same id', (q) => (q.options[2].id = 'a'), 'Two charts have the same id.'],
   ])('fails if %s', (_, change, expected) => {
     const { verdict, detail } = verify(change);
     expect(verdict).toBe('failed');
@@ -103,7 +103,7 @@ describe('predict-chart verification', () => {
   });
   it('fails if the protocol has no metrics', async () => {
     const unmetered = new ScenarioRunner(runner.scenario, { ...runner.module, meter: undefined as never });
-    expect(verifyQuestion(unmetered, parseQuestion()).detail).toContain('no load is counted');
+    expect(verifyQuestion(unmetered, parseQuestion()).detail).toContain('no load metrics');
   });
 });
 
@@ -122,7 +122,7 @@ describe('gradeChart', () => {
 });
 
 describe('chart comparison', () => {
-  const chart = (...values: (number | null)[]): Series => ({
+  const createSeries = (...values: (number | null)[]): Series => ({
     measure: 'p50',
     node: null,
     title: 'Median time',
@@ -130,19 +130,19 @@ describe('chart comparison', () => {
     description: 'Half.',
     points: values.map((value, i) => ({ fromUs: i * 500_000, toUs: (i + 1) * 500_000, value })),
   });
-  it('differs where values are a tenth of the height apart or one is missing', () => {
-    const [a, b] = [chart(10, 10, null, 5, null), chart(19, 20, 0, 5, null)];
+  it('finds the buckets in which two charts differ by a tenth of their height, or only one has a value', () => {
+    const [a, b] = [createSeries(10, 10, null, 5, null), createSeries(19, 20, 0, 5, null)];
     expect(findDifferences(a, b, 100).map(([{ fromUs }]) => fromUs)).toEqual([500_000, 1_000_000]);
     expect(getDifferenceRatio(a, b, 100)).toBe(0.4);
   });
   it('describes a chart in text', () => {
-    expect(describeChart(chart(15, null, 461, 3))).toBe(
+    expect(describeChart(createSeries(15, null, 461, 3))).toBe(
       '15 ms at first, at most 461 ms, at 1 s, and 3 ms at the end.',
     );
-    expect(describeChart(chart(15, 2, 461, 461))).toBe(
+    expect(describeChart(createSeries(15, 2, 461, 461))).toBe(
       '15 ms at first, at least 2 ms, at 0.5 s, and 461 ms at the end.',
     );
-    expect(describeChart(chart(7, null, 7))).toBe('7 ms all the time.');
-    expect(describeChart(chart(null))).toBe('There is nothing to measure.');
+    expect(describeChart(createSeries(7, null, 7))).toBe('7 ms all the time.');
+    expect(describeChart(createSeries(null))).toBe('There is nothing to measure.');
   });
 });

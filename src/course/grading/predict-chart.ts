@@ -28,15 +28,15 @@ export const getChartVariants = ({ variant, options }: ChartQuestion): readonly 
 
 /**
  * Charts each option and finds those that equal the question's chart.
- * @param loads The metrics of each variant of `getChartVariants`, in order.
+ * @param variantMetrics The metrics of each variant of `getChartVariants`, in order.
  * @throws {SimulationError} If the protocol has no metrics.
  */
 export function computePredictChartKey(
   { measure, node, options }: ChartQuestion,
-  loads: readonly (Metrics | null)[],
+  variantMetrics: readonly (Metrics | null)[],
 ): PredictChartKey {
-  const [actual, ...others] = loads.map((metrics) => {
-    if (metrics === null) throw new SimulationError('Nothing here has workers, and no load is counted.');
+  const [actual, ...others] = variantMetrics.map((metrics) => {
+    if (metrics === null) throw new SimulationError('The protocol reports no load metrics.');
     return computeSeries(metrics, measure, node);
   });
   if (!actual) throw new SimulationError('There is no run to chart.');
@@ -46,8 +46,10 @@ export function computePredictChartKey(
     maxValue: Math.max(...values),
     options: options.map(({ id }, i) => {
       const series = others[i] as Series;
-      const right = series.points.every(({ value }, at) => value === actual.points[at]?.value);
-      return { id, isCorrect: right, series };
+      const isCorrect = series.points.every(
+        ({ value }, bucketIndex) => value === actual.points[bucketIndex]?.value,
+      );
+      return { id, isCorrect, series };
     }),
   };
 }

@@ -12,7 +12,10 @@ export interface QuestionHistory {
   readonly object: ObjectName;
   /** The history to check. Times from a run are in milliseconds. */
   readonly history: History;
-  /** The operations with display times, evenly spaced if they would be illegible to scale. */
+  /**
+   * The operations as they are drawn. If some would be too narrow to read, their times are replaced by evenly
+   * spaced ones.
+   */
   readonly displayed: readonly HistoryOperation[];
   readonly isToScale: boolean;
 }
@@ -63,9 +66,11 @@ export function getQuestionHistory(
   if (!object || !history) {
     throw new SimulationError(`Protocol ${module.protocol.name} has no history to check.`);
   }
-  const n = history.operations.length;
-  if (n > MAX_OPERATIONS)
-    throw new SimulationError(`The run has ${n} operations; a question is about ${MAX_OPERATIONS} at most.`);
+  const operationCount = history.operations.length;
+  if (operationCount > MAX_OPERATIONS)
+    throw new SimulationError(
+      `The run has ${operationCount} operations, but a question may have at most ${MAX_OPERATIONS}.`,
+    );
   return layOut(object, history);
 }
 
@@ -84,10 +89,10 @@ function layOut(object: ObjectName, history: History): QuestionHistory {
   );
   if (!isTooDense) return { object, history, displayed: operations, isToScale: true };
   const toEvenTime = (time: number) => times.indexOf(time) * 10;
-  const spread = operations.map((op) => ({
+  const evenlySpaced = operations.map((op) => ({
     ...op,
     start: toEvenTime(op.start),
     end: op.end === null ? null : toEvenTime(op.end),
   }));
-  return { object, history, displayed: spread, isToScale: false };
+  return { object, history, displayed: evenlySpaced, isToScale: false };
 }

@@ -12,7 +12,7 @@ import { verifyQuestion } from '../verify/questions';
 import { ScenarioRunner } from '../verify/scenario-runner';
 
 const hints = ['Look at the intervals.', 'What was over when the read began?', 'The write of 1 was over.'];
-const common = { hints, reason: 'So it is.' };
+const commonFields = { hints, reason: 'The definition says so.' };
 
 const registerHistory = (
   operations: [process: string, type: 'read' | 'write', value: number | null, number, number | null][],
@@ -23,8 +23,8 @@ const registerHistory = (
 });
 
 /** Read 5 is stale by two writes. Read 4 is concurrent with a write, so either value is fresh. */
-export const stale = {
-  ...common,
+export const staleReadsQuestion = {
+  ...commonFields,
   id: 'stale',
   name: 'Stale reads',
   kind: 'stale-reads',
@@ -42,8 +42,8 @@ export const stale = {
 } satisfies Authored<Question>;
 
 /** Sequentially consistent but not linearizable: the read of 0 starts after the write of 1 has ended. */
-export const strongest = {
-  ...common,
+export const strongestModelQuestion = {
+  ...commonFields,
   id: 'strongest',
   name: 'The strongest model',
   kind: 'strongest-model',
@@ -61,8 +61,8 @@ export const strongest = {
 } satisfies Authored<Question>;
 
 /** The writes overlap. The reads return 2 and then 1, so the write of 2 must take effect first. */
-export const points = {
-  ...common,
+export const pointsQuestion = {
+  ...commonFields,
   id: 'points',
   name: 'A moment for each operation',
   kind: 'linearization-points',
@@ -74,12 +74,12 @@ export const points = {
     ['C', 'read', 1, 70, 90],
   ]),
   expects: 'points',
-  decoys: [{ order: [1, 2, 3, 4], because: 'Starting first is not taking effect first.' }],
+  nearMisses: [{ order: [1, 2, 3, 4], because: 'Starting first is not taking effect first.' }],
 } satisfies Authored<Question>;
 
-/** Like `points`, but the reads return 1, 2 and 1, so no placement exists. */
-export const noPlacement = {
-  ...points,
+/** Like `pointsQuestion`, but the reads return 1, 2 and 1, so no placement exists. */
+export const noPlacementQuestion = {
+  ...pointsQuestion,
   id: 'nowhere',
   subject: registerHistory([
     ['A', 'write', 1, 0, 100],
@@ -89,11 +89,11 @@ export const noPlacement = {
     ['C', 'read', 1, 70, 90],
   ]),
   expects: 'none',
-  decoys: [{ order: [1, 3, 2, 4, 5], because: 'The last read would have seen 2.' }],
+  nearMisses: [{ order: [1, 3, 2, 4, 5], because: 'The last read would have seen 2.' }],
 } satisfies Authored<Question>;
 
 /** A browser, the service that it calls, and an unused service. */
-export const threeNodes = {
+export const threeNodeScenarioInput = {
   ...smallLesson.scenario,
   nodes: [...smallLesson.scenario.nodes, { id: 'spare', role: 'server', x: 50, y: 90 }],
   links: [
@@ -103,28 +103,28 @@ export const threeNodes = {
   ],
 };
 
-export const partition = {
-  ...common,
+export const partitionQuestion = {
+  ...commonFields,
   id: 'partition',
   name: 'Drawing a partition',
   kind: 'place-partition',
-  question: 'Part the nodes so that no charge is made.',
+  question: 'Partition the nodes so that no charge is made.',
   variant: {},
   maxSides: 3,
   at: 0,
-  goal: [{ observed: 'time-out, 0 charges' }],
+  goal: [{ observed: 'timeout, 0 charges' }],
   solution: [['browser'], ['payment', 'spare']],
-  decoys: [{ sides: [['browser', 'payment'], ['spare']], because: 'Both ends are on one side.' }],
+  nearMisses: [{ sides: [['browser', 'payment'], ['spare']], because: 'Both ends are on one side.' }],
 } satisfies Authored<Question>;
 
-/** A helper that modifies, parses and verifies a question. */
 export const rpc = await loadProtocol('rpc');
-export const threeNodeScenario = scenario.parse(threeNodes) as Scenario;
+export const threeNodeScenario = scenario.parse(threeNodeScenarioInput) as Scenario;
 export const runner = new ScenarioRunner(threeNodeScenario, rpc);
 
 // biome-ignore lint/suspicious/noExplicitAny: The tests deliberately build invalid questions.
 export type Untyped = any;
 
+/** Applies `change` to a copy of a question, then parses and verifies it. */
 export function verify(input: unknown, change: (q: Untyped) => void = () => {}) {
   const copy = clonePlain(input) as Untyped;
   change(copy);

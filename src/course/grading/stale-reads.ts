@@ -64,9 +64,7 @@ export function analyzeReads({ initial, operations }: History): readonly ReadKey
       const values = [canonicalJson(initial), ...writes.map((w) => w.value)];
       const duplicate = values.find((value, i) => values.indexOf(value) !== i);
       if (duplicate !== undefined) {
-        throw new SimulationError(
-          `${duplicate} is written twice: a read of it does not say which write it saw.`,
-        );
+        throw new SimulationError(`${duplicate} is written twice, so the source of a read is ambiguous.`);
       }
       return reads.map(({ op, number }) => analyzeRead(op, number, writes, canonicalJson(initial)));
     })
@@ -81,8 +79,8 @@ function analyzeRead(op: HistoryOperation, read: number, writes: readonly Write[
   if (source && op.end !== null && source.op.start > op.end) {
     throw new SimulationError(`Operation ${read} returns ${value} before its write began.`);
   }
-  const since = source ? source.end : -Infinity;
-  const missedWrites = writes.filter((w) => w.op.start > since && w.end < op.start).map((w) => w.number);
+  const sourceEnd = source ? source.end : -Infinity;
+  const missedWrites = writes.filter((w) => w.op.start > sourceEnd && w.end < op.start).map((w) => w.number);
   return { read, sourceWrite: source ? source.number : null, missedWrites };
 }
 

@@ -45,14 +45,14 @@ export type StrongestModelGrade =
   /** The history doesn't satisfy the chosen model. */
   | {
       readonly isCorrect: false;
-      readonly why: 'too strong';
+      readonly reason: 'too strong';
       readonly chosen: ModelKey;
       readonly answer: ModelKey | null;
     }
   /** The history satisfies a stronger model. `chosen` is null for "none of these". */
   | {
       readonly isCorrect: false;
-      readonly why: 'too weak';
+      readonly reason: 'too weak';
       readonly chosen: ModelKey | null;
       readonly answer: ModelKey;
     };
@@ -68,7 +68,7 @@ export function gradeStrongestModel(key: StrongestModelKey, choice: string): Str
   if (!chosen && choice !== 'none') throw new SimulationError(`The question has no option called ${choice}.`);
   if (chosen?.model === answer?.model) return { isCorrect: true, answer };
   if (chosen && chosen.checkResult.verdict !== 'ok')
-    return { isCorrect: false, why: 'too strong', chosen, answer };
+    return { isCorrect: false, reason: 'too strong', chosen, answer };
   if (!answer) throw new SimulationError('The checkers have no answer to this question.');
-  return { isCorrect: false, why: 'too weak', chosen, answer };
+  return { isCorrect: false, reason: 'too weak', chosen, answer };
 }

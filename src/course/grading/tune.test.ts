@@ -14,23 +14,23 @@ import { createTuneVariant, getTunableKnobs, gradeTune } from './tune';
 /** The round trip takes 100 ms. A shorter timeout fails the call, or causes retries. */
 const timeoutKnob = {
   id: 'timeout',
-  label: 'It waits',
+  label: 'Timeout',
   bind: { param: 'timeoutUs', scale: 1000 },
   kind: { unit: 'ms', min: 10, max: 500, step: 10 },
   default: 200,
 } as const;
-const tunable = scenario.parse({
+const tunableScenario = scenario.parse({
   ...smallLesson.scenario,
   knobs: [...smallLesson.scenario.knobs, timeoutKnob],
 });
 const rpc = await loadProtocol('rpc');
-const runner = new ScenarioRunner(tunable, rpc);
+const runner = new ScenarioRunner(tunableScenario, rpc);
 
-const tune = {
+const questionInput = {
   id: 'tune',
   name: 'Choosing settings',
   kind: 'tune',
-  question: 'Hear of the charge, and ask once.',
+  question: 'Get a receipt with a single request.',
   hints: ['Look at the timer.', 'The way there and back takes 100 ms.', 'Wait for longer than that.'],
   reason: 'The timeout must exceed the round trip.',
   variant: { knobs: { timeout: 60 } },
@@ -39,10 +39,10 @@ const tune = {
     { operation: 'charge', outcome: 'ok' },
     { count: { type: 'sent', kind: 'charge' }, atMost: 1 },
   ],
-  labels: ['the browser hears of it', 'it asks once'],
+  labels: ['the browser gets a receipt', 'it asks once'],
   solution: { timeout: 150 },
-  decoys: [
-    { knobs: { retries: 3 }, because: 'It hears of it, and has asked twice.' },
+  nearMisses: [
+    { knobs: { retries: 3 }, because: 'It gets a receipt, but only after a retry.' },
     { knobs: { timeout: 90 }, because: 'Not for long enough.' },
   ],
 } satisfies Authored<Question>;
@@ -51,7 +51,7 @@ const tune = {
 type Untyped = any;
 
 function verify(change: (q: Untyped) => void = () => {}) {
-  const copy = clonePlain(tune) as Untyped;
+  const copy = clonePlain(questionInput) as Untyped;
   change(copy);
   const result = question.safeParse(copy);
   if (!result.success) throw new Error(formatIssues(result.error).join('; '));
@@ -59,10 +59,10 @@ function verify(change: (q: Untyped) => void = () => {}) {
 }
 
 describe('tune question', () => {
-  const parsed = question.parse(tune) as QuestionOf<'tune'>;
+  const parsed = question.parse(questionInput) as QuestionOf<'tune'>;
 
   it('applies the settings on top of the question’s variant', () => {
-    expect(getTunableKnobs(parsed, tunable).map(({ knob, initial }) => [knob.id, initial])).toEqual([
+    expect(getTunableKnobs(parsed, tunableScenario).map(({ knob, initial }) => [knob.id, initial])).toEqual([
       ['timeout', 60],
       ['retries', 0],
     ]);
@@ -71,31 +71,39 @@ describe('tune question', () => {
 
   it('grades each check by running the settings', () => {
     const grade = (knobs: Record<string, number>) =>
-      gradeTune(parsed, knobs, tunable, rpc, (v) => runner.run(v));
+      gradeTune(parsed, knobs, tunableScenario, rpc, (v) => runner.run(v));
     expect(grade({ timeout: 110 }).isMet).toBe(true);
     expect(grade({ retries: 3 }).outcomes.map((c) => c.holds)).toEqual([true, false]);
     expect(() => grade({ timeout: 9_000 })).toThrow(/timeout is a number/);
   });
 
-  it('passes verification of the start, the solution and the decoys', () => {
+  it('passes verification of the start, the solution and the near misses', () => {
     expect(verify()).toEqual({
-      verdict: 'held',
+      verdict: 'passed',
       detail:
-        'The start (timeout 60, retries 0) misses the target, timeout 150 meets it, and 2 decoys do not.',
+        'The start (timeout 60, retries 0) misses the target, timeout 150 meets it, and 2 near misses do not.',
     });
   });
 
   it.each<[string, (q: Untyped) => void, RegExp]>([
-    ['a wrong key', (q) => (q.solution = { timeout: 80 }), /solution does not meet it.*outcome unknown/],
-    ['a start that is there already', (q) => (q.variant = {}), /start meets the target/],
-    ['a decoy that works', (q) => (q.decoys[1].knobs = { timeout: 120 }), /Decoy 2 meets it/],
-    ['a knob that is not there', (q) => (q.knobs = ['volume']), /volume is not a knob/],
+    [
+      'a wrong solution',
+      (q) => (q.solution = { timeout: 80 }),
+      /solution does not meet the target.*outcome unknown/,
+    ],
+    ['initial settings that meet the goal', (q) => (q.variant = {}), /start meets the target/],
+    [
+      'a near miss that works',
+      (q) => (q.nearMisses[1].knobs = { timeout: 120 }),
+      /Near miss 2 meets the target/,
+    ],
+    ['an unknown knob', (q) => (q.knobs = ['volume']), /volume is not a knob/],
     ['a knob that is not offered', (q) => (q.knobs = ['timeout']), /retries is not adjustable/],
-    ['too few labels', (q) => (q.labels = ['it asks once']), /2 checks, and 1 labels/],
+    ['too few labels', (q) => (q.labels = ['it asks once']), /2 checks, but 1 labels/],
     [
       'a condition that never fails',
-      (q) => q.decoys.shift(),
-      /"it asks once" holds at the start and for every decoy/,
+      (q) => q.nearMisses.shift(),
+      /"it asks once" holds at the start and for every near miss/,
     ],
   ])('fails verification with %s', (_, change, expected) => {
     const { verdict, detail } = verify(change);

@@ -13,24 +13,24 @@ function formatRequirement({
   atMost?: number;
 }): string {
   if (is !== undefined) return is === 0 ? 'it must never happen' : `it must happen ${formatTimes(is)}`;
-  const parts = [
+  const bounds = [
     ...(atLeast === undefined ? [] : [`at least ${formatTimes(atLeast)}`]),
     ...(atMost === undefined ? [] : [`at most ${formatTimes(atMost)}`]),
   ];
-  return `it must happen ${parts.join(' and ')}`;
+  return `it must happen ${bounds.join(' and ')}`;
 }
 
-/** Returns the distance from `n` to the nearest accepted value. */
+/** Returns the distance from `actual` to the nearest accepted value. */
 function getGap(
   { is, atLeast = is, atMost = is }: Extract<CheckOutcome['check'], { number: string }>,
-  n: number,
+  actual: number,
 ): number {
-  return Math.round(100 * Math.max((atLeast ?? n) - n, n - (atMost ?? n))) / 100;
+  return Math.round(100 * Math.max((atLeast ?? actual) - actual, actual - (atMost ?? actual))) / 100;
 }
 
 /**
- * Whether a check's actual value is worth showing. Observer outcomes are internal names, and 0 instead of 1
- * only means "no".
+ * Whether a failed check's actual value is worth showing to the learner. It is not if it is an internal
+ * outcome name, or a yes/no number that is 0 instead of 1.
  */
 export const isInformative = ({ check, actual }: CheckOutcome): boolean =>
   !('observed' in check) && !('number' in check && check.is === 1 && actual.endsWith(': 0'));

@@ -10,11 +10,11 @@ export const challenge = z.strictObject({
   goal: shortText,
   hints: z.array(shortText).check(z.length(3)),
   /**
-   * The variant that the learner starts in. Defaults to the scenario itself. Solutions and decoys don't
+   * The variant that the learner starts in. Defaults to the scenario itself. `solution` and `nearMisses` don't
    * inherit from it.
    */
   start: z.optional(variant),
-  /** Overrides the scenario's opening position. */
+  /** The virtual time at which the figure starts. Defaults to the scenario's `opening`. */
   opening: z.optional(z.strictObject({ atUs: micros })),
   target: z.union([
     /** One run in which all checks hold. `labels` describes each check, in order: "a write is lost". */
@@ -25,17 +25,18 @@ export const challenge = z.strictObject({
       rows: z.array(name),
       columns: z.array(name),
       /**
-       * Makes each row a parameter value and each column a property. A run then fills the cell of every
-       * property that it violates. By default, a run fills the cell that the scenario's observer names.
+       * If set, each row stands for one of the `values` of `param`, and each column for one of the
+       * `properties`. A run fills the cell of every property that it violates. Otherwise a run fills the cell
+       * whose name, "row, column", equals the outcome that the scenario's observer reports.
        */
-      by: z.optional(z.strictObject({ param: name, values: z.array(scalar), properties: z.array(name) })),
+      axes: z.optional(z.strictObject({ param: name, values: z.array(scalar), properties: z.array(name) })),
       /** Unreachable cells, each with an explanation. */
       impossible: z.record(name, shortText),
     }),
   ]),
   /** Variants that meet the target. */
   solution: z.array(variant).check(z.minLength(1)),
-  /** Near misses, which must not meet it. */
-  decoys: z.array(z.strictObject({ variant, why: shortText })).check(z.minLength(1)),
+  /** Plausible attempts that must not meet the target, each with an explanation. */
+  nearMisses: z.array(z.strictObject({ variant, because: shortText })).check(z.minLength(1)),
 });
 export type Challenge = z.infer<typeof challenge>;

@@ -75,7 +75,7 @@ const grid = z.strictObject({
   id: name,
   text: shortText,
   kind: z.literal('grid'),
-  /** The score sentence, with the placeholders `{met}` and `{all}`. */
+  /** The sentence that shows the score. `{met}` is the number of variants passed, and `{all}` their total. */
   scoreTemplate: shortText,
   /** Ids of on/off knobs. */
   switches: z.array(name).check(z.minLength(2), z.maxLength(7)),
@@ -85,9 +85,9 @@ const grid = z.strictObject({
   properties: z
     .array(z.strictObject({ property: name, short: shortText }))
     .check(z.minLength(1), z.maxLength(6)),
-  /** At index n: the most variants that any choice of n switches passes. */
+  /** Element n is the highest number of variants that any combination of n switches passes. */
   bestScores: z.array(z.int()),
-  /** The unique best choice of its size. */
+  /** The switches that pass more variants than any other combination of the same size. */
   bestChoice: z.array(name),
 });
 export type GridSpec = Omit<z.infer<typeof grid>, 'id' | 'text' | 'kind'>;
@@ -127,8 +127,8 @@ export const claim = z.union([
     bounds: z.optional(boundsOverrides),
   }),
   /**
-   * For each of several variants, which properties hold in every schedule. Use it to show that no variant has
-   * them all.
+   * A table of variants and properties, which says whether each property holds in every schedule of each
+   * variant. Use it to show that no variant satisfies all properties.
    */
   z.strictObject({
     id: name,

@@ -8,7 +8,7 @@ import { challenge } from './challenge';
 import { claims } from './claim';
 import { question, quiz } from './quiz';
 
-/** A story step: plays until the pattern matches, then pauses and shows the caption. */
+/** A story step. The run plays until an event matches the pattern, then pauses and shows the caption. */
 const storyStep = z.strictObject({
   until: pattern,
   /** At most six words: "The receipt is lost". */
@@ -32,7 +32,7 @@ export const lessonData = z.strictObject({
   claims,
   quiz,
   challenge,
-  /** The opening question, of kind `predict`. */
+  /** The question that the learner answers before watching the story. Its kind must be `predict`. */
   prediction: question,
   /** The run that the page narrates in steps. */
   story: z.strictObject({ variant, steps: z.array(storyStep).check(z.minLength(1), z.maxLength(12)) }),
@@ -46,14 +46,14 @@ export const lessonData = z.strictObject({
 export type LessonData = z.infer<typeof lessonData>;
 
 /** Fields that have a default in the schema. */
-type DefaultedKeys = 'pace' | 'maxLost' | 'maxDuplicated' | 'maxCrashes';
+type DefaultedKeys = 'playbackUsPerSecond' | 'maxLost' | 'maxDuplicated' | 'maxCrashes';
 
 /** The input form of a parsed type: node ids are plain strings, and fields with defaults are optional. */
 export type Authored<T> = [Json] extends [T]
   ? T
   : T extends NodeId
     ? string
-    : T extends { readonly pace: number } | { readonly maxLost: number }
+    : T extends { readonly playbackUsPerSecond: number } | { readonly maxLost: number }
       ? Authored<Omit<T, DefaultedKeys>> & { readonly [K in keyof T & DefaultedKeys]?: number }
       : T extends readonly unknown[]
         ? { readonly [K in keyof T]: Authored<T[K]> }

@@ -4,8 +4,8 @@ import { measureNames } from '#/scenario/metrics/measures';
 import { node, pattern } from '#/scenario/schema/command';
 import { variant } from '#/scenario/schema/scenario';
 import { micros, name, scalar, shortText, z } from '#/scenario/schema/zod';
+import { clockNames } from '../exercise-clocks';
 import { type MisconceptionId, misconceptionIds } from '../misconceptions';
-import { paperClocks } from '../paper-clocks';
 import { check } from './claim';
 import { modelName, operationNumber, subject } from './history';
 
@@ -101,7 +101,7 @@ export const question = z.discriminatedUnion('kind', [
     ...runQuestionFields,
     goal: z.array(check).check(z.minLength(1)),
     solution: variant,
-    decoys: z.array(variant).check(z.minLength(1)),
+    nearMisses: z.array(variant).check(z.minLength(1)),
   }),
   /**
    * Mark the stale reads of a register or key-value store. A read is stale by n writes if n writes began
@@ -148,7 +148,7 @@ export const question = z.discriminatedUnion('kind', [
     /** Whether a placement exists, according to the author. Verified, but not used for grading. */
     expects: z.enum(['points', 'none']),
     /** Plausible but invalid placements, as orders of operation numbers. Omitted operations never take effect. */
-    decoys: z
+    nearMisses: z
       .array(z.strictObject({ order: z.array(operationNumber), ...feedbackFields }))
       .check(z.minLength(1)),
   }),
@@ -170,11 +170,11 @@ export const question = z.discriminatedUnion('kind', [
     /** A label for each check of the goal, in order: "Alice’s write is answered". */
     labels: z.optional(z.array(shortText)),
     solution: sides,
-    decoys: z.array(z.strictObject({ sides, ...feedbackFields })).check(z.minLength(1)),
+    nearMisses: z.array(z.strictObject({ sides, ...feedbackFields })).check(z.minLength(1)),
   }),
   /**
    * Adjust knobs until the run meets the goal. The checks should trade off against each other: each must fail
-   * at the start or for a decoy.
+   * for the initial settings or for one of the `nearMisses`, which are plausible wrong settings.
    */
   z.strictObject({
     kind: z.literal('tune'),
@@ -185,7 +185,7 @@ export const question = z.discriminatedUnion('kind', [
     /** A label for each check of the goal, in order: "no write is lost". */
     labels: z.array(shortText),
     solution: z.record(name, scalar),
-    decoys: z
+    nearMisses: z
       .array(z.strictObject({ knobs: z.record(name, scalar), ...feedbackFields }))
       .check(z.minLength(1)),
   }),
@@ -197,14 +197,14 @@ export const question = z.discriminatedUnion('kind', [
     kind: z.literal('predict-chart'),
     ...runQuestionFields,
     measure: z.enum(measureNames),
-    /** The node to measure. Defaults to the users' view. */
+    /** The node to measure. By default, the measure covers the whole system, as its users see it. */
     node: z.optional(node),
     options: z
       .array(
         z.strictObject({
           id: name,
           variant,
-          /** How this option's variant differs, as a clause: "nobody tries again". */
+          /** How this option's variant differs from the question's, as a clause: "there are no retries". */
           difference: z.optional(shortText),
           ...feedbackFields,
         }),
@@ -215,7 +215,7 @@ export const question = z.discriminatedUnion('kind', [
   z.strictObject({
     kind: z.literal('fill-clocks'),
     ...questionFields,
-    clock: z.enum(paperClocks),
+    clock: z.enum(clockNames),
     nodes: z.array(name).check(z.minLength(2), z.maxLength(4)),
     events: z
       .array(
@@ -239,8 +239,8 @@ export const question = z.discriminatedUnion('kind', [
     expected: z.array(z.array(z.int().check(z.minimum(0)))),
   }),
   /**
-   * Fill in the term of each log entry on some servers, at the paused moment or a later one. Cells without an
-   * entry stay empty.
+   * Fill in the term of each log entry on some servers, as the logs are when the run pauses or at a later
+   * event. Cells without an entry stay empty.
    */
   z.strictObject({
     kind: z.literal('fill-log'),
@@ -251,9 +251,9 @@ export const question = z.discriminatedUnion('kind', [
      * the logs in question.
      */
     pauseAt: z.optional(pattern),
-    /** The question is about the moment just after the matching event. */
+    /** The question is about the logs just after the matching event. */
     at: pattern,
-    /** Describes `at` as a clause: "S5 has been heard by all". */
+    /** Describes `at` as a clause: "S3 has the first entry of S5". */
     when: shortText,
     nodes: z.array(node).check(z.minLength(1), z.maxLength(5)),
     /** The number of cells per log. */
@@ -263,7 +263,7 @@ export const question = z.discriminatedUnion('kind', [
     /** The author's rows. Verified, but not used for grading. */
     expected: z.record(name, logRow),
     /** Wrong rows that result from a misconception, for some or all nodes. */
-    decoys: z
+    nearMisses: z
       .array(z.strictObject({ rows: z.record(name, logRow), ...feedbackFields, counterfactual }))
       .check(z.minLength(1)),
   }),

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
+import { getFilledCells } from '../grading/outcome-table';
 import type { Challenge } from '../schema/challenge';
-import { getFilledCells, verifyChallenge } from './challenge';
+import { verifyChallenge } from './challenge';
 import { ScenarioRunner } from './scenario-runner';
 
 const module = await loadProtocol('chat');
@@ -23,14 +24,14 @@ const table = {
   outcomes: 'all reachable' as const,
   rows: ['One copy', 'Many'],
   columns: ['old'],
-  by: { param: 'order', values: ['one copy', 'as it arrives'], properties: ['nobody sees an old chat'] },
+  axes: { param: 'order', values: ['one copy', 'arrival'], properties: ['nobody sees an old chat'] },
   impossible: { 'One copy, old': 'There is one copy.' },
 };
-const manyCopies = { params: { order: 'as it arrives' } };
+const manyCopies = { params: { order: 'arrival' } };
 const verifyTarget = (target: object) =>
   verifyChallenge(new ScenarioRunner(scenario, module), {
     ...{ id: 'x', title: 'X', goal: 'X.', hints: ['a', 'b', 'c'], target, solution: [manyCopies] },
-    decoys: [{ variant: {}, why: 'One copy.' }],
+    nearMisses: [{ variant: {}, because: 'One copy.' }],
   } as Challenge);
 
 it('fills the cell of each violated property in the row of its parameter value', () => {
@@ -41,11 +42,11 @@ it('fills the cell of each violated property in the row of its parameter value',
 
 it('explores each row separately', () => {
   expect(verifyTarget(table)).toMatchObject({
-    verdict: 'held',
+    verdict: 'passed',
     detail: expect.stringMatching(/1 of 2 cells/),
   });
   expect(verifyTarget({ ...table, impossible: {} }).detail).toMatch(/No schedule reaches "One copy, old"/);
   expect(verifyTarget({ ...table, impossible: { ...table.impossible, 'Many, old': 'x' } }).detail).toMatch(
-    /impossible, and reached: "Many, old"/,
+    /impossible, but are reachable: "Many, old"/,
   );
 });

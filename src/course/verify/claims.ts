@@ -8,9 +8,9 @@ import {
   type ModelName,
   modelNames,
 } from '#/checkers';
-import { formatCoverage, formatPath } from '#/scenario/explore';
-import { evaluateCheck } from '#/scenario/finished-run';
+import { evaluateCheck } from '#/scenario/evaluate-check';
 import { capitalize, formatCheck, formatChecks } from '#/scenario/format-check';
+import { formatCoverage, formatPath } from '#/scenario/format-exploration';
 import { fuzzScenario } from '#/scenario/fuzz';
 import type { Exploration } from '#/search';
 import { findLocalDivergence, getObservations } from '../grading/answer-key';
@@ -19,14 +19,14 @@ import { type Choice, Grid, listChoices } from '../grid';
 import type { Claim } from '../schema/claim';
 import { verifyFrequency, verifySweep, verifyThreshold } from './multi-run-claims';
 import type { ScenarioRunner } from './scenario-runner';
-import { type Finding, failed, failIfAny, held, unknown } from './verdict';
+import { failed, failIfAny, passed, unknown, type Verdict } from './verdict';
 
 type SurvivesClaim = Extract<Claim, { kind: 'survives' }>;
 
 /** Keeps shrinking short: the author can minimize a counterexample with `lab fuzz`. */
 const MAX_SHRINK_RUNS = 50;
 
-export function verifySurvives({ scenario, module }: ScenarioRunner, claim: SurvivesClaim): Finding {
+export function verifySurvives({ scenario, module }: ScenarioRunner, claim: SurvivesClaim): Verdict {
   const { properties, schedules: requested, seed, variant = {} } = claim;
   const fuzzer = fuzzScenario(scenario, module, {
     variant,
@@ -47,7 +47,7 @@ export function verifySurvives({ scenario, module }: ScenarioRunner, claim: Surv
   }
   if (undecided[0] !== undefined) return unknown(`Some runs could not be checked: ${undecided[0]}`);
   if (schedules < requested) return unknown(`${schedules} of ${requested} fault schedules were tried.`);
-  return held(
+  return passed(
     `Tried ${schedules} runs with random faults, from seed ${seed}: lost and late messages, cuts, crashes and the like, as far as the protocol allows for them. The claim held in all of them. That is no proof.`,
   );
 }
@@ -55,7 +55,6 @@ export function verifySurvives({ scenario, module }: ScenarioRunner, claim: Surv
 type MatrixClaim = Extract<Claim, { kind: 'matrix' }>;
 type MatrixRow = MatrixClaim['rows'][number];
 
-/** The result of one matrix row. */
 interface RowResult {
   readonly errors: readonly string[];
   readonly isUndecided: boolean;
@@ -69,12 +68,12 @@ function checkRow(
   exploration: Exploration,
 ): RowResult {
   if (row.holds.length !== properties.length) {
-    const errors = [`${row.label} answers ${row.holds.length} of ${properties.length} questions.`];
+    const errors = [`${row.label} has values for ${row.holds.length} of ${properties.length} properties.`];
     return { errors, isUndecided: false, text: '' };
   }
   // Without final states, every property would hold vacuously.
   if (exploration.terminalStates === 0) {
-    const text = `${row.label}: no end in ${formatCoverage(exploration)}`;
+    const text = `${row.label}: no final state in ${formatCoverage(exploration)}`;
     return { errors: exploration.complete ? [`${text}.`] : [], isUndecided: !exploration.complete, text };
   }
   const errors: string[] = [];
@@ -84,12 +83,12 @@ function checkRow(
     const expected = row.holds[i];
     if (violation && expected) {
       errors.push(
-        `${row.label}: "${property}" fails at ${violation.count} of ${exploration.terminalStates} ends; first: ${formatPath(violation.path, scenario)}.`,
+        `${row.label}: "${property}" fails at ${violation.count} of ${exploration.terminalStates} final states; first: ${formatPath(violation.path, scenario)}.`,
       );
     }
     if (!violation && !exploration.complete) isUndecided = true;
     else if (!violation && !expected)
-      errors.push(`${row.label}: "${property}" holds at all ${exploration.terminalStates} ends.`);
+      errors.push(`${row.label}: "${property}" holds at all ${exploration.terminalStates} final states.`);
     return violation
       ? `“${property}” doesn’t hold in ${violation.count} of ${exploration.terminalStates} ways the run can end`
       : `“${property}” always holds`;
@@ -109,10 +108,12 @@ function checkRowsSatisfyingAll({ rows, rowsSatisfyingAll }: MatrixClaim): reado
   const isMatch =
     satisfying.length === rowsSatisfyingAll.length &&
     satisfying.every((row) => rowsSatisfyingAll.includes(row.label));
-  return isMatch ? [] : [`By its own table these have all of them: ${formatLabels(satisfying) || 'none'}.`];
+  return isMatch
+    ? []
+    : [`rowsSatisfyingAll must list exactly these rows: ${formatLabels(satisfying) || 'none'}.`];
 }
 
-function verifyMatrix(runner: ScenarioRunner, claim: MatrixClaim): Finding {
+function verifyMatrix(runner: ScenarioRunner, claim: MatrixClaim): Verdict {
   const results: RowResult[] = [];
   let states = 0;
   for (const row of claim.rows) {
@@ -129,12 +130,12 @@ function verifyMatrix(runner: ScenarioRunner, claim: MatrixClaim): Finding {
   const table = results.map((row) => row.text).join('; ');
   if (results.some((row) => row.isUndecided))
     return unknown(`Explored ${states} states, and a bound was met: ${table}.`);
-  return held(`Explored all ${states} states that these settings can lead to. ${capitalize(table)}.`);
+  return passed(`Explored all ${states} states that these settings can lead to. ${capitalize(table)}.`);
 }
 
 type ConsistencyClaim = Extract<Claim, { kind: 'consistency' }>;
 
-function verifyConsistency(runner: ScenarioRunner, claim: ConsistencyClaim): Finding {
+function verifyConsistency(runner: ScenarioRunner, claim: ConsistencyClaim): Verdict {
   const subject = getQuestionHistory(claim.subject, runner.module, (variant) => runner.run(variant));
   const models = modelNames.filter((model) => claim.verdicts[model] !== undefined);
   if (models.length === 0) return failed('The claim lists no consistency model.');
@@ -145,32 +146,35 @@ function verifyConsistency(runner: ScenarioRunner, claim: ConsistencyClaim): Fin
     if (result.verdict === 'unknown') return unknown(`${model}: ${result.reason}`);
     const expected = claim.verdicts[model];
     if (result.verdict !== expected) {
-      errors.push(`${model}: wanted ${expected}, and it is ${result.verdict}. ${result.reason}`);
-    } else if (expected === 'violated') errors.push(...verifyBlame(subject, model, result));
-    summaries.push(`${model}: ${result.verdict === 'ok' ? 'yes' : 'no'}${formatBlame(result)}`);
+      errors.push(`${model}: expected ${expected}, but got ${result.verdict}. ${result.reason}`);
+    } else if (expected === 'violated') errors.push(...verifyReportedOperations(subject, model, result));
+    summaries.push(`${model}: ${result.verdict === 'ok' ? 'yes' : 'no'}${formatReportedOperations(result)}`);
   }
   return errors.length > 0
     ? failed(errors.join(' '))
-    : held(`Is this history allowed? ${summaries.map(capitalize).join('. ')}.`);
+    : passed(`Is this history allowed? ${summaries.map(capitalize).join('. ')}.`);
 }
 
-const formatBlame = ({ operations }: CheckResult): string =>
+const formatReportedOperations = ({ operations }: CheckResult): string =>
   operations.length === 0
     ? ''
     : `, because of operation${operations.length === 1 ? '' : 's'} ${operations.map((index) => index + 1).join(' and ')}`;
 
-/** Reports each blamed operation whose removal doesn't fix the violation. */
-function verifyBlame(
+/**
+ * Checks that the operations that the checker reports are minimal: removing any one of them must fix the
+ * violation.
+ */
+function verifyReportedOperations(
   { history, object }: QuestionHistory,
   model: ModelName,
   { operations }: CheckResult,
 ): readonly string[] {
-  if (operations.length === 0) return [`${model} is violated, and nothing is to blame.`];
+  if (operations.length === 0) return [`${model} is violated, but the checker reports no operations.`];
   return operations.flatMap((index) => {
     const reduced = checkHistory(removeOperation(history, object, index), object, model);
     return reduced.verdict === 'ok'
       ? []
-      : [`${model}: without operation ${index + 1}, which is blamed, it is still ${reduced.verdict}.`];
+      : [`${model}: without the reported operation ${index + 1}, the verdict is still ${reduced.verdict}.`];
   });
 }
 
@@ -191,37 +195,37 @@ type GridClaim = Extract<Claim, { kind: 'grid' }>;
 
 const formatChoice = (choice: Choice): string => choice.join(', ') || 'none';
 
-function verifyGrid({ scenario, module }: ScenarioRunner, claim: GridClaim): Finding {
+function verifyGrid({ scenario, module }: ScenarioRunner, claim: GridClaim): Verdict {
   const grid = new Grid(scenario, module, claim);
   const scores = listChoices(claim.switches).map((choice) => ({ choice, score: grid.countPassing(choice) }));
   const getBySize = (size: number) => scores.filter(({ choice }) => choice.length === size);
-  const getBestScore = (size: number) => Math.max(...getBySize(size).map(({ score: variants }) => variants));
-  const best = Array.from({ length: claim.switches.length + 1 }, (_, size) => getBestScore(size));
+  const getBestScore = (size: number) => Math.max(...getBySize(size).map(({ score }) => score));
+  const bestScores = Array.from({ length: claim.switches.length + 1 }, (_, size) => getBestScore(size));
   const { length } = claim.bestChoice;
-  const winners = getBySize(length).filter(({ score: variants }) => variants === best[length]);
-  const isOnlyWinner =
-    winners.length === 1 && winners[0]?.choice.every((id) => claim.bestChoice.includes(id)) === true;
+  const bestChoices = getBySize(length).filter(({ score }) => score === bestScores[length]);
+  const isUniqueBest =
+    bestChoices.length === 1 && bestChoices[0]?.choice.every((id) => claim.bestChoice.includes(id)) === true;
   const errors = [
-    ...(best.join() === claim.bestScores.join()
+    ...(bestScores.join() === claim.bestScores.join()
       ? []
-      : [`The best choices pass ${best.join(', ')} variants.`]),
-    ...(isOnlyWinner
+      : [`The best choices pass ${bestScores.join(', ')} variants.`]),
+    ...(isUniqueBest
       ? []
       : [
-          `Of ${length} switches, these do best: ${winners.map(({ choice }) => formatChoice(choice)).join('; ')}.`,
+          `Of ${length} switches, these do best: ${bestChoices.map(({ choice }) => formatChoice(choice)).join('; ')}.`,
         ]),
   ];
   const cells = scores.length * claim.variants.values.length;
   return failIfAny(
     errors,
-    `${grid.runs} runs decide ${cells} cells. From no switch to all of them, the best choices are met in ${best.join(', ')} of ${claim.variants.values.length} cases.`,
+    `${grid.runCount} runs decide ${cells} cells. From no switch to all of them, the best choices are met in ${bestScores.join(', ')} of ${claim.variants.values.length} cases.`,
   );
 }
 
 type ClaimOf<K extends Claim['kind']> = Extract<Claim, { kind: K }>;
 
-/** Verifies one claim. The finding's `detail` is shown to learners as evidence. */
-export function verifyClaim(runner: ScenarioRunner, claim: Claim): Finding {
+/** Verifies one claim. The `detail` of a passing verdict is shown to learners as evidence. */
+export function verifyClaim(runner: ScenarioRunner, claim: Claim): Verdict {
   switch (claim.kind) {
     case 'run':
       return verifyRun(runner, claim);
@@ -248,40 +252,41 @@ export function verifyClaim(runner: ScenarioRunner, claim: Claim): Finding {
   }
 }
 
-function verifyRun(runner: ScenarioRunner, claim: ClaimOf<'run'>): Finding {
+function verifyRun(runner: ScenarioRunner, claim: ClaimOf<'run'>): Verdict {
   const errors = runner.getFailures(claim.checks, claim.variant);
   return failIfAny(errors, `Checked in this run: ${formatChecks(claim.checks)}.`);
 }
 
 const quoteAll = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(', ');
 
-function verifyReachable(runner: ScenarioRunner, claim: ClaimOf<'reachable'>): Finding {
+function verifyReachable(runner: ScenarioRunner, claim: ClaimOf<'reachable'>): Verdict {
   if (runner.scenario.observe === undefined) {
-    return failed('The scenario names no observer, so no outcome has a name.');
+    return failed('A reachable claim requires the scenario to set `observe`.');
   }
   const exploration = runner.explore(claim.bounds ? { bounds: claim.bounds } : {});
   const claimed = Object.keys(claim.outcomes);
-  const extra = Object.keys(exploration.outcomes).filter((name) => !Object.hasOwn(claim.outcomes, name));
-  const missing = claimed.filter((name) => !Object.hasOwn(exploration.outcomes, name));
+  const unclaimed = Object.keys(exploration.outcomes).filter((name) => !Object.hasOwn(claim.outcomes, name));
+  const unreached = claimed.filter((name) => !Object.hasOwn(exploration.outcomes, name));
   const errors = claimed.flatMap((name) => {
     const actual = runner.getOutcome(claim.outcomes[name] ?? {});
     return actual === name ? [] : [`The variant given for "${name}" ends in "${actual}".`];
   });
-  for (const name of extra) {
+  for (const name of unclaimed) {
     const path = exploration.outcomes[name]?.path ?? [];
     errors.push(`"${name}" can be reached as well: ${formatPath(path, runner.scenario)}.`);
   }
-  if (exploration.complete && missing.length > 0) errors.push(`No schedule reaches ${quoteAll(missing)}.`);
+  if (exploration.complete && unreached.length > 0)
+    errors.push(`No schedule reaches ${quoteAll(unreached)}.`);
   if (errors.length > 0) return failed(errors.join(' '));
   const coverage = formatCoverage(exploration);
   if (!exploration.complete) {
-    const note = missing.length > 0 ? ` Not met so far: ${quoteAll(missing)}.` : '';
+    const note = unreached.length > 0 ? ` Not reached so far: ${quoteAll(unreached)}.` : '';
     return unknown(`Explored ${coverage}.${note}`);
   }
-  return held(`Explored ${coverage}: exactly these ${claimed.length}, each with a run that reaches it.`);
+  return passed(`Explored ${coverage}: exactly these ${claimed.length}, each with a run that reaches it.`);
 }
 
-function verifyAlways(runner: ScenarioRunner, claim: ClaimOf<'always'>): Finding {
+function verifyAlways(runner: ScenarioRunner, claim: ClaimOf<'always'>): Verdict {
   const exploration: Exploration = runner.explore({
     properties: [claim.property],
     ...(claim.params ? { variant: { params: claim.params } } : {}),
@@ -289,7 +294,7 @@ function verifyAlways(runner: ScenarioRunner, claim: ClaimOf<'always'>): Finding
   });
   const violation = exploration.violations[claim.property];
   const coverage = formatCoverage(exploration);
-  // Invariants are checked in every state. This also covers runs with redelivery, which have no final states.
+  // Invariants are checked in every state, and other properties only in final states.
   const isInvariant = runner.module.properties[claim.property]?.isInvariant;
   const total = isInvariant ? exploration.states : exploration.terminalStates;
   const unit = isInvariant ? 'states' : 'ways the run can end';
@@ -297,16 +302,16 @@ function verifyAlways(runner: ScenarioRunner, claim: ClaimOf<'always'>): Finding
     const example = `${formatPath(violation.path, runner.scenario)}.`;
     return claim.holds
       ? failed(`It fails in ${violation.count} of ${total} ${unit}; first: ${example}`)
-      : held(
+      : passed(
           `Explored ${coverage}. “${claim.property}” doesn’t hold in ${violation.count} of the ${total} ${unit}. For example: ${example}`,
         );
   }
   if (!exploration.complete) return unknown(`Explored ${coverage}; no violation so far.`);
   const detail = `Explored ${coverage}. “${claim.property}” holds in ${total === 1 ? `the only one of the ${unit}` : `all ${total} ${unit}`}.`;
-  return claim.holds ? held(detail) : failed(detail);
+  return claim.holds ? passed(detail) : failed(detail);
 }
 
-function verifyIndistinguishable(runner: ScenarioRunner, claim: ClaimOf<'indistinguishable'>): Finding {
+function verifyIndistinguishable(runner: ScenarioRunner, claim: ClaimOf<'indistinguishable'>): Verdict {
   const [left, right] = [runner.run(claim.left), runner.run(claim.right)];
   const errors: string[] = [];
   const eventCount = getObservations(left.trace, claim.node).length;
@@ -316,7 +321,7 @@ function verifyIndistinguishable(runner: ScenarioRunner, claim: ClaimOf<'indisti
     const formatEntry = (entry: typeof divergence.left) =>
       entry ? `${entry.type} at ${entry.local} µs` : 'nothing more';
     errors.push(
-      `${claim.node} can tell: ${formatEntry(divergence.left)} in one, ${formatEntry(divergence.right)} in the other.`,
+      `${claim.node} can distinguish the runs: ${formatEntry(divergence.left)} in one, ${formatEntry(divergence.right)} in the other.`,
     );
   }
   for (const [run, expected, name] of [

@@ -12,15 +12,15 @@ export function findFirstMatches(
   variant: Variant,
   patterns: readonly Pattern[],
 ): readonly (Entry | null)[] {
-  const found: (Entry | null)[] = patterns.map(() => null);
+  const matches: (Entry | null)[] = patterns.map(() => null);
   const remainingMatches = patterns.map(({ nth }) => nth ?? 1);
   let pendingPatterns = patterns.length;
   const sink = (entry: Entry): void => {
     patterns.forEach((pattern, i) => {
-      if (found[i] !== null || !matchesPattern(pattern, entry)) return;
+      if (matches[i] !== null || !matchesPattern(pattern, entry)) return;
       remainingMatches[i] = (remainingMatches[i] as number) - 1;
       if (remainingMatches[i] !== 0) return;
-      found[i] = entry;
+      matches[i] = entry;
       pendingPatterns--;
     });
   };
@@ -29,5 +29,5 @@ export function findFirstMatches(
     sink,
   });
   while (pendingPatterns > 0 && simulation.next());
-  return found;
+  return matches;
 }

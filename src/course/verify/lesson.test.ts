@@ -10,7 +10,7 @@ import {
   smallLesson,
 } from '../small-lesson.fixture';
 import { verifyLesson } from './lesson';
-import type { Verdict, VerdictStatus } from './verdict';
+import type { ItemVerdict, VerdictStatus } from './verdict';
 
 const rpc = await loadProtocol('rpc');
 
@@ -20,8 +20,8 @@ type Untyped = any;
 const verify = (lesson: SmallLesson, module: ProtocolModule = rpc) => verifyLesson('small', lesson, module);
 
 function expectVerdict(
-  verdicts: readonly Verdict[],
-  kind: Verdict['kind'],
+  verdicts: readonly ItemVerdict[],
+  kind: ItemVerdict['kind'],
   id: string,
   status: VerdictStatus,
   detail: RegExp,
@@ -36,7 +36,7 @@ function expectVerdict(
 
 it('returns one passing verdict per item of a valid lesson', () => {
   const verdicts = verify(smallLesson);
-  expect(verdicts.filter((v) => v.verdict !== 'held')).toEqual([]);
+  expect(verdicts.filter((v) => v.verdict !== 'passed')).toEqual([]);
   expect(verdicts.map((v) => `${v.kind} ${v.id}`)).toEqual([
     'schema lesson',
     'replay twice',
@@ -78,23 +78,23 @@ describe('extra scenario', () => {
   const verifyWithLimit = (atMost: number) =>
     verifyLesson('small', createLesson(atMost), rpc, extraScenarios);
   it('is used for the claims that name it', () => {
-    expectVerdict(verifyWithLimit(9), 'claim', 'there', 'held', /Checked in this run/);
-    expectVerdict(verifyWithLimit(0), 'claim', 'there', 'failed', /the run says: (?:once|twice|\d+ times)/);
-    expectVerdict(verifyWithLimit(9), 'replay', 'twice on call', 'held', /1 variants/);
+    expectVerdict(verifyWithLimit(9), 'claim', 'there', 'passed', /Checked in this run/);
+    expectVerdict(verifyWithLimit(0), 'claim', 'there', 'failed', /Actual: (?:once|twice|\d+ times)/);
+    expectVerdict(verifyWithLimit(9), 'replay', 'twice on call', 'passed', /1 variants/);
   });
 });
 
 it('reports the exploration coverage', () => {
-  expectVerdict(verify(smallLesson), 'claim', 'three', 'held', /all \d+ states, up to \d+ steps deep/);
+  expectVerdict(verify(smallLesson), 'claim', 'three', 'passed', /all \d+ states, up to \d+ steps deep/);
 });
 
 const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
-  ['a part is missing', (l) => delete l.challenge, /challenge: must be/],
+  ['a missing challenge', (l) => delete l.challenge, /challenge: must be/],
   ['an unknown field', (l) => (l.scenario.colour = 'red'), /no member called colour/],
   ['an unknown entry type', (l) => (l.claims[0].checks[1].count.type = 'dropd'), /claims\.0\.checks/],
   ['two hints', (l) => l.prediction.hints.pop(), /prediction\.hints: must be at least 3 items/],
-  ['two nodes of one name', (l) => (l.scenario.nodes[1].id = 'browser'), /Two nodes are called browser/],
-  ['a link to nowhere', (l) => (l.scenario.links[0].between[1] = 'bank'), /not a node/],
+  ['a duplicate node id', (l) => (l.scenario.nodes[1].id = 'browser'), /Two nodes are called browser/],
+  ['a link to an unknown node', (l) => (l.scenario.links[0].between[1] = 'bank'), /not a node/],
   ['an unknown role', (l) => (l.scenario.nodes[0].role = 'king'), /no role king/],
   ['an unknown observer', (l) => (l.scenario.observe = 'mood'), /no observer called mood/],
   ['an unknown property in checks', (l) => l.scenario.checks.push('luck'), /no property "luck"/],
@@ -103,22 +103,34 @@ const schemaCases: [string, (lesson: Untyped) => void, RegExp][] = [
     (l) => (l.scenario.knobs[0].default = 9),
     /retries is a number from 0 to 3/,
   ],
-  ['a knob for no parameter', (l) => (l.scenario.knobs[0].bind.param = 'tries'), /no parameter tries/],
-  ['an opening at no moment', (l) => (l.scenario.opening.moment = 'noon'), /not a moment/],
-  ['an action on no link', (l) => (l.scenario.actions[0].command.links[0].to = 'x'), /no node called x/],
-  ['an undeclared message kind', (l) => delete l.scenario.kinds.receipt, /how to show receipt/],
+  [
+    'a knob for an unknown parameter',
+    (l) => (l.scenario.knobs[0].bind.param = 'tries'),
+    /no parameter tries/,
+  ],
+  ['a start position with an unknown name', (l) => (l.scenario.opening.moment = 'noon'), /not in moments/],
+  [
+    'an action on an unknown link',
+    (l) => (l.scenario.actions[0].command.links[0].to = 'x'),
+    /no node called x/,
+  ],
+  ['an undeclared message kind', (l) => delete l.scenario.kinds.receipt, /receipt is missing from kinds/],
   [
     'a workload on an unknown node',
     (l) => (l.scenario.workload[0].node = 'phone'),
     /phone, which is not a node/,
   ],
-  ['two claims of one name', (l) => (l.claims[1].id = 'lost'), /Two claims are called lost/],
-  ['two options of one name', (l) => (l.prediction.options[1].id = 'none'), /Two parts of opening/],
-  ['an unknown extra scenario', (l) => (l.extraScenarios = ['attic']), /library is called attic/],
+  ['a duplicate claim id', (l) => (l.claims[1].id = 'lost'), /Two claims are called lost/],
+  [
+    'a duplicate option id',
+    (l) => (l.prediction.options[1].id = 'none'),
+    /Two options, events or candidates of opening/,
+  ],
+  ['an unknown extra scenario', (l) => (l.extraScenarios = ['attic']), /catalogue scenario is called attic/],
   [
     'a claim on an unlisted extra scenario',
     (l) => (l.claims[0].extraScenario = 'attic'),
-    /lost is on attic, which is not in extraScenarios/,
+    /lost uses attic, which is not in extraScenarios/,
   ],
   ['two questions', (l) => l.quiz.pop(), /at least three questions/],
   [
@@ -136,21 +148,21 @@ describe('invalid lesson data', () => {
   });
 });
 
-const contentCases: [string, (lesson: Untyped) => void, Verdict['kind'], string, RegExp][] = [
+const contentCases: [string, (lesson: Untyped) => void, ItemVerdict['kind'], string, RegExp][] = [
   // Replay.
   [
-    'a command for a message that is not there',
+    'a command for a message that is never sent',
     (l) => (l.claims[0].variant.script[0].command.message.nth = 7),
     'replay',
     'scripts',
-    /lost: a command of its script is refused/,
+    /lost: a command of its script is rejected/,
   ],
   [
-    'a script that waits for a moment that never comes',
+    'a script that waits for an event that never occurs',
     (l) => (l.story.variant.script[0].when.nth = 99),
     'replay',
     'scripts',
-    /the story: 1 of 1 commands of its script are never given/,
+    /the story: 1 of 1 commands of its script are never triggered/,
   ],
   [
     'a variant that violates a property',
@@ -167,34 +179,28 @@ const contentCases: [string, (lesson: Untyped) => void, Verdict['kind'], string,
     /retries is a number from 0 to 3/,
   ],
   // Claims.
+  ['a wrong outcome', (l) => (l.claims[0].variant = noFaults), 'claim', 'lost', /Actual: receipt, 1 charge/],
+  ['a wrong count', (l) => (l.claims[0].checks[1].is = 2), 'claim', 'lost', /twice\. Actual: once/],
   [
-    'a wrong end',
-    (l) => (l.claims[0].variant = noFaults),
-    'claim',
-    'lost',
-    /the run says: receipt, 1 charge/,
-  ],
-  ['a wrong count', (l) => (l.claims[0].checks[1].is = 2), 'claim', 'lost', /twice; the run says: once/],
-  [
-    'an outcome too many',
+    'an unreachable outcome',
     (l) => (l.claims[1].outcomes['receipt, 9 charges'] = noFaults),
     'claim',
     'three',
     /given for "receipt, 9 charges" ends in "receipt, 1 charge"\. No schedule reaches "receipt, 9 charges"/,
   ],
   [
-    'an outcome too few',
-    (l) => delete l.claims[1].outcomes['time-out, 0 charges'],
+    'a missing outcome',
+    (l) => delete l.claims[1].outcomes['timeout, 0 charges'],
     'claim',
     'three',
-    /"time-out, 0 charges" can be reached as well: browser begins a call/,
+    /"timeout, 0 charges" can be reached as well: browser begins a call/,
   ],
   [
-    'a stored run that ends elsewhere',
-    (l) => (l.claims[1].outcomes['time-out, 0 charges'] = receiptLost),
+    'an example variant with another outcome',
+    (l) => (l.claims[1].outcomes['timeout, 0 charges'] = receiptLost),
     'claim',
     'three',
-    /The variant given for "time-out, 0 charges" ends in "time-out, 1 charge"/,
+    /The variant given for "timeout, 0 charges" ends in "timeout, 1 charge"/,
   ],
   [
     'a property that some schedule breaks',
@@ -216,7 +222,7 @@ const contentCases: [string, (lesson: Untyped) => void, Verdict['kind'], string,
     (l) => (l.claims[4].right = noFaults),
     'claim',
     'alike',
-    /browser can tell: timer fired at 210000 µs in one, delivered at 110000 µs in the other/,
+    /browser can distinguish the runs: timer fired at 210000 µs in one, delivered at 110000 µs in the other/,
   ],
   [
     'variants that do not differ',
@@ -239,35 +245,35 @@ const contentCases: [string, (lesson: Untyped) => void, Verdict['kind'], string,
     (l) => (l.prediction.variant = requestLost),
     'prediction',
     'opening',
-    /once is wrong here and names/,
+    /once is wrong, but has no counterfactual/,
   ],
   [
     'two right options',
     (l) => (l.prediction.options[0].checks = [{ count: { type: 'dropped' }, is: 1 }]),
     'prediction',
     'opening',
-    /the run makes it none and once/,
+    /the correct ones are: none and once/,
   ],
   [
     'no right option',
     (l) => l.prediction.options.splice(1, 1),
     'prediction',
     'opening',
-    /the run makes it none/,
+    /the correct ones are: none/,
   ],
   [
-    'a distractor that is wrong in its counterfactual',
+    'a wrong option that is also wrong in its counterfactual',
     (l) => (l.prediction.options[0].counterfactual.variant = noFaults),
     'prediction',
     'opening',
     /none is not right in its counterfactual either.*1 in ledger/,
   ],
   [
-    'a distractor without a counterfactual',
+    'a wrong option without a counterfactual',
     (l) => delete l.prediction.options[0].counterfactual,
     'prediction',
     'opening',
-    /none is wrong here and names no variant/,
+    /none is wrong, but has no counterfactual/,
   ],
   [
     'a false claim that no counterfactual exists',
@@ -291,7 +297,7 @@ const contentCases: [string, (lesson: Untyped) => void, Verdict['kind'], string,
     /match the same entry/,
   ],
   [
-    'events that nothing orders',
+    'events that are all concurrent',
     (l) => {
       l.quiz[0].variant = { script: [{ at: 1000, command: { verb: 'pause', node: 'payment' } }] };
       l.quiz[0].events = [
@@ -302,7 +308,7 @@ const contentCases: [string, (lesson: Untyped) => void, Verdict['kind'], string,
     },
     'quiz',
     'order',
-    /Nothing orders any two/,
+    /All events are concurrent/,
   ],
   [
     'no consistent candidate',
@@ -314,48 +320,55 @@ const contentCases: [string, (lesson: Untyped) => void, Verdict['kind'], string,
   ['only consistent candidates', (l) => l.quiz[1].candidates.pop(), 'quiz', 'which', /question is trivial/],
   ['a start that meets the goal', (l) => (l.quiz[2].variant = receiptLost), 'quiz', 'break', /start meets/],
   [
-    'a solution that does not',
+    'a solution that misses the goal',
     (l) => (l.quiz[2].solution = noFaults),
     'quiz',
     'break',
     /solution does not meet the goal.*receipt, 1 charge/,
   ],
-  ['a decoy that does', (l) => l.quiz[2].decoys.push(receiptLost), 'quiz', 'break', /Decoy 2 meets/],
+  [
+    'a near miss that meets the goal',
+    (l) => l.quiz[2].nearMisses.push(receiptLost),
+    'quiz',
+    'break',
+    /Near miss 2 meets/,
+  ],
   // Challenge.
   [
     'a solution that misses a cell',
     (l) => l.challenge.solution.pop(),
     'challenge',
     'table',
-    /does not reach "time-out, 1/,
+    /does not reach "timeout, 1/,
   ],
   [
     'a cell missing from the table',
     (l) => (l.challenge.target.columns = ['0 charges']),
     'challenge',
     'table',
-    /no cell for "receipt, 1 charge", "time-out, 1 charge"/,
+    /no cell for "receipt, 1 charge", "timeout, 1 charge"/,
   ],
   [
-    'a cell that nothing reaches and nothing explains',
+    'an unreachable cell without an explanation',
     (l) => (l.challenge.target.impossible = {}),
     'challenge',
     'table',
     /No schedule reaches "receipt, 0 charges"/,
   ],
   [
-    'a cell called impossible that is reached',
-    (l) => (l.challenge.target.impossible['time-out, 1 charge'] = 'Never.'),
+    'a reachable cell marked as impossible',
+    (l) => (l.challenge.target.impossible['timeout, 1 charge'] = 'Never.'),
     'challenge',
     'table',
-    /impossible, and reached: "time-out, 1 charge"/,
+    /impossible, but are reachable: "timeout, 1 charge"/,
   ],
   [
-    'decoys that meet it together',
-    (l) => l.challenge.decoys.push(...[noFaults, receiptLost].map((variant) => ({ variant, why: 'x' }))),
+    'near misses that together fill the table',
+    (l) =>
+      l.challenge.nearMisses.push(...[noFaults, receiptLost].map((variant) => ({ variant, because: 'x' }))),
     'challenge',
     'table',
-    /decoys together meet it/,
+    /near misses together meet the target/,
   ],
   [
     'checks that the start meets',
@@ -365,14 +378,14 @@ const contentCases: [string, (lesson: Untyped) => void, Verdict['kind'], string,
     /start meets.*Solution 2 does not/,
   ],
   [
-    'checks that a decoy meets',
+    'checks that a near miss meets',
     (l) => {
-      l.challenge.target = { checks: [{ observed: 'time-out, 0 charges' }] };
+      l.challenge.target = { checks: [{ observed: 'timeout, 0 charges' }] };
       l.challenge.solution = [requestLost];
     },
     'challenge',
     'table',
-    /Decoy 1 meets it/,
+    /Near miss 1 meets the target/,
   ],
   // Story.
   ['a step that never occurs', (l) => (l.story.variant = noFaults), 'story', 'steps', /step 2 never occurs/],
@@ -437,20 +450,14 @@ describe('nondeterministic protocol', () => {
     return { ...rpc, protocol: { ...rpc.protocol, roles } };
   }
   it.each(['twice', 'seek', 'steps'])('fails the replay check "%s"', (id) => {
-    expectVerdict(
-      verify(smallLesson, createLeakyProtocol()),
-      'replay',
-      id,
-      'failed',
-      /differ|is not what it was|replay/,
-    );
+    expectVerdict(verify(smallLesson, createLeakyProtocol()), 'replay', id, 'failed', /differ|replay/);
   });
 });
 
 /** Verifies the fixture lesson with overrides and returns the failure messages. */
 const getFailures = (overrides: object): string =>
   verifyLesson('small', { ...smallLesson, ...overrides }, rpc)
-    .flatMap(({ verdict, detail }) => (verdict === 'held' ? [] : [detail]))
+    .flatMap(({ verdict, detail }) => (verdict === 'passed' ? [] : [detail]))
     .join(' ');
 
 it.each([
@@ -476,11 +483,11 @@ it.each([undefined, 'What happens to the card when a reply is lost'])(
 );
 
 it.each([
-  ['fits after substitution', `{charges}${'x'.repeat(59)}`, 'held', /at most 60/],
+  ['fits after substitution', `{charges}${'x'.repeat(59)}`, 'passed', /at most 60/],
   ['is too long', 'x'.repeat(61), 'failed', /has 61 characters/],
   ['misspells a number', '{chargs} charges.', 'failed', /needs \{chargs\}/],
 ])('checks a result sentence that %s', (_, template, verdict, detail) => {
   const scenario = { ...smallLesson.scenario, results: { 'charged, unknown': template } };
-  const finding = verifyLesson('small', { ...smallLesson, scenario }, rpc).find(({ id }) => id === 'results');
-  expect(finding).toMatchObject({ verdict, detail: expect.stringMatching(detail) });
+  const result = verifyLesson('small', { ...smallLesson, scenario }, rpc).find(({ id }) => id === 'results');
+  expect(result).toMatchObject({ verdict, detail: expect.stringMatching(detail) });
 });

@@ -8,9 +8,9 @@ import { type LessonData, lessonData } from '../schema/lesson';
 import { validateExtraScenarios, validateLesson, validateScenario } from '../validate';
 import { verifyChallenge } from './challenge';
 import { verifyClaim } from './claims';
-import { collectVariants, type LabeledVariant, validateEach } from './collect-variants';
 import { findFirstMatches } from './find-first-matches';
-import { type ComponentUsage, verifyPage } from './page';
+import { collectVariants, type LabeledVariant, validateEach } from './labeled-variants';
+import { type ComponentUsage, verifyPage } from './page-components';
 import { verifyQuestion } from './questions';
 import {
   verifyActionReplay,
@@ -20,22 +20,22 @@ import {
   verifySeeking,
 } from './replay';
 import { ScenarioRunner } from './scenario-runner';
-import { type Finding, failed, failIfAny, failOnThrow, held, type Verdict } from './verdict';
+import { failed, failIfAny, failOnThrow, type ItemVerdict, passed, type Verdict } from './verdict';
 
 /** Checks that the events of the story's steps occur, in order. */
-export function verifyStory(runner: ScenarioRunner, story: LessonData['story']): Finding {
+export function verifyStory(runner: ScenarioRunner, story: LessonData['story']): Verdict {
   const matches = findFirstMatches(
     runner,
     story.variant,
     story.steps.map(({ until }) => until),
   );
   const errors: string[] = [];
-  let last = -1;
+  let previousEvent = -1;
   matches.forEach((entry, i) => {
     if (!entry) errors.push(`The event of step ${i + 1} never occurs.`);
-    else if (entry.event <= last) {
+    else if (entry.event <= previousEvent) {
       errors.push(`The event of step ${i + 1} does not come after the previous step's.`);
-    } else last = entry.event;
+    } else previousEvent = entry.event;
   });
   return failIfAny(errors, `All ${story.steps.length} steps occur in order.`);
 }
@@ -44,7 +44,7 @@ export function verifyStory(runner: ScenarioRunner, story: LessonData['story']):
 function verifyComparison(
   runner: ScenarioRunner,
   comparison: NonNullable<LessonData['comparisons']>[string],
-): Finding {
+): Verdict {
   const [left, right] = [runner.run(comparison.left), runner.run(comparison.right)];
   const isIdentical = left.view.digest === right.view.digest;
   return failIfAny(isIdentical ? ['The two runs are identical.'] : [], 'The two runs diverge.');
@@ -53,16 +53,16 @@ function verifyComparison(
 const MAX_RESULT_LENGTH = 60;
 
 /** Checks that each variant's final result sentence fits the figure and has no unresolved placeholder. */
-function verifyResults(runner: ScenarioRunner, variants: readonly LabeledVariant[]): Finding {
+function verifyResults(runner: ScenarioRunner, variants: readonly LabeledVariant[]): Verdict {
   const errors = validateEach(variants, (variant) => {
     const result = getResult(runner.scenario, runner.module, runner.run(variant));
     if (!result) return null;
     const { outcome, text } = result;
     const [placeholder] = /\{.*?\}/.exec(text) ?? [];
     if (placeholder)
-      return `the result "${outcome}" needs ${placeholder}, and the protocol doesn't count that.`;
+      return `the result "${outcome}" needs ${placeholder}, which the summarizer doesn't report.`;
     return text.length > MAX_RESULT_LENGTH
-      ? `"${text}" has ${text.length} characters. In \`results\`, say "${outcome}" in at most ${MAX_RESULT_LENGTH}.`
+      ? `"${text}" has ${text.length} characters. Override "${outcome}" in \`results\` with at most ${MAX_RESULT_LENGTH} characters.`
       : null;
   });
   return failIfAny(
@@ -73,19 +73,19 @@ function verifyResults(runner: ScenarioRunner, variants: readonly LabeledVariant
 
 /**
  * Returns one verdict per item of a lesson, in reading order. Invalid data gives a single failed verdict.
- * @param raw The exports of the lesson's data files.
+ * @param input The exports of the lesson's data files.
  * @param module The protocol of the lesson's scenario.
- * @param extraScenarios The scenarios that the lesson lists under that name.
+ * @param extraScenarios The other scenarios that the lesson uses, by name.
  * @param page The components used in `lesson.mdx`, if available.
  */
 export function verifyLesson(
   lesson: string,
-  raw: unknown,
+  input: unknown,
   module: ProtocolModule,
   extraScenarios: Readonly<Record<string, Scenario>> = {},
   page?: readonly ComponentUsage[],
-): readonly Verdict[] {
-  const parsed = lessonData.safeParse(raw);
+): readonly ItemVerdict[] {
+  const parsed = lessonData.safeParse(input);
   if (!parsed.success) {
     return [createVerdict(lesson, 'schema', 'lesson', failed(`${formatIssues(parsed.error).join('; ')}.`))];
   }
@@ -102,7 +102,7 @@ export function verifyLesson(
       lesson,
       'schema',
       'lesson',
-      held(`A scenario, ${counts}, a prediction and a challenge, all well formed.`),
+      passed(`A scenario, ${counts}, a prediction and a challenge, all well formed.`),
     ),
     ...(page ? [createVerdict(lesson, 'page', 'lesson.mdx', verifyPage(page, data))] : []),
     ...verifyContent(
@@ -127,20 +127,20 @@ function verifyContent(
   data: LessonData,
   runner: ScenarioRunner,
   extraRunners: ReadonlyMap<string, ScenarioRunner>,
-): readonly Verdict[] {
-  const labeled = collectVariants(data);
-  const allVariants = labeled.map((w) => w.variant);
+): readonly ItemVerdict[] {
+  const labeledVariants = collectVariants(data);
+  const allVariants = labeledVariants.map((entry) => entry.variant);
   /** Claims and questions may run on one of the extra scenarios. */
   const getRunner = (item: object): ScenarioRunner =>
     ('extraScenario' in item ? extraRunners.get(String(item.extraScenario)) : null) ?? runner;
-  const verifyItem = (kind: Verdict['kind'], id: string, verify: () => Finding) =>
+  const verifyItem = (kind: ItemVerdict['kind'], id: string, verify: () => Verdict) =>
     createVerdict(lesson, kind, id, failOnThrow(verify));
   return [
-    verifyItem('replay', 'twice', () => verifyDeterminism(runner, labeled)),
-    verifyItem('replay', 'seek', () => verifySeeking(runner, labeled)),
+    verifyItem('replay', 'twice', () => verifyDeterminism(runner, labeledVariants)),
+    verifyItem('replay', 'seek', () => verifySeeking(runner, labeledVariants)),
     verifyItem('replay', 'steps', () => verifyActionReplay(runner)),
-    verifyItem('replay', 'scripts', () => verifyScripts(runner, labeled)),
-    verifyItem('replay', 'checks', () => verifyProperties(runner, labeled)),
+    verifyItem('replay', 'scripts', () => verifyScripts(runner, labeledVariants)),
+    verifyItem('replay', 'checks', () => verifyProperties(runner, labeledVariants)),
     ...[...extraRunners].map(([name, extraRunner]) =>
       verifyItem('replay', `twice on ${name}`, () =>
         verifyDeterminism(extraRunner, collectVariants(data, name)),
@@ -152,7 +152,7 @@ function verifyContent(
         : failed(`The prediction must be of kind predict, not ${data.prediction.kind}.`),
     ),
     verifyItem('story', 'steps', () => verifyStory(runner, data.story)),
-    verifyItem('story', 'results', () => verifyResults(runner, labeled)),
+    verifyItem('story', 'results', () => verifyResults(runner, labeledVariants)),
     ...Object.entries(data.comparisons ?? {}).map(([id, comparison]) =>
       verifyItem('story', `comparison ${id}`, () => verifyComparison(runner, comparison)),
     ),
@@ -164,9 +164,14 @@ function verifyContent(
   ];
 }
 
-const createVerdict = (lesson: string, kind: Verdict['kind'], id: string, finding: Finding): Verdict => ({
+const createVerdict = (
+  lesson: string,
+  kind: ItemVerdict['kind'],
+  id: string,
+  verdict: Verdict,
+): ItemVerdict => ({
   lesson,
   kind,
   id,
-  ...finding,
+  ...verdict,
 });

@@ -3,7 +3,8 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioLoaders } from '#/catalogue/loaders';
 import { loadProtocol } from '#/protocols';
-import { evaluateCheck, runToEnd } from '#/scenario/finished-run';
+import { evaluateCheck } from '#/scenario/evaluate-check';
+import { runToEnd } from '#/scenario/finished-run';
 import { formatCheck } from '#/scenario/format-check';
 import { formatMeasure } from '#/scenario/metrics/measures';
 import { type Check, check as checkSchema } from '#/scenario/schema/check';
@@ -27,8 +28,8 @@ describe('measure check', () => {
   it('compares a measure with inclusive bounds', () => {
     const { actual } = evaluate({ measure: 'p99', ...normalPeriod, atMost: 1 });
     expect(actual).toMatch(/^\d+ ms$/);
-    const [normalP50, slowP50] = [normalPeriod, slowPeriod].map((time) =>
-      Number.parseFloat(evaluate({ measure: 'p50', ...time, atMost: 1 }).actual),
+    const [normalP50, slowP50] = [normalPeriod, slowPeriod].map((period) =>
+      Number.parseFloat(evaluate({ measure: 'p50', ...period, atMost: 1 }).actual),
     );
     expect(normalP50).toBeLessThan(slowP50 as number);
     expect(evaluate({ measure: 'rate', ...normalPeriod, atLeast: 5, atMost: 30 }).holds).toBe(true);
@@ -40,8 +41,8 @@ describe('measure check', () => {
     );
   });
   it('measures the given node', () => {
-    const late = { from: 8_000_000, to: 9_000_000 };
-    expect(evaluate({ measure: 'saturation', node: 'service', ...late, atLeast: 1 }).holds).toBe(true);
+    const latePeriod = { from: 8_000_000, to: 9_000_000 };
+    expect(evaluate({ measure: 'saturation', node: 'service', ...latePeriod, atLeast: 1 }).holds).toBe(true);
     expect(evaluate({ measure: 'saturation', ...slowPeriod, atLeast: 0 })).toEqual({
       holds: false,
       actual: 'there was nothing to measure',
@@ -78,46 +79,48 @@ describe('measure check', () => {
 describe('claim about load', () => {
   const runner = new ScenarioRunner(service, module);
   const verify = (input: object) => verifyClaim(runner, claimSchema.parse({ id: 'x', text: 'X.', ...input }));
-  const below = (atMost: number) => [{ measure: 'p50', ...normalPeriod, atMost }];
+  const createMedianChecks = (atMost: number) => [{ measure: 'p50', ...normalPeriod, atMost }];
   it('holds or fails according to the run', () => {
-    expect(verify({ kind: 'run', variant: {}, checks: below(1000) }).verdict).toBe('held');
-    expect(verify({ kind: 'run', variant: {}, checks: below(1) })).toMatchObject({
+    expect(verify({ kind: 'run', variant: {}, checks: createMedianChecks(1000) }).verdict).toBe('passed');
+    expect(verify({ kind: 'run', variant: {}, checks: createMedianChecks(1) })).toMatchObject({
       verdict: 'failed',
-      detail: expect.stringMatching(/^Wanted p50 from 0 to 5 s: at most 1 ms; the run says: \d+ ms\.$/),
+      detail: expect.stringMatching(/^Expected: p50 from 0 to 5 s: at most 1 ms\. Actual: \d+ ms\.$/),
     });
   });
   it('works in a sweep over seeds', () => {
     const sweep = { kind: 'sweep', knobs: { retries: [0, 2] }, seeds: 5 };
-    expect(verify({ ...sweep, checks: below(1000) }).verdict).toBe('held');
-    expect(verify({ ...sweep, checks: below(100) }).verdict).toBe('failed');
+    expect(verify({ ...sweep, checks: createMedianChecks(1000) }).verdict).toBe('passed');
+    expect(verify({ ...sweep, checks: createMedianChecks(100) }).verdict).toBe('failed');
   });
 });
 
 describe('run without a retained trace', async () => {
-  const minute: Scenario = schema.parse(await scenarioLoaders.cascading());
-  const script = minute.script?.slice(0, 1).map((item) => ({ ...item, at: 2_000_000 })) as Scenario['script'];
-  const scenario: Scenario = { ...minute, stop: { atUs: 8_000_000 }, script };
+  const cascading: Scenario = schema.parse(await scenarioLoaders.cascading());
+  const script = cascading.script
+    ?.slice(0, 1)
+    .map((item) => ({ ...item, at: 2_000_000 })) as Scenario['script'];
+  const scenario: Scenario = { ...cascading, stop: { atUs: 8_000_000 }, script };
   const runner = new ScenarioRunner(scenario, await loadProtocol('cascade'));
-  const long = runner.run();
+  const longRun = runner.run();
   it('supports property and measure checks, but throws for trace checks', () => {
-    expect(long.hasTrace).toBe(false);
-    expect(() => long.trace).toThrow('its trace is not kept');
+    expect(longRun.hasTrace).toBe(false);
+    expect(() => longRun.trace).toThrow('discarded because of its length');
     const rate = { measure: 'rate', from: 0, to: 8_000_000, atLeast: 1900, atMost: 2100 } as const;
     expect(runner.getFailures([rate, { property: 'every call ends once', holds: true }], {})).toEqual([]);
     expect(() => runner.getFailures([{ count: { type: 'sent' }, atLeast: 1 }], {})).toThrow(
-      'its trace is not kept',
+      'discarded because of its length',
     );
   });
   it('still supports replay and story verification', () => {
     const variants = [{ label: 'it', variant: {} }];
     expect(
       [verifyDeterminism, verifySeeking, verifyScripts].map((verify) => verify(runner, variants).verdict),
-    ).toEqual(['held', 'held', 'held']);
+    ).toEqual(['passed', 'passed', 'passed']);
     const steps = [
       { until: { type: 'sent' as const }, caption: 'A call.' },
       { until: { type: 'command' as const }, caption: 'It slows down.' },
     ];
-    expect(verifyStory(runner, { variant: {}, steps }).verdict).toBe('held');
+    expect(verifyStory(runner, { variant: {}, steps }).verdict).toBe('passed');
     expect(verifyStory(runner, { variant: {}, steps: [...steps].reverse() }).verdict).toBe('failed');
     expect(findFirstMatches(runner, {}, [{ type: 'crashed' }, { type: 'command' }])).toMatchObject([
       null,

@@ -28,7 +28,7 @@ const cutLinks = ['B', 'C'].flatMap((node) => [
 const matrixClaim = {
   id: 'not-both',
   kind: 'matrix',
-  text: 'No policy of this family is both.',
+  text: 'No policy is both available and linearizable.',
   properties: ['every operation answered', 'linearizable'],
   rows: [
     {
@@ -79,11 +79,11 @@ it('holds for every row and reports the number of states', () => {
     'last writer wins: “every operation answered” always holds, “linearizable” doesn’t hold in 112 of 210 ways the run can end',
     'siblings: “every operation answered” always holds, “linearizable” doesn’t hold in 112 of 210 ways the run can end.',
   ]);
-  expect(verdict).toBe('held');
+  expect(verdict).toBe('passed');
 });
 
-it('finds a row with both properties without the partition and concurrent writes', () => {
-  const finding = verify((c) => {
+it('finds a row that satisfies both properties once the partition and the concurrent writes are removed', () => {
+  const result = verify((c) => {
     delete c.bounds;
     const sequential = [
       { at: 0, node: 'alice', op: { f: 'write', value: 1 } },
@@ -95,10 +95,10 @@ it('finds a row with both properties without the partition and concurrent writes
     for (const row of c.rows) row.variant.workload = sequential;
     c.rowsSatisfyingAll = ['one leader'];
   });
-  expect(finding.detail).toMatch(
+  expect(result.detail).toMatch(
     /^Explored all \d+ states .* One leader: “every operation answered” always holds, “linearizable” always holds; /,
   );
-  expect(finding.verdict).toBe('held');
+  expect(result.verdict).toBe('passed');
 });
 
 describe('invalid matrix claim', () => {
@@ -113,11 +113,15 @@ describe('invalid matrix claim', () => {
       (c) => (c.rows[2].holds = [false, false]),
       /majority: "linearizable" holds at all/,
     ],
-    ['a row with a missing entry', (c) => c.rows[0].holds.pop(), /one leader answers 1 of 2 questions/],
+    [
+      'a row with a missing entry',
+      (c) => c.rows[0].holds.pop(),
+      /one leader has values for 1 of 2 properties/,
+    ],
     [
       'a row wrongly listed as satisfying all',
       (c) => c.rowsSatisfyingAll.push('majority'),
-      /these have all of them: none/,
+      /must list exactly these rows: none/,
     ],
     [
       'an unlisted row that satisfies all',
@@ -128,7 +132,7 @@ describe('invalid matrix claim', () => {
         c.rows[0].holds = [true, true];
         c.rows[1].holds = [true, true];
       },
-      /these have all of them: one leader, follower reads/,
+      /must list exactly these rows: one leader, follower reads/,
     ],
   ])('%s', (_, change, expected) => {
     expect(verify(change)).toMatchObject({ verdict: 'failed', detail: expect.stringMatching(expected) });
@@ -146,8 +150,8 @@ describe('invalid matrix claim', () => {
 });
 
 it('is unknown if exploration hits a bound before finding a violation', () => {
-  const finding = verify((c) => (c.bounds = { cut: cutLinks, depth: 3 }));
-  expect(finding).toMatchObject({ verdict: 'unknown', detail: expect.stringMatching(/a bound was met/) });
+  const result = verify((c) => (c.bounds = { cut: cutLinks, depth: 3 }));
+  expect(result).toMatchObject({ verdict: 'unknown', detail: expect.stringMatching(/a bound was met/) });
 });
 
 describe('always claim', () => {
@@ -157,7 +161,7 @@ describe('always claim', () => {
       schema.parse({
         id: 'cut-off',
         kind: 'always',
-        text: 'Behind a cut nobody is left waiting.',
+        text: 'Every call is answered during a partition.',
         property: 'every operation answered',
         holds,
         params: { policy: 'majority' },
@@ -166,11 +170,11 @@ describe('always claim', () => {
     );
   const aliceOnly = workload.slice(0, 2);
   it('uses its own bounds, including the cut and the workload', () => {
-    expect(verifyAlways(false, { cut: cutLinks, workload: aliceOnly })).toMatchObject({ verdict: 'held' });
+    expect(verifyAlways(false, { cut: cutLinks, workload: aliceOnly })).toMatchObject({ verdict: 'passed' });
     expect(verifyAlways(true, { cut: cutLinks, workload: aliceOnly })).toMatchObject({ verdict: 'failed' });
   });
   it('holds for a client on the majority side of the cut', () => {
-    const bob = aliceOnly.map((c) => ({ ...c, node: 'bob' }));
-    expect(verifyAlways(true, { cut: cutLinks, workload: bob })).toMatchObject({ verdict: 'held' });
+    const bobOnly = aliceOnly.map((c) => ({ ...c, node: 'bob' }));
+    expect(verifyAlways(true, { cut: cutLinks, workload: bobOnly })).toMatchObject({ verdict: 'passed' });
   });
 });

@@ -19,14 +19,14 @@ describe('sweep claim', () => {
   const sweepClaim: ClaimOf<'sweep'> = {
     id: 'x',
     kind: 'sweep',
-    text: 'Hybrid stamps lose nothing, however far apart the replicas.',
-    knobs: { stamps: ['hybrid'], latency: [0, 40, 90, 200] },
+    text: 'Hybrid timestamps lose no write at any latency.',
+    knobs: { timestamps: ['hybrid'], latency: [0, 40, 90, 200] },
     seeds: 2,
     checks: [{ property: 'no acknowledged write is lost', holds: true }],
   };
   it('holds if every run passes, and reports the number of runs', () => {
     expect(verify(sweepClaim)).toEqual({
-      verdict: 'held',
+      verdict: 'passed',
       detail:
         'Tried 4 combinations of settings, each 2 times with different random numbers. The claim holds in all 8 runs.',
     });
@@ -34,21 +34,23 @@ describe('sweep claim', () => {
   it('fails and names the failing combination', () => {
     const { verdict, detail } = verify({
       ...sweepClaim,
-      knobs: { stamps: ['hybrid', 'wall clock'], latency: [0] },
+      knobs: { timestamps: ['hybrid', 'wall clock'], latency: [0] },
     });
     expect(verdict).toBe('failed');
-    expect(detail).toMatch(/^At stamps wall clock, latency 0, seed 1: wanted .*seed 2/);
+    expect(detail).toMatch(/^At timestamps wall clock, latency 0, seed 1: expected: .*seed 2/);
   });
   it('requires between 2 and 5000 runs', () => {
-    const { seeds: _, ...single } = sweepClaim;
-    expect(verify({ ...single, knobs: { latency: [0] } }).verdict).toBe('failed');
-    const many = Array.from({ length: 200 }, (_, i) => i);
-    expect(verify({ ...sweepClaim, knobs: { latency: many, slew: many } }).detail).toMatch(/more than 5000/);
+    const { seeds: _, ...singleSeedClaim } = sweepClaim;
+    expect(verify({ ...singleSeedClaim, knobs: { latency: [0] } }).verdict).toBe('failed');
+    const manyValues = Array.from({ length: 200 }, (_, i) => i);
+    expect(verify({ ...sweepClaim, knobs: { latency: manyValues, slew: manyValues } }).detail).toMatch(
+      /more than 5000/,
+    );
   });
 });
 
 describe('threshold claim', () => {
-  const twoWrites = (gapMs: number) => ({
+  const createTwoWrites = (gapMs: number) => ({
     workload: [
       { at: 1_500_000, node: 'alice', op: { f: 'write', value: 1 } },
       { at: 1_500_000 + gapMs * 1_000, node: 'alice', op: { f: 'write', value: 2 } },
@@ -57,25 +59,25 @@ describe('threshold claim', () => {
   const thresholdClaim: ClaimOf<'threshold'> = {
     id: 'x',
     kind: 'threshold',
-    text: 'From 40 ms on the news is delivered.',
+    text: 'From 40 ms on the update is delivered.',
     knob: 'latency',
     from: 0,
     to: 100,
     step: 20,
-    check: { count: { type: 'delivered', kind: 'news' }, atLeast: 1 },
-    rows: [{ label: 'any gap', variant: twoWrites(100), holdsFrom: 40 }],
+    check: { count: { type: 'delivered', kind: 'gossip' }, atLeast: 1 },
+    rows: [{ label: 'any gap', variant: createTwoWrites(100), holdsFrom: 40 }],
   };
   it('fails if the check holds below the threshold or fails above it', () => {
     expect(verify(thresholdClaim)).toMatchObject({
       verdict: 'failed',
       detail: expect.stringMatching(/^any gap: at 0 it should not/),
     });
-    const never = { count: { type: 'crashed' }, atLeast: 1 } as const;
-    expect(verify({ ...thresholdClaim, check: never }).detail).toMatch(/at 40 it should hold/);
+    const impossibleCheck = { count: { type: 'crashed' }, atLeast: 1 } as const;
+    expect(verify({ ...thresholdClaim, check: impossibleCheck }).detail).toMatch(/at 40 it should hold/);
   });
   it('requires the threshold to lie inside the range', () => {
     const [row] = thresholdClaim.rows;
-    if (!row) throw new Error('It has one row.');
+    if (!row) throw new Error('Expected a row.');
     expect(verify({ ...thresholdClaim, rows: [{ ...row, holdsFrom: 0 }] }).verdict).toBe('failed');
     expect(verify({ ...thresholdClaim, rows: [{ ...row, holdsFrom: 101 }] }).verdict).toBe('failed');
   });
@@ -84,31 +86,31 @@ describe('threshold claim', () => {
     // it takes less than the gap.
     const check = {
       earlier: { type: 'sent', kind: 'write', to: 'B' },
-      later: { type: 'delivered', to: 'B', kind: 'news' },
+      later: { type: 'delivered', to: 'B', kind: 'gossip' },
     };
-    const rows = [{ label: 'a gap of 100 ms', variant: twoWrites(100), holdsFrom: 100 }];
+    const rows = [{ label: 'a gap of 100 ms', variant: createTwoWrites(100), holdsFrom: 100 }];
     expect(verify({ ...thresholdClaim, to: 200, check, rows } as ClaimOf<'threshold'>)).toMatchObject({
-      verdict: 'held',
+      verdict: 'passed',
     });
   });
 });
 
 describe('frequency claim', () => {
-  const addEntries = (n: number) => ({
-    knobs: { roam: false },
-    workload: [{ at: 100_000, node: 'bob', op: { f: 'add', value: n } }],
+  const createAddWorkload = (count: number) => ({
+    knobs: { 'round-robin': false },
+    workload: [{ at: 100_000, node: 'bob', op: { f: 'add', value: count } }],
   });
   const frequencyClaim: ClaimOf<'frequency'> = {
     id: 'x',
     kind: 'frequency',
-    text: 'Keys made of the time collide like birthdays.',
+    text: 'Timestamp keys collide as in the birthday problem.',
     check: { property: 'no entry is overwritten', holds: false },
     seeds: 200,
     confidence: '99 %',
     rows: [
       {
         label: '20 entries',
-        variant: addEntries(20),
+        variant: createAddWorkload(20),
         probability: { birthday: { items: 20, buckets: 1000 } },
       },
     ],
@@ -117,18 +119,20 @@ describe('frequency claim', () => {
     expect(evaluateProbability({ birthday: { items: 23, buckets: 365 } })).toBeCloseTo(0.5073, 4);
     expect(evaluateProbability({ birthday: { items: 5, buckets: 4 } })).toBe(1);
     expect(verify(frequencyClaim)).toMatchObject({
-      verdict: 'held',
+      verdict: 'passed',
       detail: expect.stringMatching(/17\.4 % ± 6\.9 % expected/),
     });
   });
   it('fails for a different probability or workload', () => {
     const row = frequencyClaim.rows[0];
-    if (!row) throw new Error('It has one row.');
+    if (!row) throw new Error('Expected a row.');
     expect(verify({ ...frequencyClaim, rows: [{ ...row, probability: 0.4 }] }).verdict).toBe('failed');
-    expect(verify({ ...frequencyClaim, rows: [{ ...row, variant: addEntries(40) }] }).verdict).toBe('failed');
+    expect(verify({ ...frequencyClaim, rows: [{ ...row, variant: createAddWorkload(40) }] }).verdict).toBe(
+      'failed',
+    );
   });
   it('fails if there are too few runs for the probability', () => {
-    const rows = [{ label: 'rare', variant: addEntries(3), probability: 0.003 }];
+    const rows = [{ label: 'rare', variant: createAddWorkload(3), probability: 0.003 }];
     expect(verify({ ...frequencyClaim, rows })).toMatchObject({
       verdict: 'failed',
       detail: expect.stringMatching(/too few/),

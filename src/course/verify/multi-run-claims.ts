@@ -3,18 +3,19 @@
  * can be thousands.
  */
 
-import { evaluateCheck, runToEnd } from '#/scenario/finished-run';
+import { evaluateCheck } from '#/scenario/evaluate-check';
+import { runToEnd } from '#/scenario/finished-run';
 import { capitalize, formatCheck } from '#/scenario/format-check';
 import type { Variant } from '#/scenario/schema/scenario';
 import type { Check, Claim, Probability } from '../schema/claim';
 import type { ScenarioRunner } from './scenario-runner';
-import { type Finding, failed, failIfAny } from './verdict';
+import { failed, failIfAny, type Verdict } from './verdict';
 
 type ClaimOf<K extends Claim['kind']> = Extract<Claim, { kind: K }>;
 type Knobs = NonNullable<Variant['knobs']>;
 
 const MAX_RUNS = 5_000;
-/** The number of errors to include in a finding. */
+/** The number of errors to include in a verdict. */
 const MAX_REPORTED_ERRORS = 3;
 
 const runAndCheck = (runner: ScenarioRunner, check: Check, variant: Variant) =>
@@ -36,24 +37,26 @@ const formatKnobs = (knobs: Knobs): string =>
     .join(', ') || 'the default settings';
 
 const formatErrors = (errors: readonly string[]): string => {
-  const omitted = errors.length - MAX_REPORTED_ERRORS;
-  return errors.slice(0, MAX_REPORTED_ERRORS).join(' ') + (omitted > 0 ? ` And ${omitted} more.` : '');
+  const omittedCount = errors.length - MAX_REPORTED_ERRORS;
+  return (
+    errors.slice(0, MAX_REPORTED_ERRORS).join(' ') + (omittedCount > 0 ? ` And ${omittedCount} more.` : '')
+  );
 };
 
-const formatSweepSize = (settings: number, seeds: number | undefined): string => {
-  if (seeds === undefined) return `${settings} combinations of settings`;
-  if (settings === 1) return `${seeds} runs with different random numbers`;
-  return `${settings} combinations of settings, each ${seeds} times with different random numbers`;
+const formatSweepSize = (combinationCount: number, seedCount: number | undefined): string => {
+  if (seedCount === undefined) return `${combinationCount} combinations of settings`;
+  if (combinationCount === 1) return `${seedCount} runs with different random numbers`;
+  return `${combinationCount} combinations of settings, each ${seedCount} times with different random numbers`;
 };
 
-export function verifySweep(runner: ScenarioRunner, claim: ClaimOf<'sweep'>): Finding {
-  const settings = listCombinations(claim.knobs);
+export function verifySweep(runner: ScenarioRunner, claim: ClaimOf<'sweep'>): Verdict {
+  const combinations = listCombinations(claim.knobs);
   const seeds = claim.seeds === undefined ? [undefined] : listSeeds(claim.seeds);
-  const runs = settings.length * seeds.length;
-  if (runs < 2) return failed('A sweep needs at least two runs.');
-  if (runs > MAX_RUNS) return failed(`${runs} runs are more than ${MAX_RUNS}.`);
+  const runCount = combinations.length * seeds.length;
+  if (runCount < 2) return failed('A sweep needs at least two runs.');
+  if (runCount > MAX_RUNS) return failed(`${runCount} runs are more than ${MAX_RUNS}.`);
   const errors: string[] = [];
-  for (const knobs of settings) {
+  for (const knobs of combinations) {
     for (const seed of seeds) {
       const { variant = {} } = claim;
       const combined = {
@@ -64,27 +67,27 @@ export function verifySweep(runner: ScenarioRunner, claim: ClaimOf<'sweep'>): Fi
       const run = runToEnd(runner.scenario, runner.module, combined);
       for (const check of claim.checks) {
         const { holds, actual } = evaluateCheck(check, run, runner.scenario, runner.module);
-        const where = `${formatKnobs(knobs)}${seed === undefined ? '' : `, seed ${seed}`}`;
-        if (!holds) errors.push(`At ${where}: wanted ${formatCheck(check)}; the run says: ${actual}.`);
+        const location = `${formatKnobs(knobs)}${seed === undefined ? '' : `, seed ${seed}`}`;
+        if (!holds) errors.push(`At ${location}: expected: ${formatCheck(check)}. Actual: ${actual}.`);
       }
     }
   }
   if (errors.length > 0) return failed(formatErrors(errors));
   return failIfAny(
     [],
-    `Tried ${formatSweepSize(settings.length, claim.seeds)}. The claim holds in all ${runs} runs.`,
+    `Tried ${formatSweepSize(combinations.length, claim.seeds)}. The claim holds in all ${runCount} runs.`,
   );
 }
 
-export function verifyThreshold(runner: ScenarioRunner, claim: ClaimOf<'threshold'>): Finding {
+export function verifyThreshold(runner: ScenarioRunner, claim: ClaimOf<'threshold'>): Verdict {
   const { knob, from, to, step, check, rows } = claim;
-  const steps = Math.floor((to - from) / step + 1e-9);
-  if (rows.length * (steps + 1) > MAX_RUNS) return failed(`These are more than ${MAX_RUNS} runs.`);
+  const stepCount = Math.floor((to - from) / step + 1e-9);
+  if (rows.length * (stepCount + 1) > MAX_RUNS) return failed(`The claim needs more than ${MAX_RUNS} runs.`);
   // Round, so that steps of 0.1 don't accumulate floating-point error.
-  const values = Array.from({ length: steps + 1 }, (_, i) => Math.round((from + i * step) * 1e6) / 1e6);
+  const values = Array.from({ length: stepCount + 1 }, (_, i) => Math.round((from + i * step) * 1e6) / 1e6);
   const errors = rows.flatMap(({ label, variant, holdsFrom }) => {
-    const below = values.filter((value) => value < holdsFrom).length;
-    if (below === 0 || below === values.length) {
+    const belowCount = values.filter((value) => value < holdsFrom).length;
+    if (belowCount === 0 || belowCount === values.length) {
       return [`${label}: ${holdsFrom} is not inside ${from} to ${to}, so there is no threshold to find.`];
     }
     return values.flatMap((value) => {
@@ -124,7 +127,7 @@ const MIN_VARIANCE = 9;
 
 const formatPercent = (x: number): string => `${Math.round(x * 1000) / 10} %`;
 
-export function verifyFrequency(runner: ScenarioRunner, claim: ClaimOf<'frequency'>): Finding {
+export function verifyFrequency(runner: ScenarioRunner, claim: ClaimOf<'frequency'>): Verdict {
   const { check, seeds, confidence, rows } = claim;
   const errors: string[] = [];
   const summaries = rows.map(({ label, variant, probability }) => {

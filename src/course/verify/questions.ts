@@ -1,6 +1,6 @@
 /**
  * Verifies questions: computes each answer key, compares it with the author's expectations, and checks that
- * every decoy is wrong.
+ * the answers that the author lists as wrong really are.
  */
 
 import { checkHistory } from '#/checkers';
@@ -33,12 +33,12 @@ import { computeStrongestModelKey } from '../grading/strongest-model';
 import { createTuneVariant, getTunableKnobs, gradeTune, type Settings } from '../grading/tune';
 import type { LogRow, Question } from '../schema/quiz';
 import type { ScenarioRunner } from './scenario-runner';
-import { type Finding, failIfAny, failOnThrow, held, unknown } from './verdict';
+import { failed, failIfAny, failOnThrow, passed, unknown, type Verdict } from './verdict';
 
 const bindRun = (runner: ScenarioRunner) => runner.run.bind(runner);
 const formatList = (items: readonly (string | number)[]): string => items.join(', ') || 'none';
 
-function verifyStaleReads(runner: ScenarioRunner, question: QuestionOf<'stale-reads'>): Finding {
+function verifyStaleReads(runner: ScenarioRunner, question: QuestionOf<'stale-reads'>): Verdict {
   const key = computeStaleReadsKey(question, runner.module, bindRun(runner));
   const stale = key.reads.filter((r) => r.missedWrites.length > 0).map((r) => r.read);
   const errors: string[] = [];
@@ -49,16 +49,15 @@ function verifyStaleReads(runner: ScenarioRunner, question: QuestionOf<'stale-re
     );
   }
   for (const { read } of question.notes) {
-    if (!key.reads.some((r) => r.read === read))
-      errors.push(`Operation ${read} is no read that was answered.`);
+    if (!key.reads.some((r) => r.read === read)) errors.push(`Operation ${read} is not a completed read.`);
   }
   if (!question.notes.some(({ read }) => !stale.includes(read))) {
-    errors.push('No note is about a read that looks stale and is not.');
+    errors.push('No note is about a read that looks stale but is not.');
   }
   // A stale read implies a linearizability violation, so the checker must agree.
   const verdict = checkHistory(key.history, key.object, 'linearizable').verdict;
   if (stale.length > 0 && verdict === 'ok') {
-    errors.push('The checker finds the history linearizable, and a linearizable history has no stale read.');
+    errors.push('The history has a stale read, but the checker finds it linearizable.');
   }
   if (errors.length === 0 && verdict === 'unknown') {
     return unknown('The linearizability checker ran out of budget.');
@@ -69,7 +68,7 @@ function verifyStaleReads(runner: ScenarioRunner, question: QuestionOf<'stale-re
   );
 }
 
-function verifyStrongestModel(runner: ScenarioRunner, question: QuestionOf<'strongest-model'>): Finding {
+function verifyStrongestModel(runner: ScenarioRunner, question: QuestionOf<'strongest-model'>): Verdict {
   const { options, strongest } = computeStrongestModelKey(question, runner.module, bindRun(runner));
   const summary = options.map((o) => `${o.model} ${o.checkResult.verdict}`).join(', ');
   const undecided = options.filter((o) => o.checkResult.verdict === 'unknown').map((o) => o.model);
@@ -86,7 +85,7 @@ function verifyStrongestModel(runner: ScenarioRunner, question: QuestionOf<'stro
       errors.push(`The question expects ${question.expects}; the checkers say ${answer} (${summary}).`);
     }
     if (strongest.length === 0 && options.length > 0 && !models.includes('linearizable')) {
-      errors.push('None of the models is satisfied, and the strongest is not among them.');
+      errors.push('If no model is satisfied, the options must include linearizable.');
     }
   }
   if (errors.length === 0 && undecided.length > 0) return unknown(`No verdict for ${undecided.join(', ')}.`);
@@ -96,7 +95,7 @@ function verifyStrongestModel(runner: ScenarioRunner, question: QuestionOf<'stro
 function verifyLinearizationPoints(
   runner: ScenarioRunner,
   question: QuestionOf<'linearization-points'>,
-): Finding {
+): Verdict {
   const key = computeLinearizationPointsKey(question, runner.module, bindRun(runner));
   const { verdict, reason } = key.checkResult;
   if (verdict === 'unknown') return unknown(reason);
@@ -115,28 +114,28 @@ function verifyLinearizationPoints(
   if (!findConflict(key, getPointOrder(key.start))) {
     errors.push('The initial placement is valid, so the question is trivial.');
   }
-  question.decoys.forEach(({ order }, i) => {
+  question.nearMisses.forEach(({ order }, i) => {
     const points = placeInOrder(key.slots, order);
-    if (!points) errors.push(`Decoy ${i + 1} cannot be placed inside the intervals.`);
-    else if (gradePoints(key, { points, none: false }).isCorrect) errors.push(`Decoy ${i + 1} works.`);
+    if (!points) errors.push(`Near miss ${i + 1} cannot be placed inside the intervals.`);
+    else if (gradePoints(key, { points, none: false }).isCorrect) errors.push(`Near miss ${i + 1} works.`);
   });
   const conclusion = actual === 'none' ? 'No placement works' : 'A placement works';
   return failIfAny(
     errors,
-    `${conclusion}, as the checker confirms; ${question.decoys.length} decoys do not.`,
+    `${conclusion}, as the checker confirms; ${question.nearMisses.length} near misses do not.`,
   );
 }
 
 /** Seven units have 364 partitions into two or three sides. */
 const MAX_PARTITION_UNITS = 7;
 
-function verifyPlacePartition(runner: ScenarioRunner, question: QuestionOf<'place-partition'>): Finding {
+function verifyPlacePartition(runner: ScenarioRunner, question: QuestionOf<'place-partition'>): Verdict {
   const units = getPlacementUnits(question, runner.scenario);
   const errors: string[] = [];
   const nodes = runner.scenario.nodes.map((n) => n.id as string);
   const placedIds = units.flat();
   const unknownIds = placedIds.filter((id) => !nodes.includes(id));
-  if (unknownIds.length > 0) errors.push(`${formatList(unknownIds)} are no nodes of the scenario.`);
+  if (unknownIds.length > 0) errors.push(`${formatList(unknownIds)} are not nodes of the scenario.`);
   if (new Set(placedIds).size < placedIds.length) errors.push('A node is in two groups.');
   if (units.length > MAX_PARTITION_UNITS) {
     errors.push(
@@ -144,10 +143,10 @@ function verifyPlacePartition(runner: ScenarioRunner, question: QuestionOf<'plac
     );
   }
   if (question.labels && question.labels.length !== question.goal.length) {
-    errors.push(`The goal has ${question.goal.length} checks, and ${question.labels.length} labels.`);
+    errors.push(`The goal has ${question.goal.length} checks, but ${question.labels.length} labels.`);
   }
   if (units.length < 2) errors.push('There is nothing to partition.');
-  if (errors.length > 0) return failIfAny(errors, '');
+  if (errors.length > 0) return failed(errors.join(' '));
   const grade = (sides: (typeof partitions)[number]) =>
     gradePartition(question, sides, runner.scenario, runner.module, bindRun(runner));
   const partitions = listPartitions(units, question.maxSides);
@@ -157,19 +156,19 @@ function verifyPlacePartition(runner: ScenarioRunner, question: QuestionOf<'plac
     errors.push(
       validPartitions.has(formatPartition(question.solution))
         ? `The solution does not meet the goal. ${runner.getFailures(question.goal, createPartitionVariant(question, runner.scenario, question.solution)).join(' ')}`
-        : 'The solution is no partition that could be drawn here.',
+        : 'The solution is not a valid partition.',
     );
   }
-  question.decoys.forEach(({ sides }, i) => {
+  question.nearMisses.forEach(({ sides }, i) => {
     const text = formatPartition(sides);
-    if (!validPartitions.has(text)) errors.push(`Decoy ${i + 1} is no partition that could be drawn here.`);
-    else if (solutions.includes(text)) errors.push(`Decoy ${i + 1} meets the goal.`);
+    if (!validPartitions.has(text)) errors.push(`Near miss ${i + 1} is not a valid partition.`);
+    else if (solutions.includes(text)) errors.push(`Near miss ${i + 1} meets the goal.`);
   });
   if (solutions.length === 0) errors.push('No partition meets the goal.');
   if (solutions.length === partitions.length)
     errors.push('Every partition meets the goal, so the question is trivial.');
-  if (errors.length > 0) return failIfAny(errors, '');
-  return held(
+  if (errors.length > 0) return failed(errors.join(' '));
+  return passed(
     `All ${partitions.length} partitions were run; ${solutions.length} meet the goal: ${solutions.join('; ')}.`,
   );
 }
@@ -179,58 +178,61 @@ const formatSettings = (knobs: Settings): string =>
     .map(([id, value]) => `${id} ${value}`)
     .join(', ');
 
-function verifyTune(runner: ScenarioRunner, question: QuestionOf<'tune'>): Finding {
-  const { goal, labels, solution, decoys } = question;
+function verifyTune(runner: ScenarioRunner, question: QuestionOf<'tune'>): Verdict {
+  const { goal, labels, solution, nearMisses } = question;
   const errors = question.knobs
     .filter((id) => !runner.scenario.knobs.some((knob) => knob.id === id))
     .map((id) => `${id} is not a knob of the scenario.`);
   if (labels.length !== goal.length) {
-    errors.push(`The goal has ${goal.length} checks, and ${labels.length} labels.`);
+    errors.push(`The goal has ${goal.length} checks, but ${labels.length} labels.`);
   }
-  for (const knobs of [solution, ...decoys.map((decoy) => decoy.knobs)]) {
+  for (const knobs of [solution, ...nearMisses.map((nearMiss) => nearMiss.knobs)]) {
     const unknownIds = Object.keys(knobs).filter((id) => !question.knobs.includes(id));
     if (unknownIds.length > 0)
       errors.push(`${unknownIds.join(', ')} is not adjustable, but is set in ${formatSettings(knobs)}.`);
   }
-  if (errors.length > 0) return failIfAny(errors, '');
+  if (errors.length > 0) return failed(errors.join(' '));
   const grade = (knobs: Settings) =>
     gradeTune(question, knobs, runner.scenario, runner.module, (variant) => runner.run(variant));
-  const start = grade({});
-  const decoyGrades = decoys.map(({ knobs }) => grade(knobs));
-  if (start.isMet) errors.push('The start meets the target already.');
+  const initialGrade = grade({});
+  const nearMissGrades = nearMisses.map(({ knobs }) => grade(knobs));
+  if (initialGrade.isMet) errors.push('The start meets the target already.');
   if (!grade(solution).isMet) {
     errors.push(
-      `The solution does not meet it. ${runner.getFailures(goal, createTuneVariant(question, solution)).join(' ')}`,
+      `The solution does not meet the target. ${runner.getFailures(goal, createTuneVariant(question, solution)).join(' ')}`,
     );
   }
-  decoyGrades.forEach(({ isMet }, i) => {
-    if (isMet) errors.push(`Decoy ${i + 1} meets it.`);
+  nearMissGrades.forEach(({ isMet }, i) => {
+    if (isMet) errors.push(`Near miss ${i + 1} meets the target.`);
   });
   labels.forEach((clause, i) => {
-    const everFails = [start, ...decoyGrades].some(({ outcomes }) => outcomes[i]?.holds === false);
-    if (!everFails) errors.push(`The condition "${clause}" holds at the start and for every decoy.`);
+    const failsInAnyRun = [initialGrade, ...nearMissGrades].some(
+      ({ outcomes }) => outcomes[i]?.holds === false,
+    );
+    if (!failsInAnyRun) errors.push(`The condition "${clause}" holds at the start and for every near miss.`);
   });
-  if (errors.length > 0) return failIfAny(errors, '');
+  if (errors.length > 0) return failed(errors.join(' '));
   const initialSettings = formatSettings(
     Object.fromEntries(getTunableKnobs(question, runner.scenario).map((k) => [k.knob.id, k.initial])),
   );
-  return held(
-    `The start (${initialSettings}) misses the target, ${formatSettings(solution)} meets it, and ${decoys.length} decoys do not.`,
+  return passed(
+    `The start (${initialSettings}) misses the target, ${formatSettings(solution)} meets it, and ${nearMisses.length} near misses do not.`,
   );
 }
 
-const formatPercent = (share: number): string => `${Math.floor(share * 100)} %`;
+const formatPercent = (fraction: number): string => `${Math.floor(fraction * 100)} %`;
 
-const verifyPredictChart = (runner: ScenarioRunner, question: QuestionOf<'predict-chart'>): Finding =>
+const verifyPredictChart = (runner: ScenarioRunner, question: QuestionOf<'predict-chart'>): Verdict =>
   failOnThrow(() => {
-    const loads = getChartVariants(question).map((variant) => runner.run(variant).metrics);
-    const { options, maxValue } = computePredictChartKey(question, loads);
+    const variantMetrics = getChartVariants(question).map((variant) => runner.run(variant).metrics);
+    const { options, maxValue } = computePredictChartKey(question, variantMetrics);
     const errors: string[] = [];
-    if (new Set(options.map(({ id }) => id)).size < options.length) errors.push('Two charts have one name.');
+    if (new Set(options.map(({ id }) => id)).size < options.length)
+      errors.push('Two charts have the same id.');
     const correctIds = options.filter((o) => o.isCorrect).map(({ id }) => id);
     if (correctIds.length !== 1) {
       errors.push(
-        `Exactly one chart must be correct; the runs make it ${correctIds.join(' and ') || 'none'}.`,
+        `Exactly one chart must be correct, but the correct ones are: ${correctIds.join(' and ') || 'none'}.`,
       );
     }
     for (const { id, difference } of question.options) {
@@ -248,13 +250,13 @@ const verifyPredictChart = (runner: ScenarioRunner, question: QuestionOf<'predic
         minRatio = Math.min(minRatio, ratio);
         if (!areDistinguishable(a.series, b.series, maxValue)) {
           errors.push(
-            `${a.id} and ${b.id} look alike: they are apart in ${formatPercent(ratio)} of the time only.`,
+            `${a.id} and ${b.id} look alike: they differ for only ${formatPercent(ratio)} of the time.`,
           );
         }
       }
     });
-    if (errors.length > 0) return failIfAny(errors, '');
-    return held(
+    if (errors.length > 0) return failed(errors.join(' '));
+    return passed(
       `${correctIds[0]} is correct; any two of the ${options.length} are a tenth of their height apart in at least ${formatPercent(minRatio)} of the time.`,
     );
   });
@@ -271,7 +273,7 @@ function compareRows(
 ): readonly string[] {
   return Object.entries(rows).flatMap(([node, row]) => {
     const actual = key.rows.find((keyRow) => keyRow.node === node);
-    if (!actual) return [`${node} is not asked about.`];
+    if (!actual) return [`${node} is not one of the nodes in the question.`];
     const text = formatRow(rowToCells(row, question));
     return text === formatRow(actual.cells)
       ? []
@@ -279,24 +281,27 @@ function compareRows(
   });
 }
 
-export const verifyFillLog = (runner: ScenarioRunner, question: FillLog): Finding =>
+export const verifyFillLog = (runner: ScenarioRunner, question: FillLog): Verdict =>
   failOnThrow(() => {
-    const { nodes, expected, decoys, asksCommitted, entries } = question;
+    const { nodes, expected, nearMisses, asksCommitted, entries } = question;
     const key = computeFillLogKey(question, runner.scenario, runner.module);
     const errors = [...compareRows(question, key, expected)];
     for (const node of nodes) if (!expected[node]) errors.push(`${node} has no expected row.`);
-    const allRows = [expected, ...decoys.map(({ rows }) => rows)].flatMap((rows) => Object.values(rows));
+    const allRows = [expected, ...nearMisses.map(({ rows }) => rows)].flatMap((rows) => Object.values(rows));
     if (allRows.some(({ committed }) => (committed !== undefined) !== (asksCommitted ?? false))) {
       errors.push('A row must have a commit index if and only if asksCommitted is set.');
     }
     if (allRows.some(({ terms }) => terms.length > entries))
       errors.push(`A row is longer than ${entries} entries.`);
-    decoys.forEach(({ rows, counterfactual }, i) => {
-      if (Object.keys(rows).length === 0) errors.push(`Decoy ${i + 1} has no row.`);
+    nearMisses.forEach(({ rows, counterfactual }, i) => {
+      if (Object.keys(rows).length === 0) errors.push(`Near miss ${i + 1} has no row.`);
       const unknownNodes = Object.keys(rows).filter((node) => !nodes.some((id) => id === node));
       if (unknownNodes.length > 0)
-        errors.push(`Decoy ${i + 1}: ${unknownNodes.join(', ')} is not asked about.`);
-      if (compareRows(question, key, rows).length === 0) errors.push(`Decoy ${i + 1} is what the run has.`);
+        errors.push(
+          `Near miss ${i + 1}: ${unknownNodes.join(', ')} is not one of the nodes in the question.`,
+        );
+      if (compareRows(question, key, rows).length === 0)
+        errors.push(`Near miss ${i + 1} is the correct answer.`);
       if ('none' in counterfactual) return;
       const counterfactualKey = computeFillLogKey(
         { ...question, variant: counterfactual.variant },
@@ -304,12 +309,12 @@ export const verifyFillLog = (runner: ScenarioRunner, question: FillLog): Findin
         runner.module,
       );
       for (const text of compareRows(question, counterfactualKey, rows))
-        errors.push(`Decoy ${i + 1} is also wrong in its counterfactual: ${text}`);
+        errors.push(`Near miss ${i + 1} is also wrong in its counterfactual: ${text}`);
     });
-    if (errors.length > 0) return failIfAny(errors, '');
-    const n = decoys.length;
-    return held(
-      `The run has these logs: ${key.rows.map(({ node, cells }) => `${node} ${formatRow(cells)}`).join('; ')}. Decoys checked: ${n}.`,
+    if (errors.length > 0) return failed(errors.join(' '));
+    const nearMissCount = nearMisses.length;
+    return passed(
+      `The run has these logs: ${key.rows.map(({ node, cells }) => `${node} ${formatRow(cells)}`).join('; ')}. Near misses checked: ${nearMissCount}.`,
     );
   });
 
@@ -330,8 +335,8 @@ function validateClockScript({ clock, nodes, events, prefilled, expected }: Fill
   for (const { id, node, kind, message, wallMs } of events) {
     if (!nodes.includes(node)) errors.push(`${id} happens at ${node}, which is not a node.`);
     if ((kind === 'local') !== (message === undefined))
-      errors.push(`${id} is ${kind}, and its message does not fit.`);
-    if (clock === 'hlc' && wallMs === undefined) errors.push(`${id} does not say what its clock reads.`);
+      errors.push(`${id} must have a message if and only if it is a send or a receive.`);
+    if (clock === 'hlc' && wallMs === undefined) errors.push(`${id} has no wallMs.`);
     if (kind === 'receive' && !sent.has(message ?? ''))
       errors.push(`${id} receives ${message}, which was never sent.`);
     if (kind === 'send') {
@@ -342,9 +347,9 @@ function validateClockScript({ clock, nodes, events, prefilled, expected }: Fill
   return errors;
 }
 
-export function verifyFillClocks(question: FillClocks): Finding {
+export function verifyFillClocks(question: FillClocks): Verdict {
   const errors = [...validateClockScript(question)];
-  if (errors.length > 0) return failIfAny(errors, '');
+  if (errors.length > 0) return failed(errors.join(' '));
   const { events, blankIds } = computeFillClocksKey(question);
   events.forEach(({ id, row }, i) => {
     const expectedRow = (question.expected[i] ?? []).join(', ');
@@ -358,9 +363,9 @@ export function verifyFillClocks(question: FillClocks): Finding {
   }
   if (blankIds.length < 2) errors.push('There are fewer than two events to fill in.');
   if (detectable.size < 2) errors.push('Fewer than two common mistakes would change an answer.');
-  if (errors.length > 0) return failIfAny(errors, '');
+  if (errors.length > 0) return failed(errors.join(' '));
   const summary = [...detectable].map(([name, ids]) => `${name} at ${ids.join(' ')}`).join('; ');
-  return held(
+  return passed(
     `The ${question.clock} clock gives all ${events.length} rows as expected. Detectable mistakes: ${summary}.`,
   );
 }
@@ -373,7 +378,7 @@ export function verifyQuestion(
   runner: ScenarioRunner,
   question: Question,
   variants: readonly Variant[] = [],
-): Finding {
+): Verdict {
   const computeKey = <K extends AnswerKey['kind']>(keyed: KeyedQuestion & { kind: K }) =>
     computeAnswerKey(keyed, runner.scenario, runner.module, (variant) => runner.run(variant)) as Extract<
       AnswerKey,
@@ -412,18 +417,19 @@ function verifyPredict(
   question: QuestionOf<'predict'>,
   key: Extract<AnswerKey, { kind: 'predict' }>,
   variants: readonly Variant[],
-): Finding {
+): Verdict {
   const correctIds = key.options.filter((o) => o.isCorrect).map((o) => o.id);
   const errors: string[] = [];
   if (correctIds.length !== 1) {
-    errors.push(`Exactly one option must be right; the run makes it ${correctIds.join(' and ') || 'none'}.`);
+    errors.push(
+      `Exactly one option must be correct, but the correct ones are: ${correctIds.join(' and ') || 'none'}.`,
+    );
   }
   for (const option of key.options) {
     if (option.isCorrect) continue;
     const authored = question.options.find((o) => o.id === option.id);
     const counterfactual = authored?.counterfactual;
-    if (!counterfactual)
-      errors.push(`${option.id} is wrong here and names no variant in which it would be right.`);
+    if (!counterfactual) errors.push(`${option.id} is wrong, but has no counterfactual.`);
     else if ('none' in counterfactual) {
       const match = variants.find((variant) => runner.getFailures(authored.checks, variant).length === 0);
       if (match)
@@ -433,44 +439,48 @@ function verifyPredict(
       errors.push(`${option.id} is not right in its counterfactual either. ${failures.join(' ')}`);
     }
   }
-  const others = key.options.length - 1;
-  const subjectText = others === 1 ? 'the other is' : `each of the ${others} others is`;
+  const wrongCount = key.options.length - 1;
+  const subjectText = wrongCount === 1 ? 'the other is' : `each of the ${wrongCount} others is`;
   return failIfAny(errors, `${correctIds[0]} is right; ${subjectText} wrong, with a valid counterfactual.`);
 }
 
-function verifyOrder(key: Extract<AnswerKey, { kind: 'order' }>): Finding {
+function verifyOrder(key: Extract<AnswerKey, { kind: 'order' }>): Verdict {
   const errors = key.events.filter((e) => e.entry === null).map((e) => `The run has no event "${e.id}".`);
   const ids = key.events.flatMap((e) => (e.entry ? [e.entry.id] : []));
   if (new Set(ids).size < ids.length) errors.push('Two of the events match the same entry.');
-  if (key.before.length === 0)
-    errors.push('Nothing orders any two of the events: every answer would be right.');
-  const n = key.events.length;
-  const pairs = (n * (n - 1)) / 2;
+  if (key.before.length === 0) errors.push('All events are concurrent, so every order would be correct.');
+  const eventCount = key.events.length;
+  const pairCount = (eventCount * (eventCount - 1)) / 2;
   return failIfAny(
     errors,
-    `${key.before.length} of ${pairs} pairs are ordered by happens-before; the others may go either way.`,
+    `${key.before.length} of ${pairCount} pairs are ordered by happens-before; the others may go either way.`,
   );
 }
 
-function verifyDiagnose(key: Extract<AnswerKey, { kind: 'diagnose' }>): Finding {
-  const consistentIds = key.candidates.filter((w) => w.isConsistent).map((w) => w.id);
+function verifyDiagnose(key: Extract<AnswerKey, { kind: 'diagnose' }>): Verdict {
+  const consistentIds = key.candidates
+    .filter((candidate) => candidate.isConsistent)
+    .map((candidate) => candidate.id);
   const errors: string[] = [];
   if (consistentIds.length === 0) errors.push('No candidate is consistent with what the node saw.');
   if (consistentIds.length === key.candidates.length)
     errors.push('All candidates are consistent, so the question is trivial.');
-  const conclusion = key.isAmbiguous ? 'it cannot be known which' : 'so it can be known';
+  const conclusion = key.isAmbiguous ? 'the node cannot distinguish them' : 'the answer is unambiguous';
   return failIfAny(errors, `What the node saw fits ${consistentIds.join(', ')}; ${conclusion}.`);
 }
 
-function verifyAdversary(runner: ScenarioRunner, question: QuestionOf<'adversary'>): Finding {
+function verifyAdversary(runner: ScenarioRunner, question: QuestionOf<'adversary'>): Verdict {
   const errors: string[] = [];
   const meetsGoal = (variant: Variant) => runner.getFailures(question.goal, variant).length === 0;
   if (meetsGoal(question.variant)) errors.push('The start meets the goal already.');
   const failures = runner.getFailures(question.goal, question.solution);
   if (failures.length > 0) errors.push(`The solution does not meet the goal. ${failures.join(' ')}`);
-  question.decoys.forEach((decoy, i) => {
-    if (meetsGoal(decoy)) errors.push(`Decoy ${i + 1} meets the goal.`);
+  question.nearMisses.forEach((nearMiss, i) => {
+    if (meetsGoal(nearMiss)) errors.push(`Near miss ${i + 1} meets the goal.`);
   });
-  const n = question.decoys.length;
-  return failIfAny(errors, `The start does not meet the goal, the solution does, and ${n} decoys do not.`);
+  const nearMissCount = question.nearMisses.length;
+  return failIfAny(
+    errors,
+    `The start does not meet the goal, the solution does, and ${nearMissCount} near misses do not.`,
+  );
 }

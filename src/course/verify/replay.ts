@@ -1,17 +1,17 @@
 /**
- * Verifies determinism (reruns, seeking and replay from steps), that scripts take effect, and that the
- * scenario's properties hold.
+ * Verifies a lesson by replaying its variants. Runs must be deterministic, scripted commands must take
+ * effect, and the scenario's properties must hold.
  */
 
 import { buildConfig } from '#/scenario/build-config';
-import { evaluateCheck } from '#/scenario/finished-run';
+import { evaluateCheck } from '#/scenario/evaluate-check';
 import { getScenarioChecks } from '#/scenario/properties';
 import type { Scenario, Variant } from '#/scenario/schema/scenario';
 import { canonicalJson, type Entry, Recording, Simulation, type Step, type View } from '#/sim';
-import { type LabeledVariant, validateEach } from './collect-variants';
 import { findFirstMatches } from './find-first-matches';
+import { type LabeledVariant, validateEach } from './labeled-variants';
 import type { ScenarioRunner } from './scenario-runner';
-import { type Finding, failIfAny, failOnThrow, held } from './verdict';
+import { failIfAny, failOnThrow, passed, type Verdict } from './verdict';
 
 /** The approximate number of positions sampled per run. */
 const SAMPLE_POSITIONS = 48;
@@ -25,7 +25,7 @@ const createSimulation = (runner: ScenarioRunner, variant: Variant, trace: Entry
   new Simulation(buildConfig(runner.scenario, runner.module, variant), runner.module.protocol, { trace });
 
 /** Runs each variant twice and compares the traces byte for byte. */
-export const verifyDeterminism = (runner: ScenarioRunner, variants: readonly LabeledVariant[]): Finding =>
+export const verifyDeterminism = (runner: ScenarioRunner, variants: readonly LabeledVariant[]): Verdict =>
   failOnThrow(() =>
     failIfAny(
       validateEach(variants, (variant) => {
@@ -40,15 +40,15 @@ export const verifyDeterminism = (runner: ScenarioRunner, variants: readonly Lab
   );
 
 /** Returns sample positions that alternate between the two ends of the run. */
-function getSeekPositions(last: number): readonly number[] {
-  const stride = Math.max(1, Math.ceil(last / SAMPLE_POSITIONS));
+function getSeekPositions(lastIndex: number): readonly number[] {
+  const stride = Math.max(1, Math.ceil(lastIndex / SAMPLE_POSITIONS));
   const positions: number[] = [];
-  for (let low = 0, high = last; low <= high; low += stride, high -= stride) positions.push(high, low);
+  for (let low = 0, high = lastIndex; low <= high; low += stride, high -= stride) positions.push(high, low);
   return positions;
 }
 
 /** Checks that seeking back and forth in a recording gives the same views as a straight run. */
-export const verifySeeking = (runner: ScenarioRunner, allVariants: readonly LabeledVariant[]): Finding =>
+export const verifySeeking = (runner: ScenarioRunner, allVariants: readonly LabeledVariant[]): Verdict =>
   failOnThrow(() => {
     const stride = Math.ceil(allVariants.length / MAX_SEEK_VARIANTS);
     const variants = allVariants.filter((_, i) => i % stride === 0);
@@ -60,18 +60,18 @@ export const verifySeeking = (runner: ScenarioRunner, allVariants: readonly Labe
         );
         const run = runner.run(variant);
         const isComplete = run.hasTrace && run.trace.length <= MAX_FULL_SEEK_ENTRIES;
-        const last = recording.advance(0, undefined, isComplete ? undefined : PREFIX_EVENTS);
-        const positions = getSeekPositions(last);
+        const lastIndex = recording.advance(0, undefined, isComplete ? undefined : PREFIX_EVENTS);
+        const positions = getSeekPositions(lastIndex);
         const expected = new Map<number, string>();
         const simulation = createSimulation(runner, variant);
-        for (let index = 0; index <= last; index++) {
+        for (let index = 0; index <= lastIndex; index++) {
           if (positions.includes(index)) expected.set(index, canonicalJson(simulation.view()));
           simulation.next();
         }
         const mismatch = positions.find(
           (index) => canonicalJson(recording.viewAt(0, index) as View) !== expected.get(index),
         );
-        if (mismatch !== undefined) return `after seeking, position ${mismatch} is not what it was.`;
+        if (mismatch !== undefined) return `after seeking, the view at position ${mismatch} differs.`;
         if (!isComplete) return null;
         const isIdentical = JSON.stringify(recording.branch(0).trace) === JSON.stringify(run.trace);
         return isIdentical ? null : 'seeking changed the trace.';
@@ -80,11 +80,14 @@ export const verifySeeking = (runner: ScenarioRunner, allVariants: readonly Labe
     );
   });
 
-/** Checks that each action, performed at the opening position, replays from its recorded step. */
-export function verifyActionReplay(runner: ScenarioRunner): Finding {
+/**
+ * Checks that each of the scenario's buttons, pressed at the figure's start time, gives the same trace when
+ * its recorded command is replayed.
+ */
+export function verifyActionReplay(runner: ScenarioRunner): Verdict {
   return failOnThrow(() => {
     const { scenario, module } = runner;
-    if (scenario.actions.length === 0) return held('The scenario offers no actions.');
+    if (scenario.actions.length === 0) return passed('The scenario offers no actions.');
     const config = buildConfig(scenario, module);
     const errors = scenario.actions.flatMap(({ id, command }) => {
       if (!command) return [];
@@ -95,11 +98,11 @@ export function verifyActionReplay(runner: ScenarioRunner): Finding {
       const { hasTrace } = runner.run();
       const end = recording.advance(0, undefined, hasTrace ? undefined : PREFIX_EVENTS);
       const { steps, trace } = recording.branch(0);
-      const second = new Recording(config, module.protocol, {
+      const replayed = new Recording(config, module.protocol, {
         steps: JSON.parse(JSON.stringify(steps)) as Step[],
       });
-      second.advance(0, undefined, end - second.frontier(0));
-      return JSON.stringify(second.branch(0).trace) === JSON.stringify(trace)
+      replayed.advance(0, undefined, end - replayed.frontier(0));
+      return JSON.stringify(replayed.branch(0).trace) === JSON.stringify(trace)
         ? []
         : [`The action ${id} does not replay from its step.`];
     });
@@ -119,39 +122,41 @@ function getOpeningTime(scenario: Scenario, runner: ScenarioRunner): number {
 }
 
 /** Checks that every scripted command is triggered and accepted. */
-export const verifyScripts = (runner: ScenarioRunner, variants: readonly LabeledVariant[]): Finding =>
+export const verifyScripts = (runner: ScenarioRunner, variants: readonly LabeledVariant[]): Verdict =>
   failOnThrow(() =>
     failIfAny(
       validateEach(variants, (variant) => {
         // Count in the built config: a timed fault expands to two commands, or none if a knob disables it.
-        const expected = buildConfig(runner.scenario, runner.module, variant).script?.length ?? 0;
+        const expectedCount = buildConfig(runner.scenario, runner.module, variant).script?.length ?? 0;
         const applied = runner.run(variant).commands ?? [];
         const rejected = applied.find((entry) => entry.rejection !== null);
-        if (rejected) return `a command of its script is refused. ${rejected.rejection}`;
-        const missing = expected - applied.length;
-        return missing === 0 ? null : `${missing} of ${expected} commands of its script are never given.`;
+        if (rejected) return `a command of its script is rejected. ${rejected.rejection}`;
+        const missingCount = expectedCount - applied.length;
+        return missingCount === 0
+          ? null
+          : `${missingCount} of ${expectedCount} commands of its script are never triggered.`;
       }),
-      `${variants.length} variants, in which every scripted command is given and takes effect.`,
+      `${variants.length} variants, in which every scripted command is triggered and takes effect.`,
     ),
   );
 
 /** Checks the scenario's properties at the end of every variant that they apply to. */
-export const verifyProperties = (runner: ScenarioRunner, variants: readonly LabeledVariant[]): Finding =>
+export const verifyProperties = (runner: ScenarioRunner, variants: readonly LabeledVariant[]): Verdict =>
   failOnThrow(() => {
     const checks = runner.scenario.checks ?? [];
-    if (checks.length === 0) return held('The scenario lists no properties.');
+    if (checks.length === 0) return passed('The scenario lists no properties.');
     const errors = checks.flatMap((scenarioCheck) => {
       const property = typeof scenarioCheck === 'string' ? scenarioCheck : scenarioCheck.property;
-      const isolated = { ...runner.scenario, checks: [scenarioCheck] };
+      const scenarioWithOneCheck = { ...runner.scenario, checks: [scenarioCheck] };
       const applicable = variants.filter(
-        ({ variant }) => getScenarioChecks(isolated, runner.module, variant).length > 0,
+        ({ variant }) => getScenarioChecks(scenarioWithOneCheck, runner.module, variant).length > 0,
       );
       if (applicable.length === 0)
         return [`No variant of the lesson has the setting that "${property}" depends on.`];
       return validateEach(applicable, (variant) => {
         const check = { property, holds: true };
         const { holds, actual } = evaluateCheck(check, runner.run(variant), runner.scenario, runner.module);
-        return holds ? null : `"${property}" should hold, and ${actual}.`;
+        return holds ? null : `"${property}" should hold, but ${actual}.`;
       });
     });
     return failIfAny(errors, `${checks.length} properties hold at the end of ${variants.length} variants.`);

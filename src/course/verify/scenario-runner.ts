@@ -1,6 +1,7 @@
 import type { ProtocolModule } from '#/protocols';
+import { evaluateCheck } from '#/scenario/evaluate-check';
 import { type ExploreScenarioOptions, exploreScenario } from '#/scenario/explore';
-import { evaluateCheck, type FinishedRun, runToEnd } from '#/scenario/finished-run';
+import { type FinishedRun, runToEnd } from '#/scenario/finished-run';
 import { formatCheck } from '#/scenario/format-check';
 import type { Scenario, Variant } from '#/scenario/schema/scenario';
 import type { Exploration } from '#/search';
@@ -38,7 +39,7 @@ export class ScenarioRunner {
     const run = this.run(variant);
     return checks.flatMap((check) => {
       const { holds, actual } = evaluateCheck(check, run, this.scenario, this.module);
-      return holds ? [] : [`Wanted ${formatCheck(check)}; the run says: ${actual}.`];
+      return holds ? [] : [`Expected: ${formatCheck(check)}. Actual: ${actual}.`];
     });
   }
 

@@ -26,7 +26,7 @@ const createClaim = (change: object = {}) =>
 describe('survives claim', () => {
   it('reports the number of runs and that this is not a proof', () => {
     expect(verifySurvives(runner, createClaim())).toEqual({
-      verdict: 'held',
+      verdict: 'passed',
       detail: expect.stringMatching(/^Tried 20 runs with random faults, from seed 1: .* That is no proof\.$/),
     });
   });

@@ -1,6 +1,6 @@
 /** The results of lesson verification. */
 
-export type VerdictStatus = 'held' | 'failed' | 'unknown';
+export type VerdictStatus = 'passed' | 'failed' | 'unknown';
 
 export const verdictKinds = [
   'placeholder',
@@ -15,7 +15,8 @@ export const verdictKinds = [
 ] as const;
 type VerdictKind = (typeof verdictKinds)[number];
 
-export interface Verdict {
+/** A verdict together with the item that it applies to. */
+export interface ItemVerdict {
   /** The lesson's slug. */
   readonly lesson: string;
   readonly kind: VerdictKind;
@@ -26,22 +27,22 @@ export interface Verdict {
   readonly detail: string;
 }
 
-/** A verdict without the item that it applies to. */
-export interface Finding {
+/** The result of verifying one item of a lesson, such as a claim or a question. */
+export interface Verdict {
   readonly verdict: VerdictStatus;
   readonly detail: string;
 }
 
-export const held = (detail: string): Finding => ({ verdict: 'held', detail });
-export const failed = (detail: string): Finding => ({ verdict: 'failed', detail });
-export const unknown = (detail: string): Finding => ({ verdict: 'unknown', detail });
+export const passed = (detail: string): Verdict => ({ verdict: 'passed', detail });
+export const failed = (detail: string): Verdict => ({ verdict: 'failed', detail });
+export const unknown = (detail: string): Verdict => ({ verdict: 'unknown', detail });
 
-/** Fails with all `errors` joined, or holds with `detail` if there are none. */
-export const failIfAny = (errors: readonly string[], detail: string): Finding =>
-  errors.length === 0 ? held(detail) : failed(errors.join(' '));
+/** Fails with all `errors` joined, or passes with `detail` if there are none. */
+export const failIfAny = (errors: readonly string[], detail: string): Verdict =>
+  errors.length === 0 ? passed(detail) : failed(errors.join(' '));
 
-/** Runs `verify` and turns an exception into a failed finding. */
-export function failOnThrow(verify: () => Finding): Finding {
+/** Runs `verify` and turns an exception into a failed verdict. */
+export function failOnThrow(verify: () => Verdict): Verdict {
   try {
     return verify();
   } catch (error) {

@@ -2,75 +2,75 @@
 
 import { memo, useId } from 'react';
 import { cx } from '#/ui';
-import type { Frame } from '../timeline/tape/frame';
+import type { Viewport } from '../timeline/events/viewport';
 import styles from './Chart.module.css';
 import { type ChartLayout, FONT_SIZE } from './chart-layout';
 import { getMarkerPath, type LineStyle } from './line-styles';
 
 export interface ChartPlotProps {
   layout: ChartLayout;
-  frame: Frame;
-  /** The x positions of triggers, in pixels. */
-  marks?: readonly number[];
+  viewport: Viewport;
+  /** The x positions of the triggers (faults and parameter changes), in pixels. */
+  triggerXs?: readonly number[];
   /** Vertical grid lines and their time labels. */
-  times?: readonly { readonly x: number; readonly text: string }[];
+  timeTicks?: readonly { readonly x: number; readonly text: string }[];
   /** Whether to draw the time labels below this chart. */
   hasTimeLabels?: boolean;
   /** The cursor's initial x position. Omit it for a static chart. */
-  cursor?: number | null;
+  cursorX?: number | null;
 }
 
 const TIME_LABELS_HEIGHT = 20;
 
 export const ChartPlot = memo(function ChartPlot({
   layout,
-  frame,
-  marks = [],
-  times = [],
+  viewport,
+  triggerXs = [],
+  timeTicks = [],
   hasTimeLabels = false,
-  cursor = null,
+  cursorX = null,
 }: ChartPlotProps) {
   const id = useId();
   const height = layout.height + (hasTimeLabels ? TIME_LABELS_HEIGHT : 0);
   return (
     <svg
-      className={styles.picture}
+      className={styles.svg}
       aria-hidden="true"
       focusable="false"
       height={height}
-      viewBox={`0 0 ${frame.width} ${height}`}
+      viewBox={`0 0 ${viewport.width} ${height}`}
       preserveAspectRatio="xMinYMin slice"
       fontSize={FONT_SIZE}
       data-plot=""
     >
       <defs>
         <clipPath id={id}>
-          <rect x={frame.left} y={0} width={frame.right - frame.left} height={layout.height} />
+          <rect x={viewport.left} y={0} width={viewport.right - viewport.left} height={layout.height} />
         </clipPath>
       </defs>
-      <rect className={styles.background} width={frame.width} height={height} />
-      <g className={styles.times}>
-        {times.map(({ x, text }) => (
+      <rect className={styles.background} width={viewport.width} height={height} />
+      <g className={styles.timeGrid}>
+        {timeTicks.map(({ x, text }) => (
           <g key={x}>
-            <path d={`M${x} ${layout.top}V${layout.base}`} />
+            <path d={`M${x} ${layout.top}V${layout.bottom}`} />
             {hasTimeLabels && (
-              <text x={x} y={layout.base + 18} textAnchor="middle">
+              <text x={x} y={layout.bottom + 18} textAnchor="middle">
                 {text}
               </text>
             )}
           </g>
         ))}
       </g>
-      <YAxis layout={layout} frame={frame} />
-      <g className={styles.marks}>
-        {marks.map((x) => (
-          <path key={x} d={`M${x} 0V${layout.base}`} />
+      <YAxis layout={layout} viewport={viewport} />
+      <g className={styles.triggerLines}>
+        {triggerXs.map((x) => (
+          <path key={x} d={`M${x} 0V${layout.bottom}`} />
         ))}
       </g>
-      <Lines layout={layout} clip={`url(#${id})`} />
-      {cursor !== null && (
-        <g className={styles.cursor} data-cursor="" transform={`translate(${cursor} 0)`}>
-          <path d={`M0 0V${layout.base}`} />
+      <Lines layout={layout} clipPath={`url(#${id})`} />
+      {cursorX !== null && (
+        <g className={styles.cursor} data-cursor="" transform={`translate(${cursorX} 0)`}>
+          <path d={`M0 0V${layout.bottom}`} />
         </g>
       )}
       <LineEnds layout={layout} />
@@ -94,16 +94,16 @@ function Marker({ lineStyle, x, y }: { lineStyle: LineStyle; x: number; y: numbe
 }
 
 /** The y-axis labels and horizontal grid lines. */
-export function YAxis({ layout, frame }: Pick<ChartPlotProps, 'layout' | 'frame'>) {
+export function YAxis({ layout, viewport }: Pick<ChartPlotProps, 'layout' | 'viewport'>) {
   return (
-    <g className={styles.ticks}>
+    <g className={styles.yAxis}>
       {layout.ticks.map(({ y, text }) => (
         <g key={text}>
           <path
-            d={`M${frame.left} ${y}H${frame.right}`}
-            className={cx(y === layout.base && styles.baseline)}
+            d={`M${viewport.left} ${y}H${viewport.right}`}
+            className={cx(y === layout.bottom && styles.baseline)}
           />
-          <text x={frame.left - 6} y={y + 4.5} textAnchor="end">
+          <text x={viewport.left - 6} y={y + 4.5} textAnchor="end">
             {text}
           </text>
         </g>
@@ -112,9 +112,9 @@ export function YAxis({ layout, frame }: Pick<ChartPlotProps, 'layout' | 'frame'
   );
 }
 
-export function Lines({ layout, clip }: { layout: ChartLayout; clip: string }) {
+export function Lines({ layout, clipPath }: { layout: ChartLayout; clipPath: string }) {
   return (
-    <g clipPath={clip}>
+    <g clipPath={clipPath}>
       {layout.lines.map(
         ({ id, area, lineStyle }) =>
           area && (

@@ -39,11 +39,11 @@ const getLongestEdges = (runs: readonly ChartRun[]): readonly Micros[] =>
 
 /** Summarizes the latest bucket: "Latency in the 500 ms up to 6,000 ms: p50 84 ms, p99 412 ms, p99.9 412 ms." */
 export function formatChartSummary({ data, name }: ChartRun, chart: ChartDefinition): string {
-  const { metrics, bucketCount, tiers, callers } = data;
+  const { metrics, bucketCount, servers, callers } = data;
   const last = metrics.buckets[bucketCount - 1];
   const title = name === null ? chart.title : `${chart.title}, ${name},`;
   if (!last) return `${title}: nothing has been measured yet.`;
-  const parts = chart.getLines(tiers, callers).map((line) => {
+  const parts = chart.getLines(servers, callers).map((line) => {
     const value = computeValue(data, chart, line, last.fromUs, last.toUs);
     return `${line.name} ${value === null ? 'not measured' : chart.format(value)}`;
   });

@@ -15,7 +15,7 @@ import { Figure } from '../Figure';
 
 const module = await loadProtocol('service');
 const service = schema.parse(await scenarioLoaders.service());
-const hide = ['network', 'tape', 'log'] as const;
+const hide = ['network', 'timeline', 'log'] as const;
 
 let unmount = () => {};
 afterEach(() => unmount());
@@ -79,12 +79,13 @@ describe('Charts', () => {
   test('start with the scenario’s charts, can be toggled, and always show at least one', async () => {
     const { getVisibleCharts, query } = await mount(6_000_000, ['queue', 'wasted']);
     expect(getVisibleCharts()).toEqual(['queue', 'wasted']);
-    const toggle = (name: string) => act(() => query<HTMLButtonElement>(`[data-pick=${name}]`).click());
+    const toggle = (name: string) =>
+      act(() => query<HTMLButtonElement>(`[data-chart-toggle=${name}]`).click());
     toggle('rate');
     expect(getVisibleCharts()).toEqual(['rate', 'queue', 'wasted']);
     for (const name of ['rate', 'queue', 'wasted']) toggle(name);
     expect(getVisibleCharts()).toEqual(['wasted']);
-    expect(query('[data-pick=wasted]').getAttribute('aria-disabled')).toBe('true');
+    expect(query('[data-chart-toggle=wasted]').getAttribute('aria-disabled')).toBe('true');
   });
 
   test('move the cursor on every frame, but redraw only when a bucket completes', async () => {

@@ -1,6 +1,6 @@
 /**
- * The drawer's load charts, on a shared time axis. They re-render when a bucket completes; between buckets
- * only the cursor moves. Loaded lazily.
+ * The drawer's load charts, on a shared time axis. They re-render when a metrics bucket completes; in
+ * between, only the cursor moves. Loaded lazily.
  */
 
 import { memo, type PointerEvent, type ReactNode, useId, useMemo, useRef, useState } from 'react';
@@ -8,8 +8,8 @@ import type { Micros } from '#/sim';
 import { cx } from '#/ui';
 import { usePainter } from '../cursor-hooks';
 import { useRun } from '../run';
-import { axisTicks, type Frame } from '../timeline/tape/frame';
-import { useTimeAxis } from '../timeline/tape/TimeWindowProvider';
+import { useTimeAxis } from '../timeline/events/TimeWindowProvider';
+import { getAxisTicks, type Viewport } from '../timeline/events/viewport';
 import chartStyles from './Chart.module.css';
 import { ChartPlot } from './ChartPlot';
 import styles from './Charts.module.css';
@@ -25,7 +25,7 @@ import { useChartData } from './use-chart-data';
 /** Returns pointer handlers that seek on a click and scrub on a drag, as on the timeline. */
 function useScrub() {
   const run = useRun();
-  const { frame, hold } = useTimeAxis();
+  const { viewport, setScrollLocked } = useTimeAxis();
   const dragRef = useRef<{ pointerId: number; startUs: Micros; plot: Element; hasMoved: boolean } | null>(
     null,
   );
@@ -33,7 +33,7 @@ function useScrub() {
   function seekToPointer(event: PointerEvent, isDragging: boolean): void {
     const rect = dragRef.current?.plot.getBoundingClientRect();
     if (!rect || rect.width === 0) return;
-    const at = frame.timeAt(((event.clientX - rect.left) * frame.width) / rect.width);
+    const at = viewport.timeAt(((event.clientX - rect.left) * viewport.width) / rect.width);
     run.seek(Math.max(0, Math.round(at)), isDragging);
   }
 
@@ -43,7 +43,7 @@ function useScrub() {
     if (isCancelled) run.seek(activeDrag.startUs);
     else if (!activeDrag.hasMoved) seekToPointer(event, false);
     dragRef.current = null;
-    hold(false);
+    setScrollLocked(false);
     run.endSeek();
   }
 
@@ -53,7 +53,7 @@ function useScrub() {
       if (event.button !== 0 || !plot) return;
       dragRef.current = { pointerId: event.pointerId, startUs: Math.round(run.now()), plot, hasMoved: false };
       event.currentTarget.setPointerCapture(event.pointerId);
-      hold(true);
+      setScrollLocked(true);
     },
     onPointerMove(event: PointerEvent) {
       if (dragRef.current?.pointerId !== event.pointerId) return;
@@ -85,7 +85,7 @@ function ChartPicker({ selected, onChange }: ChartPickerProps) {
             className={cx(styles.option, isSelected && styles.selected)}
             aria-pressed={isSelected}
             aria-disabled={isLast || undefined}
-            data-pick={name}
+            data-chart-toggle={name}
             onClick={() => {
               if (isLast) return;
               const next = isSelected ? selected.filter((n) => n !== name) : [...selected, name];
@@ -101,14 +101,14 @@ function ChartPicker({ selected, onChange }: ChartPickerProps) {
 }
 
 /**
- * Returns a frame whose identity changes only with the visible range. The axis creates a new one on every
- * event.
+ * Returns a viewport whose identity changes only with the visible range. The time axis creates a new one on
+ * every event.
  */
-function useStableFrame(): Frame {
-  const { frame } = useTimeAxis();
-  const { width, left, from, length } = frame;
+function useStableViewport(): Viewport {
+  const { viewport } = useTimeAxis();
+  const { width, left, from, length } = viewport;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the other fields derive from these.
-  return useMemo(() => frame, [width, left, from, length]);
+  return useMemo(() => viewport, [width, left, from, length]);
 }
 
 export interface ChartsProps {
@@ -119,7 +119,7 @@ export interface ChartsProps {
 export function Charts({ placeholder }: ChartsProps) {
   const run = useRun();
   const { scenario } = run;
-  const frame = useStableFrame();
+  const viewport = useStableViewport();
   const data = useChartData(run);
   const runs = useMemo(() => data && [{ data, name: null }], [data]);
   const [selected, setSelected] = useState<readonly ChartName[]>(() => getInitialCharts(scenario));
@@ -128,14 +128,14 @@ export function Charts({ placeholder }: ChartsProps) {
   const { at } = run.store.getState();
   const entries = run.pinnedEntries();
   const triggers = useMemo(() => findTriggers(entries, scenario), [entries, scenario]);
-  const marks = useTriggerPositions(triggers, frame);
-  const times = useMemo(
-    () => axisTicks(frame).map((tick) => ({ x: frame.x(tick.at), text: tick.text })),
-    [frame],
+  const triggerXs = useTriggerPositions(triggers, viewport);
+  const timeTicks = useMemo(
+    () => getAxisTicks(viewport).map((tick) => ({ x: viewport.x(tick.at), text: tick.text })),
+    [viewport],
   );
 
   usePainter((now) => {
-    const x = Math.min(frame.right, Math.max(frame.left, frame.x(now)));
+    const x = Math.min(viewport.right, Math.max(viewport.left, viewport.x(now)));
     for (const line of stackRef.current?.querySelectorAll('[data-cursor]') ?? []) {
       line.setAttribute('transform', `translate(${x} 0)`);
     }
@@ -147,16 +147,16 @@ export function Charts({ placeholder }: ChartsProps) {
     <div role="group" aria-label="Load so far" className={styles.charts} data-part="charts">
       <ChartPicker selected={selected} onChange={setSelected} />
       <div ref={stackRef} className={styles.stack} {...scrubHandlers}>
-        <TriggerMarkers triggers={triggers} frame={frame} />
+        <TriggerMarkers triggers={triggers} viewport={viewport} />
         <TriggerList triggers={triggers} />
         {selected.map((name, i) => (
           <ChartSection
             key={name}
             name={name}
             runs={runs}
-            frame={frame}
-            marks={marks}
-            times={times}
+            viewport={viewport}
+            triggerXs={triggerXs}
+            timeTicks={timeTicks}
             hasTimeLabels={i === selected.length - 1}
             at={at}
           />
@@ -167,8 +167,10 @@ export function Charts({ placeholder }: ChartsProps) {
 }
 
 /** Returns the x positions of the visible triggers, as a stable array. */
-function useTriggerPositions(triggers: readonly Trigger[], frame: Frame): readonly number[] {
-  const positions = triggers.map(({ at }) => frame.x(at)).filter((x) => x >= frame.left && x <= frame.right);
+function useTriggerPositions(triggers: readonly Trigger[], viewport: Viewport): readonly number[] {
+  const positions = triggers
+    .map(({ at }) => viewport.x(at))
+    .filter((x) => x >= viewport.left && x <= viewport.right);
   const key = [...new Set(positions)].join(' ');
   return useMemo(() => (key === '' ? [] : key.split(' ').map(Number)), [key]);
 }
@@ -176,22 +178,30 @@ function useTriggerPositions(triggers: readonly Trigger[], frame: Frame): readon
 interface ChartSectionProps {
   name: ChartName;
   runs: readonly ChartRun[];
-  frame: Frame;
-  marks: readonly number[];
-  times: readonly { readonly x: number; readonly text: string }[];
+  viewport: Viewport;
+  triggerXs: readonly number[];
+  timeTicks: readonly { readonly x: number; readonly text: string }[];
   hasTimeLabels: boolean;
-  /** The cursor's time at render. The painter moves the cursor afterwards. */
+  /** The cursor's time when the chart renders. After that, `usePainter` moves the cursor. */
   at: number;
 }
 
 const ChartSection = memo(
-  function ChartSection({ name, runs, frame, marks, times, hasTimeLabels, at }: ChartSectionProps) {
+  function ChartSection({
+    name,
+    runs,
+    viewport,
+    triggerXs,
+    timeTicks,
+    hasTimeLabels,
+    at,
+  }: ChartSectionProps) {
     const [isTableOpen, setTableOpen] = useState(false);
     const id = useId();
     const chart = CHARTS[name];
     const { title, unit } = chart;
-    const layout = layoutChart(getSeries(runs, chart), chart, frame);
-    const cursor = Math.min(frame.right, Math.max(frame.left, frame.x(at)));
+    const layout = layoutChart(getSeries(runs, chart), chart, viewport);
+    const cursorX = Math.min(viewport.right, Math.max(viewport.left, viewport.x(at)));
     return (
       // biome-ignore lint/a11y/useSemanticElements: avoids one landmark per chart.
       <div role="group" aria-label={title} className={chartStyles.chart} data-chart={name}>
@@ -211,11 +221,11 @@ const ChartSection = memo(
         </div>
         <ChartPlot
           layout={layout}
-          frame={frame}
-          marks={marks}
-          times={times}
+          viewport={viewport}
+          triggerXs={triggerXs}
+          timeTicks={timeTicks}
           hasTimeLabels={hasTimeLabels}
-          cursor={cursor}
+          cursorX={cursorX}
         />
         <p className="visually-hidden">{runs.map((run) => formatChartSummary(run, chart)).join(' ')}</p>
         {isTableOpen && (
@@ -230,7 +240,7 @@ const ChartSection = memo(
   (a, b) =>
     a.name === b.name &&
     a.runs === b.runs &&
-    a.frame === b.frame &&
-    a.marks === b.marks &&
+    a.viewport === b.viewport &&
+    a.triggerXs === b.triggerXs &&
     a.hasTimeLabels === b.hasTimeLabels,
 );

@@ -6,8 +6,8 @@
 import { useMemo, useRef } from 'react';
 import type { Command, Micros } from '#/sim';
 import { type Run, useRun, useRunState } from '../run';
+import { textWidth } from '../timeline/events/text-width';
 import { useTimeAxis } from '../timeline/lanes/AxisPicture';
-import { textWidth } from '../timeline/tape/text-width';
 import styles from './Chart.module.css';
 import { LineEnds, Lines, YAxis } from './ChartPlot';
 import { CHARTS, type ChartName } from './chart-definitions';
@@ -29,8 +29,8 @@ const ENDING_VERBS: Readonly<Record<Command['verb'], Command['verb'] | null>> = 
   release: null,
   duplicate: null,
   delay: null,
-  cut: 'mend',
-  mend: null,
+  cut: 'heal',
+  heal: null,
   rule: 'rule',
   crash: 'restart',
   disarm: null,
@@ -131,7 +131,7 @@ export function LaneChartPlot({
 }: LaneChartPlotProps) {
   const run = useRun();
   const { scenario } = run;
-  const { frame, top, bottom, past } = useTimeAxis();
+  const { viewport, top, bottom, elapsedClip } = useTimeAxis();
   const chart = CHARTS[name ?? (getInitialCharts(scenario)[0] as ChartName)];
   const entries = run.pinnedEntries();
   const intervals = useMemo(() => findFaultIntervals(findTriggers(entries, scenario)), [entries, scenario]);
@@ -142,8 +142,8 @@ export function LaneChartPlot({
       { data, name: secondary ? primaryName : null },
       ...(secondary ? [{ data: secondary, name: secondaryName }] : []),
     ];
-    return layoutChart(getSeries(runs, chart), chart, frame, bottom - top - TITLE_HEIGHT);
-  }, [data, secondary, primaryName, secondaryName, chart, frame, top, bottom]);
+    return layoutChart(getSeries(runs, chart), chart, viewport, bottom - top - TITLE_HEIGHT);
+  }, [data, secondary, primaryName, secondaryName, chart, viewport, top, bottom]);
   return (
     <g fontSize={FONT_SIZE} data-chart={chart.id}>
       <text className={styles.heading} x={0} y={top + 10}>
@@ -151,10 +151,10 @@ export function LaneChartPlot({
       </text>
       {layout && (
         <g transform={`translate(0 ${top + TITLE_HEIGHT})`}>
-          <YAxis layout={layout} frame={frame} />
+          <YAxis layout={layout} viewport={viewport} />
           {intervals.map(({ entry, at, to, label }, i) => {
-            const x1 = Math.max(frame.left, frame.x(at));
-            const x2 = to === null ? frame.right : Math.min(frame.right, frame.x(to));
+            const x1 = Math.max(viewport.left, viewport.x(at));
+            const x2 = to === null ? viewport.right : Math.min(viewport.right, viewport.x(to));
             if (x2 <= x1) return null;
             return (
               <g key={entry} className={styles.faultInterval} data-fault-interval={entry}>
@@ -162,10 +162,10 @@ export function LaneChartPlot({
                   x={x1}
                   y={layout.top}
                   width={x2 - x1}
-                  height={layout.base - layout.top}
-                  clipPath={past}
+                  height={layout.bottom - layout.top}
+                  clipPath={elapsedClip}
                 />
-                <path d={`M${x1} ${layout.top}V${layout.base}`} />
+                <path d={`M${x1} ${layout.top}V${layout.bottom}`} />
                 {textWidth(label, FONT_SIZE) < x2 - x1 - 8 && (
                   <text x={x1 + 6} y={layout.top + 14 + 16 * (labelRows[i] ?? 0)}>
                     {label}
@@ -174,7 +174,7 @@ export function LaneChartPlot({
               </g>
             );
           })}
-          <Lines layout={layout} clip={past} />
+          <Lines layout={layout} clipPath={elapsedClip} />
           <LineEnds layout={layout} />
         </g>
       )}

@@ -5,7 +5,7 @@
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'react';
 import type { Micros } from '#/sim';
-import { axisTicks, createFrame } from '../timeline/tape/frame';
+import { createViewport, getAxisTicks } from '../timeline/events/viewport';
 import styles from './Chart.module.css';
 import { ChartPlot } from './ChartPlot';
 import { layoutChart } from './chart-layout';
@@ -14,7 +14,7 @@ import { LINE_STYLES } from './line-styles';
 export interface SmallLine {
   readonly name: string;
   /** `secondary` is a line shown for comparison. */
-  readonly look: 'primary' | 'secondary';
+  readonly variant: 'primary' | 'secondary';
   readonly points: readonly {
     readonly fromUs: Micros;
     readonly toUs: Micros;
@@ -30,14 +30,14 @@ export interface SmallChartProps {
   max: number;
   format: (value: number) => string;
   /** A time to highlight. */
-  mark?: Micros | undefined;
+  highlightUs?: Micros | undefined;
 }
 
 const LEFT_MARGIN = 44;
 const MIN_WIDTH = 220;
-const STYLE_BY_LOOK = { primary: LINE_STYLES.good, secondary: LINE_STYLES.bad } as const;
+const STYLE_BY_VARIANT = { primary: LINE_STYLES.good, secondary: LINE_STYLES.bad } as const;
 
-export function SmallChart({ lines, max, format, mark }: SmallChartProps) {
+export function SmallChart({ lines, max, format, highlightUs }: SmallChartProps) {
   const containerRef = useRef<HTMLSpanElement>(null);
   const [width, setWidth] = useState(MIN_WIDTH);
   useLayoutEffect(() => {
@@ -52,30 +52,39 @@ export function SmallChart({ lines, max, format, mark }: SmallChartProps) {
   }, []);
 
   const geometry = useMemo(() => {
-    const times = lines[0]?.points ?? [];
-    const from = times[0]?.fromUs ?? 0;
-    const length = Math.max(1, (times.at(-1)?.toUs ?? 0) - from);
-    const frame = createFrame(width, LEFT_MARGIN, { from, length });
-    const series = lines.map(({ name, look, points }) => ({
-      id: look,
+    const intervals = lines[0]?.points ?? [];
+    const from = intervals[0]?.fromUs ?? 0;
+    const length = Math.max(1, (intervals.at(-1)?.toUs ?? 0) - from);
+    const viewport = createViewport(width, LEFT_MARGIN, { from, length });
+    const series = lines.map(({ name, variant, points }) => ({
+      id: variant,
       name,
-      lineStyle: STYLE_BY_LOOK[look],
+      lineStyle: STYLE_BY_VARIANT[variant],
       values: points.map(({ value }) => value),
     }));
-    const edges = times.length === 0 ? [] : [from, ...times.map(({ toUs }) => toUs)];
+    const edges = intervals.length === 0 ? [] : [from, ...intervals.map(({ toUs }) => toUs)];
     const axis = { scale: 'linear', max: max > 0 ? max : 1, format } as const;
     return {
-      frame,
-      layout: layoutChart({ edges, series }, axis, frame),
-      times: axisTicks(frame).map((tick) => ({ x: frame.x(tick.at), text: tick.text })),
+      viewport,
+      layout: layoutChart({ edges, series }, axis, viewport),
+      timeTicks: getAxisTicks(viewport).map((tick) => ({ x: viewport.x(tick.at), text: tick.text })),
     };
   }, [lines, max, format, width]);
 
-  const { frame, layout, times } = geometry;
-  const marks = useMemo(() => (mark === undefined ? [] : [frame.x(mark)]), [frame, mark]);
+  const { viewport, layout, timeTicks } = geometry;
+  const triggerXs = useMemo(
+    () => (highlightUs === undefined ? [] : [viewport.x(highlightUs)]),
+    [viewport, highlightUs],
+  );
   return (
     <span ref={containerRef} className={styles.small}>
-      <ChartPlot layout={layout} frame={frame} times={times} marks={marks} hasTimeLabels />
+      <ChartPlot
+        layout={layout}
+        viewport={viewport}
+        timeTicks={timeTicks}
+        triggerXs={triggerXs}
+        hasTimeLabels
+      />
     </span>
   );
 }

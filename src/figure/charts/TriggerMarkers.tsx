@@ -1,9 +1,9 @@
-/** Labels the triggers above the charts. A label that doesn't fit is omitted. */
+/** Labels the triggers (faults and parameter changes) above the charts. A label that doesn't fit is omitted. */
 
 import { memo } from 'react';
 import { formatTime } from '../format/time';
-import type { Frame } from '../timeline/tape/frame';
-import { textWidth } from '../timeline/tape/text-width';
+import { textWidth } from '../timeline/events/text-width';
+import type { Viewport } from '../timeline/events/viewport';
 import styles from './Charts.module.css';
 import { FONT_SIZE } from './chart-layout';
 import type { Trigger } from './triggers';
@@ -20,15 +20,15 @@ interface PlacedLabel {
 }
 
 /** Places labels in up to two rows. Later triggers take priority, because the cursor has just passed them. */
-export function placeTriggerLabels(triggers: readonly Trigger[], frame: Frame): readonly PlacedLabel[] {
+export function placeTriggerLabels(triggers: readonly Trigger[], viewport: Viewport): readonly PlacedLabel[] {
   const occupied: { row: number; from: number; to: number }[] = [];
   const labels: PlacedLabel[] = [];
   for (const trigger of [...triggers].reverse()) {
-    const x = frame.x(trigger.at);
-    if (x < frame.left || x > frame.right) continue;
+    const x = viewport.x(trigger.at);
+    if (x < viewport.left || x > viewport.right) continue;
     const width = textWidth(trigger.label, FONT_SIZE) + 8;
     const [from, anchor] =
-      x + width <= frame.width ? [x, 'start' as const] : [Math.max(0, x - width), 'end' as const];
+      x + width <= viewport.width ? [x, 'start' as const] : [Math.max(0, x - width), 'end' as const];
     const isFree = (row: number) =>
       occupied.every((other) => other.row !== row || from + width < other.from || other.to < from);
     const row = Array.from({ length: MAX_ROWS }, (_, i) => i).find(isFree);
@@ -41,12 +41,12 @@ export function placeTriggerLabels(triggers: readonly Trigger[], frame: Frame): 
 
 export const TriggerMarkers = memo(function TriggerMarkers({
   triggers,
-  frame,
+  viewport,
 }: {
   triggers: readonly Trigger[];
-  frame: Frame;
+  viewport: Viewport;
 }) {
-  const labels = placeTriggerLabels(triggers, frame);
+  const labels = placeTriggerLabels(triggers, viewport);
   // A fixed height prevents layout shift when a trigger appears.
   const height = MAX_ROWS * ROW_HEIGHT;
   return (
@@ -55,7 +55,7 @@ export const TriggerMarkers = memo(function TriggerMarkers({
       aria-hidden="true"
       focusable="false"
       height={height}
-      viewBox={`0 0 ${frame.width} ${height}`}
+      viewBox={`0 0 ${viewport.width} ${height}`}
       preserveAspectRatio="xMinYMin slice"
       fontSize={FONT_SIZE}
       data-plot=""

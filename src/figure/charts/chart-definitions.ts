@@ -10,7 +10,7 @@ import type { Micros, NodeId } from '#/sim';
 import { groupDigits } from '../format/group-digits';
 import { formatNode } from '../format/names';
 import { formatTime } from '../format/time';
-import { getTierStyle, LINE_STYLES, type LineStyle } from './line-styles';
+import { getNodeLineStyle, LINE_STYLES, type LineStyle } from './line-styles';
 
 /** Formats a number with fewer decimals as it grows: "0", "0.25", "3.4", "86", "1,240". */
 export function formatChartNumber(value: number): string {
@@ -54,21 +54,28 @@ export interface ChartDefinition {
   readonly max?: number;
   /** A lower bound for the top of the y-axis, so that small values look small. */
   readonly softMax?: number;
-  readonly getLines: (tiers: readonly Tier[], callers?: readonly Tier[]) => readonly LineDefinition[];
+  readonly getLines: (
+    servers: readonly ChartNode[],
+    callers?: readonly ChartNode[],
+  ) => readonly LineDefinition[];
   /** Whether to fill the area under the lines, which makes bursts easier to see. */
   readonly isFilled?: boolean;
   /** The only line to draw when two runs are compared. */
   readonly primaryLineId?: string;
 }
 
-/** A node that gets its own line: a server with workers, or a node that users call. */
-export interface Tier {
+/** A node that gets its own line in a chart. */
+export interface ChartNode {
   readonly id: NodeId;
   readonly name: string;
 }
 
 /** Returns the nodes that had arrivals or workers in the first `count` buckets, in scenario order. */
-export function findTiers({ nodes, buckets }: Metrics, count: number, scenario: Scenario): readonly Tier[] {
+export function findServers(
+  { nodes, buckets }: Metrics,
+  count: number,
+  scenario: Scenario,
+): readonly ChartNode[] {
   const isServer = (id: NodeId) => {
     for (let i = 0; i < count; i++) {
       const load = buckets[i]?.nodes[id];
@@ -80,15 +87,19 @@ export function findTiers({ nodes, buckets }: Metrics, count: number, scenario: 
 }
 
 /** Returns the nodes that started calls in the first `count` buckets, in scenario order. */
-export function findCallers({ nodes, buckets }: Metrics, count: number, scenario: Scenario): readonly Tier[] {
+export function findCallers(
+  { nodes, buckets }: Metrics,
+  count: number,
+  scenario: Scenario,
+): readonly ChartNode[] {
   const isCaller = (id: NodeId) => buckets.slice(0, count).some((s) => (s.nodes[id]?.callsStarted ?? 0) > 0);
   return nodes.filter(isCaller).map((id) => ({ id, name: formatNode(scenario, id) }));
 }
 
-const perTier =
+const createLinePerServer =
   (measure: MeasureName) =>
-  (tiers: readonly Tier[]): readonly LineDefinition[] =>
-    tiers.map(({ id, name }, i) => ({ id, name, lineStyle: getTierStyle(i), measure, node: id }));
+  (servers: readonly ChartNode[]): readonly LineDefinition[] =>
+    servers.map(({ id, name }, i) => ({ id, name, lineStyle: getNodeLineStyle(i), measure, node: id }));
 
 const PERCENT_AXIS = {
   unitFactor: 100,
@@ -123,7 +134,7 @@ export const CHARTS: Readonly<Record<ChartName, ChartDefinition>> = {
     format: formatChartNumber,
     scale: 'linear',
     isFilled: true,
-    getLines: perTier('rate'),
+    getLines: createLinePerServer('rate'),
   },
   callers: {
     ...PER_SECOND_AXIS,
@@ -135,7 +146,7 @@ export const CHARTS: Readonly<Record<ChartName, ChartDefinition>> = {
       callers.map(({ id, name }, i) => ({
         id: `caller ${i}`,
         name,
-        lineStyle: getTierStyle(i),
+        lineStyle: getNodeLineStyle(i),
         measure: 'goodput',
         node: id,
       })),
@@ -171,21 +182,21 @@ export const CHARTS: Readonly<Record<ChartName, ChartDefinition>> = {
     softMax: 4,
     format: formatChartNumber,
     scale: 'linear',
-    getLines: perTier('queue depth'),
+    getLines: createLinePerServer('queue depth'),
   },
   saturation: {
     ...PERCENT_AXIS,
     id: 'saturation',
     title: 'Saturation',
     unit: '% of the workers’ time',
-    getLines: perTier('saturation'),
+    getLines: createLinePerServer('saturation'),
   },
   wasted: {
     ...PERCENT_AXIS,
     id: 'wasted',
     title: 'Wasted work',
     unit: '% of the work',
-    getLines: perTier('wasted work'),
+    getLines: createLinePerServer('wasted work'),
   },
   tries: {
     id: 'tries',
@@ -195,7 +206,7 @@ export const CHARTS: Readonly<Record<ChartName, ChartDefinition>> = {
     softMax: 2,
     format: (value) => `${formatChartNumber(value)}×`,
     scale: 'linear',
-    getLines: perTier('tries'),
+    getLines: createLinePerServer('tries'),
   },
 };
 

@@ -9,7 +9,7 @@ import { computeMeasure } from '#/scenario/metrics/totals';
 import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 import type { NodeId } from '#/sim';
-import { createFrame } from '../timeline/tape/frame';
+import { createViewport } from '../timeline/events/viewport';
 import { formatChartSummary, getTableRows, MAX_TABLE_ROWS } from './ChartTable';
 import { CHART_NAMES, CHARTS, formatChartNumber } from './chart-definitions';
 import { layoutChart } from './chart-layout';
@@ -84,14 +84,14 @@ function computeMetrics(variant: Variant = {}): Metrics {
 const serviceMetrics = computeMetrics();
 const getData = (metrics = serviceMetrics, at = Number.MAX_SAFE_INTEGER, scenario = service): ChartData =>
   getChartData(metrics, at, scenario, computeMeasure);
-const frame = createFrame(560, 60, { from: 0, length: 15_000_000 });
-const layOut = (data: ChartData, name: (typeof CHART_NAMES)[number], chartFrame = frame) =>
-  layoutChart(getSeries([{ data, name: null }], CHARTS[name]), CHARTS[name], chartFrame);
+const viewport = createViewport(560, 60, { from: 0, length: 15_000_000 });
+const layoutSingleRun = (data: ChartData, name: (typeof CHART_NAMES)[number], chartViewport = viewport) =>
+  layoutChart(getSeries([{ data, name: null }], CHARTS[name]), CHARTS[name], chartViewport);
 
 describe('chart data', () => {
   test('covers every measure', () => {
     const chartedMeasures = new Set(
-      CHART_NAMES.flatMap((name) => CHARTS[name].getLines(getData().tiers).map((line) => line.measure)),
+      CHART_NAMES.flatMap((name) => CHARTS[name].getLines(getData().servers).map((line) => line.measure)),
     );
     expect([...chartedMeasures].sort()).toEqual([...measureNames].sort());
   });
@@ -111,13 +111,13 @@ describe('chart data', () => {
       expect(a.series.map(({ values }) => values)).toEqual(before);
     }
     // Each line ends where that bucket ends.
-    for (const { end } of layOut(partial, 'rate').lines)
-      expect(end?.x).toBeCloseTo(frame.x(last?.toUs ?? 0), 6);
+    for (const { end } of layoutSingleRun(partial, 'rate').lines)
+      expect(end?.x).toBeCloseTo(viewport.x(last?.toUs ?? 0), 6);
   });
 
-  test('treats nodes with workers as tiers, under their display names', () => {
-    expect(getData().tiers).toEqual([{ id: 'service', name: 'service' }]);
-    expect(getData(serviceMetrics, 0).tiers).toEqual([]);
+  test('treats nodes with workers as servers, under their display names', () => {
+    expect(getData().servers).toEqual([{ id: 'service', name: 'service' }]);
+    expect(getData(serviceMetrics, 0).servers).toEqual([]);
     expect(formatChartSummary({ data: getData(serviceMetrics, 0), name: null }, CHARTS.queue)).toBe(
       'Queue: nothing has been measured yet.',
     );
@@ -125,49 +125,47 @@ describe('chart data', () => {
 });
 
 describe('layoutChart', () => {
-  const steps = createMetrics(['a'], 4, (index) => ({ callsStarted: [10, 0, 40, 20][index] ?? 0, ok: 5 }));
-  const fourSecondFrame = createFrame(460, 40, { from: 0, length: 4_000_000 });
+  const fourBuckets = createMetrics(['a'], 4, (index) => ({
+    callsStarted: [10, 0, 40, 20][index] ?? 0,
+    ok: 5,
+  }));
+  const fourSecondViewport = createViewport(460, 40, { from: 0, length: 4_000_000 });
 
   test('draws each bucket as a flat step', () => {
-    const { lines, ticks, base, top } = layOut(getData(steps), 'rate', fourSecondFrame);
+    const { lines, ticks, bottom, top } = layoutSingleRun(getData(fourBuckets), 'rate', fourSecondViewport);
     expect(ticks.map((tick) => tick.text)).toEqual(['0', '20', '40']);
-    const y = (value: number) => base - ((base - top) * value) / 40;
-    const at = (second: number) => Math.round(fourSecondFrame.x(second * 1_000_000) * 10) / 10;
+    const y = (value: number) => bottom - ((bottom - top) * value) / 40;
+    const x = (second: number) => Math.round(fourSecondViewport.x(second * 1_000_000) * 10) / 10;
     const [first, ...rest] = lines[0]?.d.match(/[MHV][\d.,]+/g) ?? [];
-    expect([first, ...rest.slice(0, 3)]).toEqual([
-      `M${at(0)},${y(10)}`,
-      `H${at(1)}`,
-      `V${y(0)}`,
-      `H${at(2)}`,
-    ]);
-    expect(lines[0]?.end).toEqual({ x: fourSecondFrame.x(4_000_000), y: y(20) });
+    expect([first, ...rest.slice(0, 3)]).toEqual([`M${x(0)},${y(10)}`, `H${x(1)}`, `V${y(0)}`, `H${x(2)}`]);
+    expect(lines[0]?.end).toEqual({ x: fourSecondViewport.x(4_000_000), y: y(20) });
   });
 
   test('leaves a gap for a null value, and omits the marker if the last value is null', () => {
     const withGap = createMetrics(['a'], 3, (index) =>
       index === 1 ? {} : { ok: 1, latenciesUs: [200_000] },
     );
-    const d = layOut(getData(withGap), 'latency', fourSecondFrame).lines[0]?.d ?? '';
+    const d = layoutSingleRun(getData(withGap), 'latency', fourSecondViewport).lines[0]?.d ?? '';
     expect(d.match(/M/g)).toHaveLength(2);
     const endingInNull = createMetrics(['a'], 2, (index) =>
       index === 1 ? {} : { ok: 1, latenciesUs: [200_000] },
     );
-    expect(layOut(getData(endingInNull), 'latency', fourSecondFrame).lines[0]?.end).toBeNull();
+    expect(layoutSingleRun(getData(endingInNull), 'latency', fourSecondViewport).lines[0]?.end).toBeNull();
   });
 
   test('shades the area under the arrivals chart only', () => {
-    const waves = createMetrics(['a'], 4, (index) => ({
+    const bursts = createMetrics(['a'], 4, (index) => ({
       arrived: index % 2 ? 0 : 100,
       capacityUs: 1_000_000,
     }));
-    const { lines, base } = layOut(getData(waves), 'arrivals', fourSecondFrame);
-    expect(lines[0]?.area).toMatch(new RegExp(`^M.*L[\\d.]+,${base}H[\\d.]+Z$`));
-    expect(layOut(getData(waves), 'queue', fourSecondFrame).lines[0]?.area).toBeNull();
+    const { lines, bottom } = layoutSingleRun(getData(bursts), 'arrivals', fourSecondViewport);
+    expect(lines[0]?.area).toMatch(new RegExp(`^M.*L[\\d.]+,${bottom}H[\\d.]+Z$`));
+    expect(layoutSingleRun(getData(bursts), 'queue', fourSecondViewport).lines[0]?.area).toBeNull();
   });
 
   test('puts two to four ticks on every y-axis, within the chart', () => {
     for (const name of CHART_NAMES) {
-      const { ticks, height } = layOut(getData(), name);
+      const { ticks, height } = layoutSingleRun(getData(), name);
       expect(ticks.length, name).toBeGreaterThanOrEqual(2);
       expect(ticks.length, name).toBeLessThanOrEqual(4);
       for (const { y } of ticks) expect(y >= 0 && y <= height).toBe(true);
@@ -176,7 +174,7 @@ describe('layoutChart', () => {
       ok: 1,
       latenciesUs: [index === 0 ? 100 : 90_000_000],
     }));
-    const { ticks } = layOut(getData(wideRange), 'latency');
+    const { ticks } = layoutSingleRun(getData(wideRange), 'latency');
     expect(ticks.length).toBeLessThanOrEqual(4);
   });
 
@@ -188,8 +186,12 @@ describe('layoutChart', () => {
       queueMean: 7,
     }));
     const scenario = { ...service, nodes: nodeIds.map((id) => ({ id, role: 'service', x: 1, y: 1 })) };
-    for (const window of [frame, createFrame(360, 40, { from: 0, length: 3_000_000 })]) {
-      const { labels, height } = layOut(getData(equalQueues, 9e9, scenario as never), 'queue', window);
+    for (const testViewport of [viewport, createViewport(360, 40, { from: 0, length: 3_000_000 })]) {
+      const { labels, height } = layoutSingleRun(
+        getData(equalQueues, 9e9, scenario as never),
+        'queue',
+        testViewport,
+      );
       if (labels.some(({ isAbovePlot }) => isAbovePlot)) {
         // Above the plot, every label has its own position.
         expect(new Set(labels.map(({ x, y }) => `${x} ${y}`)).size).toBe(5);
@@ -206,12 +208,12 @@ describe('layoutChart', () => {
 
   test('downsamples narrow buckets to the minimum and maximum of each column', () => {
     const manyBuckets = createMetrics(['a'], 6000, (index) => ({ callsStarted: index === 3001 ? 900 : 10 }));
-    const narrowFrame = createFrame(360, 40, { from: 0, length: 6_000_000_000 });
-    const { lines, base, top } = layOut(getData(manyBuckets), 'rate', narrowFrame);
+    const narrowViewport = createViewport(360, 40, { from: 0, length: 6_000_000_000 });
+    const { lines, bottom, top } = layoutSingleRun(getData(manyBuckets), 'rate', narrowViewport);
     const ys = (lines[0]?.d.match(/,[\d.]+/g) ?? []).map((y) => Number(y.slice(1)));
     expect(ys.length).toBeLessThan(2 * 320);
     // The single spike survives downsampling.
-    expect(Math.min(...ys)).toBeCloseTo(base - ((base - top) * 900) / 1000, 1);
+    expect(Math.min(...ys)).toBeCloseTo(bottom - ((bottom - top) * 900) / 1000, 1);
   });
 });
 
@@ -267,7 +269,7 @@ describe('text alternatives', () => {
         MAX_TABLE_ROWS,
       );
     const rows = getTableRows([{ data: complete, name: null }], CHARTS.rate);
-    const called = serviceMetrics.buckets.flatMap(({ nodes }) =>
+    const callCounts = serviceMetrics.buckets.flatMap(({ nodes }) =>
       Object.values(nodes).map((n) => n.callsStarted),
     );
     const sum = rows.reduce(
@@ -275,7 +277,7 @@ describe('text alternatives', () => {
       0,
     );
     expect(sum).toBeCloseTo(
-      called.reduce((a, b) => a + b, 0),
+      callCounts.reduce((a, b) => a + b, 0),
       6,
     );
     // Percentiles must be computed over the whole row, not averaged across buckets.
@@ -310,13 +312,16 @@ describe('triggers', () => {
   });
 
   test('places labels in at most two rows without overlap', () => {
-    const at = (seconds: number, entry: number) => ({
+    const createTrigger = (seconds: number, entry: number) => ({
       entry,
       at: seconds * 1e6,
       label: 'The service slows down',
       command: { verb: 'set', param: 'slowdown', value: entry } as const,
     });
-    const labels = placeTriggerLabels([at(1, 1), at(2, 2), at(3, 3), at(13, 4)], frame);
+    const labels = placeTriggerLabels(
+      [createTrigger(1, 1), createTrigger(2, 2), createTrigger(3, 3), createTrigger(13, 4)],
+      viewport,
+    );
     expect(labels.map(({ trigger }) => trigger.entry)).toEqual([2, 3, 4]);
     expect(labels.map(({ anchor }) => anchor)).toEqual(['start', 'start', 'end']);
     const rows = labels.filter(({ anchor }) => anchor === 'start').map(({ row }) => row);

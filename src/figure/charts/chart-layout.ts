@@ -6,8 +6,8 @@
 import { bisectLeft, bisectRight, max } from 'd3-array';
 import { scaleLinear, scaleLog } from 'd3-scale';
 import { line as createLineGenerator } from 'd3-shape';
-import type { Frame } from '../timeline/tape/frame';
-import { textWidth } from '../timeline/tape/text-width';
+import { textWidth } from '../timeline/events/text-width';
+import type { Viewport } from '../timeline/events/viewport';
 import { formatChartNumber } from './chart-definitions';
 import type { LineStyle } from './line-styles';
 import type { Series, SeriesSet } from './series';
@@ -47,13 +47,13 @@ interface LabelRows {
 function layoutLabelRows(
   names: readonly { id: string; name: string }[],
   widestValue: string,
-  frame: Frame,
+  viewport: Viewport,
 ): LabelRows {
   const positions = new Map<string, { x: number; y: number }>();
-  let [x, row] = [frame.left, 0];
+  let [x, row] = [viewport.left, 0];
   for (const { id, name } of names) {
     const width = MARKER_WIDTH + textWidth(`${name} ${widestValue}`, FONT_SIZE);
-    if (x > frame.left && x + width > frame.width) [x, row] = [frame.left, row + 1];
+    if (x > viewport.left && x + width > viewport.width) [x, row] = [viewport.left, row + 1];
     positions.set(id, { x: x + MARKER_WIDTH, y: 12 + row * LABEL_HEIGHT });
     x += width + LABEL_SPACING;
   }
@@ -67,18 +67,18 @@ function layoutLabelRows(
 function placeEndLabels(
   ends: readonly LineEnd[],
   rows: LabelRows,
-  frame: Frame,
-  { top, base, offset }: { readonly top: number; readonly base: number; readonly offset: number },
+  viewport: Viewport,
+  { top, bottom, offset }: { readonly top: number; readonly bottom: number; readonly offset: number },
 ): readonly EndLabel[] {
   const maxWidth = max(ends, ({ name, value }) => textWidth(`${name} ${value}`, FONT_SIZE)) ?? 0;
   const right = max(ends, ({ x }) => x) ?? 0;
-  if (right + offset + MARKER_WIDTH + maxWidth + 2 > frame.width) {
+  if (right + offset + MARKER_WIDTH + maxWidth + 2 > viewport.width) {
     return ends.map(({ id, name, value }) => ({
       id,
       name,
       value,
       isAbovePlot: true,
-      ...(rows.positions.get(id) ?? { x: frame.left, y: 12 }),
+      ...(rows.positions.get(id) ?? { x: viewport.left, y: 12 }),
     }));
   }
   const labels = ends
@@ -96,7 +96,7 @@ function placeEndLabels(
     label.y = Math.max(label.y, minY);
     minY = label.y + LABEL_HEIGHT;
   }
-  let maxY = base + 3;
+  let maxY = bottom + 3;
   for (const label of [...labels].reverse()) {
     label.y = Math.min(label.y, maxY);
     maxY = label.y - LABEL_HEIGHT;
@@ -107,7 +107,10 @@ function placeEndLabels(
 const TOP_PADDING = 10;
 const BOTTOM_PADDING = 6;
 const MIN_PLOT_HEIGHT = 64;
-/** Labels start one bucket ahead of their line, up to this distance, so that the cursor doesn't cross them. */
+/**
+ * A label starts one bucket to the right of its line's end, so that the moving cursor doesn't cross it. This
+ * caps that gap, in pixels.
+ */
 const MAX_LABEL_OFFSET = 40;
 
 interface Axis {
@@ -132,15 +135,15 @@ interface LinePath {
 export interface ChartLayout {
   readonly height: number;
   readonly top: number;
-  /** The y position of the bottom of the plot. */
-  readonly base: number;
+  /** The y position of the x-axis. */
+  readonly bottom: number;
   readonly ticks: readonly { readonly y: number; readonly text: string }[];
   readonly lines: readonly LinePath[];
   readonly labels: readonly EndLabel[];
 }
 
 /** Leaves enough height for one label per line. */
-const getPlotHeight = (lines: number): number => Math.max(MIN_PLOT_HEIGHT, lines * LABEL_HEIGHT);
+const getPlotHeight = (lineCount: number): number => Math.max(MIN_PLOT_HEIGHT, lineCount * LABEL_HEIGHT);
 
 function getLogDomain(minValue: number, maxValue: number): readonly [number, number] {
   let low = 1;
@@ -172,7 +175,7 @@ function createYScale(series: readonly Series[], axis: Axis, range: [base: numbe
     const domain = getLogDomain(minValue, Math.max(maxValue, minValue));
     const scale = scaleLog().domain(domain).range(range).clamp(true);
     const powersOfTen: number[] = [];
-    for (let at = domain[0]; at <= domain[1] * 1.001; at *= 10) powersOfTen.push(at);
+    for (let power = domain[0]; power <= domain[1] * 1.001; power *= 10) powersOfTen.push(power);
     const stride = Math.ceil(powersOfTen.length / 4);
     return { y: scale as Scale, ticks: powersOfTen.filter((_, i) => i % stride === 0) };
   }
@@ -229,53 +232,54 @@ function getDownsampledPath(
   let i = from;
   while (i < to) {
     const column = Math.floor(x(i) / COLUMN_WIDTH);
-    let [low, high] = [-1, -1];
+    let [minIndex, maxIndex] = [-1, -1];
     for (; i < to && Math.floor(x(i) / COLUMN_WIDTH) === column; i++) {
       const value = values[i] ?? null;
       if (value === null) continue;
-      if (low < 0 || value < (values[low] as number)) low = i;
-      if (high < 0 || value > (values[high] as number)) high = i;
+      if (minIndex < 0 || value < (values[minIndex] as number)) minIndex = i;
+      if (maxIndex < 0 || value > (values[maxIndex] as number)) maxIndex = i;
     }
-    if (low < 0) points.push(null);
+    if (minIndex < 0) points.push(null);
     else {
-      const extremes = low <= high ? [low, high] : [high, low];
-      const at = (column + 0.5) * COLUMN_WIDTH;
-      for (const index of low === high ? [low] : extremes) points.push([at, y(values[index] as number)]);
+      const extremes = minIndex <= maxIndex ? [minIndex, maxIndex] : [maxIndex, minIndex];
+      const centerX = (column + 0.5) * COLUMN_WIDTH;
+      for (const index of minIndex === maxIndex ? [minIndex] : extremes)
+        points.push([centerX, y(values[index] as number)]);
     }
   }
   return toPath(points) ?? '';
 }
 
 /** Returns the area between a line and the baseline, or null if the line has gaps. */
-function getAreaPath(d: string, fromX: number, toX: number, base: number): string | null {
+function getAreaPath(d: string, fromX: number, toX: number, bottom: number): string | null {
   return d === '' || d.lastIndexOf('M') > 0
     ? null
-    : `${d}L${roundToTenth(toX)},${base}H${roundToTenth(fromX)}Z`;
+    : `${d}L${roundToTenth(toX)},${bottom}H${roundToTenth(fromX)}Z`;
 }
 
 function layoutLine(
   line: Series,
   edges: SeriesSet['edges'],
-  frame: Frame,
+  viewport: Viewport,
   y: Scale,
   /** The y position to fill down to, or null for no fill. */
   fillToY: number | null,
 ): LinePath & { last: number | null } {
   const { id, lineStyle, values } = line;
-  const x = (edge: number) => frame.x(edges[edge] as number);
-  const from = Math.max(0, bisectRight(edges, frame.from) - 1);
-  const to = Math.min(values.length, bisectLeft(edges, frame.from + frame.length));
-  const isDense = (to - from) * COLUMN_WIDTH > frame.right - frame.left;
+  const x = (edge: number) => viewport.x(edges[edge] as number);
+  const from = Math.max(0, bisectRight(edges, viewport.from) - 1);
+  const to = Math.min(values.length, bisectLeft(edges, viewport.from + viewport.length));
+  const isDense = (to - from) * COLUMN_WIDTH > viewport.right - viewport.left;
   const d = from >= to ? '' : (isDense ? getDownsampledPath : getStepPath)(values, from, to, x, y);
   const last = from >= to ? null : (values[to - 1] ?? null);
-  const end = last === null ? null : { x: Math.min(x(to), frame.right), y: y(last) };
+  const end = last === null ? null : { x: Math.min(x(to), viewport.right), y: y(last) };
   const area = fillToY === null ? null : getAreaPath(d, x(from), x(to), fillToY);
   return { id, lineStyle, d, area, end, last };
 }
 
-const getLabelOffset = (edges: SeriesSet['edges'], frame: Frame): number => {
+const getLabelOffset = (edges: SeriesSet['edges'], viewport: Viewport): number => {
   const [previous, last] = edges.slice(-2);
-  const step = previous === undefined || last === undefined ? 0 : frame.x(last) - frame.x(previous);
+  const step = previous === undefined || last === undefined ? 0 : viewport.x(last) - viewport.x(previous);
   return Math.max(10, Math.min(MAX_LABEL_OFFSET, step) + 6);
 };
 
@@ -286,27 +290,27 @@ const getLabelOffset = (edges: SeriesSet['edges'], frame: Frame): number => {
 export function layoutChart(
   { edges, series }: SeriesSet,
   axis: Axis,
-  frame: Frame,
+  viewport: Viewport,
   height?: number,
 ): ChartLayout {
   // Use a fixed sample value, so that the number of rows doesn't depend on the data.
-  const rows = layoutLabelRows(series, axis.format(axis.max ?? 8_888), frame);
+  const rows = layoutLabelRows(series, axis.format(axis.max ?? 8_888), viewport);
   const top = rows.count * LABEL_HEIGHT + TOP_PADDING;
-  const base = height === undefined ? top + getPlotHeight(series.length) : height - BOTTOM_PADDING;
-  const { y, ticks } = createYScale(series, axis, [base, top]);
+  const bottom = height === undefined ? top + getPlotHeight(series.length) : height - BOTTOM_PADDING;
+  const { y, ticks } = createYScale(series, axis, [bottom, top]);
   const lines = series.map((line) => ({
-    ...layoutLine(line, edges, frame, y, axis.isFilled && !line.lineStyle.isSecondary ? base : null),
+    ...layoutLine(line, edges, viewport, y, axis.isFilled && !line.lineStyle.isSecondary ? bottom : null),
     name: line.name,
   }));
   const ends = lines.flatMap(({ id, name, end, last }) =>
     end && last !== null ? [{ id, name, value: axis.format(last), ...end }] : [],
   );
   return {
-    height: base + BOTTOM_PADDING,
+    height: bottom + BOTTOM_PADDING,
     top,
-    base,
+    bottom,
     ticks: ticks.map((value) => ({ y: y(value), text: formatChartNumber(value) })),
     lines: lines.map(({ id, lineStyle, d, area, end }) => ({ id, lineStyle, d, area, end })),
-    labels: placeEndLabels(ends, rows, frame, { top, base, offset: getLabelOffset(edges, frame) }),
+    labels: placeEndLabels(ends, rows, viewport, { top, bottom, offset: getLabelOffset(edges, viewport) }),
   };
 }

@@ -20,7 +20,7 @@ export const LINE_STYLES = {
   p999: { tone: 'ink', dash: '2 3', marker: 'triangle' },
 } as const satisfies Record<string, LineStyle>;
 
-const TIER_STYLES: readonly LineStyle[] = [
+const NODE_STYLES: readonly LineStyle[] = [
   { tone: 'blue', marker: 'circle' },
   { tone: 'teal', dash: '7 3', marker: 'square' },
   { tone: 'plum', dash: '2 3', marker: 'diamond' },
@@ -29,9 +29,9 @@ const TIER_STYLES: readonly LineStyle[] = [
   { tone: 'slate', dash: '12 4', marker: 'cross' },
 ];
 
-/** Returns the style for a tier. Styles repeat after six. */
-export const getTierStyle = (index: number): LineStyle =>
-  TIER_STYLES[index % TIER_STYLES.length] as LineStyle;
+/** Returns the style of the line for the node at `index`. Styles repeat after six. */
+export const getNodeLineStyle = (index: number): LineStyle =>
+  NODE_STYLES[index % NODE_STYLES.length] as LineStyle;
 
 export const toSecondaryStyle = (lineStyle: LineStyle): LineStyle => ({
   ...lineStyle,

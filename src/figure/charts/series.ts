@@ -5,11 +5,11 @@ import type { Scenario } from '#/scenario/schema/scenario';
 import type { Micros } from '#/sim';
 import {
   type ChartDefinition,
+  type ChartNode,
   type ComputeMeasure,
   findCallers,
-  findTiers,
+  findServers,
   type LineDefinition,
-  type Tier,
 } from './chart-definitions';
 import { type LineStyle, toSecondaryStyle } from './line-styles';
 
@@ -34,8 +34,8 @@ export interface ChartData {
   readonly bucketCount: number;
   /** The boundaries of the completed buckets. */
   readonly edges: readonly Micros[];
-  readonly tiers: readonly Tier[];
-  readonly callers: readonly Tier[];
+  readonly servers: readonly ChartNode[];
+  readonly callers: readonly ChartNode[];
   readonly computeMeasure: ComputeMeasure;
 }
 
@@ -50,8 +50,8 @@ export function getChartData(
   const completed = metrics.buckets.slice(0, count);
   const edges =
     completed.length === 0 ? [] : [(completed[0] as Bucket).fromUs, ...completed.map((s) => s.toUs)];
-  const [tiers, callers] = [findTiers(metrics, count, scenario), findCallers(metrics, count, scenario)];
-  return { metrics, bucketCount: count, edges, computeMeasure, tiers, callers };
+  const [servers, callers] = [findServers(metrics, count, scenario), findCallers(metrics, count, scenario)];
+  return { metrics, bucketCount: count, edges, computeMeasure, servers, callers };
 }
 
 function countCompletedBuckets({ buckets }: Metrics, at: Micros): number {
@@ -116,7 +116,7 @@ export function getLines(
 ): readonly { readonly line: LineDefinition; readonly run: ChartRun; readonly lineIndex: number }[] {
   const { primaryLineId } = chart;
   return runs.flatMap((run, runIndex) =>
-    chart.getLines(run.data.tiers, run.data.callers).flatMap((line, lineIndex) => {
+    chart.getLines(run.data.servers, run.data.callers).flatMap((line, lineIndex) => {
       if (runs.length === 1) return [{ line, run, lineIndex }];
       if (primaryLineId !== undefined && line.id !== primaryLineId) return [];
       const lineStyle = runIndex === 0 ? line.lineStyle : toSecondaryStyle(line.lineStyle);
@@ -133,7 +133,7 @@ export function getLines(
 
 /** Returns the values indexed by line, then by bucket. */
 function getValuesByLine(data: ChartData, chart: ChartDefinition): readonly (readonly (number | null)[])[] {
-  const lines = chart.getLines(data.tiers, data.callers);
+  const lines = chart.getLines(data.servers, data.callers);
   const values = lines.map((): (number | null)[] => []);
   for (let i = 0; i < data.bucketCount; i++) {
     const bucketValues = getBucketValues(data, chart, lines, data.metrics.buckets[i] as Bucket);

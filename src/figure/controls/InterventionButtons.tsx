@@ -1,4 +1,4 @@
-/** Shows interventions as a row of buttons. */
+/** A row of buttons, each of which injects or repairs a fault. */
 
 import { Button, ButtonRow } from '#/ui';
 import { useRun } from '../run';

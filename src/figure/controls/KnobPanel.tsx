@@ -1,6 +1,7 @@
 /**
- * The "More settings" tab: every knob that is not a primary control. If their effects are known, an
- * ineffective scenario knob says what to change first, and an ineffective sandbox knob is hidden.
+ * The "More settings" tab: every knob that is not a primary control. In the sandbox, a knob with no effect on
+ * the run shows what to change first. If nothing would help and the scenario doesn't declare the knob, it is
+ * hidden.
  */
 
 import { useState } from 'react';
@@ -13,10 +14,6 @@ import styles from './KnobPanel.module.css';
 import type { KnobEffects } from './knob-effects';
 import { formatKnobEffect, useKnobEffects } from './knob-effects';
 
-/**
- * Shows the knobs of one link direction at a time, because a scenario may have forty directions with seven
- * knobs each.
- */
 interface LinkKnobsProps {
   /** Labelled like "S1 to S2: latency". */
   knobs: readonly Knob[];
@@ -33,6 +30,10 @@ function withShortLabel(knob: Knob): Knob {
   return { ...knob, label: `${label.slice(0, 1).toUpperCase()}${label.slice(1)}` };
 }
 
+/**
+ * Shows the knobs of one link direction at a time, because a scenario may have forty directions with seven
+ * knobs each.
+ */
 function LinkKnobs({ knobs, effects, getValue, onChange }: LinkKnobsProps) {
   const directions = [...new Set(knobs.map(getDirection))];
   const [selected, setSelected] = useState<string | null>(null);
@@ -86,7 +87,7 @@ export function KnobPanel({ knobs }: { knobs: readonly Knob[] }) {
   const onChange = (id: string, value: Scalar) => void run.setKnobs({ [id]: value });
   const isLinkKnob = (knob: Knob) =>
     effects !== null && 'links' in knob.bind && !effects.isScenarioKnob(knob);
-  const isShown = (knob: Knob) => {
+  const isVisible = (knob: Knob) => {
     if (!effects || effects.isScenarioKnob(knob) || getValue(knob) !== knob.default) return true;
     const effect = effects.byKnobId.get(knob.id);
     return effect ? !effect.isIneffective || typeof effect.prerequisite === 'string' : false;
@@ -95,7 +96,7 @@ export function KnobPanel({ knobs }: { knobs: readonly Knob[] }) {
   return (
     <div className={styles.knobs}>
       <KnobFields
-        knobs={knobs.filter((knob) => !isLinkKnob(knob) && isShown(knob))}
+        knobs={knobs.filter((knob) => !isLinkKnob(knob) && isVisible(knob))}
         getValue={getValue}
         onChange={onChange}
         hint={({ id }) => formatKnobEffect(effects?.byKnobId.get(id))}

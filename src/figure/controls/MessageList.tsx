@@ -1,4 +1,7 @@
-/** Lists the messages in flight, with buttons for their faults. An alternative to gestures in the diagram. */
+/**
+ * Lists the messages in flight, with buttons to drop, hold or delay them. An alternative to gestures in the
+ * diagram.
+ */
 
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { MessageView } from '#/sim';
@@ -28,15 +31,15 @@ function MessageRow({ message, isSelected }: { message: MessageView; isSelected:
   const run = useRun();
   const { scenario } = run;
   const name = formatMessage(scenario, message);
-  const path = `${name} ${formatStatus(message, scenario)}`;
+  const accessibleName = `${name} ${formatStatus(message, scenario)}`;
   const interventions = getMessageInterventions(message, scenario);
-  const inline = interventions.slice(0, 2);
+  const inlineInterventions = interventions.slice(0, 2);
   const shape = SHAPES[scenario.kinds[message.kind]?.shape ?? 'square'] ?? 'square';
   return (
     <li className={styles.row}>
       <p className={styles.description}>
         <Chip
-          shape={message.status === 'held' ? 'tray' : message.copy > 0 ? 'twin' : shape}
+          shape={message.status === 'held' ? 'tray' : message.copy > 0 ? 'stacked-squares' : shape}
           hue={message.status === 'in flight' ? 'teal' : 'amber'}
           highlighted={isSelected}
           onClick={() => run.select({ on: 'message', entry: message.entry })}
@@ -46,23 +49,28 @@ function MessageRow({ message, isSelected }: { message: MessageView; isSelected:
         {formatStatus(message, scenario)}
       </p>
       <span className={styles.buttons}>
-        {inline.map((intervention) => (
+        {inlineInterventions.map((intervention) => (
           <Button
             key={intervention.id}
             icon={intervention.icon}
-            aria-label={`${intervention.label}: ${path}`}
+            aria-label={`${intervention.label}: ${accessibleName}`}
             onClick={() => run.dispatch(intervention.command)}
           >
             {intervention.label}
           </Button>
         ))}
-        {interventions.length > inline.length && (
+        {interventions.length > inlineInterventions.length && (
           <Menu
-            label={`More: ${path}`}
+            label={`More: ${accessibleName}`}
             align="end"
-            items={toMenuItems(interventions.slice(inline.length), run)}
+            items={toMenuItems(interventions.slice(inlineInterventions.length), run)}
             renderTrigger={(trigger) => (
-              <Button variant="quiet" icon={<MoreIcon />} aria-label={`More: ${path}`} {...trigger} />
+              <Button
+                variant="quiet"
+                icon={<MoreIcon />}
+                aria-label={`More: ${accessibleName}`}
+                {...trigger}
+              />
             )}
           />
         )}

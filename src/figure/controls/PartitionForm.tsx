@@ -92,7 +92,7 @@ export function PartitionForm() {
   const [direction, setDirection] = useState<Direction>('both');
   const links = findCrossingLinks(view, side, direction);
   const cuts = groupCutLinks(view);
-  const canRepair = scenario.faults.includes('mend');
+  const canRepair = scenario.faults.includes('heal');
   return (
     <div className={styles.form}>
       {scenario.faults.includes('cut') && (
@@ -122,7 +122,7 @@ export function PartitionForm() {
                   <Button
                     icon={<HealIcon />}
                     aria-label={`Repair ${name}`}
-                    onClick={() => run.dispatch({ verb: 'mend', links: group })}
+                    onClick={() => run.dispatch({ verb: 'heal', links: group })}
                   >
                     Repair
                   </Button>
@@ -133,7 +133,7 @@ export function PartitionForm() {
         </ul>
       )}
       {canRepair && cuts.length > 1 && (
-        <Button icon={<HealIcon />} onClick={() => run.dispatch({ verb: 'mend', links: cuts.flat() })}>
+        <Button icon={<HealIcon />} onClick={() => run.dispatch({ verb: 'heal', links: cuts.flat() })}>
           Repair all
         </Button>
       )}

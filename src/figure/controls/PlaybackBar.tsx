@@ -56,13 +56,13 @@ export function PlaybackBar({
         <>
           <Button
             icon={<PlayIcon size={18} />}
-            className={cx(styles.play, styles.gated)}
+            className={cx(styles.play, styles.playDisabled)}
             aria-label="Play"
             unavailable
           >
             <span className={styles.buttonLabel}>Play</span>
           </Button>
-          <span className={styles.gateReason}>{gate.reason}</span>
+          <span className={styles.disabledReason}>{gate.reason}</span>
           <Button variant="quiet" onClick={gate.skip}>
             Skip the question
           </Button>
@@ -77,7 +77,7 @@ export function PlaybackBar({
       <span className={styles.spacer} />
       {isLab && <LabControls />}
       <TimeReadout />
-      {/* While Play is gated there is nothing to slow down or restart, and no space for these. */}
+      {/* While Play is disabled, there is nothing to slow down or restart, and the reason needs the space. */}
       {!gate && <SpeedMenu />}
       {!gate && <ResetButton />}
       <SimulationErrorNotice />
@@ -112,7 +112,7 @@ function PlayButton({
   return (
     <Button
       variant={isPrimary ? 'primary' : 'plain'}
-      className={cx(styles.play, hasStory && styles.playRest)}
+      className={cx(styles.play, hasStory && styles.storyPlay)}
       icon={isPlaying || isSeeking ? <PauseIcon size={18} /> : <PlayIcon size={18} />}
       onClick={() => run.toggle()}
     >
@@ -151,17 +151,17 @@ function StepButtons() {
 
 function SpeedMenu() {
   const run = useRun();
-  const speed = useRunState((s) => s.speed);
+  const speedIndex = useRunState((s) => s.speed);
   const formatSpeed = (name: string) => `${name.slice(0, 1).toUpperCase()}${name.slice(1)} speed`;
   const items = run.speeds.map(({ label }, i) => ({
     id: label,
     label: formatSpeed(label),
-    checked: i === speed,
+    checked: i === speedIndex,
     onSelect: () => run.setSpeed(i),
   }));
   return (
     <Menu
-      label={formatSpeed(run.speeds[speed]?.label ?? '')}
+      label={formatSpeed(run.speeds[speedIndex]?.label ?? '')}
       variant="quiet"
       align="end"
       className={styles.speed}
@@ -240,7 +240,7 @@ function StoryControls() {
       <span className={styles.dots} role="img" aria-label={`Step ${step + 1} of ${times.length}`}>
         {times.map((_, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: steps have no id.
-          <i key={i} className={cx(i <= step && styles.passed, i === step && styles.current)} />
+          <i key={i} className={cx(i <= step && styles.completed, i === step && styles.current)} />
         ))}
       </span>
       <Button
@@ -267,10 +267,11 @@ function TimeReadout() {
   const seekTarget = useRunState((s) => s.seekTarget);
   const textRef = useRef<HTMLSpanElement>(null);
   // Show whole milliseconds, unless the whole run lasts only a few.
-  const { pace } = run.timeScale().end > SHORT_RUN_US ? { pace: 100_000 } : run.scenario;
+  const { playbackUsPerSecond } =
+    run.timeScale().end > SHORT_RUN_US ? { playbackUsPerSecond: 100_000 } : run.scenario;
   const lastText = useRef('');
   usePainter((time) => {
-    const nextText = formatCursorTime(time, pace);
+    const nextText = formatCursorTime(time, playbackUsPerSecond);
     if (!textRef.current || nextText === lastText.current) return;
     lastText.current = nextText;
     textRef.current.textContent = nextText;
@@ -278,7 +279,7 @@ function TimeReadout() {
   return (
     <span className={styles.readout} data-part="readout">
       <span ref={textRef} data-clock="">
-        {formatCursorTime(at, pace)}
+        {formatCursorTime(at, playbackUsPerSecond)}
       </span>
       {seekTarget === null ? hasEnded && <span>, the end</span> : `, running to ${formatTime(seekTarget)}`}
     </span>

@@ -19,8 +19,8 @@ function ActionButton({ action }: { action: Action }) {
   const isApplied =
     undoAction?.command !== undefined && command !== undefined && run.validateCommand(command) !== null;
   const currentAction = isApplied ? undoAction : action;
-  // The button stays clickable, and a click shows the reason. At the end of a run it seeks back to where the
-  // action applies.
+  // An action that would be rejected only looks disabled: a click shows the reason. At the end of a run it
+  // stays enabled, because a click then seeks back to where the action applies.
   const isPausedMidRun = useRunState((s) => !s.hasEnded && s.mode !== 'playing');
   const rejection = isPausedMidRun ? run.validateAction(currentAction) : null;
   return (
@@ -73,17 +73,17 @@ export function PrimaryControls({ knobs, hint, isLab = false }: PrimaryControlsP
   useRunState((s) => s.recordingId);
   if (visibleKnobs.length === 0 && actions.length === 0) return null;
   // Three buttons don't fit next to three knobs.
-  const isCrowded = visibleKnobs.length > 2 && actions.length > 2;
+  const needsActionRow = visibleKnobs.length > 2 && actions.length > 2;
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset would put its legend on the line above.
-    <div role="group" aria-label="Make it fail" className={styles.panel} data-part="front">
+    <div role="group" aria-label="Make it fail" className={styles.panel} data-part="primary-controls">
       <div className={styles.header}>
         <b aria-hidden="true">Make it fail</b>
         <span aria-live="polite">{hint ?? <StatusHint hasSlider={visibleKnobs.some(isSlider)} />}</span>
       </div>
       <div
-        className={cx(styles.knobs, isCrowded && styles.crowded)}
-        data-crowded={isCrowded ? '' : undefined}
+        className={cx(styles.knobs, needsActionRow && styles.actionsOnOwnRow)}
+        data-crowded={needsActionRow ? '' : undefined}
       >
         {visibleKnobs.map((knob) => (
           <PrimaryKnob key={knob.id} knob={knob} />

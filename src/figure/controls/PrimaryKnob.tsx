@@ -24,10 +24,10 @@ const MAX_INLINE_LABEL_LENGTH = 30;
 
 /** Formats a value such as "17,000 km", "$1,200" or "3×". */
 function formatWithUnit(value: number, unit: string): string {
-  const number = groupDigits(String(value));
-  if (unit === '$') return `$${number}`;
-  if (unit === '×') return `${number}×`;
-  return `${number} ${value === 1 && unit === 'tries' ? 'try' : unit}`.trimEnd();
+  const digits = groupDigits(String(value));
+  if (unit === '$') return `$${digits}`;
+  if (unit === '×') return `${digits}×`;
+  return `${digits} ${value === 1 && unit === 'tries' ? 'try' : unit}`.trimEnd();
 }
 
 export function PrimaryKnob({ knob }: { knob: Knob }) {
@@ -77,7 +77,7 @@ interface KnobSliderProps {
 }
 
 /** Colours the track of a fault's slider once it has moved from its default. */
-const getTrackColor = ({ bind, default: defaultValue }: Knob, value: number): string | undefined => {
+const getTrackClass = ({ bind, default: defaultValue }: Knob, value: number): string | undefined => {
   if (value === defaultValue) return undefined;
   if ('scripted' in bind && bind.adjusts === 'length') return styles.cutColor;
   return 'rule' in bind ? styles.lossColor : undefined;
@@ -94,7 +94,7 @@ function KnobSlider({ knob, unit, min, max, step, value: committedValue }: KnobS
     setDragValue(null);
     run.setKnobs({ [knob.id]: Number(text) });
   });
-  const toPercent = (at: number) => `${(((at - min) / (max - min)) * 100).toFixed(1)}%`;
+  const toPercent = (sliderValue: number) => `${(((sliderValue - min) / (max - min)) * 100).toFixed(1)}%`;
   const defaultValue = typeof knob.default === 'number' ? knob.default : null;
   return (
     <div className={styles.knob}>
@@ -106,7 +106,7 @@ function KnobSlider({ knob, unit, min, max, step, value: committedValue }: KnobS
         <svg className={styles.track} aria-hidden="true" focusable="false">
           <line className={styles.rail} x1="0" x2="100%" y1="16" y2="16" />
           <line
-            className={cx(styles.filled, getTrackColor(knob, value))}
+            className={cx(styles.filled, getTrackClass(knob, value))}
             x1="0"
             x2={toPercent(value)}
             y1="16"

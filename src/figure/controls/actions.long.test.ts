@@ -6,9 +6,11 @@ import { loadProtocol } from '#/scenario/protocol';
 import { type Action, type Scenario, scenario as schema } from '#/scenario/schema/scenario';
 import { getAllActions } from './PrimaryControls';
 
-const lessons = import.meta.glob('/lessons/*/scenario.ts', { eager: true, import: 'default' });
-const others = await Promise.all(Object.values(scenarioLoaders).map((load) => load()));
-const scenarios = [...Object.values(lessons), ...others].map((data) => schema.parse(data));
+const lessonScenarios = import.meta.glob('/lessons/*/scenario.ts', { eager: true, import: 'default' });
+const catalogueScenarios = await Promise.all(Object.values(scenarioLoaders).map((load) => load()));
+const scenarios = [...Object.values(lessonScenarios), ...catalogueScenarios].map((data) =>
+  schema.parse(data),
+);
 
 const MAX_EVENTS = 5_000;
 
@@ -30,21 +32,21 @@ function serializeRun(player: Player): readonly string[] {
 
 async function findIneffectiveActions(scenario: Scenario): Promise<readonly string[]> {
   const module = await loadProtocol(scenario.protocol);
-  // Under load only the first events are compared, so apply the action before them.
+  // In a run under load, only the first events are compared, so apply the action at time 0.
   const opening = module.meter ? { opening: { atUs: 0 } } : {};
   const createPlayer = () => new Player({ scenario, module, ticker: nullTicker, ...opening });
   const baseline = serializeRun(createPlayer()).join();
   const changesRun = (action: Action, player: Player) =>
     player.runAction(action) === null && serializeRun(player).join() !== baseline;
   const isIneffective = (action: Action): boolean => {
-    const early = createPlayer();
+    const playerAtStart = createPlayer();
     // A disabled action must also be rejected when run.
-    if (early.validateAction(action) !== null) return early.runAction(action) === null;
-    if (changesRun(action, early)) return false;
+    if (playerAtStart.validateAction(action) !== null) return playerAtStart.runAction(action) === null;
+    if (changesRun(action, playerAtStart)) return false;
     // Early on, the scenario's own script may do the same as the action, so try again later.
-    const late = createPlayer();
-    if (!module.meter) late.seek(0.9 * late.timeScale().end);
-    return !changesRun(action, late);
+    const playerNearEnd = createPlayer();
+    if (!module.meter) playerNearEnd.seek(0.9 * playerNearEnd.timeScale().end);
+    return !changesRun(action, playerNearEnd);
   };
   return getAllActions(scenario)
     .filter(isIneffective)

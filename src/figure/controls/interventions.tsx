@@ -1,6 +1,6 @@
 /**
- * The commands that can be applied to a node, link or message in its current state, limited to the faults
- * that the scenario allows. Menus, the inspector and lists share them, so that all offer the same.
+ * Interventions are the commands that a user can apply to a node, link or message in its current state,
+ * limited to the faults that the scenario allows. Menus, the inspector and the message list all use these.
  */
 
 import type { ReactNode } from 'react';
@@ -31,7 +31,7 @@ export interface Intervention {
   readonly label: string;
   readonly icon: ReactNode;
   /** The shortcut key while the target has focus. */
-  readonly letter?: string;
+  readonly shortcutKey?: string;
   readonly command: Command;
 }
 
@@ -56,8 +56,8 @@ function roundDown(us: number): number {
 
 /** Returns a short and a long duration that are noticeable at the scenario's pace. */
 const getVisibleDurations = (scenario: Scenario): readonly [number, number] => [
-  roundDown(scenario.pace * 0.65),
-  roundDown(scenario.pace * 2.6),
+  roundDown(scenario.playbackUsPerSecond * 0.65),
+  roundDown(scenario.playbackUsPerSecond * 2.6),
 ];
 
 const SLOWDOWN = 4;
@@ -71,7 +71,7 @@ export function getNodeInterventions(node: NodeView, scenario: Scenario): readon
       id: 'crash',
       label: 'Crash',
       icon: <CrashIcon size={ICON_SIZE} />,
-      letter: 'c',
+      shortcutKey: 'c',
       command: { verb: 'crash', node: id, disk: 'kept' },
     },
     isUp && {
@@ -90,21 +90,21 @@ export function getNodeInterventions(node: NodeView, scenario: Scenario): readon
       id: 'restart',
       label: 'Restart',
       icon: <RestartIcon size={ICON_SIZE} />,
-      letter: 'r',
+      shortcutKey: 'r',
       command: { verb: 'restart', node: id },
     },
     status === 'running' && {
       id: 'pause',
       label: 'Pause',
       icon: <PauseIcon size={ICON_SIZE} />,
-      letter: 'p',
+      shortcutKey: 'p',
       command: { verb: 'pause', node: id },
     },
     status === 'paused' && {
       id: 'resume',
       label: 'Resume',
       icon: <PlayIcon size={ICON_SIZE} />,
-      letter: 'p',
+      shortcutKey: 'p',
       command: { verb: 'resume', node: id },
     },
     isUp &&
@@ -144,15 +144,18 @@ const toMessageRef = ({ from, to, kind, nth, copy }: MessageView): MessageRef =>
   ...(copy > 0 ? { copy } : {}),
 });
 
-export function getMessageInterventions(m: MessageView, scenario: Scenario): readonly Intervention[] {
-  const message = toMessageRef(m);
-  const isHeld = m.status === 'held';
+export function getMessageInterventions(
+  messageView: MessageView,
+  scenario: Scenario,
+): readonly Intervention[] {
+  const message = toMessageRef(messageView);
+  const isHeld = messageView.status === 'held';
   const delays = getVisibleDurations(scenario).map(
     (byUs, i): Intervention => ({
       id: `delay-${i}`,
       label: `Delay by ${formatTime(byUs)}`,
       icon: <DelayIcon size={ICON_SIZE} />,
-      ...(i === 0 ? { letter: 'l' } : {}),
+      ...(i === 0 ? { shortcutKey: 'l' } : {}),
       command: { verb: 'delay', message, byUs },
     }),
   );
@@ -161,7 +164,7 @@ export function getMessageInterventions(m: MessageView, scenario: Scenario): rea
       id: 'drop',
       label: 'Drop',
       icon: <DropIcon size={ICON_SIZE} />,
-      letter: 'd',
+      shortcutKey: 'd',
       command: { verb: 'drop', message },
     },
     isHeld
@@ -169,14 +172,14 @@ export function getMessageInterventions(m: MessageView, scenario: Scenario): rea
           id: 'release',
           label: 'Release',
           icon: <ReleaseIcon size={ICON_SIZE} />,
-          letter: 'h',
+          shortcutKey: 'h',
           command: { verb: 'release', message },
         }
       : {
           id: 'hold',
           label: 'Hold',
           icon: <HoldIcon size={ICON_SIZE} />,
-          letter: 'h',
+          shortcutKey: 'h',
           command: { verb: 'hold', message },
         },
     ...(isHeld ? [] : delays),
@@ -184,13 +187,16 @@ export function getMessageInterventions(m: MessageView, scenario: Scenario): rea
       id: 'duplicate',
       label: 'Duplicate',
       icon: <DuplicateIcon size={ICON_SIZE} />,
-      letter: 'u',
+      shortcutKey: 'u',
       command: { verb: 'duplicate', message },
     },
   ]);
 }
 
-/** The first one affects the whole link and is the click action. Those for each direction follow. */
+/**
+ * Returns the interventions for a link: first those for both directions, then those for one. A click on the
+ * link runs the first.
+ */
 export function getLinkInterventions(
   link: { readonly a: NodeId; readonly b: NodeId },
   view: View,
@@ -202,40 +208,41 @@ export function getLinkInterventions(
     { from: b, to: a },
   ] as const;
   const isCut = (from: NodeId, to: NodeId) => view.links.some((l) => l.from === from && l.to === to && l.cut);
-  const cut = directions.filter((direction) => isCut(direction.from, direction.to));
-  const intact = directions.filter((direction) => !isCut(direction.from, direction.to));
-  const name = (id: NodeId) => formatNode(scenario, id);
-  const path = ({ from, to }: { from: NodeId; to: NodeId }) => `${name(from)} to ${name(to)}`;
+  const cutDirections = directions.filter((direction) => isCut(direction.from, direction.to));
+  const intactDirections = directions.filter((direction) => !isCut(direction.from, direction.to));
+  const formatName = (id: NodeId) => formatNode(scenario, id);
+  const formatDirection = ({ from, to }: { from: NodeId; to: NodeId }) =>
+    `${formatName(from)} to ${formatName(to)}`;
   return filterAllowed(scenario, [
-    cut.length > 0 && {
-      id: 'mend',
-      label: cut.length === 2 ? 'Repair, both ways' : 'Repair',
+    cutDirections.length > 0 && {
+      id: 'heal',
+      label: cutDirections.length === 2 ? 'Repair, both ways' : 'Repair',
       icon: <HealIcon size={ICON_SIZE} />,
-      command: { verb: 'mend', links: cut },
+      command: { verb: 'heal', links: cutDirections },
     },
-    intact.length > 0 && {
+    intactDirections.length > 0 && {
       id: 'cut',
-      label: intact.length === 2 ? 'Cut, both ways' : 'Cut the other way too',
+      label: intactDirections.length === 2 ? 'Cut, both ways' : 'Cut the other way too',
       icon: <CutIcon size={ICON_SIZE} />,
-      command: { verb: 'cut', links: intact },
+      command: { verb: 'cut', links: intactDirections },
     },
-    ...(intact.length === 2
-      ? intact.map(
+    ...(intactDirections.length === 2
+      ? intactDirections.map(
           (direction): Intervention => ({
             id: `cut ${direction.from}`,
-            label: `Cut only ${path(direction)}`,
+            label: `Cut only ${formatDirection(direction)}`,
             icon: <CutIcon size={ICON_SIZE} />,
             command: { verb: 'cut', links: [direction] },
           }),
         )
       : []),
-    ...(cut.length === 2
-      ? cut.map(
+    ...(cutDirections.length === 2
+      ? cutDirections.map(
           (direction): Intervention => ({
-            id: `mend ${direction.from}`,
-            label: `Repair only ${path(direction)}`,
+            id: `heal ${direction.from}`,
+            label: `Repair only ${formatDirection(direction)}`,
             icon: <HealIcon size={ICON_SIZE} />,
-            command: { verb: 'mend', links: [direction] },
+            command: { verb: 'heal', links: [direction] },
           }),
         )
       : []),
@@ -243,11 +250,11 @@ export function getLinkInterventions(
 }
 
 export function toMenuItems(interventions: readonly Intervention[], run: Run): readonly MenuAction[] {
-  return interventions.map(({ id, label, icon, letter, command }) => ({
+  return interventions.map(({ id, label, icon, shortcutKey, command }) => ({
     id,
     label,
     icon,
-    ...(letter === undefined ? {} : { aside: <Kbd>{letter.toUpperCase()}</Kbd> }),
+    ...(shortcutKey === undefined ? {} : { aside: <Kbd>{shortcutKey.toUpperCase()}</Kbd> }),
     onSelect: () => void run.dispatch(command),
   }));
 }

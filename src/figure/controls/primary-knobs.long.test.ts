@@ -10,7 +10,7 @@ import { type Knob, type Scenario, scenario as schema } from '#/scenario/schema/
 import { getPrimaryActions, getPrimaryKnobs } from './PrimaryControls';
 
 const modules = import.meta.glob<{ default: unknown }>('/lessons/*/scenario.ts', { eager: true });
-const lessons = Object.values(modules).map(({ default: data }): Scenario => schema.parse(data));
+const lessonScenarios = Object.values(modules).map(({ default: data }): Scenario => schema.parse(data));
 
 type Settings = Readonly<Record<string, Scalar>>;
 
@@ -24,7 +24,7 @@ function getFinalResult(
   const player = new Player({ scenario, module, ticker: nullTicker });
   player.setKnobs(knobs);
   const action = scenario.actions.find(({ id }) => id === actionId);
-  // At the end of a run, an action is applied at the moment that the scenario names for it.
+  // At the end of a run, `runAction` seeks back to the time at which the scenario says the action applies.
   if (action) player.seek(player.timeScale().end);
   if (action) player.runAction(action);
   if (!module.meter) {
@@ -40,8 +40,8 @@ function getSampleValues({ kind, default: defaultValue }: Knob): readonly Scalar
   if (kind === 'switch') return [!defaultValue];
   if (Array.isArray(kind)) return kind.map(({ value }) => value).filter((value) => value !== defaultValue);
   const { min, max, step } = kind;
-  const at = (fraction: number) => min + step * Math.round(((max - min) * fraction) / step);
-  return [max, min, at(0.5), at(0.25)].filter((value) => value !== defaultValue);
+  const valueAtFraction = (fraction: number) => min + step * Math.round(((max - min) * fraction) / step);
+  return [max, min, valueAtFraction(0.5), valueAtFraction(0.25)].filter((value) => value !== defaultValue);
 }
 
 /** Returns the labels of the primary knobs that never change the result, with or without one action. */
@@ -51,14 +51,14 @@ async function findIneffectiveKnobs(scenario: Scenario): Promise<readonly string
   const actionIds = [undefined, ...getPrimaryActions(scenario).map(({ id }) => id)];
   const changesResult = (knob: Knob): boolean => {
     const prerequisite = knob.only ? { [knob.only.knob]: knob.only.is } : {};
-    const singles = primaryKnobs
+    const singleChanges = primaryKnobs
       .filter((other) => other !== knob)
       .flatMap((other) => getSampleValues(other).map((value): Settings => ({ [other.id]: value })));
     // Some knobs matter only in combination with others.
-    const pairs = singles.flatMap((single, i) =>
-      singles.slice(i + 1).map((other) => ({ ...single, ...other })),
+    const pairs = singleChanges.flatMap((change, i) =>
+      singleChanges.slice(i + 1).map((other) => ({ ...change, ...other })),
     );
-    return [{}, ...singles, ...pairs].some((settings) =>
+    return [{}, ...singleChanges, ...pairs].some((settings) =>
       actionIds.some((actionId) => {
         const resultWith = (overrides: Settings) =>
           getFinalResult(scenario, module, { ...prerequisite, ...settings, ...overrides }, actionId);
@@ -70,17 +70,17 @@ async function findIneffectiveKnobs(scenario: Scenario): Promise<readonly string
   return primaryKnobs.filter((knob) => !changesResult(knob)).map(({ label }) => label);
 }
 
-it.each(lessons.map((scenario) => [scenario.name, scenario] as const))(
+it.each(lessonScenarios.map((scenario) => [scenario.name, scenario] as const))(
   'every primary knob of %s can change the result',
   async (_, scenario) => expect(await findIneffectiveKnobs(scenario)).toEqual([]),
 );
 
 it('detects a knob without an effect', async () => {
-  const [first] = lessons;
+  const [first] = lessonScenarios;
   const [link] = first?.links ?? [];
   if (!first || !link) throw new Error('The first lesson has no link.');
   const [from, to] = link.between;
-  const order: Knob = {
+  const fifoKnob: Knob = {
     id: 'order',
     label: 'Keeps order',
     bind: { order: 'fifo', links: [{ from, to }] },
@@ -89,7 +89,7 @@ it('detects a knob without an effect', async () => {
   };
   const scenario = {
     ...first,
-    knobs: [...first.knobs, order],
+    knobs: [...first.knobs, fifoKnob],
     primaryKnobs: [...(first.primaryKnobs ?? []), 'order'],
   };
   expect(await findIneffectiveKnobs(scenario)).toEqual(['Keeps order']);

@@ -1,7 +1,7 @@
 /** Keyboard shortcuts that work while focus is inside a figure. */
 
 import type { KeyboardEvent } from 'react';
-import { shortcutKey } from '#/ui';
+import { getShortcutKey } from '#/ui';
 import type { Run } from '../run';
 
 export const SHORTCUTS: readonly { readonly keys: readonly string[]; readonly description: string }[] = [
@@ -42,7 +42,7 @@ export function handleShortcut(event: KeyboardEvent, run: Run): boolean {
 function findAction(event: KeyboardEvent, run: Run, isOnButton: boolean): (() => void) | undefined {
   if (event.altKey) return undefined;
   if (event.ctrlKey || event.metaKey) {
-    const key = shortcutKey(event);
+    const key = getShortcutKey(event);
     if (key === 'y' || (key === 'z' && event.shiftKey)) return () => run.redo();
     return key === 'z' ? () => run.undo() : undefined;
   }

@@ -72,18 +72,18 @@ export function formatCommand(command: Command, scenario: Scenario): string {
     case 'delay':
       return `delay ${formatMessage(scenario, command.message)} by ${formatTime(command.byUs)}`;
     case 'cut':
-    case 'mend':
+    case 'heal':
       return `${command.verb === 'cut' ? 'cut' : 'repair'} ${formatLinks(scenario, command.links)}`;
     case 'rule':
       return `${formatLinkRules(command.rules)} on ${formatLinks(scenario, command.links)}`;
     case 'crash': {
-      const when =
+      const timing =
         command.afterEffect === undefined
           ? ''
           : command.afterEffect === 0
             ? ' before its next effect'
             : ` after its ${formatOrdinal(command.afterEffect)} effect`;
-      return `crash ${node}${when}${command.disk === 'lost' ? ', disk lost' : ''}`;
+      return `crash ${node}${timing}${command.disk === 'lost' ? ', disk lost' : ''}`;
     }
     case 'disarm':
       return `call off the crash of ${node}`;

@@ -18,7 +18,7 @@ import {
   formatValue,
   toPossessive,
 } from './names';
-import { describeTimer, formatOperation, formatWrite } from './protocol-terms';
+import { formatOperation, formatWrite, getTimerTerms } from './protocol-terms';
 import { formatSkew, formatTime } from './time';
 
 /** Formats progress along a link, from 0 to 1, such as "halfway" or "close to payment". */
@@ -31,7 +31,7 @@ function formatLinkPosition(scenario: Scenario, progress: number, to: string): s
 
 function formatDrop(entry: EntryOf<'dropped'>, scenario: Scenario): string {
   const route = formatMessageRoute(scenario, entry);
-  const position = formatLinkPosition(scenario, entry.place, entry.to);
+  const position = formatLinkPosition(scenario, entry.progress, entry.to);
   switch (entry.reason) {
     case 'lost':
       return `${route} is lost ${position}`;
@@ -41,8 +41,8 @@ function formatDrop(entry: EntryOf<'dropped'>, scenario: Scenario): string {
       return `${route} is dropped, because the queue of the link is full`;
     case 'receiver down':
       return `${route} arrives, but ${formatNode(scenario, entry.to)} is down and it is lost`;
-    case 'dropped by hand':
-      return `${route} is dropped by hand ${position}`;
+    case 'dropped manually':
+      return `${route} is dropped manually ${position}`;
   }
 }
 
@@ -70,21 +70,21 @@ export function formatOutcome(outcome: Outcome): string {
 
 /** Formats a completion such as "Bob’s withdrawal of 60: outcome unknown (no reply in time)". */
 function formatCompletion(entry: EntryOf<'completed' | 'late'>, scenario: Scenario): string {
-  const { request, node, outcome, seen: observation } = entry;
+  const { request, node, outcome, observation } = entry;
   const call = request
     ? formatCall(scenario, { node, ...request })
     : `a call of ${formatNode(scenario, node ?? '')}`;
   return `${call}: ${outcome === 'ok' ? formatObservation(observation) : `${formatOutcome(outcome)} (${formatObservation(observation)})`}`;
 }
 
-function formatCrash(entry: EntryOf<'crashed'>, name: string): string {
-  const when =
+function formatCrash(entry: EntryOf<'crashed'>, nodeName: string): string {
+  const timing =
     entry.afterEffect === null
       ? ''
       : entry.afterEffect === 0
         ? ' before its first effect'
         : ` after its ${formatOrdinal(entry.afterEffect)} effect`;
-  return `${name} crashes${when}${entry.disk === 'lost' ? ', and its disk is lost' : ''}`;
+  return `${nodeName} crashes${timing}${entry.disk === 'lost' ? ', and its disk is lost' : ''}`;
 }
 
 function formatCommandEntry({ command, rejection }: EntryOf<'command'>, scenario: Scenario): string {
@@ -92,7 +92,7 @@ function formatCommandEntry({ command, rejection }: EntryOf<'command'>, scenario
     return `the command to ${formatCommand(command, scenario)} has no effect: ${rejection.replace(/\.$/, '')}`;
   }
   if (command.verb === 'cut') return formatLinkChange(scenario, command.links, 'cut');
-  if (command.verb === 'mend') return formatLinkChange(scenario, command.links, 'repaired');
+  if (command.verb === 'heal') return formatLinkChange(scenario, command.links, 'repaired');
   if (command.verb === 'crash' && command.afterEffect !== undefined) {
     return `a crash waits for the next thing that ${formatNode(scenario, command.node)} does`;
   }
@@ -101,18 +101,18 @@ function formatCommandEntry({ command, rejection }: EntryOf<'command'>, scenario
 
 /** Returns the sentence without its capital and full stop, so that it can follow "At 84 ms". */
 export function formatEntryClause(entry: Entry, scenario: Scenario): string {
-  const name = entry.node === null ? '' : formatNode(scenario, entry.node);
+  const nodeName = entry.node === null ? '' : formatNode(scenario, entry.node);
   switch (entry.type) {
     case 'started':
-      return `${name} starts as ${entry.role}`;
+      return `${nodeName} starts as ${entry.role}`;
     case 'sent':
-      return `${name} sends ${formatMessage(scenario, entry)} to ${formatNode(scenario, entry.to)}`;
+      return `${nodeName} sends ${formatMessage(scenario, entry)} to ${formatNode(scenario, entry.to)}`;
     case 'delivered':
-      return `${name} receives ${formatMessage(scenario, entry)} from ${formatNode(scenario, entry.from)}`;
+      return `${nodeName} receives ${formatMessage(scenario, entry)} from ${formatNode(scenario, entry.from)}`;
     case 'dropped':
       return formatDrop(entry, scenario);
     case 'duplicated':
-      return `a copy of ${formatMessage(scenario, { ...entry, copy: entry.of })} is sent: copy ${entry.copy + 1}`;
+      return `a copy of ${formatMessage(scenario, { ...entry, copy: entry.sourceCopy })} is sent: copy ${entry.copy + 1}`;
     case 'held':
       return `${formatMessageRoute(scenario, entry)} is held on its link`;
     case 'released':
@@ -120,32 +120,32 @@ export function formatEntryClause(entry: Entry, scenario: Scenario): string {
     case 'delayed':
       return `${formatMessageRoute(scenario, entry)} is delayed by ${formatTime(entry.byUs)}`;
     case 'timer set':
-      return `${toPossessive(name)} ${describeTimer(entry.name).noun} starts: ${formatTime(entry.delayUs)}`;
+      return `${toPossessive(nodeName)} ${getTimerTerms(entry.name).noun} starts: ${formatTime(entry.delayUs)}`;
     case 'timer fired':
-      return `${toPossessive(name)} ${describeTimer(entry.name).noun} ${describeTimer(entry.name).fires}`;
+      return `${toPossessive(nodeName)} ${getTimerTerms(entry.name).noun} ${getTimerTerms(entry.name).firedVerb}`;
     case 'timer cancelled':
-      return `${toPossessive(name)} ${describeTimer(entry.name).noun} is cancelled`;
+      return `${toPossessive(nodeName)} ${getTimerTerms(entry.name).noun} is cancelled`;
     case 'persisted':
-      return `${name} ${formatWrite(scenario.protocol, entry.key, entry.value, entry.append)}`;
+      return `${nodeName} ${formatWrite(scenario.protocol, entry.key, entry.value, entry.append)}`;
     case 'crashed':
-      return formatCrash(entry, name);
+      return formatCrash(entry, nodeName);
     case 'restarted':
-      return `${name} restarts, with what its disk kept`;
+      return `${nodeName} restarts, with what its disk kept`;
     case 'paused':
-      return `${name} pauses`;
+      return `${nodeName} pauses`;
     case 'resumed':
-      return `${name} goes on`;
+      return `${nodeName} goes on`;
     case 'slowed':
       return entry.factor === 1
-        ? `${name} runs at full speed again`
-        : `${name} runs ${entry.factor} times slower`;
+        ? `${nodeName} runs at full speed again`
+        : `${nodeName} runs ${entry.factor} times slower`;
     case 'clock changed':
       if (entry.slewUs !== undefined) {
-        return `the clock of ${name} begins to slew by ${formatSkew(entry.slewUs)}, at ${entry.slewPpm ?? 0} parts per million`;
+        return `the clock of ${nodeName} begins to slew by ${formatSkew(entry.slewUs)}, at ${entry.slewPpm ?? 0} parts per million`;
       }
       return entry.jumpUs === 0
-        ? `the clock of ${name} now drifts by ${entry.driftPpm} parts per million`
-        : `the clock of ${name} jumps by ${formatSkew(entry.jumpUs)}`;
+        ? `the clock of ${nodeName} now drifts by ${entry.driftPpm} parts per million`
+        : `the clock of ${nodeName} jumps by ${formatSkew(entry.jumpUs)}`;
     case 'command':
       return formatCommandEntry(entry, scenario);
     case 'invoked':
@@ -153,15 +153,15 @@ export function formatEntryClause(entry: Entry, scenario: Scenario): string {
     case 'completed':
       return formatCompletion(entry, scenario);
     case 'late':
-      return `a reply to an earlier call of ${name} arrives too late: ${formatObservation(entry.seen)}`;
-    case 'waits':
-      return entry.what === 'call'
-        ? `a call of ${name} waits for the one before it`
-        : entry.what === 'timer'
-          ? `${name} is paused, and its ${describeTimer(entry.name).noun} waits`
-          : `${name} is not ready, and a message waits: ${formatKind(scenario, entry.name)}`;
+      return `a reply to an earlier call of ${nodeName} arrives too late: ${formatObservation(entry.observation)}`;
+    case 'queued':
+      return entry.itemType === 'call'
+        ? `a call of ${nodeName} waits for the one before it`
+        : entry.itemType === 'timer'
+          ? `${nodeName} is paused, and its ${getTimerTerms(entry.name).noun} waits`
+          : `${nodeName} is not ready, and a message waits: ${formatKind(scenario, entry.name)}`;
     case 'chose':
-      return `${name} makes a random choice`;
+      return `${nodeName} makes a random choice`;
     case 'note':
       return entry.text.replace(/\.$/, '');
   }
@@ -210,11 +210,11 @@ export function formatEntryLabel(entry: Entry, scenario: Scenario): string {
     case 'delayed':
       return `${formatKind(scenario, entry.kind)} +${formatTime(entry.byUs)}`;
     case 'timer set':
-      return `${describeTimer(entry.name).noun}, ${formatTime(entry.delayUs)}`;
+      return `${getTimerTerms(entry.name).noun}, ${formatTime(entry.delayUs)}`;
     case 'timer fired':
-      return `${describeTimer(entry.name).noun} ${describeTimer(entry.name).fires}`;
+      return `${getTimerTerms(entry.name).noun} ${getTimerTerms(entry.name).firedVerb}`;
     case 'timer cancelled':
-      return `${describeTimer(entry.name).noun} cancelled`;
+      return `${getTimerTerms(entry.name).noun} cancelled`;
     case 'persisted':
       return `writes ${entry.key}`;
     case 'slowed':
@@ -223,7 +223,7 @@ export function formatEntryLabel(entry: Entry, scenario: Scenario): string {
       if (entry.slewUs !== undefined) return `slews ${formatSkew(entry.slewUs)}`;
       return entry.jumpUs === 0 ? `drift ${entry.driftPpm} ppm` : `clock ${formatSkew(entry.jumpUs)}`;
     case 'command':
-      return entry.command.verb === 'cut' || entry.command.verb === 'mend'
+      return entry.command.verb === 'cut' || entry.command.verb === 'heal'
         ? `${entry.command.verb === 'cut' ? 'cut' : 'repair'} ${formatLinks(scenario, entry.command.links)}`
         : entry.command.verb;
     case 'invoked':
@@ -232,7 +232,7 @@ export function formatEntryLabel(entry: Entry, scenario: Scenario): string {
       return formatOutcome(entry.outcome);
     case 'late':
       return 'late reply';
-    case 'waits':
+    case 'queued':
       return `${entry.name} waits`;
     case 'chose':
       return 'random choice';
@@ -251,7 +251,7 @@ const HAS_EFFECT_ENTRY: Readonly<Record<Command['verb'], boolean>> = {
   duplicate: true,
   delay: true,
   cut: false,
-  mend: false,
+  heal: false,
   rule: false,
   crash: false,
   disarm: false,

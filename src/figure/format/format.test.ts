@@ -6,24 +6,24 @@ import type { Entry } from '#/sim';
 import { type Command, Recording } from '#/sim';
 import { sampleScenario } from '../sample-scenario.fixture';
 import { formatBranch, formatCommand } from './commands';
+import { describeState } from './describe-state';
 import { formatEntry, formatEntryLabel, formatOutcome, formatTimedEntry, isNotable } from './entries';
 import { formatLinks } from './links';
 import { formatValue } from './names';
-import { formatSnapshot } from './snapshot';
 import { formatCursorTime, formatSkew, formatSpokenTime, formatTime } from './time';
 
 const module = await loadProtocol('rpc');
 const request = { from: 'browser', to: 'payment' };
 const reply = { from: 'payment', to: 'browser' };
 
-function record(variant: Variant = {}): Recording {
+function recordRun(variant: Variant = {}): Recording {
   const recording = new Recording(buildConfig(sampleScenario, module, variant), module.protocol);
   recording.advance(0);
   return recording;
 }
-const getTrace = (variant: Variant = {}): readonly Entry[] => record(variant).branch(0).trace;
-const command = (fields: object) => fields as Command;
-const script = (...items: { at: number; command: object }[]) => ({ script: items }) as Variant;
+const getTrace = (variant: Variant = {}): readonly Entry[] => recordRun(variant).branch(0).trace;
+const asCommand = (fields: object) => fields as Command;
+const createScript = (...items: { at: number; command: object }[]) => ({ script: items }) as Variant;
 const formatEntriesOfType = (trace: readonly Entry[], type: Entry['type']) =>
   trace.filter((e) => e.type === type).map((e) => formatEntry(e, sampleScenario));
 
@@ -66,8 +66,8 @@ describe('time formatting', () => {
 describe('formatEntry', () => {
   test('describes a call from invocation to completion', () => {
     const trace = getTrace();
-    const story = trace.filter(isNotable).map((e) => formatEntry(e, sampleScenario));
-    expect(story).toEqual([
+    const sentences = trace.filter(isNotable).map((e) => formatEntry(e, sampleScenario));
+    expect(sentences).toEqual([
       'browser’s charge of 10 starts.',
       'browser sends charge request 1 to payment.',
       'payment receives charge request 1 from browser.',
@@ -79,7 +79,9 @@ describe('formatEntry', () => {
   });
 
   test('describes the direction of a cut and the messages it drops', () => {
-    const bothWays = getTrace(script({ at: 84_000, command: { verb: 'cut', links: [request, reply] } }));
+    const bothWays = getTrace(
+      createScript({ at: 84_000, command: { verb: 'cut', links: [request, reply] } }),
+    );
     const cut = bothWays.find((e) => e.type === 'command') as Entry;
     expect(formatTimedEntry(cut, sampleScenario)).toBe(
       'At 84 ms the link between browser and payment is cut, both ways.',
@@ -91,17 +93,17 @@ describe('formatEntry', () => {
     expect(formatEntriesOfType(bothWays, 'completed')).toEqual([
       'browser’s charge of 10: outcome unknown (no reply in time).',
     ]);
-    const oneWay = getTrace(script({ at: 84_000, command: { verb: 'cut', links: [reply] } }));
+    const oneWay = getTrace(createScript({ at: 84_000, command: { verb: 'cut', links: [reply] } }));
     expect(formatEntriesOfType(oneWay, 'command')).toEqual([
       'The link from payment to browser is cut, that way only.',
     ]);
   });
 
   test('describes the effect after which a node crashes', () => {
-    const crash = (afterEffect?: number) =>
+    const formatCrashAfter = (afterEffect?: number) =>
       formatEntriesOfType(
         getTrace(
-          script({
+          createScript({
             at: 20_000,
             command: {
               verb: 'crash',
@@ -113,15 +115,15 @@ describe('formatEntry', () => {
         ),
         'crashed',
       );
-    expect(crash()).toEqual(['payment crashes, and its disk is lost.']);
-    expect(crash(0)).toEqual(['payment crashes before its first effect, and its disk is lost.']);
-    expect(crash(1)).toEqual(['payment crashes after its first effect, and its disk is lost.']);
+    expect(formatCrashAfter()).toEqual(['payment crashes, and its disk is lost.']);
+    expect(formatCrashAfter(0)).toEqual(['payment crashes before its first effect, and its disk is lost.']);
+    expect(formatCrashAfter(1)).toEqual(['payment crashes after its first effect, and its disk is lost.']);
   });
 
   test('describes duplicated, delayed, held and undeliverable messages', () => {
     const message = { ...request, kind: 'charge', nth: 1 };
     const trace = getTrace(
-      script(
+      createScript(
         { at: 20_000, command: { verb: 'duplicate', message } },
         { at: 25_000, command: { verb: 'delay', message, byUs: 30_000 } },
         { at: 30_000, command: { verb: 'hold', message } },
@@ -150,7 +152,7 @@ describe('formatEntry', () => {
   test('formats every entry of a faulty run with one full stop and no raw values', () => {
     const message = { ...request, kind: 'charge', nth: 1 };
     const trace = getTrace(
-      script(
+      createScript(
         { at: 1_000, command: { verb: 'slow', node: 'payment', factor: 3 } },
         { at: 2_000, command: { verb: 'clock', node: 'browser', stepUs: 12_000 } },
         { at: 3_000, command: { verb: 'clock', node: 'browser', slewUs: -12_000 } },
@@ -174,7 +176,9 @@ describe('formatEntry', () => {
   });
 
   test('omits a command whose effect has its own entry', () => {
-    const trace = getTrace(script({ at: 20_000, command: { verb: 'crash', node: 'payment', disk: 'kept' } }));
+    const trace = getTrace(
+      createScript({ at: 20_000, command: { verb: 'crash', node: 'payment', disk: 'kept' } }),
+    );
     expect(trace.filter((e) => e.type === 'command' && isNotable(e))).toEqual([]);
     expect(trace.filter((e) => e.type === 'crashed' && isNotable(e))).toHaveLength(1);
   });
@@ -182,7 +186,7 @@ describe('formatEntry', () => {
 
 describe('commands and branches', () => {
   test('names a branch after the command that created it', () => {
-    const cut = command({ verb: 'cut', links: [request, reply] });
+    const cut = asCommand({ verb: 'cut', links: [request, reply] });
     expect(formatBranch({ cause: null }, sampleScenario)).toBe('The first run');
     // The scenario has an equivalent action, but a cut is still named after its link.
     expect(formatBranch({ cause: { command: cut, at: 84_000, isUndo: false } }, sampleScenario)).toBe(
@@ -194,17 +198,17 @@ describe('commands and branches', () => {
   });
 
   test('uses the labels of the matching knobs and actions', () => {
-    expect(formatCommand(command({ verb: 'set', param: 'timeoutUs', value: 90_000 }), sampleScenario)).toBe(
+    expect(formatCommand(asCommand({ verb: 'set', param: 'timeoutUs', value: 90_000 }), sampleScenario)).toBe(
       'set browser timeout to 90 ms',
     );
     expect(
       formatCommand(
-        command({ verb: 'invoke', node: 'browser', op: { f: 'charge', value: 10 } }),
+        asCommand({ verb: 'invoke', node: 'browser', op: { f: 'charge', value: 10 } }),
         sampleScenario,
       ),
     ).toBe('charge 10 again');
     expect(
-      formatCommand(command({ verb: 'rule', links: [request], rules: { loss: 0.3 } }), sampleScenario),
+      formatCommand(asCommand({ verb: 'rule', links: [request], rules: { loss: 0.3 } }), sampleScenario),
     ).toBe('loss 30 % on browser→payment');
   });
 
@@ -226,9 +230,9 @@ describe('commands and branches', () => {
 });
 
 test('formatSnapshot lists node states and messages in flight', () => {
-  const recording = record();
+  const recording = recordRun();
   const view = recording.viewAt(0, recording.indexAt(0, 34_000));
-  const text = formatSnapshot(view, [], sampleScenario, 34_000);
+  const text = describeState(view, [], sampleScenario, 34_000);
   expect(text).toBe(
     'At 34 ms. browser: waiting; payment: 0 charges. On the way: charge request from browser to payment.',
   );

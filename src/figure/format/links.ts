@@ -16,12 +16,12 @@ interface NodePair {
 
 /** Groups directed links into node pairs, in order of first appearance. */
 function groupIntoPairs(links: readonly Link[]): readonly NodePair[] {
-  const has = (from: string, to: string) => links.some((l) => l.from === from && l.to === to);
+  const hasLink = (from: string, to: string) => links.some((l) => l.from === from && l.to === to);
   const pairs: NodePair[] = [];
   for (const { from, to } of links) {
     if (pairs.some((p) => (p.a === from && p.b === to) || (p.isBidirectional && p.a === to && p.b === from)))
       continue;
-    pairs.push({ a: from, b: to, isBidirectional: has(to, from) });
+    pairs.push({ a: from, b: to, isBidirectional: hasLink(to, from) });
   }
   return pairs;
 }
@@ -48,11 +48,12 @@ function findPartitionSides(
 
 /** Returns a short label such as "browser–payment", "browser→payment" or "A from B and C". */
 export function formatLinks(scenario: Scenario, links: readonly Link[]): string {
-  const name = (id: string) => formatNode(scenario, id);
+  const formatName = (id: string) => formatNode(scenario, id);
   const pairs = groupIntoPairs(links);
   const sides = findPartitionSides(pairs);
-  if (sides) return `${formatList(sides.left.map(name))} from ${formatList(sides.right.map(name))}`;
-  return formatList(pairs.map((p) => `${name(p.a)}${p.isBidirectional ? '–' : '→'}${name(p.b)}`));
+  if (sides)
+    return `${formatList(sides.left.map(formatName))} from ${formatList(sides.right.map(formatName))}`;
+  return formatList(pairs.map((p) => `${formatName(p.a)}${p.isBidirectional ? '–' : '→'}${formatName(p.b)}`));
 }
 
 /** Returns a clause such as "the link between browser and payment is cut, both ways". */
@@ -61,11 +62,11 @@ export function formatLinkChange(
   links: readonly Link[],
   change: 'cut' | 'repaired',
 ): string {
-  const name = (id: string) => formatNode(scenario, id);
+  const formatName = (id: string) => formatNode(scenario, id);
   const pairs = groupIntoPairs(links);
   const sides = findPartitionSides(pairs);
   if (sides) {
-    const [left, right] = [formatList(sides.left.map(name)), formatList(sides.right.map(name))];
+    const [left, right] = [formatList(sides.left.map(formatName)), formatList(sides.right.map(formatName))];
     const verb = sides.left.length > 1 ? 'are' : 'is';
     return change === 'cut'
       ? `${left} ${verb} cut off from ${right}`
@@ -74,6 +75,6 @@ export function formatLinkChange(
   const onlyPair = pairs.length === 1 ? pairs[0] : undefined;
   if (!onlyPair) return `${pairs.length} links are ${change}: ${formatLinks(scenario, links)}`;
   return onlyPair.isBidirectional
-    ? `the link between ${name(onlyPair.a)} and ${name(onlyPair.b)} is ${change}, both ways`
-    : `the link from ${name(onlyPair.a)} to ${name(onlyPair.b)} is ${change}, that way only`;
+    ? `the link between ${formatName(onlyPair.a)} and ${formatName(onlyPair.b)} is ${change}, both ways`
+    : `the link from ${formatName(onlyPair.a)} to ${formatName(onlyPair.b)} is ${change}, that way only`;
 }

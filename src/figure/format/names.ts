@@ -27,7 +27,10 @@ export function abbreviateKind(scenario: Scenario, kind: string): string {
   return scenario.kinds[kind]?.short ?? kind.slice(0, 4);
 }
 
-/** Returns "charge request 1" or "charge request 1, copy 2". The original has `copy` 0 and counts as copy 1. */
+/**
+ * Returns "charge request 1" or "charge request 1, copy 2". `copy` counts from 0 (the original), but the text
+ * counts from 1.
+ */
 export function formatMessage(scenario: Scenario, message: MessageId): string {
   const copy = message.copy ? `, copy ${message.copy + 1}` : '';
   return `${formatKind(scenario, message.kind)} ${message.nth}${copy}`;

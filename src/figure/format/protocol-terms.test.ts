@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeTimer, formatOperation, formatWrite } from './protocol-terms';
+import { formatOperation, formatWrite, getTimerTerms } from './protocol-terms';
 
 it.each([
   ['bank', 'cas', [100, 40], 'withdrawal of 60'],
@@ -31,7 +31,7 @@ it('describes durable writes without exposing internal fields', () => {
 });
 
 it('describes timers by name', () => {
-  expect(describeTimer('time-out of alice/1')).toEqual({ noun: 'timeout', fires: 'runs out' });
-  expect(describeTimer('election').noun).toBe('election timeout');
-  expect(describeTimer('next order').noun).toBe('next order timer');
+  expect(getTimerTerms('timeout of alice/1')).toEqual({ noun: 'timeout', firedVerb: 'runs out' });
+  expect(getTimerTerms('election').noun).toBe('election timeout');
+  expect(getTimerTerms('next order').noun).toBe('next order timer');
 });

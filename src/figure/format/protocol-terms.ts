@@ -6,13 +6,16 @@
 import type { Json } from '#/sim';
 
 interface ProtocolTerms {
-  /** Formats an operation as a noun phrase, such as "withdrawal of 60". Null selects the default. */
-  readonly call?: (f: string, value: Json) => string | null;
   /**
-   * Formats a durable write as a verb phrase, such as "writes a charge of 10 to its ledger". Null selects the
-   * default.
+   * Formats an operation as a noun phrase, such as "withdrawal of 60". Returns null to use the default
+   * wording.
    */
-  readonly write?: (key: string, value: Json, append: boolean) => string | null;
+  readonly formatCall?: (f: string, value: Json) => string | null;
+  /**
+   * Formats a durable write as a verb phrase, such as "writes a charge of 10 to its ledger". Returns null to
+   * use the default wording.
+   */
+  readonly formatWrite?: (key: string, value: Json, append: boolean) => string | null;
 }
 
 type Fields = Readonly<Record<string, Json>>;
@@ -29,7 +32,7 @@ function formatOperand(value: Json | undefined): string {
   return fields.join(', ') || 'nothing';
 }
 
-/** Names the key last, if the operation has one. */
+/** Formats an operation with no protocol-specific wording, such as "write of 1 to x" or "read of x". */
 function formatDefaultCall(f: string, argument: Json): string {
   const { key, value = argument } = asFields(argument);
   const keySuffix = key === undefined ? '' : ` ${f === 'read' ? 'of' : 'to'} ${String(key)}`;
@@ -51,7 +54,7 @@ function formatAccountCall(f: string, argument: Json): string | null {
   return withdrawn > 0 ? `withdrawal of ${withdrawn}` : `deposit of ${-withdrawn}`;
 }
 
-/** Lists a replica's cells with the latest versions of each. */
+/** Formats a replica's write as its keys and their latest values, such as "stores feed “hello”". */
 function formatCellsWrite(_key: string, value: Json): string | null {
   const cells = Object.entries(asFields(asFields(value).cells)).map(([key, cell]) => {
     const versions = asFields(cell as Json).versions;
@@ -64,8 +67,8 @@ function formatCellsWrite(_key: string, value: Json): string | null {
 }
 
 function formatRaftWrite(key: string, value: Json, append: boolean): string | null {
-  const { call, currentTerm, f, term, value: operand, votedFor } = asFields(value);
-  if (key === 'led') return `becomes leader of term ${formatOperand(term)}`;
+  const { call: callId, currentTerm, f, term, value: operand, votedFor } = asFields(value);
+  if (key === 'leaderships') return `becomes leader of term ${formatOperand(term)}`;
   if (key === 'term and vote') {
     return `stores term ${formatOperand(currentTerm)}${votedFor ? ` and its vote for ${String(votedFor)}` : ''}`;
   }
@@ -74,7 +77,7 @@ function formatRaftWrite(key: string, value: Json, append: boolean): string | nu
   const entryText =
     f === 'members'
       ? 'new members'
-      : call === ''
+      : callId === ''
         ? 'a no-op'
         : f === 'write'
           ? formatOperand(operand)
@@ -85,13 +88,13 @@ function formatRaftWrite(key: string, value: Json, append: boolean): string | nu
 const formatPostCall = (f: string, value: Json): string =>
   f === 'buzz' ? `buzz by ${String(value)}` : `post ${formatOperand(value)}`;
 
-/** The last item is the new one. */
+/** Formats a write of the whole feed by its last post, which is the new one. */
 function formatPostWrite(_key: string, value: Json): string | null {
   const last = Array.isArray(value) ? value.at(-1) : undefined;
   return last === undefined ? null : `shows ${formatOperand(asFields(last).text)}`;
 }
 
-/** Operations on a shared list or plan. */
+/** Nouns for the operations on a shared shopping list or dinner plan. */
 const EDIT_NOUNS: Readonly<Record<string, string>> = {
   add: 'addition',
   choose: 'choice',
@@ -100,105 +103,108 @@ const EDIT_NOUNS: Readonly<Record<string, string>> = {
 const formatEditCall = (f: string, value: Json): string | null =>
   Object.hasOwn(EDIT_NOUNS, f) ? `${EDIT_NOUNS[f]} of ${formatOperand(value)}` : null;
 
-/** Each tag is an item with a unique number. */
+/** Formats a write of an OR-set. Each of its tags is an item's name with a unique number. */
 function formatListWrite(_key: string, value: Json): string {
   const tags = (asFields(value).tags ?? []) as readonly string[];
   return tags.length === 0 ? 'saves an empty list' : `saves a list: ${tags.join(', ')}`;
 }
 
 function formatDetectorWrite(_key: string, value: Json): string {
-  const { is, peer } = asFields(value);
-  return is === 'dead' ? `declares ${String(peer)} dead` : `notes that ${String(peer)} is back`;
+  const { peer, status } = asFields(value);
+  return status === 'dead' ? `declares ${String(peer)} dead` : `notes that ${String(peer)} is back`;
 }
 
 function formatLogLineWrite(_key: string, value: Json): string {
-  const { job, says } = asFields(value);
-  return `writes “${String(job)} ${String(says)}” to its log`;
+  const { job, text } = asFields(value);
+  return `writes “${String(job)} ${String(text)}” to its log`;
 }
 
 function formatJobCall(f: string, value: Json): string {
-  if (f === 'tell') return `message to ${String(value)}`;
+  if (f === 'notify') return `message to ${String(value)}`;
   return f === 'open' ? 'opening' : `order of ${String(value)}`;
 }
 
 function formatOrderWrite(key: string, value: Json): string | null {
-  const { n, message } = asFields(value);
+  const { n: orderNumber, message } = asFields(value);
   if (key === 'orders')
-    return `saves order ${formatOperand(n)}${message ? ' and its message to the warehouse' : ''}`;
-  if (key === 'sent') return `notes that the warehouse has order ${formatOperand(n)}`;
-  return key === 'parcels' ? `sends a parcel for order ${formatOperand(n)}` : null;
+    return `saves order ${formatOperand(orderNumber)}${message ? ' and its message to the warehouse' : ''}`;
+  if (key === 'sent') return `notes that the warehouse has order ${formatOperand(orderNumber)}`;
+  return key === 'parcels' ? `sends a parcel for order ${formatOperand(orderNumber)}` : null;
 }
 
 const SAGA_STEP_PHRASES: Readonly<Record<string, string>> = {
   done: 'books it',
-  refused: 'notes that it is full',
+  rejected: 'notes that it is full',
   compensated: 'notes that the trip is cancelled',
 };
 
 /** Formats a service's saga step, or the coordinator's log record. */
 function formatSagaWrite(key: string, value: Json): string {
-  if (key === 'log') return `writes “${String(asFields(value).is)}” to its log`;
+  if (key === 'log') return `writes “${String(asFields(value).status)}” to its log`;
   return SAGA_STEP_PHRASES[String(value)] ?? 'cancels it';
 }
 
 /** Formats an acceptor's promise or accepted value, or a proposer's ballot number. */
 function formatPaxosWrite(key: string, value: Json): string | null {
   if (key === 'promised') return `promises to refuse proposals below ${formatOperand(value)}`;
-  if (key === 'number') return `begins proposal ${formatOperand(value)}`;
-  const { n, value: stored } = asFields(value);
-  return key === 'accepted' ? `stores ${formatOperand(stored)} (proposal ${formatOperand(n)})` : null;
+  if (key === 'ballot') return `begins proposal ${formatOperand(value)}`;
+  const { n: ballot, value: stored } = asFields(value);
+  return key === 'accepted' ? `stores ${formatOperand(stored)} (proposal ${formatOperand(ballot)})` : null;
 }
 
-const registerTerms: ProtocolTerms = { write: formatCellsWrite };
-const accountTerms: ProtocolTerms = { call: formatAccountCall, write: formatCellsWrite };
+const registerTerms: ProtocolTerms = { formatWrite: formatCellsWrite };
+const accountTerms: ProtocolTerms = { formatCall: formatAccountCall, formatWrite: formatCellsWrite };
 
 const TERMS_BY_PROTOCOL: Readonly<Record<string, ProtocolTerms>> = {
-  ask: { write: formatDetectorWrite },
+  'failure-detector': { formatWrite: formatDetectorWrite },
   bank: accountTerms,
   'bank-and-feed': accountTerms,
-  chat: { call: (f, value) => (f === 'get' ? 'look' : formatPostCall(f, value)), write: formatPostWrite },
-  checkout: { call: (_f, value) => `order of a ${String(value)}`, write: formatOrderWrite },
-  comments: {
-    call: (f) => (f === 'again' ? 'second try' : f === 'move out' ? 'end of new comments' : 'comment'),
-    write: (key) => (key === 'ledger' ? 'shows the comment to your friends' : null),
+  chat: {
+    formatCall: (f, value) => (f === 'get' ? 'look' : formatPostCall(f, value)),
+    formatWrite: formatPostWrite,
   },
-  'dinner-plan': { call: formatEditCall, write: formatCellsWrite },
+  checkout: { formatCall: (_f, value) => `order of a ${String(value)}`, formatWrite: formatOrderWrite },
+  comments: {
+    formatCall: (f) => (f === 'resend' ? 'second try' : f === 'move out' ? 'end of new comments' : 'comment'),
+    formatWrite: (key) => (key === 'ledger' ? 'shows the comment to your friends' : null),
+  },
+  'dinner-plan': { formatCall: formatEditCall, formatWrite: formatCellsWrite },
   generals: {
-    call: (_f, value) => `order to ${String(value)}`,
-    write: (_key, value) => (value === true ? 'decides to pay' : 'decides not to pay'),
+    formatCall: (_f, value) => `order to ${String(value)}`,
+    formatWrite: (_key, value) => (value === true ? 'decides to pay' : 'decides not to pay'),
   },
   lease: {
-    call: (_f, value) => `booking for ${String(value)}`,
-    write: (key, value) =>
+    formatCall: (_f, value) => `booking for ${String(value)}`,
+    formatWrite: (key, value) =>
       key === 'bookings'
         ? `books the table for ${formatOperand((value as Json[]).map((booking) => asFields(booking).guest ?? null)).replaceAll(' or ', ' and ')}`
         : `stores ${key} ${formatOperand(value)}`,
   },
   paxos: {
-    call: (_f, value) => `booking for ${String(value)}`,
-    write: formatPaxosWrite,
+    formatCall: (_f, value) => `booking for ${String(value)}`,
+    formatWrite: formatPaxosWrite,
   },
   payments: {
-    call: (_f, value) => `payment of ${formatOperand(value)} dollars`,
-    write: (key, value) =>
+    formatCall: (_f, value) => `payment of ${formatOperand(value)} dollars`,
+    formatWrite: (key, value) =>
       key === 'ledger'
         ? `charges ${formatOperand(asFields(value).amount)} dollars`
         : `saves key ${formatOperand(asFields(value).n)}`,
   },
-  posts: { call: formatPostCall, write: formatPostWrite },
+  'ordered-broadcast': { formatCall: formatPostCall, formatWrite: formatPostWrite },
   price: registerTerms,
-  raft: { write: formatRaftWrite },
+  raft: { formatWrite: formatRaftWrite },
   register: registerTerms,
-  relay: { call: formatJobCall, write: formatLogLineWrite },
+  'logical-clocks': { formatCall: formatJobCall, formatWrite: formatLogLineWrite },
   rpc: {
-    write: (key, value) =>
+    formatWrite: (key, value) =>
       key === 'ledger' ? `writes a charge of ${formatOperand(asFields(value).amount)} to its ledger` : null,
   },
-  saga: { call: () => 'trip', write: formatSagaWrite },
-  'shared-list': { call: formatEditCall, write: formatListWrite },
-  'shopping-list': { call: formatEditCall, write: formatCellsWrite },
+  saga: { formatCall: () => 'trip', formatWrite: formatSagaWrite },
+  'or-set': { formatCall: formatEditCall, formatWrite: formatListWrite },
+  'shopping-list': { formatCall: formatEditCall, formatWrite: formatCellsWrite },
   'two-phase-commit': {
-    write: (key, value) => (key === 'state' ? `writes ${formatOperand(value)} to its disk` : null),
+    formatWrite: (key, value) => (key === 'state' ? `writes ${formatOperand(value)} to its disk` : null),
   },
 };
 
@@ -207,18 +213,18 @@ const getTerms = (protocol: string): ProtocolTerms =>
 
 /** Returns a noun phrase such as "withdrawal of 60". */
 export const formatOperation = (protocol: string, f: string, value: Json): string =>
-  getTerms(protocol).call?.(f, value) ?? formatDefaultCall(f, value);
+  getTerms(protocol).formatCall?.(f, value) ?? formatDefaultCall(f, value);
 
 /** Returns a verb phrase such as "adds “red” to its log (term 1)". */
 export const formatWrite = (protocol: string, key: string, value: Json, append: boolean): string =>
-  getTerms(protocol).write?.(key, value, append) ?? `writes ${key} to its disk`;
+  getTerms(protocol).formatWrite?.(key, value, append) ?? `writes ${key} to its disk`;
 
 /** A pattern for the timer's name, its display name, and the verb for when it fires. */
 const TIMER_TERMS: readonly (readonly [RegExp, string, string])[] = [
-  [/^(?:time-out|give up on |wait for )/, 'timeout', 'runs out'],
+  [/^(?:timeout|peer timeout of |wait for )/, 'timeout', 'runs out'],
   [/^election/, 'election timeout', 'runs out'],
-  [/^pause /, 'pause before the retry', 'ends'],
-  [/^(?:retry|tell again)/, 'retry timer', 'goes off'],
+  [/^(?:pause|backoff) /, 'pause before the retry', 'ends'],
+  [/^(?:retry|resend)/, 'retry timer', 'goes off'],
   [/^poll/, 'clock sync timer', 'goes off'],
   [/^gossip/, 'replication timer', 'goes off'],
   [/^stopwatch/, 'stopwatch', 'stops'],
@@ -226,11 +232,11 @@ const TIMER_TERMS: readonly (readonly [RegExp, string, string])[] = [
 ];
 
 /** Returns a timer's display name and verb, such as "timeout" and "runs out". */
-export function describeTimer(name: string): { readonly noun: string; readonly fires: string } {
-  const [, noun, fires] = TIMER_TERMS.find(([pattern]) => pattern.test(name)) ?? [
+export function getTimerTerms(name: string): { readonly noun: string; readonly firedVerb: string } {
+  const [, noun, firedVerb] = TIMER_TERMS.find(([pattern]) => pattern.test(name)) ?? [
     null,
     `${name} timer`,
     'goes off',
   ];
-  return { noun, fires };
+  return { noun, firedVerb };
 }

@@ -31,7 +31,7 @@ export function HitTarget({ what, name, x, y, width, height, className, children
       {...rest}
       ref={ref}
       type="button"
-      data-spot={what}
+      data-hit-target={what}
       data-name={name}
       className={cx(css.spot, css[what], className)}
     >

@@ -4,7 +4,7 @@ import type { KeyboardEvent } from 'react';
 import type { Selection } from '#/player';
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { MessageView, NodeView, View } from '#/sim';
-import { shortcutKey } from '#/ui';
+import { getShortcutKey } from '#/ui';
 import {
   getLinkInterventions,
   getMessageInterventions,
@@ -86,7 +86,7 @@ export function HitTargets({ layout, view, places, pin, openMenu, open, toggleLi
   function letters(offers: readonly Intervention[]) {
     return (event: KeyboardEvent) => {
       if (event.ctrlKey || event.metaKey || event.altKey) return;
-      const offer = offers.find((o) => o.letter === shortcutKey(event));
+      const offer = offers.find((o) => o.shortcutKey === getShortcutKey(event));
       if (!offer) return;
       event.preventDefault();
       event.stopPropagation();
@@ -125,7 +125,7 @@ export function HitTargets({ layout, view, places, pin, openMenu, open, toggleLi
       })}
       {places.links.map(({ link, x, y, size }) => {
         const [first] = getLinkInterventions(link, view, scenario);
-        const verb = first ? (first.command.verb === 'mend' ? 'Repair' : 'Cut') : null;
+        const verb = first ? (first.command.verb === 'heal' ? 'Repair' : 'Cut') : null;
         return (
           <HitTarget
             key={link.key}

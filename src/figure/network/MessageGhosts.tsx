@@ -5,7 +5,7 @@ import { useRun, useView } from '../run';
 import { frame } from './frame';
 import type { Layout } from './layout';
 import { wayKey } from './layout';
-import css from './Picture.module.css';
+import css from './NetworkDiagram.module.css';
 import type { Token } from './scene';
 import type { MessageLabeler } from './token-style';
 import { tokenPath } from './token-style';

@@ -145,7 +145,7 @@ describe('playing', () => {
   test('shows buttons for messages only while time stands still', () => {
     const run = newPlayer();
     const { container } = mounted(run);
-    const count = () => container.querySelectorAll('[data-spot=message]').length;
+    const count = () => container.querySelectorAll('[data-hit-target=message]').length;
     expect(count()).toBe(1);
     act(() => run.play());
     expect(count()).toBe(0);
@@ -194,7 +194,7 @@ describe('hands', () => {
     const run = newPlayer();
     const { button } = mounted(run);
     press(button(/^charge request 1/), 'd');
-    expect(document.activeElement?.getAttribute('data-spot')).toBe('node');
+    expect(document.activeElement?.getAttribute('data-hit-target')).toBe('node');
   });
 
   test('a letter with a modifier is the browser’s', () => {

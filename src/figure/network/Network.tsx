@@ -35,7 +35,7 @@ import { getMessageAriaLabel, HitTargets, type MenuTarget } from './HitTargets';
 import { type LinkHitTarget, layoutHitTargets } from './hit-target-layout';
 import { computeLayout, getMapDistanceKm, getQueueNodes, type LinkPlace } from './layout';
 import css from './Network.module.css';
-import { Picture } from './Picture';
+import { NetworkDiagram } from './NetworkDiagram';
 import { Painter } from './painter';
 import { placePausedTokens } from './paused-tokens';
 import { ResponsiveFallbacks, type ResponsiveHeights } from './ResponsiveFallbacks';
@@ -77,7 +77,7 @@ export interface NetworkProps {
   /** In CSS pixels, which it keeps to; by the scenario where absent. */
   height?: number | undefined;
   /** Where the window decides: its height on a phone, and in a low window, for the time until scripts have measured. */
-  early?: ResponsiveHeights | undefined;
+  fallbackHeights?: ResponsiveHeights | undefined;
   /** Draws and tells, and leaves hands off: for a run beside another, or an embedding that locks its faults. */
   readOnly?: boolean | undefined;
   /** In a comparison: the run that moves this one. */
@@ -101,11 +101,11 @@ const NO_HANDLES: readonly LinkHitTarget[] = [];
 const NO_TOKENS: readonly Token[] = [];
 
 const targetOf = (spot: HTMLElement): MenuTarget => ({
-  what: spot.dataset.spot as MenuTarget['what'],
+  what: spot.dataset.hitTarget as MenuTarget['what'],
   name: spot.dataset.name ?? '',
 });
 
-export function Network({ height, early, readOnly = false, leader, className }: NetworkProps) {
+export function Network({ height, fallbackHeights, readOnly = false, leader, className }: NetworkProps) {
   const run = useRun();
   const { scenario } = run;
   const view = useStableView();
@@ -121,9 +121,9 @@ export function Network({ height, early, readOnly = false, leader, className }: 
   const still = useReducedMotion();
   const width = useElementSize(box, 'clientWidth', NARROWEST);
   // Looked up once, since of a node that is down nobody can say.
-  const served = useMemo(() => getQueueNodes(run), [run]);
+  const queueNodes = useMemo(() => getQueueNodes(run), [run]);
   const km = getMapDistanceKm(run);
-  const seen = useMemo(() => ({ served, km }), [served, km]);
+  const seen = useMemo(() => ({ served: queueNodes, km }), [queueNodes, km]);
   const layout = useMemo(
     () => computeLayout(scenario, width || undefined, height, seen),
     [scenario, width, height, seen],
@@ -190,7 +190,7 @@ export function Network({ height, early, readOnly = false, leader, className }: 
   }
 
   const spotOf = (what: MenuTarget['what'], name: string): HTMLElement | null =>
-    box.current?.querySelector(`[data-spot="${what}"][data-name="${CSS.escape(name)}"]`) ?? null;
+    box.current?.querySelector(`[data-hit-target="${what}"][data-name="${CSS.escape(name)}"]`) ?? null;
 
   const pressLink = useEffectEvent((key: string) => {
     const link = layout.links.find((l) => l.key === key);
@@ -225,25 +225,29 @@ export function Network({ height, early, readOnly = false, leader, className }: 
 
   useFocusKept(box);
   const cuttable = !readOnly && scenario.faults.includes('cut');
-  const drawn = { view, selection, lightOf, still };
+  const drawn = { view, selection, getHighlight: lightOf, isReducedMotion: still };
   const unmeasured = width === null;
 
   return (
     <div className={cx(css.network, className)}>
       <div ref={box} className={cx(css.box, cuttable && css.drawable)}>
-        <Picture
+        <NetworkDiagram
           ref={picture}
           {...drawn}
-          pieces={pieces}
+          registry={pieces}
           layout={layout}
-          handles={cuttable ? places.links : NO_HANDLES}
+          linkHitTargets={cuttable ? places.links : NO_HANDLES}
           className={cx(unmeasured && css.usual)}
         />
         {unmeasured && (
           // Until a browser would come to draw them, it has measured, and they are gone.
           <Suspense>
             {import.meta.env.SSR && (
-              <ResponsiveFallbacks {...drawn} {...{ scenario, seen, height, early }} handled={cuttable} />
+              <ResponsiveFallbacks
+                {...drawn}
+                {...{ scenario, seen, height, fallbackHeights }}
+                handled={cuttable}
+              />
             )}
           </Suspense>
         )}
@@ -338,7 +342,7 @@ function useFocusKept(box: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     if (!last.current || last.current.isConnected || document.activeElement !== document.body) return;
     last.current = null;
-    const next = box.current?.querySelector<HTMLElement>('[data-spot=message], [data-spot=node]');
+    const next = box.current?.querySelector<HTMLElement>('[data-hit-target=message], [data-hit-target=node]');
     next?.focus();
   });
 }

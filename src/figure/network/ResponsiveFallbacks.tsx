@@ -10,33 +10,41 @@ import { ElementRegistry } from './element-registry';
 import { layoutHitTargets } from './hit-target-layout';
 import { computeLayout, type LayoutInputs, SLIM_WIDTH } from './layout';
 import css from './Network.module.css';
-import { Picture, type PictureProps } from './Picture';
+import { NetworkDiagram, type NetworkDiagramProps } from './NetworkDiagram';
 
 /** What the window makes of a height that a picture would like to have. */
 export interface ResponsiveHeights {
   readonly phone: number;
-  readonly low: number;
+  readonly shortWindow: number;
 }
 
-export interface ResponsiveFallbacksProps extends Omit<PictureProps, 'layout' | 'handles' | 'pieces'> {
+export interface ResponsiveFallbacksProps
+  extends Omit<NetworkDiagramProps, 'layout' | 'linkHitTargets' | 'registry'> {
   scenario: Scenario;
   seen: LayoutInputs;
   height: number | undefined;
-  early: ResponsiveHeights | undefined;
+  fallbackHeights: ResponsiveHeights | undefined;
   /** Whether links can be taken hold of. */
   handled: boolean;
 }
 
-export function ResponsiveFallbacks({ early, height, ...rest }: ResponsiveFallbacksProps) {
+export function ResponsiveFallbacks({ fallbackHeights, height, ...rest }: ResponsiveFallbacksProps) {
   return (
     <>
-      <EarlyPicture {...rest} className={css.slim} width={SLIM_WIDTH} height={early?.phone ?? height} />
-      {early && <EarlyPicture {...rest} className={css.low} width={undefined} height={early.low} />}
+      <EarlyPicture
+        {...rest}
+        className={css.slim}
+        width={SLIM_WIDTH}
+        height={fallbackHeights?.phone ?? height}
+      />
+      {fallbackHeights && (
+        <EarlyPicture {...rest} className={css.low} width={undefined} height={fallbackHeights.shortWindow} />
+      )}
     </>
   );
 }
 
-interface EarlyPictureProps extends Omit<ResponsiveFallbacksProps, 'early'> {
+interface EarlyPictureProps extends Omit<ResponsiveFallbacksProps, 'fallbackHeights'> {
   width: number | undefined;
 }
 
@@ -44,5 +52,5 @@ function EarlyPicture({ scenario, width, height, seen, handled, ...rest }: Early
   const [pieces] = useState(() => new ElementRegistry());
   const layout = computeLayout(scenario, width, height, seen);
   const handles = handled ? layoutHitTargets(layout, []).links : [];
-  return <Picture {...rest} pieces={pieces} layout={layout} handles={handles} />;
+  return <NetworkDiagram {...rest} registry={pieces} layout={layout} linkHitTargets={handles} />;
 }

@@ -15,7 +15,7 @@ const module = await loadProtocol('rpc');
 const request = { from: 'browser', to: 'payment', kind: 'charge', nth: 1 };
 
 /** As many milliseconds of watching as the sample's pace makes of it. */
-const watched = (from: Micros, to: Micros) => ((to - from) * 1_000) / sampleScenario.pace;
+const watched = (from: Micros, to: Micros) => ((to - from) * 1_000) / sampleScenario.playbackUsPerSecond;
 
 function scene(changes: Partial<Scenario> = {}) {
   const scenario = { ...sampleScenario, ...changes };
@@ -188,7 +188,7 @@ describe('a message that hands were laid on', () => {
     act(30_000, { verb: 'drop', message: request });
     const ghost = only(see(30_000).picture.tokens);
     expect(ghost.status).toBe('dropped');
-    const later = see(30_000 + scenario.pace);
+    const later = see(30_000 + scenario.playbackUsPerSecond);
     expect(later.recent.ended).toHaveLength(1);
     // It is the latest event still; once another has passed and time with it, the ghost is gone.
     expect(stillSeen(later.recent, later.index + 1, later.at, watched).ended).toHaveLength(0);

@@ -20,7 +20,7 @@ export class GestureOverlay {
   constructor(private readonly box: HTMLElement) {}
 
   private get layer(): Element | null {
-    return this.box.querySelector('[data-hand]');
+    return this.box.querySelector('[data-gesture-overlay]');
   }
 
   private add(name: string, className: string | undefined, attributes: Record<string, string>): Element {

@@ -82,12 +82,12 @@ export function attachGestures(options: GestureOptions): () => void {
     if (doing && event.pointerId !== pointer) return end();
     end();
     // Menus and notices lie in the same box as the picture.
-    const spot = (event.target as Element).closest<HTMLElement>('[data-spot]');
+    const spot = (event.target as Element).closest<HTMLElement>('[data-hit-target]');
     if (event.button !== 0 || (!spot && (event.target as Element).closest('button, a, [popover]'))) return;
     swallowClick = false;
     start = pointOf(event);
     pointer = event.pointerId;
-    const onMessage = !spot || spot.dataset.spot === 'message';
+    const onMessage = !spot || spot.dataset.hitTarget === 'message';
     const painter = options.painter();
     doing = { what: 'pressing', spot, token: onMessage && painter ? tokenAt(painter.latest, start) : null };
     if (spot && event.pointerType !== 'mouse') {
@@ -106,7 +106,7 @@ export function attachGestures(options: GestureOptions): () => void {
     if (token && (may('drop') || may('hold') || may('release'))) {
       run.pause();
       doing = { what: 'dragging', token };
-    } else if (may('cut') && spot?.dataset.spot !== 'node') {
+    } else if (may('cut') && spot?.dataset.hitTarget !== 'node') {
       doing = { what: 'drawing', drawn: [start, at] };
     } else return end();
     swallowClick = true;
@@ -189,7 +189,7 @@ export function attachGestures(options: GestureOptions): () => void {
   }
 
   function contextMenu(event: MouseEvent): void {
-    const spot = (event.target as Element).closest<HTMLElement>('[data-spot]');
+    const spot = (event.target as Element).closest<HTMLElement>('[data-hit-target]');
     if (!spot) return;
     event.preventDefault();
     swallowClick = false;

@@ -53,10 +53,10 @@ it.each(lessons.map((scenario) => [scenario.name, scenario] as const))(
     const player = new Player({ scenario, module, ticker: nullTicker });
     player.seek(player.timeScale().end);
     const seen = { served: getQueueNodes(player), km: getMapDistanceKm(player) };
-    const { preferred, low, phone } = getDiagramSizes(scenario).network;
+    const { preferred, shortWindow, phone } = getDiagramSizes(scenario).network;
     for (const [width, height] of [
       [672, preferred],
-      [672, low],
+      [672, shortWindow],
       [390, phone],
     ] as const) {
       const layout = computeLayout(scenario, width, height, seen);

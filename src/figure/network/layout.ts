@@ -80,7 +80,7 @@ export interface NodePlace extends Placed {
 /** What a run adds to its scenario. */
 export interface LayoutInputs {
   /** The nodes that have a queue. */
-  readonly served?: ReadonlySet<string>;
+  readonly queueNodes?: ReadonlySet<string>;
   /** On a map, how far away the node is that moves. */
   readonly km?: number | undefined;
 }
@@ -207,11 +207,11 @@ export function computeLayout(
   scenario: Scenario,
   width = DEFAULT_WIDTH,
   height = getDefaultHeight(scenario, width),
-  { served = NOBODY, km = 0 }: LayoutInputs = {},
+  { queueNodes = NOBODY, km = 0 }: LayoutInputs = {},
 ): Layout {
   const size = { width, height };
   const map = scenario.map ? onMap(scenario.map, km, size, radiusIn(scenario, size)) : null;
-  const placed = map ? map.places(scenario.nodes) : placeNodes(scenario, size, served);
+  const placed = map ? map.places(scenario.nodes) : placeNodes(scenario, size, queueNodes);
   const crowded = clusterOf(scenario).size > 0;
   const links: LinkPlace[] = [];
   for (const { between } of scenario.links) {

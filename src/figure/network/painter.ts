@@ -267,17 +267,17 @@ export class Painter {
 
   /** Between two events a clock goes on going wrong, or being put right. */
   private writeClocks(view: View, at: number): void {
-    const { pace } = this.run.scenario;
+    const { playbackUsPerSecond } = this.run.scenario;
     const since = { from: view.at, at: Math.max(at, view.at) };
     for (const node of view.nodes) {
       const group = this.pieces.get(getClockKey(node.id));
       if (!group) continue;
-      const text = runningSkew(node, since, pace);
+      const text = runningSkew(node, since, playbackUsPerSecond);
       if (this.told.get(group) === text) continue;
       this.told.set(group, text);
       const [dial, digits] = group.children;
       if (digits) digits.textContent = text;
-      const turn = `rotate(${getDialAngle(getSkewAt(node, since), pace)})`;
+      const turn = `rotate(${getDialAngle(getSkewAt(node, since), playbackUsPerSecond)})`;
       dial?.lastElementChild?.setAttribute('transform', turn);
     }
   }

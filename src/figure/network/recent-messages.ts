@@ -69,7 +69,7 @@ function endedOf(entry: Message, trace: readonly Entry[]): Ended {
   return {
     ...{ id, event, at, from, to, kind, nth, copy, body: bodyOf(entry, trace) },
     status: lost ? 'dropped' : 'arrived',
-    place: lost ? entry.place : 1,
+    place: lost ? entry.progress : 1,
   };
 }
 

@@ -4,11 +4,11 @@ import type { Scenario } from '#/scenario/schema/scenario';
 import { getDefaultHeight } from './layout';
 
 /** In CSS pixels. Its words can be read beside a step of a story, and on paper. */
-export const WIDTH = 560;
-export const MARGIN = 12;
-export const LANES = 213;
+export const SNAPSHOT_WIDTH = 560;
+export const SNAPSHOT_MARGIN = 12;
+export const SNAPSHOT_TIMELINE_HEIGHT = 213;
 
 export const getSnapshotSize = (scenario: Scenario) => ({
-  width: WIDTH,
-  height: getDefaultHeight(scenario, WIDTH) + LANES + MARGIN,
+  width: SNAPSHOT_WIDTH,
+  height: getDefaultHeight(scenario, SNAPSHOT_WIDTH) + SNAPSHOT_TIMELINE_HEIGHT + SNAPSHOT_MARGIN,
 });

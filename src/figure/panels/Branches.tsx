@@ -7,8 +7,8 @@ import { formatBranch } from '../format/commands';
 import { formatEntryClause } from '../format/entries';
 import { formatTime } from '../format/time';
 import { type BranchView, type Run, RunProvider, useRun, useRunState, useStateOfRun } from '../run';
-import { EventTimeline } from '../timeline/tape/EventTimeline';
-import { TimeWindowProvider } from '../timeline/tape/TimeWindowProvider';
+import { EventTimeline } from '../timeline/events/EventTimeline';
+import { TimeWindowProvider } from '../timeline/events/TimeWindowProvider';
 import styles from './Branches.module.css';
 
 interface FirstDifferenceProps {
@@ -49,7 +49,7 @@ function FirstDifference({ left, right, names }: FirstDifferenceProps) {
 /** Shows two branches with a shared time scale and cursor, and their first difference. */
 function BranchComparison({ otherBranch }: { otherBranch: number }) {
   const run = useRun();
-  const current = useRunState((s) => s.branch);
+  const currentBranch = useRunState((s) => s.branch);
   useRunState((s) => s.index);
   const [otherView, setOtherView] = useState<BranchView | null>(null);
 
@@ -68,9 +68,9 @@ function BranchComparison({ otherBranch }: { otherBranch: number }) {
   const divergence = run.findDivergence(otherView);
   const times = [divergence?.left, divergence?.right].flatMap((entry) => (entry ? [entry.at] : []));
   const divergenceUs = times.length > 0 ? Math.min(...times) : null;
-  const names = { left: getName(current), right: getName(otherBranch) };
+  const names = { left: getName(currentBranch), right: getName(otherBranch) };
   return (
-    <div className={styles.compare} data-part="compare">
+    <div className={styles.compare} data-part="branch-comparison">
       <p className={styles.branchName}>{names.left}</p>
       <TimeWindowProvider dense>
         <EventTimeline divergenceUs={divergenceUs} />
@@ -88,11 +88,11 @@ function BranchComparison({ otherBranch }: { otherBranch: number }) {
 
 export function Branches() {
   const run = useRun();
-  const current = useRunState((s) => s.branch);
+  const currentBranch = useRunState((s) => s.branch);
   useRunState((s) => `${s.recordingId} ${s.frontier}`);
   const [comparedId, setComparedId] = useState<number | null>(null);
   const { branches, scenario } = run;
-  const compared = branches.find((b) => b.id === comparedId && b.id !== current);
+  const comparedBranch = branches.find((b) => b.id === comparedId && b.id !== currentBranch);
 
   return (
     // biome-ignore lint/a11y/useSemanticElements: avoids duplicate landmarks across figures.
@@ -106,7 +106,7 @@ export function Branches() {
       <ol className={styles.list}>
         {branches.map((branch) => {
           const name = formatBranch(branch, scenario);
-          const isCurrent = branch.id === current;
+          const isCurrent = branch.id === currentBranch;
           return (
             <li key={branch.id} aria-current={isCurrent || undefined} data-branch={branch.id}>
               <span className={styles.name}>
@@ -132,8 +132,8 @@ export function Branches() {
                   <Button
                     variant="quiet"
                     aria-label={`Compare with: ${name}`}
-                    pressed={compared?.id === branch.id}
-                    onClick={() => setComparedId(compared?.id === branch.id ? null : branch.id)}
+                    pressed={comparedBranch?.id === branch.id}
+                    onClick={() => setComparedId(comparedBranch?.id === branch.id ? null : branch.id)}
                   >
                     Compare
                   </Button>
@@ -143,7 +143,9 @@ export function Branches() {
           );
         })}
       </ol>
-      {compared && <BranchComparison key={`${current} ${compared.id}`} otherBranch={compared.id} />}
+      {comparedBranch && (
+        <BranchComparison key={`${currentBranch} ${comparedBranch.id}`} otherBranch={comparedBranch.id} />
+      )}
     </section>
   );
 }

@@ -16,7 +16,7 @@ import { type Run, RunProvider } from '../run';
 import { useTimeAxis } from '../timeline/lanes/AxisPicture';
 import { Lanes } from '../timeline/lanes/Lanes';
 import { LanesDiagram } from '../timeline/lanes/LanesDiagram';
-import { namesWidth } from '../timeline/lanes/rows';
+import { measureNameColumn } from '../timeline/lanes/rows';
 import { TimeAxis } from '../timeline/lanes/TimeAxis';
 import styles from './Comparison.module.css';
 import { ResultLine } from './ResultLine';
@@ -25,7 +25,7 @@ export interface ComparisonProps {
   left: Run;
   right: Run;
   /** The run whose playback drives both. */
-  leading: Run;
+  leader: Run;
   /** A clause that describes the difference: "in the second run, the browser asks once more". */
   difference: string;
   names: { readonly left: string; readonly right: string };
@@ -33,11 +33,11 @@ export interface ComparisonProps {
   divergenceUs: Micros | null;
 }
 
-export function Comparison({ left, right, leading, difference, names, divergenceUs }: ComparisonProps) {
+export function Comparison({ left, right, leader, difference, names, divergenceUs }: ComparisonProps) {
   const figureRef = useRef<HTMLElement>(null);
-  useReportVisibility(figureRef, leading);
+  useReportVisibility(figureRef, leader);
   return (
-    <RunProvider value={leading}>
+    <RunProvider value={leader}>
       <figure
         ref={figureRef}
         className={styles.comparison}
@@ -48,23 +48,23 @@ export function Comparison({ left, right, leading, difference, names, divergence
           <b>One difference:</b> {difference}.
         </p>
         <div className={styles.panes}>
-          <Pane run={left} leader={leading} number="1" name={names.left} />
-          <Pane run={right} leader={leading} number="2" name={names.right} />
+          <Pane run={left} leader={leader} runNumber="1" name={names.left} />
+          <Pane run={right} leader={leader} runNumber="2" name={names.right} />
         </div>
         <div className={styles.timeline}>
           {left.isMetered ? (
-            <Lanes height={CHART_HEIGHT} timeScale={leading.timeScale()}>
+            <Lanes height={CHART_HEIGHT} timeScale={leader.timeScale()}>
               <RunProvider value={left}>
                 <LazyLaneChart comparison={{ run: right, names: [names.left, names.right] }} />
               </RunProvider>
             </Lanes>
           ) : (
             <div className={styles.stackedLanes}>
-              <div className={styles.numbers} aria-hidden="true">
+              <div className={styles.runNumbers} aria-hidden="true">
                 <i>1</i>
                 <i>2</i>
               </div>
-              <StackedLanes left={left} right={right} leading={leading} divergenceUs={divergenceUs} />
+              <StackedLanes left={left} right={right} leader={leader} divergenceUs={divergenceUs} />
             </div>
           )}
         </div>
@@ -74,13 +74,13 @@ export function Comparison({ left, right, leading, difference, names, divergence
   );
 }
 
-function Pane({ run, leader, number, name }: { run: Run; leader: Run; number: string; name: string }) {
+function Pane({ run, leader, runNumber, name }: { run: Run; leader: Run; runNumber: string; name: string }) {
   return (
     <RunProvider value={run}>
       {/* biome-ignore lint/a11y/useSemanticElements: avoids one landmark per run. */}
-      <section role="group" className={styles.pane} aria-label={`${number}: ${name}`}>
+      <section role="group" className={styles.pane} aria-label={`${runNumber}: ${name}`}>
         <p className={styles.name}>
-          <i>{number}</i>
+          <i>{runNumber}</i>
           {name}
         </p>
         <Network
@@ -102,9 +102,9 @@ const RUN_GAP = 26;
 function StackedLanes({
   left,
   right,
-  leading,
+  leader,
   divergenceUs,
-}: Pick<ComparisonProps, 'left' | 'right' | 'leading' | 'divergenceUs'>) {
+}: Pick<ComparisonProps, 'left' | 'right' | 'leader' | 'divergenceUs'>) {
   const { scenario } = left;
   const runHeight = scenario.groundTruth ? 92 : Math.min(150, 34 * scenario.nodes.length);
   const names = [...scenario.nodes.map(({ id }) => formatNode(scenario, id)), 'knows'];
@@ -112,10 +112,12 @@ function StackedLanes({
   return (
     <TimeAxis
       height={height}
-      left={(width) => namesWidth(names, width)}
-      timeScale={leading.timeScale()}
+      left={(width) => measureNameColumn(names, width)}
+      timeScale={leader.timeScale()}
       marks={divergenceUs === null ? undefined : [divergenceUs]}
-      over={divergenceUs !== null && <DivergenceLabel at={divergenceUs} middle={runHeight + RUN_GAP / 2} />}
+      foreground={
+        divergenceUs !== null && <DivergenceLabel at={divergenceUs} centerY={runHeight + RUN_GAP / 2} />
+      }
     >
       {divergenceUs !== null && <CommonPrefix at={divergenceUs} />}
       <RunProvider value={left}>
@@ -133,15 +135,15 @@ const DIVERGENCE_LABEL_WIDTH = 170;
 
 /** Shades the time before the divergence and marks its end with a line. */
 function CommonPrefix({ at }: { at: Micros }) {
-  const { frame, top, bottom } = useTimeAxis();
-  const x = frame.x(at);
+  const { viewport, top, bottom } = useTimeAxis();
+  const x = viewport.x(at);
   return (
     <g>
       <rect
         className={styles.commonPrefix}
-        x={frame.left}
+        x={viewport.left}
         y={top}
-        width={Math.max(0, x - frame.left)}
+        width={Math.max(0, x - viewport.left)}
         height={bottom - top}
       />
       <path className={styles.divergenceLine} d={`M${x} ${top}V${bottom + 14}`} />
@@ -149,16 +151,17 @@ function CommonPrefix({ at }: { at: Micros }) {
   );
 }
 
-function DivergenceLabel({ at, middle }: { at: Micros; middle: number }) {
-  const { frame } = useTimeAxis();
-  const x = frame.x(at);
-  const isBefore = x - frame.left > DIVERGENCE_LABEL_WIDTH || frame.right - x < DIVERGENCE_LABEL_WIDTH;
+function DivergenceLabel({ at, centerY }: { at: Micros; centerY: number }) {
+  const { viewport } = useTimeAxis();
+  const x = viewport.x(at);
+  const isLeftOfLine =
+    x - viewport.left > DIVERGENCE_LABEL_WIDTH || viewport.right - x < DIVERGENCE_LABEL_WIDTH;
   return (
     <text
       className={styles.divergenceLabel}
-      x={isBefore ? Math.max(DIVERGENCE_LABEL_WIDTH, x) - 10 : x + 10}
-      y={middle + 5}
-      textAnchor={isBefore ? 'end' : 'start'}
+      x={isLeftOfLine ? Math.max(DIVERGENCE_LABEL_WIDTH, x) - 10 : x + 10}
+      y={centerY + 5}
+      textAnchor={isLeftOfLine ? 'end' : 'start'}
     >
       the same until {formatTime(at)}
     </text>

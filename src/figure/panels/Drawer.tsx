@@ -12,15 +12,15 @@ export interface DrawerTab {
 
 export interface DrawerProps {
   tabs: readonly DrawerTab[];
-  open: string | null;
+  openTabId: string | null;
   onOpen: (id: string | null) => void;
   /** Controls at the end of the row, such as full screen and sharing. */
   children?: ReactNode;
 }
 
-export function Drawer({ tabs, open, onOpen, children }: DrawerProps) {
+export function Drawer({ tabs, openTabId, onOpen, children }: DrawerProps) {
   const id = useId();
-  const openTab = tabs.find((tab) => tab.id === open);
+  const openTab = tabs.find((tab) => tab.id === openTabId);
   return (
     <div className={styles.drawer} data-part="drawer">
       <div className={styles.row}>
@@ -30,10 +30,10 @@ export function Drawer({ tabs, open, onOpen, children }: DrawerProps) {
             <button
               key={tab.id}
               type="button"
-              className={cx(styles.tab, tab.id === open && styles.open)}
-              aria-expanded={tab.id === open}
-              aria-controls={tab.id === open ? `${id}panel` : undefined}
-              onClick={() => onOpen(tab.id === open ? null : tab.id)}
+              className={cx(styles.tab, tab.id === openTabId && styles.open)}
+              aria-expanded={tab.id === openTabId}
+              aria-controls={tab.id === openTabId ? `${id}panel` : undefined}
+              onClick={() => onOpen(tab.id === openTabId ? null : tab.id)}
             >
               {tab.label}
             </button>

@@ -7,7 +7,7 @@ import { formatEntryClause } from '../format/entries';
 import { formatNode } from '../format/names';
 import { formatTime } from '../format/time';
 import { useRun } from '../run';
-import { useTimestamps } from '../timeline/tape/timestamp-context';
+import { useTimestamps } from '../timeline/events/timestamp-context';
 import { useThrottledPosition } from '../use-throttled-position';
 import styles from './EventTable.module.css';
 
@@ -41,7 +41,7 @@ export function EventTable() {
             id: 'stamp',
             header: timestamps.name,
             cell: (e: Entry) => (
-              <span className={styles.timestamp}>{timestamps.words(e, trace) ?? 'none'}</span>
+              <span className={styles.timestamp}>{timestamps.format(e, trace) ?? 'none'}</span>
             ),
           },
         ]

@@ -72,7 +72,7 @@ describe('findLegendMarks', () => {
     const { container, getDescriptions } = mount();
     const legend = document.createElement('div');
     legend.dataset.legend = '';
-    legend.innerHTML = '<i data-reign=""></i>';
+    legend.innerHTML = '<i data-leadership=""></i>';
     container.append(legend);
     expect(getDescriptions()).not.toContain('This server is the leader.');
     delete legend.dataset.legend;

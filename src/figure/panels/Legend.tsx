@@ -1,4 +1,7 @@
-/** Explains the marks that the figure currently draws, each with a sample copied from the drawing. */
+/**
+ * Explains the marks (arrows, bars and icons) that the figure currently draws, each with a sample copied from
+ * the drawing.
+ */
 
 import { useEffect, useRef, useState } from 'react';
 import { getEntry } from '#/sim';
@@ -14,14 +17,14 @@ const SAMPLE_HEIGHT = 26;
 const MAX_UNCROPPED_SIZE = 70;
 const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
 
-interface Viewport {
+interface CropRegion {
   readonly x: number;
   readonly y: number;
   readonly scale: number;
 }
 
-/** Centres the view on a small mark, or on the start of a large one. */
-function getViewport(mark: SVGGraphicsElement): Viewport {
+/** Centres the sample on a small mark, or on the start of a large one. */
+function getCropRegion(mark: SVGGraphicsElement): CropRegion {
   const matrix = mark.getCTM() ?? new DOMMatrix();
   const { x, y, width, height } = mark.getBBox();
   const center = new DOMPoint(x + width / 2, y + height / 2).matrixTransform(matrix);
@@ -42,7 +45,7 @@ function getViewport(mark: SVGGraphicsElement): Viewport {
 }
 
 function cloneGraphic(mark: SVGGraphicsElement, group: SVGGraphicsElement): Element {
-  const { x, y, scale } = getViewport(mark);
+  const { x, y, scale } = getCropRegion(mark);
   const [width, height] = [SAMPLE_WIDTH * scale, SAMPLE_HEIGHT * scale];
   const svg = document.createElementNS(SVG_NAMESPACE, 'svg');
   svg.setAttribute('viewBox', `${x - width / 2} ${y - height / 2} ${width} ${height}`);

@@ -3,8 +3,8 @@
 import { Fragment, type KeyboardEvent, useEffect, useRef, useState } from 'react';
 import type { Entry } from '#/sim';
 import { Button, cx, Switch } from '#/ui';
+import { describeState } from '../format/describe-state';
 import { formatEntry, isNotable } from '../format/entries';
-import { formatSnapshot } from '../format/snapshot';
 import { formatTime } from '../format/time';
 import { useRun, useRunState } from '../run';
 import { useThrottledPosition } from '../use-throttled-position';
@@ -18,7 +18,7 @@ export function LogPanel() {
     <>
       <EventLog />
       <StateDescription />
-      <MessageLedger />
+      <MessageCounts />
     </>
   );
 }
@@ -44,7 +44,7 @@ function EventLog() {
     if (list && isFollowing.current) list.scrollTop = list.scrollHeight;
   }, [newestId]);
 
-  const cones = run.causalCones();
+  const causalCones = run.causalCones();
   return (
     // biome-ignore lint/a11y/useSemanticElements: avoids duplicate landmarks across figures.
     <section role="group" className={styles.log} data-part="log" aria-label="Log of the run">
@@ -81,8 +81,8 @@ function EventLog() {
                 className={cx(
                   styles.line,
                   selection?.on === 'entry' && selection.id === entry.id && styles.selected,
-                  cones?.past.has(entry.id) && styles.past,
-                  cones?.future.has(entry.id) && styles.future,
+                  causalCones?.past.has(entry.id) && styles.causalPast,
+                  causalCones?.future.has(entry.id) && styles.causalFuture,
                 )}
                 aria-pressed={selection?.on === 'entry' && selection.id === entry.id}
                 data-entry={entry.id}
@@ -132,22 +132,19 @@ function handleArrowKeys(event: KeyboardEvent<HTMLDivElement>): void {
   next.focus();
 }
 
-const LEDGER_SOURCES = [
+const CREATED_TERMS = [
   ['sent', 'sent'],
   ['duplicated', 'duplicated'],
 ] as const;
-const LEDGER_OUTCOMES = [
+const OUTCOME_TERMS = [
   ['delivered', 'delivered'],
   ['inFlight', 'in flight'],
   ['held', 'held'],
   ['dropped', 'dropped'],
 ] as const;
 
-/**
- * Accounts for every message as an equation. The two sides are counted independently, so they check each
- * other.
- */
-function MessageLedger() {
+/** Shows the message counts as an equation: sent + duplicated = delivered + in flight + held + dropped. */
+function MessageCounts() {
   const run = useRun();
   useRunState((s) => `${s.recordingId} ${s.branch} ${s.index}`);
   const { ledger } = run.view();
@@ -156,7 +153,7 @@ function MessageLedger() {
       <Fragment key={key}>
         {i > 0 && <span className={styles.operator}> + </span>}
         <span className={styles.term}>
-          <span className={styles.number} data-ledger={key}>
+          <span className={styles.number} data-count={key}>
             {ledger[key]}
           </span>{' '}
           {label}
@@ -164,11 +161,11 @@ function MessageLedger() {
       </Fragment>
     ));
   return (
-    <p className={styles.ledger} data-part="ledger">
+    <p className={styles.messageCounts} data-part="message-counts">
       <span className="visually-hidden">Messages: </span>
-      {renderSum(LEDGER_SOURCES)}
+      {renderSum(CREATED_TERMS)}
       <span className={styles.operator}> = </span>
-      {renderSum(LEDGER_OUTCOMES)}
+      {renderSum(OUTCOME_TERMS)}
     </p>
   );
 }
@@ -180,7 +177,7 @@ function StateDescription() {
   const position = useRunState((s) => `${s.recordingId} ${s.branch} ${s.index}`);
   const describe = () => {
     const { at } = run.store.getState();
-    setSnapshot({ text: formatSnapshot(run.view(), run.operations(), run.scenario, at), position });
+    setSnapshot({ text: describeState(run.view(), run.operations(), run.scenario, at), position });
   };
   return (
     <div className={styles.summary} data-part="summary">

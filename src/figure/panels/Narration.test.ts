@@ -9,25 +9,32 @@ const module = await loadProtocol('rpc');
 const recording = new Recording(buildConfig(sampleScenario, module), module.protocol);
 recording.advance(0);
 const { trace } = recording.branch(0);
-const announcedUpTo = (entryCount: number) => ({ entryCount, last: trace[entryCount - 1] });
+const createAnnouncedState = (entryCount: number) => ({ entryCount, last: trace[entryCount - 1] });
 
 describe('formatTraceChanges', () => {
   test('announces each new event once', () => {
-    const upTo = trace.findIndex((e) => e.type === 'delivered') + 1;
-    const before = trace.slice(0, upTo);
-    const first = formatTraceChanges(before, announcedUpTo(upTo - 1), sampleScenario, 60_000);
+    const entryCountAtDelivery = trace.findIndex((e) => e.type === 'delivered') + 1;
+    const before = trace.slice(0, entryCountAtDelivery);
+    const first = formatTraceChanges(
+      before,
+      createAnnouncedState(entryCountAtDelivery - 1),
+      sampleScenario,
+      60_000,
+    );
     expect(first).toBe('At 60 ms: payment receives charge request 1 from browser.');
-    expect(formatTraceChanges(before, announcedUpTo(upTo), sampleScenario, 60_000)).toBe('');
+    expect(
+      formatTraceChanges(before, createAnnouncedState(entryCountAtDelivery), sampleScenario, 60_000),
+    ).toBe('');
   });
 
   test('counts the events that exceed the sentence limit', () => {
-    const text = formatTraceChanges(trace, announcedUpTo(2), sampleScenario, 110_000);
+    const text = formatTraceChanges(trace, createAnnouncedState(2), sampleScenario, 110_000);
     expect(text).toMatch(/^At 110 ms: 3 more events, then: /);
     expect(text.match(/\./g)?.length).toBeLessThan(6);
   });
 
   test('announces a seek backwards or a branch switch instead of events', () => {
-    expect(formatTraceChanges(trace.slice(0, 3), announcedUpTo(5), sampleScenario, 10_000)).toBe(
+    expect(formatTraceChanges(trace.slice(0, 3), createAnnouncedState(5), sampleScenario, 10_000)).toBe(
       'Back at 10 ms.',
     );
     const { branch } = recording.applyCommand(0, recording.indexAt(0, 34_000), 34_000, {
@@ -37,8 +44,8 @@ describe('formatTraceChanges', () => {
     recording.advance(branch);
     const otherTrace = recording.branch(branch).trace;
     expect(otherTrace.length).toBeGreaterThan(trace.length - 2);
-    const longer = [...otherTrace, ...otherTrace.slice(-2)];
-    expect(formatTraceChanges(longer, announcedUpTo(trace.length), sampleScenario, 50_000)).toBe(
+    const paddedTrace = [...otherTrace, ...otherTrace.slice(-2)];
+    expect(formatTraceChanges(paddedTrace, createAnnouncedState(trace.length), sampleScenario, 50_000)).toBe(
       'On another branch, at 50 ms.',
     );
   });

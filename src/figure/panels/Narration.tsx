@@ -12,7 +12,7 @@ import { formatTime } from '../format/time';
 import { useRun, useRunState } from '../run';
 
 const PLAYBACK_THROTTLE_MS = 2_000;
-/** Earlier events in one announcement are only counted. */
+/** The maximum number of events read out in one announcement. Earlier ones are summarized as "3 more events". */
 const MAX_SENTENCES = 4;
 
 /** Verdict labels by model name. */
@@ -24,30 +24,36 @@ export function Narration({ verdicts = NO_VERDICTS }: { verdicts?: VerdictLabels
   const position = useRunState((s) => `${s.recordingId} ${s.branch} ${s.index}`);
   const isPlaying = useRunState((s) => s.mode === 'playing');
   const [announcement, setAnnouncement] = useState('');
-  const announced = useRef<{ entryCount: number; last: Entry | undefined; verdicts: VerdictLabels } | null>(
-    null,
-  );
+  const lastAnnouncement = useRef<{
+    entryCount: number;
+    last: Entry | undefined;
+    verdicts: VerdictLabels;
+  } | null>(null);
   const latestVerdicts = useRef(verdicts);
   const initialPosition = useRef<string | null>(position);
   const timer = useRef<ReturnType<typeof setTimeout> | null>(null);
 
   useEffect(() => {
-    if (announced.current === null) {
-      announced.current = { entryCount: totalEntryCount(run.trace()), last: run.trace().at(-1), verdicts };
+    if (lastAnnouncement.current === null) {
+      lastAnnouncement.current = {
+        entryCount: totalEntryCount(run.trace()),
+        last: run.trace().at(-1),
+        verdicts,
+      };
       return;
     }
     latestVerdicts.current = verdicts;
     if (initialPosition.current === position) {
-      announced.current = { ...announced.current, verdicts };
+      lastAnnouncement.current = { ...lastAnnouncement.current, verdicts };
       return;
     }
     initialPosition.current = null;
     const announce = () => {
       timer.current = null;
-      const previous = announced.current;
+      const previous = lastAnnouncement.current;
       const { at } = run.store.getState();
       const trace = run.trace();
-      announced.current = {
+      lastAnnouncement.current = {
         entryCount: totalEntryCount(trace),
         last: trace.at(-1),
         verdicts: latestVerdicts.current,
@@ -98,16 +104,18 @@ const isSameEntry = (a: Entry | undefined, b: Entry | undefined): boolean =>
  */
 export function formatTraceChanges(
   trace: readonly Entry[],
-  announced: { readonly entryCount: number; readonly last: Entry | undefined },
+  lastAnnouncement: { readonly entryCount: number; readonly last: Entry | undefined },
   scenario: Scenario,
   at: number,
 ): string {
-  if (totalEntryCount(trace) < announced.entryCount) return `Back at ${formatTime(at)}.`;
-  const last = getEntry(trace, announced.entryCount - 1);
-  const first = trace[0]?.id ?? 0;
-  if (first < announced.entryCount && !isSameEntry(last, announced.last))
+  if (totalEntryCount(trace) < lastAnnouncement.entryCount) return `Back at ${formatTime(at)}.`;
+  const last = getEntry(trace, lastAnnouncement.entryCount - 1);
+  const firstRetainedId = trace[0]?.id ?? 0;
+  if (firstRetainedId < lastAnnouncement.entryCount && !isSameEntry(last, lastAnnouncement.last))
     return `On another branch, at ${formatTime(at)}.`;
-  const newEntries = trace.slice(Math.max(0, announced.entryCount - first)).filter(isNotable);
+  const newEntries = trace
+    .slice(Math.max(0, lastAnnouncement.entryCount - firstRetainedId))
+    .filter(isNotable);
   if (newEntries.length === 0) return '';
   const skippedCount = newEntries.length - MAX_SENTENCES;
   const sentences = newEntries.slice(-MAX_SENTENCES).map((entry) => `${formatEntryClause(entry, scenario)}.`);

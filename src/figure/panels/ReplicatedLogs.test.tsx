@@ -40,11 +40,11 @@ async function mount(run: Player) {
   return container;
 }
 
-const getCells = (container: Element, node: string) => [
-  ...container.querySelectorAll(`[data-node=${node}] td`),
+const getCells = (container: Element, createNode: string) => [
+  ...container.querySelectorAll(`[data-node=${createNode}] td`),
 ];
 const getTexts = (cells: readonly Element[]) => cells.map((cell) => cell.textContent);
-const getRowTexts = (container: Element, node: string) => getTexts(getCells(container, node));
+const getRowTexts = (container: Element, createNode: string) => getTexts(getCells(container, createNode));
 
 describe('ReplicatedLogs', () => {
   test('shows the term, command and commit status of each entry', async () => {
@@ -55,16 +55,16 @@ describe('ReplicatedLogs', () => {
     const commitStates = new Set<string>();
     for (let i = 0; i < 160; i++) {
       act(() => run.step());
-      for (const node of run.view().nodes) {
-        if (!node.log) continue;
-        const cells = getCells(container, node.id).slice(0, node.log.cells.length);
+      for (const createNode of run.view().nodes) {
+        if (!createNode.log) continue;
+        const cells = getCells(container, createNode.id).slice(0, createNode.log.cells.length);
         const matches = cells.map((cell) =>
           /term (\d+) (.*), (committed|only stored)/.exec(cell.textContent ?? ''),
         );
         expect(matches.map((t) => [Number(t?.[1]), t?.[2], t?.[3] === 'committed'])).toEqual(
-          node.log.cells.map(({ term, label, committed }) => [term, label, committed]),
+          createNode.log.cells.map(({ term, label, committed }) => [term, label, committed]),
         );
-        for (const { committed } of node.log.cells) commitStates.add(String(committed));
+        for (const { committed } of createNode.log.cells) commitStates.add(String(committed));
       }
     }
     expect([...commitStates].sort()).toEqual(['false', 'true']);
@@ -97,18 +97,18 @@ describe('ReplicatedLogs', () => {
     const run = await createPlayer('raft-three');
     act(() => run.seek(700_000));
     const container = await mount(run);
-    let changes = 0;
+    let mutationCount = 0;
     const observer = new MutationObserver((records) => {
-      changes += records.length;
+      mutationCount += records.length;
     });
     observer.observe(container, { childList: true, subtree: true, characterData: true, attributes: true });
     for (let i = 0; i < 12; i++) act(() => run.step());
     await Promise.resolve();
     expect(run.view().at).toBeLessThan(900_000);
-    expect(changes).toBe(0);
+    expect(mutationCount).toBe(0);
     act(() => void run.dispatch({ verb: 'crash', node: 'S1' as never, disk: 'kept' }));
     await Promise.resolve();
-    expect(changes).toBeGreaterThan(0);
+    expect(mutationCount).toBeGreaterThan(0);
     observer.disconnect();
   });
 });
@@ -118,12 +118,12 @@ describe('log rows', () => {
     from,
     cells: terms.map((term, i) => ({ term, label: `w${from + i}`, committed: i < committed })),
   });
-  const node = (id: string, nodeLog?: ReturnType<typeof createLog>) =>
+  const createNode = (id: string, nodeLog?: ReturnType<typeof createLog>) =>
     ({ id, role: 'server', ...(nodeLog && { log: nodeLog }) }) as never;
 
   test('aligns entries by index', () => {
     const { from, count, rows } = getLogRows(
-      [node('a', createLog(1, [1, 1, 2], 2)), node('b', createLog(3, [2], 0))],
+      [createNode('a', createLog(1, [1, 1, 2], 2)), createNode('b', createLog(3, [2], 0))],
       ['server'],
     );
     expect([from, count]).toEqual([1, 3]);
@@ -133,15 +133,15 @@ describe('log rows', () => {
 
   test('leaves a row blank if all its entries precede the visible range', () => {
     const { rows } = getLogRows(
-      [node('a', createLog(1, Array(40).fill(1), 40)), node('b', createLog(1, [1], 1))],
+      [createNode('a', createLog(1, Array(40).fill(1), 40)), createNode('b', createLog(1, [1], 1))],
       ['server'],
     );
     expect(rows[1]).toMatchObject({ isEmpty: false, cells: Array(MAX_VISIBLE_ENTRIES).fill(null) });
-    expect(getLogRows([node('a', createLog(1, [], 0))], ['server']).rows[0]?.isEmpty).toBe(true);
+    expect(getLogRows([createNode('a', createLog(1, [], 0))], ['server']).rows[0]?.isEmpty).toBe(true);
   });
 
   test('shows only the latest entries of a long log', () => {
-    const { from, count } = getLogRows([node('a', createLog(1, Array(40).fill(1), 40))], ['server']);
+    const { from, count } = getLogRows([createNode('a', createLog(1, Array(40).fill(1), 40))], ['server']);
     expect([from, count]).toEqual([40 - MAX_VISIBLE_ENTRIES + 1, MAX_VISIBLE_ENTRIES]);
   });
 

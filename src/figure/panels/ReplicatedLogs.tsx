@@ -100,7 +100,7 @@ const LogTable = memo(
                 ))}
                 {indices.map((index) => (
                   <th key={index} scope="col">
-                    <span className={styles.entry}>entry </span>
+                    <span className={styles.entryPrefix}>entry </span>
                     {index}
                   </th>
                 ))}
@@ -170,18 +170,18 @@ function Cell({ cell, isOnDisk }: { cell: LogCell; isOnDisk: boolean }) {
   );
 }
 
-/** Scrolls to the end whenever `last` changes, unless it is null. Returns true if the content overflows. */
+/** Scrolls to the end whenever `lastIndex` changes, unless it is null. Returns true if the content overflows. */
 function useScrollToLatest(
   scrollerRef: { readonly current: HTMLElement | null },
-  last: number | null,
+  lastIndex: number | null,
 ): boolean {
   const [isOverflowing, setOverflowing] = useState(false);
   useEffect(() => {
     const scroller = scrollerRef.current;
     if (!scroller) return;
     setOverflowing(scroller.scrollWidth > scroller.clientWidth + 1);
-    if (last !== null) scroller.scrollLeft = scroller.scrollWidth;
-  }, [scrollerRef, last]);
+    if (lastIndex !== null) scroller.scrollLeft = scroller.scrollWidth;
+  }, [scrollerRef, lastIndex]);
   return isOverflowing;
 }
 

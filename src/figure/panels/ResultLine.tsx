@@ -13,6 +13,7 @@ import { ToneIcon } from './ToneIcon';
 
 type VerdictDefinition = NonNullable<Scenario['verdicts']>[number];
 
+/** `yes` and `no` are the scenario's labels for a check that passed and one that failed. */
 function VerdictBadge({ yes, no, verdict }: { yes: string; no: string; verdict: CheckVerdict | 'none' }) {
   const label = verdict === 'ok' ? yes : verdict === 'violated' ? no : null;
   if (label === null) return null;

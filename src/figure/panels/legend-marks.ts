@@ -1,6 +1,6 @@
 /**
- * Finds the marks to explain in the legend. It queries the rendered figure, so the legend lists only what is
- * visible and doesn't reveal later events.
+ * Finds the marks (arrows, bars and icons) to explain in the legend. It queries the rendered figure, so the
+ * legend lists only what is visible and doesn't reveal later events.
  */
 
 import chartStyles from '../charts/Chart.module.css';
@@ -8,10 +8,10 @@ import { capitalize, formatList } from '../format/names';
 import linkStyles from '../network/Links.module.css';
 import labelStyles from '../network/NetworkLabels.module.css';
 import nodeStyles from '../network/NodeMark.module.css';
+import timelineStyles from '../timeline/events/EventTimeline.module.css';
+import trafficStyles from '../timeline/events/TrafficHistograms.module.css';
 import axisStyles from '../timeline/lanes/TimeAxis.module.css';
 import truthStyles from '../timeline/lanes/Truth.module.css';
-import tapeStyles from '../timeline/tape/EventTimeline.module.css';
-import trafficStyles from '../timeline/tape/TrafficHistograms.module.css';
 import mergedLogStyles from './MergedLogTable.module.css';
 
 interface MarkDefinition {
@@ -27,36 +27,36 @@ export interface LegendMark extends MarkDefinition {
 
 const CUT_DESCRIPTION = 'The network is cut here. Messages can’t cross.';
 const CRASH_DESCRIPTION = 'This node has crashed.';
-const ARROW_SELECTOR = `.${tapeStyles.arrow}`;
+const ARROW_SELECTOR = `.${timelineStyles.arrow}`;
 
 const MARKS: readonly MarkDefinition[] = [
   { selector: '[data-fold]', description: 'Nothing happens here, so the figure skips this time.' },
   {
-    selector: `${ARROW_SELECTOR} .${tapeStyles.cross}`,
+    selector: `${ARROW_SELECTOR} .${timelineStyles.cross}`,
     groupSelector: ARROW_SELECTOR,
     description: 'A lost message. It never arrived.',
   },
   {
-    selector: `.${tapeStyles.parked}`,
+    selector: `.${timelineStyles.heldSpan}`,
     description: 'A message that is held back, or waits for a paused node.',
   },
-  { selector: `.${tapeStyles.thread}`, description: 'A second copy of the same message.' },
+  { selector: `.${timelineStyles.duplicateLine}`, description: 'A second copy of the same message.' },
   {
-    selector: '[data-crowd] path',
-    groupSelector: '[data-crowd]',
+    selector: '[data-message-bundle] path',
+    groupSelector: '[data-message-bundle]',
     description: 'Messages, too many to draw each of them.',
   },
   {
-    selector: `[data-skyline] path:not(.${trafficStyles.lost})`,
+    selector: `[data-histogram] path:not(.${trafficStyles.lost})`,
     groupSelector: '[data-traffic]',
     description: 'How many messages arrived. Higher means more.',
   },
   {
-    selector: `[data-skyline] .${trafficStyles.lost}`,
+    selector: `[data-histogram] .${trafficStyles.lost}`,
     groupSelector: '[data-traffic]',
     description: 'How many messages were lost.',
   },
-  { selector: '[data-cut], [data-band]', description: CUT_DESCRIPTION },
+  { selector: '[data-cut], [data-cut-span]', description: CUT_DESCRIPTION },
   { selector: '[data-lane="crashed"]', description: CRASH_DESCRIPTION },
   {
     selector: '[data-lane="paused"]',
@@ -69,7 +69,7 @@ const MARKS: readonly MarkDefinition[] = [
     selector: '[data-call="unknown"]',
     description: 'A call without an answer. The caller doesn’t know if it worked.',
   },
-  { selector: '[data-reign]', description: 'This server is the leader.' },
+  { selector: '[data-leadership]', description: 'This server is the leader.' },
   { selector: `.${truthStyles.waiting}`, description: 'The client waits for an answer.' },
   { selector: `.${truthStyles.due}`, description: 'How long the client will wait at most.' },
   {
@@ -82,8 +82,8 @@ const MARKS: readonly MarkDefinition[] = [
     description: 'The client gave up. It doesn’t know what the server did.',
   },
   { selector: `.${truthStyles.done}`, description: 'What the server has done so far.' },
-  { selector: '[data-apart]', description: 'The server did something that the client doesn’t know.' },
-  { selector: '[data-breaking]', description: 'Here the system breaks its promise.' },
+  { selector: '[data-knowledge-gap]', description: 'The server did something that the client doesn’t know.' },
+  { selector: '[data-violation]', description: 'Here the system breaks its promise.' },
   {
     selector: '[data-fault-interval]',
     description: 'Something is wrong for as long as the shaded time lasts.',
@@ -92,7 +92,7 @@ const MARKS: readonly MarkDefinition[] = [
     selector: `[data-chart] .${chartStyles.secondary}`,
     description: 'The result before you changed a setting.',
   },
-  { selector: `.${tapeStyles.timer}`, description: 'A timer, from its start to its end.' },
+  { selector: `.${timelineStyles.timer}`, description: 'A timer, from its start to its end.' },
   { selector: `.${axisStyles.events}`, description: 'Something happened at each of these moments.' },
   { selector: '[data-mark]', description: 'A step of the story in the text.' },
   { selector: `.${nodeStyles.timer}`, description: 'A timer. When the arc is gone, the time is up.' },
@@ -126,14 +126,16 @@ const MAX_LISTED_KINDS = 3;
 
 /** Returns one mark for requests and one for other messages, since they have different colours. */
 function getMessageMarks(allArrows: readonly Element[], getKindLabel: GetKindLabel): readonly LegendMark[] {
-  const notLost = allArrows.filter((candidate) => !candidate.classList.contains(tapeStyles.dropped ?? ''));
-  const isRequest = (candidate: Element) => candidate.classList.contains(tapeStyles.square ?? '');
+  const notLost = allArrows.filter(
+    (candidate) => !candidate.classList.contains(timelineStyles.dropped ?? ''),
+  );
+  const isRequest = (candidate: Element) => candidate.classList.contains(timelineStyles.square ?? '');
   const groups = [notLost.filter(isRequest), notLost.filter((candidate) => !isRequest(candidate))];
   return groups.flatMap((arrows): LegendMark[] => {
     const tip = arrows
-      .map((candidate) => candidate.querySelector(`.${tapeStyles.head}`))
+      .map((candidate) => candidate.querySelector(`.${timelineStyles.head}`))
       .find((head) => head !== null);
-    const element = tip ?? arrows[0]?.querySelector(`.${tapeStyles.line}`);
+    const element = tip ?? arrows[0]?.querySelector(`.${timelineStyles.line}`);
     if (!element) return [];
     const kinds = [
       ...new Set(arrows.map((candidate) => getKindLabel(Number(candidate.getAttribute('data-entry'))))),

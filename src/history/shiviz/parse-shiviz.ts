@@ -4,13 +4,13 @@
  */
 
 import type { Json } from '#/sim';
-import { isMap } from '../event-maps';
 import { parseJson, parseJsonDocument } from '../json-parser';
-import { getLineNumbers, ParseError, type ParseFailure, splitLines, tryParse } from '../source-text';
+import { isJsonObject } from '../json-values';
+import { getLineNumbers, ParseError, type ParseFailure, splitLines, tryParse } from '../parser-utils';
 import type { SpaceTime } from './space-time';
 import {
   type Clock,
-  findMissingEvents,
+  findGaps,
   type RawEvent,
   resolveClockHosts,
   toClock,
@@ -94,7 +94,7 @@ const isClock = (value: Json): boolean =>
 function parseJsonLog(text: string): { events: RawEvent[]; offsets: readonly number[] } | null {
   const { value, getItemOffsets } = parseJsonDocument(text);
   const [first] = Array.isArray(value) ? (value as readonly Json[]) : [];
-  if (!isMap(first)) return null;
+  if (!isJsonObject(first)) return null;
   const clockField = findField(first, CLOCK_FIELDS, isClock);
   const hostField = findField(first, HOST_FIELDS, isName);
   if (clockField === null || hostField === null) return null;
@@ -103,7 +103,7 @@ function parseJsonLog(text: string): { events: RawEvent[]; offsets: readonly num
   const lines = getLineNumbers(text, offsets);
   const events = (value as readonly Json[]).map((map, i): RawEvent => {
     const offset = offsets[i] ?? 0;
-    if (!isMap(map) || !isName(map[hostField] ?? null) || !(clockField in map)) {
+    if (!isJsonObject(map) || !isName(map[hostField] ?? null) || !(clockField in map)) {
       throw new ParseError(
         offset,
         `This event has no ${hostField} with its ${clockField}, as the first one has.`,
@@ -152,9 +152,9 @@ function splitHeader(text: string): {
   readonly delimiter?: Section;
   readonly rest: Section;
 } {
-  const head = /^(.*\(\?<(?:host|clock|event)>.*)\n(.*)(?:\n|$)/.exec(text);
-  if (!head) return { rest: { text, offset: 0 } };
-  const [matched, parser = '', delimiter = ''] = head;
+  const headerMatch = /^(.*\(\?<(?:host|clock|event)>.*)\n(.*)(?:\n|$)/.exec(text);
+  if (!headerMatch) return { rest: { text, offset: 0 } };
+  const [matched, parser = '', delimiter = ''] = headerMatch;
   return {
     parser: { text: parser.trim(), offset: 0 },
     ...(delimiter.trim() === '' ? {} : { delimiter: { text: delimiter.trim(), offset: parser.length + 1 } }),
@@ -184,7 +184,7 @@ function splitExecutions(
 }
 
 /** Returns the offset of the first non-whitespace character outside all matches, or -1. */
-function findUnmatched(text: string, matches: readonly RegExpExecArray[]): number {
+function findUnmatchedOffset(text: string, matches: readonly RegExpExecArray[]): number {
   let from = 0;
   for (const { index, 0: matched } of [...matches, { index: text.length, 0: '' }]) {
     const column = text.slice(from, index).search(/\S/);
@@ -201,15 +201,15 @@ function matchEvents({ text, offset }: Section, pattern: RegExp | null): readonl
     if (matches.length === 0) throw new ParseError(offset, 'The pattern matches nothing here.');
     return matches;
   }
-  let furthest = 0;
+  let maxUnmatchedOffset = 0;
   for (const builtIn of BUILT_IN_PATTERNS) {
     const matches = [...text.matchAll(builtIn)];
-    const unmatchedOffset = findUnmatched(text, matches);
+    const unmatchedOffset = findUnmatchedOffset(text, matches);
     if (unmatchedOffset < 0) return matches;
-    furthest = Math.max(furthest, unmatchedOffset);
+    maxUnmatchedOffset = Math.max(maxUnmatchedOffset, unmatchedOffset);
   }
   throw new ParseError(
-    offset + furthest,
+    offset + maxUnmatchedOffset,
     'This is no host with its clock and an event: host {"host": 1} event.',
   );
 }
@@ -239,10 +239,10 @@ function buildExecution(
   if (rawEvents.length > MAX_EVENTS) throw new ParseError(getOffset(0), `More than ${MAX_EVENTS} events.`);
   const events = resolveClockHosts(rawEvents, getOffset);
   validateClocks(events, getOffset);
-  const missing = findMissingEvents(events);
-  const hosts = [...new Set([...events, ...missing].map(({ host }) => host))];
+  const gaps = findGaps(events);
+  const hosts = [...new Set([...events, ...gaps].map(({ host }) => host))];
   if (hosts.length > MAX_HOSTS) throw new ParseError(getOffset(0), `More than ${MAX_HOSTS} hosts.`);
-  return { name, hosts, events, missing };
+  return { name, hosts, events, gaps };
 }
 
 function parseExecution(

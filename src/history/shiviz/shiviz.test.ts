@@ -42,8 +42,8 @@ describe('parseShiviz', () => {
   });
   it('accepts the event on the next or previous line, with any line endings', () => {
     const eventAfter = 'a {"a":1}\r\nsends to b\r\nb {"b":1,"a":1}\r\nreceives {it}\r\n';
-    const before = 'sends to b\na {"a":1}\n\nreceives {it}\nb {"b":1,"a":1}\n';
-    for (const text of [eventAfter, before]) {
+    const eventBefore = 'sends to b\na {"a":1}\n\nreceives {it}\nb {"b":1,"a":1}\n';
+    for (const text of [eventAfter, eventBefore]) {
       expect(parseFirst(text).events.map(({ host, text: eventText }) => [host, eventText])).toEqual([
         ['a', 'sends to b'],
         ['b', 'receives {it}'],
@@ -128,7 +128,7 @@ describe('error positions', () => {
 });
 
 describe('incomplete logs', () => {
-  const fullLog = [
+  const logLines = [
     'a {"a":1} first',
     'a {"a":2} asks',
     'b {"b":1} begins',
@@ -138,28 +138,28 @@ describe('incomplete logs', () => {
     'a {"a":3,"b":4} hears',
   ];
   const parseWithout = (...removed: number[]) =>
-    parseFirst(fullLog.filter((_, i) => !removed.includes(i)).join('\n'));
+    parseFirst(logLines.filter((_, i) => !removed.includes(i)).join('\n'));
 
   it('preserves the order of the remaining events', () => {
-    const all = parseFirst(fullLog.join('\n'));
-    for (let removed = 1; removed < 2 ** fullLog.length - 1; removed++) {
-      const log = parseWithout(...[...fullLog.keys()].filter((i) => ((removed >> i) & 1) === 1));
+    const completeLog = parseFirst(logLines.join('\n'));
+    for (let removed = 1; removed < 2 ** logLines.length - 1; removed++) {
+      const log = parseWithout(...[...logLines.keys()].filter((i) => ((removed >> i) & 1) === 1));
       for (const event of log.events) {
         for (const other of log.events) {
-          const [x, y] = [event, other].map((e) => all.events.find(({ text }) => text === e.text));
+          const [x, y] = [event, other].map((e) => completeLog.events.find(({ text }) => text === e.text));
           expect(happensBefore(event, other)).toBe(happensBefore(x as typeof event, y as typeof event));
         }
       }
       const { ordered, concurrent } = countOrderedPairs(log);
-      const before = log.events.flatMap((x) => log.events.filter((y) => happensBefore(x, y)));
+      const orderedPairs = log.events.flatMap((x) => log.events.filter((y) => happensBefore(x, y)));
       expect([ordered, ordered + concurrent]).toEqual([
-        before.length,
+        orderedPairs.length,
         (log.events.length * (log.events.length - 1)) / 2,
       ]);
     }
   });
-  it('reports each run of missing events once', () => {
-    const formatMissing = (log: SpaceTime) => log.missing.map(({ host, count }) => `${count} at ${host}`);
+  it('reports consecutive missing events as one gap', () => {
+    const formatMissing = (log: SpaceTime) => log.gaps.map(({ host, count }) => `${count} at ${host}`);
     expect(formatMissing(parseWithout())).toEqual([]);
     expect(formatMissing(parseWithout(3, 4))).toEqual(['2 at b']);
     expect(formatMissing(parseWithout(2, 3, 4, 5))).toEqual(['4 at b']);
@@ -170,16 +170,22 @@ describe('incomplete logs', () => {
 });
 
 it.each([
-  ['a line each', '{"host":"a","vc":{"a":1},"msg":"x"}\n{"host":"b","vc":{"a":1,"b":1},"msg":"y"}'],
-  ['a list', '[{"event":"x","node":"a","clock":{"a":1}},\n{"event":"y","node":"b","clock":{"a":1,"b":1}}]'],
-  ['lists of counts', '{"pid":0,"vector_clock":[1,0],"msg":"x"}\n{"pid":1,"vector_clock":[1,1],"msg":"y"}'],
-  ['hosts from 1', 'p1 [1, 0] x\np2 [1, 1] y'],
-  ['round brackets', 'INFO p1 (1,0) x\nINFO p2 (1,1) y'],
-  ['names in no order', 'zoe [1,0] x\nadam [1,1] y'],
+  ['JSON Lines', '{"host":"a","vc":{"a":1},"msg":"x"}\n{"host":"b","vc":{"a":1,"b":1},"msg":"y"}'],
+  [
+    'a JSON array',
+    '[{"event":"x","node":"a","clock":{"a":1}},\n{"event":"y","node":"b","clock":{"a":1,"b":1}}]',
+  ],
+  [
+    'JSON with array clocks',
+    '{"pid":0,"vector_clock":[1,0],"msg":"x"}\n{"pid":1,"vector_clock":[1,1],"msg":"y"}',
+  ],
+  ['arrays, with hosts numbered from 1', 'p1 [1, 0] x\np2 [1, 1] y'],
+  ['tuples in parentheses', 'INFO p1 (1,0) x\nINFO p2 (1,1) y'],
+  ['arrays, with unnumbered hosts', 'zoe [1,0] x\nadam [1,1] y'],
 ])('parses clocks written as %s', (_, text) => {
   const log = parseFirst(text);
   expect(log.events.map((event) => event.text)).toEqual(['x', 'y']);
-  expect(log.missing).toEqual([]);
+  expect(log.gaps).toEqual([]);
   expect(countOrderedPairs(log)).toEqual({ ordered: 1, concurrent: 0 });
 });
 
@@ -198,9 +204,9 @@ it('preserves causality when a trace is exported and parsed again', () => {
         expect(diagram.events.map(({ host }) => host)).toEqual(entries.map(({ node }) => node));
         let ordered = 0;
         for (const [i, entry] of entries.entries()) {
-          const before = causalPast(trace, entry.id);
+          const ancestorIds = causalPast(trace, entry.id);
           for (const [j, other] of entries.entries()) {
-            const isBefore = before.has(other.id);
+            const isBefore = ancestorIds.has(other.id);
             if (isBefore) ordered++;
             const [event, earlier] = [diagram.events[i], diagram.events[j]];
             if (event && earlier && happensBefore(earlier, event) !== isBefore)

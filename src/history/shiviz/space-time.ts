@@ -1,6 +1,7 @@
 /**
- * The model of a space-time diagram: events per host, ordered by their vector clocks. One event happens
- * before another exactly if the other's clock counts it, even if the log is incomplete.
+ * The model of a space-time diagram: events per host, ordered by their vector clocks. Event a happens before
+ * b if and only if b's clock entry for a's host is at least a's own. This holds even if the log is
+ * incomplete.
  */
 
 export interface SpaceTimeEvent {
@@ -13,17 +14,20 @@ export interface SpaceTimeEvent {
 }
 
 export interface SpaceTime {
-  /** The name captured by the delimiter, or "" if there is none. */
+  /** The name of the execution, from the ShiViz delimiter line, or "" if there is none. */
   readonly name: string;
   /** In order of appearance. Hosts that occur only in clocks come last. */
   readonly hosts: readonly string[];
   readonly events: readonly SpaceTimeEvent[];
-  /** The runs of events that clocks count but the log lacks. */
-  readonly missing: readonly MissingEvents[];
+  /** Events that the vector clocks imply but that are not in the log. */
+  readonly gaps: readonly EventGap[];
 }
 
-/** A run of missing events. Its clock is a lower bound for the clock of the last of them. */
-export interface MissingEvents extends SpaceTimeEvent {
+/**
+ * `count` consecutive events of one host that are missing from the log. `clock` is a lower bound for the
+ * clock of the last of them.
+ */
+export interface EventGap extends SpaceTimeEvent {
   readonly count: number;
 }
 
@@ -48,7 +52,10 @@ export function groupByHost<E extends SpaceTimeEvent>(
   return eventsByHost;
 }
 
-/** Returns how many of a host's sorted events have an own clock entry of at most `count`. */
+/**
+ * Returns how many of a host's events have a sequence number (their own clock entry) of at most `count`. The
+ * events must be sorted.
+ */
 export function countEventsUpTo(hostEvents: readonly SpaceTimeEvent[] | undefined, count: number): number {
   let [low, high] = [0, hostEvents?.length ?? 0];
   while (low < high) {
@@ -78,23 +85,23 @@ const sumClock = (event: SpaceTimeEvent): number =>
   [...event.clock.values()].reduce((sum, count) => sum + count, 0);
 
 /**
- * Computes the Lamport timestamp, from 1, of each event and each run of missing events. If events are
- * missing, these are lower bounds.
+ * Computes the Lamport timestamp, starting at 1, of each event and each gap. If there are gaps, these are
+ * lower bounds.
  */
-export function getLamportTimestampMap({ events, missing }: SpaceTime): ReadonlyMap<SpaceTimeEvent, number> {
-  const all: readonly SpaceTimeEvent[] = [...events, ...missing];
-  const counts = new Map<SpaceTimeEvent, number>(missing.map((run) => [run, run.count]));
-  const eventsByHost = groupByHost(all);
+export function getLamportTimestampMap({ events, gaps }: SpaceTime): ReadonlyMap<SpaceTimeEvent, number> {
+  const eventsAndGaps: readonly SpaceTimeEvent[] = [...events, ...gaps];
+  const gapSizes = new Map<SpaceTimeEvent, number>(gaps.map((gap) => [gap, gap.count]));
+  const eventsByHost = groupByHost(eventsAndGaps);
   const timestamps = new Map<SpaceTimeEvent, number>();
   // Sorting by clock sum gives a topological order.
-  for (const event of [...all].sort((a, b) => sumClock(a) - sumClock(b))) {
+  for (const event of [...eventsAndGaps].sort((a, b) => sumClock(a) - sumClock(b))) {
     let max = 0;
     for (const [host, count] of event.clock) {
       const hostEvents = eventsByHost.get(host);
       const previous = hostEvents?.[countEventsUpTo(hostEvents, host === event.host ? count - 1 : count) - 1];
       if (previous) max = Math.max(max, timestamps.get(previous) ?? 0);
     }
-    timestamps.set(event, max + (counts.get(event) ?? 1));
+    timestamps.set(event, max + (gapSizes.get(event) ?? 1));
   }
   return timestamps;
 }

@@ -1,15 +1,15 @@
 /**
- * Parses and validates the vector clocks of a log. A clock is an object, `{"a": 1, "b": 2}`, or an array,
- * `[1, 2]`, in which case the position of each host is inferred.
+ * Parses and validates the vector clocks of a log, and finds the gaps that they reveal. A clock is an object,
+ * `{"a": 1, "b": 2}`, or an array, `[1, 2]`, in which case the position of each host is inferred.
  */
 
 import type { Json } from '#/sim';
-import { ParseError } from '../source-text';
+import { ParseError } from '../parser-utils';
 import {
   countEventsUpTo,
+  type EventGap,
   getClockEntry,
   groupByHost,
-  type MissingEvents,
   type SpaceTimeEvent,
 } from './space-time';
 
@@ -30,8 +30,9 @@ export function validateClocks(
     for (const [i, event] of hostEvents.entries()) {
       const count = getClockEntry(event);
       if (count === 0) {
-        const others = [...event.clock.keys()].filter((name) => !eventsByHost.has(name));
-        const hint = others.length === 0 ? '' : ` Another name for it may be ${others.join(' or ')}.`;
+        const unknownHosts = [...event.clock.keys()].filter((name) => !eventsByHost.has(name));
+        const hint =
+          unknownHosts.length === 0 ? '' : ` Another name for it may be ${unknownHosts.join(' or ')}.`;
         throw createError(event, `The clock of an event at ${host} does not count ${host} itself.${hint}`);
       }
       const previous = hostEvents[i - 1];
@@ -82,10 +83,10 @@ export type RawEvent = Omit<SpaceTimeEvent, 'clock'> & { readonly clock: Clock }
  * name.
  */
 function* guessHostPositions(hosts: readonly string[]): Generator<ReadonlyMap<number, string>> {
-  const numbers = hosts.map((host) => Number(/\d+$/.exec(host)?.[0] ?? Number.NaN));
-  for (const first of [0, 1]) {
-    if (numbers.every((number) => number >= first))
-      yield new Map(hosts.map((host, i) => [(numbers[i] as number) - first, host]));
+  const suffixes = hosts.map((host) => Number(/\d+$/.exec(host)?.[0] ?? Number.NaN));
+  for (const firstSuffix of [0, 1]) {
+    if (suffixes.every((number) => number >= firstSuffix))
+      yield new Map(hosts.map((host, i) => [(suffixes[i] as number) - firstSuffix, host]));
   }
   yield new Map(hosts.entries());
   yield new Map([...hosts].sort().entries());
@@ -104,7 +105,7 @@ export function resolveClockHosts(
   const errors: ParseError[] = [];
   for (const hostByPosition of guessHostPositions(hosts)) {
     if (hostByPosition.size < hosts.length) continue;
-    const named = events.map((event): SpaceTimeEvent => {
+    const resolvedEvents = events.map((event): SpaceTimeEvent => {
       if (event.clock instanceof Map) return { ...event, clock: event.clock };
       const counts = (event.clock as readonly number[]).flatMap((count, position): [string, number][] =>
         count > 0 ? [[hostByPosition.get(position) ?? `place ${position + 1}`, count]] : [],
@@ -112,8 +113,8 @@ export function resolveClockHosts(
       return { ...event, clock: new Map(counts) };
     });
     try {
-      validateClocks(named, getOffset);
-      return named;
+      validateClocks(resolvedEvents, getOffset);
+      return resolvedEvents;
     } catch (error) {
       if (!(error instanceof ParseError)) throw error;
       errors.push(error);
@@ -127,7 +128,7 @@ export function resolveClockHosts(
 
 const MAX_GAPS = 20_000;
 
-/** For each host, returns the counts that some event refers to but that are not in the log. */
+/** For each host, returns the sequence numbers that some clock refers to but that no logged event has. */
 function findMissingCounts(
   eventsByHost: ReadonlyMap<string, readonly SpaceTimeEvent[]>,
 ): ReadonlyMap<string, Set<number>> {
@@ -138,7 +139,7 @@ function findMissingCounts(
     ]),
   );
   const missingCounts = new Map<string, Set<number>>();
-  const noteCount = (host: string, count: number): void => {
+  const recordIfMissing = (host: string, count: number): void => {
     if (count <= 0 || loggedCounts.get(host)?.has(count)) return;
     const counts = missingCounts.get(host);
     if (counts) counts.add(count);
@@ -147,9 +148,9 @@ function findMissingCounts(
   for (const [ownHost, hostEvents] of eventsByHost) {
     for (const [index, event] of hostEvents.entries()) {
       const previous = hostEvents[index - 1];
-      noteCount(ownHost, getClockEntry(event) - 1);
+      recordIfMissing(ownHost, getClockEntry(event) - 1);
       for (const [host, count] of event.clock) {
-        if (host !== ownHost && count > (previous?.clock.get(host) ?? 0)) noteCount(host, count);
+        if (host !== ownHost && count > (previous?.clock.get(host) ?? 0)) recordIfMissing(host, count);
       }
     }
   }
@@ -157,17 +158,17 @@ function findMissingCounts(
 }
 
 /**
- * Finds the runs of events that clocks count but the log lacks, as when a host logged nothing or lines were
+ * Finds events that the clocks imply but that are not in the log, as when a host logged nothing or lines were
  * lost.
- * @throws {ParseError} If there are more than `MAX_GAPS` runs.
+ * @throws {ParseError} If there are more than `MAX_GAPS` gaps.
  */
-export function findMissingEvents(events: readonly SpaceTimeEvent[]): readonly MissingEvents[] {
+export function findGaps(events: readonly SpaceTimeEvent[]): readonly EventGap[] {
   const eventsByHost = groupByHost(events);
-  const missing: MissingEvents[] = [];
+  const gaps: EventGap[] = [];
   for (const [host, counts] of findMissingCounts(eventsByHost)) {
     const hostEvents = eventsByHost.get(host) ?? [];
     let index = 0;
-    let [reached, clock]: [number, ReadonlyMap<string, number>] = [0, new Map()];
+    let [lastCount, clock]: [number, ReadonlyMap<string, number>] = [0, new Map()];
     for (const count of [...counts].sort((x, y) => x - y)) {
       for (
         ;
@@ -175,17 +176,17 @@ export function findMissingEvents(events: readonly SpaceTimeEvent[]): readonly M
         index++
       ) {
         const event = hostEvents[index] as SpaceTimeEvent;
-        [reached, clock] = [getClockEntry(event), event.clock];
+        [lastCount, clock] = [getClockEntry(event), event.clock];
       }
-      const gapSize = count - reached;
+      const gapSize = count - lastCount;
       const text =
         gapSize === 1 ? 'an event that is not in the log' : `${gapSize} events that are not in the log`;
       clock = new Map(clock).set(host, count);
-      missing.push({ host, clock, text, line: 0, count: gapSize });
-      if (missing.length > MAX_GAPS)
+      gaps.push({ host, clock, text, line: 0, count: gapSize });
+      if (gaps.length > MAX_GAPS)
         throw new ParseError(0, 'Most of the events that these clocks count are not here.');
-      reached = count;
+      lastCount = count;
     }
   }
-  return missing;
+  return gaps;
 }

@@ -1,6 +1,6 @@
 /**
- * The chaos search: fuzzes a scenario, optionally with a mutant, until a property is violated. The
- * counterexample is shrunk, explained and played.
+ * The chaos search: fuzzes a scenario, optionally with a mutant (a deliberately buggy protocol), until a
+ * property is violated. The counterexample is shrunk, explained and played.
  */
 
 import { useMachine } from '@xstate/react';
@@ -33,7 +33,7 @@ interface System {
 
 export interface ChaosProps {
   /** The system that the page is prerendered with. */
-  first: System;
+  initialSystem: System;
   catalogue: Catalogue;
   /** The URL of the sandbox page. */
   labUrl: string;
@@ -52,23 +52,23 @@ function createRequest(
   { module, scenario }: System,
   { mutant, property, schedules, seed }: FuzzFormOptions,
 ): FuzzRequest {
-  const { params, scenario: mutantScenario } = module.mutants?.[mutant]?.setup ?? {};
+  const { params, scenario: mutantScenarioName } = module.mutants?.[mutant]?.setup ?? {};
   return {
     scenario,
     options: {
       schedules,
       seed,
       ...(mutant === NO_MUTANT ? {} : { mutant }),
-      ...(params && mutantScenario === scenario.name ? { variant: { params } } : {}),
+      ...(params && mutantScenarioName === scenario.name ? { variant: { params } } : {}),
       ...(property === '' ? {} : { properties: [property] }),
     },
   };
 }
 
-export function Chaos({ first, catalogue, labUrl }: ChaosProps) {
-  const [{ module, scenario }, setSystem] = useState(first);
+export function Chaos({ initialSystem, catalogue, labUrl }: ChaosProps) {
+  const [{ module, scenario }, setSystem] = useState(initialSystem);
   const [options, setOptions] = useState<FuzzFormOptions>(() =>
-    getInitialOptions(first.module, first.scenario),
+    getInitialOptions(initialSystem.module, initialSystem.scenario),
   );
   const [snapshot, send] = useMachine(fuzzMachine, { input: {} });
   const mode = snapshot.value as FuzzMode;
@@ -83,12 +83,12 @@ export function Chaos({ first, catalogue, labUrl }: ChaosProps) {
     hasSearch: isSearching || result !== null,
   }));
   useEffect(() => {
-    const saved = restored && catalogue.scenarios[restored.scenarioName];
-    if (!saved) return;
+    const savedScenario = restored && catalogue.scenarios[restored.scenarioName];
+    if (!savedScenario) return;
     let isCancelled = false;
-    void loadProtocol(saved.protocol).then((loaded) => {
+    void loadProtocol(savedScenario.protocol).then((loadedModule) => {
       if (isCancelled) return;
-      const system = { scenario: saved, module: loaded };
+      const system = { scenario: savedScenario, module: loadedModule };
       setSystem(system);
       setOptions(restored.settings);
       send({ type: 'CLEAR' });
@@ -101,20 +101,20 @@ export function Chaos({ first, catalogue, labUrl }: ChaosProps) {
   }, [restored, catalogue, send]);
 
   async function selectScenario(name: string): Promise<void> {
-    const selected = catalogue.scenarios[name];
-    if (!selected) return;
-    const loaded = await loadProtocol(selected.protocol);
-    setSystem({ scenario: selected, module: loaded });
-    setOptions(getInitialOptions(loaded, selected));
+    const selectedScenario = catalogue.scenarios[name];
+    if (!selectedScenario) return;
+    const loadedModule = await loadProtocol(selectedScenario.protocol);
+    setSystem({ scenario: selectedScenario, module: loadedModule });
+    setOptions(getInitialOptions(loadedModule, selectedScenario));
     send({ type: 'CLEAR' });
   }
 
   function changeOptions(next: FuzzFormOptions): void {
     // Selecting a mutant also selects the scenario that exposes it fastest.
-    const mutantScenario = module.mutants?.[next.mutant]?.setup?.scenario;
-    const smallScenario =
-      next.mutant === options.mutant ? undefined : catalogue.scenarios[mutantScenario ?? ''];
-    if (smallScenario) setSystem({ scenario: smallScenario, module });
+    const mutantScenarioName = module.mutants?.[next.mutant]?.setup?.scenario;
+    const suggestedScenario =
+      next.mutant === options.mutant ? undefined : catalogue.scenarios[mutantScenarioName ?? ''];
+    if (suggestedScenario) setSystem({ scenario: suggestedScenario, module });
     setOptions(next);
     send({ type: 'CLEAR' });
   }
@@ -137,10 +137,10 @@ export function Chaos({ first, catalogue, labUrl }: ChaosProps) {
           module={module}
           scenarios={listScenarios(catalogue, scenario.name).map((item) => item.scenario)}
           options={options}
-          onScenario={(name) => void selectScenario(name)}
+          onScenarioChange={(name) => void selectScenario(name)}
           onChange={changeOptions}
         />
-        <div className={styles.about}>
+        <div className={styles.description}>
           <p className={styles.summary}>
             <strong>{formatProtocolName(scenario.protocol)}.</strong> {scenario.summary}
           </p>

@@ -14,15 +14,21 @@ interface PlaybackProps {
   player: Player | null;
   scenario: Scenario;
   /** Seeks to just after an event, and selects the trace entry. */
-  goTo: (event: number, entry?: number) => void;
+  seekToEvent: (eventIndex: number, entryId?: number) => void;
 }
 
 interface StepItem {
-  readonly event: number;
+  readonly eventIndex: number;
   /** The ID of the event's first trace entry. */
-  readonly entry?: number;
+  readonly entryId?: number;
   readonly at: number;
   readonly text: string;
+}
+
+interface ScheduleSize {
+  readonly faults: number;
+  /** The number of client calls. Omitted if the run has no explicit workload. */
+  readonly calls?: number | undefined;
 }
 
 const MAX_LISTED_STEPS = 40;
@@ -30,14 +36,10 @@ const MAX_LISTED_STEPS = 40;
 const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Describes how many faults and calls shrinking removed. */
-export function formatShrinkSummary(
-  { originalStepCount, steps, variant }: Counterexample,
-  scenario: Scenario,
-): string {
-  const [calls, original] = [variant.workload?.length, scenario.workload?.length ?? 0];
+export function formatShrinkSummary(original: ScheduleSize, shrunk: ScheduleSize): string {
   return [
-    formatFaultCount(originalStepCount, steps.length),
-    calls === undefined ? '' : formatCallCount(calls, original),
+    formatFaultCount(original.faults, shrunk.faults),
+    shrunk.calls === undefined ? '' : formatCallCount(shrunk.calls, original.calls ?? 0),
   ]
     .filter((text) => text !== '')
     .join(' ');
@@ -45,7 +47,7 @@ export function formatShrinkSummary(
 
 function formatFaultCount(original: number, remaining: number): string {
   if (original === 0) return 'No fault is needed: the run breaks by itself.';
-  const prefix = `It was found with ${original === 1 ? 'one fault' : `${original}  faults`} ;`;
+  const prefix = `It was found with ${original === 1 ? 'one fault' : `${original} faults`};`;
   if (remaining === 0) return `${prefix} none of them is needed.`;
   return remaining === 1
     ? `${prefix} one is left. Without it the run does not break.`
@@ -68,12 +70,17 @@ export function FaultSteps({
   return (
     <>
       <h3>The faults</h3>
-      <p>{formatShrinkSummary(counterexample, scenario)}</p>
+      <p>
+        {formatShrinkSummary(
+          { faults: counterexample.originalStepCount, calls: scenario.workload?.length },
+          { faults: counterexample.steps.length, calls: counterexample.variant.workload?.length },
+        )}
+      </p>
       {steps.length > 0 && (
         <Steps
           name="done"
           items={steps.map(({ at, command, index }) => ({
-            event: index + 1,
+            eventIndex: index + 1,
             at,
             text: capitalize(formatCommand(command, scenario)),
           }))}
@@ -110,14 +117,18 @@ export function CausalSteps({
 }
 
 /** Describes each event by its first trace entry. */
-function describeEvents(player: Player, past: readonly number[], scenario: Scenario): readonly StepItem[] {
-  const first = new Map<number, Entry>();
-  for (const entry of player.recording.traceAt(0, past.at(-1) ?? 0)) {
-    if (entry.type !== 'note' && !first.has(entry.event)) first.set(entry.event, entry);
+function describeEvents(
+  player: Player,
+  eventIndices: readonly number[],
+  scenario: Scenario,
+): readonly StepItem[] {
+  const firstEntries = new Map<number, Entry>();
+  for (const entry of player.recording.traceAt(0, eventIndices.at(-1) ?? 0)) {
+    if (entry.type !== 'note' && !firstEntries.has(entry.event)) firstEntries.set(entry.event, entry);
   }
-  return past.flatMap((event) => {
-    const entry = first.get(event);
-    return entry ? [{ event, at: entry.at, entry: entry.id, text: formatEntry(entry, scenario) }] : [];
+  return eventIndices.flatMap((eventIndex) => {
+    const entry = firstEntries.get(eventIndex);
+    return entry ? [{ eventIndex, at: entry.at, entryId: entry.id, text: formatEntry(entry, scenario) }] : [];
   });
 }
 
@@ -126,15 +137,15 @@ interface StepsProps extends PlaybackProps {
   items: readonly StepItem[];
 }
 
-function Steps({ goTo, name, player, items }: StepsProps) {
+function Steps({ seekToEvent, name, player, items }: StepsProps) {
   return (
     <ol className={styles.steps} data-steps={name}>
-      {items.map(({ at, entry, event, text }) => (
-        <li key={event}>
-          <button type="button" className={styles.step} onClick={() => goTo(event, entry)}>
+      {items.map(({ at, entryId, eventIndex, text }) => (
+        <li key={eventIndex}>
+          <button type="button" className={styles.step} onClick={() => seekToEvent(eventIndex, entryId)}>
             <span className={styles.time}>{formatTime(at)}</span>
             <span>{text}</span>
-            {player && <CurrentMarker player={player} event={event} />}
+            {player && <CurrentMarker player={player} eventIndex={eventIndex} />}
           </button>
         </li>
       ))}
@@ -143,7 +154,7 @@ function Steps({ goTo, name, player, items }: StepsProps) {
 }
 
 /** Marks the step that the figure is showing. */
-function CurrentMarker({ event, player }: { event: number; player: Player }) {
-  const isCurrent = useStateOfRun(player, (s) => s.index === event && s.branch === 0);
+function CurrentMarker({ eventIndex, player }: { eventIndex: number; player: Player }) {
+  const isCurrent = useStateOfRun(player, (state) => state.index === eventIndex && state.branch === 0);
   return <span className={cx(styles.marker, isCurrent && styles.current)}>{isCurrent && 'here'}</span>;
 }

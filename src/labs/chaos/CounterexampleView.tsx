@@ -32,7 +32,7 @@ export function CounterexampleView({
   misconception,
   labUrl,
 }: CounterexampleViewProps) {
-  const { at, explanation, index, link, moment, property, steps, variant, payload } = counterexample;
+  const { at, explanation, index, link, violatingEvent, property, steps, variant, payload } = counterexample;
   const [player, setPlayer] = useState<Player | null>(null);
   const title = useRef<HTMLHeadingElement>(null);
   const figure = useRef<HTMLDivElement>(null);
@@ -42,16 +42,16 @@ export function CounterexampleView({
     if (activeElement === document.body || activeElement?.closest('[data-part=search-form]'))
       title.current?.focus();
   }, []);
-  const goTo = (event: number, entry?: number): void => {
+  const seekToEvent = (eventIndex: number, entryId?: number): void => {
     player?.pause();
-    player?.goTo(0, event);
-    player?.select(entry === undefined ? null : { on: 'entry', id: entry });
+    player?.goTo(0, eventIndex);
+    player?.select(entryId === undefined ? null : { on: 'entry', id: entryId });
     figure.current?.scrollIntoView({ block: 'nearest' });
   };
-  const described = describeProperty(module, property);
-  const playback = { player, scenario, goTo };
+  const propertyInfo = describeProperty(module, property);
+  const playback = { player, scenario, seekToEvent };
   return (
-    <section className={styles.counterexample} aria-labelledby="found-title" data-part="found">
+    <section className={styles.counterexample} aria-labelledby="found-title" data-part="counterexample">
       <div className={styles.explanation}>
         <h2 id="found-title" ref={title} tabIndex={-1}>
           The smallest run that was found
@@ -59,17 +59,19 @@ export function CounterexampleView({
         <div className={styles.verdict} data-part="verdict">
           <p>
             <strong>
-              Broken at {formatTime(at)}: {described.name}.
+              Broken at {formatTime(at)}: {propertyInfo.name}.
             </strong>{' '}
-            {described.description}
+            {propertyInfo.description}
           </p>
-          {explanation.sentence !== described.description && (
+          {explanation.sentence !== propertyInfo.description && (
             <p className={styles.cause}>{explanation.sentence}</p>
           )}
           {misconception !== undefined && (
             <p className={styles.misconception}>The misconception behind this bug: “{misconception}”</p>
           )}
-          <Button onClick={() => goTo(index, moment.entries[0]?.id)}>See the moment it breaks</Button>
+          <Button onClick={() => seekToEvent(index, violatingEvent.entries[0]?.id)}>
+            See the moment it breaks
+          </Button>
         </div>
         <FaultSteps counterexample={counterexample} {...playback} />
         <CausalSteps explanation={explanation} {...playback} />

@@ -6,7 +6,7 @@
 import { cx } from '#/ui';
 import styles from './FuzzProgressCharts.module.css';
 
-const CELLS = 100;
+const CELL_COUNT = 100;
 const CELLS_PER_ROW = 25;
 const CELL_SIZE = 12;
 const GAP = 3;
@@ -14,7 +14,7 @@ const PITCH = CELL_SIZE + GAP;
 
 interface ScheduleGridProps {
   total: number;
-  survived: number;
+  passedCount: number;
   /** The index of the schedule that violated a property. */
   failedIndex: number | null;
   isRunning: boolean;
@@ -24,17 +24,17 @@ type CellStatus = 'broken' | 'running' | 'survived' | 'open';
 
 function getCellStatus(
   cell: number,
-  { total, failedIndex, isRunning, survived }: ScheduleGridProps,
+  { total, failedIndex, isRunning, passedCount }: ScheduleGridProps,
 ): CellStatus {
-  const perCell = total / CELLS;
-  if (failedIndex !== null && cell === Math.floor(failedIndex / perCell)) return 'broken';
-  if ((cell + 1) * perCell <= survived) return 'survived';
-  return isRunning && cell * perCell <= survived ? 'running' : 'open';
+  const schedulesPerCell = total / CELL_COUNT;
+  if (failedIndex !== null && cell === Math.floor(failedIndex / schedulesPerCell)) return 'broken';
+  if ((cell + 1) * schedulesPerCell <= passedCount) return 'survived';
+  return isRunning && cell * schedulesPerCell <= passedCount ? 'running' : 'open';
 }
 
 export function ScheduleGrid(props: ScheduleGridProps) {
-  const cells = Array.from({ length: CELLS }, (_, i) => i);
-  const height = (CELLS / CELLS_PER_ROW) * PITCH - GAP;
+  const cells = Array.from({ length: CELL_COUNT }, (_, i) => i);
+  const height = (CELL_COUNT / CELLS_PER_ROW) * PITCH - GAP;
   return (
     <svg
       className={styles.grid}
@@ -68,7 +68,7 @@ const BAR_WIDTH = 14;
 export function ShrinkChart({ shrinkSizes }: { shrinkSizes: readonly number[] }) {
   const maxSize = Math.max(1, ...shrinkSizes);
   return (
-    <div className={styles.shrinking}>
+    <div className={styles.shrinkChart}>
       <svg
         className={styles.bars}
         width={shrinkSizes.length * (BAR_WIDTH + GAP)}
@@ -82,7 +82,7 @@ export function ShrinkChart({ shrinkSizes }: { shrinkSizes: readonly number[] })
             <rect
               // biome-ignore lint/suspicious/noArrayIndexKey: bars have no identity besides their position.
               key={i}
-              className={cx(styles.bar, i === shrinkSizes.length - 1 && styles.last)}
+              className={cx(styles.bar, i === shrinkSizes.length - 1 && styles.finalBar)}
               x={i * (BAR_WIDTH + GAP)}
               y={BAR_MAX_HEIGHT - height}
               width={BAR_WIDTH}

@@ -23,8 +23,8 @@ interface FuzzSettingsProps {
   module: ProtocolModule;
   scenarios: readonly Scenario[];
   options: FuzzFormOptions;
-  onScenario: (name: string) => void;
-  onChange: (asked: FuzzFormOptions) => void;
+  onScenarioChange: (name: string) => void;
+  onChange: (options: FuzzFormOptions) => void;
 }
 
 const removeHyphens = (name: string): string => name.replaceAll('-', ' ');
@@ -43,15 +43,15 @@ export function FuzzSettings({
   module,
   scenarios,
   options,
-  onScenario,
+  onScenarioChange,
   onChange,
 }: FuzzSettingsProps) {
-  const change = (changes: Partial<FuzzFormOptions>) => onChange({ ...options, ...changes });
+  const updateOptions = (changes: Partial<FuzzFormOptions>) => onChange({ ...options, ...changes });
   const mutants = module.choices.mutant ?? [];
-  const defaults = getCheckedProperties(scenario, module, options.mutant);
+  const defaultProperties = getCheckedProperties(scenario, module, options.mutant);
   const getName = (name: string) => describeProperty(module, name).name;
-  const onlyDefault = defaults.length === 1 ? defaults[0] : undefined;
-  const selected = options.property === '' ? onlyDefault : options.property;
+  const onlyDefault = defaultProperties.length === 1 ? defaultProperties[0] : undefined;
+  const selectedProperty = options.property === '' ? onlyDefault : options.property;
   return (
     <div className={styles.settings}>
       <Select
@@ -62,7 +62,7 @@ export function FuzzSettings({
           label: title,
           group: formatProtocolName(protocol),
         }))}
-        onChange={onScenario}
+        onChange={onScenarioChange}
       />
       {mutants.length > 0 && (
         <Select
@@ -72,7 +72,7 @@ export function FuzzSettings({
             value: name,
             label: name === NO_MUTANT ? 'as it should be' : `wrong: ${removeHyphens(name)}`,
           }))}
-          onChange={(mutant) => change({ mutant, property: '' })}
+          onChange={(mutant) => updateOptions({ mutant, property: '' })}
         />
       )}
       <Select
@@ -81,25 +81,31 @@ export function FuzzSettings({
         options={[
           {
             value: '',
-            label: onlyDefault === undefined ? `all properties (${defaults.length})` : getName(onlyDefault),
+            label:
+              onlyDefault === undefined
+                ? `all properties (${defaultProperties.length})`
+                : getName(onlyDefault),
           },
           ...Object.keys(module.properties)
             .filter((name) => name !== onlyDefault)
             .map((name) => ({ value: name, label: getName(name) })),
         ]}
         hint={
-          selected === undefined
-            ? defaults.map(getName).join(', ')
-            : describeProperty(module, selected).description
+          selectedProperty === undefined
+            ? defaultProperties.map(getName).join(', ')
+            : describeProperty(module, selectedProperty).description
         }
-        onChange={(name) => change({ property: name })}
+        onChange={(name) => updateOptions({ property: name })}
       />
       <Select
         label="Schedules at most"
         value={String(options.schedules)}
-        options={SCHEDULE_COUNTS.map((n) => ({ value: String(n), label: n.toLocaleString('en-GB') }))}
+        options={SCHEDULE_COUNTS.map((count) => ({
+          value: String(count),
+          label: count.toLocaleString('en-GB'),
+        }))}
         hint="A schedule is one run with one random sequence of faults."
-        onChange={(n) => change({ schedules: Number(n) })}
+        onChange={(count) => updateOptions({ schedules: Number(count) })}
       />
       <NumberField
         label="Seed"
@@ -107,7 +113,7 @@ export function FuzzSettings({
         min={0}
         max={4_294_967_295}
         hint="A different seed gives different schedules."
-        onCommit={(seed) => change({ seed })}
+        onCommit={(seed) => updateOptions({ seed })}
       />
     </div>
   );
@@ -140,28 +146,28 @@ const capitalize = (text: string): string => text.charAt(0).toUpperCase() + text
  * expose it.
  */
 export function MutantDescription({ module, mutant }: { module: ProtocolModule; mutant: string }) {
-  const selected = mutant === NO_MUTANT ? undefined : module.mutants?.[mutant];
-  const assumed = formatFaults(module.protocol.assumes);
-  if (!selected) {
-    if (!module.mutants || assumed === '') return null;
+  const selectedMutant = mutant === NO_MUTANT ? undefined : module.mutants?.[mutant];
+  const toleratedFaults = formatFaults(module.protocol.assumes);
+  if (!selectedMutant) {
+    if (!module.mutants || toleratedFaults === '') return null;
     return (
       <dl className={styles.mutant} data-part="mutant">
         <dt>What it is built for</dt>
-        <dd>{capitalize(assumed)}. The search injects these faults, and it should find nothing.</dd>
+        <dd>{capitalize(toleratedFaults)}. The search injects these faults, and it should find nothing.</dd>
       </dl>
     );
   }
-  const property = describeProperty(module, selected.breaks);
+  const property = describeProperty(module, selectedMutant.breaks);
   return (
     <dl className={styles.mutant} data-part="mutant">
       <dt>What people think</dt>
-      <dd>{selected.misconception}</dd>
+      <dd>{selectedMutant.misconception}</dd>
       <dt>What that breaks</dt>
       <dd>
         “{property.name}”: {property.description}
       </dd>
       <dt>When</dt>
-      <dd>Under {formatFaults(selected.faults)}, which it should be built for.</dd>
+      <dd>Under {formatFaults(selectedMutant.faults)}, which it should be built for.</dd>
     </dl>
   );
 }

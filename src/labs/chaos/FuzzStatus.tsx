@@ -1,7 +1,7 @@
 /** The status of a fuzzing run: a live status line, a progress grid and a chart of the shrinking. */
 
 import { formatFuzzResult } from '#/scenario/format-fuzz';
-import type { FuzzScenarioResult, SearchProgress } from '#/scenario/fuzz';
+import type { FuzzProgress, FuzzScenarioResult } from '#/scenario/fuzz';
 import type { FuzzRequest } from '#/workers/simulation-jobs';
 import styles from './Chaos.module.css';
 import { ScheduleGrid, ShrinkChart } from './FuzzProgressCharts';
@@ -10,18 +10,18 @@ import type { FuzzMode } from './fuzz-machine';
 interface FuzzStatusProps {
   mode: FuzzMode;
   request: FuzzRequest | null;
-  progress: SearchProgress | null;
+  progress: FuzzProgress | null;
   result: FuzzScenarioResult | null;
   isOnMainThread: boolean;
   reason: string;
   shrinkSizes: readonly number[];
 }
 
-const pluralize = (n: number, noun: string): string =>
-  `${n.toLocaleString('en-GB')} ${noun}${n === 1 ? '' : 's'}`;
+const pluralize = (count: number, noun: string): string =>
+  `${count.toLocaleString('en-GB')} ${noun}${count === 1 ? '' : 's'}`;
 
 function formatStatus({ mode, progress, request, reason, result }: FuzzStatusProps): string {
-  const asked = request?.options.schedules ?? 0;
+  const requestedSchedules = request?.options.schedules ?? 0;
   switch (mode) {
     case 'idle':
       return 'Nothing has been searched yet.';
@@ -32,11 +32,11 @@ function formatStatus({ mode, progress, request, reason, result }: FuzzStatusPro
     case 'failed':
       return `The search had to stop: ${reason}`;
     default:
-      return result ? formatFuzzResult(result, asked) : '';
+      return result ? formatFuzzResult(result, requestedSchedules) : '';
   }
 }
 
-function formatProgress(progress: SearchProgress | null, total: number): string {
+function formatProgress(progress: FuzzProgress | null, total: number): string {
   if (!progress) return 'Starting.';
   const { phase, events, schedules, steps } = progress;
   const prefix = `${schedules.toLocaleString('en-GB')} of ${total.toLocaleString('en-GB')} survived, ${pluralize(events, 'event')}`;
@@ -77,7 +77,7 @@ export function FuzzStatus(props: FuzzStatusProps) {
       {request && (
         <ScheduleGrid
           total={total}
-          survived={countPassed(props)}
+          passedCount={countPassed(props)}
           failedIndex={getFailedSchedule(props)}
           isRunning={isSearching && progress?.phase !== 'shrinking'}
         />
@@ -85,7 +85,7 @@ export function FuzzStatus(props: FuzzStatusProps) {
       {request && !isSearching && mode !== 'failed' && (
         <p className={styles.note}>
           A cell stands for{' '}
-          {total === 100 ? 'one schedule' : `${(total / 100).toLocaleString('en-GB')}  schedules`}: filled, it
+          {total === 100 ? 'one schedule' : `${(total / 100).toLocaleString('en-GB')} schedules`}: filled, it
           survived {total === 100 ? 'it' : 'them'}; crossed out, it broke.
         </p>
       )}

@@ -104,7 +104,7 @@ function ModelCheckDetails({
         <p className={styles.hint}>This bug needs a kind of fault that this search doesn’t include.</p>
       )}
       {violation && (
-        <ol className={stepStyles.path} data-steps="counterexample">
+        <ol className={stepStyles.plainList} data-steps="counterexample">
           {violation.steps.map((step, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: steps have no identity besides their position.
             <li key={i}>{step}</li>
@@ -112,7 +112,7 @@ function ModelCheckDetails({
         </ol>
       )}
       {goals.length > 0 && (
-        <ul className={stepStyles.path} data-steps="goals">
+        <ul className={stepStyles.plainList} data-steps="goals">
           {goals.map(({ name, text, holds }) => (
             <li key={name} data-holds={String(holds)}>
               <strong>{name}:</strong> {text}.

@@ -54,22 +54,22 @@ describe('fuzzMachine', () => {
   });
   it("records the counterexample's size at each shrinking step", () => {
     const { actor, emit } = startMachine();
-    const sizes = () => actor.getSnapshot().context.shrinkSizes;
+    const getSizes = () => actor.getSnapshot().context.shrinkSizes;
     actor.send({ type: 'SEARCH', request });
     emit({ type: 'PROGRESS', progress });
-    expect(sizes()).toEqual([]);
+    expect(getSizes()).toEqual([]);
     for (const steps of [9, 9, 4]) {
       emit({ type: 'PROGRESS', progress: { ...progress, phase: 'shrinking', steps } });
     }
-    expect(sizes()).toEqual([9, 4]);
+    expect(getSizes()).toEqual([9, 4]);
     const counterexample = { originalStepCount: 12, steps: [{}, {}] } as never;
     emit({ type: 'PROGRESS', progress: { ...progress, phase: 'shrinking', steps: 1 } });
     emit({ type: 'DONE', result: { ...passingResult, counterexample } });
-    expect(sizes()).toEqual([12, 9, 4, 2]);
+    expect(getSizes()).toEqual([12, 9, 4, 2]);
     actor.send({ type: 'SEARCH', request });
-    expect(sizes()).toEqual([]);
+    expect(getSizes()).toEqual([]);
     emit({ type: 'DONE', result: { ...passingResult, counterexample } });
-    expect(sizes()).toEqual([12, 2]);
+    expect(getSizes()).toEqual([12, 2]);
   });
   it('cancels the search on STOP and on CLEAR', () => {
     const { actor, cancel, emit } = startMachine();

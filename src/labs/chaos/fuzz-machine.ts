@@ -1,12 +1,12 @@
 /** The state machine of a fuzzing run, which ends with a counterexample, a pass, an error or cancellation. */
 
 import { assign, fromCallback, setup } from 'xstate';
-import type { FuzzScenarioResult, SearchProgress } from '#/scenario/fuzz';
+import type { FuzzProgress, FuzzScenarioResult } from '#/scenario/fuzz';
 import { createSimulationClient } from '#/workers/clients';
 import type { FuzzRequest } from '#/workers/simulation-jobs';
 
 export type FuzzEvent =
-  | { readonly type: 'PROGRESS'; readonly progress: SearchProgress }
+  | { readonly type: 'PROGRESS'; readonly progress: FuzzProgress }
   | { readonly type: 'DONE'; readonly result: FuzzScenarioResult }
   | { readonly type: 'FAILED'; readonly reason: string }
   /** No worker is available, so the search runs more slowly on the main thread. */
@@ -40,11 +40,12 @@ export function startFuzz(request: FuzzRequest, emit: (event: FuzzEvent) => void
 interface FuzzContext {
   /** The request that the current result belongs to. */
   readonly request: FuzzRequest | null;
-  readonly progress: SearchProgress | null;
+  readonly progress: FuzzProgress | null;
   /** The counterexample's number of steps at each stage of shrinking. */
   readonly shrinkSizes: readonly number[];
   readonly result: FuzzScenarioResult | null;
   readonly isOnMainThread: boolean;
+  /** The error message, in the `failed` state. */
   readonly reason: string;
   readonly startFuzz: typeof startFuzz;
 }
@@ -59,7 +60,7 @@ type FuzzMachineEvent =
 const appendIfChanged = (sizes: readonly number[], next: number): readonly number[] =>
   sizes.at(-1) === next ? sizes : [...sizes, next];
 
-const recordSize = (sizes: readonly number[], { phase, steps }: SearchProgress): readonly number[] =>
+const recordSize = (sizes: readonly number[], { phase, steps }: FuzzProgress): readonly number[] =>
   phase === 'shrinking' ? appendIfChanged(sizes, steps) : sizes;
 
 /**
@@ -71,9 +72,9 @@ function finalizeSizes(
   counterexample: FuzzScenarioResult['counterexample'],
 ): readonly number[] {
   if (!counterexample) return [];
-  const last = counterexample.steps.length;
-  const larger = [counterexample.originalStepCount, ...sizes].filter((size) => size > last);
-  return [...larger, last].reduce(appendIfChanged, [] as readonly number[]);
+  const finalSize = counterexample.steps.length;
+  const largerSizes = [counterexample.originalStepCount, ...sizes].filter((size) => size > finalSize);
+  return [...largerSizes, finalSize].reduce(appendIfChanged, [] as readonly number[]);
 }
 
 export const fuzzMachine = setup({

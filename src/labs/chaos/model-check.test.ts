@@ -32,15 +32,15 @@ it('finds a shortest counterexample for a mutant', async () => {
   );
 });
 
-it("uses a mutant's own bounds in its scenario", async () => {
-  const row = schema.parse(await scenarioLoaders['raft-row']());
-  const result = await runModelCheck({ scenario: row, mutant: 'counts-reachable' });
+it("uses a mutant's bounds only in the scenario that they are meant for", async () => {
+  const rowScenario = schema.parse(await scenarioLoaders['raft-row']());
+  const result = await runModelCheck({ scenario: rowScenario, mutant: 'counts-reachable' });
   expect(result.violation).toMatchObject({ property: 'state-machine safety' });
-  const halves = schema.parse(await scenarioLoaders['raft-halves']());
+  const halvesScenario = schema.parse(await scenarioLoaders['raft-halves']());
   const module = await loadProtocol('raft');
-  expect(resolveModelCheckConfig(module, row, 'forgets-vote').bounds.maxCrashes).toBe(1);
-  expect(resolveModelCheckConfig(module, halves, 'forgets-vote').bounds.maxCrashes).toBe(
-    halves.explore?.maxCrashes,
+  expect(resolveModelCheckConfig(module, rowScenario, 'forgets-vote').bounds.maxCrashes).toBe(1);
+  expect(resolveModelCheckConfig(module, halvesScenario, 'forgets-vote').bounds.maxCrashes).toBe(
+    halvesScenario.explore?.maxCrashes,
   );
 });
 
@@ -49,12 +49,12 @@ it('rejects an unknown property', async () => {
 });
 
 it('rejects a mutant that reads a clock', async () => {
-  const leases = schema.parse(await scenarioLoaders['raft-row-leases']());
-  const pending = runModelCheck({ scenario: leases, mutant: 'lease-without-margin' });
+  const leaseScenario = schema.parse(await scenarioLoaders['raft-row-leases']());
+  const pending = runModelCheck({ scenario: leaseScenario, mutant: 'lease-without-margin' });
   await expect(pending).rejects.toThrow('model checking has no notion of time');
 });
 
-it('claims nothing about states beyond a bound', () => {
+it('reports an incomplete search when a bound is reached', () => {
   const result: ModelCheckResult = {
     properties: ['p'],
     states: 5000,

@@ -23,12 +23,12 @@ import { ScenarioFigure } from '../sandbox/ScenarioFigure';
 import { figureSamples } from './figure-samples';
 import styles from './Gallery.module.css';
 
-/** Buttons, fields, chips and notices in their various states. */
 const OPTIONS = [
   { value: 'once', label: 'Once' },
   { value: 'twice', label: 'Twice' },
 ];
 
+/** Buttons, fields, chips and notices in their various states. */
 function ComponentSamples() {
   const [level, setLevel] = useState(50);
   const [isOn, setOn] = useState(true);
@@ -118,7 +118,7 @@ export function Gallery({ catalogue, modules }: GalleryProps) {
                 scenario={sampleScenario}
                 module={module}
                 variant={variant}
-                opening={openings[id] ?? { atUs }}
+                opening={initialPositions[id] ?? { atUs }}
                 {...(hide ? { size: 'lesson', hide } : { size: 'small' })}
               />
             </section>
@@ -132,6 +132,6 @@ export function Gallery({ catalogue, modules }: GalleryProps) {
 }
 
 /** Stable objects, so that re-rendering doesn't recreate the players. */
-const openings: Readonly<Record<string, { readonly atUs: number }>> = Object.fromEntries(
+const initialPositions: Readonly<Record<string, { readonly atUs: number }>> = Object.fromEntries(
   figureSamples.map(({ id, atUs }) => [id, { atUs }]),
 );

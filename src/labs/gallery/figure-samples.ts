@@ -2,7 +2,7 @@
 
 import type { FigurePart } from '#/figure';
 import type { Scenario, Variant } from '#/scenario/schema/scenario';
-import { type Command, nodeId } from '#/sim';
+import { type Command, type NodeId, nodeId } from '#/sim';
 
 export interface FigureSample {
   readonly id: string;
@@ -18,13 +18,13 @@ export interface FigureSample {
 }
 
 const [browser, payment, A, B] = ['browser', 'payment', 'A', 'B'].map(nodeId) as [
-  ReturnType<typeof nodeId>,
-  ReturnType<typeof nodeId>,
-  ReturnType<typeof nodeId>,
-  ReturnType<typeof nodeId>,
+  NodeId,
+  NodeId,
+  NodeId,
+  NodeId,
 ];
 const request = { from: browser, to: payment, kind: 'charge', nth: 1 };
-const bothDirections = (a: typeof A, b: typeof B) => [
+const bothDirections = (a: NodeId, b: NodeId) => [
   { from: a, to: b },
   { from: b, to: a },
 ];
@@ -33,11 +33,9 @@ const commandAt = (us: number, command: Command): Variant => ({
   script: [{ at: us, command }] as NonNullable<Scenario['script']>,
 });
 
-/** The parts that the load samples don't need. */
 const HIDDEN_IN_LOAD_SAMPLES = [
-  'front',
-  'tape',
-
+  'controls',
+  'timeline',
   'log',
   'faults',
   'knobs',

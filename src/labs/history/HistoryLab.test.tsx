@@ -26,10 +26,12 @@ afterEach(() => {
 });
 
 const renderLab = () => act(() => root.render(<HistoryLab hash="" />));
-const bars = () => [...page.querySelectorAll<HTMLElement>('[data-operation]')];
-const names = () => bars().map((bar) => bar.getAttribute('aria-label'));
+const getBars = () => [...page.querySelectorAll<HTMLElement>('[data-operation]')];
+const getBarLabels = () => getBars().map((bar) => bar.getAttribute('aria-label'));
 const findButton = (label: string): HTMLElement => {
-  const found = [...page.querySelectorAll<HTMLElement>('button')].find((b) => b.textContent === label);
+  const found = [...page.querySelectorAll<HTMLElement>('button')].find(
+    (button) => button.textContent === label,
+  );
   if (!found) throw new Error(`No button is called ${label}.`);
   return found;
 };
@@ -38,7 +40,7 @@ const press = (key: string, init: KeyboardEventInit = {}) =>
     const event = new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true, ...init });
     document.activeElement?.dispatchEvent(event);
   });
-const verdict = (model: string) =>
+const getVerdict = (model: string) =>
   page.querySelector(`[data-model="${model}"]`)?.getAttribute('data-verdict');
 
 describe('HistoryLab', () => {
@@ -52,7 +54,7 @@ describe('HistoryLab', () => {
 
   it('has one tab stop among the operations, and moves between them with arrow keys', () => {
     renderLab();
-    const getTabStops = () => bars().filter((bar) => bar.tabIndex === 0);
+    const getTabStops = () => getBars().filter((bar) => bar.tabIndex === 0);
     expect(getTabStops()).toHaveLength(1);
     act(() => getTabStops()[0]?.focus());
     press('End');
@@ -64,22 +66,22 @@ describe('HistoryLab', () => {
 
   it('cancels a keyboard move on Escape and commits it on Enter', () => {
     renderLab();
-    act(() => bars()[0]?.focus());
+    act(() => getBars()[0]?.focus());
     press('Enter');
     press('ArrowRight');
     press('Escape');
-    expect(names()[0]).toMatch(/^C1: write 1, from 1 to 4/);
+    expect(getBarLabels()[0]).toMatch(/^C1: write 1, from 1 to 4/);
     press('Enter');
     press('ArrowRight');
     press('Enter');
-    expect(names()).toContainEqual(expect.stringMatching(/^C1: write 1, from 2 to 5/));
+    expect(getBarLabels()).toContainEqual(expect.stringMatching(/^C1: write 1, from 2 to 5/));
     act(() => findButton('Undo').click());
-    expect(names()[0]).toMatch(/^C1: write 1, from 1 to 4/);
+    expect(getBarLabels()[0]).toMatch(/^C1: write 1, from 1 to 4/);
   });
 
   it('does not handle other keys', () => {
     renderLab();
-    act(() => bars()[0]?.focus());
+    act(() => getBars()[0]?.focus());
     const event = new KeyboardEvent('keydown', { key: 'Tab', bubbles: true, cancelable: true });
     act(() => void document.activeElement?.dispatchEvent(event));
     expect(event.defaultPrevented).toBe(false);
@@ -87,16 +89,31 @@ describe('HistoryLab', () => {
 
   it('checks the history again after an edit', async () => {
     renderLab();
-    expect(verdict('linearizable')).toBe('violated');
-    const isStale = bars().find((bar) => /from 14/.test(bar.getAttribute('aria-label') ?? ''));
-    act(() => isStale?.focus());
+    expect(getVerdict('linearizable')).toBe('violated');
+    const staleRead = getBars().find((bar) => /from 14/.test(bar.getAttribute('aria-label') ?? ''));
+    act(() => staleRead?.focus());
     press('Delete');
     await vi.waitFor(async () => {
       await act(() => vi.advanceTimersByTimeAsync(1_000));
       expect(page.querySelector('[data-mode=done]')).not.toBeNull();
     }, 60_000);
-    expect(verdict('linearizable')).toBe('ok');
+    expect(getVerdict('linearizable')).toBe('ok');
     expect(page.textContent).toContain('Strongest models satisfied: linearizable.');
+  });
+
+  it('opens a dropped UTF-16 file, and shows its warning beside the verdict', async () => {
+    renderLab();
+    const text = '{:process 0 :type :invoke :f :read}\n{:process 0 :type :ok :f :read :value nil}';
+    const file = new File([new Uint8Array(Buffer.from(text, 'utf16le'))], 'history.edn');
+    await act(async () => {
+      dispatchEvent(Object.assign(new Event('drop'), { dataTransfer: { files: [file] } }));
+      await vi.dynamicImportSettled();
+    });
+    await vi.waitFor(async () => {
+      await act(() => vi.advanceTimersByTimeAsync(1_000));
+      const besideVerdict = page.querySelector('[data-part=reason] [data-verdict=ok] + p');
+      expect(besideVerdict?.textContent).toContain('1 read came back with nil');
+    }, 60_000);
   });
 
   it('saves edits, and warns if storage is full', () => {
@@ -117,7 +134,7 @@ describe('HistoryLab', () => {
     expect(page.textContent).toContain(STORAGE_WARNINGS.full);
   });
 
-  it('lists all operations in a table with their part in the verdict', () => {
+  it('lists all operations in a table, and marks those that cause the violation', () => {
     renderLab();
     const rows = [...page.querySelectorAll('tbody tr')].map((row) => row.textContent);
     expect(rows).toHaveLength(5);

@@ -11,11 +11,11 @@ import { createDraftStore } from './editor/draft-store';
 import { createEditorStore, useEditorState } from './editor/editor-store';
 import { OperationForm } from './editor/OperationForm';
 import { SavedDrafts } from './editor/SavedDrafts';
-import { example, getExampleVerdicts } from './example';
 import { ExportPanel } from './files/ExportPanel';
 import { type OpenHandle, OpenPanel } from './files/OpenPanel';
 import { useFileDrop } from './files/use-file-drop';
 import styles from './HistoryLab.module.css';
+import { example, getExampleVerdicts } from './initial-history';
 import { OperationTable } from './OperationTable';
 import { Toolbar } from './Toolbar';
 import { TimelineEditor } from './timeline/TimelineEditor';
@@ -33,7 +33,7 @@ const createDefaultEditor = () =>
   );
 
 /** True for a read/write object on which each key has a single writer. */
-const isOneWriter = (draft: Draft): boolean =>
+const hasSingleWriterPerKey = (draft: Draft): boolean =>
   (draft.object === 'register' || draft.object === 'kv') &&
   draft.operations.length > 0 &&
   getConditions(draftToHistory(draft)).includes('one-writer');
@@ -73,8 +73,8 @@ export function HistoryLab({ hash }: { hash: string }) {
   const verdict = check.verdicts[model];
   const isStale = !check.currentModels.includes(model);
   const annotations = useMemo(() => getAnnotations(draft, verdict, process), [draft, verdict, process]);
-  const hasOneWriter = useMemo(() => isOneWriter(draft), [draft]);
-  const op = findOperation(draft, selected);
+  const hasOneWriter = useMemo(() => hasSingleWriterPerKey(draft), [draft]);
+  const selectedOperation = findOperation(draft, selected);
   const onStep = useCallback((next: number) => setStep(next), []);
   const showModel = (next: ModelName) => {
     setModel(next);
@@ -91,15 +91,21 @@ export function HistoryLab({ hash }: { hash: string }) {
         </Notice>
       )}
       <div className={styles.workspace}>
-        <section className={styles.drawing} aria-labelledby="drawing-title">
+        <section className={styles.editor} aria-labelledby="drawing-title">
           <h2 id="drawing-title" ref={heading} tabIndex={-1}>
             The history
           </h2>
           <Toolbar editor={editor} step={step} />
           <figure className={styles.figure} aria-label={`The history: ${draft.name}`}>
             <TimelineEditor editor={editor} annotations={annotations} isStale={isStale} onStep={onStep} />
-            {op ? (
-              <OperationForm key={op.id} editor={editor} draft={draft} op={op} step={step} />
+            {selectedOperation ? (
+              <OperationForm
+                key={selectedOperation.id}
+                editor={editor}
+                draft={draft}
+                op={selectedOperation}
+                step={step}
+              />
             ) : (
               <p className={styles.placeholder}>Choose a bar to edit what it did, when, and how it ended.</p>
             )}

@@ -20,8 +20,8 @@ export function OperationTable({ editor, annotations }: { editor: EditorStore; a
   const selected = useEditorState(editor, (state) => state.selected);
   const [page, setPage] = useState(0);
   const { length } = draft.operations;
-  const pages = Math.max(1, Math.ceil(length / PAGE_SIZE));
-  const pageIndex = Math.min(page, pages - 1);
+  const pageCount = Math.max(1, Math.ceil(length / PAGE_SIZE));
+  const pageIndex = Math.min(page, pageCount - 1);
   const rows = draft.operations.slice(pageIndex * PAGE_SIZE, (pageIndex + 1) * PAGE_SIZE);
   const columns: readonly Column<DraftOperation>[] = [
     {
@@ -29,7 +29,7 @@ export function OperationTable({ editor, annotations }: { editor: EditorStore; a
       header: 'Operation',
       rowHeader: true,
       cell: (op) => (
-        <button type="button" className={styles.pick} onClick={() => editor.select(op.id)}>
+        <button type="button" className={styles.selectButton} onClick={() => editor.select(op.id)}>
           {formatAction(op, draft.object)}
         </button>
       ),
@@ -58,7 +58,7 @@ export function OperationTable({ editor, annotations }: { editor: EditorStore; a
     <>
       <Table
         caption={
-          pages === 1
+          pageCount === 1
             ? `The operations of ${draft.name}`
             : `The operations of ${draft.name}, ${pageIndex * PAGE_SIZE + 1} to ${pageIndex * PAGE_SIZE + rows.length} of ${length}`
         }
@@ -68,12 +68,12 @@ export function OperationTable({ editor, annotations }: { editor: EditorStore; a
         isCurrent={(op) => op.id === selected}
         empty="There is no operation yet."
       />
-      {pages > 1 && (
+      {pageCount > 1 && (
         <ButtonRow label="Pages of the table">
           <Button unavailable={pageIndex === 0} onClick={() => setPage(pageIndex - 1)}>
             Earlier operations
           </Button>
-          <Button unavailable={pageIndex === pages - 1} onClick={() => setPage(pageIndex + 1)}>
+          <Button unavailable={pageIndex === pageCount - 1} onClick={() => setPage(pageIndex + 1)}>
             Later operations
           </Button>
         </ButtonRow>

@@ -18,6 +18,9 @@ import { objectTitles } from './editor/operation-kinds';
 import { formatValue, parseValue } from './editor/value-syntax';
 import styles from './HistoryLab.module.css';
 
+/** Long enough for one value per key. */
+const MAX_INITIAL_LENGTH = 1_000_000;
+
 export function Toolbar({ editor, step }: { editor: EditorStore; step: number }) {
   const draft = useEditorState(editor, (state) => state.draft);
   const selected = useEditorState(editor, (state) => state.selected);
@@ -32,6 +35,8 @@ export function Toolbar({ editor, step }: { editor: EditorStore; step: number })
     .filter((item) => !draft.operations.some((op) => op.process === item))
     .at(-1);
 
+  const hasKeyedOperations = draft.operations.some(({ key }) => key !== undefined);
+
   function addOperation(): void {
     const added = process === undefined ? null : appendOperation(draft, process, step);
     if (added) editor.edit(() => added.draft, added.id);
@@ -44,15 +49,19 @@ export function Toolbar({ editor, step }: { editor: EditorStore; step: number })
           label="Object"
           value={draft.object}
           options={objectNames.map((value: ObjectName) => ({ value, label: objectTitles[value] }))}
-          onChange={(object) => editor.edit((d) => setObject(d, object))}
+          onChange={(object) => editor.edit((current) => setObject(current, object))}
         />
         <LiveTextField
           editor={editor}
           label="Initial value"
-          hint="Leave it blank for nothing."
+          hint={
+            hasKeyedOperations
+              ? 'One for all keys, or one per key: {"x": 9, "y": 4}.'
+              : 'Leave it blank for nothing.'
+          }
           text={formatValue(draft.initial)}
           onText={(text) => {
-            editor.edit((d) => setInitial(d, parseValue(text)));
+            editor.edit((current) => setInitial(current, parseValue(text, MAX_INITIAL_LENGTH)));
             return null;
           }}
         />
@@ -61,9 +70,11 @@ export function Toolbar({ editor, step }: { editor: EditorStore; step: number })
         <Button icon={<PlusIcon size={18} />} unavailable={process === undefined} onClick={addOperation}>
           Add operation
         </Button>
-        <Button onClick={() => editor.edit((d) => addProcess(d)?.draft ?? d)}>Add process</Button>
+        <Button onClick={() => editor.edit((current) => addProcess(current)?.draft ?? current)}>
+          Add process
+        </Button>
         {emptyProcess !== undefined && (
-          <Button onClick={() => editor.edit((d) => removeProcess(d, emptyProcess))}>
+          <Button onClick={() => editor.edit((current) => removeProcess(current, emptyProcess))}>
             Remove {emptyProcess}
           </Button>
         )}

@@ -12,8 +12,8 @@ const OVERSCAN_PX = 384;
 /** Used on the server and in the first render. */
 const INITIAL_VIEWPORT: Viewport = { left: 0, right: 1600, top: 0, bottom: 1200 };
 
-const roundDown = (n: number) => Math.floor((n - OVERSCAN_PX) / GRID_PX) * GRID_PX;
-const roundUp = (n: number) => Math.ceil((n + OVERSCAN_PX) / GRID_PX) * GRID_PX;
+const roundDown = (px: number) => Math.floor((px - OVERSCAN_PX) / GRID_PX) * GRID_PX;
+const roundUp = (px: number) => Math.ceil((px + OVERSCAN_PX) / GRID_PX) * GRID_PX;
 
 export function useViewport(scroller: RefObject<HTMLElement | null>): Viewport {
   const [viewport, setViewport] = useState(INITIAL_VIEWPORT);
@@ -22,7 +22,7 @@ export function useViewport(scroller: RefObject<HTMLElement | null>): Viewport {
     if (!element) return;
     const update = () => {
       const { scrollLeft, scrollTop, clientWidth, clientHeight } = element;
-      // Not laid out.
+      // The container has no size yet, or is hidden.
       if (clientWidth === 0) return;
       const next: Viewport = {
         left: roundDown(scrollLeft),

@@ -26,16 +26,16 @@ export function ExportMenu({ player }: { player: Player | null }) {
     }
   }
 
-  const item = (id: ExportFormat, label: string) => ({ id, label, onSelect: () => void save(id) });
+  const createMenuItem = (id: ExportFormat, label: string) => ({ id, label, onSelect: () => void save(id) });
   return (
     <div className={styles.export} data-part="export">
       <Menu
         label="Save this run"
         icon={<DownloadIcon />}
         items={[
-          { ...item('history', 'History, as JSON'), unavailable: !player?.module.history },
-          item('shiviz', 'Log for ShiViz'),
-          item('mermaid', 'Mermaid sequence diagram'),
+          { ...createMenuItem('history', 'History, as JSON'), unavailable: !player?.module.history },
+          createMenuItem('shiviz', 'Log for ShiViz'),
+          createMenuItem('mermaid', 'Mermaid sequence diagram'),
         ]}
       />
       <p role="status">{status}</p>

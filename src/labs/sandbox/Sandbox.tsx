@@ -70,7 +70,7 @@ function DigestMismatchNotice({ player, payload }: DigestMismatchNoticeProps) {
   );
 }
 
-/** Numbers scenarios by their lesson. */
+/** Creates a select option. A lesson's scenario is prefixed with the lesson number. */
 const toOption = ({ scenario: { name, title }, lesson }: ScenarioListing) => ({
   value: name,
   label: lesson === null ? title : `${lesson}. ${title}`,
@@ -87,7 +87,7 @@ export interface LoadedRun {
 
 export interface SandboxProps {
   /** The system that the page is prerendered with. */
-  first: { readonly scenario: Scenario; readonly module: ProtocolModule };
+  initialSystem: { readonly scenario: Scenario; readonly module: ProtocolModule };
   catalogue: Catalogue;
   /** The URL hash, which is empty in the first render. */
   hash: string;
@@ -115,16 +115,34 @@ function getUnknownScenarioError(
   return rejection.ok ? null : { reason: rejection.reason, fallback: null };
 }
 
-export function Sandbox({ first, catalogue, hash: urlHash, savedRuns }: SandboxProps) {
-  const [loaded, setLoaded] = useState<LoadedRun>({ ...first, payload: null, variant: DEFAULT_VARIANT });
-  const [initialRun] = useState(loaded);
+export function Sandbox({ initialSystem, catalogue, hash: urlHash, savedRuns }: SandboxProps) {
+  const [loadedRun, setLoadedRun] = useState<LoadedRun>({
+    ...initialSystem,
+    payload: null,
+    variant: DEFAULT_VARIANT,
+  });
+  const [initialRun] = useState(loadedRun);
   const [player, setPlayer] = useState<Player | null>(null);
   const [error, setError] = useState<{ reason: string; fallback: LinkFallback | null } | null>(null);
-  const [pasted, setPasted] = useState('');
+  const [pastedLink, setPastedLink] = useState('');
   const [isOpening, setOpening] = useState(false);
   /** The last hash that has been opened or rejected. */
   const [resolvedHash, setResolvedHash] = useState('');
   const latestRequest = useRef(0);
+
+  const selectScenario = useCallback(
+    async (name: string, variant: Variant = DEFAULT_VARIANT, warning?: string) => {
+      const requestId = ++latestRequest.current;
+      setOpening(false);
+      const scenario = findScenario(catalogue, name);
+      if (!scenario) return setError(getUnknownScenarioError(name, catalogue));
+      const module = await loadProtocol(scenario.protocol);
+      if (requestId !== latestRequest.current) return;
+      setError(warning === undefined ? null : { reason: warning, fallback: null });
+      setLoadedRun({ scenario, module, payload: null, variant });
+    },
+    [catalogue],
+  );
 
   const openLink = useCallback(
     async (text: string) => {
@@ -134,26 +152,16 @@ export function Sandbox({ first, catalogue, hash: urlHash, savedRuns }: SandboxP
       // A newer request has replaced this one.
       if (requestId !== latestRequest.current) return;
       setOpening(false);
+      if (!result.ok && result.code === 'too old' && result.fallback) {
+        const warning = `${result.reason} Here is the scenario from its beginning.`;
+        return selectScenario(result.fallback.scenario.name, DEFAULT_VARIANT, warning);
+      }
       if (!result.ok) return setError(result);
       const { scenario, module, payload } = result;
       setError(null);
-      setLoaded({ scenario, module, payload, variant: payload.variant ?? DEFAULT_VARIANT });
+      setLoadedRun({ scenario, module, payload, variant: payload.variant ?? DEFAULT_VARIANT });
     },
-    [catalogue],
-  );
-
-  const selectScenario = useCallback(
-    async (name: string, variant: Variant = DEFAULT_VARIANT) => {
-      const requestId = ++latestRequest.current;
-      setOpening(false);
-      const scenario = findScenario(catalogue, name);
-      if (!scenario) return setError(getUnknownScenarioError(name, catalogue));
-      const module = await loadProtocol(scenario.protocol);
-      if (requestId !== latestRequest.current) return;
-      setError(null);
-      setLoaded({ scenario, module, payload: null, variant });
-    },
-    [catalogue],
+    [catalogue, selectScenario],
   );
 
   const defaultHash = useRef<string | null>(null);
@@ -162,11 +170,11 @@ export function Sandbox({ first, catalogue, hash: urlHash, savedRuns }: SandboxP
   }, [player]);
   const restoredHash = useEntrySnapshot((): string | null | undefined => {
     if (!player || isPending) return undefined;
-    const runHash = createShareLink(player) ?? `#scenario=${loaded.scenario.name}`;
+    const runHash = createShareLink(player) ?? `#scenario=${loadedRun.scenario.name}`;
     // The default run is prerendered and needs no snapshot.
-    return loaded === initialRun && runHash === defaultHash.current ? null : runHash;
+    return loadedRun === initialRun && runHash === defaultHash.current ? null : runHash;
   });
-  // The snapshot includes what the user did after opening the link in the URL.
+  // Prefer the snapshot to the URL, because it includes the changes made after the link was opened.
   const hash = restoredHash ?? urlHash;
 
   const hasRunInHash = parseScenarioHash(hash) !== null || hash.includes('s=');
@@ -187,28 +195,28 @@ export function Sandbox({ first, catalogue, hash: urlHash, savedRuns }: SandboxP
   async function openFallback({ scenario, payload }: LinkFallback): Promise<void> {
     setError(null);
     const module = await loadProtocol(scenario.protocol);
-    setLoaded({ scenario, module, payload, variant: payload?.variant ?? DEFAULT_VARIANT });
+    setLoadedRun({ scenario, module, payload, variant: payload?.variant ?? DEFAULT_VARIANT });
   }
 
-  useAutoSave(player, (p) => savedRuns?.save(loaded.scenario.name, p));
+  useAutoSave(player, (finishedPlayer) => savedRuns?.save(loadedRun.scenario.name, finishedPlayer));
 
   function restoreRun(run: SavedRun): void {
     const rejection = player && loadSavedRun(player, run);
     setError(rejection ? { reason: rejection, fallback: null } : null);
   }
 
-  const { scenario, module, variant, payload } = loaded;
+  const { scenario, module, variant, payload } = loadedRun;
   const getLink = () => {
-    const end = player && createShareLink(player);
-    return end && `${window.location.href.split('#')[0]}${end}`;
+    const linkHash = player && createShareLink(player);
+    return linkHash && `${window.location.href.split('#')[0]}${linkHash}`;
   };
-  const copyScenario = () => {
+  const getScenarioJson = () => {
     if (!player) return null;
     const { branch } = player.store.getState();
     return serializeScenario(branchToScenario(scenario, player.variant, player.recording.branch(branch)));
   };
 
-  const saved = savedRuns?.runs[scenario.name] ?? [];
+  const scenarioRuns = savedRuns?.runs[scenario.name] ?? [];
   return (
     <div className={styles.sandbox}>
       <div className={cx(styles.header, isPending && styles.pending)} data-part="run-header">
@@ -235,14 +243,14 @@ export function Sandbox({ first, catalogue, hash: urlHash, savedRuns }: SandboxP
         </CopyButton>
         <CopyButton
           icon={<CopyIcon />}
-          text={copyScenario}
+          text={getScenarioJson}
           successMessage="Copied: the run as a scenario, in JSON."
         >
           Copy as scenario
         </CopyButton>
         <ExportMenu player={player} />
       </div>
-      <p role="status" className={styles.opening}>
+      <p role="status" className={styles.loadingStatus}>
         {(isOpening || isPending) && 'Opening the run from the link…'}
       </p>
       <DigestMismatchNotice player={player} payload={payload} />
@@ -269,22 +277,22 @@ export function Sandbox({ first, catalogue, hash: urlHash, savedRuns }: SandboxP
           onPlayer={setPlayer}
         />
       )}
-      <div className={styles.extras}>
+      <div className={styles.footer}>
         <form
           className={styles.paste}
           onSubmit={(event) => {
             event.preventDefault();
-            void openLink(pasted);
+            void openLink(pastedLink);
           }}
         >
-          <TextField label="Open a shared link" value={pasted} onChange={setPasted} />
+          <TextField label="Open a shared link" value={pastedLink} onChange={setPastedLink} />
           <Button type="submit">Open</Button>
         </form>
-        {saved.length > 0 && (
+        {scenarioRuns.length > 0 && (
           <section aria-label="Your runs of this scenario">
             <h2>Your runs of this scenario</h2>
-            <ol className={styles.saved}>
-              {saved.map((run) => (
+            <ol className={styles.savedRuns}>
+              {scenarioRuns.map((run) => (
                 <li key={JSON.stringify(run)}>
                   <Button variant="quiet" onClick={() => restoreRun(run)}>
                     {formatSavedRun(run.steps, scenario)}
@@ -308,18 +316,18 @@ const formatSavedRun = (steps: SavedRun['steps'], scenario: Scenario): string =>
 
 /** Calls `save` when a run with at least one command reaches its end. */
 function useAutoSave(player: Player | null, save: (player: Player) => void): void {
-  const latest = useRef(save);
+  const latestSave = useRef(save);
   useEffect(() => {
-    latest.current = save;
+    latestSave.current = save;
   });
   useEffect(() => {
     if (!player) return;
-    let last = '';
+    let lastSavedKey = '';
     return player.store.subscribe(({ isComplete, index, frontier, branch, recordingId }) => {
-      const end = `${recordingId} ${branch} ${index}`;
-      if (!isComplete || index < frontier || end === last) return;
-      last = end;
-      if (player.recording.branch(branch).steps.length > 0) latest.current(player);
+      const positionKey = `${recordingId} ${branch} ${index}`;
+      if (!isComplete || index < frontier || positionKey === lastSavedKey) return;
+      lastSavedKey = positionKey;
+      if (player.recording.branch(branch).steps.length > 0) latestSave.current(player);
     });
   }, [player]);
 }

@@ -72,7 +72,7 @@ export function ScenarioFigure({
         size={size}
         hide={hide}
         locked={locked}
-        marks={marks}
+        markerTimes={marks}
         violationAt={violationAt}
         label={scenario.title}
         caption={scenario.summary}

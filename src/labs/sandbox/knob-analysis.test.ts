@@ -12,7 +12,7 @@ import { adviseOnChange, createKnobEffectSource } from './knob-analysis';
 const payments: Scenario = schema.parse(await scenarioLoaders.payments());
 const service = await loadProtocol('service');
 
-const player = () =>
+const createPlayer = () =>
   new Player({
     scenario: payments,
     sandbox: createSandboxScenario(payments, service),
@@ -20,37 +20,34 @@ const player = () =>
     ticker: nullTicker,
   });
 
-it('says what to do first when a setting has no effect under load', async () => {
-  const subject = player();
+it('names the prerequisite when a changed setting has no effect', async () => {
+  const player = createPlayer();
   const { client } = createTestClient(jobs);
   const run = vi.spyOn(client, 'run');
   const waitForAnalysis = async (count: number) => {
     await vi.waitUntil(() => run.mock.results.length === count, 60_000);
     await run.mock.results.at(-1)?.value;
   };
-  const stop = adviseOnChange(subject, client);
-  subject.runUntil('end');
-  subject.setKnobs({ failures: 2 }, true);
-  subject.setKnobs({ failures: 2 });
+  const stopAdvice = adviseOnChange(player, client);
+  player.runUntil('end');
+  player.setKnobs({ failures: 2 }, true);
+  player.setKnobs({ failures: 2 });
   await waitForAnalysis(1);
-  expect(subject.store.getState().noEffect).toBe('Changes nothing yet. First switch “Circuit breaker” on.');
-  subject.setKnobs({ breaker: true });
+  expect(player.store.getState().noEffect).toBe('Changes nothing yet. First switch “Circuit breaker” on.');
+  player.setKnobs({ breaker: true });
   await waitForAnalysis(2);
-  expect(subject.store.getState().noEffect).toBe(false);
-  stop();
+  expect(player.store.getState().noEffect).toBe(false);
+  stopAdvice();
   vi.useFakeTimers();
-  subject.setKnobs({ breaker: false });
+  player.setKnobs({ breaker: false });
   expect(vi.getTimerCount()).toBe(0);
   vi.useRealTimers();
 });
 
 it('shows every setting when no worker is available', async () => {
-  const subject = player();
+  const player = createPlayer();
   const statuses: (KnobEffect | 'all')[] = [];
-  createKnobEffectSource(subject).analyze((status) => statuses.push(status));
+  createKnobEffectSource(player).analyze((status) => statuses.push(status));
   await vi.waitUntil(() => statuses.includes('all'), 60_000);
-  expect(statuses).toEqual([
-    ...subject.scenario.knobs.map(({ id }) => ({ id, isIneffective: false })),
-    'all',
-  ]);
+  expect(statuses).toEqual([...player.scenario.knobs.map(({ id }) => ({ id, isIneffective: false })), 'all']);
 });

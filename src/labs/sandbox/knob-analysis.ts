@@ -4,9 +4,10 @@ import { formatKnobEffect, type KnobEffect, type KnobEffectSource } from '#/figu
 import type { Player } from '#/player';
 import { createSimulationClient, type SimulationClient } from '#/workers/clients';
 
+/** Receives the result for each knob, and then `'all'` when the analysis is complete. */
 type Listener = (status: KnobEffect | 'all') => void;
 
-// Advice about one knob must not wait for the analysis of all knobs.
+// Separate workers, so that advice about one knob doesn't queue behind the analysis of all knobs.
 const allKnobsClient = createSimulationClient();
 const adviceClient = createSimulationClient();
 
@@ -54,8 +55,8 @@ export function createKnobEffectSource(player: Player, client = allKnobsClient):
 }
 
 /**
- * After each change of a setting that has no effect, tells the user what to do first. Returns a function that
- * stops this.
+ * After each change to a setting that has no effect, shows its prerequisite, such as "First switch the
+ * circuit breaker on". Returns an unsubscribe function.
  */
 export function adviseOnChange(player: Player, client = adviceClient): () => void {
   let cancel = () => {};

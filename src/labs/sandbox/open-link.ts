@@ -1,6 +1,6 @@
 import { type Catalogue, findScenario } from '#/course/parse-catalogue';
 import { decodeLink } from '#/scenario/link/codec';
-import { type OpenLinkResult, rejectUnknownScenario } from '#/scenario/link/open';
+import { type OpenLinkResult, rejectLink, rejectUnknownScenario } from '#/scenario/link/open';
 import { loadProtocol } from '#/scenario/protocol';
 import { createSimulationClient } from '#/workers/clients';
 import { JobTimeoutError } from '#/workers/worker-client';
@@ -17,7 +17,7 @@ export async function openLinkInWorker(
   client = sharedClient,
 ): Promise<OpenLinkResult> {
   const parsed = decodeLink(text);
-  if (!parsed.ok) return { ...parsed, fallback: null };
+  if (!parsed.ok) return rejectLink(parsed, catalogue);
   const { payload } = parsed;
   const scenario = findScenario(catalogue, payload.scenario);
   if (!scenario) return rejectUnknownScenario(payload.scenario, catalogue);

@@ -2,12 +2,12 @@
 
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { gradeRun } from '#/course/grading/answer-key';
+import { getFilledCells } from '#/course/grading/outcome-table';
 import { formatUnmetConditions } from '#/course/grading/unmet-conditions';
 import type { Check } from '#/course/schema/claim';
-import { getFilledCells } from '#/course/verify/challenge';
 import type { Player } from '#/player';
 import { Button, ButtonRow } from '#/ui';
-import { useLesson, usePartState } from '../page/LessonContext';
+import { useActivityState, useLesson } from '../page/LessonContext';
 import { SkipToFigure } from '../page/SkipToFigure';
 import { useFigureRun } from '../page/use-figure-run';
 import { loadSavedRun, onRunEnd } from '../players/on-run-end';
@@ -23,34 +23,37 @@ import { evaluateOutcomes, getTableStatus } from './outcomes';
 interface OutcomeTracker {
   /** Feedback on the last run or attempt to rule out a cell. */
   readonly message: string | null;
-  /** Declares a cell impossible. Has no effect on progress if the cell is reachable. */
+  /** Declares that no run can reach a cell. If one can, only shows a message. */
   ruleOut(cell: string): void;
 }
 
-/** Fills the outcome table from the learner's runs, in both the challenge and the intro. */
-function useOutcomes(player: Player, target: OutcomeTarget): OutcomeTracker {
+/** Fills the outcome table from the learner's runs, whether they are played in the challenge or in the intro. */
+function useOutcomeTracker(player: Player, target: OutcomeTarget): OutcomeTracker {
   const { simulator, introPlayer, dispatch, getProgress } = useLesson();
   const [message, setMessage] = useState<string | null>(null);
 
   useEffect(() => {
-    const unsubscribes = [player, introPlayer].map((source) =>
-      onRunEnd(source, (run, savedRun) => {
-        const previous = getProgress().puzzle;
+    const unsubscribes = [player, introPlayer].map((sourcePlayer) =>
+      onRunEnd(sourcePlayer, (run, savedRun) => {
+        const previous = getProgress().challenge;
         const { newCells, message: runMessage } = evaluateOutcomes(
           target,
           previous,
           getFilledCells(target, run, simulator.scenario, simulator.module),
         );
         if (newCells.length === 0) {
-          if (source === player) setMessage(runMessage);
+          if (sourcePlayer === player) setMessage(runMessage);
           return;
         }
-        const entry = { run: savedRun, hints: previous.hints };
-        const cells = { ...previous.cells, ...Object.fromEntries(newCells.map((cell) => [cell, entry])) };
-        const { met, message: statusMessage } = getTableStatus(target, { ...previous, cells });
-        dispatch({ type: met ? 'SOLVE' : 'RESOLVE_CELL' }, (progress) => ({
+        const filledCell = { run: savedRun, hints: previous.hints };
+        const cells = {
+          ...previous.cells,
+          ...Object.fromEntries(newCells.map((cell) => [cell, filledCell])),
+        };
+        const { isSolved, message: statusMessage } = getTableStatus(target, { ...previous, cells });
+        dispatch({ type: isSolved ? 'SOLVE' : 'RESOLVE_CELL' }, (progress) => ({
           ...progress,
-          puzzle: { ...progress.puzzle, cells, met },
+          challenge: { ...progress.challenge, cells, isSolved },
         }));
         setMessage(`${runMessage} ${statusMessage}`);
       }),
@@ -67,12 +70,12 @@ function useOutcomes(player: Player, target: OutcomeTarget): OutcomeTracker {
         setMessage(`Some run does end there: ${cell}. Look for it.`);
         return;
       }
-      const previous = getProgress().puzzle;
+      const previous = getProgress().challenge;
       const ruledOut = [...previous.ruledOut.filter((other) => other !== cell), cell];
-      const { met, message: statusMessage } = getTableStatus(target, { ...previous, ruledOut });
-      dispatch({ type: met ? 'SOLVE' : 'RESOLVE_CELL' }, (progress) => ({
+      const { isSolved, message: statusMessage } = getTableStatus(target, { ...previous, ruledOut });
+      dispatch({ type: isSolved ? 'SOLVE' : 'RESOLVE_CELL' }, (progress) => ({
         ...progress,
-        puzzle: { ...progress.puzzle, ruledOut, met },
+        challenge: { ...progress.challenge, ruledOut, isSolved },
       }));
       setMessage(`That is so. ${statusMessage}`);
     },
@@ -83,7 +86,7 @@ function useOutcomes(player: Player, target: OutcomeTarget): OutcomeTracker {
 }
 
 /** Solves the challenge when a run ends with all checks passing. Returns feedback on the last run. */
-function useChecks(player: Player): string | null {
+function useCheckFeedback(player: Player): string | null {
   const { simulator, dispatch, data } = useLesson();
   const { target } = data.challenge;
   const [checks, descriptions] = 'checks' in target ? [target.checks, target.labels] : [NO_CHECKS, undefined];
@@ -95,7 +98,7 @@ function useChecks(player: Player): string | null {
         if (isMet)
           dispatch({ type: 'SOLVE' }, (progress) => ({
             ...progress,
-            puzzle: { ...progress.puzzle, met: true },
+            challenge: { ...progress.challenge, isSolved: true },
           }));
         setMessage(
           isMet
@@ -114,8 +117,8 @@ export function Challenge() {
   const { data, simulator, slug, updateProgress } = useLesson();
   const { challenge } = data;
   const { target } = challenge;
-  const { hints: hintCount } = useLessonProgress(slug).puzzle;
-  const isSolved = usePartState('challenge') === 'solved';
+  const { hints: hintCount } = useLessonProgress(slug).challenge;
+  const isSolved = useActivityState('challenge') === 'solved';
   const player = usePlayer({
     scenario: simulator.scenario,
     module: simulator.module,
@@ -148,7 +151,7 @@ export function Challenge() {
           <CheckStatus player={player} />
         )}
         {replayError && <p role="alert">{replayError}</p>}
-        <Hints hints={challenge.hints} count={hintCount} />
+        <Hints hints={challenge.hints} shownCount={hintCount} />
         <ButtonRow className={card.interactive}>
           <Button
             onClick={() => {
@@ -160,11 +163,11 @@ export function Challenge() {
           </Button>
           <HintButton
             hints={challenge.hints}
-            count={hintCount}
-            onMore={() =>
+            shownCount={hintCount}
+            onShowNext={() =>
               updateProgress((lesson) => ({
                 ...lesson,
-                puzzle: { ...lesson.puzzle, hints: Math.min(3, hintCount + 1) },
+                challenge: { ...lesson.challenge, hints: Math.min(3, hintCount + 1) },
               }))
             }
           />
@@ -186,9 +189,9 @@ function OutcomeStatus({
   target,
   onReplay,
 }: PlayerProps & { target: OutcomeTarget; onReplay: (run: SavedRun) => void }) {
-  const { message, ruleOut } = useOutcomes(player, target);
+  const { message, ruleOut } = useOutcomeTracker(player, target);
   const { slug } = useLesson();
-  const progress = useLessonProgress(slug).puzzle;
+  const progress = useLessonProgress(slug).challenge;
   return (
     <>
       <OutcomeTable target={target} progress={progress} onReplay={onReplay} onRuleOut={ruleOut} />
@@ -200,7 +203,7 @@ function OutcomeStatus({
 }
 
 function CheckStatus({ player }: PlayerProps) {
-  const message = useChecks(player);
+  const message = useCheckFeedback(player);
   return (
     <p role="status" className={card.notice}>
       {message}

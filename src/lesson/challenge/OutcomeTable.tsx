@@ -1,4 +1,7 @@
-/** A table of a challenge's possible outcomes: rows for what one side saw, columns for what the other did. */
+/**
+ * A table of the ways in which a challenge's run can end, such as what the client saw (rows) against what the
+ * server did (columns).
+ */
 
 import { useState } from 'react';
 import { Button, CheckIcon, PlayIcon } from '#/ui';
@@ -10,7 +13,7 @@ import { getCellKey, type OutcomeTarget } from './outcomes';
 
 export interface OutcomeTableProps {
   target: OutcomeTarget;
-  progress: LessonProgress['puzzle'];
+  progress: LessonProgress['challenge'];
   onReplay: (run: SavedRun) => void;
   /** Called when the learner declares a cell impossible. */
   onRuleOut: (cell: string) => void;

@@ -1,32 +1,36 @@
 import { describe, expect, it } from 'vitest';
-import { listCells } from '#/course/verify/challenge';
+import { listCells } from '#/course/grading/outcome-table';
 import { lesson01 } from '../lesson-01.fixture';
 import { evaluateOutcomes, getTableStatus, type OutcomeTarget } from './outcomes';
 
 const target = lesson01.challenge.target as OutcomeTarget;
-const run = { run: { steps: [] }, hints: 0 };
-const filledCells = (...cells: string[]) => Object.fromEntries(cells.map((cell) => [cell, run]));
+const filledCell = { run: { steps: [] }, hints: 0 };
+const createFilledCells = (...cells: string[]) => Object.fromEntries(cells.map((cell) => [cell, filledCell]));
 const reachable = listCells(target).filter((cell) => cell !== 'receipt, 0 charges');
 
 describe('outcome table', () => {
   it('is solved by runs alone, and full once the other cells are ruled out', () => {
-    expect(getTableStatus(target, { cells: filledCells(...reachable.slice(1)), ruledOut: [] })).toEqual({
-      met: false,
-      message: '7 of 9 cells are settled.',
-    });
-    expect(getTableStatus(target, { cells: filledCells(...reachable), ruledOut: [] })).toMatchObject({
-      met: true,
+    expect(getTableStatus(target, { cells: createFilledCells(...reachable.slice(1)), ruledOut: [] })).toEqual(
+      {
+        isSolved: false,
+        message: '7 of 9 cells are settled.',
+      },
+    );
+    expect(getTableStatus(target, { cells: createFilledCells(...reachable), ruledOut: [] })).toMatchObject({
+      isSolved: true,
       message: expect.stringMatching(/Press “Never/),
     });
-    const full = { cells: filledCells(...reachable), ruledOut: ['receipt, 0 charges'] };
-    expect(getTableStatus(target, full)).toEqual({ met: true, message: 'The table is full.' });
+    const full = { cells: createFilledCells(...reachable), ruledOut: ['receipt, 0 charges'] };
+    expect(getTableStatus(target, full)).toEqual({ isSolved: true, message: 'The table is full.' });
   });
 
   it('fills each cell once and ignores outcomes outside the table', () => {
     const empty = { cells: {}, ruledOut: [] };
-    const lost = 'time-out, 0 charges';
-    expect(evaluateOutcomes(target, empty, [lost]).newCells).toEqual([lost]);
-    expect(evaluateOutcomes(target, { ...empty, cells: filledCells(lost) }, [lost])).toMatchObject({
+    const timeoutCell = 'timeout, 0 charges';
+    expect(evaluateOutcomes(target, empty, [timeoutCell]).newCells).toEqual([timeoutCell]);
+    expect(
+      evaluateOutcomes(target, { ...empty, cells: createFilledCells(timeoutCell) }, [timeoutCell]),
+    ).toMatchObject({
       newCells: [],
       message: expect.stringMatching(/before/),
     });
@@ -36,7 +40,7 @@ describe('outcome table', () => {
 
   it('fills every new cell that a run reaches', () => {
     const [a, b, c] = reachable as [string, string, string];
-    const progress = { cells: filledCells(a), ruledOut: [] };
+    const progress = { cells: createFilledCells(a), ruledOut: [] };
     expect(evaluateOutcomes(target, progress, [a, b, c])).toMatchObject({
       newCells: [b, c],
       message: expect.stringMatching(/2 new/),

@@ -1,32 +1,35 @@
-/** Tracks progress in an outcome table and formats feedback on it. */
+/**
+ * Tracks progress in an outcome table, whose cells are the ways in which a run can end, and formats feedback
+ * on it.
+ */
 
+import { getTableProgress, listCells } from '#/course/grading/outcome-table';
 import type { Challenge } from '#/course/schema/challenge';
-import { getTableProgress, listCells } from '#/course/verify/challenge';
 import type { LessonProgress } from '../progress/progress';
 
 export type OutcomeTarget = Extract<Challenge['target'], { outcomes: string }>;
-type TableProgress = Pick<LessonProgress['puzzle'], 'cells' | 'ruledOut'>;
+type TableProgress = Pick<LessonProgress['challenge'], 'cells' | 'ruledOut'>;
 
-/** Returns a cell's key, in the format that the protocol's observer uses. */
+/** Returns a cell's key, such as "timeout, 1 charge". The protocol reports a run's outcome in the same format. */
 export const getCellKey = (row: string, column: string): string => `${row}, ${column}`;
 
 /** Returns whether every reachable cell is filled, and a status message. */
 export function getTableStatus(
   target: OutcomeTarget,
   progress: TableProgress,
-): { readonly met: boolean; readonly message: string } {
+): { readonly isSolved: boolean; readonly message: string } {
   const { cells, isMet } = getTableProgress(target, new Set(Object.keys(progress.cells)));
   const settledCount = cells.filter(
     ({ outcome, status }) => status === 'seen' || progress.ruledOut.includes(outcome),
   ).length;
-  if (settledCount === cells.length) return { met: isMet, message: 'The table is full.' };
+  if (settledCount === cells.length) return { isSolved: isMet, message: 'The table is full.' };
   if (isMet)
     return {
-      met: isMet,
+      isSolved: isMet,
       message:
         'Everything that can happen has happened. Press “Never?” in the other cells to see why they can’t.',
     };
-  return { met: isMet, message: `${settledCount} of ${cells.length} cells are settled.` };
+  return { isSolved: isMet, message: `${settledCount} of ${cells.length} cells are settled.` };
 }
 
 /**
@@ -40,7 +43,7 @@ export function evaluateOutcomes(
 ): { readonly newCells: readonly string[]; readonly message: string } {
   const cells = outcomes.filter((cell) => listCells(target).includes(cell));
   if (cells.length === 0) {
-    if (target.by) return { newCells: [], message: 'This run fills no cell.' };
+    if (target.axes) return { newCells: [], message: 'This run fills no cell.' };
     const suffix = outcomes.length === 0 ? '' : `: ${outcomes.join(', ')}`;
     return { newCells: [], message: `This run ended outside the table${suffix}.` };
   }

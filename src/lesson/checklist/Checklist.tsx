@@ -39,7 +39,7 @@ export function Checklist() {
   const progress = useAllProgress();
   const checklist = progress?.checklist ?? emptyChecklist;
   const { base } = useLesson();
-  const { calls, own: customItem } = checklist;
+  const { calls, customItem } = checklist;
   const [firstTask] = getTasks(checklist);
 
   return (
@@ -64,7 +64,7 @@ export function Checklist() {
         hint="What did your last incident teach you?"
         value={customItem}
         maxLength={MAX_CUSTOM_ITEM_LENGTH}
-        onChange={(text) => updateChecklist((list) => ({ ...list, own: text }))}
+        onChange={(text) => updateChecklist((list) => ({ ...list, customItem: text }))}
       />
       <ButtonRow className={styles.actions}>
         {calls.length < MAX_CALLS && (
@@ -138,7 +138,7 @@ function FirstStep({ item, isFirstTask }: { item: ChecklistItem; isFirstTask: bo
   const { base } = useLesson();
   const { risk, firstStep, code, lesson } = item;
   return (
-    <div className={styles.step} data-first-task={isFirstTask}>
+    <div className={styles.firstStep} data-first-task={isFirstTask}>
       <p>
         {risk} <a href={`${base}learn/${lesson}/`}>What helps</a>
       </p>

@@ -125,7 +125,7 @@ const formatRow = (cells: readonly string[]) => `| ${cells.map(escapeCell).join(
 
 /** Formats the checklist as a Markdown table, followed by its tasks. */
 export function formatChecklist(checklist: Checklist, getLessonUrl: (lesson: string) => string): string {
-  const { calls, own: customItem } = checklist;
+  const { calls, customItem } = checklist;
   const formatTask = ({
     call,
     index,

@@ -7,30 +7,34 @@ const createCall = (name: string, ...failedItems: readonly string[]) => ({
   name,
   answers: Object.fromEntries(failedItems.map((id) => [id, 'no' as const])),
 });
-const createChecklist = (at: number, ...calls: Checklist['calls']): Checklist => ({ calls, own: '', at });
+const createChecklist = (updatedAtMs: number, ...calls: Checklist['calls']): Checklist => ({
+  calls,
+  customItem: '',
+  updatedAtMs,
+});
 
 it('merges checklist edits from two tabs', async () => {
   const browser = new FakeBrowser();
   const [tabA, tabB] = [await browser.open(), await browser.open()];
   tabA.updateChecklist((list) => ({ ...list, calls: [createCall('Payments')] }));
   await deliverAllEvents([tabA, tabB]);
-  tabB.updateChecklist((list) => ({ ...list, own: 'Who gets the alarm?' }));
+  tabB.updateChecklist((list) => ({ ...list, customItem: 'Who gets the alarm?' }));
   await deliverAllEvents([tabA, tabB]);
   expect(tabA.store.getState().progress.checklist).toMatchObject({
     calls: [{ name: 'Payments' }],
-    own: 'Who gets the alarm?',
+    customItem: 'Who gets the alarm?',
   });
 });
 
 it('keeps existing calls when importing a checklist', async () => {
-  const [work, home] = [await new FakeBrowser().open(), await new FakeBrowser().open()];
-  home.updateChecklist((list) => ({ ...list, calls: [createCall('Mail')] }));
-  work.updateChecklist((list) => ({ ...list, calls: [createCall('Payments', 'timeouts')] }));
-  await home.importJson(work.exportJson());
-  const names = home.store.getState().progress.checklist.calls.map(({ name }) => name);
+  const [workBrowser, homeBrowser] = [await new FakeBrowser().open(), await new FakeBrowser().open()];
+  homeBrowser.updateChecklist((list) => ({ ...list, calls: [createCall('Mail')] }));
+  workBrowser.updateChecklist((list) => ({ ...list, calls: [createCall('Payments', 'timeouts')] }));
+  await homeBrowser.importJson(workBrowser.exportJson());
+  const names = homeBrowser.store.getState().progress.checklist.calls.map(({ name }) => name);
   expect(new Set(names)).toEqual(new Set(['Mail', 'Payments']));
-  home.reset();
-  expect(home.store.getState().progress.checklist).toEqual(emptyChecklist);
+  homeBrowser.reset();
+  expect(homeBrowser.store.getState().progress.checklist).toEqual(emptyChecklist);
 });
 
 it('prefers the newer answers and limits the number of calls', () => {
@@ -41,8 +45,8 @@ it('prefers the newer answers and limits the number of calls', () => {
     createCall('Mail'),
   ]);
   expect(mergeChecklists(newer, emptyChecklist)).toBe(newer);
-  const many = ['a', 'b', 'c', 'd', 'e'].map((name) => createCall(name));
-  expect(mergeChecklists(newer, createChecklist(3, ...many)).calls).toHaveLength(MAX_CALLS);
+  const fiveCalls = ['a', 'b', 'c', 'd', 'e'].map((name) => createCall(name));
+  expect(mergeChecklists(newer, createChecklist(3, ...fiveCalls)).calls).toHaveLength(MAX_CALLS);
 });
 
 it('formats a Markdown table followed by tasks in priority order', () => {

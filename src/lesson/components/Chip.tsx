@@ -1,6 +1,6 @@
 /**
- * A word with the icon that it has in the figure. Hovering it highlights its latest event in every figure,
- * and selecting such an event highlights the word.
+ * An inline term, shown with the icon that it has in the figure. Hovering it highlights the latest matching
+ * event in every figure, and selecting such an event highlights the term.
  */
 
 import { type ReactNode, useRef, useSyncExternalStore } from 'react';

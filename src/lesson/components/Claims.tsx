@@ -13,7 +13,7 @@ type MatrixClaim = Extract<Claim, { kind: 'matrix' }>;
 export function ClaimDetail({ claim, detail }: { claim: Claim; detail: string | undefined }) {
   if (detail === undefined) return <p className={styles.detail}>Not run.</p>;
   return (
-    <Disclosure className={styles.more} summary="How it was checked">
+    <Disclosure className={styles.disclosure} summary="How it was checked">
       {claim.kind === 'matrix' && <MatrixTable claim={claim} />}
       <p className={styles.detail}>{detail}</p>
     </Disclosure>
@@ -90,7 +90,7 @@ function ResultIcon({ result }: { result: ClaimResult | undefined }) {
       </span>
     );
   }
-  const isConfirmed = result.verdict === 'held';
+  const isConfirmed = result.verdict === 'passed';
   return (
     <span className={styles.icon}>
       {isConfirmed ? <CheckIcon size={18} /> : <WarningIcon size={18} />}

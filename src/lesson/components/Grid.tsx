@@ -1,6 +1,6 @@
 /**
- * Switches and a table of variants against properties, defined by a `grid` claim. Each row is a run that can
- * be played in the lesson's figure.
+ * A table that shows which properties hold in each variant of a scenario, with switches that enable
+ * safeguards. Defined by a `grid` claim. Each row is a run that can be played in the lesson's figure.
  */
 
 import { useEffect, useMemo, useRef, useState } from 'react';
@@ -23,26 +23,26 @@ export interface GridRow {
 
 /**
  * Simulates the grid's rows while it is visible, one per timer task so that the page stays responsive.
- * Results are cached across choices.
+ * Results are cached for each combination of switches.
  */
-function useGrid(spec: GridSpec, choice: GridChoice, isVisible: boolean): readonly GridRow[] {
+function useGrid(spec: GridSpec, enabledSwitches: GridChoice, isVisible: boolean): readonly GridRow[] {
   const { simulator } = useLesson();
   const [grid] = useState(() => new GridEvaluator(simulator.scenario, simulator.module, spec));
   const [, forceRender] = useState(0);
   const nextVariant = spec.variants.values.find(
-    (variantName) => grid.getCachedCell(choice, variantName) === null,
+    (variantName) => grid.getCachedCell(enabledSwitches, variantName) === null,
   );
   useEffect(() => {
     if (!isVisible || nextVariant === undefined) return;
     const timer = setTimeout(() => {
-      grid.cell(choice, nextVariant);
+      grid.getCell(enabledSwitches, nextVariant);
       forceRender((count) => count + 1);
     });
     return () => clearTimeout(timer);
-  }, [grid, choice, nextVariant, isVisible]);
+  }, [grid, enabledSwitches, nextVariant, isVisible]);
   return spec.variants.values.map((variantName) => ({
     variantName,
-    cell: grid.getCachedCell(choice, variantName),
+    cell: grid.getCachedCell(enabledSwitches, variantName),
   }));
 }
 
@@ -63,15 +63,15 @@ export function Grid({ claim: id }: GridProps) {
   const figureRun = useMemo(() => ({ player, label: 'A run of the table' }), [player]);
   const { ref, show } = useFigureRun(figureRun);
   const tableRef = useRef<HTMLTableElement>(null);
-  const [choice, setChoice] = useState<readonly string[]>([]);
+  const [enabledSwitches, setEnabledSwitches] = useState<readonly string[]>([]);
   const isVisible = useHasBeenVisible(tableRef);
-  const rows = useGrid(spec, choice, isVisible);
+  const rows = useGrid(spec, enabledSwitches, isVisible);
   const passedCount = rows.filter(({ cell }) => cell?.violated.length === 0).length;
   const isComplete = rows.every(({ cell }) => cell !== null);
   const knobs = new Map<string, Knob>(scenario.knobs.map((knob) => [knob.id, knob]));
 
   function play(variantName: string): void {
-    const switchValues = Object.fromEntries(switches.map((item) => [item, choice.includes(item)]));
+    const switchValues = Object.fromEntries(switches.map((item) => [item, enabledSwitches.includes(item)]));
     player.restoreDefaults();
     player.setKnobs({ ...switchValues, [variants.knob]: variantName });
     show();
@@ -85,8 +85,12 @@ export function Grid({ claim: id }: GridProps) {
           <Switch
             key={item}
             label={knobs.get(item)?.label ?? item}
-            checked={choice.includes(item)}
-            onChange={(on) => setChoice(on ? [...choice, item] : choice.filter((other) => other !== item))}
+            checked={enabledSwitches.includes(item)}
+            onChange={(on) =>
+              setEnabledSwitches(
+                on ? [...enabledSwitches, item] : enabledSwitches.filter((other) => other !== item),
+              )
+            }
           />
         ))}
       </div>

@@ -3,7 +3,7 @@
 import { Children, isValidElement, type ReactNode, useEffect, useMemo, useState } from 'react';
 import type { Player } from '#/player';
 import { cx } from '#/ui';
-import { createPlayGate, useLesson, usePartState } from '../page/LessonContext';
+import { createPlayGate, useActivityState, useLesson } from '../page/LessonContext';
 import { useFigureRun } from '../page/use-figure-run';
 import { toSavedRun } from '../players/on-run-end';
 import { getProgressStore } from '../progress/use-progress';
@@ -90,7 +90,7 @@ export interface IntroProps {
 
 export function Intro({ withPrediction = false, children }: IntroProps) {
   const { introPlayer } = useLesson();
-  const isPredictionOpen = usePartState('prediction') === 'open';
+  const isPredictionOpen = useActivityState('prediction') === 'open';
   const [isSkipped, setIsSkipped] = useState(false);
   const [hasChosen, setHasChosen] = useState(false);
   const isPlayBlocked = withPrediction && isPredictionOpen && !isSkipped;
@@ -125,19 +125,21 @@ export function Intro({ withPrediction = false, children }: IntroProps) {
   );
 }
 
-/** Saves the intro run as it changes, and marks the lesson as touched. */
+/** Saves the intro run as it changes, and records that the learner has interacted with it. */
 function useSaveIntroRun(): void {
   const { introPlayer, dispatch } = useLesson();
   useEffect(() => {
     let { index, recordingId } = introPlayer.store.getState();
     let isTouched = false;
     let lastSavedJson = '';
-    return introPlayer.store.subscribe(({ index: nextIndex, recordingId: nextRun, mode }) => {
-      if (nextIndex === index && nextRun === recordingId) return;
-      [index, recordingId] = [nextIndex, nextRun];
+    return introPlayer.store.subscribe(({ index: nextIndex, recordingId: nextRecordingId, mode }) => {
+      if (nextIndex === index && nextRecordingId === recordingId) return;
+      [index, recordingId] = [nextIndex, nextRecordingId];
       if (!isTouched) {
         isTouched = true;
-        dispatch({ type: 'TOUCH' }, (lesson) => (lesson.touched ? lesson : { ...lesson, touched: true }));
+        dispatch({ type: 'TOUCH' }, (lesson) =>
+          lesson.isIntroTouched ? lesson : { ...lesson, isIntroTouched: true },
+        );
       }
       if (mode === 'playing' || mode === 'seeking') return;
       const savedRun = toSavedRun(introPlayer);

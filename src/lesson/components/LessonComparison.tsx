@@ -13,7 +13,7 @@ interface ComparedRunsProps {
   left: Variant;
   right: Variant;
   names: { readonly left: string; readonly right: string };
-  /** What is different in the right run, as a clause. */
+  /** How the right-hand run differs, as a clause: "in the second run, the browser asks once more". */
   difference: string;
 }
 
@@ -23,15 +23,15 @@ function ComparedRuns({ left, right, names, difference }: ComparedRunsProps) {
     const { scenario, module } = simulator;
     const createSide = (variant: Variant) =>
       createPlayer({ scenario, module, variant, opening: { atUs: 0 } });
-    const created = new PlayerPair(createSide(left), createSide(right));
+    const playerPair = new PlayerPair(createSide(left), createSide(right));
     // Open at the end, with both results visible.
-    created.seek(created.combined.timeScale().end);
+    playerPair.seek(playerPair.combined.timeScale().end);
     // A long run would keep seeking during hydration and no longer match the server's HTML.
-    if (!created.combined.isAtEnd()) created.seek(0);
+    if (!playerPair.combined.isAtEnd()) playerPair.seek(0);
     return {
-      comparison: created,
-      linkedPlayers: linkPlayers(created),
-      divergenceUs: created.findFirstDifference(),
+      comparison: playerPair,
+      linkedPlayers: linkPlayers(playerPair),
+      divergenceUs: playerPair.findFirstDifference(),
     };
   });
 
@@ -54,9 +54,9 @@ export interface LessonComparisonProps {
 
 export function LessonComparison({ name }: LessonComparisonProps) {
   const { data } = useLesson();
-  const pair = data.comparisons?.[name];
-  if (!pair) throw new Error(`This lesson has no comparison called ${name}.`);
-  const { names = { left: 'As it was', right: 'With one thing changed' }, ...runs } = pair;
+  const definition = data.comparisons?.[name];
+  if (!definition) throw new Error(`This lesson has no comparison called ${name}.`);
+  const { names = { left: 'As it was', right: 'With one thing changed' }, ...runs } = definition;
   return (
     <div className={styles.wide} data-part="lesson-comparison" data-wide="">
       <ComparedRuns {...runs} names={names} />

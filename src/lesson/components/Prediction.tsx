@@ -1,12 +1,12 @@
 /**
- * The opening prediction. Choosing a confidence locks it for good, because the learner learns from the gap
- * between it and the run.
+ * The multiple-choice prediction that opens a lesson. Choosing a confidence level locks the answer
+ * permanently, so that the learner can't revise it after seeing the run.
  */
 
 import { useState } from 'react';
 import type { QuestionOf } from '#/course/grading/answer-key';
 import { Button, RadioGroup } from '#/ui';
-import { useLesson, usePartState } from '../page/LessonContext';
+import { useActivityState, useLesson } from '../page/LessonContext';
 import { useFocusWhen } from '../page/use-focus-when';
 import type { Confidence } from '../progress/answer';
 import { useLessonProgress } from '../progress/use-progress';
@@ -27,20 +27,20 @@ interface PredictionCardProps {
 export function PredictionCard({ onChoose, onRun }: PredictionCardProps) {
   const { data, slug, dispatch } = useLesson();
   const question = data.prediction as QuestionOf<'predict'>;
-  const saved = useLessonProgress(slug).bet;
-  const isLocked = usePartState('prediction') !== 'open';
+  const savedPrediction = useLessonProgress(slug).prediction;
+  const isLocked = useActivityState('prediction') !== 'open';
   const [option, setOption] = useState<string | null>(null);
   const [hintCount, setHintCount] = useState(0);
   const [isJustLocked, setIsJustLocked] = useState(false);
   const confirmationRef = useFocusWhen<HTMLParagraphElement>(isJustLocked);
-  const { ref, run, hasVerdict, isInFigure } = usePredictedRun(onRun);
-  const chosen = saved?.option ?? option;
+  const { ref, playPredictedRun, showsFeedback, isInFigure } = usePredictedRun(onRun);
+  const chosenOptionId = savedPrediction?.option ?? option;
 
   function lock(confidence: Confidence): void {
     if (option === null) return;
     setIsJustLocked(true);
     dispatch({ type: 'LOCK' }, (lesson) =>
-      lesson.bet ? lesson : { ...lesson, bet: { option, confidence } },
+      lesson.prediction ? lesson : { ...lesson, prediction: { option, confidence } },
     );
   }
 
@@ -54,7 +54,7 @@ export function PredictionCard({ onChoose, onRun }: PredictionCardProps) {
     >
       <RadioGroup
         legend={question.question}
-        value={chosen}
+        value={chosenOptionId}
         options={question.options.map(({ id, text }) => ({ value: id, label: text }))}
         onChange={(id) => {
           setOption(id);
@@ -62,18 +62,18 @@ export function PredictionCard({ onChoose, onRun }: PredictionCardProps) {
         }}
         disabled={isLocked}
       />
-      {isLocked && saved ? (
+      {isLocked && savedPrediction ? (
         <div className={styles.interactive}>
           <p ref={confirmationRef} tabIndex={-1} className={styles.muted}>
-            Your prediction is locked. You were {saved.confidence}.
+            Your prediction is locked. You were {savedPrediction.confidence}.
           </p>
-          <Button variant="primary" onClick={run}>
+          <Button variant="primary" onClick={playPredictedRun}>
             Run it
           </Button>
         </div>
       ) : (
         <>
-          <Hints hints={question.hints} count={hintCount} />
+          <Hints hints={question.hints} shownCount={hintCount} />
           {option !== null && (
             <ConfidenceButtons
               legend="Now say how sure you are. That locks your prediction."
@@ -81,19 +81,23 @@ export function PredictionCard({ onChoose, onRun }: PredictionCardProps) {
             />
           )}
           <div className={styles.interactive}>
-            <HintButton hints={question.hints} count={hintCount} onMore={() => setHintCount(hintCount + 1)} />
+            <HintButton
+              hints={question.hints}
+              shownCount={hintCount}
+              onShowNext={() => setHintCount(hintCount + 1)}
+            />
           </div>
         </>
       )}
-      {isLocked && saved && (
-        <div aria-live="polite" className={styles.verdict}>
-          {hasVerdict && <PredictFeedback question={question} chosen={saved.option} />}
+      {isLocked && savedPrediction && (
+        <div aria-live="polite" className={styles.predictionFeedback}>
+          {showsFeedback && <PredictFeedback question={question} chosenId={savedPrediction.option} />}
         </div>
       )}
       <div className={styles.printOnly}>
         <p>Your prediction, in your own words:</p>
-        <div className={styles.line} />
-        <div className={styles.line} />
+        <div className={styles.writingLine} />
+        <div className={styles.writingLine} />
         <p>Guessing, fairly sure, or certain?</p>
       </div>
     </section>

@@ -1,13 +1,13 @@
 /**
- * The story: a run told in steps. Next plays to the next step and shows its caption. Seeking in the figure
- * and clicking a step keep text and run in sync.
+ * The story: a run presented in captioned steps. Next plays to the next step and shows its caption. Seeking
+ * in the figure and clicking a step keep text and run in sync.
  */
 
 import { useEffect, useMemo } from 'react';
 import type { QuestionOf } from '#/course/grading/answer-key';
 import { formatTime, getSnapshotSize } from '#/figure';
 import { Button, cx, StepIcon } from '#/ui';
-import { useLesson, usePartState } from '../page/LessonContext';
+import { useActivityState, useLesson } from '../page/LessonContext';
 import { useFigureRun } from '../page/use-figure-run';
 import { prefersReducedMotion, usePlayerState } from '../players/use-player';
 import { useLessonProgress } from '../progress/use-progress';
@@ -34,7 +34,7 @@ export function Story() {
   const runKey = usePlayerState(storyPlayer, (state) => `${state.recordingId} ${state.branch}`);
   const times = useMemo(() => (runKey === '' ? [] : storyPlayer.storyStepTimes()), [storyPlayer, runKey]);
   const isModified = times.some((at) => at === null) || storyPlayer.isModified();
-  // The captions may be false for a modified run.
+  // Highlight no step if the learner has changed the run, because the captions may no longer describe it.
   const currentStep = isModified ? -1 : playerStep;
   const lastStep = steps.length - 1;
 
@@ -42,9 +42,13 @@ export function Story() {
     if (playerStep < 0) return;
     const isFinished = playerStep === lastStep;
     dispatch({ type: isFinished ? 'LAST_STORY_STEP' : 'STORY_STEP' }, (progress) => {
-      const reached = Math.max(progress.beats, playerStep + 1);
-      if (reached === progress.beats && (progress.told || !isFinished)) return progress;
-      return { ...progress, beats: reached, told: progress.told || isFinished };
+      const stepsSeen = Math.max(progress.storyStepsSeen, playerStep + 1);
+      if (stepsSeen === progress.storyStepsSeen && (progress.isStoryFinished || !isFinished)) return progress;
+      return {
+        ...progress,
+        storyStepsSeen: stepsSeen,
+        isStoryFinished: progress.isStoryFinished || isFinished,
+      };
     });
   }, [playerStep, lastStep, dispatch]);
 
@@ -64,7 +68,7 @@ export function Story() {
           {steps.map(({ title, caption }, i) => (
             <li
               key={caption}
-              className={cx(i < currentStep && styles.past, i === currentStep && styles.current)}
+              className={cx(i < currentStep && styles.completed, i === currentStep && styles.current)}
             >
               <button
                 type="button"
@@ -124,15 +128,15 @@ export function Story() {
 /** Reminds the learner of their prediction until the story ends. */
 function PredictionReminder() {
   const { data, slug } = useLesson();
-  const saved = useLessonProgress(slug).bet;
+  const savedPrediction = useLessonProgress(slug).prediction;
   const question = data.prediction as QuestionOf<'predict'>;
-  const chosen = question.options.find(({ id }) => id === saved?.option);
-  const isFinished = usePartState('story') === 'finished';
-  if (!chosen || isFinished || !isAnsweredByStory(data)) return null;
+  const chosenOption = question.options.find(({ id }) => id === savedPrediction?.option);
+  const isFinished = useActivityState('story') === 'finished';
+  if (!chosenOption || isFinished || !isAnsweredByStory(data)) return null;
   return (
-    <p className={styles.predicted}>
-      You predicted: <b>{chosen.text.replace(/\.$/, '')}</b>. Press <b>Next</b> until the last step to see if
-      you were right.
+    <p className={styles.predictionReminder}>
+      You predicted: <b>{chosenOption.text.replace(/\.$/, '')}</b>. Press <b>Next</b> until the last step to
+      see if you were right.
     </p>
   );
 }
@@ -140,18 +144,21 @@ function PredictionReminder() {
 /** Compares the prediction with the run once the story has ended. */
 function PredictionVerdict() {
   const { data, slug, dispatch } = useLesson();
-  const saved = useLessonProgress(slug).bet;
-  const predictionState = usePartState('prediction');
-  const isFinished = usePartState('story') === 'finished';
-  const isShown = saved !== null && predictionState !== 'open' && isFinished;
+  const savedPrediction = useLessonProgress(slug).prediction;
+  const predictionState = useActivityState('prediction');
+  const isFinished = useActivityState('story') === 'finished';
+  const isFeedbackVisible = savedPrediction !== null && predictionState !== 'open' && isFinished;
   useEffect(() => {
-    if (!isShown || predictionState === 'revealed') return;
-    dispatch({ type: 'REVEAL' }, (lesson) => ({ ...lesson, reconciled: true }));
-  }, [isShown, predictionState, dispatch]);
+    if (!isFeedbackVisible || predictionState === 'revealed') return;
+    dispatch({ type: 'REVEAL' }, (lesson) => ({ ...lesson, isPredictionRevealed: true }));
+  }, [isFeedbackVisible, predictionState, dispatch]);
   return (
-    <div aria-live="polite" className={styles.verdict} data-part="verdict">
-      {isShown && saved && isAnsweredByStory(data) && (
-        <PredictFeedback question={data.prediction as QuestionOf<'predict'>} chosen={saved.option} />
+    <div aria-live="polite" className={styles.predictionFeedback} data-part="prediction-feedback">
+      {isFeedbackVisible && savedPrediction && isAnsweredByStory(data) && (
+        <PredictFeedback
+          question={data.prediction as QuestionOf<'predict'>}
+          chosenId={savedPrediction.option}
+        />
       )}
     </div>
   );

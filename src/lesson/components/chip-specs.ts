@@ -1,4 +1,4 @@
-import type { SymbolName } from '#/course/verify/page';
+import type { SymbolName } from '#/course/verify/page-components';
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Pattern } from '#/sim';
 import type { ChipShape, Hue } from '#/ui';
@@ -13,9 +13,9 @@ export interface ChipSpec {
 const builtInChips = {
   dropped: { shape: 'dashed-cross', hue: 'vermilion', pattern: { type: 'dropped' } },
   held: { shape: 'tray', hue: 'amber', pattern: { type: 'held' } },
-  duplicate: { shape: 'twin', hue: 'teal', pattern: { type: 'duplicated' } },
+  duplicate: { shape: 'stacked-squares', hue: 'teal', pattern: { type: 'duplicated' } },
   timer: { shape: 'arc', hue: 'amber', pattern: { type: 'timer set' } },
-  'time-out': { shape: 'open-bar', hue: 'amber', pattern: { type: 'completed', seen: 'timeout' } },
+  timeout: { shape: 'open-bar', hue: 'amber', pattern: { type: 'completed', observation: 'timeout' } },
   written: { shape: 'bar', hue: 'blue', pattern: { type: 'persisted' } },
   crashed: { shape: 'hatched', hue: 'slate', pattern: { type: 'crashed' } },
   paused: { shape: 'paused', hue: 'slate', pattern: { type: 'paused' } },

@@ -1,4 +1,4 @@
-/** MDX components that frame prose. */
+/** MDX components that wrap text: incident boxes, limitations, references and term definitions. */
 
 import { type ReactNode, useId } from 'react';
 import { Disclosure, Popover } from '#/ui';
@@ -15,7 +15,7 @@ export function Pitfalls({ title, children }: PitfallsProps) {
   const id = useId();
   return (
     <aside className={styles.pitfalls} aria-labelledby={id}>
-      <p className={styles.kicker}>Where it bites</p>
+      <p className={styles.label}>Where it bites</p>
       <h3 id={id}>{title}</h3>
       {children}
     </aside>

@@ -2,11 +2,11 @@ import { useEffect, useMemo, useState } from 'react';
 import type { QuestionOf } from '#/course/grading/answer-key';
 import type { LessonData } from '#/course/schema/lesson';
 import type { Player } from '#/player';
-import { useLesson, usePartState } from '../page/LessonContext';
+import { useActivityState, useLesson } from '../page/LessonContext';
 import { useFigureRun } from '../page/use-figure-run';
 import { createPlayer, usePlayerState } from '../players/use-player';
 
-/** The story's element id, which a locked prediction scrolls to. */
+/** The id of the story's element. The prediction's "Run it" button scrolls to it. */
 export const STORY_ID = 'the-story';
 
 const getPredictedVariant = ({ prediction }: LessonData) =>
@@ -20,10 +20,10 @@ const PIN_DELAY_MS = 300;
 
 function startStory(): void {
   const story = document.getElementById(STORY_ID);
-  // Scroll instantly, so that Next can then move a comparison off the figure.
+  // Scroll instantly rather than smoothly, because clicking Next may scroll again to uncover the figure.
   story?.scrollIntoView({ block: 'start', behavior: 'instant' });
   story?.querySelector<HTMLButtonElement>('[data-next]')?.click();
-  // On a phone, that scroll may have pinned the figure over the first steps.
+  // On a phone, scrolling may pin the figure on top of the first steps. Bring them back into view.
   setTimeout(() => story?.querySelector('li')?.scrollIntoView({ block: 'nearest' }), PIN_DELAY_MS);
 }
 
@@ -50,17 +50,17 @@ export function usePredictedRun(playIntro?: () => void) {
     return () => separatePlayer.pause();
   }, [separatePlayer, show]);
 
-  const predictionState = usePartState('prediction');
+  const predictionState = useActivityState('prediction');
   const player = separatePlayer ?? introPlayer;
   const hasSeenEnd =
     usePlayerState(player, ({ hasEnded }) => hasEnded && !player.isModified()) &&
     (separatePlayer !== null || isIntroRun);
   useEffect(() => {
     if (hasSeenEnd && predictionState === 'locked')
-      dispatch({ type: 'REVEAL' }, (progress) => ({ ...progress, reconciled: true }));
+      dispatch({ type: 'REVEAL' }, (progress) => ({ ...progress, isPredictionRevealed: true }));
   }, [hasSeenEnd, predictionState, dispatch]);
 
-  function run(): void {
+  function playPredictedRun(): void {
     if (isIntroRun && !separatePlayer && !introPlayer.isModified()) playIntro();
     else if (isAnsweredByStory(data)) startStory();
     else if (!separatePlayer)
@@ -71,7 +71,7 @@ export function usePredictedRun(playIntro?: () => void) {
       separatePlayer.play();
     }
   }
-  // Otherwise the verdict appears below the story.
-  const hasVerdict = predictionState === 'revealed' && (isIntroRun || !isAnsweredByStory(data));
-  return { ref, run, hasVerdict, isInFigure: separatePlayer !== null };
+  // If the story answers the prediction, the feedback appears below the story instead.
+  const showsFeedback = predictionState === 'revealed' && (isIntroRun || !isAnsweredByStory(data));
+  return { ref, playPredictedRun, showsFeedback, isInFigure: separatePlayer !== null };
 }

@@ -21,7 +21,13 @@ import { createPlayer, createStoryPlayer } from '../players/use-player';
 import type { LessonProgress } from '../progress/progress';
 import { getProgressStore, useLessonProgress } from '../progress/use-progress';
 import { FigureController } from './figure-controller';
-import { type FlowEvent, getPartState, getRestoredStates, type LessonPart, lessonFlow } from './flow';
+import {
+  type FlowEvent,
+  getActivityState,
+  getRestoredStates,
+  type LessonActivity,
+  lessonFlow,
+} from './lesson-flow';
 import { createLessonSimulator, type LessonSimulator } from './lesson-simulator';
 
 const playGateReasons = {
@@ -30,11 +36,11 @@ const playGateReasons = {
 };
 
 /**
- * Blocks Play until the prediction is made. The default `skip` is for the first render, before the intro has
- * mounted.
+ * Blocks Play until the learner has made a prediction. `skip` defaults to a no-op for the first render,
+ * before the intro has mounted.
  */
-export const createPlayGate = (missing: keyof typeof playGateReasons, skip = () => {}): PlayGate => ({
-  reason: playGateReasons[missing],
+export const createPlayGate = (requiredInput: keyof typeof playGateReasons, skip = () => {}): PlayGate => ({
+  reason: playGateReasons[requiredInput],
   skip,
 });
 
@@ -83,7 +89,7 @@ export interface Lesson {
   /** Decides which run the lesson's figure shows. */
   readonly figure: FigureController;
   readonly flow: Actor<typeof lessonFlow>;
-  /** The players currently on the page, for chips to highlight events in. */
+  /** The players whose figures are on the page. A `Chip` uses them to highlight its event in each figure. */
   readonly players: PlayerRegistry;
   /** Relative URL of the site root, such as `../../`. */
   readonly base: string;
@@ -135,7 +141,7 @@ export function LessonProvider({
   useEffect(() => {
     const subscription = actor.subscribe(({ value }) => {
       if (value === 'done')
-        context.updateProgress((current) => (current.done ? current : { ...current, done: true }));
+        context.updateProgress((current) => (current.isDone ? current : { ...current, isDone: true }));
     });
     return () => {
       subscription.unsubscribe();
@@ -179,9 +185,9 @@ function createLesson(
       if (cached) return cached;
       const extraScenario = extraScenarios[name];
       if (!extraScenario) throw new Error(`This lesson has no extra scenario called ${name}.`);
-      const created = createLessonSimulator(extraScenario, module);
-      simulators.set(name, created);
-      return created;
+      const extraSimulator = createLessonSimulator(extraScenario, module);
+      simulators.set(name, extraSimulator);
+      return extraSimulator;
     },
     questionComponents,
     get storyPlayer() {
@@ -200,10 +206,10 @@ function createLesson(
   };
 }
 
-/** Returns the current flow state of one part of the lesson. */
-export function usePartState(part: LessonPart): string {
+/** Returns the state of one of the lesson's activities, such as "locked" for the prediction. */
+export function useActivityState(activity: LessonActivity): string {
   const { flow } = useLesson();
-  const getSnapshot = () => getPartState(flow.getSnapshot().value, part);
+  const getSnapshot = () => getActivityState(flow.getSnapshot().value, activity);
   return useSyncExternalStore((listener) => subscribeToFlow(flow, listener), getSnapshot, getSnapshot);
 }
 

@@ -1,6 +1,6 @@
 /**
  * The lesson's single figure. It sits beside the text on wide screens. On narrow ones it follows the title,
- * and collapses into a strip pinned to the top once scrolled past.
+ * and once scrolled past, a compact version stays pinned to the top.
  */
 
 import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
@@ -8,7 +8,7 @@ import { Figure, type FigureProps, formatCommand, formatTime } from '#/figure';
 import type { Player } from '#/player';
 import { Button, cx } from '#/ui';
 import { loadSavedRun } from '../players/on-run-end';
-import { createShare } from '../players/share';
+import { createShareSource } from '../players/share-source';
 import type { SavedRun } from '../progress/answer';
 import { useSavedRuns } from '../progress/use-progress';
 import { useLesson } from './LessonContext';
@@ -40,17 +40,20 @@ function SavedRuns({ player, runs }: { player: Player; runs: readonly SavedRun[]
   );
 }
 
-interface RunFigureProps extends Omit<FigureProps, 'run' | 'share' | 'more'> {
+interface RunFigureProps extends Omit<FigureProps, 'run' | 'share'> {
   player: Player;
   /** Relative URL of the site root. */
   base?: string | undefined;
 }
 
-/** A figure with sharing and saved runs. Registers its player so that chips can highlight events in it. */
+/**
+ * A figure with a share menu and a tab of saved runs. Registers its player so that a `Chip` can highlight
+ * events in it.
+ */
 function RunFigure({ player, base = '../../', ...rest }: RunFigureProps) {
   const { players } = useLesson();
   useEffect(() => players.add(player), [players, player]);
-  const share = useMemo(() => createShare(player, base), [player, base]);
+  const share = useMemo(() => createShareSource(player, base), [player, base]);
   const runs = useSavedRuns()[player.scenario.name] ?? [];
   const extraTabs =
     runs.length > 0
@@ -59,11 +62,17 @@ function RunFigure({ player, base = '../../', ...rest }: RunFigureProps) {
   return <Figure run={player} share={share} extraTabs={extraTabs} {...rest} />;
 }
 
-/** Elements about a different run than the figure's. The pinned strip hides while one of them is being read. */
+/**
+ * Elements that describe a different run than the figure's. The pinned figure hides while one of them is
+ * being read.
+ */
 const OTHER_RUN_SELECTOR = '[data-part=comparison], section > [data-part=prediction]:not([data-in-figure])';
 
-/** Single-column windows that are tall enough to read below the strip. The strip is shorter on phones. */
-const PINNED_STRIP_QUERY =
+/**
+ * Matches single-column windows that are tall enough to leave space for text below the pinned figure, which
+ * is shorter on phones.
+ */
+const CAN_PIN_QUERY =
   '(max-width: 699px) and (min-height: 540px), (max-width: 1079px) and (min-height: 600px)';
 
 function crossesViewportMiddle(element: Element): boolean {
@@ -78,7 +87,7 @@ export function LessonFigure() {
   const isPinned = useIsPinned(containerRef);
   const [isHidden, setIsHidden] = useState(false);
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run may unhide the strip without a scroll.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new run may unhide the figure without a scroll.
   useEffect(() => {
     figure.isInUse = () => {
       const { mode } = figure.getActive().run.player.store.getState();
@@ -94,7 +103,8 @@ export function LessonFigure() {
       });
     };
     window.addEventListener('scroll', onScroll, { passive: true });
-    // Pinning may have cancelled the frame that the same scroll requested.
+    // A change of `isPinned` re-runs this effect, which cancels the pending animation frame. Request it
+    // again.
     if (isPinned) onScroll();
     return () => {
       cancelAnimationFrame(frameId);
@@ -107,7 +117,7 @@ export function LessonFigure() {
     <div
       ref={containerRef}
       className={styles.container}
-      data-lesson-figure={id === 'opening' ? 'opening' : 'section'}
+      data-lesson-figure={id === 'intro' ? 'opening' : 'section'}
     >
       <div className={cx(styles.figure, isPinned && styles.pinned, isPinned && isHidden && styles.hidden)}>
         <RunFigure key={id} player={player} base={base} {...rest} />
@@ -122,7 +132,7 @@ function useIsPinned(containerRef: React.RefObject<HTMLDivElement | null>): bool
   useEffect(() => {
     const element = containerRef.current;
     if (!element || typeof IntersectionObserver === 'undefined') return;
-    const narrowScreen = window.matchMedia(PINNED_STRIP_QUERY);
+    const narrowScreen = window.matchMedia(CAN_PIN_QUERY);
     const observer = new IntersectionObserver(([entry]) => {
       // In fullscreen the container is empty.
       if (!entry || document.fullscreenElement) return;
@@ -146,7 +156,7 @@ function useIsPinned(containerRef: React.RefObject<HTMLDivElement | null>): bool
   useEffect(() => {
     if (!isPinned && containerRef.current) containerRef.current.style.minHeight = '';
     if (!isPinned) return;
-    // Keeps scroll and focus targets from ending up under the strip.
+    // Keeps scroll and focus targets from ending up under the pinned figure.
     const { style } = document.documentElement;
     style.scrollPaddingTop = `${containerRef.current?.firstElementChild?.clientHeight ?? 0}px`;
     return () => {

@@ -1,6 +1,6 @@
 /**
- * A skip link to this section's run in the figure. Tabbing there would scroll past other sections, and each
- * would switch the run.
+ * A skip link that shows this section's run in the figure and focuses it. Tabbing to the figure instead would
+ * scroll past other sections, which would replace the run with theirs.
  */
 
 export function SkipToFigure({ show }: { show: () => void }) {

@@ -22,7 +22,7 @@ export class FigureController {
   private readonly registrations = new Map<string, Registration>();
   private readonly listeners = new Set<() => void>();
   private active: { readonly id: string; readonly run: FigureRun };
-  /** The explicitly requested run's element, and its position at that time. */
+  /** The element of the run last passed to `show`, and its top position at that time. */
   private requested: { readonly element: Element; readonly top: number } | null = null;
   /** Returns true while the run must not be switched, because it is playing or has focus. */
   isInUse: () => boolean = () => false;
@@ -64,14 +64,15 @@ export class FigureController {
 
   /**
    * Switches to the run of the section being read.
-   * @param middle The middle of the viewport, in pixels.
+   * @param viewportMiddle In pixels.
    */
-  handleScroll(middle: number): void {
+  handleScroll(viewportMiddle: number): void {
     if (this.isInUse()) return;
     if (this.requested) {
       const { element, top } = this.requested;
-      // The next section may already be past the middle when a button at the end of this one is pressed.
-      if (Math.abs(element.getBoundingClientRect().top - top) < middle / 2) return;
+      // Keep the requested run until the reader has scrolled a quarter of the viewport, even if the next
+      // section is already past the middle.
+      if (Math.abs(element.getBoundingClientRect().top - top) < viewportMiddle / 2) return;
       this.requested = null;
     }
     let [lastPassedId, lastPassedTop]: [string | null, number] = [null, Number.NEGATIVE_INFINITY];
@@ -80,7 +81,7 @@ export class FigureController {
       // A hidden element would report a position at the top of the viewport.
       if (element.checkVisibility?.() === false) continue;
       const { top } = element.getBoundingClientRect();
-      if (top <= middle && top > lastPassedTop) [lastPassedId, lastPassedTop] = [id, top];
+      if (top <= viewportMiddle && top > lastPassedTop) [lastPassedId, lastPassedTop] = [id, top];
       if (top < firstTop) [firstId, firstTop] = [id, top];
     }
     const next = lastPassedId ?? firstId;

@@ -34,11 +34,11 @@ const Page = ({ children }: { children: ReactNode }) => (
   </LessonProvider>
 );
 
-function render(...parts: ReactNode[]): void {
+function render(...components: ReactNode[]): void {
   page = document.createElement('div');
   document.body.append(page);
   root = createRoot(page);
-  act(() => root.render(<Page>{parts}</Page>));
+  act(() => root.render(<Page>{components}</Page>));
 }
 
 const queryAll = (selector: string) => [...page.querySelectorAll<HTMLElement>(selector)];
@@ -73,7 +73,7 @@ afterEach(() => {
 });
 
 describe('lesson page', () => {
-  const parts = (
+  const components = (
     <>
       <Intro>Cut it.</Intro>
       <Prediction />
@@ -89,9 +89,9 @@ describe('lesson page', () => {
   it('renders on the server without inline styles or saved progress, and hydrates cleanly', () => {
     getProgressStore().update('neither', (lesson) => ({
       ...lesson,
-      bet: { option: 'none', confidence: 'certain' },
+      prediction: { option: 'none', confidence: 'certain' },
     }));
-    const html = renderToString(<Page>{parts}</Page>);
+    const html = renderToString(<Page>{components}</Page>);
     expect(html).not.toMatch(/ style=/);
     expect(html).toContain('Make it fail');
     expect(html).not.toContain('Your prediction is locked');
@@ -100,7 +100,7 @@ describe('lesson page', () => {
     document.body.append(page);
     const onRecoverableError = vi.fn();
     act(() => {
-      root = hydrateRoot(page, <Page>{parts}</Page>, { onRecoverableError });
+      root = hydrateRoot(page, <Page>{components}</Page>, { onRecoverableError });
     });
     expect(onRecoverableError).not.toHaveBeenCalled();
     expect(page.textContent).toContain('Your prediction is locked');
@@ -122,7 +122,7 @@ describe('Prediction', () => {
     choose(/^Not at all/);
     press('Certain');
     expect(getFocusedText()).toBe('Your prediction is locked. You were certain.');
-    expect(getProgress().bet).toEqual({ option: 'none', confidence: 'certain' });
+    expect(getProgress().prediction).toEqual({ option: 'none', confidence: 'certain' });
     expect([...getPart('prediction').querySelectorAll('input')].every(({ disabled }) => disabled)).toBe(true);
   });
 
@@ -131,10 +131,14 @@ describe('Prediction', () => {
     choose(/^Not at all/);
     press('Certain');
     expect(getPart('story').textContent).toContain('You predicted: Not at all');
-    expect(getPart('verdict').textContent).toBe('');
+    expect(getPart('prediction-feedback').textContent).toBe('');
     for (const _ of lesson01.story.steps) press('Next');
-    expect(getProgress()).toMatchObject({ told: true, beats: 4, reconciled: true });
-    expect(getPart('verdict').textContent).toMatch(
+    expect(getProgress()).toMatchObject({
+      isStoryFinished: true,
+      storyStepsSeen: 4,
+      isPredictionRevealed: true,
+    });
+    expect(getPart('prediction-feedback').textContent).toMatch(
       /^Not quite\.The right answer: OnceThe reply was lost, not the request\./,
     );
   });
@@ -168,7 +172,7 @@ describe('Story', () => {
     expect(lesson.storyPlayer.view().nodes[1]?.label).toBe('1 charge');
     act(() => lesson.storyPlayer.seek(61_000));
     expect(getCurrentStep()).toBe('The service charges the card60 ms');
-    expect(getProgress().beats).toBe(3);
+    expect(getProgress().storyStepsSeen).toBe(3);
   });
 
   it('returns to the story after the learner changes a knob', () => {
@@ -221,22 +225,22 @@ describe('Challenge', () => {
   it('fills cells from runs in any figure, and only rules out impossible cells', () => {
     render(<Intro key="intro">Cut it.</Intro>, <Challenge key="challenge" />);
     runToEnd(lesson.introPlayer);
-    expect(Object.keys(getProgress().puzzle.cells)).toEqual(['receipt, 1 charge']);
-    press('Say that no run can end in time-out, 2 charges');
-    expect(getProgress().puzzle.ruledOut).toEqual([]);
+    expect(Object.keys(getProgress().challenge.cells)).toEqual(['receipt, 1 charge']);
+    press('Say that no run can end in timeout, 2 charges');
+    expect(getProgress().challenge.ruledOut).toEqual([]);
     expect(getPart('challenge').textContent).toContain('Some run does end there');
     press('Say that no run can end in receipt, 0 charges');
-    expect(getProgress().puzzle.ruledOut).toEqual(['receipt, 0 charges']);
+    expect(getProgress().challenge.ruledOut).toEqual(['receipt, 0 charges']);
     expect(getPart('challenge').textContent).toContain('a receipt always means a charge');
     getButton('Play again the run that ended in receipt, 1 charge');
   });
 
   it('saves the intro run and marks the lesson as touched', () => {
     render(<Intro key="intro">Cut it.</Intro>);
-    expect(getProgress().touched).toBe(false);
-    const cut = lesson.data.scenario.actions.find((action) => action.id === 'cut');
-    act(() => void (cut?.command && lesson.introPlayer.dispatch(cut.command)));
-    expect(getProgress().touched).toBe(true);
+    expect(getProgress().isIntroTouched).toBe(false);
+    const cutAction = lesson.data.scenario.actions.find((action) => action.id === 'cut');
+    act(() => void (cutAction?.command && lesson.introPlayer.dispatch(cutAction.command)));
+    expect(getProgress().isIntroTouched).toBe(true);
     expect(getProgressStore().store.getState().progress.runs.neither).toMatchObject([
       { steps: [{ command: { verb: 'cut' } }] },
     ]);
@@ -257,16 +261,16 @@ describe('Quiz', () => {
     expect(getFocusedText()).toBe('Right.');
     expect(card.textContent).toContain('Two requests arrived');
     expect(getProgress().answers.retry).toEqual([
-      { answer: { kind: 'predict', option: 'two' }, right: true, hints: 0, confidence: 'certain' },
+      { answer: { kind: 'predict', option: 'two' }, isCorrect: true, hints: 0, confidence: 'certain' },
     ]);
   });
 
   it('asks a changed question again and keeps the old attempts', () => {
-    const old = [
-      { answer: { kind: 'predict', option: 'gone' }, right: true, hints: 0 },
-      { answer: { kind: 'strongest-model', model: 'causal' }, right: false, hints: 0 },
+    const outdatedAttempts = [
+      { answer: { kind: 'predict', option: 'gone' }, isCorrect: true, hints: 0 },
+      { answer: { kind: 'strongest-model', model: 'causal' }, isCorrect: false, hints: 0 },
     ] as const;
-    getProgressStore().update('neither', (lesson) => ({ ...lesson, answers: { retry: old } }));
+    getProgressStore().update('neither', (lesson) => ({ ...lesson, answers: { retry: outdatedAttempts } }));
     render(<Quiz key="quiz" />);
     const card = getQuestion('retry');
     expect(card.dataset.state).toBe('unanswered');
@@ -284,7 +288,7 @@ describe('Quiz', () => {
     press('Certain', card);
     expect(card.dataset.state).toBe('wrong');
     expect(card.textContent).toMatch(/The receipt was lost\. It fits\..*You left it out/);
-    expect(getProgress().answers['which-world']?.[0]).toMatchObject({ right: false, hints: 1 });
+    expect(getProgress().answers['which-world']?.[0]).toMatchObject({ isCorrect: false, hints: 1 });
     press('Try again', card);
     for (const optionText of [
       /^The request was/,
@@ -306,14 +310,14 @@ describe('Quiz', () => {
     press('Show me a run that does it', card);
     expect(card.dataset.state).toBe('wrong');
     expect(getProgress().answers['two-for-one']).toEqual([
-      { answer: { kind: 'adversary', run: null }, right: false, hints: 0 },
+      { answer: { kind: 'adversary', run: null }, isCorrect: false, hints: 0 },
     ]);
   });
 
   it('restores answers on the next visit', () => {
     getProgressStore().update('neither', (before) => ({
       ...before,
-      answers: { retry: [{ answer: { kind: 'predict', option: 'one' }, right: false, hints: 2 }] },
+      answers: { retry: [{ answer: { kind: 'predict', option: 'one' }, isCorrect: false, hints: 2 }] },
     }));
     render(<Quiz key="quiz" />);
     expect(getQuestion('retry').dataset.state).toBe('wrong');

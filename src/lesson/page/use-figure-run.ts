@@ -17,7 +17,10 @@ export function getRevealOffset(
   return 0;
 }
 
-/** Scrolls until no full-width comparison covers the figure, as one just above or below `element` would. */
+/**
+ * Scrolls until no full-width comparison covers the figure. That can happen when one is just above or below
+ * `element`.
+ */
 function revealFigure(element: Element | null): void {
   const figure = document.querySelector('[data-lesson-figure] figure');
   if (!element || !figure) return;

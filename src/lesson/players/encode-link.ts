@@ -1,3 +1,3 @@
-/** A separate chunk, so that link compression loads only when a link is requested. */
+/** Re-exported here so that a dynamic import puts the link compression code in its own chunk. */
 
 export { createShareLink } from '#/player';

@@ -3,8 +3,11 @@ import type { Player, PlayerPair } from '#/player';
 export interface LinkedPlayers {
   readonly left: Player;
   readonly right: Player;
-  /** The side that the other follows. Playback controls must use it, or one side would stand still. */
-  readonly leading: Player;
+  /**
+   * The player that drives playback. Controls must use this one, because playing the follower would not move
+   * the leader.
+   */
+  readonly leader: Player;
 }
 
 /**
@@ -42,5 +45,5 @@ export function linkPlayers(comparison: PlayerPair): LinkedPlayers {
     });
   };
   const [left, right] = [wrap(comparison.left), wrap(comparison.right)];
-  return { left, right, leading: comparison.combined.store === comparison.left.store ? left : right };
+  return { left, right, leader: comparison.combined.store === comparison.left.store ? left : right };
 }

@@ -18,39 +18,47 @@ const [lesson] = Object.values(
 const data = lesson?.default;
 const scenario: Scenario = schema.parse(data);
 const module = await loadProtocol(scenario.protocol);
-const second = 1_000_000;
-const set = (at: number, param: string, value: number) =>
-  ({ at: at * second, command: { verb: 'set', param, value } }) as const;
+const SECOND_US = 1_000_000;
+const setParamAt = (at: number, param: string, value: number) =>
+  ({ at: at * SECOND_US, command: { verb: 'set', param, value } }) as const;
 /** Slows the database for ten seconds. The system stays overloaded after it recovers. */
-const collapse = [set(6, 'slowdown', 3), set(16, 'slowdown', 1)];
+const overloadScript = [setParamAt(6, 'slowdown', 3), setParamAt(16, 'slowdown', 1)];
 
 describe('the load-shedding action', () => {
-  const action = scenario.actions.find(({ id }) => id === 'less');
+  const action = scenario.actions.find(({ id }) => id === 'shed-load');
   const getFinalGoodput = (script: NonNullable<Variant['script']>): number => {
-    const run = simulateFullRun(scenario, module, { script: [...collapse, ...script] });
-    return run.metrics ? (computeMeasure(run.metrics, 'goodput', 34 * second, 38 * second) ?? 0) : 0;
+    const run = simulateFullRun(scenario, module, { script: [...overloadScript, ...script] });
+    return run.metrics ? (computeMeasure(run.metrics, 'goodput', 34 * SECOND_US, 38 * SECOND_US) ?? 0) : 0;
   };
   it.each([18.5, 21, 25])('ends the overload when pressed at %d s', (at) => {
-    if (!action) throw new Error('There is no such button.');
+    if (!action) throw new Error('The scenario has no load-shedding action.');
     const script = getActionCommands(action).map(({ afterUs, command }) => ({
-      at: at * second + afterUs,
+      at: at * SECOND_US + afterUs,
       command,
     }));
     expect(getFinalGoodput(script)).toBeGreaterThan(40);
   });
-  it('is not matched by halving the load for the same duration', () => {
-    expect(getFinalGoodput([set(20, 'callsPerSecond', 25), set(25, 'callsPerSecond', 50)])).toBe(0);
+  it('is needed, because halving the load for the same duration does not end the overload', () => {
+    expect(
+      getFinalGoodput([setParamAt(20, 'callsPerSecond', 25), setParamAt(25, 'callsPerSecond', 50)]),
+    ).toBe(0);
   });
 });
 
 it('steps through a story in a run that is too long to simulate ahead', () => {
-  const set = (nth: number) => ({ until: { type: 'command', verb: 'set', nth }, caption: '' }) as const;
-  const story = new Player({ scenario, module, ticker: nullTicker, story: [set(1), set(2)] });
-  story.nextStoryStep(true);
-  expect(story.store.getState()).toMatchObject({ storyStep: 0, at: 6 * second });
-  story.nextStoryStep(true);
-  expect(story.store.getState()).toMatchObject({ storyStep: 1, at: 16 * second });
-  expect(story.storyStepTimes()).toEqual([6 * second, 16 * second]);
+  const createStoryStep = (nth: number) =>
+    ({ until: { type: 'command', verb: 'set', nth }, caption: '' }) as const;
+  const player = new Player({
+    scenario,
+    module,
+    ticker: nullTicker,
+    story: [createStoryStep(1), createStoryStep(2)],
+  });
+  player.nextStoryStep(true);
+  expect(player.store.getState()).toMatchObject({ storyStep: 0, at: 6 * SECOND_US });
+  player.nextStoryStep(true);
+  expect(player.store.getState()).toMatchObject({ storyStep: 1, at: 16 * SECOND_US });
+  expect(player.storyStepTimes()).toEqual([6 * SECOND_US, 16 * SECOND_US]);
 });
 
 it('opens a link to a position after more than 20,000 events', async () => {
@@ -75,14 +83,14 @@ it('opens a link to a position after more than 20,000 events', async () => {
 });
 
 it('aborts a two-phase commit when one participant is set to refuse', async () => {
-  const commit: Scenario = schema.parse(await scenarioLoaders['two-phase-commit']());
-  const protocol = await loadProtocol(commit.protocol);
-  const player = new Player({ scenario: commit, module: protocol, ticker: nullTicker });
+  const commitScenario: Scenario = schema.parse(await scenarioLoaders['two-phase-commit']());
+  const commitModule = await loadProtocol(commitScenario.protocol);
+  const player = new Player({ scenario: commitScenario, module: commitModule, ticker: nullTicker });
   const getDecision = () => {
     player.runUntil('end');
-    return protocol.observers.decision?.(player.view());
+    return commitModule.observers.decision?.(player.view());
   };
   expect(getDecision()).toBe('all committed');
-  expect(player.setKnobs({ refusing: 1 })).toBeNull();
+  expect(player.setKnobs({ 'abort-count': 1 })).toBeNull();
   expect(getDecision()).toBe('all aborted');
 });

@@ -13,12 +13,12 @@ import { loadSavedRun, onRunEnd, toSavedRun } from './on-run-end';
 
 const { data, module } = await prepareLesson(lesson01);
 const createPlayer = () => new Player({ scenario: data.scenario, module, ticker: nullTicker });
-const cut = data.scenario.actions.find((a) => a.id === 'cut')?.command as Command;
+const cutCommand = data.scenario.actions.find((a) => a.id === 'cut')?.command as Command;
 
 describe('replay', () => {
   it('reproduces a saved run', () => {
     const original = createPlayer();
-    original.dispatch(cut);
+    original.dispatch(cutCommand);
     original.runUntil('end');
     const savedRun = toSavedRun(original);
     expect(savedRun.steps.map((step) => step.command.verb)).toEqual(['cut']);
@@ -31,7 +31,7 @@ describe('replay', () => {
 
   it('returns an error message for a run that no longer applies', () => {
     const player = createPlayer();
-    const outdatedRun = { steps: [{ index: 9_999, at: 1, command: cut }] } as never;
+    const outdatedRun = { steps: [{ index: 9_999, at: 1, command: cutCommand }] } as never;
     expect(loadSavedRun(player, outdatedRun)).toMatch(/earlier version/);
     player.runUntil('end');
     expect(player.store.getState().isComplete).toBe(true);
@@ -82,7 +82,7 @@ it('waits for the metrics of a load run, which match the verifier’s', async ()
   const [run] = results as [FinishedRun];
   expect(run.metrics).toEqual(simulateFullRun(service, serviceModule).metrics);
   const to = service.stop.atUs;
-  const goodput = (atLeast: number) => [{ measure: 'goodput', from: 0, to, atLeast } as const];
-  expect(gradeRun(goodput(13), run, service, serviceModule).isMet).toBe(true);
-  expect(gradeRun(goodput(14), run, service, serviceModule).isMet).toBe(false);
+  const createGoodputCheck = (atLeast: number) => [{ measure: 'goodput', from: 0, to, atLeast } as const];
+  expect(gradeRun(createGoodputCheck(13), run, service, serviceModule).isMet).toBe(true);
+  expect(gradeRun(createGoodputCheck(14), run, service, serviceModule).isMet).toBe(false);
 });

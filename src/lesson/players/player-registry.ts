@@ -1,4 +1,7 @@
-/** Tracks the players whose figures are on the page, so that chips can highlight events in them. */
+/**
+ * Tracks the players whose figures are on the page. A `Chip` in the text uses it to highlight its event in
+ * each figure.
+ */
 
 import type { Player } from '#/player';
 

@@ -14,9 +14,9 @@ export type Answer =
   | { readonly kind: 'order'; readonly events: readonly string[] }
   | {
       readonly kind: 'diagnose';
-      readonly worlds: readonly string[];
+      readonly variants: readonly string[];
       /** True if the learner says that the node cannot tell which variant occurred. */
-      readonly unknowable: boolean;
+      readonly isAmbiguous: boolean;
     }
   /** `run` met the goal, or is null if the learner asked for the solution. */
   | { readonly kind: 'adversary'; readonly run: SavedRun | null }
@@ -43,15 +43,15 @@ export type Answer =
   | { readonly kind: 'fill-clocks'; readonly cells: Cells }
   /** Keyed by server: the term of each entry, then the commit index if the question asks for it. */
   | { readonly kind: 'fill-log'; readonly cells: Cells }
-  /** No longer asked, but older saved progress may contain it. */
+  /** This question kind was removed, but older saved progress may contain answers to it. */
   | { readonly kind: 'steps'; readonly blanks: Readonly<Record<string, string>> };
 
-/** Attempts stored per question. Only the first one counts, so later ones are dropped. */
+/** The maximum number of attempts stored per question. Later ones are dropped, since only the first counts. */
 export const MAX_ATTEMPTS = 10;
 
 export interface Attempt {
   readonly answer: Answer;
-  readonly right: boolean;
+  readonly isCorrect: boolean;
   /** Number of hints shown before this attempt. */
   readonly hints: number;
   /** Omitted for question kinds that don't ask for it. */
@@ -64,6 +64,6 @@ export type FirstAttemptResult = 'right' | 'hinted' | 'wrong';
 export function getFirstAttemptResult(attempts: readonly Attempt[]): FirstAttemptResult | null {
   const first = attempts[0];
   if (!first) return null;
-  if (!first.right) return 'wrong';
+  if (!first.isCorrect) return 'wrong';
   return first.hints > 0 ? 'hinted' : 'right';
 }

@@ -13,9 +13,9 @@ export interface Checklist {
   /** Remote calls that the learner's system makes, such as to a payment service. */
   readonly calls: readonly Call[];
   /** An extra item written by the learner. */
-  readonly own: string;
+  readonly customItem: string;
   /** Last modification, in epoch milliseconds, or 0 if never modified. */
-  readonly at: number;
+  readonly updatedAtMs: number;
 }
 
 export const MAX_CALLS = 5;
@@ -23,20 +23,20 @@ export const MAX_CALL_NAME_LENGTH = 60;
 export const MAX_CUSTOM_ITEM_LENGTH = 200;
 
 export const emptyCall: Call = { name: '', answers: {} };
-export const emptyChecklist: Checklist = { calls: [emptyCall], own: '', at: 0 };
+export const emptyChecklist: Checklist = { calls: [emptyCall], customItem: '', updatedAtMs: 0 };
 
 const isFilled = (call: Call): boolean => call.name !== '' || Object.keys(call.answers).length > 0;
 
 /** Merges two checklists, up to `MAX_CALLS` calls. If two calls share a name, the newer checklist wins. */
 export function mergeChecklists(first: Checklist, second: Checklist): Checklist {
-  if (second.at === 0) return first;
-  const [newer, older] = second.at > first.at ? [second, first] : [first, second];
+  if (second.updatedAtMs === 0) return first;
+  const [newer, older] = second.updatedAtMs > first.updatedAtMs ? [second, first] : [first, second];
   const extraCalls = older.calls.filter(
     (call) => isFilled(call) && !newer.calls.some(({ name }) => name === call.name),
   );
   return {
     calls: [...newer.calls, ...extraCalls].slice(0, MAX_CALLS),
-    own: newer.own || older.own,
-    at: newer.at + 1,
+    customItem: newer.customItem || older.customItem,
+    updatedAtMs: newer.updatedAtMs + 1,
   };
 }

@@ -4,40 +4,54 @@ import fc from 'fast-check';
 import { expect } from 'vitest';
 import { FakeBrowser } from './fake-browser.fixture';
 import { parseProgress } from './parse-progress';
-import { LEGACY_KEY, PROGRESS_KEY } from './progress';
+import { OLDER_KEYS, PROGRESS_KEY } from './progress';
 
 const createStep = (index: number) => ({
   index,
   at: index * 10,
   command: { verb: 'pause', node: 'browser' },
 });
-const createRun = (n: number) => ({ steps: [createStep(n), createStep(n + 1)] });
-const createLesson = (n: number) => ({
-  touched: true,
-  bet: { option: `o${n}`, confidence: 'certain' },
-  reconciled: true,
-  beats: n,
-  told: false,
+const createRun = (firstIndex: number) => ({ steps: [createStep(firstIndex), createStep(firstIndex + 1)] });
+const createLesson = (seed: number) => ({
+  isIntroTouched: true,
+  prediction: { option: `o${seed}`, confidence: 'certain' },
+  isPredictionRevealed: true,
+  storyStepsSeen: seed,
+  isStoryFinished: false,
   answers: {
-    q1: [{ answer: { kind: 'predict', option: 'a' }, right: true, hints: 0 }],
+    q1: [{ answer: { kind: 'predict', option: 'a' }, isCorrect: true, hints: 0 }],
     q2: [
-      { answer: { kind: 'adversary', run: createRun(n) }, right: false, hints: 2, confidence: 'guessing' },
+      {
+        answer: { kind: 'adversary', run: createRun(seed) },
+        isCorrect: false,
+        hints: 2,
+        confidence: 'guessing',
+      },
     ],
   },
-  puzzle: { hints: 1, cells: { once: { run: createRun(n), hints: 0 } }, ruledOut: ['never'], met: false },
-  done: false,
+  challenge: {
+    hints: 1,
+    cells: { once: { run: createRun(seed), hints: 0 } },
+    ruledOut: ['never'],
+    isSolved: false,
+  },
+  isDone: false,
   finishedOn: null,
-  at: n,
+  updatedAtMs: seed,
 });
 const slugs = ['neither', 'cap', 'clocks'];
 const validProgress = {
-  version: 2,
+  version: 3,
   lessons: Object.fromEntries(slugs.map((slug, i) => [slug, createLesson(i + 1)])),
-  runs: { neither: [{ ...createRun(1), made: 1 }], raft: [{ ...createRun(2), made: 2 }] },
-  route: { name: 'interview', at: 5 },
-  checklist: { calls: [{ name: 'Payments', answers: { timeouts: 'no' } }], own: 'Who is called?', at: 6 },
-  forgotten: 0,
-  runsDeleted: 0,
+  runs: { neither: [{ ...createRun(1), savedAtMs: 1 }], raft: [{ ...createRun(2), savedAtMs: 2 }] },
+  route: { name: 'interview', updatedAtMs: 5 },
+  checklist: {
+    calls: [{ name: 'Payments', answers: { timeouts: 'no' } }],
+    customItem: 'Who is called?',
+    updatedAtMs: 6,
+  },
+  resetAtMs: 0,
+  runsDeletedAtMs: 0,
 };
 
 type Path = readonly string[];
@@ -47,13 +61,13 @@ const listPaths = (value: unknown, path: Path = []): Path[] =>
     : [];
 const paths = listPaths(validProgress);
 
-const nestedArray = (levels: number): unknown => (levels === 0 ? 1 : [nestedArray(levels - 1)]);
+const createNestedArray = (levels: number): unknown => (levels === 0 ? 1 : [createNestedArray(levels - 1)]);
 const hostileValues: readonly unknown[] = [
   ...[null, true, 0, -1, 0.5, 1e308, 2 ** 53, '', 'x'.repeat(5_000), '\u202e\u0000\ud800', [], {}],
   ...[
     [null],
     { length: 1e9 },
-    nestedArray(500),
+    createNestedArray(500),
     Array(5_000).fill(0),
     { verb: 'eval' },
     '<img src=x onerror=alert(1)>',
@@ -92,10 +106,11 @@ const corruption = fc.oneof(
 function serializeCorrupted(
   corruptions: readonly (typeof corruption extends fc.Arbitrary<infer M> ? M : never)[],
 ): string {
-  const write = (value: unknown, path: Path): string => {
+  const serialize = (value: unknown, path: Path): string => {
     const match = corruptions.find((candidate) => candidate.path.join('\n') === path.join('\n'));
     if (match?.kind === 'value') return JSON.stringify(match.value);
-    if (Array.isArray(value)) return `[${value.map((child, i) => write(child, [...path, `${i}`])).join()}]`;
+    if (Array.isArray(value))
+      return `[${value.map((child, i) => serialize(child, [...path, `${i}`])).join()}]`;
     if (typeof value !== 'object' || value === null) return JSON.stringify(value);
     const members = Object.entries(value).map(([key, child]) => {
       const childPath = [...path, key];
@@ -103,11 +118,11 @@ function serializeCorrupted(
         (candidate) => candidate.kind === 'name' && candidate.path.join('\n') === childPath.join('\n'),
       );
       const name = rename?.kind === 'name' ? rename.name : key;
-      return `${JSON.stringify(name)}:${write(child, childPath)}`;
+      return `${JSON.stringify(name)}:${serialize(child, childPath)}`;
     });
     return `{${members.join()}}`;
   };
-  const text = write(validProgress, []);
+  const text = serialize(validProgress, []);
   const truncation = corruptions.find((candidate) => candidate.kind === 'truncate');
   return truncation?.kind === 'truncate' ? text.slice(0, truncation.at) : text;
 }
@@ -120,11 +135,11 @@ export async function checkCorruptionRecovery(numRuns: number): Promise<void> {
   await fc.assert(
     fc.asyncProperty(
       corruptionLists,
-      fc.constantFrom(PROGRESS_KEY, LEGACY_KEY),
-      async (corruptions, name) => {
+      fc.constantFrom(PROGRESS_KEY, ...OLDER_KEYS),
+      async (corruptions, storageKey) => {
         const text = serializeCorrupted(corruptions);
         const browser = new FakeBrowser();
-        browser.storage.setItem(name, text);
+        browser.storage.setItem(storageKey, text);
         const page = await browser.open();
         expect(browser.writeCount).toBeLessThan(MAX_WRITES);
 
@@ -141,15 +156,17 @@ export async function checkCorruptionRecovery(numRuns: number): Promise<void> {
         const { quarantinedKeys, hasNewerVersion } = page.store.getState().storageStatus;
         if (!result.ok || result.invalidPaths.length > 0) {
           expect(
-            hasNewerVersion ? [browser.storage.getItem(name)] : quarantinedKeys.map(page.readQuarantined),
+            hasNewerVersion
+              ? [browser.storage.getItem(storageKey)]
+              : quarantinedKeys.map(page.readQuarantined),
           ).toContain(text);
         }
 
         // New progress is saved and can be read back.
-        page.update('raft', (current) => ({ ...current, told: true }));
+        page.update('raft', (current) => ({ ...current, isStoryFinished: true }));
         const reloaded = await browser.open();
         expect(reloaded.exportJson()).toBe(
-          hasNewerVersion && name === PROGRESS_KEY ? reloaded.exportJson() : page.exportJson(),
+          hasNewerVersion && storageKey === PROGRESS_KEY ? reloaded.exportJson() : page.exportJson(),
         );
         expect(parseProgress(page.exportJson())).toMatchObject({ ok: true, invalidPaths: [] });
         expect(Object.getOwnPropertyNames(Object.prototype)).not.toContain('touched');

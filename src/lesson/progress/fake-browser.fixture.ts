@@ -1,6 +1,6 @@
 /**
- * A fake browser with a storage quota. As in multi-process browsers, each tab has its own view of storage
- * until it receives the storage event, so concurrent writes can overwrite each other unread.
+ * A fake browser with a storage quota. As in multi-process browsers, a tab sees another tab's write only once
+ * it receives the storage event, so two tabs can overwrite each other's changes.
  */
 
 import { createSafeStorage } from '#/storage/safe-storage';
@@ -26,10 +26,10 @@ class StorageView implements Storage {
   key = (i: number) => [...this.entries.keys()][i] ?? null;
   getItem = (key: string) => this.entries.get(key) ?? null;
   setItem(key: string, text: string) {
-    let used = key.length + text.length;
+    let usedCharacters = key.length + text.length;
     for (const [otherKey, value] of this.entries)
-      if (otherKey !== key) used += otherKey.length + value.length;
-    if (used > this.browser.quota) {
+      if (otherKey !== key) usedCharacters += otherKey.length + value.length;
+    if (usedCharacters > this.browser.quota) {
       throw new DOMException('The quota has been exceeded.', 'QuotaExceededError');
     }
     this.write(key, text);
@@ -76,22 +76,24 @@ export class FakeBrowser {
     const { log } = this;
     const tab = new EventTarget();
     const view = new StorageView(this, tab, new Map(this.storage.entries));
-    let next = log.length;
+    let nextWriteIndex = log.length;
     const store = createProgressStore(
       createSafeStorage(() => view),
-      async () => ({ parseProgress: parseProgress }),
+      async () => ({ parseProgress }),
       () => ++this.now,
     );
     store.listen(tab as never);
     await store.ready;
     const deliverEvent = async () => {
-      const write = log[next];
+      const write = log[nextWriteIndex];
       if (!write) return false;
-      next++;
+      nextWriteIndex++;
       const { source, key, text } = write;
       if (source === tab) return true;
       // A later write by this tab takes precedence.
-      if (!log.slice(next).some((laterWrite) => laterWrite.source === tab && laterWrite.key === key))
+      if (
+        !log.slice(nextWriteIndex).some((laterWrite) => laterWrite.source === tab && laterWrite.key === key)
+      )
         view.put(key, text);
       tab.dispatchEvent(Object.assign(new Event('storage'), { key }));
       // Lets the lazily loaded parser resolve.

@@ -1,12 +1,41 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
+import { loadSavedRun, nullTicker, Player } from '#/player';
+import { loadProtocol } from '#/scenario/protocol';
+import { lesson01 } from '../lesson-01.fixture';
 import { parseProgress } from './parse-progress';
-import savedProgress from './progress-v2.golden.json';
+import type { Progress } from './progress';
+import version2 from './progress-v2.golden.json';
+import version3 from './progress-v3.golden.json';
 
-// The file uses every stored field and answer kind. Never edit it: add a migration instead.
-it('loads a version 2 progress export without losing anything', () => {
-  expect(parseProgress(JSON.stringify(savedProgress))).toEqual({
-    ok: true,
-    progress: savedProgress,
-    invalidPaths: [],
+function parseValid(file: unknown): Progress {
+  const result = parseProgress(JSON.stringify(file));
+  if (!result.ok) throw new Error(result.reason);
+  expect(result.invalidPaths).toEqual([]);
+  return result.progress;
+}
+
+// The files hold the same progress, and use every stored field and answer kind. Never edit them: add a
+// migration instead.
+describe.each([version2, version3])('a version $version export', (file) => {
+  it('loads without losing anything', () => {
+    expect(parseValid(file)).toEqual(version3);
+  });
+
+  it('has runs that replay', async () => {
+    const { runs, lessons } = parseValid(file);
+    const answer = lessons.neither?.answers.adversary?.[0]?.answer;
+    const savedRuns = [
+      runs.neither?.[0],
+      lessons.neither?.challenge.cells.timeout?.run,
+      answer?.kind === 'adversary' ? answer.run : null,
+    ];
+    const { scenario } = lesson01;
+    const module = await loadProtocol(scenario.protocol);
+    for (const run of savedRuns) {
+      const player = new Player({ scenario, module, ticker: nullTicker });
+      expect(run && loadSavedRun(player, run)).toBeNull();
+      const verbs = player.recording.commandSteps(0).map(({ command }) => command.verb);
+      expect(verbs).toEqual(['cut', 'heal', 'crash', 'restart']);
+    }
   });
 });

@@ -10,7 +10,7 @@ const prediction = { option: 'none', confidence: 'certain' } as const;
 const createRun = (...times: number[]): SavedRun => ({
   steps: times.map((at, index) => ({ index, at, command: { verb: 'pause', node: 'browser' } as never })),
 });
-const browserWith = (name: string, progress: unknown): FakeBrowser => {
+const createBrowserWith = (name: string, progress: unknown): FakeBrowser => {
   const browser = new FakeBrowser();
   browser.storage.setItem(name, typeof progress === 'string' ? progress : JSON.stringify(progress));
   return browser;
@@ -19,10 +19,10 @@ const getStepTimes = (runs: readonly SavedRun[] | undefined) =>
   runs?.map(({ steps }) => steps.map(({ at }) => at));
 
 describe('progress limits', () => {
-  const runWithSteps = (steps: number) => createRun(...Array.from({ length: steps }, (_, i) => i));
-  const attemptWithSteps = (steps: number) => ({
-    answer: { kind: 'adversary', run: runWithSteps(steps) } as const,
-    right: true,
+  const createRunWithSteps = (steps: number) => createRun(...Array.from({ length: steps }, (_, i) => i));
+  const createAttemptWithSteps = (steps: number) => ({
+    answer: { kind: 'adversary', run: createRunWithSteps(steps) } as const,
+    isCorrect: true,
     hints: 0,
   });
 
@@ -31,14 +31,14 @@ describe('progress limits', () => {
     const page = await browser.open();
     const steps = MAX_STEPS + excess;
     for (let i = 0; i < MAX_RUNS + excess; i++) page.saveRun('neither', createRun(1_000 + i));
-    page.saveRun('neither', runWithSteps(steps));
+    page.saveRun('neither', createRunWithSteps(steps));
     page.update('neither', (lesson) => ({
       ...lesson,
       answers: {
-        q: Array.from({ length: MAX_ATTEMPTS + excess }, () => attemptWithSteps(1)),
-        long: [attemptWithSteps(steps)],
+        q: Array.from({ length: MAX_ATTEMPTS + excess }, () => createAttemptWithSteps(1)),
+        long: [createAttemptWithSteps(steps)],
       },
-      puzzle: { ...lesson.puzzle, cells: { a: { run: runWithSteps(steps), hints: 0 } } },
+      challenge: { ...lesson.challenge, cells: { a: { run: createRunWithSteps(steps), hints: 0 } } },
     }));
     const result = parseProgress(browser.storage.getItem(PROGRESS_KEY) ?? '');
     expect(result).toMatchObject({ ok: true, invalidPaths: [] });
@@ -51,9 +51,9 @@ describe('progress limits', () => {
   });
 
   it('truncates oversized data and quarantines the original', async () => {
-    const lessons = { neither: { answers: { long: [attemptWithSteps(MAX_STEPS + 1)] } } };
-    const runs = { neither: [{ ...runWithSteps(MAX_STEPS + 1), made: 1 }] };
-    const page = await browserWith(PROGRESS_KEY, { version: 2, lessons, runs }).open();
+    const lessons = { neither: { answers: { long: [createAttemptWithSteps(MAX_STEPS + 1)] } } };
+    const runs = { neither: [{ ...createRunWithSteps(MAX_STEPS + 1), savedAtMs: 1 }] };
+    const page = await createBrowserWith(PROGRESS_KEY, { version: 3, lessons, runs }).open();
     expect(page.store.getState().progress.runs.neither?.[0]?.steps).toHaveLength(MAX_STEPS);
     expect(page.store.getState().storageStatus.quarantinedKeys).toHaveLength(1);
   });
@@ -62,20 +62,20 @@ describe('progress limits', () => {
 describe('export and import', () => {
   it('transfers all progress to another browser', async () => {
     const tabA = await new FakeBrowser().open();
-    tabA.update('neither', (lesson) => ({ ...lesson, bet: prediction, beats: 3 }));
+    tabA.update('neither', (lesson) => ({ ...lesson, prediction, storyStepsSeen: 3 }));
     tabA.saveRun('neither', createRun(5));
     tabA.chooseRoute('outage');
     const tabB = await new FakeBrowser().open();
-    tabB.update('neither', (lesson) => ({ ...lesson, touched: true, beats: 4 }));
+    tabB.update('neither', (lesson) => ({ ...lesson, isIntroTouched: true, storyStepsSeen: 4 }));
     expect(await tabB.importJson(tabA.exportJson())).toMatchObject({ ok: true, invalidPaths: [] });
-    expect(tabB.getLesson('neither')).toMatchObject({ touched: true, bet: prediction, beats: 4 });
+    expect(tabB.getLesson('neither')).toMatchObject({ isIntroTouched: true, prediction, storyStepsSeen: 4 });
     expect(getStepTimes(tabB.store.getState().progress.runs.neither)).toEqual([[5]]);
     expect(tabB.store.getState().progress.route.name).toBe('outage');
   });
 
   it('restores progress and runs that were deleted after the export', async () => {
     const page = await new FakeBrowser().open();
-    page.update('neither', (lesson) => ({ ...lesson, bet: prediction }));
+    page.update('neither', (lesson) => ({ ...lesson, prediction }));
     page.saveRun('neither', createRun(5));
     page.saveRun('neither', createRun(6));
     const file = page.exportJson();
@@ -84,7 +84,7 @@ describe('export and import', () => {
     expect(getStepTimes(page.store.getState().progress.runs.neither)).toEqual([[5], [6]]);
     page.reset();
     await page.importJson(file);
-    expect(page.getLesson('neither').bet).toEqual(prediction);
+    expect(page.getLesson('neither').prediction).toEqual(prediction);
     expect(getStepTimes(page.store.getState().progress.runs.neither)).toEqual([[5], [6]]);
   });
 
@@ -93,10 +93,10 @@ describe('export and import', () => {
     const createRuns = (scenario: number) =>
       Array.from({ length: 20 }, (_, i) => ({
         steps: [{ ...longRun.steps[0], at: 1_000 * scenario + i }, ...longRun.steps.slice(1)],
-        made: i,
+        savedAtMs: i,
       }));
     const runs = Object.fromEntries(Array.from({ length: 10 }, (_, i) => [`scenario-${i}`, createRuns(i)]));
-    const tabA = await browserWith(PROGRESS_KEY, { version: 2, lessons: {}, runs }).open();
+    const tabA = await createBrowserWith(PROGRESS_KEY, { version: 3, lessons: {}, runs }).open();
     expect(tabA.exportJson().length).toBeGreaterThan(5_300_000);
     const tabB = await new FakeBrowser().open();
     expect(await tabB.importJson(tabA.exportJson())).toMatchObject({ ok: true, invalidPaths: [] });
@@ -104,14 +104,14 @@ describe('export and import', () => {
   });
 
   it.each([
-    ['no JSON', 'PK\u0003\u0004', /not JSON/],
+    ['a non-JSON file', 'PK\u0003\u0004', /not JSON/],
     ['other JSON', '{"name":"faultline"}', /not progress/],
     ['a list', '[]', /not progress/],
     ['a later version', '{"version":9,"lessons":{}}', /newer version of the lab/],
-    ['far too much', ' '.repeat(10_000_001), /too large/],
+    ['an oversized file', ' '.repeat(10_000_001), /too large/],
   ])('rejects %s with a message and changes nothing', async (_title, text, message) => {
     const page = await new FakeBrowser().open();
-    page.update('neither', (lesson) => ({ ...lesson, bet: prediction }));
+    page.update('neither', (lesson) => ({ ...lesson, prediction }));
     const before = page.store.getState();
     const result = await page.importJson(text);
     expect(result.ok ? '' : result.reason).toMatch(message);
@@ -123,19 +123,20 @@ describe('export and import', () => {
     async (name) => {
       const browser = new FakeBrowser();
       const page = await browser.open();
-      page.update('cap', (lesson) => ({ ...lesson, told: true }));
-      const attempts = '[{"answer":{"kind":"predict","option":"a"},"right":true,"hints":0}]';
-      const lesson = `{"told":true,"answers":{"${name}":${attempts}}}`;
-      const file = `{"version":2,"lessons":{"${name}":${lesson},"neither":${lesson}},"runs":{"${name}":[]}}`;
+      page.update('cap', (lesson) => ({ ...lesson, isStoryFinished: true }));
+      const attempts = '[{"answer":{"kind":"predict","option":"a"},"isCorrect":true,"hints":0}]';
+      const lesson = `{"isStoryFinished":true,"answers":{"${name}":${attempts}}}`;
+      const file = `{"version":3,"lessons":{"${name}":${lesson},"neither":${lesson}},"runs":{"${name}":[]}}`;
       const result = await page.importJson(file);
       expect(result.ok).toBe(true);
       if (!result.ok) return;
-      expect(page.getLesson('neither').told).toBe(true);
+      expect(page.getLesson('neither').isStoryFinished).toBe(true);
       expect(
-        page.getLesson(name).told || result.invalidPaths.some((path) => path.startsWith('lessons.')),
+        page.getLesson(name).isStoryFinished ||
+          result.invalidPaths.some((path) => path.startsWith('lessons.')),
       ).toBe(true);
       expect(page.getLesson('valueOf')).toBe(emptyLessonProgress);
-      expect(({} as { told?: boolean }).told).toBeUndefined();
+      expect(({} as { isStoryFinished?: boolean }).isStoryFinished).toBeUndefined();
       expect(await page.importJson(file)).toEqual(result);
       expect((await browser.open()).store.getState().progress).toEqual(page.store.getState().progress);
     },

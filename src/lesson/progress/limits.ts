@@ -47,10 +47,10 @@ export const exceedsRunLimits = (runs: readonly StoredRun[]): boolean =>
   runs.length > MAX_RUNS || runs.some(isRunTooLong);
 
 /** Returns true if `trimLesson` would drop data. */
-export const exceedsLessonLimits = ({ answers, puzzle }: LessonProgress): boolean =>
+export const exceedsLessonLimits = ({ answers, challenge }: LessonProgress): boolean =>
   Object.values(answers).some(
     (attempts) => attempts.length > MAX_ATTEMPTS || attempts.some(isAttemptTooLong),
-  ) || Object.values(puzzle.cells).some(({ run }) => isRunTooLong(run));
+  ) || Object.values(challenge.cells).some(({ run }) => isRunTooLong(run));
 
 function trimAnswer(answer: Answer): Answer {
   if (answer.kind !== 'adversary' || !answer.run) return answer;
@@ -71,14 +71,14 @@ export const trimRuns = (runs: readonly StoredRun[]): readonly StoredRun[] =>
 
 /** Trims a lesson's attempts and runs to the limits. */
 export function trimLesson(lesson: LessonProgress): LessonProgress {
-  const { puzzle } = lesson;
-  const cells = mapValuesStable(puzzle.cells, (cell) => {
+  const { challenge } = lesson;
+  const cells = mapValuesStable(challenge.cells, (cell) => {
     const run = trimRun(cell.run);
     return run === cell.run ? cell : { ...cell, run };
   });
   return {
     ...lesson,
     answers: mapValuesStable(lesson.answers, trimAttempts),
-    puzzle: cells === puzzle.cells ? puzzle : { ...puzzle, cells },
+    challenge: cells === challenge.cells ? challenge : { ...challenge, cells },
   };
 }

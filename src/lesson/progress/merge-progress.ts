@@ -35,22 +35,23 @@ const serializeRun = (run: StoredRun): string => toCanonicalJson({ steps: run.st
 
 /** Orders runs by timestamp, breaking ties the same way in every tab. */
 function compareByAge(a: StoredRun, b: StoredRun): number {
-  if (a.made !== b.made) return a.made - b.made;
+  if (a.savedAtMs !== b.savedAtMs) return a.savedAtMs - b.savedAtMs;
   return serializeRun(a) < serializeRun(b) ? -1 : 1;
 }
 
 /** Merges two lists of runs, oldest first. Commutative and idempotent, so tabs converge. */
 function mergeRuns(first: readonly StoredRun[], second: readonly StoredRun[]): readonly StoredRun[] {
   const merged: StoredRun[] = [];
-  // Longest first; among equal runs, the newest and its settings win.
+  // Longest first, so that a run is dropped if another extends it. Among runs of equal length, the newest
+  // comes first, so its knob values are kept.
   const candidates = [...first, ...second].sort(
     (a, b) => b.steps.length - a.steps.length || compareByAge(b, a),
   );
   for (const run of candidates) {
     const i = merged.findIndex((longer) => extendsRun(longer, run));
     if (i < 0) merged.push(run);
-    else if ((merged[i] as StoredRun).made < run.made)
-      merged[i] = { ...(merged[i] as StoredRun), made: run.made };
+    else if ((merged[i] as StoredRun).savedAtMs < run.savedAtMs)
+      merged[i] = { ...(merged[i] as StoredRun), savedAtMs: run.savedAtMs };
   }
   return trimRuns(merged.sort(compareByAge));
 }
@@ -64,7 +65,7 @@ export function addRun(
   { steps, knobs }: SavedRun,
   timestamp: number,
 ): { readonly runs: readonly StoredRun[]; readonly evictedCount: number } {
-  const run: StoredRun = trimRun({ steps, ...(knobs ? { knobs } : {}), made: timestamp });
+  const run: StoredRun = trimRun({ steps, ...(knobs ? { knobs } : {}), savedAtMs: timestamp });
   const longer = runs.find((other) => extendsRun(other, run));
   const isAlreadySaved =
     longer !== undefined &&
@@ -107,39 +108,42 @@ const minDate = (a: string | null, b: string | null): string | null =>
 
 function mergeLessons(first: LessonProgress, second: LessonProgress): LessonProgress {
   return trimLesson({
-    touched: first.touched || second.touched,
-    bet: first.bet ?? second.bet,
-    reconciled: first.reconciled || second.reconciled,
-    beats: Math.max(first.beats, second.beats),
-    told: first.told || second.told,
+    isIntroTouched: first.isIntroTouched || second.isIntroTouched,
+    prediction: first.prediction ?? second.prediction,
+    isPredictionRevealed: first.isPredictionRevealed || second.isPredictionRevealed,
+    storyStepsSeen: Math.max(first.storyStepsSeen, second.storyStepsSeen),
+    isStoryFinished: first.isStoryFinished || second.isStoryFinished,
     answers: mergeRecords(first.answers, second.answers, mergeAttempts),
-    puzzle: {
-      hints: Math.max(first.puzzle.hints, second.puzzle.hints),
-      cells: mergeRecords(first.puzzle.cells, second.puzzle.cells, (cell) => cell),
-      ruledOut: [...new Set([...first.puzzle.ruledOut, ...second.puzzle.ruledOut])],
-      met: first.puzzle.met || second.puzzle.met,
+    challenge: {
+      hints: Math.max(first.challenge.hints, second.challenge.hints),
+      cells: mergeRecords(first.challenge.cells, second.challenge.cells, (cell) => cell),
+      ruledOut: [...new Set([...first.challenge.ruledOut, ...second.challenge.ruledOut])],
+      isSolved: first.challenge.isSolved || second.challenge.isSolved,
     },
-    done: first.done || second.done,
+    isDone: first.isDone || second.isDone,
     finishedOn: minDate(first.finishedOn, second.finishedOn),
-    at: Math.max(first.at, second.at),
+    updatedAtMs: Math.max(first.updatedAtMs, second.updatedAtMs),
   });
 }
 
 export function mergeProgress(first: Progress, second: Progress): Progress {
-  if (first.forgotten !== second.forgotten) return first.forgotten > second.forgotten ? first : second;
-  const runsDeleted = Math.max(first.runsDeleted, second.runsDeleted);
+  if (first.resetAtMs !== second.resetAtMs) return first.resetAtMs > second.resetAtMs ? first : second;
+  const runsDeletedAtMs = Math.max(first.runsDeletedAtMs, second.runsDeletedAtMs);
   const runs = mergeRecords(first.runs, second.runs, mergeRuns);
   return {
     version: first.version,
     lessons: mergeRecords(first.lessons, second.lessons, mergeLessons),
     runs:
-      runsDeleted === 0
+      runsDeletedAtMs === 0
         ? runs
-        : mapValues(runs, (scenarioRuns) => scenarioRuns.filter(({ made }) => made > runsDeleted)),
-    route: second.route.at > first.route.at ? second.route : first.route,
-    checklist: second.checklist.at > first.checklist.at ? second.checklist : first.checklist,
-    forgotten: first.forgotten,
-    runsDeleted,
+        : mapValues(runs, (scenarioRuns) =>
+            scenarioRuns.filter(({ savedAtMs }) => savedAtMs > runsDeletedAtMs),
+          ),
+    route: second.route.updatedAtMs > first.route.updatedAtMs ? second.route : first.route,
+    checklist:
+      second.checklist.updatedAtMs > first.checklist.updatedAtMs ? second.checklist : first.checklist,
+    resetAtMs: first.resetAtMs,
+    runsDeletedAtMs,
   };
 }
 
@@ -150,12 +154,14 @@ const mapValues = <T>(record: Dictionary<T>, transform: (value: T) => T): Dictio
  * Prepares an imported file for merging. Its data is restored even if it predates a reset or a deletion of
  * runs, and its checklist is combined with the current one.
  */
-export function prepareImport(file: Progress, { checklist, forgotten, runsDeleted }: Progress): Progress {
+export function prepareImport(file: Progress, { checklist, resetAtMs, runsDeletedAtMs }: Progress): Progress {
   const restoreRuns = (runs: readonly StoredRun[]) =>
     runs.map((run, i) =>
       // Move the timestamps to just after the deletion, preserving their order.
-      runsDeleted === 0 || run.made > runsDeleted ? run : { ...run, made: runsDeleted + 1 + i },
+      runsDeletedAtMs === 0 || run.savedAtMs > runsDeletedAtMs
+        ? run
+        : { ...run, savedAtMs: runsDeletedAtMs + 1 + i },
     );
   const runs = mapValues(file.runs, restoreRuns);
-  return { ...file, runs, checklist: mergeChecklists(checklist, file.checklist), forgotten, runsDeleted };
+  return { ...file, runs, checklist: mergeChecklists(checklist, file.checklist), resetAtMs, runsDeletedAtMs };
 }

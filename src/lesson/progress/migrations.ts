@@ -3,6 +3,9 @@
  * in defaults.
  */
 
+import { getOwn } from './progress';
+import { getRunRenames, type NameMap, type RunRenames } from './run-renames';
+
 export type JsonObject = Record<string, unknown>;
 
 export const isJsonObject = (value: unknown): value is JsonObject =>
@@ -50,7 +53,118 @@ function fromVersion1(old: JsonObject): JsonObject {
   return { ...old, version: 2, lessons: Object.fromEntries(lessons), runs: Object.fromEntries(runs) };
 }
 
-const migrations: readonly ((old: JsonObject) => JsonObject)[] = [fromVersion0, fromVersion1];
+/** Converts one stored value. A value of an unexpected shape passes through, and the parser reports it. */
+type Converter = (value: unknown) => unknown;
+
+const getNewName = (names: NameMap | undefined, name: string): string => getOwn(names ?? {}, name) ?? name;
+
+const convertName =
+  (names: NameMap | undefined): Converter =>
+  (value) =>
+    typeof value === 'string' ? getNewName(names, value) : value;
+
+const convertList =
+  (convertItem: Converter): Converter =>
+  (value) =>
+    Array.isArray(value) ? value.map(convertItem) : value;
+
+const convertEntries =
+  (convertEntry: (key: string, item: unknown) => readonly [string, unknown]): Converter =>
+  (value) =>
+    isJsonObject(value)
+      ? Object.fromEntries(Object.entries(value).map(([key, item]) => convertEntry(key, item)))
+      : value;
+
+/** Renames an object's fields and converts their values. Both tables are keyed by the old field name. */
+const convertFields = (
+  names: NameMap | undefined,
+  converters: Readonly<Record<string, Converter>> = {},
+): Converter =>
+  convertEntries((key, item) => {
+    const convert = getOwn(converters, key);
+    return [getNewName(names, key), convert ? convert(item) : item];
+  });
+
+/** Returns the id of the knob that the sandbox adds for a parameter. */
+const getParamKnobId = (param: string): string => `param-${param.replace(/[A-Z]/g, '-$&').toLowerCase()}`;
+
+function convertKnobs({ knobs, params = {}, values }: RunRenames): Converter {
+  const paramKnobs = Object.entries(params).map((names) => names.map(getParamKnobId));
+  const ids: NameMap = { ...Object.fromEntries(paramKnobs), ...knobs };
+  return convertEntries((id, value) => [getNewName(ids, id), convertName(values)(value)]);
+}
+
+function convertRun(renames: RunRenames): Converter {
+  const kind = convertName(renames.kinds);
+  const command = convertFields(undefined, {
+    verb: convertName({ mend: 'heal' }),
+    param: convertName(renames.params),
+    value: convertName(renames.values),
+    message: convertFields(undefined, { kind }),
+    on: kind,
+    op: convertFields(undefined, { f: convertName(renames.operations) }),
+  });
+  return convertFields(
+    { made: 'savedAtMs' },
+    { steps: convertList(convertFields(undefined, { command })), knobs: convertKnobs(renames) },
+  );
+}
+
+const renameCell = (cell: string): string => cell.replace(/^time-out,/, 'timeout,');
+
+function convertLesson(renames: RunRenames): Converter {
+  const run = convertRun(renames);
+  const answer = convertFields(
+    { worlds: 'variants', unknowable: 'isAmbiguous' },
+    { run, knobs: convertKnobs(renames) },
+  );
+  const attempts = convertList(convertFields({ right: 'isCorrect' }, { answer }));
+  const cell = convertFields(undefined, { run });
+  return convertFields(
+    {
+      touched: 'isIntroTouched',
+      bet: 'prediction',
+      reconciled: 'isPredictionRevealed',
+      beats: 'storyStepsSeen',
+      told: 'isStoryFinished',
+      puzzle: 'challenge',
+      done: 'isDone',
+      at: 'updatedAtMs',
+    },
+    {
+      answers: convertEntries((id, list) => [id, attempts(list)]),
+      puzzle: convertFields(
+        { met: 'isSolved' },
+        {
+          cells: convertEntries((key, item) => [renameCell(key), cell(item)]),
+          ruledOut: convertList((key) => (typeof key === 'string' ? renameCell(key) : key)),
+        },
+      ),
+    },
+  );
+}
+
+/** Version 2 used other names for most fields, and for some commands, knobs, parameters and messages in runs. */
+function fromVersion2(old: JsonObject): JsonObject {
+  const convert = convertFields(
+    { forgotten: 'resetAtMs', runsDeleted: 'runsDeletedAtMs' },
+    {
+      lessons: convertEntries((slug, lesson) => [
+        slug,
+        isJsonObject(lesson) ? convertLesson(getRunRenames(slug))(lesson) : lesson,
+      ]),
+      runs: convertEntries((name, runs) => [
+        name,
+        Array.isArray(runs) ? runs.map(convertRun(getRunRenames(name))) : runs,
+      ]),
+      route: convertFields({ at: 'updatedAtMs' }),
+      checklist: convertFields({ own: 'customItem', at: 'updatedAtMs' }),
+    },
+  );
+  return { ...(convert(old) as JsonObject), version: 3 };
+}
+
+const migrations: readonly ((old: JsonObject) => JsonObject)[] = [fromVersion0, fromVersion1, fromVersion2];
 
 export function migrate(value: JsonObject, version: number): JsonObject {
   return migrations.slice(version).reduce((data, migration) => migration(data), value);

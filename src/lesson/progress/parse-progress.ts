@@ -52,7 +52,7 @@ const isSlug = (slug: string): boolean => /^[a-z0-9]+(?:-[a-z0-9]+)*$/.test(slug
 
 /** Maximum keys examined per record, far above any real number of lessons, scenarios or questions. */
 const MAX_KEYS = 1_000;
-/** Total number of values in invalid fields after which parsing gives up. */
+/** Parsing gives up once the invalid fields contain this many nested values in total. */
 const INVALID_VALUE_BUDGET = 100_000;
 
 /** Counts nested values, stopping once the count exceeds `max`. */
@@ -76,8 +76,8 @@ class FieldParser {
   private budget = INVALID_VALUE_BUDGET;
 
   /**
-   * Returns the parsed value in an array, or an empty array. Invalid values use up the budget by size, which
-   * bounds the running time.
+   * Returns `[value]` if it is valid, otherwise `[]`. An invalid value's size is subtracted from the budget,
+   * which bounds the time spent on corrupt input.
    */
   private tryParse<T>(schema: z.ZodMiniType<T>, value: unknown, path: string): T[] {
     const size = countValues(value, this.budget);
@@ -91,13 +91,13 @@ class FieldParser {
   }
 
   /** Parses one value, or returns `fallback` if it is missing or invalid. */
-  field<T>(schema: z.ZodMiniType<T>, value: unknown, fallback: T, path: string): T {
+  parseField<T>(schema: z.ZodMiniType<T>, value: unknown, fallback: T, path: string): T {
     if (value === undefined) return fallback;
     const [parsed] = this.tryParse(schema, value, path);
     return parsed === undefined ? fallback : parsed;
   }
 
-  list<T>(schema: z.ZodMiniType<T>, value: unknown, path: string): T[] {
+  parseList<T>(schema: z.ZodMiniType<T>, value: unknown, path: string): T[] {
     if (value === undefined) return [];
     if (!Array.isArray(value)) {
       this.invalidPaths.push(path);
@@ -115,7 +115,7 @@ class FieldParser {
    * Parses each entry of a record. `parseEntry` returns an empty array for an entry that it has reported as
    * invalid.
    */
-  record<T>(
+  parseRecord<T>(
     value: unknown,
     path: string,
     parseEntry: (item: unknown, path: string, key: string) => T[],
@@ -135,52 +135,54 @@ class FieldParser {
     return Object.fromEntries(items);
   }
 
-  checklist(value: unknown): Checklist {
+  parseChecklist(value: unknown): Checklist {
     if (value === undefined) return emptyProgress.checklist;
     if (!isJsonObject(value)) {
       this.invalidPaths.push('checklist');
       return emptyProgress.checklist;
     }
-    const calls = this.list(callSchema, value.calls, 'checklist.calls');
+    const calls = this.parseList(callSchema, value.calls, 'checklist.calls');
     if (calls.length > MAX_CALLS) this.invalidPaths.push('checklist.calls');
     return {
       calls: calls.slice(0, MAX_CALLS),
-      own: this.field(customItemSchema, value.own, '', 'checklist.own'),
-      at: this.field(timestampSchema, value.at, 0, 'checklist.at'),
+      customItem: this.parseField(customItemSchema, value.customItem, '', 'checklist.customItem'),
+      updatedAtMs: this.parseField(timestampSchema, value.updatedAtMs, 0, 'checklist.updatedAtMs'),
     };
   }
 
-  lesson(value: unknown, path: string): LessonProgress[] {
+  parseLesson(value: unknown, path: string): LessonProgress[] {
     if (!isJsonObject(value)) {
       this.invalidPaths.push(path);
       return [];
     }
-    const puzzle = value.puzzle === undefined || isJsonObject(value.puzzle) ? value.puzzle : {};
-    if (puzzle !== value.puzzle) this.invalidPaths.push(`${path}.puzzle`);
-    const parseField = <K extends keyof LessonProgress>(key: K, schema: z.ZodMiniType<LessonProgress[K]>) =>
-      this.field(schema, value[key], emptyLessonProgress[key], `${path}.${key}`);
-    const challengePath = `${path}.puzzle`;
+    const challenge = value.challenge === undefined || isJsonObject(value.challenge) ? value.challenge : {};
+    if (challenge !== value.challenge) this.invalidPaths.push(`${path}.challenge`);
+    const parseLessonField = <K extends keyof LessonProgress>(
+      key: K,
+      schema: z.ZodMiniType<LessonProgress[K]>,
+    ) => this.parseField(schema, value[key], emptyLessonProgress[key], `${path}.${key}`);
+    const challengePath = `${path}.challenge`;
     const lesson: LessonProgress = {
-      touched: parseField('touched', booleanSchema),
-      bet: parseField('bet', predictionSchema),
-      reconciled: parseField('reconciled', booleanSchema),
-      beats: parseField('beats', countSchema),
-      told: parseField('told', booleanSchema),
-      answers: this.record(value.answers, `${path}.answers`, (attempts, entryPath) => {
-        const parsed = this.list(attemptSchema, attempts, entryPath);
+      isIntroTouched: parseLessonField('isIntroTouched', booleanSchema),
+      prediction: parseLessonField('prediction', predictionSchema),
+      isPredictionRevealed: parseLessonField('isPredictionRevealed', booleanSchema),
+      storyStepsSeen: parseLessonField('storyStepsSeen', countSchema),
+      isStoryFinished: parseLessonField('isStoryFinished', booleanSchema),
+      answers: this.parseRecord(value.answers, `${path}.answers`, (attempts, entryPath) => {
+        const parsed = this.parseList(attemptSchema, attempts, entryPath);
         return parsed.length > 0 ? [parsed] : [];
       }),
-      puzzle: {
-        hints: this.field(countSchema, puzzle?.hints, 0, `${challengePath}.hints`),
-        cells: this.record(puzzle?.cells, `${challengePath}.cells`, (item, entryPath) =>
-          this.list(cellSchema, [item], entryPath),
+      challenge: {
+        hints: this.parseField(countSchema, challenge?.hints, 0, `${challengePath}.hints`),
+        cells: this.parseRecord(challenge?.cells, `${challengePath}.cells`, (item, entryPath) =>
+          this.parseList(cellSchema, [item], entryPath),
         ),
-        ruledOut: this.list(stringSchema, puzzle?.ruledOut, `${challengePath}.ruledOut`),
-        met: this.field(booleanSchema, puzzle?.met, false, `${challengePath}.met`),
+        ruledOut: this.parseList(stringSchema, challenge?.ruledOut, `${challengePath}.ruledOut`),
+        isSolved: this.parseField(booleanSchema, challenge?.isSolved, false, `${challengePath}.isSolved`),
       },
-      done: parseField('done', booleanSchema),
-      finishedOn: parseField('finishedOn', dateSchema),
-      at: parseField('at', timestampSchema),
+      isDone: parseLessonField('isDone', booleanSchema),
+      finishedOn: parseLessonField('finishedOn', dateSchema),
+      updatedAtMs: parseLessonField('updatedAtMs', timestampSchema),
     };
     if (exceedsLessonLimits(lesson)) this.invalidPaths.push(path);
     return [trimLesson(lesson)];
@@ -201,28 +203,28 @@ function parseFields(value: JsonObject): ParseResult {
     };
   const { route } = value;
   const parseTimestamp = (timestamp: unknown, path: string) =>
-    parser.field(timestampSchema, timestamp, 0, path);
+    parser.parseField(timestampSchema, timestamp, 0, path);
   const progress: Progress = {
     version: VERSION,
-    lessons: parser.record(
+    lessons: parser.parseRecord(
       value.lessons,
       'lessons',
-      withValidSlug((item, path) => parser.lesson(item, path)),
+      withValidSlug((item, path) => parser.parseLesson(item, path)),
     ),
-    runs: parser.record(value.runs, 'runs', (runs, path) => {
-      const items = parser.list(storedRunSchema, runs, path);
+    runs: parser.parseRecord(value.runs, 'runs', (runs, path) => {
+      const items = parser.parseList(storedRunSchema, runs, path);
       if (exceedsRunLimits(items)) parser.invalidPaths.push(path);
       return [trimRuns(items)];
     }),
     route: isJsonObject(route)
       ? {
-          name: parser.field(routeNameSchema, route.name, null, 'route.name'),
-          at: parseTimestamp(route.at, 'route.at'),
+          name: parser.parseField(routeNameSchema, route.name, null, 'route.name'),
+          updatedAtMs: parseTimestamp(route.updatedAtMs, 'route.updatedAtMs'),
         }
       : emptyProgress.route,
-    checklist: parser.checklist(value.checklist),
-    forgotten: parseTimestamp(value.forgotten, 'forgotten'),
-    runsDeleted: parseTimestamp(value.runsDeleted, 'runsDeleted'),
+    checklist: parser.parseChecklist(value.checklist),
+    resetAtMs: parseTimestamp(value.resetAtMs, 'resetAtMs'),
+    runsDeletedAtMs: parseTimestamp(value.runsDeletedAtMs, 'runsDeletedAtMs'),
   };
   if (route !== undefined && !isJsonObject(route)) parser.invalidPaths.push('route');
   parser.invalidPaths.push(...Object.keys(value).filter((key) => !knownKeys.has(key)));

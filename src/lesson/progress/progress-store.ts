@@ -14,8 +14,8 @@ import {
   emptyProgress,
   getLessonProgress,
   getOwn,
-  LEGACY_KEY,
   type LessonProgress,
+  OLDER_KEYS,
   PROGRESS_KEY,
   type Progress,
 } from './progress';
@@ -37,7 +37,7 @@ export interface ProgressStore {
   readonly ready: Promise<void>;
   getLesson(slug: string): LessonProgress;
   update(slug: string, updateProgress: (lesson: LessonProgress) => LessonProgress): void;
-  /** Selects the route that "next" links follow, or none. */
+  /** Selects the route (a sequence of lessons) that "next" links follow. Null clears it. */
   chooseRoute(name: string | null): void;
   /** Applies `update` to the latest checklist, so that edits from two tabs combine. */
   updateChecklist(update: (checklist: Checklist) => Checklist): void;
@@ -101,9 +101,9 @@ export function createProgressStore(
       const before = getLessonProgress(progress, slug);
       const after = update(before);
       if (after === before) return progress;
-      const at = now();
-      const finishedOn = after.finishedOn ?? (after.done && !before.done ? formatLocalDate(at) : null);
-      const lesson = trimLesson({ ...after, at, finishedOn });
+      const nowMs = now();
+      const finishedOn = after.finishedOn ?? (after.isDone && !before.isDone ? formatLocalDate(nowMs) : null);
+      const lesson = trimLesson({ ...after, updatedAtMs: nowMs, finishedOn });
       return { ...progress, lessons: { ...progress.lessons, [slug]: lesson } };
     });
   }
@@ -115,12 +115,12 @@ export function createProgressStore(
     update: updateLesson,
     chooseRoute: (name) =>
       updateProgress((progress) =>
-        progress.route.name === name ? progress : { ...progress, route: { name, at: now() } },
+        progress.route.name === name ? progress : { ...progress, route: { name, updatedAtMs: now() } },
       ),
     updateChecklist: (update) =>
       updateProgress((progress) => {
-        const at = Math.max(now(), progress.checklist.at + 1);
-        return { ...progress, checklist: { ...update(progress.checklist), at } };
+        const nowMs = Math.max(now(), progress.checklist.updatedAtMs + 1);
+        return { ...progress, checklist: { ...update(progress.checklist), updatedAtMs: nowMs } };
       }),
     saveRun(scenario, run) {
       if (sync.isAtRunLimit) return;
@@ -140,7 +140,7 @@ export function createProgressStore(
     },
     deleteRuns() {
       updateProgress(
-        (progress) => mergeProgress({ ...progress, runsDeleted: now() }, progress),
+        (progress) => mergeProgress({ ...progress, runsDeletedAtMs: now() }, progress),
         () => 'Your saved runs were deleted.',
       );
     },
@@ -166,9 +166,9 @@ export function createProgressStore(
     deleteQuarantined: (name) => sync.deleteQuarantined(name),
     retryQuarantined: () => sync.retry(),
     reset() {
-      const forgotten = Math.max(now(), get().forgotten + 1);
+      const resetAtMs = Math.max(now(), get().resetAtMs + 1);
       sync.clear();
-      store.setState({ progress: { ...emptyProgress, forgotten }, notice: null });
+      store.setState({ progress: { ...emptyProgress, resetAtMs }, notice: null });
       sync.write();
     },
     listen(target) {
@@ -177,7 +177,7 @@ export function createProgressStore(
         if (key === null) {
           sync.handleCleared();
           store.setState({ progress: emptyProgress });
-        } else if (key === PROGRESS_KEY || key === LEGACY_KEY) void sync.sync([key]);
+        } else if (key === PROGRESS_KEY || OLDER_KEYS.includes(key)) void sync.sync([key]);
       };
       // A page in the back/forward cache receives no storage events.
       const onPageShow = (): void => void sync.sync();

@@ -11,6 +11,7 @@ import {
   emptyProgress,
   isNewerVersionKey,
   LEGACY_KEY,
+  OLDER_KEYS,
   PROGRESS_KEY,
   type Progress,
   QUARANTINE_KEY,
@@ -31,8 +32,8 @@ export interface SyncTarget {
 }
 
 /**
- * A stored value that has been parsed. A `valid` one is fully merged; an `unreadable` one is not, so its text
- * is preserved.
+ * A stored value that has been parsed. A `valid` one was merged completely. An `unreadable` one was not, so
+ * its text must be preserved. A `newer` one was written by a later version of the app.
  */
 type ParsedValue = { readonly text: string; readonly validity: 'valid' | 'unreadable' | 'newer' };
 
@@ -74,10 +75,10 @@ export class ProgressSync {
     return text !== null && text !== this.parsedValues.get(key)?.text;
   }
 
-  /** Returns the keys of legacy and quarantined values. */
+  /** Returns the keys of older versions and of quarantined values. */
   private getSecondaryKeys(): readonly string[] {
-    const legacyKeys = this.storage.read(LEGACY_KEY) === null ? [] : [LEGACY_KEY];
-    return [...legacyKeys, ...this.storage.keys(QUARANTINE_KEY)];
+    const olderKeys = OLDER_KEYS.filter((key) => this.storage.read(key) !== null);
+    return [...olderKeys, ...this.storage.keys(QUARANTINE_KEY)];
   }
 
   async getParser(): Promise<ProgressParser> {
@@ -119,9 +120,10 @@ export class ProgressSync {
       const result = parser.parseProgress(text);
       this.parsedValues.set(key, { text, validity: getValidity(result) });
       if (!result.ok) continue;
-      // This value must postdate any reset, which would have deleted it.
+      // A reset deletes these keys, so this value was written after the last one. Don't let the merge discard
+      // it.
       const current = this.target.get();
-      this.target.set(mergeProgress(current, { ...result.progress, forgotten: current.forgotten }));
+      this.target.set(mergeProgress(current, { ...result.progress, resetAtMs: current.resetAtMs }));
     }
     const entries = [...this.parsedValues].filter(([key]) => storage.read(key) !== null);
     this.updateStatus({
@@ -131,9 +133,9 @@ export class ProgressSync {
       quarantinedKeys: entries.filter(([, { validity }]) => validity === 'unreadable').map(([key]) => key),
     });
     if (!this.write()) return;
-    // Remove quarantined values that are now fully merged. Keep the legacy value while there is space: an
+    // Remove quarantined values that are now fully merged. Keep older versions' values while there is space: an
     // older version may still run in another tab.
-    for (const key of this.getRedundantKeys()) if (key !== LEGACY_KEY) storage.remove(key);
+    for (const key of this.getRedundantKeys()) if (!OLDER_KEYS.includes(key)) storage.remove(key);
   }
 
   /** Merges the value at the current key, and quarantines it if overwriting it would lose data. */
@@ -143,13 +145,14 @@ export class ProgressSync {
     const result = parser.parseProgress(text);
     const validity = getValidity(result);
     if (result.ok) {
-      const { forgotten } = result.progress;
+      const { resetAtMs } = result.progress;
       const current = this.target.get();
-      // Changes made before the first read are newer than any stored reset.
+      // Changes made before the first read are newer than any stored reset, so don't let the merge discard
+      // them.
       this.target.set(
         mergeProgress(
           result.progress,
-          this.parsedValues.has(PROGRESS_KEY) ? current : { ...current, forgotten },
+          this.parsedValues.has(PROGRESS_KEY) ? current : { ...current, resetAtMs },
         ),
       );
     }

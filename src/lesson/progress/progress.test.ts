@@ -5,19 +5,25 @@ import {
   emptyProgress,
   findLessonToResume,
   hasStartedCourse,
-  LEGACY_KEY,
   type LessonProgress,
+  OLDER_KEYS,
   PROGRESS_KEY,
   type Progress,
   summarizeLesson,
 } from './progress';
 
-const played: LessonProgress = { ...emptyLessonProgress, touched: true };
-const finished: LessonProgress = { ...played, done: true };
-const progressWith = (lessons: Progress['lessons']): Progress => ({ ...emptyProgress, lessons });
+const startedLesson: LessonProgress = { ...emptyLessonProgress, isIntroTouched: true };
+const finishedLesson: LessonProgress = { ...startedLesson, isDone: true };
+const createProgress = (lessons: Progress['lessons']): Progress => ({ ...emptyProgress, lessons });
 
 it('counts the remaining minutes down to zero as parts are completed', () => {
-  const stages = [emptyLessonProgress, played, { ...played, beats: 3 }, { ...played, told: true }, finished];
+  const stages = [
+    emptyLessonProgress,
+    startedLesson,
+    { ...startedLesson, storyStepsSeen: 3 },
+    { ...startedLesson, isStoryFinished: true },
+    finishedLesson,
+  ];
   const minutesLeft = stages.map((lesson) => summarizeLesson(lesson, 12).minutesLeft);
   expect(minutesLeft[0]).toBe(12);
   expect(minutesLeft.at(-1)).toBe(0);
@@ -26,31 +32,33 @@ it('counts the remaining minutes down to zero as parts are completed', () => {
 });
 
 it('resumes the most recent unfinished lesson', () => {
-  const modifiedAt = (lesson: LessonProgress, at: number) => ({ ...lesson, at });
+  const withUpdatedAt = (lesson: LessonProgress, updatedAtMs: number) => ({ ...lesson, updatedAtMs });
   const lessons = {
-    neither: modifiedAt(finished, 9),
-    cap: modifiedAt(played, 3),
-    raft: modifiedAt(played, 2),
+    neither: withUpdatedAt(finishedLesson, 9),
+    cap: withUpdatedAt(startedLesson, 3),
+    raft: withUpdatedAt(startedLesson, 2),
   };
-  expect(findLessonToResume(progressWith(lessons))).toBe('cap');
-  expect(findLessonToResume(progressWith({ neither: finished, cap: emptyLessonProgress }))).toBeNull();
+  expect(findLessonToResume(createProgress(lessons))).toBe('cap');
+  expect(
+    findLessonToResume(createProgress({ neither: finishedLesson, cap: emptyLessonProgress })),
+  ).toBeNull();
 });
 
 it('agrees with boot.js on whether the course was started', () => {
   const boot = readFileSync(new URL('../../app/boot/boot.js', import.meta.url), 'utf8');
-  const source = /const hasProgress = \/(.+)\/;/.exec(boot)?.[1];
+  const source = /const hasProgress =\s+\/(.+)\/;/.exec(boot)?.[1];
   if (source === undefined) throw new Error('The progress pattern was not found in boot.js.');
-  for (const name of [PROGRESS_KEY, LEGACY_KEY]) expect(boot).toContain(`'${name}'`);
+  for (const name of [PROGRESS_KEY, ...OLDER_KEYS]) expect(boot).toContain(`'${name}'`);
   const matchesBootPattern = (progress: Progress) => new RegExp(source).test(JSON.stringify(progress));
   const cases: Progress['lessons'][] = [
     {},
-    { neither: { ...emptyLessonProgress, at: 5 } },
-    { neither: played },
-    { neither: finished },
-    { neither: { ...emptyLessonProgress, beats: 2 } },
-    { neither: { ...emptyLessonProgress, bet: { option: 'one', confidence: 'certain' } } },
+    { neither: { ...emptyLessonProgress, updatedAtMs: 5 } },
+    { neither: startedLesson },
+    { neither: finishedLesson },
+    { neither: { ...emptyLessonProgress, storyStepsSeen: 2 } },
+    { neither: { ...emptyLessonProgress, prediction: { option: 'one', confidence: 'certain' } } },
   ];
-  expect(cases.map((lessons) => hasStartedCourse(progressWith(lessons)))).toEqual([
+  expect(cases.map((lessons) => hasStartedCourse(createProgress(lessons)))).toEqual([
     false,
     false,
     true,
@@ -58,8 +66,10 @@ it('agrees with boot.js on whether the course was started', () => {
     true,
     true,
   ]);
+  for (const version2Field of ['"touched":true', '"beats":2', '"bet":{', '"done":true'])
+    expect(version2Field).toMatch(new RegExp(source));
   for (const lessons of cases)
-    expect(matchesBootPattern(progressWith(lessons)), JSON.stringify(lessons)).toBe(
-      hasStartedCourse(progressWith(lessons)),
+    expect(matchesBootPattern(createProgress(lessons)), JSON.stringify(lessons)).toBe(
+      hasStartedCourse(createProgress(lessons)),
     );
 });

@@ -6,38 +6,38 @@
 import type { Attempt, Confidence, SavedRun } from './answer';
 import { type Checklist, emptyChecklist } from './checklist';
 
-export const VERSION = 2;
+export const VERSION = 3;
 
 /** A run that the learner made. */
 export interface StoredRun extends SavedRun {
   /** When the run was last extended, in epoch milliseconds. Older versions stored a counter. */
-  readonly made: number;
+  readonly savedAtMs: number;
 }
 
 export interface LessonProgress {
   /** True once the learner has interacted with the intro figure. */
-  readonly touched: boolean;
-  readonly bet: { readonly option: string; readonly confidence: Confidence } | null;
-  readonly reconciled: boolean;
+  readonly isIntroTouched: boolean;
+  readonly prediction: { readonly option: string; readonly confidence: Confidence } | null;
+  readonly isPredictionRevealed: boolean;
   /** Number of story steps reached. */
-  readonly beats: number;
-  readonly told: boolean;
+  readonly storyStepsSeen: number;
+  readonly isStoryFinished: boolean;
   /** Attempts keyed by question id. Those for removed questions are retained. */
   readonly answers: Readonly<Record<string, readonly Attempt[]>>;
-  readonly puzzle: {
+  readonly challenge: {
     /** Number of hints shown. */
     readonly hints: number;
     /** The run that filled each cell, and the number of hints shown before it. */
     readonly cells: Readonly<Record<string, { readonly run: SavedRun; readonly hints: number }>>;
     /** Cells correctly declared impossible. */
     readonly ruledOut: readonly string[];
-    readonly met: boolean;
+    readonly isSolved: boolean;
   };
-  readonly done: boolean;
+  readonly isDone: boolean;
   /** Local completion date, such as 2026-03-09. Null if unfinished, or finished in an older version. */
   readonly finishedOn: string | null;
   /** Last modification, in epoch milliseconds, or 0 if migrated from an older version. */
-  readonly at: number;
+  readonly updatedAtMs: number;
 }
 
 export interface Progress {
@@ -45,38 +45,38 @@ export interface Progress {
   readonly lessons: Readonly<Record<string, LessonProgress>>;
   /** Runs from lessons and the sandbox, keyed by scenario name, oldest first. */
   readonly runs: Readonly<Record<string, readonly StoredRun[]>>;
-  /** The most recently chosen route through the course. `name` is null if it was deselected. */
-  readonly route: { readonly name: string | null; readonly at: number };
+  /** The most recently chosen route (a sequence of lessons). `name` is null if it was deselected. */
+  readonly route: { readonly name: string | null; readonly updatedAtMs: number };
   readonly checklist: Checklist;
   /**
    * When progress was last reset and when runs were last deleted, in epoch milliseconds. Older data from
    * other tabs is discarded.
    */
-  readonly forgotten: number;
-  readonly runsDeleted: number;
+  readonly resetAtMs: number;
+  readonly runsDeletedAtMs: number;
 }
 
 export const emptyProgress: Progress = {
   version: VERSION,
   lessons: {},
   runs: {},
-  route: { name: null, at: 0 },
+  route: { name: null, updatedAtMs: 0 },
   checklist: emptyChecklist,
-  forgotten: 0,
-  runsDeleted: 0,
+  resetAtMs: 0,
+  runsDeletedAtMs: 0,
 };
 
 export const emptyLessonProgress: LessonProgress = {
-  touched: false,
-  bet: null,
-  reconciled: false,
-  beats: 0,
-  told: false,
+  isIntroTouched: false,
+  prediction: null,
+  isPredictionRevealed: false,
+  storyStepsSeen: 0,
+  isStoryFinished: false,
   answers: {},
-  puzzle: { hints: 0, cells: {}, ruledOut: [], met: false },
-  done: false,
+  challenge: { hints: 0, cells: {}, ruledOut: [], isSolved: false },
+  isDone: false,
   finishedOn: null,
-  at: 0,
+  updatedAtMs: 0,
 };
 
 /** Looks up an own property, so that keys such as `constructor` are safe. */
@@ -90,23 +90,24 @@ export type LessonStatus = 'new' | 'started' | 'done';
 
 /** Returns the status shown on the course map. */
 export function getLessonStatus(lesson: LessonProgress): LessonStatus {
-  if (lesson.done) return 'done';
-  const { touched, bet, beats, answers, puzzle } = lesson;
+  if (lesson.isDone) return 'done';
+  const { isIntroTouched, prediction, storyStepsSeen, answers, challenge } = lesson;
   const isStarted =
-    touched ||
-    bet !== null ||
-    beats > 0 ||
+    isIntroTouched ||
+    prediction !== null ||
+    storyStepsSeen > 0 ||
     Object.keys(answers).length > 0 ||
-    Object.keys(puzzle.cells).length > 0;
+    Object.keys(challenge.cells).length > 0;
   return isStarted ? 'started' : 'new';
 }
 
 /** Returns the slug of the most recently modified lesson, or null if none was started. */
 export function findLastVisited({ lessons }: Progress): string | null {
-  let last: { readonly slug: string; readonly at: number } | null = null;
+  let last: { readonly slug: string; readonly updatedAtMs: number } | null = null;
   for (const [slug, lesson] of Object.entries(lessons)) {
-    if (getLessonStatus(lesson) === 'new' || (last !== null && lesson.at <= last.at)) continue;
-    last = { slug, at: lesson.at };
+    if (getLessonStatus(lesson) === 'new' || (last !== null && lesson.updatedAtMs <= last.updatedAtMs))
+      continue;
+    last = { slug, updatedAtMs: lesson.updatedAtMs };
   }
   return last?.slug ?? null;
 }
@@ -118,6 +119,8 @@ export const LEGACY_KEY = 'faultline.progress';
  * overwrite each other.
  */
 export const PROGRESS_KEY = `${LEGACY_KEY}.${VERSION}`;
+/** The keys of earlier versions, newest first. */
+export const OLDER_KEYS: readonly string[] = [`${LEGACY_KEY}.2`, LEGACY_KEY];
 /** Holds values that could not be fully parsed, until the learner deletes them. */
 export const QUARANTINE_KEY = `${LEGACY_KEY}.unreadable`;
 
@@ -131,21 +134,23 @@ export interface LessonSummary {
   readonly minutesLeft: number;
 }
 
-/** Each part's weight in a lesson's duration, and its completion from 0 to 1. */
-const partWeights: readonly (readonly [weight: number, getCompletion: (lesson: LessonProgress) => number])[] =
-  [
-    [1, ({ touched }) => Number(touched)],
-    [1, ({ bet }) => Number(bet !== null)],
-    [3, ({ told, beats }) => (told ? 1 : Math.min(0.8, beats / 5))],
-    [2, ({ puzzle }) => Number(puzzle.met)],
-    [4, ({ answers }) => Math.min(1, Object.keys(answers).length / 4)],
-  ];
-const totalWeight = partWeights.reduce((sum, [weight]) => sum + weight, 0);
+/** Each activity's share of a lesson's duration, and a function that gives its completion from 0 to 1. */
+const activityWeights: readonly (readonly [
+  weight: number,
+  getCompletion: (lesson: LessonProgress) => number,
+])[] = [
+  [1, ({ isIntroTouched }) => Number(isIntroTouched)],
+  [1, ({ prediction }) => Number(prediction !== null)],
+  [3, ({ isStoryFinished, storyStepsSeen }) => (isStoryFinished ? 1 : Math.min(0.8, storyStepsSeen / 5))],
+  [2, ({ challenge }) => Number(challenge.isSolved)],
+  [4, ({ answers }) => Math.min(1, Object.keys(answers).length / 4)],
+];
+const totalWeight = activityWeights.reduce((sum, [weight]) => sum + weight, 0);
 
 export function summarizeLesson(lesson: LessonProgress, minutes: number): LessonSummary {
   const status = getLessonStatus(lesson);
   const completion =
-    partWeights.reduce((sum, [weight, getCompletion]) => sum + weight * getCompletion(lesson), 0) /
+    activityWeights.reduce((sum, [weight, getCompletion]) => sum + weight * getCompletion(lesson), 0) /
     totalWeight;
   return { status, minutesLeft: status === 'done' ? 0 : Math.max(1, Math.ceil(minutes * (1 - completion))) };
 }

@@ -22,7 +22,7 @@ const savedRun = z.strictObject({ steps, knobs });
 const answer = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('predict'), option: stringSchema }),
   z.strictObject({ kind: z.literal('order'), events: stringList }),
-  z.strictObject({ kind: z.literal('diagnose'), worlds: stringList, unknowable: z.boolean() }),
+  z.strictObject({ kind: z.literal('diagnose'), variants: stringList, isAmbiguous: z.boolean() }),
   z.strictObject({ kind: z.literal('adversary'), run: z.nullable(savedRun) }),
   z.strictObject({ kind: z.literal('stale-reads'), reads: z.array(countSchema), none: z.boolean() }),
   z.strictObject({ kind: z.literal('strongest-model'), model: stringSchema }),
@@ -49,7 +49,7 @@ const confidence = z.enum(confidences);
 
 export const attemptSchema: z.ZodMiniType<Attempt> = z.strictObject({
   answer,
-  right: z.boolean(),
+  isCorrect: z.boolean(),
   hints: countSchema,
   confidence: z.optional(confidence),
 }) as never;
@@ -57,10 +57,10 @@ export const attemptSchema: z.ZodMiniType<Attempt> = z.strictObject({
 export const storedRunSchema: z.ZodMiniType<StoredRun> = z.strictObject({
   steps,
   knobs,
-  made: z.number().check(z.minimum(0)),
+  savedAtMs: z.number().check(z.minimum(0)),
 }) as never;
 
-type Cell = LessonProgress['puzzle']['cells'][string];
+type Cell = LessonProgress['challenge']['cells'][string];
 export const cellSchema: z.ZodMiniType<Cell> = z.strictObject({ run: savedRun, hints: countSchema }) as never;
 
 export const callSchema: z.ZodMiniType<Call> = z.strictObject({

@@ -1,18 +1,18 @@
 /** The state of progress storage. */
 
 export interface StorageStatus {
-  /** False if nothing survives closing the page. */
+  /** False if storage is unavailable, so that progress is lost when the page closes. */
   readonly isPersistent: boolean;
   /** True if the parser could not be loaded. Nothing is written in that case. */
   readonly parserFailed: boolean;
   /** True if storage holds progress from a newer version of the app. */
   readonly hasNewerVersion: boolean;
-  /** What no longer fits into storage. */
+  /** Set when storage is full: `runs` if only new runs are not being saved, `all` if nothing is. */
   readonly overflow: 'runs' | 'all' | null;
   /** Keys of values that could not be fully parsed. */
   readonly quarantinedKeys: readonly string[];
   /**
-   * True if the current key holds a value that can be neither parsed nor moved. Nothing is written in that
+   * True if the current key holds a value that cannot be parsed or quarantined. Nothing is written in that
    * case.
    */
   readonly isBlocked: boolean;

@@ -7,7 +7,7 @@ import { useLesson } from '../page/LessonContext';
 import card from './Card.module.css';
 import { shuffleEvents } from './grading';
 import styles from './Order.module.css';
-import { QuestionFrame } from './QuestionFrame';
+import { QuestionCard } from './QuestionCard';
 import { useQuestion } from './use-question';
 
 const UpIcon = () => <ChevronRightIcon className={styles.up} />;
@@ -34,7 +34,7 @@ export function Order({ question }: { question: QuestionOf<'order'> }) {
   }
 
   return (
-    <QuestionFrame
+    <QuestionCard
       question={question}
       controller={controller}
       task="Put in order"
@@ -48,11 +48,11 @@ export function Order({ question }: { question: QuestionOf<'order'> }) {
         controller.answer === null ? 'Move at least one event; the order shown cannot have happened.' : null
       }
       variant={question.variant}
-      feedback={(heading) => {
+      feedback={(headingRef) => {
         const grade = gradeOrderAnswer(simulator.getAnswerKey(question), order);
         return (
           <>
-            <h3 ref={heading} tabIndex={-1} className={card.heading}>
+            <h3 ref={headingRef} tabIndex={-1} className={card.heading}>
               {grade.isCorrect ? 'It could have happened so' : 'It cannot have happened so'}
             </h3>
             {!grade.isCorrect && 'first' in grade && (
@@ -93,6 +93,6 @@ export function Order({ question }: { question: QuestionOf<'order'> }) {
       <p role="status" className="visually-hidden">
         {announcement}
       </p>
-    </QuestionFrame>
+    </QuestionCard>
   );
 }

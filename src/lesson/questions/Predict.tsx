@@ -6,11 +6,11 @@ import { useLesson } from '../page/LessonContext';
 import card from './Card.module.css';
 import styles from './Predict.module.css';
 import { PredictFeedback } from './PredictFeedback';
-import { QuestionFrame } from './QuestionFrame';
+import { QuestionCard } from './QuestionCard';
 import { useQuestion } from './use-question';
 
 /** Lists the options after grading, marking the chosen one and the correct one. */
-function GradedOptions({ question, chosen }: { question: QuestionOf<'predict'>; chosen: string }) {
+function GradedOptions({ question, chosenId }: { question: QuestionOf<'predict'>; chosenId: string }) {
   const { options } = useLesson().simulator.getAnswerKey(question);
   return (
     <>
@@ -18,7 +18,7 @@ function GradedOptions({ question, chosen }: { question: QuestionOf<'predict'>; 
       <ul className={styles.options}>
         {question.options.map(({ id, text }, i) => {
           const isCorrect = options[i]?.isCorrect === true;
-          const isChosen = id === chosen;
+          const isChosen = id === chosenId;
           return (
             <li
               key={id}
@@ -44,12 +44,12 @@ function OptionIcon({ isCorrect, isChosen }: { isCorrect: boolean; isChosen: boo
     <svg className={styles.icon} viewBox="0 0 20 20" aria-hidden="true" focusable="false">
       {isCorrect ? (
         <>
-          <circle className={styles.body} cx="10" cy="10" r="9" />
+          <circle className={styles.iconFill} cx="10" cy="10" r="9" />
           <path d="M5.8 10.4l2.9 2.9 5.5-6" />
         </>
       ) : isChosen ? (
         <>
-          <path className={styles.body} d="M10 0L20 10L10 20L0 10z" />
+          <path className={styles.iconFill} d="M10 0L20 10L10 20L0 10z" />
           <path d="M7 7l6 6M13 7l-6 6" />
         </>
       ) : (
@@ -62,39 +62,41 @@ function OptionIcon({ isCorrect, isChosen }: { isCorrect: boolean; isChosen: boo
 export function Predict({ question }: { question: QuestionOf<'predict'> }) {
   const { simulator } = useLesson();
   const controller = useQuestion(question);
-  const chosen = controller.answer?.kind === 'predict' ? controller.answer.option : null;
-  const option = question.options.find(({ id }) => id === chosen);
+  const chosenId = controller.answer?.kind === 'predict' ? controller.answer.option : null;
+  const option = question.options.find(({ id }) => id === chosenId);
   const isCorrect =
     controller.isRevealed &&
-    chosen !== null &&
-    gradePredict(simulator.getAnswerKey(question), chosen).isCorrect;
+    chosenId !== null &&
+    gradePredict(simulator.getAnswerKey(question), chosenId).isCorrect;
   const counterfactual = option?.counterfactual;
   const alternative =
     !isCorrect && counterfactual && 'variant' in counterfactual
       ? { variant: counterfactual.variant, difference: counterfactual.difference }
       : undefined;
   return (
-    <QuestionFrame
+    <QuestionCard
       question={question}
       controller={controller}
       asksConfidence
-      validationError={chosen === null ? 'Choose what you think will happen.' : null}
+      validationError={chosenId === null ? 'Choose what you think will happen.' : null}
       variant={question.variant}
       alternative={alternative}
-      feedback={(heading) =>
-        chosen !== null && <PredictFeedback question={question} chosen={chosen} heading={heading} />
+      feedback={(headingRef) =>
+        chosenId !== null && (
+          <PredictFeedback question={question} chosenId={chosenId} headingRef={headingRef} />
+        )
       }
     >
-      {controller.isRevealed && chosen !== null ? (
-        <GradedOptions question={question} chosen={chosen} />
+      {controller.isRevealed && chosenId !== null ? (
+        <GradedOptions question={question} chosenId={chosenId} />
       ) : (
         <RadioGroup
           legend={question.question}
-          value={chosen}
+          value={chosenId}
           options={question.options.map(({ id, text }) => ({ value: id, label: text }))}
           onChange={(next) => controller.choose({ kind: 'predict', option: next })}
         />
       )}
-    </QuestionFrame>
+    </QuestionCard>
   );
 }

@@ -8,20 +8,19 @@ import { Explanation } from './Explanation';
 
 export interface PredictFeedbackProps {
   question: QuestionOf<'predict'>;
-  /** Id of the chosen option. */
-  chosen: string;
-  heading?: RefObject<HTMLHeadingElement | null>;
+  chosenId: string;
+  headingRef?: RefObject<HTMLHeadingElement | null>;
 }
 
-export function PredictFeedback({ question, chosen, heading }: PredictFeedbackProps) {
+export function PredictFeedback({ question, chosenId, headingRef }: PredictFeedbackProps) {
   const { simulator } = useLesson();
-  const { isCorrect } = gradePredict(simulator.getAnswerKey(question), chosen);
-  const option = question.options.find((candidate) => candidate.id === chosen);
+  const { isCorrect } = gradePredict(simulator.getAnswerKey(question), chosenId);
+  const option = question.options.find((candidate) => candidate.id === chosenId);
   if (!option) return null;
   const { counterfactual } = option;
   return (
     <>
-      <h3 ref={heading} tabIndex={-1} className={styles.heading}>
+      <h3 ref={headingRef} tabIndex={-1} className={styles.heading}>
         {isCorrect ? 'Right.' : 'Not quite.'}
       </h3>
       {!isCorrect && (

@@ -19,7 +19,10 @@ export interface QuestionRunProps {
   /** Plays the run on mount, instead of showing a button. */
   autoPlay?: boolean | undefined;
   buttonLabel?: string | undefined;
-  /** A variant in which the learner's answer would be correct, and how it differs, as a clause. */
+  /**
+   * A variant in which the learner's answer would be correct. `difference` completes the sentence "You’re
+   * right if …".
+   */
   alternative?: { readonly variant: Variant; readonly difference: string } | undefined;
 }
 

@@ -11,14 +11,15 @@ import { useLessonProgress } from '../progress/use-progress';
 import { LazyQuestion } from './LazyQuestion';
 import { Order } from './Order';
 import { Predict } from './Predict';
-import { QuizPositionContext } from './QuestionFrame';
+import { QuizPositionContext } from './QuestionCard';
 import styles from './Quiz.module.css';
 
 export function Quiz() {
   const { data, slug } = useLesson();
   const answers = useLessonProgress(slug).answers;
   const [selectedIndex, setSelectedIndex] = useState<number | null>(null);
-  // Start at the first unanswered question. Once focused it stays, so that its feedback can be read.
+  // Start at the first unanswered question. Once it has focus, keep it active after it is answered, so that
+  // its feedback can be read.
   const [focusedIndex, setFocusedIndex] = useState<number | null>(null);
   const firstUnanswered = Math.max(
     0,
@@ -26,7 +27,7 @@ export function Quiz() {
   );
   const activeIndex = selectedIndex ?? focusedIndex ?? firstUnanswered;
   const activeRef = useFocusWhen<HTMLLIElement>(selectedIndex);
-  const ref = useFreshRun(selectedIndex);
+  const ref = useResetFigure(selectedIndex);
   return (
     <ol ref={ref} data-part="quiz" className={styles.list} onFocus={() => setFocusedIndex(activeIndex)}>
       {data.quiz.map((question, i) => {
@@ -48,8 +49,11 @@ export function Quiz() {
   );
 }
 
-/** Resets the figure for each question, because the previous question's run would contradict it. */
-function useFreshRun(questionIndex: number | null) {
+/**
+ * Shows a new run in the figure for each question, so that the previous question's run doesn't mislead the
+ * learner.
+ */
+function useResetFigure(questionIndex: number | null) {
   const { scenario, module } = useLesson().simulator;
   const figureRun = useMemo(
     () =>

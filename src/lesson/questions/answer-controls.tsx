@@ -6,17 +6,17 @@ import styles from './Card.module.css';
 
 export interface HintsProps {
   hints: readonly string[];
-  count: number;
+  shownCount: number;
 }
 
 /**
  * Shows the hints requested so far. The number remaining is hidden, to discourage clicking through to the
  * last one.
  */
-export function Hints({ hints, count }: HintsProps) {
+export function Hints({ hints, shownCount }: HintsProps) {
   return (
     <div className={styles.hints} aria-live="polite">
-      {hints.slice(0, count).map((hint) => (
+      {hints.slice(0, shownCount).map((hint) => (
         <p key={hint} className={styles.hint}>
           {hint}
         </p>
@@ -26,14 +26,14 @@ export function Hints({ hints, count }: HintsProps) {
 }
 
 export interface HintButtonProps extends HintsProps {
-  onMore: () => void;
+  onShowNext: () => void;
 }
 
-export function HintButton({ hints, count, onMore }: HintButtonProps) {
-  const isExhausted = count >= hints.length;
+export function HintButton({ hints, shownCount, onShowNext }: HintButtonProps) {
+  const isExhausted = shownCount >= hints.length;
   return (
-    <Button unavailable={isExhausted} onClick={onMore}>
-      {count === 0 ? 'Hint' : isExhausted ? 'No further hint' : 'Another hint'}
+    <Button unavailable={isExhausted} onClick={onShowNext}>
+      {shownCount === 0 ? 'Hint' : isExhausted ? 'No further hint' : 'Another hint'}
     </Button>
   );
 }

@@ -10,7 +10,7 @@ const { module } = await prepareLesson(lesson01);
 const simulator = createLessonSimulator(lesson01.scenario, module);
 const findQuestion = <K extends 'diagnose' | 'adversary'>(kind: K) =>
   lesson01.quiz.find((q) => q.kind === kind) as QuestionOf<K>;
-const order: QuestionOf<'order'> = {
+const orderQuestion: QuestionOf<'order'> = {
   id: 'order',
   name: 'Events in order',
   kind: 'order',
@@ -23,21 +23,21 @@ const order: QuestionOf<'order'> = {
     { id: 'write', text: 'The charge is written.', when: { type: 'persisted', key: 'ledger' } },
     { id: 'answer', text: 'The receipt leaves.', when: { type: 'sent', kind: 'receipt' } },
     { id: 'loss', text: 'The receipt is lost.', when: { type: 'dropped', kind: 'receipt' } },
-    { id: 'give-up', text: 'The browser gives up.', when: { type: 'completed', seen: 'timeout' } },
+    { id: 'give-up', text: 'The browser gives up.', when: { type: 'completed', observation: 'timeout' } },
   ],
 };
 
 describe('grading', () => {
   it('accepts only the correct option of the prediction', () => {
-    const right = ['none', 'once', 'twice'].filter((option) =>
+    const acceptedOptions = ['none', 'once', 'twice'].filter((option) =>
       isCorrectAnswer(simulator, lesson01.prediction, { kind: 'predict', option }),
     );
-    expect(right).toEqual(['once']);
+    expect(acceptedOptions).toEqual(['once']);
   });
 
   it('accepts exactly the orders consistent with happens-before', () => {
     const grade = (text: string) =>
-      isCorrectAnswer(simulator, order, { kind: 'order', events: text.split(' ') });
+      isCorrectAnswer(simulator, orderQuestion, { kind: 'order', events: text.split(' ') });
     expect(grade('ask write answer loss give-up')).toBe(true);
     expect(grade('ask give-up write answer loss')).toBe(true);
     expect(grade('ask answer write loss give-up')).toBe(false);
@@ -46,16 +46,16 @@ describe('grading', () => {
   });
 
   it('shuffles all events into an incorrect order', () => {
-    const start = shuffleEvents(simulator, order);
-    expect([...start].sort()).toEqual(order.events.map((e) => e.id).sort());
-    expect(gradeOrderAnswer(simulator.getAnswerKey(order), start).isCorrect).toBe(false);
+    const initialOrder = shuffleEvents(simulator, orderQuestion);
+    expect([...initialOrder].sort()).toEqual(orderQuestion.events.map((e) => e.id).sort());
+    expect(gradeOrderAnswer(simulator.getAnswerKey(orderQuestion), initialOrder).isCorrect).toBe(false);
   });
 
-  it('requires all indistinguishable variants and the `unknowable` flag', () => {
+  it('requires all indistinguishable variants and the `isAmbiguous` flag', () => {
     const diagnose = findQuestion('diagnose');
     const indistinguishable = ['request-lost', 'receipt-lost', 'crash-before', 'crash-after'];
-    const grade = (worlds: string[], unknowable: boolean) =>
-      isCorrectAnswer(simulator, diagnose, { kind: 'diagnose', worlds, unknowable });
+    const grade = (variants: string[], isAmbiguous: boolean) =>
+      isCorrectAnswer(simulator, diagnose, { kind: 'diagnose', variants, isAmbiguous });
     expect(grade(indistinguishable, true)).toBe(true);
     expect(grade(indistinguishable, false)).toBe(false);
     expect(grade([...indistinguishable, 'slow'], true)).toBe(false);

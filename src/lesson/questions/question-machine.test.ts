@@ -5,14 +5,14 @@ import { type Attempt, getFirstAttemptResult } from '../progress/answer';
 import { type QuestionEvent, questionMachine } from './question-machine';
 
 const answer = { kind: 'predict', option: 'once' } as const;
-const createAttempt = (isCorrect: boolean, hints = 0): Attempt => ({ answer, right: isCorrect, hints });
+const createAttempt = (isCorrect: boolean, hints = 0): Attempt => ({ answer, isCorrect, hints });
 
 const events: QuestionEvent[] = [
   { type: 'CHOOSE', answer },
   { type: 'HINT' },
   { type: 'LOCK' },
-  { type: 'REVEAL', right: true },
-  { type: 'REVEAL', right: false },
+  { type: 'REVEAL', isCorrect: true },
+  { type: 'REVEAL', isCorrect: false },
   { type: 'RETRY' },
   { type: 'RESTORE', attempts: [createAttempt(true)] },
   { type: 'RESTORE', attempts: [] },
@@ -54,7 +54,7 @@ describe('questionMachine', () => {
 
   it('gives at most three hints', () => {
     const hint = { type: 'HINT' } as const;
-    expect(applyEvents(hint, hint, hint, hint, hint).context.hints).toBe(3);
+    expect(applyEvents(hint, hint, hint, hint, hint).context.hintsShown).toBe(3);
   });
 
   it('records every attempt and counts the first', () => {
@@ -62,14 +62,14 @@ describe('questionMachine', () => {
     const result = applyEvents(
       choose,
       { type: 'LOCK' },
-      { type: 'REVEAL', right: false },
+      { type: 'REVEAL', isCorrect: false },
       { type: 'RETRY' },
       choose,
       { type: 'LOCK' },
-      { type: 'REVEAL', right: true },
+      { type: 'REVEAL', isCorrect: true },
     );
     expect(result.value).toBe('right');
-    expect(result.context.attempts.map((a) => a.right)).toEqual([false, true]);
+    expect(result.context.attempts.map((a) => a.isCorrect)).toEqual([false, true]);
     expect(getFirstAttemptResult(result.context.attempts)).toBe('wrong');
   });
 

@@ -7,7 +7,7 @@ export interface QuestionContext {
   /** The current selection, or the locked answer. */
   readonly answer: Answer | null;
   /** Number of hints shown since the last attempt. */
-  readonly hints: number;
+  readonly hintsShown: number;
   readonly attempts: readonly Attempt[];
 }
 
@@ -16,41 +16,45 @@ export type QuestionEvent =
   | { type: 'HINT' }
   | { type: 'LOCK' }
   /** The answer has been graded. */
-  | { type: 'REVEAL'; right: boolean }
+  | { type: 'REVEAL'; isCorrect: boolean }
   | { type: 'RETRY' }
   /** Attempts from an earlier visit or another tab. */
   | { type: 'RESTORE'; attempts: readonly Attempt[] };
 
-/** The hints say where to look, state the principle, and work through the next step. */
+/** A question has up to three hints, each more specific than the last. */
 const MAX_HINTS = 3;
 
 export const questionMachine = setup({
   types: { context: {} as QuestionContext, events: {} as QuestionEvent },
   guards: {
     hasAnswer: ({ context }) => context.answer !== null,
-    hasHintsLeft: ({ context }) => context.hints < MAX_HINTS,
-    isRight: ({ event }) => event.type === 'REVEAL' && event.right,
-    wasRight: ({ event }) => event.type === 'RESTORE' && event.attempts.at(-1)?.right === true,
-    wasWrong: ({ event }) => event.type === 'RESTORE' && event.attempts.at(-1)?.right === false,
+    hasHintsLeft: ({ context }) => context.hintsShown < MAX_HINTS,
+    isCorrect: ({ event }) => event.type === 'REVEAL' && event.isCorrect,
+    wasCorrect: ({ event }) => event.type === 'RESTORE' && event.attempts.at(-1)?.isCorrect === true,
+    wasIncorrect: ({ event }) => event.type === 'RESTORE' && event.attempts.at(-1)?.isCorrect === false,
   },
   actions: {
     choose: assign(({ event }) => (event.type === 'CHOOSE' ? { answer: event.answer } : {})),
-    showHint: assign({ hints: ({ context }) => context.hints + 1 }),
+    showHint: assign({ hintsShown: ({ context }) => context.hintsShown + 1 }),
     recordAttempt: assign(({ context, event }) => {
       if (event.type !== 'REVEAL' || context.answer === null) return {};
-      const attempt: Attempt = { answer: context.answer, right: event.right, hints: context.hints };
+      const attempt: Attempt = {
+        answer: context.answer,
+        isCorrect: event.isCorrect,
+        hints: context.hintsShown,
+      };
       return { attempts: [...context.attempts, attempt].slice(0, MAX_ATTEMPTS) };
     }),
     restore: assign(({ event }) => {
       if (event.type !== 'RESTORE') return {};
       const last = event.attempts.at(-1);
-      return { attempts: event.attempts, answer: last?.answer ?? null, hints: last?.hints ?? 0 };
+      return { attempts: event.attempts, answer: last?.answer ?? null, hintsShown: last?.hints ?? 0 };
     }),
-    clearAnswer: assign({ answer: null, hints: 0 }),
+    clearAnswer: assign({ answer: null, hintsShown: 0 }),
   },
 }).createMachine({
   id: 'question',
-  context: { answer: null, hints: 0, attempts: [] },
+  context: { answer: null, hintsShown: 0, attempts: [] },
   initial: 'unanswered',
   states: {
     unanswered: {
@@ -59,8 +63,8 @@ export const questionMachine = setup({
         HINT: { target: 'hinted', actions: 'showHint' },
         LOCK: { target: 'locked', guard: 'hasAnswer' },
         RESTORE: [
-          { target: 'right', guard: 'wasRight', actions: 'restore' },
-          { target: 'wrong', guard: 'wasWrong', actions: 'restore' },
+          { target: 'right', guard: 'wasCorrect', actions: 'restore' },
+          { target: 'wrong', guard: 'wasIncorrect', actions: 'restore' },
         ],
       },
     },
@@ -75,7 +79,7 @@ export const questionMachine = setup({
     locked: {
       on: {
         REVEAL: [
-          { target: 'right', guard: 'isRight', actions: 'recordAttempt' },
+          { target: 'right', guard: 'isCorrect', actions: 'recordAttempt' },
           { target: 'wrong', actions: 'recordAttempt' },
         ],
       },

@@ -12,7 +12,7 @@ type QuestionState = 'unanswered' | 'hinted' | 'locked' | 'right' | 'wrong' | 'r
 export interface QuestionController {
   readonly state: QuestionState;
   readonly answer: Answer | null;
-  readonly hints: number;
+  readonly hintsShown: number;
   readonly attempts: readonly Attempt[];
   /** True once the answer has been graded. */
   readonly isRevealed: boolean;
@@ -52,7 +52,7 @@ export function useQuestion(question: Question, grade?: (answer: Answer) => bool
     const { value, context } = actor.getSnapshot();
     if (value !== 'locked' || context.answer === null) return;
     const isCorrect = grade ? grade(context.answer) : isCorrectAnswer(simulator, question, context.answer);
-    send({ type: 'REVEAL', right: isCorrect });
+    send({ type: 'REVEAL', isCorrect });
     const latest = actor.getSnapshot().context.attempts.at(-1);
     if (!latest) return;
     const attempt: Attempt = confidence ? { ...latest, confidence } : latest;

@@ -5,25 +5,32 @@ import type { CascadeContext } from './types';
 
 // Timer name prefixes, followed by a job or call ID. Each job or call has at most one timer at a time.
 export const WORK_TIMER = 'work on ';
-export const TIMEOUT_TIMER = 'time-out of ';
-export const BACKOFF_TIMER = 'pause of ';
+export const TIMEOUT_TIMER = 'timeout of ';
+export const BACKOFF_TIMER = 'backoff of ';
 
 export const ID_BLOCK_SIZE = 10_000;
 
 /**
- * Picks a random base for IDs after a restart, so that replies sent before the crash match no new call.
- * The meter relies on this being the node's first random choice after a restart.
+ * Picks a random base for IDs after a restart, so that a reply to a call from before the crash cannot match a
+ * new call. `meter.ts` finds the base in the trace, and relies on this being the node's first random choice
+ * after a restart.
  */
-export const drawIdBase = (ctx: CascadeContext): number => ID_BLOCK_SIZE * (1 + ctx.choose(1 << 20));
+export const chooseIdBase = (ctx: CascadeContext): number => ID_BLOCK_SIZE * (1 + ctx.choose(1 << 20));
 
 /** Sends one attempt of a call and starts its timeout. */
 export function sendRequest(
   ctx: CascadeContext,
   to: NodeId,
-  call: number,
-  nth: number,
+  callId: number,
+  attempt: number,
   timeoutUs: Micros,
 ): void {
-  ctx.send(to, 'request', ctx.params.deadlineTravels ? { call, nth, leftUs: timeoutUs } : { call, nth });
-  ctx.after(TIMEOUT_TIMER + call, timeoutUs, call);
+  ctx.send(
+    to,
+    'request',
+    ctx.params.propagatesDeadline
+      ? { call: callId, attempt, remainingUs: timeoutUs }
+      : { call: callId, attempt },
+  );
+  ctx.after(TIMEOUT_TIMER + callId, timeoutUs, callId);
 }

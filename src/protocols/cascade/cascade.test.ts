@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Command, nodeId, type Params, Simulation, type SimulationConfig } from '#/sim';
-import { stateOf, statesOf } from '../selectors';
+import { getNodeState, getRoleStates } from '../selectors';
 import { createChainConfig, NODE_IDS } from './chain.fixture';
 import type { ClientState } from './client';
 import { cascade } from './index';
@@ -13,15 +13,15 @@ const [users, web, orders, stock, database] = NODE_IDS.map(String) as [
   string,
   string,
 ];
-const ms = (n: number): number => n * 1000;
+const ms = (milliseconds: number): number => milliseconds * 1000;
 const propertyNames = Object.keys(cascade.properties);
 /** Work takes exactly 2 ms per tier and 6 ms at the database, so an uncontended call takes 16 ms. */
 const deterministicParams = {
   callsPerSecond: 0,
-  workShape: 'constant',
+  workDistribution: 'constant',
   retries: 0,
-  backOff: 'fixed',
-  retryPauseUs: ms(10),
+  backoff: 'fixed',
+  backoffBaseUs: ms(10),
 };
 const cutDatabaseReplies: Command = {
   verb: 'cut',
@@ -30,21 +30,21 @@ const cutDatabaseReplies: Command = {
 
 interface RunOptions {
   readonly params?: NonNullable<SimulationConfig['params']>;
-  /** Call times in milliseconds. Each call comes from a separate client. */
-  readonly calls?: readonly number[];
+  /** The times of the users' calls, in milliseconds. Each call comes from a separate client. */
+  readonly callTimesMs?: readonly number[];
   readonly script?: readonly (readonly [number, Command])[];
   readonly untilMs?: number;
   readonly seed?: number;
 }
 
-function run({ params = {}, calls = [], script = [], untilMs = 5_000, seed = 1 }: RunOptions) {
+function runChain({ params = {}, callTimesMs = [], script = [], untilMs = 5_000, seed = 1 }: RunOptions) {
   const chain = createChainConfig({
     params: { ...deterministicParams, ...params },
     script: script.map(([at, command]) => [ms(at), command] as const),
     seed,
     untilUs: ms(untilMs),
   });
-  const callers = calls.map((_, i) => nodeId(`user ${i}`));
+  const callers = callTimesMs.map((_, i) => nodeId(`user ${i}`));
   const config: SimulationConfig = {
     ...chain,
     nodes: [...chain.nodes, ...callers.map((id) => ({ id, role: 'client' }))],
@@ -55,7 +55,7 @@ function run({ params = {}, calls = [], script = [], untilMs = 5_000, seed = 1 }
         rules: { latency: { profile: 'constant', us: 500 } as const },
       })),
     ],
-    workload: calls.map((at, i) => ({
+    workload: callTimesMs.map((at, i) => ({
       at: ms(at),
       node: callers[i] as (typeof callers)[0],
       op: { f: 'call' },
@@ -63,42 +63,46 @@ function run({ params = {}, calls = [], script = [], untilMs = 5_000, seed = 1 }
   };
   const simulation = new Simulation(config, cascade.protocol, { freeze: true }).run();
   const view = simulation.view();
-  const state = (id: string) => stateOf(view.nodes.find((n) => n.id === id));
+  const state = (id: string) => getNodeState(view.nodes.find((milliseconds) => milliseconds.id === id));
   return {
     view,
     trace: simulation.trace,
     tier: (id: string) => state(id) as TierState,
     users: state(users) as ClientState,
     completions: simulation.trace.flatMap((e) =>
-      e.type === 'completed' ? [`${e.at / 1000} ${e.seen.as === 'value' ? 'answered' : e.outcome}`] : [],
+      e.type === 'completed'
+        ? [`${e.at / 1000} ${e.observation.as === 'value' ? 'answered' : e.outcome}`]
+        : [],
     ),
     violated: propertyNames.filter((name) => !cascade.properties[name]?.holds(view, [])),
   };
 }
-const countArrivals = ({ tier }: ReturnType<typeof run>) =>
+const countArrivals = ({ tier }: ReturnType<typeof runChain>) =>
   [web, orders, stock, database].map((id) => tier(id).pool.arrived);
 
 describe('a chain of four tiers', () => {
   it('answers a call after the sum of all work and network delays', () => {
-    const result = run({ calls: [0] });
+    const result = runChain({ callTimesMs: [0] });
     expect(result.completions).toEqual(['16 answered']);
     expect(countArrivals(result)).toEqual([1, 1, 1, 1]);
   });
   it('blocks a worker of each tier while the tiers below it work', () => {
-    expect(run({ calls: [0, 0], params: { workers: 1 } }).completions).toEqual([
+    expect(runChain({ callTimesMs: [0, 0], params: { workers: 1 } }).completions).toEqual([
       '16 answered',
       '31 answered',
     ]);
-    expect(run({ calls: [0, 0] }).completions).toEqual(['16 answered', '16 answered']);
+    expect(runChain({ callTimesMs: [0, 0] }).completions).toEqual(['16 answered', '16 answered']);
   });
   it('propagates a rejection as failed, and a timeout as unknown', () => {
-    const full = run({ calls: [0, 0], params: { databaseWorkers: 1, room: 0 } });
-    expect(full.completions).toEqual(['10 failed', '16 answered']);
-    expect(run({ calls: [0], script: [[0, cutDatabaseReplies]] }).completions).toEqual(['59 unknown']);
+    const overflowing = runChain({ callTimesMs: [0, 0], params: { databaseWorkers: 1, queueCapacity: 0 } });
+    expect(overflowing.completions).toEqual(['10 failed', '16 answered']);
+    expect(runChain({ callTimesMs: [0], script: [[0, cutDatabaseReplies]] }).completions).toEqual([
+      '59 unknown',
+    ]);
   });
   it('slows down when the database does', () => {
     const slow: Command = { verb: 'set', param: 'slowdown', value: 3 };
-    expect(run({ calls: [1], script: [[0, slow]] }).completions).toEqual(['29 answered']);
+    expect(runChain({ callTimesMs: [1], script: [[0, slow]] }).completions).toEqual(['29 answered']);
   });
 });
 
@@ -109,14 +113,14 @@ describe('a database that never replies', () => {
     [3, 2],
     [4, 3],
   ])(
-    'gets u · r³ requests per call, with r = %i attempts per tier and u = %i per user',
-    (tierAttempts, u) => {
+    'gets (user attempts) · (tier attempts)³ requests per call, with %i attempts per tier and %i per user',
+    (tierAttempts, userAttempts) => {
       const params = {
-        ...{ retries: tierAttempts - 1, userRetries: u - 1, timeoutStepUs: ms(2_000) },
-        ...{ userTimeoutUs: ms(10_000), workers: 1000, room: 1000 },
+        ...{ retries: tierAttempts - 1, userRetries: userAttempts - 1, timeoutStepUs: ms(2_000) },
+        ...{ userTimeoutUs: ms(10_000), workers: 1000, queueCapacity: 1000 },
       };
-      const { users: clientState, ...result } = run({
-        calls: [],
+      const { users: clientState, ...result } = runChain({
+        callTimesMs: [],
         params: { ...params, callsPerSecond: 20 },
         script: [
           [0, cutDatabaseReplies],
@@ -126,20 +130,20 @@ describe('a database that never replies', () => {
       });
       const calls = clientState.lastId;
       expect(calls).toBeGreaterThan(5);
-      expect(countArrivals(result as ReturnType<typeof run>)).toEqual(
+      expect(countArrivals(result as ReturnType<typeof runChain>)).toEqual(
         [
-          u,
-          u * tierAttempts,
-          u * tierAttempts * tierAttempts,
-          u * tierAttempts * tierAttempts * tierAttempts,
-        ].map((times) => times * calls),
+          userAttempts,
+          userAttempts * tierAttempts,
+          userAttempts * tierAttempts * tierAttempts,
+          userAttempts * tierAttempts * tierAttempts * tierAttempts,
+        ].map((requestsPerCall) => requestsPerCall * calls),
       );
       expect([clientState.abandoned, result.violated]).toEqual([calls, []]);
     },
   );
   it('gets just as many requests if all tiers have the same timeout', () => {
-    const params = { retries: 2, timeoutStepUs: 0, workers: 1000, room: 1000 };
-    expect(countArrivals(run({ calls: [0], params, script: [[0, cutDatabaseReplies]] }))).toEqual([
+    const params = { retries: 2, timeoutStepUs: 0, workers: 1000, queueCapacity: 1000 };
+    expect(countArrivals(runChain({ callTimesMs: [0], params, script: [[0, cutDatabaseReplies]] }))).toEqual([
       1, 3, 9, 27,
     ]);
   });
@@ -151,7 +155,7 @@ describe('a database that never replies', () => {
       timeoutStepUs: ms(1000),
       userTimeoutUs: ms(9000),
     };
-    expect(countArrivals(run({ calls: [0], params, script: [[0, cutDatabaseReplies]] }))).toEqual([
+    expect(countArrivals(runChain({ callTimesMs: [0], params, script: [[0, cutDatabaseReplies]] }))).toEqual([
       1, 2, 3, 4,
     ]);
   });
@@ -164,7 +168,9 @@ describe('a database that never replies', () => {
       breakerProbes: 1,
     };
     const countDatabaseRequests = (breaker: boolean) =>
-      countArrivals(run({ params: { ...params, breaker }, script: [[0, cutDatabaseReplies]] }))[3] as number;
+      countArrivals(
+        runChain({ params: { ...params, breaker }, script: [[0, cutDatabaseReplies]] }),
+      )[3] as number;
     expect(countDatabaseRequests(true)).toBeLessThan(60);
     expect(countDatabaseRequests(false)).toBeGreaterThan(400);
   });
@@ -178,14 +184,14 @@ describe('deadline propagation', () => {
     timeoutUs: ms(50),
   };
   const runDatabase = (params: Params) =>
-    run({ params: { ...slow, ...params }, untilMs: 2000 }).tier(database);
+    runChain({ params: { ...slow, ...params }, untilMs: 2000 }).tier(database);
   it('wastes most database work without load shedding', () => {
-    const { pool } = runDatabase({ deadlineTravels: true });
+    const { pool } = runDatabase({ propagatesDeadline: true });
     expect(pool.wasted).toBeGreaterThan(0.9 * pool.finished);
     expect(pool.rejectedLate).toBe(0);
   });
   it('with load shedding, rejects expired requests and wastes only work that started in time', () => {
-    const { pool } = runDatabase({ deadlineTravels: true, shedsLate: true });
+    const { pool } = runDatabase({ propagatesDeadline: true, shedsExpired: true });
     expect(pool.rejectedLate).toBeGreaterThan(pool.finished);
     expect(pool.wasted).toBeLessThanOrEqual(pool.finished);
   });
@@ -196,8 +202,8 @@ it('ignores replies to requests sent before a crash', () => {
     [8, { verb: 'crash', node: nodeId(stock), disk: 'kept' }],
     [8.1, { verb: 'restart', node: nodeId(stock) }],
   ];
-  const result = run({
-    calls: [0, 6],
+  const result = runChain({
+    callTimesMs: [0, 6],
     script: restart,
     params: { timeoutUs: ms(50), timeoutStepUs: ms(50) },
   });
@@ -211,20 +217,20 @@ it('satisfies all properties under overload, crashes, duplication and loss', () 
     { from: nodeId(database), to: nodeId(stock) },
   ];
   for (let seed = 1; seed <= 12; seed++) {
-    const { violated, users: clientState } = run({
+    const { violated, users: clientState } = runChain({
       seed,
       params: {
         ...{
           callsPerSecond: 400,
-          workShape: 'long-tailed',
+          workDistribution: 'long-tailed',
           retries: 3,
           userRetries: 1,
-          room: 20,
+          queueCapacity: 20,
           workers: 10,
         },
         ...{ databaseWorkers: 2, timeoutUs: ms(20), timeoutStepUs: ms(10), userTimeoutUs: ms(100) },
-        ...{ breaker: seed % 4 === 1, budget: seed % 3 === 1, deadlineTravels: seed % 2 === 0 },
-        ...{ shedsLate: seed % 4 === 2, deadlineUs: seed % 5 === 0 ? ms(150) : 0 },
+        ...{ breaker: seed % 4 === 1, budget: seed % 3 === 1, propagatesDeadline: seed % 2 === 0 },
+        ...{ shedsExpired: seed % 4 === 2, deadlineUs: seed % 5 === 0 ? ms(150) : 0 },
         arrivals: seed % 6 === 0 ? 'closed' : 'open',
       },
       script: [
@@ -240,14 +246,14 @@ it('satisfies all properties under overload, crashes, duplication and loss', () 
 });
 
 it('violates a property if a counter is off by one', () => {
-  const { view } = run({
+  const { view } = runChain({
     params: { callsPerSecond: 100, retries: 1 },
     untilMs: 1000,
     script: [[0, cutDatabaseReplies]],
   });
   const findViolations = <State>(role: string, corrupt: (state: State) => void) => {
     const copy = structuredClone(view);
-    statesOf<State>(copy, role).forEach(corrupt);
+    getRoleStates<State>(copy, role).forEach(corrupt);
     return propertyNames.filter((name) => !cascade.properties[name]?.holds(copy, []));
   };
   const tier = (corrupt: (state: TierState) => void) => findViolations('tier', corrupt);

@@ -1,18 +1,19 @@
 /**
- * The client role, which stands for all users. It retries each call until it gets an answer, reaches its
- * deadline or runs out of retries.
+ * The client role, which generates the calls of all users. It retries each call until it gets an answer,
+ * reaches its deadline or runs out of retries.
  */
 
 import type { Message, NodeId } from '#/sim';
 import { noteCallAbandoned, planRetry } from '../policies/caller';
 import { createDeadline, type Deadline, getAttemptTimeoutUs } from '../policies/deadline';
 import { type ArrivalState, handleArrivalTimer, releaseUser, startArrivals } from '../service/workload';
-import { BACKOFF_TIMER, drawIdBase, sendRequest, TIMEOUT_TIMER } from './calls';
+import { BACKOFF_TIMER, chooseIdBase, sendRequest, TIMEOUT_TIMER } from './calls';
 import type { CascadeContext, CascadeMessages, CascadeRole } from './types';
 
 interface Call {
+  /** The simulated user who waits for this call under closed-loop arrivals; otherwise null. */
   readonly user: number | null;
-  /** The operation to complete, or null for generated load. */
+  /** The ID of the operation to complete, or null for generated load. */
   readonly op: string | null;
   readonly startedAtUs: number;
   readonly deadline: Deadline;
@@ -20,12 +21,12 @@ interface Call {
   lastDelayUs: number;
   /** False during backoff. */
   isAwaitingReply: boolean;
-  /** True once an attempt has ended with an unknown result. */
+  /** True once an attempt has timed out or failed in a way that leaves open whether the work was done. */
   mayHaveRun: boolean;
 }
 
 export interface ClientState {
-  /** The first tier. */
+  /** The first tier, which receives all of the users' requests. */
   readonly next: NodeId | null;
   arrivals: ArrivalState;
   calls: Record<string, Call>;
@@ -33,7 +34,7 @@ export interface ClientState {
   lastId: number;
   readonly idBase: number;
   attempts: number;
-  /** The highest per-call attempt limit in force so far. */
+  /** The highest limit on attempts per call so far. The limit can change during a run. */
   maxAttempts: number;
   answered: number;
   abandoned: number;
@@ -53,13 +54,13 @@ function sendAttempt(ctx: CascadeContext, state: ClientState, id: number, call: 
 
 function startCall(ctx: CascadeContext, state: ClientState, user: number | null, op: string | null): void {
   const startedAtUs = ctx.monotonic();
-  const leftUs = ctx.params.deadlineUs;
+  const remainingUs = ctx.params.deadlineUs;
   const id = ++state.lastId;
   const call: Call = {
     user,
     op,
     startedAtUs,
-    deadline: createDeadline(startedAtUs, leftUs > 0 ? leftUs : null),
+    deadline: createDeadline(startedAtUs, remainingUs > 0 ? remainingUs : null),
     attempts: 1,
     lastDelayUs: 0,
     isAwaitingReply: false,
@@ -76,7 +77,7 @@ function giveUp(ctx: CascadeContext, state: ClientState, id: number, call: Call)
   releaseUser(ctx, state.arrivals, call.user);
   if (call.op === null) return;
   if (call.mayHaveRun) ctx.complete(call.op, 'unknown', { as: 'timeout' });
-  else ctx.complete(call.op, 'failed', { as: 'error', value: 'turned away' });
+  else ctx.complete(call.op, 'failed', { as: 'error', value: 'rejected' });
 }
 
 function handleFailedAttempt(ctx: CascadeContext, state: ClientState, id: number, call: Call): void {
@@ -91,9 +92,9 @@ function handleFailedAttempt(ctx: CascadeContext, state: ClientState, id: number
 }
 
 function onMessage(ctx: CascadeContext, state: ClientState, { kind, body }: Message<CascadeMessages>): void {
-  const { call: id, nth } = body;
+  const { call: id, attempt } = body;
   const call = state.calls[id];
-  if (call === undefined || !call.isAwaitingReply || call.attempts !== nth) {
+  if (call === undefined || !call.isAwaitingReply || call.attempts !== attempt) {
     if (kind === 'answer') state.lateReplies++;
     return;
   }
@@ -126,7 +127,7 @@ function createState(ctx: CascadeContext, idBase: number): ClientState {
 
 export const client: CascadeRole<ClientState> = {
   init: (ctx) => createState(ctx, 0),
-  onRecover: (ctx) => createState(ctx, drawIdBase(ctx)),
+  onRecover: (ctx) => createState(ctx, chooseIdBase(ctx)),
   onInvoke(ctx, state, op) {
     if (op.f === 'call') return startCall(ctx, state, null, op.id);
     ctx.complete(op.id, 'failed', { as: 'error', value: `there is no ${op.f} here` });

@@ -8,7 +8,7 @@ import type { ProtocolModule } from '../module';
 import { createBreakerChart } from '../policies/breaker-chart';
 import { QUEUE_ORDERS } from '../policies/pool';
 import { BACKOFF_KINDS } from '../policies/retry';
-import { stateOf } from '../selectors';
+import { getNodeState } from '../selectors';
 import { ARRIVAL_MODES, DISTRIBUTIONS } from '../service/workload';
 import { client } from './client';
 import { createCascadeMeter } from './meter';
@@ -28,13 +28,13 @@ export const cascade: ProtocolModule = {
     name: 'cascade',
     roles: { client, tier },
     assumes: [
-      ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule'] as const),
+      ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule'] as const),
       ...(['crash', 'restart', 'pause', 'resume', 'slow', 'clock'] as const),
     ],
     params: DEFAULT_PARAMS,
   }),
-  observers: { tally: formatTotals },
-  summarizers: { answersNow: goodputSummarizer, busyFor: utilizationSummarizer },
+  observers: { totals: formatTotals },
+  summarizers: { goodput: goodputSummarizer, utilization: utilizationSummarizer },
   properties: {
     'every request is somewhere': requestsAreAccountedFor,
     'every call ends once': everyCallEndsOnce,
@@ -44,7 +44,9 @@ export const cascade: ProtocolModule = {
   meter: createCascadeMeter,
   gauge: getTierGauge,
   statecharts: [
-    createBreakerChart((node) => (node.role === 'tier' ? (stateOf<TierState>(node)?.next ?? null) : null)),
+    createBreakerChart((node) =>
+      node.role === 'tier' ? (getNodeState<TierState>(node)?.next ?? null) : null,
+    ),
   ],
   limitations: [
     'Each tier calls one other: no fan-out, no replicas, no balancer between them.',
@@ -52,5 +54,10 @@ export const cascade: ProtocolModule = {
     'Work that has begun goes on when its caller has given up: nothing cancels it.',
     'The workers of a tier share no processor and no memory: each is as quick alone as beside others.',
   ],
-  choices: { arrivals: ARRIVAL_MODES, backOff: BACKOFF_KINDS, order: QUEUE_ORDERS, workShape: DISTRIBUTIONS },
+  choices: {
+    arrivals: ARRIVAL_MODES,
+    backoff: BACKOFF_KINDS,
+    order: QUEUE_ORDERS,
+    workDistribution: DISTRIBUTIONS,
+  },
 };

@@ -12,14 +12,14 @@ import {
 } from '../meter.fixture';
 import { QUEUE_ORDERS } from '../policies/pool';
 import { BACKOFF_KINDS } from '../policies/retry';
-import { stateOf } from '../selectors';
+import { getNodeState } from '../selectors';
 import { createChainConfig, NODE_IDS } from './chain.fixture';
 import type { ClientState } from './client';
 import { cascade } from './index';
 import { createCascadeMeter } from './meter';
 import type { TierState } from './tier';
 
-const params = fc.record({
+const arbitraryParams = fc.record({
   arrivals: fc.constantFrom('open', 'closed'),
   callsPerSecond: fc.integer({ min: 50, max: 400 }),
   users: fc.integer({ min: 1, max: 60 }),
@@ -31,22 +31,22 @@ const params = fc.record({
   workUs: fc.integer({ min: 100, max: 20_000 }),
   databaseWorkers: fc.integer({ min: 1, max: 4 }),
   databaseWorkUs: fc.integer({ min: 100, max: 30_000 }),
-  room: fc.nat(40),
+  queueCapacity: fc.nat(40),
   order: fc.constantFrom(...QUEUE_ORDERS),
   timeoutUs: fc.integer({ min: 1_000, max: 80_000 }),
   retries: fc.nat(3),
-  backOff: fc.constantFrom(...BACKOFF_KINDS),
-  retryPauseUs: fc.integer({ min: 0, max: 20_000 }),
+  backoff: fc.constantFrom(...BACKOFF_KINDS),
+  backoffBaseUs: fc.integer({ min: 0, max: 20_000 }),
   budget: fc.boolean(),
   budgetBurst: fc.nat(10),
   breaker: fc.boolean(),
   breakerWindow: fc.constant(10),
   breakerFailures: fc.constant(5),
   breakerOpenUs: fc.constant(200_000),
-  deadlineTravels: fc.boolean(),
-  shedsLate: fc.boolean(),
+  propagatesDeadline: fc.boolean(),
+  shedsExpired: fc.boolean(),
 });
-type TestParams = typeof params extends fc.Arbitrary<infer T> ? T : never;
+type TestParams = typeof arbitraryParams extends fc.Arbitrary<infer T> ? T : never;
 
 const [users, web, orders, database] = [nodeId('users'), nodeId('web'), nodeId('orders'), nodeId('database')];
 const mildFaults: readonly (readonly [number, Command])[] = [
@@ -77,27 +77,27 @@ const severeFaults: readonly (readonly [number, Command])[] = [
 /** Uses the nodes' states to decide whether every caller of a job, up to the user, is still waiting. */
 function isAwaited(
   nodes: readonly NodeView[],
-  request: { from: string; call: number; nth: number },
+  request: { from: string; call: number; attempt: number },
 ): boolean {
-  const state = stateOf<ClientState & TierState>(nodes.find(({ id }) => id === request.from));
+  const state = getNodeState<ClientState & TierState>(nodes.find(({ id }) => id === request.from));
   if (state === null) return false;
   const call = state.calls ? state.calls[request.call] : state.pool.running[request.call];
-  if (!call?.isAwaitingReply || call.attempts !== request.nth) return false;
+  if (!call?.isAwaitingReply || call.attempts !== request.attempt) return false;
   return 'from' in call ? isAwaited(nodes, call) : true;
 }
 
-const run = (values: TestParams, seed: number, script: typeof mildFaults) =>
-  createMeteredRun(cascade, createChainConfig({ params: values, script, seed, untilUs: 1_000_000 }));
+const createRun = (runParams: TestParams, seed: number, script: typeof mildFaults) =>
+  createMeteredRun(cascade, createChainConfig({ params: runParams, script, seed, untilUs: 1_000_000 }));
 
-function compare({ simulation, listener }: MeteredRun): void {
+function expectCountersToMatch({ simulation, listener }: MeteredRun): void {
   for (const node of simulation.view().nodes) {
     const { id, role } = node;
     const counters = listener.getCounters(id);
     if (role === 'client') {
       const { lastId, idBase, attempts, answered, abandoned } = requireState<ClientState>(node);
-      const { called, ok, failed, unknown } = counters;
-      expect({ called, attempts: counters.attempts, ok, abandoned: failed + unknown }).toEqual({
-        ...{ called: lastId - idBase, attempts, ok: answered, abandoned },
+      const { callsStarted, ok, failed, unknown } = counters;
+      expect({ callsStarted, attempts: counters.attempts, ok, abandoned: failed + unknown }).toEqual({
+        ...{ callsStarted: lastId - idBase, attempts, ok: answered, abandoned },
       });
       continue;
     }
@@ -115,23 +115,24 @@ function compare({ simulation, listener }: MeteredRun): void {
 
 itMatchesNodeCounters(
   'matches the node counters without network faults',
-  params,
-  (values, seed) => run(values, seed, mildFaults),
-  compare,
+  arbitraryParams,
+  (runParams, seed) => createRun(runParams, seed, mildFaults),
+  expectCountersToMatch,
 );
 itMatchesNodeCounters(
   'matches the node counters under loss, duplication, crashes and pauses',
-  params,
-  (values, seed) => run(values, seed, severeFaults),
-  compare,
+  arbitraryParams,
+  (runParams, seed) => createRun(runParams, seed, severeFaults),
+  expectCountersToMatch,
 );
 
 it('counts work as useful only if all of its callers are still waiting', () => {
   fc.assert(
-    fc.property(params, fc.nat(), (values, seed) => {
-      const { simulation, listener } = run(values, seed, mildFaults);
-      const useful = new Map(NODE_IDS.map((id) => [id, 0]));
-      // The view before each event shows the state in which the job finished.
+    fc.property(arbitraryParams, fc.nat(), (runParams, seed) => {
+      const { simulation, listener } = createRun(runParams, seed, mildFaults);
+      const usefulCounts = new Map(NODE_IDS.map((id) => [id, 0]));
+      // Compare the views before and after each event, to find the job that finished and the state of its
+      // callers at that time.
       for (
         let before = simulation.view();
         simulation.now < 400_000 && simulation.next();
@@ -147,10 +148,11 @@ it('counts work as useful only if all of its callers are still waiting', () => {
           const finishedJob = Object.values(previous.pool.running).find(
             (job) => !(job.id in current.pool.running),
           );
-          if (finishedJob && isAwaited(before.nodes, finishedJob)) useful.set(id, (useful.get(id) ?? 0) + 1);
+          if (finishedJob && isAwaited(before.nodes, finishedJob))
+            usefulCounts.set(id, (usefulCounts.get(id) ?? 0) + 1);
         }
       }
-      for (const [id, n] of useful) expect(listener.getCounters(id).useful).toBe(n);
+      for (const [id, usefulCount] of usefulCounts) expect(listener.getCounters(id).useful).toBe(usefulCount);
     }),
     { numRuns: 5 },
   );

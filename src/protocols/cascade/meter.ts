@@ -14,10 +14,11 @@ interface TrackedCall {
   /** The caller, its call ID and its attempt number. `from` is null for a user's call. */
   readonly from: NodeId | null;
   readonly call: number;
-  readonly nth: number;
+  readonly attempt: number;
   readonly arrivedAt: Micros;
+  /** The index of the simulator event in which the request arrived. */
   readonly event: number;
-  /** −1 while queued. */
+  /** When a worker started the job, or −1 while it is queued. */
   startedAt: Micros;
   /** The number of the latest downstream attempt. */
   attempts: number;
@@ -30,17 +31,18 @@ interface NodeRecord {
   readonly next: NodeId | null;
   readonly calls: Map<number, TrackedCall>;
   lastId: number;
-  /** True from a restart until the node draws its new ID base. */
+  /** True from a restart until the node chooses its new ID base (see `chooseIdBase`). */
   hasRestarted: boolean;
   breakerMode: string;
 }
 
 const cloneRecord = (record: NodeRecord): NodeRecord => ({
   ...record,
-  calls: new Map(Array.from(record.calls, ([id, tracked]) => [id, { ...tracked }])),
+  calls: new Map(Array.from(record.calls, ([id, trackedCall]) => [id, { ...trackedCall }])),
 });
 
-const WORK_TIMER_INITIAL = WORK_TIMER.charCodeAt(0);
+/** Timer names differ in their first character, which is faster to compare than the whole prefix. */
+const WORK_TIMER_FIRST_CHAR = WORK_TIMER.charCodeAt(0);
 
 class CascadeMeter implements Meter {
   constructor(
@@ -68,14 +70,14 @@ class CascadeMeter implements Meter {
         break;
       }
       case 'timer set':
-        if (entry.name.charCodeAt(0) === WORK_TIMER_INITIAL) this.onJobStarted(entry, listener);
+        if (entry.name.charCodeAt(0) === WORK_TIMER_FIRST_CHAR) this.onJobStarted(entry, listener);
         break;
       case 'timer fired':
         if (entry.name.startsWith(TIMEOUT_TIMER)) {
-          const tracked = this.getRecord(entry.node).calls.get(
+          const trackedCall = this.getRecord(entry.node).calls.get(
             Number(entry.name.slice(TIMEOUT_TIMER.length)),
           );
-          if (tracked !== undefined) tracked.isAwaitingReply = false;
+          if (trackedCall !== undefined) trackedCall.isAwaitingReply = false;
         }
         break;
       case 'chose':
@@ -112,33 +114,41 @@ class CascadeMeter implements Meter {
   }
 
   /** A user's call starts with its first request. */
-  private onRequestSent(entry: EntryOf<'sent'>, { call, nth }: Request, listener: LoadListener): void {
+  private onRequestSent(entry: EntryOf<'sent'>, { call, attempt }: Request, listener: LoadListener): void {
     const { isTier, calls } = this.getRecord(entry.from);
-    if (!isTier && nth === 1) {
+    if (!isTier && attempt === 1) {
       const { at, event } = entry;
-      const fields = { call, nth, event, arrivedAt: at, startedAt: at, attempts: 1, isAwaitingReply: true };
+      const fields = {
+        call,
+        attempt,
+        event,
+        arrivedAt: at,
+        startedAt: at,
+        attempts: 1,
+        isAwaitingReply: true,
+      };
       calls.set(call, { from: null, ...fields });
       listener.onCallStart(entry.from);
     } else {
-      const tracked = calls.get(call);
-      if (tracked !== undefined) {
-        tracked.attempts = nth;
-        tracked.isAwaitingReply = true;
+      const trackedCall = calls.get(call);
+      if (trackedCall !== undefined) {
+        trackedCall.attempts = attempt;
+        trackedCall.isAwaitingReply = true;
       }
     }
-    listener.onAttempt(entry.from, entry.to, nth);
+    listener.onAttempt(entry.from, entry.to, attempt);
   }
 
   private onRequestDelivered(
     entry: EntryOf<'delivered'>,
-    { call, nth }: Request,
+    { call, attempt }: Request,
     listener: LoadListener,
   ): void {
     const record = this.getRecord(entry.to);
     record.calls.set(++record.lastId, {
       from: entry.from,
       call,
-      nth,
+      attempt,
       arrivedAt: entry.at,
       event: entry.event,
       startedAt: -1,
@@ -176,20 +186,25 @@ class CascadeMeter implements Meter {
     let current = job;
     while (current.from !== null) {
       const caller = this.getRecord(current.from).calls.get(current.call);
-      if (caller === undefined || !caller.isAwaitingReply || caller.attempts !== current.nth) return false;
+      if (caller === undefined || !caller.isAwaitingReply || caller.attempts !== current.attempt)
+        return false;
       current = caller;
     }
     return true;
   }
 
-  private onReplyDelivered(entry: EntryOf<'delivered'>, { call, nth }: Reply, listener: LoadListener): void {
+  private onReplyDelivered(
+    entry: EntryOf<'delivered'>,
+    { call, attempt }: Reply,
+    listener: LoadListener,
+  ): void {
     const { isTier, calls } = this.getRecord(entry.to);
-    const tracked = calls.get(call);
-    if (tracked === undefined || !tracked.isAwaitingReply || tracked.attempts !== nth) return;
-    tracked.isAwaitingReply = false;
+    const trackedCall = calls.get(call);
+    if (trackedCall === undefined || !trackedCall.isAwaitingReply || trackedCall.attempts !== attempt) return;
+    trackedCall.isAwaitingReply = false;
     if (isTier || entry.kind !== 'answer') return;
     calls.delete(call);
-    listener.onCallEnd(entry.to, 'ok', entry.at - tracked.arrivedAt);
+    listener.onCallEnd(entry.to, 'ok', entry.at - trackedCall.arrivedAt);
   }
 
   private onChoice(entry: EntryOf<'chose'>): void {
@@ -210,10 +225,10 @@ class CascadeMeter implements Meter {
     }
     if (data?.kind !== 'call abandoned') return;
     const id = Number(data.callId);
-    const tracked = record.calls.get(id);
-    if (tracked === undefined) return;
+    const trackedCall = record.calls.get(id);
+    if (trackedCall === undefined) return;
     record.calls.delete(id);
-    listener.onCallEnd(node, data.outcome, entry.at - tracked.arrivedAt);
+    listener.onCallEnd(node, data.outcome, entry.at - trackedCall.arrivedAt);
   }
 
   /** A crash ends all of the node's calls and jobs, and resets its breaker. */

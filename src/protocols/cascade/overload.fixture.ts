@@ -18,8 +18,8 @@ interface SlowdownOptions {
 }
 
 /**
- * Returns answered calls per second: before the slowdown, in its last second, and in the run's last five
- * seconds.
+ * Returns the goodput (answered calls per second) `before` the slowdown, `during` its last second and `after`
+ * it, in the run's last five seconds. `violated` lists the properties that do not hold.
  */
 export function measureGoodput({ params, seed, fromS, toS, untilS }: SlowdownOptions) {
   const script = [

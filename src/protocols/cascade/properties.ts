@@ -1,14 +1,14 @@
-/** Accounting invariants of users and tiers. */
+/** Accounting invariants of users and tiers, and an observer that formats the same counters. */
 
 import type { View } from '#/sim';
 import type { Property } from '../module';
 import { isEveryJobAccountedFor, satisfiesLittlesLaw } from '../policies/pool';
-import { nodesOf, stateOf, statesOf, totalOf } from '../selectors';
+import { getNodeState, getRoleNodes, getRoleStates, sumOverRole } from '../selectors';
 import type { ClientState } from './client';
 import type { TierState } from './tier';
 
-const getClients = (view: View) => statesOf<ClientState>(view, 'client');
-const getTiers = (view: View) => statesOf<TierState>(view, 'tier');
+const getClients = (view: View) => getRoleStates<ClientState>(view, 'client');
+const getTiers = (view: View) => getRoleStates<TierState>(view, 'tier');
 const getPools = (view: View) => getTiers(view).map(({ pool }) => pool);
 
 const countCalls = ({ lastId, idBase }: ClientState): number => lastId - idBase;
@@ -44,9 +44,9 @@ export const attemptsAreBounded: Property = {
 
 /** Example: "288 calls: 280 answered, 4 given up; requests: 301 at web, 330 at database". */
 export function formatTotals(view: View): string {
-  const sum = (count: (user: ClientState) => number) => totalOf(view, 'client', count);
-  const arrivals = nodesOf(view, 'tier').flatMap((node) => {
-    const state = stateOf<TierState>(node);
+  const sum = (count: (user: ClientState) => number) => sumOverRole(view, 'client', count);
+  const arrivals = getRoleNodes(view, 'tier').flatMap((node) => {
+    const state = getNodeState<TierState>(node);
     return state ? [`${state.pool.arrived} at ${node.id}`] : [];
   });
   return `${sum(countCalls)} calls: ${sum((client) => client.answered)} answered, ${sum((client) => client.abandoned)} given up; requests: ${arrivals.join(', ')}`;

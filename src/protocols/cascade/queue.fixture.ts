@@ -1,4 +1,4 @@
-/** Compares a single tier, which is an M/M/c queue, with queueing theory. */
+/** Helpers for comparing a single tier, which is an M/M/c queue, with queueing theory. */
 
 import { nodeId, Simulation, type SimulationConfig } from '#/sim';
 import { CountingListener, requireState } from '../meter.fixture';
@@ -18,32 +18,34 @@ export interface Queue {
  * / (μ − λ).
  */
 export function getErlangWaitUs({ interarrivalUs, workUs, workers }: Queue): number {
-  const offered = workUs / interarrivalUs;
-  // Erlang B by its recurrence, and C from B.
-  let blocked = 1;
-  for (let n = 1; n <= workers; n++) blocked = (offered * blocked) / (n + offered * blocked);
-  const load = offered / workers;
-  const waitProbability = blocked / (1 - load * (1 - blocked));
+  const offeredLoad = workUs / interarrivalUs;
+  // Compute Erlang B (the blocking probability) by its recurrence, then derive Erlang C (the probability of
+  // waiting) from it.
+  let blockingProbability = 1;
+  for (let n = 1; n <= workers; n++)
+    blockingProbability = (offeredLoad * blockingProbability) / (n + offeredLoad * blockingProbability);
+  const utilization = offeredLoad / workers;
+  const waitProbability = blockingProbability / (1 - utilization * (1 - blockingProbability));
   return waitProbability / (workers / workUs - 1 / interarrivalUs);
 }
 
 /** For a two-sided 99 % interval from 20 batch means: Student's t at 99.5 % with 19 degrees of freedom. */
 const BATCHES = 20;
-const T_19 = 2.861;
+const STUDENT_T_QUANTILE = 2.861;
 
-interface Interval {
+interface ConfidenceInterval {
   readonly mean: number;
   readonly halfWidth: number;
 }
 
-export const covers = ({ mean, halfWidth }: Interval, value: number): boolean =>
+export const containsValue = ({ mean, halfWidth }: ConfidenceInterval, value: number): boolean =>
   Math.abs(value - mean) <= halfWidth;
 
-export function getConfidenceInterval(means: readonly number[]): Interval {
-  const n = means.length;
-  const mean = means.reduce((sum, x) => sum + x, 0) / n;
-  const variance = means.reduce((sum, x) => sum + (x - mean) * (x - mean), 0) / (n - 1);
-  return { mean, halfWidth: T_19 * Math.sqrt(variance / n) };
+export function getConfidenceInterval(means: readonly number[]): ConfidenceInterval {
+  const count = means.length;
+  const mean = means.reduce((sum, x) => sum + x, 0) / count;
+  const variance = means.reduce((sum, x) => sum + (x - mean) * (x - mean), 0) / (count - 1);
+  return { mean, halfWidth: STUDENT_T_QUANTILE * Math.sqrt(variance / count) };
 }
 
 const [users, tier] = [nodeId('users'), nodeId('one')];
@@ -51,9 +53,9 @@ const [users, tier] = [nodeId('users'), nodeId('one')];
 /** Simulates `arrivals` requests. Returns the confidence interval of the mean wait, and the final state. */
 export function simulateQueue(
   { interarrivalUs, workUs, workers }: Queue,
-  arrivals: number,
+  arrivalCount: number,
   seed: number,
-  workShape = 'exponential',
+  workDistribution = 'exponential',
 ) {
   const config: SimulationConfig = {
     seed,
@@ -64,7 +66,7 @@ export function simulateQueue(
     links: [{ between: [users, tier], rules: { latency: { profile: 'constant', us: 0 } } }],
     params: {
       ...{ callsPerSecond: 1_000_000 / interarrivalUs, databaseWorkUs: workUs, databaseWorkers: workers },
-      ...{ workShape, room: 1_000_000, userTimeoutUs: 5_000_000 },
+      ...{ workDistribution, queueCapacity: 1_000_000, userTimeoutUs: 5_000_000 },
     },
   };
   const meter = createCascadeMeter(config);
@@ -75,10 +77,10 @@ export function simulateQueue(
   });
   const counters = listener.getCounters(tier);
   const means: number[] = [];
-  const size = Math.floor(arrivals / BATCHES);
+  const batchSize = Math.floor(arrivalCount / BATCHES);
   for (let batch = 1, waitedUs = 0; batch <= BATCHES; batch++) {
-    while (counters.started < batch * size) simulation.next();
-    means.push((counters.waitedUs - waitedUs) / size);
+    while (counters.started < batch * batchSize) simulation.next();
+    means.push((counters.waitedUs - waitedUs) / batchSize);
     waitedUs = counters.waitedUs;
   }
   const view = simulation.view();

@@ -2,7 +2,13 @@
 
 import { describe, expect, it } from 'vitest';
 import { cascade } from './index';
-import { covers, getConfidenceInterval, getErlangWaitUs, type Queue, simulateQueue } from './queue.fixture';
+import {
+  containsValue,
+  getConfidenceInterval,
+  getErlangWaitUs,
+  type Queue,
+  simulateQueue,
+} from './queue.fixture';
 
 describe('Erlang’s formula', () => {
   it('equals ρ / (μ − λ) for one worker', () => {
@@ -12,7 +18,8 @@ describe('Erlang’s formula', () => {
     );
   });
   it('equals a third of the service time for two workers at half load', () => {
-    // C = 1/3 for two workers at an offered load of 1, and the spare capacity is one worker's rate.
+    // With two workers and an offered load of 1, the probability of waiting is 1/3, and the spare capacity is
+    // one worker's rate.
     expect(getErlangWaitUs({ interarrivalUs: 600, workUs: 600, workers: 2 })).toBeCloseTo(200, 6);
   });
 });
@@ -33,28 +40,31 @@ const queues: readonly (readonly [string, Queue])[] = [
 
 describe.each(queues)('%s, with 100,000 arrivals', (_, queue) => {
   const { interval, view, pool, counters } = simulateQueue(queue, 100_000, 24);
-  it('has the mean wait that Erlang predicts, and not a third more or less', () => {
-    const theory = getErlangWaitUs(queue);
-    expect(covers(interval, theory)).toBe(true);
-    expect(covers(interval, 1.34 * theory)).toBe(false);
-    expect(covers(interval, 0.66 * theory)).toBe(false);
+  it('has a confidence interval that contains Erlang’s mean wait and excludes values a third higher or lower', () => {
+    const predictedWaitUs = getErlangWaitUs(queue);
+    expect(containsValue(interval, predictedWaitUs)).toBe(true);
+    expect(containsValue(interval, 1.34 * predictedWaitUs)).toBe(false);
+    expect(containsValue(interval, 0.66 * predictedWaitUs)).toBe(false);
   });
   it('satisfies L = λW exactly, counting unfinished jobs', () => {
     expect(cascade.properties['Little’s law']?.holds(view, [])).toBe(true);
-    // The two sides differ by at most the wait of the jobs still queued.
-    const inQueue = pool.jobIntegralUs - pool.busyIntegralUs;
-    expect(Math.abs(inQueue - counters.waitedUs)).toBeLessThanOrEqual(pool.queue.length * view.at);
-    expect(Math.abs(inQueue / counters.waitedUs - 1)).toBeLessThan(0.001);
+    // The time integral of the queue length equals the total wait, except for the wait of jobs that are still
+    // queued.
+    const queueLengthIntegralUs = pool.jobIntegralUs - pool.busyIntegralUs;
+    expect(Math.abs(queueLengthIntegralUs - counters.waitedUs)).toBeLessThanOrEqual(
+      pool.queue.length * view.at,
+    );
+    expect(Math.abs(queueLengthIntegralUs / counters.waitedUs - 1)).toBeLessThan(0.001);
   });
   it('has the predicted utilization', () => {
-    const load = queue.workUs / queue.interarrivalUs / queue.workers;
-    expect(pool.busyIntegralUs / pool.updatedAtUs / queue.workers).toBeCloseTo(load, 1);
+    const utilization = queue.workUs / queue.interarrivalUs / queue.workers;
+    expect(pool.busyIntegralUs / pool.updatedAtUs / queue.workers).toBeCloseTo(utilization, 1);
   });
 });
 
 it('halves the mean wait with constant service times (M/D/1)', () => {
   const queue = { interarrivalUs: 5000, workUs: 3500, workers: 1 };
   const { interval } = simulateQueue(queue, 100_000, 24, 'constant');
-  expect(covers(interval, getErlangWaitUs(queue))).toBe(false);
-  expect(covers(interval, getErlangWaitUs(queue) / 2)).toBe(true);
+  expect(containsValue(interval, getErlangWaitUs(queue))).toBe(false);
+  expect(containsValue(interval, getErlangWaitUs(queue) / 2)).toBe(true);
 });

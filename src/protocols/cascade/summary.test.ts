@@ -15,9 +15,9 @@ const smallCapacity = {
   userTimeoutUs: 3_000_000,
   workers: 40,
   databaseWorkers: 1,
-  room: 50,
+  queueCapacity: 50,
 };
-const slowTiming = { databaseWorkUs: 12_000, timeoutUs: 400_000, timeoutStepUs: 0, retryPauseUs: 80_000 };
+const slowTiming = { databaseWorkUs: 12_000, timeoutUs: 400_000, timeoutStepUs: 0, backoffBaseUs: 80_000 };
 const baseScenario = schema.parse({
   ...cascading,
   knobs: [],
@@ -46,13 +46,13 @@ it('reports recovery if there are no retries', () => {
 it('reports utilization together with the share of answered calls', () => {
   const getUtilizationText = (atS: number, params: Scenario['params'] = {}) =>
     getResultText(atS, 0, {
-      summarizer: 'busyFor',
-      params: { userTimeoutUs: 300_000, room: 100, ...params },
+      summarizer: 'utilization',
+      params: { userTimeoutUs: 300_000, queueCapacity: 100, ...params },
     });
   expect(getUtilizationText(2.9)).toMatch(/^Last 3 s: database [4-7]\d % busy, every user got an answer.$/);
   expect(getUtilizationText(7.9, { timeoutUs: 5_000_000 })).toBe(
     'Last 3 s: database 100 % busy, no user got an answer.',
   );
-  const withShedding = { deadlineTravels: true, shedsLate: true, leastLeftUs: 100_000 };
+  const withShedding = { propagatesDeadline: true, shedsExpired: true, minRemainingUs: 100_000 };
   expect(getUtilizationText(7.9, withShedding)).toMatch(/busy, [4-7]\d % of users got answers.$/);
 });

@@ -1,7 +1,7 @@
 /** Result sentences for the cascade scenarios. */
 
 import type { View } from '#/sim';
-import { nodesOf, paramsOf, stateOf, statesOf, totalOf } from '../selectors';
+import { getNodeState, getRoleNodes, getRoleStates, getRunParams, sumOverRole } from '../selectors';
 import type { Summarizer } from '../summarizer';
 import type { ClientState } from './client';
 import type { TierState } from './tier';
@@ -18,12 +18,12 @@ const IDLE_OUTCOMES = {
 } as const;
 
 /** Reports totals while no calls arrive, since percentages would be undefined. */
-function summarizeIdle(view: View, numbers: Readonly<Record<string, number>>) {
-  const calls = totalOf<ClientState>(view, 'client', ({ lastId, idBase }) => lastId - idBase);
-  const requests = totalOf<TierState>(view, 'tier', ({ tiersBelowNext, attempts }) =>
+function summarizeIdle(view: View, values: Readonly<Record<string, number>>) {
+  const calls = sumOverRole<ClientState>(view, 'client', ({ lastId, idBase }) => lastId - idBase);
+  const requests = sumOverRole<TierState>(view, 'tier', ({ tiersBelowNext, attempts }) =>
     tiersBelowNext === 0 ? attempts : 0,
   );
-  return { outcome: calls === 0 ? 'nobody calls' : 'calls so far', numbers: { ...numbers, calls, requests } };
+  return { outcome: calls === 0 ? 'nobody calls' : 'calls so far', values: { ...values, calls, requests } };
 }
 
 /** Long enough to smooth out random variation. */
@@ -31,9 +31,9 @@ const GOODPUT_WINDOW_US = 2 * SECOND_US;
 
 /** Returns when the database last started a job while slowed down, or null if it never has. */
 const getLastSlowAtUs = (view: View): number | null =>
-  statesOf<TierState>(view, 'tier').find(({ next }) => next === null)?.lastSlowAtUs ?? null;
+  getRoleStates<TierState>(view, 'tier').find(({ next }) => next === null)?.lastSlowAtUs ?? null;
 
-/** Tolerates a few unanswered calls, which may still be in flight. */
+/** Classifies how many calls were answered. The thresholds allow for calls that are still in flight. */
 function classifyAnswered(failedPercent: number): 'all' | 'some' | 'none' {
   if (failedPercent <= 10) return 'all';
   return failedPercent >= 98 ? 'none' : 'some';
@@ -43,9 +43,9 @@ function classifyAnswered(failedPercent: number): 'all' | 'some' | 'none' {
 export const goodputSummarizer: Summarizer = {
   outcomes: {
     ...IDLE_OUTCOMES,
-    'well, all': { text: 'Everybody gets an answer.', tone: 'good' },
-    'well, some': { text: '{failed} % of calls get no answer.', tone: 'bad' },
-    'well, none': { text: 'Nobody gets an answer.', tone: 'bad' },
+    'healthy, all': { text: 'Everybody gets an answer.', tone: 'good' },
+    'healthy, some': { text: '{failed} % of calls get no answer.', tone: 'bad' },
+    'healthy, none': { text: 'Nobody gets an answer.', tone: 'bad' },
     'slow, all': { text: 'The database is slow. Everybody still gets an answer.', tone: 'good' },
     'slow, some': { text: 'The database is slow. Last 2 s: {failed} % got no answer.', tone: 'bad' },
     'slow, none': { text: 'The database is slow. Nobody gets an answer.', tone: 'bad' },
@@ -61,15 +61,15 @@ export const goodputSummarizer: Summarizer = {
     const callRate = load?.measure('rate', from, to) ?? 0;
     const goodput = load?.measure('goodput', from, to) ?? 0;
     const lastSlowAtUs = getLastSlowAtUs(view);
-    const numbers = {
+    const values = {
       failed: callRate === 0 ? 0 : Math.max(0, Math.round(100 * (1 - goodput / callRate))),
       fast: lastSlowAtUs === null ? 0 : Math.floor((view.at - lastSlowAtUs) / SECOND_US),
-      retries: paramsOf<CascadeParams>(view).retries,
+      retries: getRunParams<CascadeParams>(view).retries,
     };
-    if (callRate === 0) return summarizeIdle(view, numbers);
-    const isSlow = paramsOf<CascadeParams>(view).slowdown > 1;
-    const database = isSlow ? 'slow' : lastSlowAtUs === null ? 'well' : 'fast again';
-    return { outcome: `${database}, ${classifyAnswered(numbers.failed)}`, numbers };
+    if (callRate === 0) return summarizeIdle(view, values);
+    const isSlow = getRunParams<CascadeParams>(view).slowdown > 1;
+    const database = isSlow ? 'slow' : lastSlowAtUs === null ? 'healthy' : 'fast again';
+    return { outcome: `${database}, ${classifyAnswered(values.failed)}`, values };
   },
 };
 
@@ -90,17 +90,17 @@ export const utilizationSummarizer: Summarizer = {
   summarize({ view, load }) {
     const [from, to] = load ? [Math.max(0, load.untilUs - UTILIZATION_WINDOW_US), load.untilUs] : [0, 0];
     const callRate = load?.measure('rate', from, to) ?? 0;
-    const database = nodesOf(view, 'tier').find((node) => stateOf<TierState>(node)?.next === null);
+    const database = getRoleNodes(view, 'tier').find((node) => getNodeState<TierState>(node)?.next === null);
     const busy = database ? load?.measure('saturation', from, to, database.id) : null;
     const answered = callRate === 0 ? 0 : toPercent((load?.measure('goodput', from, to) ?? 0) / callRate);
-    const numbers = {
+    const values = {
       busy: toPercent(busy),
       answered,
-      patience: paramsOf<CascadeParams>(view).userTimeoutUs / SECOND_US,
+      userTimeoutSeconds: getRunParams<CascadeParams>(view).userTimeoutUs / SECOND_US,
     };
-    if (callRate === 0) return summarizeIdle(view, numbers);
-    // A few unanswered calls may still be in flight.
-    if (answered >= 90) return { outcome: 'all', numbers };
-    return { outcome: answered <= 2 ? 'none' : 'some', numbers };
+    if (callRate === 0) return summarizeIdle(view, values);
+    // The thresholds allow for calls that are still in flight.
+    if (answered >= 90) return { outcome: 'all', values };
+    return { outcome: answered <= 2 ? 'none' : 'some', values };
   },
 };

@@ -11,10 +11,10 @@ import {
   createCallerState,
   getBreakerGeneration,
   getBudgetPolicy,
-  passBreaker,
   planRetry,
   reportToBreaker,
   spendRetryToken,
+  tryAcquireBreakerPermit,
 } from '../policies/caller';
 import { createDeadline, getAttemptTimeoutUs, isExpired } from '../policies/deadline';
 import {
@@ -26,9 +26,9 @@ import {
   type PoolPolicy,
   startJobs,
 } from '../policies/pool';
-import { paramsOf, stateOf } from '../selectors';
-import { sampleDurationUs, withMean } from '../service/workload';
-import { BACKOFF_TIMER, drawIdBase, sendRequest, TIMEOUT_TIMER, WORK_TIMER } from './calls';
+import { getNodeState, getRunParams } from '../selectors';
+import { createDistribution, sampleDurationUs } from '../service/workload';
+import { BACKOFF_TIMER, chooseIdBase, sendRequest, TIMEOUT_TIMER, WORK_TIMER } from './calls';
 import type {
   CascadeContext,
   CascadeMessages,
@@ -42,14 +42,17 @@ import type {
 interface Job extends PoolJob<number> {
   readonly from: NodeId;
   readonly call: number;
-  readonly nth: number;
+  readonly attempt: number;
   /** Attempts of the downstream call; 0 while the worker does its own work. */
   attempts: number;
   lastDelayUs: number;
   isAwaitingReply: boolean;
-  /** True once an attempt has ended with an unknown result. */
+  /** True once an attempt has timed out or failed in a way that leaves open whether the work was done. */
   mayHaveRun: boolean;
-  /** The breaker generation of the latest attempt, or null if the breaker was disabled. */
+  /**
+   * The circuit breaker's generation (see `policies/breaker`) when the latest attempt was sent, so that
+   * outdated results can be ignored. Null if the breaker was disabled.
+   */
   breakerGeneration: number | null;
 }
 
@@ -61,11 +64,11 @@ export interface TierState extends CallerState {
   /** Job IDs run from `idBase + 1` to `lastId`. */
   lastId: number;
   readonly idBase: number;
-  /** Downstream calls, their total attempts, and the highest per-call limit in force so far. */
+  /** The number of downstream calls, their total attempts, and the highest limit on attempts per call so far. */
   callCount: number;
   attempts: number;
   maxAttempts: number;
-  /** Jobs that ended with a refusal or failure. */
+  /** The number of jobs that ended with a rejection or failure. */
   failed: number;
   /** Replies to attempts that had already timed out. */
   lateReplies: number;
@@ -94,24 +97,28 @@ function createState(ctx: CascadeContext, idBase: number): TierState {
 
 const getPoolPolicy = (params: CascadeParams, { next }: TierState): PoolPolicy => ({
   workers: next === null ? params.databaseWorkers : params.workers,
-  queueCapacity: params.room,
+  queueCapacity: params.queueCapacity,
   order: params.order,
-  shedsLate: params.shedsLate,
-  minRemainingUs: params.leastLeftUs,
+  shedsExpired: params.shedsExpired,
+  minRemainingUs: params.minRemainingUs,
 });
 
-const sendReply = (ctx: CascadeContext, kind: ReplyKind, { from, call, nth, id }: Job): void =>
-  ctx.send(from, kind, { call, nth, job: id });
+const sendReply = (ctx: CascadeContext, kind: ReplyKind, { from, call, attempt, id }: Job): void =>
+  ctx.send(from, kind, { call, attempt, job: id });
 
 /** Starts queued jobs on idle workers. */
 function dispatchJobs(ctx: CascadeContext, state: TierState): void {
   const { params } = ctx;
   const { started, shed } = startJobs(state.pool, getPoolPolicy(params, state), ctx.monotonic());
-  for (const job of shed) sendReply(ctx, 'refusal', job);
+  for (const job of shed) sendReply(ctx, 'rejection', job);
   if (state.next === null && started.length > 0 && params.slowdown > 1) state.lastSlowAtUs = ctx.monotonic();
   for (const { id } of started) {
     const meanUs = state.next === null ? Math.round(params.databaseWorkUs * params.slowdown) : params.workUs;
-    ctx.after(WORK_TIMER + id, sampleDurationUs(ctx, withMean(params.workShape, meanUs), id), id);
+    ctx.after(
+      WORK_TIMER + id,
+      sampleDurationUs(ctx, createDistribution(params.workDistribution, meanUs), id),
+      id,
+    );
   }
 }
 
@@ -123,15 +130,15 @@ function endJob(ctx: CascadeContext, state: TierState, job: Job, kind: ReplyKind
   dispatchJobs(ctx, state);
 }
 
-/** Fails a job: with `refusal` if it certainly had no effect, and with `failure` otherwise. */
+/** Fails a job: with `rejection` if it certainly had no effect, and with `failure` otherwise. */
 const giveUp = (ctx: CascadeContext, state: TierState, job: Job): void =>
-  endJob(ctx, state, job, job.mayHaveRun ? 'failure' : 'refusal');
+  endJob(ctx, state, job, job.mayHaveRun ? 'failure' : 'rejection');
 
 function sendAttempt(ctx: CascadeContext, state: TierState, job: Job): void {
   const { params } = ctx;
   const now = ctx.monotonic();
   if (state.next === null || isExpired(job.deadline, now)) return giveUp(ctx, state, job);
-  if (!passBreaker(ctx, state)) return giveUp(ctx, state, job);
+  if (!tryAcquireBreakerPermit(ctx, state)) return giveUp(ctx, state, job);
   job.breakerGeneration = getBreakerGeneration(ctx, state);
   const timeoutUs = params.timeoutUs + state.tiersBelowNext * params.timeoutStepUs;
   const attemptTimeoutUs = getAttemptTimeoutUs(timeoutUs, job.deadline, now);
@@ -177,16 +184,16 @@ function handleRequest(
   ctx: CascadeContext,
   state: TierState,
   from: NodeId,
-  { call, nth, leftUs }: Request,
+  { call, attempt, remainingUs }: Request,
 ): void {
   const arrivedUs = ctx.monotonic();
   const job: Job = {
     id: ++state.lastId,
     arrivedUs,
-    deadline: createDeadline(arrivedUs, leftUs ?? null),
+    deadline: createDeadline(arrivedUs, remainingUs ?? null),
     from,
     call,
-    nth,
+    attempt,
     attempts: 0,
     lastDelayUs: 0,
     isAwaitingReply: false,
@@ -194,7 +201,7 @@ function handleRequest(
     breakerGeneration: null,
   };
   if (admitJob(state.pool, getPoolPolicy(ctx.params, state), job) !== 'admitted')
-    sendReply(ctx, 'refusal', job);
+    sendReply(ctx, 'rejection', job);
   dispatchJobs(ctx, state);
 }
 
@@ -204,9 +211,9 @@ function onMessage(
   { from, kind, body }: Message<CascadeMessages>,
 ): void {
   if (kind === 'request') return handleRequest(ctx, state, from, body);
-  const { call, nth } = body;
+  const { call, attempt } = body;
   const job = state.pool.running[call];
-  if (job === undefined || !job.isAwaitingReply || job.attempts !== nth) {
+  if (job === undefined || !job.isAwaitingReply || job.attempts !== attempt) {
     if (kind === 'answer') state.lateReplies++;
     return;
   }
@@ -216,7 +223,7 @@ function onMessage(
 
 export const tier: CascadeRole<TierState> = {
   init: (ctx) => createState(ctx, 0),
-  onRecover: (ctx) => createState(ctx, drawIdBase(ctx)),
+  onRecover: (ctx) => createState(ctx, chooseIdBase(ctx)),
   onMessage,
   onTimer(ctx, state, { data }) {
     const job = state.pool.running[data as number];
@@ -244,8 +251,8 @@ export const tier: CascadeRole<TierState> = {
 
 export const getTierGauge: GetGauge = (view, id) => {
   const node = view.nodes.find((n) => n.id === id);
-  const state = stateOf<TierState>(node);
+  const state = getNodeState<TierState>(node);
   if (node?.role !== 'tier' || state === null) return null;
-  const { workers, queueCapacity } = getPoolPolicy(paramsOf<CascadeParams>(view), state);
+  const { workers, queueCapacity } = getPoolPolicy(getRunParams<CascadeParams>(view), state);
   return createGauge([state.pool], workers, queueCapacity);
 };

@@ -6,14 +6,14 @@ import type { ArrivalParams, Distribution } from '../service/workload';
 export interface Request {
   /** The caller's call ID, and the attempt number within that call, from 1. */
   readonly call: number;
-  readonly nth: number;
+  readonly attempt: number;
   /** How long the caller will wait for this attempt. Sent only if deadline propagation is enabled. */
-  readonly leftUs?: Micros;
+  readonly remainingUs?: Micros;
 }
 
 export interface Reply {
   readonly call: number;
-  readonly nth: number;
+  readonly attempt: number;
   /** The job ID that the callee assigned to the request. */
   readonly job: number;
 }
@@ -24,14 +24,14 @@ export interface CascadeMessages {
   /** The work was done. */
   answer: Reply;
   /** The work was certainly not done. */
-  refusal: Reply;
+  rejection: Reply;
   /** The callee gave up and does not know whether the work was done. */
   failure: Reply;
 }
 
 export type ReplyKind = Exclude<keyof CascadeMessages, 'request'>;
 
-/** Tier parameters apply to all tiers. Users share only the backoff settings. */
+/** Parameters apply to all tiers alike. Of the tiers' retry parameters, only the backoff also applies to users. */
 export interface CascadeParams extends CallerParams, ArrivalParams {
   /** The timeout of one user attempt. */
   readonly userTimeoutUs: number;
@@ -43,21 +43,21 @@ export interface CascadeParams extends CallerParams, ArrivalParams {
   readonly workUs: number;
   readonly databaseWorkers: number;
   readonly databaseWorkUs: number;
-  readonly workShape: Distribution;
+  readonly workDistribution: Distribution;
   /** A multiplier on the database's work time. */
   readonly slowdown: number;
   /** The queue capacity of each tier. */
-  readonly room: number;
+  readonly queueCapacity: number;
   readonly order: PoolPolicy['order'];
   /** The timeout of the tier above the database. Each tier further up waits `timeoutStepUs` longer. */
   readonly timeoutUs: number;
   readonly timeoutStepUs: number;
-  /** Enables deadline propagation. */
-  readonly deadlineTravels: boolean;
+  /** Makes each request carry the time that its caller will still wait. */
+  readonly propagatesDeadline: boolean;
   /** Makes tiers reject requests whose deadline has passed. */
-  readonly shedsLate: boolean;
-  /** With `shedsLate`, queued requests with less time left than this are rejected too. */
-  readonly leastLeftUs: number;
+  readonly shedsExpired: boolean;
+  /** With `shedsExpired`, queued requests with less time left than this are rejected too. */
+  readonly minRemainingUs: number;
 }
 
 export const DEFAULT_PARAMS: CascadeParams = {
@@ -72,16 +72,16 @@ export const DEFAULT_PARAMS: CascadeParams = {
   workUs: 2_000,
   databaseWorkers: 20,
   databaseWorkUs: 6_000,
-  workShape: 'exponential',
+  workDistribution: 'exponential',
   slowdown: 1,
-  room: 500,
+  queueCapacity: 500,
   order: 'first in, first out',
   timeoutUs: 50_000,
   timeoutStepUs: 100_000,
   retries: 2,
-  backOff: 'exponential',
-  retryPauseUs: 20_000,
-  retryCapUs: 1_000_000,
+  backoff: 'exponential',
+  backoffBaseUs: 20_000,
+  backoffCapUs: 1_000_000,
   budget: false,
   budgetPercent: 10,
   budgetBurst: 100,
@@ -90,9 +90,9 @@ export const DEFAULT_PARAMS: CascadeParams = {
   breakerFailures: 50,
   breakerOpenUs: 1_000_000,
   breakerProbes: 5,
-  deadlineTravels: false,
-  shedsLate: false,
-  leastLeftUs: 0,
+  propagatesDeadline: false,
+  shedsExpired: false,
+  minRemainingUs: 0,
 };
 
 export type CascadeContext = Context<CascadeMessages, CascadeParams>;

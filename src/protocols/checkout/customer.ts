@@ -11,23 +11,28 @@ export interface CustomerState {
   orderCount: number;
 }
 
-const timeoutTimer = (n: number): string => `wait for order ${n}`;
+const getTimeoutTimerName = (orderNumber: number): string => `wait for order ${orderNumber}`;
 
 function buy(ctx: CheckoutContext, state: CustomerState, op: Operation): void {
   const shop = ctx.nodes('shop')[0];
   if (shop === undefined) return;
-  const n = ++state.orderCount;
-  state.orders[n] = { op: op.id, status: 'nothing yet' };
-  ctx.send(shop, 'order', { from: ctx.self, n });
-  ctx.after(timeoutTimer(n), ctx.params.patienceUs, n);
+  const orderNumber = ++state.orderCount;
+  state.orders[orderNumber] = { op: op.id, status: 'nothing yet' };
+  ctx.send(shop, 'order', { from: ctx.self, n: orderNumber });
+  ctx.after(getTimeoutTimerName(orderNumber), ctx.params.customerTimeoutUs, orderNumber);
 }
 
-function endOrder(ctx: CheckoutContext, state: CustomerState, n: number, status: OrderStatus): void {
-  const order = state.orders[n];
+function endOrder(
+  ctx: CheckoutContext,
+  state: CustomerState,
+  orderNumber: number,
+  status: OrderStatus,
+): void {
+  const order = state.orders[orderNumber];
   if (order === undefined || order.status === 'thanks') return;
-  state.orders[n] = { ...order, status };
+  state.orders[orderNumber] = { ...order, status };
   if (status === 'silence') return ctx.complete(order.op, 'unknown', { as: 'timeout' });
-  ctx.cancel(timeoutTimer(n));
+  ctx.cancel(getTimeoutTimerName(orderNumber));
   ctx.complete(order.op, 'ok', { as: 'value', value: 'thanks' });
 }
 
@@ -40,13 +45,17 @@ export const customer: CheckoutRole<CustomerState> = {
   onTimer: (ctx, state, { data }) => endOrder(ctx, state, data as number, 'silence'),
   describe(state: CustomerState) {
     const statuses = Object.values(state.orders).map(({ status }) => status);
-    const count = (expected: OrderStatus) => statuses.filter((status) => status === expected).length;
+    const countWithStatus = (expected: OrderStatus) =>
+      statuses.filter((status) => status === expected).length;
     return {
-      label: count('silence') > 0 ? `${count('silence')} got no answer` : `${state.orderCount} ordered`,
+      label:
+        countWithStatus('silence') > 0
+          ? `${countWithStatus('silence')} got no answer`
+          : `${state.orderCount} ordered`,
       emphasis: 'filled',
       facts: [
         { name: 'ordered', value: String(state.orderCount) },
-        { name: 'thanked', value: String(count('thanks')) },
+        { name: 'thanked', value: String(countWithStatus('thanks')) },
       ],
     };
   },

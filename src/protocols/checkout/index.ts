@@ -3,6 +3,7 @@
 import { defineProtocol } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { asMessage } from '../selectors';
+import { busyShop } from './busy-shop';
 import { crowd } from './crowd';
 import { customer } from './customer';
 import { type CheckoutParams, DEFAULT_PARAMS, PARAM_CHOICES } from './params';
@@ -10,7 +11,7 @@ import { payments } from './payments';
 import {
   areChargesCorrect,
   createShopReport,
-  getTotals,
+  getOrderTotals,
   hasNoDuplicateParcels,
   hasSurvived,
   isAvailable,
@@ -22,8 +23,7 @@ import {
   isFast,
 } from './properties';
 import { getUsedSafeguards } from './safeguards';
-import { shop } from './shop';
-import { store } from './store';
+import { smallShop } from './small-shop';
 import { dashboardSummarizer, incidentSummarizer, parcelsSummarizer } from './summary';
 import type { CheckoutDisk, CheckoutMessages } from './types';
 import { warehouse } from './warehouse';
@@ -31,20 +31,20 @@ import { warehouse } from './warehouse';
 export const checkout: ProtocolModule = {
   protocol: defineProtocol<CheckoutMessages, CheckoutParams, CheckoutDisk>({
     name: 'checkout',
-    roles: { customer, crowd, shop, store, payments, warehouse },
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule', 'crash', 'restart'],
+    roles: { customer, crowd, shop: smallShop, store: busyShop, payments, warehouse },
+    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
     params: DEFAULT_PARAMS,
   }),
   getUsedFlags: getUsedSafeguards,
   observers: {
     /** Example: "4 orders, 3 parcels". */
     parcels(view) {
-      const { paid, parcels: sent } = getTotals(view);
-      return `${paid} ${paid === 1 ? 'order' : 'orders'}, ${sent} ${sent === 1 ? 'parcel' : 'parcels'}`;
+      const { paid, parcels: parcelCount } = getOrderTotals(view);
+      return `${paid} ${paid === 1 ? 'order' : 'orders'}, ${parcelCount} ${parcelCount === 1 ? 'parcel' : 'parcels'}`;
     },
-    storm: (view) => (hasSurvived(createShopReport(view)) ? 'survived' : 'not survived'),
+    incident: (view) => (hasSurvived(createShopReport(view)) ? 'survived' : 'not survived'),
   },
-  summarizers: { parcels: parcelsSummarizer, storm: incidentSummarizer, dashboard: dashboardSummarizer },
+  summarizers: { parcels: parcelsSummarizer, incident: incidentSummarizer, dashboard: dashboardSummarizer },
   formatMessage: (message) => {
     const { kind, body } = asMessage<CheckoutMessages>(message);
     return kind === 'order' || kind === 'ship' ? `order ${body.n}` : null;
@@ -52,7 +52,7 @@ export const checkout: ProtocolModule = {
   properties: {
     'every order has a parcel': {
       description: 'Every customer who has paid gets a parcel.',
-      holds: (view) => getTotals(view).missing === 0,
+      holds: (view) => getOrderTotals(view).missing === 0,
     },
     'every parcel has an order': {
       description: 'The warehouse sends nothing that the shop has no order for.',
@@ -97,5 +97,5 @@ export const checkout: ProtocolModule = {
     'Messages from the outbox may arrive in another order than the orders they tell about.',
   ],
   choices: PARAM_CHOICES,
-  minimums: { againUs: 10_000, buyEveryUs: 10_000, workers: 1 },
+  minimums: { resendIntervalUs: 10_000, purchaseIntervalUs: 10_000, workers: 1 },
 };

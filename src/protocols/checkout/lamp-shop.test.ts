@@ -15,16 +15,16 @@ const getResultText = (knobs: Variant['knobs'] = {}, script: readonly object[] =
   return getResult(scenario, module, { ...run, metrics: null })?.text;
 };
 
-it('is well formed', () => expect(validateScenario(scenario, module)).toEqual([]));
+it('has a valid scenario', () => expect(validateScenario(scenario, module)).toEqual([]));
 
 describe('a crash between saving and notifying', () => {
   it('leaves an order without a parcel, or a parcel without an order', () => {
     expect(getResultText()).toBe('4 orders saved, 3 parcels sent.');
-    expect(getResultText({ tells: 'before saving' })).toBe('3 orders saved, 4 parcels sent.');
+    expect(getResultText({ notification: 'before saving' })).toBe('3 orders saved, 4 parcels sent.');
     expect(getResultText({ down: 0 })).toBe('4 orders saved, 4 parcels sent.');
   });
   it('is harmless with an outbox', () => {
-    expect(getResultText({ tells: 'outbox' })).toBe('4 orders saved, 4 parcels sent.');
+    expect(getResultText({ notification: 'outbox' })).toBe('4 orders saved, 4 parcels sent.');
   });
 });
 
@@ -34,15 +34,15 @@ describe('the outbox', () => {
     { at: 1_500_000, command: { verb: 'restart', node: 'shop' } },
   ];
   it('resends a message if the shop crashes before recording the acknowledgement', () => {
-    const knobs = { tells: 'outbox', down: 0 };
+    const knobs = { notification: 'outbox', down: 0 };
     expect(getResultText(knobs, crashBeforeAck)).toBe('4 orders saved, 5 parcels sent.');
-    expect(getResultText({ ...knobs, recognises: true }, crashBeforeAck)).toBe(
+    expect(getResultText({ ...knobs, deduplicates: true }, crashBeforeAck)).toBe(
       '4 orders saved, 4 parcels sent.',
     );
   });
   it('delivers every order over a lossy link', () => {
     expect(getResultText({ lost: 50 })).not.toBe('4 orders saved, 4 parcels sent.');
-    expect(getResultText({ tells: 'outbox', recognises: true, lost: 50 })).toBe(
+    expect(getResultText({ notification: 'outbox', deduplicates: true, lost: 50 })).toBe(
       '4 orders saved, 4 parcels sent.',
     );
   });
@@ -58,7 +58,7 @@ it('violates a different property in each design, over all schedules with one cr
     return Object.keys(result.violations).sort();
   };
   expect(findViolations({})).toEqual(['every order has a parcel']);
-  expect(findViolations({ tells: 'before saving' })).toEqual(['every parcel has an order']);
-  expect(findViolations({ tells: 'outbox' })).toEqual(['no order has two parcels']);
-  expect(findViolations({ tells: 'outbox', recognises: true })).toEqual([]);
+  expect(findViolations({ notification: 'before saving' })).toEqual(['every parcel has an order']);
+  expect(findViolations({ notification: 'outbox' })).toEqual(['no order has two parcels']);
+  expect(findViolations({ notification: 'outbox', deduplicates: true })).toEqual([]);
 });

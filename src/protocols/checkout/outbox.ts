@@ -5,10 +5,10 @@
 
 import { type CheckoutContext, type CheckoutDisk, formatOrder, isSameOrder, type Order } from './types';
 
-/** Sends per message since the shop started. */
+/** How often each order's message has been sent since the shop started, keyed by `formatOrder`. */
 export type SendCounts = Record<string, number>;
 
-const resendTimer = (order: Order): string => `tell again ${formatOrder(order)}`;
+const getResendTimerName = (order: Order): string => `resend ${formatOrder(order)}`;
 
 export function notifyWarehouse(ctx: CheckoutContext, { from, n }: Order): void {
   const warehouse = ctx.nodes('warehouse')[0];
@@ -16,17 +16,17 @@ export function notifyWarehouse(ctx: CheckoutContext, { from, n }: Order): void 
 }
 
 export function sendFromOutbox(ctx: CheckoutContext, sendCounts: SendCounts, { from, n }: Order): void {
-  const name = formatOrder({ from, n });
-  const maxSends = ctx.params.sendsMost;
-  sendCounts[name] = (sendCounts[name] ?? 0) + 1;
+  const orderKey = formatOrder({ from, n });
+  const maxSends = ctx.params.maxSends;
+  sendCounts[orderKey] = (sendCounts[orderKey] ?? 0) + 1;
   notifyWarehouse(ctx, { from, n });
-  if (maxSends === 0 || (sendCounts[name] ?? 0) < maxSends)
-    ctx.after(resendTimer({ from, n }), ctx.params.againUs, { from, n });
+  if (maxSends === 0 || (sendCounts[orderKey] ?? 0) < maxSends)
+    ctx.after(getResendTimerName({ from, n }), ctx.params.resendIntervalUs, { from, n });
 }
 
-/** Saves the order and notifies the warehouse, in the configured order. */
+/** Saves the order and notifies the warehouse. The `notification` parameter decides which comes first. */
 export function saveAndNotify(ctx: CheckoutContext, sendCounts: SendCounts, { from, n }: Order): void {
-  const mode = ctx.params.tells;
+  const mode = ctx.params.notification;
   if (mode === 'outbox') {
     ctx.append('orders', { from, n, message: true });
     return sendFromOutbox(ctx, sendCounts, { from, n });
@@ -46,5 +46,5 @@ export function markSent(ctx: CheckoutContext, order: Order): void {
   const unsent = getUnsentOrders({ orders: ctx.durable('orders') ?? [], sent: ctx.durable('sent') ?? [] });
   if (!unsent.some((other) => isSameOrder(other, order))) return;
   ctx.append('sent', { from: order.from, n: order.n });
-  ctx.cancel(resendTimer(order));
+  ctx.cancel(getResendTimerName(order));
 }

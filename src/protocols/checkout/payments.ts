@@ -14,7 +14,7 @@ import {
 } from './types';
 
 export interface PaymentsState {
-  /** Requests received at the current address. */
+  /** The number of charge requests received at the current address. Each one is billed to the shop. */
   calls: number;
   readFlags: ReadFlags;
 }
@@ -34,7 +34,7 @@ function onCharge(
   // Requests to the old address get no reply.
   if (call.address !== getAddress(ctx)) return;
   state.calls++;
-  if (ctx.params.refuses) return ctx.send(from, 'refusal', call);
+  if (ctx.params.rejectsCharges) return ctx.send(from, 'rejection', call);
   const isTampered = ctx.params.tampered && state.calls % TAMPER_INTERVAL === 0;
   const amount = isTampered ? TAMPERED_AMOUNT : PRICE;
   ctx.after(`work ${state.calls}`, ctx.params.chargeUs, { call, to: from, amount });
@@ -43,7 +43,7 @@ function onCharge(
 function completeCharge(ctx: CheckoutContext, state: PaymentsState, data: Json): void {
   const { call, to, amount } = data as { call: ChargeRequest; to: NodeId; amount: number };
   const { from, n } = call;
-  const isDuplicate = hasOrder(ctx, 'charges', call) && isEnabled(ctx, state.readFlags, 'recognises');
+  const isDuplicate = hasOrder(ctx, 'charges', call) && isEnabled(ctx, state.readFlags, 'deduplicates');
   if (!isDuplicate) ctx.append('charges', { from, n, amount });
   ctx.send(to, 'receipt', call);
 }

@@ -1,7 +1,7 @@
-/** Measures runs of both shops, for properties and summaries. */
+/** The checks behind the checkout properties, and the totals that they share with the result sentences. */
 
 import type { View } from '#/sim';
-import { diskOf, nodesOf, stateOf, statesOf, totalOf } from '../selectors';
+import { getNodeDisk, getNodeState, getRoleNodes, getRoleStates, sumOverRole } from '../selectors';
 import type { CrowdState, Purchase } from './crowd';
 import type { CustomerState } from './customer';
 import { type PaymentsState, PRICE } from './payments';
@@ -14,10 +14,10 @@ const countByOrder = (orders: readonly Order[]): ReadonlyMap<string, number> => 
 };
 
 const getOrders = (view: View, role: string, key: OrderListKey): readonly Order[] =>
-  nodesOf(view, role).flatMap((node) => diskOf<CheckoutDisk>(node)[key] ?? []);
+  getRoleNodes(view, role).flatMap((node) => getNodeDisk<CheckoutDisk>(node)[key] ?? []);
 
 /** Results of the small shop. An order counts as paid once the shop has saved it. */
-interface Totals {
+interface OrderTotals {
   readonly paid: number;
   readonly parcels: number;
   /** Paid orders without a parcel. */
@@ -26,12 +26,12 @@ interface Totals {
   readonly extra: number;
 }
 
-export function getTotals(view: View): Totals {
+export function getOrderTotals(view: View): OrderTotals {
   const orders = getOrders(view, 'shop', 'orders');
   const parcels = getOrders(view, 'warehouse', 'parcels');
   const [paidCounts, sentCounts] = [countByOrder(orders), countByOrder(parcels)];
   const countSurplus = (a: ReadonlyMap<string, number>, b: ReadonlyMap<string, number>): number =>
-    [...a].reduce((sum, [name, count]) => sum + Math.max(0, count - (b.get(name) ?? 0)), 0);
+    [...a].reduce((sum, [orderKey, count]) => sum + Math.max(0, count - (b.get(orderKey) ?? 0)), 0);
   return {
     paid: orders.length,
     parcels: parcels.length,
@@ -48,13 +48,13 @@ export function isEveryParcelOrdered(view: View): boolean {
 export function hasNoDuplicateParcels(view: View): boolean {
   const orders = countByOrder(getOrders(view, 'shop', 'orders'));
   const parcels = countByOrder(getOrders(view, 'warehouse', 'parcels'));
-  return [...parcels].every(([name, count]) => count <= Math.max(1, orders.get(name) ?? 0));
+  return [...parcels].every(([orderKey, count]) => count <= Math.max(1, orders.get(orderKey) ?? 0));
 }
 
 export function isEveryConfirmedOrderSaved(view: View): boolean {
   const savedOrders = new Set(getOrders(view, 'shop', 'orders').map(formatOrder));
-  return nodesOf(view, 'customer').every((node) =>
-    Object.entries(stateOf<CustomerState>(node)?.orders ?? {}).every(
+  return getRoleNodes(view, 'customer').every((node) =>
+    Object.entries(getNodeState<CustomerState>(node)?.orders ?? {}).every(
       ([n, { status }]) =>
         status !== 'thanks' || savedOrders.has(formatOrder({ from: node.id, n: Number(n) })),
     ),
@@ -65,7 +65,7 @@ const SECOND_US = 1_000_000;
 const UNANSWERED_AFTER_US = 6 * SECOND_US;
 
 const getPurchases = (view: View): readonly Purchase[] =>
-  statesOf<CrowdState>(view, 'crowd').flatMap(({ purchases }) => Object.values(purchases));
+  getRoleStates<CrowdState>(view, 'crowd').flatMap(({ purchases }) => Object.values(purchases));
 
 const groupByCustomer = <T extends Order>(orders: readonly T[]): ReadonlyMap<string, readonly T[]> => {
   const groups = new Map<string, T[]>();
@@ -74,14 +74,14 @@ const groupByCustomer = <T extends Order>(orders: readonly T[]): ReadonlyMap<str
 };
 
 /** Counts the seconds in which fewer than half of the purchases succeeded. */
-function countDownSeconds(purchases: readonly Purchase[]): number {
-  const seconds = new Map<number, [bought: number, tried: number]>();
+function countOutageSeconds(purchases: readonly Purchase[]): number {
+  const countsBySecond = new Map<number, [succeeded: number, attempted: number]>();
   for (const { atUs, answer } of purchases) {
     const second = Math.floor(atUs / SECOND_US);
-    const [bought, tried] = seconds.get(second) ?? [0, 0];
-    seconds.set(second, [bought + (answer === 'thanks' ? 1 : 0), tried + 1]);
+    const [succeeded, attempted] = countsBySecond.get(second) ?? [0, 0];
+    countsBySecond.set(second, [succeeded + (answer === 'thanks' ? 1 : 0), attempted + 1]);
   }
-  return [...seconds.values()].filter(([bought, tried]) => 2 * bought < tried).length;
+  return [...countsBySecond.values()].filter(([succeeded, attempted]) => 2 * succeeded < attempted).length;
 }
 
 /** Results of the busy shop. The field names are also the placeholders in its result sentences. */
@@ -89,61 +89,67 @@ interface ShopReport {
   readonly customers: number;
   /** Customers who paid, who paid twice, and who paid the wrong amount. */
   readonly paid: number;
-  readonly twice: number;
-  readonly wrong: number;
+  readonly chargedTwice: number;
+  readonly wrongAmount: number;
   /** Customers who paid and got no parcel, and customers who got more than one. */
   readonly missing: number;
-  readonly double: number;
+  readonly doubleParcels: number;
   /** Customers who saw an error, and customers who have waited too long for any answer. */
   readonly errors: number;
   readonly unanswered: number;
-  /** The mean response time in milliseconds. */
-  readonly took: number;
+  readonly meanLatencyMs: number;
   /** The percentage of pages that loaded within a second. */
   readonly pages: number;
+  /** The number of seconds in which most purchases failed. */
   readonly down: number;
+  /** The number of calls to the payment service. */
   readonly calls: number;
 }
 
 export function createShopReport(view: View): ShopReport {
   const purchases = getPurchases(view);
   const charges = groupByCustomer(
-    nodesOf(view, 'payments').flatMap((node) => diskOf<CheckoutDisk>(node).charges ?? []),
+    getRoleNodes(view, 'payments').flatMap((node) => getNodeDisk<CheckoutDisk>(node).charges ?? []),
   );
   const parcels = groupByCustomer(getOrders(view, 'warehouse', 'parcels'));
   const durationsUs = purchases.flatMap(({ durationUs }) => durationUs ?? []);
-  const crowds = statesOf<CrowdState>(view, 'crowd');
-  const pageCount = crowds.reduce((sum, { pages }) => sum + pages, 0);
-  const fastPageCount = crowds.reduce((sum, { fastPages }) => sum + fastPages, 0);
+  const crowds = getRoleStates<CrowdState>(view, 'crowd');
+  const pageCount = crowds.reduce((sum, { pageCount }) => sum + pageCount, 0);
+  const fastPageCount = crowds.reduce((sum, { fastPageCount }) => sum + fastPageCount, 0);
   return {
     customers: purchases.length,
     paid: charges.size,
-    twice: [...charges.values()].filter(({ length }) => length > 1).length,
-    wrong: [...charges.values()].filter((customerCharges) =>
+    chargedTwice: [...charges.values()].filter(({ length }) => length > 1).length,
+    wrongAmount: [...charges.values()].filter((customerCharges) =>
       customerCharges.some(({ amount }) => amount !== PRICE),
     ).length,
     missing: [...charges.keys()].filter((customer) => !parcels.has(customer)).length,
-    double: [...parcels.values()].filter(({ length }) => length > 1).length,
-    errors: purchases.filter(({ answer }) => answer === 'sorry').length,
+    doubleParcels: [...parcels.values()].filter(({ length }) => length > 1).length,
+    errors: purchases.filter(({ answer }) => answer === 'error').length,
     unanswered: purchases.filter(
       ({ answer, atUs }) => answer === null && view.at - atUs > UNANSWERED_AFTER_US,
     ).length,
-    took: Math.round(durationsUs.reduce((sum, us) => sum + us, 0) / Math.max(1, durationsUs.length) / 1000),
+    meanLatencyMs: Math.round(
+      durationsUs.reduce((sum, us) => sum + us, 0) / Math.max(1, durationsUs.length) / 1000,
+    ),
     pages: pageCount === 0 ? 100 : Math.floor((100 * fastPageCount) / pageCount),
-    down: countDownSeconds(purchases),
-    calls: totalOf<PaymentsState>(view, 'payments', ({ calls }) => calls),
+    down: countOutageSeconds(purchases),
+    calls: sumOverRole<PaymentsState>(view, 'payments', ({ calls }) => calls),
   };
 }
 
-/** The dashboard's checks. They pass in many runs in which customers lose money. */
+/** The two checks on the shop's monitoring dashboard. Both can pass while customers lose money. */
 export const isErrorFree = ({ errors }: ShopReport): boolean => errors === 0;
-export const isFast = ({ took }: ShopReport): boolean => took < 1000;
+export const isFast = ({ meanLatencyMs }: ShopReport): boolean => meanLatencyMs < 1000;
 
-/** The four criteria for surviving an incident. The thresholds are arbitrary. */
-export const areChargesCorrect = ({ twice, wrong }: ShopReport): boolean => twice === 0 && wrong === 0;
-export const isEveryParcelSent = ({ missing, double }: ShopReport): boolean => missing === 0 && double === 0;
-export const isCheckoutAvailable = ({ down }: ShopReport): boolean => down <= 13;
-export const isAvailable = (report: ShopReport): boolean => report.pages >= 90 && isCheckoutAvailable(report);
+/** This and the following checks decide whether the shop survived an incident. The thresholds are arbitrary. */
+export const areChargesCorrect = ({ chargedTwice, wrongAmount }: ShopReport): boolean =>
+  chargedTwice === 0 && wrongAmount === 0;
+export const isEveryParcelSent = ({ missing, doubleParcels }: ShopReport): boolean =>
+  missing === 0 && doubleParcels === 0;
+export const isDowntimeAcceptable = ({ down }: ShopReport): boolean => down <= 13;
+export const isAvailable = (report: ShopReport): boolean =>
+  report.pages >= 90 && isDowntimeAcceptable(report);
 export const isCallCountAcceptable = ({ calls, customers }: ShopReport): boolean => calls <= 1.1 * customers;
 
 export const hasSurvived = (report: ShopReport): boolean =>

@@ -1,7 +1,9 @@
 /**
- * The busy shop's safeguards, each a feature flag. A node reads a flag only when it would act on it, and
- * notes the first read in the trace. Two configurations that agree on every flag that was read have identical
- * runs, so most cells of a safeguards × incidents grid need no run of their own.
+ * The busy shop's safeguards, each a feature flag.
+ *
+ * A node reads a flag only when the flag would change its behaviour, and records the first read in the trace.
+ * A flag that no node read cannot have affected the run, so the result can be reused for both of its values.
+ * That saves most of the runs when every combination of safeguards is tried against every incident.
  */
 
 import type { Entry } from '#/sim';
@@ -13,7 +15,7 @@ export const SAFEGUARD_NOTES = {
     on: 'A call gets no answer. Its timeout ends it.',
     off: 'A call gets no answer, and it has no timeout. It waits for ever.',
   },
-  recognises: {
+  deduplicates: {
     on: 'The same order again. Its number is known.',
     off: 'The same order again, and nobody recognises it.',
   },
@@ -40,6 +42,7 @@ export type Safeguard = keyof typeof SAFEGUARD_NOTES;
 /** The flags that a node has read since it started. */
 export type ReadFlags = Partial<Record<Safeguard, true>>;
 
+/** Returns whether a safeguard is on, and records the node's first read of it in the trace. */
 export function isEnabled(ctx: CheckoutContext, readFlags: ReadFlags, safeguard: Safeguard): boolean {
   const isOn = ctx.params[safeguard];
   if (!readFlags[safeguard]) {

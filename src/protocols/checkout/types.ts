@@ -1,9 +1,9 @@
-/** The orders, messages and durable data of the checkout protocol. */
+/** The orders, messages and durable data of the checkout protocol, with helpers for comparing orders. */
 
 import type { Context, Role } from '#/sim';
 import type { CheckoutParams } from './params';
 
-/** Identifies an order: the customer and their order number. */
+/** Identifies an order by its customer (`from`) and that customer's order number (`n`). */
 export type Order = { readonly from: string; readonly n: number };
 
 /** An order in the busy shop. `buyer` is the customer's number within the crowd. */
@@ -17,7 +17,7 @@ type Charge = Order & { readonly amount: number };
 export type ChargeRequest = Order & {
   /** The purchase ID and attempt number, which match a reply to its request. */
   readonly purchase: number;
-  readonly nth: number;
+  readonly attempt: number;
   /** The address of the payment service, as far as the shop knows. */
   readonly address: number;
 };
@@ -25,12 +25,12 @@ export type ChargeRequest = Order & {
 export interface CheckoutMessages {
   order: Order | CrowdOrder;
   thanks: Pick<Order, 'n'> | Pick<CrowdOrder, 'buyer'>;
-  sorry: Pick<CrowdOrder, 'buyer'>;
+  error: Pick<CrowdOrder, 'buyer'>;
   /** A page request or its response. The body is the time of the request. */
   page: number;
   charge: ChargeRequest;
   receipt: ChargeRequest;
-  refusal: ChargeRequest;
+  rejection: ChargeRequest;
   ship: Order;
   shipped: Order;
 }
@@ -49,7 +49,7 @@ export type CheckoutRole<State> = Role<State, CheckoutMessages, CheckoutParams, 
 
 export type OrderListKey = Exclude<keyof CheckoutDisk, 'address'>;
 
-/** Example: "customer 2". */
+/** Formats an order as its customer and order number, for use as a key. */
 export const formatOrder = ({ from, n }: Order): string => `${from} ${n}`;
 
 export const isSameOrder = (a: Order, b: Order): boolean => a.n === b.n && a.from === b.from;

@@ -12,15 +12,15 @@ export const warehouse: CheckoutRole<{ readFlags: ReadFlags }> = {
     if (kind !== 'ship') return;
     const { from, n } = body;
     const isDuplicate =
-      hasOrder(ctx, 'parcels', { from, n }) && isEnabled(ctx, state.readFlags, 'recognises');
+      hasOrder(ctx, 'parcels', { from, n }) && isEnabled(ctx, state.readFlags, 'deduplicates');
     if (!isDuplicate) ctx.append('parcels', { from, n });
     ctx.send(shop, 'shipped', { from, n });
   },
   describe(_state, durable) {
-    const parcels = durable.parcels?.length ?? 0;
+    const parcelCount = durable.parcels?.length ?? 0;
     return {
-      label: parcels === 1 ? '1 parcel' : `${parcels} parcels`,
-      facts: [{ name: 'parcels sent', value: String(parcels) }],
+      label: parcelCount === 1 ? '1 parcel' : `${parcelCount} parcels`,
+      facts: [{ name: 'parcels sent', value: String(parcelCount) }],
     };
   },
 };

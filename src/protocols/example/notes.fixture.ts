@@ -2,7 +2,7 @@
 
 import { defineProtocol, type OperationRecord, type Role, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { diskOf, nodesOf } from '../selectors';
+import { getNodeDisk, getRoleNodes } from '../selectors';
 
 interface Messages {
   save: { call: string; note: string };
@@ -43,7 +43,8 @@ const client: Role<null, Messages, Params, Disk> = {
   },
 };
 
-const getNotes = (view: View) => nodesOf(view, 'server').flatMap((node) => diskOf<Disk>(node).notes ?? []);
+const getNotes = (view: View) =>
+  getRoleNodes(view, 'server').flatMap((node) => getNodeDisk<Disk>(node).notes ?? []);
 const getConfirmed = (ops: readonly OperationRecord[]) => ops.filter(({ outcome }) => outcome === 'ok');
 
 export const notes: ProtocolModule = {
@@ -51,7 +52,7 @@ export const notes: ProtocolModule = {
     name: 'notes',
     roles: { client, server },
     // The faults under which the properties must hold.
-    assumes: ['drop', 'delay', 'cut', 'mend', 'rule'],
+    assumes: ['drop', 'delay', 'cut', 'heal', 'rule'],
     params: { timeoutUs: 200_000 },
   }),
   // Labels for the state of a run, which claims and questions refer to.
@@ -64,8 +65,8 @@ export const notes: ProtocolModule = {
         unconfirmed: { text: '{stored|note|notes} stored. The client knows of {known}.', tone: 'apart' },
       },
       summarize({ view, operations }) {
-        const numbers = { stored: getNotes(view).length, known: getConfirmed(operations).length };
-        return { outcome: numbers.stored === numbers.known ? 'confirmed' : 'unconfirmed', numbers };
+        const values = { stored: getNotes(view).length, known: getConfirmed(operations).length };
+        return { outcome: values.stored === values.known ? 'confirmed' : 'unconfirmed', values };
       },
     },
   },

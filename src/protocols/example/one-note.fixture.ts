@@ -15,7 +15,7 @@ export default {
   links: [link('laptop', 'server', constantLatency(50 * ms))],
   workload: [{ id: 'laptop-saves', at: 10 * ms, node: 'laptop', op: { f: 'save', value: 'buy milk' } }],
   stop: { atUs: second },
-  faults: faults('drop', 'delay', 'cut', 'mend', 'rule'),
+  faults: faults('drop', 'delay', 'cut', 'heal', 'rule'),
   knobs: [
     {
       id: 'replies-lost',

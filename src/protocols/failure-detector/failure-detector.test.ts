@@ -4,7 +4,7 @@ import { failureDetector } from './index';
 import { countVerdicts, heartbeatSummarizer } from './summary';
 
 const [A, B, C] = [nodeId('A'), nodeId('B'), nodeId('C')];
-const ms = (n: number) => n * 1000;
+const ms = (milliseconds: number) => milliseconds * 1000;
 
 function createSimulation(params: Params = {}): Simulation {
   const rules = { latency: { profile: 'constant', us: ms(80) } } as const;
@@ -12,9 +12,9 @@ function createSimulation(params: Params = {}): Simulation {
     {
       seed: 1,
       nodes: [
-        { id: A, role: 'asker' },
-        { id: B, role: 'answerer' },
-        { id: C, role: 'answerer' },
+        { id: A, role: 'monitor' },
+        { id: B, role: 'responder' },
+        { id: C, role: 'responder' },
       ],
       links: [
         { between: [A, B], rules },
@@ -27,8 +27,8 @@ function createSimulation(params: Params = {}): Simulation {
   );
 }
 
-const getAskerLabel = (simulation: Simulation) => simulation.view().nodes[0]?.label;
-const cut: Command = {
+const getMonitorLabel = (simulation: Simulation) => simulation.view().nodes[0]?.label;
+const cutLink: Command = {
   verb: 'cut',
   links: [
     { from: A, to: B },
@@ -38,38 +38,38 @@ const cut: Command = {
 
 it('asks both peers and reports who answered', () => {
   const simulation = createSimulation();
-  expect(getAskerLabel(simulation)).toBe('about to ask');
-  expect(getAskerLabel(simulation.run(ms(100)))).toBe('B: asked; C: asked');
-  expect(getAskerLabel(simulation.run(ms(260)))).toBe('B answered; C answered');
-  expect(failureDetector.observers.heard?.(simulation.view())).toBe('all answer');
+  expect(getMonitorLabel(simulation)).toBe('about to ask');
+  expect(getMonitorLabel(simulation.run(ms(100)))).toBe('B: asked; C: asked');
+  expect(getMonitorLabel(simulation.run(ms(260)))).toBe('B answered; C answered');
+  expect(failureDetector.observers.silence?.(simulation.view())).toBe('all answer');
 });
 
 it('reports how long a peer behind a cut link has been silent', () => {
   const simulation = createSimulation().run(ms(90));
-  simulation.apply(cut);
-  expect(getAskerLabel(simulation.run(ms(399)))).toBe('B: asked; C answered');
-  expect(getAskerLabel(simulation.run(ms(400)))).toBe('B: no answer, since 300 ms; C answered');
-  expect(getAskerLabel(simulation.run(ms(1200)))).toBe('B: no answer, since 1100 ms; C answered');
-  expect(failureDetector.observers.heard?.(simulation.view())).toBe('nothing from B');
+  simulation.apply(cutLink);
+  expect(getMonitorLabel(simulation.run(ms(399)))).toBe('B: asked; C answered');
+  expect(getMonitorLabel(simulation.run(ms(400)))).toBe('B: no answer, since 300 ms; C answered');
+  expect(getMonitorLabel(simulation.run(ms(1200)))).toBe('B: no answer, since 1100 ms; C answered');
+  expect(failureDetector.observers.silence?.(simulation.view())).toBe('nothing from B');
 });
 
 it('cannot distinguish a crash from a cut link', () => {
-  const [crashed, severed] = [createSimulation().run(ms(90)), createSimulation().run(ms(90))];
+  const [crashed, partitioned] = [createSimulation().run(ms(90)), createSimulation().run(ms(90))];
   crashed.apply({ verb: 'crash', node: B, disk: 'kept' });
-  severed.apply(cut);
-  const getAskerEvents = (simulation: Simulation) =>
+  partitioned.apply(cutLink);
+  const getMonitorEvents = (simulation: Simulation) =>
     simulation
       .run()
       .trace.flatMap((e) => (e.node === A && e.type !== 'command' ? [`${e.at} ${e.type}`] : []));
-  expect(getAskerEvents(crashed)).toEqual(getAskerEvents(severed));
-  expect(getAskerEvents(createSimulation())).not.toEqual(getAskerEvents(severed));
+  expect(getMonitorEvents(crashed)).toEqual(getMonitorEvents(partitioned));
+  expect(getMonitorEvents(createSimulation())).not.toEqual(getMonitorEvents(partitioned));
 });
 
 it('receives answers again after the link heals', () => {
   const simulation = createSimulation().run(ms(90));
-  simulation.apply(cut);
-  simulation.run(ms(1000)).apply({ ...cut, verb: 'mend' });
-  expect(getAskerLabel(simulation.run(ms(1500)))).toBe('B answered; C answered');
+  simulation.apply(cutLink);
+  simulation.run(ms(1000)).apply({ ...cutLink, verb: 'heal' });
+  expect(getMonitorLabel(simulation.run(ms(1500)))).toBe('B answered; C answered');
   expect(simulation.trace.some((e) => e.type === 'note' && e.text === 'A hears from B again.')).toBe(true);
 });
 
@@ -78,31 +78,31 @@ it('ignores a late answer to an earlier question', () => {
   simulation.apply({ verb: 'delay', message: { from: A, to: B, kind: 'question', nth: 1 }, byUs: ms(400) });
   simulation.run(ms(520)).apply({ verb: 'drop', message: { from: A, to: B, kind: 'question', nth: 2 } });
   // The answer to the first question comes at 660 ms; the second was dropped.
-  expect(getAskerLabel(simulation.run(ms(700)))).toBe('B: no answer, since 300 ms; C answered');
+  expect(getMonitorLabel(simulation.run(ms(700)))).toBe('B: no answer, since 300 ms; C answered');
 });
 
 it('summarizes who answered and who is silent', () => {
   const summarize = (simulation: Simulation) => {
-    const { outcome, numbers } = heartbeatSummarizer.summarize({
+    const { outcome, values } = heartbeatSummarizer.summarize({
       view: simulation.view(),
       operations: [],
       load: null,
     });
-    return [outcome, numbers?.peers];
+    return [outcome, values?.peers];
   };
   expect(summarize(createSimulation())).toEqual(['nothing asked', undefined]);
   expect(summarize(createSimulation().run(ms(100)))).toEqual(['asked', 'B and C']);
   expect(summarize(createSimulation().run(ms(260)))).toEqual(['answered', 'B and C']);
   const simulation = createSimulation().run(ms(90));
-  simulation.apply(cut);
+  simulation.apply(cutLink);
   expect(summarize(simulation.run(ms(450)))).toEqual(['silence', 'B']);
 });
 
 it('answers after the work time, multiplied by the slowdown', () => {
-  const getAnswerTime = (factor: number) => {
+  const getAnswerTime = (slowdownFactor: number) => {
     const simulation = createSimulation();
     simulation.apply({ verb: 'set', param: 'workUs', value: ms(10) });
-    if (factor > 1) simulation.apply({ verb: 'slow', node: B, factor });
+    if (slowdownFactor > 1) simulation.apply({ verb: 'slow', node: B, factor: slowdownFactor });
     return simulation
       .run(ms(330))
       .trace.find((e) => e.type === 'delivered' && e.kind === 'answer' && e.from === B)?.at;
@@ -121,7 +121,7 @@ describe('with a limit of missed answers', () => {
   const crash: Command = { verb: 'crash', node: B, disk: 'kept' };
 
   it('declares a crashed node dead exactly once', () => {
-    const correctVerdict = { declared: 1, servers: 1, dead: 1, wrong: 0, after: 1.1 };
+    const correctVerdict = { declared: 1, servers: 1, dead: 1, falseAlarms: 0, after: 1.1 };
     expect(runWithLimit(3, [[90, crash]])).toEqual(correctVerdict);
     expect(
       runWithLimit(3, [
@@ -132,9 +132,9 @@ describe('with a limit of missed answers', () => {
   });
 
   it('counts the verdict as wrong for a partitioned or paused node, before and after it returns', () => {
-    const wrongVerdict = { declared: 1, servers: 1, dead: 0, wrong: 1, after: 0 };
+    const wrongVerdict = { declared: 1, servers: 1, dead: 0, falseAlarms: 1, after: 0 };
     const outages: [Command, Command][] = [
-      [cut, { ...cut, verb: 'mend' } as Command],
+      [cutLink, { ...cutLink, verb: 'heal' } as Command],
       [
         { verb: 'pause', node: B },
         { verb: 'resume', node: B },

@@ -7,40 +7,40 @@ import { defineProtocol, type NodeId } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { formatSilentPeers, formatVerdictCounts, heartbeatSummarizer, verdictSummarizer } from './summary';
 import type {
-  AskerState,
   DetectorContext,
   DetectorDisk,
   DetectorMessages,
   DetectorParams,
   DetectorRole,
+  MonitorState,
   Peer,
 } from './types';
 
 const INITIAL_PEER: Peer = { unanswered: 0, silentUs: 0, question: 0 };
 
-function sendQuestions(ctx: DetectorContext, state: AskerState): void {
-  for (const peer of ctx.nodes('answerer')) {
+function sendQuestions(ctx: DetectorContext, state: MonitorState): void {
+  for (const peer of ctx.nodes('responder')) {
     const previous = state.peers[peer] ?? INITIAL_PEER;
     const question = previous.question + 1;
     state.peers[peer] = { ...previous, unanswered: previous.unanswered + 1, question };
     ctx.send(peer, 'question', question);
-    ctx.after(`wait for ${peer}`, ctx.params.patienceUs, peer);
+    ctx.after(`wait for ${peer}`, ctx.params.timeoutUs, peer);
   }
-  if (ctx.params.again) ctx.after('ask', ctx.params.everyUs);
+  if (ctx.params.repeats) ctx.after('heartbeat', ctx.params.intervalUs);
 }
 
-function handleTimeout(ctx: DetectorContext, state: AskerState, peer: NodeId): void {
+function handleTimeout(ctx: DetectorContext, state: MonitorState, peer: NodeId): void {
   const previous = state.peers[peer] ?? INITIAL_PEER;
-  const timeoutUs = ctx.params.patienceUs;
-  const silentUs = timeoutUs + (previous.unanswered - 1) * ctx.params.everyUs;
+  const timeoutUs = ctx.params.timeoutUs;
+  const silentUs = timeoutUs + (previous.unanswered - 1) * ctx.params.intervalUs;
   if (previous.silentUs === 0) ctx.note(`${ctx.self} has heard nothing from ${peer} in time.`);
   const isDead = ctx.params.limit > 0 && previous.unanswered >= ctx.params.limit;
   const isNewlyDead = isDead && previous.deadSinceUs === undefined;
-  if (isNewlyDead) ctx.append('verdicts', { peer, is: 'dead', silentUs });
+  if (isNewlyDead) ctx.append('verdicts', { peer, status: 'dead', silentUs });
   state.peers[peer] = { ...previous, silentUs, ...(isNewlyDead ? { deadSinceUs: ctx.monotonic() } : {}) };
 }
 
-const describeOnlyPeer = ({ unanswered, silentUs }: Peer): string => {
+const describeSinglePeer = ({ unanswered, silentUs }: Peer): string => {
   if (silentUs > 0) return 'hears nothing';
   return unanswered > 0 ? 'asks: are you there?' : 'heard “yes”';
 };
@@ -50,29 +50,29 @@ const describePeer = (peer: string, { unanswered, silentUs, question }: Peer): s
   return question === 1 && unanswered === 1 ? `${peer}: asked` : `${peer} answered`;
 };
 
-/** With more than two peers, there is space only for the silent ones. */
+/** With more than two peers, the label has room only for the dead or silent ones. */
 function describeManyPeers(peers: readonly [string, Peer][]): string {
-  const dead = peers.flatMap(([name, { deadSinceUs }]) => (deadSinceUs === undefined ? [] : [name]));
-  if (dead.length > 0) return `dead: ${dead.join(', ')}`;
+  const deadPeers = peers.flatMap(([name, { deadSinceUs }]) => (deadSinceUs === undefined ? [] : [name]));
+  if (deadPeers.length > 0) return `dead: ${deadPeers.join(', ')}`;
   const silentPeers = peers.flatMap(([name, { silentUs }]) => (silentUs > 0 ? [name] : []));
   return silentPeers.length > 0 ? `no answer: ${silentPeers.join(', ')}` : 'all answer';
 }
 
 function describePeers(peers: readonly [string, Peer][]): string {
-  const [only] = peers;
-  if (only && peers.length === 1) return describeOnlyPeer(only[1]);
+  const [firstPeer] = peers;
+  if (firstPeer && peers.length === 1) return describeSinglePeer(firstPeer[1]);
   return peers.length > 2
     ? describeManyPeers(peers)
     : peers.map(([name, peer]) => describePeer(name, peer)).join('; ');
 }
 
-const asker: DetectorRole<AskerState> = {
-  init(ctx): AskerState {
-    ctx.after('ask', ctx.params.firstUs);
+const monitor: DetectorRole<MonitorState> = {
+  init(ctx): MonitorState {
+    ctx.after('heartbeat', ctx.params.initialDelayUs);
     return { peers: {} };
   },
   onTimer(ctx, state, timer) {
-    if (timer.name === 'ask') sendQuestions(ctx, state);
+    if (timer.name === 'heartbeat') sendQuestions(ctx, state);
     else handleTimeout(ctx, state, timer.data as NodeId);
   },
   onMessage(ctx, state, message) {
@@ -85,12 +85,12 @@ const asker: DetectorRole<AskerState> = {
     const { deadSinceUs, ...peerState } = previous;
     if (deadSinceUs !== undefined) {
       const wasAlive = upUs >= ctx.monotonic() - deadSinceUs;
-      ctx.append('verdicts', { peer: message.from, is: 'back', wasAlive });
+      ctx.append('verdicts', { peer: message.from, status: 'back', wasAlive });
     }
     state.peers[message.from] = { ...peerState, unanswered: 0, silentUs: 0 };
     ctx.cancel(`wait for ${message.from}`);
   },
-  describe(state: AskerState) {
+  describe(state: MonitorState) {
     return {
       label: describePeers(Object.entries(state.peers)) || 'about to ask',
       emphasis: 'filled',
@@ -102,15 +102,15 @@ const asker: DetectorRole<AskerState> = {
   },
 };
 
-interface AnswererState {
+interface ResponderState {
   answered: number;
   pending: number;
-  /** The start time on the node's monotonic clock. Set only if verdicts are enabled. */
+  /** The start time on the node's monotonic clock. Set only if the `limit` parameter is above 0. */
   startedAtUs?: number;
 }
 
-const answerer: DetectorRole<AnswererState> = {
-  init: (ctx): AnswererState => ({
+const responder: DetectorRole<ResponderState> = {
+  init: (ctx): ResponderState => ({
     answered: 0,
     pending: 0,
     ...(ctx.params.limit > 0 ? { startedAtUs: ctx.monotonic() } : {}),
@@ -126,13 +126,13 @@ const answerer: DetectorRole<AnswererState> = {
     const { to, question } = timer.data as { to: NodeId; question: number };
     sendAnswer(ctx, state, to, question);
   },
-  describe: (state: AnswererState) => ({
+  describe: (state: ResponderState) => ({
     label: state.pending > 0 ? 'running, but busy' : 'running',
     facts: [{ name: 'answered', value: String(state.answered) }],
   }),
 };
 
-function sendAnswer(ctx: DetectorContext, state: AnswererState, to: NodeId, question: number): void {
+function sendAnswer(ctx: DetectorContext, state: ResponderState, to: NodeId, question: number): void {
   state.pending--;
   state.answered++;
   const { startedAtUs } = state;
@@ -145,13 +145,20 @@ function sendAnswer(ctx: DetectorContext, state: AnswererState, to: NodeId, ques
 
 export const failureDetector: ProtocolModule = {
   protocol: defineProtocol<DetectorMessages, DetectorParams, DetectorDisk>({
-    name: 'ask',
-    roles: { asker, answerer },
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule', 'crash', 'restart'],
-    params: { everyUs: 400_000, patienceUs: 300_000, firstUs: 100_000, workUs: 0, again: true, limit: 0 },
+    name: 'failure-detector',
+    roles: { monitor, responder },
+    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
+    params: {
+      intervalUs: 400_000,
+      timeoutUs: 300_000,
+      initialDelayUs: 100_000,
+      workUs: 0,
+      repeats: true,
+      limit: 0,
+    },
   }),
-  observers: { heard: formatSilentPeers, verdicts: formatVerdictCounts },
-  summarizers: { heardFrom: heartbeatSummarizer, verdicts: verdictSummarizer },
+  observers: { silence: formatSilentPeers, verdicts: formatVerdictCounts },
+  summarizers: { heartbeat: heartbeatSummarizer, verdicts: verdictSummarizer },
   formatMessage: ({ kind }) => (kind === 'question' ? 'are you there?' : 'yes, I’m here'),
   properties: {},
   limitations: [
@@ -159,5 +166,5 @@ export const failureDetector: ProtocolModule = {
     'Suspicion does not grow by degrees, and nobody tells others who is silent.',
   ],
   choices: {},
-  minimums: { everyUs: 10_000 },
+  minimums: { intervalUs: 10_000 },
 };

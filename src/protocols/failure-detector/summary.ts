@@ -1,12 +1,12 @@
 /** Observers and result sentences for the failure detector. */
 
 import type { View } from '#/sim';
-import { diskOf, nodesOf, stateOf } from '../selectors';
+import { getNodeDisk, getNodeState, getRoleNodes } from '../selectors';
 import type { Summarizer } from '../summarizer';
-import type { AskerState, DetectorDisk, Peer, Verdict } from './types';
+import type { DetectorDisk, MonitorState, Peer, Verdict } from './types';
 
 const getPeers = (view: View): [string, Peer][] =>
-  Object.entries(stateOf<AskerState>(nodesOf(view, 'asker')[0])?.peers ?? {});
+  Object.entries(getNodeState<MonitorState>(getRoleNodes(view, 'monitor')[0])?.peers ?? {});
 
 const getSilentPeers = (view: View): string[] =>
   getPeers(view).flatMap(([name, peer]) => (peer.silentUs > 0 ? [name] : []));
@@ -20,32 +20,34 @@ export function formatSilentPeers(view: View): string {
 export const heartbeatSummarizer: Summarizer = {
   outcomes: {
     'nothing asked': { text: 'Nothing has been asked yet.', tone: 'plain' },
-    asked: { text: '{asker} has asked {peers}, and waits.', tone: 'waiting' },
-    answered: { text: '{peers} answered, so {asker} knows what is running.', tone: 'good' },
-    silence: { text: '{asker} hears nothing from {peers}, and can’t tell why.', tone: 'apart' },
+    asked: { text: '{monitor} has asked {peers}, and waits.', tone: 'waiting' },
+    answered: { text: '{peers} answered, so {monitor} knows what is running.', tone: 'good' },
+    silence: { text: '{monitor} hears nothing from {peers}, and can’t tell why.', tone: 'apart' },
   },
   summarize({ view }) {
-    const asker = nodesOf(view, 'asker')[0]?.id ?? 'The asker';
+    const monitor = getRoleNodes(view, 'monitor')[0]?.id ?? 'The asker';
     const peers = getPeers(view);
-    const toNumbers = (peerNames: readonly string[]) => ({ asker, peers: peerNames.join(' and ') });
+    const toTemplateValues = (peerNames: readonly string[]) => ({ monitor, peers: peerNames.join(' and ') });
     const silentPeers = getSilentPeers(view);
     if (peers.length === 0) return { outcome: 'nothing asked' };
-    if (silentPeers.length > 0) return { outcome: 'silence', numbers: toNumbers(silentPeers) };
+    if (silentPeers.length > 0) return { outcome: 'silence', values: toTemplateValues(silentPeers) };
     const pendingPeers = peers.flatMap(([name, { unanswered }]) => (unanswered > 0 ? [name] : []));
-    if (pendingPeers.length > 0) return { outcome: 'asked', numbers: toNumbers(pendingPeers) };
-    return { outcome: 'answered', numbers: toNumbers(peers.map(([name]) => name)) };
+    if (pendingPeers.length > 0) return { outcome: 'asked', values: toTemplateValues(pendingPeers) };
+    return { outcome: 'answered', values: toTemplateValues(peers.map(([name]) => name)) };
   },
 };
 
 const getVerdicts = (view: View): readonly Verdict[] =>
-  nodesOf(view, 'asker').flatMap((node) => diskOf<DetectorDisk>(node).verdicts ?? []);
+  getRoleNodes(view, 'monitor').flatMap((node) => getNodeDisk<DetectorDisk>(node).verdicts ?? []);
 
 interface VerdictCounts {
-  /** The number of `dead` verdicts, the distinct servers they name, and how many were correct and wrong. */
+  /** The number of times that a server was declared dead. */
   readonly declared: number;
+  /** The number of distinct servers that were declared dead. */
   readonly servers: number;
+  /** The number of verdicts that were correct. */
   readonly dead: number;
-  readonly wrong: number;
+  readonly falseAlarms: number;
   /** Seconds of silence before the first correct verdict, or 0. */
   readonly after: number;
 }
@@ -53,18 +55,18 @@ interface VerdictCounts {
 export function countVerdicts(view: View): VerdictCounts {
   const isDown = (peer: string) => view.nodes.some(({ id, status }) => id === peer && status === 'crashed');
   const allVerdicts = getVerdicts(view);
-  const deaths = allVerdicts.flatMap((verdict, i) => {
-    if (verdict.is !== 'dead') return [];
+  const deadVerdicts = allVerdicts.flatMap((verdict, i) => {
+    if (verdict.status !== 'dead') return [];
     const nextVerdict = allVerdicts.slice(i + 1).find(({ peer }) => peer === verdict.peer);
     return [{ ...verdict, isCorrect: nextVerdict ? !nextVerdict.wasAlive : isDown(verdict.peer) }];
   });
-  const correct = deaths.filter(({ isCorrect }) => isCorrect);
+  const correctVerdicts = deadVerdicts.filter(({ isCorrect }) => isCorrect);
   return {
-    declared: deaths.length,
-    servers: new Set(deaths.map(({ peer }) => peer)).size,
-    dead: correct.length,
-    wrong: deaths.length - correct.length,
-    after: Math.round((correct[0]?.silentUs ?? 0) / 100_000) / 10,
+    declared: deadVerdicts.length,
+    servers: new Set(deadVerdicts.map(({ peer }) => peer)).size,
+    dead: correctVerdicts.length,
+    falseAlarms: deadVerdicts.length - correctVerdicts.length,
+    after: Math.round((correctVerdicts[0]?.silentUs ?? 0) / 100_000) / 10,
   };
 }
 
@@ -74,10 +76,10 @@ export function formatVerdictCounts(view: View): string {
   return `${declared} declared dead, ${dead} ${dead === 1 ? 'was' : 'were'}`;
 }
 
-function classifyVerdicts(view: View, { declared, servers, dead, wrong }: VerdictCounts): string {
-  const crashed = nodesOf(view, 'answerer').filter(({ status }) => status === 'crashed').length;
-  if (declared === 0) return crashed > 0 ? 'crash not noticed' : 'no verdict';
-  if (wrong === 0) return 'right';
+function classifyVerdicts(view: View, { declared, servers, dead, falseAlarms }: VerdictCounts): string {
+  const crashedCount = getRoleNodes(view, 'responder').filter(({ status }) => status === 'crashed').length;
+  if (declared === 0) return crashedCount > 0 ? 'crash not noticed' : 'no verdict';
+  if (falseAlarms === 0) return 'right';
   if (declared > servers) return 'again and again';
   return dead === 0 ? 'all alive' : 'some alive';
 }
@@ -92,7 +94,7 @@ export const verdictSummarizer: Summarizer = {
       tone: 'good',
     },
     'some alive': {
-      text: '{declared} servers were declared dead. {wrong|of them was|of them were} alive.',
+      text: '{declared} servers were declared dead. {falseAlarms|of them was|of them were} alive.',
       tone: 'bad',
     },
     'all alive': {
@@ -100,12 +102,12 @@ export const verdictSummarizer: Summarizer = {
       tone: 'bad',
     },
     'again and again': {
-      text: 'Servers declared dead {declared} times: {wrong|false alarm|false alarms}.',
+      text: 'Servers declared dead {declared} times: {falseAlarms|false alarm|false alarms}.',
       tone: 'bad',
     },
   },
   summarize({ view }) {
     const counts = countVerdicts(view);
-    return { outcome: classifyVerdicts(view, counts), numbers: { ...counts } };
+    return { outcome: classifyVerdicts(view, counts), values: { ...counts } };
   },
 };

@@ -1,6 +1,9 @@
 import type { Context, Role } from '#/sim';
 
-/** A heartbeat reply. With a `limit`, it includes the sender's uptime, which reveals wrong verdicts afterwards. */
+/**
+ * A heartbeat reply. If the `limit` parameter is set, it includes the sender's uptime (`upUs`), from which
+ * the monitor can tell that a peer it declared dead was running all along.
+ */
 type Answer = { readonly question: number; readonly upUs: number };
 
 export interface DetectorMessages {
@@ -10,23 +13,23 @@ export interface DetectorMessages {
 }
 
 export interface DetectorParams {
-  /** The interval between questions. */
-  readonly everyUs: number;
+  /** The interval between questions (heartbeat requests). */
+  readonly intervalUs: number;
   /** The timeout of a question. Must be shorter than the interval. */
-  readonly patienceUs: number;
-  /** The time of the first question. */
-  readonly firstUs: number;
+  readonly timeoutUs: number;
+  readonly initialDelayUs: number;
+  /** How long a responder takes to answer. */
   readonly workUs: number;
   /** If false, only one round of questions is sent. */
-  readonly again: boolean;
+  readonly repeats: boolean;
   /** The number of consecutive missed answers after which a peer is declared dead. 0 disables verdicts. */
   readonly limit: number;
 }
 
-/** A change in the detector's opinion of a peer. */
+/** A record that the monitor declared a peer dead, or that such a peer answered again (`back`). */
 export interface Verdict {
   readonly peer: string;
-  readonly is: 'dead' | 'back';
+  readonly status: 'dead' | 'back';
   /** For `dead`: how long the peer had been silent. */
   readonly silentUs?: number;
   /** For `back`: whether the peer was running when it was declared dead. */
@@ -47,10 +50,10 @@ export interface Peer {
   readonly silentUs: number;
   /** The sequence number of the latest question. */
   readonly question: number;
-  /** When the peer was declared dead, on the asker's monotonic clock. Removed when it answers again. */
+  /** When the peer was declared dead, on the monitor's monotonic clock. Removed when it answers again. */
   readonly deadSinceUs?: number;
 }
 
-export interface AskerState {
+export interface MonitorState {
   peers: Record<string, Peer>;
 }

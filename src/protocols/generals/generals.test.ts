@@ -11,55 +11,67 @@ import { decide } from './roles';
 const module = await loadProtocol('generals');
 const scenario = schema.parse(await scenarioLoaders['pay-or-not']()) as Scenario;
 
-const getSummary = (knobs: Variant['knobs'] = {}, base = scenario) =>
+const getResultText = (knobs: Variant['knobs'] = {}, base = scenario) =>
   getResult(base, module, { ...runToEnd(base, module, { knobs }), metrics: null })?.text;
 
-it('is well formed', () => expect(validateScenario(scenario, module)).toEqual([]));
+it('has a valid scenario', () => expect(validateScenario(scenario, module)).toEqual([]));
 
 it('summarizes in at most 60 characters throughout the run', () => {
   const stopTimes = [0, 5_000, 12_000, 18_000, 25_000, 28_000];
-  for (const fourth of [false, true]) {
-    const summaries = stopTimes.map((atUs) => getSummary({ fourth }, { ...scenario, stop: { atUs } }));
+  for (const hasFourthServer of [false, true]) {
+    const summaries = stopTimes.map((atUs) =>
+      getResultText({ 'fourth-server': hasFourthServer }, { ...scenario, stop: { atUs } }),
+    );
     expect(summaries.filter((text = '') => text.length > 60 || /[{}]|undefined/.test(text))).toEqual([]);
   }
 });
 
 describe('a lying commander', () => {
   it('splits two lieutenants, but not three, and not with signatures', () => {
-    expect(getSummary()).toBe('B pays, and C doesn’t pay.');
-    expect(getSummary({ fourth: true })).toBe('B, C and D pay. They agree, although A lied.');
-    expect(getSummary({ fourth: true, 'a-lies': 'D' })).toBe('B, C and D pay. They agree, although A lied.');
-    expect(getSummary({ signed: true })).toBe('B and C don’t pay. They agree, although A lied.');
+    expect(getResultText()).toBe('B pays, and C doesn’t pay.');
+    expect(getResultText({ 'fourth-server': true })).toBe('B, C and D pay. They agree, although A lied.');
+    expect(getResultText({ 'fourth-server': true, 'a-lies': 'D' })).toBe(
+      'B, C and D pay. They agree, although A lied.',
+    );
+    expect(getResultText({ signed: true })).toBe('B and C don’t pay. They agree, although A lied.');
   });
 });
 
 describe('a lying lieutenant', () => {
-  const lies = { 'a-lies': 'nobody', 'c-lies': 'C to B' };
+  const lyingLieutenantKnobs = { 'a-lies': 'nobody', 'c-lies': 'C to B' };
   it('has no effect unless ties default to not paying', () => {
-    expect(getSummary(lies)).toBe('B pays, as A said.');
-    expect(getSummary({ ...lies, signed: true, 'in-doubt': 'don’t pay' })).toBe('B pays, as A said.');
-    expect(getSummary({ ...lies, 'in-doubt': 'don’t pay' })).toBe('A said “pay”, but B doesn’t pay.');
-    expect(getSummary({ ...lies, fourth: true })).toBe('B and D pay, as A said.');
+    expect(getResultText(lyingLieutenantKnobs)).toBe('B pays, as A said.');
+    expect(getResultText({ ...lyingLieutenantKnobs, signed: true, 'tie-break': 'don’t pay' })).toBe(
+      'B pays, as A said.',
+    );
+    expect(getResultText({ ...lyingLieutenantKnobs, 'tie-break': 'don’t pay' })).toBe(
+      'A said “pay”, but B doesn’t pay.',
+    );
+    expect(getResultText({ ...lyingLieutenantKnobs, 'fourth-server': true })).toBe('B and D pay, as A said.');
   });
   it('can split four servers together with a lying commander', () => {
-    expect(getSummary({ ...lies, fourth: true, 'a-lies': 'D' })).toBe('D pays, and B doesn’t pay.');
+    expect(getResultText({ ...lyingLieutenantKnobs, 'fourth-server': true, 'a-lies': 'D' })).toBe(
+      'D pays, and B doesn’t pay.',
+    );
   });
 });
 
 it('has no decision rule that works for three servers', () => {
   const booleans = [false, true];
-  // A rule maps the received order and the peer's report to a decision.
+  // A rule maps the received order and the peer's report to a decision. There are 16, one per truth table.
   const rules = Array.from({ length: 16 }, (_, bits) => (received: boolean, reported: boolean): boolean => {
     const bitIndex = (received ? 2 : 0) + (reported ? 1 : 0);
     return Math.floor(bits / 2 ** bitIndex) % 2 === 1;
   });
-  const validRules = rules.flatMap((b) =>
-    rules.filter((c) => {
-      const agree = booleans.every((toB) => booleans.every((toC) => b(toB, toC) === c(toC, toB)));
-      const obey = booleans.every((order) =>
-        booleans.every((lie) => b(order, lie) === order && c(order, lie) === order),
+  const validRules = rules.flatMap((ruleOfB) =>
+    rules.filter((ruleOfC) => {
+      const hasAgreement = booleans.every((orderToB) =>
+        booleans.every((orderToC) => ruleOfB(orderToB, orderToC) === ruleOfC(orderToC, orderToB)),
       );
-      return agree && obey;
+      const hasValidity = booleans.every((order) =>
+        booleans.every((lie) => ruleOfB(order, lie) === order && ruleOfC(order, lie) === order),
+      );
+      return hasAgreement && hasValidity;
     }),
   );
   expect(validRules).toEqual([]);
@@ -67,7 +79,7 @@ it('has no decision rule that works for three servers', () => {
 
 it('outvotes a single lie with three votes', () => {
   const order = (pays: boolean): Order => ({ pays, signature: 'none' });
-  const params = { signed: false, inDoubt: 'do as told' } as const;
+  const params = { signed: false, tieBreak: 'follow the commander' } as const;
   for (const pays of [false, true])
     for (const lie of [false, true])
       expect(decide(order(pays), [order(pays), order(lie)], params)).toBe(pays);

@@ -17,7 +17,7 @@ import {
   lieutenant,
   TIE_BREAKS,
 } from './roles';
-import { paymentSummary } from './summary';
+import { paymentSummarizer } from './summary';
 
 export const generals: ProtocolModule = {
   protocol: defineProtocol<GeneralsMessages, GeneralsParams, GeneralsDisk>({
@@ -26,21 +26,23 @@ export const generals: ProtocolModule = {
     // No message loss: a lieutenant waits for every report.
     assumes: ['hold', 'release', 'delay', 'duplicate', 'pause', 'resume', 'slow'],
     params: {
-      fourth: false,
+      hasFourthServer: false,
       signed: false,
       commanderLies: 'nobody',
       lieutenantLies: 'nobody',
-      inDoubt: 'do as told',
+      tieBreak: 'follow the commander',
     },
   }),
   observers: {
     /** For example, "B pays, C doesn’t". */
     payments: (view) =>
       getDecisions(view)
-        .honest.map(({ id, pays }) => `${id} ${pays === null ? 'waits' : pays ? 'pays' : 'doesn’t'}`)
+        .honestLieutenants.map(
+          ({ id, pays }) => `${id} ${pays === null ? 'waits' : pays ? 'pays' : 'doesn’t'}`,
+        )
         .join(', '),
   },
-  summarizers: { payments: paymentSummary },
+  summarizers: { payments: paymentSummarizer },
   formatMessage(message) {
     const { kind, body } = asMessage<GeneralsMessages>(message);
     const { pays, signature } = body;
@@ -67,5 +69,5 @@ export const generals: ProtocolModule = {
     'A liar lies to one other server. Two liars could do more.',
     'Nobody can steal a key and sign as somebody else.',
   ],
-  choices: { commanderLies: COMMANDER_LIES, lieutenantLies: LIEUTENANT_LIES, inDoubt: TIE_BREAKS },
+  choices: { commanderLies: COMMANDER_LIES, lieutenantLies: LIEUTENANT_LIES, tieBreak: TIE_BREAKS },
 };

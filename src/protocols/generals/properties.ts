@@ -1,7 +1,10 @@
-/** The interactive consistency conditions. They constrain only honest nodes. */
+/**
+ * The two conditions of Byzantine agreement: honest lieutenants agree (agreement), and they follow an honest
+ * commander (validity).
+ */
 
 import type { NodeId, View } from '#/sim';
-import { nodesOf, paramsOf, stateOf, statesOf } from '../selectors';
+import { getNodeState, getRoleNodes, getRoleStates, getRunParams } from '../selectors';
 import type { CommanderState, LieutenantState } from './roles';
 import { commanderLiesTo, type GeneralsParams, getParticipants, lieutenantLiesTo } from './roles';
 
@@ -10,28 +13,31 @@ export interface Decisions {
   readonly order: boolean | null;
   readonly isCommanderHonest: boolean;
   /** The honest lieutenants and their decisions; null while undecided. */
-  readonly honest: readonly { readonly id: NodeId; readonly pays: boolean | null }[];
+  readonly honestLieutenants: readonly { readonly id: NodeId; readonly pays: boolean | null }[];
 }
 
 const isHonest = (params: GeneralsParams, from: NodeId, lieutenants: readonly NodeId[]): boolean =>
   !lieutenants.some((to) => lieutenantLiesTo(params, from, to));
 
 export function getDecisions(view: View): Decisions {
-  const params = paramsOf<GeneralsParams>(view);
-  const members = getParticipants(nodesOf(view, 'lieutenant'), params);
+  const params = getRunParams<GeneralsParams>(view);
+  const members = getParticipants(getRoleNodes(view, 'lieutenant'), params);
   const ids = members.map(({ id }) => id);
   return {
-    order: statesOf<CommanderState>(view, 'commander')[0]?.pays ?? null,
+    order: getRoleStates<CommanderState>(view, 'commander')[0]?.pays ?? null,
     isCommanderHonest: !ids.some((to) => commanderLiesTo(params, to)),
-    honest: members
+    honestLieutenants: members
       .filter(({ id }) => isHonest(params, id, ids))
-      .map((node) => ({ id: node.id, pays: stateOf<LieutenantState>(node)?.pays ?? null })),
+      .map((node) => ({ id: node.id, pays: getNodeState<LieutenantState>(node)?.pays ?? null })),
   };
 }
 
-export const hasAgreement = ({ honest }: Decisions): boolean =>
-  !(honest.some(({ pays }) => pays === true) && honest.some(({ pays }) => pays === false));
+export const hasAgreement = ({ honestLieutenants }: Decisions): boolean =>
+  !(
+    honestLieutenants.some(({ pays }) => pays === true) &&
+    honestLieutenants.some(({ pays }) => pays === false)
+  );
 
 /** True unless an honest lieutenant has decided against an honest commander. */
-export const hasValidity = ({ order, isCommanderHonest, honest }: Decisions): boolean =>
-  !isCommanderHonest || honest.every(({ pays }) => pays === null || pays === order);
+export const hasValidity = ({ order, isCommanderHonest, honestLieutenants }: Decisions): boolean =>
+  !isCommanderHonest || honestLieutenants.every(({ pays }) => pays === null || pays === order);

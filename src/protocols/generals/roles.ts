@@ -13,7 +13,7 @@ export interface Order {
 
 export const COMMANDER_LIES = ['nobody', 'B', 'C', 'D'] as const;
 export const LIEUTENANT_LIES = ['nobody', 'C to B', 'C to D', 'B to C'] as const;
-export const TIE_BREAKS = ['do as told', 'don’t pay'] as const;
+export const TIE_BREAKS = ['follow the commander', 'don’t pay'] as const;
 
 export interface GeneralsMessages {
   order: Order;
@@ -22,12 +22,14 @@ export interface GeneralsMessages {
 
 export interface GeneralsParams {
   /** Whether a third lieutenant takes part. */
-  readonly fourth: boolean;
+  readonly hasFourthServer: boolean;
   readonly signed: boolean;
+  /** The lieutenant to whom the commander sends the opposite order. */
   readonly commanderLies: (typeof COMMANDER_LIES)[number];
+  /** Which lieutenant lies to which. */
   readonly lieutenantLies: (typeof LIEUTENANT_LIES)[number];
   /** The decision in case of a tie. */
-  readonly inDoubt: (typeof TIE_BREAKS)[number];
+  readonly tieBreak: (typeof TIE_BREAKS)[number];
 }
 
 export interface GeneralsDisk {
@@ -37,9 +39,11 @@ export interface GeneralsDisk {
 type GeneralsContext = Context<GeneralsMessages, GeneralsParams, GeneralsDisk>;
 type GeneralsRole<State> = Role<State, GeneralsMessages, GeneralsParams, GeneralsDisk>;
 
-/** Returns the participating lieutenants: two, or three with `fourth`. */
-export const getParticipants = <T>(lieutenants: readonly T[], { fourth }: GeneralsParams): readonly T[] =>
-  fourth ? lieutenants : lieutenants.slice(0, 2);
+/** Returns the participating lieutenants: two, or three with `hasFourthServer`. */
+export const getParticipants = <T>(
+  lieutenants: readonly T[],
+  { hasFourthServer }: GeneralsParams,
+): readonly T[] => (hasFourthServer ? lieutenants : lieutenants.slice(0, 2));
 
 export const commanderLiesTo = ({ commanderLies }: GeneralsParams, to: NodeId): boolean =>
   commanderLies === to;
@@ -48,7 +52,7 @@ export const lieutenantLiesTo = ({ lieutenantLies }: GeneralsParams, from: NodeI
   lieutenantLies === `${from} to ${to}`;
 
 export interface CommanderState {
-  /** The true decision; null before it is made. */
+  /** What the commander actually decided, whatever it tells others; null before it decides. */
   pays: boolean | null;
 }
 
@@ -89,24 +93,28 @@ export interface LieutenantState {
  * decision is not to pay.
  */
 export function decide(
-  received: Order,
+  receivedOrder: Order,
   reports: readonly Order[],
-  { signed, inDoubt }: Pick<GeneralsParams, 'signed' | 'inDoubt'>,
+  { signed, tieBreak }: Pick<GeneralsParams, 'signed' | 'tieBreak'>,
 ): boolean {
-  const orders = [received, ...reports];
-  if (signed) return received.pays && orders.every(({ pays, signature }) => pays || signature === 'forged');
-  const paying = orders.filter(({ pays }) => pays).length;
-  if (2 * paying === orders.length) return inDoubt === 'do as told' && received.pays;
-  return 2 * paying > orders.length;
+  const orders = [receivedOrder, ...reports];
+  if (signed)
+    return receivedOrder.pays && orders.every(({ pays, signature }) => pays || signature === 'forged');
+  const votesToPay = orders.filter(({ pays }) => pays).length;
+  if (2 * votesToPay === orders.length) return tieBreak === 'follow the commander' && receivedOrder.pays;
+  return 2 * votesToPay > orders.length;
 }
 
 const getPeers = (ctx: GeneralsContext): readonly NodeId[] =>
   getParticipants(ctx.nodes('lieutenant'), ctx.params).filter((id) => id !== ctx.self);
 
 /** Returns the order to relay to a peer. A lie about a signed order needs a forged signature. */
-function createReport(ctx: GeneralsContext, to: NodeId, received: Order): Order {
-  if (!lieutenantLiesTo(ctx.params, ctx.self, to)) return received;
-  return { pays: !received.pays, signature: received.signature === 'real' ? 'forged' : received.signature };
+function createReport(ctx: GeneralsContext, to: NodeId, receivedOrder: Order): Order {
+  if (!lieutenantLiesTo(ctx.params, ctx.self, to)) return receivedOrder;
+  return {
+    pays: !receivedOrder.pays,
+    signature: receivedOrder.signature === 'real' ? 'forged' : receivedOrder.signature,
+  };
 }
 
 /** Round two: relays the commander's order to its peers, and decides once it has all their reports. */
@@ -128,9 +136,9 @@ export const lieutenant: GeneralsRole<LieutenantState> = {
     state.pays = decide(state.order, reports, ctx.params);
     ctx.persist('pays', state.pays);
   },
-  describe({ isParticipant, order: received, reports, pays }) {
-    const pendingLabel = received
-      ? `told ${formatOrder(received.pays)}`
+  describe({ isParticipant, order: receivedOrder, reports, pays }) {
+    const pendingLabel = receivedOrder
+      ? `told ${formatOrder(receivedOrder.pays)}`
       : isParticipant
         ? 'told nothing'
         : 'not in use';

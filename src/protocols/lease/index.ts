@@ -6,7 +6,7 @@ import { asMessage } from '../selectors';
 import { lockService } from './lock-service';
 import { server } from './server';
 import { getBookings, storage } from './storage';
-import { bookingSummary } from './summary';
+import { bookingSummarizer } from './summary';
 import { type Booking, type LeaseDisk, type LeaseMessages, type LeaseParams, STORAGE_CHECKS } from './types';
 
 export const lease: ProtocolModule = {
@@ -15,7 +15,7 @@ export const lease: ProtocolModule = {
     roles: { 'lock service': lockService, server, storage },
     // No message loss, because nothing is retransmitted.
     assumes: ['hold', 'release', 'delay', 'duplicate', 'pause', 'resume', 'slow'],
-    params: { leaseUs: 3_000_000, workUs: 200_000, looks: false, checks: 'nothing' },
+    params: { leaseUs: 3_000_000, workUs: 200_000, checksLease: false, checks: 'nothing' },
   }),
   observers: {
     /** For example, "Bob by B, Nora by A". */
@@ -24,10 +24,10 @@ export const lease: ProtocolModule = {
         .map(({ guest, by }) => `${guest} by ${by}`)
         .join(', ') || 'free',
   },
-  summarizers: { tables: bookingSummary },
+  summarizers: { tables: bookingSummarizer },
   formatMessage(message) {
     const { kind, body } = asMessage<LeaseMessages>(message);
-    if (kind === 'lock') return `lock ${body.number}`;
+    if (kind === 'lock') return `lock ${body.token}`;
     if (kind === 'release') return 'unlock';
     if (kind === 'read') return 'free?';
     if (kind === 'table') return body.isFree ? 'free' : 'booked';

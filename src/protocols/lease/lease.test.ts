@@ -10,38 +10,38 @@ import { type Scenario, scenario as schema, type Variant } from '#/scenario/sche
 const module = await loadProtocol('lease');
 const scenario = schema.parse(await scenarioLoaders['last-table']()) as Scenario;
 
-const getSummary = (knobs: Variant['knobs'], overrides: Variant = {}, base = scenario) => {
+const getResultText = (knobs: Variant['knobs'], overrides: Variant = {}, base = scenario) => {
   const run = runToEnd(base, module, { ...overrides, knobs });
   return getResult(base, module, { ...run, metrics: null })?.text;
 };
 
-it('is well formed', () => expect(validateScenario(scenario, module)).toEqual([]));
+it('has a valid scenario', () => expect(validateScenario(scenario, module)).toEqual([]));
 
 it('summarizes in at most 60 characters throughout the run', () => {
   const summaries = Array.from({ length: 100 }, (_, i) =>
-    getSummary({}, {}, { ...scenario, stop: { atUs: (i + 1) * 70_000 } }),
+    getResultText({}, {}, { ...scenario, stop: { atUs: (i + 1) * 70_000 } }),
   );
   expect(summaries.filter((text = '') => text.length > 60 || /[{}]|undefined/.test(text))).toEqual([]);
 });
 
 describe('a lock holder that pauses', () => {
   it('double-books if the pause outlasts its lease', () => {
-    expect(getSummary({})).toBe('Booked twice: by B for Bob, by A for Nora.');
-    const once = 'The table is booked once: by A for Nora.';
-    expect([getSummary({ freeze: 2 }), getSummary({ lease: 10 }), getSummary({ freeze: 0 })]).toEqual([
-      once,
-      once,
-      once,
-    ]);
+    expect(getResultText({})).toBe('Booked twice: by B for Bob, by A for Nora.');
+    const bookedOnceText = 'The table is booked once: by A for Nora.';
+    expect([
+      getResultText({ freeze: 2 }),
+      getResultText({ lease: 10 }),
+      getResultText({ freeze: 0 }),
+    ]).toEqual([bookedOnceText, bookedOnceText, bookedOnceText]);
   });
   it('is stopped by a storage check, or by checking its own lease', () => {
     for (const knobs of [
-      { checks: 'all numbers' },
-      { checks: 'numbers of writes' },
+      { checks: 'all tokens' },
+      { checks: 'write tokens' },
       { checks: 'free table' },
-      { looks: true },
+      { 'checks-lease': true },
     ])
-      expect(getSummary(knobs)).toBe('The table is booked once: by B for Bob.');
+      expect(getResultText(knobs)).toBe('The table is booked once: by B for Bob.');
   });
 });
 
@@ -51,10 +51,10 @@ it('double-books in some schedule unless the storage checks all tokens or the ta
     const result = exploreScenario({ ...scenario, explore }, module, {
       properties: Object.keys(module.properties),
     });
-    return { complete: result.complete, broken: Object.keys(result.violations) };
+    return { complete: result.complete, violated: Object.keys(result.violations) };
   };
-  const unsafe = { complete: true, broken: ['the table is booked at most once'] };
-  expect([exploreWith('nothing'), exploreWith('numbers of writes')]).toEqual([unsafe, unsafe]);
-  const safe = { complete: true, broken: [] };
-  expect([exploreWith('all numbers'), exploreWith('free table')]).toEqual([safe, safe]);
+  const unsafe = { complete: true, violated: ['the table is booked at most once'] };
+  expect([exploreWith('nothing'), exploreWith('write tokens')]).toEqual([unsafe, unsafe]);
+  const safe = { complete: true, violated: [] };
+  expect([exploreWith('all tokens'), exploreWith('free table')]).toEqual([safe, safe]);
 });

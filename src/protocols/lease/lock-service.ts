@@ -13,9 +13,9 @@ interface LockState {
   queue: NodeId[];
 }
 
-const KEY = 'lock number';
+const TOKEN_KEY = 'lock number';
 
-const expiryTimer = (token: number): string => `lease ${token}`;
+const getExpiryTimerName = (token: number): string => `lease ${token}`;
 
 function grantNext(ctx: LeaseContext, state: LockState): void {
   const [server, ...others] = state.queue;
@@ -23,24 +23,24 @@ function grantNext(ctx: LeaseContext, state: LockState): void {
   state.queue = others;
   if (server === undefined) return;
   state.token++;
-  ctx.persist(KEY, state.token);
-  ctx.send(server, 'lock', { number: state.token });
-  ctx.after(expiryTimer(state.token), ctx.params.leaseUs);
+  ctx.persist(TOKEN_KEY, state.token);
+  ctx.send(server, 'lock', { token: state.token });
+  ctx.after(getExpiryTimerName(state.token), ctx.params.leaseUs);
 }
 
 export const lockService: LeaseRole<LockState> = {
   init: (): LockState => ({ holder: null, token: 0, queue: [] }),
   onRecover(ctx, durable): LockState {
-    const token = durable[KEY] ?? 0;
-    if (token > 0) ctx.after(expiryTimer(token), ctx.params.leaseUs);
+    const token = durable[TOKEN_KEY] ?? 0;
+    if (token > 0) ctx.after(getExpiryTimerName(token), ctx.params.leaseUs);
     return { holder: token > 0 ? 'unknown' : null, token, queue: [] };
   },
   onMessage(ctx, state, { kind, from, body }) {
-    if (kind === 'ask') {
+    if (kind === 'acquire') {
       if (state.holder !== from && !state.queue.includes(from)) state.queue.push(from);
       if (state.holder === null) grantNext(ctx, state);
-    } else if (body.number === state.token && state.holder !== null) {
-      ctx.cancel(expiryTimer(state.token));
+    } else if (body.token === state.token && state.holder !== null) {
+      ctx.cancel(getExpiryTimerName(state.token));
       grantNext(ctx, state);
     }
   },

@@ -11,7 +11,7 @@ interface Job extends Lock {
   readonly op: string;
   readonly guest: string;
   readonly step: 'acquiring' | 'reading' | 'working' | 'writing';
-  /** The lease expiry on the local monotonic clock; 0 unless `looks` is set. */
+  /** The lease expiry on the local monotonic clock; 0 unless `checksLease` is set. */
   readonly expiresAtUs: number;
 }
 
@@ -24,20 +24,20 @@ interface ServerState {
 const WORK_TIMER = 'work on the booking';
 
 function requestLock(ctx: LeaseContext, state: ServerState): void {
-  const [lock] = ctx.nodes('lock service');
-  if (state.jobs.length > 0 && lock !== undefined) ctx.send(lock, 'ask');
+  const [lockService] = ctx.nodes('lock service');
+  if (state.jobs.length > 0 && lockService !== undefined) ctx.send(lockService, 'acquire');
 }
 
 function finishJob(
   ctx: LeaseContext,
   state: ServerState,
-  { op, guest, number }: Job,
+  { op, guest, token }: Job,
   error: string | null,
 ): void {
   state.jobs = state.jobs.slice(1);
   state.lastResult = error ?? `booked: ${guest}`;
-  const [lock] = ctx.nodes('lock service');
-  if (lock !== undefined) ctx.send(lock, 'release', { number });
+  const [lockService] = ctx.nodes('lock service');
+  if (lockService !== undefined) ctx.send(lockService, 'release', { token });
   if (error === null) ctx.complete(op, 'ok', { as: 'value', value: guest });
   else ctx.complete(op, 'failed', { as: 'error', value: error });
   requestLock(ctx, state);
@@ -47,16 +47,16 @@ function onMessage(ctx: LeaseContext, state: ServerState, { kind, body }: Messag
   const [job] = state.jobs;
 
   const [storage] = ctx.nodes('storage');
-  if (job === undefined || storage === undefined || kind === 'ask') return;
-  const { number } = body;
+  if (job === undefined || storage === undefined || kind === 'acquire') return;
+  const { token } = body;
   if (kind === 'lock') {
     if (job.step !== 'acquiring') return;
-    const expiresAtUs = ctx.params.looks ? ctx.monotonic() + ctx.params.leaseUs : 0;
-    state.jobs[0] = { ...job, step: 'reading', number, expiresAtUs };
-    return ctx.send(storage, 'read', { number });
+    const expiresAtUs = ctx.params.checksLease ? ctx.monotonic() + ctx.params.leaseUs : 0;
+    state.jobs[0] = { ...job, step: 'reading', token, expiresAtUs };
+    return ctx.send(storage, 'read', { token });
   }
-  if (number !== job.number) return;
-  if (kind === 'refused') finishJob(ctx, state, job, 'refused');
+  if (token !== job.token) return;
+  if (kind === 'rejected') finishJob(ctx, state, job, 'refused');
   else if (kind === 'done' && job.step === 'writing') finishJob(ctx, state, job, null);
   else if (kind === 'table' && job.step === 'reading') {
     if (!body.isFree) return finishJob(ctx, state, job, 'no table left');
@@ -68,7 +68,7 @@ function onMessage(ctx: LeaseContext, state: ServerState, { kind, body }: Messag
 export const server: LeaseRole<ServerState> = {
   init: (): ServerState => ({ jobs: [], lastResult: 'ready' }),
   onInvoke(ctx, state, { id, value }) {
-    state.jobs.push({ op: id, guest: String(value), step: 'acquiring', number: 0, expiresAtUs: 0 });
+    state.jobs.push({ op: id, guest: String(value), step: 'acquiring', token: 0, expiresAtUs: 0 });
     if (state.jobs.length === 1) requestLock(ctx, state);
   },
   onMessage,
@@ -76,14 +76,14 @@ export const server: LeaseRole<ServerState> = {
     const [job] = state.jobs;
     const [storage] = ctx.nodes('storage');
     if (job === undefined || storage === undefined) return;
-    if (ctx.params.looks && ctx.monotonic() >= job.expiresAtUs)
+    if (ctx.params.checksLease && ctx.monotonic() >= job.expiresAtUs)
       return finishJob(ctx, state, job, 'lease is over');
     state.jobs[0] = { ...job, step: 'writing' };
-    ctx.send(storage, 'write', { number: job.number, guest: job.guest });
+    ctx.send(storage, 'write', { token: job.token, guest: job.guest });
   },
   describe({ jobs, lastResult }) {
     const [job] = jobs;
-    const label = !job ? lastResult : job.step === 'acquiring' ? 'waits for lock' : `has lock ${job.number}`;
+    const label = !job ? lastResult : job.step === 'acquiring' ? 'waits for lock' : `has lock ${job.token}`;
     return {
       label,
       emphasis: job && job.step !== 'acquiring' ? 'filled' : 'ring',

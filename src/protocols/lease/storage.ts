@@ -4,45 +4,40 @@
  */
 
 import type { Message, View } from '#/sim';
-import { diskOf, nodesOf } from '../selectors';
+import { getNodeDisk, getRoleNodes } from '../selectors';
 import type { Booking, LeaseContext, LeaseDisk, LeaseMessages, LeaseRole } from './types';
 
-const BOOKINGS = 'bookings';
-const HIGHEST_TOKEN = 'highest lock number';
+const BOOKINGS_KEY = 'bookings';
+const HIGHEST_TOKEN_KEY = 'highest lock number';
 
 export const getBookings = (view: View): readonly Booking[] =>
-  nodesOf(view, 'storage').flatMap((node) => diskOf<LeaseDisk>(node).bookings ?? []);
+  getRoleNodes(view, 'storage').flatMap((node) => getNodeDisk<LeaseDisk>(node).bookings ?? []);
 
 /** Returns true if a higher token has been seen. Otherwise records this one as the highest. */
-function isFencedOff(ctx: LeaseContext, number: number): boolean {
-  const highest = ctx.durable(HIGHEST_TOKEN) ?? 0;
-  if (number > highest) ctx.persist(HIGHEST_TOKEN, number);
-  return number < highest;
+function isFencedOff(ctx: LeaseContext, token: number): boolean {
+  const highest = ctx.durable(HIGHEST_TOKEN_KEY) ?? 0;
+  if (token > highest) ctx.persist(HIGHEST_TOKEN_KEY, token);
+  return token < highest;
 }
 
-function shouldReject(
-  ctx: LeaseContext,
-  kind: string,
-  number: number,
-  bookings: readonly Booking[],
-): boolean {
+function shouldReject(ctx: LeaseContext, kind: string, token: number, bookings: readonly Booking[]): boolean {
   const { checks } = ctx.params;
-  if (checks === 'all numbers' || (checks === 'numbers of writes' && kind === 'write'))
-    return isFencedOff(ctx, number);
+  if (checks === 'all tokens' || (checks === 'write tokens' && kind === 'write'))
+    return isFencedOff(ctx, token);
   return checks === 'free table' && kind === 'write' && bookings.length > 0;
 }
 
 function onMessage(ctx: LeaseContext, _state: null, { kind, from, body }: Message<LeaseMessages>): void {
   if (kind !== 'read' && kind !== 'write') return;
-  const { number } = body;
-  const bookings = ctx.durable(BOOKINGS) ?? [];
+  const { token } = body;
+  const bookings = ctx.durable(BOOKINGS_KEY) ?? [];
   // A duplicate of an accepted write.
-  if (kind === 'write' && bookings.some((booking) => booking.number === number))
-    return ctx.send(from, 'done', { number });
-  if (shouldReject(ctx, kind, number, bookings)) return ctx.send(from, 'refused', { number });
-  if (kind === 'read') return ctx.send(from, 'table', { number, isFree: bookings.length === 0 });
-  ctx.persist(BOOKINGS, [...bookings, { number, guest: body.guest, by: from }]);
-  ctx.send(from, 'done', { number });
+  if (kind === 'write' && bookings.some((booking) => booking.token === token))
+    return ctx.send(from, 'done', { token });
+  if (shouldReject(ctx, kind, token, bookings)) return ctx.send(from, 'rejected', { token });
+  if (kind === 'read') return ctx.send(from, 'table', { token, isFree: bookings.length === 0 });
+  ctx.persist(BOOKINGS_KEY, [...bookings, { token, guest: body.guest, by: from }]);
+  ctx.send(from, 'done', { token });
 }
 
 export const storage: LeaseRole<null> = {
@@ -54,7 +49,7 @@ export const storage: LeaseRole<null> = {
       label: guests.length === 0 ? 'table is free' : guests.join(' and '),
       facts: [
         { name: 'table booked for', value: guests.join(', ') || 'nobody' },
-        { name: HIGHEST_TOKEN, value: String(durable[HIGHEST_TOKEN] ?? 'none') },
+        { name: HIGHEST_TOKEN_KEY, value: String(durable[HIGHEST_TOKEN_KEY] ?? 'none') },
       ],
     };
   },

@@ -1,30 +1,31 @@
 import type { Context, Role } from '#/sim';
 
-/** A fencing token: it increases with every grant of the lock. */
-export type Lock = { readonly number: number };
+/** A grant of the lock. Its fencing token increases with every grant. */
+export type Lock = { readonly token: number };
 
+/** A booking of the table. `by` is the server that wrote it. */
 export type Booking = Lock & { readonly guest: string; readonly by: string };
 
 export interface LeaseMessages {
-  ask: null;
+  acquire: null;
   lock: Lock;
   release: Lock;
   read: Lock;
   table: Lock & { readonly isFree: boolean };
   write: Lock & { readonly guest: string };
   done: Lock;
-  refused: Lock;
+  rejected: Lock;
 }
 
 /** What the storage validates: nothing, the tokens of writes, all tokens, or that the table is still free. */
-export const STORAGE_CHECKS = ['nothing', 'numbers of writes', 'all numbers', 'free table'] as const;
+export const STORAGE_CHECKS = ['nothing', 'write tokens', 'all tokens', 'free table'] as const;
 
 export interface LeaseParams {
   readonly leaseUs: number;
   /** The time between a server's read and its write. */
   readonly workUs: number;
   /** Whether a server checks its lease before writing. */
-  readonly looks: boolean;
+  readonly checksLease: boolean;
   readonly checks: (typeof STORAGE_CHECKS)[number];
 }
 

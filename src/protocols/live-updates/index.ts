@@ -1,35 +1,35 @@
 /**
- * Updates on their way to a screen: pictures of an oven, or a pizza's location. Shows the effects of limited
- * bandwidth and the cost of polling.
+ * A source sends updates to a screen: camera pictures of an oven, or a delivery's status. Shows the effects
+ * of limited bandwidth and the cost of polling.
  */
 
 import { defineProtocol } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { asMessage, statesOf } from '../selectors';
+import { asMessage, getRoleStates } from '../selectors';
 import { type ScreenState, screen, source, tracker } from './roles';
 import { billSummarizer, getMaxDelayUs, ovenSummarizer } from './summary';
 import { DELIVERY_MODES, type UpdateDisk, type UpdateMessages, type UpdateParams } from './types';
 
 export const liveUpdates: ProtocolModule = {
   protocol: defineProtocol<UpdateMessages, UpdateParams, UpdateDisk>({
-    name: 'news',
+    name: 'live-updates',
     roles: { source, tracker, screen },
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule', 'crash', 'restart'],
+    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
     params: {
-      pictureEveryUs: 0,
+      pictureIntervalUs: 0,
       pictureBytes: 120_000,
       doneAtUs: 0,
       burntAtUs: 0,
-      learns: 'asks',
-      askEveryUs: 1_000_000,
+      delivery: 'poll',
+      pollIntervalUs: 1_000_000,
       answerBytes: 20_000,
       changeBytes: 20_000,
     },
   }),
   observers: {
     /** Example: "60 messages, 3 with news". */
-    heard: (view) =>
-      statesOf<ScreenState>(view, 'screen')
+    messages: (view) =>
+      getRoleStates<ScreenState>(view, 'screen')
         .map((state) => `${state.messages} messages, ${state.updateCount} with news`)
         .join('; '),
   },
@@ -37,15 +37,17 @@ export const liveUpdates: ProtocolModule = {
   formatMessage(message) {
     const { kind, body } = asMessage<UpdateMessages>(message);
     if (kind === 'question' || kind === 'take out') return null;
-    const { at, what } = body;
-    if (kind === 'picture') return what?.split(' ').at(-1) ?? `second ${Math.floor(at / 1_000_000)}`;
-    return kind !== 'report' && !body.isNew ? 'not yet' : what;
+    const { at, text } = body;
+    if (kind === 'picture') return text?.split(' ').at(-1) ?? `second ${Math.floor(at / 1_000_000)}`;
+    return kind !== 'report' && !body.isNew ? 'not yet' : text;
   },
   properties: {
     'news is counted once': {
       description: 'No news counts as new twice.',
       holds: (view) =>
-        statesOf<ScreenState>(view, 'screen').every((state) => state.updateCount <= (state.current?.n ?? 0)),
+        getRoleStates<ScreenState>(view, 'screen').every(
+          (state) => state.updateCount <= (state.current?.n ?? 0),
+        ),
     },
     'news is shown within 5 s': {
       description: 'The screen shows everything new within 5 s.',
@@ -56,6 +58,6 @@ export const liveUpdates: ProtocolModule = {
     'Senders don’t slow down when the link is full, as TCP does.',
     'Open connections, processors and batteries cost nothing here.',
   ],
-  choices: { learns: DELIVERY_MODES },
-  minimums: { askEveryUs: 10_000 },
+  choices: { delivery: DELIVERY_MODES },
+  minimums: { pollIntervalUs: 10_000 },
 };

@@ -7,20 +7,20 @@ import { getResult } from '#/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 import { nodeId } from '#/sim';
 
-const module = await loadProtocol('news');
+const module = await loadProtocol('live-updates');
 const loadScenario = async (name: 'pizza-camera' | 'pizza-tracker') =>
   schema.parse(await scenarioLoaders[name]()) as Scenario;
 const [camera, tracker] = [await loadScenario('pizza-camera'), await loadScenario('pizza-tracker')];
 
 const getResultText = (scenario: Scenario, knobs: Variant['knobs'] = {}) =>
   getResult(scenario, module, { ...runToEnd(scenario, module, { knobs }), metrics: null })?.text;
-const getNumbers = (scenario: Scenario, knobs: Variant['knobs'] = {}) => {
+const getSummaryValues = (scenario: Scenario, knobs: Variant['knobs'] = {}) => {
   const { view } = runToEnd(scenario, module, { knobs });
   const summarizer = module.summarizers?.[scenario.summarizer ?? ''];
-  return summarizer?.summarize({ view, operations: [], load: null }).numbers ?? {};
+  return summarizer?.summarize({ view, operations: [], load: null }).values ?? {};
 };
 
-it.each([camera, tracker])('$name is well formed', (scenario) => {
+it.each([camera, tracker])('$name is a valid scenario', (scenario) => {
   expect(validateScenario(scenario, module)).toEqual([]);
 });
 
@@ -47,10 +47,10 @@ describe('a camera over the oven', () => {
     );
   });
   it('has less delay with a shorter buffer', () => {
-    const getDelay = (buffer: number) => getNumbers(camera, { picture: 150, buffer }).late;
+    const getDelay = (buffer: number) => getSummaryValues(camera, { picture: 150, buffer }).late;
     expect([getDelay(2), getDelay(5), getDelay(50)]).toEqual([3, 6, 17]);
-    const short = getNumbers(camera, { picture: 150, buffer: 2 });
-    expect(short).toMatchObject({ missing: 19, picture: 150, bandwidth: 125 });
+    const withShortBuffer = getSummaryValues(camera, { picture: 150, buffer: 2 });
+    expect(withShortBuffer).toMatchObject({ missing: 19, picture: 150, bandwidth: 125 });
   });
   it('shows a raw pizza on the tablet when it is already burnt', () => {
     const stop = { atUs: 91_500_000 };
@@ -69,7 +69,7 @@ describe('a camera over the oven', () => {
           : [],
       );
       const isGrowing = delaysUs.every((us, i) => i === 0 || us > (delaysUs[i - 1] ?? 0));
-      expect({ picture, grows: isGrowing }).toEqual({ picture, grows: picture > 125 });
+      expect({ picture, isGrowing }).toEqual({ picture, isGrowing: picture > 125 });
     }
   });
 });
@@ -77,17 +77,22 @@ describe('a camera over the oven', () => {
 describe('a pizza tracker', () => {
   it('bills 57 polls that return nothing new', () => {
     expect(getResultText(tracker)).toBe('60 messages, 3 with news: $108 per million customers.');
-    expect(getNumbers(tracker)).toMatchObject({ messages: 60, news: 3, dollars: 108, late: 0.8 });
+    expect(getSummaryValues(tracker)).toMatchObject({ messages: 60, news: 3, dollars: 108, late: 0.8 });
   });
   it('is faster and cheaper with push', () => {
-    expect(getNumbers(tracker, { learns: 'is told' })).toMatchObject({
+    expect(getSummaryValues(tracker, { delivery: 'push' })).toMatchObject({
       messages: 3,
       dollars: 5.4,
       late: 0.1,
     });
-    expect(getNumbers(tracker, { learns: 'both', 'ask-every': 30, answer: 2 }).dollars).toBe(5.76);
-    expect(getNumbers(tracker, { 'ask-every': 5, answer: 2 })).toMatchObject({ dollars: 2.16, late: 4.8 });
-    expect(getNumbers(tracker, { 'ask-every': 10 })).toMatchObject({ dollars: 10.8, late: 9.7 });
+    expect(getSummaryValues(tracker, { delivery: 'both', 'poll-interval': 30, answer: 2 }).dollars).toBe(
+      5.76,
+    );
+    expect(getSummaryValues(tracker, { 'poll-interval': 5, answer: 2 })).toMatchObject({
+      dollars: 2.16,
+      late: 4.8,
+    });
+    expect(getSummaryValues(tracker, { 'poll-interval': 10 })).toMatchObject({ dollars: 10.8, late: 9.7 });
   });
   const dropThirdMessage = (kind: string, from: string, to: string, knobs: Variant['knobs']) => {
     const message = { from: nodeId(from), to: nodeId(to), kind, nth: 3 };
@@ -99,19 +104,19 @@ describe('a pizza tracker', () => {
     return { text: getResult(tracker, module, { ...run, metrics: null })?.text, isOnTime };
   };
   it('bills a lost message', () => {
-    const { text: getResultText } = dropThirdMessage('change', 'tracker', 'phone', {
-      learns: 'both',
-      'ask-every': 5,
+    const { text } = dropThirdMessage('change', 'tracker', 'phone', {
+      delivery: 'both',
+      'poll-interval': 5,
       answer: 2,
     });
     // Twelve answers of 2 kB, and three changes of 20 kB.
-    expect(getResultText).toBe('15 messages, 3 with news: $7.56 per million customers.');
+    expect(text).toBe('15 messages, 3 with news: $7.56 per million customers.');
   });
   const neverDelivered = { text: 'The courier says “at the door”. Nora doesn’t know.', isOnTime: false };
   it('recovers from a lost push only if it also polls', () => {
     const runWithMode = (mode: string) =>
-      dropThirdMessage('change', 'tracker', 'phone', { learns: mode, 'ask-every': 5 });
-    expect(runWithMode('is told')).toEqual(neverDelivered);
+      dropThirdMessage('change', 'tracker', 'phone', { delivery: mode, 'poll-interval': 5 });
+    expect(runWithMode('push')).toEqual(neverDelivered);
     expect(runWithMode('both')).toMatchObject({ text: expect.stringContaining('$'), isOnTime: true });
   });
   it('counts an undelivered update as late', () => {

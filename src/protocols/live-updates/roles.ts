@@ -1,4 +1,7 @@
-/** The source, tracker and screen roles. */
+/**
+ * The three roles: a source produces updates, an optional tracker server stores and serves them, and a screen
+ * displays them.
+ */
 
 import type { Message, NodeId } from '#/sim';
 import type { Update, UpdateContext, UpdateMessages, UpdateRole } from './types';
@@ -6,15 +9,15 @@ import type { Update, UpdateContext, UpdateMessages, UpdateRole } from './types'
 export interface ScreenState {
   current: Update | null;
   messages: number;
-  /** The messages that contained a new update. */
+  /** The number of messages that contained a new update. */
   updateCount: number;
   /** The longest delay from an update's creation to its display. */
   maxDelayUs: number;
-  /** The delay with which the finished pizza was seen, or null until then. */
+  /** The time from the pizza being done until the screen showed it, or null until then. */
   doneSeenDelayUs: number | null;
 }
 
-/** Takes the pizza out on the first picture that shows it done. */
+/** Tells the source to take the pizza out of the oven, on the first picture that shows it done. */
 function checkOven(ctx: UpdateContext, state: ScreenState, { at }: Update): void {
   const doneAtUs = ctx.params.doneAtUs;
   if (doneAtUs === 0 || at < doneAtUs || state.doneSeenDelayUs !== null) return;
@@ -31,7 +34,7 @@ function handleScreenMessage(
   if (update === null) return;
   state.messages++;
   if (update.n <= (state.current?.n ?? 0)) return;
-  state.current = { n: update.n, at: update.at, what: update.what };
+  state.current = { n: update.n, at: update.at, text: update.text };
   state.updateCount++;
   state.maxDelayUs = Math.max(state.maxDelayUs, ctx.monotonic() - update.at);
   checkOven(ctx, state, update);
@@ -40,20 +43,20 @@ function handleScreenMessage(
 /** Shows the newest update it has received by polling, by push, or both. */
 export const screen: UpdateRole<ScreenState> = {
   init(ctx): ScreenState {
-    const shouldPoll = ctx.nodes('tracker').length > 0 && ctx.params.learns !== 'is told';
-    if (shouldPoll) ctx.after('ask', ctx.params.askEveryUs);
+    const shouldPoll = ctx.nodes('tracker').length > 0 && ctx.params.delivery !== 'push';
+    if (shouldPoll) ctx.after('next poll', ctx.params.pollIntervalUs);
     return { current: null, messages: 0, updateCount: 0, maxDelayUs: 0, doneSeenDelayUs: null };
   },
   onTimer(ctx) {
     const tracker = ctx.nodes('tracker')[0];
     if (tracker !== undefined) ctx.send(tracker, 'question', null, 500);
-    ctx.after('ask', ctx.params.askEveryUs);
+    ctx.after('next poll', ctx.params.pollIntervalUs);
   },
   onMessage: handleScreenMessage,
   describe({ current, messages, updateCount, maxDelayUs }: ScreenState) {
     const second = Math.floor((current?.at ?? 0) / 1_000_000);
     return {
-      label: current === null ? 'nothing yet' : (current.what ?? `shows second ${second}`),
+      label: current === null ? 'nothing yet' : (current.text ?? `shows second ${second}`),
       emphasis: 'filled',
       facts: [
         { name: 'messages', value: String(messages) },
@@ -66,7 +69,7 @@ export const screen: UpdateRole<ScreenState> = {
 
 export interface SourceState {
   sent: number;
-  /** On the source's monotonic clock. */
+  /** When the latest update was sent, on the source's monotonic clock. */
   lastSentAtUs: number;
   lastText: string | null;
   isPizzaOut: boolean;
@@ -83,7 +86,7 @@ function sendUpdate(
   if (to === undefined) return;
   state.lastText = text;
   state.lastSentAtUs = ctx.monotonic();
-  ctx.send(to, kind, { n: ++state.sent, at: state.lastSentAtUs, what: text }, bytes);
+  ctx.send(to, kind, { n: ++state.sent, at: state.lastSentAtUs, text }, bytes);
 }
 
 /** Returns what the camera sees, or null if there is no oven. */
@@ -98,13 +101,13 @@ function describeOven(ctx: UpdateContext, { isPizzaOut }: SourceState): string |
 /** A camera that sends pictures periodically, or a courier who reports events. */
 export const source: UpdateRole<SourceState> = {
   init(ctx): SourceState {
-    const everyUs = ctx.params.pictureEveryUs;
-    if (everyUs > 0) ctx.after('picture', everyUs);
+    const intervalUs = ctx.params.pictureIntervalUs;
+    if (intervalUs > 0) ctx.after('picture', intervalUs);
     return { sent: 0, lastSentAtUs: 0, lastText: null, isPizzaOut: false };
   },
   onTimer(ctx, state) {
     sendUpdate(ctx, state, 'picture', describeOven(ctx, state), ctx.params.pictureBytes);
-    ctx.after('picture', ctx.params.pictureEveryUs);
+    ctx.after('picture', ctx.params.pictureIntervalUs);
   },
   /** The only message to a source is `take out`. */
   onMessage(_, state) {
@@ -136,10 +139,10 @@ function sendLatest(
   kind: 'answer' | 'change',
   bytes: number,
 ): void {
-  const { n, at, what: text } = state.latest ?? { n: 0, at: 0, what: null };
+  const { n, at, text } = state.latest ?? { n: 0, at: 0, text: null };
   state.sentMessages++;
   state.sentBytes += bytes;
-  ctx.send(to, kind, { n, at, what: text, isNew: n > state.lastSentNumber }, bytes);
+  ctx.send(to, kind, { n, at, text, isNew: n > state.lastSentNumber }, bytes);
   state.lastSentNumber = Math.max(state.lastSentNumber, n);
 }
 
@@ -153,13 +156,13 @@ export const tracker: UpdateRole<TrackerState> = {
     const update = message.body;
     if (update === null || update.n <= (state.latest?.n ?? 0)) return;
     state.latest = update;
-    if (ctx.params.learns === 'asks') return;
+    if (ctx.params.delivery === 'poll') return;
     for (const screen of ctx.nodes('screen')) {
       sendLatest(ctx, state, screen, 'change', ctx.params.changeBytes);
     }
   },
   describe: ({ latest, sentBytes }: TrackerState) => ({
     label: sentBytes < 1e6 ? `${sentBytes / 1000} kB sent` : `${(sentBytes / 1e6).toFixed(1)} MB sent`,
-    facts: [{ name: 'latest', value: latest?.what ?? 'nothing yet' }],
+    facts: [{ name: 'latest', value: latest?.text ?? 'nothing yet' }],
   }),
 };

@@ -1,37 +1,37 @@
 /** Result sentences for the live update scenarios. */
 
 import type { View } from '#/sim';
-import { paramsOf, statesOf, totalOf } from '../selectors';
+import { getRoleStates, getRunParams, sumOverRole } from '../selectors';
 import type { Summarizer } from '../summarizer';
 import type { ScreenState, SourceState, TrackerState } from './roles';
 import type { UpdateParams } from './types';
 
 /**
- * A push-only screen gets nothing more once no message is in flight. The run may end there, so elapsed time
- * would not show it.
+ * Returns false if a push-only screen has no message in flight, and so will never get a missing update. The
+ * run may end at that point, so the elapsed time alone would understate the delay.
  */
-const canStillReceive = (view: View): boolean => view.params.learns !== 'is told' || view.messages.length > 0;
+const canStillReceive = (view: View): boolean => view.params.delivery !== 'push' || view.messages.length > 0;
 
 /**
- * Returns the latest update if the screen lacks it, with its delay so far, or infinity if it will never
- * arrive.
+ * Returns the source's latest update if the screen has not received it. `delayUs` is its age, or infinity if
+ * it will never arrive.
  */
-function findPendingUpdate(view: View): { readonly what: string; readonly delayUs: number } | null {
-  const source = statesOf<SourceState>(view, 'source')[0];
-  const displayedNumber = statesOf<ScreenState>(view, 'screen')[0]?.current?.n ?? 0;
-  if (source === undefined || source.sent <= displayedNumber) return null;
+function findPendingUpdate(view: View): { readonly text: string; readonly delayUs: number } | null {
+  const source = getRoleStates<SourceState>(view, 'source')[0];
+  const displayedSequenceNumber = getRoleStates<ScreenState>(view, 'screen')[0]?.current?.n ?? 0;
+  if (source === undefined || source.sent <= displayedSequenceNumber) return null;
   const delayUs = canStillReceive(view) ? view.at - source.lastSentAtUs : Number.POSITIVE_INFINITY;
-  return { what: source.lastText ?? 'news', delayUs };
+  return { text: source.lastText ?? 'news', delayUs };
 }
 
 /** Returns the longest display delay, including that of a pending update. */
 export function getMaxDelayUs(view: View): number {
-  const maxDelayUs = statesOf<ScreenState>(view, 'screen')[0]?.maxDelayUs ?? 0;
+  const maxDelayUs = getRoleStates<ScreenState>(view, 'screen')[0]?.maxDelayUs ?? 0;
   return Math.max(maxDelayUs, findPendingUpdate(view)?.delayUs ?? 0);
 }
 
 const toSeconds = (us: number): number => Math.round(us / 1_000_000);
-const getScreen = (view: View) => statesOf<ScreenState>(view, 'screen')[0];
+const getScreen = (view: View) => getRoleStates<ScreenState>(view, 'screen')[0];
 
 /** Reports how late the finished pizza was seen, and whether it had burnt by then. */
 export const ovenSummarizer: Summarizer = {
@@ -45,10 +45,10 @@ export const ovenSummarizer: Summarizer = {
   },
   summarize({ view }) {
     const screen = getScreen(view);
-    const { doneAtUs, burntAtUs, pictureBytes } = paramsOf<UpdateParams>(view);
+    const { doneAtUs, burntAtUs, pictureBytes } = getRunParams<UpdateParams>(view);
     const displayedAtUs = screen?.current?.at ?? 0;
     const doneSeenDelayUs = screen?.doneSeenDelayUs ?? null;
-    const numbers = {
+    const values = {
       shown: Math.floor(displayedAtUs / 1_000_000),
       behind: toSeconds(view.at - displayedAtUs),
       pictures: screen?.messages ?? 0,
@@ -58,11 +58,11 @@ export const ovenSummarizer: Summarizer = {
       bandwidth: (view.links[0]?.rules.bandwidth?.bytesPerSecond ?? 0) / 1000,
     };
     if (doneSeenDelayUs !== null) {
-      return { outcome: doneAtUs + doneSeenDelayUs < burntAtUs ? 'saved' : 'burnt', numbers };
+      return { outcome: doneAtUs + doneSeenDelayUs < burntAtUs ? 'saved' : 'burnt', values };
     }
-    if (view.at >= burntAtUs) return { outcome: 'burnt, not seen', numbers };
-    if (view.at >= doneAtUs) return { outcome: 'done, not seen', numbers };
-    return { outcome: displayedAtUs === 0 ? 'no picture' : 'baking', numbers };
+    if (view.at >= burntAtUs) return { outcome: 'burnt, not seen', values };
+    if (view.at >= doneAtUs) return { outcome: 'done, not seen', values };
+    return { outcome: displayedAtUs === 0 ? 'no picture' : 'baking', values };
   },
 };
 
@@ -77,22 +77,22 @@ export const billSummarizer: Summarizer = {
       text: '{messages|message|messages}, {news} with news: ${bill} per million customers.',
       tone: 'plain',
     },
-    'not known': { text: 'The courier says “{what}”. Nora doesn’t know.', tone: 'apart' },
+    'not known': { text: 'The courier says “{text}”. Nora doesn’t know.', tone: 'apart' },
   },
   summarize({ view }) {
     const screen = getScreen(view);
     const pending = findPendingUpdate(view);
-    const bytes = totalOf<TrackerState>(view, 'tracker', ({ sentBytes }) => sentBytes);
+    const bytes = sumOverRole<TrackerState>(view, 'tracker', ({ sentBytes }) => sentBytes);
     const dollars = Math.round((bytes / 1e9) * CUSTOMERS * DOLLARS_PER_GB * 100) / 100;
-    const numbers = {
-      messages: totalOf<TrackerState>(view, 'tracker', ({ sentMessages }) => sentMessages),
+    const values = {
+      messages: sumOverRole<TrackerState>(view, 'tracker', ({ sentMessages }) => sentMessages),
       news: screen?.updateCount ?? 0,
       dollars,
       bill: Number.isInteger(dollars) ? String(dollars) : dollars.toFixed(2),
       late: Math.round(getMaxDelayUs(view) / 100_000) / 10,
-      what: pending?.what ?? '',
+      text: pending?.text ?? '',
     };
-    if (pending !== null) return { outcome: 'not known', numbers };
-    return { outcome: screen?.messages ? 'billed' : 'no messages', numbers };
+    if (pending !== null) return { outcome: 'not known', values };
+    return { outcome: screen?.messages ? 'billed' : 'no messages', values };
   },
 };

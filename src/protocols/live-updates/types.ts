@@ -3,10 +3,10 @@ import type { Context, Role } from '#/sim';
 export interface Update {
   /** The sequence number, from 1. */
   readonly n: number;
-  /** When the update was true, on the source's clock. */
+  /** When the update was created, on the source's clock. */
   readonly at: number;
-  /** A few words about the event or picture, or null if it has no caption. */
-  readonly what: string | null;
+  /** A short caption for the event or picture, or null if it has none. */
+  readonly text: string | null;
 }
 
 export interface UpdateMessages {
@@ -21,24 +21,23 @@ export interface UpdateMessages {
 }
 
 /** How the screen gets updates: by polling, by push, or both. */
-export const DELIVERY_MODES = ['asks', 'is told', 'both'] as const;
+export const DELIVERY_MODES = ['poll', 'push', 'both'] as const;
 
 export interface UpdateParams {
   /** The camera's frame interval. If 0, the source sends only what the `report` operation gives it. */
-  readonly pictureEveryUs: number;
+  readonly pictureIntervalUs: number;
   readonly pictureBytes: number;
   /** When the pizza is done, or 0 if there is no oven. */
   readonly doneAtUs: number;
   readonly burntAtUs: number;
-  readonly learns: (typeof DELIVERY_MODES)[number];
-  /** The polling interval. */
-  readonly askEveryUs: number;
+  readonly delivery: (typeof DELIVERY_MODES)[number];
+  readonly pollIntervalUs: number;
   readonly answerBytes: number;
   readonly changeBytes: number;
 }
 
 export interface UpdateDisk {
-  /** The delay with which the finished pizza was seen. */
+  /** The time from the pizza being done until the screen showed it, in microseconds. */
   seen: number;
 }
 

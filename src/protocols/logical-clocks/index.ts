@@ -2,7 +2,7 @@
 
 import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { asMessage, diskOf, nodesOf } from '../selectors';
+import { asMessage, getNodeDisk, getRoleNodes } from '../selectors';
 import { formatClock } from '../time/timestamp';
 import { createMergedLog, mergeLines } from './merged-log';
 import { server } from './server';
@@ -19,17 +19,20 @@ import {
   TIMESTAMP_MODES,
 } from './types';
 
-const isEveryCauseSmaller = (view: View, isSmaller: (cause: LogLine, line: LogLine) => boolean): boolean => {
-  const lines = nodesOf(view, 'server').flatMap((node) => diskOf<ClockDisk>(node).log ?? []);
-  return lines.every((line) => lines.every((cause) => !isCause(cause, line) || isSmaller(cause, line)));
+const doCausesPrecedeEffects = (
+  view: View,
+  precedes: (cause: LogLine, line: LogLine) => boolean,
+): boolean => {
+  const lines = getRoleNodes(view, 'server').flatMap((node) => getNodeDisk<ClockDisk>(node).log ?? []);
+  return lines.every((line) => lines.every((cause) => !isCause(cause, line) || precedes(cause, line)));
 };
 
 export const logicalClocks: ProtocolModule = {
   protocol: defineProtocol<ClockMessages, ClockParams, ClockDisk>({
-    name: 'relay',
+    name: 'logical-clocks',
     roles: { server },
     // Lost messages are not resent. That leaves fewer lines, but does not affect their order.
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'pause', 'resume', 'clock'],
+    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'pause', 'resume', 'clock'],
     params: { sort: 'clock', timestamps: 'none', backupUs: 0 },
   }),
   observers: {
@@ -44,7 +47,7 @@ export const logicalClocks: ProtocolModule = {
   },
   laneLabels: {
     call: ({ value }) => String(value),
-    change: ({ key, value }) => (key === 'log' ? (value as Pick<LogLine, 'says'>).says : null),
+    change: ({ key, value }) => (key === 'log' ? (value as Pick<LogLine, 'text'>).text : null),
   },
   properties: {
     'every line stands below its cause': {
@@ -53,13 +56,13 @@ export const logicalClocks: ProtocolModule = {
     },
     'an effect has the larger number': {
       description: 'Every line has a larger Lamport number than the line that led to it.',
-      holds: (view) => isEveryCauseSmaller(view, (cause, line) => cause.number < line.number),
+      holds: (view) => doCausesPrecedeEffects(view, (cause, line) => cause.number < line.number),
       isInvariant: true,
     },
     'an effect has the later timestamp': {
       description: 'Every line has a later timestamp than the line that led to it.',
       // Holds only with hybrid timestamps.
-      holds: (view) => isEveryCauseSmaller(view, isBefore),
+      holds: (view) => doCausesPrecedeEffects(view, isBefore),
     },
   },
   limitations: [

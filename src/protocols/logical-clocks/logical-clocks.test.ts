@@ -7,21 +7,21 @@ import { getResult } from '#/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 import { nodeId } from '#/sim';
 
-const module = await loadProtocol('relay');
-const logs = schema.parse(pizzaLogs) as Scenario;
+const module = await loadProtocol('logical-clocks');
+const scenario = schema.parse(pizzaLogs) as Scenario;
 
 const runScenario = (knobs: Variant['knobs'] = {}, variant: Variant = {}) => {
-  const run = runToEnd(logs, module, { ...variant, knobs });
+  const run = runToEnd(scenario, module, { ...variant, knobs });
   const merged = module.mergeLogs?.(run.view);
   return {
     log: merged?.lines.map(({ text, isBeforeCause }) => `${isBeforeCause ? '! ' : ''}${text}`),
-    numbers: merged?.lines.map(({ timestamps }) => timestamps[1]).join(' '),
-    text: getResult(logs, module, { ...run, metrics: null })?.text,
+    lamportNumbers: merged?.lines.map(({ timestamps }) => timestamps[1]).join(' '),
+    text: getResult(scenario, module, { ...run, metrics: null })?.text,
   };
 };
 
-it('is well formed', () => {
-  expect(validateScenario(logs, module)).toEqual([]);
+it('has a valid scenario', () => {
+  expect(validateScenario(scenario, module)).toEqual([]);
 });
 
 describe('the merged log', () => {
@@ -31,7 +31,7 @@ describe('the merged log', () => {
         ...['! pizza 1 paid', 'pizza 1 ordered', 'pizza 1 in the oven'],
         ...['! pizza 2 paid', 'pizza 2 ordered', 'pizza 2 in the oven', 'door opened'],
       ],
-      numbers: '2 1 3 3 2 4 1',
+      lamportNumbers: '2 1 3 3 2 4 1',
       text: 'The log says: pizza 1 paid, then pizza 1 ordered.',
     });
     expect(runScenario({ 'payment-clock': 200 }).text).toBe(
@@ -46,27 +46,27 @@ describe('the merged log', () => {
         ...['pizza 1 ordered', 'door opened', 'pizza 2 ordered', 'pizza 1 paid'],
         ...['pizza 2 paid', 'pizza 1 in the oven', 'pizza 2 in the oven'],
       ],
-      numbers: '1 1 2 2 3 3 4',
+      lamportNumbers: '1 1 2 2 3 3 4',
       text: 'Every line stands below its cause.',
     });
   });
 
   it('advances the door’s Lamport clock on a message from the kitchen', () => {
-    const command = { verb: 'invoke', node: nodeId('kitchen'), op: { f: 'tell', value: 'door' } } as const;
+    const command = { verb: 'invoke', node: nodeId('kitchen'), op: { f: 'notify', value: 'door' } } as const;
     const result = runScenario({ sort: 'number' }, { script: [{ at: 1_300_000, command }] });
-    expect(result.numbers).toBe('1 2 2 3 3 4 5');
+    expect(result.lamportNumbers).toBe('1 2 2 3 3 4 5');
   });
 });
 
 describe('a backup as of 1,000 ms, sorted by timestamp', () => {
-  const takeBackup = (timestamps: string, clock = -200) => {
+  const takeBackup = (timestamps: string, clockOffsetMs = -200) => {
     const params = { sort: 'timestamp', timestamps, backupUs: 1_000_000 };
-    const shop = { ...logs, summarizer: 'backup' };
-    const run = runToEnd(shop, module, { knobs: { 'payment-clock': clock }, params });
+    const backupScenario = { ...scenario, summarizer: 'backup' };
+    const run = runToEnd(backupScenario, module, { knobs: { 'payment-clock': clockOffsetMs }, params });
     const { lines = [], cut } = module.mergeLogs?.(run.view) ?? {};
     return {
       saved: lines.slice(0, cut?.after).map(({ text, timestamps }) => `${text}, ${timestamps[1]}`),
-      text: getResult(shop, module, { ...run, metrics: null })?.text,
+      text: getResult(backupScenario, module, { ...run, metrics: null })?.text,
     };
   };
   it('contains a payment without its order if a wall clock is slow', () => {

@@ -2,7 +2,7 @@
 
 import type { NodeId, View } from '#/sim';
 import type { MergedLog } from '../module';
-import { diskOf, nodesOf, paramsOf } from '../selectors';
+import { getNodeDisk, getRoleNodes, getRunParams } from '../selectors';
 import { formatClock } from '../time/timestamp';
 import { isBefore, ZERO_TIME } from './timestamps';
 import { type ClockDisk, type ClockParams, formatLine, isCause, type LogLine, type SortKey } from './types';
@@ -15,15 +15,18 @@ export interface MergedLine extends LogLine {
   readonly misplacedCause: LogLine | null;
 }
 
-const compare = (sortKey: SortKey, a: LogLine, b: LogLine): number =>
+const compareLines = (sortKey: SortKey, a: LogLine, b: LogLine): number =>
   sortKey === 'timestamp' ? Number(isBefore(b, a)) - Number(isBefore(a, b)) : a[sortKey] - b[sortKey];
 
-/** Ties are broken by the order of the servers in the scenario. */
+/**
+ * Returns the lines of all servers, sorted by the `sort` parameter. Ties are broken by the order of the
+ * servers in the scenario.
+ */
 export function mergeLines(view: View): readonly MergedLine[] {
-  const { sort, backupUs } = paramsOf<ClockParams>(view);
-  const lines = nodesOf(view, 'server')
-    .flatMap((node) => (diskOf<ClockDisk>(node).log ?? []).map((line) => ({ ...line, node: node.id })))
-    .sort((a, b) => compare(sort, a, b))
+  const { sort, backupUs } = getRunParams<ClockParams>(view);
+  const lines = getRoleNodes(view, 'server')
+    .flatMap((node) => (getNodeDisk<ClockDisk>(node).log ?? []).map((line) => ({ ...line, node: node.id })))
+    .sort((a, b) => compareLines(sort, a, b))
     .map((line) => ({ ...line, isInBackup: backupUs > 0 && (line.time ?? ZERO_TIME).l <= backupUs }));
   return lines.map((line, i) => {
     const candidates = lines
@@ -40,7 +43,7 @@ const COLUMNS: Readonly<Record<SortKey, readonly [string, string]>> = {
 };
 
 export function createMergedLog(view: View): MergedLog {
-  const { sort, backupUs } = paramsOf<ClockParams>(view);
+  const { sort, backupUs } = getRunParams<ClockParams>(view);
   const lines = mergeLines(view);
   return {
     columns: COLUMNS[sort],

@@ -20,10 +20,10 @@ import {
 function logAndForward(ctx: ClockContext, state: ServerState, { call, job, step }: Job): void {
   const task = ctx.durable('task');
   if (task === undefined) throw new Error(`${ctx.self} has no task on its disk.`);
-  const { says, next } = task;
+  const { text, next } = task;
   state.number += 1;
   Object.assign(state, getNextTime(ctx, state));
-  const line: LogLine = { call, job, step, says, clock: ctx.now(), ...state };
+  const line: LogLine = { call, job, step, text, clock: ctx.now(), ...state };
   ctx.append('log', line);
   if (next !== undefined) ctx.send(next, 'job', { call, job, step: step + 1, ...state });
 }
@@ -38,11 +38,11 @@ const formatTime = (time: HybridTimestamp): string =>
 export const server: Role<ServerState, ClockMessages, ClockParams, ClockDisk> = {
   init(ctx): ServerState {
     const log = ctx.list('log');
-    const last = log?.[log.length - 1];
-    return { number: last?.number ?? 0, ...getInitialTime(ctx, last) };
+    const lastLine = log?.[log.length - 1];
+    return { number: lastLine?.number ?? 0, ...getInitialTime(ctx, lastLine) };
   },
   onInvoke(ctx, state, { id, f, value }) {
-    if (f === 'tell') ctx.send(value as NodeId, 'tell', { ...state });
+    if (f === 'notify') ctx.send(value as NodeId, 'notify', { ...state });
     else logAndForward(ctx, state, { call: id, job: String(value), step: 0 });
     ctx.complete(id, 'ok', { as: 'value', value: null });
   },

@@ -1,27 +1,30 @@
 /** Result sentences for the logical clocks scenarios. */
 
-import { paramsOf } from '../selectors';
+import { getRunParams } from '../selectors';
 import type { Summarizer } from '../summarizer';
 import { type MergedLine, mergeLines } from './merged-log';
 import { ZERO_TIME } from './timestamps';
 import { type ClockParams, formatLine } from './types';
 
-/** For each server: the Lamport number of its last line, and the number of lines sorted below it. */
-function getLastLineNumbers(lines: readonly MergedLine[]): Readonly<Record<string, number>> {
-  const newest = new Map<string, number>();
+/**
+ * Returns two summary values per server: the Lamport number of its last line, and how many lines are sorted
+ * below that line.
+ */
+function getLastLineValues(lines: readonly MergedLine[]): Readonly<Record<string, number>> {
+  const lastLineIndexByNode = new Map<string, number>();
   lines.forEach(({ node, number }, i) => {
-    const index = newest.get(node);
-    if (index === undefined || number > (lines[index] as MergedLine).number) newest.set(node, i);
+    const index = lastLineIndexByNode.get(node);
+    if (index === undefined || number > (lines[index] as MergedLine).number) lastLineIndexByNode.set(node, i);
   });
   return Object.fromEntries(
-    [...newest].flatMap(([node, i]) => [
+    [...lastLineIndexByNode].flatMap(([node, i]) => [
       [`number of ${node}`, (lines[i] as MergedLine).number],
       [`below ${node}`, lines.length - 1 - i],
     ]),
   );
 }
 
-/** Uses the wall clocks that logged the job's first and last lines. */
+/** Returns the apparent duration of the first job, from the wall clock times on its first and last lines. */
 function getFirstJobDurationMs(lines: readonly MergedLine[]): number {
   const [first] = lines.filter(({ step }) => step === 0).sort((a, b) => a.clock - b.clock);
   const jobLines = lines.filter(({ call }) => call === first?.call).sort((a, b) => a.step - b.step);
@@ -37,30 +40,33 @@ export const mergedLogSummarizer: Summarizer = {
   },
   summarize({ view }) {
     const lines = mergeLines(view);
-    const misplaced = lines.filter(({ misplacedCause }) => misplacedCause !== null);
-    const [first] = misplaced;
+    const misplacedLines = lines.filter(({ misplacedCause }) => misplacedCause !== null);
+    const [first] = misplacedLines;
     const offsetsUs = view.nodes.map(({ offsetUs }) => Math.abs(offsetUs));
-    const numbers = {
+    const values = {
       lines: lines.length,
       effects: lines.filter(({ step }) => step > 0).length,
       /** Effects sorted above their cause. */
-      misplaced: misplaced.length,
+      misplaced: misplacedLines.length,
       effect: first ? formatLine(first) : '',
       cause: first?.misplacedCause ? formatLine(first.misplacedCause) : '',
-      took: getFirstJobDurationMs(lines),
+      durationMs: getFirstJobDurationMs(lines),
       /** 1 if the list is sorted by Lamport number. */
       numbered: view.params.sort === 'number' ? 1 : 0,
-      ...getLastLineNumbers(lines),
+      ...getLastLineValues(lines),
       /** The largest clock offset, in milliseconds. */
-      wrong: Math.max(0, ...offsetsUs) / 1000,
+      maxOffsetMs: Math.max(0, ...offsetsUs) / 1000,
     };
-    if (lines.length === 0) return { outcome: 'nothing written', numbers };
-    return { outcome: misplaced.length > 0 ? 'misplaced' : 'in order', numbers };
+    if (lines.length === 0) return { outcome: 'nothing written', values };
+    return { outcome: misplacedLines.length > 0 ? 'misplaced' : 'in order', values };
   },
 };
 
-/** For each server: its number of lines in the backup, and the timestamp of its last line. */
-const getBackupNumbers = (lines: readonly MergedLine[]): Readonly<Record<string, number>> =>
+/**
+ * Returns three summary values per server: its number of lines in the backup, and the physical time and the
+ * counter of its last timestamp.
+ */
+const getBackupValues = (lines: readonly MergedLine[]): Readonly<Record<string, number>> =>
   Object.fromEntries(
     lines.flatMap(({ node, time = ZERO_TIME }) => [
       [`saved of ${node}`, lines.filter((line) => line.node === node && line.isInBackup).length],
@@ -78,25 +84,25 @@ export const backupSummarizer: Summarizer = {
   },
   summarize({ view }) {
     const lines = mergeLines(view);
-    const saved = lines.filter(({ isInBackup }) => isInBackup);
-    const orphans = saved.filter(({ misplacedCause }) => misplacedCause !== null);
-    const [first] = orphans;
-    const leadsUs = lines.map(({ time = ZERO_TIME, clock }) => time.l - clock);
-    const numbers = {
+    const savedLines = lines.filter(({ isInBackup }) => isInBackup);
+    const linesWithoutCause = savedLines.filter(({ misplacedCause }) => misplacedCause !== null);
+    const [first] = linesWithoutCause;
+    const aheadOfClockUs = lines.map(({ time = ZERO_TIME, clock }) => time.l - clock);
+    const values = {
       lines: lines.length,
-      saved: saved.length,
+      saved: savedLines.length,
       /** Lines in the backup whose cause is missing from it. */
-      broken: orphans.length,
+      broken: linesWithoutCause.length,
       job: first?.job ?? '',
-      effect: first?.says ?? '',
-      cause: first?.misplacedCause?.says ?? '',
-      'as of': paramsOf<ClockParams>(view).backupUs / 1000,
+      effect: first?.text ?? '',
+      cause: first?.misplacedCause?.text ?? '',
+      'as of': getRunParams<ClockParams>(view).backupUs / 1000,
       /** The furthest that a timestamp is ahead of its server's clock, in milliseconds. */
-      ahead: Math.max(0, ...leadsUs) / 1000,
+      ahead: Math.max(0, ...aheadOfClockUs) / 1000,
       hybrid: view.params.timestamps === 'hybrid' ? 1 : 0,
-      ...getBackupNumbers(lines),
+      ...getBackupValues(lines),
     };
-    if (saved.length === 0) return { outcome: 'empty', numbers };
-    return { outcome: orphans.length > 0 ? 'broken' : 'whole', numbers };
+    if (savedLines.length === 0) return { outcome: 'empty', values };
+    return { outcome: linesWithoutCause.length > 0 ? 'broken' : 'whole', values };
   },
 };

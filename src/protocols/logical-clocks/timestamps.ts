@@ -1,4 +1,7 @@
-/** Wall clock and hybrid timestamps for log lines. */
+/**
+ * Wall clock and hybrid timestamps for log lines. As in the hybrid logical clock paper, `l` is the physical
+ * part of a timestamp and `c` is its counter.
+ */
 
 import { type HybridTimestamp, hybridClock } from '#/sim';
 import { maxClock } from '../time/timestamp';
@@ -9,8 +12,8 @@ export const ZERO_TIME: HybridTimestamp = { l: 0, c: 0 };
 export const isBefore = (a: Timestamped, b: Timestamped): boolean =>
   hybridClock.compare(a.time ?? ZERO_TIME, b.time ?? ZERO_TIME) === -1;
 
-export const getInitialTime = (ctx: ClockContext, last: Timestamped | undefined): Timestamped =>
-  ctx.params.timestamps === 'none' ? {} : { time: last?.time ?? ZERO_TIME };
+export const getInitialTime = (ctx: ClockContext, lastLine: Timestamped | undefined): Timestamped =>
+  ctx.params.timestamps === 'none' ? {} : { time: lastLine?.time ?? ZERO_TIME };
 
 /** Returns the timestamp for a line written now. */
 export function getNextTime(ctx: ClockContext, { time = ZERO_TIME }: Timestamped): Timestamped {

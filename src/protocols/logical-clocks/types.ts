@@ -4,7 +4,10 @@ import type { Context, HybridTimestamp, Micros, NodeId } from '#/sim';
 
 /** A piece of work that servers pass along. */
 export interface Job {
-  /** The ID of the operation that started the job. Names need not be unique. */
+  /**
+   * The ID of the operation that started the job. It identifies the job, since display names need not be
+   * unique.
+   */
   readonly call: string;
   /** The display name, such as "pizza 1". */
   readonly job: string;
@@ -14,7 +17,7 @@ export interface Job {
 
 export interface LogLine extends Job {
   /** The logged text, such as "ordered". */
-  readonly says: string;
+  readonly text: string;
   /** The server's wall clock time. */
   readonly clock: Micros;
   /** The Lamport number. */
@@ -26,12 +29,12 @@ export interface LogLine extends Job {
 export const isCause = (line: Job, effect: Job): boolean =>
   line.call === effect.call && line.step === effect.step - 1;
 
-export const formatLine = ({ job, says }: Pick<LogLine, 'job' | 'says'>): string => `${job} ${says}`;
+export const formatLine = ({ job, text }: Pick<LogLine, 'job' | 'text'>): string => `${job} ${text}`;
 
 /** A server's configuration, which scenarios put on its disk. */
 interface Task {
   /** The text to log for each job. */
-  readonly says: string;
+  readonly text: string;
   /** The server that does the next step, if any. */
   readonly next?: NodeId;
 }
@@ -50,7 +53,7 @@ export interface ServerState extends Timestamped {
 export interface ClockMessages {
   job: Job & ServerState;
   /** Carries only the sender's clocks. */
-  tell: ServerState;
+  notify: ServerState;
 }
 
 export const SORT_KEYS = ['clock', 'number', 'timestamp'] as const;

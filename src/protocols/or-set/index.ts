@@ -6,7 +6,7 @@
 import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { formatEditCall } from '../register/describe';
-import { asMessage, diskOf, nodesOf } from '../selectors';
+import { asMessage, getNodeDisk, getRoleNodes } from '../selectors';
 import { CORRECT_PARAMS, MUTANTS } from './mutants';
 import { formatPayload, MERGE_RULES, type Payload } from './payload';
 import { listsAgree, nothingLost, nothingResurrected } from './properties';
@@ -15,7 +15,7 @@ import { mergeSummary } from './summary';
 
 export const orSet: ProtocolModule = {
   protocol: defineProtocol<ListMessages, ListParams, ListDisk>({
-    name: 'shared-list',
+    name: 'or-set',
     roles: { replica },
     // Crashes may interrupt a handler, but disks survive.
     assumes: [
@@ -25,7 +25,7 @@ export const orSet: ProtocolModule = {
       'delay',
       'duplicate',
       'cut',
-      'mend',
+      'heal',
       'rule',
       'crash',
       'restart',
@@ -33,13 +33,13 @@ export const orSet: ProtocolModule = {
       'resume',
       'slow',
     ],
-    params: { ...CORRECT_PARAMS, versions: 'counter', againUs: 200_000, mutant: 'none' },
+    params: { ...CORRECT_PARAMS, versions: 'counter', resendUs: 200_000, mutant: 'none' },
   }),
   observers: {
     /** For example, "kim cheese, ham; sam cheese, ham". */
     lists: (view: View) =>
-      nodesOf(view, 'replica')
-        .map((node) => `${node.id} ${formatPayload(getPayload(diskOf(node)))}`)
+      getRoleNodes(view, 'replica')
+        .map((node) => `${node.id} ${formatPayload(getPayload(getNodeDisk(node)))}`)
         .join('; '),
   },
   summarizers: { merge: mergeSummary },

@@ -7,26 +7,26 @@ import { createParamGetter } from '../module';
 /** The parameters of a correct observed-remove set. */
 export const CORRECT_PARAMS = {
   merge: 'observed-remove set',
-  repeats: true,
-  keepsDeletions: true,
+  resends: true,
+  keepsTombstones: true,
 } as const;
 
 export const MUTANTS = {
-  'keeps-the-latest': {
+  'last-writer-wins': {
     misconception: 'If two lists differ, the latest one is right.',
     breaks: 'nothing added gets lost',
-    faults: ['drop', 'delay', 'cut', 'mend'],
+    faults: ['drop', 'delay', 'cut', 'heal'],
     params: { merge: 'last writer wins' },
     setup: { scenario: 'two-phones' },
   },
-  'joins-the-lists': {
+  'merges-by-union': {
     misconception: 'If you keep every item of both lists, nothing can go wrong.',
     breaks: 'nothing deleted comes back',
     faults: ['delay'],
     params: { merge: 'grow-only set' },
     setup: { scenario: 'two-phones' },
   },
-  'deletes-for-ever': {
+  'tombstones-by-name': {
     misconception: 'It is enough to remember the names of deleted items.',
     breaks: 'nothing added gets lost',
     faults: ['delay'],
@@ -36,15 +36,15 @@ export const MUTANTS = {
   'sends-once': {
     misconception: 'A change arrives if you send it.',
     breaks: 'the lists agree',
-    faults: ['drop', 'cut', 'mend'],
-    params: { repeats: false },
+    faults: ['drop', 'cut', 'heal'],
+    params: { resends: false },
     setup: { scenario: 'two-phones' },
   },
-  'forgets-deletions': {
+  'discards-tombstones': {
     misconception: 'Once every device knows of a deletion, you can forget it.',
     breaks: 'nothing deleted comes back',
     faults: ['delay', 'duplicate', 'rule'],
-    params: { keepsDeletions: false },
+    params: { keepsTombstones: false },
     setup: { scenario: 'two-phones' },
   },
 } as const satisfies Readonly<Record<string, Mutant>>;

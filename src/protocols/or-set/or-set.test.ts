@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadMutantScenario } from '#/catalogue/mutant-scenario';
-import data from '#/catalogue/or-set/scenarios/two-phones';
+import scenarioData from '#/catalogue/or-set/scenarios/two-phones';
 import { validateScenario } from '#/course/validate';
 import { exploreScenario } from '#/scenario/explore';
 import { runToEnd } from '#/scenario/finished-run';
@@ -11,17 +11,17 @@ import { getResult } from '#/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 import { MUTANTS } from './mutants';
 
-const phones = schema.parse(data) as Scenario;
-const module = await loadProtocol('shared-list');
-const properties = getScenarioChecks(phones, module);
+const twoPhones = schema.parse(scenarioData) as Scenario;
+const module = await loadProtocol('or-set');
+const properties = getScenarioChecks(twoPhones, module);
 
 const getSummary = (knobs: Variant['knobs'] = {}, overrides: Variant = {}) => {
-  const run = runToEnd(phones, module, { ...overrides, knobs });
-  return getResult(phones, module, { ...run, metrics: null })?.text;
+  const run = runToEnd(twoPhones, module, { ...overrides, knobs });
+  return getResult(twoPhones, module, { ...run, metrics: null })?.text;
 };
 
-it('is well formed', () => {
-  expect(validateScenario(phones, module)).toEqual([]);
+it('has a valid scenario', () => {
+  expect(validateScenario(twoPhones, module)).toEqual([]);
 });
 
 describe('two offline edits', () => {
@@ -41,24 +41,27 @@ describe('two offline edits', () => {
   });
   it('remove only the additions they have observed', () => {
     const command = { verb: 'invoke', node: 'sam', op: { f: 'add', value: 'cheese' } };
-    const summaryAfterAddAt = (at: number) => getSummary({}, { script: [{ at, command }] } as never);
-    expect(summaryAfterAddAt(800_000)).toBe('Both lists say cheese and ham. That is right.');
-    expect(summaryAfterAddAt(200_000)).toBe('Both lists say ham. That is right.');
+    const getSummaryAfterAddAt = (at: number) => getSummary({}, { script: [{ at, command }] } as never);
+    expect(getSummaryAfterAddAt(800_000)).toBe('Both lists say cheese and ham. That is right.');
+    expect(getSummaryAfterAddAt(200_000)).toBe('Both lists say ham. That is right.');
   });
 });
 
 describe('model checking', () => {
   it('finds no violation for two replicas with a duplicate and a crash', () => {
-    expect(exploreScenario(phones, module, { properties })).toMatchObject({ complete: true, violations: {} });
+    expect(exploreScenario(twoPhones, module, { properties })).toMatchObject({
+      complete: true,
+      violations: {},
+    });
   });
   it('finds no violation for three replicas', () => {
-    const rules = phones.links[0]?.rules;
+    const rules = twoPhones.links[0]?.rules;
     const ann = { id: 'ann', role: 'replica', x: 50, y: 80 };
     const threePhones = schema.parse({
-      ...data,
-      nodes: [...data.nodes, ann],
-      links: [...data.links, ...['kim', 'sam'].map((id) => ({ between: [id, 'ann'], rules }))],
-      durable: { ...data.durable, ann: data.durable.kim },
+      ...scenarioData,
+      nodes: [...scenarioData.nodes, ann],
+      links: [...scenarioData.links, ...['kim', 'sam'].map((id) => ({ between: [id, 'ann'], rules }))],
+      durable: { ...scenarioData.durable, ann: scenarioData.durable.kim },
     }) as Scenario;
     const bounds = { maxDuplicated: 0, maxCrashes: 0 };
     const result = exploreScenario(threePhones, module, { properties, bounds });
@@ -69,7 +72,7 @@ describe('model checking', () => {
 describe('mutants', () => {
   it.each(Object.entries(MUTANTS))('%s is caught by fuzzing', async (mutant, { breaks }) => {
     const { scenario, variant } = (await loadMutantScenario(module, mutant)) ?? {
-      scenario: phones,
+      scenario: twoPhones,
       variant: {},
     };
     const search = fuzzScenario(scenario, module, {

@@ -1,4 +1,4 @@
-/** Tests the merge rules alone, on all combinations of offline edits. */
+/** Tests the merge rules without the simulator, on all combinations of offline edits. */
 
 import { expect, it } from 'vitest';
 import {
@@ -19,36 +19,36 @@ const singleEdits: readonly Edit[] = ['milk', 'eggs'].flatMap((item): Edit[] => 
   ['remove', item],
 ]);
 /** Sequences of one or two edits. */
-const edits: readonly (readonly Edit[])[] = singleEdits.flatMap((edit) => [
+const editSequences: readonly (readonly Edit[])[] = singleEdits.flatMap((edit) => [
   [edit],
   ...singleEdits.map((second) => [edit, second]),
 ]);
 
 /** Returns a replica's payload after its edits. Their timestamps interleave with those of other replicas. */
-const applyEdits = (by: string, replicaIndex: number, sequence: readonly Edit[]): Payload =>
-  sequence.reduce((list, [f, item], i) => {
-    const last = { at: 1 + replicaIndex + 3 * i, by };
-    return (f === 'add' ? addItem : removeItem)(list, item, last).next;
+const applyEdits = (replicaId: string, replicaIndex: number, sequence: readonly Edit[]): Payload =>
+  sequence.reduce((payload, [operation, item], i) => {
+    const timestamp = { at: 1 + replicaIndex + 3 * i, by: replicaId };
+    return (operation === 'add' ? addItem : removeItem)(payload, item, timestamp).next;
   }, createPayload('milk'));
 
 function countAnomalies(rule: MergeRule) {
-  const count = { pairs: 0, lost: 0, resurrected: 0 };
-  for (const a of edits) {
-    for (const b of edits) {
+  const counts = { pairs: 0, lost: 0, resurrected: 0 };
+  for (const a of editSequences) {
+    for (const b of editSequences) {
       const items = getItems(mergePayloads(rule, applyEdits('a', 0, a), applyEdits('b', 1, b)));
       const lastEdits = ['milk', 'eggs'].map((item) => ({
         item,
         operations: [a, b].map((sequence) => sequence.findLast((edit) => edit[1] === item)?.[0]),
       }));
-      count.pairs++;
+      counts.pairs++;
       if (lastEdits.some(({ operations, item }) => operations.includes('add') && !items.includes(item)))
-        count.lost++;
+        counts.lost++;
       const isResurrected = ({ operations, item }: (typeof lastEdits)[number]) =>
         operations.includes('remove') && !operations.includes('add') && items.includes(item);
-      if (lastEdits.some(isResurrected)) count.resurrected++;
+      if (lastEdits.some(isResurrected)) counts.resurrected++;
     }
   }
-  return count;
+  return counts;
 }
 
 it('only the observed-remove set neither loses nor resurrects items', () => {

@@ -9,9 +9,9 @@ export type Payload = {
   readonly tags: readonly string[];
   /** Tombstones: the tags of removed additions. */
   readonly removed: readonly string[];
-  /** The highest tag number observed. */
+  /** The highest sequence number in any tag that this replica has seen. */
   readonly n: number;
-  /** The time and author of the last change, for last-writer-wins. */
+  /** The time (`at`) and replica (`by`) of the last change, for last-writer-wins. */
   readonly last: { readonly at: number; readonly by: string };
 };
 
@@ -23,7 +23,6 @@ export const MERGE_RULES = [
 ] as const;
 export type MergeRule = (typeof MERGE_RULES)[number];
 
-/** Creates an initial payload. */
 export const createPayload = (...items: readonly string[]): Payload => ({
   tags: items.map((item) => `${item} 0`),
   removed: [],
@@ -36,12 +35,12 @@ export const getItem = (tag: string): string => tag.slice(0, tag.lastIndexOf(' '
 /** Returns the distinct items. */
 export const getItems = ({ tags }: Payload): readonly string[] => [...new Set(tags.map(getItem))];
 
-export const formatPayload = (list: Payload): string => getItems(list).join(', ') || 'empty';
+export const formatPayload = (payload: Payload): string => getItems(payload).join(', ') || 'empty';
 
 const union = (a: readonly string[], b: readonly string[]): readonly string[] =>
   [...new Set([...a, ...b])].sort();
 
-type ChangeStamp = Payload['last'];
+type Timestamp = Payload['last'];
 
 interface Change {
   readonly next: Payload;
@@ -49,20 +48,23 @@ interface Change {
   readonly tags: readonly string[];
 }
 
-export const addItem = (list: Payload, item: string, last: ChangeStamp): Change => {
-  const n = list.n + 1;
-  const tags = [`${item} ${last.by}${n}`];
-  return { next: { ...list, tags: union(list.tags, tags), n, last }, tags };
+export const addItem = (payload: Payload, item: string, timestamp: Timestamp): Change => {
+  const sequenceNumber = payload.n + 1;
+  const tags = [`${item} ${timestamp.by}${sequenceNumber}`];
+  return { next: { ...payload, tags: union(payload.tags, tags), n: sequenceNumber, last: timestamp }, tags };
 };
 
 /** Removes exactly those additions of the item that this replica has observed. */
-export const removeItem = (list: Payload, item: string, last: ChangeStamp): Change => {
-  const tags = list.tags.filter((tag) => getItem(tag) === item);
-  const remaining = list.tags.filter((tag) => !tags.includes(tag));
-  return { next: { tags: remaining, removed: union(list.removed, tags), n: list.n, last }, tags };
+export const removeItem = (payload: Payload, item: string, timestamp: Timestamp): Change => {
+  const tags = payload.tags.filter((tag) => getItem(tag) === item);
+  const remaining = payload.tags.filter((tag) => !tags.includes(tag));
+  return {
+    next: { tags: remaining, removed: union(payload.removed, tags), n: payload.n, last: timestamp },
+    tags,
+  };
 };
 
-const isAfter = (a: ChangeStamp, b: ChangeStamp): boolean => (a.at === b.at ? a.by > b.by : a.at > b.at);
+const isAfter = (a: Timestamp, b: Timestamp): boolean => (a.at === b.at ? a.by > b.by : a.at > b.at);
 
 /** Merges two payloads. Every rule is commutative, associative and idempotent. */
 export function mergePayloads(rule: MergeRule, a: Payload, b: Payload): Payload {
@@ -70,11 +72,11 @@ export function mergePayloads(rule: MergeRule, a: Payload, b: Payload): Payload 
   const tombstones = union(a.removed, b.removed);
   const allTags = union(a.tags, b.tags);
   const removedItems = tombstones.map(getItem);
-  const tags: Readonly<Record<MergeRule, () => readonly string[]>> = {
+  const mergeTagsByRule: Readonly<Record<MergeRule, () => readonly string[]>> = {
     'last writer wins': () => later.tags,
     'grow-only set': () => allTags,
     'two-phase set': () => allTags.filter((tag) => !removedItems.includes(getItem(tag))),
     'observed-remove set': () => allTags.filter((tag) => !tombstones.includes(tag)),
   };
-  return { tags: tags[rule](), removed: tombstones, n: Math.max(a.n, b.n), last: later.last };
+  return { tags: mergeTagsByRule[rule](), removed: tombstones, n: Math.max(a.n, b.n), last: later.last };
 }

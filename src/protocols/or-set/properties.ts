@@ -2,14 +2,14 @@
 
 import type { OperationRecord, View } from '#/sim';
 import type { Property } from '../module';
-import { diskOf, nodesOf, statesOf } from '../selectors';
+import { getNodeDisk, getRoleNodes, getRoleStates } from '../selectors';
 import { getItem, getItems, type Payload } from './payload';
 import { getPayload, type ReplicaState } from './replica';
 
 export const getPayloads = (view: View): readonly Payload[] =>
-  nodesOf(view, 'replica').map((node) => getPayload(diskOf(node)));
+  getRoleNodes(view, 'replica').map((node) => getPayload(getNodeDisk(node)));
 
-const formatItems = (list: Payload): string => getItems(list).join(', ');
+const formatItems = (payload: Payload): string => getItems(payload).join(', ');
 
 /** Returns the items on which all replicas agree, or null while they differ. */
 export function getConvergedItems(view: View): readonly string[] | null {
@@ -20,9 +20,9 @@ export function getConvergedItems(view: View): readonly string[] | null {
 
 /** True if all replicas are up and have nothing left to send. */
 function isSettled(view: View): boolean {
-  const states = statesOf<ReplicaState>(view, 'replica');
+  const states = getRoleStates<ReplicaState>(view, 'replica');
   return (
-    states.length === nodesOf(view, 'replica').length &&
+    states.length === getRoleNodes(view, 'replica').length &&
     states.every(({ unsyncedPeers }) => unsyncedPeers.length === 0)
   );
 }
@@ -36,41 +36,44 @@ interface Anomalies {
 
 /** Returns the tags that completed operations added or removed. */
 const getTags = (operations: readonly OperationRecord[], operation: 'add' | 'remove'): readonly string[] =>
-  operations.flatMap(({ f, outcome, seen }) =>
-    f === operation && outcome === 'ok' ? (seen?.value as readonly string[]) : [],
+  operations.flatMap(({ f, outcome, observation }) =>
+    f === operation && outcome === 'ok' ? (observation?.value as readonly string[]) : [],
   );
 
 export function findAnomalies(view: View, operations: readonly OperationRecord[]): Anomalies {
-  const lists = getPayloads(view);
-  const items = lists.flatMap(getItems);
-  // A removal interrupted by a crash appears only in the tombstones.
-  const removed = new Set([...lists.flatMap((list) => list.removed), ...getTags(operations, 'remove')]);
+  const payloads = getPayloads(view);
+  const items = payloads.flatMap(getItems);
+  // If a crash interrupted a removal, its operation never completed, so only the tombstones record it.
+  const removed = new Set([
+    ...payloads.flatMap((payload) => payload.removed),
+    ...getTags(operations, 'remove'),
+  ]);
   const lost = getTags(operations, 'add').flatMap((tag) =>
     removed.has(tag) || items.includes(getItem(tag)) ? [] : [getItem(tag)],
   );
   const resurrected = items.filter((item) =>
-    lists.every(({ tags }) => tags.every((tag) => getItem(tag) !== item || removed.has(tag))),
+    payloads.every(({ tags }) => tags.every((tag) => getItem(tag) !== item || removed.has(tag))),
   );
   return { lost: [...new Set(lost)], resurrected: [...new Set(resurrected)] };
 }
 
 /** Creates a property that is checked only once the replicas have settled. */
-const onceSettled = (description: string, holds: Property['holds']): Property => ({
+const createSettledProperty = (description: string, holds: Property['holds']): Property => ({
   description,
   holds: (view, operations) => !isSettled(view) || holds(view, operations),
 });
 
-export const listsAgree = onceSettled(
+export const listsAgree = createSettledProperty(
   'Once every change has reached all devices, all lists are the same.',
   (view) => getConvergedItems(view) !== null,
 );
 
-export const nothingLost = onceSettled(
+export const nothingLost = createSettledProperty(
   'An item that was added is on the list until somebody deletes it who has seen it.',
   (view, operations) => findAnomalies(view, operations).lost.length === 0,
 );
 
-export const nothingResurrected = onceSettled(
+export const nothingResurrected = createSettledProperty(
   'An item that was deleted stays deleted until somebody adds it again.',
   (view, operations) => findAnomalies(view, operations).resurrected.length === 0,
 );

@@ -23,12 +23,12 @@ export interface ListMessages {
 export type ListParams = {
   readonly merge: MergeRule;
   /** Whether the payload is resent until every peer has it. */
-  readonly repeats: boolean;
+  readonly resends: boolean;
   /** Whether tombstones are retained forever. */
-  readonly keepsDeletions: boolean;
+  readonly keepsTombstones: boolean;
   readonly versions: 'counter' | 'wall clock';
   /** The resend interval; 0 sends once. */
-  readonly againUs: number;
+  readonly resendUs: number;
   readonly mutant: string;
 };
 
@@ -43,22 +43,22 @@ export interface ReplicaState {
   unsyncedPeers: readonly NodeId[];
 }
 
-const KEY = 'list';
-const RESEND_TIMER = 'tell again';
+const PAYLOAD_KEY = 'list';
+const RESEND_TIMER = 'resend';
 
-export const getPayload = (durable: Partial<ListDisk>): Payload => durable[KEY] ?? createPayload();
+export const getPayload = (durable: Partial<ListDisk>): Payload => durable[PAYLOAD_KEY] ?? createPayload();
 
-const readPayload = (ctx: ListContext): Payload => ctx.durable(KEY) ?? createPayload();
+const readPayload = (ctx: ListContext): Payload => ctx.durable(PAYLOAD_KEY) ?? createPayload();
 
 const isEqual = (a: Payload, b: Payload): boolean => canonicalJson(a) === canonicalJson(b);
 
-const save = (ctx: ListContext, list: Payload): void => ctx.persist(KEY, list);
+const persistPayload = (ctx: ListContext, payload: Payload): void => ctx.persist(PAYLOAD_KEY, payload);
 
 function syncPeers(ctx: ListContext, state: ReplicaState): void {
   for (const peer of state.unsyncedPeers) ctx.send(peer, 'list', readPayload(ctx));
-  const { againUs } = ctx.params;
-  if (getParam(ctx, 'repeats') === false) state.unsyncedPeers = [];
-  else if (againUs > 0 && state.unsyncedPeers.length > 0) ctx.after(RESEND_TIMER, againUs);
+  const { resendUs } = ctx.params;
+  if (getParam(ctx, 'resends') === false) state.unsyncedPeers = [];
+  else if (resendUs > 0 && state.unsyncedPeers.length > 0) ctx.after(RESEND_TIMER, resendUs);
 }
 
 const getPeers = (ctx: ListContext): readonly NodeId[] =>
@@ -70,9 +70,10 @@ export const replica: Role<ReplicaState, ListMessages, ListParams, ListDisk> = {
     const before = readPayload(ctx);
     const item = String(value);
     const at = ctx.params.versions === 'wall clock' ? ctx.now() : before.last.at + 1;
-    const last = { at, by: ctx.self };
-    const { next, tags } = f === 'add' ? addItem(before, item, last) : removeItem(before, item, last);
-    save(ctx, next);
+    const timestamp = { at, by: ctx.self };
+    const { next, tags } =
+      f === 'add' ? addItem(before, item, timestamp) : removeItem(before, item, timestamp);
+    persistPayload(ctx, next);
     ctx.complete(id, 'ok', { as: 'value', value: [...tags] });
     state.unsyncedPeers = getPeers(ctx);
     syncPeers(ctx, state);
@@ -80,31 +81,31 @@ export const replica: Role<ReplicaState, ListMessages, ListParams, ListDisk> = {
   onMessage(ctx, state, { body, from, kind }) {
     const [local, remote] = [readPayload(ctx), body];
     const merged = mergePayloads(getParam(ctx, 'merge') as MergeRule, local, remote);
-    const isPeerCurrent = isEqual(merged, remote);
+    const isPeerUpToDate = isEqual(merged, remote);
     const stored =
-      isPeerCurrent && getParam(ctx, 'keepsDeletions') === false ? { ...merged, removed: [] } : merged;
-    if (!isEqual(stored, local)) save(ctx, stored);
-    if (isPeerCurrent) {
+      isPeerUpToDate && getParam(ctx, 'keepsTombstones') === false ? { ...merged, removed: [] } : merged;
+    if (!isEqual(stored, local)) persistPayload(ctx, stored);
+    if (isPeerUpToDate) {
       state.unsyncedPeers = state.unsyncedPeers.filter((peer) => peer !== from);
       if (state.unsyncedPeers.length === 0) ctx.cancel(RESEND_TIMER);
     }
     if (kind === 'list') ctx.send(from, 'merged', merged);
   },
   onTimer: (ctx, state) => syncPeers(ctx, state),
-  /** Acknowledgements are forgotten in a crash. */
+  /** A crash loses the record of which peers are in sync, so resend to all of them. */
   onRecover(ctx): ReplicaState {
     const state = { unsyncedPeers: getPeers(ctx) };
     syncPeers(ctx, state);
     return state;
   },
   describe({ unsyncedPeers }, durable) {
-    const list = getPayload(durable);
+    const payload = getPayload(durable);
     return {
-      label: formatPayload(list),
+      label: formatPayload(payload),
       emphasis: 'ring',
       facts: [
-        { name: 'additions', value: list.tags.join(', ') || 'none' },
-        { name: 'deleted additions', value: list.removed.join(', ') || 'none' },
+        { name: 'additions', value: payload.tags.join(', ') || 'none' },
+        { name: 'deleted additions', value: payload.removed.join(', ') || 'none' },
         { name: 'may not have everything', value: unsyncedPeers.join(', ') || 'nobody' },
       ],
     };

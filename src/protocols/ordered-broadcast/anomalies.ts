@@ -19,11 +19,11 @@ const getWrites = (operations: Operations): Operations => operations.filter(({ f
 
 function getReads(operations: Operations): readonly Read[] {
   const texts = getWrites(operations).map(getPostText);
-  return operations.flatMap((call) => {
-    if (call.f !== 'get' || call.seen?.as !== 'value') return [];
-    const chat = String(call.seen.value ?? '');
+  return operations.flatMap((operation) => {
+    if (operation.f !== 'get' || operation.observation?.as !== 'value') return [];
+    const chat = String(operation.observation.value ?? '');
     const visibleTexts = texts.filter((text) => chat.includes(text));
-    return [{ operation: call, posts: visibleTexts.sort((a, b) => chat.indexOf(a) - chat.indexOf(b)) }];
+    return [{ operation, posts: visibleTexts.sort((a, b) => chat.indexOf(a) - chat.indexOf(b)) }];
   });
 }
 
@@ -69,14 +69,14 @@ export function findMissingCause(
   operations: Operations,
 ): { readonly reader: string; readonly answer: string; readonly missing: string } | null {
   const reads = getReads(operations);
-  for (const post of getWrites(operations)) {
-    const answer = getPostText(post);
+  for (const write of getWrites(operations)) {
+    const answer = getPostText(write);
     const dependencies = [
       ...reads.flatMap(({ operation, posts }) =>
-        operation.process === post.process && endedBefore(operation, post) ? posts : [],
+        operation.process === write.process && endedBefore(operation, write) ? posts : [],
       ),
       ...getWrites(operations).flatMap((earlierWrite) =>
-        earlierWrite.process === post.process && endedBefore(earlierWrite, post)
+        earlierWrite.process === write.process && endedBefore(earlierWrite, write)
           ? [getPostText(earlierWrite)]
           : [],
       ),

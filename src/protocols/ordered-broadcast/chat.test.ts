@@ -4,41 +4,41 @@ import { loadProtocol } from '#/scenario/protocol';
 import { getResult } from '#/scenario/result';
 import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
 
-const ORDERS = ['one copy', 'by the first', 'causes first', 'as it arrives'] as const;
+const ORDERS = ['one copy', 'first is sequencer', 'causal', 'arrival'] as const;
 
 const module = await loadProtocol('chat');
 const withLatency = (us: number) => ({ latency: { profile: 'constant', us } });
-const call = (at: number, node: string, f: string, value?: string) => ({
-  at: at * 1000,
+const invokeAt = (atMs: number, node: string, f: string, value?: string) => ({
+  at: atMs * 1000,
   node,
   op: { f, ...(value ? { value } : {}) },
 });
 
-/** Ann and Bob write concurrently, Ann replies to what she read, and Bob's posts are slow to reach Cem. */
-const createScenario = (order: string, toCemMs: number, readAtMs: number): Scenario =>
+/** Ann and Bob write concurrently, Ann replies to what she read, and Cem reads at `readAtMs`. */
+const createScenario = (order: string, bobToCemLatencyMs: number, readAtMs: number): Scenario =>
   schema.parse({
     ...{ name: 'dinner', title: 'Dinner', summary: 'Three people.', protocol: 'chat', seed: 1 },
     nodes: ['Bob', 'Ann', 'Cem'].map((id) => ({ id, role: 'screen', x: 50, y: 50 })),
     links: [
       { between: ['Ann', 'Bob'], rules: withLatency(30_000) },
       { between: ['Ann', 'Cem'], rules: withLatency(30_000) },
-      { between: ['Bob', 'Cem'], rules: withLatency(toCemMs * 1000), back: withLatency(30_000) },
+      { between: ['Bob', 'Cem'], rules: withLatency(bobToCemLatencyMs * 1000), back: withLatency(30_000) },
     ],
     params: { order },
     workload: [
-      call(10, 'Ann', 'append', 'Pizza?'),
-      call(20, 'Bob', 'append', 'Sushi?'),
-      call(80, 'Ann', 'get'),
-      call(150, 'Ann', 'append', 'OK.'),
-      call(readAtMs, 'Cem', 'get'),
-      call(210, 'Bob', 'get'),
+      invokeAt(10, 'Ann', 'append', 'Pizza?'),
+      invokeAt(20, 'Bob', 'append', 'Sushi?'),
+      invokeAt(80, 'Ann', 'get'),
+      invokeAt(150, 'Ann', 'append', 'OK.'),
+      invokeAt(readAtMs, 'Cem', 'get'),
+      invokeAt(210, 'Bob', 'get'),
     ],
     stop: { atUs: 1_000_000 },
     ...{ faults: [], knobs: [], actions: [], kinds: {}, moments: {} },
   }) as Scenario;
 
-const runScenario = (order: string, toCemMs = 250, readAtMs = 190) => {
-  const scenario = createScenario(order, toCemMs, readAtMs);
+const runScenario = (order: string, bobToCemLatencyMs = 250, readAtMs = 190) => {
+  const scenario = createScenario(order, bobToCemLatencyMs, readAtMs);
   const run = runToEnd(scenario, module);
   const holds = (name: string) => module.properties[name]?.holds(run.view, run.operations);
   return { holds, text: getResult(scenario, module, { ...run, metrics: null })?.text };
@@ -51,12 +51,14 @@ it('allows one more anomaly with each weaker model', () => {
     'Ann saw “Pizza?” first, Bob saw “Sushi?” first.',
     'Cem saw “OK.” without “Sushi?”.',
   ]);
-  expect(runScenario('as it arrives', 30, 15).text).toBe('Ann saw “Pizza?” first, Bob saw “Sushi?” first.');
+  expect(runScenario('arrival', 30, 15).text).toBe('Ann saw “Pizza?” first, Bob saw “Sushi?” first.');
 });
 
-it('agrees with the consistency checkers, whenever Cem reads', () => {
+it('agrees with the consistency checkers for any link latency and read time', () => {
   const runs = ORDERS.flatMap((order) =>
-    [30, 100, 250].flatMap((toCem) => [5, 45, 115, 190, 400].map((at) => runScenario(order, toCem, at))),
+    [30, 100, 250].flatMap((latencyMs) =>
+      [5, 45, 115, 190, 400].map((readAtMs) => runScenario(order, latencyMs, readAtMs)),
+    ),
   );
   for (const { holds } of runs) {
     const [hasNoStaleRead, hasOneOrder, hasCausalOrder] = [

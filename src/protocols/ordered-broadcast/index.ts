@@ -2,7 +2,8 @@
 
 import { defineProtocol, type Protocol } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { asMessage, nodesOf } from '../selectors';
+import { asMessage, getRoleNodes } from '../selectors';
+import { getNodePosts } from './posts';
 import { causalOrder, totalOrder } from './properties';
 import { screen } from './screen';
 import { conversationSummarizer, quizSummarizer } from './summary';
@@ -11,16 +12,15 @@ import {
   type BroadcastMessages,
   type BroadcastParams,
   DELIVERY_ORDERS,
-  getNodePosts,
   type Post,
 } from './types';
 
 export const broadcastProtocol: Protocol<BroadcastMessages, BroadcastParams, BroadcastDisk> = {
-  name: 'posts',
+  name: 'ordered-broadcast',
   roles: { screen },
-  // Lost messages are not resent.
+  // Message loss is not tolerated, because nothing is resent.
   assumes: ['hold', 'release', 'delay', 'duplicate', 'pause', 'resume', 'slow'],
-  params: { order: 'as it arrives', replyUs: 2_000_000 },
+  params: { order: 'arrival', replyUs: 2_000_000 },
 };
 
 export const orderedBroadcast: ProtocolModule = {
@@ -28,7 +28,7 @@ export const orderedBroadcast: ProtocolModule = {
   observers: {
     /** Example: "Oslo: Ann, Ben; Lisbon: Ben, Ann". */
     shown: (view) =>
-      nodesOf(view, 'screen')
+      getRoleNodes(view, 'screen')
         .map(
           (node) =>
             `${node.id}: ${
@@ -42,7 +42,7 @@ export const orderedBroadcast: ProtocolModule = {
   summarizers: { winners: quizSummarizer, conversation: conversationSummarizer },
   formatMessage: (message) => asMessage<Pick<BroadcastMessages, 'post'>>(message).body.text,
   laneLabels: {
-    // The post's text is shown by the `change` label.
+    // Omits the post's text, which the `change` label below already shows.
     call: ({ f }) => (f === 'post' ? 'writes' : f),
     change: ({ key, value }) => (key === 'screen' ? ((value as readonly Post[]).at(-1)?.text ?? null) : null),
   },

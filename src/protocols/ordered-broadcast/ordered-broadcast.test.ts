@@ -7,10 +7,10 @@ import { loadProtocol } from '#/scenario/protocol';
 import { getResult } from '#/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 
-const module = await loadProtocol('posts');
+const module = await loadProtocol('ordered-broadcast');
 const loadScenario = async (name: 'quiz-show' | 'old-table') =>
   schema.parse(await scenarioLoaders[name]()) as Scenario;
-const [quiz, table] = [await loadScenario('quiz-show'), await loadScenario('old-table')];
+const [quizScenario, tableScenario] = [await loadScenario('quiz-show'), await loadScenario('old-table')];
 
 const runScenario = (scenario: Scenario, knobs: Variant['knobs'] = {}, variant: Variant = {}) => {
   const run = runToEnd(scenario, module, { ...variant, knobs });
@@ -25,14 +25,16 @@ const explore = (scenario: Scenario, order: string) => {
   return { complete: result.complete, violated: Object.keys(result.violations).sort() };
 };
 
-it.each([quiz, table])('$name is well formed', (scenario) => {
+it.each([quizScenario, tableScenario])('$name is well formed', (scenario) => {
   expect(validateScenario(scenario, module)).toEqual([]);
 });
 
 it('keeps result sentences complete and within 60 characters throughout a run', () => {
-  const sentences = [quiz, table].flatMap((scenario) =>
+  const sentences = [quizScenario, tableScenario].flatMap((scenario) =>
     Array.from({ length: 100 }, (_, i) => {
-      const stop = { atUs: Math.round((scenario.stop.atUs * (i + 1)) / (scenario === quiz ? 1000 : 100)) };
+      const stop = {
+        atUs: Math.round((scenario.stop.atUs * (i + 1)) / (scenario === quizScenario ? 1000 : 100)),
+      };
       return runScenario({ ...scenario, stop }).text ?? '';
     }),
   );
@@ -41,51 +43,53 @@ it('keeps result sentences complete and within 60 characters throughout a run', 
   );
 });
 
-describe('two buzzers', () => {
-  it('show different winners unless a sequencer sets the order', () => {
-    expect(runScenario(quiz)).toEqual({
+describe('quiz-show scenario: two concurrent posts', () => {
+  it('shows a different first post on each screen, unless there is a sequencer', () => {
+    expect(runScenario(quizScenario)).toEqual({
       screens: 'Oslo: Ann, Ben; Lisbon: Ben, Ann',
       text: 'Oslo saw Ann first, Lisbon saw Ben first.',
     });
-    expect(runScenario(quiz, { order: 'by the last' })).toEqual({
+    expect(runScenario(quizScenario, { order: 'last is sequencer' })).toEqual({
       screens: 'Oslo: Ben, Ann; Lisbon: Ben, Ann',
       text: 'All screens show Ben first. Ann waited 60 ms.',
     });
-    expect(runScenario(quiz, { order: 'by the first' }).text).toBe(
+    expect(runScenario(quizScenario, { order: 'first is sequencer' }).text).toBe(
       'All screens show Ann first. Ben waited 60 ms.',
     );
-    expect(runScenario(quiz, { gap: 40 }).text).toBe('All screens show Ann first.');
+    expect(runScenario(quizScenario, { gap: 40 }).text).toBe('All screens show Ann first.');
   });
-  it('agree in every schedule only with a sequencer', () => {
+  it('has a total order in every schedule only with a sequencer', () => {
     const totalOrder = 'all screens show one order';
-    expect(explore(quiz, 'as it arrives')).toEqual({ complete: true, violated: [totalOrder] });
-    expect(explore(quiz, 'causes first')).toEqual({ complete: true, violated: [totalOrder] });
-    expect(explore(quiz, 'by the first')).toEqual({ complete: true, violated: [] });
-    expect(explore(quiz, 'by the last')).toEqual({ complete: true, violated: [] });
+    expect(explore(quizScenario, 'arrival')).toEqual({ complete: true, violated: [totalOrder] });
+    expect(explore(quizScenario, 'causal')).toEqual({ complete: true, violated: [totalOrder] });
+    expect(explore(quizScenario, 'first is sequencer')).toEqual({ complete: true, violated: [] });
+    expect(explore(quizScenario, 'last is sequencer')).toEqual({ complete: true, violated: [] });
   });
 });
 
-describe('a delayed question', () => {
-  it('makes Cem delete the table, unless delivery is causal', () => {
-    expect(runScenario(table)).toEqual({
+describe('old-table scenario: a question is delayed', () => {
+  it('delivers the answer before the question, unless delivery is causal', () => {
+    expect(runScenario(tableScenario)).toEqual({
       screens:
         'Ann: Delete it?, Still used?, Yes., Deleted.; Bob: Delete it?, Still used?, Yes., Deleted.; Cem: Delete it?, Yes., Deleted., Still used?',
       text: 'Cem saw “Yes.” without its question, and acted.',
     });
-    expect(runScenario(table, { 'ann-to-cem': 0.1 }).text).toBe(
+    expect(runScenario(tableScenario, { 'ann-to-cem': 0.1 }).text).toBe(
       'Everybody saw the question before the answer.',
     );
-    expect(runScenario(table, { hold: 'causes first' }).text).toBe(
+    expect(runScenario(tableScenario, { hold: 'causal' }).text).toBe(
       'Everybody saw the question before the answer.',
     );
-    expect(runScenario(table, { 'ann-to-cem': 2.5 }).text).toBe('Cem saw “Yes.” before its question.');
-    expect(runScenario({ ...table, stop: { atUs: 4_000_000 } }).text).toBe(
+    expect(runScenario(tableScenario, { 'ann-to-cem': 2.5 }).text).toBe(
+      'Cem saw “Yes.” before its question.',
+    );
+    expect(runScenario({ ...tableScenario, stop: { atUs: 4_000_000 } }).text).toBe(
       'Cem sees “Yes.” without its question.',
     );
   });
-  it('precedes its answer in every schedule with causal or total order', () => {
-    expect(explore(table, 'as it arrives').violated).toContain('no reply comes first');
-    expect(explore(table, 'causes first').violated).not.toContain('no reply comes first');
-    expect(explore(table, 'by the first').violated).toEqual([]);
+  it('delivers the question first in every schedule with causal or total order', () => {
+    expect(explore(tableScenario, 'arrival').violated).toContain('no reply comes first');
+    expect(explore(tableScenario, 'causal').violated).not.toContain('no reply comes first');
+    expect(explore(tableScenario, 'first is sequencer').violated).toEqual([]);
   });
 });

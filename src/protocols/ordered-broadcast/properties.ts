@@ -2,23 +2,25 @@
 
 import type { View } from '#/sim';
 import type { Property } from '../module';
-import { nodesOf } from '../selectors';
-import { getNodePosts, hasAllDependencies, isSamePost, type Post } from './types';
+import { getRoleNodes } from '../selectors';
+import { getNodePosts, hasAllDependencies, isSamePost } from './posts';
+import type { Post } from './types';
 
-const getScreens = (view: View): readonly (readonly Post[])[] => nodesOf(view, 'screen').map(getNodePosts);
+const getPostsPerScreen = (view: View): readonly (readonly Post[])[] =>
+  getRoleNodes(view, 'screen').map(getNodePosts);
 
 /** Returns whether one list is a prefix of the other. */
 const isPrefixConsistent = (a: readonly Post[], b: readonly Post[]): boolean =>
   a.every((post, i) => b[i] === undefined || isSamePost(post, b[i]));
 
 /**
- * A post follows everything its author had seen, and its operation completes on local delivery. So this
- * property holds exactly when the run is sequentially consistent.
+ * Holds exactly when the run is sequentially consistent, because a write completes only once its own screen
+ * has delivered it, after everything that its author had seen.
  */
 export const totalOrder: Property = {
   description: 'All screens show the posts in the same order, though some may be late.',
   holds(view) {
-    const screens = getScreens(view);
+    const screens = getPostsPerScreen(view);
     return screens.every((a, i) => screens.slice(i + 1).every((b) => isPrefixConsistent(a, b)));
   },
 };
@@ -29,5 +31,5 @@ export const findCausalViolation = (posts: readonly Post[]): Post | undefined =>
 
 export const causalOrder: Property = {
   description: 'No screen shows a reply before the post it replies to.',
-  holds: (view) => getScreens(view).every((posts) => findCausalViolation(posts) === undefined),
+  holds: (view) => getPostsPerScreen(view).every((posts) => findCausalViolation(posts) === undefined),
 };

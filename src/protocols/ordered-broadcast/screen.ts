@@ -1,43 +1,35 @@
 /** The screen role: a server that broadcasts its user's posts, and delivers posts in the configured order. */
 
 import type { NodeId } from '#/sim';
-import {
-  type BroadcastContext,
-  type BroadcastRole,
-  countByAuthor,
-  deliverPost,
-  getDeliveredPosts,
-  hasAllDependencies,
-  isSamePost,
-  type Post,
-} from './types';
+import { countByAuthor, deliverPost, getDeliveredPosts, hasAllDependencies, isSamePost } from './posts';
+import type { BroadcastContext, BroadcastRole, Post } from './types';
 
 /** Returns the server that assigns the total order, or null if there is none. */
 function getSequencer(ctx: BroadcastContext): NodeId | null {
   const screens = ctx.nodes('screen');
-  if (ctx.params.order === 'by the first') return screens[0] ?? null;
-  if (ctx.params.order === 'by the last') return screens.at(-1) ?? null;
+  if (ctx.params.order === 'first is sequencer') return screens[0] ?? null;
+  if (ctx.params.order === 'last is sequencer') return screens.at(-1) ?? null;
   return null;
 }
 
 function canDeliver(ctx: BroadcastContext, post: Post, delivered: readonly Post[]): boolean {
-  if (post.place !== undefined) return post.place <= delivered.length;
-  if (ctx.params.order !== 'causes first') return true;
-  return hasAllDependencies(post, delivered) && (countByAuthor(delivered)[post.by] ?? 0) === post.n - 1;
+  if (post.position !== undefined) return post.position <= delivered.length;
+  if (ctx.params.order !== 'causal') return true;
+  return hasAllDependencies(post, delivered) && (countByAuthor(delivered)[post.author] ?? 0) === post.n - 1;
 }
 
 /** Starts the reply timer if a newly delivered post triggers this screen's scripted reply. */
 function scheduleAutoReply(ctx: BroadcastContext, { text }: Post): void {
-  const autoReply = ctx.durable('habit');
-  if (autoReply?.to === text) ctx.after('answer by habit', autoReply.afterUs ?? ctx.params.replyUs);
+  const autoReply = ctx.durable('autoReply');
+  if (autoReply?.to === text) ctx.after('auto-reply', autoReply.afterUs ?? ctx.params.replyUs);
 }
 
 /** Returns null if the post that cancels the reply has appeared in the meantime. */
 function getAutoReplyText(ctx: BroadcastContext): string | null {
-  const autoReply = ctx.durable('habit');
+  const autoReply = ctx.durable('autoReply');
   if (autoReply === undefined || getDeliveredPosts(ctx).some(({ text }) => text === autoReply.unless))
     return null;
-  return autoReply.says;
+  return autoReply.text;
 }
 
 export interface ScreenState {
@@ -59,7 +51,7 @@ function deliverReadyPosts(ctx: BroadcastContext, state: ScreenState): void {
     deliverPost(ctx, next);
     state.delivered = [...state.delivered, next];
     scheduleAutoReply(ctx, next);
-    const call = next.by === ctx.self ? state.calls[next.n] : undefined;
+    const call = next.author === ctx.self ? state.calls[next.n] : undefined;
     if (call === undefined) continue;
     delete state.calls[next.n];
     ctx.complete(call, 'ok', { as: 'value', value: null });
@@ -80,15 +72,15 @@ function broadcast(ctx: BroadcastContext, state: ScreenState, post: Post): void 
 
 function sequencePost(ctx: BroadcastContext, state: ScreenState, post: Post): void {
   if ([...state.holdback, ...state.delivered].some((other) => isSamePost(other, post))) return;
-  broadcast(ctx, state, { ...post, place: state.nextPosition++ });
+  broadcast(ctx, state, { ...post, position: state.nextPosition++ });
 }
 
 function submitPost(ctx: BroadcastContext, state: ScreenState, text: string): void {
   const post: Post = {
-    by: ctx.self,
+    author: ctx.self,
     n: ++state.postCount,
     text,
-    seen: countByAuthor(getDeliveredPosts(ctx)),
+    dependencies: countByAuthor(getDeliveredPosts(ctx)),
   };
   const sequencer = getSequencer(ctx);
   if (sequencer === null) broadcast(ctx, state, post);

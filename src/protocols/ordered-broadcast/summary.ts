@@ -1,12 +1,16 @@
 /** Result sentences for the ordered broadcast scenarios. */
 
-import type { NodeView, View } from '#/sim';
-import { diskOf, nodesOf } from '../selectors';
+import type { NodeView, OperationRecord, View } from '#/sim';
+import { getNodeDisk, getRoleNodes } from '../selectors';
 import type { Summarizer } from '../summarizer';
+import { getNodePosts, hasAllDependencies } from './posts';
 import { findCausalViolation } from './properties';
-import { type BroadcastDisk, getLatencyMs, getNodePosts, hasAllDependencies } from './types';
+import type { BroadcastDisk } from './types';
 
-/** For the quiz show: each post is a player's name, and the first on a screen wins there. */
+/**
+ * For the quiz-show scenario. Each post is a player's name, and the first post on a screen is the winner
+ * there.
+ */
 export const quizSummarizer: Summarizer = {
   outcomes: {
     nobody: { text: 'No screen shows a name yet.', tone: 'plain' },
@@ -19,48 +23,48 @@ export const quizSummarizer: Summarizer = {
     },
   },
   summarize({ view, operations }) {
-    const screens = nodesOf(view, 'screen').map((node) => ({
+    const screens = getRoleNodes(view, 'screen').map((node) => ({
       id: node.id,
       first: getNodePosts(node)[0]?.text ?? '',
     }));
-    const nonEmpty = screens.filter(({ first }) => first !== '');
-    const firstPosts = [...new Set(nonEmpty.map(({ first }) => first))];
+    const nonEmptyScreens = screens.filter(({ first }) => first !== '');
+    const firstPosts = [...new Set(nonEmptyScreens.map(({ first }) => first))];
     const [slowest] = [...operations].sort((a, b) => getLatencyMs(b) - getLatencyMs(a));
-    const numbers = {
+    const values = {
       winners: firstPosts.length,
       first: firstPosts[0] ?? 'nobody',
-      screen: nonEmpty[0]?.id ?? '',
+      screen: nonEmptyScreens[0]?.id ?? '',
       empty: screens.find(({ first }) => first === '')?.id ?? '',
-      each: nonEmpty.map(({ id, first }) => `${id} saw ${first} first`).join(', '),
+      each: nonEmptyScreens.map(({ id, first }) => `${id} saw ${first} first`).join(', '),
       /** The player who waited longest to see their own post, and that wait in milliseconds. */
       slow: String(slowest?.value ?? ''),
       waited: slowest ? getLatencyMs(slowest) : 0,
     };
-    if (firstPosts.length === 0) return { outcome: 'nobody', numbers };
-    if (firstPosts.length > 1) return { outcome: 'apart', numbers };
-    if (nonEmpty.length < screens.length) return { outcome: 'some screens', numbers };
-    return { outcome: numbers.waited > 0 ? 'agreed, waited' : 'agreed', numbers };
+    if (firstPosts.length === 0) return { outcome: 'nobody', values };
+    if (firstPosts.length > 1) return { outcome: 'apart', values };
+    if (nonEmptyScreens.length < screens.length) return { outcome: 'some screens', values };
+    return { outcome: values.waited > 0 ? 'agreed, waited' : 'agreed', values };
   },
 };
 
-/** Returns whether a user sent a scripted reply that a missing post would have cancelled. */
+/** Returns whether a node sent its scripted reply because the post that cancels it had not arrived yet. */
 const hasActedPrematurely = (node: NodeView): boolean => {
-  const autoReply = diskOf<BroadcastDisk>(node).habit;
+  const autoReply = getNodeDisk<BroadcastDisk>(node).autoReply;
   return (
     autoReply?.unless !== undefined &&
-    getNodePosts(node).some(({ by, text }) => by === node.id && text === autoReply.says)
+    getNodePosts(node).some(({ author, text }) => author === node.id && text === autoReply.text)
   );
 };
 
 /** Finds the first screen that delivered a reply before its cause. */
 const findMisorderedReply = (view: View) =>
-  nodesOf(view, 'screen').flatMap((node) => {
+  getRoleNodes(view, 'screen').flatMap((node) => {
     const post = findCausalViolation(getNodePosts(node));
     const hasCauseArrived = post !== undefined && hasAllDependencies(post, getNodePosts(node));
-    return post ? [{ reader: node.id, answer: post.text, writer: post.by, hasCauseArrived }] : [];
+    return post ? [{ reader: node.id, answer: post.text, writer: post.author, hasCauseArrived }] : [];
   })[0];
 
-/** Considers only links with constant latency. */
+/** Returns the highest latency among the links whose latency is constant. */
 const getMaxLatencySeconds = ({ links }: View): number =>
   Math.max(0, ...links.map(({ rules: { latency } }) => (latency.profile === 'constant' ? latency.us : 0))) /
   1_000_000;
@@ -76,16 +80,16 @@ export const conversationSummarizer: Summarizer = {
     'in order': { text: 'Everybody saw the question before the answer.', tone: 'good' },
   },
   summarize({ view }) {
-    const nodes = nodesOf(view, 'screen');
-    const lists = nodes.map(getNodePosts);
-    const longest = lists.reduce((a, b) => (b.length > a.length ? b : a), []);
+    const nodes = getRoleNodes(view, 'screen');
+    const postsPerScreen = nodes.map(getNodePosts);
+    const longestPostList = postsPerScreen.reduce((a, b) => (b.length > a.length ? b : a), []);
     const misordered = findMisorderedReply(view);
-    const numbers = {
-      posts: longest.length,
+    const values = {
+      posts: longestPostList.length,
       slowest: getMaxLatencySeconds(view),
-      last: longest.at(-1)?.by ?? '',
-      text: longest.at(-1)?.text ?? '',
-      misled: lists.filter((posts) => findCausalViolation(posts)).length,
+      last: longestPostList.at(-1)?.author ?? '',
+      text: longestPostList.at(-1)?.text ?? '',
+      misorderedScreens: postsPerScreen.filter((posts) => findCausalViolation(posts)).length,
       acted: nodes.filter(hasActedPrematurely).length,
       ...{
         reader: misordered?.reader ?? '',
@@ -93,11 +97,15 @@ export const conversationSummarizer: Summarizer = {
         writer: misordered?.writer ?? '',
       },
     };
-    if (longest.length === 0) return { outcome: 'nothing written', numbers };
-    if (numbers.acted > 0) return { outcome: 'acted', numbers };
-    if (misordered)
-      return { outcome: misordered.hasCauseArrived ? 'question late' : 'answer alone', numbers };
-    const isOver = view.messages.length === 0 && lists.every((posts) => posts.length === longest.length);
-    return { outcome: isOver && longest.length > 2 ? 'in order' : 'talking', numbers };
+    if (longestPostList.length === 0) return { outcome: 'nothing written', values };
+    if (values.acted > 0) return { outcome: 'acted', values };
+    if (misordered) return { outcome: misordered.hasCauseArrived ? 'question late' : 'answer alone', values };
+    const isConverged =
+      view.messages.length === 0 && postsPerScreen.every((posts) => posts.length === longestPostList.length);
+    return { outcome: isConverged && longestPostList.length > 2 ? 'in order' : 'talking', values };
   },
 };
+
+/** Returns how long an operation took, or 0 if it is still pending. */
+export const getLatencyMs = ({ invokedAt, completedAt }: OperationRecord): number =>
+  ((completedAt ?? invokedAt) - invokedAt) / 1000;

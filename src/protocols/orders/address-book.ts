@@ -4,7 +4,7 @@ import type { NodeId } from '#/sim';
 import type { OrdersContext, OrdersRole } from './types';
 
 export interface AddressCache {
-  /** Null if a lookup is needed. */
+  /** The kitchen's node, or null if a lookup is needed. */
   readonly place: NodeId | null;
   readonly lookupCount: number;
 }
@@ -13,12 +13,12 @@ export const EMPTY_ADDRESS_CACHE: AddressCache = { place: null, lookupCount: 0 }
 
 /** Returns where to send orders. On a cache miss, sends a lookup and returns null. */
 export function resolveKitchen(ctx: OrdersContext, state: { address: AddressCache }): NodeId | null {
-  const book = ctx.nodes('address book')[0];
-  if (book === undefined) return ctx.nodes('router')[0] ?? ctx.nodes('kitchen')[0] ?? null;
+  const addressBookNode = ctx.nodes('address book')[0];
+  if (addressBookNode === undefined) return ctx.nodes('router')[0] ?? ctx.nodes('kitchen')[0] ?? null;
   const { place, lookupCount } = state.address;
   if (place !== null) return place;
   state.address = { place, lookupCount: lookupCount + 1 };
-  ctx.send(book, 'where', null);
+  ctx.send(addressBookNode, 'lookup', null);
   return null;
 }
 
@@ -35,9 +35,9 @@ export function cacheAddress(
 ): void {
   state.address = { ...state.address, place };
   onResolved();
-  const ttlUs = ctx.params.addressKeptUs;
+  const ttlUs = ctx.params.addressTtlUs;
   if (ttlUs === 0) invalidateAddress(state);
-  else ctx.after('forget the address', ttlUs);
+  else ctx.after('address expiry', ttlUs);
 }
 
 interface AddressBookState {
@@ -58,7 +58,7 @@ export const addressBook: OrdersRole<AddressBookState> = {
   },
   onMessage(ctx, state, message) {
     state.lookupCount++;
-    ctx.send(message.from, 'here', { place: state.place });
+    ctx.send(message.from, 'address', { place: state.place });
   },
   describe: ({ place, lookupCount }: AddressBookState) => ({
     label: lookupCount === 1 ? '1 look-up' : `${lookupCount} look-ups`,

@@ -7,9 +7,9 @@ import type { AddressField, OrdersContext, PlainOrder, ReadableFields } from './
 
 const DELIVERY_ADDRESS = '4 Elm Street';
 
-/** Returns the field name that an app uses, which survives restarts, or null if orders carry no address. */
+/** Returns the field name that an app writes, or null if orders carry no address. The choice survives restarts. */
 export const getDeployedField = (ctx: OrdersContext): AddressField | null =>
-  ctx.params.addressed ? (ctx.durable('field') ?? 'address') : null;
+  ctx.params.hasAddressField ? (ctx.durable('field') ?? 'address') : null;
 
 export const writeAddress = (field: AddressField | null): Pick<PlainOrder, AddressField> =>
   field === null ? {} : { [field]: DELIVERY_ADDRESS };
@@ -20,10 +20,10 @@ export const writeAddress = (field: AddressField | null): Pick<PlainOrder, Addre
  */
 export function readAddress(readableFields: ReadableFields | null, body: PlainOrder): { to?: string | null } {
   if (readableFields === null) return {};
-  const to =
+  const address =
     (readableFields.address ? body.address : undefined) ??
     (readableFields.deliverTo ? body.deliverTo : undefined);
-  return { to: to ?? null };
+  return { to: address ?? null };
 }
 
 export const detectField = (order: PlainOrder): AddressField | null => {

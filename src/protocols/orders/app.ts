@@ -28,8 +28,8 @@ import {
   type PlacedOrder,
 } from './types';
 
-// An app's timeout and retry rules. The timeout is fixed or adaptive. The adaptive one is the estimator of
-// RFC 6298 without its one-second minimum, which would be too long for a fast link.
+// The round-trip time estimate for adaptive timeouts. It follows RFC 6298, but without the one-second minimum
+// timeout, which would be too long for a fast link.
 
 interface RttEstimate {
   readonly meanUs: number;
@@ -40,7 +40,7 @@ interface RttEstimate {
 const INITIAL_TIMEOUT_US = 1_000_000;
 const CLOCK_GRANULARITY_US = 1_000;
 
-const isTimeoutAdaptive = ({ patience }: OrdersParams): boolean => patience === 'learned';
+const isTimeoutAdaptive = ({ timeoutMode }: OrdersParams): boolean => timeoutMode === 'adaptive';
 
 function getTimeoutUs(params: OrdersParams, rtt: RttEstimate | null): number {
   if (!isTimeoutAdaptive(params)) return params.timeoutUs;
@@ -79,7 +79,7 @@ export interface AppState {
   sessionKeys: SessionKeys;
 }
 
-const timeoutTimer = (n: number): string => `wait for order ${n}`;
+const getTimeoutTimerName = (orderNumber: number): string => `wait for order ${orderNumber}`;
 
 function updateOrder(state: AppState, order: PlacedOrder, changes: Partial<PlacedOrder>): PlacedOrder {
   const updated = { ...order, ...changes };
@@ -108,16 +108,17 @@ function sendOrder(ctx: OrdersContext, state: AppState, order: PlacedOrder): voi
   const sentAtUs = isTimeoutAdaptive(ctx.params) ? ctx.monotonic() : 0;
   updateOrder(state, order, { attempts: order.attempts + 1, timeoutUs, sentAtUs });
   ctx.send(kitchen, 'order', body);
-  ctx.after(timeoutTimer(order.n), timeoutUs, order.n);
+  ctx.after(getTimeoutTimerName(order.n), timeoutUs, order.n);
 }
 
+/** Creates and sends an order. `op` is the ID of the operation to complete, or null for a generated order. */
 function placeOrder(ctx: OrdersContext, state: AppState, amount: number, op: string | null): void {
   const n = ++state.orderCount;
   const timeoutUs = getTimeoutUs(ctx.params, state.rtt);
   const order: PlacedOrder = { n, amount, attempts: 0, status: 'nothing yet', timeoutUs, sentAtUs: 0, op };
   state.orders[n] = order;
   // Start the timeout now, in case the lookup or handshake never completes.
-  ctx.after(timeoutTimer(n), timeoutUs, n);
+  ctx.after(getTimeoutTimerName(n), timeoutUs, n);
   sendOrder(ctx, state, order);
 }
 
@@ -133,7 +134,7 @@ function endOrder(ctx: OrdersContext, state: AppState, order: PlacedOrder, statu
   if (order.status !== 'nothing yet' && !isLate) return;
   if (isLate && status !== 'confirmation') return;
   updateOrder(state, order, { status: isLate ? 'late confirmation' : status });
-  ctx.cancel(timeoutTimer(order.n));
+  ctx.cancel(getTimeoutTimerName(order.n));
   if (order.op === null) return;
   if (status === 'confirmation') ctx.complete(order.op, 'ok', { as: 'value', value: order.amount });
   else if (status === 'silence') ctx.complete(order.op, 'unknown', { as: 'timeout' });
@@ -161,29 +162,29 @@ function onCertificate(
 }
 
 function onMessage(ctx: OrdersContext, state: AppState, message: Message<OrdersMessages>): void {
-  if (message.kind === 'here') {
+  if (message.kind === 'address') {
     return cacheAddress(ctx, state, message.body.place, () => {
       for (const order of Object.values(state.orders)) {
         if (order.attempts === 0 && order.status === 'nothing yet') sendOrder(ctx, state, order);
       }
     });
   }
-  if (message.kind === 'where') return;
+  if (message.kind === 'lookup') return;
   const order = state.orders[message.body.n];
   if (order === undefined) return;
   if (message.kind === 'confirmation') onConfirmation(ctx, state, order);
   else if (message.kind === 'certificate') onCertificate(ctx, state, order, message.body);
   else if (message.kind === 'wrong address') {
-    if (ctx.params.asksAgain) invalidateAddress(state);
+    if (ctx.params.repeatsLookup) invalidateAddress(state);
     endOrder(ctx, state, order, 'wrong address');
   }
 }
 
 function onTimer(ctx: OrdersContext, state: AppState, timer: { name: string; data: Json }): void {
-  if (timer.name === 'forget the address') return invalidateAddress(state);
+  if (timer.name === 'address expiry') return invalidateAddress(state);
   if (timer.name === 'next order') {
     placeOrder(ctx, state, 1, null);
-    if (state.orderCount < ctx.params.orders) ctx.after('next order', ctx.params.everyUs);
+    if (state.orderCount < ctx.params.orders) ctx.after('next order', ctx.params.intervalUs);
     return;
   }
   const order = state.orders[timer.data as number];
@@ -193,10 +194,10 @@ function onTimer(ctx: OrdersContext, state: AppState, timer: { name: string; dat
 }
 
 function getFirstOrderDelayUs(ctx: OrdersContext): number {
-  const { firstUs, staggerUs, spreadUs } = ctx.params;
+  const { initialDelayUs, staggerUs, spreadUs } = ctx.params;
   const appIndex = ctx.nodes('app').indexOf(ctx.self);
   const jitterUs = spreadUs > 0 ? Math.floor((ctx.choose(1000) * spreadUs) / 1000) : 0;
-  return firstUs + appIndex * staggerUs + jitterUs;
+  return initialDelayUs + appIndex * staggerUs + jitterUs;
 }
 
 export const app: OrdersRole<AppState> = {
@@ -211,9 +212,12 @@ export const app: OrdersRole<AppState> = {
       sessionKeys: {},
     };
   },
-  /** `deploy` switches to the new field name, and `again` resends. Any other operation places an order. */
+  /**
+   * `deploy` switches to the new address field name, and `resend` resends a timed-out order. Any other
+   * operation places an order.
+   */
   onInvoke(ctx, state, op) {
-    if (op.f === 'again') return resendOrder(ctx, state, op.id);
+    if (op.f === 'resend') return resendOrder(ctx, state, op.id);
     if (op.f !== 'deploy') return placeOrder(ctx, state, typeof op.value === 'number' ? op.value : 1, op.id);
     state.field = 'deliverTo';
     ctx.persist('field', state.field);
@@ -226,10 +230,10 @@ export const app: OrdersRole<AppState> = {
       Object.values(state.orders).filter((order) => order.status === status).length;
     const { orderCount, field, address } = state;
     const timedOutCount = countWithStatus('silence') + countWithStatus('late confirmation');
-    const orders = orderCount === 1 ? '1 order' : `${orderCount} orders`;
-    const summary = timedOutCount === 0 ? orders : `${timedOutCount} given up`;
+    const ordersLabel = orderCount === 1 ? '1 order' : `${orderCount} orders`;
+    const statusLabel = timedOutCount === 0 ? ordersLabel : `${timedOutCount} given up`;
     return {
-      label: field === null ? summary : `writes “${field}”`,
+      label: field === null ? statusLabel : `writes “${field}”`,
       emphasis: 'filled',
       facts: [
         { name: 'orders', value: String(orderCount) },

@@ -10,9 +10,9 @@ import { type Scenario, scenario as schema, type Variant } from '#/scenario/sche
 const module = await loadProtocol('comments');
 const scenario = schema.parse(await scenarioLoaders.birthday()) as Scenario;
 
-const scriptAction = (id: string, at: number): Variant['script'] => {
+const createActionScript = (id: string, at: number): Variant['script'] => {
   const command = scenario.actions.find((action) => action.id === id)?.command;
-  if (!command) throw new Error(`There is no button ${id}.`);
+  if (!command) throw new Error(`Unknown action: ${id}`);
   return [{ at, command }];
 };
 const getResultText = (
@@ -23,38 +23,38 @@ const getResultText = (
   const run = runToEnd(scenario, module, { knobs, params, ...(script ? { script } : {}) });
   return getResult(scenario, module, { ...run, metrics: null })?.text;
 };
-const resend = scriptAction('again', 1_500_000);
-const [once, twice] = [
+const resendScript = createActionScript('resend', 1_500_000);
+const [sentOnceText, sentTwiceText] = [
   'Your phone says “sent”. Friends see your comment.',
   'Your phone says “sent”. Friends see 2 comments.',
 ];
 const withRetries = { 'after-timeout': 'until confirmed' };
-const withDeduplication = { memory: 'with the work' };
+const withDeduplication = { deduplication: 'with the work' };
 
-it('is well formed', () => expect(validateScenario(scenario, module)).toEqual([]));
+it('has a valid scenario', () => expect(validateScenario(scenario, module)).toEqual([]));
 
 it('shows “not sent” for a visible comment, and duplicates it on resend', () => {
   expect(getResultText({})).toBe('Your phone says “not sent”. Friends see your comment.');
-  expect(getResultText({}, resend)).toBe(twice);
-  expect(getResultText({ 'no-signal': 0 })).toBe(once);
+  expect(getResultText({}, resendScript)).toBe(sentTwiceText);
+  expect(getResultText({ 'no-signal': 0 })).toBe(sentOnceText);
 });
 
-it('labels correctly and posts once only with both retries and deduplication', () => {
-  expect(getResultText(withRetries)).toBe(twice);
+it('shows the correct status and posts once only if both retries and deduplication are on', () => {
+  expect(getResultText(withRetries)).toBe(sentTwiceText);
   expect(getResultText(withDeduplication)).toBe('Your phone says “not sent”. Friends see your comment.');
-  expect(getResultText(withDeduplication, resend)).toBe(once);
-  expect(getResultText({ ...withRetries, ...withDeduplication })).toBe(once);
+  expect(getResultText(withDeduplication, resendScript)).toBe(sentOnceText);
+  expect(getResultText({ ...withRetries, ...withDeduplication })).toBe(sentOnceText);
 });
 
 it('shows “refused” if the server refuses', () => {
-  expect(getResultText({ 'no-signal': 0 }, scriptAction('refuse', 0))).toBe(
+  expect(getResultText({ 'no-signal': 0 }, createActionScript('refuse', 0))).toBe(
     'Your phone says “refused”, and that’s true.',
   );
 });
 
 it('summarizes several comments', () => {
   const summarizeMany = (knobs: Variant['knobs']) =>
-    getResultText({ lost: 30, 'no-signal': 0, ...knobs }, [], { orders: 20, everyUs: 500_000 });
+    getResultText({ lost: 30, 'no-signal': 0, ...knobs }, [], { orders: 20, intervalUs: 500_000 });
   expect(summarizeMany({})).toMatch(/^\d+ comments are “not sent”\. Friends see \d+\.$/);
   expect(summarizeMany(withRetries)).toMatch(/^Friends see \d+ of 20 comments twice\.$/);
   expect(summarizeMany({ ...withRetries, ...withDeduplication })).toBe(

@@ -16,8 +16,8 @@ import { formatOrderId, type OrderStatus, type OrdersMessages, type OrdersRole }
 /** Returns every comment that a phone knows of, with the number of copies that friends see. */
 function getComments(view: View): readonly (AppOrder & { readonly shown: number })[] {
   const copiesByOrder = new Map<string, number>();
-  for (const name of getLedger(view).map(formatOrderId))
-    copiesByOrder.set(name, (copiesByOrder.get(name) ?? 0) + 1);
+  for (const orderId of getLedger(view).map(formatOrderId))
+    copiesByOrder.set(orderId, (copiesByOrder.get(orderId) ?? 0) + 1);
   return getOrders(view).map((order) => ({ ...order, shown: copiesByOrder.get(formatOrderId(order)) ?? 0 }));
 }
 
@@ -53,7 +53,7 @@ const SINGLE_COMMENT_OUTCOMES: Summarizer['outcomes'] = {
 const MULTI_COMMENT_OUTCOMES: Summarizer['outcomes'] = {
   'several so far': { text: '“Sent”: {sent} of {comments} comments.', tone: 'waiting' },
   'several, wrong labels': {
-    text: '{unsent|comment is|comments are} “not sent”. Friends see {wrong}.',
+    text: '{unsent|comment is|comments are} “not sent”. Friends see {mislabelled}.',
     tone: 'bad',
   },
   'several, some twice': { text: 'Friends see {twice} of {comments} comments twice.', tone: 'bad' },
@@ -72,19 +72,19 @@ const commentsSummarizer: Summarizer = {
     const withLabel = (label: string) => allComments.filter(({ status }) => getStatusLabel(status) === label);
     const unsent = withLabel('not sent');
     const mislabelledCount = unsent.filter(({ shown }) => shown > 0).length;
-    const numbers = {
+    const values = {
       comments: allComments.length,
       sent: withLabel('sent').length,
       shown: countVisible(view),
       twice: allComments.filter(({ shown }) => shown > 1).length,
       unsent: unsent.length,
-      /** The "not sent" labels that are wrong and right. */
-      wrong: mislabelledCount,
-      right: unsent.length - mislabelledCount,
+      /** The comments marked "not sent" that friends can see, and those that they cannot. */
+      mislabelled: mislabelledCount,
+      labelledCorrectly: unsent.length - mislabelledCount,
     };
     return {
-      outcome: allComments.length > 1 ? classifyComments(view, numbers) : classifyComment(allComments[0]),
-      numbers,
+      outcome: allComments.length > 1 ? classifyComments(view, values) : classifyComment(allComments[0]),
+      values,
     };
   },
 };
@@ -99,7 +99,7 @@ function classifyComment(comment: ReturnType<typeof getComments>[number] | undef
 
 function classifyComments(
   view: View,
-  { wrong: mislabelledCount, twice, unsent }: Record<string, number>,
+  { mislabelled: mislabelledCount, twice, unsent }: Record<string, number>,
 ): string {
   if (mislabelledCount) return 'several, wrong labels';
   if (twice) return 'several, some twice';
@@ -111,13 +111,16 @@ const phone: OrdersRole<AppState> = {
   ...app,
   describe(state: AppState) {
     const labels = Object.values(state.orders).map(({ status }) => getStatusLabel(status));
-    const count = (label: string) => labels.filter((other) => other === label).length;
-    const words =
-      labels.length > 1 ? `${count('not sent')} of ${labels.length} “not sent”` : `“${labels[0]}”`;
+    const countLabels = (label: string) => labels.filter((other) => other === label).length;
+    const statusLabel =
+      labels.length > 1 ? `${countLabels('not sent')} of ${labels.length} “not sent”` : `“${labels[0]}”`;
     return {
-      label: labels.length === 0 ? 'nothing written' : words,
+      label: labels.length === 0 ? 'nothing written' : statusLabel,
       emphasis: 'filled',
-      facts: ['sending', 'sent', 'not sent', 'refused'].map((name) => ({ name, value: String(count(name)) })),
+      facts: ['sending', 'sent', 'not sent', 'refused'].map((name) => ({
+        name,
+        value: String(countLabels(name)),
+      })),
     };
   },
 };
@@ -126,11 +129,11 @@ const server: OrdersRole<KitchenState> = {
   ...kitchen,
   describe({ isOpen }: KitchenState, durable) {
     const visibleCount = durable.ledger?.length ?? 0;
-    const words = `${visibleCount} ${visibleCount === 1 ? 'comment' : 'comments'}`;
+    const countLabel = `${visibleCount} ${visibleCount === 1 ? 'comment' : 'comments'}`;
     return {
-      label: words,
+      label: countLabel,
       facts: [
-        { name: 'friends see', value: words },
+        { name: 'friends see', value: countLabel },
         { name: 'new comments', value: isOpen ? 'allowed' : 'refused' },
       ],
     };

@@ -25,14 +25,14 @@ import { formatOrderId, type OrdersDisk, type OrdersMessages } from './types';
 /** Labels a message with what an eavesdropper could read. */
 function formatMessage(message: { readonly kind: string; readonly body: Json }): string | null {
   const { kind, body } = asMessage<OrdersMessages>(message);
-  if (kind === 'here') return body.place;
+  if (kind === 'address') return body.place;
   if (kind === 'confirmation') return `ok ${body.n}`;
   if (kind !== 'order') return null;
   if (!('bytes' in body))
     return detectField(body) ?? (body.amount === 1 ? `order ${body.n}` : `order ${body.n}: ${body.amount}`);
   const text = readPlaintext(body, null);
   if (text !== null) return /\d+ pizzas?/.exec(text)?.[0] ?? 'noise';
-  // Two bytes fit on a link, and include the one that the bit flip changes.
+  // Only two bytes of ciphertext fit in the label, so show the amount, which the bit-flip attack changes.
   return body.bytes
     .slice(AMOUNT_OFFSET, AMOUNT_OFFSET + 2)
     .map((byte) => byte.toString(16).padStart(2, '0'))
@@ -42,7 +42,7 @@ function formatMessage(message: { readonly kind: string; readonly body: Json }):
 export const ordersProtocol: Protocol<OrdersMessages, OrdersParams, OrdersDisk> = {
   name: 'orders',
   roles: { app, kitchen, 'address book': addressBook, router },
-  assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule', 'crash', 'restart'],
+  assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
   params: DEFAULT_PARAMS,
 };
 
@@ -50,14 +50,14 @@ export const orders: ProtocolModule = {
   protocol: defineProtocol(ordersProtocol),
   observers: {
     /** Example: "20 orders, 29 pizzas, 0 without". */
-    tally(view) {
-      const { orders: orderCount, pizzas: baked, none } = getTotals(view);
-      return `${orderCount} orders, ${baked} pizzas, ${none} without`;
+    totals(view) {
+      const { orders: orderCount, pizzas: pizzaCount, none } = getTotals(view);
+      return `${orderCount} orders, ${pizzaCount} pizzas, ${none} without`;
     },
   },
   summarizers: {
     pizzas: pizzasSummarizer,
-    robbery: attackSummarizer,
+    attack: attackSummarizer,
     moved: moveSummarizer,
     renamed: renameSummarizer,
     alarms: alarmsSummarizer,
@@ -74,8 +74,8 @@ export const orders: ProtocolModule = {
     'no order is baked twice': {
       description: 'No order is baked twice.',
       holds(view) {
-        const baked = getLedger(view).map(formatOrderId);
-        return new Set(baked).size === baked.length;
+        const bakedOrderIds = getLedger(view).map(formatOrderId);
+        return new Set(bakedOrderIds).size === bakedOrderIds.length;
       },
       isMonotonic: true,
     },
@@ -104,5 +104,5 @@ export const orders: ProtocolModule = {
     'The cipher is a toy, and confirmations travel in the open.',
   ],
   choices: PARAM_CHOICES,
-  minimums: { everyUs: 1_000 },
+  minimums: { intervalUs: 1_000 },
 };

@@ -1,6 +1,6 @@
 /**
- * The kitchen role. It bakes each order, appends it to the ledger and confirms it. It can also move, and
- * deploy the new field name.
+ * The kitchen role. It bakes each order, appends it to the ledger (its durable log of fulfilled orders) and
+ * confirms it. It can also move to a new address, and deploy support for the renamed address field.
  */
 
 import type { NodeId } from '#/sim';
@@ -17,33 +17,34 @@ import {
   type ReadableFields,
 } from './types';
 
-// Deduplication by order number. The kitchen saves the number never, in a separate write before or after the
-// work, or atomically with the work. Only the last option leaves no window for a crash or a duplicate.
+// Returns whether the order's ID has been saved before. Depending on `deduplication`, IDs are saved never, in
+// a separate write before or after the work, or atomically with it. Only the atomic write is safe against
+// both crashes and concurrent duplicates.
 
 function isDuplicate(ctx: OrdersContext, order: OrderId): boolean {
-  const { memory } = ctx.params;
-  if (memory === 'never') return false;
-  const list = ctx.list(memory === 'with the work' ? 'ledger' : 'numbers');
-  for (let i = 0; i < (list?.length ?? 0); i++) {
-    const item = list?.[i];
+  const { deduplication } = ctx.params;
+  if (deduplication === 'never') return false;
+  const processedOrders = ctx.list(deduplication === 'with the work' ? 'ledger' : 'keys');
+  for (let i = 0; i < (processedOrders?.length ?? 0); i++) {
+    const item = processedOrders?.[i];
     if (item && isSameOrder(item, order)) return true;
   }
   return false;
 }
 
-const saveKey = (ctx: OrdersContext, { from, n }: OrderId): void => ctx.append('numbers', { from, n });
+const saveKey = (ctx: OrdersContext, { from, n }: OrderId): void => ctx.append('keys', { from, n });
 
 function saveKeyBeforeWork(ctx: OrdersContext, order: OrderId): void {
-  if (ctx.params.memory === 'before the work') saveKey(ctx, order);
+  if (ctx.params.deduplication === 'before the work') saveKey(ctx, order);
 }
 
 /** Appends to the ledger. A crash can fall between two writes, but not within one. */
 function recordWork(ctx: OrdersContext, entry: LedgerEntry): void {
-  const { memory } = ctx.params;
+  const { deduplication } = ctx.params;
   // A duplicate may have been in progress at the same time.
-  if (memory === 'with the work' && isDuplicate(ctx, entry)) return;
+  if (deduplication === 'with the work' && isDuplicate(ctx, entry)) return;
   ctx.append('ledger', { ...entry });
-  if (memory === 'after the work') saveKey(ctx, entry);
+  if (deduplication === 'after the work') saveKey(ctx, entry);
 }
 
 export interface KitchenState {
@@ -53,15 +54,17 @@ export interface KitchenState {
   /** When the kitchen moved, on its monotonic clock, or null. It may stay open for a grace period. */
   movedAtUs: number | null;
   isOpen: boolean;
-  /** Orders that arrived after closing, and the time from the move to the last of them. */
+  /** The number of orders that arrived after closing. */
   misdirected: number;
+  /** The time from the move to the last such order. */
   lastMisdirectedUs: number;
+  /** The number of baking jobs started, which gives each a unique timer name. */
   jobs: number;
 }
 
 type Job = { readonly order: LedgerEntry; readonly to: NodeId };
 
-const confirm = (ctx: OrdersContext, to: NodeId, { from, n }: OrderId): void =>
+const sendConfirmation = (ctx: OrdersContext, to: NodeId, { from, n }: OrderId): void =>
   ctx.send(to, 'confirmation', { from, n });
 
 /** Returns null if the order fails authentication or cannot be parsed. */
@@ -88,7 +91,7 @@ function onOrder(
 ): void {
   const order = parseOrder(ctx, state, body);
   if (order === null) return;
-  if (isDuplicate(ctx, order)) return confirm(ctx, sender, order);
+  if (isDuplicate(ctx, order)) return sendConfirmation(ctx, sender, order);
   saveKeyBeforeWork(ctx, order);
   const workUs = ctx.params.workUs;
   if (workUs === 0) completeOrder(ctx, { order, to: sender });
@@ -97,7 +100,7 @@ function onOrder(
 
 function completeOrder(ctx: OrdersContext, { order, to }: Job): void {
   recordWork(ctx, order);
-  confirm(ctx, to, order);
+  sendConfirmation(ctx, to, order);
 }
 
 function rejectMisdirected(
@@ -116,25 +119,25 @@ function setReadableFields(ctx: OrdersContext, state: KitchenState, readableFiel
   ctx.persist('reads', { ...readableFields });
 }
 
-/** Starts reading the new field name, and keeps reading the old one for `readsBothUs`. */
+/** Starts reading the new field name, and keeps reading the old one for `dualReadUs`. */
 function deploy(ctx: OrdersContext, state: KitchenState): void {
-  const readsBothUs = ctx.params.readsBothUs;
+  const dualReadUs = ctx.params.dualReadUs;
   if (state.readableFields?.deliverTo === true) return;
-  setReadableFields(ctx, state, { address: readsBothUs > 0, deliverTo: true });
-  if (readsBothUs > 0) ctx.after('drop the old name', readsBothUs);
+  setReadableFields(ctx, state, { address: dualReadUs > 0, deliverTo: true });
+  if (dualReadUs > 0) ctx.after('end dual read', dualReadUs);
 }
 
 function moveOut(ctx: OrdersContext, state: KitchenState): void {
   if (state.movedAtUs !== null) return;
   state.movedAtUs = ctx.monotonic();
   ctx.persist('moved at', state.movedAtUs);
-  const staysOpenUs = ctx.params.staysOpenUs;
-  if (staysOpenUs > 0) ctx.after('close', staysOpenUs);
+  const gracePeriodUs = ctx.params.gracePeriodUs;
+  if (gracePeriodUs > 0) ctx.after('close', gracePeriodUs);
   else state.isOpen = false;
 }
 
 const createState = (ctx: OrdersContext): KitchenState => ({
-  readableFields: ctx.params.addressed ? { address: true, deliverTo: false } : null,
+  readableFields: ctx.params.hasAddressField ? { address: true, deliverTo: false } : null,
   sessionKeys: {},
   movedAtUs: null,
   isOpen: true,
@@ -165,27 +168,27 @@ export const kitchen: OrdersRole<KitchenState> = {
   },
   onTimer(ctx, state, timer) {
     if (timer.name === 'close') state.isOpen = false;
-    else if (timer.name === 'drop the old name')
+    else if (timer.name === 'end dual read')
       setReadableFields(ctx, state, { address: false, deliverTo: true });
     else completeOrder(ctx, timer.data as Job);
   },
   describe(state: KitchenState, durable) {
-    const baked = durable.ledger ?? [];
-    const pizzas = baked.reduce((sum, { amount }) => sum + amount, 0);
+    const ledger = durable.ledger ?? [];
+    const pizzas = ledger.reduce((sum, { amount }) => sum + amount, 0);
     const pizzasLabel = pizzas === 1 ? '1 pizza' : `${pizzas} pizzas`;
     const { isOpen, misdirected, readableFields } = state;
-    const undeliverable = baked.filter(({ to }) => to === null).length;
-    const names =
+    const undeliverableCount = ledger.filter(({ to }) => to === null).length;
+    const fieldNames =
       readableFields && (['address', 'deliverTo'] as const).filter((name) => readableFields[name]);
     return {
       label: !isOpen
         ? `${misdirected} wrong ${misdirected === 1 ? 'order' : 'orders'}`
-        : undeliverable > 0
-          ? `${undeliverable} lost ${undeliverable === 1 ? 'pizza' : 'pizzas'}`
+        : undeliverableCount > 0
+          ? `${undeliverableCount} lost ${undeliverableCount === 1 ? 'pizza' : 'pizzas'}`
           : pizzasLabel,
       facts: [
         { name: 'baked', value: pizzasLabel },
-        ...(names ? [{ name: 'reads', value: names.join(', ') }] : []),
+        ...(fieldNames ? [{ name: 'reads', value: fieldNames.join(', ') }] : []),
         ...(isOpen ? [] : [{ name: 'wrong orders', value: String(misdirected) }]),
       ],
     };

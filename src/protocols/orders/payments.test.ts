@@ -10,50 +10,53 @@ import { type Scenario, scenario as schema, type Variant } from '#/scenario/sche
 const module = await loadProtocol('payments');
 const scenario = schema.parse(await scenarioLoaders['pizza-paid']()) as Scenario;
 
-const scriptCrash = (id: string): Variant['script'] => {
+const createCrashScript = (id: string): Variant['script'] => {
   const { command, followUps = [] } = scenario.actions.find((action) => action.id === id) ?? {};
-  if (!command) throw new Error(`There is no button ${id}.`);
-  return [{ at: 0, command }, ...followUps.map((next) => ({ at: next.afterUs, command: next.command }))];
+  if (!command) throw new Error(`Unknown action: ${id}`);
+  return [
+    { at: 0, command },
+    ...followUps.map((followUp) => ({ at: followUp.afterUs, command: followUp.command })),
+  ];
 };
 const getResultText = (knobs: Variant['knobs'], script: Variant['script'] = []) => {
   const run = runToEnd(scenario, module, { knobs, ...(script ? { script } : {}) });
   return getResult(scenario, module, { ...run, metrics: null })?.text;
 };
 
-it('is well formed', () => expect(validateScenario(scenario, module)).toEqual([]));
+it('has a valid scenario', () => expect(validateScenario(scenario, module)).toEqual([]));
 
 it('charges again after a lost receipt, unless the key is saved', () => {
   expect(getResultText({})).toBe('Nora paid 20 dollars for a 10-dollar pizza.');
   expect(getResultText({ 'no-receipts': 0.5 })).toBe('Nora paid 30 dollars for a 10-dollar pizza.');
-  for (const memory of ['after the work', 'before the work', 'with the work'])
-    expect(getResultText({ 'saves-key': memory })).toBe('Nora paid 10 dollars for a 10-dollar pizza.');
+  for (const deduplication of ['after the work', 'before the work', 'with the work'])
+    expect(getResultText({ 'saves-key': deduplication })).toBe('Nora paid 10 dollars for a 10-dollar pizza.');
 });
 
 it('charges twice or not at all if it crashes between two writes', () => {
-  expect(getResultText({ 'saves-key': 'after the work' }, scriptCrash('crash-after'))).toBe(
+  expect(getResultText({ 'saves-key': 'after the work' }, createCrashScript('crash-after'))).toBe(
     'Nora paid 20 dollars for a 10-dollar pizza.',
   );
-  expect(getResultText({ 'saves-key': 'before the work' }, scriptCrash('crash-before'))).toBe(
+  expect(getResultText({ 'saves-key': 'before the work' }, createCrashScript('crash-before'))).toBe(
     'Nora has a receipt, but she paid nothing.',
   );
-  for (const button of ['crash-before', 'crash-after'])
-    expect(getResultText({ 'saves-key': 'with the work' }, scriptCrash(button))).toBe(
+  for (const actionId of ['crash-before', 'crash-after'])
+    expect(getResultText({ 'saves-key': 'with the work' }, createCrashScript(actionId))).toBe(
       'Nora paid 10 dollars for a 10-dollar pizza.',
     );
 });
 
 it('satisfies both properties in every schedule only if the key is saved atomically with the charge', () => {
-  const findViolations = (memory: string) => {
-    const bounds = { ...scenario.explore, params: { ...scenario.explore?.params, memory } };
+  const findViolations = (deduplication: string) => {
+    const bounds = { ...scenario.explore, params: { ...scenario.explore?.params, deduplication } };
     const result = exploreScenario({ ...scenario, explore: bounds as Scenario['explore'] }, module, {
       properties: Object.keys(module.properties),
     });
     expect(result.complete).toBe(true);
     return Object.keys(result.violations).sort();
   };
-  const [receipt, once] = ['a receipt means a charge', 'charged at most once'];
-  expect(findViolations('never')).toEqual([once]);
-  expect(findViolations('after the work')).toEqual([once]);
-  expect(findViolations('before the work')).toEqual([receipt]);
+  const [receiptImpliesCharge, atMostOnce] = ['a receipt means a charge', 'charged at most once'];
+  expect(findViolations('never')).toEqual([atMostOnce]);
+  expect(findViolations('after the work')).toEqual([atMostOnce]);
+  expect(findViolations('before the work')).toEqual([receiptImpliesCharge]);
   expect(findViolations('with the work')).toEqual([]);
 });

@@ -31,35 +31,39 @@ const paymentSummarizer: Summarizer = {
     'charged, unknown': { text: '{paid} dollars charged. The customer doesn’t know.', tone: 'apart' },
   },
   summarize({ view }) {
-    const { ordered: price, pizzas: sum } = getTotals(view);
+    const { ordered: price, pizzas: chargedAmount } = getTotals(view);
     const statuses = getOrders(view).map(({ status }) => status);
-    const receipts = statuses.filter((saw) => saw === 'confirmation').length;
-    const numbers = { price, paid: sum, purchases: statuses.length, receipts };
-    const toSummary = (outcome: string) => ({ outcome, numbers });
+    const receiptCount = statuses.filter((status) => status === 'confirmation').length;
+    const values = { price, paid: chargedAmount, purchases: statuses.length, receipts: receiptCount };
+    const toSummary = (outcome: string) => ({ outcome, values });
     if (statuses.length === 0) return toSummary('nothing asked');
     if (statuses.includes('nothing yet')) {
-      if (sum === 0) return toSummary('asked');
-      return toSummary(sum > price ? 'too much, no receipt yet' : 'charged, no receipt yet');
+      if (chargedAmount === 0) return toSummary('asked');
+      return toSummary(chargedAmount > price ? 'too much, no receipt yet' : 'charged, no receipt yet');
     }
-    if (receipts < statuses.length) return toSummary(sum === 0 ? 'not charged, unknown' : 'charged, unknown');
-    if (sum > price) return toSummary('paid too much');
-    return toSummary(sum === price ? 'paid once' : 'receipt for nothing');
+    if (receiptCount < statuses.length)
+      return toSummary(chargedAmount === 0 ? 'not charged, unknown' : 'charged, unknown');
+    if (chargedAmount > price) return toSummary('paid too much');
+    return toSummary(chargedAmount === price ? 'paid once' : 'receipt for nothing');
   },
 };
 
 const buyer: OrdersRole<AppState> = {
   ...app,
   describe(state: AppState) {
-    const placed = Object.values(state.orders);
-    const receipts = placed.filter(({ status: responses }) => responses === 'confirmation').length;
-    const isWaiting = placed.some(({ status: responses }) => responses === 'nothing yet');
-    const words = isWaiting ? 'no receipt yet' : receipts > 0 ? 'has a receipt' : 'doesn’t know';
+    const placedOrders = Object.values(state.orders);
+    const receiptCount = placedOrders.filter(({ status }) => status === 'confirmation').length;
+    const isWaiting = placedOrders.some(({ status }) => status === 'nothing yet');
+    const statusLabel = isWaiting ? 'no receipt yet' : receiptCount > 0 ? 'has a receipt' : 'doesn’t know';
     return {
-      label: placed.length === 0 ? 'ready to pay' : words,
+      label: placedOrders.length === 0 ? 'ready to pay' : statusLabel,
       emphasis: 'filled',
       facts: [
-        { name: 'requests sent', value: String(placed.reduce((sum, { attempts }) => sum + attempts, 0)) },
-        { name: 'receipts', value: String(receipts) },
+        {
+          name: 'requests sent',
+          value: String(placedOrders.reduce((sum, { attempts }) => sum + attempts, 0)),
+        },
+        { name: 'receipts', value: String(receiptCount) },
       ],
     };
   },
@@ -69,12 +73,12 @@ const paymentService: OrdersRole<KitchenState> = {
   ...kitchen,
   describe(_state, durable) {
     const charges = durable.ledger ?? [];
-    const words = `${charges.reduce((sum, { amount }) => sum + amount, 0)} dollars`;
-    const keys = (durable.numbers ?? []).map(({ n }) => n);
+    const totalLabel = `${charges.reduce((sum, { amount }) => sum + amount, 0)} dollars`;
+    const keys = (durable.keys ?? []).map(({ n }) => n);
     return {
-      label: words,
+      label: totalLabel,
       facts: [
-        { name: 'charged', value: words },
+        { name: 'charged', value: totalLabel },
         { name: 'keys saved apart', value: keys.join(', ') || 'none' },
       ],
     };
@@ -90,7 +94,7 @@ export const payments: ProtocolModule = {
   }),
   observers: {
     /** Example: "receipt, 20 dollars". */
-    ending(view) {
+    outcome(view) {
       const responses = getOrders(view).map((order) =>
         order.status === 'confirmation' ? 'receipt' : 'no receipt',
       );

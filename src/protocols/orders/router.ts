@@ -1,16 +1,16 @@
 /**
- * A man-in-the-middle router that wants free pizzas and a card number. It forwards all messages, and tampers
- * with orders as the `attack` parameter says. It knows only its own private key.
+ * A man-in-the-middle router. It forwards all messages, and reads or tampers with orders according to the
+ * `attack` parameter. It knows no private key but its own.
  */
 
 import type { NodeId } from '#/sim';
 import type { Choice } from './params';
 import {
   AMOUNT_OFFSET,
-  CARD,
+  CARD_TEXT,
   encodeOrder,
-  flipBit,
-  NUMBER_OFFSET,
+  flipBits,
+  ORDER_NUMBER_OFFSET,
   readPlaintext,
   type SessionKeys,
 } from './secure-channel';
@@ -36,16 +36,16 @@ export interface RouterState {
 
 type Attack = Exclude<Choice<'attack'>, 'each in turn'>;
 
-function selectAttack(ctx: OrdersContext, n: number): Attack {
+function selectAttack(ctx: OrdersContext, orderNumber: number): Attack {
   const attack = ctx.params.attack;
   if (attack !== 'each in turn') return attack;
-  return (['read', 'flip', 'pose'] as const)[(n - 1) % 3] as Attack;
+  return (['read', 'flip', 'impersonate'] as const)[(orderNumber - 1) % 3] as Attack;
 }
 
 const getKitchen = (ctx: OrdersContext): NodeId => ctx.nodes('kitchen')[0] as NodeId;
 
 function onHello(ctx: OrdersContext, state: RouterState, hello: Hello): void {
-  if (selectAttack(ctx, hello.n) !== 'pose') return ctx.send(getKitchen(ctx), 'hello', { ...hello });
+  if (selectAttack(ctx, hello.n) !== 'impersonate') return ctx.send(getKitchen(ctx), 'hello', { ...hello });
   const privateKey = getPrivateKey(ctx.self);
   state.appKeys[formatOrderId(hello)] = getSharedKey(privateKey, hello.key);
   ctx.send(getKitchen(ctx), 'hello', { ...hello, key: getPublicKey(privateKey) });
@@ -54,7 +54,8 @@ function onHello(ctx: OrdersContext, state: RouterState, hello: Hello): void {
 /** An impersonator can forward the kitchen's signature, but it does not match the substituted key. */
 function onCertificate(ctx: OrdersContext, state: RouterState, certificate: Certificate): void {
   const to = certificate.from;
-  if (selectAttack(ctx, certificate.n) !== 'pose') return ctx.send(to, 'certificate', { ...certificate });
+  if (selectAttack(ctx, certificate.n) !== 'impersonate')
+    return ctx.send(to, 'certificate', { ...certificate });
   const privateKey = getPrivateKey(ctx.self);
   state.kitchenKeys[formatOrderId(certificate)] = getSharedKey(privateKey, certificate.key);
   ctx.send(to, 'certificate', { ...certificate, key: getPublicKey(privateKey) });
@@ -68,19 +69,19 @@ function onOrder(ctx: OrdersContext, state: RouterState, message: SecureOrder): 
   const text = readPlaintext(message, state.appKeys[orderId] ?? null);
   state.hasInspected = true;
   state.lastPlaintext = text;
-  state.knowsCard ||= text?.includes(CARD) === true;
+  state.knowsCard ||= text?.includes(CARD_TEXT) === true;
   switch (attack) {
     case 'read':
       return forward(message);
     case 'flip':
-      return forward(flipBit(message, AMOUNT_OFFSET, 8));
+      return forward(flipBits(message, AMOUNT_OFFSET, 8));
     case 'copy':
       forward(message);
       return forward(message);
     case 'copy with another number':
       forward(message);
-      return forward(flipBit(message, NUMBER_OFFSET, 1));
-    case 'pose': {
+      return forward(flipBits(message, ORDER_NUMBER_OFFSET, 1));
+    case 'impersonate': {
       const key = state.kitchenKeys[orderId];
       if (text === null || key === undefined) return;
       return forward(encodeOrder(ctx.params, message, text.replace(': 1 pizza', ': 9 pizza'), key));

@@ -28,13 +28,13 @@ import {
   type SecureOrder,
 } from './types';
 
-export const CARD = 'card 4242';
+export const CARD_TEXT = 'card 4242';
 /** Byte offsets of the amount and the order number, for single-digit order numbers. */
 export const AMOUNT_OFFSET = 9;
-export const NUMBER_OFFSET = 6;
+export const ORDER_NUMBER_OFFSET = 6;
 
-export const formatOrderText = (n: number, amount: number): string =>
-  `order ${n}: ${amount} ${amount === 1 ? 'pizza' : 'pizzas'}, ${CARD}`;
+export const formatOrderText = (orderNumber: number, amount: number): string =>
+  `order ${orderNumber}: ${amount} ${amount === 1 ? 'pizza' : 'pizzas'}, ${CARD_TEXT}`;
 
 export function encodeOrder(
   params: OrdersParams,
@@ -42,26 +42,26 @@ export function encodeOrder(
   text: string,
   key: number,
 ): SecureOrder {
-  const isHidden = params.encrypts;
-  const bytes = isHidden ? applyKeystream(toBytes(text), key, n) : toBytes(text);
-  return { from, n, bytes, isHidden, seal: params.seals ? computeMac(bytes, key) : null };
+  const isEncrypted = params.encrypts;
+  const bytes = isEncrypted ? applyKeystream(toBytes(text), key, n) : toBytes(text);
+  return { from, n, bytes, isEncrypted, seal: params.seals ? computeMac(bytes, key) : null };
 }
 
 /** Returns the text, or null if it is encrypted and there is no key. */
 export const readPlaintext = (message: SecureOrder, key: number | null): string | null => {
-  if (!message.isHidden) return toText(message.bytes);
+  if (!message.isEncrypted) return toText(message.bytes);
   return key === null ? null : toText(applyKeystream(message.bytes, key, message.n));
 };
 
 /** Returns null if authentication fails or the text cannot be parsed. */
 export function decodeOrder(params: OrdersParams, message: SecureOrder, key: number): LedgerEntry | null {
   if (params.seals && message.seal !== computeMac(message.bytes, key)) return null;
-  const parts = /^order (\d+): (\d+) pizzas?, card 4242$/.exec(readPlaintext(message, key) ?? '');
-  return parts && { from: message.from, n: Number(parts[1]), amount: Number(parts[2]) };
+  const match = /^order (\d+): (\d+) pizzas?, card 4242$/.exec(readPlaintext(message, key) ?? '');
+  return match && { from: message.from, n: Number(match[1]), amount: Number(match[2]) };
 }
 
 /** Flips bits in one byte. For example, the mask 8 turns "1" into "9". */
-export const flipBit = (message: SecureOrder, offset: number, mask: number): SecureOrder => ({
+export const flipBits = (message: SecureOrder, offset: number, mask: number): SecureOrder => ({
   ...message,
   bytes: message.bytes.map((byte, i) => (i === offset ? byte ^ mask : byte)),
 });

@@ -1,7 +1,7 @@
 /** Result sentences for the pizza scenarios. */
 
 import type { View } from '#/sim';
-import { nodesOf, paramsOf, statesOf, totalOf } from '../selectors';
+import { getRoleNodes, getRoleStates, getRunParams, sumOverRole } from '../selectors';
 import type { Summarizer } from '../summarizer';
 import type { AppState } from './app';
 import type { KitchenState } from './kitchen';
@@ -30,21 +30,24 @@ export const pizzasSummarizer: Summarizer = {
     'too many and too few': { text: `${TOTALS_TEXT}, but {none|customer|customers} got none.`, tone: 'bad' },
   },
   summarize({ view }) {
-    const { isInProgress, ...numbers } = getTotals(view);
-    return { outcome: classifyTotals({ isInProgress, ...numbers }), numbers };
+    const { isInProgress, ...values } = getTotals(view);
+    return { outcome: classifyTotals({ isInProgress, ...values }), values };
   },
 };
 
 const hasTimedOut = ({ status }: AppOrder): boolean => status === 'silence' || status === 'late confirmation';
-const getFirstApp = (view: View): string => nodesOf(view, 'app')[0]?.id ?? 'app';
+const getFirstApp = (view: View): string => getRoleNodes(view, 'app')[0]?.id ?? 'app';
 const isKitchenDown = (view: View): boolean =>
-  nodesOf(view, 'kitchen').every(({ status }) => status === 'crashed');
+  getRoleNodes(view, 'kitchen').every(({ status }) => status === 'crashed');
 
 /** Counts the orders that timed out even though they were baked. */
 export const countFalseAlarms = (view: View): number =>
   getOrders(view).filter(hasTimedOut).filter(createIsBaked(view)).length;
 
-/** Checks the timeouts that the first app set for orders to a crashed kitchen. */
+/**
+ * Returns false if the kitchen has crashed and the first app has an unfulfilled order whose timeout exceeds
+ * `limitUs`.
+ */
 export function detectsCrashWithin(view: View, limitUs: number): boolean {
   const isBaked = createIsBaked(view);
   const unfulfilled = getOrders(view).filter((order) => order.from === getFirstApp(view) && !isBaked(order));
@@ -56,13 +59,13 @@ export const alarmsSummarizer: Summarizer = {
   outcomes: {
     'no alarm': { text: '{orders|order|orders}, and no alarm.', tone: 'good' },
     'false alarms': { text: '{alarms|false alarm|false alarms} so far. Nothing is broken.', tone: 'bad' },
-    'crash not noticed': { text: 'The kitchen is down. The {who} hasn’t noticed.', tone: 'apart' },
+    'crash not noticed': { text: 'The kitchen is down. The {app} hasn’t noticed.', tone: 'apart' },
     'crash noticed': {
-      text: 'No false alarm. The {who} noticed the crash after {noticed} ms.',
+      text: 'No false alarm. The {app} noticed the crash after {noticed} ms.',
       tone: 'good',
     },
     'crash noticed, false alarms': {
-      text: '{alarms|false alarm|false alarms}. The {who} noticed the crash after {noticed} ms.',
+      text: '{alarms|false alarm|false alarms}. The {app} noticed the crash after {noticed} ms.',
       tone: 'bad',
     },
   },
@@ -73,15 +76,15 @@ export const alarmsSummarizer: Summarizer = {
     const firstDetection = orders.find(
       (order) => order.from === firstApp && hasTimedOut(order) && !isBaked(order),
     );
-    const numbers = {
-      who: firstApp,
+    const values = {
+      app: firstApp,
       orders: orders.length,
       alarms: countFalseAlarms(view),
       noticed: Math.round((firstDetection?.timeoutUs ?? 0) / 1000),
     };
-    if (!isKitchenDown(view)) return { outcome: numbers.alarms > 0 ? 'false alarms' : 'no alarm', numbers };
-    if (!firstDetection) return { outcome: 'crash not noticed', numbers };
-    return { outcome: numbers.alarms > 0 ? 'crash noticed, false alarms' : 'crash noticed', numbers };
+    if (!isKitchenDown(view)) return { outcome: values.alarms > 0 ? 'false alarms' : 'no alarm', values };
+    if (!firstDetection) return { outcome: 'crash not noticed', values };
+    return { outcome: values.alarms > 0 ? 'crash noticed, false alarms' : 'crash noticed', values };
   },
 };
 
@@ -91,25 +94,25 @@ export const moveSummarizer: Summarizer = {
     'not moved': { text: '{pizzas|pizza|pizzas} so far. The kitchen is where it was.', tone: 'plain' },
     'moved, none wrong': { text: 'The kitchen has moved. No order went wrong.', tone: 'good' },
     'wrong address': {
-      text: '{wrong|order|orders} went to the hairdresser, the last after {last} s.',
+      text: '{misdirected|order|orders} went to the hairdresser, the last after {last} s.',
       tone: 'bad',
     },
   },
   summarize({ view }) {
-    const kitchens = statesOf<KitchenState>(view, 'kitchen');
+    const kitchens = getRoleStates<KitchenState>(view, 'kitchen');
     const misdirectedCount = kitchens.reduce((sum, kitchen) => sum + kitchen.misdirected, 0);
     const lastUs = Math.max(0, ...kitchens.map(({ lastMisdirectedUs }) => lastMisdirectedUs));
-    const lookupCount = totalOf<AppState>(view, 'app', ({ address }) => address.lookupCount);
+    const lookupCount = sumOverRole<AppState>(view, 'app', ({ address }) => address.lookupCount);
     const { pizzas } = getTotals(view);
-    const numbers = {
+    const values = {
       pizzas,
-      wrong: misdirectedCount,
+      misdirected: misdirectedCount,
       last: Math.floor(lastUs / 1_000_000),
-      lookUps: lookupCount,
+      lookups: lookupCount,
     };
-    if (misdirectedCount > 0) return { outcome: 'wrong address', numbers };
+    if (misdirectedCount > 0) return { outcome: 'wrong address', values };
     const hasMoved = kitchens.some(({ movedAtUs }) => movedAtUs !== null);
-    return { outcome: hasMoved ? 'moved, none wrong' : 'not moved', numbers };
+    return { outcome: hasMoved ? 'moved, none wrong' : 'not moved', values };
   },
 };
 
@@ -121,16 +124,16 @@ export const renameSummarizer: Summarizer = {
     'no address': { text: '{lost|pizza|pizzas} had no address, and nobody saw an error.', tone: 'bad' },
   },
   summarize({ view }) {
-    const baked = getLedger(view);
-    const unfulfilled = baked.filter(({ to }) => to === null).length;
-    const dualReadSeconds = paramsOf<OrdersParams>(view).readsBothUs / 1_000_000;
-    const numbers = { pizzas: baked.length, lost: unfulfilled, both: dualReadSeconds };
-    if (baked.length === 0) return { outcome: 'nothing ordered', numbers };
-    return { outcome: unfulfilled > 0 ? 'no address' : 'all with an address', numbers };
+    const ledger = getLedger(view);
+    const missingAddressCount = ledger.filter(({ to }) => to === null).length;
+    const dualReadSeconds = getRunParams<OrdersParams>(view).dualReadUs / 1_000_000;
+    const values = { pizzas: ledger.length, lost: missingAddressCount, dualReadSeconds };
+    if (ledger.length === 0) return { outcome: 'nothing ordered', values };
+    return { outcome: missingAddressCount > 0 ? 'no address' : 'all with an address', values };
   },
 };
 
-/** Reports what the attacker, who is the learner, gained: extra pizzas or a card number. */
+/** Reports what the attacker gained: extra pizzas or a card number. The learner plays the attacker. */
 export const attackSummarizer: Summarizer = {
   outcomes: {
     'nothing ordered': { text: 'Nora hasn’t ordered yet.', tone: 'plain' },
@@ -146,17 +149,17 @@ export const attackSummarizer: Summarizer = {
   },
   summarize({ view }) {
     const { isInProgress, ...totals } = getTotals(view);
-    const hasCard = statesOf<RouterState>(view, 'router').some(({ knowsCard }) => knowsCard);
-    const numbers = {
+    const hasCard = getRoleStates<RouterState>(view, 'router').some(({ knowsCard }) => knowsCard);
+    const values = {
       ...totals,
       missing: totals.ordered - totals.pizzas + totals.extra,
       cards: hasCard ? 1 : 0,
       protections: ['encrypts', 'seals', 'checksCertificate'].filter((name) => view.params[name]).length,
     };
-    if (totals.extra > 0) return { outcome: hasCard ? 'changed, card read' : 'changed', numbers };
-    if (totals.orders === 0) return { outcome: 'nothing ordered', numbers };
-    if (isInProgress) return { outcome: 'on its way', numbers };
-    if (hasCard) return { outcome: 'card read', numbers };
-    return { outcome: numbers.missing > 0 ? 'stopped' : 'as ordered', numbers };
+    if (totals.extra > 0) return { outcome: hasCard ? 'changed, card read' : 'changed', values };
+    if (totals.orders === 0) return { outcome: 'nothing ordered', values };
+    if (isInProgress) return { outcome: 'on its way', values };
+    if (hasCard) return { outcome: 'card read', values };
+    return { outcome: values.missing > 0 ? 'stopped' : 'as ordered', values };
   },
 };

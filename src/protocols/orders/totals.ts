@@ -1,7 +1,7 @@
 /** Compares what was ordered with what was baked. */
 
 import type { View } from '#/sim';
-import { diskOf, nodesOf, paramsOf, stateOf, statesOf } from '../selectors';
+import { getNodeDisk, getNodeState, getRoleNodes, getRoleStates, getRunParams } from '../selectors';
 import type { AppState } from './app';
 import type { OrdersParams } from './params';
 import { formatOrderId, type OrderId, type OrdersDisk, type PlacedOrder } from './types';
@@ -9,18 +9,20 @@ import { formatOrderId, type OrderId, type OrdersDisk, type PlacedOrder } from '
 export interface AppOrder extends PlacedOrder, OrderId {}
 
 export const getLedger = (view: View) =>
-  nodesOf(view, 'kitchen').flatMap((node) => diskOf<OrdersDisk>(node).ledger ?? []);
+  getRoleNodes(view, 'kitchen').flatMap((node) => getNodeDisk<OrdersDisk>(node).ledger ?? []);
 
 /** Returns the orders of all running apps. */
 export const getOrders = (view: View): readonly AppOrder[] =>
-  nodesOf(view, 'app').flatMap((node) =>
-    Object.values(stateOf<AppState>(node)?.orders ?? {}).map((order) => ({ ...order, from: node.id })),
+  getRoleNodes(view, 'app').flatMap((node) =>
+    Object.values(getNodeState<AppState>(node)?.orders ?? {}).map((order) => ({ ...order, from: node.id })),
   );
 
+/** Counts for a run. The field names are placeholders in result sentences, such as `{extra}`. */
 export interface Totals {
   readonly orders: number;
-  /** Pizzas ordered, and pizzas baked. */
+  /** The number of pizzas ordered. */
   readonly ordered: number;
+  /** The number of pizzas baked. */
   readonly pizzas: number;
   /** Pizzas baked beyond what was ordered. */
   readonly extra: number;
@@ -39,7 +41,7 @@ export function getTotals(view: View): Totals {
   const getBakedAmount = (order: OrderId): number => amountsByOrder.get(formatOrderId(order)) ?? 0;
   const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0);
   const pizzas = sum(ledger.map(({ amount }) => amount));
-  const planned = paramsOf<OrdersParams>(view).orders;
+  const plannedOrderCount = getRunParams<OrdersParams>(view).orders;
   return {
     orders: orders.length,
     ordered: sum(orders.map(({ amount }) => amount)),
@@ -49,12 +51,12 @@ export function getTotals(view: View): Totals {
     isInProgress:
       orders.some(({ status }) => status === 'nothing yet') ||
       view.messages.some(({ kind }) => kind === 'order') ||
-      statesOf<AppState>(view, 'app').some(({ orderCount }) => orderCount < planned),
+      getRoleStates<AppState>(view, 'app').some(({ orderCount }) => orderCount < plannedOrderCount),
   };
 }
 
 /** Returns a predicate that tests whether anything was baked for an order. */
 export function createIsBaked(view: View): (order: OrderId) => boolean {
-  const ledger = new Set(getLedger(view).map(formatOrderId));
-  return (order) => ledger.has(formatOrderId(order));
+  const bakedOrderIds = new Set(getLedger(view).map(formatOrderId));
+  return (order) => bakedOrderIds.has(formatOrderId(order));
 }

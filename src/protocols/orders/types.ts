@@ -20,7 +20,7 @@ export type PlainOrder = OrderId & { readonly amount: number } & Readonly<
 /** An order sent through the router, as text that may be encrypted and authenticated. `n` is also the nonce. */
 export type SecureOrder = OrderId & {
   readonly bytes: readonly number[];
-  readonly isHidden: boolean;
+  readonly isEncrypted: boolean;
   /** The message authentication code. */
   readonly seal: number | null;
 };
@@ -65,8 +65,8 @@ export interface OrdersMessages {
   confirmation: OrderId;
   'wrong address': OrderId;
   /** An address lookup and its reply. */
-  where: null;
-  here: { readonly place: NodeId | null };
+  lookup: null;
+  address: { readonly place: NodeId | null };
   hello: Hello;
   certificate: Certificate;
 }
@@ -74,7 +74,7 @@ export interface OrdersMessages {
 export interface OrdersDisk {
   ledger: readonly LedgerEntry[];
   /** Idempotency keys that were saved separately from the ledger. */
-  numbers: readonly OrderId[];
+  keys: readonly OrderId[];
   place: NodeId | null;
   field: AddressField;
   reads: ReadableFields;

@@ -1,12 +1,13 @@
 /** Single-decree Paxos (Lamport, "Paxos Made Simple", 2001). Proposers also act as learners. */
 
 import type { Json } from '#/sim';
-import { defineProtocol, type View } from '#/sim';
+import { defineProtocol } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { asMessage, statesOf } from '../selectors';
-import { acceptor, findConflict, getChosenProposals } from './acceptor';
+import { asMessage } from '../selectors';
+import { acceptor } from './acceptor';
 import { mutants } from './mutants';
-import { type ProposerState, proposer } from './proposer';
+import { getFirstAndConflicting, properties } from './properties';
+import { proposer } from './proposer';
 import { decisionSummary } from './summary';
 import type { PaxosDisk, PaxosMessages, PaxosParams } from './types';
 
@@ -18,9 +19,6 @@ function formatMessage(message: { readonly kind: string; readonly body: Json }):
   if (kind === 'accept') return `${body.n}: “${body.value}”`;
   return kind === 'accepted' ? 'ok' : 'no';
 }
-
-const getLearnedValues = (view: View): readonly string[] =>
-  statesOf<ProposerState>(view, 'proposer').flatMap(({ learned }) => (learned === null ? [] : [learned]));
 
 export const paxos: ProtocolModule = {
   protocol: defineProtocol<PaxosMessages, PaxosParams, PaxosDisk>({
@@ -34,7 +32,7 @@ export const paxos: ProtocolModule = {
       'delay',
       'duplicate',
       'cut',
-      'mend',
+      'heal',
       'rule',
       'crash',
       'restart',
@@ -43,19 +41,19 @@ export const paxos: ProtocolModule = {
       'slow',
     ],
     params: {
-      saveUs: 50_000,
-      patienceUs: 1_000_000,
-      waitUs: 0,
-      refuses: true,
-      reports: true,
-      maxNumber: 0,
+      diskWriteUs: 50_000,
+      timeoutUs: 1_000_000,
+      backoffUs: 0,
+      sendsRejections: true,
+      sendsAccepted: true,
+      maxBallot: 0,
       mutant: 'none',
     },
   }),
   observers: {
-    /** For example, "Ann", or "Ann, then Bob" after a violation. */
+    /** The chosen value: for example "Ann", or "Ann, then Bob" if a second value was chosen too. */
     chosen(view) {
-      const values = findConflict(view).flatMap((proposal) => proposal?.value ?? []);
+      const values = getFirstAndConflicting(view).flatMap((proposal) => proposal?.value ?? []);
       return values.join(', then ') || 'nothing';
     },
   },
@@ -64,33 +62,7 @@ export const paxos: ProtocolModule = {
     call: ({ value }, result) => (result?.as === 'value' ? `told “${result.value}”` : `wants “${value}”`),
   },
   formatMessage,
-  properties: {
-    'one value is chosen': {
-      description: 'Only a single value is ever chosen.',
-      isInvariant: true,
-      holds: (view) => findConflict(view)[1] === undefined,
-      explainViolation(view) {
-        const [first, other] = findConflict(view);
-        if (!first || !other) return null;
-        return `“${first.value}” was chosen as proposal ${first.n}, and “${other.value}” as proposal ${other.n}.`;
-      },
-    },
-    'only a chosen value is learned': {
-      description: 'A proposer says that a value is chosen only if it is.',
-      isInvariant: true,
-      holds(view) {
-        const learned = getLearnedValues(view);
-        if (learned.length === 0) return true;
-        const chosen = getChosenProposals(view).map(({ value }) => value);
-        return learned.every((value) => chosen.includes(value));
-      },
-      explainViolation(view) {
-        const chosen = getChosenProposals(view).map(({ value }) => value);
-        const unchosen = getLearnedValues(view).find((value) => !chosen.includes(value));
-        return unchosen === undefined ? null : `A proposer says that “${unchosen}” is chosen, and it isn’t.`;
-      },
-    },
-  },
+  properties,
   symmetric: { roles: ['acceptor'], sets: ['responders'] },
   limitations: [
     'It decides a single value. Real systems run it again for each entry of a log, and mostly with one proposer.',

@@ -4,7 +4,7 @@ import type { Mutant } from '../module';
 import type { PaxosContext } from './types';
 
 export const mutants = {
-  'writes-without-asking': {
+  'skips-prepare': {
     misconception: 'The highest number wins, so a proposer that has it can write at once.',
     breaks: 'one value is chosen',
     faults: [],
@@ -35,13 +35,13 @@ export const mutants = {
     faults: ['drop', 'delay'],
     setup: { scenario: 'paxos-row', bounds: {} },
   },
-  'counts-copies': {
+  'counts-duplicates': {
     misconception: 'Two promises are a majority of three, even if one acceptor sent both.',
     breaks: 'one value is chosen',
     faults: ['duplicate'],
     setup: { scenario: 'paxos-row', bounds: {} },
   },
-  'adds-up-attempts': {
+  'counts-across-ballots': {
     misconception: 'A value is chosen once a majority has accepted it, even if in different proposals.',
     breaks: 'only a chosen value is learned',
     faults: ['drop', 'delay'],

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { scenarioLoaders } from '#/catalogue/loaders';
-import { findShortestViolation, loadMutantScenario } from '#/catalogue/mutant-scenario';
+import { loadMutantScenario } from '#/catalogue/mutant-scenario';
+import { findShortestViolation } from '#/catalogue/shortest-violation';
 import { validateScenario } from '#/course/validate';
 import { exploreScenario } from '#/scenario/explore';
 import { runToEnd } from '#/scenario/finished-run';
@@ -14,7 +15,7 @@ const module = await loadProtocol('paxos');
 const loadScenario = async (name: 'paxos' | 'paxos-row') =>
   schema.parse(await scenarioLoaders[name]()) as Scenario;
 const scenario = await loadScenario('paxos');
-const row = await loadScenario('paxos-row');
+const partialNetwork = await loadScenario('paxos-row');
 
 const getSummary = (knobs: Variant['knobs'] = {}, variant: Variant = {}) => {
   const run = runToEnd(scenario, module, { ...variant, knobs });
@@ -23,7 +24,7 @@ const getSummary = (knobs: Variant['knobs'] = {}, variant: Variant = {}) => {
 
 it('has valid scenarios', () => {
   expect(validateScenario(scenario, module)).toEqual([]);
-  expect(validateScenario(row, module)).toEqual([]);
+  expect(validateScenario(partialNetwork, module)).toEqual([]);
 });
 
 describe('timed runs', () => {
@@ -33,18 +34,18 @@ describe('timed runs', () => {
     expect(getSummary({ crashes: false, 'bob-starts': 50 })).toBe('The seat is Bob’s, and both know it.');
   });
   it('a proposer that skips the prepare phase overwrites it', () => {
-    const asks = 'writes-without-asking';
-    expect(getSummary({ asks })).toBe('Both Ann and Bob were told: the seat is yours.');
+    const prepare = 'skips-prepare';
+    expect(getSummary({ prepare })).toBe('Both Ann and Bob were told: the seat is yours.');
   });
   it('duelling proposers livelock without random backoff', () => {
-    for (const start of [110, 120, 130, 140]) {
-      expect(getSummary({ crashes: false, 'bob-starts': start })).toMatch(
+    for (const startMs of [110, 120, 130, 140]) {
+      expect(getSummary({ crashes: false, 'bob-starts': startMs })).toMatch(
         /attempts, and nobody has the seat/,
       );
-      expect(getSummary({ crashes: false, 'bob-starts': start, wait: 200 })).toMatch(/and both know it/);
+      expect(getSummary({ crashes: false, 'bob-starts': startMs, backoff: 200 })).toMatch(/and both know it/);
     }
-    for (const start of [100, 150])
-      expect(getSummary({ crashes: false, 'bob-starts': start })).toMatch(/both know/);
+    for (const startMs of [100, 150])
+      expect(getSummary({ crashes: false, 'bob-starts': startMs })).toMatch(/both know/);
   });
   it('progress needs a majority of acceptors', () => {
     const crashAtStart = (node: string) =>
@@ -61,25 +62,28 @@ describe('timed runs', () => {
 describe('model checking', () => {
   const properties = Object.keys(module.properties).filter((name) => module.properties[name]?.isInvariant);
   it('chooses one value with two ballots, rejections and learners', () => {
-    const bounds = { params: { saveUs: 0, maxNumber: 2 } };
+    const bounds = { params: { diskWriteUs: 0, maxBallot: 2 } };
     const result = exploreScenario(scenario, module, { bounds, properties });
     expect(result).toMatchObject({ complete: true, violations: {} });
   });
   it('chooses one value with three ballots on a partial network', () => {
-    expect(exploreScenario(row, module, { properties })).toMatchObject({ complete: true, violations: {} });
+    expect(exploreScenario(partialNetwork, module, { properties })).toMatchObject({
+      complete: true,
+      violations: {},
+    });
   });
 });
 
 describe('mutants', () => {
   it.each<[MutantName, number]>([
-    ['writes-without-asking', 6],
+    ['skips-prepare', 6],
     ['keeps-its-own-value', 14],
     ['promises-nothing', 14],
     ['forgets-its-promise', 15],
     ['takes-any-value', 20],
-    ['counts-copies', 12],
-    ['adds-up-attempts', 14],
-  ])('%s is caught by fuzzing and has a shortest counterexample', async (mutant, choices) => {
+    ['counts-duplicates', 12],
+    ['counts-across-ballots', 14],
+  ])('%s is caught by fuzzing and has a shortest counterexample', async (mutant, shortestLength) => {
     const setup = await loadMutantScenario(module, mutant);
     if (!setup) throw new Error(`${mutant} has no fuzz scenario`);
     const search = fuzzScenario(setup.scenario, module, { mutant, extraEvents: 0, schedules: 500 });
@@ -87,7 +91,7 @@ describe('mutants', () => {
     while (!next.done) next = search.next();
     expect(next.value.counterexample?.property).toBe(mutants[mutant].breaks);
     expect(next.value.counterexample?.link).toMatch(/^#s=/);
-    expect(findShortestViolation(setup, module, mutant, 300_000)).toEqual({ choices });
+    expect(findShortestViolation(setup, module, mutant, 300_000)).toEqual({ choices: shortestLength });
   });
   it('are all covered above', () => expect(Object.keys(mutants)).toHaveLength(7));
 });

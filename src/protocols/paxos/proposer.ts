@@ -16,32 +16,35 @@ export interface ProposerState {
   phase: 'idle' | 'prepare' | 'accept' | 'refused' | 'done';
   /** The acceptors that have replied in the current phase, sorted. */
   responders: NodeId[];
-  /** While preparing, the highest proposal reported. While accepting, its own. */
+  /**
+   * In the prepare phase, the highest proposal that an acceptor has reported. In the accept phase, this
+   * proposer's own.
+   */
   proposal: Proposal | null;
   learned: string | null;
-  /** For the `adds-up-attempts` mutant: the acceptors of any of its ballots. */
+  /** For the `counts-across-ballots` mutant: the acceptors that have accepted any of this proposer's ballots. */
   allAcceptors?: NodeId[];
 }
 
 const RETRY_TIMER = 'retry';
-const BALLOT_KEY = 'number';
+const BALLOT_KEY = 'ballot';
 
 /** Returns this proposer's next ballot above `highest`. Ballots are assigned round-robin, so they are unique. */
-function nextBallot(ctx: PaxosContext, highest: number): number {
+function getNextBallot(ctx: PaxosContext, highest: number): number {
   const proposers = ctx.nodes('proposer');
-  const first = proposers.indexOf(ctx.self) + 1;
-  return first > highest
-    ? first
-    : first + Math.ceil((highest + 1 - first) / proposers.length) * proposers.length;
+  const firstBallot = proposers.indexOf(ctx.self) + 1;
+  return firstBallot > highest
+    ? firstBallot
+    : firstBallot + Math.ceil((highest + 1 - firstBallot) / proposers.length) * proposers.length;
 }
 
-const isBallotAllowed = (ctx: PaxosContext, n: number): boolean => {
-  const maxBallot = ctx.params.maxNumber;
-  return maxBallot === 0 || n <= maxBallot;
+const isBallotAllowed = (ctx: PaxosContext, ballot: number): boolean => {
+  const maxBallot = ctx.params.maxBallot;
+  return maxBallot === 0 || ballot <= maxBallot;
 };
 
 function scheduleRetry(ctx: PaxosContext, { ballot }: ProposerState, delayUs: number): void {
-  if (isBallotAllowed(ctx, nextBallot(ctx, ballot))) ctx.after(RETRY_TIMER, delayUs);
+  if (isBallotAllowed(ctx, getNextBallot(ctx, ballot))) ctx.after(RETRY_TIMER, delayUs);
 }
 
 const update = (state: ProposerState, changes: Partial<ProposerState>) => Object.assign(state, changes);
@@ -55,12 +58,12 @@ const sendToAcceptors = (
 };
 
 function propose(ctx: PaxosContext, state: ProposerState): void {
-  state.ballot = nextBallot(ctx, state.ballot);
+  state.ballot = getNextBallot(ctx, state.ballot);
   update(state, { phase: 'prepare', responders: [], proposal: null });
   // A ballot must never be reused, even after a crash.
   ctx.persist(BALLOT_KEY, state.ballot);
-  scheduleRetry(ctx, state, ctx.params.patienceUs);
-  if (hasMutation(ctx, 'writes-without-asking')) return sendAccept(ctx, state);
+  scheduleRetry(ctx, state, ctx.params.timeoutUs);
+  if (hasMutation(ctx, 'skips-prepare')) return sendAccept(ctx, state);
   sendToAcceptors(ctx, 'prepare', { n: state.ballot });
 }
 
@@ -83,22 +86,28 @@ function learn(ctx: PaxosContext, state: ProposerState): void {
   update(state, { phase: 'done', responders: [], proposal: null, calls: [], learned: value });
 }
 
-/** Records a reply, and returns true once a majority has replied. */
-function hasMajority(ctx: PaxosContext, state: ProposerState, from: NodeId): boolean {
-  if (!state.responders.includes(from) || hasMutation(ctx, 'counts-copies'))
+/** Records a reply, and returns whether a majority has now replied. */
+function recordReply(ctx: PaxosContext, state: ProposerState, from: NodeId): boolean {
+  if (!state.responders.includes(from) || hasMutation(ctx, 'counts-duplicates'))
     state.responders = [...state.responders, from].sort();
   return state.responders.length * 2 > ctx.nodes('acceptor').length;
 }
 
-function onPromise(ctx: PaxosContext, state: ProposerState, from: NodeId, last: Proposal | null): void {
-  if (last && (last.n > (state.proposal?.n ?? 0) || hasMutation(ctx, 'takes-any-value')))
-    state.proposal = last;
-  if (hasMajority(ctx, state, from)) sendAccept(ctx, state);
+function onPromise(
+  ctx: PaxosContext,
+  state: ProposerState,
+  from: NodeId,
+  lastAccepted: Proposal | null,
+): void {
+  if (lastAccepted && (lastAccepted.n > (state.proposal?.n ?? 0) || hasMutation(ctx, 'takes-any-value')))
+    state.proposal = lastAccepted;
+  const hasQuorum = recordReply(ctx, state, from);
+  if (hasQuorum) sendAccept(ctx, state);
 }
 
 function onAccepted(ctx: PaxosContext, state: ProposerState, from: NodeId): void {
-  const isChosen = hasMajority(ctx, state, from);
-  if (hasMutation(ctx, 'adds-up-attempts')) state.allAcceptors = state.responders;
+  const isChosen = recordReply(ctx, state, from);
+  if (hasMutation(ctx, 'counts-across-ballots')) state.allAcceptors = state.responders;
   if (isChosen) learn(ctx, state);
 }
 
@@ -109,7 +118,7 @@ function onRejection(ctx: PaxosContext, state: ProposerState, promised: number):
     proposal: null,
     ballot: Math.max(state.ballot, promised),
   });
-  const rangeMs = Math.floor(ctx.params.waitUs / 1000);
+  const rangeMs = Math.floor(ctx.params.backoffUs / 1000);
   scheduleRetry(ctx, state, rangeMs > 0 ? ctx.choose(rangeMs + 1) * 1000 : 0);
 }
 
@@ -136,7 +145,7 @@ export const proposer: PaxosRole<ProposerState> = {
     if (body.n !== state.ballot) return;
     if (kind === 'promise' && state.phase === 'prepare') onPromise(ctx, state, from, body.last);
     if (kind === 'accepted' && state.phase === 'accept') onAccepted(ctx, state, from);
-    if (kind === 'refusal' && (state.phase === 'prepare' || state.phase === 'accept'))
+    if (kind === 'rejection' && (state.phase === 'prepare' || state.phase === 'accept'))
       onRejection(ctx, state, body.promised);
   },
   onTimer: (ctx, state) => propose(ctx, state),

@@ -9,22 +9,22 @@ export interface PaxosMessages {
   promise: { readonly n: number; readonly last: Proposal | null };
   accept: Proposal;
   accepted: { readonly n: number };
-  refusal: { readonly n: number; readonly promised: number };
+  rejection: { readonly n: number; readonly promised: number };
 }
 
 export interface PaxosParams {
   /** The duration of an acceptor's disk write. */
-  readonly saveUs: number;
+  readonly diskWriteUs: number;
   /** A proposer's timeout for one ballot. */
-  readonly patienceUs: number;
+  readonly timeoutUs: number;
   /** The maximum random backoff after a rejection. */
-  readonly waitUs: number;
+  readonly backoffUs: number;
   /** Whether acceptors send rejections, which are an optimization. */
-  readonly refuses: boolean;
+  readonly sendsRejections: boolean;
   /** Whether acceptors send `accepted`, so that proposers learn the chosen value. */
-  readonly reports: boolean;
+  readonly sendsAccepted: boolean;
   /** Bounds the ballot number for model checking; 0 is unbounded. */
-  readonly maxNumber: number;
+  readonly maxBallot: number;
   readonly mutant: string;
 }
 
@@ -33,7 +33,7 @@ export interface PaxosDisk {
   accepted: readonly Proposal[];
   promised: number;
   /** A proposer's latest ballot. */
-  number: number;
+  ballot: number;
 }
 
 export type PaxosContext = Context<PaxosMessages, PaxosParams, PaxosDisk>;

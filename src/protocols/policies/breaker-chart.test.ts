@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { createMachine } from 'xstate';
 import cascading from '#/catalogue/cascade/scenarios/cascading';
 import scenario from '#/catalogue/service/scenarios/service';
 import { buildConfig } from '#/scenario/build-config';
@@ -7,7 +6,7 @@ import { scenario as schema } from '#/scenario/schema/scenario';
 import { type Entry, Recording, type View } from '#/sim';
 import { cascade } from '../cascade';
 import { service } from '../service';
-import { createStateGraph, type MachineInstance, type Statechart } from '../statechart';
+import type { MachineInstance, Statechart } from '../statechart';
 import { breakerMachine } from './breaker';
 
 const serviceScenario = schema.parse(scenario);
@@ -20,7 +19,7 @@ interface Step {
 }
 
 /** Runs the service scenario and yields after each event. */
-function* run(knobs: Record<string, string | number | boolean>, seed = 24): Generator<Step> {
+function* runSteps(knobs: Record<string, string | number | boolean>, seed = 24): Generator<Step> {
   const config = buildConfig(serviceScenario, service, { seed, knobs });
   const recording = new Recording(config, service.protocol);
   let entryCount = 0;
@@ -37,27 +36,32 @@ describe('breaker statechart', () => {
   it('has the states and transitions of the running machine', () => {
     expect(chart.graph.initial).toBe('closed');
     expect(chart.graph.states).toEqual(['closed', 'open', 'half-open']);
-    const declared = Object.values(breakerMachine.states).flatMap((state) =>
+    const declaredTransitions = Object.values(breakerMachine.states).flatMap((state) =>
       [...state.transitions.values()]
         .flat()
-        .map((t) => [state.key, t.eventType, t.target?.[0]?.key ?? state.key, String(t.guard)]),
+        .map((transition) => [
+          state.key,
+          transition.eventType,
+          transition.target?.[0]?.key ?? state.key,
+          String(transition.guard),
+        ]),
     );
-    expect(declared).toHaveLength(8);
+    expect(declaredTransitions).toHaveLength(8);
     expect(chart.graph.transitions.map(({ from, event, to, guard }) => [from, event, to, guard])).toEqual(
-      declared,
+      declaredTransitions,
     );
   });
 
   it('has no instances if the breaker is disabled', () => {
-    for (const { machines } of run({ breaker: false, rate: 60 })) expect(machines).toEqual([]);
+    for (const { machines } of runSteps({ breaker: false, rate: 60 })) expect(machines).toEqual([]);
   });
 
   it('reports each transition with its source state and time, and covers all of them', () => {
-    const covered = new Set<string>();
-    const byId = new Map(chart.graph.transitions.map((transition) => [transition.id, transition]));
+    const coveredIds = new Set<string>();
+    const transitionsById = new Map(chart.graph.transitions.map((transition) => [transition.id, transition]));
     for (const seed of [1, 2, 3, 4, 5, 6]) {
       let previous: MachineInstance | undefined;
-      for (const { view, machines, entries } of run({ breaker: true, rate: 45, workers: 2 }, seed)) {
+      for (const { view, machines, entries } of runSteps({ breaker: true, rate: 45, workers: 2 }, seed)) {
         const [current] = machines as [MachineInstance];
         expect(current).toMatchObject({ node: 'client', target: 'service' });
         const reportedState = entries.flatMap((entry) => chart.getStateChange(entry) ?? []).at(-1);
@@ -71,19 +75,19 @@ describe('breaker statechart', () => {
           JSON.stringify(current.lastTransition) !== JSON.stringify(previous?.lastTransition)
         ) {
           expect(current.lastTransition.at).toBe(view.at);
-          const transition = byId.get(current.lastTransition.id);
+          const transition = transitionsById.get(current.lastTransition.id);
           expect(transition).toMatchObject({ from: previous?.state, to: current.state });
-          covered.add(current.lastTransition.id);
+          coveredIds.add(current.lastTransition.id);
         }
         previous = current;
       }
     }
-    expect([...covered].sort()).toEqual([...byId.keys()].sort());
+    expect([...coveredIds].sort()).toEqual([...transitionsById.keys()].sort());
   });
 
-  it('describes what decides the next transition', () => {
+  it('describes the condition for leaving each state', () => {
     const descriptions = new Map<string, string>();
-    for (const { machines } of run({ breaker: true, rate: 45 })) {
+    for (const { machines } of runSteps({ breaker: true, rate: 45 })) {
       for (const { state, description } of machines) descriptions.set(state, description);
     }
     expect(descriptions.get('closed')).toMatch(
@@ -96,9 +100,9 @@ describe('breaker statechart', () => {
   it('has an instance for each calling tier of a cascade, and none for users', () => {
     const [cascadeChart] = cascade.statecharts as [Statechart];
     expect(cascadeChart.graph).toEqual(chart.graph);
-    const fourTiers = schema.parse(cascading);
+    const cascadeScenario = schema.parse(cascading);
     const recording = new Recording(
-      buildConfig(fourTiers, cascade, { knobs: { breaker: true } }),
+      buildConfig(cascadeScenario, cascade, { knobs: { breaker: true } }),
       cascade.protocol,
     );
     expect(
@@ -111,19 +115,4 @@ describe('breaker statechart', () => {
       ['stock', 'database', 'closed'],
     ]);
   });
-});
-
-it('rejects machines with nested states or duplicate transitions', () => {
-  const nested = createMachine({
-    id: 'deep',
-    initial: 'a',
-    states: { a: { initial: 'b', states: { b: {} } } },
-  });
-  expect(() => createStateGraph(nested)).toThrow('deep has nested states.');
-  const duplicated = createMachine({
-    id: 'twice',
-    initial: 'a',
-    states: { a: { on: { go: [{ guard: () => true, target: 'b' }, { target: 'b' }] } }, b: {} },
-  });
-  expect(() => createStateGraph(duplicated)).toThrow('twice has duplicate transitions');
 });

@@ -1,7 +1,7 @@
 /** Exposes circuit breakers as statecharts for the figure. */
 
 import type { NodeId, NodeView, View } from '#/sim';
-import { paramsOf, stateOf } from '../selectors';
+import { getNodeState, getRunParams } from '../selectors';
 import { createStateGraph, getTransitionId, type MachineInstance, type Statechart } from '../statechart';
 import { type Breaker, type BreakerPolicy, breakerMachine } from './breaker';
 import { type CallerParams, type CallerState, getBreakerPolicy } from './caller';
@@ -21,7 +21,7 @@ function describeBreaker({ mode, memory }: Breaker, policy: BreakerPolicy, nowUs
   return `Probes: ${probesSent} of ${policy.probes} sent, ${probesSucceeded} answered; when all are, it closes.`;
 }
 
-/** Returns the node that a node's breaker guards calls to, or null if it has no breaker. */
+/** Returns the callee that a node's breaker protects, or null if the node has no breaker. */
 type GetTarget = (node: NodeView, view: View) => NodeId | null;
 
 /** Creates the statechart for a protocol whose callers use `CallerState` and `CallerParams`. */
@@ -37,7 +37,7 @@ export function createBreakerChart(getTarget: GetTarget): Statechart {
 
   function toInstances(node: NodeView, view: View): MachineInstance[] {
     const target = node.state === null ? null : getTarget(node, view);
-    const breaker = stateOf<Partial<CallerState>>(node)?.breaker;
+    const breaker = getNodeState<Partial<CallerState>>(node)?.breaker;
     if (target === null || breaker === undefined) return [];
     const { mode, memory, lastTransition } = breaker;
     return [
@@ -51,7 +51,11 @@ export function createBreakerChart(getTarget: GetTarget): Statechart {
           id: getTransitionId(lastTransition.from, lastTransition.event, lastTransition.to),
           at: Math.round(view.at - (node.monotonic - lastTransition.atUs)),
         },
-        description: describeBreaker(breaker, getBreakerPolicy(paramsOf<CallerParams>(view)), node.monotonic),
+        description: describeBreaker(
+          breaker,
+          getBreakerPolicy(getRunParams<CallerParams>(view)),
+          node.monotonic,
+        ),
       },
     ];
   }

@@ -18,8 +18,8 @@ const record = (
   nowUs = 0,
   generation = breaker.memory.generation,
 ) => recordResult(breaker, result, generation, inputAt(nowUs));
-const opened = record(record(CLOSED_BREAKER, 'failure'), 'failure', 100);
-const halfOpen = requestPermission(opened, inputAt(1100)).breaker;
+const openBreaker = record(record(CLOSED_BREAKER, 'failure'), 'failure', 100);
+const halfOpenBreaker = requestPermission(openBreaker, inputAt(1100)).breaker;
 
 describe('closed', () => {
   it('allows every call, and forgets failures that leave the window', () => {
@@ -30,7 +30,7 @@ describe('closed', () => {
   });
   it('opens exactly at the failure threshold', () => {
     expect(record(CLOSED_BREAKER, 'failure').mode).toBe('closed');
-    expect(opened).toMatchObject({
+    expect(openBreaker).toMatchObject({
       mode: 'open',
       memory: { openedAtUs: 100, generation: 1, recentFailures: [] },
     });
@@ -39,26 +39,26 @@ describe('closed', () => {
 
 describe('open', () => {
   it('blocks calls until the open period ends, then allows a probe', () => {
-    expect(requestPermission(opened, inputAt(1099))).toEqual({ isAllowed: false, breaker: opened });
-    expect(requestPermission(opened, inputAt(1100)).isAllowed).toBe(true);
-    expect(halfOpen).toMatchObject({ mode: 'half-open', memory: { probesSent: 1 } });
+    expect(requestPermission(openBreaker, inputAt(1099))).toEqual({ isAllowed: false, breaker: openBreaker });
+    expect(requestPermission(openBreaker, inputAt(1100)).isAllowed).toBe(true);
+    expect(halfOpenBreaker).toMatchObject({ mode: 'half-open', memory: { probesSent: 1 } });
   });
   it('ignores results', () => {
-    expect(record(opened, 'success')).toEqual(opened);
-    expect(record(opened, 'failure', 900)).toEqual(opened);
+    expect(record(openBreaker, 'success')).toEqual(openBreaker);
+    expect(record(openBreaker, 'failure', 900)).toEqual(openBreaker);
   });
 });
 
 describe('half-open', () => {
   it('allows only the configured number of probes', () => {
-    const secondProbe = requestPermission(halfOpen, inputAt(1101));
+    const secondProbe = requestPermission(halfOpenBreaker, inputAt(1101));
     expect([secondProbe.isAllowed, requestPermission(secondProbe.breaker, inputAt(1102)).isAllowed]).toEqual([
       true,
       false,
     ]);
   });
   it('closes with an empty window once all probes succeed', () => {
-    const afterOneProbe = record(halfOpen, 'success', 1200);
+    const afterOneProbe = record(halfOpenBreaker, 'success', 1200);
     expect(afterOneProbe).toMatchObject({ mode: 'half-open', memory: { probesSucceeded: 1 } });
     expect(record(afterOneProbe, 'success', 1300)).toMatchObject({
       mode: 'closed',
@@ -66,13 +66,13 @@ describe('half-open', () => {
     });
   });
   it('reopens on one failure and restarts the open period', () => {
-    const reopened = record(halfOpen, 'failure', 1500);
+    const reopened = record(halfOpenBreaker, 'failure', 1500);
     expect(reopened).toMatchObject({ mode: 'open', memory: { openedAtUs: 1500, generation: 2 } });
     expect(requestPermission(reopened, inputAt(2499)).isAllowed).toBe(false);
   });
   it('ignores results of calls made before it opened', () => {
-    expect(record(halfOpen, 'success', 1200, 0)).toEqual(halfOpen);
-    expect(record(halfOpen, 'failure', 1200, 0)).toEqual(halfOpen);
+    expect(record(halfOpenBreaker, 'success', 1200, 0)).toEqual(halfOpenBreaker);
+    expect(record(halfOpenBreaker, 'failure', 1200, 0)).toEqual(halfOpenBreaker);
   });
 });
 
@@ -90,25 +90,25 @@ it('matches the XState machine on random events, covering all eight transitions'
   });
   fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
-      let [breaker, now] = [CLOSED_BREAKER, 0];
+      let [breaker, nowUs] = [CLOSED_BREAKER, 0];
       for (const { kind, gap, staleness } of steps) {
-        now += gap;
+        nowUs += gap;
         const before = breaker;
         const generation = before.memory.generation - (staleness === 0 ? 1 : 0);
-        const permission = kind === 'call' ? requestPermission(before, inputAt(now)) : null;
+        const permission = kind === 'call' ? requestPermission(before, inputAt(nowUs)) : null;
         breaker =
           permission?.breaker ??
-          recordResult(before, kind as 'success' | 'failure', generation, inputAt(now));
+          recordResult(before, kind as 'success' | 'failure', generation, inputAt(nowUs));
         expect(JSON.parse(JSON.stringify(breaker))).toEqual(breaker);
         if (before.mode === 'open' && permission?.isAllowed) {
-          expect(now - before.memory.openedAtUs).toBeGreaterThanOrEqual(policy.openUs);
+          expect(nowUs - before.memory.openedAtUs).toBeGreaterThanOrEqual(policy.openUs);
         }
         const snapshot = breakerMachine.resolveState({ value: before.mode, context: before.memory });
         const type = kind as 'success' | 'failure';
         const event =
           kind === 'call'
-            ? { type: 'call' as const, ...inputAt(now) }
-            : { type, generation, ...inputAt(now) };
+            ? { type: 'call' as const, ...inputAt(nowUs) }
+            : { type, generation, ...inputAt(nowUs) };
         const [expected] = transition(breakerMachine, snapshot, event);
         expect([breaker.mode, breaker.memory]).toEqual([expected.value, expected.context]);
         if (JSON.stringify(before) === JSON.stringify(breaker)) continue;

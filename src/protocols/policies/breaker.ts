@@ -17,7 +17,7 @@ export interface BreakerPolicy {
   readonly probes: number;
 }
 
-interface BreakerMemory {
+interface BreakerContext {
   /** The latest results since the breaker closed, oldest first. True is a failure. */
   readonly recentFailures: readonly boolean[];
   readonly openedAtUs: number;
@@ -38,7 +38,8 @@ interface BreakerTransition {
 
 export interface Breaker {
   readonly mode: BreakerMode;
-  readonly memory: BreakerMemory;
+  /** The XState context. */
+  readonly memory: BreakerContext;
   readonly lastTransition: BreakerTransition | null;
 }
 
@@ -47,15 +48,15 @@ type BreakerEvent =
   | ({ readonly type: 'call' } & BreakerInput)
   | ({ readonly type: 'success' | 'failure'; readonly generation: number } & BreakerInput);
 
-const isCurrentGeneration = (memory: BreakerMemory, event: BreakerEvent): boolean =>
+const isCurrentGeneration = (memory: BreakerContext, event: BreakerEvent): boolean =>
   event.type !== 'call' && event.generation === memory.generation;
-const withResult = (
-  memory: BreakerMemory,
+const appendResult = (
+  memory: BreakerContext,
   isFailure: boolean,
   { window }: BreakerPolicy,
 ): readonly boolean[] => [...memory.recentFailures, isFailure].slice(-window);
 
-const INITIAL_MEMORY: BreakerMemory = {
+const INITIAL_CONTEXT: BreakerContext = {
   recentFailures: [],
   openedAtUs: 0,
   probesSent: 0,
@@ -64,12 +65,12 @@ const INITIAL_MEMORY: BreakerMemory = {
 };
 
 export const breakerMachine = setup({
-  types: { context: {} as BreakerMemory, events: {} as BreakerEvent },
+  types: { context: {} as BreakerContext, events: {} as BreakerEvent },
   guards: {
     'of this era': ({ context, event }) => isCurrentGeneration(context, event),
     'one failure too many': ({ context, event }) =>
       isCurrentGeneration(context, event) &&
-      withResult(context, true, event.policy).filter(Boolean).length >= event.policy.failures,
+      appendResult(context, true, event.policy).filter(Boolean).length >= event.policy.failures,
     'open long enough': ({ context, event }) => event.nowUs - context.openedAtUs >= event.policy.openUs,
     'a probe is left': ({ context, event }) => context.probesSent < event.policy.probes,
     'the last probe needed': ({ context, event }) =>
@@ -77,10 +78,10 @@ export const breakerMachine = setup({
   },
   actions: {
     'remember success': assign(({ context, event }) => ({
-      recentFailures: withResult(context, false, event.policy),
+      recentFailures: appendResult(context, false, event.policy),
     })),
     'remember failure': assign(({ context, event }) => ({
-      recentFailures: withResult(context, true, event.policy),
+      recentFailures: appendResult(context, true, event.policy),
     })),
     open: assign(({ context, event }) => ({
       ...{ recentFailures: [], openedAtUs: event.nowUs, probesSent: 0, probesSucceeded: 0 },
@@ -98,7 +99,7 @@ export const breakerMachine = setup({
 }).createMachine({
   id: 'breaker',
   initial: 'closed',
-  context: INITIAL_MEMORY,
+  context: INITIAL_CONTEXT,
   states: {
     closed: {
       on: {
@@ -127,13 +128,13 @@ export const breakerMachine = setup({
 
 export const CLOSED_BREAKER: Breaker = {
   mode: 'closed',
-  memory: INITIAL_MEMORY,
+  memory: INITIAL_CONTEXT,
   lastTransition: null,
 };
 
 /**
- * Handles the two hot cases without XState: an event that changes nothing, and a success while closed.
- * Returns null for all others. A property test checks this against the machine.
+ * Handles the two most frequent cases without XState, for speed: an event that changes nothing, and a success
+ * while closed. Returns null for all others. A property test checks this against the machine.
  */
 function tryFastPath(breaker: Breaker, event: BreakerEvent): Breaker | null {
   const { mode, memory } = breaker;
@@ -148,7 +149,7 @@ function tryFastPath(breaker: Breaker, event: BreakerEvent): Breaker | null {
   const isWindowAllSuccess = recentFailures.length === policy.window && !recentFailures.includes(true);
   return {
     mode,
-    memory: isWindowAllSuccess ? memory : { ...memory, recentFailures: withResult(memory, false, policy) },
+    memory: isWindowAllSuccess ? memory : { ...memory, recentFailures: appendResult(memory, false, policy) },
     lastTransition: { from: mode, event: event.type, to: mode, atUs: nowUs },
   };
 }

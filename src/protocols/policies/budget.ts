@@ -19,7 +19,7 @@ export interface BudgetPolicy {
 
 export const createBudget = ({ burst }: BudgetPolicy): Budget => ({ milliTokens: burst * MILLI_PER_TOKEN });
 
-/** Returns the budget after a first attempt. */
+/** Adds the fraction of a token that a new request earns. */
 export function depositToken({ milliTokens }: Budget, { percent, burst }: BudgetPolicy): Budget {
   return { milliTokens: Math.min(burst * MILLI_PER_TOKEN, milliTokens + Math.round(percent * 10)) };
 }

@@ -2,7 +2,12 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { getCompartmentPolicy, selectCompartment } from './bulkhead';
 
-const basePolicy = { workers: 4, queueCapacity: 3, order: 'first in, first out', shedsLate: true } as const;
+const basePolicy = {
+  workers: 4,
+  queueCapacity: 3,
+  order: 'first in, first out',
+  shedsExpired: true,
+} as const;
 
 it('uses one compartment when shared, and one per kind of job when split', () => {
   const [shared, split] = [

@@ -11,9 +11,9 @@ import { type BackoffKind, decideRetry, type RetryState } from './retry';
 
 export interface CallerParams {
   readonly retries: number;
-  readonly backOff: BackoffKind;
-  readonly retryPauseUs: number;
-  readonly retryCapUs: number;
+  readonly backoff: BackoffKind;
+  readonly backoffBaseUs: number;
+  readonly backoffCapUs: number;
   /** Enables the retry budget. */
   readonly budget: boolean;
   readonly budgetPercent: number;
@@ -59,7 +59,7 @@ export const createCallerState = (params: CallerParams): CallerState => ({
   blockedByBudget: 0,
 });
 
-/** Stores the breaker and notes a change of mode in the trace, for meters and statecharts. */
+/** Stores the breaker and records a change of mode in the trace, where metrics and statecharts read it. */
 function updateBreaker(ctx: CallerContext, state: CallerState, breaker: Breaker): void {
   const { mode } = breaker;
   if (mode !== state.breaker.mode)
@@ -67,8 +67,11 @@ function updateBreaker(ctx: CallerContext, state: CallerState, breaker: Breaker)
   state.breaker = breaker;
 }
 
-/** Returns whether an attempt may be sent now. Always true if the breaker is disabled. */
-export function passBreaker(ctx: CallerContext, state: CallerState): boolean {
+/**
+ * Asks the breaker whether an attempt may be sent now, which may use up a probe. Always true if the breaker
+ * is disabled.
+ */
+export function tryAcquireBreakerPermit(ctx: CallerContext, state: CallerState): boolean {
   if (!ctx.params.breaker) return true;
   const { isAllowed, breaker } = requestPermission(state.breaker, {
     nowUs: ctx.monotonic(),
@@ -105,7 +108,7 @@ export function planRetry(
   deadline: Deadline,
   retries = ctx.params.retries,
 ): RetryState | null {
-  const { backOff: kind, retryPauseUs: baseUs, retryCapUs: capUs } = ctx.params;
+  const { backoff: kind, backoffBaseUs: baseUs, backoffCapUs: capUs } = ctx.params;
   const decision = decideRetry(retry, { retries, backoff: { kind, baseUs, capUs } }, (n) => ctx.choose(n));
   return decision.shouldRetry && !isExpired(deadline, ctx.monotonic() + decision.delayUs)
     ? decision.state

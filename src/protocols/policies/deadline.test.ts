@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { createDeadline, getAttemptTimeoutUs, getRemainingUs, isExpired } from './deadline';
 
 it('propagates the remaining time, which each node counts on its own clock', () => {
-  const caller = createDeadline(1_000, 500);
-  expect(getRemainingUs(caller, 1_200)).toBe(300);
-  expect(createDeadline(77_000, getRemainingUs(caller, 1_200))).toBe(77_300);
-  expect([isExpired(caller, 1_499), isExpired(caller, 1_500), getRemainingUs(caller, 9_000)]).toEqual([
-    false,
-    true,
-    0,
-  ]);
+  const callerDeadline = createDeadline(1_000, 500);
+  expect(getRemainingUs(callerDeadline, 1_200)).toBe(300);
+  expect(createDeadline(77_000, getRemainingUs(callerDeadline, 1_200))).toBe(77_300);
+  expect([
+    isExpired(callerDeadline, 1_499),
+    isExpired(callerDeadline, 1_500),
+    getRemainingUs(callerDeadline, 9_000),
+  ]).toEqual([false, true, 0]);
 });
 
 it('caps an attempt’s timeout at the deadline, if there is one', () => {

@@ -13,33 +13,33 @@ import {
   updateIntegrals,
 } from './pool';
 
-const policy = (changes: Partial<PoolPolicy> = {}): PoolPolicy => ({
-  ...{ workers: 1, queueCapacity: 2, order: 'first in, first out', shedsLate: false },
+const createPolicy = (changes: Partial<PoolPolicy> = {}): PoolPolicy => ({
+  ...{ workers: 1, queueCapacity: 2, order: 'first in, first out', shedsExpired: false },
   ...changes,
 });
-const job = (id: string, arrivedUs: number, deadline: number | null = null): Job => ({
+const createJob = (id: string, arrivedUs: number, deadline: number | null = null): Job => ({
   id,
   arrivedUs,
   deadline,
 });
-const ids = (jobs: readonly Job[]): string => jobs.map(({ id }) => id).join(' ');
+const formatIds = (jobs: readonly Job[]): string => jobs.map(({ id }) => id).join(' ');
 
 /** Submits jobs a to d, at times 0 to 3, to one worker with a queue capacity of two. */
 function createLoadedPool(changes: Partial<PoolPolicy> = {}) {
-  const [pool, rules] = [createPool(0), policy(changes)];
+  const [pool, poolPolicy] = [createPool(0), createPolicy(changes)];
   const admissions = ['a', 'b', 'c', 'd'].map((id, at) => {
-    const admission = admitJob(pool, rules, job(id, at, at + 6));
-    startJobs(pool, rules, at);
+    const admission = admitJob(pool, poolPolicy, createJob(id, at, at + 6));
+    startJobs(pool, poolPolicy, at);
     return admission;
   });
-  return { pool, rules, admissions };
+  return { pool, rules: poolPolicy, admissions };
 }
 
 describe('a pool with one worker and a queue capacity of two', () => {
   it('starts the first job, queues two and rejects the fourth', () => {
     const { pool, admissions } = createLoadedPool();
     expect(admissions).toEqual(['admitted', 'admitted', 'admitted', 'full']);
-    expect([pool.busy, ids(pool.queue), pool.rejectedFull]).toEqual([1, 'b c', 1]);
+    expect([pool.busy, formatIds(pool.queue), pool.rejectedFull]).toEqual([1, 'b c', 1]);
   });
   it('admits a job for an idle worker even with no queue', () => {
     expect(createLoadedPool({ queueCapacity: 0 }).admissions).toEqual(['admitted', 'full', 'full', 'full']);
@@ -50,31 +50,34 @@ describe('a pool with one worker and a queue capacity of two', () => {
   ] as const)('%s: starts %s next', (order, next) => {
     const { pool, rules } = createLoadedPool({ order });
     expect(finishJob(pool, 'a', 5)?.id).toBe('a');
-    expect(ids(startJobs(pool, rules, 5).started)).toBe(next);
+    expect(formatIds(startJobs(pool, rules, 5).started)).toBe(next);
   });
   it('counts expired jobs as wasted, or sheds them if configured', () => {
     const withoutShedding = createLoadedPool();
     finishJob(withoutShedding.pool, 'a', 7);
-    expect(ids(startJobs(withoutShedding.pool, withoutShedding.rules, 7).started)).toBe('b');
+    expect(formatIds(startJobs(withoutShedding.pool, withoutShedding.rules, 7).started)).toBe('b');
     expect(withoutShedding.pool.wasted).toBe(1);
-    const withShedding = createLoadedPool({ shedsLate: true });
+    const withShedding = createLoadedPool({ shedsExpired: true });
     finishJob(withShedding.pool, 'a', 5);
     startJobs(withShedding.pool, withShedding.rules, 5);
     finishJob(withShedding.pool, 'b', 8);
     const { started, shed } = startJobs(withShedding.pool, withShedding.rules, 8);
-    expect([ids(started), ids(shed), withShedding.pool.rejectedLate]).toEqual(['', 'c', 1]);
-    expect(admitJob(withShedding.pool, withShedding.rules, job('e', 9, 9))).toBe('late');
+    expect([formatIds(started), formatIds(shed), withShedding.pool.rejectedLate]).toEqual(['', 'c', 1]);
+    expect(admitJob(withShedding.pool, withShedding.rules, createJob('e', 9, 9))).toBe('late');
   });
   it('sheds jobs with too little time left', () => {
     const startWithMinRemaining = (minRemainingUs: number) => {
-      const { pool, rules } = createLoadedPool({ shedsLate: true, minRemainingUs });
+      const { pool, rules } = createLoadedPool({ shedsExpired: true, minRemainingUs });
       finishJob(pool, 'a', 3);
       return startJobs(pool, rules, 3);
     };
     // The deadline of b is 7, and that of c is 8.
-    expect(ids(startWithMinRemaining(3).started)).toBe('b');
-    expect([ids(startWithMinRemaining(4).shed), ids(startWithMinRemaining(4).started)]).toEqual(['b', 'c']);
-    expect(ids(startWithMinRemaining(5).shed)).toBe('b c');
+    expect(formatIds(startWithMinRemaining(3).started)).toBe('b');
+    expect([formatIds(startWithMinRemaining(4).shed), formatIds(startWithMinRemaining(4).started)]).toEqual([
+      'b',
+      'c',
+    ]);
+    expect(formatIds(startWithMinRemaining(5).shed)).toBe('b c');
   });
   it('ignores finishing a job that is not running', () => {
     const { pool } = createLoadedPool();
@@ -84,7 +87,7 @@ describe('a pool with one worker and a queue capacity of two', () => {
   it('starts no job beyond a reduced worker count, but lets running jobs finish', () => {
     const { pool, rules } = createLoadedPool({ workers: 2 });
     finishJob(pool, 'a', 5);
-    expect(ids(startJobs(pool, { ...rules, workers: 1 }, 5).started)).toBe('');
+    expect(formatIds(startJobs(pool, { ...rules, workers: 1 }, 5).started)).toBe('');
     expect(pool.busy).toBe(1);
   });
 });
@@ -94,7 +97,7 @@ function checkLittlesLaw(pool: Pool, nowUs: number): boolean {
   return satisfiesLittlesLaw(pool);
 }
 
-const step = fc.record({
+const stepArbitrary = fc.record({
   gap: fc.nat(1000),
   arrives: fc.boolean(),
   jobIndex: fc.nat(20),
@@ -104,30 +107,35 @@ const rules = fc.record({
   workers: fc.integer({ min: 1, max: 5 }),
   queueCapacity: fc.nat(6),
   order: fc.constantFrom(...QUEUE_ORDERS),
-  shedsLate: fc.boolean(),
+  shedsExpired: fc.boolean(),
 });
 
 describe('a pool under random arrivals and completions', () => {
   it('accounts for every job, never idles with a non-empty queue, and satisfies Little’s law', () => {
     fc.assert(
-      fc.property(rules, fc.array(step, { maxLength: 120 }), (poolPolicy, steps) => {
+      fc.property(rules, fc.array(stepArbitrary, { maxLength: 120 }), (poolPolicy, steps) => {
         const pool = createPool(0);
-        let now = 0;
+        let nowUs = 0;
         for (const [index, { gap, arrives, jobIndex, timeoutUs }] of steps.entries()) {
-          now += gap;
-          const busy = Object.keys(pool.running);
+          nowUs += gap;
+          const runningIds = Object.keys(pool.running);
           if (arrives)
-            admitJob(pool, poolPolicy, job(`${index}`, now, timeoutUs === 0 ? null : now + timeoutUs));
-          else if (busy.length > 0) finishJob(pool, busy[jobIndex % busy.length] as string, now);
-          startJobs(pool, poolPolicy, now);
+            admitJob(
+              pool,
+              poolPolicy,
+              createJob(`${index}`, nowUs, timeoutUs === 0 ? null : nowUs + timeoutUs),
+            );
+          else if (runningIds.length > 0)
+            finishJob(pool, runningIds[jobIndex % runningIds.length] as string, nowUs);
+          startJobs(pool, poolPolicy, nowUs);
           expect(pool.busy).toBe(Object.keys(pool.running).length);
           expect(pool.busy).toBeLessThanOrEqual(poolPolicy.workers);
           expect(pool.queue.length).toBeLessThanOrEqual(poolPolicy.queueCapacity);
           expect(pool.queue.length === 0 || pool.busy === poolPolicy.workers).toBe(true);
           const { arrived, finished, rejectedFull, rejectedLate, queue } = pool;
           expect(arrived).toBe(finished + rejectedFull + rejectedLate + queue.length + pool.busy);
-          expect(checkLittlesLaw(pool, now)).toBe(true);
-          expect(pool.busyIntegralUs).toBeLessThanOrEqual(now * poolPolicy.workers);
+          expect(checkLittlesLaw(pool, nowUs)).toBe(true);
+          expect(pool.busyIntegralUs).toBeLessThanOrEqual(nowUs * poolPolicy.workers);
         }
         expect(JSON.parse(JSON.stringify(pool))).toEqual(pool);
       }),

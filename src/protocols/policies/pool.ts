@@ -19,8 +19,8 @@ export interface PoolPolicy {
   readonly queueCapacity: number;
   readonly order: 'first in, first out' | 'last in, first out';
   /** Rejects jobs whose deadline has passed, both on arrival and when dequeued. */
-  readonly shedsLate: boolean;
-  /** With `shedsLate`, a job with less time left than this is rejected when dequeued. Defaults to 0. */
+  readonly shedsExpired: boolean;
+  /** With `shedsExpired`, a job with less time left than this is rejected when dequeued. Defaults to 0. */
   readonly minRemainingUs?: number;
 }
 
@@ -69,7 +69,7 @@ type Admission = 'admitted' | 'full' | 'late';
 export function admitJob<J extends AnyJob>(pool: Pool<J>, policy: PoolPolicy, job: J): Admission {
   updateIntegrals(pool, job.arrivedUs);
   pool.arrived++;
-  if (policy.shedsLate && isExpired(job.deadline, job.arrivedUs)) {
+  if (policy.shedsExpired && isExpired(job.deadline, job.arrivedUs)) {
     pool.rejectedLate++;
     return 'late';
   }
@@ -104,7 +104,7 @@ export function startJobs<J extends AnyJob>(
   while (pool.busy < policy.workers) {
     const job = policy.order === 'first in, first out' ? pool.queue.shift() : pool.queue.pop();
     if (job === undefined) break;
-    if (policy.shedsLate && isExpired(job.deadline, earliestEndUs)) {
+    if (policy.shedsExpired && isExpired(job.deadline, earliestEndUs)) {
       pool.rejectedLate++;
       pool.residenceUs += nowUs - job.arrivedUs;
       shed.push(job);

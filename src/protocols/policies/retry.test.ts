@@ -11,13 +11,13 @@ import {
   randomBetween,
 } from './retry';
 
-const lowest: RandomInt = () => 0;
-const highest: RandomInt = (n) => n - 1;
+const drawLowest: RandomInt = () => 0;
+const drawHighest: RandomInt = (n) => n - 1;
 /** Replays the given values modulo the requested range. Throws if the range is invalid. */
-function scriptedRandom(randomValues: readonly number[]): RandomInt {
+function createScriptedRandom(randomValues: readonly number[]): RandomInt {
   let index = 0;
   return (n) => {
-    if (!Number.isInteger(n) || n < 1 || n > 1 << 20) throw new Error(`drew among ${n}`);
+    if (!Number.isInteger(n) || n < 1 || n > 1 << 20) throw new Error(`Invalid random range: ${n}`);
     return (randomValues[index++ % randomValues.length] as number) % n;
   };
 }
@@ -50,11 +50,11 @@ describe('backoff with base 100 and cap 1000', () => {
     ['equal jitter', [50, 100, 200, 400, 500], [100, 200, 400, 800, 1000]],
     ['decorrelated jitter', [100, 100, 100, 100, 100], [300, 900, 1000, 1000, 1000]],
   ] as const)('%s: has the expected shortest and longest delays', (kind, shortest, longest) => {
-    expect(getDelays(kind, 100, 1000, 5, lowest)).toEqual(shortest);
-    expect(getDelays(kind, 100, 1000, 5, highest)).toEqual(longest);
+    expect(getDelays(kind, 100, 1000, 5, drawLowest)).toEqual(shortest);
+    expect(getDelays(kind, 100, 1000, 5, drawHighest)).toEqual(longest);
   });
   it('does not retry if retries is 0', () => {
-    expect(getDelays('fixed', 100, 1000, 0, lowest)).toEqual([]);
+    expect(getDelays('fixed', 100, 1000, 0, drawLowest)).toEqual([]);
   });
 });
 
@@ -69,7 +69,12 @@ describe('backoff with any base, cap and random source', () => {
         (limits, retryIndex, previous, values) => {
           const { baseUs, capUs } = limits;
           const previousUs = Math.min(previous, capUs);
-          const delayUs = getBackoffUs({ kind, ...limits }, retryIndex, previousUs, scriptedRandom(values));
+          const delayUs = getBackoffUs(
+            { kind, ...limits },
+            retryIndex,
+            previousUs,
+            createScriptedRandom(values),
+          );
           expect(Number.isSafeInteger(delayUs)).toBe(true);
           const ceiling = Math.min(capUs, retryIndex > 40 && baseUs > 0 ? capUs : baseUs * 2 ** retryIndex);
           const min = {
@@ -95,18 +100,18 @@ describe('backoff with any base, cap and random source', () => {
 
   it('covers both ends of a range, even one wider than 2^20', () => {
     for (const to of [7, 5_000_000_000]) {
-      expect(randomBetween(lowest, 3, to)).toBe(3);
-      expect(randomBetween(highest, 3, to)).toBeGreaterThan(to * 0.999_999 - 1);
-      expect(randomBetween(highest, 3, to)).toBeLessThanOrEqual(to);
+      expect(randomBetween(drawLowest, 3, to)).toBe(3);
+      expect(randomBetween(drawHighest, 3, to)).toBeGreaterThan(to * 0.999_999 - 1);
+      expect(randomBetween(drawHighest, 3, to)).toBeLessThanOrEqual(to);
     }
   });
 
   it('draws no random number if there is only one possible delay', () => {
     const throwOnDraw: RandomInt = () => {
-      throw new Error('drawn');
+      throw new Error('Unexpected draw');
     };
     expect(getDelays('exponential', 100, 1000, 3, throwOnDraw)).toEqual([100, 200, 400]);
     expect(getDelays('full jitter', 0, 1000, 3, throwOnDraw)).toEqual([0, 0, 0]);
-    expect(() => getDelays('full jitter', 100, 1000, 1, throwOnDraw)).toThrow('drawn');
+    expect(() => getDelays('full jitter', 100, 1000, 1, throwOnDraw)).toThrow('Unexpected draw');
   });
 });

@@ -1,4 +1,7 @@
-/** The causal past of a counterexample must be a valid untimed execution that violates the same property. */
+/**
+ * A counterexample's causal past is the set of events that happened before its violation. Replaying only
+ * those events in the model checker, without time, must violate the same property.
+ */
 
 import { expect, it } from 'vitest';
 import { loadMutantScenario } from '#/catalogue/mutant-scenario';
@@ -17,21 +20,23 @@ const NO_FAULTS = { maxLost: 0, maxDuplicated: 0, maxCrashes: 0 };
 
 /** Converts an event to a model-checker choice, or null if it has no equivalent. */
 function toChoice(entries: readonly Entry[]): Choice | null {
-  const chose = entries.flatMap((e) => (e.type === 'chose' ? [e.value] : []));
-  const first = entries.find((e) => ['delivered', 'timer fired', 'invoked'].includes(e.type));
-  if (first?.type === 'delivered') {
-    const { copy, from, kind, nth, to } = first;
-    return { do: 'deliver', message: { copy, from, kind, nth, to }, chose };
+  const randomChoices = entries.flatMap((e) => (e.type === 'chose' ? [e.value] : []));
+  const trigger = entries.find((e) => ['delivered', 'timer fired', 'invoked'].includes(e.type));
+  if (trigger?.type === 'delivered') {
+    const { copy, from, kind, nth, to } = trigger;
+    return { do: 'deliver', message: { copy, from, kind, nth, to }, chose: randomChoices };
   }
-  if (first?.type === 'timer fired')
-    return { do: 'fire', node: first.node as never, timer: first.name, chose };
-  return first?.type === 'invoked' ? { do: 'invoke', node: first.node as never, chose } : null;
+  if (trigger?.type === 'timer fired')
+    return { do: 'fire', node: trigger.node as never, timer: trigger.name, chose: randomChoices };
+  return trigger?.type === 'invoked'
+    ? { do: 'invoke', node: trigger.node as never, chose: randomChoices }
+    : null;
 }
 
 async function findCounterexample(mutant: MutantName) {
-  const instance = await loadMutantScenario(module, mutant);
-  if (!instance) throw new Error(`${mutant} has no fuzz scenario`);
-  const { scenario, variant } = instance;
+  const setup = await loadMutantScenario(module, mutant);
+  if (!setup) throw new Error(`${mutant} has no fuzz scenario`);
+  const { scenario, variant } = setup;
   const search = fuzzScenario(scenario, module, { mutant, variant, schedules: 300, extraEvents: 5_000 });
   let next = search.next();
   while (!next.done) next = search.next();
@@ -43,7 +48,7 @@ it.each<MutantName>([
   'does-not-step-down',
   'counts-reachable',
   'counts-late-votes',
-  'commits-what-does-not-fit',
+  'commits-unmatched-entries',
 ])('reproduces the violation of %s from its causal past alone', async (mutant) => {
   const { found, scenario } = await findCounterexample(mutant);
   const link = openRun(found.payload, scenario, module);

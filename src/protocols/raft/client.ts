@@ -8,15 +8,23 @@ import type { Json, NodeId, Operation } from '#/sim';
 import { formatValue } from './describe';
 import type { OperationName, RaftContext, RaftMessage, RaftRole } from './types';
 
-/** The log entry behind a reply, recorded for the property checks. */
+/**
+ * Identifies the log entry that produced a reply, for the property checks. `inTerm` is the replying leader's
+ * term.
+ */
 type Receipt = readonly [index: number, term: number, call: string, inTerm: number];
 
 export interface ClientState {
   /** The server that requests go to. */
   server: string;
-  /** The round-robin position. Redirects do not move it, or two partitioned servers could trap the client. */
+  /**
+   * The last server tried in round-robin order. Redirects do not change it: otherwise two partitioned servers
+   * could redirect the client to each other forever.
+   */
   cursor: string;
+  /** The ID of the pending call; empty if there is none. */
   call: string;
+  /** The operation name and operand of the latest call. */
   f: OperationName;
   value: Json;
   /** True if the current call was sent more than once. */
@@ -25,13 +33,14 @@ export interface ClientState {
   wasRedirected: boolean;
   /** The result of the last call, for display; empty before the first. */
   lastResult: string;
+  /** The numbers of calls that succeeded, failed and have an unknown outcome. */
   ok: number;
   refused: number;
   unknown: number;
   receipts: Receipt[];
 }
 
-const TIMEOUT_TIMER = 'time-out';
+const TIMEOUT_TIMER = 'timeout';
 const RETRY_TIMER = 'retry';
 const isOperationName = (f: string): f is OperationName =>
   ['read', 'write', 'cas', 'add', 'remove'].includes(f);
@@ -91,12 +100,12 @@ function onRedirect(ctx: RaftContext, state: ClientState, message: RaftMessage<'
   sendRequest(ctx, state);
 }
 
-function onRejection(ctx: RaftContext, state: ClientState, message: RaftMessage<'refusal'>): void {
-  const { call, why } = message.body;
+function onRejection(ctx: RaftContext, state: ClientState, message: RaftMessage<'rejection'>): void {
+  const { call, reason } = message.body;
   if (call !== state.call) return;
-  const isDefinite = !state.wasRetried;
-  finishCall(ctx, state, isDefinite ? 'refused' : 'unknown', why);
-  ctx.complete(call, isDefinite ? 'failed' : 'unknown', { as: 'error', value: why });
+  const isDefiniteFailure = !state.wasRetried;
+  finishCall(ctx, state, isDefiniteFailure ? 'refused' : 'unknown', reason);
+  ctx.complete(call, isDefiniteFailure ? 'failed' : 'unknown', { as: 'error', value: reason });
 }
 
 export const client: RaftRole<ClientState> = {
@@ -138,7 +147,7 @@ export const client: RaftRole<ClientState> = {
         return onAnswer(ctx, state, message);
       case 'redirect':
         return onRedirect(ctx, state, message);
-      case 'refusal':
+      case 'rejection':
         return onRejection(ctx, state, message);
     }
   },

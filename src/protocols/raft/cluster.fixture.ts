@@ -2,6 +2,7 @@
 
 import {
   type Command,
+  type Entry,
   extractOperations,
   type Json,
   type LinkRef,
@@ -11,42 +12,51 @@ import {
   type SimulationConfig,
   type View,
 } from '#/sim';
-import { stateOf } from '../selectors';
+import { getNodeState } from '../selectors';
 import { raft } from './index';
 import type { ServerState } from './state';
+import type { Leadership } from './types';
 
 export const ms = (n: number) => n * 1000;
 
-export type Call = readonly [at: number, client: string, f: string, value?: Json];
-export type TimedCommand = readonly [at: number, command: Command];
+export type Call = readonly [atMs: number, client: string, f: string, value?: Json];
+export type TimedCommand = readonly [atMs: number, command: Command];
 export type Params = Readonly<Record<string, string | number | boolean>>;
 
 export interface ClusterOptions {
-  readonly servers?: number;
+  readonly serverCount?: number;
   readonly params?: Params;
   readonly calls?: readonly Call[];
   readonly commands?: readonly TimedCommand[];
   /** Additional script items, such as event-triggered commands. */
   readonly script?: SimulationConfig['script'];
   readonly durable?: SimulationConfig['durable'];
-  readonly drift?: Readonly<Record<string, number>>;
+  readonly driftPpmByNode?: Readonly<Record<string, number>>;
   readonly seed?: number;
   readonly untilMs?: number;
 }
 
-export const getServerIds = (n: number): string[] => Array.from({ length: n }, (_, i) => `S${i + 1}`);
+export const getServerIds = (count: number): string[] => Array.from({ length: count }, (_, i) => `S${i + 1}`);
 
 const latency = { profile: 'uniform', minUs: ms(10), maxUs: ms(15) } as const;
 
 export function createConfig(options: ClusterOptions): SimulationConfig {
-  const { servers = 5, params = {}, calls = [], commands = [], durable, drift = {}, seed = 1 } = options;
-  const nodeIds = [...getServerIds(servers), 'alice', 'bob'].map(nodeId);
+  const {
+    serverCount = 5,
+    params = {},
+    calls = [],
+    commands = [],
+    durable,
+    driftPpmByNode = {},
+    seed = 1,
+  } = options;
+  const nodeIds = [...getServerIds(serverCount), 'alice', 'bob'].map(nodeId);
   return {
     seed,
     nodes: nodeIds.map((id, i) => ({
       id,
-      role: i < servers ? 'server' : 'client',
-      ...(drift[id] === undefined ? {} : { driftPpm: drift[id] }),
+      role: i < serverCount ? 'server' : 'client',
+      ...(driftPpmByNode[id] === undefined ? {} : { driftPpm: driftPpmByNode[id] }),
     })),
     links: nodeIds.flatMap((a, i) =>
       nodeIds.slice(i + 1).map((b) => ({ between: [a, b] as const, rules: { latency } })),
@@ -67,12 +77,12 @@ export const startCluster = (options: ClusterOptions): Simulation =>
   new Simulation(createConfig(options), raft.protocol, { freeze: true });
 
 /** Returns the directed links between `group` and all other nodes. */
-export function partitionLinks(
+export function getPartitionLinks(
   group: readonly string[],
-  servers = 5,
+  serverCount = 5,
   clients: readonly string[] = [],
 ): LinkRef[] {
-  const others = [...getServerIds(servers), ...clients].filter((id) => !group.includes(id));
+  const others = [...getServerIds(serverCount), ...clients].filter((id) => !group.includes(id));
   return group.flatMap((a) =>
     others.flatMap((b) => [
       { from: nodeId(a), to: nodeId(b) },
@@ -81,25 +91,28 @@ export function partitionLinks(
   );
 }
 
-export const cut = (at: number, links: readonly LinkRef[]): TimedCommand => [at, { verb: 'cut', links }];
-export const heal = (at: number, links: readonly LinkRef[]): TimedCommand => [at, { verb: 'mend', links }];
-export const crash = (at: number, node: string, overrides: object = {}): TimedCommand => [
-  at,
+export const cut = (atMs: number, links: readonly LinkRef[]): TimedCommand => [atMs, { verb: 'cut', links }];
+export const heal = (atMs: number, links: readonly LinkRef[]): TimedCommand => [
+  atMs,
+  { verb: 'heal', links },
+];
+export const crash = (atMs: number, node: string, overrides: object = {}): TimedCommand => [
+  atMs,
   { verb: 'crash', node: nodeId(node), disk: 'kept', ...overrides },
 ];
-export const restart = (at: number, node: string): TimedCommand => [
-  at,
+export const restart = (atMs: number, node: string): TimedCommand => [
+  atMs,
   { verb: 'restart', node: nodeId(node) },
 ];
 
 /** Formats an operation's outcome, such as `ok value 1`. */
-function formatOutcome({ outcome, seen }: OperationRecord): string {
-  const value = seen?.value === undefined ? '' : ` ${JSON.stringify(seen.value)}`;
-  return `${outcome} ${seen?.as ?? 'nothing'}${value}`;
+function formatOutcome({ outcome, observation }: OperationRecord): string {
+  const value = observation?.value === undefined ? '' : ` ${JSON.stringify(observation.value)}`;
+  return `${outcome} ${observation?.as ?? 'nothing'}${value}`;
 }
 
 export const getServerState = (view: View, id: string): ServerState =>
-  stateOf<ServerState>(view.nodes.find((n) => n.id === id)) as ServerState;
+  getNodeState<ServerState>(view.nodes.find((n) => n.id === id)) as ServerState;
 
 /** Returns the names of the violated properties. */
 export function findViolations(simulation: Simulation): string[] {
@@ -122,3 +135,9 @@ export function runCluster(options: ClusterOptions) {
     violations: findViolations(simulation),
   };
 }
+
+/** Lists the elections won, in order, as "<server> <term>". */
+export const getElections = (trace: readonly Entry[]): string[] =>
+  trace.flatMap((e) =>
+    e.type === 'persisted' && e.key === 'leaderships' ? [`${e.node} ${(e.value as Leadership).term}`] : [],
+  );

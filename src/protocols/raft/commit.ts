@@ -2,7 +2,15 @@
 
 import type { NodeId } from '#/sim';
 import { LOG, SNAPSHOT } from './disk';
-import { entriesFrom, entryAt, getEntries, getSnapshot, lastIndex, snapshotIndex, termAt } from './log';
+import {
+  getEntries,
+  getEntriesFrom,
+  getEntryAt,
+  getLastIndex,
+  getSnapshot,
+  getSnapshotIndex,
+  getTermAt,
+} from './log';
 import { stepDownIfRemoved } from './membership';
 import { hasMutation } from './mutant-names';
 import { getQuorumValue } from './quorum';
@@ -19,27 +27,27 @@ import type { LogEntry, RaftContext } from './types';
 function maybeTakeSnapshot(ctx: RaftContext, state: ServerState): void {
   const interval = ctx.params.snapshotEvery;
   const { lastApplied } = state;
-  if (interval === 0 || lastApplied - snapshotIndex(ctx) < interval) return;
-  const lastIncludedTerm = termAt(ctx, lastApplied);
+  if (interval === 0 || lastApplied - getSnapshotIndex(ctx) < interval) return;
+  const lastIncludedTerm = getTermAt(ctx, lastApplied);
   if (lastIncludedTerm < 0) return;
-  const rest = entriesFrom(ctx, lastApplied + 1);
+  const remainingEntries = getEntriesFrom(ctx, lastApplied + 1);
   ctx.persist(SNAPSHOT, {
     lastIncludedIndex: lastApplied,
     lastIncludedTerm,
     members: getMembersAt(ctx, lastApplied),
     machine: copyStateMachine(state.machine),
   });
-  ctx.persist(LOG, rest);
+  ctx.persist(LOG, remainingEntries);
 }
 
 /** Returns the configuration in effect at `index`. */
 function getMembersAt(ctx: RaftContext, index: number): readonly string[] {
-  const latest = getEntries(ctx).findLast((e) => e.f === 'members' && e.index <= index);
-  if (latest) return latest.value as readonly string[];
-  const previous = getSnapshot(ctx);
-  if (previous) return previous.members;
-  const initial = ctx.durable('members');
-  return getMembers(initial === undefined ? {} : { members: initial }, ctx.nodes('server'));
+  const latestChange = getEntries(ctx).findLast((e) => e.f === 'members' && e.index <= index);
+  if (latestChange) return latestChange.value as readonly string[];
+  const snapshot = getSnapshot(ctx);
+  if (snapshot) return snapshot.members;
+  const initialMembers = ctx.durable('members');
+  return getMembers(initialMembers === undefined ? {} : { members: initialMembers }, ctx.nodes('server'));
 }
 
 /**
@@ -49,20 +57,21 @@ function getMembersAt(ctx: RaftContext, index: number): readonly string[] {
 export function advanceCommit(ctx: RaftContext, state: ServerState): void {
   if (state.role !== 'leader') return;
   const { self } = ctx;
-  const last = lastIndex(ctx);
+  const last = getLastIndex(ctx);
   if (last <= state.commitIndex) return;
-  const n = getQuorumValue(ctx, state, (member) =>
+  const quorumIndex = getQuorumValue(ctx, state, (member) =>
     member === self ? last : (state.matchIndex[member] ?? 0),
   );
-  if (n <= state.commitIndex) return;
-  if (termAt(ctx, n) === state.currentTerm || hasMutation(ctx, 'counts-old-terms')) commitTo(ctx, state, n);
+  if (quorumIndex <= state.commitIndex) return;
+  if (getTermAt(ctx, quorumIndex) === state.currentTerm || hasMutation(ctx, 'counts-old-terms'))
+    commitTo(ctx, state, quorumIndex);
 }
 
 export function commitTo(ctx: RaftContext, state: ServerState, index: number): void {
   if (index <= state.commitIndex) return;
   state.commitIndex = index;
   while (state.lastApplied < state.commitIndex) {
-    const entry = entryAt(ctx, state.lastApplied + 1);
+    const entry = getEntryAt(ctx, state.lastApplied + 1);
     if (entry === undefined) break;
     applyEntry(ctx, state, entry);
   }
@@ -71,28 +80,28 @@ export function commitTo(ctx: RaftContext, state: ServerState, index: number): v
   if (state.role === 'leader') stepDownIfRemoved(ctx, state);
 }
 
-/** One-element cache: servers apply the same entry one after another. */
-let cached: { readonly entry: LogEntry; readonly name: string } | null = null;
+/** Caches the last result of `getEntryId`, because all servers apply the same entry in quick succession. */
+let cached: { readonly entry: LogEntry; readonly id: string } | null = null;
 
 /** Identifies an entry as `<term> <call>`, for the property checks. */
 export function getEntryId(entry: LogEntry): string {
   if (cached?.entry !== entry) {
     const { term, f, call } = entry;
-    cached = { entry, name: `${term} ${call === '' ? f : call}` };
+    cached = { entry, id: `${term} ${call === '' ? f : call}` };
   }
-  return cached.name;
+  return cached.id;
 }
 
 function applyEntry(ctx: RaftContext, state: ServerState, entry: LogEntry): void {
   const { index, call } = entry;
   const callId = call === '' ? null : parseCallId(call);
-  const answer = apply(state.machine, entry, callId, hasMutation(ctx, 'runs-retries-again'));
+  const result = apply(state.machine, entry, callId, hasMutation(ctx, 'reapplies-retries'));
   state.lastApplied = index;
   state.applied.push([getEntryId(entry), state.currentTerm]);
   if (state.role !== 'leader' || callId === null) return;
   ctx.send(callId.client as NodeId, 'answer', {
     call,
-    value: answer,
+    value: result,
     index,
     term: entry.term,
     inTerm: state.currentTerm,

@@ -11,12 +11,10 @@ import { formatClientOutcomes } from '../selectors';
 import { client } from './client';
 import { formatMessage, isRoutine, laneLabels } from './describe';
 import { mutantNames } from './mutant-names';
+import { formatCommitIndexes, formatLeaders, formatLogs } from './observers';
 import {
   electionSafety,
   everyOperationAnswered,
-  formatCommitIndexes,
-  formatLeaders,
-  formatLogs,
   goals,
   leaderAvailable,
   leaderCompleteness,
@@ -40,7 +38,7 @@ export const raftCore: ProtocolModule = {
       'delay',
       'duplicate',
       'cut',
-      'mend',
+      'heal',
       'rule',
       'crash',
       'restart',
@@ -74,7 +72,7 @@ export const raftCore: ProtocolModule = {
     leaders: formatLeaders,
     logs: formatLogs,
     commits: formatCommitIndexes,
-    ends: formatClientOutcomes,
+    outcomes: formatClientOutcomes,
   },
   properties: {
     'election safety': electionSafety,

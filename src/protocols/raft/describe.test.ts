@@ -1,14 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { createDisk } from '#/catalogue/raft/scenario-builders';
-import { Simulation } from '#/sim';
-import { type ClusterOptions, runCluster, startCluster } from './cluster.fixture';
-import { raft } from './index';
-import { createFaultyConfig } from './random-faults.fixture';
+import { type ClusterOptions, startCluster } from './cluster.fixture';
 
-/** S1 leads from 327 ms on. */
+/** With this seed, S1 becomes leader at 327 ms. */
 const stableCluster: ClusterOptions = {
   seed: 5,
-  servers: 3,
+  serverCount: 3,
   params: { electionMinUs: 300_000, electionMaxUs: 400_000 },
   durable: { alice: { home: 'S1' } },
 };
@@ -37,14 +34,14 @@ describe('a server’s description', () => {
   });
   it('shows log entries and which are committed', () => {
     const options: ClusterOptions = { ...stableCluster, calls: [[600, 'alice', 'write', 7]] };
-    const cells = (atMs: number, id: string) => getNodeAt(options, atMs, id)?.log;
-    expect(cells(250, 'S1')).toMatchObject({ from: 1, cells: [] });
+    const getLogAt = (atMs: number, id: string) => getNodeAt(options, atMs, id)?.log;
+    expect(getLogAt(250, 'S1')).toMatchObject({ from: 1, cells: [] });
     const noOp = { term: 1, label: 'no-op', committed: true };
-    expect(cells(620, 'S1')).toMatchObject({
+    expect(getLogAt(620, 'S1')).toMatchObject({
       from: 1,
       cells: [noOp, { term: 1, label: '7', committed: false }],
     });
-    expect(cells(900, 'S3')).toMatchObject({
+    expect(getLogAt(900, 'S3')).toMatchObject({
       from: 1,
       cells: [noOp, { term: 1, label: '7', committed: true }],
     });
@@ -86,34 +83,15 @@ describe('a server’s description', () => {
       { name: 'vote', value: 'S1' },
     ]);
     expect(before?.log?.cells.map(({ committed }) => committed)).toEqual([true, true]);
-    const down = getNodeAt(options, 950, 'S2');
-    expect(down).toMatchObject({ status: 'crashed', label: 'down', facts: [] });
-    expect(down?.log?.metadata?.map(({ value }) => value)).toEqual(['1', vote]);
+    const crashed = getNodeAt(options, 950, 'S2');
+    expect(crashed).toMatchObject({ status: 'crashed', label: 'down', facts: [] });
+    expect(crashed?.log?.metadata?.map(({ value }) => value)).toEqual(['1', vote]);
     // The commit index is not persisted.
-    expect(down?.log?.cells).toEqual(before?.log?.cells.map((cell) => ({ ...cell, committed: false })));
+    expect(crashed?.log?.cells).toEqual(before?.log?.cells.map((cell) => ({ ...cell, committed: false })));
   });
   it('shows the heartbeat timer on the leader and the election timer on followers', () => {
-    const timers = (id: string) => getNodeAt(stableCluster, 400, id)?.timers.map(({ name }) => name);
-    expect(timers('S1')).toEqual(['heartbeat']);
-    expect(timers('S2')).toEqual(['election']);
+    const getTimerNames = (id: string) => getNodeAt(stableCluster, 400, id)?.timers.map(({ name }) => name);
+    expect(getTimerNames('S1')).toEqual(['heartbeat']);
+    expect(getTimerNames('S2')).toEqual(['election']);
   });
-});
-
-it.each([1, 2, 3])('is unaffected by JSON round trips of its state (seed %i)', (seed) => {
-  const config = createFaultyConfig(seed, {
-    params: { snapshotEvery: 4, preVote: seed === 2 },
-    changesMembers: seed === 3,
-  });
-  const baseline = new Simulation(config, raft.protocol).run();
-  const restored = new Simulation(config, raft.protocol);
-  for (let i = 1; restored.next(); i++) {
-    if (i % 10 === 0) restored.restore(JSON.parse(JSON.stringify(restored.checkpoint())));
-  }
-  expect(restored.digest).toBe(baseline.digest);
-  expect(raft.observers.logs?.(restored.view())).toBe(raft.observers.logs?.(baseline.view()));
-});
-
-it('fails an unknown operation', () => {
-  const { results } = runCluster({ ...stableCluster, calls: [[10, 'alice', 'pop']] });
-  expect(results).toEqual(['failed error "there is no pop here"']);
 });

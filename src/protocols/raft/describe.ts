@@ -22,11 +22,11 @@ export function formatCommand({ f, value }: { readonly f: string; readonly value
 function getLeaderFacts(state: ServerState): Description['facts'] {
   if (state.role !== 'leader') return [];
   const peers = Object.keys(state.matchIndex).filter((peer) => state.members.includes(peer));
-  const match = peers.map((peer) => `${peer} ${state.matchIndex[peer]}`);
-  const next = peers.map((peer) => `${peer} ${state.nextIndex[peer]}`);
+  const matchIndexes = peers.map((peer) => `${peer} ${state.matchIndex[peer]}`);
+  const nextIndexes = peers.map((peer) => `${peer} ${state.nextIndex[peer]}`);
   return [
-    { name: 'matchIndex', value: match.join(', ') },
-    { name: 'nextIndex', value: next.join(', ') },
+    { name: 'matchIndex', value: matchIndexes.join(', ') },
+    { name: 'nextIndex', value: nextIndexes.join(', ') },
     ...(state.pendingReads.length > 0
       ? [{ name: 'pending reads', value: state.pendingReads.map(({ call }) => call).join(', ') }]
       : []),
@@ -82,14 +82,18 @@ export function describe(state: ServerState, durable: Partial<RaftDisk>): Descri
 }
 
 export const laneLabels: LaneLabels = {
-  // A leader has already persisted its own term, so a later write of the term ends its leadership.
-  leads({ key, value }) {
+  // Returns a label when a disk write starts a leadership, null when it ends one, and otherwise undefined. A
+  // leader persisted its term before winning, so any later write of the term means it stepped down.
+  formatLeadership({ key, value }) {
     if (key === LEADERSHIPS) return `leads term ${(value as Leadership).term}`;
     return key === TERM_AND_VOTE && (value as TermAndVote).currentTerm > 0 ? null : undefined;
   },
 };
 
-/** Empty heartbeats and all AppendEntries replies are routine. The timeline folds periods with nothing else. */
+/**
+ * True for empty heartbeats and AppendEntries replies. The timeline collapses periods that contain only such
+ * messages.
+ */
 export const isRoutine: NonNullable<ProtocolModule['isRoutine']> = (message) => {
   const { kind, body } = asMessage<RaftMessages>(message);
   return kind === 'Appended' || (kind === 'AppendEntries' && body.entries.length === 0);

@@ -7,7 +7,7 @@ export const TERM_AND_VOTE = 'term and vote';
 export const LOG = 'log';
 export const SNAPSHOT = 'snapshot';
 export const MEMBERS = 'members';
-export const LEADERSHIPS = 'led';
+export const LEADERSHIPS = 'leaderships';
 
 export const getTermAndVote = (disk: Partial<RaftDisk>): TermAndVote =>
   disk[TERM_AND_VOTE] ?? { currentTerm: 0, votedFor: '' };
@@ -18,11 +18,14 @@ export const getLeaderships = (disk: Partial<RaftDisk>): readonly Leadership[] =
 export function getLiveEntries(disk: Partial<RaftDisk>): readonly LogEntry[] {
   const entries = disk[LOG] ?? [];
   const snapshot = disk.snapshot;
-  return snapshot === undefined ? entries : entriesAfterSnapshot(snapshot, entries);
+  return snapshot === undefined ? entries : getEntriesAfterSnapshot(snapshot, entries);
 }
 
 /** Returns the entries that follow the snapshot's last entry, or none if the log conflicts with it (§7). */
-export function entriesAfterSnapshot(snapshot: Snapshot, entries: readonly LogEntry[]): readonly LogEntry[] {
+export function getEntriesAfterSnapshot(
+  snapshot: Snapshot,
+  entries: readonly LogEntry[],
+): readonly LogEntry[] {
   const { lastIncludedIndex, lastIncludedTerm } = snapshot;
   const first = entries[0];
   if (first === undefined || first.index === lastIncludedIndex + 1) return entries;
@@ -30,34 +33,41 @@ export function entriesAfterSnapshot(snapshot: Snapshot, entries: readonly LogEn
   return last?.term === lastIncludedTerm ? entries.slice(lastIncludedIndex - first.index + 1) : [];
 }
 
-const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
+const isNonNegativeInteger = (value: unknown): value is number =>
+  Number.isSafeInteger(value) && (value as number) >= 0;
 const isNameList = (value: unknown): boolean =>
   Array.isArray(value) && value.length > 0 && value.every((name) => typeof name === 'string');
 const COMMANDS: readonly string[] = ['no-op', 'members', 'read', 'write', 'cas'];
 
-function findLogError(log: readonly LogEntry[], base: number, currentTerm: number): string | null {
-  let term = 1;
+function findLogError(log: readonly LogEntry[], snapshotIndex: number, currentTerm: number): string | null {
+  let previousTerm = 1;
   for (const [i, entry] of log.entries()) {
     const subject = `entry ${i + 1} of its log`;
-    if (entry.index !== base + i + 1) return `${subject} should have index ${base + i + 1}`;
-    if (!isCount(entry.term) || entry.term < term) return `${subject} has a lower term than its predecessor`;
+    if (entry.index !== snapshotIndex + i + 1) return `${subject} should have index ${snapshotIndex + i + 1}`;
+    if (!isNonNegativeInteger(entry.term) || entry.term < previousTerm)
+      return `${subject} has a lower term than its predecessor`;
     if (entry.term > currentTerm) return `${subject} has a term greater than currentTerm`;
     if (!COMMANDS.includes(entry.f) || typeof entry.call !== 'string' || entry.value === undefined) {
       return `${subject} is not a valid command`;
     }
-    term = entry.term;
+    previousTerm = entry.term;
   }
   return null;
 }
 
 function findDiskError(disk: Partial<RaftDisk>): string | null {
   const { currentTerm, votedFor } = getTermAndVote(disk);
-  if (!isCount(currentTerm) || typeof votedFor !== 'string') return 'its term and vote are malformed';
+  if (!isNonNegativeInteger(currentTerm) || typeof votedFor !== 'string')
+    return 'its term and vote are malformed';
   if (disk[MEMBERS] !== undefined && !isNameList(disk[MEMBERS])) return 'its members are not a list of names';
   const snapshot = disk.snapshot;
   if (snapshot !== undefined) {
     const { lastIncludedIndex, lastIncludedTerm, members } = snapshot;
-    if (!isCount(lastIncludedIndex) || !isCount(lastIncludedTerm) || !isNameList(members)) {
+    if (
+      !isNonNegativeInteger(lastIncludedIndex) ||
+      !isNonNegativeInteger(lastIncludedTerm) ||
+      !isNameList(members)
+    ) {
       return 'its snapshot is malformed';
     }
   }

@@ -4,24 +4,24 @@
  */
 
 import { becomeLeader } from './leader';
-import { lastIndex, lastTerm } from './log';
+import { getLastIndex, getLastTerm } from './log';
 import { hasMutation } from './mutant-names';
 import { countMembers, isMajority, recountReachable } from './quorum';
 import { forEachPeer, isMember, type ServerState } from './state';
-import { persistTermAndVote, randomizeElectionTimeout, resetElectionTimer } from './term';
+import { persistTermAndVote, randomizeElectionTimeout, resetElectionTimer } from './term-and-timers';
 import type { RaftContext, RaftMessage, RequestVote } from './types';
 
 const createVoteRequest = (ctx: RaftContext, term: number): RequestVote => ({
   term,
-  lastLogIndex: lastIndex(ctx),
-  lastLogTerm: lastTerm(ctx),
+  lastLogIndex: getLastIndex(ctx),
+  lastLogTerm: getLastTerm(ctx),
 });
 
 /** "If the logs end with the same term, then whichever log is longer is more up-to-date" (§5.4.1). */
 function isUpToDate(ctx: RaftContext, { lastLogIndex, lastLogTerm }: RequestVote): boolean {
   if (hasMutation(ctx, 'votes-for-any-log')) return true;
-  const localTerm = lastTerm(ctx);
-  return lastLogTerm > localTerm || (lastLogTerm === localTerm && lastLogIndex >= lastIndex(ctx));
+  const localTerm = getLastTerm(ctx);
+  return lastLogTerm > localTerm || (lastLogTerm === localTerm && lastLogIndex >= getLastIndex(ctx));
 }
 
 function campaign(ctx: RaftContext, state: ServerState): void {
@@ -105,7 +105,7 @@ export function onElectionTimeout(ctx: RaftContext, state: ServerState): void {
   if (state.role === 'leader') return;
   state.hasLeaderContact = false;
   state.leader = '';
-  if (!isMember(ctx, state) || isLastTerm(ctx, state)) return;
+  if (!isMember(ctx, state) || hasReachedMaxTerm(ctx, state)) return;
   if (hasMutation(ctx, 'counts-reachable') && state.role === 'candidate') {
     recountReachable(ctx, state);
     if (2 * state.votes.length > state.reachableCount) return becomeLeader(ctx, state);
@@ -117,5 +117,5 @@ export function onElectionTimeout(ctx: RaftContext, state: ServerState): void {
 }
 
 /** `maxTerm` bounds the number of elections during model checking. */
-const isLastTerm = (ctx: RaftContext, { currentTerm }: ServerState): boolean =>
+const hasReachedMaxTerm = (ctx: RaftContext, { currentTerm }: ServerState): boolean =>
   ctx.params.maxTerm > 0 && currentTerm >= ctx.params.maxTerm;

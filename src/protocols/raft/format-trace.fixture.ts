@@ -6,10 +6,10 @@ import type { LogEntry } from './types';
 
 type Body = Readonly<Record<string, Json>>;
 
-const formatEntry = (e: LogEntry): string => `${e.index}:${e.term} ${formatCommand(e)}`;
-const formatEntries = (list: Json): string => {
+const formatLogEntry = (e: LogEntry): string => `${e.index}:${e.term} ${formatCommand(e)}`;
+const formatLogEntries = (list: Json): string => {
   const entries = list as readonly LogEntry[];
-  return entries.length === 0 ? 'nothing' : entries.map(formatEntry).join(', ');
+  return entries.length === 0 ? 'nothing' : entries.map(formatLogEntry).join(', ');
 };
 
 function formatBody(kind: string, body: Body): string {
@@ -21,7 +21,7 @@ function formatBody(kind: string, body: Body): string {
     case 'PreVoted':
       return `term ${body.term}, ${body.voteGranted ? 'yes' : 'no'}`;
     case 'AppendEntries':
-      return `term ${body.term}, after ${body.prevLogIndex}:${body.prevLogTerm} ${formatEntries(body.entries ?? [])}, committed ${body.leaderCommit}`;
+      return `term ${body.term}, after ${body.prevLogIndex}:${body.prevLogTerm} ${formatLogEntries(body.entries ?? [])}, committed ${body.leaderCommit}`;
     case 'Appended':
       return body.success
         ? `term ${body.term}, has up to ${body.matchIndex}`
@@ -37,9 +37,10 @@ function formatBody(kind: string, body: Body): string {
   }
 }
 
-function formatWrite(key: string, value: Json, append: boolean): string | null {
-  if (key === 'log') return append ? `+ ${formatEntry(value as LogEntry)}` : `log ${formatEntries(value)}`;
-  if (key === 'led') return null;
+function formatDiskWrite(key: string, value: Json, isAppend: boolean): string | null {
+  if (key === 'log')
+    return isAppend ? `+ ${formatLogEntry(value as LogEntry)}` : `log ${formatLogEntries(value)}`;
+  if (key === 'leaderships') return null;
   const { currentTerm, votedFor } = value as Body;
   return key === 'term and vote' ? `term ${currentTerm}, vote ${votedFor || 'none'}` : JSON.stringify(value);
 }
@@ -54,13 +55,13 @@ function formatTraceEntry(entry: Entry): string | null {
     case 'timer fired':
       return `${entry.node}  ${entry.name} timer`;
     case 'persisted': {
-      const text = formatWrite(entry.key, entry.value, entry.append);
+      const text = formatDiskWrite(entry.key, entry.value, entry.append);
       return text === null ? null : `${entry.node}  writes ${text}`;
     }
     case 'invoked':
       return `${entry.node}  calls ${entry.f} ${JSON.stringify(entry.value)}`;
     case 'completed':
-      return `${entry.node}  ${entry.op} ${entry.outcome} ${JSON.stringify(entry.seen.value ?? null)}`;
+      return `${entry.node}  ${entry.op} ${entry.outcome} ${JSON.stringify(entry.observation.value ?? null)}`;
     case 'crashed':
     case 'restarted':
       return `${entry.node}  ${entry.type}`;

@@ -1,4 +1,4 @@
-/** Fuzzes correct Raft at length in the scenarios that expose its mutants. */
+/** Checks that correct Raft passes a long fuzzing run in each scenario that exposes one of its mutants. */
 
 import { expect, it, vi } from 'vitest';
 import { loadMutantScenario } from '#/catalogue/mutant-scenario';
@@ -10,18 +10,18 @@ import { mutants } from './mutants';
 vi.setConfig({ testTimeout: 600_000 });
 
 const module = await loadProtocol('raft');
-const instances = new Map<string, { scenario: Scenario; params: object }>();
+const setups = new Map<string, { scenario: Scenario; params: object }>();
 for (const mutant of Object.keys(mutants)) {
-  const instance = await loadMutantScenario(module, mutant);
-  if (!instance) continue;
-  const params = instance.variant.params ?? {};
-  instances.set(`${instance.scenario.name} ${JSON.stringify(params)}`, {
-    scenario: instance.scenario,
+  const setup = await loadMutantScenario(module, mutant);
+  if (!setup) continue;
+  const params = setup.variant.params ?? {};
+  setups.set(`${setup.scenario.name} ${JSON.stringify(params)}`, {
+    scenario: setup.scenario,
     params,
   });
 }
 
-it.each([...instances])('%s: passes 3,000 fault schedules', (_, { params, scenario }) => {
+it.each([...setups])('%s: passes 3,000 fault schedules', (_, { params, scenario }) => {
   const search = fuzzScenario(scenario, module, { variant: { params: { ...params } }, schedules: 3_000 });
   let next = search.next();
   while (!next.done) next = search.next();

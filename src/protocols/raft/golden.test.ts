@@ -6,14 +6,14 @@ import {
   type ClusterOptions,
   crash,
   cut,
+  getPartitionLinks,
   heal,
-  partitionLinks,
   restart,
   runCluster,
 } from './cluster.fixture';
 import { formatTrace } from './format-trace.fixture';
 
-const threeServers: ClusterOptions = { servers: 3, seed: 5, durable: { alice: { home: 'S1' } } };
+const threeServers: ClusterOptions = { serverCount: 3, seed: 5, durable: { alice: { home: 'S1' } } };
 
 it.each<[string, ClusterOptions]>([
   ['election-and-write', { ...threeServers, calls: [[270, 'alice', 'write', 7]], untilMs: 370 }],
@@ -27,7 +27,7 @@ it.each<[string, ClusterOptions]>([
       ],
       durable: { alice: { home: 'S1' }, bob: { home: 'S2' } },
       params: { heartbeatUs: 100_000, retryUs: 0 },
-      commands: [cut(290, partitionLinks(['S1'], 3)), heal(900, partitionLinks(['S1'], 3))],
+      commands: [cut(290, getPartitionLinks(['S1'], 3)), heal(900, getPartitionLinks(['S1'], 3))],
       untilMs: 1010,
     },
   ],
@@ -35,11 +35,11 @@ it.each<[string, ClusterOptions]>([
     'split-vote-and-crash',
     {
       ...threeServers,
-      servers: 5,
+      serverCount: 5,
       params: { electionMinUs: 150_000, electionMaxUs: 152_000, heartbeatUs: 100_000 },
       script: [
         {
-          when: { type: 'persisted', key: 'led' },
+          when: { type: 'persisted', key: 'leaderships' },
           command: { verb: 'crash', node: nodeId('S1'), disk: 'kept' },
         },
       ],

@@ -1,16 +1,16 @@
-/** The leader role: taking office (§5.2), heartbeats and client requests (§8). */
+/** The leader role: initialization after an election (§5.2), heartbeats and client requests (§8). */
 
 import type { Json, NodeId } from '#/sim';
 import { advanceCommit } from './commit';
-import { appendEntry, entryAt, lastIndex } from './log';
-import { proposeMembers, refreshMembers } from './membership';
+import { appendEntry, getEntryAt, getLastIndex } from './log';
+import { planMembershipChange, refreshMembers } from './membership';
 import { hasMutation } from './mutant-names';
 import { recountReachable } from './quorum';
 import { onRead } from './read-index';
 import { broadcastHeartbeat, replicateNewEntry } from './send-entries';
 import { forEachPeer, initProgress, type ServerState } from './state';
 import { findSession, parseCallId } from './state-machine';
-import { ELECTION_TIMER, recordLeadership } from './term';
+import { ELECTION_TIMER, recordLeadership } from './term-and-timers';
 import type { LogEntry, RaftContext, RaftMessage } from './types';
 
 /**
@@ -32,7 +32,7 @@ export function becomeLeader(ctx: RaftContext, state: ServerState): void {
   state.pendingReads = [];
   state.pendingRounds = [];
   state.leaseUntilUs = -1;
-  const index = lastIndex(ctx) + 1;
+  const index = getLastIndex(ctx) + 1;
   state.noOpIndex = 0;
   forEachPeer(ctx, state, (peer) => initProgress(state, peer, index));
   if (!hasMutation(ctx, 'skips-the-no-op')) {
@@ -68,25 +68,25 @@ export function onRequest(ctx: RaftContext, state: ServerState, message: RaftMes
     return;
   }
   if (f === 'read' && ctx.params.reads !== 'log') return onRead(ctx, state, call, from);
-  if (!hasMutation(ctx, 'runs-retries-again')) {
+  if (!hasMutation(ctx, 'reapplies-retries')) {
     const callId = parseCallId(call);
     const session = findSession(state.machine, callId);
     if (session !== null) {
       if (session.serial === callId.serial) resendReply(ctx, from, call, session.answer);
       return;
     }
-    if (isInLog(ctx, state, call)) return;
+    if (isAwaitingApply(ctx, state, call)) return;
   }
   if (f === 'read' || f === 'write' || f === 'cas') return appendCommand(ctx, state, { f, value, call });
-  const change = proposeMembers(ctx, state, f, value);
-  if ('why' in change) ctx.send(from, 'refusal', { call, why: change.why });
+  const change = planMembershipChange(ctx, state, f, value);
+  if ('reason' in change) ctx.send(from, 'rejection', { call, reason: change.reason });
   else appendCommand(ctx, state, { f: 'members', value: change.members, call });
 }
 
 /** True if the call is in the log but not yet applied. */
-function isInLog(ctx: RaftContext, { lastApplied }: ServerState, call: string): boolean {
-  for (let index = lastIndex(ctx); index > lastApplied; index--) {
-    if (entryAt(ctx, index)?.call === call) return true;
+function isAwaitingApply(ctx: RaftContext, { lastApplied }: ServerState, call: string): boolean {
+  for (let index = getLastIndex(ctx); index > lastApplied; index--) {
+    if (getEntryAt(ctx, index)?.call === call) return true;
   }
   return false;
 }
@@ -101,7 +101,7 @@ function appendCommand(
   command: Pick<LogEntry, 'f' | 'value' | 'call'>,
 ): void {
   const { f, value, call } = command;
-  appendEntry(ctx, { index: lastIndex(ctx) + 1, term: state.currentTerm, f, value, call });
+  appendEntry(ctx, { index: getLastIndex(ctx) + 1, term: state.currentTerm, f, value, call });
   if (f === 'members') refreshMembers(ctx, state);
   replicateNewEntry(ctx, state);
   advanceCommit(ctx, state);

@@ -1,8 +1,10 @@
 /**
- * Lease reads (thesis, §6.4.1). Once a majority acknowledges a heartbeat round, the leader serves reads
- * locally for one minimum election timeout from the start of that round, less a margin for clock drift
- * (`driftBoundPercent`). In return, a server does not vote within that timeout of hearing from a leader or of
- * restarting. This is the only place where Raft's safety depends on clocks.
+ * Lease reads (thesis, §6.4.1).
+ *
+ * Once a majority acknowledges a heartbeat round, the leader serves reads locally for one minimum election
+ * timeout from the start of that round, minus a margin for clock drift (`driftBoundPercent`). In return, a
+ * server does not vote within that timeout of hearing from a leader or of restarting. This is the only place
+ * where Raft's safety depends on clocks.
  */
 
 import { hasMutation } from './mutant-names';
@@ -12,7 +14,10 @@ import type { RaftContext } from './types';
 
 export const usesLeases = (ctx: RaftContext): boolean => ctx.params.reads === 'lease';
 
-/** Also called at startup, because the server may have heard from a leader just before crashing. */
+/**
+ * Records when a leader was last heard from. Also called at startup, because the server may have heard from a
+ * leader just before crashing.
+ */
 export function recordLeaderContact(ctx: RaftContext, state: ServerState): void {
   if (usesLeases(ctx)) state.leaderContactUs = ctx.monotonic();
 }
@@ -46,11 +51,11 @@ function extendLease(ctx: RaftContext, state: ServerState): void {
   const { self } = ctx;
   const { round } = state;
   const quorumRound = getQuorumValue(ctx, state, (m) => (m === self ? round : (state.ackedRound[m] ?? 0)));
-  const confirmed = state.pendingRounds.findLast((r) => r.round <= quorumRound);
-  if (confirmed === undefined) return;
-  const startUs = hasMutation(ctx, 'lease-from-the-answer') ? ctx.monotonic() : confirmed.atUs;
+  const confirmedRound = state.pendingRounds.findLast((r) => r.round <= quorumRound);
+  if (confirmedRound === undefined) return;
+  const startUs = hasMutation(ctx, 'lease-from-the-answer') ? ctx.monotonic() : confirmedRound.atUs;
   state.leaseUntilUs = Math.max(state.leaseUntilUs, startUs + getLeaseDurationUs(ctx));
-  state.pendingRounds = state.pendingRounds.filter((r) => r.round > confirmed.round);
+  state.pendingRounds = state.pendingRounds.filter((r) => r.round > confirmedRound.round);
 }
 
 export const hasLease = (ctx: RaftContext, state: ServerState): boolean =>

@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import { checkHistory } from '#/checkers';
 import { buildHistory, getHistoryObject } from '#/scenario/history';
 import { extractOperations } from '#/sim';
-import { crash, cut, heal, type Params, partitionLinks, restart, runCluster } from './cluster.fixture';
+import { crash, cut, getPartitionLinks, heal, type Params, restart, runCluster } from './cluster.fixture';
 import { raft } from './index';
 
-const minority = partitionLinks(['S1', 'S2']);
+const minority = getPartitionLinks(['S1', 'S2']);
 const faults = [cut(950, minority), heal(1500, minority), crash(1600, 'S3'), restart(1900, 'S3')];
 
 describe('five servers stay linearizable through a partition and a crash', () => {

@@ -5,47 +5,48 @@ import type { LogEntry, RaftContext, Snapshot } from './types';
 
 const EMPTY: readonly LogEntry[] = [];
 
-/** Returns a live view of the log without copying it. Use `entriesOf` for a value that can be retained. */
-const viewEntries = (ctx: RaftContext) => ctx.list(LOG) ?? EMPTY;
+/** Returns the log without copying it. Later appends change the result, so use `getEntries` to keep a value. */
+const peekEntries = (ctx: RaftContext) => ctx.list(LOG) ?? EMPTY;
 
+/** Returns the log as an immutable value. */
 export const getEntries = (ctx: RaftContext): readonly LogEntry[] => ctx.durable(LOG) ?? EMPTY;
 
 export const getSnapshot = (ctx: RaftContext): Snapshot | undefined => ctx.durable(SNAPSHOT);
 
 /** Returns the last index covered by the snapshot, or 0. */
-export const snapshotIndex = (ctx: RaftContext): number => getSnapshot(ctx)?.lastIncludedIndex ?? 0;
+export const getSnapshotIndex = (ctx: RaftContext): number => getSnapshot(ctx)?.lastIncludedIndex ?? 0;
 
-export function lastIndex(ctx: RaftContext): number {
-  const entries = viewEntries(ctx);
+export function getLastIndex(ctx: RaftContext): number {
+  const entries = peekEntries(ctx);
   const last = entries[entries.length - 1];
-  return last === undefined ? snapshotIndex(ctx) : last.index;
+  return last === undefined ? getSnapshotIndex(ctx) : last.index;
 }
 
-export function lastTerm(ctx: RaftContext): number {
-  const entries = viewEntries(ctx);
+export function getLastTerm(ctx: RaftContext): number {
+  const entries = peekEntries(ctx);
   const last = entries[entries.length - 1];
   return last === undefined ? (getSnapshot(ctx)?.lastIncludedTerm ?? 0) : last.term;
 }
 
 /** Returns the entry at `index`, unless it is compacted or beyond the end. */
-export function entryAt(ctx: RaftContext, index: number): LogEntry | undefined {
-  const entries = viewEntries(ctx);
+export function getEntryAt(ctx: RaftContext, index: number): LogEntry | undefined {
+  const entries = peekEntries(ctx);
   const first = entries[0];
   return first === undefined ? undefined : entries[index - first.index];
 }
 
 /** Returns the term at `index`: 0 for index 0, −1 if unknown. */
-export function termAt(ctx: RaftContext, index: number): number {
+export function getTermAt(ctx: RaftContext, index: number): number {
   if (index === 0) return 0;
-  const entry = entryAt(ctx, index);
+  const entry = getEntryAt(ctx, index);
   if (entry !== undefined) return entry.term;
   const snapshot = getSnapshot(ctx);
   return snapshot !== undefined && snapshot.lastIncludedIndex === index ? snapshot.lastIncludedTerm : -1;
 }
 
 /** Returns up to `limit` entries starting at `index`. A limit of 0 means all. */
-export function entriesFrom(ctx: RaftContext, index: number, limit = 0): readonly LogEntry[] {
-  const entries = viewEntries(ctx);
+export function getEntriesFrom(ctx: RaftContext, index: number, limit = 0): readonly LogEntry[] {
+  const entries = peekEntries(ctx);
   const first = entries[0];
   if (first === undefined || index > (entries[entries.length - 1] as LogEntry).index) return EMPTY;
   const offset = Math.max(0, index - first.index);

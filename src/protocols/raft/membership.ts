@@ -7,10 +7,10 @@
 
 import type { NodeId } from '#/sim';
 import { MEMBERS } from './disk';
-import { getEntries, getSnapshot, lastIndex, snapshotIndex, termAt } from './log';
+import { getEntries, getLastIndex, getSnapshot, getSnapshotIndex, getTermAt } from './log';
 import { hasMutation } from './mutant-names';
 import { getMembers, initProgress, isMember, type ServerState } from './state';
-import { becomeFollower } from './term';
+import { becomeFollower } from './term-and-timers';
 import type { RaftContext } from './types';
 
 /** Recomputes the configuration after the log has changed. */
@@ -22,36 +22,36 @@ export function refreshMembers(ctx: RaftContext, state: ServerState): void {
   if (state.role !== 'leader') return;
   for (const member of state.members) {
     if (member === ctx.self || state.nextIndex[member] !== undefined) continue;
-    initProgress(state, member, lastIndex(ctx));
+    initProgress(state, member, getLastIndex(ctx));
   }
 }
 
 /** Returns the configuration after adding or removing `server`, or the reason for rejecting the change. */
-export function proposeMembers(
+export function planMembershipChange(
   ctx: RaftContext,
   state: ServerState,
-  f: string,
+  operation: string,
   server: unknown,
-): { readonly members: readonly string[] } | { readonly why: string } {
+): { readonly members: readonly string[] } | { readonly reason: string } {
   const { members } = state;
-  if (!ctx.nodes('server').includes(server as NodeId)) return { why: 'there is no such server' };
-  const name = server as string;
-  if (members.includes(name) === (f === 'add')) {
-    return { why: f === 'add' ? 'it is a member already' : 'it is no member' };
+  if (!ctx.nodes('server').includes(server as NodeId)) return { reason: 'there is no such server' };
+  const serverId = server as string;
+  if (members.includes(serverId) === (operation === 'add')) {
+    return { reason: operation === 'add' ? 'it is a member already' : 'it is no member' };
   }
-  const base = snapshotIndex(ctx);
+  const snapshotIndex = getSnapshotIndex(ctx);
   const hasPendingChange = getEntries(ctx).some(
-    (e) => e.f === 'members' && e.index > state.commitIndex && e.index > base,
+    (e) => e.f === 'members' && e.index > state.commitIndex && e.index > snapshotIndex,
   );
-  if (hasPendingChange) return { why: 'another change is not yet committed' };
-  const hasCommittedInTerm = termAt(ctx, state.commitIndex) === state.currentTerm;
+  if (hasPendingChange) return { reason: 'another change is not yet committed' };
+  const hasCommittedInTerm = getTermAt(ctx, state.commitIndex) === state.currentTerm;
   if (!hasCommittedInTerm && !hasMutation(ctx, 'changes-members-at-once')) {
-    return { why: 'the leader has not yet committed an entry of its term' };
+    return { reason: 'the leader has not yet committed an entry of its term' };
   }
-  if (f === 'add') return { members: [...members, name].sort() };
+  if (operation === 'add') return { members: [...members, serverId].sort() };
   return members.length === 1
-    ? { why: 'it is the only member' }
-    : { members: members.filter((m) => m !== name) };
+    ? { reason: 'it is the only member' }
+    : { members: members.filter((m) => m !== serverId) };
 }
 
 /** "A leader that is removed from the configuration steps down once the Cnew entry is committed" (thesis, §4.2.2). */

@@ -11,14 +11,14 @@ import type { MutantName } from './mutant-names';
 vi.setConfig({ testTimeout: 60_000 });
 
 const scenario = schema.parse(threeServers);
-const safety = Object.keys(raft.properties).filter((name) => raft.properties[name]?.isInvariant);
+const safetyProperties = Object.keys(raft.properties).filter((name) => raft.properties[name]?.isInvariant);
 
-/** Explores without client calls. */
-const explore = (crashes: readonly string[], mutant: MutantName | 'none' = 'none') =>
+/** Explores every schedule of a run without client calls, in which one of `crashableNodes` may crash. */
+const explore = (crashableNodes: readonly string[], mutant: MutantName | 'none' = 'none') =>
   exploreScenario(scenario, raft, {
-    bounds: crashes.length === 0 ? {} : { maxCrashes: 1, mayCrash: crashes as NodeId[] },
+    bounds: crashableNodes.length === 0 ? {} : { maxCrashes: 1, mayCrash: crashableNodes as NodeId[] },
     variant: { params: { mutant }, workload: [] },
-    properties: safety,
+    properties: safetyProperties,
   });
 
 describe('every schedule of one election', () => {

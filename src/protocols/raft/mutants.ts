@@ -19,38 +19,38 @@ export const mutants = {
     misconception:
       'A server that hears from a leader steps down, and to step down is to start over: as a follower that has voted for nobody.',
     breaks: 'election safety',
-    faults: ['cut', 'mend', 'delay', 'rule'],
+    faults: ['cut', 'heal', 'delay', 'rule'],
     setup: { scenario: 'raft-row-longer', bounds: {} },
   },
   'counts-old-terms': {
     misconception: 'An entry is committed as soon as a majority stores it, whatever term it is of.',
     breaks: 'leader completeness',
-    faults: ['crash', 'restart', 'cut', 'mend'],
+    faults: ['crash', 'restart', 'cut', 'heal'],
     params: { maxEntries: 1 },
     setup: { scenario: 'raft-row-overwrites', bounds: {} },
   },
   'votes-for-any-log': {
     misconception: 'One vote a term is enough; what is in the candidate’s log will sort itself out.',
     breaks: 'leader completeness',
-    faults: ['cut', 'mend'],
+    faults: ['cut', 'heal'],
     setup: { scenario: 'raft-row', bounds: {} },
   },
   'counts-reachable': {
     misconception: 'Servers that do not answer do not count: a majority of the rest will do.',
     breaks: 'state-machine safety',
-    faults: ['cut', 'mend'],
+    faults: ['cut', 'heal'],
     setup: { scenario: 'raft-row', bounds: {} },
   },
   'does-not-step-down': {
     misconception: 'A leader that learns of a later term takes note of it and goes on leading.',
     breaks: 'election safety',
-    faults: ['cut', 'mend'],
+    faults: ['cut', 'heal'],
     setup: { scenario: 'raft-row', bounds: {} },
   },
   'accepts-old-leaders': {
     misconception: 'What a leader sends is to be stored; terms only matter when voting.',
     breaks: 'leader completeness',
-    faults: ['cut', 'mend', 'delay', 'pause', 'resume'],
+    faults: ['cut', 'heal', 'delay', 'pause', 'resume'],
     setup: { scenario: 'raft-row', bounds: {} },
   },
   'answers-before-storing': {
@@ -59,7 +59,7 @@ export const mutants = {
     faults: ['crash', 'restart'],
     setup: { scenario: 'raft-row', bounds: { maxCrashes: 1 } },
   },
-  'cuts-on-every-append': {
+  'truncates-on-every-append': {
     misconception:
       'After the previous entry fits, the rest of the log can go: the leader has just sent what follows.',
     breaks: 'leader completeness',
@@ -87,17 +87,17 @@ export const mutants = {
     faults: ['crash'],
     setup: { scenario: 'raft-three' },
   },
-  'commits-what-does-not-fit': {
+  'commits-unmatched-entries': {
     misconception:
       'The commit index that a heartbeat carries holds for every follower whose log is that long.',
     breaks: 'state-machine safety',
-    faults: ['cut', 'mend'],
+    faults: ['cut', 'heal'],
     setup: { scenario: 'raft-row-logs', bounds: {} },
   },
-  'reads-without-asking': {
+  'reads-without-quorum': {
     misconception: 'The leader has the latest value, so it can answer reads at once.',
     breaks: 'linearizable',
-    faults: ['cut', 'mend'],
+    faults: ['cut', 'heal'],
     setup: {
       scenario: 'raft-row-calls',
       bounds: {
@@ -114,7 +114,7 @@ export const mutants = {
     faults: ['crash'],
     setup: { scenario: 'raft-pair', bounds: {} },
   },
-  'runs-retries-again': {
+  'reapplies-retries': {
     misconception: 'A request that comes a second time was lost the first time.',
     breaks: 'linearizable',
     faults: ['drop', 'duplicate', 'rule'],
@@ -129,21 +129,21 @@ export const mutants = {
   'lease-without-margin': {
     misconception: 'All clocks run at the same rate, so a lease may last as long as the others keep still.',
     breaks: 'linearizable',
-    faults: ['cut', 'mend', 'clock'],
+    faults: ['cut', 'heal', 'clock'],
     params: { reads: 'lease' },
     setup: { scenario: 'raft-row-leases' },
   },
   'lease-from-the-answer': {
     misconception: 'A lease begins when the answers of a majority have come in.',
     breaks: 'linearizable',
-    faults: ['cut', 'mend', 'delay', 'rule'],
+    faults: ['cut', 'heal', 'delay', 'rule'],
     params: { reads: 'lease' },
     setup: { scenario: 'raft-row-leases', params: { driftBoundPercent: 1 } },
   },
   'changes-members-at-once': {
     misconception: 'One server at a time is safe, so a new leader may change the members right away.',
     breaks: 'leader completeness',
-    faults: ['cut', 'mend'],
+    faults: ['cut', 'heal'],
     setup: { scenario: 'raft-members', bounds: {} },
   },
 } as const satisfies Readonly<Record<MutantName, Mutant>>;

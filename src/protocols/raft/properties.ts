@@ -1,47 +1,20 @@
 /**
- * The safety properties of Figure 3, plus liveness properties, observers and goals.
+ * The safety properties of Figure 3, and the liveness properties.
+ *
  * The safety properties range over the whole execution, so nodes record history for them: the terms a server
- * led (on disk), the entries it applied since starting (in memory), and the entry behind each reply (on
- * clients). Entries applied before a crash and never reported to a client are not checked.
+ * led (on disk), the entries it applied since starting (in memory), and the entry that produced each reply
+ * (on clients). Entries applied before a crash and never reported to a client are not checked.
  */
 
-import type { NodeView, View } from '#/sim';
+import type { View } from '#/sim';
 import type { Goal, Property } from '../module';
-import { diskOf, nodesOf, paramsOf, stateOf } from '../selectors';
+import { getNodeDisk, getNodeState, getRoleNodes, getRunParams } from '../selectors';
 import type { ClientState } from './client';
 import { getEntryId } from './commit';
-import { getLeaderships, getLiveEntries, getTermAndVote } from './disk';
+import { getLeaderships, getTermAndVote } from './disk';
+import { formatLeaders, getLog } from './observers';
 import type { ServerState } from './state';
 import type { LogEntry, RaftDisk, RaftParams } from './types';
-
-/** Formats the current leaders as "S2 in term 3", or "nobody". */
-export function formatLeaders(view: View): string {
-  const leaderNodes = nodesOf(view, 'server').filter((node) => stateOf<ServerState>(node)?.role === 'leader');
-  const leaders = leaderNodes.map((node) => ({
-    id: node.id,
-    term: stateOf<ServerState>(node)?.currentTerm ?? 0,
-  }));
-  leaders.sort((a, b) => a.term - b.term);
-  return leaders.map(({ id, term }) => `${id} in term ${term}`).join(', ') || 'nobody';
-}
-
-/** Formats each log by its terms, as in the paper: "S1 1 1 4, S2 1 1". An ellipsis marks a snapshot. */
-export const formatLogs = (view: View): string =>
-  nodesOf(view, 'server')
-    .map((node) => {
-      const log = getLog(node);
-      const prefix = log[0] !== undefined && log[0].index > 1 ? ['…'] : [];
-      return [node.id, ...prefix, ...log.map(({ term }) => term)].join(' ');
-    })
-    .join(', ');
-
-/** Formats each commit index: "S1 3, S2 3, S3 down". */
-export const formatCommitIndexes = (view: View): string =>
-  nodesOf(view, 'server')
-    .map((node) => `${node.id} ${stateOf<ServerState>(node)?.commitIndex ?? 'down'}`)
-    .join(', ');
-
-export const getLog = (node: NodeView): readonly LogEntry[] => getLiveEntries(diskOf<RaftDisk>(node));
 
 /** Creates an invariant from a function that describes a violation, or returns null. */
 const createInvariant = (description: string, findViolation: (view: View) => string | null): Property => ({
@@ -53,9 +26,9 @@ const createInvariant = (description: string, findViolation: (view: View) => str
 
 export const electionSafety = createInvariant('At most one leader is elected in a given term.', (view) => {
   const leaderByTerm = new Map<number, string>();
-  for (const node of nodesOf(view, 'server')) {
-    const state = stateOf<ServerState>(node);
-    const terms = getLeaderships(diskOf<RaftDisk>(node)).map(({ term }) => term);
+  for (const node of getRoleNodes(view, 'server')) {
+    const state = getNodeState<ServerState>(node);
+    const terms = getLeaderships(getNodeDisk<RaftDisk>(node)).map(({ term }) => term);
     if (state?.role === 'leader') terms.push(state.currentTerm);
     for (const term of terms) {
       const leader = leaderByTerm.get(term) ?? node.id;
@@ -72,10 +45,10 @@ function findDivergence(a: readonly LogEntry[], b: readonly LogEntry[]): number 
   const last = Math.min(a.at(-1)?.index ?? 0, b.at(-1)?.index ?? 0);
   let hasMatched = false;
   for (let index = last; index >= first; index--) {
-    const [x, y] = [a[index - (a[0] as LogEntry).index], b[index - (b[0] as LogEntry).index]];
-    if (x === undefined || y === undefined) return index;
-    const isSameTerm = x.term === y.term;
-    if (isSameTerm && getEntryId(x) !== getEntryId(y)) return index;
+    const [entryA, entryB] = [a[index - (a[0] as LogEntry).index], b[index - (b[0] as LogEntry).index]];
+    if (entryA === undefined || entryB === undefined) return index;
+    const isSameTerm = entryA.term === entryB.term;
+    if (isSameTerm && getEntryId(entryA) !== getEntryId(entryB)) return index;
     if (hasMatched && !isSameTerm) return index;
     hasMatched ||= isSameTerm;
   }
@@ -85,7 +58,7 @@ function findDivergence(a: readonly LogEntry[], b: readonly LogEntry[]): number 
 export const logMatching = createInvariant(
   'If two logs contain an entry with the same index and term, then the logs are identical in all entries up through that index.',
   (view) => {
-    const servers = nodesOf(view, 'server');
+    const servers = getRoleNodes(view, 'server');
     const logs = servers.map(getLog);
     for (let i = 0; i < logs.length; i++) {
       for (let k = i + 1; k < logs.length; k++) {
@@ -98,46 +71,47 @@ export const logMatching = createInvariant(
   },
 );
 
-/** An entry known to be committed by term `inTerm`. */
+/** An entry known to have been committed in term `inTerm` or earlier. */
 interface CommittedEntry {
   /** The server that applied it, or the client that received its result. */
   readonly witness: string;
   readonly index: number;
-  readonly name: string;
+  /** As returned by `getEntryId`. */
+  readonly entryId: string;
   readonly inTerm: number;
 }
 
 function getCommittedEntries(view: View): readonly CommittedEntry[] {
   const entries: CommittedEntry[] = [];
-  for (const node of nodesOf(view, 'server')) {
-    const state = stateOf<ServerState>(node);
-    state?.applied.forEach(([name, inTerm], i) => {
-      entries.push({ witness: node.id, index: state.appliedFrom + i, name, inTerm });
+  for (const node of getRoleNodes(view, 'server')) {
+    const state = getNodeState<ServerState>(node);
+    state?.applied.forEach(([entryId, inTerm], i) => {
+      entries.push({ witness: node.id, index: state.appliedFrom + i, entryId, inTerm });
     });
   }
-  for (const node of nodesOf(view, 'client')) {
-    for (const [index, term, call, inTerm] of stateOf<ClientState>(node)?.receipts ?? []) {
-      entries.push({ witness: node.id, index, name: `${term} ${call}`, inTerm });
+  for (const node of getRoleNodes(view, 'client')) {
+    for (const [index, term, call, inTerm] of getNodeState<ClientState>(node)?.receipts ?? []) {
+      entries.push({ witness: node.id, index, entryId: `${term} ${call}`, inTerm });
     }
   }
   return entries;
 }
 
-const parseTerm = (name: string): number => Number(name.slice(0, name.indexOf(' ')));
+const parseTerm = (entryId: string): number => Number(entryId.slice(0, entryId.indexOf(' ')));
 
 /** Formats an entry as "alice/1 of term 2". */
-const formatEntry = ({ name }: CommittedEntry): string =>
-  `${name.slice(name.indexOf(' ') + 1)} of term ${parseTerm(name)}`;
+const formatEntry = ({ entryId }: CommittedEntry): string =>
+  `${entryId.slice(entryId.indexOf(' ') + 1)} of term ${parseTerm(entryId)}`;
 
 export const leaderCompleteness = createInvariant(
   'If a log entry is committed in a given term, then that entry is present in the logs of the leaders of all higher-numbered terms.',
   (view) => {
     const committed = getCommittedEntries(view);
-    for (const node of nodesOf(view, 'server')) {
-      for (const { term, base, terms } of getLeaderships(diskOf<RaftDisk>(node))) {
-        for (const { index, name, inTerm } of committed) {
-          if (inTerm >= term || index <= base || terms[index - base - 1] === parseTerm(name)) continue;
-          return `Entry ${index} of term ${parseTerm(name)} was committed in term ${inTerm}, and ${node.id} came to lead term ${term} without it.`;
+    for (const node of getRoleNodes(view, 'server')) {
+      for (const { term, base, terms } of getLeaderships(getNodeDisk<RaftDisk>(node))) {
+        for (const { index, entryId, inTerm } of committed) {
+          if (inTerm >= term || index <= base || terms[index - base - 1] === parseTerm(entryId)) continue;
+          return `Entry ${index} of term ${parseTerm(entryId)} was committed in term ${inTerm}, and ${node.id} came to lead term ${term} without it.`;
         }
       }
     }
@@ -152,7 +126,7 @@ export const stateMachineSafety = createInvariant(
     for (const entry of getCommittedEntries(view)) {
       const other = byIndex.get(entry.index) ?? entry;
       byIndex.set(entry.index, entry);
-      if (other.name !== entry.name) {
+      if (other.entryId !== entry.entryId) {
         return `As entry ${entry.index}, ${other.witness} has ${formatEntry(other)}, and ${entry.witness} has ${formatEntry(entry)}.`;
       }
     }
@@ -164,10 +138,10 @@ export const stateMachineSafety = createInvariant(
 export const leaderAvailable: Property = {
   description: 'A leader serves: a majority runs and follows it. Check it once all faults are healed.',
   holds: (view) => {
-    const running = nodesOf(view, 'server').filter((node) => node.status === 'running');
+    const running = getRoleNodes(view, 'server').filter((node) => node.status === 'running');
     const states = running.map((node) => ({
       id: node.id as string,
-      state: stateOf<ServerState>(node) as ServerState,
+      state: getNodeState<ServerState>(node) as ServerState,
     }));
     return states.some(({ id, state }) => {
       if (state.role !== 'leader') return false;
@@ -185,11 +159,12 @@ export const everyOperationAnswered: Property = {
   holds: (_, operations) => operations.every((op) => op.outcome === 'ok'),
 };
 
-/** True if another election may start. Running out of terms under `maxTerm` is not a liveness failure. */
+/** True if another election may start. Reaching `maxTerm` is not a liveness failure. */
 function canCampaign(view: View): boolean {
-  const maxTerm = paramsOf<RaftParams>(view).maxTerm;
+  const maxTerm = getRunParams<RaftParams>(view).maxTerm;
   return view.nodes.every(
-    (n) => n.role !== 'server' || maxTerm === 0 || getTermAndVote(diskOf<RaftDisk>(n)).currentTerm < maxTerm,
+    (n) =>
+      n.role !== 'server' || maxTerm === 0 || getTermAndVote(getNodeDisk<RaftDisk>(n)).currentTerm < maxTerm,
   );
 }
 

@@ -4,7 +4,7 @@ import { hasMutation } from './mutant-names';
 import { isMember, type ServerState } from './state';
 import type { RaftContext } from './types';
 
-/** Returns the cluster size. The `counts-reachable` mutant counts only recently heard servers. */
+/** Returns the cluster size. The `counts-reachable` mutant counts only the servers that responded recently. */
 const getVoterCount = (ctx: RaftContext, state: ServerState): number =>
   hasMutation(ctx, 'counts-reachable') && state.role === 'leader'
     ? state.reachableCount

@@ -18,11 +18,11 @@ import {
   crash,
   createConfig,
   cut,
+  getPartitionLinks,
   getServerIds,
   heal,
   ms,
   type Params,
-  partitionLinks,
   restart,
   type TimedCommand,
 } from './cluster.fixture';
@@ -31,14 +31,14 @@ type Rng = (n: number) => number;
 
 /** Creates a xorshift generator of integers from 0 to n − 1. */
 function createRng(seed: number): Rng {
-  let word = (Math.imul(seed, 2_654_435_761) ^ 0x5bd1e995) >>> 0 || 1;
+  let state = (Math.imul(seed, 2_654_435_761) ^ 0x5bd1e995) >>> 0 || 1;
   return (n) => {
-    word ^= word << 13;
-    word >>>= 0;
-    word ^= word >>> 17;
-    word ^= word << 5;
-    word >>>= 0;
-    return word % n;
+    state ^= state << 13;
+    state >>>= 0;
+    state ^= state >>> 17;
+    state ^= state << 5;
+    state >>>= 0;
+    return state % n;
   };
 }
 
@@ -46,16 +46,16 @@ function createRng(seed: number): Rng {
 const FAULTS_END_MS = 3000;
 const RUN_END_MS = 5000;
 
-function randomCalls(rng: Rng, servers: number, changesMembers: boolean): Call[] {
+function generateCalls(rng: Rng, serverCount: number, changesMembers: boolean): Call[] {
   let lastValue = 0;
   return Array.from({ length: 16 }, (): Call => {
-    const [at, client] = [rng(2600), ['alice', 'bob'][rng(2)] as string];
+    const [atMs, client] = [rng(2600), ['alice', 'bob'][rng(2)] as string];
     if (changesMembers && rng(3) === 0)
-      return [at, client, rng(2) === 0 ? 'add' : 'remove', `S${1 + rng(servers)}`];
+      return [atMs, client, rng(2) === 0 ? 'add' : 'remove', `S${1 + rng(serverCount)}`];
     const roll = rng(6);
-    if (roll < 3) return [at, client, 'read'];
-    if (roll < 5) return [at, client, 'write', ++lastValue];
-    return [at, client, 'cas', [rng(lastValue + 1), ++lastValue]];
+    if (roll < 3) return [atMs, client, 'read'];
+    if (roll < 5) return [atMs, client, 'write', ++lastValue];
+    return [atMs, client, 'cas', [rng(lastValue + 1), ++lastValue]];
   });
 }
 
@@ -70,54 +70,54 @@ const DEFAULT_CRASH_TRIGGERS = [
 ];
 
 /** Picks a random non-empty proper subset of the servers. */
-const pickServers = (rng: Rng, servers: number): string[] => {
-  const serverIds = getServerIds(servers);
-  const picked = serverIds.filter(() => rng(2) === 0).slice(0, servers - 1);
-  return picked.length > 0 ? picked : [serverIds[rng(servers)] as string];
+const pickServers = (rng: Rng, serverCount: number): string[] => {
+  const serverIds = getServerIds(serverCount);
+  const picked = serverIds.filter(() => rng(2) === 0).slice(0, serverCount - 1);
+  return picked.length > 0 ? picked : [serverIds[rng(serverCount)] as string];
 };
 
-function randomPartition(rng: Rng, servers: number): LinkRef[] {
+function generatePartition(rng: Rng, serverCount: number): LinkRef[] {
   const clients = ['alice', 'bob'].filter(() => rng(2) === 0);
-  const links = partitionLinks(pickServers(rng, servers), servers, clients);
+  const links = getPartitionLinks(pickServers(rng, serverCount), serverCount, clients);
   // Sometimes the partition is partial or one-way.
   const subset = rng(3) === 0 ? links.filter(() => rng(4) > 0) : links;
   return subset.length > 0 ? subset : links;
 }
 
-function randomFault(rng: Rng, servers: number, triggers: readonly string[]): TimedCommand[] {
-  const at = rng(2500);
-  const until = Math.min(FAULTS_END_MS, at + 30 + rng(900));
-  const name = `S${1 + rng(servers)}`;
+function generateFault(rng: Rng, serverCount: number, triggers: readonly string[]): TimedCommand[] {
+  const atMs = rng(2500);
+  const untilMs = Math.min(FAULTS_END_MS, atMs + 30 + rng(900));
+  const name = `S${1 + rng(serverCount)}`;
   const node = nodeId(name) as NodeId;
   switch (rng(8)) {
     case 0:
     case 1:
-      return [crash(at, name), restart(until, name)];
+      return [crash(atMs, name), restart(untilMs, name)];
     case 2:
     case 3:
       return [
-        crash(at, name, { afterEffect: rng(5), on: triggers[rng(triggers.length)] as string }),
+        crash(atMs, name, { afterEffect: rng(5), on: triggers[rng(triggers.length)] as string }),
         [FAULTS_END_MS - 600, { verb: 'disarm', node }],
       ];
     case 4:
     case 5: {
-      const links = randomPartition(rng, servers);
-      return [cut(at, links), heal(until, links)];
+      const links = generatePartition(rng, serverCount);
+      return [cut(atMs, links), heal(untilMs, links)];
     }
     case 6:
       return [
-        [at, { verb: 'pause', node }],
-        [until, { verb: 'resume', node }],
+        [atMs, { verb: 'pause', node }],
+        [untilMs, { verb: 'resume', node }],
       ];
     default:
       return [
-        [at, { verb: 'slow', node, factor: 2 + rng(4) }],
-        [until, { verb: 'slow', node, factor: 1 }],
+        [atMs, { verb: 'slow', node, factor: 2 + rng(4) }],
+        [untilMs, { verb: 'slow', node, factor: 1 }],
       ];
   }
 }
 
-/** Mixed latencies make duplicates arrive late and majorities vary. */
+/** Different latencies per link make duplicates arrive late, and vary which servers form a majority. */
 const latencies: readonly Latency[] = [
   { profile: 'uniform', minUs: ms(1), maxUs: ms(5) },
   { profile: 'uniform', minUs: ms(10), maxUs: ms(15) },
@@ -126,7 +126,7 @@ const latencies: readonly Latency[] = [
 ];
 
 export interface FaultOptions {
-  readonly servers?: number;
+  readonly serverCount?: number;
   readonly params?: Params;
   /** Adds membership changes to the workload. */
   readonly changesMembers?: boolean;
@@ -135,29 +135,29 @@ export interface FaultOptions {
   /** The number of additional faults. */
   readonly extraFaults?: number;
   /** The message kinds and timers that can trigger a mid-handler crash. */
-  readonly crashesOn?: readonly string[];
+  readonly crashTriggers?: readonly string[];
 }
 
 export function createFaultyConfig(
   seed: number,
   {
-    servers = 5,
+    serverCount = 5,
     params = {},
     changesMembers = false,
     driftPpm = 0,
     extraFaults = 0,
-    crashesOn: triggers = DEFAULT_CRASH_TRIGGERS,
+    crashTriggers: triggers = DEFAULT_CRASH_TRIGGERS,
   }: FaultOptions,
 ): SimulationConfig {
   const rng = createRng(seed);
-  const calls = randomCalls(rng, servers, changesMembers);
+  const calls = generateCalls(rng, serverCount, changesMembers);
   const faults: TimedCommand[] = Array.from({ length: 1 + extraFaults + rng(8) }, () =>
-    randomFault(rng, servers, triggers),
+    generateFault(rng, serverCount, triggers),
   ).flat();
   const maxFaultPercent = 1 + rng(4) * 8;
-  const serverIds = getServerIds(servers).map(nodeId);
+  const serverIds = getServerIds(serverCount).map(nodeId);
   // Restart crashed nodes quickly, so that they can receive the same request again.
-  const restarts: ScriptItem[] = getServerIds(servers).flatMap((name) =>
+  const restarts: ScriptItem[] = getServerIds(serverCount).flatMap((name) =>
     [1, 2, 3].map((nth) => ({
       when: { type: 'crashed', node: name, nth },
       afterUs: ms(1 + rng(rng(2) === 0 ? 30 : 600)),
@@ -165,14 +165,14 @@ export function createFaultyConfig(
     })),
   );
   const config = createConfig({
-    servers,
+    serverCount,
     calls,
     commands: faults,
     seed,
     untilMs: RUN_END_MS,
     params: { timeoutUs: ms(900), retryUs: ms(150), ...params },
     ...(driftPpm > 0 && {
-      drift: Object.fromEntries(serverIds.map((id) => [id, rng(2 * driftPpm + 1) - driftPpm])),
+      driftPpmByNode: Object.fromEntries(serverIds.map((id) => [id, rng(2 * driftPpm + 1) - driftPpm])),
     }),
   });
   const healNetwork: Command = {

@@ -24,8 +24,8 @@ function checkRun(
   const simulation = new Simulation(createFaultyConfig(seed, options), raft.protocol).run();
   const operations = extractOperations(simulation.trace);
   const view = simulation.view();
-  const names = Object.keys(raft.properties).filter((name) => name !== 'every operation answered');
-  const violations = names.filter((name) => !raft.properties[name]?.holds(view, operations));
+  const propertyNames = Object.keys(raft.properties).filter((name) => name !== 'every operation answered');
+  const violations = propertyNames.filter((name) => !raft.properties[name]?.holds(view, operations));
   const history = buildHistory(`seed ${seed}`, operations, raft);
   if (history) {
     const { verdict, reason } = checkHistory(history, 'cas-register', 'linearizable');
@@ -41,7 +41,7 @@ describe(`all properties hold in ${RUNS} random fault schedules`, () => {
     ['default parameters', {}],
     [
       'three servers with short timeouts, one entry at a time',
-      { servers: 3, extraFaults: 15, params: { ...fastTimeouts, maxEntries: 1 } },
+      { serverCount: 3, extraFaults: 15, params: { ...fastTimeouts, maxEntries: 1 } },
     ],
     ['pre-vote and reads through the log', { params: { preVote: true, reads: 'log' } }],
     ['snapshots', { extraFaults: 8, params: { snapshotEvery: 3 } }],
@@ -66,7 +66,7 @@ describe(`all properties hold in ${RUNS} random fault schedules`, () => {
 });
 
 describe('random fault schedules', () => {
-  const threeFastServers: FaultOptions = { servers: 3, extraFaults: 20, params: fastTimeouts };
+  const threeFastServers: FaultOptions = { serverCount: 3, extraFaults: 20, params: fastTimeouts };
   it.each<[MutantName, number, FaultOptions]>([
     [
       'forgets-vote',
@@ -74,28 +74,28 @@ describe('random fault schedules', () => {
       {
         ...threeFastServers,
         extraFaults: 30,
-        crashesOn: ['RequestVote'],
+        crashTriggers: ['RequestVote'],
         params: { ...fastTimeouts, electionMaxUs: 90_000 },
       },
     ],
     [
       'counts-old-terms',
       105,
-      { extraFaults: 20, crashesOn: ['AppendEntries', 'Appended', 'Vote'], params: fastTimeouts },
+      { extraFaults: 20, crashTriggers: ['AppendEntries', 'Appended', 'Vote'], params: fastTimeouts },
     ],
     ['votes-for-any-log', 2, threeFastServers],
     ['counts-reachable', 2, threeFastServers],
     ['does-not-step-down', 4, threeFastServers],
     ['accepts-old-leaders', 271, threeFastServers],
-    ['cuts-on-every-append', 40, threeFastServers],
+    ['truncates-on-every-append', 40, threeFastServers],
     ['counts-votes-twice', 2, { extraFaults: 10 }],
     ['counts-late-votes', 15, threeFastServers],
     ['clears-vote-on-following', 29, threeFastServers],
     ['keeps-its-vote', 1, threeFastServers],
-    ['commits-what-does-not-fit', 2, threeFastServers],
-    ['reads-without-asking', 19, threeFastServers],
+    ['commits-unmatched-entries', 2, threeFastServers],
+    ['reads-without-quorum', 19, threeFastServers],
     ['skips-the-no-op', 6, threeFastServers],
-    ['runs-retries-again', 28, threeFastServers],
+    ['reapplies-retries', 28, threeFastServers],
   ])('catch %s and pass correct Raft', (mutant, seed, options) => {
     const params = { ...options.params, ...raft.mutants?.[mutant]?.params };
     expect(checkRun(seed, { ...options, params }).violations).toEqual([]);
@@ -110,7 +110,7 @@ describe('random fault schedules', () => {
       /^Entry \d+ of term \d+ was committed in term \d+, and S\d came to lead term \d+ /,
     ],
     [
-      'commits-what-does-not-fit',
+      'commits-unmatched-entries',
       2,
       /^As entry \d+, S\d has \S+ of term \d+, and (S\d|alice|bob) has \S+ of/,
     ],
@@ -120,3 +120,20 @@ describe('random fault schedules', () => {
     expect(raft.properties[mutants[mutant].breaks]?.explainViolation?.(view, [])).toMatch(pattern);
   });
 });
+
+it.each([1, 2, 3])(
+  'a run with random faults is unaffected by JSON round trips of its state (seed %i)',
+  (seed) => {
+    const config = createFaultyConfig(seed, {
+      params: { snapshotEvery: 4, preVote: seed === 2 },
+      changesMembers: seed === 3,
+    });
+    const baseline = new Simulation(config, raft.protocol).run();
+    const restored = new Simulation(config, raft.protocol);
+    for (let i = 1; restored.next(); i++) {
+      if (i % 10 === 0) restored.restore(JSON.parse(JSON.stringify(restored.checkpoint())));
+    }
+    expect(restored.digest).toBe(baseline.digest);
+    expect(raft.observers.logs?.(restored.view())).toBe(raft.observers.logs?.(baseline.view()));
+  },
+);

@@ -14,7 +14,7 @@ import type { RaftContext } from './types';
 
 export function onRead(ctx: RaftContext, state: ServerState, call: string, client: NodeId): void {
   const readIndex = Math.max(state.commitIndex, state.noOpIndex);
-  if (hasMutation(ctx, 'reads-without-asking')) return sendReadReply(ctx, state, { call, client });
+  if (hasMutation(ctx, 'reads-without-quorum')) return sendReadReply(ctx, state, { call, client });
   if (hasLease(ctx, state) && state.lastApplied >= readIndex)
     return sendReadReply(ctx, state, { call, client });
   if (state.pendingReads.some((read) => read.call === call)) return;
@@ -43,9 +43,9 @@ export function flushReads(ctx: RaftContext, state: ServerState): void {
 }
 
 function isConfirmed(ctx: RaftContext, state: ServerState, { round }: PendingRead): boolean {
-  let count = isMember(ctx, state) ? 1 : 0;
+  let ackCount = isMember(ctx, state) ? 1 : 0;
   forEachPeer(ctx, state, (peer) => {
-    if ((state.ackedRound[peer] ?? 0) >= round) count++;
+    if ((state.ackedRound[peer] ?? 0) >= round) ackCount++;
   });
-  return isMajority(ctx, state, count);
+  return isMajority(ctx, state, ackCount);
 }

@@ -5,16 +5,24 @@
 
 import type { NodeId } from '#/sim';
 import { advanceCommit, commitTo } from './commit';
-import { entriesAfterSnapshot, LOG, SNAPSHOT } from './disk';
+import { getEntriesAfterSnapshot, LOG, SNAPSHOT } from './disk';
 import { ackRound, recordLeaderContact } from './lease';
-import { appendEntry, entryAt, getEntries, lastIndex, snapshotIndex, termAt, truncateFrom } from './log';
+import {
+  appendEntry,
+  getEntries,
+  getEntryAt,
+  getLastIndex,
+  getSnapshotIndex,
+  getTermAt,
+  truncateFrom,
+} from './log';
 import { refreshMembers } from './membership';
 import { hasMutation } from './mutant-names';
 import { flushReads } from './read-index';
 import { hasInflight, replicate } from './send-entries';
 import type { ServerState } from './state';
 import { copyStateMachine } from './state-machine';
-import { becomeFollower, persistTermAndVote, resetElectionTimer } from './term';
+import { becomeFollower, persistTermAndVote, resetElectionTimer } from './term-and-timers';
 import type { AppendEntries, AppendEntriesReply, RaftContext, RaftMessage, Snapshot } from './types';
 
 /** Recognizes the sender of an AppendEntries or InstallSnapshot as leader of the current term. */
@@ -47,8 +55,8 @@ export function onAppendEntries(
     return;
   }
   acceptLeader(ctx, state, from);
-  if (hasMutation(ctx, 'commits-what-does-not-fit'))
-    commitTo(ctx, state, Math.min(leaderCommit, lastIndex(ctx)));
+  if (hasMutation(ctx, 'commits-unmatched-entries'))
+    commitTo(ctx, state, Math.min(leaderCommit, getLastIndex(ctx)));
   if (!matchesPrevEntry(ctx, body)) {
     const { currentTerm: term } = state;
     ctx.send(from, 'Appended', { term, success: false, ...findConflict(ctx, prevLogIndex), round });
@@ -63,24 +71,25 @@ export function onAppendEntries(
     storeEntries(ctx, state, body);
     ctx.send(from, 'Appended', reply);
   }
-  // "min(leaderCommit, index of last new entry)" (Figure 2): beyond it the log may still be wrong.
+  // "min(leaderCommit, index of last new entry)" (Figure 2): later entries may still conflict with the
+  // leader's log.
   commitTo(ctx, state, Math.min(leaderCommit, matchIndex));
 }
 
 /** The consistency check. Entries covered by the snapshot are committed, so they always match. */
 const matchesPrevEntry = (ctx: RaftContext, { prevLogIndex, prevLogTerm }: AppendEntries): boolean =>
-  termAt(ctx, prevLogIndex) === prevLogTerm || prevLogIndex < snapshotIndex(ctx);
+  getTermAt(ctx, prevLogIndex) === prevLogTerm || prevLogIndex < getSnapshotIndex(ctx);
 
 /** "The term of the conflicting entry and the first index it stores for that term" (§5.3). */
 function findConflict(
   ctx: RaftContext,
   prevLogIndex: number,
 ): { conflictIndex: number; conflictTerm: number } {
-  const last = lastIndex(ctx);
+  const last = getLastIndex(ctx);
   if (prevLogIndex > last) return { conflictIndex: last + 1, conflictTerm: 0 };
-  const conflictTerm = termAt(ctx, prevLogIndex);
+  const conflictTerm = getTermAt(ctx, prevLogIndex);
   let conflictIndex = prevLogIndex;
-  while (conflictIndex > snapshotIndex(ctx) + 1 && termAt(ctx, conflictIndex - 1) === conflictTerm)
+  while (conflictIndex > getSnapshotIndex(ctx) + 1 && getTermAt(ctx, conflictIndex - 1) === conflictTerm)
     conflictIndex--;
   return { conflictIndex, conflictTerm };
 }
@@ -91,15 +100,15 @@ function findConflict(
  * may be stale.
  */
 function storeEntries(ctx: RaftContext, state: ServerState, { prevLogIndex, entries }: AppendEntries): void {
-  if (hasMutation(ctx, 'cuts-on-every-append') && lastIndex(ctx) > prevLogIndex) {
+  if (hasMutation(ctx, 'truncates-on-every-append') && getLastIndex(ctx) > prevLogIndex) {
     truncateFrom(ctx, prevLogIndex + 1);
     refreshMembers(ctx, state);
   }
   if (entries.length === 0) return;
-  const base = snapshotIndex(ctx);
+  const snapshotIndex = getSnapshotIndex(ctx);
   for (const entry of entries) {
-    if (entry.index <= base) continue;
-    const existing = entryAt(ctx, entry.index);
+    if (entry.index <= snapshotIndex) continue;
+    const existing = getEntryAt(ctx, entry.index);
     if (existing?.term === entry.term) continue;
     if (existing !== undefined) {
       truncateFrom(ctx, entry.index);
@@ -128,33 +137,33 @@ function advanceMatchIndex(ctx: RaftContext, state: ServerState, peer: NodeId, i
   state.nextIndex[peer] = index + 1;
   advanceCommit(ctx, state);
   if (state.role !== 'leader') return;
-  if (lastIndex(ctx) > index && !hasInflight(state, peer)) replicate(ctx, state, peer);
+  if (getLastIndex(ctx) > index && !hasInflight(state, peer)) replicate(ctx, state, peer);
 }
 
 /**
- * Backs up to the leader's last entry of the conflicting term, or past that term if it has none. Ignores
- * stale rejections.
+ * Moves `nextIndex` back after a rejection: to just after the leader's last entry of `conflictTerm`, or to
+ * `conflictIndex` if the leader has no such entry. Ignores stale rejections.
  */
 function decrementNextIndex(
   ctx: RaftContext,
   state: ServerState,
   peer: NodeId,
-  index: number,
-  term: number,
+  conflictIndex: number,
+  conflictTerm: number,
 ): void {
-  if (index === 0) return;
-  let next = index;
-  if (term > 0) {
-    for (let i = state.nextIndex[peer] as number; i > index; i--) {
-      if (termAt(ctx, i - 1) === term) {
-        next = i;
+  if (conflictIndex === 0) return;
+  let nextIndex = conflictIndex;
+  if (conflictTerm > 0) {
+    for (let i = state.nextIndex[peer] as number; i > conflictIndex; i--) {
+      if (getTermAt(ctx, i - 1) === conflictTerm) {
+        nextIndex = i;
         break;
       }
     }
   }
-  next = Math.max(next, (state.matchIndex[peer] as number) + 1);
-  if (next >= (state.nextIndex[peer] as number)) return;
-  state.nextIndex[peer] = next;
+  nextIndex = Math.max(nextIndex, (state.matchIndex[peer] as number) + 1);
+  if (nextIndex >= (state.nextIndex[peer] as number)) return;
+  state.nextIndex[peer] = nextIndex;
   replicate(ctx, state, peer);
 }
 
@@ -180,9 +189,9 @@ export function onInstallSnapshot(
 /** "Retain log entries following it" if the log has its last entry, else "discard the entire log" (Figure 13). */
 function installSnapshot(ctx: RaftContext, state: ServerState, snapshot: Snapshot): void {
   const { lastIncludedIndex, machine } = snapshot;
-  const rest = entriesAfterSnapshot(snapshot, getEntries(ctx));
+  const remainingEntries = getEntriesAfterSnapshot(snapshot, getEntries(ctx));
   ctx.persist(SNAPSHOT, snapshot);
-  ctx.persist(LOG, rest);
+  ctx.persist(LOG, remainingEntries);
   state.commitIndex = lastIncludedIndex;
   state.lastApplied = lastIncludedIndex;
   state.machine = copyStateMachine(machine);

@@ -5,19 +5,19 @@
 
 import type { NodeId } from '#/sim';
 import { beginRound } from './lease';
-import { entriesFrom, getSnapshot, snapshotIndex, termAt } from './log';
+import { getEntriesFrom, getSnapshot, getSnapshotIndex, getTermAt } from './log';
 import { forEachPeer, type ServerState } from './state';
-import { HEARTBEAT_TIMER } from './term';
+import { HEARTBEAT_TIMER } from './term-and-timers';
 import type { AppendEntries, RaftContext } from './types';
 
 /** Returns the AppendEntries that follows `prevLogIndex`, or null if those entries are compacted (§7). */
 function createBatch(ctx: RaftContext, state: ServerState, prevLogIndex: number): AppendEntries | null {
-  if (prevLogIndex < snapshotIndex(ctx)) return null;
+  if (prevLogIndex < getSnapshotIndex(ctx)) return null;
   return {
     term: state.currentTerm,
     prevLogIndex,
-    prevLogTerm: termAt(ctx, prevLogIndex),
-    entries: entriesFrom(ctx, prevLogIndex + 1, ctx.params.maxEntries),
+    prevLogTerm: getTermAt(ctx, prevLogIndex),
+    entries: getEntriesFrom(ctx, prevLogIndex + 1, ctx.params.maxEntries),
     leaderCommit: state.commitIndex,
     round: state.round,
   };
@@ -74,11 +74,11 @@ export function broadcastHeartbeat(ctx: RaftContext, state: ServerState): void {
  * next heartbeat.
  */
 export function replicateNewEntry(ctx: RaftContext, state: ServerState): void {
-  let allIdle = true;
+  let areAllPeersIdle = true;
   forEachPeer(ctx, state, (peer) => {
-    if (hasInflight(state, peer)) allIdle = false;
+    if (hasInflight(state, peer)) areAllPeersIdle = false;
   });
-  if (allIdle) return broadcastHeartbeat(ctx, state);
+  if (areAllPeersIdle) return broadcastHeartbeat(ctx, state);
   forEachPeer(ctx, state, (peer) => {
     if (!hasInflight(state, peer)) replicate(ctx, state, peer);
   });

@@ -9,7 +9,7 @@ import { getEntries } from './log';
 import { markReachable } from './quorum';
 import { onAppendEntries, onAppended, onInstalled, onInstallSnapshot } from './replication';
 import { isMember, restoreState, type ServerState } from './state';
-import { ELECTION_TIMER, randomizeElectionTimeout, resetElectionTimer, updateTerm } from './term';
+import { ELECTION_TIMER, randomizeElectionTimeout, resetElectionTimer, updateTerm } from './term-and-timers';
 import type { RaftContext, RaftDisk, RaftMessage, RaftRole } from './types';
 
 function readDisk(ctx: RaftContext): Partial<RaftDisk> {
@@ -39,7 +39,7 @@ function onMessage(ctx: RaftContext, state: ServerState, message: RaftMessage): 
   const { kind } = message;
   if (kind === 'request') return onRequest(ctx, state, message);
   if (kind === 'RequestVote' && ignoresVoteRequests(ctx, state)) return;
-  if (kind === 'answer' || kind === 'redirect' || kind === 'refusal') return;
+  if (kind === 'answer' || kind === 'redirect' || kind === 'rejection') return;
   const { term } = message.body;
   if (term > state.currentTerm && kind !== 'PreVote') updateTerm(ctx, state, term);
   markReachable(ctx, state, message.from);

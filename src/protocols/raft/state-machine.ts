@@ -18,7 +18,7 @@ interface CallId {
   readonly serial: number;
 }
 
-/** One-element cache: servers parse the same call ID one after another. */
+/** Caches the last result of `parseCallId`, because all servers parse the same ID in quick succession. */
 let cached = { call: '', callId: { client: '', serial: Number.NaN } as CallId };
 
 /** Parses a call ID such as `alice/3` into client and serial number. */
@@ -42,8 +42,8 @@ function execute(value: Json, entry: LogEntry): { readonly value: Json; readonly
       return { value: entry.value, answer: entry.value };
     case 'cas': {
       const [expected, next] = entry.value as readonly [Json, Json];
-      const matches = canonicalJson(expected) === canonicalJson(value);
-      return { value: matches ? next : value, answer: matches };
+      const isMatch = canonicalJson(expected) === canonicalJson(value);
+      return { value: isMatch ? next : value, answer: isMatch };
     }
     case 'read':
       return { value, answer: value };

@@ -53,7 +53,10 @@ export interface ServerState {
   /** For the property checks: `applied` lists the entries applied from this index on. */
   appliedFrom: number;
   applied: AppliedEntry[];
-  /** For the `counts-reachable` mutant: the peers heard in this interval, and the count from the previous one. */
+  /**
+   * For the `counts-reachable` mutant: the peers that responded since the last heartbeat or election timeout,
+   * and the number of reachable members in the interval before that.
+   */
   recentPeers: readonly string[];
   reachableCount: number;
 }
@@ -95,8 +98,8 @@ const createState = (
 
 /** Returns the configuration from the log, else from the snapshot, else the initial one. */
 export function getMembers(disk: Partial<RaftDisk>, allServers: readonly string[]): readonly string[] {
-  const latest = getLiveEntries(disk).findLast(({ f }) => f === 'members');
-  if (latest) return latest.value as readonly string[];
+  const latestChange = getLiveEntries(disk).findLast(({ f }) => f === 'members');
+  if (latestChange) return latestChange.value as readonly string[];
   return disk.snapshot?.members ?? disk[MEMBERS] ?? allServers;
 }
 

@@ -7,6 +7,7 @@ export type LogEntry = {
   readonly index: number;
   /** The term in which the leader received the entry. */
   readonly term: number;
+  /** The command's name. `value` is its operand. */
   readonly f: 'no-op' | 'members' | 'read' | 'write' | 'cas';
   readonly value: Json;
   /** The client and its serial number, such as `alice/3`. Empty for a no-op. */
@@ -42,7 +43,7 @@ export interface RaftDisk {
   /** The initial configuration. Defaults to all servers. */
   members: readonly string[];
   /** History for the property checks. No server reads it. */
-  led: readonly Leadership[];
+  leaderships: readonly Leadership[];
   /** On a client: the server to contact first. */
   home: NodeId;
 }
@@ -81,7 +82,10 @@ export interface RaftMessages {
   InstallSnapshot: { readonly term: number; readonly snapshot: Snapshot };
   Installed: { readonly term: number; readonly matchIndex: number };
   request: { readonly call: string; readonly f: OperationName; readonly value: Json };
-  /** `index` and `term` identify the entry and `inTerm` the leader's term; all 0 if no entry was applied. */
+  /**
+   * The result of a call. For the property checks, `index` and `term` identify the applied entry, and
+   * `inTerm` is the leader's current term. All three are 0 if the reply did not come from applying an entry.
+   */
   answer: {
     readonly call: string;
     readonly value: Json;
@@ -90,7 +94,7 @@ export interface RaftMessages {
     readonly inTerm: number;
   };
   redirect: { readonly call: string; readonly leader: string };
-  refusal: { readonly call: string; readonly why: string };
+  rejection: { readonly call: string; readonly reason: string };
 }
 
 export interface RaftParams {

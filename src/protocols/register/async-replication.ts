@@ -1,11 +1,10 @@
 /**
  * Local execution with asynchronous replication, used by the leader and, under the `available` policy, by
- * every replica. A crash can interrupt the effects, whose order is: persist, reply, replicate.
+ * every replica. An update is persisted, then answered, then replicated; a crash can fall between any two.
  */
 
 import type { Json, NodeId } from '#/sim';
 import {
-  applyEdit,
   type Cell,
   isEqual,
   mergeLatest,
@@ -15,19 +14,20 @@ import {
   writeWithVector,
 } from './cell';
 import { findServedCall, getCell, persistChange, readRecord } from './disk';
-import { getLeader, getPeers, getPolicy, type ReplicaState, sendReply } from './state';
-import type { ClientRequest, RegisterContext, RegisterMessage } from './types';
+import { applyEdit } from './edits';
+import { getLeader, getPeers, getPolicy, sendReply } from './replica-helpers';
+import type { ClientRequest, RegisterContext, RegisterMessage, ReplicaState } from './types';
 
-const RESEND_TIMER = 'tell again';
+const RESEND_TIMER = 'resend';
 
 function sendUpdate(
   ctx: RegisterContext,
   state: ReplicaState,
   peer: NodeId,
   key: string,
-  change: number,
+  changeNumber: number,
 ): void {
-  ctx.send(peer, 'replicate', { key, cell: getCell(ctx, state, key), change });
+  ctx.send(peer, 'replicate', { key, cell: getCell(ctx, state, key), change: changeNumber });
 }
 
 const hasUnackedUpdates = (state: ReplicaState): boolean =>
@@ -54,7 +54,10 @@ function shouldReplicate(ctx: RegisterContext, key: string): boolean {
   return policy === 'available' || (policy === 'leader' && ctx.self === getLeader(ctx));
 }
 
-/** Replicates all keys after a restart, when acknowledgements have been forgotten. */
+/**
+ * Replicates all keys. Called after a restart, because a crash loses the record of what peers have
+ * acknowledged.
+ */
 export function replicateAllKeys(ctx: RegisterContext, state: ReplicaState): void {
   for (const key of Object.keys(readRecord(ctx).cells))
     if (shouldReplicate(ctx, key)) replicateKey(ctx, state, key);
@@ -64,8 +67,8 @@ export function resendUpdates(ctx: RegisterContext, state: ReplicaState): void {
   const resendUs = ctx.params.resendUs;
   if (resendUs === 0 || !hasUnackedUpdates(state)) return;
   for (const peer of getPeers(ctx)) {
-    const keys = state.unacked[peer] ?? {};
-    for (const key of Object.keys(keys)) sendUpdate(ctx, state, peer, key, keys[key] as number);
+    const changeByKey = state.unacked[peer] ?? {};
+    for (const key of Object.keys(changeByKey)) sendUpdate(ctx, state, peer, key, changeByKey[key] as number);
   }
   ctx.after(RESEND_TIMER, resendUs);
 }
@@ -92,8 +95,8 @@ export function onReplicated(
   message: RegisterMessage<'replicated'>,
 ): void {
   const { key, change } = message.body;
-  const { [key]: last, ...rest } = state.unacked[message.from] ?? {};
-  if (last === change) state.unacked[message.from] = rest;
+  const { [key]: pendingChange, ...otherKeys } = state.unacked[message.from] ?? {};
+  if (pendingChange === change) state.unacked[message.from] = otherKeys;
   if (!hasUnackedUpdates(state)) ctx.cancel(RESEND_TIMER);
 }
 
@@ -112,7 +115,8 @@ function applyWrite(ctx: RegisterContext, key: string, cell: Cell, value: Json):
   if (getPolicy(ctx, key) !== 'available') return writeVersion(cell, value, ctx.self);
   if (merge === 'siblings') return writeWithVector(cell, value, ctx.self, versions === 'one per replica');
   if (versions !== 'wall clock') return writeVersion(cell, value, ctx.self);
-  // By this clock the write may be older than the stored value. It is then acknowledged but lost.
+  // The local clock may give this write an older timestamp than the stored value. The write is then
+  // acknowledged but lost.
   return mergeLatest(cell, { versions: [{ value, n: ctx.now(), by: ctx.self }] });
 }
 
@@ -124,9 +128,9 @@ export function executeLocally(
 ): void {
   const { f, call, key, value } = request;
   if (f === 'read') return readLocally(ctx, state, request, from);
-  const served = findServedCall(ctx, call);
-  if (served !== null) {
-    if (served.answer !== undefined) sendReply(ctx, from, call, served.answer);
+  const servedCall = findServedCall(ctx, call);
+  if (servedCall !== null) {
+    if (servedCall.answer !== undefined) sendReply(ctx, from, call, servedCall.answer);
     return;
   }
   const cell = getCell(ctx, state, key);

@@ -12,14 +12,14 @@ import {
 } from './cluster.fixture';
 
 describe('bankAndFeed', () => {
-  const withdraw = (at: number, client: string): Call => [
-    at,
+  const withdraw = (atMs: number, client: string): Call => [
+    atMs,
     client,
     'cas',
     { key: 'account', value: [100, 40] },
   ];
-  const post = (at: number, client: string, value: string): Call => [
-    at,
+  const post = (atMs: number, client: string, value: string): Call => [
+    atMs,
     client,
     'write',
     { key: 'feed', value },
@@ -30,7 +30,7 @@ describe('bankAndFeed', () => {
     post(1200, 'bob', 'rain'),
     post(1200, 'alice', 'sun'),
   ];
-  /** A is the leader and is partitioned away with alice. */
+  /** Runs the calls while A (the leader) and its client Alice are partitioned from the rest. */
   const runPartitioned = (
     accountPolicy: string,
     feedPolicy: string,

@@ -1,12 +1,13 @@
 /**
- * Versioned values, and the rules for updating and merging them. Versions are totally ordered by number, then
- * by the replica that wrote them.
+ * A cell is what a replica stores for one key: a versioned value, or several concurrent ones (siblings). This
+ * module has the rules for writing and merging cells. Versions are totally ordered by number, then by writer.
  */
 
 import { canonicalJson, type Json } from '#/sim';
 
 type Version = {
   readonly value: Json;
+  /** The version number: a counter or a wall-clock timestamp. */
   readonly n: number;
   /** The replica that wrote it; empty for the initial value. */
   readonly by: string;
@@ -16,7 +17,7 @@ export type Cell = {
   /** Exactly one, unless siblings are retained. Sorted by version. */
   readonly versions: readonly Version[];
   /** With siblings: the version vector of everything merged into this cell. */
-  readonly seen?: Readonly<Record<string, number>>;
+  readonly vector?: Readonly<Record<string, number>>;
 };
 
 export const createCell = (value: Json): Cell => ({ versions: [{ value, n: 0, by: '' }] });
@@ -24,7 +25,7 @@ export const createCell = (value: Json): Cell => ({ versions: [{ value, n: 0, by
 const isAfter = (a: Version, b: Version): boolean => (a.n === b.n ? a.by > b.by : a.n > b.n);
 
 export const getLatestVersion = ({ versions }: Cell): Version =>
-  versions.reduce((best, version) => (isAfter(version, best) ? version : best));
+  versions.reduce((latest, version) => (isAfter(version, latest) ? version : latest));
 
 export const isEqual = (a: Json, b: Json): boolean => canonicalJson(a) === canonicalJson(b);
 
@@ -32,29 +33,33 @@ export const isEqual = (a: Json, b: Json): boolean => canonicalJson(a) === canon
 export const readCell = ({ versions }: Cell): Json =>
   versions.length === 1 ? (versions[0] as Version).value : versions.map((version) => version.value);
 
-const getMaxVersion = (cell: Cell): number =>
-  Math.max(getLatestVersion(cell).n, ...Object.values(cell.seen ?? {}));
+const getHighestVersionNumber = (cell: Cell): number =>
+  Math.max(getLatestVersion(cell).n, ...Object.values(cell.vector ?? {}));
 
 /** Returns a cell with one new version that supersedes `cell`. */
-export const writeVersion = (cell: Cell, value: Json, by: string): Cell => ({
-  versions: [{ value, n: getMaxVersion(cell) + 1, by }],
+export const writeVersion = (cell: Cell, value: Json, writer: string): Cell => ({
+  versions: [{ value, n: getHighestVersionNumber(cell) + 1, by: writer }],
 });
 
 /** Merges by last-writer-wins. */
 export const mergeLatest = (a: Cell, b: Cell): Cell =>
   isAfter(getLatestVersion(b), getLatestVersion(a)) ? b : a;
 
-const getVersionVector = ({ versions, seen: vector }: Cell): Readonly<Record<string, number>> =>
+const getVersionVector = ({ versions, vector }: Cell): Readonly<Record<string, number>> =>
   vector ?? Object.fromEntries(versions.filter(({ by }) => by !== '').map(({ by, n }) => [by, n]));
 
 /**
  * Like `writeVersion`, but records the superseded versions so that stale copies are recognized.
  * @param countsPerReplica Each replica numbers its own changes, as in a version vector.
  */
-export function writeWithVector(cell: Cell, value: Json, by: string, countsPerReplica = false): Cell {
+export function writeWithVector(cell: Cell, value: Json, writer: string, countsPerReplica = false): Cell {
   const vector = getVersionVector(cell);
-  const n = Math.max(0, ...(countsPerReplica ? [vector[by] ?? 0] : Object.values(vector))) + 1;
-  return { versions: [{ value, n, by }], seen: { ...vector, [by]: n } };
+  const versionNumber =
+    Math.max(0, ...(countsPerReplica ? [vector[writer] ?? 0] : Object.values(vector))) + 1;
+  return {
+    versions: [{ value, n: versionNumber, by: writer }],
+    vector: { ...vector, [writer]: versionNumber },
+  };
 }
 
 /** Merges two cells, keeping concurrent versions as siblings. */
@@ -69,31 +74,5 @@ export function mergeSiblings(a: Cell, b: Cell): Cell {
   ].sort((v, w) => (isAfter(v, w) ? 1 : -1));
   const vector: Record<string, number> = { ...vectorA };
   for (const [by, n] of Object.entries(vectorB)) vector[by] = Math.max(vector[by] ?? 0, n);
-  return { versions, seen: vector };
-}
-
-/**
- * A read-modify-write operation. `add` appends an item to the union of all sibling lists and returns the new
- * list. `choose` replaces the value and returns the old one, which distinguishes deliberate replacement from
- * a lost update.
- */
-export type Edit = 'add' | 'choose';
-
-/** Lists are stored as display text: "flour, cheese". */
-const parseItems = (list: Json): readonly string[] => String(list).split(', ');
-
-export const unionItems = (lists: readonly Json[]): readonly string[] => [
-  ...new Set(lists.flatMap(parseItems)),
-];
-
-/** Returns the new value and the client's result, or null if `f` is not an edit. */
-export function applyEdit(
-  f: string,
-  cell: Cell,
-  value: Json,
-): { readonly next: Json; readonly result: Json } | null {
-  if (f === 'choose') return { next: value, result: readCell(cell) };
-  if (f !== 'add') return null;
-  const next = unionItems([...cell.versions.map((version) => version.value), value]).join(', ');
-  return { next, result: next };
+  return { versions, vector };
 }

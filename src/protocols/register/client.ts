@@ -5,22 +5,28 @@ import { formatValue } from './describe';
 import type { ClientRequest, OperationName, RegisterContext, RegisterRole } from './types';
 
 export interface ClientState {
+  /** The replica that this client sends its calls to. */
   readonly home: string;
   /** The pending call, formatted for display; empty if there is none. */
   pendingCall: string;
+  /** The ID of the pending call; empty if there is none. */
   call: string;
   /** The result of the last call, for display. */
   lastResult: string;
+  /** The numbers of calls that succeeded, failed and have an unknown outcome. */
   ok: number;
   refused: number;
   unknown: number;
 }
 
-/** Returns the replica named on disk. By default, the nth client uses the nth replica. */
+/**
+ * Returns the replica configured under the durable key `home`. By default, the nth client uses the nth
+ * replica.
+ */
 function getHomeReplica(ctx: RegisterContext): string {
   const replicas = ctx.nodes('replica');
-  const chosen = ctx.durable('home');
-  if (typeof chosen === 'string') return chosen;
+  const configuredHome = ctx.durable('home');
+  if (typeof configuredHome === 'string') return configuredHome;
   return replicas[ctx.nodes('client').indexOf(ctx.self) % replicas.length] ?? '';
 }
 
@@ -53,7 +59,7 @@ function formatCall({ f, key, value }: Omit<ClientRequest, 'call'>): string {
   return `${f === 'cas' ? 'change' : f}${keySuffix} ${operands}`;
 }
 
-const timeoutTimer = (call: string): string => `time-out of ${call}`;
+const getTimeoutTimerName = (call: string): string => `timeout of ${call}`;
 
 /**
  * Creates the client role.
@@ -61,7 +67,7 @@ const timeoutTimer = (call: string): string => `time-out of ${call}`;
  * @param idleLabel The label before the first call. Defaults to naming the home replica.
  */
 export const createClient = (
-  supports: (f: string, key: string) => f is OperationName,
+  isSupported: (f: string, key: string) => f is OperationName,
   idleLabel?: string,
 ): RegisterRole<ClientState> => ({
   init: (ctx): ClientState => ({
@@ -76,7 +82,7 @@ export const createClient = (
 
   onInvoke(ctx, state, op: Operation) {
     const { key, value } = parseOperand(op.value);
-    if (!supports(op.f, key)) {
+    if (!isSupported(op.f, key)) {
       state.refused++;
       const operation = `${op.f}${key === '' ? '' : ` of ${key}`}`;
       ctx.complete(op.id, 'failed', { as: 'error', value: `there is no ${operation} here` });
@@ -87,11 +93,11 @@ export const createClient = (
     state.pendingCall = formatCall(request);
     ctx.send(state.home as NodeId, op.f, { call: op.id, ...request });
     const { timeoutUs } = ctx.params;
-    if (timeoutUs > 0) ctx.after(timeoutTimer(op.id), timeoutUs, op.id);
+    if (timeoutUs > 0) ctx.after(getTimeoutTimerName(op.id), timeoutUs, op.id);
   },
 
   onMessage(ctx, state, message) {
-    if (message.kind !== 'answer' && message.kind !== 'refusal') return;
+    if (message.kind !== 'answer' && message.kind !== 'rejection') return;
     const { kind, body } = message;
     const { call } = body;
     if (call === state.call) {
@@ -100,15 +106,15 @@ export const createClient = (
         state.ok++;
         state.lastResult = formatResult(callLabel, body.value);
       } else {
-        state[body.known === 'failed' ? 'refused' : 'unknown']++;
-        state.lastResult = parseAmount(callLabel) === null ? `${callLabel}: ${body.why}` : 'got an error';
+        state[body.outcome === 'failed' ? 'refused' : 'unknown']++;
+        state.lastResult = parseAmount(callLabel) === null ? `${callLabel}: ${body.reason}` : 'got an error';
       }
       state.call = '';
       state.pendingCall = '';
-      if (ctx.params.timeoutUs > 0) ctx.cancel(timeoutTimer(call));
+      if (ctx.params.timeoutUs > 0) ctx.cancel(getTimeoutTimerName(call));
     }
     if (kind === 'answer') ctx.complete(call, 'ok', { as: 'value', value: body.value });
-    else ctx.complete(call, body.known, { as: 'error', value: body.why });
+    else ctx.complete(call, body.outcome, { as: 'error', value: body.reason });
   },
 
   onTimer(ctx, state, timer) {

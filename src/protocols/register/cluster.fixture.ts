@@ -14,29 +14,29 @@ import type { ProtocolModule } from '../module';
 
 export const ms = (n: number) => n * 1000;
 
-export const bothWays = (a: string, b: string): LinkRef[] => [
+export const getTwoWayLinks = (a: string, b: string): LinkRef[] => [
   { from: nodeId(a), to: nodeId(b) },
   { from: nodeId(b), to: nodeId(a) },
 ];
 /** The links that isolate A and alice. */
-export const partitionLinks = [...bothWays('A', 'B'), ...bothWays('A', 'C')];
+export const partitionLinks = [...getTwoWayLinks('A', 'B'), ...getTwoWayLinks('A', 'C')];
 
-export type Call = readonly [at: number, client: string, f: string, value?: Json];
-export type TimedCommand = readonly [at: number, command: Command];
+export type Call = readonly [atMs: number, client: string, f: string, value?: Json];
+export type TimedCommand = readonly [atMs: number, command: Command];
 
-export const isolateA = (at: number): TimedCommand => [at, { verb: 'cut', links: partitionLinks }];
-export const heal = (at: number): TimedCommand => [at, { verb: 'mend', links: partitionLinks }];
-export const crash = (at: number, node: string, overrides: object = {}): TimedCommand => [
-  at,
+export const isolateA = (atMs: number): TimedCommand => [atMs, { verb: 'cut', links: partitionLinks }];
+export const heal = (atMs: number): TimedCommand => [atMs, { verb: 'heal', links: partitionLinks }];
+export const crash = (atMs: number, node: string, overrides: object = {}): TimedCommand => [
+  atMs,
   { verb: 'crash', node: nodeId(node), disk: 'kept', ...overrides },
 ];
-export const restart = (at: number, node: string): TimedCommand => [
-  at,
+export const restart = (atMs: number, node: string): TimedCommand => [
+  atMs,
   { verb: 'restart', node: nodeId(node) },
 ];
 
 const rules = { latency: { profile: 'constant', us: ms(10) } } as const;
-const pairs = [
+const linkedPairs = [
   ['A', 'B'],
   ['A', 'C'],
   ['B', 'C'],
@@ -55,21 +55,21 @@ export const createConfig = (
     ...['A', 'B', 'C'].map((id) => ({ id: nodeId(id), role: 'replica' })),
     ...['alice', 'bob', 'carol'].map((id) => ({ id: nodeId(id), role: 'client' })),
   ],
-  links: pairs.map(([a, b]) => ({ between: [nodeId(a), nodeId(b)], rules })),
+  links: linkedPairs.map(([a, b]) => ({ between: [nodeId(a), nodeId(b)], rules })),
   params,
-  workload: calls.map(([at, client, f, value]) => ({
-    at: ms(at),
+  workload: calls.map(([atMs, client, f, value]) => ({
+    at: ms(atMs),
     node: nodeId(client),
     op: { f, ...(value === undefined ? {} : { value }) },
   })),
-  script: commands.map(([at, command]) => ({ at: ms(at), command })),
+  script: commands.map(([atMs, command]) => ({ at: ms(atMs), command })),
   stop: { atUs: ms(10_000) },
 });
 
 /** Formats an operation's outcome, such as `ok value 1`. */
-export function formatOutcome({ outcome, seen }: OperationRecord): string {
-  const value = seen?.value === undefined ? '' : ` ${JSON.stringify(seen.value)}`;
-  return `${outcome} ${seen?.as ?? 'nothing'}${value}`;
+export function formatOutcome({ outcome, observation }: OperationRecord): string {
+  const value = observation?.value === undefined ? '' : ` ${JSON.stringify(observation.value)}`;
+  return `${outcome} ${observation?.as ?? 'nothing'}${value}`;
 }
 
 /** Runs the calls to completion. `results` lists their outcomes in invocation order. */

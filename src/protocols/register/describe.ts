@@ -3,10 +3,11 @@
 import type { Description, Json } from '#/sim';
 import type { LaneLabels } from '../module';
 import { asMessage } from '../selectors';
-import { type Cell, createCell, getLatestVersion, unionItems } from './cell';
+import { type Cell, createCell, getLatestVersion } from './cell';
 import { getRecord } from './disk';
-import { type ReplicaState, supportsCas } from './state';
-import type { RegisterDisk, RegisterMessages, RegisterSpec, ReplicaRecord } from './types';
+import { unionItems } from './edits';
+import { supportsCas } from './replica-helpers';
+import type { RegisterDisk, RegisterMessages, RegisterSpec, ReplicaRecord, ReplicaState } from './types';
 
 export const formatValue = (value: Json): string =>
   typeof value === 'string' ? value : JSON.stringify(value);
@@ -14,12 +15,15 @@ export const formatValue = (value: Json): string =>
 export const formatCell = ({ versions }: Cell): string =>
   versions.map(({ value }) => formatValue(value)).join(' or ');
 
-/** Formats a cell with its version number or vector, such as "A1 B1". Siblings are shown without. */
+/**
+ * Formats a cell with its version number or vector, such as "sushi (A1 B1)". A cell with siblings shows only
+ * its values.
+ */
 function formatVersionedCell(cell: Cell): string {
-  const { n } = getLatestVersion(cell);
-  if (n === 0 || cell.versions.length > 1) return formatCell(cell);
-  const vector = Object.entries(cell.seen ?? {}).map(([by, count]) => `${by}${count}`);
-  return `${formatCell(cell)} (${vector.sort().join(' ') || n})`;
+  const { n: versionNumber } = getLatestVersion(cell);
+  if (versionNumber === 0 || cell.versions.length > 1) return formatCell(cell);
+  const vector = Object.entries(cell.vector ?? {}).map(([by, count]) => `${by}${count}`);
+  return `${formatCell(cell)} (${vector.sort().join(' ') || versionNumber})`;
 }
 
 /** Formats sibling lists as their union. */
@@ -48,10 +52,10 @@ export function describe(
 ): Description {
   const cells = getVisibleCells(spec, durable);
   const keys = Object.keys(cells).sort();
-  // Fixed keys are omitted to save space under the node.
-  const keyPrefix = (key: string) => (key === '' || spec.keys ? '' : `${key} `);
+  // If the protocol has a fixed set of keys, their names are omitted to keep the node's label short.
+  const getKeyPrefix = (key: string) => (key === '' || spec.keys ? '' : `${key} `);
   const format = getCellFormatter(spec);
-  const contents = keys.map((key) => `${keyPrefix(key)}${format(cells[key] as Cell)}`);
+  const contents = keys.map((key) => `${getKeyPrefix(key)}${format(cells[key] as Cell)}`);
   const value = contents.join(', ') || formatCell(createCell(spec.initial));
   const label = spec.valueLabel ? `${spec.valueLabel} ${value}` : value;
   const rounds = Object.values(state.rounds).map(({ request, phase, responders }) => {
@@ -75,7 +79,10 @@ export function describe(
   };
 }
 
-/** Labels a change as "100 → 40". Lists, and a feed's first post, show only the new value. */
+/**
+ * Creates a function that labels a disk write on the timeline, such as "100 → 40". For a list, or for the
+ * first post to a feed, the label is only the new value.
+ */
 export const createChangeLabeler =
   (spec: RegisterSpec): NonNullable<LaneLabels['change']> =>
   ({ key: diskKey, value }, before) => {
@@ -84,11 +91,11 @@ export const createChangeLabeler =
     const oldCells = (before as ReplicaRecord | undefined)?.cells ?? {};
     const format = getCellFormatter({ ...spec, showsVersion: false });
     const labels = Object.entries(newCells).flatMap(([key, cell]) => {
-      const old: Cell | undefined = oldCells[key];
-      if (old && format(old) === format(cell)) return [];
+      const oldCell: Cell | undefined = oldCells[key];
+      if (oldCell && format(oldCell) === format(cell)) return [];
       if (spec.edit === 'add') return [format(cell)];
-      if (!old && spec.keys && !supportsCas(spec, key)) return [format(cell)];
-      return [`${format(old ?? createCell(spec.initial))} → ${format(cell)}`];
+      if (!oldCell && spec.keys && !supportsCas(spec, key)) return [format(cell)];
+      return [`${format(oldCell ?? createCell(spec.initial))} → ${format(cell)}`];
     });
     return labels.length === 0 ? null : labels.join(', ');
   };
@@ -112,7 +119,7 @@ export const formatAccountCall: NonNullable<LaneLabels['call']> = ({ f, value },
 
 type RawMessage = { readonly kind: string; readonly body: Json };
 
-/** Creates a message formatter that shows cells as their destination replica does. */
+/** Creates a message formatter that formats cells the same way as the replicas' labels. */
 export const createMessageFormatter =
   (spec: RegisterSpec) =>
   (message: RawMessage): string | null => {
@@ -124,7 +131,7 @@ export function formatMessage(message: RawMessage): string | null {
   const { kind, body } = asMessage<RegisterMessages>(message);
   if ('cell' in body) return formatCell(body.cell);
   if (kind === 'replicated' || kind === 'stored') return 'ok';
-  if (kind === 'refusal') return 'no';
+  if (kind === 'rejection') return 'no';
   if (kind === 'cas' && Array.isArray(body.value)) return body.value.map(formatValue).join(' → ');
   if (kind === 'write' || kind === 'add' || kind === 'choose') return formatValue(body.value);
   return null;

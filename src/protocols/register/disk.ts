@@ -7,35 +7,37 @@ import type { Json } from '#/sim';
 import { type Cell, createCell } from './cell';
 import type { RegisterContext, RegisterDisk, ReplicaRecord } from './types';
 
-const KEY = 'register';
+const RECORD_KEY = 'register';
 const EMPTY_RECORD: ReplicaRecord = { cells: {}, served: {}, changes: 0 };
 
-export const getRecord = (durable: Partial<RegisterDisk>): ReplicaRecord => durable[KEY] ?? EMPTY_RECORD;
+export const getRecord = (durable: Partial<RegisterDisk>): ReplicaRecord =>
+  durable[RECORD_KEY] ?? EMPTY_RECORD;
 
-export const readRecord = (ctx: RegisterContext): ReplicaRecord => ctx.durable(KEY) ?? EMPTY_RECORD;
+export const readRecord = (ctx: RegisterContext): ReplicaRecord => ctx.durable(RECORD_KEY) ?? EMPTY_RECORD;
 
 /** Returns the cell under a key, or the initial value if it was never written. */
 export const getCell = (ctx: RegisterContext, state: { readonly initial: Json }, key: string): Cell =>
   readRecord(ctx).cells[key] ?? createCell(state.initial);
 
 /** Parses a call ID such as `alice/3`. */
-export function parseCallId(call: string): { readonly client: string; readonly nth: number } {
+export function parseCallId(call: string): { readonly client: string; readonly serial: number } {
   const slash = call.lastIndexOf('/');
-  return { client: call.slice(0, slash), nth: Number(call.slice(slash + 1)) };
+  return { client: call.slice(0, slash), serial: Number(call.slice(slash + 1)) };
 }
 
 /**
- * Returns null if the call is new. Otherwise `answer` is its result, if it is the client's latest call and
- * has one.
+ * Looks up a call in the deduplication records, and returns null if the call is new. For a duplicate,
+ * `answer` is the stored result, or undefined if the call was rejected or the client has since made a later
+ * one.
  */
 export function findServedCall(
   ctx: RegisterContext,
   call: string,
 ): { readonly answer: Json | undefined } | null {
-  const { client, nth } = parseCallId(call);
-  const last = readRecord(ctx).served[client];
-  if (last === undefined || last.nth < nth) return null;
-  return { answer: last.nth === nth ? last.answer : undefined };
+  const { client, serial } = parseCallId(call);
+  const lastCall = readRecord(ctx).served[client];
+  if (lastCall === undefined || lastCall.serial < serial) return null;
+  return { answer: lastCall.serial === serial ? lastCall.answer : undefined };
 }
 
 export interface Change {
@@ -53,12 +55,12 @@ export function persistChange(
   ctx: RegisterContext,
   { key, cell, call, answer, isReplicated = false }: Change,
 ): void {
-  const disk = readRecord(ctx);
-  const cells = key === undefined || cell === undefined ? disk.cells : { ...disk.cells, [key]: cell };
-  const served = { ...disk.served };
+  const record = readRecord(ctx);
+  const cells = key === undefined || cell === undefined ? record.cells : { ...record.cells, [key]: cell };
+  const served = { ...record.served };
   if (call !== undefined) {
-    const { client, nth } = parseCallId(call);
-    served[client] = answer === undefined ? { nth } : { nth, answer };
+    const { client, serial } = parseCallId(call);
+    served[client] = answer === undefined ? { serial } : { serial, answer };
   }
-  ctx.persist(KEY, { cells, served, changes: disk.changes + (isReplicated ? 1 : 0) });
+  ctx.persist(RECORD_KEY, { cells, served, changes: record.changes + (isReplicated ? 1 : 0) });
 }

@@ -4,7 +4,7 @@ import { dinnerPlan, shoppingList } from '.';
 import { type Call, heal, isolateA, runCluster, type TimedCommand } from './cluster.fixture';
 
 const defaults = {};
-const perPhone = { merge: 'siblings', versions: 'one per replica' };
+const versionVectors = { merge: 'siblings', versions: 'one per replica' };
 
 function summarizeRun(
   module: ProtocolModule,
@@ -16,48 +16,48 @@ function summarizeRun(
   const summarizer = Object.values(module.summarizers ?? {})[0];
   const summary = summarizer?.summarize({ view, operations, load: null });
   expect(Object.keys(summarizer?.outcomes ?? {})).toContain(summary?.outcome);
-  return { ...summary, values, words: view.nodes.find(({ id }) => id === 'C')?.label };
+  return { ...summary, replicaValues: values, nodeLabel: view.nodes.find(({ id }) => id === 'C')?.label };
 }
 
 const pizza: Call = [0, 'alice', 'choose', 'pizza'];
-const sushi = (at: number): Call => [at, 'bob', 'choose', 'sushi'];
-const tacos = (at: number): Call => [at, 'carol', 'choose', 'tacos'];
+const sushi = (atMs: number): Call => [atMs, 'bob', 'choose', 'sushi'];
+const tacos = (atMs: number): Call => [atMs, 'carol', 'choose', 'tacos'];
 
 it('distinguishes a deliberately replaced plan from a lost update', () => {
   expect(summarizeRun(dinnerPlan, defaults, [])).toMatchObject({ outcome: 'no plan' });
   expect(summarizeRun(dinnerPlan, defaults, [pizza])).toMatchObject({
     outcome: 'one plan',
-    words: 'pizza (1)',
+    nodeLabel: 'pizza (1)',
   });
   expect(summarizeRun(dinnerPlan, defaults, [pizza, sushi(5)])).toMatchObject({
     outcome: 'lost',
-    numbers: { plan: 'sushi', Gone: 'Pizza', gone: 1 },
-    words: 'sushi (1)',
+    values: { plan: 'sushi', lostPlans: 'Pizza', lostCount: 1 },
+    nodeLabel: 'sushi (1)',
   });
   expect(summarizeRun(dinnerPlan, defaults, [pizza, sushi(50)])).toMatchObject({
     outcome: 'replaced',
-    numbers: { plan: 'sushi', who: 'Bob', replaced: 'pizza', gone: 0, waited: 50 },
-    words: 'sushi (2)',
+    values: { plan: 'sushi', client: 'Bob', replaced: 'pizza', lostCount: 0, gapMs: 50 },
+    nodeLabel: 'sushi (2)',
   });
   expect(summarizeRun(dinnerPlan, defaults, [pizza, sushi(3), tacos(6)])).toMatchObject({
-    outcome: 'more lost',
+    outcome: 'several lost',
   });
 });
 
 it('keeps concurrent plans as siblings with version vectors', () => {
-  expect(summarizeRun(dinnerPlan, perPhone, [pizza, sushi(5)])).toMatchObject({
+  expect(summarizeRun(dinnerPlan, versionVectors, [pizza, sushi(5)])).toMatchObject({
     outcome: 'conflict',
-    numbers: { plans: 2, all: 'pizza and sushi' },
-    words: 'pizza or sushi',
+    values: { plans: 2, allPlans: 'pizza and sushi' },
+    nodeLabel: 'pizza or sushi',
   });
-  expect(summarizeRun(dinnerPlan, perPhone, [pizza, sushi(50)])).toMatchObject({
+  expect(summarizeRun(dinnerPlan, versionVectors, [pizza, sushi(50)])).toMatchObject({
     outcome: 'replaced',
-    words: 'sushi (A1 B1)',
+    nodeLabel: 'sushi (A1 B1)',
   });
-  expect(summarizeRun(dinnerPlan, perPhone, [pizza, sushi(5), tacos(100)])).toMatchObject({
+  expect(summarizeRun(dinnerPlan, versionVectors, [pizza, sushi(5), tacos(100)])).toMatchObject({
     outcome: 'replaced',
-    numbers: { who: 'Carol', replaced: 'pizza and sushi' },
-    words: 'tacos (A1 B1 C1)',
+    values: { client: 'Carol', replaced: 'pizza and sushi' },
+    nodeLabel: 'tacos (A1 B1 C1)',
   });
 });
 
@@ -69,27 +69,27 @@ it('appends to the current list and reports missing items', () => {
   expect(summarizeRun(shoppingList, wallClock, [])).toMatchObject({ outcome: 'nothing added' });
   expect(summarizeRun(shoppingList, wallClock, [cheese, tomatoes])).toMatchObject({
     outcome: 'complete',
-    numbers: { list: 'flour, cheese, tomatoes', gone: 0 },
+    values: { list: 'flour, cheese, tomatoes', lostCount: 0 },
   });
   expect(summarizeRun(shoppingList, wallClock, [cheese, tomatoes], offline)).toMatchObject({
     outcome: 'missing',
-    numbers: { list: 'flour, tomatoes', missing: 'cheese' },
+    values: { list: 'flour, tomatoes', missing: 'cheese' },
   });
   expect(summarizeRun(shoppingList, wallClock, [cheese, tomatoes], [isolateA(10)])).toMatchObject({
-    outcome: 'apart',
+    outcome: 'diverged',
   });
   const withSiblings = { ...defaults, merge: 'siblings' };
   expect(summarizeRun(shoppingList, withSiblings, [cheese, tomatoes], offline)).toMatchObject({
     outcome: 'complete',
-    numbers: { list: 'flour, cheese, tomatoes', gone: 0 },
-    words: 'flour, cheese, tomatoes',
+    values: { list: 'flour, cheese, tomatoes', lostCount: 0 },
+    nodeLabel: 'flour, cheese, tomatoes',
   });
   // The next edit merges the siblings.
   expect(
     summarizeRun(shoppingList, withSiblings, [cheese, tomatoes, [2000, 'carol', 'add', 'basil']], offline),
   ).toMatchObject({
     outcome: 'complete',
-    values: expect.stringContaining('C flour, cheese, tomatoes, basil'),
+    replicaValues: expect.stringContaining('C flour, cheese, tomatoes, basil'),
   });
 });
 

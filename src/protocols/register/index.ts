@@ -16,10 +16,9 @@ import {
   formatMessage,
   getCellFormatter,
 } from './describe';
+import { createValuesObserver, formatSuccessCounts } from './observers';
 import {
-  createValuesObserver,
   everyOperationAnswered,
-  formatSuccessCounts,
   keyAvailable,
   noOperationAnswered,
   noOperationRefused,
@@ -27,7 +26,7 @@ import {
   replicasAgree,
 } from './properties';
 import { createReplica } from './replica';
-import { supportsCas } from './state';
+import { supportsCas } from './replica-helpers';
 import {
   createListSummary,
   createPayoutSummary,
@@ -61,7 +60,7 @@ const createProtocol = (name: string, spec: RegisterSpec, idleLabel?: string): P
       'delay',
       'duplicate',
       'cut',
-      'mend',
+      'heal',
       'rule',
       'crash',
       'restart',
@@ -78,7 +77,7 @@ const createProtocol = (name: string, spec: RegisterSpec, idleLabel?: string): P
       merge: 'last writer wins',
       versions: 'counter',
       timeoutUs: 600_000,
-      giveUpUs: 250_000,
+      peerTimeoutUs: 250_000,
       resendUs: 200_000,
     },
   });
@@ -99,7 +98,7 @@ const choices: ProtocolModule['choices'] = {
 
 const registerSpec: RegisterSpec = { initial: 0, cas: false };
 const bankSpec = { initial: 100, cas: true, valueLabel: 'balance' } satisfies RegisterSpec;
-/** A history has one initial value for all keys, so the feed also starts at 100. */
+/** The history checker takes one initial value for all keys, so the feed starts at 100 like the account. */
 const bankAndFeedSpec = { initial: 100, cas: ['account'], keys: ['account', 'feed'] } satisfies RegisterSpec;
 
 export const register: ProtocolModule = {
@@ -107,7 +106,7 @@ export const register: ProtocolModule = {
   formatMessage,
   observers: {
     answered: formatSuccessCounts,
-    ends: formatClientOutcomes,
+    outcomes: formatClientOutcomes,
     values: createValuesObserver(registerSpec.initial),
   },
   laneLabels: { change: createChangeLabeler(registerSpec) },
@@ -126,7 +125,7 @@ export const bank: ProtocolModule = {
   formatMessage,
   observers: {
     answered: formatSuccessCounts,
-    ends: formatClientOutcomes,
+    outcomes: formatClientOutcomes,
     values: createValuesObserver(bankSpec.initial),
   },
   laneLabels: { change: createChangeLabeler(bankSpec), call: formatAccountCall },
@@ -155,7 +154,7 @@ const createEditableModule = (
   formatMessage: createMessageFormatter(spec),
   observers: {
     answered: formatSuccessCounts,
-    ends: formatClientOutcomes,
+    outcomes: formatClientOutcomes,
     values: createValuesObserver(spec.initial, getCellFormatter(spec)),
   },
   laneLabels: { change: createChangeLabeler(spec), call: formatEditCall },
@@ -165,7 +164,8 @@ const createEditableModule = (
     'replicas agree': replicasAgree(spec.initial),
   },
   limitations,
-  // The majority policy cannot support edits: two could build on the same version.
+  // The majority policy cannot support edits: two concurrent edits could start from the same version, and one
+  // would be lost.
   choices: { ...choices, policy: ['leader', 'available'] },
 });
 
@@ -177,11 +177,11 @@ export const price: ProtocolModule = {
   ...register,
   protocol: {
     ...priceProtocol,
-    params: { ...priceProtocol.params, policy: 'quorum', writeCopies: 1, readCopies: 1 },
+    params: { ...priceProtocol.params, policy: 'quorum', writeQuorum: 1, readQuorum: 1 },
   },
   observers: {
     answered: formatSuccessCounts,
-    ends: formatClientOutcomes,
+    outcomes: formatClientOutcomes,
     values: createValuesObserver(priceSpec.initial),
   },
   laneLabels: { change: createChangeLabeler(priceSpec) },
@@ -191,7 +191,7 @@ export const price: ProtocolModule = {
     'replicas agree': replicasAgree(priceSpec.initial),
   },
   choices: { ...choices, policy: ['quorum'] },
-  minimums: { writeCopies: 1, readCopies: 1 },
+  minimums: { writeQuorum: 1, readQuorum: 1 },
   history: { object: 'register', initial: priceSpec.initial },
 };
 
@@ -215,7 +215,7 @@ export const bankAndFeed: ProtocolModule = {
   formatMessage,
   observers: {
     answered: formatSuccessCounts,
-    ends: formatClientOutcomes,
+    outcomes: formatClientOutcomes,
     values: createValuesObserver(bankAndFeedSpec.initial),
   },
   laneLabels: { change: createChangeLabeler(bankAndFeedSpec), call: formatAccountCall },

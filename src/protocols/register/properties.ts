@@ -1,34 +1,10 @@
-/** Observers and properties for the registers, beyond what the consistency models check. */
+/** Properties of the registers, beyond what the consistency models check. */
 
-import type { Json, NodeView, OperationRecord, View } from '#/sim';
+import type { Json, OperationRecord } from '#/sim';
 import type { Property } from '../module';
-import { diskOf, nodesOf, stateOf } from '../selectors';
-import { type Cell, createCell, isEqual, readCell } from './cell';
-import type { ClientState } from './client';
-import { formatCell } from './describe';
-import { getRecord } from './disk';
-
-/** Formats each client's number of successful calls: "alice 2, bob 0". */
-export const formatSuccessCounts = (view: View): string =>
-  nodesOf(view, 'client')
-    .map((n) => `${n.id} ${stateOf<ClientState>(n)?.ok ?? '?'}`)
-    .join(', ');
-
-const getCells = (n: NodeView): Readonly<Record<string, Cell>> => getRecord(diskOf(n)).cells;
-
-const getKeys = (view: View): readonly string[] =>
-  [...new Set(nodesOf(view, 'replica').flatMap((n) => Object.keys(getCells(n))))].sort();
-
-/** Creates an observer of each replica's stored values: "A 2, B 2, C 0". */
-export const createValuesObserver =
-  (initial: Json, format: (cell: Cell) => string = formatCell) =>
-  (view: View): string => {
-    const keys = getKeys(view);
-    const formatKey = (n: NodeView, key: string) => format(getCells(n)[key] ?? createCell(initial));
-    return nodesOf(view, 'replica')
-      .map((n) => `${n.id} ${(keys.length > 0 ? keys : ['']).map((key) => formatKey(n, key)).join(' and ')}`)
-      .join(', ');
-  };
+import { getRoleNodes } from '../selectors';
+import { createCell, isEqual, readCell } from './cell';
+import { getCells, getKeys } from './observers';
 
 export const everyOperationAnswered: Property = {
   description: 'Every call of every client is answered, and not with an error.',
@@ -60,7 +36,9 @@ export const replicasAgree = (initial: Json): Property => ({
   description: 'All replicas hold the same values. Check it when no messages are in flight.',
   holds: (view) =>
     getKeys(view).every((key) => {
-      const values = nodesOf(view, 'replica').map((n) => readCell(getCells(n)[key] ?? createCell(initial)));
+      const values = getRoleNodes(view, 'replica').map((node) =>
+        readCell(getCells(node)[key] ?? createCell(initial)),
+      );
       return values.every((value) => isEqual(value, values[0] as Json));
     }),
 });
@@ -68,14 +46,17 @@ export const replicasAgree = (initial: Json): Property => ({
 /** Returns what an operation deposited and withdrew, from the client's point of view. */
 function getTransfer(op: OperationRecord): { readonly deposited: number; readonly withdrawn: number } {
   const value = getKey(op) === '' ? op.value : ((op.value as { value?: Json }).value ?? null);
-  const none = { deposited: 0, withdrawn: 0 };
-  if (op.outcome === 'failed') return none;
+  const noTransfer = { deposited: 0, withdrawn: 0 };
+  if (op.outcome === 'failed') return noTransfer;
   if (op.f === 'write') return { deposited: Math.max(0, Number(value)), withdrawn: 0 };
-  if (op.f !== 'cas' || !Array.isArray(value)) return none;
+  if (op.f !== 'cas' || !Array.isArray(value)) return noTransfer;
   const change = Number(value[1]) - Number(value[0]);
-  // A possible deposit counts; a withdrawal counts only if confirmed.
-  if (change > 0) return op.seen?.value === false ? none : { deposited: change, withdrawn: 0 };
-  return op.outcome === 'ok' && op.seen?.value === true ? { deposited: 0, withdrawn: -change } : none;
+  // To avoid false violations, count a deposit that may have happened, but a withdrawal only if it was
+  // confirmed.
+  if (change > 0) return op.observation?.value === false ? noTransfer : { deposited: change, withdrawn: 0 };
+  return op.outcome === 'ok' && op.observation?.value === true
+    ? { deposited: 0, withdrawn: -change }
+    : noTransfer;
 }
 
 /** @param accounts The keys that are accounts. Defaults to all. */

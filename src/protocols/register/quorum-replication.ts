@@ -15,13 +15,11 @@ import {
   getPeers,
   getPolicy,
   getQuorumSize,
-  type QuorumRound,
-  type ReplicaState,
   sendRejection,
   sendReply,
   startPeerTimeout,
-} from './state';
-import type { ClientRequest, RegisterContext, RegisterMessage } from './types';
+} from './replica-helpers';
+import type { ClientRequest, QuorumRound, RegisterContext, RegisterMessage, ReplicaState } from './types';
 
 export function serveViaMajority(
   ctx: RegisterContext,
@@ -31,8 +29,8 @@ export function serveViaMajority(
 ): void {
   const { call, f, key } = request;
   if (Object.hasOwn(state.rounds, call)) return;
-  const served = f === 'read' ? null : findServedCall(ctx, call);
-  if (served !== null) return;
+  const servedCall = f === 'read' ? null : findServedCall(ctx, call);
+  if (servedCall !== null) return;
   state.rounds[call] = {
     request,
     from,
@@ -45,16 +43,16 @@ export function serveViaMajority(
   startPeerTimeout(ctx, call);
 }
 
-/** Counts a reply. Returns null if it is a duplicate or belongs to another phase. */
-function countReply(
+/** Records a reply. Returns null if it is a duplicate or belongs to another phase. */
+function recordReply(
   ctx: RegisterContext,
   round: QuorumRound,
   phase: QuorumRound['phase'],
   from: NodeId,
-): 'enough' | 'more' | null {
+): 'quorum reached' | 'waiting' | null {
   if (round.phase !== phase || round.responders.includes(from)) return null;
   round.responders = [...round.responders, from].sort();
-  return round.responders.length >= getQuorumSize(ctx, round) ? 'enough' : 'more';
+  return round.responders.length >= getQuorumSize(ctx, round) ? 'quorum reached' : 'waiting';
 }
 
 export function onQuery(ctx: RegisterContext, state: ReplicaState, message: RegisterMessage<'query'>): void {
@@ -66,10 +64,10 @@ export function onValue(ctx: RegisterContext, state: ReplicaState, message: Regi
   const { call, cell } = message.body;
   const round = state.rounds[call];
   if (!round) return;
-  const progress = countReply(ctx, round, 'querying', message.from);
+  const progress = recordReply(ctx, round, 'querying', message.from);
   if (progress === null) return;
   round.latest = mergeLatest(round.latest, cell);
-  if (progress !== 'enough') return;
+  if (progress !== 'quorum reached') return;
   if (getPolicy(ctx, round.request.key) !== 'quorum') return startStorePhase(ctx, state, round);
   round.answer = readCell(round.latest);
   completeRound(ctx, state, round);
@@ -108,7 +106,8 @@ export function onStored(
   message: RegisterMessage<'stored'>,
 ): void {
   const round = state.rounds[message.body.call];
-  if (round && countReply(ctx, round, 'storing', message.from) === 'enough') completeRound(ctx, state, round);
+  if (round && recordReply(ctx, round, 'storing', message.from) === 'quorum reached')
+    completeRound(ctx, state, round);
 }
 
 function completeRound(ctx: RegisterContext, state: ReplicaState, round: QuorumRound): void {
@@ -119,8 +118,8 @@ function completeRound(ctx: RegisterContext, state: ReplicaState, round: QuorumR
 }
 
 /**
- * Gives up on a round. In the query phase the call has definitely failed, and this is persisted so that a
- * duplicate cannot succeed. In the store phase the outcome is unknown.
+ * Aborts a round after a timeout. In the query phase the call has definitely failed, and this is persisted so
+ * that a duplicate cannot succeed. In the store phase the outcome is unknown.
  */
 export function abortRound(ctx: RegisterContext, state: ReplicaState, call: string): void {
   const round = state.rounds[call];
@@ -133,8 +132,8 @@ export function abortRound(ctx: RegisterContext, state: ReplicaState, call: stri
 }
 
 /**
- * The `quorum` policy. A write is acknowledged once `writeCopies` replicas have it; a read returns the latest
- * of `readCopies` values. Reads see all completed writes if W + R > N. This is not linearizable: reads do not
+ * The `quorum` policy. A write is acknowledged once `writeQuorum` replicas have it; a read returns the latest
+ * of `readQuorum` values. Reads see all completed writes if W + R > N. This is not linearizable: reads do not
  * write back, and concurrent writers may choose the same version number.
  */
 export function serveViaQuorum(

@@ -4,76 +4,77 @@
  */
 
 import { type Latency, type LinkRef, type NodeId, nodeId, type SimulationConfig } from '#/sim';
-import { bothWays, type Call, createConfig, ms, type TimedCommand } from './cluster.fixture';
+import { type Call, createConfig, getTwoWayLinks, ms, type TimedCommand } from './cluster.fixture';
 
 const replicas = ['A', 'B', 'C'];
 const links = [
-  ...bothWays('A', 'B'),
-  ...bothWays('A', 'C'),
-  ...bothWays('B', 'C'),
-  ...bothWays('alice', 'A'),
-  ...bothWays('bob', 'B'),
-  ...bothWays('carol', 'C'),
+  ...getTwoWayLinks('A', 'B'),
+  ...getTwoWayLinks('A', 'C'),
+  ...getTwoWayLinks('B', 'C'),
+  ...getTwoWayLinks('alice', 'A'),
+  ...getTwoWayLinks('bob', 'B'),
+  ...getTwoWayLinks('carol', 'C'),
 ];
 
 /** Creates a xorshift generator of integers from 0 to n − 1. */
 function createRng(seed: number): (n: number) => number {
-  let word = (seed * 2_654_435_761 + 1) >>> 0;
+  let state = (seed * 2_654_435_761 + 1) >>> 0;
   return (n) => {
-    word ^= word << 13;
-    word >>>= 0;
-    word ^= word >>> 17;
-    word ^= word << 5;
-    word >>>= 0;
-    return word % n;
+    state ^= state << 13;
+    state >>>= 0;
+    state ^= state >>> 17;
+    state ^= state << 5;
+    state >>>= 0;
+    return state % n;
   };
 }
 
-function randomCalls(rng: (n: number) => number, supportsCas: boolean): Call[] {
+function generateCalls(rng: (n: number) => number, supportsCas: boolean): Call[] {
   let lastValue = 0;
   return Array.from({ length: 24 }, (): Call => {
-    const [at, client] = [rng(1000), ['alice', 'bob', 'carol'][rng(3)] as string];
+    const [atMs, client] = [rng(1000), ['alice', 'bob', 'carol'][rng(3)] as string];
     const roll = rng(supportsCas ? 6 : 4);
-    if (roll < 2) return [at, client, 'read'];
-    if (roll < 4) return [at, client, 'write', ++lastValue];
-    // Expects a plausible value, so that some comparisons succeed.
-    return [at, client, 'cas', [rng(lastValue + 1) || 100, ++lastValue]];
+    if (roll < 2) return [atMs, client, 'read'];
+    if (roll < 4) return [atMs, client, 'write', ++lastValue];
+    // The expected value is one written earlier, or the initial balance, so that some compare-and-sets
+    // succeed.
+    return [atMs, client, 'cas', [rng(lastValue + 1) || 100, ++lastValue]];
   });
 }
 
-function randomFault(rng: (n: number) => number): TimedCommand[] {
-  const at = rng(1500);
-  const until = at + 50 + rng(400);
+function generateFault(rng: (n: number) => number): TimedCommand[] {
+  const atMs = rng(1500);
+  const untilMs = atMs + 50 + rng(400);
   const node = nodeId(replicas[rng(3)] as string) as NodeId;
-  const on = ['write', 'forward', 'query', 'store', 'value', 'stored', 'replicate'][rng(7)] as string;
+  const trigger = ['write', 'forward', 'query', 'store', 'value', 'stored', 'replicate'][rng(7)] as string;
   switch (rng(5)) {
     case 0:
       return [
-        [at, { verb: 'crash', node, disk: 'kept' }],
-        [until, { verb: 'restart', node }],
+        [atMs, { verb: 'crash', node, disk: 'kept' }],
+        [untilMs, { verb: 'restart', node }],
       ];
     case 1:
       return [
-        [at, { verb: 'crash', node, disk: 'kept', afterEffect: rng(4), on }],
-        [at + 500, { verb: 'restart', node }],
+        [atMs, { verb: 'crash', node, disk: 'kept', afterEffect: rng(4), on: trigger }],
+        [atMs + 500, { verb: 'restart', node }],
       ];
     case 2: {
-      const cut = links.filter(({ from, to }) => (from === node || to === node) && rng(4) > 0);
-      const cutLinks = cut.length > 0 ? cut : [links[0] as LinkRef];
+      const nodeLinks = links.filter(({ from, to }) => (from === node || to === node) && rng(4) > 0);
+      const cutLinks = nodeLinks.length > 0 ? nodeLinks : [links[0] as LinkRef];
       return [
-        [at, { verb: 'cut', links: cutLinks }],
-        [until, { verb: 'mend', links: cutLinks }],
+        [atMs, { verb: 'cut', links: cutLinks }],
+        [untilMs, { verb: 'heal', links: cutLinks }],
       ];
     }
     case 3:
       return [
-        [at, { verb: 'pause', node }],
-        [until, { verb: 'resume', node }],
+        [atMs, { verb: 'pause', node }],
+        [untilMs, { verb: 'resume', node }],
       ];
     default:
       return [
-        [at, { verb: 'slow', node, factor: 2 + rng(5) }],
-        [until, { verb: 'slow', node, factor: 1 }],
+        [atMs, { verb: 'slow', node, factor: 2 + rng(5) }],
+        [untilMs, { verb: 'slow', node, factor: 1 }],
       ];
   }
 }
@@ -84,14 +85,14 @@ export function createFaultyConfig(
   supportsCas: boolean,
 ): SimulationConfig {
   const rng = createRng(seed);
-  const calls = randomCalls(rng, supportsCas);
-  const faults = Array.from({ length: rng(4) }, () => randomFault(rng)).flat();
+  const calls = generateCalls(rng, supportsCas);
+  const faults = Array.from({ length: rng(4) }, () => generateFault(rng)).flat();
   const config = createConfig(
-    { giveUpUs: ms(400), timeoutUs: ms(900), resendUs: ms(60), ...params },
+    { peerTimeoutUs: ms(400), timeoutUs: ms(900), resendUs: ms(60), ...params },
     calls,
     faults,
   );
-  const randomProbability = (maxPercent: number) => rng(maxPercent) / 100;
+  const drawProbability = (maxPercent: number) => rng(maxPercent) / 100;
   const maxLossPercent = 1 + rng(3) * 10;
   return {
     ...config,
@@ -101,15 +102,15 @@ export function createFaultyConfig(
       between,
       rules: {
         latency: latencies[rng(latencies.length)] as Latency,
-        loss: randomProbability(maxLossPercent),
-        duplicate: randomProbability(30),
-        reorder: randomProbability(30),
+        loss: drawProbability(maxLossPercent),
+        duplicate: drawProbability(30),
+        reorder: drawProbability(30),
       },
     })),
   };
 }
 
-/** Mixed latencies make duplicates arrive late and majorities vary. */
+/** Different latencies per link make duplicates arrive late, and vary which replicas form a majority. */
 const latencies: readonly Latency[] = [
   { profile: 'uniform', minUs: ms(1), maxUs: ms(5) },
   { profile: 'uniform', minUs: ms(1), maxUs: ms(40) },

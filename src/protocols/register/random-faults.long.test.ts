@@ -30,12 +30,12 @@ function fuzz(
   params: Record<string, string | number | boolean>,
   runs: number,
 ): FuzzTotals {
-  const object = getHistoryObject(module);
-  if (!object) throw new Error('The protocol declares no object to check.');
+  const objectType = getHistoryObject(module);
+  if (!objectType) throw new Error('The protocol declares no object to check.');
   const totals = { linearizable: 0, unknown: 0, ok: 0, firstViolation: null as string | null };
   for (let seed = 1; seed <= runs; seed++) {
     const simulation = new Simulation(
-      createFaultyConfig(seed, params, object === 'cas-register'),
+      createFaultyConfig(seed, params, objectType === 'cas-register'),
       module.protocol,
     ).run();
     const operations = extractOperations(simulation.trace);
@@ -45,7 +45,7 @@ function fuzz(
       if (op.outcome === 'ok') totals.ok++;
       if (op.outcome === 'unknown') totals.unknown++;
     }
-    const { verdict, reason } = checkHistory(history, object, 'linearizable');
+    const { verdict, reason } = checkHistory(history, objectType, 'linearizable');
     if (verdict === 'violated') return { ...totals, firstViolation: `seed ${seed}: ${reason}` };
     if (verdict !== 'ok') throw new Error(`Seed ${seed}: ${reason}`);
     totals.linearizable++;
@@ -54,7 +54,10 @@ function fuzz(
 }
 
 /** Creates a mutant by overriding parts of the replicas' context. */
-function mutate(module: ProtocolModule, getOverrides: (ctx: Context) => Partial<Context>): ProtocolModule {
+function createMutant(
+  module: ProtocolModule,
+  getOverrides: (ctx: Context) => Partial<Context>,
+): ProtocolModule {
   const wrap = (ctx: Context): Context => {
     const overrides = getOverrides(ctx);
     return new Proxy(ctx, {
@@ -85,11 +88,11 @@ const withoutDedup = (ctx: Context): Partial<Context> => ({
   },
 });
 /** Every replica considers itself the leader. */
-const everyoneLeads = (ctx: Context): Partial<Context> => ({
+const withEveryReplicaAsLeader = (ctx: Context): Partial<Context> => ({
   nodes: (role) => [...ctx.nodes(role)].sort((a, b) => Number(b === ctx.self) - Number(a === ctx.self)),
 });
 /** Discards A's disk writes. */
-const diskless = (ctx: Context): Partial<Context> => ({
+const withoutDiskOnA = (ctx: Context): Partial<Context> => ({
   persist(key, value) {
     if (ctx.self !== 'A') ctx.persist(key, value);
   },
@@ -118,10 +121,10 @@ describe('the same fault schedules find a violation', () => {
     ['the available policy and last-writer-wins', register, { policy: 'available' }],
     ['the available policy and siblings', register, { policy: 'available', merge: 'siblings' }],
     ['a bank under the available policy', bank, { policy: 'available' }],
-    ['a leader that forgets which calls it has served', mutate(register, withoutDedup), leader],
-    ['a majority that forgets which calls it has served', mutate(register, withoutDedup), majority],
-    ['a leader that does not persist', mutate(register, diskless), leader],
-    ['a bank whose replicas all compare and set', mutate(bank, everyoneLeads), majority],
+    ['a leader that forgets which calls it has served', createMutant(register, withoutDedup), leader],
+    ['a majority that forgets which calls it has served', createMutant(register, withoutDedup), majority],
+    ['a leader that does not persist', createMutant(register, withoutDiskOnA), leader],
+    ['a bank whose replicas all compare and set', createMutant(bank, withEveryReplicaAsLeader), majority],
   ])('with %s', (_, module, params) => {
     expect(fuzz(module, params, RUNS).firstViolation).toMatch(/^seed \d+: ./);
   });

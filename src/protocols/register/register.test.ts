@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { extractOperations, nodeId, Simulation } from '#/sim';
 import { bank, register } from '.';
 import {
-  bothWays,
   type Call,
   crash,
   createConfig,
   formatOutcome,
+  getTwoWayLinks,
   heal,
   isolateA,
   ms,
@@ -17,7 +17,7 @@ import {
 } from './cluster.fixture';
 
 const leader = { policy: 'leader', followerReads: false };
-const follower = { policy: 'leader', followerReads: true };
+const followerReads = { policy: 'leader', followerReads: true };
 const majority = { policy: 'majority' };
 const available = { policy: 'available' };
 
@@ -46,7 +46,7 @@ describe('leader policy', () => {
       1,
       { verb: 'rule', links: partitionLinks, rules: { latency: { profile: 'constant', us: ms(50) } } },
     ];
-    expect(runCluster(register, follower, calls, [slowLinks as never]).results).toEqual([
+    expect(runCluster(register, followerReads, calls, [slowLinks as never]).results).toEqual([
       'ok value 1',
       'ok value 0',
     ]);
@@ -93,11 +93,14 @@ describe('leader policy', () => {
         message: { from: 'alice', to: 'A', kind: 'write', nth: 1 },
       },
     ];
-    const slow = [
+    const delayDuplicate = [
       6,
       { verb: 'delay', message: { from: 'alice', to: 'A', kind: 'write', nth: 1, copy: 1 }, byUs: ms(300) },
     ];
-    const { values, operations } = runCluster(register, leader, calls, [duplicate as never, slow as never]);
+    const { values, operations } = runCluster(register, leader, calls, [
+      duplicate as never,
+      delayDuplicate as never,
+    ]);
     expect(values).toBe('A 2, B 2, C 2');
     expect(operations[0]?.late).toHaveLength(1);
   });
@@ -137,7 +140,7 @@ describe('majority policy', () => {
     const commands: TimedCommand[] = [
       dropStore('B', 1),
       dropStore('C', 1),
-      [100, { verb: 'cut', links: bothWays('A', 'C') }],
+      [100, { verb: 'cut', links: getTwoWayLinks('A', 'C') }],
     ];
     const readResults = (writeBack: boolean) =>
       runCluster(register, { ...majority, writeBack }, calls, commands).results.slice(1);
@@ -154,21 +157,21 @@ describe('majority policy', () => {
     const pairs = extraNodes.flatMap(({ id }) =>
       replicaIds.filter((a) => a < id).map((a) => [nodeId(a), id] as const),
     );
-    const simulation = (down: readonly string[]) =>
+    const runWithCrashes = (crashedIds: readonly string[]) =>
       new Simulation(
         {
           ...config,
           nodes: [...config.nodes.slice(0, 3), ...extraNodes, ...config.nodes.slice(3)],
           links: [...config.links, ...pairs.map((between) => ({ between }))],
-          script: down.map((id) => ({ at: 0, command: crash(0, id)[1] })),
+          script: crashedIds.map((id) => ({ at: 0, command: crash(0, id)[1] })),
         },
         register.protocol,
       ).run();
-    expect(extractOperations(simulation(['D', 'E']).trace).map(formatOutcome)).toEqual([
+    expect(extractOperations(runWithCrashes(['D', 'E']).trace).map(formatOutcome)).toEqual([
       'ok value 1',
       'ok value 1',
     ]);
-    expect(extractOperations(simulation(['C', 'D', 'E']).trace).map(formatOutcome)).toEqual([
+    expect(extractOperations(runWithCrashes(['C', 'D', 'E']).trace).map(formatOutcome)).toEqual([
       'failed error "unavailable"',
       'failed error "unavailable"',
     ]);
@@ -194,7 +197,8 @@ describe('majority policy', () => {
     expect(values).toBe('A 0, B 2, C 2');
   });
   it('reports an unknown outcome after a partition between the phases', () => {
-    // Invoked at 0 ms, query at 10, replies at 30. A then stores and sends the value, and is partitioned.
+    // The write is invoked at 0 ms, A queries its peers at 10 ms, and their replies arrive at 30 ms. A then
+    // stores and sends the value, but is partitioned before it arrives.
     const { results, values } = runCluster(register, majority, [[0, 'alice', 'write', 1]], [isolateA(35)]);
     expect(results).toEqual(['unknown error "unavailable"']);
     expect(values).toBe('A 1, B 0, C 0');
@@ -275,14 +279,14 @@ describe('available policy', () => {
     );
   });
   it('lets a fast wall clock override a later write', () => {
-    const wall = { ...available, versions: 'wall clock' };
-    const fast = [1, { verb: 'clock', node: 'A', offsetUs: ms(60_000) }];
+    const wallClock = { ...available, versions: 'wall clock' };
+    const advanceClockOfA = [1, { verb: 'clock', node: 'A', offsetUs: ms(60_000) }];
     const calls: Call[] = [
       [10, 'alice', 'write', 1],
       [500, 'bob', 'write', 2],
     ];
-    expect(runCluster(register, wall, calls).values).toBe('A 2, B 2, C 2');
-    const skewed = runCluster(register, wall, calls, [fast as never]);
+    expect(runCluster(register, wallClock, calls).values).toBe('A 2, B 2, C 2');
+    const skewed = runCluster(register, wallClock, calls, [advanceClockOfA as never]);
     expect(skewed.results).toEqual(['ok value 1', 'ok value 2']);
     expect(skewed.values).toBe('A 1, B 1, C 1');
   });
@@ -307,7 +311,7 @@ describe('bank', () => {
     expect(results).toEqual(['ok value true', 'ok value true']);
     expect(violations).toEqual(['nobody overdraws']);
   });
-  it('fails calls beside a partitioned leader and leaves the others unknown', () => {
+  it('fails a call at the partitioned leader, and leaves a call forwarded to it unknown', () => {
     const { results, violations, values } = runCluster(bank, majority, withdrawals, [isolateA(5)]);
     expect(results).toEqual(['failed error "unavailable"', 'unknown error "the leader does not answer"']);
     expect(violations).toEqual(['every operation answered', 'no call ends in an error']);
@@ -335,7 +339,7 @@ it('times out, and records a late reply', () => {
     [0, 'alice', 'write', 1],
   ]);
   expect(results).toEqual(['unknown timeout']);
-  expect(operations[0]?.late).toMatchObject([{ at: ms(20), seen: { value: 1 } }]);
+  expect(operations[0]?.late).toMatchObject([{ at: ms(20), observation: { value: 1 } }]);
 });
 
 it('describes replicas and clients', () => {

@@ -1,6 +1,6 @@
 /** The replica role: dispatches requests to the configured policy, and implements the `leader` policy. */
 
-import type { NodeId } from '#/sim';
+import type { Json, NodeId } from '#/sim';
 import {
   executeLocally,
   isResendTimer,
@@ -22,18 +22,23 @@ import {
 } from './quorum-replication';
 import {
   cancelPeerTimeout,
-  createState,
   getClient,
   getLeader,
   getPolicy,
-  type ReplicaState,
   sendRejection,
   startPeerTimeout,
   supportsCas,
-} from './state';
-import type { ClientRequest, RegisterContext, RegisterMessage, RegisterRole, RegisterSpec } from './types';
+} from './replica-helpers';
+import type {
+  ClientRequest,
+  RegisterContext,
+  RegisterMessage,
+  RegisterRole,
+  RegisterSpec,
+  ReplicaState,
+} from './types';
 
-/** Forwards a request to the leader, and waits twice as long as the leader itself would. */
+/** Forwards a request to the leader. The timeout is doubled, because the leader may itself wait for its peers. */
 function forwardToLeader(ctx: RegisterContext, state: ReplicaState, request: ClientRequest): void {
   state.forwarded[request.call] = request.f;
   ctx.send(getLeader(ctx), 'forward', { ...request });
@@ -59,7 +64,7 @@ function serveViaLeader(
 function relayReply(
   ctx: RegisterContext,
   state: ReplicaState,
-  message: RegisterMessage<'answer' | 'refusal'>,
+  message: RegisterMessage<'answer' | 'rejection'>,
 ): void {
   const { call } = message.body;
   if (Object.hasOwn(state.forwarded, call)) {
@@ -109,7 +114,7 @@ function onMessage(
     case 'forward':
       return serve(ctx, state, spec, message.body, message.from);
     case 'answer':
-    case 'refusal':
+    case 'rejection':
       return relayReply(ctx, state, message);
     case 'replicate':
       return onReplicate(ctx, state, message);
@@ -128,16 +133,24 @@ function onMessage(
 
 /** After a leader timeout, an update has an unknown outcome, while a read has simply failed. */
 function onLeaderTimeout(ctx: RegisterContext, state: ReplicaState, call: string): void {
-  const f = state.forwarded[call];
+  const operation = state.forwarded[call];
   delete state.forwarded[call];
   sendRejection(
     ctx,
     getClient(call),
     call,
     'the leader does not answer',
-    f === 'read' ? 'failed' : 'unknown',
+    operation === 'read' ? 'failed' : 'unknown',
   );
 }
+
+const createState = (initial: Json): ReplicaState => ({
+  initial,
+  isLeader: false,
+  rounds: {},
+  forwarded: {},
+  unacked: {},
+});
 
 export const createReplica = (spec: RegisterSpec): RegisterRole<ReplicaState> => {
   const refreshLeadership = (ctx: RegisterContext, state: ReplicaState) => {

@@ -22,23 +22,23 @@ const withdraw = (at: number, client: string): Call => [at, client, 'cas', [100,
 it('summarizes payouts and declined withdrawals', () => {
   const withdrawals = [withdraw(0, 'alice'), withdraw(100, 'bob')];
   const available = { policy: 'available' };
-  expect(summarizeRun(bank, available, [])).toMatchObject({ outcome: 'nothing asked' });
+  expect(summarizeRun(bank, available, [])).toMatchObject({ outcome: 'no requests' });
   expect(summarizeRun(bank, available, withdrawals)).toMatchObject({
     outcome: 'paid, declined',
-    numbers: { paid: 60, left: 40, got: 'Alice', declined: 'Bob' },
+    values: { paid: 60, remaining: 40, recipients: 'Alice', declined: 'Bob' },
   });
   expect(summarizeRun(bank, available, withdrawals, [isolateA(5)])).toMatchObject({
     outcome: 'overpaid',
-    numbers: { paid: 120, parts: '60 + 60', balance: 100 },
+    values: { paid: 120, parts: '60 + 60', balance: 100 },
   });
   expect(summarizeRun(bank, { policy: 'leader' }, withdrawals, [isolateA(5)])).toMatchObject({
     outcome: 'paid, no answer',
-    numbers: { paid: 60, unanswered: 'Bob' },
+    values: { paid: 60, unanswered: 'Bob' },
   });
   // A records the withdrawal, but Bob's client times out before the reply arrives.
   expect(summarizeRun(bank, { policy: 'leader', timeoutUs: ms(25) }, [withdraw(0, 'bob')])).toMatchObject({
     outcome: 'booked, not paid',
-    numbers: { paid: 0, unanswered: 'Bob' },
+    values: { paid: 0, unanswered: 'Bob' },
   });
 });
 
@@ -47,14 +47,14 @@ it('summarizes reads and detects stale ones', () => {
   const followerReads = { policy: 'leader', followerReads: true };
   expect(summarizeRun(register, followerReads, [write])).toMatchObject({
     outcome: 'written',
-    numbers: { written: '1' },
+    values: { written: '1' },
   });
   expect(summarizeRun(register, followerReads, [write, [100, 'bob', 'read']])).toMatchObject({
     outcome: 'fresh',
-    numbers: { reader: 'Bob', value: '1', stale: 0 },
+    values: { reader: 'Bob', value: '1', stale: 0 },
   });
   const stale = summarizeRun(register, followerReads, [write, [100, 'bob', 'read']], [isolateA(5)]);
-  expect(stale).toMatchObject({ outcome: 'stale', numbers: { value: '0', newer: '1', stale: 1 } });
+  expect(stale).toMatchObject({ outcome: 'stale', values: { value: '0', newer: '1', stale: 1 } });
   // The old value is not stale while the write is in progress.
   expect(summarizeRun(register, followerReads, [write, [5, 'bob', 'read']])).toMatchObject({
     outcome: 'fresh',

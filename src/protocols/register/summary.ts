@@ -1,11 +1,12 @@
 /** Result summaries for the register protocols. */
 
 import type { Json, OperationRecord, View } from '#/sim';
-import { diskOf, nodesOf } from '../selectors';
+import { getNodeDisk, getRoleNodes } from '../selectors';
 import type { RunSnapshot, Summarizer, Summary } from '../summarizer';
-import { type Cell, createCell, type Edit, getLatestVersion, isEqual, unionItems } from './cell';
+import { type Cell, createCell, getLatestVersion, isEqual } from './cell';
 import { formatValue } from './describe';
 import { getRecord } from './disk';
+import { type Edit, unionItems } from './edits';
 
 const formatClient = ({ node }: OperationRecord): string => node.charAt(0).toUpperCase() + node.slice(1);
 
@@ -21,43 +22,43 @@ const getDebit = ({ value }: OperationRecord): number => {
   return Number(from) - Number(to);
 };
 
-/** True if some replica's balance is lower than the payouts explain. */
-const isBooked = (view: View, initial: number, expected: number): boolean =>
-  nodesOf(view, 'replica').some(
+/**
+ * True if some replica has recorded a withdrawal that no client was told about: its balance is below
+ * `expectedBalance`.
+ */
+const hasUnconfirmedDebit = (view: View, initial: number, expectedBalance: number): boolean =>
+  getRoleNodes(view, 'replica').some(
     (node) =>
-      Number(getLatestVersion(getRecord(diskOf(node)).cells[''] ?? createCell(initial)).value) < expected,
+      Number(getLatestVersion(getRecord(getNodeDisk(node)).cells[''] ?? createCell(initial)).value) <
+      expectedBalance,
   );
 
 function summarizePayouts(initial: number, { view, operations }: RunSnapshot): Summary {
   const changes = operations.filter(({ f, value }) => f === 'cas' && Array.isArray(value));
   const withdrawals = changes.filter((call) => getDebit(call) > 0);
-  const succeeded = changes.filter((call) => isAnswered(call) && call.seen?.value === true);
+  const succeeded = changes.filter((call) => isAnswered(call) && call.observation?.value === true);
   const payouts = succeeded.filter((call) => getDebit(call) > 0);
   const paid = payouts.reduce((sum, call) => sum + getDebit(call), 0);
   const balance = initial - succeeded.reduce((sum, call) => sum + Math.min(0, getDebit(call)), 0);
   const waiting = withdrawals.filter(isOpen);
   const unanswered = withdrawals.filter((call) => !isOpen(call) && !isAnswered(call));
-  const declined = withdrawals.filter((call) => isAnswered(call) && call.seen?.value === false);
-  const numbers = {
-    ...{
-      paid,
-      balance,
-      left: balance - paid,
-      parts: payouts.map(getDebit).join(' + '),
-      got: formatClients(payouts),
-    },
-    ...{
-      waiting: formatClients(waiting),
-      unanswered: formatClients(unanswered),
-      declined: formatClients(declined),
-    },
+  const declined = withdrawals.filter((call) => isAnswered(call) && call.observation?.value === false);
+  const values = {
+    paid,
+    balance,
+    remaining: balance - paid,
+    parts: payouts.map(getDebit).join(' + '),
+    recipients: formatClients(payouts),
+    waiting: formatClients(waiting),
+    unanswered: formatClients(unanswered),
+    declined: formatClients(declined),
   };
-  const toSummary = (outcome: string): Summary => ({ outcome, numbers });
-  if (withdrawals.length === 0) return toSummary('nothing asked');
+  const toSummary = (outcome: string): Summary => ({ outcome, values });
+  if (withdrawals.length === 0) return toSummary('no requests');
   if (paid > balance) return toSummary('overpaid');
-  if (waiting.length > 0) return toSummary(paid > 0 ? 'paid, asked again' : 'asked');
+  if (waiting.length > 0) return toSummary(paid > 0 ? 'paid, one pending' : 'pending');
   if (unanswered.length > 0) {
-    if (isBooked(view, initial, balance - paid)) return toSummary('booked, not paid');
+    if (hasUnconfirmedDebit(view, initial, balance - paid)) return toSummary('booked, not paid');
     return toSummary(paid > 0 ? 'paid, no answer' : 'no answer');
   }
   if (declined.length > 0) return toSummary(paid > 0 ? 'paid, declined' : 'declined');
@@ -67,14 +68,17 @@ function summarizePayouts(initial: number, { view, operations }: RunSnapshot): S
 /** Reports the payouts from an account that starts at `initial`. */
 export const createPayoutSummary = (initial: number): Summarizer => ({
   outcomes: {
-    'nothing asked': { text: 'Nobody has asked for money yet.', tone: 'plain' },
-    asked: { text: '{waiting} asked for money.', tone: 'waiting' },
-    'paid, asked again': { text: '{got} got {paid}. {waiting} is waiting.', tone: 'waiting' },
+    'no requests': { text: 'Nobody has asked for money yet.', tone: 'plain' },
+    pending: { text: '{waiting} asked for money.', tone: 'waiting' },
+    'paid, one pending': { text: '{recipients} got {paid}. {waiting} is waiting.', tone: 'waiting' },
     overpaid: { text: 'Paid out: {parts} = {paid} of {balance}', tone: 'bad' },
     'booked, not paid': { text: 'Money was booked, but {unanswered} got none.', tone: 'apart' },
-    'paid, no answer': { text: '{got} got {paid}. {unanswered} got an error.', tone: 'apart' },
+    'paid, no answer': { text: '{recipients} got {paid}. {unanswered} got an error.', tone: 'apart' },
     'no answer': { text: 'Nothing was paid out. {unanswered} got an error.', tone: 'apart' },
-    'paid, declined': { text: '{got} got {paid}. {declined} got nothing: {left} left.', tone: 'good' },
+    'paid, declined': {
+      text: '{recipients} got {paid}. {declined} got nothing: {remaining} left.',
+      tone: 'good',
+    },
     declined: { text: 'Nothing was paid out. {declined} asked for too much.', tone: 'good' },
     paid: { text: 'Paid out: {paid} of {balance}', tone: 'good' },
   },
@@ -89,54 +93,56 @@ function findMissedWrite(
   read: OperationRecord,
   writes: readonly OperationRecord[],
 ): OperationRecord | undefined {
-  const source = writes.find(({ value }) => isEqual(value, read.seen?.value ?? null));
-  const since = source ? (source.completedEntry ?? Number.POSITIVE_INFINITY) : -1;
+  const observedWrite = writes.find(({ value }) => isEqual(value, read.observation?.value ?? null));
+  const observedWriteEnd = observedWrite ? (observedWrite.completedEntry ?? Number.POSITIVE_INFINITY) : -1;
   return writes.findLast(
     (write) =>
-      isAnswered(write) && write.invokedEntry > since && Number(write.completedEntry) < read.invokedEntry,
+      isAnswered(write) &&
+      write.invokedEntry > observedWriteEnd &&
+      Number(write.completedEntry) < read.invokedEntry,
   );
 }
 
 function summarizeReads({ operations }: RunSnapshot): Summary {
   const writes = operations.filter(({ f }) => f === 'write');
   const reads = operations.filter(({ f }) => f === 'read');
-  const ended = reads
+  const completedReads = reads
     .filter((read) => !isOpen(read))
     .sort((a, b) => Number(a.completedEntry) - Number(b.completedEntry));
-  const answered = ended.filter(isAnswered);
+  const answered = completedReads.filter(isAnswered);
   const stale = answered.filter((read) => findMissedWrite(read, writes));
-  const last = ended.at(-1);
-  const write = writes.at(-1);
-  const missed = last && findMissedWrite(last, writes);
-  const numbers = {
+  const lastRead = completedReads.at(-1);
+  const lastWrite = writes.at(-1);
+  const missedWrite = lastRead && findMissedWrite(lastRead, writes);
+  const values = {
     reads: answered.length,
     stale: stale.length,
-    reader: last ? formatClient(last) : 'Nobody',
-    value: formatValue(last?.seen?.value ?? null),
-    newer: formatValue(missed?.value ?? null),
-    writer: write ? formatClient(write) : 'Nobody',
-    written: formatValue(write?.value ?? null),
+    reader: lastRead ? formatClient(lastRead) : 'Nobody',
+    value: formatValue(lastRead?.observation?.value ?? null),
+    newer: formatValue(missedWrite?.value ?? null),
+    writer: lastWrite ? formatClient(lastWrite) : 'Nobody',
+    written: formatValue(lastWrite?.value ?? null),
     waiting: formatClients(reads.filter(isOpen)),
   };
-  const toSummary = (outcome: string): Summary => ({ outcome, numbers });
+  const toSummary = (outcome: string): Summary => ({ outcome, values });
   if (reads.some(isOpen)) return toSummary('reading');
-  if (write && isOpen(write)) return toSummary('writing');
-  if (!last) return toSummary(write ? 'written' : 'nothing asked');
-  if (!isAnswered(last)) return toSummary('no answer');
-  if (missed) return toSummary('stale');
-  return toSummary(stale.length > 0 ? 'stale before' : 'fresh');
+  if (lastWrite && isOpen(lastWrite)) return toSummary('writing');
+  if (!lastRead) return toSummary(lastWrite ? 'written' : 'no requests');
+  if (!isAnswered(lastRead)) return toSummary('no answer');
+  if (missedWrite) return toSummary('stale');
+  return toSummary(stale.length > 0 ? 'stale earlier' : 'fresh');
 }
 
 /** Reports the latest read and whether it was stale. Assumes that each value is written only once. */
 export const readSummary: Summarizer = {
   outcomes: {
-    'nothing asked': { text: 'Nobody has read or written yet.', tone: 'plain' },
+    'no requests': { text: 'Nobody has read or written yet.', tone: 'plain' },
     writing: { text: '{writer} is writing {written}.', tone: 'waiting' },
     written: { text: '{writer} has written {written}. Nobody has read it yet.', tone: 'plain' },
     reading: { text: '{waiting} is reading.', tone: 'waiting' },
     'no answer': { text: '{reader} asked for the value and got an error.', tone: 'apart' },
     stale: { text: '{reader} read {value}, but {newer} was already written.', tone: 'bad' },
-    'stale before': {
+    'stale earlier': {
       text: '{reader} read {value}. {stale} of {reads} reads returned old data.',
       tone: 'bad',
     },
@@ -151,12 +157,12 @@ const joinWithAnd = (texts: readonly Json[]): string => texts.join(' and ');
 
 /** Returns the values held by all replicas, or null while they differ. */
 function getConvergedValues({ view }: RunSnapshot, initial: Json): readonly Json[] | null {
-  const cells = nodesOf(view, 'replica').map(
-    (node): Cell => getRecord(diskOf(node)).cells[''] ?? createCell(initial),
+  const cells = getRoleNodes(view, 'replica').map(
+    (node): Cell => getRecord(getNodeDisk(node)).cells[''] ?? createCell(initial),
   );
   const values = cells.map(({ versions }) => versions.map(({ value }) => value));
   const [first = []] = values;
-  return values.every((each) => isEqual(each, first)) ? first : null;
+  return values.every((replicaValues) => isEqual(replicaValues, first)) ? first : null;
 }
 
 const getCompletedEdits = ({ operations }: RunSnapshot, edit: Edit): readonly OperationRecord[] =>
@@ -169,7 +175,7 @@ const hasPendingCalls = ({ operations }: RunSnapshot): boolean =>
 export const createListSummary = (initial: string): Summarizer => ({
   outcomes: {
     'nothing added': { text: 'The list says {list}.', tone: 'plain' },
-    apart: { text: 'The lists differ.', tone: 'waiting' },
+    diverged: { text: 'The lists differ.', tone: 'waiting' },
     missing: { text: 'All lists say {list}. Missing: {missing}.', tone: 'bad' },
     complete: { text: 'All lists say {list}. Nothing is missing.', tone: 'good' },
   },
@@ -178,34 +184,34 @@ export const createListSummary = (initial: string): Summarizer => ({
     const added = getCompletedEdits(snapshot, 'add').map(({ value }) => value);
     const items = unionItems(lists ?? [initial]);
     const lost = lists ? added.filter((item) => !items.includes(String(item))) : [];
-    const numbers = {
+    const values = {
       list: items.join(', '),
       added: added.length,
       missing: lost.join(', '),
-      gone: lost.length,
+      lostCount: lost.length,
     };
-    if (lists === null || hasPendingCalls(snapshot)) return { outcome: 'apart', numbers };
-    if (added.length === 0) return { outcome: 'nothing added', numbers };
-    if (lost.length > 0) return { outcome: 'missing', numbers };
-    return { outcome: 'complete', numbers };
+    if (lists === null || hasPendingCalls(snapshot)) return { outcome: 'diverged', values };
+    if (added.length === 0) return { outcome: 'nothing added', values };
+    if (lost.length > 0) return { outcome: 'missing', values };
+    return { outcome: 'complete', values };
   },
 });
 
-/** Returns the values that a `choose` deliberately replaced. */
-const getReplacedValues = ({ seen }: OperationRecord): readonly Json[] => {
-  const value = seen?.value ?? null;
+/** Returns the values that a `choose` call saw and replaced. */
+const getReplacedValues = ({ observation }: OperationRecord): readonly Json[] => {
+  const value = observation?.value ?? null;
   return Array.isArray(value) ? value : [value];
 };
 
-/** Reports whether each vanished plan was deliberately replaced. */
+/** Reports the current plan, and whether earlier plans were deliberately replaced or silently lost. */
 export const createPlanSummary = (initial: string): Summarizer => ({
   outcomes: {
     'no plan': { text: 'Nobody has made a plan yet.', tone: 'plain' },
-    apart: { text: 'The phones don’t agree yet.', tone: 'waiting' },
-    lost: { text: 'The plan is {plan}. {Gone} is gone, and nobody was told.', tone: 'bad' },
-    'more lost': { text: 'The plan is {plan}. {Gone} are gone. Nobody knows.', tone: 'bad' },
-    conflict: { text: 'All phones show {plans} plans: {all}.', tone: 'good' },
-    replaced: { text: 'The plan is {plan}. {who} chose to replace {replaced}.', tone: 'good' },
+    diverged: { text: 'The phones don’t agree yet.', tone: 'waiting' },
+    lost: { text: 'The plan is {plan}. {lostPlans} is gone, and nobody was told.', tone: 'bad' },
+    'several lost': { text: 'The plan is {plan}. {lostPlans} are gone. Nobody knows.', tone: 'bad' },
+    conflict: { text: 'All phones show {plans} plans: {allPlans}.', tone: 'good' },
+    replaced: { text: 'The plan is {plan}. {client} chose to replace {replaced}.', tone: 'good' },
     'one plan': { text: 'The plan is {plan}.', tone: 'good' },
   },
   summarize(snapshot): Summary {
@@ -215,26 +221,24 @@ export const createPlanSummary = (initial: string): Summarizer => ({
     const lost = choices
       .map(({ value }) => value)
       .filter((plan) => plans.length > 0 && !plans.includes(plan) && !replaced.includes(plan));
-    const last = choices.findLast(({ value }) => plans.includes(value));
-    const overwritten = last ? getReplacedValues(last).filter((plan) => plan !== initial) : [];
-    const numbers = {
+    const lastChoice = choices.findLast(({ value }) => plans.includes(value));
+    const overwritten = lastChoice ? getReplacedValues(lastChoice).filter((plan) => plan !== initial) : [];
+    const values = {
       /** Milliseconds from the first plan to the last. */
-      waited: ((choices.at(-1)?.invokedAt ?? 0) - (choices[0]?.invokedAt ?? 0)) / 1000,
+      gapMs: ((choices.at(-1)?.invokedAt ?? 0) - (choices[0]?.invokedAt ?? 0)) / 1000,
       plans: plans.length,
       plan: joinWithAnd(plans),
-      all: joinWithAnd(plans),
-      gone: lost.length,
-      ...{
-        Gone: capitalize(joinWithAnd(lost)),
-        who: capitalize(last?.node ?? 'nobody'),
-        replaced: joinWithAnd(overwritten),
-      },
+      allPlans: joinWithAnd(plans),
+      lostCount: lost.length,
+      lostPlans: capitalize(joinWithAnd(lost)),
+      client: capitalize(lastChoice?.node ?? 'nobody'),
+      replaced: joinWithAnd(overwritten),
     };
-    if (plans.length === 0 || hasPendingCalls(snapshot)) return { outcome: 'apart', numbers };
-    if (choices.length === 0) return { outcome: 'no plan', numbers };
-    if (lost.length > 0) return { outcome: lost.length > 1 ? 'more lost' : 'lost', numbers };
-    if (plans.length > 1) return { outcome: 'conflict', numbers };
-    return { outcome: overwritten.length > 0 ? 'replaced' : 'one plan', numbers };
+    if (plans.length === 0 || hasPendingCalls(snapshot)) return { outcome: 'diverged', values };
+    if (choices.length === 0) return { outcome: 'no plan', values };
+    if (lost.length > 0) return { outcome: lost.length > 1 ? 'several lost' : 'lost', values };
+    if (plans.length > 1) return { outcome: 'conflict', values };
+    return { outcome: overwritten.length > 0 ? 'replaced' : 'one plan', values };
   },
 });
 
@@ -249,12 +253,15 @@ export const latencySummary: Summarizer = {
   outcomes: {
     unchanged: { text: 'Nobody has changed the price yet.', tone: 'plain' },
     saving: { text: 'The new price is being saved.', tone: 'waiting' },
-    saved: { text: 'The new price is saved. That took {saved} ms.', tone: 'plain' },
-    looking: { text: 'The customers are waiting for the price.', tone: 'waiting' },
-    'no answer': { text: '{unanswered} of {views} got no answer.', tone: 'apart' },
-    early: { text: '{early} of {views} looked too early and saw the old price.', tone: 'plain' },
-    old: { text: '{old} of {views} saw the old price. Save {saved} ms, look {looked} ms.', tone: 'bad' },
-    fresh: { text: 'All saw the new price. Save {saved} ms, look {looked} ms.', tone: 'good' },
+    saved: { text: 'The new price is saved. That took {writeMs} ms.', tone: 'plain' },
+    reading: { text: 'The customers are waiting for the price.', tone: 'waiting' },
+    'no answer': { text: '{unanswered} of {reads} got no answer.', tone: 'apart' },
+    early: { text: '{early} of {reads} looked too early and saw the old price.', tone: 'plain' },
+    stale: {
+      text: '{stale} of {reads} saw the old price. Save {writeMs} ms, look {readMs} ms.',
+      tone: 'bad',
+    },
+    fresh: { text: 'All saw the new price. Save {writeMs} ms, look {readMs} ms.', tone: 'good' },
   },
   summarize({ operations }: RunSnapshot): Summary {
     const writes = operations.filter(({ f }) => f === 'write');
@@ -262,25 +269,26 @@ export const latencySummary: Summarizer = {
     const staleCount = reads.filter((read) => read.outcome === 'ok' && findMissedWrite(read, writes)).length;
     const unanswered = reads.filter(({ outcome }) => outcome === 'failed' || outcome === 'unknown').length;
     // A read concurrent with the write may return either price.
-    const newest = JSON.stringify(writes.at(-1)?.value ?? null);
+    const newestValue = JSON.stringify(writes.at(-1)?.value ?? null);
     const freshCount = reads.filter(
-      ({ outcome, seen }) => outcome === 'ok' && JSON.stringify(seen?.value ?? null) === newest,
+      ({ outcome, observation }) =>
+        outcome === 'ok' && JSON.stringify(observation?.value ?? null) === newestValue,
     ).length;
-    const early = reads.filter(({ outcome }) => outcome === 'ok').length - freshCount - staleCount;
-    const numbers = {
-      old: staleCount,
-      early,
+    const earlyCount = reads.filter(({ outcome }) => outcome === 'ok').length - freshCount - staleCount;
+    const values = {
+      stale: staleCount,
+      early: earlyCount,
       unanswered,
-      views: reads.length,
-      saved: getMaxDurationMs(writes),
-      looked: getMaxDurationMs(reads),
+      reads: reads.length,
+      writeMs: getMaxDurationMs(writes),
+      readMs: getMaxDurationMs(reads),
     };
-    if (writes.length === 0) return { outcome: 'unchanged', numbers };
-    if (writes.some(isOpen)) return { outcome: 'saving', numbers };
-    if (reads.length === 0) return { outcome: 'saved', numbers };
-    if (reads.some(isOpen)) return { outcome: 'looking', numbers };
-    if (staleCount > 0) return { outcome: 'old', numbers };
-    if (unanswered > 0) return { outcome: 'no answer', numbers };
-    return { outcome: early > 0 ? 'early' : 'fresh', numbers };
+    if (writes.length === 0) return { outcome: 'unchanged', values };
+    if (writes.some(isOpen)) return { outcome: 'saving', values };
+    if (reads.length === 0) return { outcome: 'saved', values };
+    if (reads.some(isOpen)) return { outcome: 'reading', values };
+    if (staleCount > 0) return { outcome: 'stale', values };
+    if (unanswered > 0) return { outcome: 'no answer', values };
+    return { outcome: earlyCount > 0 ? 'early' : 'fresh', values };
   },
 };

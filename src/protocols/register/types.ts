@@ -1,7 +1,8 @@
-/** The messages, parameters and persistent state of the replicated registers. */
+/** The messages, parameters and state of the replicated registers. */
 
 import type { Context, Json, Message, NodeId, Role } from '#/sim';
-import type { Cell, Edit } from './cell';
+import type { Cell } from './cell';
+import type { Edit } from './edits';
 
 /** Configures one protocol of the register family. */
 export interface RegisterSpec {
@@ -12,7 +13,7 @@ export interface RegisterSpec {
   readonly keys?: readonly string[];
   /** A display name for the value, such as "balance". */
   readonly valueLabel?: string;
-  /** A read-modify-write operation that replaces `write`. */
+  /** A read-modify-write operation that the protocol offers instead of `write`. */
   readonly edit?: Edit;
   readonly showsVersion?: boolean;
 }
@@ -22,6 +23,7 @@ export type OperationName = 'read' | 'write' | 'cas' | Edit;
 export interface ClientRequest {
   /** The client and its serial number, such as `alice/3`. */
   readonly call: string;
+  /** The operation's name. `value` is its operand. */
   readonly f: OperationName;
   readonly key: string;
   readonly value: Json;
@@ -30,7 +32,7 @@ export interface ClientRequest {
 export interface RegisterMessages extends Record<OperationName, ClientRequest> {
   forward: ClientRequest;
   answer: { readonly call: string; readonly value: Json };
-  refusal: { readonly call: string; readonly why: string; readonly known: 'failed' | 'unknown' };
+  rejection: { readonly call: string; readonly reason: string; readonly outcome: 'failed' | 'unknown' };
   replicate: { readonly key: string; readonly cell: Cell; readonly change: number };
   replicated: { readonly key: string; readonly change: number };
   query: { readonly call: string; readonly key: string };
@@ -52,20 +54,20 @@ export interface RegisterParams {
   /** The client's timeout; 0 waits forever. */
   readonly timeoutUs: number;
   /** A replica's timeout for its peers; 0 waits forever. */
-  readonly giveUpUs: number;
+  readonly peerTimeoutUs: number;
   /** The interval for resending unacknowledged updates; 0 sends once. */
   readonly resendUs: number;
   /** W and R, under the `quorum` policy. */
-  readonly writeCopies?: number;
-  readonly readCopies?: number;
+  readonly writeQuorum?: number;
+  readonly readQuorum?: number;
 }
 
 /** Everything a replica persists, written as one record. */
 export type ReplicaRecord = {
   readonly cells: Readonly<Record<string, Cell>>;
   /** Each client's last call and its result. A call without a result was rejected permanently. */
-  readonly served: Readonly<Record<string, { readonly nth: number; readonly answer?: Json }>>;
-  /** Counts replicated changes, so that an acknowledgement can name one. */
+  readonly served: Readonly<Record<string, { readonly serial: number; readonly answer?: Json }>>;
+  /** The number of changes replicated so far. Updates and their acknowledgements carry it as a sequence number. */
   readonly changes: number;
 };
 
@@ -73,6 +75,31 @@ export interface RegisterDisk {
   register: ReplicaRecord;
   /** On a client: the replica it talks to. */
   home: NodeId;
+}
+
+/** A request in progress under the `majority` or `quorum` policy. */
+export interface QuorumRound {
+  readonly request: ClientRequest;
+  /** The client, or the replica that forwarded the request. */
+  readonly from: NodeId;
+  phase: 'querying' | 'storing';
+  /** The replicas that have replied in this phase, including this one. */
+  responders: readonly NodeId[];
+  /** The latest cell among the replies. */
+  latest: Cell;
+  answer: Json;
+}
+
+/** A replica's volatile state. */
+export interface ReplicaState {
+  readonly initial: Json;
+  /** For display; refreshed on every event. */
+  isLeader: boolean;
+  rounds: Record<string, QuorumRound>;
+  /** The operation names of pending forwarded calls, by call ID. */
+  forwarded: Record<string, string>;
+  /** The last unacknowledged change, by peer and key. */
+  unacked: Record<string, Record<string, number>>;
 }
 
 export type RegisterMessage<Kind extends keyof RegisterMessages = keyof RegisterMessages> = Extract<

@@ -2,7 +2,7 @@
 
 import { defineProtocol } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { asMessage, statesOf } from '../selectors';
+import { asMessage, getRoleStates } from '../selectors';
 import {
   type MenuMessages,
   type MenuParams,
@@ -15,15 +15,15 @@ import { loadTimeSummarizer } from './summary';
 
 export const roundTrips: ProtocolModule = {
   protocol: defineProtocol<MenuMessages, MenuParams>({
-    name: 'menu',
+    name: 'round-trips',
     roles: { phone, server },
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule', 'crash', 'restart'],
-    params: { dishes: 12, workUs: 5_000, way: 'one by one' },
+    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
+    params: { dishes: 12, workUs: 5_000, strategy: 'sequential' },
   }),
   observers: {
     /** Example: "12 dishes, 12 requests". */
     menu: (view) =>
-      statesOf<PhoneState>(view, 'phone')
+      getRoleStates<PhoneState>(view, 'phone')
         .map(({ dishes, requests }) => `${dishes.length} dishes, ${requests} requests`)
         .join('; '),
   },
@@ -38,7 +38,9 @@ export const roundTrips: ProtocolModule = {
     'no dish comes twice': {
       description: 'The menu shows no dish twice.',
       holds: (view) =>
-        statesOf<PhoneState>(view, 'phone').every(({ dishes }) => new Set(dishes).size === dishes.length),
+        getRoleStates<PhoneState>(view, 'phone').every(
+          ({ dishes }) => new Set(dishes).size === dishes.length,
+        ),
     },
   },
   limitations: [
@@ -46,6 +48,6 @@ export const roundTrips: ProtocolModule = {
     'Signals take the shortest way, at 200,000 km per second. Real cables make detours.',
     'The phone never asks again: if a message is lost, the menu stays incomplete.',
   ],
-  choices: { way: REQUEST_STRATEGIES },
+  choices: { strategy: REQUEST_STRATEGIES },
   minimums: { dishes: 1 },
 };

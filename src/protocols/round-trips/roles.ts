@@ -2,7 +2,7 @@
 
 import type { Context, NodeId, Role } from '#/sim';
 
-export const REQUEST_STRATEGIES = ['one by one', 'together', 'in one request'] as const;
+export const REQUEST_STRATEGIES = ['sequential', 'parallel', 'batched'] as const;
 
 export interface MenuMessages {
   request: DishRange;
@@ -13,7 +13,7 @@ export interface MenuParams {
   readonly dishes: number;
   /** The server's work time per dish. */
   readonly workUs: number;
-  readonly way: (typeof REQUEST_STRATEGIES)[number];
+  readonly strategy: (typeof REQUEST_STRATEGIES)[number];
 }
 
 type MenuContext = Context<MenuMessages, MenuParams>;
@@ -30,20 +30,20 @@ export interface PhoneState {
 /** Dishes are numbered from 1. */
 type DishRange = { readonly from: number; readonly count: number };
 
-function requestDishes(ctx: MenuContext, state: PhoneState, from: number, count: number): void {
+function requestDishes(ctx: MenuContext, state: PhoneState, firstDish: number, count: number): void {
   const server = ctx.nodes('server')[0];
   if (server === undefined) return;
   state.requests++;
-  ctx.send(server, 'request', { from, count });
+  ctx.send(server, 'request', { from: firstDish, count });
 }
 
-function openMenu(ctx: MenuContext, state: PhoneState, op: string): void {
-  Object.assign(state, { op, dishes: [], requests: 0 });
+function openMenu(ctx: MenuContext, state: PhoneState, operationId: string): void {
+  Object.assign(state, { op: operationId, dishes: [], requests: 0 });
   const dishCount = ctx.params.dishes;
-  const strategy = ctx.params.way;
-  if (strategy === 'in one request') requestDishes(ctx, state, 1, dishCount);
-  else if (strategy === 'one by one') requestDishes(ctx, state, 1, 1);
-  else for (let n = 1; n <= dishCount; n++) requestDishes(ctx, state, n, 1);
+  const strategy = ctx.params.strategy;
+  if (strategy === 'batched') requestDishes(ctx, state, 1, dishCount);
+  else if (strategy === 'sequential') requestDishes(ctx, state, 1, 1);
+  else for (let dish = 1; dish <= dishCount; dish++) requestDishes(ctx, state, dish, 1);
 }
 
 export const phone: MenuRole<PhoneState> = {
@@ -53,11 +53,11 @@ export const phone: MenuRole<PhoneState> = {
     const { from, count } = message.body;
     // A duplicate answer must not trigger another request.
     if (state.op === null || state.dishes.includes(from)) return;
-    for (let n = from; n < from + count; n++) state.dishes.push(n);
+    for (let dish = from; dish < from + count; dish++) state.dishes.push(dish);
     const dishCount = ctx.params.dishes;
     if (state.dishes.length >= dishCount)
       ctx.complete(state.op, 'ok', { as: 'value', value: state.dishes.length });
-    else if (ctx.params.way === 'one by one') requestDishes(ctx, state, from + 1, 1);
+    else if (ctx.params.strategy === 'sequential') requestDishes(ctx, state, from + 1, 1);
   },
   describe: ({ dishes, requests }: PhoneState) => ({
     label: dishes.length === 1 ? '1 dish' : `${dishes.length} dishes`,
@@ -70,7 +70,7 @@ interface ServerState {
   jobs: number;
 }
 
-/** Works on any number of requests concurrently. */
+/** The server handles any number of requests concurrently. */
 export const server: MenuRole<ServerState> = {
   init: () => ({ jobs: 0 }),
   onMessage(ctx, state, { from, body }) {

@@ -1,16 +1,16 @@
 /** The result sentence: the menu's load time and its number of round trips. */
 
 import type { View } from '#/sim';
-import { paramsOf, statesOf } from '../selectors';
+import { getRoleStates, getRunParams } from '../selectors';
 import type { Summarizer } from '../summarizer';
-import { places } from './places';
+import { cities } from './cities';
 import type { MenuParams, PhoneState } from './roles';
 
 /** Examples: "61 ms", "2.05 s". */
 const formatDuration = (ms: number): string =>
   ms < 1000 ? `${Math.round(ms)} ms` : `${Math.round(ms / 10) / 100} s`;
 
-/** Light takes 5 µs per kilometre of fibre. */
+/** Derives the distance from the link's latency: light takes 5 µs per kilometre of fibre. */
 function getDistanceKm({ links }: View): number {
   const latency = links[0]?.rules.latency;
   return latency?.profile === 'constant' ? latency.us / 5 : 0;
@@ -18,10 +18,12 @@ function getDistanceKm({ links }: View): number {
 
 /** Names the city at this distance: "in Sydney", "near Mumbai". */
 function describeLocation(km: number): string {
-  const distanceTo = (place: { readonly km: number }) => Math.abs(place.km - km);
-  const nearest = places.reduce((best, place) => (distanceTo(place) < distanceTo(best) ? place : best));
-  if (distanceTo(nearest) > 500) return 'abroad';
-  return `${distanceTo(nearest) <= 20 ? 'in' : 'near'} ${nearest.name}`;
+  const getOffsetKm = (city: { readonly km: number }) => Math.abs(city.km - km);
+  const nearest = cities.reduce((closest, city) =>
+    getOffsetKm(city) < getOffsetKm(closest) ? city : closest,
+  );
+  if (getOffsetKm(nearest) > 500) return 'abroad';
+  return `${getOffsetKm(nearest) <= 20 ? 'in' : 'near'} ${nearest.name}`;
 }
 
 /** Customers tend to leave after this long. */
@@ -36,21 +38,21 @@ export const loadTimeSummarizer: Summarizer = {
   },
   summarize({ view, operations }) {
     const call = operations.at(-1);
-    const phone = statesOf<PhoneState>(view, 'phone')[0];
-    const ms = call ? ((call.completedAt ?? view.at) - call.invokedAt) / 1000 : 0;
-    const strategy = view.params.way;
-    const numbers = {
+    const phone = getRoleStates<PhoneState>(view, 'phone')[0];
+    const elapsedMs = call ? ((call.completedAt ?? view.at) - call.invokedAt) / 1000 : 0;
+    const strategy = view.params.strategy;
+    const values = {
       dishes: phone?.dishes.length ?? 0,
-      all: paramsOf<MenuParams>(view).dishes,
+      all: getRunParams<MenuParams>(view).dishes,
       // Parallel requests count as one round trip.
-      trips: strategy === 'together' ? 1 : (phone?.requests ?? 0),
-      ms: Math.round(ms),
-      time: formatDuration(ms),
+      trips: strategy === 'parallel' ? 1 : (phone?.requests ?? 0),
+      ms: Math.round(elapsedMs),
+      time: formatDuration(elapsedMs),
       km: getDistanceKm(view),
       where: describeLocation(getDistanceKm(view)),
     };
-    if (!call || !phone) return { outcome: 'not opened', numbers };
-    if (call.completedAt === null) return { outcome: 'loading', numbers };
-    return { outcome: ms > SLOW_THRESHOLD_MS ? 'loaded slowly' : 'loaded', numbers };
+    if (!call || !phone) return { outcome: 'not opened', values };
+    if (call.completedAt === null) return { outcome: 'loading', values };
+    return { outcome: elapsedMs > SLOW_THRESHOLD_MS ? 'loaded slowly' : 'loaded', values };
   },
 };

@@ -13,7 +13,7 @@ import {
 } from '../policies/retry';
 import type { RpcContext, RpcMessages, RpcParams, RpcRole } from './types';
 
-type Response = 'receipt' | 'error reply' | 'time-out';
+type Response = 'receipt' | 'error reply' | 'timeout';
 
 interface Call {
   readonly amount: number;
@@ -26,31 +26,34 @@ export interface ClientState {
   calls: Record<string, Call>;
 }
 
-const timeoutTimer = (call: string): string => `time-out of ${call}`;
-const retryTimer = (call: string): string => `pause before retrying ${call}`;
+const getTimeoutTimerName = (callId: string): string => `timeout of ${callId}`;
+const getRetryTimerName = (callId: string): string => `pause before retrying ${callId}`;
 
-/** Limits jitter to sixteen values, few enough for the model checker to try each. */
-const coarseRandom =
+/**
+ * Creates a random source for jitter with at most sixteen outcomes, few enough for the model checker to try
+ * each.
+ */
+const createCoarseRandom =
   (ctx: RpcContext): RandomInt =>
-  (n) =>
-    n <= 16 ? ctx.choose(n) : Math.floor((ctx.choose(16) * n) / 16);
+  (bound) =>
+    bound <= 16 ? ctx.choose(bound) : Math.floor((ctx.choose(16) * bound) / 16);
 
-const getRetryPolicy = ({ retries, backOff, retryPauseUs, retryCapUs }: RpcParams): RetryPolicy => ({
+const getRetryPolicy = ({ retries, backoff, backoffBaseUs, backoffCapUs }: RpcParams): RetryPolicy => ({
   retries,
-  backoff: { kind: backOff, baseUs: retryPauseUs, capUs: retryCapUs },
+  backoff: { kind: backoff, baseUs: backoffBaseUs, capUs: backoffCapUs },
 });
 
-function send(ctx: RpcContext, call: string, amount: number): void {
+function sendCharge(ctx: RpcContext, callId: string, amount: number): void {
   const server = ctx.nodes('server')[0];
   if (server === undefined) return;
-  ctx.send(server, 'charge', { call, amount });
-  ctx.after(timeoutTimer(call), ctx.params.timeoutUs, call);
+  ctx.send(server, 'charge', { call: callId, amount });
+  ctx.after(getTimeoutTimerName(callId), ctx.params.timeoutUs, callId);
 }
 
 function onInvoke(ctx: RpcContext, state: ClientState, op: Operation): void {
   const amount = typeof op.value === 'number' ? op.value : 0;
   state.calls[op.id] = { amount, retry: FIRST_ATTEMPT, response: null, lateReplies: 0 };
-  send(ctx, op.id, amount);
+  sendCharge(ctx, op.id, amount);
 }
 
 function onMessage(ctx: RpcContext, state: ClientState, message: Message<RpcMessages>): void {
@@ -59,29 +62,29 @@ function onMessage(ctx: RpcContext, state: ClientState, message: Message<RpcMess
   const call = state.calls[body.call];
   if (call === undefined) return;
   const isReceipt = message.kind === 'receipt';
-  const seen = isReceipt
+  const observation = isReceipt
     ? ({ as: 'value', value: message.body.charged } as const)
     : ({ as: 'error', value: message.body.code } as const);
   const outcome = isReceipt ? 'ok' : message.body.code === 'declined' ? 'failed' : 'unknown';
   if (call.response !== null) {
     state.calls[body.call] = { ...call, lateReplies: call.lateReplies + 1 };
-    ctx.complete(body.call, outcome, seen);
+    ctx.complete(body.call, outcome, observation);
     return;
   }
   state.calls[body.call] = { ...call, response: isReceipt ? 'receipt' : 'error reply' };
-  ctx.cancel(timeoutTimer(body.call));
-  ctx.cancel(retryTimer(body.call));
-  ctx.complete(body.call, outcome, seen);
+  ctx.cancel(getTimeoutTimerName(body.call));
+  ctx.cancel(getRetryTimerName(body.call));
+  ctx.complete(body.call, outcome, observation);
 }
 
 function onTimer(ctx: RpcContext, state: ClientState, timer: { name: string; data: unknown }): void {
   const id = timer.data as string;
   const call = state.calls[id];
   if (call === undefined || call.response !== null) return;
-  if (timer.name === retryTimer(id)) return send(ctx, id, call.amount);
-  const decision = decideRetry(call.retry, getRetryPolicy(ctx.params), coarseRandom(ctx));
+  if (timer.name === getRetryTimerName(id)) return sendCharge(ctx, id, call.amount);
+  const decision = decideRetry(call.retry, getRetryPolicy(ctx.params), createCoarseRandom(ctx));
   if (!decision.shouldRetry) {
-    state.calls[id] = { ...call, response: 'time-out' };
+    state.calls[id] = { ...call, response: 'timeout' };
     ctx.note(
       `${ctx.self} gives up on ${id} after ${call.retry.attempts === 1 ? 'one try' : `${call.retry.attempts} tries`}.`,
     );
@@ -89,8 +92,8 @@ function onTimer(ctx: RpcContext, state: ClientState, timer: { name: string; dat
     return;
   }
   state.calls[id] = { ...call, retry: decision.state };
-  if (decision.delayUs > 0) ctx.after(retryTimer(id), decision.delayUs, id);
-  else send(ctx, id, call.amount);
+  if (decision.delayUs > 0) ctx.after(getRetryTimerName(id), decision.delayUs, id);
+  else sendCharge(ctx, id, call.amount);
 }
 
 function formatStatus(calls: readonly Call[]): string {
@@ -98,7 +101,7 @@ function formatStatus(calls: readonly Call[]): string {
   if (!last) return 'idle';
   if (last.response === null)
     return last.retry.attempts > 1 ? `waiting, try ${last.retry.attempts}` : 'waiting';
-  return { receipt: 'has a receipt', 'error reply': 'got an error', 'time-out': 'gave up waiting' }[
+  return { receipt: 'has a receipt', 'error reply': 'got an error', timeout: 'gave up waiting' }[
     last.response
   ];
 }
@@ -115,8 +118,8 @@ export const client: RpcRole<ClientState> = {
       emphasis: 'filled',
       facts: Object.keys(state.calls).map((id) => {
         const call = state.calls[id] as Call;
-        const late = call.lateReplies > 0 ? `, then ${call.lateReplies} late` : '';
-        return { name: id, value: `${call.response ?? 'waiting'}, ${call.retry.attempts} sent${late}` };
+        const lateSuffix = call.lateReplies > 0 ? `, then ${call.lateReplies} late` : '';
+        return { name: id, value: `${call.response ?? 'waiting'}, ${call.retry.attempts} sent${lateSuffix}` };
       }),
     };
   },

@@ -3,7 +3,7 @@
 import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { BACKOFF_KINDS } from '../policies/retry';
-import { diskOf, stateOf } from '../selectors';
+import { getNodeDisk, getNodeState } from '../selectors';
 import { type ClientState, client } from './client';
 import { server } from './server';
 import { chargeSummarizer } from './summary';
@@ -12,17 +12,18 @@ import type { RpcDisk, RpcMessages, RpcParams } from './types';
 const findClient = (view: View) => view.nodes.find((node) => node.role === 'client');
 const findServer = (view: View) => view.nodes.find((node) => node.role === 'server');
 
-function countCharges(view: View, call: string): number {
-  return (diskOf<RpcDisk>(findServer(view)).ledger ?? []).filter((charge) => charge.call === call).length;
+function countCharges(view: View, callId: string): number {
+  return (getNodeDisk<RpcDisk>(findServer(view)).ledger ?? []).filter((charge) => charge.call === callId)
+    .length;
 }
 
 /** Labels the first call by the client's response and the number of ledger entries. */
 function formatOutcome(view: View): string {
-  const state = stateOf<ClientState>(findClient(view));
-  const first = Object.keys(state?.calls ?? {})[0];
-  if (!state || first === undefined) return 'no call';
-  const response = state.calls[first]?.response ?? 'no answer yet';
-  const chargeCount = countCharges(view, first);
+  const state = getNodeState<ClientState>(findClient(view));
+  const firstCallId = Object.keys(state?.calls ?? {})[0];
+  if (!state || firstCallId === undefined) return 'no call';
+  const response = state.calls[firstCallId]?.response ?? 'no answer yet';
+  const chargeCount = countCharges(view, firstCallId);
   return `${response}, ${chargeCount} ${chargeCount === 1 ? 'charge' : 'charges'}`;
 }
 
@@ -30,13 +31,13 @@ export const rpc: ProtocolModule = {
   protocol: defineProtocol<RpcMessages, RpcParams, RpcDisk>({
     name: 'rpc',
     roles: { client, server },
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule', 'crash', 'restart'],
+    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule', 'crash', 'restart'],
     params: {
       timeoutUs: 200_000,
       retries: 0,
-      backOff: 'fixed',
-      retryPauseUs: 0,
-      retryCapUs: 1_000_000,
+      backoff: 'fixed',
+      backoffBaseUs: 0,
+      backoffCapUs: 1_000_000,
       workUs: 0,
       account: 'open',
       receipts: 'work',
@@ -59,7 +60,7 @@ export const rpc: ProtocolModule = {
     'charged at most once': {
       description: 'No call is charged twice.',
       holds: (view) => {
-        const calls = (diskOf<RpcDisk>(findServer(view)).ledger ?? []).map((charge) => charge.call);
+        const calls = (getNodeDisk<RpcDisk>(findServer(view)).ledger ?? []).map((charge) => charge.call);
         return new Set(calls).size === calls.length;
       },
     },
@@ -72,7 +73,7 @@ export const rpc: ProtocolModule = {
   ],
   choices: {
     account: ['open', 'empty', 'either'],
-    backOff: BACKOFF_KINDS,
+    backoff: BACKOFF_KINDS,
     receipts: ['work', 'fail', 'either'],
   },
 };

@@ -4,11 +4,11 @@ import { rpc } from '.';
 
 const [browser, payment] = [nodeId('browser'), nodeId('payment')];
 const ms = (n: number) => n * 1000;
-const charge = (nth: number) => ({ from: browser, to: payment, kind: 'charge', nth });
-const receipt = (nth: number) => ({ from: payment, to: browser, kind: 'receipt', nth });
+const chargeRef = (nth: number) => ({ from: browser, to: payment, kind: 'charge', nth });
+const receiptRef = (nth: number) => ({ from: payment, to: browser, kind: 'receipt', nth });
 
 /** Runs one call at 10 ms, over a link with 50 ms of latency. Script times are in milliseconds. */
-function run(params: Record<string, string | number> = {}, script: readonly [number, Command][] = []) {
+function runCharge(params: Record<string, string | number> = {}, script: readonly [number, Command][] = []) {
   const simulation = new Simulation(
     {
       seed: 1,
@@ -27,57 +27,67 @@ function run(params: Record<string, string | number> = {}, script: readonly [num
   ).run();
   const operations = extractOperations(simulation.trace);
   const view = simulation.view();
-  const violated = Object.keys(rpc.properties).filter(
+  const violations = Object.keys(rpc.properties).filter(
     (name) => !rpc.properties[name]?.holds(view, operations),
   );
-  return { label: rpc.observers.outcome?.(view), call: operations[0], violated, simulation };
+  return { label: rpc.observers.outcome?.(view), call: operations[0], violated: violations, simulation };
 }
 
 describe('response, outcome and ledger', () => {
   it('is ok and charged after a receipt', () => {
-    const { label, call, violated } = run();
+    const { label, call, violated: violations } = runCharge();
     expect(label).toBe('receipt, 1 charge');
-    expect(call).toMatchObject({ outcome: 'ok', seen: { as: 'value', value: 10 }, completedAt: ms(110) });
-    expect(violated).toEqual([]);
+    expect(call).toMatchObject({
+      outcome: 'ok',
+      observation: { as: 'value', value: 10 },
+      completedAt: ms(110),
+    });
+    expect(violations).toEqual([]);
   });
   it('is failed and not charged after a decline', () => {
-    const { label, call } = run({ account: 'empty' });
+    const { label, call } = runCharge({ account: 'empty' });
     expect(label).toBe('error reply, 0 charges');
-    expect(call).toMatchObject({ outcome: 'failed', seen: { as: 'error', value: 'declined' } });
+    expect(call).toMatchObject({ outcome: 'failed', observation: { as: 'error', value: 'declined' } });
   });
   it('is unknown but charged after an error that follows the write', () => {
-    const { label, call } = run({ receipts: 'fail' });
+    const { label, call } = runCharge({ receipts: 'fail' });
     expect(label).toBe('error reply, 1 charge');
-    expect(call).toMatchObject({ outcome: 'unknown', seen: { as: 'error', value: 'internal error' } });
+    expect(call).toMatchObject({ outcome: 'unknown', observation: { as: 'error', value: 'internal error' } });
   });
   it('is unknown after a timeout, whether the request or the receipt was lost', () => {
-    const request = run({}, [[20, { verb: 'drop', message: charge(1) }]]);
-    const reply = run({}, [[70, { verb: 'drop', message: receipt(1) }]]);
-    expect([request.label, reply.label]).toEqual(['time-out, 0 charges', 'time-out, 1 charge']);
-    for (const { call } of [request, reply]) {
-      expect(call).toMatchObject({ outcome: 'unknown', seen: { as: 'timeout' }, completedAt: ms(210) });
+    const requestLost = runCharge({}, [[20, { verb: 'drop', message: chargeRef(1) }]]);
+    const receiptLost = runCharge({}, [[70, { verb: 'drop', message: receiptRef(1) }]]);
+    expect([requestLost.label, receiptLost.label]).toEqual(['timeout, 0 charges', 'timeout, 1 charge']);
+    for (const { call } of [requestLost, receiptLost]) {
+      expect(call).toMatchObject({
+        outcome: 'unknown',
+        observation: { as: 'timeout' },
+        completedAt: ms(210),
+      });
     }
   });
   it('stays unknown if the receipt arrives after the timeout', () => {
-    const { label, call } = run({ timeoutUs: ms(100) });
-    expect(label).toBe('time-out, 1 charge');
+    const { label, call } = runCharge({ timeoutUs: ms(100) });
+    expect(label).toBe('timeout, 1 charge');
     expect(call?.outcome).toBe('unknown');
-    expect(call?.late).toMatchObject([{ at: ms(110), seen: { as: 'value' } }]);
+    expect(call?.late).toMatchObject([{ at: ms(110), observation: { as: 'value' } }]);
   });
 });
 
 describe('retries', () => {
   it('stop at the first reply', () => {
-    const { simulation } = run({ retries: 3 });
+    const { simulation } = runCharge({ retries: 3 });
     expect(simulation.trace.filter((e) => e.type === 'sent' && e.kind === 'charge')).toHaveLength(1);
   });
   it('charge a second time if the receipt was lost', () => {
-    const { label, violated } = run({ retries: 1 }, [[70, { verb: 'drop', message: receipt(1) }]]);
+    const { label, violated: violations } = runCharge({ retries: 1 }, [
+      [70, { verb: 'drop', message: receiptRef(1) }],
+    ]);
     expect(label).toBe('receipt, 2 charges');
-    expect(violated).toEqual(['charged at most once']);
+    expect(violations).toEqual(['charged at most once']);
   });
   it('end in a timeout after the limit, with a delay between attempts', () => {
-    const { call, simulation } = run({ retries: 2, retryPauseUs: ms(30) }, [
+    const { call, simulation } = runCharge({ retries: 2, backoffBaseUs: ms(30) }, [
       [5, { verb: 'cut', links: [{ from: browser, to: payment }] }],
     ]);
     const sent = simulation.trace.filter((e) => e.type === 'sent').map((e) => e.at);
@@ -86,15 +96,15 @@ describe('retries', () => {
   });
   it('double the delay each time, up to the cap', () => {
     const cut: [number, Command] = [5, { verb: 'cut', links: [{ from: browser, to: payment }] }];
-    const pause = { retries: 3, retryPauseUs: ms(30), retryCapUs: ms(50) };
-    const sent = (params: Record<string, string | number>) =>
-      run({ ...pause, ...params }, [cut])
+    const backoffParams = { retries: 3, backoffBaseUs: ms(30), backoffCapUs: ms(50) };
+    const getSendTimes = (params: Record<string, string | number>) =>
+      runCharge({ ...backoffParams, ...params }, [cut])
         .simulation.trace.filter((e) => e.type === 'sent')
         .map((e) => e.at);
-    expect(sent({ backOff: 'exponential' })).toEqual([ms(10), ms(240), ms(490), ms(740)]);
-    const jittered = sent({ backOff: 'full jitter' });
-    expect(jittered).toEqual(sent({ backOff: 'full jitter' }));
-    expect(jittered).not.toEqual(sent({ backOff: 'exponential' }));
+    expect(getSendTimes({ backoff: 'exponential' })).toEqual([ms(10), ms(240), ms(490), ms(740)]);
+    const jittered = getSendTimes({ backoff: 'full jitter' });
+    expect(jittered).toEqual(getSendTimes({ backoff: 'full jitter' }));
+    expect(jittered).not.toEqual(getSendTimes({ backoff: 'exponential' }));
     expect(jittered.at(-1)).toBeLessThanOrEqual(ms(740));
   });
 });
@@ -105,57 +115,61 @@ describe('a crash during the handler', () => {
     { verb: 'crash', node: payment, disk: 'kept', afterEffect, on: 'charge' },
   ];
   it.each([
-    [0, 'time-out, 0 charges'],
-    [1, 'time-out, 1 charge'],
+    [0, 'timeout, 0 charges'],
+    [1, 'timeout, 1 charge'],
     [2, 'receipt, 1 charge'],
   ])('keeps the first %i effects', (afterEffect, label) => {
-    expect(run({}, [crash(afterEffect)]).label).toBe(label);
+    expect(runCharge({}, [crash(afterEffect)]).label).toBe(label);
   });
   it('preserves the ledger unless the disk is lost', () => {
-    const disk = (diskOutcome: 'kept' | 'lost'): [number, Command] => [
+    const crashWithDisk = (diskOutcome: 'kept' | 'lost'): [number, Command] => [
       100,
       { verb: 'crash', node: payment, disk: diskOutcome },
     ];
-    expect(run({}, [disk('kept')]).label).toBe('receipt, 1 charge');
-    const lost = run({}, [disk('lost')]);
+    expect(runCharge({}, [crashWithDisk('kept')]).label).toBe('receipt, 1 charge');
+    const lost = runCharge({}, [crashWithDisk('lost')]);
     expect(lost.label).toBe('receipt, 0 charges');
     expect(lost.violated).toEqual(['a receipt means a charge']);
   });
 });
 
 describe('duplicate requests', () => {
-  const duplicateCharge: [number, Command] = [20, { verb: 'duplicate', message: charge(1) }];
+  const duplicateCharge: [number, Command] = [20, { verb: 'duplicate', message: chargeRef(1) }];
   it('are each charged', () => {
-    expect(run({}, [duplicateCharge]).label).toBe('receipt, 2 charges');
+    expect(runCharge({}, [duplicateCharge]).label).toBe('receipt, 2 charges');
   });
   it('are all declined once one is', () => {
-    const { label, violated, simulation } = run({ account: 'empty' }, [
+    const {
+      label,
+      violated: violations,
+      simulation,
+    } = runCharge({ account: 'empty' }, [
       duplicateCharge,
       [65, { verb: 'set', param: 'account', value: 'open' }],
     ]);
     expect(label).toBe('error reply, 0 charges');
-    expect(violated).toEqual([]);
+    expect(violations).toEqual([]);
     expect(simulation.view().nodes[1]?.durable.declined).toEqual(['browser/1']);
   });
   it('get an ambiguous error if the first was charged and the account is now empty', () => {
-    const { call, violated } = run({}, [
+    const { call, violated: violations } = runCharge({}, [
       duplicateCharge,
       [65, { verb: 'set', param: 'account', value: 'empty' }],
-      [70, { verb: 'drop', message: receipt(1) }],
+      [70, { verb: 'drop', message: receiptRef(1) }],
     ]);
-    expect(call).toMatchObject({ outcome: 'unknown', seen: { as: 'error', value: 'internal error' } });
-    expect(violated).toEqual([]);
+    expect(call).toMatchObject({ outcome: 'unknown', observation: { as: 'error', value: 'internal error' } });
+    expect(violations).toEqual([]);
   });
 });
 
 it('replies after the work time', () => {
-  const { call, label } = run({ workUs: ms(40) });
+  const { call, label } = runCharge({ workUs: ms(40) });
   expect(call?.completedAt).toBe(ms(150));
   expect(label).toBe('receipt, 1 charge');
 });
 
 it('describes the state of both nodes', () => {
-  const { simulation } = run({}, [[70, { verb: 'drop', message: receipt(1) }]]);
+  const { simulation } = runCharge({}, [[70, { verb: 'drop', message: receiptRef(1) }]]);
   const [client, server] = simulation.view().nodes;
   expect(client?.label).toBe('gave up waiting');
   expect(server?.label).toBe('1 charge');

@@ -1,6 +1,6 @@
 /**
  * The payment service role. It keeps a durable ledger but does not deduplicate, so every copy of a request is
- * charged. A decline is persisted and final: every copy of that call is declined too, so that error
+ * charged. A decline is persisted, and every later copy of that call is declined too. A decline therefore
  * guarantees that nothing was charged.
  */
 
@@ -15,21 +15,21 @@ interface ServerState {
 
 const getDeclinedCalls = (ctx: RpcContext): readonly string[] => ctx.durable('declined') ?? [];
 
-function decide(ctx: RpcContext, request: Charge): 'charge' | 'decline' | 'neither' {
+function decideCharge(ctx: RpcContext, request: Charge): 'charge' | 'decline' | 'error' {
   if (getDeclinedCalls(ctx).includes(request.call)) return 'decline';
   const { account } = ctx.params;
   const isEmpty = account === 'either' ? ctx.choose(2) === 1 : account === 'empty';
   if (!isEmpty) return 'charge';
   const wasCharged = ctx.durable('ledger')?.some((c) => c.call === request.call);
-  return wasCharged ? 'neither' : 'decline';
+  return wasCharged ? 'error' : 'decline';
 }
 
-/** Writes first and replies second. A crash can fall between the two. */
+/** Writes to the ledger, then replies. A crash can fall between the two. */
 function handleCharge(ctx: RpcContext, to: NodeId, request: Charge): void {
   const { call, amount } = request;
-  const decision = decide(ctx, request);
+  const decision = decideCharge(ctx, request);
   // An earlier copy was charged and the account is now empty, so neither charging nor declining is correct.
-  if (decision === 'neither') return ctx.send(to, 'error', { call, code: 'internal error' });
+  if (decision === 'error') return ctx.send(to, 'error', { call, code: 'internal error' });
   if (decision === 'decline') {
     if (!getDeclinedCalls(ctx).includes(call)) ctx.append('declined', call);
     ctx.send(to, 'error', { call, code: 'declined' });
@@ -54,9 +54,9 @@ export const server: RpcRole<ServerState> = {
     const request = message.body;
     const { workUs } = ctx.params;
     if (workUs === 0) return handleCharge(ctx, message.from, request);
-    const job = `work ${++state.nextJobId}`;
-    state.pending[job] = request;
-    ctx.after(job, workUs, { from: message.from });
+    const timerName = `work ${++state.nextJobId}`;
+    state.pending[timerName] = request;
+    ctx.after(timerName, workUs, { from: message.from });
   },
   onTimer(ctx, state, timer) {
     const request = state.pending[timer.name];
@@ -66,10 +66,10 @@ export const server: RpcRole<ServerState> = {
   },
   describe(state, durable) {
     const charges = durable.ledger ?? [];
-    const busy = Object.keys(state.pending).length;
+    const pendingCount = Object.keys(state.pending).length;
     const summary = charges.length === 1 ? '1 charge' : `${charges.length} charges`;
     return {
-      label: busy > 0 ? `working, ${summary}` : summary,
+      label: pendingCount > 0 ? `working, ${summary}` : summary,
       facts: [
         { name: 'ledger', value: charges.map((c) => `${c.call}: ${c.amount}`).join(', ') || 'empty' },
         { name: 'declined', value: durable.declined?.join(', ') || 'none' },

@@ -1,7 +1,7 @@
 /** The result sentence for one call: what was charged, compared with what the client knows. */
 
 import type { MessageView, View } from '#/sim';
-import { diskOf, nodesOf, stateOf } from '../selectors';
+import { getNodeDisk, getNodeState, getRoleNodes } from '../selectors';
 import type { Summarizer, Summary } from '../summarizer';
 import type { ClientState } from './client';
 import type { RpcDisk } from './types';
@@ -10,32 +10,32 @@ const isInFlight = (view: View, kinds: readonly string[]): boolean =>
   view.messages.some(({ kind, status }: MessageView) => kinds.includes(kind) && status !== 'held');
 
 function summarize({ view }: { readonly view: View }): Summary {
-  const client = nodesOf(view, 'client')[0];
-  const state = stateOf<ClientState>(client);
-  const charges = (diskOf<RpcDisk>(nodesOf(view, 'server')[0]).ledger ?? []).length;
-  const numbers = { client: client?.id ?? 'client', charges };
+  const client = getRoleNodes(view, 'client')[0];
+  const state = getNodeState<ClientState>(client);
+  const charges = (getNodeDisk<RpcDisk>(getRoleNodes(view, 'server')[0]).ledger ?? []).length;
+  const values = { client: client?.id ?? 'client', charges };
   const calls = Object.values(state?.calls ?? {});
   const call = calls.at(-1);
-  if (!state) return { outcome: charges === 0 ? 'down, not charged' : 'down, charged', numbers };
-  if (!call) return { outcome: 'nothing asked', numbers };
+  if (!state) return { outcome: charges === 0 ? 'down, not charged' : 'down, charged', values };
+  if (!call) return { outcome: 'nothing asked', values };
   const receipts = calls.filter(({ response }) => response === 'receipt').length;
   if (call.response === null) {
     if (charges > receipts) {
       const isReplyInFlight = isInFlight(view, ['receipt', 'error']);
-      if (isInFlight(view, ['charge'])) return { outcome: 'charged, asked again', numbers };
-      return { outcome: isReplyInFlight ? 'charged, answer on its way' : 'charged, silence', numbers };
+      if (isInFlight(view, ['charge'])) return { outcome: 'charged, asked again', values };
+      return { outcome: isReplyInFlight ? 'charged, answer on its way' : 'charged, silence', values };
     }
     return {
       outcome: call.retry.attempts > 1 ? 'asked again' : 'asked',
-      numbers: { ...numbers, amount: call.amount },
+      values: { ...values, amount: call.amount },
     };
   }
-  if (receipts === charges && call.response === 'receipt') return { outcome: 'charged and known', numbers };
+  if (receipts === charges && call.response === 'receipt') return { outcome: 'charged and known', values };
   if (call.response === 'receipt')
-    return { outcome: 'charged more than known', numbers: { ...numbers, receipts } };
+    return { outcome: 'charged more than known', values: { ...values, receipts } };
   if (call.response === 'error reply')
-    return { outcome: charges === 0 ? 'declined' : 'charged, error', numbers };
-  return { outcome: charges === 0 ? 'not charged, unknown' : 'charged, unknown', numbers };
+    return { outcome: charges === 0 ? 'declined' : 'charged, error', values };
+  return { outcome: charges === 0 ? 'not charged, unknown' : 'charged, unknown', values };
 }
 
 export const chargeSummarizer: Summarizer = {

@@ -16,12 +16,17 @@ export interface RpcMessages {
 export interface RpcParams {
   readonly timeoutUs: number;
   readonly retries: number;
-  readonly backOff: BackoffKind;
-  readonly retryPauseUs: number;
-  readonly retryCapUs: number;
+  readonly backoff: BackoffKind;
+  readonly backoffBaseUs: number;
+  readonly backoffCapUs: number;
+  /** The server's processing time per request. */
   readonly workUs: number;
-  /** With `either`, the simulator chooses, so the model checker explores both. */
+  /**
+   * Whether the account can be charged. With `either`, each request makes a random choice, and the model
+   * checker explores both.
+   */
   readonly account: 'open' | 'empty' | 'either';
+  /** With `fail`, the server charges but replies with an error. `either` chooses at random. */
   readonly receipts: 'work' | 'fail' | 'either';
 }
 

@@ -4,7 +4,8 @@
  */
 
 import type { Context, NodeId, Role } from '#/sim';
-import { getSafeguard, type SagaMessages, type SagaParams } from './params';
+import { getSafeguard } from './mutants';
+import type { SagaMessages, SagaParams } from './params';
 
 export type SagaResult = 'completed' | 'compensated' | 'left halfway';
 
@@ -22,7 +23,7 @@ export interface CoordinatorState {
 
 interface LogRecord {
   readonly saga: string;
-  readonly is: 'begun' | SagaResult;
+  readonly status: 'begun' | SagaResult;
 }
 
 export interface CoordinatorDisk {
@@ -31,12 +32,12 @@ export interface CoordinatorDisk {
 
 type CoordinatorContext = Context<SagaMessages, SagaParams, CoordinatorDisk>;
 
-function appendToLog(ctx: CoordinatorContext, saga: string, status: LogRecord['is']): void {
-  if (getSafeguard(ctx, 'keepsLog')) ctx.append('log', { saga, is: status });
+function appendToLog(ctx: CoordinatorContext, sagaId: string, status: LogRecord['status']): void {
+  if (getSafeguard(ctx, 'keepsLog')) ctx.append('log', { saga: sagaId, status });
 }
 
-const timeoutTimer = (id: string): string => `wait for ${id}`;
-const retryTimer = (id: string): string => `retry for ${id}`;
+const getTimeoutTimerName = (id: string): string => `wait for ${id}`;
+const getRetryTimerName = (id: string): string => `retry for ${id}`;
 
 const COMPLETE_OPERATION: Readonly<Record<SagaResult, (ctx: CoordinatorContext, id: string) => void>> = {
   completed: (ctx, id) => ctx.complete(id, 'ok', { as: 'value', value: 'booked' }),
@@ -56,11 +57,11 @@ function runNextTransaction(
   id: string,
   remaining: readonly NodeId[],
 ): void {
-  const [next] = remaining;
-  if (next === undefined) return endSaga(ctx, state, id, 'completed');
+  const [nextService] = remaining;
+  if (nextService === undefined) return endSaga(ctx, state, id, 'completed');
   state.sagas[id] = { status: 'running', remaining, attempts: 1 };
-  ctx.send(next, 'transaction', id);
-  ctx.after(timeoutTimer(id), ctx.params.patienceUs, id);
+  ctx.send(nextService, 'transaction', id);
+  ctx.after(getTimeoutTimerName(id), ctx.params.timeoutUs, id);
 }
 
 /** Compensations are retried until they are acknowledged. */
@@ -71,14 +72,15 @@ function runNextCompensation(
   remaining: readonly NodeId[],
   attempts = 1,
 ): void {
-  const [next] = remaining;
-  if (next === undefined) return endSaga(ctx, state, id, 'compensated');
+  const [nextService] = remaining;
+  if (nextService === undefined) return endSaga(ctx, state, id, 'compensated');
   state.sagas[id] = { status: 'compensating', remaining, attempts };
-  ctx.send(next, 'compensation', id);
-  if (attempts !== getSafeguard(ctx, 'compensationTries')) ctx.after(retryTimer(id), ctx.params.againUs, id);
+  ctx.send(nextService, 'compensation', id);
+  if (attempts !== getSafeguard(ctx, 'compensationTries'))
+    ctx.after(getRetryTimerName(id), ctx.params.retryIntervalUs, id);
 }
 
-/** @param reachedCount The number of services that may have run their transaction. */
+/** Compensates the first `reachedCount` services, which may have run their transaction, in reverse order. */
 function abortSaga(ctx: CoordinatorContext, state: CoordinatorState, id: string, reachedCount: number): void {
   if (!getSafeguard(ctx, 'compensates')) return endSaga(ctx, state, id, 'left halfway');
   runNextCompensation(ctx, state, id, ctx.nodes('service').slice(0, reachedCount).reverse());
@@ -95,13 +97,13 @@ export const coordinator: Role<CoordinatorState, SagaMessages, SagaParams, Coord
     const saga = state.sagas[id];
     // Ignore duplicate and late replies.
     if (saga?.remaining[0] !== from || (saga.status === 'compensating') !== (kind === 'compensated')) return;
-    const rest = saga.remaining.slice(1);
+    const remainingServices = saga.remaining.slice(1);
     if (kind === 'compensated') {
-      ctx.cancel(retryTimer(id));
-      return runNextCompensation(ctx, state, id, rest);
+      ctx.cancel(getRetryTimerName(id));
+      return runNextCompensation(ctx, state, id, remainingServices);
     }
-    ctx.cancel(timeoutTimer(id));
-    if (kind === 'done') runNextTransaction(ctx, state, id, rest);
+    ctx.cancel(getTimeoutTimerName(id));
+    if (kind === 'done') runNextTransaction(ctx, state, id, remainingServices);
     else abortSaga(ctx, state, id, ctx.nodes('service').length - saga.remaining.length);
   },
   onTimer(ctx, state, { data }) {
@@ -114,7 +116,7 @@ export const coordinator: Role<CoordinatorState, SagaMessages, SagaParams, Coord
   /** An unfinished saga may have reached any service, so all of them are compensated. */
   onRecover(ctx, durable): CoordinatorState {
     const state: CoordinatorState = { sagas: {} };
-    for (const { is: status, saga } of durable.log ?? []) {
+    for (const { status, saga } of durable.log ?? []) {
       state.sagas[saga] = { status: status === 'begun' ? 'running' : status, remaining: [], attempts: 0 };
     }
     for (const [id, { status }] of Object.entries(state.sagas)) {
@@ -123,15 +125,15 @@ export const coordinator: Role<CoordinatorState, SagaMessages, SagaParams, Coord
     return state;
   },
   describe({ sagas }: CoordinatorState, durable) {
-    const last = Object.values(sagas).at(-1);
+    const lastSaga = Object.values(sagas).at(-1);
     return {
-      label: last ? describeSaga(last) : 'ready',
+      label: lastSaga ? describeSaga(lastSaga) : 'ready',
       emphasis: 'filled',
       facts: [
         { name: 'sagas that it knows', value: String(Object.keys(sagas).length) },
         {
           name: 'log',
-          value: (durable.log ?? []).map(({ is: status }) => status).join(', ') || 'empty',
+          value: (durable.log ?? []).map(({ status }) => status).join(', ') || 'empty',
         },
       ],
     };

@@ -7,26 +7,33 @@
 import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { type CoordinatorDisk, coordinator } from './coordinator';
-import { MUTANTS, SAFEGUARDS, type SagaMessages, type SagaParams } from './params';
-import { allOrNothing, getOutcomes, resultIsTruthful } from './properties';
+import { MUTANTS } from './mutants';
+import { SAFEGUARDS, type SagaMessages, type SagaParams } from './params';
+import { allOrNothing, getSagaSnapshots, resultIsTruthful } from './properties';
 import { formatTransactionState, type ServiceDisk, service } from './service';
 import { tripSummarizer } from './summary';
 
 export const saga: ProtocolModule = {
   protocol: defineProtocol<SagaMessages, SagaParams, CoordinatorDisk & ServiceDisk>({
     name: 'saga',
-    roles: { sec: coordinator, service },
+    roles: { coordinator, service },
     // A crash may interrupt a handler, but the disk survives.
     assumes: [
-      ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule'] as const),
+      ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule'] as const),
       ...(['crash', 'restart', 'pause', 'resume', 'slow'] as const),
     ],
-    params: { ...SAFEGUARDS, patienceUs: 1_000_000, againUs: 500_000, lastRefuses: false, mutant: 'none' },
+    params: {
+      ...SAFEGUARDS,
+      timeoutUs: 1_000_000,
+      retryIntervalUs: 500_000,
+      lastServiceRejects: false,
+      mutant: 'none',
+    },
   }),
   observers: {
     /** Example: "told cancelled, flight booked". */
-    ending: (view: View) =>
-      getOutcomes(view)
+    outcome: (view: View) =>
+      getSagaSnapshots(view)
         .map(
           ({ bookedServices, reportedResult: result }) =>
             `told ${result === 'compensated' ? 'cancelled' : (result ?? 'nothing')}, ${bookedServices.join(' and ') || 'nothing'} booked`,
@@ -35,7 +42,8 @@ export const saga: ProtocolModule = {
   },
   summarizers: { trip: tripSummarizer },
   laneLabels: {
-    call: (_call, seen) => (seen === null ? 'a trip' : String(seen.value ?? 'no answer')),
+    call: (_call, observation) =>
+      observation === null ? 'a trip' : String(observation.value ?? 'no answer'),
     change: ({ key, value }) => (key === 'log' ? null : formatTransactionState(value)),
   },
   properties: {

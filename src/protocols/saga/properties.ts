@@ -2,13 +2,14 @@
 
 import type { View } from '#/sim';
 import type { Property } from '../module';
-import { diskOf, nodesOf, stateOf } from '../selectors';
+import { getNodeDisk, getNodeState, getRoleNodes } from '../selectors';
 import type { CoordinatorDisk, CoordinatorState, SagaResult } from './coordinator';
 import type { ServiceDisk } from './service';
 
-interface SagaOutcome {
+interface SagaSnapshot {
   /** Services whose transaction is done and not compensated. */
   readonly bookedServices: readonly string[];
+  /** True if all services are booked, or none. */
   readonly isAtomic: boolean;
   /** Null if the saga has not ended, or the coordinator has forgotten it. */
   readonly reportedResult: SagaResult | null;
@@ -19,22 +20,22 @@ const SAGA_RESULTS: readonly string[] = ['completed', 'compensated', 'left halfw
 
 /** Returns the IDs of all sagas known to the coordinator or to any service. */
 const getSagaIds = (view: View): readonly string[] => {
-  const [coordinatorNode] = nodesOf(view, 'sec');
-  const coordinatorIds = Object.keys(stateOf<CoordinatorState>(coordinatorNode)?.sagas ?? {});
-  const serviceIds = nodesOf(view, 'service').flatMap(({ durable }) => Object.keys(durable));
+  const [coordinatorNode] = getRoleNodes(view, 'coordinator');
+  const coordinatorIds = Object.keys(getNodeState<CoordinatorState>(coordinatorNode)?.sagas ?? {});
+  const serviceIds = getRoleNodes(view, 'service').flatMap(({ durable }) => Object.keys(durable));
   return [...new Set([...coordinatorIds, ...serviceIds])];
 };
 
-function getOutcome(view: View, sagaId: string): SagaOutcome {
-  const [coordinatorNode] = nodesOf(view, 'sec');
-  const services = nodesOf(view, 'service');
+function getSagaSnapshot(view: View, sagaId: string): SagaSnapshot {
+  const [coordinatorNode] = getRoleNodes(view, 'coordinator');
+  const services = getRoleNodes(view, 'service');
   const bookedServices = services
-    .filter((node) => diskOf<ServiceDisk>(node)[sagaId] === 'done')
+    .filter((node) => getNodeDisk<ServiceDisk>(node)[sagaId] === 'done')
     .map(({ id }) => id);
-  const loggedStatus = diskOf<CoordinatorDisk>(coordinatorNode).log?.findLast(
+  const loggedStatus = getNodeDisk<CoordinatorDisk>(coordinatorNode).log?.findLast(
     (record) => record.saga === sagaId,
-  )?.is;
-  const sagaState = stateOf<CoordinatorState>(coordinatorNode)?.sagas[sagaId];
+  )?.status;
+  const sagaState = getNodeState<CoordinatorState>(coordinatorNode)?.sagas[sagaId];
   const status = sagaState?.status ?? loggedStatus;
   const hasGivenUp =
     sagaState?.status === 'compensating' && sagaState.attempts === view.params.compensationTries;
@@ -48,24 +49,24 @@ function getOutcome(view: View, sagaId: string): SagaOutcome {
   };
 }
 
-export const getOutcomes = (view: View): readonly SagaOutcome[] =>
-  getSagaIds(view).map((sagaId) => getOutcome(view, sagaId));
+export const getSagaSnapshots = (view: View): readonly SagaSnapshot[] =>
+  getSagaIds(view).map((sagaId) => getSagaSnapshot(view, sagaId));
 
 export const allOrNothing: Property = {
   description: 'Once nobody works on a trip any more, it has all of its bookings or none.',
-  holds: (view) => getOutcomes(view).every(({ isInProgress, isAtomic }) => isInProgress || isAtomic),
+  holds: (view) => getSagaSnapshots(view).every(({ isInProgress, isAtomic }) => isInProgress || isAtomic),
 };
 
 export const resultIsTruthful: Property = {
   description: 'If a customer is told “booked”, everything is booked. Otherwise nothing is.',
   holds: (view) =>
-    getOutcomes(view).every(
+    getSagaSnapshots(view).every(
       ({ bookedServices, isAtomic, reportedResult }) =>
         reportedResult === null ||
         (isAtomic && bookedServices.length > 0 === (reportedResult === 'completed')),
     ),
   explainViolation: (view) => {
-    const violation = getOutcomes(view).find(
+    const violation = getSagaSnapshots(view).find(
       ({ reportedResult, bookedServices }) =>
         reportedResult !== null && reportedResult !== 'completed' && bookedServices.length > 0,
     );

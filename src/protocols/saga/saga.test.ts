@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { loadMutantScenario } from '#/catalogue/mutant-scenario';
-import data from '#/catalogue/saga/scenarios/trip';
+import scenarioData from '#/catalogue/saga/scenarios/trip';
 import { validateScenario } from '#/course/validate';
 import { exploreScenario } from '#/scenario/explore';
 import { runToEnd } from '#/scenario/finished-run';
@@ -9,9 +9,9 @@ import { loadProtocol } from '#/scenario/protocol';
 import { getResult } from '#/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 import { nodeId } from '#/sim';
-import { MUTANTS } from './params';
+import { MUTANTS } from './mutants';
 
-const trip = schema.parse(data) as Scenario;
+const trip = schema.parse(scenarioData) as Scenario;
 const module = await loadProtocol('saga');
 
 const getResultText = (knobs: Variant['knobs'] = {}, variant: Variant = {}) => {
@@ -20,7 +20,7 @@ const getResultText = (knobs: Variant['knobs'] = {}, variant: Variant = {}) => {
 };
 const properties = ['all or nothing', 'the customer is told the truth'];
 
-it('is well formed', () => {
+it('has a valid scenario', () => {
   expect(validateScenario(trip, module)).toEqual([]);
 });
 
@@ -28,14 +28,14 @@ describe('a trip', () => {
   it('is booked, or cancelled if the hotel is full', () => {
     expect(getResultText({ 'hotel-full': false })).toBe('Nora has a flight and a hotel.');
     expect(getResultText()).toBe('Nora was told “cancelled”. Nothing is booked.');
-    expect(getResultText({ fails: false })).toBe('Nora has a flight, but no hotel.');
+    expect(getResultText({ compensates: false })).toBe('Nora has a flight, but no hotel.');
   });
-  it('is booked after its cancellation if the airline forgets cancellations', () => {
+  it('ends up booked if a request arrives after its compensation and the service forgets compensations', () => {
     expect(getResultText({ late: 2 })).toBe('Nora was told “cancelled”. Nothing is booked.');
     expect(getResultText({ late: 2, remembers: false })).toBe(
       'Nora was told “cancelled”, but she has a flight.',
     );
-    expect(getResultText({ late: 2, remembers: false, waits: 3 })).toBe(getResultText());
+    expect(getResultText({ late: 2, remembers: false, timeout: 3 })).toBe(getResultText());
   });
   it('is cancelled after a crash only if the coordinator keeps a log', () => {
     const node = nodeId('site');
@@ -48,9 +48,9 @@ describe('a trip', () => {
   });
 });
 
-describe('in every schedule, with one lost message and one crash', () => {
-  it.each([true, false])('satisfies both properties (hotel full: %s)', (lastRefuses) => {
-    const result = exploreScenario(trip, module, { properties, variant: { params: { lastRefuses } } });
+describe('model checking with one lost message and one crash', () => {
+  it.each([true, false])('satisfies both properties (hotel full: %s)', (lastServiceRejects) => {
+    const result = exploreScenario(trip, module, { properties, variant: { params: { lastServiceRejects } } });
     expect(result).toMatchObject({ complete: true, violations: {} });
   });
 });
@@ -61,9 +61,9 @@ describe('mutants', () => {
       scenario: trip,
       variant: {},
     };
-    const search = fuzzScenario(scenario, module, { mutant, variant, schedules: 300, extraEvents: 0 });
-    let next = search.next();
-    while (!next.done) next = search.next();
-    expect(next.value.counterexample?.property).toBe(breaks);
+    const fuzzer = fuzzScenario(scenario, module, { mutant, variant, schedules: 300, extraEvents: 0 });
+    let step = fuzzer.next();
+    while (!step.done) step = fuzzer.next();
+    expect(step.value.counterexample?.property).toBe(breaks);
   });
 });

@@ -4,9 +4,10 @@
  */
 
 import type { Context, Json, Role } from '#/sim';
-import { getSafeguard, type SagaMessages, type SagaParams } from './params';
+import { getSafeguard } from './mutants';
+import type { SagaMessages, SagaParams } from './params';
 
-type TransactionState = 'done' | 'refused' | 'compensated';
+type TransactionState = 'done' | 'rejected' | 'compensated';
 
 /** The state of each saga's transaction, by saga ID. Null if the service has forgotten it. */
 export type ServiceDisk = Record<string, TransactionState | null>;
@@ -14,38 +15,38 @@ export type ServiceDisk = Record<string, TransactionState | null>;
 export const formatTransactionState = (transactionState: Json | undefined): string =>
   transactionState === 'done'
     ? 'booked'
-    : transactionState === 'refused'
+    : transactionState === 'rejected'
       ? 'full'
       : transactionState === 'compensated'
         ? 'cancelled'
         : 'not booked';
 
 const isFull = (ctx: Context<SagaMessages, SagaParams, ServiceDisk>): boolean =>
-  ctx.params.lastRefuses && ctx.self === ctx.nodes('service').at(-1);
+  ctx.params.lastServiceRejects && ctx.self === ctx.nodes('service').at(-1);
 
 export const service: Role<unknown, SagaMessages, SagaParams, ServiceDisk> = {
   init: () => ({}),
   onMessage(ctx, _state, { body, from, kind }) {
     const sagaId = body;
-    const previous = ctx.durable(sagaId) ?? null;
+    const previousState = ctx.durable(sagaId) ?? null;
     if (kind === 'compensation') {
-      const next = getSafeguard(ctx, 'remembersCompensations') ? 'compensated' : null;
-      if (next !== previous) ctx.persist(sagaId, next);
+      const nextState = getSafeguard(ctx, 'remembersCompensations') ? 'compensated' : null;
+      if (nextState !== previousState) ctx.persist(sagaId, nextState);
       ctx.send(from, 'compensated', sagaId);
       return;
     }
     // The transaction arrived after its compensation, so the coordinator is no longer waiting.
-    if (previous === 'compensated') return;
-    const next = previous ?? (isFull(ctx) ? 'refused' : 'done');
-    if (previous === null) ctx.persist(sagaId, next);
-    ctx.send(from, next, sagaId);
+    if (previousState === 'compensated') return;
+    const nextState = previousState ?? (isFull(ctx) ? 'rejected' : 'done');
+    if (previousState === null) ctx.persist(sagaId, nextState);
+    ctx.send(from, nextState, sagaId);
   },
   describe(_state, durable) {
     const states = Object.values(durable).filter((transactionState) => transactionState !== null);
-    const last = states.at(-1);
+    const lastState = states.at(-1);
     return {
-      label: formatTransactionState(last),
-      emphasis: last === 'done' ? 'filled' : 'outline',
+      label: formatTransactionState(lastState),
+      emphasis: lastState === 'done' ? 'filled' : 'outline',
       facts: [
         {
           name: 'bookings',

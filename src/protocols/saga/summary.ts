@@ -1,8 +1,8 @@
 /** The result sentence for the latest saga: what is booked, and what the customer was told. */
 
-import { nodesOf } from '../selectors';
+import { getRoleNodes } from '../selectors';
 import type { Summarizer } from '../summarizer';
-import { getOutcomes } from './properties';
+import { getSagaSnapshots } from './properties';
 
 export const tripSummarizer: Summarizer = {
   outcomes: {
@@ -17,13 +17,13 @@ export const tripSummarizer: Summarizer = {
     'forgotten, nothing booked': { text: 'The site forgot the trip. Nothing is booked.', tone: 'apart' },
   },
   summarize({ view }) {
-    const sagaOutcome = getOutcomes(view).at(-1);
-    if (sagaOutcome === undefined) return { outcome: 'nothing asked' };
-    const { bookedServices, isInProgress, isAtomic, reportedResult } = sagaOutcome;
-    const unbookedServices = nodesOf(view, 'service').flatMap(({ id }) =>
+    const latestSaga = getSagaSnapshots(view).at(-1);
+    if (latestSaga === undefined) return { outcome: 'nothing asked' };
+    const { bookedServices, isInProgress, isAtomic, reportedResult } = latestSaga;
+    const unbookedServices = getRoleNodes(view, 'service').flatMap(({ id }) =>
       bookedServices.includes(id) ? [] : [id],
     );
-    const numbers = {
+    const values = {
       booked: bookedServices.length,
       has: bookedServices.join(' and a '),
       lacks: unbookedServices.join(' or '),
@@ -37,6 +37,6 @@ export const tripSummarizer: Summarizer = {
         return bookedServices.length > 0 && !isFullyBooked ? 'halfway' : 'failed';
       return bookedServices.length > 0 ? 'forgotten' : 'forgotten, nothing booked';
     };
-    return { outcome: classify(), numbers };
+    return { outcome: classify(), values };
   },
 };

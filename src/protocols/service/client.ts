@@ -8,10 +8,10 @@ import {
   getBreakerGeneration,
   getBudgetPolicy,
   noteCallAbandoned,
-  passBreaker,
   planRetry,
   reportToBreaker,
   spendRetryToken,
+  tryAcquireBreakerPermit,
 } from '../policies/caller';
 import { createDeadline, type Deadline, getAttemptTimeoutUs, getRemainingUs } from '../policies/deadline';
 import { FIRST_ATTEMPT, type RetryState } from '../policies/retry';
@@ -44,7 +44,9 @@ function recordBurstCallEnd(ctx: ServiceContext, burst: CallBurst | undefined, i
   if (burst.pendingCalls === 0) ctx.complete(burst.op, 'ok', { as: 'value', value: burst.durationUs });
 }
 
+/** A logical request, which may take several attempts. */
 interface Call {
+  /** The user who made the call in a closed workload, or null. */
   readonly user: number | null;
   readonly isHeavy: boolean;
   readonly startedAtUs: Micros;
@@ -72,27 +74,27 @@ export interface ClientState extends CallerState {
   burst?: CallBurst;
 }
 
-const timeoutTimer = (id: string): string => `time-out of ${id}`;
-const backoffTimer = (id: string): string => `pause before retrying ${id}`;
+const getTimeoutTimerName = (id: string): string => `timeout of ${id}`;
+const getBackoffTimerName = (id: string): string => `pause before retrying ${id}`;
 
 function sendAttempt(ctx: ServiceContext, state: ClientState, id: string, call: Call): void {
   const service = ctx.nodes('service')[0];
   if (service === undefined) return;
-  const now = ctx.monotonic();
-  if (!passBreaker(ctx, state)) return giveUp(ctx, state, id, call);
+  const nowUs = ctx.monotonic();
+  if (!tryAcquireBreakerPermit(ctx, state)) return abandonCall(ctx, state, id, call);
   state.attempts++;
   if (state.burst && isInBurst(state.burst, id)) state.burst.attempts++;
   state.calls[id] = { ...call, breakerGeneration: getBreakerGeneration(ctx, state) };
   ctx.send(service, 'request', {
     call: id,
-    nth: call.retry.attempts,
-    leftUs: getRemainingUs(call.deadline, now),
+    attempt: call.retry.attempts,
+    remainingUs: getRemainingUs(call.deadline, nowUs),
     heavy: call.isHeavy,
   });
-  ctx.after(timeoutTimer(id), getAttemptTimeoutUs(ctx.params.timeoutUs, call.deadline, now), id);
+  ctx.after(getTimeoutTimerName(id), getAttemptTimeoutUs(ctx.params.timeoutUs, call.deadline, nowUs), id);
 }
 
-/** Decides whether a new call is heavy. */
+/** Decides at random whether a new call is heavy, which means that it needs `heavyFactor` times more work. */
 function drawIsHeavy(ctx: ServiceContext): boolean {
   const { heavyClient, heavyPercent } = ctx.params;
   return heavyClient === ctx.self || (heavyPercent > 0 && ctx.choose(100) < heavyPercent);
@@ -106,8 +108,8 @@ function startCall(
   isHeavy: boolean,
 ): void {
   const startedAtUs = ctx.monotonic();
-  const leftUs = ctx.params.deadlineUs;
-  const deadline = createDeadline(startedAtUs, leftUs > 0 ? leftUs : null);
+  const remainingUs = ctx.params.deadlineUs;
+  const deadline = createDeadline(startedAtUs, remainingUs > 0 ? remainingUs : null);
   const call: Call = {
     user,
     isHeavy,
@@ -139,41 +141,44 @@ function startBurst(ctx: ServiceContext, state: ClientState, op: string): void {
     startCall(ctx, state, `call ${callNumber}`, null, false);
 }
 
-/** Ends a call. Returns true if it was an operation, which the caller must then complete. */
+/**
+ * Ends a call. Returns true if it was started by an operation, which must then be completed, and false if the
+ * workload generated it.
+ */
 function endCall(ctx: ServiceContext, state: ClientState, id: string, call: Call): boolean {
   delete state.calls[id];
   recordBurstCallEnd(ctx, state.burst, id);
-  ctx.cancel(timeoutTimer(id));
-  ctx.cancel(backoffTimer(id));
+  ctx.cancel(getTimeoutTimerName(id));
+  ctx.cancel(getBackoffTimerName(id));
   releaseUser(ctx, state.arrivals, call.user);
   return !id.startsWith('call ');
 }
 
-function giveUp(ctx: ServiceContext, state: ClientState, id: string, call: Call): void {
+function abandonCall(ctx: ServiceContext, state: ClientState, id: string, call: Call): void {
   state.abandoned++;
   noteCallAbandoned(ctx, id, call.mayHaveRun);
   if (!endCall(ctx, state, id, call)) return;
   if (call.mayHaveRun) ctx.complete(id, 'unknown', { as: 'timeout' });
-  else ctx.complete(id, 'failed', { as: 'error', value: 'turned away' });
+  else ctx.complete(id, 'failed', { as: 'error', value: 'rejected' });
 }
 
 /** Retries after a timeout or rejection, if the retry limit, deadline and budget allow it. */
 function handleFailedAttempt(ctx: ServiceContext, state: ClientState, id: string, call: Call): void {
-  ctx.cancel(timeoutTimer(id));
+  ctx.cancel(getTimeoutTimerName(id));
   reportToBreaker(ctx, state, call.breakerGeneration, 'failure');
   const retry = planRetry(ctx, call.retry, call.deadline);
-  if (retry === null || !spendRetryToken(ctx, state)) return giveUp(ctx, state, id, call);
+  if (retry === null || !spendRetryToken(ctx, state)) return abandonCall(ctx, state, id, call);
   state.calls[id] = { ...call, retry, breakerGeneration: null };
-  ctx.after(backoffTimer(id), retry.lastDelayUs, id);
+  ctx.after(getBackoffTimerName(id), retry.lastDelayUs, id);
 }
 
 function onMessage(ctx: ServiceContext, state: ClientState, { kind, body }: Message<ServiceMessages>): void {
   const id = body.call;
   const call = state.calls[id];
-  if (kind === 'refusal') {
+  if (kind === 'rejection') {
     state.rejections++;
     // Ignore the rejection of an earlier attempt.
-    if (call !== undefined && body.nth === call.retry.attempts) handleFailedAttempt(ctx, state, id, call);
+    if (call !== undefined && body.attempt === call.retry.attempts) handleFailedAttempt(ctx, state, id, call);
     return;
   }
   if (call === undefined) {
@@ -211,7 +216,7 @@ export const client: ServiceRole<ClientState> = {
     const id = timer.data as string;
     const call = state.calls[id];
     if (call === undefined) return;
-    if (timer.name === backoffTimer(id)) sendAttempt(ctx, state, id, call);
+    if (timer.name === getBackoffTimerName(id)) sendAttempt(ctx, state, id, call);
     else handleFailedAttempt(ctx, state, id, { ...call, mayHaveRun: true });
   },
   describe(state: ClientState) {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Command, nodeId, Simulation } from '#/sim';
-import { stateOf } from '../selectors';
+import { getNodeState } from '../selectors';
 import { service } from '.';
 import type { DependencyState } from './dependency';
 import { bulkheadSummarizer } from './summary';
@@ -11,7 +11,7 @@ const [customers, readers, shop, reviews] = [
   nodeId('shop'),
   nodeId('reviews'),
 ];
-const second = 1_000_000;
+const SECOND_US = 1_000_000;
 
 /** By default a lookup takes 10 s, which is longer than the run. */
 function run(params: Record<string, string | number> = {}, script: readonly [number, Command][] = []) {
@@ -26,11 +26,11 @@ function run(params: Record<string, string | number> = {}, script: readonly [num
       ],
       links: [customers, readers, reviews].map((id) => ({ between: [id, shop] as const })),
       params: {
-        ...{ callsPerSecond: 20, retries: 0, timeoutUs: second, heavyClient: 'readers' },
-        ...{ workers: 4, workUs: 10_000, workShape: 'constant', heavyTimes: 1_000, ...params },
+        ...{ callsPerSecond: 20, retries: 0, timeoutUs: SECOND_US, heavyClient: 'readers' },
+        ...{ workers: 4, workUs: 10_000, workDistribution: 'constant', heavyFactor: 1_000, ...params },
       },
       script: script.map(([at, command]) => ({ at, command })),
-      stop: { atUs: 5 * second },
+      stop: { atUs: 5 * SECOND_US },
     },
     service.protocol,
     { freeze: true },
@@ -46,7 +46,7 @@ function run(params: Record<string, string | number> = {}, script: readonly [num
 }
 
 describe('a slow dependency', () => {
-  it('blocks every worker of a shared pool, so that unrelated orders fail', () => {
+  it('blocks every worker of a shared pool, so that unrelated calls fail', () => {
     const { workerStates, summary } = run();
     expect(workerStates).toEqual(['held', 'held', 'held', 'held']);
     expect(summary.outcome).toBe('orders fail');
@@ -58,11 +58,11 @@ describe('a slow dependency', () => {
     expect(summary.outcome).toBe('readers fail');
   });
   it('causes no failures while it is fast', () => {
-    expect(run({ heavyTimes: 1 }).summary.outcome).toBe('all served');
+    expect(run({ heavyFactor: 1 }).summary.outcome).toBe('all served');
   });
   it('blocks a worker forever if its reply is lost, because lookups have no timeout', () => {
-    const { workerStates } = run({ heavyTimes: 1 }, [
-      [second, { verb: 'cut', links: [{ from: reviews, to: shop }] }],
+    const { workerStates } = run({ heavyFactor: 1 }, [
+      [SECOND_US, { verb: 'cut', links: [{ from: reviews, to: shop }] }],
     ]);
     expect(workerStates).toEqual(['held', 'held', 'held', 'held']);
   });
@@ -70,7 +70,7 @@ describe('a slow dependency', () => {
 
 it('sends lookups only for calls of the heavy client', () => {
   const countLookups = ({ view }: ReturnType<typeof run>) =>
-    stateOf<DependencyState>(view.nodes[3])?.received;
-  expect(countLookups(run({ heavyTimes: 1 }))).toBeGreaterThan(50);
-  expect(countLookups(run({ heavyTimes: 1, heavyClient: '' }))).toBe(0);
+    getNodeState<DependencyState>(view.nodes[3])?.received;
+  expect(countLookups(run({ heavyFactor: 1 }))).toBeGreaterThan(50);
+  expect(countLookups(run({ heavyFactor: 1, heavyClient: '' }))).toBe(0);
 });

@@ -12,10 +12,11 @@ import { BACKOFF_KINDS } from '../policies/retry';
 import { client } from './client';
 import { dependency } from './dependency';
 import { createServiceMeter } from './meter';
-import { everyCallEndsOnce, formatTotals, littlesLaw, requestsAreAccountedFor } from './properties';
+import { DEFAULT_PARAMS, type ServiceParams } from './params';
+import { everyCallEndsOnce, littlesLaw, requestsAreAccountedFor } from './properties';
 import { getServiceGauge, server } from './server';
-import { bulkheadSummarizer, reconnectSummarizer, servedSummarizer } from './summary';
-import { DEFAULT_PARAMS, type ServiceMessages, type ServiceParams } from './types';
+import { bulkheadSummarizer, formatTotals, reconnectSummarizer, servedSummarizer } from './summary';
+import type { ServiceMessages } from './types';
 import { ARRIVAL_MODES, DISTRIBUTIONS } from './workload';
 
 export const service: ProtocolModule = {
@@ -23,13 +24,13 @@ export const service: ProtocolModule = {
     name: 'service',
     roles: { client, service: server, dependency },
     assumes: [
-      ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend', 'rule'] as const),
+      ...(['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'rule'] as const),
       ...(['crash', 'restart', 'pause', 'resume', 'slow', 'clock'] as const),
     ],
     params: DEFAULT_PARAMS,
   }),
-  observers: { tally: formatTotals },
-  summarizers: { served: servedSummarizer, allBack: reconnectSummarizer, ordered: bulkheadSummarizer },
+  observers: { totals: formatTotals },
+  summarizers: { served: servedSummarizer, reconnect: reconnectSummarizer, bulkhead: bulkheadSummarizer },
   properties: {
     'every request is somewhere': requestsAreAccountedFor,
     'every call ends once': everyCallEndsOnce,
@@ -39,7 +40,7 @@ export const service: ProtocolModule = {
   gauge: getServiceGauge,
   statecharts: [
     createBreakerChart(({ role }, { nodes }) =>
-      role === 'client' ? (nodes.find((n) => n.role === 'service')?.id ?? null) : null,
+      role === 'client' ? (nodes.find((node) => node.role === 'service')?.id ?? null) : null,
     ),
   ],
   limitations: [
@@ -49,9 +50,9 @@ export const service: ProtocolModule = {
   ],
   choices: {
     arrivals: ARRIVAL_MODES,
-    backOff: BACKOFF_KINDS,
+    backoff: BACKOFF_KINDS,
     layout: LAYOUTS,
     order: QUEUE_ORDERS,
-    workShape: DISTRIBUTIONS,
+    workDistribution: DISTRIBUTIONS,
   },
 };

@@ -13,7 +13,7 @@ import type { ServerState } from './server';
 
 const [client, otherClient, server] = [nodeId('client'), nodeId('other'), nodeId('service')];
 
-const params = fc.record({
+const paramsArbitrary = fc.record({
   arrivals: fc.constantFrom('open', 'closed'),
   callsPerSecond: fc.integer({ min: 20, max: 200 }),
   users: fc.integer({ min: 1, max: 40 }),
@@ -21,8 +21,8 @@ const params = fc.record({
   timeoutUs: fc.integer({ min: 1_000, max: 100_000 }),
   deadlineUs: fc.constantFrom(0, 50_000, 150_000),
   retries: fc.nat(3),
-  backOff: fc.constantFrom(...BACKOFF_KINDS),
-  retryPauseUs: fc.nat(20_000),
+  backoff: fc.constantFrom(...BACKOFF_KINDS),
+  backoffBaseUs: fc.nat(20_000),
   budget: fc.boolean(),
   budgetBurst: fc.nat(5),
   breaker: fc.boolean(),
@@ -31,13 +31,13 @@ const params = fc.record({
   breakerOpenUs: fc.constant(100_000),
   workers: fc.integer({ min: 1, max: 4 }),
   workUs: fc.integer({ min: 100, max: 30_000 }),
-  room: fc.nat(10),
+  queueCapacity: fc.nat(10),
   order: fc.constantFrom(...QUEUE_ORDERS),
-  shedsLate: fc.boolean(),
+  shedsExpired: fc.boolean(),
   heavyPercent: fc.nat(30),
   layout: fc.constantFrom(...LAYOUTS),
 });
-type TestParams = typeof params extends fc.Arbitrary<infer T> ? T : never;
+type TestParams = typeof paramsArbitrary extends fc.Arbitrary<infer T> ? T : never;
 
 const links = [client, otherClient].flatMap((id) => [
   { from: id, to: server },
@@ -61,7 +61,7 @@ const severeFaults: typeof mildFaults = [
 ];
 
 function run(
-  values: TestParams,
+  params: TestParams,
   seed: number,
   script: typeof mildFaults,
   extraNodes: SimulationConfig['nodes'] = [],
@@ -75,7 +75,7 @@ function run(
       ...extraNodes,
     ],
     links: [client, otherClient, ...extraNodes.map(({ id }) => id)].map((id) => ({ between: [id, server] })),
-    params: values,
+    params,
     script: script.map(([at, command]) => ({ at, command })),
     stop: { atUs: 1_000_000 },
   };
@@ -85,17 +85,17 @@ function run(
 const getPools = ([, , serviceNode]: readonly NodeView[]): Pool[] =>
   Object.values(requireState<ServerState>(serviceNode).pools);
 
-function compare({ simulation, listener }: MeteredRun): void {
+function expectCountersMatch({ simulation, listener }: MeteredRun): void {
   const { nodes } = simulation.view();
   for (const node of nodes.slice(0, 2)) {
     const { id } = node;
     const { callCount, attempts, answered, abandoned, breaker } = requireState<ClientState>(node);
     const counters = listener.getCounters(id);
-    const ended = { ok: counters.ok, abandoned: counters.failed + counters.unknown };
+    const endedCalls = { ok: counters.ok, abandoned: counters.failed + counters.unknown };
     expect({
-      called: counters.called,
+      called: counters.callsStarted,
       attempts: counters.attempts,
-      ...ended,
+      ...endedCalls,
       mode: counters.breaker,
     }).toEqual({
       ...{ called: callCount, attempts, ok: answered, abandoned, mode: breaker.mode },
@@ -119,45 +119,45 @@ function compare({ simulation, listener }: MeteredRun): void {
 
 itMatchesNodeCounters(
   'matches the node counters without network faults',
-  params,
-  (values, seed) => run(values, seed, mildFaults),
-  compare,
+  paramsArbitrary,
+  (params, seed) => run(params, seed, mildFaults),
+  expectCountersMatch,
 );
 itMatchesNodeCounters(
   'matches the node counters under loss, duplication, crashes and pauses',
-  params,
-  (values, seed) => run(values, seed, severeFaults),
-  compare,
+  paramsArbitrary,
+  (params, seed) => run(params, seed, severeFaults),
+  expectCountersMatch,
 );
 
 itMatchesNodeCounters(
   'matches the node counters when heavy jobs wait for a dependency',
-  params,
-  (values, seed) => run(values, seed, severeFaults, [{ id: nodeId('reviews'), role: 'dependency' }]),
-  compare,
+  paramsArbitrary,
+  (params, seed) => run(params, seed, severeFaults, [{ id: nodeId('reviews'), role: 'dependency' }]),
+  expectCountersMatch,
 );
 
 it('counts work as useful only if its client is still waiting', () => {
   let totalUseful = 0;
   fc.assert(
-    fc.property(params, fc.nat(), (values, seed) => {
-      const { simulation, listener } = run(values, seed, mildFaults);
-      let useful = 0;
+    fc.property(paramsArbitrary, fc.nat(), (params, seed) => {
+      const { simulation, listener } = run(params, seed, mildFaults);
+      let usefulCount = 0;
       for (
-        let before = simulation.view();
+        let previousView = simulation.view();
         simulation.index < 400 && simulation.next();
-        before = simulation.view()
+        previousView = simulation.view()
       ) {
-        const previous = requireState<ServerState>(before.nodes[2]);
+        const previous = requireState<ServerState>(previousView.nodes[2]);
         const current = requireState<ServerState>(simulation.view().nodes[2]);
         for (const [id, { from, call, pool }] of Object.entries(previous.origins)) {
           if (id in current.origins || !(id in previous.pools[pool].running)) continue;
-          const caller = requireState<ClientState>(before.nodes.find((n) => n.id === from));
-          if (call in caller.calls) useful++;
+          const caller = requireState<ClientState>(previousView.nodes.find((node) => node.id === from));
+          if (call in caller.calls) usefulCount++;
         }
       }
-      expect(listener.getCounters(server).useful).toBe(useful);
-      totalUseful += useful;
+      expect(listener.getCounters(server).useful).toBe(usefulCount);
+      totalUseful += usefulCount;
     }),
     { numRuns: 10 },
   );
@@ -165,9 +165,9 @@ it('counts work as useful only if its client is still waiting', () => {
 });
 
 it('fails the comparison if one extra request is counted', () => {
-  const values = fc.sample(params, { numRuns: 1, seed: 1 })[0] as TestParams;
-  const metered = run(values, 1, mildFaults);
+  const params = fc.sample(paramsArbitrary, { numRuns: 1, seed: 1 })[0] as TestParams;
+  const metered = run(params, 1, mildFaults);
   metered.simulation.run();
   metered.listener.onArrival(server);
-  expect(() => compare(metered)).toThrow();
+  expect(() => expectCountersMatch(metered)).toThrow();
 });

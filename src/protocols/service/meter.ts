@@ -1,19 +1,24 @@
 /**
- * Derives load events from a service's trace. Unlike the service itself, the meter knows whether the client
- * is still waiting when a job finishes.
+ * Turns a service's trace entries into load events (arrivals, rejections, completions) for the charts. Unlike
+ * the service itself, the meter knows whether the client is still waiting when a job finishes.
  */
 
 import type { Entry, EntryOf, Micros, NodeId, SimulationConfig } from '#/sim';
 import type { LoadListener, Meter } from '../meter';
 import { asMessage } from '../selectors';
-import { DEFAULT_PARAMS, type ServiceMessages } from './types';
+import { DEFAULT_PARAMS } from './params';
+import type { ServiceMessages } from './types';
 
 interface Job {
   readonly from: NodeId;
   readonly call: string;
   readonly arrivedAt: Micros;
+  /**
+   * The simulator event in which the request arrived. A rejection in a later event means that the job was
+   * queued first.
+   */
   readonly event: number;
-  /** −1 while queued. */
+  /** −1 while the job is queued. */
   startedAt: Micros;
 }
 
@@ -30,6 +35,7 @@ interface NodeRecord {
 /** The start or end of a job, taken from its timer or from its lookup messages. */
 interface JobEvent {
   readonly node: NodeId | null;
+  /** The job ID, which is also the name of its timer. */
   readonly name: string;
   readonly at: Micros;
   readonly call?: string;
@@ -101,9 +107,9 @@ class ServiceMeter implements Meter {
     const { from, to, at } = entry;
     const { kind, body } = asMessage<ServiceMessages>(entry);
     if (kind === 'request') {
-      if (body.nth === 1) this.onCallStarted(from, body.call, at, listener);
-      listener.onAttempt(from, to, body.nth);
-    } else if (kind === 'refusal') this.onJobRejected(entry, body.job, listener);
+      if (body.attempt === 1) this.onCallStarted(from, body.call, at, listener);
+      listener.onAttempt(from, to, body.attempt);
+    } else if (kind === 'rejection') this.onJobRejected(entry, body.job, listener);
     else if (kind === 'lookup')
       this.onJobStarted({ node: from, name: body.job, at, call: body.call }, listener);
   }
@@ -117,29 +123,29 @@ class ServiceMeter implements Meter {
       this.onJobFinished({ node: to, name: body.job, at, call: body.call }, listener);
   }
 
-  private onCallStarted(node: NodeId, call: string, at: Micros, listener: LoadListener): void {
-    this.getRecord(node).calls.set(call, at);
+  private onCallStarted(node: NodeId, callId: string, at: Micros, listener: LoadListener): void {
+    this.getRecord(node).calls.set(callId, at);
     listener.onCallStart(node);
   }
 
   private onCallEnded(
     node: NodeId,
-    call: string,
+    callId: string,
     outcome: 'ok' | 'failed' | 'unknown',
     at: Micros,
     listener: LoadListener,
   ): void {
     const { calls } = this.getRecord(node);
-    const startedAt = calls.get(call);
+    const startedAt = calls.get(callId);
     if (startedAt === undefined) return;
-    calls.delete(call);
+    calls.delete(callId);
     listener.onCallEnd(node, outcome, at - startedAt);
   }
 
-  private onRequestDelivered(entry: EntryOf<'delivered'>, call: string, listener: LoadListener): void {
+  private onRequestDelivered(entry: EntryOf<'delivered'>, callId: string, listener: LoadListener): void {
     const record = this.getRecord(entry.to);
     const { from, event, at } = entry;
-    record.jobs.set(`job ${++record.requests}`, { from, call, event, arrivedAt: at, startedAt: -1 });
+    record.jobs.set(`job ${++record.requests}`, { from, call: callId, event, arrivedAt: at, startedAt: -1 });
     listener.onArrival(entry.to);
   }
 

@@ -3,12 +3,12 @@
 import type { View } from '#/sim';
 import type { Property } from '../module';
 import { isEveryJobAccountedFor, satisfiesLittlesLaw } from '../policies/pool';
-import { statesOf, totalOf } from '../selectors';
+import { getRoleStates } from '../selectors';
 import type { ClientState } from './client';
 import type { ServerState } from './server';
 
 const getPools = (view: View) =>
-  statesOf<ServerState>(view, 'service').flatMap(({ pools }) => Object.values(pools));
+  getRoleStates<ServerState>(view, 'service').flatMap(({ pools }) => Object.values(pools));
 
 export const requestsAreAccountedFor: Property = {
   description: 'Each request that came was finished, rejected, waits, or is at work.',
@@ -23,14 +23,8 @@ export const littlesLaw: Property = {
 export const everyCallEndsOnce: Property = {
   description: 'Each call was answered, was given up, or is being waited for.',
   holds: (view) =>
-    statesOf<ClientState>(view, 'client').every(
+    getRoleStates<ClientState>(view, 'client').every(
       ({ callCount, answered, abandoned, calls }) =>
         callCount === answered + abandoned + Object.keys(calls).length,
     ),
 };
-
-/** Example: "288 calls, 301 requests: 280 answered, 4 given up; 3 answers too late". */
-export function formatTotals(view: View): string {
-  const sum = (count: (client: ClientState) => number) => totalOf(view, 'client', count);
-  return `${sum((client) => client.callCount)} calls, ${sum((client) => client.attempts)} requests: ${sum((client) => client.answered)} answered, ${sum((client) => client.abandoned)} given up; ${sum((client) => client.lateReplies)} answers too late`;
-}

@@ -11,44 +11,50 @@ import {
 } from '../policies/bulkhead';
 import { createDeadline } from '../policies/deadline';
 import { admitJob, finishJob, type Job, type Pool, type PoolPolicy, startJobs } from '../policies/pool';
-import { paramsOf, stateOf } from '../selectors';
+import { getNodeState, getRunParams } from '../selectors';
 import { sendLookup } from './dependency';
-import type { Request, ServiceContext, ServiceParams, ServiceRole } from './types';
-import { sampleDurationUs, withMean } from './workload';
+import type { ServiceParams } from './params';
+import type { Request, ServiceContext, ServiceRole } from './types';
+import { createDistribution, sampleDurationUs } from './workload';
 
-/** A job's caller and compartment. */
-interface JobOrigin extends Pick<Request, 'call' | 'nth' | 'heavy'> {
+/** The request that a job serves: who sent it, and which bulkhead compartment handles it. */
+interface JobRequest extends Pick<Request, 'call' | 'attempt' | 'heavy'> {
   readonly from: NodeId;
   readonly pool: Compartment;
 }
 
 export interface ServerState {
   pools: Compartments;
-  /** By job ID. */
-  origins: Record<string, JobOrigin>;
+  /** The request behind each queued or running job, by job ID. */
+  origins: Record<string, JobRequest>;
   requests: number;
 }
 
 function getPoolPolicy(params: ServiceParams, compartment: Compartment): PoolPolicy {
   const policy: PoolPolicy = {
-    workers: params.refusesAll ? 0 : params.workers,
-    queueCapacity: params.refusesAll ? 0 : params.room,
+    workers: params.rejectsAll ? 0 : params.workers,
+    queueCapacity: params.rejectsAll ? 0 : params.queueCapacity,
     order: params.order,
-    shedsLate: params.shedsLate,
+    shedsExpired: params.shedsExpired,
   };
   return getCompartmentPolicy(policy, params, compartment);
 }
 
 function rejectJob(ctx: ServiceContext, state: ServerState, job: Job, reason: 'full' | 'late'): void {
-  const origin = state.origins[job.id];
+  const request = state.origins[job.id];
   delete state.origins[job.id];
-  if (origin !== undefined)
-    ctx.send(origin.from, 'refusal', { call: origin.call, nth: origin.nth, job: job.id, why: reason });
+  if (request !== undefined)
+    ctx.send(request.from, 'rejection', {
+      call: request.call,
+      attempt: request.attempt,
+      job: job.id,
+      reason,
+    });
 }
 
 /** Starts queued jobs on a compartment's idle workers. */
 function dispatchJobs(ctx: ServiceContext, state: ServerState, compartment: Compartment): void {
-  const { workUs, workShape, slowdown, heavyTimes } = ctx.params;
+  const { workUs, workDistribution, slowdown, heavyFactor } = ctx.params;
   const { started, shed } = startJobs(
     state.pools[compartment],
     getPoolPolicy(ctx.params, compartment),
@@ -56,21 +62,24 @@ function dispatchJobs(ctx: ServiceContext, state: ServerState, compartment: Comp
   );
   for (const job of shed) rejectJob(ctx, state, job, 'late');
   for (const { id } of started) {
-    const origin = state.origins[id];
-    if (origin?.heavy && sendLookup(ctx, { job: id, call: origin.call })) continue;
-    const multiplier = slowdown * (origin?.heavy ? heavyTimes : 1);
+    const request = state.origins[id];
+    if (request?.heavy && sendLookup(ctx, { job: id, call: request.call })) continue;
+    const multiplier = slowdown * (request?.heavy ? heavyFactor : 1);
     const meanUs = Math.round(workUs * multiplier);
-    ctx.after(id, sampleDurationUs(ctx, withMean(workShape, meanUs), Number(id.split(' ')[1])));
+    ctx.after(
+      id,
+      sampleDurationUs(ctx, createDistribution(workDistribution, meanUs), Number(id.split(' ')[1])),
+    );
   }
 }
 
 /** Replies to the caller and frees the worker. */
 function completeJob(ctx: ServiceContext, state: ServerState, id: string): void {
-  const origin = state.origins[id];
-  if (origin === undefined || !finishJob(state.pools[origin.pool], id, ctx.monotonic())) return;
+  const request = state.origins[id];
+  if (request === undefined || !finishJob(state.pools[request.pool], id, ctx.monotonic())) return;
   delete state.origins[id];
-  ctx.send(origin.from, 'answer', { call: origin.call });
-  dispatchJobs(ctx, state, origin.pool);
+  ctx.send(request.from, 'answer', { call: request.call });
+  dispatchJobs(ctx, state, request.pool);
 }
 
 export const server: ServiceRole<ServerState> = {
@@ -82,11 +91,15 @@ export const server: ServiceRole<ServerState> = {
       return;
     }
     if (message.kind !== 'request') return;
-    const { call, nth, leftUs, heavy } = message.body;
+    const { call, attempt, remainingUs, heavy } = message.body;
     const arrivedUs = ctx.monotonic();
-    const job = { id: `job ${++state.requests}`, arrivedUs, deadline: createDeadline(arrivedUs, leftUs) };
+    const job = {
+      id: `job ${++state.requests}`,
+      arrivedUs,
+      deadline: createDeadline(arrivedUs, remainingUs),
+    };
     const pool = selectCompartment(ctx.params, heavy);
-    state.origins[job.id] = { from: message.from, call, nth, heavy, pool };
+    state.origins[job.id] = { from: message.from, call, attempt, heavy, pool };
     const admission = admitJob(state.pools[pool], getPoolPolicy(ctx.params, pool), job);
     if (admission !== 'admitted') rejectJob(ctx, state, job, admission);
     dispatchJobs(ctx, state, pool);
@@ -113,16 +126,19 @@ export const server: ServiceRole<ServerState> = {
 function getWorkerStates(
   { pools, origins }: ServerState,
   compartment: Compartment,
-  count: number,
+  workerCount: number,
 ): WorkerState[] {
-  const jobs = Object.keys(pools[compartment].running);
-  const blockedCount = jobs.filter((id) => origins[id]?.heavy).length;
-  return Array.from({ length: Math.max(count, jobs.length) }, (_, i) =>
-    i < blockedCount ? 'held' : i < jobs.length ? 'working' : 'idle',
+  const runningJobIds = Object.keys(pools[compartment].running);
+  const blockedCount = runningJobIds.filter((id) => origins[id]?.heavy).length;
+  return Array.from({ length: Math.max(workerCount, runningJobIds.length) }, (_, i) =>
+    i < blockedCount ? 'held' : i < runningJobIds.length ? 'working' : 'idle',
   );
 }
 
-/** Includes compartments of a previous layout until they have drained. */
+/**
+ * Returns the states of all workers, with null between compartments. Compartments of a previous layout are
+ * included until their jobs have finished.
+ */
 function getAllWorkerStates(state: ServerState, params: ServiceParams): (WorkerState | null)[] {
   const activeCompartments: readonly Compartment[] = params.layout === 'split' ? ['quick', 'heavy'] : ['all'];
   const groups = (['all', 'quick', 'heavy'] as const)
@@ -139,12 +155,12 @@ function getAllWorkerStates(state: ServerState, params: ServiceParams): (WorkerS
 
 export const getServiceGauge: GetGauge = (view, id) => {
   const { nodes } = view;
-  const params = paramsOf<ServiceParams>(view);
-  const node = nodes.find((n) => n.id === id);
-  const state = stateOf<ServerState>(node);
+  const params = getRunParams<ServiceParams>(view);
+  const node = nodes.find((candidate) => candidate.id === id);
+  const state = getNodeState<ServerState>(node);
   if (node?.role !== 'service' || state === null) return null;
   // Each of the two compartments has the full queue capacity.
-  const queueCapacity = params.room * (params.layout === 'split' ? 2 : 1);
+  const queueCapacity = params.queueCapacity * (params.layout === 'split' ? 2 : 1);
   const gauge = createGauge(Object.values(state.pools), params.workers, queueCapacity);
   // Individual workers are shown only if a dependency can block them.
   return nodes.some(({ role }) => role === 'dependency')

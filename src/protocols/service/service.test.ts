@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { type Command, extractOperations, nodeId, Simulation } from '#/sim';
 import { requireState } from '../meter.fixture';
 import type { Pool } from '../policies/pool';
-import { nodesOf, statesOf } from '../selectors';
+import { getRoleNodes, getRoleStates } from '../selectors';
 import { service } from '.';
 import type { ClientState } from './client';
 import type { ServerState } from './server';
 
 const [client, server] = [nodeId('client'), nodeId('service')];
 const otherClients = ['b', 'c', 'd'].map(nodeId);
-const ms = (n: number) => n * 1000;
+const msToUs = (milliseconds: number) => milliseconds * 1000;
 const propertyNames = Object.keys(service.properties);
 
 interface RunOptions {
@@ -42,19 +42,19 @@ function run({
       ],
       links: [client, ...(hasClientPerCall ? otherClients : [])].map((from) => ({
         between: [from, server] as const,
-        rules: { latency: { profile: 'constant', us: ms(5) } },
+        rules: { latency: { profile: 'constant', us: msToUs(5) } },
       })),
       params: {
-        ...{ callsPerSecond: 0, workUs: ms(100), workShape: 'constant', workers: 1, retries: 0 },
-        ...{ timeoutUs: ms(1000), ...params },
+        ...{ callsPerSecond: 0, workUs: msToUs(100), workDistribution: 'constant', workers: 1, retries: 0 },
+        ...{ timeoutUs: msToUs(1000), ...params },
       },
       workload: calls.map((at, i) => ({
-        at: ms(at),
+        at: msToUs(at),
         node: (hasClientPerCall ? [client, ...otherClients][i] : client) as typeof client,
         op: { f: 'call', value: null },
       })),
-      script: script.map(([at, command]) => ({ at: ms(at), command })),
-      stop: { atUs: ms(untilMs) },
+      script: script.map(([at, command]) => ({ at: msToUs(at), command })),
+      stop: { atUs: msToUs(untilMs) },
     },
     service.protocol,
     { freeze: true },
@@ -66,16 +66,18 @@ function run({
     violated: propertyNames.filter((name) => !service.properties[name]?.holds(view, operations)),
     view,
     clientState: requireState<ClientState>(view.nodes[0]),
-    clientStates: statesOf<ClientState>(view, 'client'),
-    pool: requireState<ServerState>(nodesOf(view, 'service')[0]).pools.all,
-    sentAtMs: simulation.trace.flatMap((e) =>
-      e.type === 'sent' && e.kind === 'request' ? [e.at / 1000] : [],
+    clientStates: getRoleStates<ClientState>(view, 'client'),
+    pool: requireState<ServerState>(getRoleNodes(view, 'service')[0]).pools.all,
+    sentAtMs: simulation.trace.flatMap((entry) =>
+      entry.type === 'sent' && entry.kind === 'request' ? [entry.at / 1000] : [],
     ),
   };
 }
 
 const getDurationsMs = (operations: ReturnType<typeof run>['operations']) =>
-  operations.map((op) => (op.seen?.as === 'value' ? (op.seen.value as number) / 1000 : op.outcome));
+  operations.map((op) =>
+    op.observation?.as === 'value' ? (op.observation.value as number) / 1000 : op.outcome,
+  );
 
 describe('service', () => {
   it('queues calls behind one worker, and runs them in parallel with three', () => {
@@ -87,7 +89,11 @@ describe('service', () => {
     ).toEqual([110, 110, 110]);
   });
   it('rejects a call when the queue is full, with the outcome failed', () => {
-    const { operations, pool } = run({ hasClientPerCall: true, calls: [0, 10, 20], params: { room: 1 } });
+    const { operations, pool } = run({
+      hasClientPerCall: true,
+      calls: [0, 10, 20],
+      params: { queueCapacity: 1 },
+    });
     expect(getDurationsMs(operations)).toEqual([110, 200, 'failed']);
     expect(pool.rejectedFull).toBe(1);
   });
@@ -100,23 +106,37 @@ describe('service', () => {
     expect(getDurationsMs(operations)).toEqual([110, 300, 190]);
   });
   it('multiplies the work time by the slowdown', () => {
-    const slow: Command = { verb: 'set', param: 'slowdown', value: 2.5 };
-    expect(getDurationsMs(run({ calls: [10], script: [[0, slow]] }).operations)).toEqual([260]);
+    const slowdownCommand: Command = { verb: 'set', param: 'slowdown', value: 2.5 };
+    expect(getDurationsMs(run({ calls: [10], script: [[0, slowdownCommand]] }).operations)).toEqual([260]);
   });
 });
 
 describe('client', () => {
-  const cut: [number, Command] = [0, { verb: 'cut', links: [{ from: client, to: server }] }];
-  const shortTimeout = { timeoutUs: ms(50), retries: 2, retryPauseUs: ms(20), backOff: 'exponential' };
+  const cutLink: [number, Command] = [0, { verb: 'cut', links: [{ from: client, to: server }] }];
+  const shortTimeout = {
+    timeoutUs: msToUs(50),
+    retries: 2,
+    backoffBaseUs: msToUs(20),
+    backoff: 'exponential',
+  };
 
   it('gives up with an unknown outcome after its last retry', () => {
-    const { sentAtMs, operations } = run({ calls: [0], params: shortTimeout, script: [cut] });
+    const { sentAtMs, operations } = run({ calls: [0], params: shortTimeout, script: [cutLink] });
     expect(sentAtMs).toEqual([0, 70, 160]);
-    expect(operations[0]).toMatchObject({ outcome: 'unknown', completedAt: ms(210) });
+    expect(operations[0]).toMatchObject({ outcome: 'unknown', completedAt: msToUs(210) });
   });
   it('does not retry early on a rejection that arrives after the timeout', () => {
-    const late = { ...shortTimeout, room: 0, timeoutUs: ms(8), retryPauseUs: ms(40) };
-    const { sentAtMs, clientStates } = run({ hasClientPerCall: true, calls: [0, 20], params: late });
+    const lateRejectionParams = {
+      ...shortTimeout,
+      queueCapacity: 0,
+      timeoutUs: msToUs(8),
+      backoffBaseUs: msToUs(40),
+    };
+    const { sentAtMs, clientStates } = run({
+      hasClientPerCall: true,
+      calls: [0, 20],
+      params: lateRejectionParams,
+    });
     expect(sentAtMs).toEqual([0, 20, 48, 68, 156]);
     expect(clientStates[1]).toMatchObject({ rejections: 2, attempts: 3 });
   });
@@ -130,30 +150,30 @@ describe('client', () => {
     const { clientState } = run({
       calls: [0, 500, 1000],
       params: { ...shortTimeout, ...budget },
-      script: [cut],
+      script: [cutLink],
     });
     expect([clientState.callCount, clientState.attempts, clientState.blockedByBudget]).toEqual([3, 4, 3]);
   });
   it('does not retry if the backoff would pass the deadline', () => {
     const { sentAtMs, operations } = run({
       calls: [0],
-      params: { ...shortTimeout, deadlineUs: ms(150) },
-      script: [cut],
+      params: { ...shortTimeout, deadlineUs: msToUs(150) },
+      script: [cutLink],
     });
     expect(sentAtMs).toEqual([0, 70]);
-    expect(operations[0]?.completedAt).toBe(ms(120));
+    expect(operations[0]?.completedAt).toBe(msToUs(120));
   });
 });
 
 describe('client with a circuit breaker', () => {
   const params = {
-    ...{ breaker: true, breakerWindow: 4, breakerFailures: 2, breakerOpenUs: ms(1000), breakerProbes: 2 },
-    ...{ callsPerSecond: 20, workUs: ms(10), timeoutUs: ms(100) },
+    ...{ breaker: true, breakerWindow: 4, breakerFailures: 2, breakerOpenUs: msToUs(1000), breakerProbes: 2 },
+    ...{ callsPerSecond: 20, workUs: msToUs(10), timeoutUs: msToUs(100) },
   };
   const links = [{ from: client, to: server }];
   const outage: readonly [number, Command][] = [
     [2000, { verb: 'cut', links }],
-    [6000, { verb: 'mend', links }],
+    [6000, { verb: 'heal', links }],
   ];
   it('sends few requests during an outage, and resumes afterwards', () => {
     const { clientState, sentAtMs, violated } = run({ params, script: outage });
@@ -178,7 +198,7 @@ describe('client with a circuit breaker', () => {
 });
 
 describe('deadline propagation', () => {
-  const params = { deadlineUs: ms(150), timeoutUs: ms(1000) };
+  const params = { deadlineUs: msToUs(150), timeoutUs: msToUs(1000) };
   const calls = [0, 1, 2, 3];
   it('wastes work on expired requests without load shedding', () => {
     const { pool, clientStates } = run({ hasClientPerCall: true, calls, params });
@@ -189,7 +209,7 @@ describe('deadline propagation', () => {
     ]);
   });
   it('with load shedding, wastes only work that started before the deadline', () => {
-    const { pool } = run({ hasClientPerCall: true, calls, params: { ...params, shedsLate: true } });
+    const { pool } = run({ hasClientPerCall: true, calls, params: { ...params, shedsExpired: true } });
     expect([pool.finished, pool.wasted, pool.rejectedLate]).toEqual([2, 1, 2]);
   });
 });
@@ -197,50 +217,61 @@ describe('deadline propagation', () => {
 describe('bulkhead', () => {
   /** Returns the worst latency of quick calls while other clients flood the service with heavy calls. */
   function getSlowestQuickCallMs(layout: string, workers = 2): number {
-    const heavy = Array.from({ length: 40 }, (_, i) => 10 * i);
+    const heavyCallTimesMs = Array.from({ length: 40 }, (_, i) => 10 * i);
     const simulation = new Simulation(
       {
         seed: 1,
         nodes: [
-          ...heavy.map((at) => ({ id: nodeId(`heavy ${at}`), role: 'client' })),
+          ...heavyCallTimesMs.map((at) => ({ id: nodeId(`heavy ${at}`), role: 'client' })),
           { id: client, role: 'client' },
           { id: server, role: 'service' },
         ],
-        links: [...heavy.map((at) => nodeId(`heavy ${at}`)), client].map((from) => ({
+        links: [...heavyCallTimesMs.map((at) => nodeId(`heavy ${at}`)), client].map((from) => ({
           between: [from, server] as const,
         })),
         params: {
-          ...{ callsPerSecond: 0, workUs: ms(10), workShape: 'constant', workers, room: 100, retries: 0 },
-          ...{ timeoutUs: ms(60_000), heavyTimes: 20, layout },
+          ...{
+            callsPerSecond: 0,
+            workUs: msToUs(10),
+            workDistribution: 'constant',
+            workers,
+            queueCapacity: 100,
+            retries: 0,
+          },
+          ...{ timeoutUs: msToUs(60_000), heavyFactor: 20, layout },
         },
         workload: [
-          ...heavy.map((at) => ({
-            at: ms(at),
+          ...heavyCallTimesMs.map((at) => ({
+            at: msToUs(at),
             node: nodeId(`heavy ${at}`),
             op: { f: 'call', value: 'heavy' },
           })),
-          ...[500, 1000, 1500].map((at) => ({ at: ms(at), node: client, op: { f: 'call', value: 'quick' } })),
+          ...[500, 1000, 1500].map((at) => ({
+            at: msToUs(at),
+            node: client,
+            op: { f: 'call', value: 'quick' },
+          })),
         ],
-        stop: { atUs: ms(20_000) },
+        stop: { atUs: msToUs(20_000) },
       },
       service.protocol,
     ).run();
     expect(propertyNames.filter((name) => !service.properties[name]?.holds(simulation.view(), []))).toEqual(
       [],
     );
-    const quick = extractOperations(simulation.trace).filter(({ node }) => node === client);
-    return Math.max(...getDurationsMs(quick).map(Number));
+    const quickCalls = extractOperations(simulation.trace).filter(({ node }) => node === client);
+    return Math.max(...getDurationsMs(quickCalls).map(Number));
   }
   it('isolates quick calls from heavy ones only when split', () => {
     expect(getSlowestQuickCallMs('shared')).toBeGreaterThan(1000);
     expect(getSlowestQuickCallMs('split')).toBe(30);
   });
   it('finishes queued jobs after a layout change', () => {
-    const split: Command = { verb: 'set', param: 'layout', value: 'split' };
+    const splitCommand: Command = { verb: 'set', param: 'layout', value: 'split' };
     const { operations, violated, pool } = run({
       hasClientPerCall: true,
       calls: [0, 10, 20, 60],
-      script: [[50, split]],
+      script: [[50, splitCommand]],
     });
     expect(getDurationsMs(operations)).toEqual([110, 200, 290, 110]);
     expect([pool.arrived, pool.finished, violated]).toEqual([3, 3, []]);
@@ -248,21 +279,34 @@ describe('bulkhead', () => {
 });
 
 describe('workload', () => {
-  it('open: keeps its arrival rate however slow the service is', () => {
-    const { clientState } = run({ params: { callsPerSecond: 50, room: 0 }, untilMs: 20_000 });
+  it('keeps an open workload’s arrival rate however slow the service is', () => {
+    const { clientState } = run({ params: { callsPerSecond: 50, queueCapacity: 0 }, untilMs: 20_000 });
     expect(Math.abs(clientState.callCount - 1000)).toBeLessThan(3 * Math.sqrt(1000));
   });
-  it('closed: has at most one call per user, and follows changes of the user count', () => {
-    const [more, fewer] = [30, 2].map((value) => ({ verb: 'set', param: 'users', value }) as const);
-    const params = { arrivals: 'closed', users: 5, thinkUs: ms(10), timeoutUs: ms(60_000), room: 100 };
+  it('limits a closed workload to one call per user, and follows changes of the user count', () => {
+    const [addUsers, removeUsers] = [30, 2].map((value) => ({ verb: 'set', param: 'users', value }) as const);
+    const params = {
+      arrivals: 'closed',
+      users: 5,
+      thinkUs: msToUs(10),
+      timeoutUs: msToUs(60_000),
+      queueCapacity: 100,
+    };
     expect(run({ params }).pool).toMatchObject({ busy: 1, rejectedFull: 0 });
-    const grown = run({ params, script: [[2000, more as Command]] });
-    expect(grown.pool.queue.length).toBeGreaterThan(20);
-    expect(grown.pool.queue.length).toBeLessThan(30);
-    expect(run({ params, script: [[2000, fewer as Command]] }).clientState.arrivals.activeUsers).toBe(2);
+    const runWithMoreUsers = run({ params, script: [[2000, addUsers as Command]] });
+    expect(runWithMoreUsers.pool.queue.length).toBeGreaterThan(20);
+    expect(runWithMoreUsers.pool.queue.length).toBeLessThan(30);
+    expect(run({ params, script: [[2000, removeUsers as Command]] }).clientState.arrivals.activeUsers).toBe(
+      2,
+    );
   });
   it('has one job in the system on average for M/M/1 at half load, within 10 %', () => {
-    const params = { callsPerSecond: 50, workUs: ms(10), workShape: 'exponential', room: 100_000 };
+    const params = {
+      callsPerSecond: 50,
+      workUs: msToUs(10),
+      workDistribution: 'exponential',
+      queueCapacity: 100_000,
+    };
     const { pool } = run({ params, untilMs: 200_000 });
     expect(pool.jobIntegralUs / pool.updatedAtUs).toBeGreaterThan(0.9);
     expect(pool.jobIntegralUs / pool.updatedAtUs).toBeLessThan(1.1);
@@ -276,10 +320,16 @@ it('satisfies all properties under overload, crashes, duplication and loss', () 
     const { violated, clientState } = run({
       seed,
       params: {
-        ...{ callsPerSecond: 40, workShape: 'long-tailed', retries: 3, room: 5, timeoutUs: ms(200) },
         ...{
-          deadlineUs: ms(700),
-          shedsLate: seed % 2 === 0,
+          callsPerSecond: 40,
+          workDistribution: 'long-tailed',
+          retries: 3,
+          queueCapacity: 5,
+          timeoutUs: msToUs(200),
+        },
+        ...{
+          deadlineUs: msToUs(700),
+          shedsExpired: seed % 2 === 0,
           breaker: seed % 4 === 1,
           heavyPercent: seed,
           layout: seed % 5 === 0 ? 'split' : 'shared',
@@ -317,26 +367,29 @@ describe('a burst of calls', () => {
   ) => {
     const reconnect: Command = { verb: 'invoke', node: client, op: { f: 'reconnect', value: null } };
     const result = run({
-      params: { ...{ users: 20, workUs: ms(10), room: 4, retries: 100, backOff: 'fixed' }, ...params },
+      params: {
+        ...{ users: 20, workUs: msToUs(10), queueCapacity: 4, retries: 100, backoff: 'fixed' },
+        ...params,
+      },
       script: [[100, reconnect], ...script],
     });
-    return { ...result, summary: service.summarizers?.allBack?.summarize({ ...result, load: null }) };
+    return { ...result, summary: service.summarizers?.reconnect?.summarize({ ...result, load: null }) };
   };
   it('retries in waves, each smaller by the capacity of the service', () => {
-    const { summary, operations, violated, sentAtMs } = runBurst({ retryPauseUs: ms(200) });
+    const { summary, operations, violated, sentAtMs } = runBurst({ backoffBaseUs: msToUs(200) });
     expect(sentAtMs.filter((at) => at === 100)).toHaveLength(20);
     // 20 + 15 + 10 + 5 requests. The fourth wave comes after three backoffs and three round trips.
-    expect(summary?.numbers).toMatchObject({ phones: 20, back: 20, calls: 50 });
+    expect(summary?.values).toMatchObject({ phones: 20, back: 20, calls: 50 });
     expect(getDurationsMs(operations)[0]).toBeCloseTo(690, 0);
     expect(violated).toEqual([]);
   });
   it('is served once the service stops rejecting everything', () => {
-    const setRejectAll = (value: boolean): Command => ({ verb: 'set', param: 'refusesAll', value });
-    const { summary, pool, violated } = runBurst({ retryPauseUs: ms(200) }, [
+    const setRejectAll = (value: boolean): Command => ({ verb: 'set', param: 'rejectsAll', value });
+    const { summary, pool, violated } = runBurst({ backoffBaseUs: msToUs(200) }, [
       [50, setRejectAll(true)],
       [400, setRejectAll(false)],
     ]);
-    expect(summary).toMatchObject({ outcome: 'back late', numbers: { calls: 90 } });
+    expect(summary).toMatchObject({ outcome: 'back late', values: { calls: 90 } });
     expect([pool.finished, pool.rejectedFull, violated]).toEqual([20, 70, []]);
   });
 });

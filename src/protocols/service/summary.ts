@@ -1,27 +1,27 @@
 /** Result sentences for the service scenarios. */
 
 import type { View } from '#/sim';
-import { nodesOf, paramsOf, stateOf, statesOf, totalOf } from '../selectors';
+import { getNodeState, getRoleNodes, getRoleStates, getRunParams, sumOverRole } from '../selectors';
 import type { Summarizer } from '../summarizer';
 import type { ClientState } from './client';
-import type { ServiceParams } from './types';
+import type { ServiceParams } from './params';
 
 /**
  * Counts the ended calls of all clients. A call that was rejected or blocked by a breaker fails without
  * waiting.
  */
 function countEndedCalls(view: View) {
-  const sum = (count: (client: ClientState) => number) => totalOf(view, 'client', count);
+  const sum = (count: (client: ClientState) => number) => sumOverRole(view, 'client', count);
   const [answered, failed] = [sum((client) => client.answered), sum((client) => client.abandoned)];
   // Without retries, each rejection ends a call.
-  const rejected = paramsOf<ServiceParams>(view).retries === 0 ? sum((client) => client.rejections) : 0;
+  const rejected = getRunParams<ServiceParams>(view).retries === 0 ? sum((client) => client.rejections) : 0;
   const failedFast = Math.min(failed, sum((client) => client.blockedByBreaker) + rejected);
-  const ended = answered + failed;
+  const endedCount = answered + failed;
   return {
     ...{ answered, failed },
     'failed at once': failedFast,
     'failed after a wait': failed - failedFast,
-    share: ended === 0 ? 100 : Math.round((100 * answered) / ended),
+    share: endedCount === 0 ? 100 : Math.round((100 * answered) / endedCount),
   };
 }
 
@@ -39,16 +39,16 @@ export const servedSummarizer: Summarizer = {
     },
   },
   summarize({ view }) {
-    const numbers = countEndedCalls(view);
-    const isDown = nodesOf(view, 'service').some(({ status }) => status === 'crashed');
-    const failureMode = numbers['failed at once'] > 0 ? 'at once' : 'wait';
-    if (isDown) return { outcome: `down, ${failureMode}`, numbers };
-    if (numbers.failed > 0) return { outcome: `some ${failureMode}`, numbers };
-    return { outcome: numbers.answered > 0 ? 'all served' : 'nobody calls', numbers };
+    const values = countEndedCalls(view);
+    const isDown = getRoleNodes(view, 'service').some(({ status }) => status === 'crashed');
+    const failureMode = values['failed at once'] > 0 ? 'at once' : 'wait';
+    if (isDown) return { outcome: `down, ${failureMode}`, values };
+    if (values.failed > 0) return { outcome: `some ${failureMode}`, values };
+    return { outcome: values.answered > 0 ? 'all served' : 'nobody calls', values };
   },
 };
 
-const RECONNECTED_TEXT = '{phones} phones made {calls} calls. The last was back after {took} s.';
+const RECONNECTED_TEXT = '{phones} phones made {calls} calls. The last was back after {seconds} s.';
 
 /** Reports how many requests and how much time a burst of reconnecting phones needed. */
 export const reconnectSummarizer: Summarizer = {
@@ -59,21 +59,21 @@ export const reconnectSummarizer: Summarizer = {
     'back late': { text: RECONNECTED_TEXT, tone: 'bad' },
   },
   summarize({ view }) {
-    const burst = statesOf<ClientState>(view, 'client').find((client) => client.burst)?.burst;
+    const burst = getRoleStates<ClientState>(view, 'client').find((client) => client.burst)?.burst;
     if (burst === undefined)
-      return { outcome: 'gathered', numbers: { phones: paramsOf<ServiceParams>(view).users } };
+      return { outcome: 'gathered', values: { phones: getRunParams<ServiceParams>(view).users } };
     const { size, pendingCalls, attempts, durationUs } = burst;
-    const numbers = {
+    const values = {
       phones: size,
       back: size - pendingCalls,
       calls: attempts,
-      took: Math.round(durationUs / 100_000) / 10,
+      seconds: Math.round(durationUs / 100_000) / 10,
     };
-    if (pendingCalls > 0) return { outcome: 'waiting', numbers };
-    const { workUs, workers } = paramsOf<ServiceParams>(view);
+    if (pendingCalls > 0) return { outcome: 'waiting', values };
+    const { workUs, workers } = getRunParams<ServiceParams>(view);
     // The duration if no worker were ever idle.
     const minDurationUs = (size * workUs) / Math.max(1, workers);
-    return { outcome: durationUs > 3 * minDurationUs ? 'back late' : 'back', numbers };
+    return { outcome: durationUs > 3 * minDurationUs ? 'back late' : 'back', values };
   },
 };
 
@@ -81,29 +81,46 @@ export const reconnectSummarizer: Summarizer = {
 function countCalls(view: View, isHeavy: boolean) {
   const states = view.nodes
     .filter(({ role, id }) => role === 'client' && (id === view.params.heavyClient) === isHeavy)
-    .map(stateOf<ClientState>);
+    .map(getNodeState<ClientState>);
   const sum = (count: (client: ClientState) => number) =>
     states.reduce((total, state) => total + (state ? count(state) : 0), 0);
   const [answered, failed] = [sum((client) => client.answered), sum((client) => client.abandoned)];
   return { called: sum((client) => client.callCount), failed, ended: answered + failed };
 }
 
-/** Reports failures among customers who order, and among readers who need the slow dependency. */
+/**
+ * Reports failed calls separately for orders, which are quick, and for reads of reviews, which need the slow
+ * dependency.
+ */
 export const bulkheadSummarizer: Summarizer = {
   outcomes: {
     'nobody calls': { text: 'Nobody has ordered yet.', tone: 'plain' },
     'all served': { text: 'All {orders} orders and {reads} readers were served.', tone: 'good' },
-    'readers fail': { text: 'All {orders} orders went through. {unread} readers failed.', tone: 'plain' },
-    'orders fail': { text: '{unordered} of {orders} orders failed.', tone: 'bad' },
+    'readers fail': {
+      text: 'All {orders} orders went through. {failedReads} readers failed.',
+      tone: 'plain',
+    },
+    'orders fail': { text: '{failedOrders} of {orders} orders failed.', tone: 'bad' },
   },
   summarize({ view }) {
     const [orders, reads] = [countCalls(view, false), countCalls(view, true)];
-    const numbers = {
-      ...{ orders: orders.called, unordered: orders.failed, reads: reads.called, unread: reads.failed },
-      workers: paramsOf<ServiceParams>(view).workers,
+    const values = {
+      ...{
+        orders: orders.called,
+        failedOrders: orders.failed,
+        reads: reads.called,
+        failedReads: reads.failed,
+      },
+      workers: getRunParams<ServiceParams>(view).workers,
     };
-    if (orders.ended + reads.ended === 0) return { outcome: 'nobody calls', numbers };
-    if (orders.failed > 0) return { outcome: 'orders fail', numbers };
-    return { outcome: reads.failed > 0 ? 'readers fail' : 'all served', numbers };
+    if (orders.ended + reads.ended === 0) return { outcome: 'nobody calls', values };
+    if (orders.failed > 0) return { outcome: 'orders fail', values };
+    return { outcome: reads.failed > 0 ? 'readers fail' : 'all served', values };
   },
 };
+
+/** Example: "288 calls, 301 requests: 280 answered, 4 given up; 3 answers too late". */
+export function formatTotals(view: View): string {
+  const sum = (count: (client: ClientState) => number) => sumOverRole(view, 'client', count);
+  return `${sum((client) => client.callCount)} calls, ${sum((client) => client.attempts)} requests: ${sum((client) => client.answered)} answered, ${sum((client) => client.abandoned)} given up; ${sum((client) => client.lateReplies)} answers too late`;
+}

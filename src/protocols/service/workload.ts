@@ -10,10 +10,10 @@ export const DISTRIBUTIONS = ['constant', 'uniform', 'exponential', 'long-tailed
 export type Distribution = (typeof DISTRIBUTIONS)[number];
 
 /**
- * Returns a distribution with the given mean. A Pareto with shape 1.5 has a mean of three times its minimum,
- * less 2 % for truncation.
+ * Returns a distribution with the given mean. The long-tailed one is a Pareto distribution with shape 1.5,
+ * whose mean is three times its minimum (about 2 % less once truncated).
  */
-export function withMean(distribution: Distribution, meanUs: Micros): Latency {
+export function createDistribution(distribution: Distribution, meanUs: Micros): Latency {
   if (distribution === 'constant') return { profile: distribution, us: meanUs };
   if (distribution === 'uniform') return { profile: distribution, minUs: 0, maxUs: 2 * meanUs };
   if (distribution === 'exponential') return { profile: distribution, minUs: 0, meanUs };
@@ -21,8 +21,8 @@ export function withMean(distribution: Distribution, meanUs: Micros): Latency {
 }
 
 /**
- * Samples a duration from the simulator's integer tables. One choice seeds the sample and `sampleIndex`,
- * which must not repeat, varies it, so the 2^20 outcomes of a choice do not limit the tail.
+ * Samples a duration. `ctx.choose` has only 2^20 outcomes, too few for a long tail, so its result is used as
+ * a seed and combined with `sampleIndex`, which must be different on each call.
  */
 export const sampleDurationUs = (
   ctx: Pick<Context, 'choose'>,
@@ -53,12 +53,12 @@ export interface ArrivalState {
 }
 
 const ARRIVAL_TIMER = 'next call';
-const THINK_TIMER = 'a user has thought';
+const THINK_TIMER = 'think time';
 /** How often a closed or paused workload checks for parameter changes. */
 const POLL_INTERVAL_US = 1_000_000;
 
 function startThinking(ctx: ArrivalContext, state: ArrivalState, user: number): void {
-  const thinkTime = withMean('exponential', ctx.params.thinkUs);
+  const thinkTime = createDistribution('exponential', ctx.params.thinkUs);
   ctx.after(`${THINK_TIMER}: ${user}`, sampleDurationUs(ctx, thinkTime, state.sampleCount++), user);
 }
 
@@ -67,7 +67,11 @@ function scheduleArrival(ctx: ArrivalContext, state: ArrivalState): void {
   if (arrivals === 'closed' || rate <= 0) return ctx.after(ARRIVAL_TIMER, POLL_INTERVAL_US);
   ctx.after(
     ARRIVAL_TIMER,
-    sampleDurationUs(ctx, withMean('exponential', Math.round(1_000_000 / rate)), state.sampleCount++),
+    sampleDurationUs(
+      ctx,
+      createDistribution('exponential', Math.round(1_000_000 / rate)),
+      state.sampleCount++,
+    ),
   );
 }
 
@@ -104,7 +108,10 @@ export function handleArrivalTimer(
   return true;
 }
 
-/** Removes one user and returns false if there are more users than configured. */
+/**
+ * Returns true if a user may continue. If there are more users than configured, removes this one and returns
+ * false.
+ */
 function retainUser(ctx: ArrivalContext, state: ArrivalState): boolean {
   const targetUsers = ctx.params.arrivals === 'closed' ? ctx.params.users : 0;
   if (state.activeUsers <= targetUsers) return true;
@@ -112,7 +119,7 @@ function retainUser(ctx: ArrivalContext, state: ArrivalState): boolean {
   return false;
 }
 
-/** Lets a user think again after their call has ended. */
+/** Starts a user's next think time after their call has ended. */
 export function releaseUser(ctx: ArrivalContext, state: ArrivalState, user: number | null): void {
   if (user !== null && retainUser(ctx, state)) startThinking(ctx, state, user);
 }

@@ -1,6 +1,6 @@
 /**
- * The store's client. It sends each call once, to its home replica or, with `roam`, to the next one in turn.
- * It passes on the latest timestamp it has seen, which lets hybrid clocks order its writes.
+ * The store's client. It sends each call once, to its default ("home") replica or, with `roundRobin`, to the
+ * next one in turn. It passes on the latest timestamp it has seen, which lets hybrid clocks order its writes.
  */
 
 import type { HybridTimestamp, Json, NodeId, Operation } from '#/sim';
@@ -9,6 +9,7 @@ import type { StoreContext, StoreRole, TimeMessage } from './types';
 
 interface BatchProgress {
   readonly count: number;
+  /** The IDs of the inserts that have been acknowledged. */
   readonly done: readonly string[];
 }
 
@@ -24,16 +25,19 @@ export interface ClientState {
   lastResult: string;
 }
 
-/** Returns the index of the replica named on disk. By default, the nth client uses the nth replica. */
+/**
+ * Returns the index of the home replica, which a scenario can set in durable storage. By default, the nth
+ * client uses the nth replica.
+ */
 function getHomeIndex(ctx: StoreContext): number {
-  const chosen = ctx.nodes('replica').indexOf(ctx.durable('home') as NodeId);
-  return chosen >= 0 ? chosen : ctx.nodes('client').indexOf(ctx.self);
+  const configuredIndex = ctx.nodes('replica').indexOf(ctx.durable('home') as NodeId);
+  return configuredIndex >= 0 ? configuredIndex : ctx.nodes('client').indexOf(ctx.self);
 }
 
 function pickReplica(ctx: StoreContext, { home, calls }: ClientState): NodeId {
   const replicas = ctx.nodes('replica');
-  const roams = ctx.params.roam === true && ctx.durable('stays') !== true;
-  return replicas[(home + (roams ? calls : 0)) % replicas.length] as NodeId;
+  const isRoundRobin = ctx.params.roundRobin === true && ctx.durable('isPinned') !== true;
+  return replicas[(home + (isRoundRobin ? calls : 0)) % replicas.length] as NodeId;
 }
 
 /** An operation's value is either the operand or `{key, value}`. */
@@ -43,11 +47,14 @@ function parseOperand(value: Json): { readonly key: string; readonly value: Json
   return typeof key === 'string' ? { key, value: operand } : { key: '', value };
 }
 
-const timeoutTimer = (call: string): string => `time-out of ${call}`;
-const TIMEOUT_TIMER_PATTERN = /^time-out of /;
+const getTimeoutTimerName = (call: string): string => `timeout of ${call}`;
+const TIMEOUT_TIMER_PATTERN = /^timeout of /;
 const MAX_ENTRIES = 1_000;
 
-/** Schedules the entries of an `add`, each at a random millisecond of the next second. */
+/**
+ * Starts an `add` operation, which inserts `op.value` entries, each at a random millisecond of the next
+ * second.
+ */
 function startBatch(ctx: StoreContext, state: ClientState, op: Operation): void {
   const count = Math.min(MAX_ENTRIES, Math.max(1, Math.floor(Number(op.value) || 1)));
   state.batch = { count, done: [] };
@@ -63,28 +70,28 @@ function onInvoke(ctx: StoreContext, state: ClientState, op: Operation): void {
   if (op.f === 'add') startBatch(ctx, state, op);
   else if (op.f === 'read' || op.f === 'write') {
     state.pendingCall = `${op.f}${key === '' ? '' : ` ${key}`}${op.f === 'read' ? '' : ` ${formatValue(value)}`}`;
-    const request = { call: op.id, key, value, seen: state.latestTimestamp };
+    const request = { call: op.id, key, value, latestTimestamp: state.latestTimestamp };
     ctx.send(pickReplica(ctx, state), op.f, request);
     state.calls++;
   } else {
     state.call = '';
     return ctx.complete(op.id, 'failed', { as: 'error', value: `there is no ${op.f} here` });
   }
-  ctx.after(timeoutTimer(op.id), ctx.params.timeoutUs, op.id);
+  ctx.after(getTimeoutTimerName(op.id), ctx.params.timeoutUs, op.id);
 }
 
 function finishCall(ctx: StoreContext, state: ClientState, result: string): void {
-  ctx.cancel(timeoutTimer(state.call));
+  ctx.cancel(getTimeoutTimerName(state.call));
   state.lastResult = `${state.pendingCall}: ${result}`;
   state.call = '';
   state.pendingCall = '';
 }
 
 function onMessage(ctx: StoreContext, state: ClientState, message: TimeMessage): void {
-  if (message.kind !== 'done' && message.kind !== 'value' && message.kind !== 'kept') return;
+  if (message.kind !== 'done' && message.kind !== 'value' && message.kind !== 'inserted') return;
   const { call, value = null, clock } = message.body;
   state.latestTimestamp = maxClock(state.latestTimestamp, clock);
-  if (message.kind === 'kept') {
+  if (message.kind === 'inserted') {
     // Ignore late replies to an earlier `add`.
     if (state.batch === null || !call.startsWith(`${state.call}.`)) return;
     const done = [...new Set([...state.batch.done, call])];
@@ -105,7 +112,7 @@ function onTimer(
 ): void {
   const call = timer.data as string;
   if (!TIMEOUT_TIMER_PATTERN.test(timer.name)) {
-    const request = { call, key: '', value: call, seen: state.latestTimestamp };
+    const request = { call, key: '', value: call, latestTimestamp: state.latestTimestamp };
     ctx.send(pickReplica(ctx, state), 'put', request);
     state.calls++;
     return;

@@ -1,38 +1,39 @@
-/** Properties and observers for clock error and measured durations. */
+/** Properties for clock error and measured durations. */
 
 import type { Micros, NodeView, OperationRecord, View } from '#/sim';
 import type { Property } from '../module';
-import { nodesOf, paramsOf, stateOf } from '../selectors';
-import { type Discipline, formatOffset, getErrorBoundUs, getOffsetUs, type LastExchange } from './discipline';
+import { getNodeState, getRoleNodes, getRunParams } from '../selectors';
+import { type DisciplineState, getErrorBoundUs, getOffsetUs, type LastExchange } from './discipline';
 import type { Measurement } from './stopwatch';
 import type { SyncParams } from './types';
 
 const MILLION = 1_000_000;
 
 /** Returns the node's NTP state; null if it has none or is down. */
-function getDiscipline(node: NodeView): Discipline | null {
-  const state = stateOf<{ readonly discipline?: Discipline }>(node);
+export function getDiscipline(node: NodeView): DisciplineState | null {
+  const state = getNodeState<{ readonly discipline?: DisciplineState }>(node);
   return state?.discipline ?? null;
 }
 
 /** Returns an upper bound on the drift relative to the server since the last exchange began. */
 function getMaxDriftUs(node: NodeView, server: NodeView, { t0, t3, monotonic }: LastExchange): Micros {
   const rate = MILLION + node.driftPpm;
-  const span = Math.max(0, t3 - t0);
-  const drift =
-    (Math.abs(node.driftPpm - server.driftPpm) * (node.monotonic - monotonic + 2 * span + 2)) / rate;
-  return Math.ceil(drift) + 2;
+  const exchangeDurationUs = Math.max(0, t3 - t0);
+  const driftUs =
+    (Math.abs(node.driftPpm - server.driftPpm) * (node.monotonic - monotonic + 2 * exchangeDurationUs + 2)) /
+    rate;
+  return Math.ceil(driftUs) + 2;
 }
 
 /** Returns the part of the measured offset that has not been corrected yet. */
-const getPendingCorrectionUs = (node: NodeView, last: LastExchange): Micros =>
-  last.wasCorrected ? (node.slew?.leftUs ?? 0) : getOffsetUs(last);
+const getPendingCorrectionUs = (node: NodeView, exchange: LastExchange): Micros =>
+  exchange.wasCorrected ? (node.slew?.leftUs ?? 0) : getOffsetUs(exchange);
 
 export const errorWithinBound: Property = {
   description:
     'After an exchange a clock is off by at most half the round trip, plus pending slew and drift.',
   holds: (view) => {
-    const server = nodesOf(view, 'time')[0];
+    const server = getRoleNodes(view, 'time')[0];
     return view.nodes.every((node) => {
       const discipline = getDiscipline(node);
       if (!server || !discipline?.last) return true;
@@ -41,7 +42,7 @@ export const errorWithinBound: Property = {
         Math.abs(errorUs) <=
         getErrorBoundUs(discipline.last) +
           getMaxDriftUs(node, server, discipline.last) +
-          getSlewErrorUs(discipline.last, paramsOf<SyncParams>(view))
+          getSlewErrorUs(discipline.last, getRunParams<SyncParams>(view))
       );
     });
   },
@@ -54,17 +55,17 @@ const getSlewErrorUs = ({ t0, t3 }: LastExchange, { discipline, slewPpm }: SyncP
     : 0;
 
 /**
- * The closed form for constant latencies: a stepped clock is off by half the asymmetry, plus drift and
- * rounding.
+ * With constant latencies, a stepped clock is off by exactly half the difference between the request and
+ * reply latencies, plus drift and rounding.
  */
 export const errorIsHalfAsymmetry: Property = {
   description:
     'A clock that was stepped by a time server is off by half the latency asymmetry, plus later drift.',
   holds: (view) => {
-    const server = nodesOf(view, 'time')[0];
+    const server = getRoleNodes(view, 'time')[0];
     return view.nodes.every((node) => {
-      const last = getDiscipline(node)?.last;
-      if (!server || !last?.wasCorrected || node.slew) return true;
+      const exchange = getDiscipline(node)?.last;
+      if (!server || !exchange?.wasCorrected || node.slew) return true;
       const [requestUs, replyUs] = [
         getConstantLatencyUs(view, node, server),
         getConstantLatencyUs(view, server, node),
@@ -72,7 +73,7 @@ export const errorIsHalfAsymmetry: Property = {
       if (requestUs === null || replyUs === null) return true;
       return (
         Math.abs(node.wall - server.wall - (requestUs - replyUs) / 2) <=
-        1 + getMaxDriftUs(node, server, last) - 2
+        1 + getMaxDriftUs(node, server, exchange) - 2
       );
     });
   },
@@ -85,8 +86,8 @@ function getConstantLatencyUs(view: View, from: NodeView, to: NodeView): Micros 
 }
 
 const getMeasurements = (operations: readonly OperationRecord[]): readonly Measurement[] =>
-  operations.flatMap(({ f, outcome, seen }) =>
-    f === 'measure' && outcome === 'ok' ? [seen?.value as Measurement] : [],
+  operations.flatMap(({ f, outcome, observation }) =>
+    f === 'measure' && outcome === 'ok' ? [observation?.value as Measurement] : [],
   );
 
 export const noNegativeDuration: Property = {
@@ -98,12 +99,3 @@ export const noNegativeMonotonic: Property = {
   description: 'No duration by a monotonic clock is negative.',
   holds: (_, operations) => getMeasurements(operations).every(({ monotonicUs }) => monotonicUs >= 0),
 };
-
-/** Formats each clock's error against the time server, or against true time without one: "A +12 ms, B −3 ms". */
-export function formatClockErrors(view: View): string {
-  const server = nodesOf(view, 'time')[0];
-  return view.nodes
-    .filter((node) => getDiscipline(node) !== null)
-    .map((node) => `${node.id} ${formatOffset(node.wall - (server?.wall ?? view.at))}`)
-    .join(', ');
-}

@@ -1,16 +1,16 @@
-/** Checks NTP exchanges against the closed form: the offset error is half the latency asymmetry. */
+/** Checks NTP exchanges against the theory: the offset error is half the latency asymmetry. */
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type LinkRules, nodeId, Simulation, type SimulationConfig, type View } from '#/sim';
-import { stateOf } from '../selectors';
-import { errorIsHalfAsymmetry, errorWithinBound, formatClockErrors } from './clock-properties';
-import type { Discipline } from './discipline';
-import { getErrorBoundUs, getOffsetUs, getRoundTripUs } from './discipline';
+import { getNodeState } from '../selectors';
+import { errorIsHalfAsymmetry, errorWithinBound } from './clock-properties';
+import { type DisciplineState, getErrorBoundUs, getOffsetUs, getRoundTripUs } from './discipline';
 import { ntp } from './ntp';
+import { formatClockErrors } from './observers';
 
-const [node, time] = [nodeId('node'), nodeId('time')];
-const constant = (us: number): Partial<LinkRules> => ({ latency: { profile: 'constant', us } });
+const [node, timeServer] = [nodeId('node'), nodeId('time')];
+const constantLatency = (us: number): Partial<LinkRules> => ({ latency: { profile: 'constant', us } });
 
 interface Options {
   readonly requestUs?: number;
@@ -38,10 +38,14 @@ function createSimulation({
       seed,
       nodes: [
         { id: node, role: 'client', offsetUs, driftPpm },
-        { id: time, role: 'time' },
+        { id: timeServer, role: 'time' },
       ],
       links: [
-        { between: [node, time], rules: rules ?? constant(requestUs), back: rules ?? constant(replyUs) },
+        {
+          between: [node, timeServer],
+          rules: rules ?? constantLatency(requestUs),
+          back: rules ?? constantLatency(replyUs),
+        },
       ],
       params: { discipline: 'watch', ...params },
       ...(script ? { script } : {}),
@@ -52,8 +56,8 @@ function createSimulation({
 }
 
 const getDiscipline = ({ nodes: [first] }: View) =>
-  stateOf<{ discipline: Discipline }>(first)?.discipline as Discipline;
-const getLastExchange = (view: View) => getDiscipline(view).last as NonNullable<Discipline['last']>;
+  getNodeState<{ discipline: DisciplineState }>(first)?.discipline as DisciplineState;
+const getLastExchange = (view: View) => getDiscipline(view).last as NonNullable<DisciplineState['last']>;
 /** Returns how far the node's clock is ahead of the server's. */
 const getSkewUs = ({ nodes }: View): number => (nodes[0]?.wall as number) - (nodes[1]?.wall as number);
 const isWithinBound = (view: View): boolean => errorWithinBound.holds(view, []);
@@ -73,26 +77,26 @@ describe('an exchange', () => {
         })
           .run(6_000_000)
           .view();
-        const last = getLastExchange(view);
+        const exchange = getLastExchange(view);
         // The measured offset is how far the server is ahead.
-        const error = getOffsetUs(last) + offsetUs;
-        expect(error).toBe(Math.floor((requestUs - replyUs) / 2));
-        expect(getRoundTripUs(last)).toBe(requestUs + replyUs);
-        expect(getErrorBoundUs(last)).toBe(Math.ceil((requestUs + replyUs) / 2));
-        expect(Math.abs(error)).toBeLessThanOrEqual(getErrorBoundUs(last));
+        const errorUs = getOffsetUs(exchange) + offsetUs;
+        expect(errorUs).toBe(Math.floor((requestUs - replyUs) / 2));
+        expect(getRoundTripUs(exchange)).toBe(requestUs + replyUs);
+        expect(getErrorBoundUs(exchange)).toBe(Math.ceil((requestUs + replyUs) / 2));
+        expect(Math.abs(errorUs)).toBeLessThanOrEqual(getErrorBoundUs(exchange));
       }),
     );
   });
   it('cannot distinguish asymmetry from offset', () => {
-    const readings = (requestUs: number, replyUs: number, offsetUs: number) => {
+    const getRelativeTimestamps = (requestUs: number, replyUs: number, offsetUs: number) => {
       const { t0, t1, t2, t3 } = getLastExchange(
         createSimulation({ requestUs, replyUs, offsetUs }).run(1_500_000).view(),
       );
       // Compare the server's timestamps relative to the node's.
       return [t1 - t0, t3 - t2, t3 - t0];
     };
-    expect(readings(90_000, 10_000, 0)).toEqual(readings(50_000, 50_000, -40_000));
-    expect(readings(90_000, 10_000, 0)).not.toEqual(readings(50_000, 50_000, 0));
+    expect(getRelativeTimestamps(90_000, 10_000, 0)).toEqual(getRelativeTimestamps(50_000, 50_000, -40_000));
+    expect(getRelativeTimestamps(90_000, 10_000, 0)).not.toEqual(getRelativeTimestamps(50_000, 50_000, 0));
   });
   it('leaves a stepped clock off by half the asymmetry', () => {
     fc.assert(
@@ -133,7 +137,7 @@ describe('an exchange', () => {
         fc.constantFrom('watch', 'step', 'slew', 'ntpd'),
         fc.integer({ min: 1, max: 100_000 }),
         fc.nat(60_000_000),
-        (seed, offsetUs, driftPpm, discipline, slewPpm, until) => {
+        (seed, offsetUs, driftPpm, discipline, slewPpm, untilUs) => {
           const rules: Partial<LinkRules> = {
             latency: { profile: 'exponential', minUs: 5_000, meanUs: 40_000 },
             loss: 0.2,
@@ -147,7 +151,7 @@ describe('an exchange', () => {
             driftPpm,
             params: { discipline, slewPpm },
           });
-          expect(isWithinBound(simulation.run(until).view())).toBe(true);
+          expect(isWithinBound(simulation.run(untilUs).view())).toBe(true);
         },
       ),
       { numRuns: 150 },
@@ -166,35 +170,37 @@ describe('an exchange', () => {
 });
 
 describe('clock discipline', () => {
-  const run = (discipline: string, offsetUs: number, slewPpm = 10_000) =>
+  const createWithDiscipline = (discipline: string, offsetUs: number, slewPpm = 10_000) =>
     createSimulation({ requestUs: 10_000, replyUs: 10_000, offsetUs, params: { discipline, slewPpm } });
-  it('leaves the clock alone when off or only watching', () => {
-    expect(getDiscipline(run('off', 90_000).run().view()).requestCount).toBe(0);
-    const watched = run('watch', 90_000).run().view();
-    expect([getSkewUs(watched), getOffsetUs(getLastExchange(watched))]).toEqual([90_000, -90_000]);
-    expect(formatClockErrors(watched)).toBe('node +90 ms');
+  it('does not adjust the clock in the off and watch modes', () => {
+    expect(getDiscipline(createWithDiscipline('off', 90_000).run().view()).requestCount).toBe(0);
+    const view = createWithDiscipline('watch', 90_000).run().view();
+    expect([getSkewUs(view), getOffsetUs(getLastExchange(view))]).toEqual([90_000, -90_000]);
+    expect(formatClockErrors(view)).toBe('node +90 ms');
   });
   it('steps the clock immediately', () => {
-    expect(getSkewUs(run('step', 90_000).run(1_020_000).view())).toBe(0);
+    expect(getSkewUs(createWithDiscipline('step', 90_000).run(1_020_000).view())).toBe(0);
   });
   it('slews to the right time with bounded overshoot', () => {
-    const simulation = run('slew', 90_000);
-    let before = Number.POSITIVE_INFINITY;
+    const simulation = createWithDiscipline('slew', 90_000);
+    let previousSkewUs = Number.POSITIVE_INFINITY;
     for (let at = 1_500_000; at < 15_000_000; at += 500_000) {
-      const now = getSkewUs(simulation.run(at).view());
-      expect(now).toBeLessThanOrEqual(before + 300);
-      expect(now).toBeGreaterThan(-300);
-      before = now;
+      const skewUs = getSkewUs(simulation.run(at).view());
+      expect(skewUs).toBeLessThanOrEqual(previousSkewUs + 300);
+      expect(skewUs).toBeGreaterThan(-300);
+      previousSkewUs = skewUs;
     }
-    expect(Math.abs(before)).toBeLessThan(300);
-    expect(simulation.trace.every((e) => e.type !== 'clock changed' || e.jumpUs === 0)).toBe(true);
+    expect(Math.abs(previousSkewUs)).toBeLessThan(300);
+    expect(simulation.trace.every((entry) => entry.type !== 'clock changed' || entry.jumpUs === 0)).toBe(
+      true,
+    );
   });
   it('slews small offsets and steps large ones in ntpd mode', () => {
-    const jumps = (offsetUs: number) =>
-      run('ntpd', offsetUs)
+    const countClockSteps = (offsetUs: number) =>
+      createWithDiscipline('ntpd', offsetUs)
         .run()
-        .trace.filter((e) => e.type === 'clock changed' && e.jumpUs !== 0).length;
-    expect([jumps(128_000), jumps(128_001)]).toEqual([0, 1]);
+        .trace.filter((entry) => entry.type === 'clock changed' && entry.jumpUs !== 0).length;
+    expect([countClockSteps(128_000), countClockSteps(128_001)]).toEqual([0, 1]);
   });
   it('ignores replies to earlier requests', () => {
     const simulation = createSimulation({
@@ -218,8 +224,8 @@ describe('a measured duration', () => {
     simulation.run(1_060_000);
     simulation.apply({ verb: 'invoke', node, op: { f: 'measure', value: 40 } });
     const { trace } = simulation.run();
-    const end = trace.find((e) => e.type === 'completed');
-    return end?.type === 'completed' ? end.seen.value : null;
+    const completion = trace.find((entry) => entry.type === 'completed');
+    return completion?.type === 'completed' ? completion.observation.value : null;
   };
   it('can be negative on the wall clock across a step, but not on the monotonic clock', () => {
     expect(measure([], { discipline: 'step' })).toEqual({ wallUs: 40_000 - 60_000, monotonicUs: 40_000 });

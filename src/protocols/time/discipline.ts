@@ -1,7 +1,8 @@
 /**
- * The NTP client, as a sub-state that any role can hold. It polls the time server every `pollUs` and,
- * depending on `discipline`, only measures, steps, slews, or (like ntpd) slews small offsets and steps large
- * ones. It trusts every reply: there is no server selection, clock filter or frequency correction.
+ * Clock discipline, NTP's term for keeping a clock in line with a time server. Any role can embed this state.
+ * It polls the server every `pollUs` and, depending on the `discipline` parameter, only measures the offset,
+ * steps the clock, slews it, or (like ntpd) slews small offsets and steps large ones. It trusts every reply:
+ * there is no server selection, clock filter or frequency correction.
  */
 
 import type { Micros } from '#/sim';
@@ -37,7 +38,7 @@ export interface LastExchange extends Exchange {
   readonly wasCorrected: boolean;
 }
 
-export interface Discipline {
+export interface DisciplineState {
   /** True once the poll timer is running. */
   isPolling: boolean;
   requestCount: number;
@@ -47,15 +48,15 @@ export interface Discipline {
   last: LastExchange | null;
 }
 
-export const disciplineParams = {
+export const DEFAULT_DISCIPLINE_PARAMS = {
   pollUs: 1_000_000,
   discipline: 'step',
   slewPpm: 500,
-  /** RFC 5905, figure 20: STEPT. */
+  /** The step threshold (STEPT in RFC 5905). */
   stepAboveUs: 128_000,
   serverWorkUs: 0,
 } as const;
-export const disciplineChoices = { discipline: ['off', 'watch', 'step', 'slew', 'ntpd'] } as const;
+export const DISCIPLINE_CHOICES = { discipline: ['off', 'watch', 'step', 'slew', 'ntpd'] } as const;
 
 export const POLL_TIMER = 'poll';
 
@@ -63,8 +64,8 @@ export const POLL_TIMER = 'poll';
  * Creates the state. Polling starts one interval from now or, if `isDeferred`, one interval after
  * `startPolling`.
  */
-export function createDiscipline(ctx: SyncContext, isDeferred = false): Discipline {
-  const state: Discipline = {
+export function createDiscipline(ctx: SyncContext, isDeferred = false): DisciplineState {
+  const state: DisciplineState = {
     isPolling: false,
     requestCount: 0,
     requestedAt: null,
@@ -75,27 +76,27 @@ export function createDiscipline(ctx: SyncContext, isDeferred = false): Discipli
   return state;
 }
 
-export function startPolling(ctx: SyncContext, state: Discipline): void {
+export function startPolling(ctx: SyncContext, state: DisciplineState): void {
   if (state.isPolling || ctx.nodes('time').length === 0) return;
   state.isPolling = true;
   ctx.after(POLL_TIMER, ctx.params.pollUs);
 }
 
-export function poll(ctx: SyncContext, state: Discipline): void {
+export function poll(ctx: SyncContext, state: DisciplineState): void {
   const server = ctx.nodes('time')[0];
   if (server === undefined) return;
   if (ctx.params.discipline !== 'off') {
     state.requestCount++;
     state.requestedAt = ctx.now();
-    ctx.send(server, 'ask', { nth: state.requestCount, t0: state.requestedAt });
+    ctx.send(server, 'time request', { requestId: state.requestCount, t0: state.requestedAt });
   }
   ctx.after(POLL_TIMER, ctx.params.pollUs);
 }
 
 /** Handles a reply from the time server. Stale and duplicate replies are dropped. */
-export function onTimeReply(ctx: SyncContext, state: Discipline, message: TimeMessage<'time'>): void {
-  const { nth, t0, t1, t2 } = message.body;
-  if (nth !== state.requestCount || state.requestedAt === null) return;
+export function onTimeReply(ctx: SyncContext, state: DisciplineState, message: TimeMessage<'time'>): void {
+  const { requestId, t0, t1, t2 } = message.body;
+  if (requestId !== state.requestCount || state.requestedAt === null) return;
   const exchange = { t0, t1, t2, t3: ctx.now() };
   state.requestedAt = null;
   state.replyCount++;
@@ -106,24 +107,24 @@ export function onTimeReply(ctx: SyncContext, state: Discipline, message: TimeMe
   };
 }
 
-function correctClock(ctx: SyncContext, offset: Micros): boolean {
+function correctClock(ctx: SyncContext, offsetUs: Micros): boolean {
   const { discipline, slewPpm, stepAboveUs } = ctx.params;
   if (discipline === 'off' || discipline === 'watch') return false;
-  const shouldStep = discipline === 'step' || (discipline === 'ntpd' && Math.abs(offset) > stepAboveUs);
-  if (!shouldStep) ctx.adjustClock({ slewUs: offset, slewPpm });
-  else if (offset !== 0) ctx.adjustClock({ stepUs: offset });
+  const shouldStep = discipline === 'step' || (discipline === 'ntpd' && Math.abs(offsetUs) > stepAboveUs);
+  if (!shouldStep) ctx.adjustClock({ slewUs: offsetUs, slewPpm });
+  else if (offsetUs !== 0) ctx.adjustClock({ stepUs: offsetUs });
   return true;
 }
 
 /** Formats an offset, such as "+12 ms" or "−0.5 ms". */
 export const formatOffset = (us: Micros): string => `${us < 0 ? '−' : '+'}${Math.abs(us) / 1000} ms`;
 
-export const formatDiscipline = ({ last }: Discipline): string =>
+export const formatDiscipline = ({ last }: DisciplineState): string =>
   last === null
     ? 'has asked nobody'
     : `was ${formatOffset(0 - getOffsetUs(last))}, ± ${getErrorBoundUs(last) / 1000} ms`;
 
-export function getDisciplineFacts({ last, requestCount, replyCount }: Discipline) {
+export function getDisciplineFacts({ last, requestCount, replyCount }: DisciplineState) {
   const facts = [{ name: 'asked the time', value: `${requestCount} times, ${replyCount} answered` }];
   if (last === null) return facts;
   return [

@@ -5,28 +5,28 @@ import type { ProtocolModule } from '../module';
 import {
   errorIsHalfAsymmetry,
   errorWithinBound,
-  formatClockErrors,
   noNegativeDuration,
   noNegativeMonotonic,
 } from './clock-properties';
 import {
   createDiscipline,
-  type Discipline,
-  disciplineChoices,
-  disciplineParams,
+  DEFAULT_DISCIPLINE_PARAMS,
+  DISCIPLINE_CHOICES,
+  type DisciplineState,
   formatDiscipline,
   getDisciplineFacts,
   onTimeReply,
   POLL_TIMER,
   poll,
 } from './discipline';
+import { formatClockErrors } from './observers';
 import { isStopwatchTimer, startStopwatch, stopStopwatch } from './stopwatch';
-import { clockErrorSummary } from './summary';
+import { clockErrorSummarizer } from './summary';
 import { timeServer } from './time-server';
 import type { SyncParams, SyncRole, TimeDisk, TimeMessages } from './types';
 
 interface ClientState {
-  readonly discipline: Discipline;
+  readonly discipline: DisciplineState;
 }
 
 const client: SyncRole<ClientState> = {
@@ -61,7 +61,7 @@ export const ntp: ProtocolModule = {
       'delay',
       'duplicate',
       'cut',
-      'mend',
+      'heal',
       'rule',
       'crash',
       'restart',
@@ -69,10 +69,10 @@ export const ntp: ProtocolModule = {
       'resume',
       'slow',
     ],
-    params: disciplineParams,
+    params: DEFAULT_DISCIPLINE_PARAMS,
   }),
   observers: { errors: formatClockErrors },
-  summarizers: { clockError: clockErrorSummary },
+  summarizers: { clockError: clockErrorSummarizer },
   properties: {
     'certain to within half the round trip': errorWithinBound,
     'off by half the asymmetry': errorIsHalfAsymmetry,
@@ -84,5 +84,5 @@ export const ntp: ProtocolModule = {
     'Every reply is used: there is no filter that picks the fastest of eight.',
     'A node does not learn how fast its own clock drifts.',
   ],
-  choices: disciplineChoices,
+  choices: DISCIPLINE_CHOICES,
 };

@@ -7,7 +7,7 @@
 import type { HybridTimestamp, NodeId } from '#/sim';
 import {
   createDiscipline,
-  type Discipline,
+  type DisciplineState,
   formatDiscipline,
   getDisciplineFacts,
   onTimeReply,
@@ -44,7 +44,7 @@ type PendingWrite = {
   readonly from: NodeId;
 };
 
-type TimestampedWrite = PendingWrite & { readonly stamp: Timestamp };
+type TimestampedWrite = PendingWrite & { readonly timestamp: Timestamp };
 
 /** Writes waiting for the time server's timestamp, by call ID. */
 interface PendingWrites {
@@ -55,7 +55,7 @@ const COMMIT_WAIT_PREFIX = 'wait for ';
 const isCommitWaitTimer = (timer: string): boolean => timer.startsWith(COMMIT_WAIT_PREFIX);
 
 /**
- * Timestamps a write, and returns it if it can be committed immediately. With `stamps: 'asked'`, the time
+ * Timestamps a write, and returns it if it can be committed immediately. With `timestamps: 'oracle'`, the time
  * server acts as a timestamp oracle, and the write waits for its reply.
  */
 function beginWrite(
@@ -64,40 +64,43 @@ function beginWrite(
   write: PendingWrite,
 ): TimestampedWrite | null {
   const server = ctx.nodes('time')[0];
-  if (ctx.params.stamps !== 'asked' || server === undefined)
-    return startCommitWait(ctx, { ...write, stamp: createTimestamp(ctx, state.clock) });
+  if (ctx.params.timestamps !== 'oracle' || server === undefined)
+    return startCommitWait(ctx, { ...write, timestamp: createTimestamp(ctx, state.clock) });
   const { call } = write.request;
   state.awaitingTimestamp = { ...state.awaitingTimestamp, [call]: write };
-  ctx.send(server, 'ask', { nth: call, t0: ctx.now() });
+  ctx.send(server, 'time request', { requestId: call, t0: ctx.now() });
   return null;
 }
 
-/** Like `beginWrite`, for the time server's reply. Ignores replies that belong to no pending write. */
+/**
+ * Continues a write once the time server has sent its timestamp, and returns it if it can be committed
+ * immediately. Ignores replies that belong to no pending write.
+ */
 function onTimestampReply(
   ctx: StoreContext,
   state: PendingWrites,
   { body }: TimeMessage<'time'>,
 ): TimestampedWrite | null {
-  const { nth, t1 } = body;
-  const { [nth]: write, ...others } = state.awaitingTimestamp ?? {};
+  const { requestId, t1 } = body;
+  const { [requestId]: write, ...remainingWrites } = state.awaitingTimestamp ?? {};
   if (write === undefined) return null;
-  state.awaitingTimestamp = others;
-  return startCommitWait(ctx, { ...write, stamp: { l: t1, c: 0, by: ctx.self } });
+  state.awaitingTimestamp = remainingWrites;
+  return startCommitWait(ctx, { ...write, timestamp: { l: t1, c: 0, by: ctx.self } });
 }
 
 /**
- * Commit wait: delays the write by `waitUs`. If that exceeds the clock skew, any write caused by the
+ * Commit wait: delays the write by `commitWaitUs`. If that exceeds the clock skew, any write caused by the
  * acknowledgement gets a later timestamp.
  */
 function startCommitWait(ctx: StoreContext, write: TimestampedWrite): TimestampedWrite | null {
-  const { waitUs } = ctx.params;
-  if (waitUs === 0) return write;
-  ctx.after(`${COMMIT_WAIT_PREFIX}${write.request.call}`, waitUs, write);
+  const { commitWaitUs } = ctx.params;
+  if (commitWaitUs === 0) return write;
+  ctx.after(`${COMMIT_WAIT_PREFIX}${write.request.call}`, commitWaitUs, write);
   return null;
 }
 
 export interface ReplicaState extends PendingWrites {
-  readonly discipline: Discipline;
+  readonly discipline: DisciplineState;
   clock: HybridTimestamp;
   /** Cached replies by call ID, for deduplication. */
   replies: Record<string, { readonly kind: ReplyKind; readonly body: Reply }>;
@@ -114,7 +117,10 @@ const GOSSIP_TIMER = 'gossip';
 
 /** Returns the maximum of the stored timestamps and `received`. */
 function getMaxTimestamp(ctx: StoreContext, received: HybridTimestamp): HybridTimestamp {
-  const { l, c } = Object.values(readCells(ctx)).reduce((max, { stamp }) => maxClock(max, stamp), received);
+  const { l, c } = Object.values(readCells(ctx)).reduce(
+    (max, { timestamp }) => maxClock(max, timestamp),
+    received,
+  );
   return { l, c };
 }
 
@@ -142,18 +148,18 @@ function init(ctx: StoreContext): ReplicaState {
 /** Merges cells by last-writer-wins, and returns how many changed. */
 function mergeCells(ctx: StoreContext, cells: Cells): number {
   const stored = readCells(ctx);
-  const newer = Object.keys(cells).filter((key) => isSupersededBy(stored[key], cells[key] as Cell));
-  if (newer.length > 0) {
-    const updates = Object.fromEntries(newer.map((key) => [key, cells[key] as Cell]));
+  const newerKeys = Object.keys(cells).filter((key) => isSupersededBy(stored[key], cells[key] as Cell));
+  if (newerKeys.length > 0) {
+    const updates = Object.fromEntries(newerKeys.map((key) => [key, cells[key] as Cell]));
     ctx.persist('store', { ...stored, ...updates });
   }
-  return newer.length;
+  return newerKeys.length;
 }
 
 function broadcastCells(ctx: StoreContext, state: ReplicaState, cells: Cells): void {
   if (Object.keys(cells).length === 0) return;
   for (const other of ctx.nodes('replica')) {
-    if (other !== ctx.self) ctx.send(other, 'news', { cells, clock: state.clock });
+    if (other !== ctx.self) ctx.send(other, 'gossip', { cells, clock: state.clock });
   }
 }
 
@@ -172,12 +178,12 @@ function sendReply(
 /** Stores, acknowledges and replicates a write. Does nothing for null, which means the write is still waiting. */
 function commitWrite(ctx: StoreContext, state: ReplicaState, write: TimestampedWrite | null): void {
   if (write === null) return;
-  const { request, from, stamp } = write;
+  const { request, from, timestamp } = write;
   const { call, key, value } = request;
-  const cell: Cell = { value, stamped: formatTimestamp(stamp), stamp, call };
+  const cell: Cell = { value, stamped: formatTimestamp(timestamp), timestamp, call };
   const stored = readCells(ctx)[key];
-  const notePrefix = `${ctx.self} stamps ${formatValue(value)} with ${formatClock(cell.stamp)}`;
-  const storedTime = stored ? formatClock(stored.stamp) : '';
+  const notePrefix = `${ctx.self} stamps ${formatValue(value)} with ${formatClock(cell.timestamp)}`;
+  const storedTime = stored ? formatClock(stored.timestamp) : '';
   if (!stored) ctx.note(`${notePrefix}.`);
   else if (isSupersededBy(stored, cell))
     ctx.note(`${notePrefix}; it replaces the value stamped ${storedTime}.`);
@@ -198,7 +204,7 @@ function onPut(ctx: StoreContext, state: ReplicaState, { call, value }: ClientRe
   const entries = ctx.durable('entries') ?? {};
   if (Object.hasOwn(entries, key)) state.overwritten++;
   ctx.persist('entries', { ...entries, [key]: value });
-  sendReply(ctx, state, from, call, 'kept', { call, clock: state.clock });
+  sendReply(ctx, state, from, call, 'inserted', { call, clock: state.clock });
 }
 
 function onMessage(ctx: StoreContext, state: ReplicaState, message: TimeMessage): void {
@@ -208,7 +214,7 @@ function onMessage(ctx: StoreContext, state: ReplicaState, message: TimeMessage)
     commitWrite(ctx, state, onTimestampReply(ctx, state, message));
     return onTimeReply(ctx, state.discipline, message);
   }
-  if (kind === 'news') {
+  if (kind === 'gossip') {
     const { cells, clock } = body;
     state.clock = tickClock(ctx, state.clock, getMaxTimestamp(ctx, clock));
     mergeCells(ctx, cells);
@@ -218,7 +224,7 @@ function onMessage(ctx: StoreContext, state: ReplicaState, message: TimeMessage)
   const request = body;
   const cached = state.replies[request.call];
   if (cached) return ctx.send(from, cached.kind, cached.body);
-  state.clock = tickClock(ctx, state.clock, getMaxTimestamp(ctx, request.seen));
+  state.clock = tickClock(ctx, state.clock, getMaxTimestamp(ctx, request.latestTimestamp));
   if (kind === 'write') commitWrite(ctx, state, beginWrite(ctx, state, { request, from }));
   else if (kind === 'read') onRead(ctx, state, request, from);
   else onPut(ctx, state, request, from);
@@ -243,10 +249,12 @@ export const replica: StoreRole<ReplicaState> = {
   },
   describe(state, durable) {
     const cells = Object.entries(getCells(durable));
-    const entries = Object.keys(getEntries(durable)).length;
-    const stored = cells.map(([key, { value }]) => `${key}${key === '' ? '' : ' = '}${formatValue(value)}`);
+    const entryCount = Object.keys(getEntries(durable)).length;
+    const cellLabels = cells.map(
+      ([key, { value }]) => `${key}${key === '' ? '' : ' = '}${formatValue(value)}`,
+    );
     return {
-      label: stored.join(', ') || (entries > 0 ? `${entries} entries` : 'empty'),
+      label: cellLabels.join(', ') || (entryCount > 0 ? `${entryCount} entries` : 'empty'),
       emphasis: 'filled',
       facts: [
         ...cells.map(([key, { stamped }]) => ({
@@ -254,7 +262,9 @@ export const replica: StoreRole<ReplicaState> = {
           value: stamped,
         })),
         ...(state.ignored > 0 ? [{ name: 'acknowledged and ignored', value: String(state.ignored) }] : []),
-        ...(entries > 0 ? [{ name: 'entries', value: `${entries}, ${state.overwritten} overwritten` }] : []),
+        ...(entryCount > 0
+          ? [{ name: 'entries', value: `${entryCount}, ${state.overwritten} overwritten` }]
+          : []),
         ...(state.discipline.requestCount > 0
           ? [
               { name: 'clock', value: formatDiscipline(state.discipline) },

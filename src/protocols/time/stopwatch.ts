@@ -17,14 +17,14 @@ export type Measurement = {
   readonly monotonicUs: Micros;
 };
 
-const PREFIX = 'stopwatch of ';
-export const isStopwatchTimer = (timer: string): boolean => timer.startsWith(PREFIX);
+const TIMER_PREFIX = 'stopwatch of ';
+export const isStopwatchTimer = (timer: string): boolean => timer.startsWith(TIMER_PREFIX);
 
 /** Starts a `measure` operation, whose value is the duration in milliseconds. */
 export function startStopwatch(ctx: SyncContext, op: Operation): void {
   const durationUs = typeof op.value === 'number' && op.value >= 0 ? Math.round(op.value * 1000) : 0;
   const start: StopwatchStart = { call: op.id, wall: ctx.now(), monotonic: ctx.monotonic() };
-  ctx.after(`${PREFIX}${op.id}`, durationUs, start);
+  ctx.after(`${TIMER_PREFIX}${op.id}`, durationUs, start);
 }
 
 export function stopStopwatch(ctx: SyncContext, data: Json): void {

@@ -1,10 +1,9 @@
-/** Properties and observers for the last-writer-wins store, mainly about lost writes. */
+/** Properties of the last-writer-wins store, mainly about lost writes. */
 
 import { canonicalJson, type Json, type NodeView, type OperationRecord, type View } from '#/sim';
 import type { Property } from '../module';
-import { diskOf, nodesOf, stateOf } from '../selectors';
-import { getCells, getEntries, type ReplicaState } from './replica';
-import { formatValue } from './timestamp';
+import { getNodeDisk, getNodeState, getRoleNodes } from '../selectors';
+import { getCells, type ReplicaState } from './replica';
 
 interface Write {
   readonly key: string;
@@ -22,30 +21,30 @@ export function parseWrite(op: OperationRecord): Write[] {
 }
 
 /** Returns the ID of the call whose value a replica holds under a key, or null. */
-const getStoredCall = (node: NodeView, key: string): string | null =>
-  getCells(diskOf(node))[key]?.call ?? null;
+const getStoredCallId = (node: NodeView, key: string): string | null =>
+  getCells(getNodeDisk(node))[key]?.call ?? null;
 
 const endedBefore = (first: OperationRecord, second: OperationRecord): boolean =>
   first.outcome === 'ok' && first.completedAt !== null && first.completedAt < second.invokedAt;
 
 /**
- * Returns the acknowledged writes for which some replica holds nothing, or a write that completed before they
- * began.
- * @param includes Selects the pairs of writes to consider.
+ * Returns the lost writes. An acknowledged write is lost if some replica holds no value for its key, or the
+ * value of a write that completed before it began.
+ * @param isRelevantPair Limits which pairs of stored and lost writes count.
  */
 function findLostWrites(
   view: View,
   operations: readonly OperationRecord[],
-  includes: (stored: OperationRecord, lost: OperationRecord) => boolean,
+  isRelevantPair: (stored: OperationRecord, lost: OperationRecord) => boolean,
 ): readonly Write[] {
   const writes = operations.flatMap(parseWrite);
   return writes.filter(({ key, op }) => {
     if (op.outcome !== 'ok') return false;
-    return nodesOf(view, 'replica').some((node) => {
-      const storedCall = getStoredCall(node, key);
-      if (storedCall === null || storedCall === op.id) return storedCall === null;
-      const winner = writes.find((w) => w.op.id === storedCall);
-      return winner !== undefined && endedBefore(winner.op, op) && includes(winner.op, op);
+    return getRoleNodes(view, 'replica').some((node) => {
+      const storedCallId = getStoredCallId(node, key);
+      if (storedCallId === null || storedCallId === op.id) return storedCallId === null;
+      const winner = writes.find((write) => write.op.id === storedCallId);
+      return winner !== undefined && endedBefore(winner.op, op) && isRelevantPair(winner.op, op);
     });
   });
 }
@@ -59,7 +58,9 @@ export function findUnrecoverableWrites(
   operations: readonly OperationRecord[],
 ): readonly OperationRecord[] {
   return findLostWrites(view, operations, () => true)
-    .filter(({ key, op }) => nodesOf(view, 'replica').every((node) => getStoredCall(node, key) !== op.id))
+    .filter(({ key, op }) =>
+      getRoleNodes(view, 'replica').every((node) => getStoredCallId(node, key) !== op.id),
+    )
     .map(({ op }) => op);
 }
 
@@ -78,36 +79,16 @@ export const ownWritesInOrder: Property = {
 
 export const noEntryOverwritten: Property = {
   description: 'No two entries have the same time for their key.',
-  holds: (view) => nodesOf(view, 'replica').every((n) => (stateOf<ReplicaState>(n)?.overwritten ?? 0) === 0),
+  holds: (view) =>
+    getRoleNodes(view, 'replica').every((node) => (getNodeState<ReplicaState>(node)?.overwritten ?? 0) === 0),
 };
 
 export const replicasAgree: Property = {
   description: 'All replicas hold the same values. Check it when no messages are in flight.',
   holds: (view) => {
-    const [first, ...others] = nodesOf(view, 'replica').map((n) => canonicalJson(getCells(diskOf(n))));
+    const [first, ...others] = getRoleNodes(view, 'replica').map((node) =>
+      canonicalJson(getCells(getNodeDisk(node))),
+    );
     return others.every((text) => text === first);
   },
 };
-
-/** Formats each replica's values: "A 2, B 2". */
-export const formatValues = (view: View): string =>
-  nodesOf(view, 'replica')
-    .map((n) => {
-      const cells = Object.entries(getCells(diskOf(n)));
-      const text = cells.map(([key, { value }]) => (key === '' ? '' : `${key} = `) + formatValue(value));
-      return `${n.id} ${text.join(' and ') || 'nothing'}`;
-    })
-    .join(', ');
-
-/** Formats the key count: "18 keys for 20 entries". */
-export function formatKeyCount(view: View): string {
-  const keyCount = nodesOf(view, 'replica').reduce(
-    (sum, n) => sum + Object.keys(getEntries(diskOf(n))).length,
-    0,
-  );
-  const overwritten = nodesOf(view, 'replica').reduce(
-    (sum, n) => sum + (stateOf<ReplicaState>(n)?.overwritten ?? 0),
-    0,
-  );
-  return `${keyCount} keys for ${keyCount + overwritten} entries`;
-}

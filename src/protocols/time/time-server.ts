@@ -11,17 +11,17 @@ interface ServerState {
   nextTimerId: number;
 }
 
-function sendReply(ctx: SyncContext, state: ServerState, { from, nth, t0, t1 }: ReceivedRequest): void {
+function sendReply(ctx: SyncContext, state: ServerState, { from, requestId, t0, t1 }: ReceivedRequest): void {
   state.replyCount++;
-  ctx.send(from, 'time', { nth, t0, t1, t2: ctx.now() });
+  ctx.send(from, 'time', { requestId, t0, t1, t2: ctx.now() });
 }
 
 export const timeServer: SyncRole<ServerState> = {
   init: (): ServerState => ({ replyCount: 0, nextTimerId: 0 }),
   onMessage(ctx, state, message) {
-    if (message.kind !== 'ask') return;
-    const { nth, t0 } = message.body;
-    const request: ReceivedRequest = { from: message.from, nth, t0, t1: ctx.now() };
+    if (message.kind !== 'time request') return;
+    const { requestId, t0 } = message.body;
+    const request: ReceivedRequest = { from: message.from, requestId, t0, t1: ctx.now() };
     const workUs = ctx.params.serverWorkUs;
     if (workUs === 0) return sendReply(ctx, state, request);
     ctx.after(`answer ${++state.nextTimerId}`, workUs, request);

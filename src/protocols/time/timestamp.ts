@@ -3,7 +3,7 @@
 import { canonicalJson, type HybridTimestamp, hybridClock, type Json } from '#/sim';
 import type { Cell, StoreContext, Timestamp } from './types';
 
-const isHybrid = (ctx: StoreContext): boolean => ctx.params.stamps === 'hybrid';
+const isHybrid = (ctx: StoreContext): boolean => ctx.params.timestamps === 'hybrid';
 
 export const INITIAL_CLOCK: HybridTimestamp = hybridClock.init([]);
 
@@ -27,9 +27,9 @@ export const createTimestamp = (ctx: StoreContext, clock: HybridTimestamp): Time
 /** True if `incoming` wins over `stored`. Ties are broken by replica name, then by value. */
 export function isSupersededBy(stored: Cell | undefined, incoming: Cell): boolean {
   if (stored === undefined) return true;
-  const order = hybridClock.compare(stored.stamp, incoming.stamp);
+  const order = hybridClock.compare(stored.timestamp, incoming.timestamp);
   if (order !== 0) return order === -1;
-  if (stored.stamp.by !== incoming.stamp.by) return stored.stamp.by < incoming.stamp.by;
+  if (stored.timestamp.by !== incoming.timestamp.by) return stored.timestamp.by < incoming.timestamp.by;
   return canonicalJson(stored.value) < canonicalJson(incoming.value);
 }
 
@@ -43,4 +43,5 @@ export const formatValue = (value: Json): string =>
 /** Formats a clock value as "420 ms", or "420 ms + 1" with a counter. */
 export const formatClock = ({ l, c }: HybridTimestamp): string => `${l / 1000} ms${c > 0 ? ` + ${c}` : ''}`;
 
-export const formatTimestamp = (stamp: Timestamp): string => `${formatClock(stamp)} by ${stamp.by}`;
+export const formatTimestamp = (timestamp: Timestamp): string =>
+  `${formatClock(timestamp)} by ${timestamp.by}`;

@@ -8,11 +8,12 @@ type ClockValue = { readonly l: Micros; readonly c: number };
 /** Wall-clock timestamps have c = 0. `by` is the replica that accepted the write. */
 export type Timestamp = ClockValue & { readonly by: string };
 
+/** The value that a replica stores under one key, with the write that produced it. */
 export type Cell = {
   readonly value: Json;
   /** The timestamp, formatted for display. */
   readonly stamped: string;
-  readonly stamp: Timestamp;
+  readonly timestamp: Timestamp;
   /** The ID of the call that wrote the value. */
   readonly call: string;
 };
@@ -24,7 +25,7 @@ export type ClientRequest = {
   readonly key: string;
   readonly value: Json;
   /** The latest timestamp that the client has observed. */
-  readonly seen: ClockValue;
+  readonly latestTimestamp: ClockValue;
 };
 
 export interface Reply {
@@ -33,18 +34,18 @@ export interface Reply {
   readonly clock: ClockValue;
 }
 
-export type ReplyKind = 'done' | 'value' | 'kept';
+export type ReplyKind = 'done' | 'value' | 'inserted';
 
-/** `nth` is a poll number, or the call ID of a write that needs a timestamp. */
-export type TimeRequest = { readonly nth: number | string; readonly t0: Micros };
+/** `requestId` is a poll number, or the call ID of a write that needs a timestamp. */
+export type TimeRequest = { readonly requestId: number | string; readonly t0: Micros };
 
 export interface TimeMessages extends Record<ReplyKind, Reply> {
-  ask: TimeRequest;
+  'time request': TimeRequest;
   time: TimeRequest & { readonly t1: Micros; readonly t2: Micros };
   read: ClientRequest;
   write: ClientRequest;
   put: ClientRequest;
-  news: { readonly cells: Cells; readonly clock: ClockValue };
+  gossip: { readonly cells: Cells; readonly clock: ClockValue };
 }
 
 export interface SyncParams {
@@ -56,11 +57,11 @@ export interface SyncParams {
 }
 
 export interface StoreParams extends SyncParams {
-  readonly stamps: 'wall clock' | 'hybrid' | 'asked';
+  readonly timestamps: 'wall clock' | 'hybrid' | 'oracle';
   /** Commit wait: the delay between timestamping a write and storing and acknowledging it. */
-  readonly waitUs: Micros;
+  readonly commitWaitUs: Micros;
   /** Sends each call to the next replica, like a load balancer. */
-  readonly roam: boolean;
+  readonly roundRobin: boolean;
   /** 0 disables gossip. */
   readonly gossipUs: Micros;
   readonly timeoutUs: Micros;
@@ -73,9 +74,9 @@ export interface TimeDisk {
   store: Cells;
   /** Values keyed by their insertion time. */
   entries: Readonly<Record<string, Json>>;
-  /** On a client: its first replica, and whether it stays there despite `roam`. */
+  /** On a client: the replica that it uses by default, and whether it stays there despite `roundRobin`. */
   home: NodeId;
-  stays: boolean;
+  isPinned: boolean;
 }
 
 export type TimeMessage<Kind extends keyof TimeMessages = keyof TimeMessages> = Extract<

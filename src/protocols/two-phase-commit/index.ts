@@ -7,7 +7,7 @@ import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { MUTANTS } from './mutants';
 import { getResourceStates, resourceManager } from './resource-manager';
-import { transactionSummary } from './summary';
+import { transactionSummarizer } from './summary';
 import { transactionManager } from './transaction-manager';
 import type { CommitDisk, CommitMessages, CommitParams } from './types';
 
@@ -34,7 +34,7 @@ export const twoPhaseCommit: ProtocolModule = {
       'delay',
       'duplicate',
       'cut',
-      'mend',
+      'heal',
       'rule',
       'crash',
       'restart',
@@ -45,15 +45,15 @@ export const twoPhaseCommit: ProtocolModule = {
     params: {
       resourceManagers: 3,
       prepareUs: 50_000,
-      refuseUs: 3_000_000,
-      refusing: 0,
+      abortUs: 3_000_000,
+      abortCount: 0,
       decideUs: 1_000,
-      patienceUs: 1_000_000,
+      timeoutUs: 1_000_000,
       mutant: 'none',
     },
   }),
   observers: { decision: formatDecision },
-  summarizers: { transaction: transactionSummary },
+  summarizers: { transaction: transactionSummarizer },
   properties: {
     consistent: {
       description: 'No resource manager commits while another aborts.',

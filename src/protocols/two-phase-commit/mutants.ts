@@ -4,25 +4,25 @@ import type { Mutant } from '../module';
 import type { CommitContext, CommitDisk } from './types';
 
 type MutantName =
-  | 'counts-copies'
+  | 'counts-duplicates'
   | 'majority-is-enough'
   | 'prepared-may-abort'
   | 'forgets'
-  | 'says-before-writing';
+  | 'sends-before-persisting';
 
 export const MUTANTS: Readonly<Record<MutantName, Mutant>> = {
-  'counts-copies': {
+  'counts-duplicates': {
     misconception: 'As many Prepared messages as resource managers mean that each of them is prepared.',
     breaks: 'consistent',
     faults: ['duplicate'],
-    // A timed run needs a resource manager that aborts.
-    params: { refusing: 1 },
+    // Outside the model checker, the bug shows only if one resource manager aborts.
+    params: { abortCount: 1 },
   },
   'majority-is-enough': {
     misconception: 'When more than half are prepared, the transaction may commit.',
     breaks: 'consistent',
     faults: ['slow'],
-    params: { refusing: 1 },
+    params: { abortCount: 1 },
   },
   'prepared-may-abort': {
     misconception: 'As long as nobody has said commit, a resource manager may still change its mind.',
@@ -34,7 +34,7 @@ export const MUTANTS: Readonly<Record<MutantName, Mutant>> = {
     breaks: 'consistent',
     faults: ['crash', 'restart'],
   },
-  'says-before-writing': {
+  'sends-before-persisting': {
     misconception: 'Saying it first and writing it down afterwards comes to the same.',
     breaks: 'consistent',
     faults: ['crash', 'restart'],
@@ -48,7 +48,7 @@ export function persistThenSend(ctx: CommitContext, state: CommitDisk['state'], 
   const persist = () => {
     if (!hasMutation(ctx, 'forgets')) ctx.persist('state', state);
   };
-  const [first, second] = hasMutation(ctx, 'says-before-writing') ? [send, persist] : [persist, send];
+  const [first, second] = hasMutation(ctx, 'sends-before-persisting') ? [send, persist] : [persist, send];
   first();
   second();
 }

@@ -4,7 +4,7 @@
  */
 
 import type { NodeId, View } from '#/sim';
-import { diskOf, nodesOf, stateOf } from '../selectors';
+import { getNodeDisk, getNodeState, getRoleNodes } from '../selectors';
 import { hasMutation, persistThenSend } from './mutants';
 import type { CommitContext, CommitDisk, CommitRole } from './types';
 
@@ -12,19 +12,19 @@ interface ResourceState {
   state: 'working' | 'prepared' | 'committed' | 'aborted' | 'not taking part';
 }
 
-export const getMembers = (ctx: CommitContext): readonly NodeId[] =>
+export const getParticipants = (ctx: CommitContext): readonly NodeId[] =>
   ctx.nodes('resource').slice(0, ctx.params.resourceManagers);
 
 function init(ctx: CommitContext): ResourceState {
-  const { prepareUs, refuseUs, refusing } = ctx.params;
-  const members = getMembers(ctx);
-  const index = members.indexOf(ctx.self);
+  const { prepareUs, abortUs, abortCount } = ctx.params;
+  const participants = getParticipants(ctx);
+  const index = participants.indexOf(ctx.self);
   if (index < 0) return { state: 'not taking part' };
-  // The model checker fires these timers in either order. In a timed run, the last `refusing` members abort
-  // first.
-  const willAbort = index >= members.length - refusing;
+  // The model checker fires these timers in either order. In a simulation, the last `abortCount` participants
+  // abort first.
+  const willAbort = index >= participants.length - abortCount;
   ctx.after('prepare', prepareUs);
-  ctx.after('abort', willAbort ? prepareUs >> 1 : refuseUs);
+  ctx.after('abort', willAbort ? prepareUs >> 1 : abortUs);
   return { state: 'working' };
 }
 
@@ -50,7 +50,10 @@ export const resourceManager: CommitRole<ResourceState> = {
     state.state = decision;
     persistThenSend(ctx, decision, () => {});
   },
-  /** A prepared resource manager must keep waiting: the manager may have received its message. */
+  /**
+   * A prepared resource manager must keep waiting: the transaction manager may have received its Prepared
+   * message and committed.
+   */
   onRecover(ctx, durable): ResourceState {
     return durable.state === undefined ? init(ctx) : { state: durable.state };
   },
@@ -63,7 +66,7 @@ export const resourceManager: CommitRole<ResourceState> = {
 
 /** Returns each resource manager's state, read from disk if it is down. */
 export function getResourceStates(view: View): readonly string[] {
-  return nodesOf(view, 'resource').map(
-    (node) => stateOf<ResourceState>(node)?.state ?? diskOf<CommitDisk>(node).state ?? 'working',
+  return getRoleNodes(view, 'resource').map(
+    (node) => getNodeState<ResourceState>(node)?.state ?? getNodeDisk<CommitDisk>(node).state ?? 'working',
   );
 }

@@ -1,42 +1,42 @@
 /** The transaction manager (TM in the paper). It collects Prepared messages and decides once. */
 
 import { hasMutation, persistThenSend } from './mutants';
-import { getMembers } from './resource-manager';
+import { getParticipants } from './resource-manager';
 import type { CommitContext, CommitRole } from './types';
 
 interface ManagerState {
   state: 'init' | 'committed' | 'aborted';
   /** The resource managers that have prepared. */
   prepared: Record<string, true>;
-  /** For the `counts-copies` mutant: the number of Prepared messages received. */
+  /** For the `counts-duplicates` mutant: the number of Prepared messages received. */
   messageCount?: number;
 }
 
 const canCommit = (ctx: CommitContext, state: ManagerState): boolean => {
-  const memberCount = getMembers(ctx).length;
+  const participantCount = getParticipants(ctx).length;
   const preparedCount = Object.keys(state.prepared).length;
-  if (hasMutation(ctx, 'counts-copies')) return (state.messageCount ?? 0) >= memberCount;
+  if (hasMutation(ctx, 'counts-duplicates')) return (state.messageCount ?? 0) >= participantCount;
   return hasMutation(ctx, 'majority-is-enough')
-    ? preparedCount * 2 > memberCount
-    : preparedCount === memberCount;
+    ? preparedCount * 2 > participantCount
+    : preparedCount === participantCount;
 };
 
 function decide(ctx: CommitContext, decision: 'committed' | 'aborted'): void {
   const kind = decision === 'committed' ? 'commit' : 'abort';
   persistThenSend(ctx, decision, () => {
-    for (const resource of getMembers(ctx)) ctx.send(resource, kind);
+    for (const resource of getParticipants(ctx)) ctx.send(resource, kind);
   });
 }
 
 export const transactionManager: CommitRole<ManagerState> = {
   init(ctx): ManagerState {
-    ctx.after('abort', ctx.params.patienceUs);
+    ctx.after('abort', ctx.params.timeoutUs);
     return { state: 'init', prepared: {} };
   },
   onMessage(ctx, state, message) {
     if (state.state !== 'init') return;
     state.prepared[message.from] = true;
-    if (hasMutation(ctx, 'counts-copies')) state.messageCount = (state.messageCount ?? 0) + 1;
+    if (hasMutation(ctx, 'counts-duplicates')) state.messageCount = (state.messageCount ?? 0) + 1;
     // Committing is a separate step, as in the specification. The abort timeout can still fire first.
     if (canCommit(ctx, state)) ctx.after('commit', ctx.params.decideUs);
   },
@@ -46,10 +46,10 @@ export const transactionManager: CommitRole<ManagerState> = {
     state.state = timer.name === 'commit' ? 'committed' : 'aborted';
     decide(ctx, state.state);
   },
-  /** Without a persisted decision, none was announced, so either is still possible. */
+  /** If no decision was persisted, none was sent either, so the transaction can still commit or abort. */
   onRecover(ctx, durable): ManagerState {
     const state = durable.state === 'committed' || durable.state === 'aborted' ? durable.state : 'init';
-    if (state === 'init') ctx.after('abort', ctx.params.patienceUs);
+    if (state === 'init') ctx.after('abort', ctx.params.timeoutUs);
     else decide(ctx, state);
     return { state, prepared: {} };
   },

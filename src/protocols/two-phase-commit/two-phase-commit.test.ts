@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import data from '#/catalogue/two-phase-commit/scenarios/two-phase-commit';
+import scenarioData from '#/catalogue/two-phase-commit/scenarios/two-phase-commit';
 import { validateScenario } from '#/course/validate';
 import { exploreScenario } from '#/scenario/explore';
 import { runToEnd } from '#/scenario/finished-run';
@@ -7,7 +7,7 @@ import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 import { MUTANTS } from './mutants';
 
-const scenario: Scenario = schema.parse(data);
+const scenario: Scenario = schema.parse(scenarioData);
 const module = await loadProtocol('two-phase-commit');
 const getDecision = (variant: Variant) =>
   module.observers.decision?.(runToEnd(scenario, module, variant).view);
@@ -16,13 +16,13 @@ it('has a valid scenario', () => {
   expect(validateScenario(scenario, module)).toEqual([]);
 });
 
-describe('timed runs', () => {
+describe('simulated runs', () => {
   it('commit when all resource managers prepare', () => {
     expect(getDecision({})).toBe('all committed');
     expect(getDecision({ knobs: { 'resource-managers': 6 } })).toBe('all committed');
   });
   it('abort after the timeout when one resource manager refuses', () => {
-    expect(getDecision({ knobs: { refusing: 1 } })).toBe('all aborted');
+    expect(getDecision({ knobs: { 'abort-count': 1 } })).toBe('all aborted');
   });
   it('abort when a Prepared message is lost', () => {
     expect(getDecision({ knobs: { loss: 100 } })).toBe('prepared, and waiting');
@@ -42,14 +42,14 @@ describe('timed runs', () => {
   });
 });
 
-/** The fault bounds, then each mutant with its bounds and the length of its shortest counterexample. */
-const faults = { redelivers: false, maxLost: 1, maxDuplicated: 1, maxCrashes: 1 };
+const faultBounds = { redelivers: false, maxLost: 1, maxDuplicated: 1, maxCrashes: 1 };
+/** Each mutant, its model-checking bounds, and the length of its shortest counterexample. */
 const mutantCases: readonly (readonly [keyof typeof MUTANTS, object, number])[] = [
-  ['counts-copies', { redelivers: true }, 7],
+  ['counts-duplicates', { redelivers: true }, 7],
   ['majority-is-enough', { redelivers: true }, 7],
   ['prepared-may-abort', { redelivers: true }, 9],
-  ['forgets', faults, 10],
-  ['says-before-writing', faults, 10],
+  ['forgets', faultBounds, 10],
+  ['sends-before-persisting', faultBounds, 10],
 ];
 
 describe('the consistency invariant', () => {
@@ -64,7 +64,7 @@ describe('the consistency invariant', () => {
     expect(explore('none', { redelivers: true })).toMatchObject({ complete: true, violations: {} });
   });
   it('holds under mid-handler crashes, loss and duplication', () => {
-    expect(explore('none', faults, 2)).toMatchObject({ complete: true, violations: {} });
+    expect(explore('none', faultBounds, 2)).toMatchObject({ complete: true, violations: {} });
   });
   it('is tested against every mutant', () => {
     expect(mutantCases.map(([mutant]) => mutant)).toEqual(Object.keys(MUTANTS));

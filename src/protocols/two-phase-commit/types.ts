@@ -12,13 +12,13 @@ export interface CommitParams {
   /** When a resource manager prepares. */
   readonly prepareUs: number;
   /** When a resource manager that has not prepared aborts. */
-  readonly refuseUs: number;
+  readonly abortUs: number;
   /** How many resource managers abort before they would prepare. */
-  readonly refusing: number;
+  readonly abortCount: number;
   /** The delay between the last Prepared message and the commit decision. */
   readonly decideUs: number;
   /** The transaction manager aborts after this timeout. */
-  readonly patienceUs: number;
+  readonly timeoutUs: number;
   readonly mutant: string;
 }
 

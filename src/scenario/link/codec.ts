@@ -1,11 +1,12 @@
 /**
- * Encodes runs as URL fragments (`#s=v1.…`) and decodes them. Input is untrusted, so its length, inflated
+ * Encodes runs as URL fragments (`#s=v2.…`) and decodes them. Input is untrusted, so its length, inflated
  * size, nesting depth and fields are all bounded.
  */
 
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate';
 import { escapeInvisible } from '#/history/escape-invisible';
 import { formatIssues } from '../schema/format-issues';
+import { name, z } from '../schema/zod';
 import { fromBase64, toBase64 } from './base64';
 import { LINK_VERSION } from './constants';
 import { type RunPayload, runPayload } from './payload';
@@ -19,6 +20,7 @@ export type LinkErrorCode =
   | 'not a link'
   | 'damaged'
   | 'too new'
+  | 'too old'
   | 'not a run'
   | 'unknown scenario'
   | 'scenario changed'
@@ -29,7 +31,14 @@ export interface LinkError {
   readonly code: LinkErrorCode;
   /** A message for the user. */
   readonly reason: string;
+  /** For `too old`: the name of the link's scenario. */
+  readonly scenarioName?: string;
 }
+
+type DecodeResult = { readonly ok: true; readonly payload: RunPayload } | LinkError;
+
+/** The only field that is read from an older link. Its steps may use names that no longer exist. */
+const outdatedPayload = z.object({ scenario: name });
 
 export const createLinkError = (code: LinkErrorCode, reason: string): LinkError => ({
   ok: false,
@@ -45,7 +54,7 @@ export function encodeLink(payload: RunPayload): string | null {
 }
 
 /** Decodes a fragment, or a URL that ends in one. Never throws. */
-export function decodeLink(text: string): { readonly ok: true; readonly payload: RunPayload } | LinkError {
+export function decodeLink(text: string): DecodeResult {
   const start = text.indexOf('#s=');
   if (start < 0)
     return createLinkError('not a link', 'This is not a link to a run: it has no part that begins with #s=.');
@@ -58,14 +67,15 @@ export function decodeLink(text: string): { readonly ok: true; readonly payload:
   }
   const match = /^v(\d{1,6})\.([A-Za-z0-9_-]+)$/.exec(body);
   if (!match) return createLinkError('damaged', 'This link is damaged: part of it is missing or invalid.');
-  if (Number(match[1]) > LINK_VERSION) {
+  const version = Number(match[1]);
+  if (version > LINK_VERSION) {
     return createLinkError(
       'too new',
       'This link was made by a newer version of the lab. Reload the page to get that version.',
     );
   }
   try {
-    return unpack(match[2] as string);
+    return unpack(match[2] as string, version);
   } catch {
     return createLinkError(
       'damaged',
@@ -74,7 +84,7 @@ export function decodeLink(text: string): { readonly ok: true; readonly payload:
   }
 }
 
-function unpack(text: string): { readonly ok: true; readonly payload: RunPayload } | LinkError {
+function unpack(text: string, version: number): DecodeResult {
   const packed = fromBase64(text);
   if (!packed) return createLinkError('damaged', 'This link is damaged: it ends too early.');
   // One extra byte, so that a full buffer means the limit was exceeded.
@@ -84,12 +94,19 @@ function unpack(text: string): { readonly ok: true; readonly payload: RunPayload
   const json = strFromU8(bytes);
   if (getNestingDepth(json) > MAX_DEPTH)
     return createLinkError('not a run', 'This link holds something that is nested too deep.');
-  const parsed = runPayload.safeParse(
-    JSON.parse(json, (key, value: unknown) => {
-      if (key === '__proto__') throw new SyntaxError('A run has no such member.');
-      return typeof value === 'string' ? escapeInvisible(value) : value;
-    }),
-  );
+  const data: unknown = JSON.parse(json, (key, value: unknown) => {
+    if (key === '__proto__') throw new SyntaxError('A run has no such member.');
+    return typeof value === 'string' ? escapeInvisible(value) : value;
+  });
+  if (version < LINK_VERSION) {
+    const outdated = outdatedPayload.safeParse(data);
+    if (!outdated.success) return createLinkError('not a run', 'This link does not name a scenario.');
+    return {
+      ...createLinkError('too old', 'This run came from an older version of the lab and can’t be replayed.'),
+      scenarioName: outdated.data.scenario,
+    };
+  }
+  const parsed = runPayload.safeParse(data);
   if (parsed.success) return { ok: true, payload: parsed.data };
   return createLinkError(
     'not a run',

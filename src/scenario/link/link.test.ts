@@ -38,23 +38,23 @@ function recordRun(commands: readonly (readonly [number, Command])[], cursorUs: 
 
 const sample = recordRun([[20_000, { verb: 'duplicate', message: message(1) }]], 70_000);
 const toLink = (payload: unknown): string =>
-  `#s=v1.${toBase64(deflateSync(strToU8(typeof payload === 'string' ? payload : JSON.stringify(payload))))}`;
+  `#s=v2.${toBase64(deflateSync(strToU8(typeof payload === 'string' ? payload : JSON.stringify(payload))))}`;
 
 describe('share links', () => {
   it('replay the same run at the same cursor', async () => {
     const text = encodeLink(sample.payload) as string;
-    const opened = await open(`https://example.org/lab/${text}`);
-    expect(opened).toMatchObject({ ok: true, payload: sample.payload });
-    if (!opened.ok) return;
-    const replayed = new Recording(buildConfig(scenario, rpc, opened.payload.variant), rpc.protocol, {
-      steps: opened.payload.steps,
+    const result = await open(`https://example.org/lab/${text}`);
+    expect(result).toMatchObject({ ok: true, payload: sample.payload });
+    if (!result.ok) return;
+    const replayed = new Recording(buildConfig(scenario, rpc, result.payload.variant), rpc.protocol, {
+      steps: result.payload.steps,
     });
     replayed.advance(0);
     expect(replayed.branch(0).trace).toEqual(sample.recording.branch(0).trace);
   });
   it('carry the variant', async () => {
-    const lost = recordRun([], 500_000, { ...receiptLost, knobs: { retries: 1 }, seed: 9 });
-    expect(await open(encodeLink(lost.payload) as string)).toMatchObject({
+    const lostReceiptRun = recordRun([], 500_000, { ...receiptLost, knobs: { retries: 1 }, seed: 9 });
+    expect(await open(encodeLink(lostReceiptRun.payload) as string)).toMatchObject({
       ok: true,
       payload: { variant: { seed: 9, knobs: { retries: 1 } } },
     });
@@ -88,15 +88,45 @@ describe('share links', () => {
   });
 });
 
+describe('links from an older version', () => {
+  const toVersion1Link = (payload: unknown) => toLink(payload).replace('#s=v2.', '#s=v1.');
+
+  it('fall back to their scenario, even if their steps are no longer valid', async () => {
+    // Cuts a link and restores it with the verb that is now called `heal`.
+    const link =
+      '#s=v1.lY3BDoIwEET_Zc49iAYS-yuGQykLNNKWtAU1pP_ugsSjiaednd15s2KBLATI9cbRLqMmp4LxkIhWjSMEBhUHXkulr9Tpip2YaIqQtxXGtfSEPAmotA_trVWuhVyxUGg4p-fEkdG4-yfSBW_ZboJ_RAp8SlvZpF6WXEKucxZfbvGDy-_tn-CaOXOIPmyYo-J8VGSB1vQUWaMo6NKUVCG_AQ';
+    expect(await open(link)).toMatchObject({
+      ok: false,
+      code: 'too old',
+      reason: 'This run came from an older version of the lab and can’t be replayed.',
+      fallback: { scenario, payload: null },
+    });
+  });
+
+  it.each([
+    ['an unknown scenario', toVersion1Link({ scenario: 'constructor' }), 'unknown scenario'],
+    ['no scenario', toVersion1Link({ steps: [] }), 'not a run'],
+    ['too many characters', `#s=v1.${'A'.repeat(9_000)}`, 'damaged'],
+    ['too many inflated bytes', toVersion1Link({ scenario: 'small', hash: 'a'.repeat(70_000) }), 'damaged'],
+    [
+      'too much nesting',
+      toVersion1Link(`{"scenario":"small","steps":${'['.repeat(50)}${']'.repeat(50)}}`),
+      'not a run',
+    ],
+  ])('are rejected if they have %s', async (_title, link, code) => {
+    expect(await open(link)).toMatchObject({ ok: false, code, fallback: null });
+  });
+});
+
 describe('invalid links are rejected with a reason', () => {
   const validLink = encodeLink(sample.payload) as string;
   const payload = sample.payload;
   const step = payload.steps[0] as RunPayload['steps'][number];
-  const bomb = `#s=v1.${toBase64(deflateSync(new Uint8Array(4 << 20)))}`;
+  const decompressionBomb = `#s=v2.${toBase64(deflateSync(new Uint8Array(4 << 20)))}`;
   const cases: [string, string, string, RegExp][] = [
     ['no link at all', 'https://example.org/', 'not a link', /has no part that begins with #s=/],
     ['another fragment', '#where-it-bites', 'not a link', /has no part/],
-    ['nothing after the mark', '#s=', 'damaged', /part of it is missing/],
+    ['an empty payload', '#s=', 'damaged', /part of it is missing/],
     [
       'invalid characters',
       `${validLink.slice(0, 30)}%20${validLink.slice(31)}`,
@@ -105,13 +135,13 @@ describe('invalid links are rejected with a reason', () => {
     ],
     ['cut off early', validLink.slice(0, 40), 'damaged', /damaged/],
     ['cut off late', validLink.slice(0, -6), 'damaged', /damaged/],
-    ['too new', '#s=v2.AAAA', 'too new', /newer version of the lab/],
-    ['too long', `#s=v1.${'A'.repeat(9_000)}`, 'damaged', /longer than any/],
-    ['a bomb', bomb, 'damaged', /unpacks to far more/],
+    ['too new', '#s=v3.AAAA', 'too new', /newer version of the lab/],
+    ['too long', `#s=v2.${'A'.repeat(9_000)}`, 'damaged', /longer than any/],
+    ['a decompression bomb', decompressionBomb, 'damaged', /unpacks to far more/],
     ['not JSON', toLink('{"v":1,'), 'damaged', /cannot be unpacked/],
-    ['another JSON', toLink([1, 2]), 'not a run', /the whole: must be/],
+    ['JSON of the wrong shape', toLink([1, 2]), 'not a run', /the whole: must be/],
     ['an unknown field', toLink({ ...payload, run: 'alert(1)' }), 'not a run', /no member called run/],
-    ['a part missing', toLink({ ...payload, steps: undefined }), 'not a run', /steps: must be a list/],
+    ['a missing field', toLink({ ...payload, steps: undefined }), 'not a run', /steps: must be a list/],
     [
       'an unknown verb',
       toLink({ ...payload, steps: [{ ...step, command: { verb: 'eval' } }] }),
@@ -125,7 +155,7 @@ describe('invalid links are rejected with a reason', () => {
       /at most 500 items/,
     ],
     [
-      'a prototype',
+      'prototype pollution',
       toLink(`${JSON.stringify(payload).slice(0, -1)},"__proto__":{"v":1}}`),
       'damaged',
       /damaged/,
@@ -137,7 +167,7 @@ describe('invalid links are rejected with a reason', () => {
       'not a run',
       /cursor\.at/,
     ],
-    ['another scenario', toLink({ ...payload, scenario: 'gone' }), 'unknown scenario', /called “gone”/],
+    ['an unknown scenario', toLink({ ...payload, scenario: 'gone' }), 'unknown scenario', /called “gone”/],
     [
       'a built-in property name',
       toLink({ ...payload, scenario: 'constructor' }),
@@ -151,13 +181,13 @@ describe('invalid links are rejected with a reason', () => {
       /has changed since/,
     ],
     [
-      'another digest',
+      'a different digest',
       toLink({ ...payload, digest: '00000000' }),
       'does not replay',
       /the result is different/,
     ],
     [
-      'a step that is refused',
+      'a rejected step',
       toLink({
         ...payload,
         steps: [step, { ...step, index: step.index + 1, command: { verb: 'drop', message: message(4) } }],
@@ -190,13 +220,13 @@ describe('invalid links are rejected with a reason', () => {
       /ends before the place/,
     ],
     [
-      'a knob that is not there',
+      'an unknown knob',
       toLink({ ...payload, variant: { knobs: { speed: 1 } } }),
       'does not replay',
       /no knob called speed/,
     ],
     [
-      'a fault of a node that is not there',
+      'a fault on an unknown node',
       toLink({
         ...payload,
         variant: { script: [{ at: 0, command: { verb: 'crash', node: 'paymet', disk: 'kept' } }] },
@@ -260,46 +290,46 @@ describe('invalid links are rejected with a reason', () => {
     ],
   ];
   it.each(cases)('%s', async (_, text, code, reason) => {
-    const opened = await open(text);
-    expect(opened).toMatchObject({ ok: false, code });
-    if (opened.ok) return;
-    expect(opened.reason).toMatch(reason);
-    expect(opened.reason).toMatch(/^[A-Z].*[.)]$/);
+    const result = await open(text);
+    expect(result).toMatchObject({ ok: false, code });
+    if (result.ok) return;
+    expect(result.reason).toMatch(reason);
+    expect(result.reason).toMatch(/^[A-Z].*[.)]$/);
   });
 });
 
 describe('fallbacks', () => {
   const changedScenario = { ...scenario, stop: { atUs: 1_500_000 } } as Scenario;
-  const slower = schema.parse({
+  const otherLatencyScenario = schema.parse({
     ...smallLesson.scenario,
     links: [{ between: ['browser', 'payment'], rules: { latency: { profile: 'constant', us: 3_000 } } }],
   });
   it('offers the same steps if they still replay in a changed scenario', () => {
-    const opened = openRun(sample.payload, changedScenario, rpc);
-    expect(opened).toMatchObject({ ok: false, code: 'scenario changed' });
-    if (opened.ok || !opened.fallback?.payload) throw new Error('nothing is offered');
-    expect(opened.fallback.description).toBe('the same steps in the scenario as it is now');
-    expect(openRun(opened.fallback.payload, changedScenario, rpc).ok).toBe(true);
+    const result = openRun(sample.payload, changedScenario, rpc);
+    expect(result).toMatchObject({ ok: false, code: 'scenario changed' });
+    if (result.ok || !result.fallback?.payload) throw new Error('Expected a fallback.');
+    expect(result.fallback.description).toBe('the same steps in the scenario as it is now');
+    expect(openRun(result.fallback.payload, changedScenario, rpc).ok).toBe(true);
   });
   it('offers the start of the scenario if the first step fails', () => {
-    expect(openRun(sample.payload, slower, rpc)).toMatchObject({
+    expect(openRun(sample.payload, otherLatencyScenario, rpc)).toMatchObject({
       code: 'scenario changed',
       fallback: { payload: null, description: 'the scenario from its start' },
     });
   });
   it('offers the steps before the first one that fails', () => {
     const [step] = sample.payload.steps;
-    const bad = { index: 900, at: 1, command: step?.command } as never;
-    const opened = openRun({ ...sample.payload, steps: [step as never, bad] }, scenario, rpc);
-    if (opened.ok || !opened.fallback?.payload) throw new Error('nothing is offered');
-    expect(opened.fallback.description).toBe('the first 1 of 2 steps');
-    expect(openRun(opened.fallback.payload, scenario, rpc).ok).toBe(true);
+    const invalidStep = { index: 900, at: 1, command: step?.command } as never;
+    const result = openRun({ ...sample.payload, steps: [step as never, invalidStep] }, scenario, rpc);
+    if (result.ok || !result.fallback?.payload) throw new Error('Expected a fallback.');
+    expect(result.fallback.description).toBe('the first 1 of 2 steps');
+    expect(openRun(result.fallback.payload, scenario, rpc).ok).toBe(true);
   });
   it('offers the same steps if only the digest differs', () => {
-    const opened = openRun({ ...sample.payload, digest: '12345678', engine: 7 }, scenario, rpc);
-    if (opened.ok || !opened.fallback?.payload) throw new Error('nothing is offered');
-    expect(opened.reason).toMatch(/another version of the engine/);
-    expect(openRun(opened.fallback.payload, scenario, rpc).ok).toBe(true);
+    const result = openRun({ ...sample.payload, digest: '12345678', engine: 7 }, scenario, rpc);
+    if (result.ok || !result.fallback?.payload) throw new Error('Expected a fallback.');
+    expect(result.reason).toMatch(/another version of the engine/);
+    expect(openRun(result.fallback.payload, scenario, rpc).ok).toBe(true);
   });
 });
 
@@ -323,10 +353,10 @@ describe('arbitrary input', () => {
   const validLink = encodeLink(sample.payload) as string;
   it('rejects junk without throwing', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.oneof(fc.string(), fc.base64String({ maxLength: 400 })), async (junk) => {
-        for (const text of [junk, `#s=${junk}`, `#s=v1.${junk}`]) {
-          const opened = await open(text);
-          expect(opened.ok).toBe(false);
+      fc.asyncProperty(fc.oneof(fc.string(), fc.base64String({ maxLength: 400 })), async (randomText) => {
+        for (const text of [randomText, `#s=${randomText}`, `#s=v2.${randomText}`]) {
+          const result = await open(text);
+          expect(result.ok).toBe(false);
         }
       }),
       { numRuns: 300 },
@@ -337,9 +367,9 @@ describe('arbitrary input', () => {
       fc.asyncProperty(fc.nat(validLink.length - 7), fc.nat(63), async (at, value) => {
         const char = toBase64(new Uint8Array([value << 2])).charAt(0);
         const text = validLink.slice(0, 6 + at) + char + validLink.slice(7 + at);
-        const opened = await open(text);
-        if (opened.ok) expect(openRun(opened.payload, scenario, rpc).ok).toBe(true);
-        else expect(opened.reason).toMatch(/^[A-Z].*[.)]$/);
+        const result = await open(text);
+        if (result.ok) expect(openRun(result.payload, scenario, rpc).ok).toBe(true);
+        else expect(result.reason).toMatch(/^[A-Z].*[.)]$/);
       }),
       { numRuns: 400 },
     );
@@ -348,8 +378,8 @@ describe('arbitrary input', () => {
     const fields = Object.keys(sample.payload) as (keyof RunPayload)[];
     await fc.assert(
       fc.asyncProperty(fc.constantFrom(...fields), fc.jsonValue(), async (field, value) => {
-        const opened = await open(toLink({ ...sample.payload, [field]: value }));
-        if (!opened.ok) expect(opened.reason.length).toBeGreaterThan(10);
+        const result = await open(toLink({ ...sample.payload, [field]: value }));
+        if (!result.ok) expect(result.reason.length).toBeGreaterThan(10);
       }),
       { numRuns: 300 },
     );
@@ -364,8 +394,8 @@ describe('arbitrary input', () => {
     expect(fromBase64('AA+A')).toBeNull();
   });
   it('rejects a decompression bomb within the length limit', () => {
-    const bomb = `#s=v1.${toBase64(deflateSync(new Uint8Array(5 << 20), { level: 9 }))}`;
-    expect(bomb.length).toBeGreaterThan(6_000);
-    expect(decodeLink(bomb)).toMatchObject({ ok: false, code: 'damaged' });
+    const decompressionBomb = `#s=v2.${toBase64(deflateSync(new Uint8Array(5 << 20), { level: 9 }))}`;
+    expect(decompressionBomb.length).toBeGreaterThan(6_000);
+    expect(decodeLink(decompressionBomb)).toMatchObject({ ok: false, code: 'damaged' });
   });
 });

@@ -17,9 +17,9 @@ import { toBase64 } from './base64';
 import { openLink } from './open';
 import { createPayload } from './payload';
 
-const names = ['home', 'call', 'register', 'two-phase-commit'] as const;
+const scenarioNames = ['home', 'call', 'register', 'two-phase-commit'] as const;
 const scenarios = await Promise.all(
-  names.map(async (name) => ({ source: name, data: await scenarioLoaders[name]() })),
+  scenarioNames.map(async (name) => ({ source: name, data: await scenarioLoaders[name]() })),
 );
 const { catalogue } = parseCatalogue({ lessons: [], scenarios });
 
@@ -83,7 +83,7 @@ const mutations = fc.array(fc.tuple(fc.array(fc.nat(40), { minLength: 1, maxLeng
   maxLength: 3,
 });
 const applyMutations = (data: unknown, edits: readonly (readonly [readonly number[], unknown])[]): unknown =>
-  edits.reduce((before, [path, value]) => setAtPath(before, path, value), data);
+  edits.reduce((current, [path, value]) => setAtPath(current, path, value), data);
 
 /** Asserts that an error message is a sentence of bounded length without control characters. */
 function expectSafeMessage(reason: string): void {
@@ -124,7 +124,7 @@ export async function fuzzLinks(numRuns: number): Promise<void> {
   const open = (payload: unknown) => {
     handlerCalls = 0;
     const packed = zlibSync(strToU8(JSON.stringify(payload))).slice(2, -4);
-    return openLink(`#s=v1.${toBase64(packed)}`, catalogue, load);
+    return openLink(`#s=v2.${toBase64(packed)}`, catalogue, load);
   };
   for (const payload of payloads) {
     await open(payload);
@@ -132,8 +132,8 @@ export async function fuzzLinks(numRuns: number): Promise<void> {
   }
   await fc.assert(
     fc.asyncProperty(fc.constantFrom(...payloads), mutations, async (payload, edits) => {
-      const opened = await open(applyMutations(payload, edits));
-      if (!opened.ok) expectSafeMessage(opened.reason);
+      const result = await open(applyMutations(payload, edits));
+      if (!result.ok) expectSafeMessage(result.reason);
       expect(handlerCalls).toBeLessThanOrEqual(MAX_HANDLER_CALLS);
     }),
     { numRuns },
@@ -149,16 +149,19 @@ const history = {
     { process: 'b', type: 'cas', value: [1, 2], start: 4, end: null },
   ],
 };
-const log = 'a {"a":1}\nbegins\nb {"a":1,"b":1}\nhears of it\n';
+const shivizLog = 'a {"a":1}\nbegins\nb {"a":1,"b":1}\nhears of it\n';
 
 export const fuzzHistoryFiles = async (numRuns: number): Promise<void> =>
   fc.assert(
-    fc.property(mutations, fc.nat(log.length), fc.string({ maxLength: 20 }), (edits, at, junk) => {
-      const files = [JSON.stringify(applyMutations(history, edits)), log.slice(0, at) + junk + log.slice(at)];
+    fc.property(mutations, fc.nat(shivizLog.length), fc.string({ maxLength: 20 }), (edits, at, junk) => {
+      const files = [
+        JSON.stringify(applyMutations(history, edits)),
+        shivizLog.slice(0, at) + junk + shivizLog.slice(at),
+      ];
       for (const text of files) {
-        const opened = parseInput(text);
-        if (!opened.ok) expectSafeMessage(opened.reason);
-        else expect(escapeInvisible(JSON.stringify(opened))).toBe(JSON.stringify(opened));
+        const result = parseInput(text);
+        if (!result.ok) expectSafeMessage(result.reason);
+        else expect(escapeInvisible(JSON.stringify(result))).toBe(JSON.stringify(result));
       }
     }),
     { numRuns },

@@ -46,11 +46,28 @@ export async function openLink(
   load: (protocol: string) => Promise<ProtocolModule>,
 ): Promise<OpenLinkResult> {
   const decoded = decodeLink(text);
-  if (!decoded.ok) return { ...decoded, fallback: null };
+  if (!decoded.ok) return rejectLink(decoded, catalogue);
   const name = decoded.payload.scenario;
-  const scenario = Object.hasOwn(catalogue.scenarios, name) ? catalogue.scenarios[name] : undefined;
+  const scenario = lookUpScenario(name, catalogue);
   if (!scenario) return rejectUnknownScenario(name, catalogue);
   return openRun(decoded.payload, scenario, await load(scenario.protocol));
+}
+
+const lookUpScenario = (name: string, { scenarios }: ScenarioLookup): Scenario | undefined =>
+  Object.hasOwn(scenarios, name) ? scenarios[name] : undefined;
+
+const createStartFallback = (scenario: Scenario): LinkFallback => ({
+  scenario,
+  payload: null,
+  description: 'the scenario from its start',
+});
+
+/** Converts a decoding error to a result. A link from an older version falls back to its scenario. */
+export function rejectLink(error: LinkError, catalogue: ScenarioLookup): OpenLinkResult {
+  if (error.scenarioName === undefined) return { ...error, fallback: null };
+  const scenario = lookUpScenario(error.scenarioName, catalogue);
+  if (!scenario) return rejectUnknownScenario(error.scenarioName, catalogue);
+  return { ...error, fallback: createStartFallback(scenario) };
 }
 
 export const rejectUnknownScenario = (name: string, { scenarios }: ScenarioLookup): OpenLinkResult => ({
@@ -64,7 +81,6 @@ export const rejectUnknownScenario = (name: string, { scenarios }: ScenarioLooku
 /** Replays a payload in the given scenario. Never throws. */
 export function openRun(payload: RunPayload, scenario: Scenario, module: ProtocolModule): OpenLinkResult {
   const replayed = replay(payload, scenario, module);
-  const start: LinkFallback = { scenario, payload: null, description: 'the scenario from its start' };
   const hasChanged = payload.hash !== hashScenario(scenario, module);
   const engineNote =
     payload.engine !== ENGINE_VERSION ? ' It was made with another version of the engine.' : '';
@@ -84,7 +100,7 @@ export function openRun(payload: RunPayload, scenario: Scenario, module: Protoco
   const { prefix, reason } = replayed;
   const fallback =
     prefix === null
-      ? start
+      ? createStartFallback(scenario)
       : {
           scenario,
           payload: prefix,
@@ -107,12 +123,12 @@ type ReplayResult =
 
 function replay(payload: RunPayload, scenario: Scenario, module: ProtocolModule): ReplayResult {
   let recording: Recording | null = null;
-  let applied = 0;
+  let appliedCount = 0;
   const fail = (reason: string): ReplayResult => ({
     ok: false,
     prefix:
-      recording && applied > 0
-        ? truncatePayload({ ...payload, hash: hashScenario(scenario, module) }, applied, recording)
+      recording && appliedCount > 0
+        ? truncatePayload({ ...payload, hash: hashScenario(scenario, module) }, appliedCount, recording)
         : null,
     reason,
   });
@@ -121,15 +137,15 @@ function replay(payload: RunPayload, scenario: Scenario, module: ProtocolModule)
     const config = buildConfig(scenario, module, payload.variant);
     recording = new Recording(config, module.protocol, { window: TRACE_WINDOW });
     for (const step of payload.steps) {
-      const stepLabel = `Step ${applied + 1} of ${payload.steps.length}`;
-      const before = recording.frontier(0);
-      if (step.index < before) return fail(`${stepLabel} comes before the one before it.`);
+      const stepLabel = `Step ${appliedCount + 1} of ${payload.steps.length}`;
+      const previousIndex = recording.frontier(0);
+      if (step.index < previousIndex) return fail(`${stepLabel} comes before the one before it.`);
       const status = advanceTo(recording, step.index);
       if (status === 'limit') return { ok: true, payload: updated, isFullyReplayed: false };
-      if (status === 'ended') return fail(`The run ends before step ${applied + 1}.`);
+      if (status === 'ended') return fail(`The run ends before step ${appliedCount + 1}.`);
       const { rejection } = recording.applyCommand(0, step.index, step.at, step.command);
       if (rejection !== null) return fail(`${stepLabel} cannot be done. ${rejection}`);
-      applied++;
+      appliedCount++;
     }
     const { index, at } = payload.cursor;
     const status = advanceTo(recording, index);
@@ -157,13 +173,13 @@ function advanceTo(recording: Recording, index: number): 'reached' | 'ended' | '
   return recording.nextAt(0) === null ? 'ended' : 'limit';
 }
 
-/** Truncates a payload to its first `applied` steps, with the cursor just after the last one. */
-function truncatePayload(payload: RunPayload, applied: number, recording: Recording): RunPayload {
-  const index = Math.min((payload.steps[applied - 1]?.index ?? 0) + 1, recording.frontier(0));
+/** Truncates a payload to its first `appliedCount` steps, with the cursor just after the last one. */
+function truncatePayload(payload: RunPayload, appliedCount: number, recording: Recording): RunPayload {
+  const index = Math.min((payload.steps[appliedCount - 1]?.index ?? 0) + 1, recording.frontier(0));
   return {
     ...payload,
     engine: ENGINE_VERSION,
-    steps: payload.steps.slice(0, applied),
+    steps: payload.steps.slice(0, appliedCount),
     cursor: { index, at: recording.timeAt(0, index) },
     digest: formatDigest(recording.viewAt(0, index).digest),
   };

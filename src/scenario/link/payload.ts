@@ -1,4 +1,4 @@
-/** The serialized form of a run: scenario, variant, steps and cursor. */
+/** The serialized form of a run: its scenario, variant, user commands (steps) and playback position (cursor). */
 
 import type { ProtocolModule } from '#/protocols';
 import { canonicalJson, formatDigest, type Recording } from '#/sim';

@@ -4,7 +4,7 @@ import type { Micros, NodeId } from '#/sim';
 
 /** One node's load in one bucket. */
 export interface NodeLoad {
-  /** User calls that started here, followed by the outcomes of those that ended in this bucket. */
+  /** The user calls that started at this node. `ok`, `failed` and `unknown` count those that ended, by outcome. */
   readonly callsStarted: number;
   readonly ok: number;
   readonly failed: number;
@@ -14,16 +14,22 @@ export interface NodeLoad {
   /** Requests sent to other nodes, and how many of them were retries. */
   readonly tries: number;
   readonly retries: number;
-  /** Incoming requests by stage. `wasted` counts those finished after the caller gave up. */
+  /**
+   * The requests that arrived. The next fields count those that were rejected, started and finished. `wasted`
+   * counts those that finished after the caller gave up.
+   */
   readonly arrived: number;
   readonly rejected: number;
   readonly started: number;
   readonly finished: number;
   readonly wasted: number;
-  /** Worker time of the requests finished in this bucket, including time before it, and the wasted part. */
+  /**
+   * The total worker time of the requests that finished in this bucket, even if they started earlier.
+   * `wastedUs` is that of the wasted ones.
+   */
   readonly workedUs: Micros;
   readonly wastedUs: Micros;
-  /** The mean and maximum queue length. The maximum ignores lengths that lasted no time. */
+  /** The time-weighted mean queue length. `queueMax` ignores peaks of zero duration. */
   readonly queueMean: number;
   readonly queueMax: number;
   /** Busy and available worker time. A removed worker counts until it finishes; a crash ends all work. */

@@ -1,4 +1,7 @@
-/** A fake meter and trace, in which each entry encodes one meter reading. */
+/**
+ * A fake meter (the part of a protocol that reports load). Each entry of its trace encodes one reading: a
+ * call to a `LoadListener` method.
+ */
 
 import type { LoadListener, Meter } from '#/protocols';
 import { type Entry, type Fold, type Micros, type NodeId, nodeId, type SimulationConfig } from '#/sim';
@@ -13,7 +16,7 @@ export type TimedReading =
   | readonly [at: Micros, ...reading: Reading]
   | readonly [at: Micros, method: 'crash', node: NodeId];
 
-export const [user, front, back] = ['user', 'front', 'back'].map(nodeId) as [NodeId, NodeId, NodeId];
+export const [user, frontend, backend] = ['user', 'front', 'back'].map(nodeId) as [NodeId, NodeId, NodeId];
 
 export const toEntries = (readings: readonly TimedReading[]): readonly Entry[] =>
   readings.map(([at, method, ...args], id): Entry => {
@@ -24,17 +27,17 @@ export const toEntries = (readings: readonly TimedReading[]): readonly Entry[] =
   });
 
 const createFakeMeter = (): Meter => ({
-  process(entry, to) {
+  process(entry, listener) {
     if (entry.type !== 'note') return;
     const [method, ...args] = JSON.parse(entry.text) as [keyof LoadListener, ...unknown[]];
-    (to[method] as (...params: unknown[]) => void)(...args);
+    (listener[method] as (...params: unknown[]) => void)(...args);
   },
   clone: createFakeMeter,
 });
 
 const config: SimulationConfig = {
   seed: 1,
-  nodes: [user, front, back].map((id) => ({ id, role: 'toy' })),
+  nodes: [user, frontend, backend].map((id) => ({ id, role: 'toy' })),
   links: [],
 };
 

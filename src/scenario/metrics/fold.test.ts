@@ -3,31 +3,31 @@ import { describe, expect, it } from 'vitest';
 import type { Micros } from '#/sim';
 import type { NodeLoad } from './buckets';
 import {
-  back,
+  backend,
   computeFakeMetrics,
   createFakeFold,
-  front,
+  frontend,
   type TimedReading,
   toEntries,
   user,
 } from './fake-meter.fixture';
 import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from './fold';
 
-const WIDTH = 1000;
-const getFrontLoad = (readings: readonly TimedReading[], nth: number, untilUs = 3000): NodeLoad =>
-  computeFakeMetrics(readings, untilUs).buckets[nth]?.nodes[front] as NodeLoad;
+const WIDTH_US = 1000;
+const getFrontendLoad = (readings: readonly TimedReading[], bucketIndex: number, untilUs = 3000): NodeLoad =>
+  computeFakeMetrics(readings, untilUs).buckets[bucketIndex]?.nodes[frontend] as NodeLoad;
 
 describe('bucket', () => {
   it('includes its start and excludes its end', () => {
     const readings: TimedReading[] = [
-      [0, 'onArrival', front],
-      [999, 'onArrival', front],
-      [1000, 'onArrival', front],
+      [0, 'onArrival', frontend],
+      [999, 'onArrival', frontend],
+      [1000, 'onArrival', frontend],
       [2500, 'onCallStart', user],
     ];
     const { buckets } = computeFakeMetrics(readings, 3000);
     expect(
-      buckets.map((s) => [s.fromUs, s.toUs, s.nodes[front]?.arrived, s.nodes[user]?.callsStarted]),
+      buckets.map((s) => [s.fromUs, s.toUs, s.nodes[frontend]?.arrived, s.nodes[user]?.callsStarted]),
     ).toEqual([
       [0, 1000, 2, 0],
       [1000, 2000, 1, 0],
@@ -44,18 +44,26 @@ describe('bucket', () => {
 
   it('splits queue and work time at its boundaries', () => {
     const readings: TimedReading[] = [
-      [0, 'onWorkerCount', front, 2],
-      [400, 'onArrival', front],
-      [400, 'onWorkStart', front, 0],
-      [600, 'onArrival', front],
-      [1500, 'onWorkStart', front, 900],
-      [2200, 'onWorkEnd', front, 1800, false],
-      [2700, 'onWorkEnd', front, 1200, true],
+      [0, 'onWorkerCount', frontend, 2],
+      [400, 'onArrival', frontend],
+      [400, 'onWorkStart', frontend, 0],
+      [600, 'onArrival', frontend],
+      [1500, 'onWorkStart', frontend, 900],
+      [2200, 'onWorkEnd', frontend, 1800, false],
+      [2700, 'onWorkEnd', frontend, 1200, true],
     ];
-    const pick = ({ queueMean, queueMax, busyUs, capacityUs, saturation, workedUs, wastedUs }: NodeLoad) => ({
+    const pickTimeFields = ({
+      queueMean,
+      queueMax,
+      busyUs,
+      capacityUs,
+      saturation,
+      workedUs,
+      wastedUs,
+    }: NodeLoad) => ({
       ...{ queueMean, queueMax, busyUs, capacityUs, saturation, workedUs, wastedUs },
     });
-    expect([0, 1, 2].map((nth) => pick(getFrontLoad(readings, nth)))).toEqual([
+    expect([0, 1, 2].map((bucketIndex) => pickTimeFields(getFrontendLoad(readings, bucketIndex)))).toEqual([
       {
         ...{ queueMean: 0.4, queueMax: 1, busyUs: 600, capacityUs: 2000, saturation: 0.3 },
         ...{ workedUs: 0, wastedUs: 0 },
@@ -73,46 +81,51 @@ describe('bucket', () => {
 
   it('does not count requests started or rejected immediately as queued', () => {
     const readings: TimedReading[] = [
-      [0, 'onWorkerCount', front, 1],
-      [100, 'onArrival', front],
-      [100, 'onWorkStart', front, 0],
-      [200, 'onArrival', front],
-      [200, 'onRejection', front, false],
+      [0, 'onWorkerCount', frontend, 1],
+      [100, 'onArrival', frontend],
+      [100, 'onWorkStart', frontend, 0],
+      [200, 'onArrival', frontend],
+      [200, 'onRejection', frontend, false],
     ];
-    expect(getFrontLoad(readings, 0)).toMatchObject({ queueMax: 0, queueMean: 0, rejected: 1, started: 1 });
+    expect(getFrontendLoad(readings, 0)).toMatchObject({
+      queueMax: 0,
+      queueMean: 0,
+      rejected: 1,
+      started: 1,
+    });
   });
 
   it('counts removed workers until they finish, and added workers from then on', () => {
     const readings: TimedReading[] = [
-      [0, 'onWorkerCount', front, 1],
-      [0, 'onArrival', front],
-      [0, 'onWorkStart', front, 0],
-      [200, 'onWorkerCount', front, 0],
-      [500, 'onWorkEnd', front, 500, true],
-      [800, 'onWorkerCount', front, 3],
+      [0, 'onWorkerCount', frontend, 1],
+      [0, 'onArrival', frontend],
+      [0, 'onWorkStart', frontend, 0],
+      [200, 'onWorkerCount', frontend, 0],
+      [500, 'onWorkEnd', frontend, 500, true],
+      [800, 'onWorkerCount', frontend, 3],
     ];
-    expect(getFrontLoad(readings, 0)).toMatchObject({ busyUs: 500, capacityUs: 200 + 300 + 600 });
+    expect(getFrontendLoad(readings, 0)).toMatchObject({ busyUs: 500, capacityUs: 200 + 300 + 600 });
   });
 
   it('clears the queue and running work on a crash', () => {
     const readings: TimedReading[] = [
-      [0, 'onWorkerCount', front, 1],
-      [0, 'onArrival', front],
-      [0, 'onWorkStart', front, 0],
-      [0, 'onArrival', front],
-      [300, 'crash', front],
+      [0, 'onWorkerCount', frontend, 1],
+      [0, 'onArrival', frontend],
+      [0, 'onWorkStart', frontend, 0],
+      [0, 'onArrival', frontend],
+      [300, 'crash', frontend],
     ];
-    expect(getFrontLoad(readings, 0)).toMatchObject({ queueMean: 0.3, busyUs: 300, finished: 0 });
-    expect(getFrontLoad(readings, 1)).toMatchObject({ queueMean: 0, busyUs: 0, capacityUs: 1000 });
+    expect(getFrontendLoad(readings, 0)).toMatchObject({ queueMean: 0.3, busyUs: 300, finished: 0 });
+    expect(getFrontendLoad(readings, 1)).toMatchObject({ queueMean: 0, busyUs: 0, capacityUs: 1000 });
   });
 
   it('reports breaker states at its end', () => {
     const readings: TimedReading[] = [
-      [100, 'onBreakerChange', front, back, 'open'],
-      [1100, 'onBreakerChange', front, back, 'half-open'],
-      [1200, 'onBreakerChange', front, back, 'closed'],
+      [100, 'onBreakerChange', frontend, backend, 'open'],
+      [1100, 'onBreakerChange', frontend, backend, 'half-open'],
+      [1200, 'onBreakerChange', frontend, backend, 'closed'],
     ];
-    expect([0, 1].map((nth) => getFrontLoad(readings, nth).breakers)).toEqual([
+    expect([0, 1].map((bucketIndex) => getFrontendLoad(readings, bucketIndex).breakers)).toEqual([
       { back: 'open' },
       { back: 'closed' },
     ]);
@@ -123,8 +136,8 @@ describe('bucket', () => {
 const requests = fc.array(
   fc.record({
     at: fc.nat(5000),
-    waits: fc.nat(1500),
-    works: fc.integer({ min: 1, max: 2500 }),
+    waitUs: fc.nat(1500),
+    workUs: fc.integer({ min: 1, max: 2500 }),
     useful: fc.boolean(),
   }),
   { maxLength: 30 },
@@ -135,15 +148,19 @@ function toReadings(
   sample: Requests,
   workerCounts: readonly (readonly [Micros, number])[] = [],
 ): TimedReading[] {
-  const readings = sample.flatMap(({ at: arrival, waits, works, useful }): TimedReading[] => [
-    [arrival, 'onArrival', front],
-    [arrival + waits, 'onWorkStart', front, waits],
-    [arrival + waits + works, 'onWorkEnd', front, works, useful],
+  const readings = sample.flatMap(({ at: arrival, waitUs, workUs, useful }): TimedReading[] => [
+    [arrival, 'onArrival', frontend],
+    [arrival + waitUs, 'onWorkStart', frontend, waitUs],
+    [arrival + waitUs + workUs, 'onWorkEnd', frontend, workUs, useful],
   ]);
-  readings.push(...workerCounts.map(([when, n]): TimedReading => [when, 'onWorkerCount', front, n]));
+  readings.push(
+    ...workerCounts.map(
+      ([changedAtUs, count]): TimedReading => [changedAtUs, 'onWorkerCount', frontend, count],
+    ),
+  );
   // Sort by time, keeping ties in order, so that no request starts before it arrives.
   return readings
-    .map((line, i) => ({ line, i }))
+    .map((reading, i) => ({ line: reading, i }))
     .sort((a, b) => a.line[0] - b.line[0] || a.i - b.i)
     .map((x) => x.line);
 }
@@ -157,23 +174,23 @@ it('matches a naive count over every microsecond', () => {
       for (const { fromUs, toUs, nodes } of buckets) {
         let [queue, busy, capacity, maxQueue] = [0, 0, 0, 0];
         for (let t = fromUs; t < toUs; t++) {
-          const waiting = sample.filter((r) => r.at <= t && t < r.at + r.waits).length;
-          const working = sample.filter((r) => r.at + r.waits <= t && t < r.at + r.waits + r.works).length;
-          const workers = sortedCounts.filter(([when]) => when <= t).at(-1)?.[1] ?? 0;
+          const waiting = sample.filter((r) => r.at <= t && t < r.at + r.waitUs).length;
+          const working = sample.filter((r) => r.at + r.waitUs <= t && t < r.at + r.waitUs + r.workUs).length;
+          const workers = sortedCounts.filter(([changedAtUs]) => changedAtUs <= t).at(-1)?.[1] ?? 0;
           queue += waiting;
           busy += working;
           capacity += Math.max(workers, working);
           maxQueue = Math.max(maxQueue, waiting);
         }
-        const done = sample.filter((r) => {
-          const end = r.at + r.waits + r.works;
+        const finishedRequests = sample.filter((r) => {
+          const end = r.at + r.waitUs + r.workUs;
           return end >= fromUs && end < toUs;
         });
-        const sum = (subset: Requests) => subset.reduce((total, r) => total + r.works, 0);
-        expect(nodes[front]).toMatchObject({
-          ...{ queueMean: queue / WIDTH, queueMax: maxQueue, busyUs: busy, capacityUs: capacity },
-          ...{ finished: done.length, wasted: done.filter((r) => !r.useful).length },
-          ...{ workedUs: sum(done), wastedUs: sum(done.filter((r) => !r.useful)) },
+        const sum = (subset: Requests) => subset.reduce((total, r) => total + r.workUs, 0);
+        expect(nodes[frontend]).toMatchObject({
+          ...{ queueMean: queue / WIDTH_US, queueMax: maxQueue, busyUs: busy, capacityUs: capacity },
+          ...{ finished: finishedRequests.length, wasted: finishedRequests.filter((r) => !r.useful).length },
+          ...{ workedUs: sum(finishedRequests), wastedUs: sum(finishedRequests.filter((r) => !r.useful)) },
         });
       }
     }),
@@ -184,18 +201,18 @@ it('matches a naive count over every microsecond', () => {
 describe('metrics fold', () => {
   it('is independent of its copies', () => {
     fc.assert(
-      fc.property(requests, requests, fc.nat(), (sample, others, cut) => {
-        const fold = createFakeFold(WIDTH);
+      fc.property(requests, requests, fc.nat(), (sample, others, splitSeed) => {
+        const fold = createFakeFold(WIDTH_US);
         const entries = toEntries(toReadings(sample));
-        const splitIndex = entries.length === 0 ? 0 : cut % entries.length;
+        const splitIndex = entries.length === 0 ? 0 : splitSeed % entries.length;
         const uninterrupted = fold.init();
         for (const entry of entries) fold.update(uninterrupted, entry);
         const state = fold.init();
         for (const entry of entries.slice(0, splitIndex)) fold.update(state, entry);
         const copy = fold.copy(state);
-        const then = entries[splitIndex]?.at ?? 0;
+        const splitAtUs = entries[splitIndex]?.at ?? 0;
         for (const entry of toEntries(toReadings(others))) {
-          if (entry.at >= then) fold.update(copy, entry);
+          if (entry.at >= splitAtUs) fold.update(copy, entry);
         }
         // Reading ahead must not change the state either.
         getMetricsAt(state, 9_000);
@@ -206,7 +223,7 @@ describe('metrics fold', () => {
   });
 
   it('shares completed buckets and reuses its result until one is added', () => {
-    const fold = createFakeFold(WIDTH);
+    const fold = createFakeFold(WIDTH_US);
     const state = fold.init();
     for (const entry of toEntries([
       [10, 'onCallStart', user],
@@ -227,7 +244,7 @@ describe('metrics fold', () => {
   it('requires a valid width and a meter', () => {
     expect(() => createFakeFold(0)).toThrow('must be a positive whole number');
     expect(() => createFakeFold(1.5)).toThrow();
-    expect(createMetricsFold({}, { seed: 1, nodes: [], links: [] }, WIDTH)).toBeNull();
+    expect(createMetricsFold({}, { seed: 1, nodes: [], links: [] }, WIDTH_US)).toBeNull();
   });
 });
 

@@ -10,7 +10,10 @@ const sortAscending = (values: readonly number[]): readonly number[] =>
 
 const NO_LATENCIES: readonly number[] = [];
 
-/** One node's counts and time integrals in the current bucket. Integrals are updated whenever a level changes. */
+/**
+ * One node's counts and time integrals in the current bucket. The integrals are updated whenever the queue
+ * length or a worker count changes.
+ */
 export class NodeCounter {
   private callsStarted = 0;
   private ok = 0;
@@ -31,14 +34,13 @@ export class NodeCounter {
   private queueUs = 0;
   private busyUs = 0;
   private capacityUs = 0;
-  /** Current levels, which carry over into the next bucket. */
+  /** Gauges, which carry over into the next bucket. */
   private queue = 0;
   private busy = 0;
   private workers = 0;
   private breakers: Readonly<Record<NodeId, string>> = {};
 
-  /** `integratedUs` is the time up to which the integrals are current. */
-  constructor(private integratedUs: Micros) {}
+  constructor(private integratedUntilUs: Micros) {}
 
   copy(): NodeCounter {
     const copy = Object.assign(new NodeCounter(0), this);
@@ -47,49 +49,49 @@ export class NodeCounter {
   }
 
   private integrate(nowUs: Micros): void {
-    const elapsedUs = nowUs - this.integratedUs;
+    const elapsedUs = nowUs - this.integratedUntilUs;
     if (elapsedUs === 0) return;
-    this.integratedUs = nowUs;
+    this.integratedUntilUs = nowUs;
     this.queueUs += elapsedUs * this.queue;
     this.busyUs += elapsedUs * this.busy;
     this.capacityUs += elapsedUs * Math.max(this.workers, this.busy);
     if (this.queue > this.queueMax) this.queueMax = this.queue;
   }
 
-  call(): void {
+  recordCallStart(): void {
     this.callsStarted++;
   }
 
-  end(outcome: Outcome, latencyUs: Micros): void {
+  recordCallEnd(outcome: Outcome, latencyUs: Micros): void {
     this[outcome]++;
     if (outcome === 'ok') this.latenciesUs.push(latencyUs);
   }
 
-  attempt(nth: number): void {
+  recordAttempt(nth: number): void {
     this.tries++;
     if (nth > 1) this.retries++;
   }
 
-  arrive(nowUs: Micros): void {
+  recordArrival(nowUs: Micros): void {
     this.integrate(nowUs);
     this.arrived++;
     this.queue++;
   }
 
-  reject(nowUs: Micros): void {
+  recordRejection(nowUs: Micros): void {
     this.integrate(nowUs);
     this.rejected++;
     this.leaveQueue();
   }
 
-  start(nowUs: Micros): void {
+  recordWorkStart(nowUs: Micros): void {
     this.integrate(nowUs);
     this.started++;
     this.leaveQueue();
     this.busy++;
   }
 
-  finish(nowUs: Micros, busyUs: Micros, isUseful: boolean): void {
+  recordWorkEnd(nowUs: Micros, busyUs: Micros, isUseful: boolean): void {
     this.integrate(nowUs);
     this.finished++;
     this.workedUs += busyUs;
@@ -159,9 +161,12 @@ export class MetricsAccumulator implements LoadListener {
   /** The time of the current entry. */
   private nowUs: Micros = 0;
   private endUs: Micros;
-  /** How many buckets of `closed` belong to this instance. A copy may have appended more. */
+  /**
+   * How many of `closedBuckets` belong to this instance. The array is shared, and a copy may have appended
+   * more.
+   */
   private closedCount = 0;
-  private closed: Bucket[] = [];
+  private closedBuckets: Bucket[] = [];
   /** The last result, reused until a bucket is added. */
   private cached: Metrics | null = null;
   /** The last result for a time beyond the last entry. Any new entry invalidates it. */
@@ -184,12 +189,12 @@ export class MetricsAccumulator implements LoadListener {
     copy.nowUs = this.nowUs;
     copy.endUs = this.endUs;
     copy.closedCount = this.closedCount;
-    copy.closed = this.closed;
+    copy.closedBuckets = this.closedBuckets;
     copy.cached = this.cached;
     return copy;
   }
 
-  take(entry: Entry): void {
+  addEntry(entry: Entry): void {
     if (entry.at >= this.endUs) this.close(entry.at);
     this.nowUs = entry.at;
     this.projected = null;
@@ -199,7 +204,7 @@ export class MetricsAccumulator implements LoadListener {
   }
 
   /** Returns the buckets that are complete at `untilUs`. */
-  at(untilUs: Micros): Metrics {
+  getMetrics(untilUs: Micros): Metrics {
     const { widthUs, nodes } = this;
     const completeCount = Math.max(0, Math.floor(untilUs / widthUs));
     if (completeCount > this.closedCount) {
@@ -207,11 +212,11 @@ export class MetricsAccumulator implements LoadListener {
       if (this.projected?.buckets.length === completeCount) return this.projected;
       const projection = this.copy();
       projection.close(untilUs);
-      this.projected = projection.at(untilUs);
+      this.projected = projection.getMetrics(untilUs);
       return this.projected;
     }
     if (this.cached?.buckets.length !== completeCount) {
-      this.cached = { widthUs, nodes, buckets: this.closed.slice(0, completeCount) };
+      this.cached = { widthUs, nodes, buckets: this.closedBuckets.slice(0, completeCount) };
     }
     return this.cached;
   }
@@ -219,12 +224,13 @@ export class MetricsAccumulator implements LoadListener {
   /** Closes every bucket that ends at or before `untilUs`. */
   private close(untilUs: Micros): void {
     // Copy on write, if another instance has appended to the shared list.
-    if (this.closed.length !== this.closedCount) this.closed = this.closed.slice(0, this.closedCount);
+    if (this.closedBuckets.length !== this.closedCount)
+      this.closedBuckets = this.closedBuckets.slice(0, this.closedCount);
     const { widthUs } = this;
     for (; this.endUs <= untilUs; this.endUs += widthUs) {
       const nodes: Record<NodeId, NodeLoad> = {};
       for (const [node, counter] of this.counters) nodes[node] = counter.close(this.endUs, widthUs);
-      this.closed.push({ fromUs: this.endUs - widthUs, toUs: this.endUs, nodes });
+      this.closedBuckets.push({ fromUs: this.endUs - widthUs, toUs: this.endUs, nodes });
       this.closedCount++;
     }
   }
@@ -234,25 +240,25 @@ export class MetricsAccumulator implements LoadListener {
   }
 
   onCallStart(node: NodeId): void {
-    this.getCounter(node).call();
+    this.getCounter(node).recordCallStart();
   }
   onCallEnd(node: NodeId, outcome: Outcome, latencyUs: Micros): void {
-    this.getCounter(node).end(outcome, latencyUs);
+    this.getCounter(node).recordCallEnd(outcome, latencyUs);
   }
   onAttempt(from: NodeId, _to: NodeId, nth: number): void {
-    this.getCounter(from).attempt(nth);
+    this.getCounter(from).recordAttempt(nth);
   }
   onArrival(node: NodeId): void {
-    this.getCounter(node).arrive(this.nowUs);
+    this.getCounter(node).recordArrival(this.nowUs);
   }
   onRejection(node: NodeId): void {
-    this.getCounter(node).reject(this.nowUs);
+    this.getCounter(node).recordRejection(this.nowUs);
   }
   onWorkStart(node: NodeId): void {
-    this.getCounter(node).start(this.nowUs);
+    this.getCounter(node).recordWorkStart(this.nowUs);
   }
   onWorkEnd(node: NodeId, busyUs: Micros, isUseful: boolean): void {
-    this.getCounter(node).finish(this.nowUs, busyUs, isUseful);
+    this.getCounter(node).recordWorkEnd(this.nowUs, busyUs, isUseful);
   }
   onWorkerCount(node: NodeId, workers: number): void {
     this.getCounter(node).setWorkers(this.nowUs, workers);
@@ -263,7 +269,7 @@ export class MetricsAccumulator implements LoadListener {
 }
 
 /**
- * Creates the fold for a protocol, or returns null if it has no meter.
+ * Creates the fold (a reducer over trace entries) for a protocol, or returns null if it doesn't report load.
  * @throws {SimulationError} If `widthUs` is not a positive integer.
  */
 export function createMetricsFold(
@@ -279,7 +285,7 @@ export function createMetricsFold(
   const nodes = config.nodes.map(({ id }) => id);
   return {
     init: () => new MetricsAccumulator(meter(config), nodes, widthUs),
-    update: (state, entry) => state.take(entry),
+    update: (state, entry) => state.addEntry(entry),
     copy: (state) => state.copy(),
   };
 }
@@ -288,7 +294,8 @@ export function createMetricsFold(
  * Returns the buckets that are complete at `untilUs`. All earlier entries must have been folded. The result
  * keeps its identity until a bucket is added.
  */
-export const getMetricsAt = (state: MetricsAccumulator, untilUs: Micros): Metrics => state.at(untilUs);
+export const getMetricsAt = (state: MetricsAccumulator, untilUs: Micros): Metrics =>
+  state.getMetrics(untilUs);
 
 const MAX_BUCKETS = 120;
 

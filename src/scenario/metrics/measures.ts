@@ -24,9 +24,9 @@ function countAtMost(sorted: readonly number[], value: number): number {
  */
 export function percentile(lists: readonly (readonly number[])[], perMille: number): number | null {
   const nonEmpty = lists.filter((list) => list.length > 0);
-  const n = nonEmpty.reduce((sum, list) => sum + list.length, 0);
-  if (n === 0) return null;
-  const rank = Math.max(1, Math.ceil((n * perMille) / 1000));
+  const totalCount = nonEmpty.reduce((sum, list) => sum + list.length, 0);
+  if (totalCount === 0) return null;
+  const rank = Math.max(1, Math.ceil((totalCount * perMille) / 1000));
   let low = Math.min(...nonEmpty.map((list) => list[0] as number));
   let high = Math.max(...nonEmpty.map((list) => list[list.length - 1] as number));
   while (low < high) {
@@ -44,7 +44,7 @@ export const measureNames = [
 ] as const;
 export type MeasureName = (typeof measureNames)[number];
 
-/** A share ranges from 0 to 1. */
+/** A `share` is a fraction from 0 to 1. `waiting` is a number of queued requests. */
 type MeasureUnit = 'per second' | 'share' | 'ms' | 'waiting' | 'per call';
 
 export interface Measure {
@@ -54,8 +54,8 @@ export interface Measure {
   readonly userDescription: string | null;
   readonly nodeDescription: string | null;
   readonly unit: MeasureUnit;
-  readonly users: (load: Load) => number | null;
-  readonly node: (load: Load) => number | null;
+  readonly computeForUsers: (load: Load) => number | null;
+  readonly computeForNode: (load: Load) => number | null;
 }
 
 const ratio = (part: number, total: number): number | null => (total === 0 ? null : part / total);
@@ -63,18 +63,18 @@ const perSecond = (count: number, { spanUs }: Load): number | null =>
   spanUs === 0 ? null : (count * 1_000_000) / spanUs;
 
 function createPercentileMeasure(title: string, perMille: number, fractionText: string): Measure {
-  const value = ({ latencyLists }: Load): number | null => {
+  const compute = ({ latencyLists }: Load): number | null => {
     const us = percentile(latencyLists, perMille);
     return us === null ? null : us / 1000;
   };
-  const sentence = `${fractionText} of the calls that were answered took at most this long.`;
+  const description = `${fractionText} of the calls that were answered took at most this long.`;
   return {
     title,
     unit: 'ms',
-    userDescription: sentence,
-    nodeDescription: sentence,
-    users: value,
-    node: value,
+    userDescription: description,
+    nodeDescription: description,
+    computeForUsers: compute,
+    computeForNode: compute,
   };
 }
 
@@ -90,8 +90,8 @@ export const measures: Readonly<Record<MeasureName, Measure>> = {
     unit: 'per second',
     userDescription: 'Calls that users began.',
     nodeDescription: 'Calls that began here, and requests that came here.',
-    users: (load) => perSecond(load.callsStarted, load),
-    node: (load) => perSecond(load.callsStarted + load.arrived, load),
+    computeForUsers: (load) => perSecond(load.callsStarted, load),
+    computeForNode: (load) => perSecond(load.callsStarted + load.arrived, load),
   },
   errors: {
     title: 'Errors',
@@ -99,16 +99,17 @@ export const measures: Readonly<Record<MeasureName, Measure>> = {
     userDescription: 'Of the calls that ended: those that failed, or whose outcome is unknown.',
     nodeDescription:
       'Of the calls that ended here and the requests that came here: those that failed or were rejected.',
-    users: (load) => ratio(load.failed + load.unknown, countEnded(load)),
-    node: (load) => ratio(load.failed + load.unknown + load.rejected, countEnded(load) + load.arrived),
+    computeForUsers: (load) => ratio(load.failed + load.unknown, countEnded(load)),
+    computeForNode: (load) =>
+      ratio(load.failed + load.unknown + load.rejected, countEnded(load) + load.arrived),
   },
   saturation: {
     title: 'Saturation',
     unit: 'share',
     userDescription: null,
     nodeDescription: 'Of the time that the workers had: the part in which they were at work.',
-    users: () => null,
-    node: ({ busyUs, capacityUs }) => ratio(busyUs, capacityUs),
+    computeForUsers: () => null,
+    computeForNode: ({ busyUs, capacityUs }) => ratio(busyUs, capacityUs),
   },
   p50: createPercentileMeasure('Median time', 500, 'Half'),
   p99: createPercentileMeasure('99th percentile', 990, '99 of 100'),
@@ -118,8 +119,8 @@ export const measures: Readonly<Record<MeasureName, Measure>> = {
     unit: 'waiting',
     userDescription: 'Requests that waited for a worker anywhere, on average over the time.',
     nodeDescription: 'Requests that waited here for a worker, on average over the time.',
-    users: ({ queueMean, spanUs }) => (spanUs === 0 ? null : queueMean),
-    node: (load) => nullWithoutWorkers(load, load.queueMean),
+    computeForUsers: ({ queueMean, spanUs }) => (spanUs === 0 ? null : queueMean),
+    computeForNode: (load) => nullWithoutWorkers(load, load.queueMean),
   },
   goodput: {
     title: 'Goodput',
@@ -127,8 +128,8 @@ export const measures: Readonly<Record<MeasureName, Measure>> = {
     userDescription: 'Calls that were answered while their user waited.',
     nodeDescription:
       'Calls from here that were answered, and requests finished here whose caller still waited.',
-    users: (load) => perSecond(load.ok, load),
-    node: (load) => perSecond(load.ok + load.finished - load.wasted, load),
+    computeForUsers: (load) => perSecond(load.ok, load),
+    computeForNode: (load) => perSecond(load.ok + load.finished - load.wasted, load),
   },
   'wasted work': {
     title: 'Wasted work',
@@ -137,16 +138,16 @@ export const measures: Readonly<Record<MeasureName, Measure>> = {
       'Of the worker time of all finished work anywhere: the part whose caller had already given up.',
     nodeDescription:
       'Of the worker time of the work finished here: the part whose caller had already given up.',
-    users: ({ wastedUs, workedUs }) => ratio(wastedUs, workedUs),
-    node: ({ wastedUs, workedUs }) => ratio(wastedUs, workedUs),
+    computeForUsers: ({ wastedUs, workedUs }) => ratio(wastedUs, workedUs),
+    computeForNode: ({ wastedUs, workedUs }) => ratio(wastedUs, workedUs),
   },
   tries: {
     title: 'Tries per call',
     unit: 'per call',
     userDescription: 'Requests that were sent anywhere, for each call that a user began.',
     nodeDescription: 'Requests that came here, for each call that a user began.',
-    users: ({ tries, totalCalls }) => ratio(tries, totalCalls),
-    node: (load) => nullWithoutWorkers(load, ratio(load.arrived, load.totalCalls)),
+    computeForUsers: ({ tries, totalCalls }) => ratio(tries, totalCalls),
+    computeForNode: (load) => nullWithoutWorkers(load, ratio(load.arrived, load.totalCalls)),
   },
 };
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { back, computeFakeMetrics, front, type TimedReading, user } from './fake-meter.fixture';
+import { backend, computeFakeMetrics, frontend, type TimedReading, user } from './fake-meter.fixture';
 import { measureNames, measures, percentile } from './measures';
 import { computeMeasure, computeSeries, computeTotals } from './totals';
 
@@ -35,22 +35,22 @@ describe('percentile', () => {
 
 /** Two calls: one succeeds and one times out. The work for the second is wasted, and a retry is rejected. */
 const readings: TimedReading[] = [
-  [0, 'onWorkerCount', front, 1],
+  [0, 'onWorkerCount', frontend, 1],
   [100, 'onCallStart', user],
-  [100, 'onAttempt', user, front, 1],
-  [200, 'onArrival', front],
-  [200, 'onWorkStart', front, 0],
+  [100, 'onAttempt', user, frontend, 1],
+  [200, 'onArrival', frontend],
+  [200, 'onWorkStart', frontend, 0],
   [300, 'onCallStart', user],
-  [300, 'onAttempt', user, front, 1],
-  [400, 'onArrival', front],
-  [700, 'onWorkEnd', front, 500, true],
-  [700, 'onWorkStart', front, 300],
+  [300, 'onAttempt', user, frontend, 1],
+  [400, 'onArrival', frontend],
+  [700, 'onWorkEnd', frontend, 500, true],
+  [700, 'onWorkStart', frontend, 300],
   [900, 'onCallEnd', user, 'ok', 800],
   [1300, 'onCallEnd', user, 'unknown', 1000],
-  [1700, 'onWorkEnd', front, 1000, false],
-  [1800, 'onAttempt', user, front, 2],
-  [1900, 'onArrival', front],
-  [1900, 'onRejection', front, false],
+  [1700, 'onWorkEnd', frontend, 1000, false],
+  [1800, 'onAttempt', user, frontend, 2],
+  [1900, 'onArrival', frontend],
+  [1900, 'onRejection', frontend, false],
 ];
 const metrics = computeFakeMetrics(readings, 2000);
 
@@ -71,25 +71,25 @@ describe('computeTotals', () => {
       'wasted work': 1000 / 1500,
       tries: 1.5,
     });
-    expect(nodes[front]?.values).toMatchObject({
+    expect(nodes[frontend]?.values).toMatchObject({
       ...{ rate: 1500, errors: 1 / 3, saturation: 0.75, p50: null, goodput: 500, tries: 1.5 },
     });
-    expect(nodes[back]?.values).toMatchObject({ rate: 0, errors: null, saturation: null, tries: null });
+    expect(nodes[backend]?.values).toMatchObject({ rate: 0, errors: null, saturation: null, tries: null });
   });
 
   it('uses only buckets within the interval, and gives null if there are none', () => {
     expect(computeTotals(metrics, 500, 2000)).toMatchObject({ fromUs: 1000, toUs: 2000 });
     expect(computeTotals(metrics, 0, 1999).users.callsStarted).toBe(2);
-    const none = computeTotals(metrics, 100, 900);
-    expect([none.fromUs, none.toUs]).toEqual([100, 100]);
-    for (const name of measureNames) expect(none.users.values[name]).toBeNull();
+    const emptyTotals = computeTotals(metrics, 100, 900);
+    expect([emptyTotals.fromUs, emptyTotals.toUs]).toEqual([100, 100]);
+    for (const name of measureNames) expect(emptyTotals.users.values[name]).toBeNull();
   });
 
   it('agrees with computeMeasure', () => {
     const all = computeTotals(metrics, 0, 2000);
     for (const name of measureNames) {
       expect(computeMeasure(metrics, name, 0, 2000)).toBe(all.users.values[name]);
-      expect(computeMeasure(metrics, name, 0, 2000, front)).toBe(all.nodes[front]?.values[name]);
+      expect(computeMeasure(metrics, name, 0, 2000, frontend)).toBe(all.nodes[frontend]?.values[name]);
     }
     expect(() => computeMeasure(metrics, 'rate', 0, 2000, 'nobody' as never)).toThrow(
       'no node called nobody',
@@ -99,13 +99,13 @@ describe('computeTotals', () => {
 
 describe('computeSeries', () => {
   it('has a point per bucket, null where there is no data', () => {
-    const points = (...args: Parameters<typeof computeSeries>) =>
+    const getValues = (...args: Parameters<typeof computeSeries>) =>
       computeSeries(...args).points.map(({ value }) => value);
-    expect(points(metrics, 'p50')).toEqual([0.8, null]);
-    expect(points(metrics, 'saturation', front)).toEqual([0.8, 0.7]);
-    expect(points(metrics, 'wasted work')).toEqual([0, 1]);
+    expect(getValues(metrics, 'p50')).toEqual([0.8, null]);
+    expect(getValues(metrics, 'saturation', frontend)).toEqual([0.8, 0.7]);
+    expect(getValues(metrics, 'wasted work')).toEqual([0, 1]);
     expect(computeSeries(metrics, 'errors')).toMatchObject({ unit: 'share', title: 'Errors', node: null });
-    expect(computeSeries(metrics, 'errors', front).description).toContain('rejected');
+    expect(computeSeries(metrics, 'errors', frontend).description).toContain('rejected');
   });
   it('throws if a node measure is requested for users', () => {
     expect(() => computeSeries(metrics, 'saturation')).toThrow('Saturation is measured at a node.');

@@ -1,4 +1,7 @@
-/** Queries on metrics: totals over an interval and time series, for one node or for the users. */
+/**
+ * Queries on metrics: totals over an interval and time series. They cover either one node, or the whole
+ * system as its users see it.
+ */
 
 import { type Micros, type NodeId, SimulationError } from '#/sim';
 import type { Bucket, Metrics } from './buckets';
@@ -7,7 +10,7 @@ import { type Measure, type MeasureName, measureNames, measures } from './measur
 
 export type MeasureValues = Readonly<Record<MeasureName, number | null>>;
 
-export interface Total extends Load {
+export interface LoadWithMeasures extends Load {
   readonly values: MeasureValues;
 }
 
@@ -16,13 +19,13 @@ export interface Totals {
   readonly fromUs: Micros;
   readonly toUs: Micros;
   /** All nodes together, from the users' point of view. */
-  readonly users: Total;
-  readonly nodes: Readonly<Record<NodeId, Total>>;
+  readonly users: LoadWithMeasures;
+  readonly nodes: Readonly<Record<NodeId, LoadWithMeasures>>;
 }
 
 /** Adds the value of every measure to a load. */
-function withMeasures(load: Load, scope: 'users' | 'node'): Total {
-  const values = Object.fromEntries(measureNames.map((name) => [name, measures[name][scope](load)]));
+function withMeasures(load: Load, method: 'computeForUsers' | 'computeForNode'): LoadWithMeasures {
+  const values = Object.fromEntries(measureNames.map((name) => [name, measures[name][method](load)]));
   return { ...load, values: values as Record<MeasureName, number | null> };
 }
 
@@ -33,8 +36,10 @@ export function computeTotals(metrics: Metrics, fromUs: Micros, toUs: Micros): T
   return {
     fromUs: buckets[0]?.fromUs ?? fromUs,
     toUs: buckets.at(-1)?.toUs ?? fromUs,
-    users: withMeasures(sumLoad(buckets, nodes), 'users'),
-    nodes: Object.fromEntries(nodes.map((node) => [node, withMeasures(sumLoad(buckets, [node]), 'node')])),
+    users: withMeasures(sumLoad(buckets, nodes), 'computeForUsers'),
+    nodes: Object.fromEntries(
+      nodes.map((node) => [node, withMeasures(sumLoad(buckets, [node]), 'computeForNode')]),
+    ),
   };
 }
 
@@ -58,9 +63,9 @@ function measureBuckets(
   buckets: readonly Bucket[],
   node: NodeId | undefined,
 ): number | null {
-  if (node === undefined) return measure.users(sumLoad(buckets, nodes));
+  if (node === undefined) return measure.computeForUsers(sumLoad(buckets, nodes));
   if (!nodes.includes(node)) throw new SimulationError(`There is no node called ${node}.`);
-  return measure.node(sumLoad(buckets, [node]));
+  return measure.computeForNode(sumLoad(buckets, [node]));
 }
 
 export interface Point {

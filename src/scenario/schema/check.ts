@@ -5,7 +5,7 @@ import { node, pattern } from './command';
 import { json, micros, name, z } from './zod';
 
 export const check = z.union([
-  /** The outcome that the scenario's observer reports, as `lab run` prints it. */
+  /** The name of the run's outcome, such as "timeout, 1 charge", as the scenario's observer reports it. */
   z.strictObject({ observed: name }),
   /** A number that the scenario's summarizer reports, such as the pizzas baked. */
   z.strictObject({

@@ -42,7 +42,7 @@ const schemaByVerb = {
   duplicate: z.strictObject({ verb: z.literal('duplicate'), message }),
   delay: z.strictObject({ verb: z.literal('delay'), message, byUs: micros }),
   cut: z.strictObject({ verb: z.literal('cut'), links }),
-  mend: z.strictObject({ verb: z.literal('mend'), links }),
+  heal: z.strictObject({ verb: z.literal('heal'), links }),
   rule: z.strictObject({ verb: z.literal('rule'), links, rules }),
   crash: z.strictObject({
     verb: z.literal('crash'),
@@ -104,7 +104,7 @@ const entryTypes: { readonly [T in EntryType]: T } = {
   invoked: 'invoked',
   completed: 'completed',
   late: 'late',
-  waits: 'waits',
+  queued: 'queued',
   chose: 'chose',
   note: 'note',
 };
@@ -131,13 +131,13 @@ const patternFields = z.strictObject({
   /** For `invoked` and `completed`: the id of a call in the `workload`. */
   op: z.optional(name),
   /** A value contained in the message or the written data. */
-  holding: z.optional(operand),
+  contains: z.optional(operand),
   /** For `persisted`: whether the write appends to a list. */
   append: z.optional(z.boolean()),
   /** For `completed`: how the call ended. */
   outcome: z.optional(z.enum(['ok', 'failed', 'unknown'])),
   /** For `completed` and `late`: what the caller observed. */
-  seen: z.optional(z.enum(['value', 'error', 'timeout', 'crash'])),
+  observation: z.optional(z.enum(['value', 'error', 'timeout', 'crash'])),
   /** For `dropped`: why, such as "lost" or "receiver down". */
   reason: z.optional(name),
   /** For `command`: which command. */

@@ -72,7 +72,10 @@ const knob = z.strictObject({
   default: scalar,
   /** Hides the knob under "More settings". */
   advanced: z.optional(z.boolean()),
-  /** The knob only has an effect while another knob has this value, and isn't shown as primary until then. */
+  /**
+   * The knob only has an effect while another knob has this value. Until then it is hidden from the primary
+   * controls.
+   */
   only: z.optional(z.strictObject({ knob: name, is: scalar })),
 });
 export type Knob = z.infer<typeof knob>;
@@ -94,9 +97,12 @@ const action = z.strictObject({
   command: z.optional(command),
   /** Further commands, each with its delay after the press. */
   followUps: z.optional(z.array(z.strictObject({ afterUs: micros, command })).check(z.maxLength(20))),
-  /** Knob values to set. The run then restarts from its opening. */
+  /** Knob values to set. The run then restarts from the scenario's `opening`. */
   setKnobs: z.optional(z.record(name, scalar)),
-  /** If the run has ended, the action applies at the first matching event. Defaults to the opening. */
+  /**
+   * If the run has ended, the action applies at the first matching event. Defaults to the scenario's
+   * `opening`.
+   */
   at: z.optional(pattern),
   /** The action that undoes this one and then replaces its button: "Cut the link", "Repair the link". */
   undo: z.optional(name),
@@ -233,8 +239,8 @@ export const scenario = z.strictObject({
   script: z.optional(z.array(z.union([scriptItem, timedFault]))),
   /** The time and event limits of a run. */
   stop: z.strictObject({ atUs: micros, events: z.optional(z.int()) }),
-  /** The playback speed, in virtual microseconds per second. Only very long runs need to set it. */
-  pace: z._default(z.int().check(z.minimum(100), z.maximum(60_000_000)), 100_000),
+  /** The playback speed, in virtual microseconds per real second. Only very long runs need to set it. */
+  playbackUsPerSecond: z._default(z.int().check(z.minimum(100), z.maximum(60_000_000)), 100_000),
   /** The faults that a learner may inject. */
   faults: z.array(verb),
   /** The sliders, switches and menus of the figure. */
@@ -243,9 +249,9 @@ export const scenario = z.strictObject({
   actions: z.array(action),
   /** How to display each kind of message. */
   kinds: z.record(name, messageKind),
-  /** Named moments that learners can jump to. */
+  /** Named events that learners can jump to. Each is the first event that matches its pattern. */
   moments: z.record(name, z.strictObject({ label: shortText, when: pattern })),
-  /** The figure's initial position. */
+  /** Where the figure is paused when it first appears: at a virtual time, or at one of the `moments`. */
   opening: z.optional(z.union([z.strictObject({ atUs: micros }), z.strictObject({ moment: name })])),
   /** The timestamps that the timeline shows initially. Defaults to none. */
   timestamps: z.optional(z.enum(timestampKinds)),
@@ -255,7 +261,10 @@ export const scenario = z.strictObject({
   ),
   /** Shows the nodes' clocks even while all are accurate. */
   clocks: z.optional(z.boolean()),
-  /** For lessons about calls: the client, the server, and the durable key that records what the server did. */
+  /**
+   * Shows what the server really did next to what the client believes. `key` is the server's durable key that
+   * records it.
+   */
   groundTruth: z.optional(z.strictObject({ client: node, server: node, key: name, unit: shortText })),
   /** Ids of the knobs that are always visible, in order. Defaults to the first four that are not `advanced`. */
   primaryKnobs: z.optional(z.array(name).check(z.minLength(1), z.maxLength(4))),
@@ -263,7 +272,10 @@ export const scenario = z.strictObject({
   primaryActions: z.optional(z.array(name).check(z.maxLength(3))),
   /** A short hint above the controls about what else the learner can do. */
   hint: z.optional(shortText),
-  /** A map behind two nodes. One stays at the first place, and a knob in km moves the other through the rest. */
+  /**
+   * A world map drawn behind a scenario with two nodes. One node stays at the first place. A knob that sets
+   * the distance in km moves the other along the remaining places.
+   */
   map: z.optional(
     z.strictObject({
       node,
@@ -280,7 +292,7 @@ export const scenario = z.strictObject({
         .check(z.minLength(2), z.maxLength(12)),
     }),
   ),
-  /** The name of the protocol's summarizer. Defaults to its first. */
+  /** The name of one of the protocol's summarizers, which write the result sentence. Defaults to the first. */
   summarizer: z.optional(name),
   /** Overrides of the summarizer's sentences, by outcome. */
   results: z.optional(z.record(name, shortText)),
@@ -308,7 +320,7 @@ export const scenario = z.strictObject({
   limitations: z.optional(z.array(shortText).check(z.maxLength(4))),
   /** Required for claims about all schedules. */
   explore: z.optional(bounds),
-  /** The name of the protocol's observer that classifies a finished run. */
+  /** The name of one of the protocol's observers: functions that name the outcome of a finished run. */
   observe: z.optional(name),
   /** The load charts that are shown initially. */
   charts: z.optional(

@@ -1,12 +1,12 @@
 /**
- * One generator per kind of fault. Each uses only allowed verbs, and emits the fault and, if it lasts, its
- * recovery.
+ * One generator for each kind of fault. A generator returns the fault and, if the fault lasts, the event that
+ * ends it. It uses only the command verbs that the nemesis configuration allows.
  */
 
 import type { Latency, LinkRef, LinkRules, Micros, NodeId, Verb } from '#/sim';
 import type { FaultEvent, MessageFault } from '../trial';
 import type { NemesisConfig } from './nemesis';
-import { logUniform, pickOne, pickSubset, type Rng } from './rng';
+import { pickLogUniform, pickOne, pickSubset, type Rng } from './rng';
 
 type FaultGenerator = (rng: Rng, nemesis: NemesisConfig, at: Micros) => readonly FaultEvent[];
 
@@ -15,7 +15,7 @@ const MAX_DURATION_US = 4_000_000;
 /** The maximum number of links in one command. */
 const MAX_LINKS = 64;
 
-const pickDuration = (rng: Rng): Micros => Math.floor(logUniform(rng, MIN_DURATION_US, MAX_DURATION_US));
+const pickDuration = (rng: Rng): Micros => Math.floor(pickLogUniform(rng, MIN_DURATION_US, MAX_DURATION_US));
 
 /** Picks an end time for a fault that starts at `at`. */
 const pickEndTime = (rng: Rng, { faultsEndAt }: NemesisConfig, at: Micros): Micros =>
@@ -24,7 +24,7 @@ const pickEndTime = (rng: Rng, { faultsEndAt }: NemesisConfig, at: Micros): Micr
 const getLinksOfNode = (links: readonly LinkRef[], node: NodeId) =>
   links.filter(({ from, to }) => from === node || to === node);
 
-/** Picks a node, weighted by messages sent half of the time. */
+/** Picks a node. Half of the time, nodes that send more messages are more likely to be picked. */
 const pickNode = (rng: Rng, { nodes, senders }: NemesisConfig): NodeId =>
   pickOne(rng, senders.length > 0 && rng(2) === 0 ? senders : nodes);
 
@@ -40,8 +40,8 @@ const generateCrash: FaultGenerator = (rng, nemesis, at) => {
     const afterUs = rng(2) === 0 ? MIN_DURATION_US : pickDuration(rng);
     return canRestart ? [crashEvent, { at, crashedNode: node, afterUs }] : [crashEvent];
   }
-  const preferred = pickNode(rng, nemesis);
-  const node = mayCrash.includes(preferred) ? preferred : pickOne(rng, mayCrash);
+  const preferredNode = pickNode(rng, nemesis);
+  const node = mayCrash.includes(preferredNode) ? preferredNode : pickOne(rng, mayCrash);
   const crashEvent: FaultEvent = { at, command: { verb: 'crash', node, disk: 'kept' } };
   return canRestart
     ? [crashEvent, { at: pickEndTime(rng, nemesis, at), command: { verb: 'restart', node } }]
@@ -54,15 +54,15 @@ function pickCutLinks(rng: Rng, nemesis: NemesisConfig): readonly LinkRef[] {
   const kind = rng(4);
   if (kind === 0) return pickSubset(rng, links);
   const side = new Set(kind === 1 ? [pickNode(rng, nemesis)] : pickSubset(rng, nodes));
-  const across = links.filter(({ from, to }) => side.has(from) !== side.has(to));
-  const cutLinks = kind === 3 ? across.filter(({ from }) => side.has(from)) : across;
+  const crossingLinks = links.filter(({ from, to }) => side.has(from) !== side.has(to));
+  const cutLinks = kind === 3 ? crossingLinks.filter(({ from }) => side.has(from)) : crossingLinks;
   return cutLinks.length > 0 ? cutLinks : pickSubset(rng, links);
 }
 
 const generateCut: FaultGenerator = (rng, nemesis, at) => {
   const links = pickCutLinks(rng, nemesis).slice(0, MAX_LINKS);
-  const healEvent: FaultEvent = { at: pickEndTime(rng, nemesis, at), command: { verb: 'mend', links } };
-  return [{ at, command: { verb: 'cut', links } }, ...(nemesis.verbs.includes('mend') ? [healEvent] : [])];
+  const healEvent: FaultEvent = { at: pickEndTime(rng, nemesis, at), command: { verb: 'heal', links } };
+  return [{ at, command: { verb: 'cut', links } }, ...(nemesis.verbs.includes('heal') ? [healEvent] : [])];
 };
 
 const generatePause: FaultGenerator = (rng, nemesis, at) => {
@@ -85,13 +85,16 @@ const generateSlowdown: FaultGenerator = (rng, nemesis, at) => {
 const pickLatency = (rng: Rng): Latency => ({
   profile: 'uniform',
   minUs: MIN_DURATION_US,
-  maxUs: Math.floor(logUniform(rng, 10 * MIN_DURATION_US, 1_000_000)),
+  maxUs: Math.floor(pickLogUniform(rng, 10 * MIN_DURATION_US, 1_000_000)),
 });
 
 /** Makes links lossy, duplicating, reordering or slow. */
 const generateLinkDegradation: FaultGenerator = (rng, nemesis, at) => {
   const { links, healthyRules } = nemesis;
-  const affected = (rng(2) === 0 ? links : getLinksOfNode(links, pickNode(rng, nemesis))).slice(0, MAX_LINKS);
+  const affectedLinks = (rng(2) === 0 ? links : getLinksOfNode(links, pickNode(rng, nemesis))).slice(
+    0,
+    MAX_LINKS,
+  );
   const pickProbability = () => (rng(2) === 0 ? 0 : (1 + rng(6)) / 10);
   const probabilities: Partial<LinkRules> = {
     loss: pickProbability() / 2,
@@ -99,10 +102,13 @@ const generateLinkDegradation: FaultGenerator = (rng, nemesis, at) => {
     reorder: pickProbability(),
   };
   const rules = rng(2) === 0 ? probabilities : { ...probabilities, latency: pickLatency(rng) };
-  if (affected.length === 0) return [];
+  if (affectedLinks.length === 0) return [];
   return [
-    { at, command: { verb: 'rule', links: affected, rules } },
-    { at: pickEndTime(rng, nemesis, at), command: { verb: 'rule', links: affected, rules: healthyRules } },
+    { at, command: { verb: 'rule', links: affectedLinks, rules } },
+    {
+      at: pickEndTime(rng, nemesis, at),
+      command: { verb: 'rule', links: affectedLinks, rules: healthyRules },
+    },
   ];
 };
 
@@ -112,16 +118,19 @@ const DEFAULT_MAX_DRIFT_PPM = 10_000;
 /** For protocols that rely on clocks, prefers drift up to the tolerated limit over jumps. */
 const generateClockFault: FaultGenerator = (rng, nemesis, at) => {
   const node = pickNode(rng, nemesis);
-  const sign = () => (rng(2) === 0 ? -1 : 1);
+  const pickSign = () => (rng(2) === 0 ? -1 : 1);
   const maxDriftPpm = nemesis.driftPpm > 0 ? nemesis.driftPpm : DEFAULT_MAX_DRIFT_PPM;
   const change =
     rng(nemesis.driftPpm > 0 ? 4 : 2) !== 1
-      ? { driftPpm: sign() * (rng(2) === 0 ? maxDriftPpm : rng(maxDriftPpm)) }
-      : { stepUs: sign() * Math.floor(logUniform(rng, 1_000, 1_000_000)) };
+      ? { driftPpm: pickSign() * (rng(2) === 0 ? maxDriftPpm : rng(maxDriftPpm)) }
+      : { stepUs: pickSign() * Math.floor(pickLogUniform(rng, 1_000, 1_000_000)) };
   return [{ at, command: { verb: 'clock', node, ...change } }];
 };
 
-/** Half of these wait for a specific kind, since most kinds are in flight only briefly. */
+/**
+ * Half of the generated faults wait for a message of a specific kind, since most kinds are in flight only
+ * briefly.
+ */
 const createMessageFaultGenerator =
   (messageVerb: MessageFault['messageVerb']): FaultGenerator =>
   (rng, { messageKinds }, at) => {
@@ -150,7 +159,7 @@ const GENERATORS: Readonly<Record<Verb, readonly [weight: number, generate: Faul
   invoke: [3, generateCall],
   hold: null,
   release: null,
-  mend: null,
+  heal: null,
   disarm: null,
   restart: null,
   resume: null,

@@ -25,8 +25,8 @@ const config: NemesisConfig = {
   maxFaults: 8,
 };
 
-const generateMany = (nemesis: NemesisConfig, n = 400): readonly FaultSchedule[] =>
-  Array.from({ length: n }, (_, index) => generateSchedule(nemesis, 7, index));
+const generateMany = (nemesis: NemesisConfig, count = 400): readonly FaultSchedule[] =>
+  Array.from({ length: count }, (_, index) => generateSchedule(nemesis, 7, index));
 
 /** Returns the distinct verbs used by the schedules, including those of message faults. */
 const getVerbs = (schedules: readonly FaultSchedule[]): readonly string[] => [
@@ -66,7 +66,7 @@ describe('generateSchedule', () => {
 describe('generated faults', () => {
   it('include every kind if all verbs are allowed', () => {
     const expected: readonly Verb[] = [
-      ...(['crash', 'restart', 'cut', 'mend', 'pause', 'resume', 'slow', 'rule', 'clock'] as const),
+      ...(['crash', 'restart', 'cut', 'heal', 'pause', 'resume', 'slow', 'rule', 'clock'] as const),
       ...(['drop', 'duplicate', 'delay', 'invoke', 'disarm'] as const),
     ];
     expect([...getVerbs(generateMany(config))].sort()).toEqual([...expected].sort());

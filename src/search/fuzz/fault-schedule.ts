@@ -7,7 +7,7 @@ import type { Micros } from '#/sim';
 import type { FaultEvent, Trial } from '../trial';
 import { getWeightedGenerators } from './fault-generators';
 import type { NemesisConfig } from './nemesis';
-import { createRng, logUniform, pickOne, type Rng } from './rng';
+import { createRng, pickLogUniform, pickOne, type Rng } from './rng';
 
 export interface FaultSchedule {
   /** The simulation seed, which varies latencies and random choices. Null selects the scenario's own seed. */
@@ -28,7 +28,10 @@ function pickTime(rng: Rng, { eventTimes, faultsEndAt }: NemesisConfig): Micros 
 const pickTimeNear = (rng: Rng, center: Micros, { faultsEndAt }: NemesisConfig): Micros =>
   Math.max(
     0,
-    Math.min(center + (rng(4) === 0 ? -1 : 1) * Math.floor(logUniform(rng, 1_000, 1_000_000)), faultsEndAt),
+    Math.min(
+      center + (rng(4) === 0 ? -1 : 1) * Math.floor(pickLogUniform(rng, 1_000, 1_000_000)),
+      faultsEndAt,
+    ),
   );
 
 /** Restarts and resumes all nodes at the end, so that final-state properties can hold. */
@@ -38,15 +41,15 @@ const createRecoveryEvents = ({
   nodes,
   verbs,
 }: NemesisConfig): readonly FaultEvent[] => {
-  const commandsFor = (
+  const createCommands = (
     verb: 'disarm' | 'restart' | 'resume',
     targets: NemesisConfig['nodes'],
   ): readonly FaultEvent[] => targets.map((node) => ({ at: faultsEndAt, command: { verb, node } }));
   return [
     ...(verbs.includes('restart')
-      ? [...commandsFor('disarm', mayCrash), ...commandsFor('restart', mayCrash)]
+      ? [...createCommands('disarm', mayCrash), ...createCommands('restart', mayCrash)]
       : []),
-    ...(verbs.includes('resume') ? commandsFor('resume', nodes) : []),
+    ...(verbs.includes('resume') ? createCommands('resume', nodes) : []),
   ];
 };
 
@@ -79,7 +82,7 @@ export function generateSchedule(config: NemesisConfig, seed: number, scheduleIn
   const simulationSeed = rng(1 << 20);
   if (generators.length === 0) return { seed: simulationSeed, faults: [] };
   const nemesis = restrictForSwarm(rng, config);
-  const selected =
+  const selectedGenerators =
     rng(3) === 0 ? generators : Array.from({ length: 1 + rng(4) }, () => pickOne(rng, generators));
   const count = pickFaultCount(rng, nemesis.maxFaults);
   const faults: FaultEvent[] = [];
@@ -87,7 +90,7 @@ export function generateSchedule(config: NemesisConfig, seed: number, scheduleIn
   const isClustered = rng(2) === 0;
   for (let i = 0; i < count; i++) {
     const at = isClustered && rng(4) > 0 ? pickTimeNear(rng, center, nemesis) : pickTime(rng, nemesis);
-    faults.push(...pickOne(rng, selected)(rng, nemesis, at));
+    faults.push(...pickOne(rng, selectedGenerators)(rng, nemesis, at));
   }
   faults.push(...createRecoveryEvents(nemesis));
   faults.sort((a, b) => a.at - b.at);
@@ -103,10 +106,10 @@ const MAX_SHIFT_US = 400_000;
 export function perturbTrial({ calls, faults }: Trial, seed: number, scheduleIndex: number): Trial {
   const rng = createRng(seed, scheduleIndex);
   const simulationSeed = rng(1 << 20);
-  const shifted = faults.map((fault) => {
+  const shiftedFaults = faults.map((fault) => {
     if (rng(2) === 0) return fault;
-    const shiftUs = Math.floor(logUniform(rng, 1_000, MAX_SHIFT_US));
+    const shiftUs = Math.floor(pickLogUniform(rng, 1_000, MAX_SHIFT_US));
     return { ...fault, at: Math.max(0, fault.at + (rng(2) === 0 ? -shiftUs : shiftUs)) };
   });
-  return { seed: simulationSeed, faults: shifted.sort((a, b) => a.at - b.at), calls };
+  return { seed: simulationSeed, faults: shiftedFaults.sort((a, b) => a.at - b.at), calls };
 }

@@ -51,7 +51,7 @@ export interface Counterexample {
   /** The commands of the original failing run. */
   readonly steps: readonly CommandStep[];
   readonly trial: Trial;
-  /** The minimized run. The property is violated from `violation` to the end of the run. */
+  /** The minimized run, in which the property stays violated from `violation` until the end. */
   readonly shrunk: {
     readonly trial: Trial;
     readonly steps: readonly CommandStep[];
@@ -98,8 +98,8 @@ export function* fuzz(options: FuzzOptions): Generator<FuzzProgress, FuzzResult>
     events += result.events;
     for (const reason of result.undecided) undecided.add(reason);
     if (result.violation === null) continue;
-    const first = { scheduleIndex, result, trial: toTrial(schedule.seed, result, calls) };
-    const counterexample = yield* minimize(options, nemesis, checks, first, events);
+    const firstFailure = { scheduleIndex, result, trial: toTrial(schedule.seed, result, calls) };
+    const counterexample = yield* minimize(options, nemesis, checks, firstFailure, events);
     return { counterexample, schedules: scheduleIndex, events, undecided: [...undecided] };
   }
   return { counterexample: null, schedules, events, undecided: [...undecided] };
@@ -126,53 +126,72 @@ function* minimize(
   options: FuzzOptions,
   nemesis: NemesisConfig,
   checks: CheckOptions,
-  first: Failure,
+  firstFailure: Failure,
   events: number,
 ): Generator<FuzzProgress, Counterexample> {
   const { createConfig, protocol, seed, workload: calls } = options;
-  const { property } = first.result.violation as Violation;
+  const { property } = firstFailure.result.violation as Violation;
   const targetChecks: CheckOptions = {
     ...checks,
     properties: checks.properties.filter(({ name }) => name === property),
   };
-  const spent = { events: 0 };
-  const progress = (steps: number): FuzzProgress => ({
+  const budgetUsed = { events: 0 };
+  const createProgress = (steps: number): FuzzProgress => ({
     phase: 'shrinking',
-    schedules: first.scheduleIndex,
+    schedules: firstFailure.scheduleIndex,
     events,
     steps,
   });
-  let best = yield* shrinkFailure(options, targetChecks, first, Number.POSITIVE_INFINITY, spent, progress);
-  spent.events = 0;
+  let best = yield* shrinkFailure(
+    options,
+    targetChecks,
+    firstFailure,
+    Number.POSITIVE_INFINITY,
+    budgetUsed,
+    createProgress,
+  );
+  budgetUsed.events = 0;
   for (
-    let scheduleIndex = first.scheduleIndex + 1;
-    best.shrunk.slice !== null && spent.events < options.refineEvents;
+    let scheduleIndex = firstFailure.scheduleIndex + 1;
+    best.shrunk.slice !== null && budgetUsed.events < options.refineEvents;
     scheduleIndex++
   ) {
-    yield progress(best.shrunk.steps.length);
+    yield createProgress(best.shrunk.steps.length);
     const schedule =
-      2 * spent.events < options.refineEvents
+      2 * budgetUsed.events < options.refineEvents
         ? { ...generateSchedule(nemesis, seed, scheduleIndex), calls }
         : perturbTrial(best.shrunk.trial, seed, scheduleIndex);
     const maxEvents = best.shrunk.violation.index;
     const boundedChecks: CheckOptions = { ...targetChecks, maxEvents };
     const result = runTrial(createConfig(schedule), protocol, schedule.faults, boundedChecks);
-    spent.events += result.events;
+    budgetUsed.events += result.events;
     if (result.violation === null) continue;
-    const next = {
+    const nextFailure = {
       scheduleIndex,
       result,
       trial: toTrial(schedule.seed, result, schedule.calls),
     };
     // Shrinking removes faults but rarely shortens the causal slice, so skip runs whose slice is too long.
-    const reason = explainFailure(options, targetChecks, next.trial);
-    spent.events += SLICE_COST_IN_RUNS * result.events;
-    const maxSteps = reason.slice?.steps ?? 0;
+    const explanation = explainFailure(options, targetChecks, nextFailure.trial);
+    budgetUsed.events += SLICE_COST_IN_RUNS * result.events;
+    const maxSteps = explanation.slice?.steps ?? 0;
     if (maxSteps > getSize(best)) continue;
-    const candidate = yield* shrinkFailure(options, targetChecks, next, maxSteps, spent, progress);
+    const candidate = yield* shrinkFailure(
+      options,
+      targetChecks,
+      nextFailure,
+      maxSteps,
+      budgetUsed,
+      createProgress,
+    );
     if (getSize(candidate) < getSize(best)) best = candidate;
   }
-  return { ...best, scheduleIndex: first.scheduleIndex, steps: first.result.steps, trial: first.trial };
+  return {
+    ...best,
+    scheduleIndex: firstFailure.scheduleIndex,
+    steps: firstFailure.result.steps,
+    trial: firstFailure.trial,
+  };
 }
 
 /** Computing a causal slice costs about as much as this many runs. */
@@ -185,15 +204,15 @@ const getSize = ({ shrunk }: Counterexample): number =>
 /** Finds when a trial's violation starts, and its causal slice. */
 function explainFailure({ createConfig, protocol }: FuzzOptions, targetChecks: CheckOptions, trial: Trial) {
   const config = createConfig(trial);
-  const located = locateViolation(config, protocol, trial, targetChecks);
+  const location = locateViolation(config, protocol, trial, targetChecks);
   const slice = findCausalSlice(
     config,
     protocol,
-    located.steps,
-    located.violation,
+    location.steps,
+    location.violation,
     targetChecks.properties[0] as Property,
   );
-  return { ...located, slice };
+  return { ...location, slice };
 }
 
 function* shrinkFailure(
@@ -202,27 +221,27 @@ function* shrinkFailure(
   { scheduleIndex, result, trial }: Failure,
   /** Candidates whose causal slice has more steps are rejected. */
   maxSteps: number,
-  spent: { events: number },
-  progress: (steps: number) => FuzzProgress,
+  budgetUsed: { events: number },
+  createProgress: (steps: number) => FuzzProgress,
 ): Generator<FuzzProgress, Counterexample> {
   const { createConfig, protocol, maxShrinkRuns } = options;
   let steps = trial.faults.length;
   const fails = (candidate: Trial): boolean => {
     const { violation, events } = runTrial(createConfig(candidate), protocol, candidate.faults, targetChecks);
-    spent.events += events;
+    budgetUsed.events += events;
     if (violation === null) return false;
     if (maxSteps < Number.POSITIVE_INFINITY) {
-      spent.events += SLICE_COST_IN_RUNS * violation.index;
+      budgetUsed.events += SLICE_COST_IN_RUNS * violation.index;
       if ((explainFailure(options, targetChecks, candidate).slice?.steps ?? 0) > maxSteps) return false;
     }
     steps = candidate.faults.length;
     return true;
   };
-  const shrinking = shrink(trial, fails, maxShrinkRuns);
+  const shrinker = shrink(trial, fails, maxShrinkRuns);
   for (;;) {
-    const next = shrinking.next();
+    const next = shrinker.next();
     if (!next.done) {
-      yield progress(steps);
+      yield createProgress(steps);
       continue;
     }
     const shrunkTrial = next.value;
@@ -244,13 +263,13 @@ function locateViolation(
   { faults }: Trial,
   { properties }: CheckOptions,
 ): { readonly steps: readonly CommandStep[]; readonly violation: Violation; readonly events: number } {
-  const streak: { since: Violation | null } = { since: null };
+  const currentViolation: { since: Violation | null } = { since: null };
   const { violation, events, steps } = runTrial(config, protocol, faults, {
     properties,
     interval: 1,
     onCheck: (property, holds, index, at) => {
-      streak.since = holds ? null : (streak.since ?? { property, index, at });
+      currentViolation.since = holds ? null : (currentViolation.since ?? { property, index, at });
     },
   });
-  return { steps, violation: streak.since ?? (violation as Violation), events };
+  return { steps, violation: currentViolation.since ?? (violation as Violation), events };
 }

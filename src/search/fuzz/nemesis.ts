@@ -1,4 +1,7 @@
-/** Derives the nemesis configuration from a fault-free baseline run. */
+/**
+ * Derives the configuration of the nemesis (Jepsen's term for the fault injector) from a fault-free baseline
+ * run.
+ */
 
 import {
   DEFAULT_RULES,

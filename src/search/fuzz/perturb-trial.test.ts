@@ -8,13 +8,13 @@ const restartAt = (at: number) => ({
   command: { verb: 'restart', node: nodeId(`n${at}`) } satisfies Command,
 });
 const trial: Trial = { seed: 7, faults: [restartAt(0), restartAt(1_000), restartAt(500_000)], calls: [] };
-const perturbed = Array.from({ length: 50 }, (_, index) => perturbTrial(trial, 1, index));
+const perturbedTrials = Array.from({ length: 50 }, (_, index) => perturbTrial(trial, 1, index));
 
 it('keeps the same commands and calls, sorted by time and never before time 0', () => {
-  const commandsOf = ({ faults }: Trial) =>
+  const serializeCommands = ({ faults }: Trial) =>
     faults.map((fault) => ('command' in fault ? JSON.stringify(fault.command) : '')).sort();
-  for (const candidate of perturbed) {
-    expect(commandsOf(candidate)).toEqual(commandsOf(trial));
+  for (const candidate of perturbedTrials) {
+    expect(serializeCommands(candidate)).toEqual(serializeCommands(trial));
     const times = candidate.faults.map(({ at }) => at);
     expect(times).toEqual([...times].sort((a, b) => a - b));
     expect(times[0]).toBeGreaterThanOrEqual(0);
@@ -23,7 +23,7 @@ it('keeps the same commands and calls, sorted by time and never before time 0', 
 });
 
 it('is deterministic, and varies the seed and times with the index', () => {
-  expect(perturbTrial(trial, 1, 3)).toEqual(perturbed[3]);
-  expect(new Set(perturbed.map(({ seed }) => seed)).size).toBeGreaterThan(45);
-  expect(new Set(perturbed.map(({ faults }) => JSON.stringify(faults))).size).toBeGreaterThan(25);
+  expect(perturbTrial(trial, 1, 3)).toEqual(perturbedTrials[3]);
+  expect(new Set(perturbedTrials.map(({ seed }) => seed)).size).toBeGreaterThan(45);
+  expect(new Set(perturbedTrials.map(({ faults }) => JSON.stringify(faults))).size).toBeGreaterThan(25);
 });

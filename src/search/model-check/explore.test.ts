@@ -11,7 +11,7 @@ interface System {
 const createSimulation = ({ config, protocol }: System, budgets: Partial<Budgets> = {}) =>
   new UntimedSimulation(config, protocol, { ...systems.NO_FAULTS, ...budgets }, { trace: null });
 
-const count = (system: System, budgets: Partial<Budgets> = {}) => {
+const countStates = (system: System, budgets: Partial<Budgets> = {}) => {
   const { states, edges, depth, terminalStates, complete } = explore(
     createSimulation(system, budgets),
     systems.UNBOUNDED,
@@ -37,14 +37,14 @@ function enumeratePaths(create: () => UntimedSimulation): {
   const walk = (path: readonly Choice[]) => {
     const current = replay(path);
     keys.add(current.stateKey());
-    const open = [...current.choices()];
-    if (open.length === 0) {
+    const pendingChoices = [...current.choices()];
+    if (pendingChoices.length === 0) {
       terminalKeys.add(current.stateKey());
       paths++;
     }
-    for (let choice = open.pop(); choice; choice = open.pop()) {
+    for (let choice = pendingChoices.pop(); choice; choice = pendingChoices.pop()) {
       const simulation = replay(path);
-      open.push(...simulation.alternatives(choice, simulation.take(choice)));
+      pendingChoices.push(...simulation.alternatives(choice, simulation.take(choice)));
       walk([...path, choice]);
     }
   };
@@ -54,7 +54,7 @@ function enumeratePaths(create: () => UntimedSimulation): {
 
 describe('state counts', () => {
   it('finds every subset of three messages stored in a set', () => {
-    expect(count(systems.setSink('a', 'b', 'c'))).toEqual({
+    expect(countStates(systems.setSink('a', 'b', 'c'))).toEqual({
       states: 8,
       edges: 12,
       depth: 3,
@@ -62,7 +62,7 @@ describe('state counts', () => {
     });
   });
   it('finds every ordering of every subset of three logged messages', () => {
-    expect(count(systems.loggingSink('a', 'b', 'c'))).toEqual({
+    expect(countStates(systems.loggingSink('a', 'b', 'c'))).toEqual({
       states: 16,
       edges: 15,
       depth: 3,
@@ -70,7 +70,7 @@ describe('state counts', () => {
     });
   });
   it('treats identical messages as interchangeable', () => {
-    expect(count(systems.countingSink('a', 'a', 'a'))).toEqual({
+    expect(countStates(systems.countingSink('a', 'a', 'a'))).toEqual({
       states: 4,
       edges: 3,
       depth: 3,
@@ -78,11 +78,14 @@ describe('state counts', () => {
     });
   });
   it('explores the loss of either of two messages', () => {
-    expect(count(systems.setSink('a', 'b'), { maxLost: 1 })).toMatchObject({ states: 8, terminalStates: 3 });
+    expect(countStates(systems.setSink('a', 'b'), { maxLost: 1 })).toMatchObject({
+      states: 8,
+      terminalStates: 3,
+    });
   });
   it('explores the duplication of a message', () => {
     // Without a copy: in flight, delivered. With a copy: both in flight, one delivered, both delivered.
-    expect(count(systems.countingSink('a'), { maxDuplicated: 1 })).toMatchObject({
+    expect(countStates(systems.countingSink('a'), { maxDuplicated: 1 })).toMatchObject({
       states: 5,
       terminalStates: 2,
     });
@@ -90,37 +93,45 @@ describe('state counts', () => {
   it('explores crashes before, between and after two writes', () => {
     const crashBudget = { maxCrashes: 1, mayCrash: [systems.twoWriteSink().config.nodes[1]?.id as never] };
     // Initial; both written; crashed after 0, 1 or 2 writes; restarted after 0, 1 or 2 writes.
-    expect(count(systems.twoWriteSink(), crashBudget)).toMatchObject({ states: 8, terminalStates: 4 });
+    expect(countStates(systems.twoWriteSink(), crashBudget)).toMatchObject({ states: 8, terminalStates: 4 });
   });
   it('explores every result of nested random choices', () => {
-    expect(count(systems.randomSink())).toEqual({ states: 5, edges: 4, depth: 1, terminalStates: 4 });
+    expect(countStates(systems.randomSink())).toEqual({ states: 5, edges: 4, depth: 1, terminalStates: 4 });
   });
 });
 
 describe('agrees with a naive enumeration of paths', () => {
   const cases: [string, System, Partial<Budgets>][] = [
-    ['marked', systems.setSink('a', 'b', 'c'), { maxLost: 1, maxDuplicated: 1 }],
-    ['logged', systems.loggingSink('a', 'b'), { maxLost: 1, maxDuplicated: 1 }],
-    ['written', systems.twoWriteSink(), { maxCrashes: 1, maxLost: 1, maxDuplicated: 1 }],
-    ['thrown', systems.randomSink(), { maxDuplicated: 1, maxCrashes: 1 }],
+    ['set sink', systems.setSink('a', 'b', 'c'), { maxLost: 1, maxDuplicated: 1 }],
+    ['logging sink', systems.loggingSink('a', 'b'), { maxLost: 1, maxDuplicated: 1 }],
+    ['two-write sink', systems.twoWriteSink(), { maxCrashes: 1, maxLost: 1, maxDuplicated: 1 }],
+    ['random sink', systems.randomSink(), { maxDuplicated: 1, maxCrashes: 1 }],
   ];
   it.each(cases)('%s', (_, system, budgets) => {
-    const naive = enumeratePaths(() => createSimulation(system, budgets));
+    const reference = enumeratePaths(() => createSimulation(system, budgets));
     const result = explore(createSimulation(system, budgets), systems.UNBOUNDED);
-    expect(result.states).toBe(naive.keys.size);
-    expect(result.terminalStates).toBe(naive.terminalKeys.size);
-    expect(naive.paths).toBeGreaterThan(result.terminalStates);
+    expect(result.states).toBe(reference.keys.size);
+    expect(result.terminalStates).toBe(reference.terminalKeys.size);
+    expect(reference.paths).toBeGreaterThan(result.terminalStates);
   });
 });
 
 describe('state identity', () => {
   it('ignores time, so a repeating timer adds states only if it counts its ticks', () => {
-    expect(count(systems.repeatingTimer())).toEqual({ states: 1, edges: 1, depth: 0, terminalStates: 0 });
-    const counting = explore(createSimulation(systems.repeatingTimer(true)), { depth: 50, states: 1000 });
-    expect(counting).toMatchObject({ states: 51, complete: false });
+    expect(countStates(systems.repeatingTimer())).toEqual({
+      states: 1,
+      edges: 1,
+      depth: 0,
+      terminalStates: 0,
+    });
+    const countingResult = explore(createSimulation(systems.repeatingTimer(true)), {
+      depth: 50,
+      states: 1000,
+    });
+    expect(countingResult).toMatchObject({ states: 51, complete: false });
   });
   it('ignores operation outcomes unless there are terminal checks', () => {
-    expect(count(systems.hiddenOutcomeClient()).states).toBe(2);
+    expect(countStates(systems.hiddenOutcomeClient()).states).toBe(2);
   });
 });
 
@@ -140,7 +151,7 @@ describe('bounds', () => {
 });
 
 describe('outcomes and terminal checks', () => {
-  const observeDie = () => ({
+  const createDieOptions = () => ({
     ...systems.UNBOUNDED,
     observe: (view: ReturnType<UntimedSimulation['view']>) => {
       const { die } = (view.nodes[1]?.state ?? {}) as { die?: number };
@@ -149,8 +160,8 @@ describe('outcomes and terminal checks', () => {
   });
   it('lists outcomes sorted by label, each with a path that reaches it', () => {
     const system = systems.randomSink();
-    const { outcomes } = explore(createSimulation(system), observeDie());
-    expect(Object.entries(outcomes).map(([name, { count }]) => [name, count])).toEqual([
+    const { outcomes } = explore(createSimulation(system), createDieOptions());
+    expect(Object.entries(outcomes).map(([name, { count: countStates }]) => [name, countStates])).toEqual([
       ['die 1', 1],
       ['die 2', 1],
       ['die 3', 2],
@@ -158,33 +169,33 @@ describe('outcomes and terminal checks', () => {
     for (const [name, { path }] of Object.entries(outcomes)) {
       const simulation = createSimulation(system);
       for (const choice of path) simulation.take(choice);
-      expect(observeDie().observe(simulation.view())).toBe(name);
+      expect(createDieOptions().observe(simulation.view())).toBe(name);
     }
   });
   it('returns a shortest path', () => {
     const { outcomes } = explore(createSimulation(systems.setSink('a', 'b'), { maxDuplicated: 2 }), {
       ...systems.UNBOUNDED,
-      observe: () => 'over',
+      observe: () => 'done',
     });
-    expect(outcomes.over?.path).toHaveLength(2);
+    expect(outcomes.done?.path).toHaveLength(2);
   });
   it('passes operations to terminal checks even if node state does not reflect them', () => {
     const terminalChecks = {
-      lost: (_: unknown, ops: readonly { outcome: string }[]) => ops[0]?.outcome !== 'ok',
+      neverWins: (_: unknown, ops: readonly { outcome: string }[]) => ops[0]?.outcome !== 'ok',
     };
-    expect(count(systems.hiddenOutcomeClient()).states).toBe(2);
+    expect(countStates(systems.hiddenOutcomeClient()).states).toBe(2);
     const result = explore(createSimulation(systems.hiddenOutcomeClient()), {
       ...systems.UNBOUNDED,
       terminalChecks,
     });
     expect(result.states).toBe(3);
-    expect(result.violations.lost).toMatchObject({ count: 1 });
-    expect(result.violations.lost?.path).toEqual([{ do: 'invoke', node: 'client', chose: [1] }]);
+    expect(result.violations.neverWins).toMatchObject({ count: 1 });
+    expect(result.violations.neverWins?.path).toEqual([{ do: 'invoke', node: 'client', chose: [1] }]);
   });
   it('reports no violation for a property that holds', () => {
     const result = explore(createSimulation(systems.hiddenOutcomeClient()), {
       ...systems.UNBOUNDED,
-      terminalChecks: { fine: () => true },
+      terminalChecks: { alwaysTrue: () => true },
     });
     expect(result.violations).toEqual({});
   });
@@ -192,9 +203,9 @@ describe('outcomes and terminal checks', () => {
 
 describe('invariants', () => {
   const invariants = {
-    few: (view: ReturnType<UntimedSimulation['view']>) => {
-      const marks = view.nodes[1]?.state as Record<string, boolean>;
-      return Object.keys(marks).length < 2;
+    fewerThanTwo: (view: ReturnType<UntimedSimulation['view']>) => {
+      const received = view.nodes[1]?.state as Record<string, boolean>;
+      return Object.keys(received).length < 2;
     },
   };
   it('are checked in every state and report the shallowest violation', () => {
@@ -203,16 +214,16 @@ describe('invariants', () => {
       invariants,
     });
     expect(result).toMatchObject({ states: 8, complete: true });
-    expect(result.violations.few).toMatchObject({ count: 4 });
-    expect(result.violations.few?.path).toHaveLength(2);
+    expect(result.violations.fewerThanTwo).toMatchObject({ count: 4 });
+    expect(result.violations.fewerThanTwo?.path).toHaveLength(2);
   });
   it('can stop the exploration at the first violation', () => {
     const options = { ...systems.UNBOUNDED, invariants, stopAtViolation: true };
     const result = explore(createSimulation(systems.setSink('a', 'b', 'c')), options);
     expect(result.complete).toBe(false);
-    expect(result.violations.few).toMatchObject({ count: 1 });
-    const passing = { ...options, invariants: { fine: () => true } };
-    expect(explore(createSimulation(systems.setSink('a', 'b', 'c')), passing)).toMatchObject({
+    expect(result.violations.fewerThanTwo).toMatchObject({ count: 1 });
+    const passingOptions = { ...options, invariants: { alwaysTrue: () => true } };
+    expect(explore(createSimulation(systems.setSink('a', 'b', 'c')), passingOptions)).toMatchObject({
       complete: true,
       states: 8,
     });

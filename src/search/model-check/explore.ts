@@ -25,25 +25,28 @@ interface StateGroup {
   readonly path: readonly Choice[];
 }
 
-interface TallyEntry {
+interface LabelCount {
   count: number;
-  readonly first: number;
-  /** The member of the orbit that has the label; null without symmetry reduction. */
+  readonly firstState: number;
+  /**
+   * With symmetry reduction, the specific state that has the label, among those that `firstState` represents.
+   * Otherwise null.
+   */
   readonly row: Int32Array | null;
 }
 
 /** Counts states by label, remembering the first and therefore shallowest state of each. */
-class Tally {
-  private readonly entries = new Map<string, TallyEntry>();
+class LabelCounter {
+  private readonly entries = new Map<string, LabelCount>();
 
   get size(): number {
     return this.entries.size;
   }
 
-  add(name: string, state: number, row: Int32Array | null): void {
-    const entry = this.entries.get(name);
+  add(label: string, state: number, row: Int32Array | null): void {
+    const entry = this.entries.get(label);
     if (entry) entry.count++;
-    else this.entries.set(name, { count: 1, first: state, row });
+    else this.entries.set(label, { count: 1, firstState: state, row });
   }
 
   /** Returns the groups sorted by label. */
@@ -52,7 +55,7 @@ class Tally {
   ): Readonly<Record<string, StateGroup>> {
     const entries = [...this.entries].sort(([a], [b]) => (a < b ? -1 : 1));
     return Object.fromEntries(
-      entries.map(([name, { count, first, row }]) => [name, { count, path: pathTo(first, row) }]),
+      entries.map(([label, { count, firstState, row }]) => [label, { count, path: pathTo(firstState, row) }]),
     );
   }
 }
@@ -123,8 +126,8 @@ export interface Exploration {
   /** The number of states explored. */
   readonly states: number;
   /**
-   * The number of states before symmetry reduction; all counts below are in these terms. Null with
-   * partial-order reduction, where it is unknown.
+   * The number of states that would exist without symmetry reduction. The counts below also refer to
+   * unreduced states. Null with partial-order reduction, where the number is unknown.
    */
   readonly representedStates: number | null;
   /** The groups of nodes found to be symmetric, by name. */
@@ -182,7 +185,10 @@ class Explorer implements EdgeVisitor {
   /** By state: its parent in the search tree, and the move from there. */
   private readonly parents: number[] = [];
   private readonly moves: (Move | null)[] = [];
-  /** By state: the size of its orbit. Empty without symmetry reduction. */
+  /**
+   * By state: the size of its orbit, the set of states that are symmetric to it. Empty without symmetry
+   * reduction.
+   */
   private readonly orbitSizes: number[] = [];
   /** The state being expanded, and whether its successors are within the depth bound. */
   private current = -1;
@@ -190,8 +196,8 @@ class Explorer implements EdgeVisitor {
   private edges = 0;
   private terminalStates = 0;
   private complete = true;
-  private readonly outcomes = new Tally();
-  private readonly violations = new Tally();
+  private readonly outcomes = new LabelCounter();
+  private readonly violations = new LabelCounter();
   private readonly terminalChecks: NamedPredicates;
   private readonly invariants: NamedPredicates;
   private readonly goalChecker: GoalChecker | null;
@@ -263,8 +269,8 @@ class Explorer implements EdgeVisitor {
     const { graph, states } = this;
     if (this.invariants.length > 0) this.checkState(this.invariants, state, depth);
     if (this.goalChecker) {
-      this.forEachInOrbit(state, (rows, at) =>
-        this.goalChecker?.evaluate(state, graph.view(rows, at, depth)),
+      this.forEachInOrbit(state, (rows, offset) =>
+        this.goalChecker?.evaluate(state, graph.view(rows, offset, depth)),
       );
     }
     this.current = state;
@@ -289,7 +295,7 @@ class Explorer implements EdgeVisitor {
     if (state < 0) return;
     this.parents.push(this.current);
     this.moves.push(move);
-    if (representative) this.orbitSizes.push(representative.weight);
+    if (representative) this.orbitSizes.push(representative.orbitSize);
   }
 
   /** Labels and checks a terminal state. */
@@ -297,17 +303,17 @@ class Explorer implements EdgeVisitor {
     this.terminalStates += this.orbitSize(state);
     const { observe } = this.options;
     if (observe) {
-      this.forEachInOrbit(state, (rows, at, row) => {
-        this.outcomes.add(observe(this.graph.view(rows, at, depth)), state, row);
+      this.forEachInOrbit(state, (rows, offset, row) => {
+        this.outcomes.add(observe(this.graph.view(rows, offset, depth)), state, row);
       });
     }
     if (this.terminalChecks.length > 0) this.checkState(this.terminalChecks, state, depth);
   }
 
   private checkState(predicates: NamedPredicates, state: number, depth: number): void {
-    this.forEachInOrbit(state, (rows, at, row) => {
-      const view = this.graph.view(rows, at, depth);
-      const operations = this.graph.operations(rows, at);
+    this.forEachInOrbit(state, (rows, offset, row) => {
+      const view = this.graph.view(rows, offset, depth);
+      const operations = this.graph.operations(rows, offset);
       for (const [name, holds] of predicates) {
         if (!holds(view, operations)) this.violations.add(name, state, row);
       }
@@ -317,22 +323,24 @@ class Explorer implements EdgeVisitor {
   /** Visits every state in a representative's orbit, since predicates may distinguish symmetric nodes. */
   private forEachInOrbit(
     state: number,
-    visit: (rows: Int32Array, at: number, row: Int32Array | null) => void,
+    visit: (rows: Int32Array, offset: number, row: Int32Array | null) => void,
   ): void {
     const { rows } = this.states;
-    const at = state * this.graph.width;
-    if (this.symmetry === null) visit(rows, at, null);
-    else for (const row of this.symmetry.getOrbit(rows.slice(at, at + this.graph.width))) visit(row, 0, row);
+    const offset = state * this.graph.width;
+    if (this.symmetry === null) visit(rows, offset, null);
+    else
+      for (const row of this.symmetry.getOrbit(rows.slice(offset, offset + this.graph.width)))
+        visit(row, 0, row);
   }
 
   /** Returns a shortest path to a state, or to the member `row` of its orbit. */
   private pathTo(state: number, row: Int32Array | null): readonly Choice[] {
     const chain: number[] = [];
-    for (let at = state; at > 0; at = this.parents[at] as number) chain.push(at);
-    const getAncestorRows = () => chain.map((at) => this.getRow(this.parents[at] as number));
+    for (let id = state; id > 0; id = this.parents[id] as number) chain.push(id);
+    const getAncestorRows = () => chain.map((id) => this.getRow(this.parents[id] as number));
     const moves = this.symmetry
       ? this.symmetry.reconstructMoves(row ?? this.getRow(state), getAncestorRows())
-      : chain.map((at) => this.moves[at] as Move);
+      : chain.map((id) => this.moves[id] as Move);
     return this.graph.toChoices(moves.reverse());
   }
 

@@ -53,24 +53,24 @@ class EdgeList {
     const { starts, sources } = this.indexByTarget(stateCount);
     const reaches = new Uint8Array(stateCount);
     const stack: number[] = [];
-    const mark = (state: number) => {
+    const visit = (state: number) => {
       if (reaches[state] === 1) return;
       reaches[state] = 1;
       stack.push(state);
     };
-    for (let state = 0; state < stateCount; state++) if (isTarget(state)) mark(state);
+    for (let state = 0; state < stateCount; state++) if (isTarget(state)) visit(state);
     for (let state = stack.pop(); state !== undefined; state = stack.pop()) {
       const end = starts[state + 1] as number;
-      for (let i = starts[state] as number; i < end; i++) mark(sources[i] as number);
+      for (let i = starts[state] as number; i < end; i++) visit(sources[i] as number);
     }
     return reaches;
   }
 }
 
 function doubleCapacity(array: Int32Array): Int32Array<ArrayBuffer> {
-  const grown = new Int32Array(2 * array.length);
-  grown.set(array);
-  return grown;
+  const resized = new Int32Array(2 * array.length);
+  resized.set(array);
+  return resized;
 }
 
 /** A condition that must remain reachable. */
@@ -86,9 +86,12 @@ export interface GoalResult {
   readonly holds: boolean | null;
   /** The number of states selected by `Goal.from`. */
   readonly checked: number;
-  /** The number of those from which the goal is unreachable. These are certain even if a bound was reached. */
+  /**
+   * The number of checked states from which the goal is unreachable. This is certain even if a bound was
+   * reached.
+   */
   readonly stuck: number;
-  /** The number of those whose only remaining paths lead past a bound. */
+  /** The number of checked states from which the goal could only be reached through unexplored states. */
   readonly undecided: number;
   /** A shortest path to a stuck state. */
   readonly path: readonly Choice[] | null;
@@ -102,31 +105,31 @@ export class GoalChecker {
   private readonly edges = new EdgeList();
   private readonly goals: readonly (readonly [string, Goal])[];
   /** By goal, then by state: a combination of `SELECTED` and `SATISFIED`. */
-  private readonly marks: number[][];
+  private readonly flags: number[][];
 
   constructor(
     goals: Readonly<Record<string, Goal>>,
     private readonly staysDown: boolean,
   ) {
     this.goals = Object.entries(goals);
-    this.marks = this.goals.map(() => []);
+    this.flags = this.goals.map(() => []);
   }
 
   /**
    * Evaluates the goals in a state.
-   * @throws {SimulationError} If a goal gives different results within one orbit.
+   * @throws {SimulationError} If a goal gives different results for symmetric states.
    */
   evaluate(state: number, view: View): void {
     this.goals.forEach(([name, { holds, from }], i) => {
-      const selected = from === undefined || from(view) ? SELECTED : 0;
-      const mark = selected + (holds(view) ? SATISFIED : 0);
-      const marks = this.marks[i] as number[];
-      if (marks[state] !== undefined && marks[state] !== mark) {
+      const selectedFlag = from === undefined || from(view) ? SELECTED : 0;
+      const flagBits = selectedFlag + (holds(view) ? SATISFIED : 0);
+      const stateFlags = this.flags[i] as number[];
+      if (stateFlags[state] !== undefined && stateFlags[state] !== flagBits) {
         throw new SimulationError(
           `Symmetry reduction failed: "${name}" distinguishes interchangeable nodes.`,
         );
       }
-      marks[state] = mark;
+      stateFlags[state] = flagBits;
     });
   }
 
@@ -143,32 +146,35 @@ export class GoalChecker {
     return choice.crashAfter === undefined;
   }
 
-  /** @param weight Returns the size of a state's orbit. */
+  /**
+   * Returns the result of each goal.
+   * @param getOrbitSize Returns the number of symmetric states that a stored state represents.
+   */
   getResults(
     stateCount: number,
     isComplete: boolean,
     pathTo: (state: number) => readonly Choice[],
-    weight: (state: number) => number,
+    getOrbitSize: (state: number) => number,
   ): Record<string, GoalResult> {
     return Object.fromEntries(
       this.goals.map(([name], i) => {
-        const marks = this.marks[i] as number[];
-        const hasFlag = (state: number, flag: number) => ((marks[state] ?? 0) & flag) !== 0;
+        const stateFlags = this.flags[i] as number[];
+        const hasFlag = (state: number, flag: number) => ((stateFlags[state] ?? 0) & flag) !== 0;
         const reachesGoal = this.edges.findStatesReaching(stateCount, (state) => hasFlag(state, SATISFIED));
         // An unevaluated state might satisfy the goal or lead anywhere.
         const reachesUnknown = this.edges.findStatesReaching(
           stateCount,
-          (s) => marks[s] === undefined || this.edges.isTruncated(s),
+          (s) => stateFlags[s] === undefined || this.edges.isTruncated(s),
         );
         const counts = { checked: 0, stuck: 0, undecided: 0 };
         let firstStuck = -1;
         for (let state = 0; state < stateCount; state++) {
           if (!hasFlag(state, SELECTED)) continue;
-          counts.checked += weight(state);
+          counts.checked += getOrbitSize(state);
           if (reachesGoal[state] === 1) continue;
-          if (reachesUnknown[state] === 1) counts.undecided += weight(state);
+          if (reachesUnknown[state] === 1) counts.undecided += getOrbitSize(state);
           else {
-            counts.stuck += weight(state);
+            counts.stuck += getOrbitSize(state);
             if (firstStuck < 0) firstStuck = state;
           }
         }

@@ -30,7 +30,7 @@ const summarizeTerminalStates = ({ complete, terminalStates, outcomes }: Explora
 });
 
 const reaction = fc.record<Reaction>({
-  grow: fc.integer({ min: 0, max: MAX_LEVEL }),
+  levelIncrease: fc.integer({ min: 0, max: MAX_LEVEL }),
   send: fc.constantFrom('nothing', 'back', 'hub', 'peers', 'first'),
   kind: fc.constantFrom(...KINDS),
   recordsSender: fc.boolean(),
@@ -72,9 +72,9 @@ describe('randomly generated protocols', () => {
 });
 
 it.each([
-  ['marked', systems.setSink('a', 'b', 'c'), { maxLost: 1, maxDuplicated: 1 }],
-  ['written', systems.twoWriteSink(), { maxCrashes: 1, maxDuplicated: 1 }],
-  ['thrown', systems.randomSink(), { maxDuplicated: 1 }],
+  ['set sink', systems.setSink('a', 'b', 'c'), { maxLost: 1, maxDuplicated: 1 }],
+  ['two-write sink', systems.twoWriteSink(), { maxCrashes: 1, maxDuplicated: 1 }],
+  ['random sink', systems.randomSink(), { maxDuplicated: 1 }],
 ])("preserves every order of one node's events: %s", (_, system, faults) => {
   const full = explore(createSimulation(system, faults), baseOptions);
   expect(

@@ -23,7 +23,7 @@ const exploreCommit = (params: object, options: object = {}) =>
   exploreScenario(scenario, module, { variant: { params: params as never }, ...options });
 
 /** Extracts the results that a reduction must preserve. */
-function verdicts({
+function summarizeResults({
   representedStates,
   depth,
   complete,
@@ -32,12 +32,12 @@ function verdicts({
   violations,
   goals,
 }: Exploration) {
-  const lengths = (groups: Exploration['outcomes']) =>
+  const summarizeGroups = (groups: Exploration['outcomes']) =>
     Object.entries(groups).map(([name, { count, path }]) => [name, count, path.length]);
-  const reach = Object.entries(goals).map(([name, { path, ...rest }]) => [name, rest, path?.length]);
+  const goalResults = Object.entries(goals).map(([name, { path, ...rest }]) => [name, rest, path?.length]);
   return {
-    ...{ representedStates, depth, complete, terminalStates, reach },
-    ...{ outcomes: lengths(outcomes), violations: lengths(violations) },
+    ...{ representedStates, depth, complete, terminalStates, reach: goalResults },
+    ...{ outcomes: summarizeGroups(outcomes), violations: summarizeGroups(violations) },
   };
 }
 
@@ -48,10 +48,10 @@ describe('two-phase commit', () => {
     [5, 8832, 314],
     [6, 50_816, 553],
   ])(
-    'with %i resource managers represents the published %i states by %i',
-    (resourceManagers, all, states) => {
+    'with %i resource managers, reduces the published %i states to %i',
+    (resourceManagers, unreducedStates, states) => {
       const result = exploreCommit({ resourceManagers }, { reduce: 'symmetry' });
-      expect(result).toMatchObject({ states, representedStates: all, complete: true });
+      expect(result).toMatchObject({ states, representedStates: unreducedStates, complete: true });
       expect(result.interchangeable[0]).toHaveLength(resourceManagers);
     },
   );
@@ -59,7 +59,7 @@ describe('two-phase commit', () => {
   it.each([
     ['none', {}],
     ['none', singleDelivery],
-    ['counts-copies', { redelivers: false, maxDuplicated: 1 }],
+    ['counts-duplicates', { redelivers: false, maxDuplicated: 1 }],
     ['majority-is-enough', {}],
     ['prepared-may-abort', { redelivers: false }],
   ])('mutant %s with bounds %o gives the same results as full exploration', (mutant, bounds) => {
@@ -68,7 +68,7 @@ describe('two-phase commit', () => {
     const full = exploreCommit(params, checks);
     const result = exploreCommit(params, { ...checks, reduce: 'symmetry' });
     expect(result.states).toBeLessThan(full.states);
-    expect(verdicts(result)).toEqual(verdicts(full));
+    expect(summarizeResults(result)).toEqual(summarizeResults(full));
   });
   it('throws if the manager may crash mid-broadcast, since the send order depends on names', () => {
     const bounds = { maxCrashes: 1, mayCrash: ['tm'] };
@@ -79,8 +79,8 @@ describe('two-phase commit', () => {
 });
 
 it('finds every leader of a three-node Raft election in which two servers are symmetric', async () => {
-  const three = schema.parse(await scenarioLoaders['raft-three']());
-  const result = exploreScenario(three, await loadProtocol('raft'), {
+  const raftScenario = schema.parse(await scenarioLoaders['raft-three']());
+  const result = exploreScenario(raftScenario, await loadProtocol('raft'), {
     variant: { workload: [] },
     reduce: 'symmetry',
   });
@@ -91,7 +91,7 @@ it('finds every leader of a three-node Raft election in which two servers are sy
 });
 
 const reaction = fc.record<Reaction>({
-  grow: fc.integer({ min: 0, max: MAX_LEVEL }),
+  levelIncrease: fc.integer({ min: 0, max: MAX_LEVEL }),
   send: fc.constantFrom('nothing', 'back', 'hub', 'peers'),
   kind: fc.constantFrom(...KINDS),
   recordsSender: fc.boolean(),
@@ -107,9 +107,9 @@ const createSimulation = (
   budgets = systems.NO_FAULTS,
 ) => new UntimedSimulation(config, protocol, budgets, { trace: null });
 const serializeNodes = (view: View) => JSON.stringify(view.nodes.map((n) => n.state));
-const getLevel = (view: View, i: number) => (view.nodes[i]?.state as { at?: number } | null)?.at ?? 0;
+const getLevel = (view: View, i: number) => (view.nodes[i]?.state as { level?: number } | null)?.level ?? 0;
 
-/** Checks of every kind, some of which distinguish the peers. */
+/** An outcome label, an invariant and a goal. The first two distinguish the peers. */
 const baseOptions: ExploreOptions = {
   ...systems.UNBOUNDED,
   observe: serializeNodes,
@@ -127,7 +127,7 @@ describe('randomly generated protocols', () => {
           ...baseOptions,
           symmetry: { groups: [system.peerIndexes] },
         });
-        expect(verdicts(result)).toEqual(verdicts(full));
+        expect(summarizeResults(result)).toEqual(summarizeResults(full));
         for (const [name, { path }] of Object.entries(result.outcomes)) {
           const run = createSimulation(system);
           for (const choice of path as readonly Choice[]) run.take(choice);
@@ -140,13 +140,13 @@ describe('randomly generated protocols', () => {
 });
 
 describe('unsound reductions', () => {
-  const ignore: Reaction = { grow: 0, send: 'nothing', kind: 'a', recordsSender: false };
+  const ignore: Reaction = { levelIncrease: 0, send: 'nothing', kind: 'a', recordsSender: false };
   const onTimer = (timer: Reaction): ReactionTable => [
     [ignore, ignore, timer],
     [ignore, ignore, ignore],
   ];
   const sendOnTimer = (send: Reaction['send']) =>
-    onTimer({ grow: MAX_LEVEL, send, kind: 'a', recordsSender: false });
+    onTimer({ levelIncrease: MAX_LEVEL, send, kind: 'a', recordsSender: false });
   const exploreReduced = (system: System, options: object = {}) =>
     explore(createSimulation(system), {
       ...systems.UNBOUNDED,
@@ -176,9 +176,9 @@ describe('unsound reductions', () => {
     ).toThrow(/cannot check "answered"/);
   });
   it('throws if the protocol declares no symmetry', async () => {
-    const call = schema.parse(await scenarioLoaders.call());
+    const rpcScenario = schema.parse(await scenarioLoaders.call());
     const rpc = await loadProtocol('rpc');
-    expect(() => exploreScenario(call, rpc, { reduce: 'symmetry' })).toThrow(
+    expect(() => exploreScenario(rpcScenario, rpc, { reduce: 'symmetry' })).toThrow(
       /declares no interchangeable nodes/,
     );
   });

@@ -21,23 +21,23 @@ export class SymmetryReduction {
   private readonly swaps: readonly NodeSwap[];
   /** The groups of node indexes that are permuted. Empty if no two nodes start in equivalent states. */
   readonly groups: readonly (readonly number[])[];
-  private readonly permutations: number;
-  private checked = 0;
-  /** For parts and for messages: the orbit id of each (id, node index) pair. */
+  private readonly permutationCount: number;
+  private verifiedHandlerCount = 0;
+  /** For node states (index 0) and messages (index 1): the orbit id of each (id, node index) pair. */
   private readonly pairOrbits: readonly [number[], number[]] = [[], []];
   private pairOrbitCount = 0;
   private readonly signatureIds = new Map<string, number>();
-  private readonly bagSignatures: Map<number, number>[] = [];
+  private readonly multisetSignatures: Map<number, number>[] = [];
 
   /** Splits the declared groups into classes of nodes with equivalent initial states. */
   constructor(
     private readonly graph: ChoiceGraph,
-    start: Int32Array,
+    initialRow: Int32Array,
     { groups, setKeys = [] }: Symmetry,
   ) {
     const isEquivalent = (a: number, b: number) => {
-      const row = this.applySwap(graph.createSwap(a, b, setKeys), start);
-      return row.every((n, i) => n === start[i]);
+      const row = this.applySwap(graph.createSwap(a, b, setKeys), initialRow);
+      return row.every((n, i) => n === initialRow[i]);
     };
     this.groups = groups
       .flatMap((nodeIndexes) => partition(nodeIndexes, isEquivalent))
@@ -45,7 +45,7 @@ export class SymmetryReduction {
     this.swaps = this.groups.flatMap((group) =>
       group.slice(1).map((b, i) => graph.createSwap(group[i] as number, b, setKeys)),
     );
-    this.permutations = this.groups.reduce((product, group) => product * factorial(group.length), 1);
+    this.permutationCount = this.groups.reduce((product, group) => product * factorial(group.length), 1);
   }
 
   /**
@@ -54,8 +54,8 @@ export class SymmetryReduction {
    */
   verifyHandlers(): void {
     const { handlers } = this.graph;
-    for (; this.checked < handlers.length; this.checked++) {
-      const [node, message] = handlers[this.checked] as readonly [number, number];
+    for (; this.verifiedHandlerCount < handlers.length; this.verifiedHandlerCount++) {
+      const [node, message] = handlers[this.verifiedHandlerCount] as readonly [number, number];
       for (const swap of this.swaps) {
         // This also runs the swapped handler, which adds it to the list to be verified.
         if (this.graph.commutes(swap, node, message)) continue;
@@ -71,24 +71,24 @@ export class SymmetryReduction {
     const swapped = row.slice();
     const { nodeCount } = this.graph;
     for (let i = 0; i < nodeCount; i++) swapped[swap.mapIndex(i)] = swap.mapNode(row[i] as number);
-    swapped[nodeCount] = swap.mapBag(row[nodeCount] as number);
+    swapped[nodeCount] = swap.mapMultiset(row[nodeCount] as number);
     return swapped;
   }
 
   /** Returns all states reachable by applying `swaps`, starting with `row` itself. */
   private closeUnderSwaps(row: Int32Array, swaps: readonly NodeSwap[]): readonly Int32Array[] {
-    const found = [row];
+    const rows = [row];
     const seen = new Set([row.join()]);
-    for (const state of found) {
+    for (const state of rows) {
       for (const swap of swaps) {
-        const other = this.applySwap(swap, state);
-        const key = other.join();
+        const swapped = this.applySwap(swap, state);
+        const key = swapped.join();
         if (seen.has(key)) continue;
         seen.add(key);
-        found.push(other);
+        rows.push(swapped);
       }
     }
-    return found;
+    return rows;
   }
 
   /** Returns a state's orbit, including the state itself. */
@@ -97,20 +97,20 @@ export class SymmetryReduction {
   }
 
   /** Returns the canonical representative of a state's orbit, and the orbit's size. */
-  canonicalize(row: Int32Array): { readonly row: Int32Array; readonly weight: number } {
-    if (this.permutations <= MAX_ENUMERATED_PERMUTATIONS) {
+  canonicalize(row: Int32Array): { readonly row: Int32Array; readonly orbitSize: number } {
+    if (this.permutationCount <= MAX_ENUMERATED_PERMUTATIONS) {
       const orbit = this.getOrbit(row);
-      return { row: minRow(orbit), weight: orbit.length };
+      return { row: minRow(orbit), orbitSize: orbit.length };
     }
     let best = row;
     const signatures = new Map<number, number>();
     for (const nodeIndex of this.groups.flat()) signatures.set(nodeIndex, this.getSignature(row, nodeIndex));
-    const signatureOf = (nodeIndex: number) => signatures.get(nodeIndex) as number;
+    const getCurrentSignature = (nodeIndex: number) => signatures.get(nodeIndex) as number;
     // Sort the nodes by signature, then break ties by taking the smallest row.
     for (let isSorted = false; !isSorted; ) {
       isSorted = true;
       for (const swap of this.swaps) {
-        const [a, b] = [signatureOf(swap.a), signatureOf(swap.b)];
+        const [a, b] = [getCurrentSignature(swap.a), getCurrentSignature(swap.b)];
         if (a <= b) continue;
         best = this.applySwap(swap, best);
         signatures.set(swap.a, b);
@@ -118,17 +118,25 @@ export class SymmetryReduction {
         isSorted = false;
       }
     }
-    const tiedSwaps = this.swaps.filter((swap) => signatureOf(swap.a) === signatureOf(swap.b));
-    if (tiedSwaps.length === 0) return { row: best, weight: this.permutations };
-    let ties = 1;
+    const tiedSwaps = this.swaps.filter(
+      (swap) => getCurrentSignature(swap.a) === getCurrentSignature(swap.b),
+    );
+    if (tiedSwaps.length === 0) return { row: best, orbitSize: this.permutationCount };
+    let tiedPermutationCount = 1;
     for (const group of this.groups) {
-      for (let i = 1, run = 1; i < group.length; i++) {
-        run = signatureOf(group[i] as number) === signatureOf(group[i - 1] as number) ? run + 1 : 1;
-        ties *= run;
+      for (let i = 1, runLength = 1; i < group.length; i++) {
+        runLength =
+          getCurrentSignature(group[i] as number) === getCurrentSignature(group[i - 1] as number)
+            ? runLength + 1
+            : 1;
+        tiedPermutationCount *= runLength;
       }
     }
-    const tied = this.closeUnderSwaps(best, tiedSwaps);
-    return { row: minRow(tied), weight: (this.permutations * tied.length) / ties };
+    const tiedRows = this.closeUnderSwaps(best, tiedSwaps);
+    return {
+      row: minRow(tiedRows),
+      orbitSize: (this.permutationCount * tiedRows.length) / tiedPermutationCount,
+    };
   }
 
   /**
@@ -149,12 +157,12 @@ export class SymmetryReduction {
   private findMoveTo(row: Int32Array, from: readonly Int32Array[]): { from: Int32Array; move: Move } {
     const { next } = this.graph;
     for (const state of from) {
-      let found: Move | null = null;
+      let foundMove: Move | null = null;
       const onEdge = (move: Move) => {
-        if (found === null && next.every((n, i) => n === row[i])) found = move;
+        if (foundMove === null && next.every((n, i) => n === row[i])) foundMove = move;
       };
       this.graph.visitEdges(state, 0, { onEdge, onSelfLoop: () => {} });
-      if (found !== null) return { from: state, move: found };
+      if (foundMove !== null) return { from: state, move: foundMove };
     }
     throw new SimulationError('Internal error: no state in the orbit leads to the next state on the path.');
   }
@@ -166,36 +174,39 @@ export class SymmetryReduction {
     const others: number[] = [];
     for (let i = 0; i < nodeCount; i++)
       if (i !== nodeIndex) others.push(this.getPairOrbit(0, row[i] as number, nodeIndex));
-    const text = `${ownOrbit}:${others.sort((a, b) => a - b)}:${this.getBagSignature(row[nodeCount] as number, nodeIndex)}`;
+    const text = `${ownOrbit}:${others.sort((a, b) => a - b)}:${this.getMultisetSignature(row[nodeCount] as number, nodeIndex)}`;
     return intern(this.signatureIds, text);
   }
 
-  private getBagSignature(bag: number, nodeIndex: number): number {
-    this.bagSignatures[nodeIndex] ??= new Map();
-    const known = (this.bagSignatures[nodeIndex] as Map<number, number>).get(bag);
-    if (known !== undefined) return known;
-    const pairs = this.graph.messagesIn(bag).map((m) => this.getPairOrbit(1, m, nodeIndex));
+  private getMultisetSignature(multisetId: number, nodeIndex: number): number {
+    this.multisetSignatures[nodeIndex] ??= new Map();
+    const cached = (this.multisetSignatures[nodeIndex] as Map<number, number>).get(multisetId);
+    if (cached !== undefined) return cached;
+    const pairs = this.graph.messagesIn(multisetId).map((m) => this.getPairOrbit(1, m, nodeIndex));
     const signature = intern(this.signatureIds, `~${pairs.sort((a, b) => a - b)}`);
-    this.bagSignatures[nodeIndex]?.set(bag, signature);
+    this.multisetSignatures[nodeIndex]?.set(multisetId, signature);
     return signature;
   }
 
-  /** Returns the orbit id of a part (`kind` 0) or message (`kind` 1) paired with a node index. */
+  /** Returns the orbit id of a node state (`kind` 0) or a message (`kind` 1) paired with a node index. */
   private getPairOrbit(kind: 0 | 1, id: number, nodeIndex: number): number {
     const { nodeCount } = this.graph;
     const orbitIds = this.pairOrbits[kind];
-    const known = orbitIds[id * nodeCount + nodeIndex];
-    if (known !== undefined) return known;
+    const cached = orbitIds[id * nodeCount + nodeIndex];
+    if (cached !== undefined) return cached;
     const orbitId = this.pairOrbitCount++;
     const worklist = [[id, nodeIndex] as const];
     orbitIds[id * nodeCount + nodeIndex] = orbitId;
-    for (const [n, at] of worklist) {
+    for (const [pairedId, index] of worklist) {
       for (const swap of this.swaps) {
-        const other = [kind === 0 ? swap.mapNode(n) : swap.mapMessage(n), swap.mapIndex(at)] as const;
-        const slot = other[0] * nodeCount + other[1];
+        const swapped = [
+          kind === 0 ? swap.mapNode(pairedId) : swap.mapMessage(pairedId),
+          swap.mapIndex(index),
+        ] as const;
+        const slot = swapped[0] * nodeCount + swapped[1];
         if (orbitIds[slot] !== undefined) continue;
         orbitIds[slot] = orbitId;
-        worklist.push(other);
+        worklist.push(swapped);
       }
     }
     return orbitId;
@@ -207,21 +218,21 @@ function partition(
   nodeIndexes: readonly number[],
   isEquivalent: (a: number, b: number) => boolean,
 ): number[][] {
-  const found: number[][] = [];
+  const classes: number[][] = [];
   for (const nodeIndex of nodeIndexes) {
-    const group = found.find(([first]) => isEquivalent(first as number, nodeIndex));
+    const group = classes.find(([first]) => isEquivalent(first as number, nodeIndex));
     if (group) group.push(nodeIndex);
-    else found.push([nodeIndex]);
+    else classes.push([nodeIndex]);
   }
-  return found;
+  return classes;
 }
 
 const factorial = (n: number): number => (n < 2 ? 1 : n * factorial(n - 1));
 
-function intern(known: Map<string, number>, text: string): number {
-  const found = known.get(text) ?? known.size;
-  known.set(text, found);
-  return found;
+function intern(ids: Map<string, number>, text: string): number {
+  const id = ids.get(text) ?? ids.size;
+  ids.set(text, id);
+  return id;
 }
 
 const minRow = (rows: readonly Int32Array[]): Int32Array => rows.reduce((a, b) => (isLess(b, a) ? b : a));

@@ -13,7 +13,7 @@ export const MAX_LEVEL = 2;
  * sender.
  */
 export interface Reaction {
-  readonly grow: number;
+  readonly levelIncrease: number;
   readonly send: 'nothing' | 'back' | 'hub' | 'peers' | 'first';
   readonly kind: (typeof KINDS)[number];
   readonly recordsSender: boolean;
@@ -23,15 +23,20 @@ export interface Reaction {
 export type ReactionTable = readonly (readonly Reaction[])[];
 
 interface State {
-  at: number;
+  level: number;
   senders: string[];
 }
 
-function react(ctx: Context, state: State, reaction: Reaction | undefined, from: NodeId | null): void {
-  if (reaction === undefined || state.at >= MAX_LEVEL) return;
+function applyReaction(
+  ctx: Context,
+  state: State,
+  reaction: Reaction | undefined,
+  from: NodeId | null,
+): void {
+  if (reaction === undefined || state.level >= MAX_LEVEL) return;
   // A node that does not advance must not send, or the run might never terminate.
-  if (reaction.grow === 0) return;
-  state.at = Math.min(MAX_LEVEL, state.at + reaction.grow);
+  if (reaction.levelIncrease === 0) return;
+  state.level = Math.min(MAX_LEVEL, state.level + reaction.levelIncrease);
   if (reaction.recordsSender && from !== null) state.senders.push(from);
   const peers = ctx.nodes('peer').filter((id) => id !== ctx.self);
   const to = {
@@ -48,20 +53,20 @@ function react(ctx: Context, state: State, reaction: Reaction | undefined, from:
 const createRole = (table: ReactionTable): Role => ({
   init(ctx): State {
     ctx.after('tick', 1);
-    return { at: 0, senders: [] };
+    return { level: 0, senders: [] };
   },
-  onTimer: (ctx, state: State) => react(ctx, state, table[state.at]?.[KINDS.length], null),
+  onTimer: (ctx, state: State) => applyReaction(ctx, state, table[state.level]?.[KINDS.length], null),
   onMessage: (ctx, state: State, message) => {
-    react(ctx, state, table[state.at]?.[KINDS.indexOf(message.kind as 'a')], message.from);
+    applyReaction(ctx, state, table[state.level]?.[KINDS.indexOf(message.kind as 'a')], message.from);
   },
 });
 
 export function createTableSystem(
-  count: number,
+  peerCount: number,
   hub: ReactionTable,
   peer: ReactionTable,
 ): { protocol: Protocol; config: SimulationConfig; peerIndexes: readonly number[] } {
-  const ids = ['hub', ...Array.from({ length: count }, (_, i) => `p${i + 1}`)].map(nodeId);
+  const ids = ['hub', ...Array.from({ length: peerCount }, (_, i) => `p${i + 1}`)].map(nodeId);
   return {
     protocol: {
       name: 'peers',

@@ -9,8 +9,8 @@ const getSinkState = (view: View) => view.nodes.find(({ id }) => id === 'sink')?
 /** Runs a system to its end and slices the violation there. */
 function sliceRun({ config, protocol }: ReturnType<typeof setSink>, overrides: Partial<Property>) {
   const { index, now } = new Simulation(config, protocol).run();
-  const property: Property = { name: 'it', holds: () => true, isInvariant: true, ...overrides };
-  return findCausalSlice(config, protocol, [], { property: 'it', index, at: now }, property);
+  const property: Property = { name: 'test property', holds: () => true, isInvariant: true, ...overrides };
+  return findCausalSlice(config, protocol, [], { property: 'test property', index, at: now }, property);
 }
 
 describe('findCausalSlice', () => {
@@ -27,7 +27,7 @@ describe('findCausalSlice', () => {
   });
   it('treats a property that throws as satisfied', () => {
     const holds = (view: View) => {
-      if (!Object.hasOwn(getSinkState(view) as object, 'b')) throw new Error('too early to say');
+      if (!Object.hasOwn(getSinkState(view) as object, 'b')) throw new Error('undecided');
       return false;
     };
     expect(sliceRun(setSink('a', 'b', 'c'), { holds })).toEqual({ events: [1, 2], steps: 2 });

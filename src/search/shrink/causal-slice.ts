@@ -58,12 +58,12 @@ export function findCausalSlice(
     return !holdsOrUndecided(property, createSliceView(view, histories, slice), operations);
   };
   // Initialization is always included.
-  const needed = new Set<number>([0]);
+  const requiredEvents = new Set<number>([0]);
   for (let event = index; event > 0; event--) {
-    if (!needed.has(event) && slice.delete(event) && isViolated()) continue;
+    if (!requiredEvents.has(event) && slice.delete(event) && isViolated()) continue;
     slice.add(event);
-    needed.add(event);
-    for (const predecessors of events.get(event)?.predecessors ?? []) needed.add(predecessors);
+    requiredEvents.add(event);
+    for (const predecessor of events.get(event)?.predecessors ?? []) requiredEvents.add(predecessor);
   }
   const sliceEvents = [...slice].filter((event) => event > 0).sort((a, b) => a - b);
   const stepCount = sliceEvents.filter((event) => events.get(event)?.isStep).length;
@@ -109,24 +109,24 @@ function replayWithHistories(
   const histories = new Map<string, NodeHistory>(ids.map((id) => [id, []]));
   const recordNodes = (entryCount: number) => {
     const { nodes } = createLiveView(simulation);
-    const touched = new Set(simulation.trace.slice(entryCount).map(({ node }) => node));
-    nodes.forEach((n, i) => {
-      if (entryCount > 0 && !touched.has(n.id)) return;
-      const node = { ...(initialNodes[i] as NodeView), status: n.status, ...cloneNodeData(n) };
-      histories.get(n.id)?.push({ event: simulation.index, node });
+    const changedNodes = new Set(simulation.trace.slice(entryCount).map(({ node }) => node));
+    nodes.forEach((liveNode, i) => {
+      if (entryCount > 0 && !changedNodes.has(liveNode.id)) return;
+      const node = { ...(initialNodes[i] as NodeView), status: liveNode.status, ...cloneNodeData(liveNode) };
+      histories.get(liveNode.id)?.push({ event: simulation.index, node });
     });
   };
   const initialNodes = simulation.view().nodes;
   recordNodes(0);
   for (
-    let [next, entryCount] = [0, simulation.trace.length];
+    let [stepIndex, entryCount] = [0, simulation.trace.length];
     simulation.index < index;
     entryCount = simulation.trace.length
   ) {
-    const step = steps[next];
+    const step = steps[stepIndex];
     if (step?.index === simulation.index) {
       simulation.apply(step.command, step.at);
-      next++;
+      stepIndex++;
     } else if (!simulation.next()) break;
     recordNodes(entryCount);
   }
@@ -144,14 +144,14 @@ interface EventNode {
   readonly isStep: boolean;
 }
 
-function buildEventGraph(trace: readonly Entry[], until: number): ReadonlyMap<number, EventNode> {
+function buildEventGraph(trace: readonly Entry[], lastEvent: number): ReadonlyMap<number, EventNode> {
   const predecessors = findPredecessors(trace);
   const graph = new Map<number, { predecessors: Set<number>; isStep: boolean }>([
     [0, { predecessors: new Set(), isStep: false }],
   ]);
   trace.forEach((entry, i) => {
     const { event, type } = entry;
-    if (event > until) return;
+    if (event > lastEvent) return;
     const eventNode = graph.get(event) ?? { predecessors: new Set(), isStep: false };
     graph.set(event, eventNode);
     eventNode.isStep ||=

@@ -23,9 +23,9 @@ function simplifyCommand(command: Command): readonly Command[] {
     case 'rule': {
       const rules = Object.entries(command.rules).filter(([, value]) => value !== 0);
       const singleRules = rules.map(([name, value]) => ({ ...command, rules: { [name]: value } }));
-      const certainRules = rules.map(([name]) => ({ ...command, rules: { [name]: 1 } }));
+      const rulesWithProbabilityOne = rules.map(([name]) => ({ ...command, rules: { [name]: 1 } }));
       return Object.keys(command.rules).length === 1
-        ? certainRules.filter((c) => differs(c, command))
+        ? rulesWithProbabilityOne.filter((c) => differs(c, command))
         : singleRules;
     }
     case 'slow':
@@ -39,7 +39,7 @@ function simplifyCommand(command: Command): readonly Command[] {
     case 'release':
     case 'duplicate':
     case 'cut':
-    case 'mend':
+    case 'heal':
     case 'disarm':
     case 'restart':
     case 'pause':
@@ -87,14 +87,14 @@ export function* shrink(
     return true;
   };
   for (let round = 0; round < MAX_ROUNDS && runsLeft > 0; round++) {
-    const before = best;
+    const previousBest = best;
     yield* ddmin(best.faults, (faults) => tryCandidate({ ...best, faults }));
     yield* ddmin(best.calls, (calls) => tryCandidate({ ...best, calls }));
     if (best.seed !== null) tryCandidate({ ...best, seed: null });
     const idleUs = getStartTime(best) - MIN_START_US;
     if (idleUs > 0) tryCandidate(shiftEarlier(best, idleUs));
     for (let i = 0; i < best.faults.length; i++) yield* shrinkFault(i, () => best, tryCandidate);
-    if (best === before) break;
+    if (best === previousBest) break;
   }
   return best;
 }
@@ -116,11 +116,11 @@ function* shrinkFault(
   tryCandidate: (trial: Trial) => boolean,
 ): Generator<undefined, void> {
   const withFault = (fault: FaultEvent): Trial => {
-    const faults = getBest().faults.map((old, at) => (at === i ? fault : old));
+    const faults = getBest().faults.map((existing, j) => (j === i ? fault : existing));
     return { ...getBest(), faults };
   };
   const isSorted = ({ faults }: Trial) =>
-    faults.every((s, at) => at === 0 || s.at >= (faults[at - 1] as FaultEvent).at);
+    faults.every(({ at }, j) => j === 0 || at >= (faults[j - 1] as FaultEvent).at);
   for (const fault of simplifyFault(getBest().faults[i] as FaultEvent)) {
     yield;
     const candidate = withFault(fault);

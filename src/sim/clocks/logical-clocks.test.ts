@@ -54,9 +54,9 @@ describe('vector', () => {
     ]);
   });
   it.each(['constructor', '__proto__', '7'])('supports a node named %s', (node) => {
-    const one = vectorClock.local(vectorClock.init(['A', node]), { node, wall: 0 });
-    const two = vectorClock.receive(vectorClock.init([]), one, { node, wall: 0 });
-    expect([Object.entries(one), Object.entries(two)]).toEqual([
+    const firstTimestamp = vectorClock.local(vectorClock.init(['A', node]), { node, wall: 0 });
+    const secondTimestamp = vectorClock.receive(vectorClock.init([]), firstTimestamp, { node, wall: 0 });
+    expect([Object.entries(firstTimestamp), Object.entries(secondTimestamp)]).toEqual([
       expect.arrayContaining([[node, 1]]),
       expect.arrayContaining([[node, 2]]),
     ]);
@@ -64,18 +64,19 @@ describe('vector', () => {
 });
 
 describe('hybrid', () => {
-  it('follows each branch of figure 5', () => {
-    const at = (wall: number) => ({ node: 'A', wall });
+  it('follows each branch of the algorithm in figure 5 of the HLC paper', () => {
+    const createSite = (wall: number) => ({ node: 'A', wall });
     const current: HybridTimestamp = { l: 10, c: 2 };
-    expect(hybridClock.local(current, at(9))).toEqual({ l: 10, c: 3 });
-    expect(hybridClock.send(current, at(10))).toEqual({ l: 10, c: 3 });
-    expect(hybridClock.local(current, at(11))).toEqual({ l: 11, c: 0 });
-    // The maximum is shared, or comes from the node, the message or the physical clock.
-    expect(hybridClock.receive(current, { l: 10, c: 6 }, at(3))).toEqual({ l: 10, c: 7 });
-    expect(hybridClock.receive(current, { l: 10, c: 1 }, at(10))).toEqual({ l: 10, c: 3 });
-    expect(hybridClock.receive(current, { l: 9, c: 6 }, at(3))).toEqual({ l: 10, c: 3 });
-    expect(hybridClock.receive(current, { l: 12, c: 6 }, at(12))).toEqual({ l: 12, c: 7 });
-    expect(hybridClock.receive(current, { l: 12, c: 6 }, at(13))).toEqual({ l: 13, c: 0 });
+    expect(hybridClock.local(current, createSite(9))).toEqual({ l: 10, c: 3 });
+    expect(hybridClock.send(current, createSite(10))).toEqual({ l: 10, c: 3 });
+    expect(hybridClock.local(current, createSite(11))).toEqual({ l: 11, c: 0 });
+    // In turn, the largest `l` is that of both node and message, of the node, of the message, and of the
+    // physical clock.
+    expect(hybridClock.receive(current, { l: 10, c: 6 }, createSite(3))).toEqual({ l: 10, c: 7 });
+    expect(hybridClock.receive(current, { l: 10, c: 1 }, createSite(10))).toEqual({ l: 10, c: 3 });
+    expect(hybridClock.receive(current, { l: 9, c: 6 }, createSite(3))).toEqual({ l: 10, c: 3 });
+    expect(hybridClock.receive(current, { l: 12, c: 6 }, createSite(12))).toEqual({ l: 12, c: 7 });
+    expect(hybridClock.receive(current, { l: 12, c: 6 }, createSite(13))).toEqual({ l: 13, c: 0 });
   });
   it('propagates the largest time through nodes with slow clocks', () => {
     const first = hybridClock.send(hybridClock.init([]), { node: '0', wall: 10 });
@@ -93,8 +94,8 @@ describe('hybrid', () => {
 });
 
 /** A sequence of events: the node, the event it receives from (if any), and the elapsed time. */
-const plans = fc.array(
-  fc.record({ node: fc.nat(3), receivesFrom: fc.option(fc.nat(60), { nil: null }), elapsed: fc.nat(3) }),
+const schedules = fc.array(
+  fc.record({ node: fc.nat(3), receivesFromEvent: fc.option(fc.nat(60), { nil: null }), elapsed: fc.nat(3) }),
   { maxLength: 60 },
 );
 const offsets = fc.array(fc.nat(12), { minLength: 4, maxLength: 4 });
@@ -104,43 +105,45 @@ interface Event<S> {
   readonly wall: number;
   readonly timestamp: S;
   /** The indexes of the events that happen before it. */
-  readonly past: ReadonlySet<number>;
+  readonly causalPast: ReadonlySet<number>;
 }
 
-/** Runs a plan. If `ticks` is false, physical time never advances. */
+/** Timestamps the events of a schedule. If `advancesTime` is false, physical time stands still. */
 function execute<S>(
   clock: LogicalClock<S>,
-  plan: readonly { node: number; receivesFrom: number | null; elapsed: number }[],
+  schedule: readonly { node: number; receivesFromEvent: number | null; elapsed: number }[],
   clockOffsets: readonly number[],
-  ticks = true,
+  advancesTime = true,
 ): Event<S>[] {
   const events: Event<S>[] = [];
-  const lastAt = new Map<string, number>();
+  const lastEventByNode = new Map<string, number>();
   // Start at 1, because (0, 0) is the timestamp before any event.
   let now = 1;
-  for (const { node: n, receivesFrom, elapsed } of plan) {
-    const node = 'abcd'[n] as string;
-    const previous = lastAt.get(node);
+  for (const { node: nodeIndex, receivesFromEvent, elapsed } of schedule) {
+    const node = 'abcd'[nodeIndex] as string;
+    const previous = lastEventByNode.get(node);
     // Different nodes may act at the same time, but each acts at most once per tick.
     now +=
-      ticks && events[previous ?? -1]?.wall === now + (clockOffsets[n] as number)
+      advancesTime && events[previous ?? -1]?.wall === now + (clockOffsets[nodeIndex] as number)
         ? elapsed + 1
-        : ticks
+        : advancesTime
           ? elapsed
           : 0;
-    const site = { node, wall: now + (clockOffsets[n] as number) };
+    const site = { node, wall: now + (clockOffsets[nodeIndex] as number) };
     const current =
       previous === undefined ? clock.init([...'abcd']) : (events[previous] as Event<S>).timestamp;
-    const from =
-      receivesFrom !== null && receivesFrom < events.length ? (events[receivesFrom] as Event<S>) : null;
-    const source = from !== null && from.node !== node ? receivesFrom : null;
-    const causes = [previous, source].filter((i) => i !== undefined && i !== null);
-    const past = new Set(causes.flatMap((i) => [i, ...(events[i]?.past ?? [])]));
+    const sendEvent =
+      receivesFromEvent !== null && receivesFromEvent < events.length
+        ? (events[receivesFromEvent] as Event<S>)
+        : null;
+    const sendIndex = sendEvent !== null && sendEvent.node !== node ? receivesFromEvent : null;
+    const causes = [previous, sendIndex].filter((i) => i !== undefined && i !== null);
+    const causalPast = new Set(causes.flatMap((i) => [i, ...(events[i]?.causalPast ?? [])]));
     const timestamp =
-      source === null
+      sendIndex === null
         ? clock.local(current, site)
-        : clock.receive(current, (from as Event<S>).timestamp, site);
-    lastAt.set(node, events.push({ node, wall: site.wall, timestamp, past }) - 1);
+        : clock.receive(current, (sendEvent as Event<S>).timestamp, site);
+    lastEventByNode.set(node, events.push({ node, wall: site.wall, timestamp, causalPast }) - 1);
   }
   return events;
 }
@@ -152,7 +155,7 @@ function findFailingPair<S>(
 ): string {
   for (const [j, b] of events.entries()) {
     for (const [i, a] of events.entries()) {
-      if (i !== j && !predicate(a.timestamp, b.timestamp, b.past.has(i))) return `events ${i} and ${j}`;
+      if (i !== j && !predicate(a.timestamp, b.timestamp, b.causalPast.has(i))) return `events ${i} and ${j}`;
     }
   }
   return '';
@@ -163,21 +166,24 @@ const noOffsets = [0, 0, 0, 0];
 describe('on any execution', () => {
   it('Lamport timestamps respect happens-before', () => {
     fc.assert(
-      fc.property(plans, (plan) => {
-        const events = execute(lamportClock, plan, noOffsets);
+      fc.property(schedules, (schedule) => {
+        const events = execute(lamportClock, schedule, noOffsets);
         expect(findFailingPair(events, (a, b, isBefore) => !isBefore || a < b)).toBe('');
       }),
     );
   });
   it('a smaller Lamport timestamp does not imply happens-before', () => {
-    const plan = [0, 1, 1].map((node) => ({ node, receivesFrom: null, elapsed: 1 }));
-    const [a, , b] = execute(lamportClock, plan, noOffsets);
-    expect([(a?.timestamp as number) < (b?.timestamp as number), b?.past.has(0)]).toEqual([true, false]);
+    const schedule = [0, 1, 1].map((node) => ({ node, receivesFromEvent: null, elapsed: 1 }));
+    const [a, , b] = execute(lamportClock, schedule, noOffsets);
+    expect([(a?.timestamp as number) < (b?.timestamp as number), b?.causalPast.has(0)]).toEqual([
+      true,
+      false,
+    ]);
   });
   it('vector order equals happens-before', () => {
     fc.assert(
-      fc.property(plans, (plan) => {
-        const events = execute(vectorClock, plan, noOffsets);
+      fc.property(schedules, (schedule) => {
+        const events = execute(vectorClock, schedule, noOffsets);
         expect(
           findFailingPair(events, (a, b, isBefore) => (vectorClock.compare(a, b) === -1) === isBefore),
         ).toBe('');
@@ -186,8 +192,8 @@ describe('on any execution', () => {
   });
   it('hybrid timestamps respect happens-before and stay within ε of physical time', () => {
     fc.assert(
-      fc.property(plans, offsets, (plan, clockOffsets) => {
-        const events = execute(hybridClock, plan, clockOffsets);
+      fc.property(schedules, offsets, (schedule, clockOffsets) => {
+        const events = execute(hybridClock, schedule, clockOffsets);
         const epsilon = Math.max(...clockOffsets) - Math.min(...clockOffsets);
         for (const { wall, timestamp } of events) {
           expect(timestamp.l).toBeGreaterThanOrEqual(wall);
@@ -201,11 +207,11 @@ describe('on any execution', () => {
   });
   it('the hybrid counter is bounded by the earlier events with the same l, and by N (ε + 1)', () => {
     fc.assert(
-      fc.property(plans, offsets, (plan, clockOffsets) => {
-        const events = execute(hybridClock, plan, clockOffsets);
+      fc.property(schedules, offsets, (schedule, clockOffsets) => {
+        const events = execute(hybridClock, schedule, clockOffsets);
         const epsilon = Math.max(...clockOffsets) - Math.min(...clockOffsets);
-        for (const { timestamp, past } of events) {
-          const sameLCount = [...past].filter((i) => events[i]?.timestamp.l === timestamp.l).length;
+        for (const { timestamp, causalPast } of events) {
+          const sameLCount = [...causalPast].filter((i) => events[i]?.timestamp.l === timestamp.l).length;
           expect(timestamp.c).toBeLessThanOrEqual(sameLCount);
           expect(timestamp.c).toBeLessThanOrEqual(4 * (epsilon + 1));
         }
@@ -214,14 +220,18 @@ describe('on any execution', () => {
     );
   });
   it('the hybrid counter is unbounded if physical time stops', () => {
-    const frozenPlan = Array.from({ length: 300 }, () => ({ node: 0, receivesFrom: null, elapsed: 0 }));
-    const events = execute(hybridClock, frozenPlan, [5, 5, 5, 5], false);
+    const frozenSchedule = Array.from({ length: 300 }, () => ({
+      node: 0,
+      receivesFromEvent: null,
+      elapsed: 0,
+    }));
+    const events = execute(hybridClock, frozenSchedule, [5, 5, 5, 5], false);
     expect(events.at(-1)?.timestamp).toEqual({ l: 6, c: 299 });
   });
   it('findFailingPair reports a failing pair', () => {
-    const plan = [0, 0].map((node) => ({ node, receivesFrom: null, elapsed: 1 }));
+    const schedule = [0, 0].map((node) => ({ node, receivesFromEvent: null, elapsed: 1 }));
     expect(
-      findFailingPair(execute(lamportClock, plan, noOffsets), (a, b, isBefore) => !isBefore || a > b),
+      findFailingPair(execute(lamportClock, schedule, noOffsets), (a, b, isBefore) => !isBefore || a > b),
     ).toBe('events 0 and 1');
   });
 });

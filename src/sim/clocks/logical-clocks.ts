@@ -95,10 +95,10 @@ const incrementSlot = (current: VectorTimestamp, { node }: EventSite): VectorTim
 });
 
 function mergeVectors(current: VectorTimestamp, other: VectorTimestamp): VectorTimestamp {
-  const raised = Object.keys(other).filter((node) => getCount(other, node) > getCount(current, node));
-  return raised.length === 0
+  const advancedNodes = Object.keys(other).filter((node) => getCount(other, node) > getCount(current, node));
+  return advancedNodes.length === 0
     ? current
-    : { ...current, ...Object.fromEntries(raised.map((node) => [node, getCount(other, node)])) };
+    : { ...current, ...Object.fromEntries(advancedNodes.map((node) => [node, getCount(other, node)])) };
 }
 
 const hasGreaterSlot = (a: VectorTimestamp, b: VectorTimestamp): boolean =>

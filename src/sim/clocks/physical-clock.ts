@@ -28,6 +28,7 @@ export interface ClockState {
   /** The virtual time at which `monotonic` and `ticks` were sampled. */
   anchorAt: Micros;
   monotonic: Micros;
+  /** The timer clock: monotonic time divided by the slowdown factor. */
   ticks: Micros;
 }
 
@@ -61,20 +62,20 @@ export const monotonicAt = (clock: ClockState, at: Micros): Micros =>
   clock.monotonic + applyDrift(at - clock.anchorAt, clock.driftPpm);
 
 /** Returns how much of a slew has been applied at a monotonic time. */
-function appliedSlew({ from, byUs, ppm }: Slew, monotonic: Micros): Micros {
-  const applied = Math.min(Math.abs(byUs), scaleByPpm(monotonic - from, ppm));
-  return byUs < 0 ? 0 - applied : applied;
+function getAppliedSlew({ from, byUs, ppm }: Slew, monotonic: Micros): Micros {
+  const appliedUs = Math.min(Math.abs(byUs), scaleByPpm(monotonic - from, ppm));
+  return byUs < 0 ? 0 - appliedUs : appliedUs;
 }
 
 /** Returns the wall clock minus the monotonic clock. */
 export const offsetAt = (clock: ClockState, at: Micros): Micros =>
-  clock.slew === null ? clock.offsetUs : clock.offsetUs + appliedSlew(clock.slew, monotonicAt(clock, at));
+  clock.slew === null ? clock.offsetUs : clock.offsetUs + getAppliedSlew(clock.slew, monotonicAt(clock, at));
 
 export const wallAt = (clock: ClockState, at: Micros): Micros => monotonicAt(clock, at) + offsetAt(clock, at);
 
 /** Returns the correction still to be applied, or 0 if there is no slew. */
-export const remainingSlew = (clock: ClockState, at: Micros): Micros =>
-  clock.slew === null ? 0 : clock.slew.byUs - appliedSlew(clock.slew, monotonicAt(clock, at));
+export const getRemainingSlew = (clock: ClockState, at: Micros): Micros =>
+  clock.slew === null ? 0 : clock.slew.byUs - getAppliedSlew(clock.slew, monotonicAt(clock, at));
 
 /** Starts a slew of `byUs`. A slew in progress stops, keeping the correction applied so far. */
 export function startSlew(clock: ClockState, at: Micros, byUs: Micros, ppm: number): void {
@@ -90,13 +91,14 @@ export const ticksAt = (clock: ClockState, at: Micros): Micros =>
   clock.ticks + applySlowdown(applyDrift(at - clock.anchorAt, clock.driftPpm), clock.factor);
 
 /** Returns the earliest virtual time, not before `now`, at which `ticksAt` reaches the deadline. */
-export function timeOfTicks(clock: ClockState, deadline: Micros, now: Micros): Micros {
+export function getTimeAtTicks(clock: ClockState, deadline: Micros, now: Micros): Micros {
   if (clock.driftPpm === 0 && clock.factor === 1)
     return Math.max(now, clock.anchorAt + deadline - clock.ticks);
-  const needed = (deadline - clock.ticks) * clock.factor;
+  const remainingUs = (deadline - clock.ticks) * clock.factor;
   const rate = MILLION + clock.driftPpm;
-  const quotient = Math.floor(needed / rate);
-  let at = clock.anchorAt + quotient * MILLION + Math.floor(((needed - quotient * rate) * MILLION) / rate);
+  const quotient = Math.floor(remainingUs / rate);
+  let at =
+    clock.anchorAt + quotient * MILLION + Math.floor(((remainingUs - quotient * rate) * MILLION) / rate);
   while (ticksAt(clock, at) < deadline) at++;
   return Math.max(now, at);
 }

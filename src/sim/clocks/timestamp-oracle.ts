@@ -13,13 +13,16 @@ export interface Oracle {
 
 export const INITIAL_ORACLE: Oracle = { last: 0, reserved: 0 };
 
-/** Issues the next timestamp. If `persist` is not null, write it to disk before using the timestamp. */
-export function nextTimestamp(
+/**
+ * Issues the next timestamp. If the returned `persist` is not null, it is a new reservation, which must be
+ * written to disk before the timestamp is used.
+ */
+export function issueTimestamp(
   oracle: Oracle,
-  block = 1,
+  blockSize = 1,
 ): { readonly oracle: Oracle; readonly timestamp: number; readonly persist: number | null } {
   const timestamp = oracle.last + 1;
-  const persist = timestamp > oracle.reserved ? oracle.reserved + Math.max(1, block) : null;
+  const persist = timestamp > oracle.reserved ? oracle.reserved + Math.max(1, blockSize) : null;
   return { oracle: { last: timestamp, reserved: persist ?? oracle.reserved }, timestamp, persist };
 }
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { Recording } from '../replay/recording';
 import { Simulation } from '../runtime/simulation';
 import { applyInterventions, type Intervention } from '../testing/interventions';
-import { ring, ringConfig } from '../testing/ring';
+import { ring, ringConfig } from '../testing/ring-protocol';
 import { a, b, createScriptedRun } from '../testing/scripted-run';
 import { causalPast, findPredecessors } from '../trace/causality';
 import type { Entry } from '../trace/entry';
@@ -14,33 +14,33 @@ const interventions = fc.array(fc.record({ events: fc.nat(9), verb: fc.nat(999),
   maxLength: 25,
 });
 
-function runTrace(seed: number, list: readonly Intervention[]): readonly Entry[] {
+function runTrace(seed: number, interventionList: readonly Intervention[]): readonly Entry[] {
   const simulation = new Simulation(ringConfig(seed, 70), ring);
-  applyInterventions(simulation, list);
+  applyInterventions(simulation, interventionList);
   return simulation.run().trace;
 }
 
-const atNodes = (trace: readonly Entry[]) => trace.filter(({ node }) => node !== null);
+const getNodeEntries = (trace: readonly Entry[]) => trace.filter(({ node }) => node !== null);
 
 describe('on runs with random commands', () => {
   it('vectors match happens-before exactly, and Lamport and hybrid timestamps respect it', () => {
     fc.assert(
-      fc.property(fc.integer(), interventions, (seed, list) => {
-        const trace = runTrace(seed, list);
-        const events = atNodes(trace);
+      fc.property(fc.integer(), interventions, (seed, interventionList) => {
+        const trace = runTrace(seed, interventionList);
+        const events = getNodeEntries(trace);
         const [lamport, vector, hlc] = [
           computeTimestamps(trace, 'lamport'),
           computeTimestamps(trace, 'vector'),
           computeTimestamps(trace, 'hlc'),
         ];
-        const causes = findPredecessors(trace);
+        const predecessors = findPredecessors(trace);
         let mismatch = '';
         for (const { id } of events) {
-          const before = causalPast(trace, id, causes);
+          const pastIds = causalPast(trace, id, predecessors);
           for (const { id: other } of events) {
-            const isBefore = before.has(other);
-            const smaller = vectorClock.compare(vector[other] as never, vector[id] as never) === -1;
-            if (smaller !== isBefore) mismatch = `vectors of ${other} and ${id}`;
+            const isBefore = pastIds.has(other);
+            const isSmaller = vectorClock.compare(vector[other] as never, vector[id] as never) === -1;
+            if (isSmaller !== isBefore) mismatch = `vectors of ${other} and ${id}`;
             if (!isBefore) continue;
             if ((lamport[other] as number) >= (lamport[id] as number))
               mismatch = `Lamport of ${other} and ${id}`;
@@ -55,15 +55,15 @@ describe('on runs with random commands', () => {
   });
   it('a hybrid timestamp lies between the local wall clock and the highest one so far', () => {
     fc.assert(
-      fc.property(fc.integer(), interventions, (seed, list) => {
-        const trace = runTrace(seed, list);
-        let highest = 0;
+      fc.property(fc.integer(), interventions, (seed, interventionList) => {
+        const trace = runTrace(seed, interventionList);
+        let maxWallTime = 0;
         for (const [i, timestamp] of computeTimestamps(trace, 'hlc').entries()) {
           if (timestamp === null) continue;
           const { local } = trace[i] as Entry;
-          highest = Math.max(highest, local);
+          maxWallTime = Math.max(maxWallTime, local);
           expect(timestamp.l).toBeGreaterThanOrEqual(local);
-          expect(timestamp.l).toBeLessThanOrEqual(highest);
+          expect(timestamp.l).toBeLessThanOrEqual(maxWallTime);
         }
       }),
       { numRuns: 40 },
@@ -74,11 +74,11 @@ describe('on runs with random commands', () => {
 describe('computeTimestamps', () => {
   it('timestamps only entries at a node', () => {
     const { trace } = createScriptedRun([[0, 'a', ['send', 'b', 'x']]], { rules: { loss: 1 } }).run();
-    const lost = trace.findIndex((e) => e.type === 'dropped');
+    const droppedIndex = trace.findIndex((e) => e.type === 'dropped');
     for (const kind of ['lamport', 'vector', 'hlc', 'oracle', 'interval'] as const) {
       const timestamps = computeTimestamps(trace, kind);
       expect(timestamps).toHaveLength(trace.length);
-      expect([timestamps[lost], timestamps.filter((s) => s === null).length]).toEqual([null, 1]);
+      expect([timestamps[droppedIndex], timestamps.filter((s) => s === null).length]).toEqual([null, 1]);
     }
   });
   it('gives vectors a slot for every node from the start', () => {
@@ -89,8 +89,8 @@ describe('computeTimestamps', () => {
     const simulation = createScriptedRun([[0, 'a', ['send', 'b', 'x']]]);
     simulation.apply({ verb: 'pause', node: b });
     const { trace } = simulation.run();
-    const waits = trace.findIndex((e) => e.type === 'waits');
-    expect(computeTimestamps(trace, 'vector')[waits]).toMatchObject({ a: 3 });
+    const queuedIndex = trace.findIndex((e) => e.type === 'queued');
+    expect(computeTimestamps(trace, 'vector')[queuedIndex]).toMatchObject({ a: 3 });
   });
   it('numbers events consecutively for the oracle', () => {
     const { trace } = createScriptedRun([[0, 'a', ['send', 'b', 'x']]]).run();
@@ -103,18 +103,21 @@ describe('intervals', () => {
   const { trace } = createScriptedRun([[1_000_000, 'b', ['note', 'now']]], {
     clocks: { b: { offsetUs: 400, driftPpm: 50 } },
   }).run();
-  const note = trace.findIndex((e) => e.type === 'note');
+  const noteIndex = trace.findIndex((e) => e.type === 'note');
   const uncertainty = { boundUs: 500, driftPpm: 100 };
   it('widen with drift and contain the true time', () => {
-    expect(computeTimestamps(trace, 'interval', { uncertainty })[note]).toEqual({
+    expect(computeTimestamps(trace, 'interval', { uncertainty })[noteIndex]).toEqual({
       earliest: 1_000_450 - 601,
       latest: 1_000_450 + 601,
     });
-    expect(computeTimestamps(trace, 'interval')[note]).toEqual({ earliest: 1_000_450, latest: 1_000_450 });
+    expect(computeTimestamps(trace, 'interval')[noteIndex]).toEqual({
+      earliest: 1_000_450,
+      latest: 1_000_450,
+    });
   });
   it('narrow after a synchronization', () => {
-    const syncs = (entry: Entry) => (entry.type === 'invoked' ? 20 : null);
-    expect(computeTimestamps(trace, 'interval', { uncertainty, syncs })[note]).toEqual({
+    const getSyncBoundUs = (entry: Entry) => (entry.type === 'invoked' ? 20 : null);
+    expect(computeTimestamps(trace, 'interval', { uncertainty, getSyncBoundUs })[noteIndex]).toEqual({
       earliest: 1_000_450 - 21,
       latest: 1_000_450 + 21,
     });
@@ -127,12 +130,12 @@ describe('incremental timestamps', () => {
     recording.advance(0, 7_200_000_000, 200);
     const timestamps = new TimestampCache('vector', { nodes: ['ann', 'bob', 'cy'] });
     const { trace } = recording.branch(0);
-    const early = timestamps.update(trace);
-    const first = early[50];
+    const cachedTimestamps = timestamps.update(trace);
+    const first = cachedTimestamps[50];
     recording.advance(0);
-    expect(timestamps.update(trace)).toBe(early);
-    expect(early[50]).toBe(first);
-    expect(early).toEqual(computeTimestamps(trace, 'vector'));
+    expect(timestamps.update(trace)).toBe(cachedTimestamps);
+    expect(cachedTimestamps[50]).toBe(first);
+    expect(cachedTimestamps).toEqual(computeTimestamps(trace, 'vector'));
     const result = recording.applyCommand(0, 100, recording.timeAt(0, 100), {
       verb: 'pause',
       node: recording.config.nodes[0]?.id ?? a,
@@ -146,10 +149,10 @@ describe('incremental timestamps', () => {
     const { trace } = new Simulation(ringConfig(9, 40_000, 5), ring).run();
     expect(trace.length).toBeGreaterThan(100_000);
     for (const kind of ['lamport', 'vector', 'hlc', 'oracle', 'interval'] as TimestampKind[]) {
-      const next = createTimestamper(kind, { nodes: ['ann', 'bob', 'cy', 'dee', 'eve'] });
+      const timestamper = createTimestamper(kind, { nodes: ['ann', 'bob', 'cy', 'dee', 'eve'] });
       let count = 0;
-      for (const entry of trace) if (next(entry) !== null) count++;
-      expect(count).toBe(atNodes(trace).length);
+      for (const entry of trace) if (timestamper(entry) !== null) count++;
+      expect(count).toBe(getNodeEntries(trace).length);
     }
   });
 });

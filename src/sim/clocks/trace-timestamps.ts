@@ -13,8 +13,8 @@ import {
   type VectorTimestamp,
   vectorClock,
 } from './logical-clocks';
-import { INITIAL_ORACLE, nextTimestamp } from './timestamp-oracle';
-import { epsilonAfter, intervalAt, type TimeInterval, type Uncertainty } from './true-time';
+import { INITIAL_ORACLE, issueTimestamp } from './timestamp-oracle';
+import { getEpsilon, intervalAt, type TimeInterval, type Uncertainty } from './true-time';
 
 interface TimestampsByKind {
   lamport: number;
@@ -34,7 +34,7 @@ export interface TimestampOptions {
   /** For intervals: each node's initial uncertainty. Defaults to exact clocks. */
   readonly uncertainty?: Uncertainty;
   /** For intervals: returns the new error bound if the entry synchronizes its node's clock, or null. */
-  readonly syncs?: (entry: Entry) => Micros | null;
+  readonly getSyncBoundUs?: (entry: Entry) => Micros | null;
 }
 
 /** Returns the next entry's timestamp. Must be called with every entry, in order. */
@@ -55,7 +55,7 @@ function createLogicalTimestamper<S>(clock: LogicalClock<S>, nodes: readonly str
     const site = { node, wall: entry.local };
     const isSend = type === 'sent' || type === 'duplicated';
     // A message in a paused node's inbox counts as received.
-    const received = type === 'delivered' || type === 'waits' ? inFlight.get(cause) : undefined;
+    const received = type === 'delivered' || type === 'queued' ? inFlight.get(cause) : undefined;
     const timestamp =
       received === undefined
         ? clock[isSend ? 'send' : 'local'](current, site)
@@ -71,7 +71,7 @@ function createOracleTimestamper(): Timestamper<number> {
   let state = INITIAL_ORACLE;
   return (entry) => {
     if (entry.node === null) return null;
-    const { oracle, timestamp } = nextTimestamp(state);
+    const { oracle, timestamp } = issueTimestamp(state);
     state = oracle;
     return timestamp;
   };
@@ -79,16 +79,16 @@ function createOracleTimestamper(): Timestamper<number> {
 
 function createIntervalTimestamper({
   uncertainty = { boundUs: 0, driftPpm: 0 },
-  syncs,
+  getSyncBoundUs,
 }: TimestampOptions): Timestamper<TimeInterval> {
   const lastSync = new Map<string, { readonly at: Micros; readonly boundUs: Micros }>();
   return (entry) => {
     if (entry.node === null) return null;
-    const boundUs = syncs?.(entry) ?? null;
+    const boundUs = getSyncBoundUs?.(entry) ?? null;
     if (boundUs !== null) lastSync.set(entry.node, { at: entry.at, boundUs });
     const sync = lastSync.get(entry.node) ?? { at: 0, boundUs: uncertainty.boundUs };
     const bounds = { boundUs: sync.boundUs, driftPpm: uncertainty.driftPpm };
-    return intervalAt(entry.local, epsilonAfter(bounds, entry.at - sync.at));
+    return intervalAt(entry.local, getEpsilon(bounds, entry.at - sync.at));
   };
 }
 

@@ -24,7 +24,7 @@ export interface Uncertainty {
  * Returns ε, the maximum clock error `elapsedUs` of local monotonic time after synchronization. The division
  * accounts for a slow clock underestimating elapsed time, and the extra microsecond for rounding.
  */
-export const epsilonAfter = ({ boundUs, driftPpm }: Uncertainty, elapsedUs: number): number => {
+export const getEpsilon = ({ boundUs, driftPpm }: Uncertainty, elapsedUs: number): number => {
   const rate = MILLION - driftPpm;
   const span = elapsedUs + 1;
   const quotient = Math.floor(span / rate);
@@ -44,13 +44,13 @@ export const hasPassed = (now: TimeInterval, t: number): boolean => now.earliest
 export const isInFuture = (now: TimeInterval, t: number): boolean => now.latest < t;
 
 /** The "start" rule of §4.1.2: a commit timestamp is no less than TT.now().latest. */
-export const commitTimestamp = (now: TimeInterval): number => now.latest;
+export const getCommitTimestamp = (now: TimeInterval): number => now.latest;
 
 /** The "commit wait" rule: a commit becomes visible only after its timestamp has definitely passed. */
 export const isCommitVisible = (now: TimeInterval, timestamp: number): boolean => hasPassed(now, timestamp);
 
 /** Returns the length of commit wait on a drift-free clock: just over 2ε. */
-export const commitWaitUs = (epsilon: number): number => 2 * epsilon + 1;
+export const getCommitWaitUs = (epsilon: number): number => 2 * epsilon + 1;
 
 /** Orders intervals that do not overlap. */
 export const compareIntervals = (a: TimeInterval, b: TimeInterval): TimestampOrder => {

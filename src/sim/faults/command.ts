@@ -51,15 +51,15 @@ export type Command =
   | { readonly verb: 'release'; readonly message: MessageRef }
   | { readonly verb: 'duplicate'; readonly message: MessageRef }
   | { readonly verb: 'delay'; readonly message: MessageRef; readonly byUs: Micros }
-  | { readonly verb: 'cut' | 'mend'; readonly links: readonly LinkRef[] }
+  | { readonly verb: 'cut' | 'heal'; readonly links: readonly LinkRef[] }
   | { readonly verb: 'rule'; readonly links: readonly LinkRef[]; readonly rules: Partial<LinkRules> }
   | {
       readonly verb: 'crash';
       readonly node: NodeId;
       readonly disk: DiskOutcome;
       /**
-       * If set, arms the crash: the node's next handler stops after this many effects. Otherwise it crashes
-       * now.
+       * If set, the crash is armed rather than immediate: the node's next handler stops after this many
+       * effects (sends, writes and so on).
        */
       readonly afterEffect?: number;
       /** With `afterEffect`: only a message kind or timer with this name triggers the crash. */
@@ -94,7 +94,7 @@ const VERB_TARGETS: Readonly<Record<Verb, 'message' | 'link' | 'node' | 'param'>
   duplicate: 'message',
   delay: 'message',
   cut: 'link',
-  mend: 'link',
+  heal: 'link',
   rule: 'link',
   crash: 'node',
   disarm: 'node',

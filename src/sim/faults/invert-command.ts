@@ -10,12 +10,12 @@ import type { Command, LinkRules } from './command';
 export function invertCommand(view: View, command: Command): readonly Command[] | null {
   switch (command.verb) {
     case 'cut':
-    case 'mend': {
+    case 'heal': {
       const changed = command.links.filter(
         ({ from, to }) =>
           view.links.find((l) => l.from === from && l.to === to)?.cut !== (command.verb === 'cut'),
       );
-      return changed.length === 0 ? [] : [{ verb: command.verb === 'cut' ? 'mend' : 'cut', links: changed }];
+      return changed.length === 0 ? [] : [{ verb: command.verb === 'cut' ? 'heal' : 'cut', links: changed }];
     }
     case 'rule':
       return command.links.map(({ from, to }) => {

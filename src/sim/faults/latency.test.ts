@@ -29,29 +29,29 @@ describe('the quantile tables', () => {
 
   it('give the exponential mean within 0.1% and the second moment within 0.2%', () => {
     // Linear interpolation overestimates a convex curve, so the errors do not cancel.
-    let [mean, square] = [0, 0];
+    let [mean, secondMoment] = [0, 0];
     for (let i = 0; i < 255; i++) {
       const [a, b] = [EXPONENTIAL_256[i] as number, EXPONENTIAL_256[i + 1] as number];
       mean += (a + b) / 2 / 256;
-      square += (a * a + a * b + b * b) / 3 / 256;
+      secondMoment += (a * a + a * b + b * b) / 3 / 256;
     }
     // The tail is the last entry plus a fresh sample.
     const last = EXPONENTIAL_256[255] as number;
     mean = (mean + last / 256) / (255 / 256);
-    square = (square + (last * last + 2 * last * mean) / 256) / (255 / 256);
+    secondMoment = (secondMoment + (last * last + 2 * last * mean) / 256) / (255 / 256);
     expect(Math.abs(mean / SCALE - 1)).toBeLessThan(0.001);
-    expect(Math.abs(square / (2 * SCALE * SCALE) - 1)).toBeLessThan(0.002);
+    expect(Math.abs(secondMoment / (2 * SCALE * SCALE) - 1)).toBeLessThan(0.002);
   });
 
-  it('are checked to the last digit', () => {
+  it('no longer match the formula if an entry is off by one', () => {
     const corrupted = EXPONENTIAL_256.with(100, (EXPONENTIAL_256[100] as number) + 1);
     expect(corrupted[100]).not.toBe(Math.round(-Math.log(1 - 100 / 256) * SCALE));
   });
 });
 
-const N = 100_000;
+const SAMPLE_COUNT = 100_000;
 const sampleMany = (latency: Latency, seed = 1): number[] =>
-  Array.from({ length: N }, (_, i) =>
+  Array.from({ length: SAMPLE_COUNT }, (_, i) =>
     sampleLatency(latency, seed, Purpose.latency, hashStreamName('a>b'), i),
   );
 
@@ -81,7 +81,7 @@ describe('sampleLatency', () => {
   it('covers a uniform range evenly, including both ends', () => {
     const values = sampleMany({ profile: 'uniform', minUs: 5, maxUs: 14 });
     for (let us = 5; us <= 14; us++) {
-      expect(values.filter((v) => v === us).length).toBeGreaterThan(N / 10 - 500);
+      expect(values.filter((v) => v === us).length).toBeGreaterThan(SAMPLE_COUNT / 10 - 500);
     }
     expect(Math.max(...values)).toBe(14);
     expect(Math.min(...values)).toBe(5);
@@ -90,7 +90,7 @@ describe('sampleLatency', () => {
   it('gives exponential quantiles above the minimum', () => {
     const values = sampleMany({ profile: 'exponential', minUs: 20_000, meanUs: 10_000 });
     expect(hasQuantiles(values, exponential)).toBe(true);
-    expect(values.reduce((sum, v) => sum + v, 0) / N).toBeCloseTo(30_000, -3);
+    expect(values.reduce((sum, v) => sum + v, 0) / SAMPLE_COUNT).toBeCloseTo(30_000, -3);
   });
 
   it('gives Pareto quantiles with shape 1.5, capped at 1,000 times the minimum', () => {

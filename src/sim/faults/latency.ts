@@ -6,7 +6,7 @@
 import { draw } from '../rng';
 import type { Micros } from '../values';
 
-/** −ln(1 − u). */
+/** Quantiles of the exponential distribution, −ln(1 − u) for u = i/256, with 16 fractional bits. */
 export const EXPONENTIAL_256: readonly number[] = [
   0, 257, 514, 773, 1032, 1293, 1554, 1817, 2081, 2345, 2611, 2878, 3146, 3415, 3686, 3957, 4230, 4503, 4778,
   5054, 5331, 5609, 5889, 6169, 6451, 6734, 7019, 7304, 7591, 7879, 8169, 8459, 8751, 9044, 9339, 9635, 9932,
@@ -28,7 +28,10 @@ export const EXPONENTIAL_256: readonly number[] = [
   317983, 363409, 363409,
 ];
 
-/** (1 − u)^(−1/1.5). */
+/**
+ * Quantiles of the Pareto distribution with shape 1.5, (1 − u)^(−1/1.5) for u = i/256, with 16 fractional
+ * bits.
+ */
 export const PARETO_256: readonly number[] = [
   65536, 65707, 65880, 66053, 66228, 66403, 66580, 66759, 66938, 67118, 67300, 67483, 67667, 67853, 68040,
   68228, 68417, 68608, 68800, 68993, 69188, 69384, 69582, 69781, 69981, 70183, 70386, 70591, 70797, 71005,
@@ -51,7 +54,10 @@ export const PARETO_256: readonly number[] = [
   800213, 903635, 1048576, 1270259, 1664511, 2642246, 2642246,
 ];
 
-/** 256^(1/1.5): the scale of a redrawn Pareto tail. */
+/**
+ * 256^(1/1.5), with 16 fractional bits. A sample in the table's last interval is drawn again and scaled by
+ * this.
+ */
 export const PARETO_TAIL_SCALE = 2642246;
 
 export type Latency =
@@ -72,7 +78,10 @@ function interpolate(table: readonly number[], u: number): number {
   return low + Math.floor(((high - low) * (u & 0xffffff)) / 0x1000000);
 }
 
-/** Samples a unit exponential with 16 fractional bits. The tail is redrawn, which memorylessness makes exact. */
+/**
+ * Samples a unit exponential with 16 fractional bits. A sample in the table's last interval is drawn again
+ * and added to that interval's start, which is exact because the distribution is memoryless.
+ */
 function sampleExponential(u: number, seed: number, purpose: number, stream: number, count: number): number {
   let sum = 0;
   let random = u;

@@ -1,4 +1,7 @@
-/** One timeline of a recording: its steps, its retained trace, and the checkpoints used for seeking. */
+/**
+ * One timeline of a recording: its steps, its retained trace, and the checkpoints used for seeking. A
+ * position is a count of events, and the frontier is the furthest position simulated so far.
+ */
 
 import type { Command } from '../faults/command';
 import { type SimulationState, sizeOfState } from '../runtime/state';
@@ -17,8 +20,8 @@ export interface Checkpoint {
   readonly state: SimulationState;
   /** The approximate number of values that this state does not share with other states. */
   readonly size: number;
-  /** The recording's fold state at this position. */
-  folded: unknown;
+  /** The state of the recording's `Fold` at this position. */
+  foldState: unknown;
 }
 
 export interface Branch {
@@ -38,11 +41,11 @@ export interface Branch {
   readonly times: SortedColumn;
   checkpoints: Checkpoint[];
   /** The minimum number of events between checkpoints. */
-  spacing: number;
+  checkpointSpacing: number;
   /** The earliest position of the next checkpoint. */
   nextCheckpointAt: number;
-  /** The recording's fold state at the frontier. */
-  folded: unknown;
+  /** The state of the recording's `Fold` at the frontier. */
+  foldState: unknown;
 }
 
 const INITIAL_SPACING = 250;
@@ -63,10 +66,10 @@ export function createRootBranch(trace: readonly Entry[], state: SimulationState
     pinnedEntries: trace.filter(isPinned),
     entryCounts: SortedColumn.of(trace.length),
     times: SortedColumn.of(0),
-    checkpoints: [{ index: 0, state, size: sizeOfState(state), folded: null }],
-    spacing: INITIAL_SPACING,
+    checkpoints: [{ index: 0, state, size: sizeOfState(state), foldState: null }],
+    checkpointSpacing: INITIAL_SPACING,
     nextCheckpointAt: 0,
-    folded: null,
+    foldState: null,
   };
 }
 
@@ -80,7 +83,7 @@ export function forkBranch(
   index: number,
   cause: Branch['cause'],
   trace: Entry[],
-  folded: unknown,
+  foldState: unknown,
 ): Branch {
   return {
     id,
@@ -93,32 +96,39 @@ export function forkBranch(
     entryCounts: from.entryCounts.fork(index + 1),
     times: from.times.fork(index + 1),
     checkpoints: from.checkpoints.filter((c) => c.index <= index),
-    spacing: from.spacing,
+    checkpointSpacing: from.checkpointSpacing,
     nextCheckpointAt: index,
-    folded,
+    foldState,
   };
 }
 
 /** Returns whether a checkpoint should be taken at this position. */
-export const isCheckpointDue = ({ spacing, nextCheckpointAt }: Branch, index: number): boolean =>
-  index % spacing === 0 && index >= nextCheckpointAt;
+export const isCheckpointDue = ({ checkpointSpacing, nextCheckpointAt }: Branch, index: number): boolean =>
+  index % checkpointSpacing === 0 && index >= nextCheckpointAt;
 
 /** Adds a checkpoint at the frontier, and thins out the checkpoints if they exceed the limits. */
-export function addCheckpoint(branch: Branch, index: number, state: SimulationState, folded: unknown): void {
+export function addCheckpoint(
+  branch: Branch,
+  index: number,
+  state: SimulationState,
+  foldState: unknown,
+): void {
   const size = sizeOfState(state);
-  branch.checkpoints.push({ index, state, size, folded });
+  branch.checkpoints.push({ index, state, size, foldState });
   branch.nextCheckpointAt = index + Math.floor(size * EVENTS_PER_VALUE);
   for (;;) {
-    const values = branch.checkpoints.reduce((sum, checkpoint) => sum + checkpoint.size, 0);
-    const isWithinLimits = branch.checkpoints.length <= MAX_CHECKPOINTS && values <= MAX_CHECKPOINT_VALUES;
+    const totalSize = branch.checkpoints.reduce((sum, checkpoint) => sum + checkpoint.size, 0);
+    const isWithinLimits = branch.checkpoints.length <= MAX_CHECKPOINTS && totalSize <= MAX_CHECKPOINT_VALUES;
     if (isWithinLimits || branch.checkpoints.length < 3) return;
-    branch.spacing *= 2;
-    branch.checkpoints = branch.checkpoints.filter((checkpoint) => checkpoint.index % branch.spacing === 0);
+    branch.checkpointSpacing *= 2;
+    branch.checkpoints = branch.checkpoints.filter(
+      (checkpoint) => checkpoint.index % branch.checkpointSpacing === 0,
+    );
   }
 }
 
 /** Returns the last checkpoint at or before a position. */
-export function checkpointBefore({ checkpoints }: Branch, index: number): Checkpoint {
+export function findCheckpoint({ checkpoints }: Branch, index: number): Checkpoint {
   let low = 0;
   let high = checkpoints.length - 1;
   while (low < high) {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../faults/command';
 import { Simulation } from '../runtime/simulation';
-import { ring, ringConfig } from '../testing/ring';
+import { ring, ringConfig } from '../testing/ring-protocol';
 import { scriptedProtocol } from '../testing/scripted-protocol';
 import { a, b, type ScriptedCall, scriptedConfig } from '../testing/scripted-run';
-import { shop, shopConfig } from '../testing/shop';
+import { shop, shopConfig } from '../testing/shop-protocol';
 import { findDivergence } from '../trace/divergence';
 import { Recording } from './recording';
 
@@ -149,12 +149,12 @@ describe('replaying steps', () => {
   });
 
   it('throws if the steps do not fit the run', () => {
-    const late = { index: 99, at: 0, command: pause };
-    expect(() => new Recording(scriptedConfig(calls), scriptedProtocol, { steps: [late] })).toThrow(
+    const stepAfterEnd = { index: 99, at: 0, command: pause };
+    expect(() => new Recording(scriptedConfig(calls), scriptedProtocol, { steps: [stepAfterEnd] })).toThrow(
       'The run ends before its step',
     );
-    const early = { index: 2, at: 0, command: pause };
-    expect(() => new Recording(scriptedConfig(calls), scriptedProtocol, { steps: [early] })).toThrow(
+    const stepInPast = { index: 2, at: 0, command: pause };
+    expect(() => new Recording(scriptedConfig(calls), scriptedProtocol, { steps: [stepInPast] })).toThrow(
       'does not lie between',
     );
   });
@@ -184,8 +184,8 @@ it('records an untimed run, whose steps are choices', () => {
   const budgets = { maxLost: 1, maxDuplicated: 0, maxCrashes: 0 };
   const ida = shopConfig(1, 1).nodes[1]?.id as typeof a;
   const invoke = { index: 0, choice: { do: 'invoke', node: ida } } as const;
-  const name = { from: ida, to: shopConfig(1, 1).nodes[0]?.id as typeof b, kind: 'ask', nth: 1 };
-  const deliver = { index: 1, choice: { do: 'deliver', message: name } } as const;
+  const message = { from: ida, to: shopConfig(1, 1).nodes[0]?.id as typeof b, kind: 'ask', nth: 1 };
+  const deliver = { index: 1, choice: { do: 'deliver', message } } as const;
   const recording = new Recording(shopConfig(1, 1), shop, { budgets, steps: [invoke, deliver] });
   expect(recording.frontier(0)).toBe(2);
   expect(recording.viewAt(0, 2).ledger).toMatchObject({ sent: 2, delivered: 1, inFlight: 1 });
@@ -205,26 +205,26 @@ describe('findDivergence', () => {
     recording.advance(result.branch);
     const divergence = findDivergence(recording.branch(0).trace, recording.branch(1).trace);
     expect(divergence?.left).toMatchObject({ type: 'delivered', nth: 1 });
-    expect(divergence?.right).toMatchObject({ type: 'dropped', reason: 'dropped by hand' });
+    expect(divergence?.right).toMatchObject({ type: 'dropped', reason: 'dropped manually' });
   });
 
   it('ignores notes and rejected commands', () => {
     const simulation = new Simulation(ringConfig(2), ring).run();
     simulation.apply({ verb: 'resume', node: simulation.view().nodes[0]?.id as typeof b });
     const { trace } = simulation;
-    const visible = trace.filter((e) => e.type !== 'note' && e.type !== 'command');
-    expect(trace.length).toBeGreaterThan(visible.length + 1);
-    expect(findDivergence(trace, visible)).toBeNull();
-    const last = visible.findLastIndex((e) => e.type === 'delivered');
-    expect(findDivergence(trace, visible.slice(0, last))?.right).toBeNull();
+    const visibleEntries = trace.filter((e) => e.type !== 'note' && e.type !== 'command');
+    expect(trace.length).toBeGreaterThan(visibleEntries.length + 1);
+    expect(findDivergence(trace, visibleEntries)).toBeNull();
+    const last = visibleEntries.findLastIndex((e) => e.type === 'delivered');
+    expect(findDivergence(trace, visibleEntries.slice(0, last))?.right).toBeNull();
   });
 
   it('returns null for equal traces, and the next entry if one is longer', () => {
     const { trace } = new Recording(scriptedConfig(calls), scriptedProtocol).branch(0);
-    const longer = createRecording();
-    longer.advance(0);
+    const longerRecording = createRecording();
+    longerRecording.advance(0);
     expect(findDivergence(trace, trace)).toBeNull();
-    expect(findDivergence(trace, longer.branch(0).trace)).toMatchObject({
+    expect(findDivergence(trace, longerRecording.branch(0).trace)).toMatchObject({
       left: null,
       right: { type: 'invoked' },
     });

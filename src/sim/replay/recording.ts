@@ -18,8 +18,8 @@ import {
   addCheckpoint,
   type Branch,
   type Checkpoint,
-  checkpointBefore,
   createRootBranch,
+  findCheckpoint,
   forkBranch,
   indexAt,
   isCheckpointDue,
@@ -27,7 +27,7 @@ import {
 } from './branch';
 import { rebuild, replayTo, TraceReplayer } from './replay';
 
-const MAX_CACHED_HEADS = 4;
+const MAX_CACHED_SIMULATIONS = 4;
 const MAX_CACHED_VIEWS = 32;
 /** The maximum number of trimmed entries that `traceAt` regenerates. */
 const MAX_REPLAYED_ENTRIES = 10_000;
@@ -54,9 +54,9 @@ export interface CommandResult {
 export class Recording<S = unknown> {
   private readonly branchList: Branch[] = [];
   /** An LRU cache of simulations positioned at branch frontiers. */
-  private readonly heads = new Map<number, Simulation>();
+  private readonly frontierSimulations = new Map<number, Simulation>();
   private readonly views = new Map<string, View>();
-  private scratch: { branch: number; simulation: Simulation } | null = null;
+  private lastSeek: { branch: number; simulation: Simulation } | null = null;
   private pinnedCache: { readonly source: readonly Entry[]; readonly list: readonly Entry[] } | null = null;
   private readonly replayer = new TraceReplayer(() => this.createSimulation());
   private fold: Fold<unknown> | null = null;
@@ -79,9 +79,9 @@ export class Recording<S = unknown> {
   }
 
   branch(id: number): Branch {
-    const found = this.branchList[id];
-    if (!found) throw new SimulationError(`There is no branch ${id}.`);
-    return found;
+    const branch = this.branchList[id];
+    if (!branch) throw new SimulationError(`There is no branch ${id}.`);
+    return branch;
   }
 
   /** Returns the furthest position simulated on a branch. */
@@ -100,7 +100,7 @@ export class Recording<S = unknown> {
 
   /** Returns the time of the next event after the frontier, or null if the run is over. */
   nextAt(id: number): Micros | null {
-    return this.options.budgets ? null : this.head(id).nextAt();
+    return this.options.budgets ? null : this.getFrontierSimulation(id).nextAt();
   }
 
   /** Runs one event at the frontier. Returns false if the run is over. */
@@ -130,7 +130,8 @@ export class Recording<S = unknown> {
     const key = `${id}:${index}`;
     const cached = this.views.get(key);
     if (cached) return cached;
-    // Callers usually ask for the trace next, and regenerating it passes this position, so replay only once.
+    // Callers usually ask for the trace next. Regenerating a trimmed trace replays to this position anyway,
+    // so do that first and reuse its simulation.
     const isTrimmed = (this.branch(id).entryCounts.at(index) ?? 0) < firstEntryId(this.branch(id).trace);
     if (isTrimmed) this.traceAt(id, index);
     const view = (this.replayer.simulationAt(id, index) ?? this.simulationAt(id, index)).view();
@@ -153,7 +154,10 @@ export class Recording<S = unknown> {
     return this.replayer.entriesUpTo(branch, index, minCount);
   }
 
-  /** Returns the pinned entries up to a position. Repeated calls return the same array while it is unchanged. */
+  /**
+   * Returns the entries that are never trimmed (see `isPinned`) up to a position. Repeated calls return the
+   * same array while it is unchanged.
+   */
   pinnedEntriesAt(id: number, index: number): readonly Entry[] {
     const { pinnedEntries } = this.branch(id);
     const count = pinnedEntries.findLastIndex((entry) => entry.event <= index) + 1;
@@ -189,7 +193,7 @@ export class Recording<S = unknown> {
     let batch: Entry[] = [];
     const simulation = this.createSimulation();
     batch.push(...simulation.trace);
-    simulation.restore(checkpointBefore(branch, 0).state, batch);
+    simulation.restore(findCheckpoint(branch, 0).state, batch);
     for (let index = 0; !batch.some(visit) && index < this.frontier(id); ) {
       simulation.core.trace = batch = [];
       index = Math.min(index + 500, this.frontier(id));
@@ -201,23 +205,24 @@ export class Recording<S = unknown> {
   attachFold(fold: Fold<S>): void {
     this.fold = fold as Fold<unknown>;
     for (const branch of this.branchList) this.foldBranch(branch);
-    for (const [id, simulation] of this.heads) this.connectFold(simulation, this.branch(id));
+    for (const [id, simulation] of this.frontierSimulations) this.connectFold(simulation, this.branch(id));
   }
 
   private foldBranch(branch: Branch): void {
     const fold = this.fold as Fold<unknown>;
-    const folded = fold.init();
-    const pending = [...branch.checkpoints];
+    const foldState = fold.init();
+    const pendingCheckpoints = [...branch.checkpoints];
     const saveCheckpointsBefore = (until: number): void => {
-      while ((pending[0]?.index ?? until) < until) (pending.shift() as Checkpoint).folded = fold.copy(folded);
+      while ((pendingCheckpoints[0]?.index ?? until) < until)
+        (pendingCheckpoints.shift() as Checkpoint).foldState = fold.copy(foldState);
     };
     this.scanEntries(branch.id, (entry) => {
       saveCheckpointsBefore(entry.event);
-      fold.update(folded, entry);
+      fold.update(foldState, entry);
       return false;
     });
     saveCheckpointsBefore(Number.MAX_SAFE_INTEGER);
-    branch.folded = folded;
+    branch.foldState = foldState;
   }
 
   /**
@@ -227,41 +232,41 @@ export class Recording<S = unknown> {
    */
   protected simulateAhead(id: number, maxEvents: number): { trace: readonly Entry[]; view: View } | null {
     const branch = this.branch(id);
-    const simulation = this.head(id);
+    const simulation = this.getFrontierSimulation(id);
     const state = simulation.checkpoint();
     const trace = [...branch.trace];
     // If an event throws, the simulation is left in an unknown state and must not be reused.
-    this.heads.delete(id);
+    this.frontierSimulations.delete(id);
     simulation.core.trace = trace;
     simulation.core.sink = null;
     for (let count = 0; count < maxEvents && simulation.next(); ) count++;
     const outcome = simulation.nextAt() === null ? { trace, view: simulation.view() } : null;
     simulation.restore(state, branch.trace);
     this.connectFold(simulation, branch);
-    this.heads.set(id, simulation);
+    this.frontierSimulations.set(id, simulation);
     return outcome;
   }
 
   private connectFold(simulation: Simulation, branch: Branch): void {
     const { fold } = this;
-    if (fold) simulation.core.sink = (entry) => fold.update(branch.folded, entry);
+    if (fold) simulation.core.sink = (entry) => fold.update(branch.foldState, entry);
   }
 
   /** Returns the fold state at a position. At the frontier this is the live, mutable state. */
   foldedAt(id: number, index: number): S {
     const branch = this.branch(id);
     this.assertPosition(branch, index);
-    return (index === this.frontier(id) ? branch.folded : this.recomputeFold(branch, index)) as S;
+    return (index === this.frontier(id) ? branch.foldState : this.recomputeFold(branch, index)) as S;
   }
 
   private recomputeFold(branch: Branch, index: number): unknown {
     const { fold } = this;
     if (!fold) return null;
-    const folded = fold.copy(checkpointBefore(branch, index).folded);
+    const foldState = fold.copy(findCheckpoint(branch, index).foldState);
     const simulation = this.createSimulation();
-    simulation.core.sink = (entry) => fold.update(folded, entry);
+    simulation.core.sink = (entry) => fold.update(foldState, entry);
     rebuild(simulation, branch, index);
-    return folded;
+    return foldState;
   }
 
   /** Returns the reason a command would be rejected at a position, or null. */
@@ -297,16 +302,17 @@ export class Recording<S = unknown> {
   /** Returns a branch and position just before the last command up to `index`, or null if there is no command. */
   undoLastCommand(id: number, index: number): { readonly branch: number; readonly index: number } | null {
     const branch = this.branch(id);
-    const last = branch.steps.filter((step) => step.index < index).at(-1);
-    if (!last || !('command' in last)) return null;
-    if (branch.parent !== null && last.index === branch.forkedAt && !branch.cause?.isUndo) {
-      return { branch: branch.parent, index: last.index };
+    const lastStep = branch.steps.filter((step) => step.index < index).at(-1);
+    if (!lastStep || !('command' in lastStep)) return null;
+    if (branch.parent !== null && lastStep.index === branch.forkedAt && !branch.cause?.isUndo) {
+      return { branch: branch.parent, index: lastStep.index };
     }
-    const cause = { command: last.command, at: last.at, isUndo: true };
+    const cause = { command: lastStep.command, at: lastStep.at, isUndo: true };
     const existing = this.branchList.find(
-      (b) => b.parent === id && b.forkedAt === last.index && canonicalJson(b.cause) === canonicalJson(cause),
+      (b) =>
+        b.parent === id && b.forkedAt === lastStep.index && canonicalJson(b.cause) === canonicalJson(cause),
     );
-    return { branch: (existing ?? this.forkAt(branch, last.index, cause)).id, index: last.index };
+    return { branch: (existing ?? this.forkAt(branch, lastStep.index, cause)).id, index: lastStep.index };
   }
 
   private forkAt(parent: Branch, index: number, cause: Branch['cause']): Branch {
@@ -344,11 +350,11 @@ export class Recording<S = unknown> {
   /** Runs an action on the frontier simulation. If it throws, the partial event is rolled back. */
   private withFrontier(branch: Branch, action: (simulation: Simulation, branch: Branch) => void): void {
     try {
-      action(this.head(branch.id), branch);
+      action(this.getFrontierSimulation(branch.id), branch);
     } catch (error) {
-      this.heads.delete(branch.id);
+      this.frontierSimulations.delete(branch.id);
       branch.trace.length = (branch.entryCounts.at(-1) as number) - firstEntryId(branch.trace);
-      branch.folded = this.recomputeFold(branch, this.frontier(branch.id));
+      branch.foldState = this.recomputeFold(branch, this.frontier(branch.id));
       throw error;
     }
   }
@@ -370,24 +376,25 @@ export class Recording<S = unknown> {
         branch,
         simulation.index,
         simulation.checkpoint(),
-        this.fold?.copy(branch.folded) ?? null,
+        this.fold?.copy(branch.foldState) ?? null,
       );
     }
   }
 
   /** Returns the simulation at the frontier, which appends to the branch's trace. */
-  private head(id: number): Simulation {
+  private getFrontierSimulation(id: number): Simulation {
     const branch = this.branch(id);
-    let simulation = this.heads.get(id);
+    let simulation = this.frontierSimulations.get(id);
     if (!simulation) {
       simulation = this.createSimulation();
       rebuild(simulation, branch, this.frontier(id));
       simulation.core.trace = branch.trace;
       this.connectFold(simulation, branch);
     }
-    this.heads.delete(id);
-    this.heads.set(id, simulation);
-    if (this.heads.size > MAX_CACHED_HEADS) this.heads.delete(this.heads.keys().next().value as number);
+    this.frontierSimulations.delete(id);
+    this.frontierSimulations.set(id, simulation);
+    if (this.frontierSimulations.size > MAX_CACHED_SIMULATIONS)
+      this.frontierSimulations.delete(this.frontierSimulations.keys().next().value as number);
     return simulation;
   }
 
@@ -403,17 +410,17 @@ export class Recording<S = unknown> {
   private simulationAt(id: number, index: number): Simulation {
     const branch = this.branch(id);
     this.assertPosition(branch, index);
-    const head = this.heads.get(id);
-    if (head?.index === index) return head;
-    const { scratch } = this;
-    const at = scratch?.simulation.index ?? 0;
-    if (scratch?.branch === id && at <= index && at >= checkpointBefore(branch, index).index) {
-      replayTo(scratch.simulation, branch, index);
-      return scratch.simulation;
+    const frontierSimulation = this.frontierSimulations.get(id);
+    if (frontierSimulation?.index === index) return frontierSimulation;
+    const { lastSeek } = this;
+    const at = lastSeek?.simulation.index ?? 0;
+    if (lastSeek?.branch === id && at <= index && at >= findCheckpoint(branch, index).index) {
+      replayTo(lastSeek.simulation, branch, index);
+      return lastSeek.simulation;
     }
-    const simulation = scratch?.simulation ?? this.createSimulation();
+    const simulation = lastSeek?.simulation ?? this.createSimulation();
     rebuild(simulation, branch, index);
-    this.scratch = { branch: id, simulation };
+    this.lastSeek = { branch: id, simulation };
     return simulation;
   }
 

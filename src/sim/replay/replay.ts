@@ -4,7 +4,7 @@ import { SimulationError } from '../errors';
 import type { Simulation } from '../runtime/simulation';
 import { type Entry, firstEntryId, trimTrace } from '../trace/entry';
 import type { UntimedSimulation } from '../untimed/untimed-simulation';
-import { type Branch, checkpointBefore } from './branch';
+import { type Branch, findCheckpoint } from './branch';
 
 /** Advances a simulation, which must be on this branch, to position `index`. */
 export function replayTo(simulation: Simulation, branch: Branch, index: number): void {
@@ -33,7 +33,7 @@ export function rebuild(
   index: number,
   trace: Entry[] | null = null,
 ): void {
-  simulation.restore(checkpointBefore(branch, index).state, trace);
+  simulation.restore(findCheckpoint(branch, index).state, trace);
   replayTo(simulation, branch, index);
 }
 
@@ -62,7 +62,7 @@ export class TraceReplayer {
   lastEntries(branch: Branch, index: number, minCount: number, count: number): readonly Entry[] {
     const end = branch.entryCounts.at(index) as number;
     const firstNeededId = Math.max(0, end - minCount);
-    const checkpoint = checkpointBefore(
+    const checkpoint = findCheckpoint(
       branch,
       firstNeededId === 0 ? 0 : branch.entryCounts.findLastAtMost(firstNeededId),
     );
@@ -84,6 +84,6 @@ export class TraceReplayer {
     if (index === 0 || !this.simulation) this.simulation = this.createSimulation();
     this.trace = index === 0 ? [...this.simulation.trace] : [];
     this.branch = branch.id;
-    this.simulation.restore(checkpointBefore(branch, index).state, this.trace);
+    this.simulation.restore(findCheckpoint(branch, index).state, this.trace);
   }
 }

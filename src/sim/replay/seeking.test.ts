@@ -6,15 +6,15 @@ import type { SimulationConfig } from '../config';
 import type { Protocol, Role } from '../protocol';
 import { Simulation } from '../runtime/simulation';
 import { type Intervention, selectCommand, selectTime } from '../testing/interventions';
-import { ring, ringConfig } from '../testing/ring';
-import { shop, shopConfig } from '../testing/shop';
+import { ring, ringConfig } from '../testing/ring-protocol';
+import { shop, shopConfig } from '../testing/shop-protocol';
 import { Recording } from './recording';
 
 // Property tests are slow on a busy machine.
 vi.setConfig({ testTimeout: 60_000 });
 
 const interventions = fc.array(
-  fc.record({ events: fc.nat(900), verb: fc.nat(999), detail: fc.nat(1 << 30), back: fc.nat(1200) }),
+  fc.record({ events: fc.nat(900), verb: fc.nat(999), detail: fc.nat(1 << 30), rewindEvents: fc.nat(1200) }),
   { maxLength: 12 },
 );
 const seeks = fc.array(
@@ -29,13 +29,16 @@ const seeks = fc.array(
 function buildRecording(
   config: SimulationConfig,
   protocol: Protocol,
-  list: readonly (Intervention & { back: number })[],
+  interventionList: readonly (Intervention & { rewindEvents: number })[],
 ): Recording {
   const recording = new Recording(config, protocol);
   let id = 0;
-  for (const intervention of list) {
+  for (const intervention of interventionList) {
     recording.advance(id, undefined, intervention.events);
-    const index = Math.max(0, recording.frontier(id) - (intervention.back < 600 ? 0 : intervention.back));
+    const index = Math.max(
+      0,
+      recording.frontier(id) - (intervention.rewindEvents < 600 ? 0 : intervention.rewindEvents),
+    );
     const now = recording.timeAt(id, index);
     const next = index < recording.frontier(id) ? recording.timeAt(id, index + 1) : recording.nextAt(id);
     const command = selectCommand(recording.viewAt(id, index), protocol, intervention);
@@ -62,8 +65,8 @@ function replayFromStart(recording: Recording, id: number, index: number): Simul
 }
 
 function seekProperty(config: (seed: number) => SimulationConfig, protocol: Protocol) {
-  return fc.property(fc.integer(), interventions, seeks, (seed, list, targets) => {
-    const recording = buildRecording(config(seed), protocol, list);
+  return fc.property(fc.integer(), interventions, seeks, (seed, interventionList, targets) => {
+    const recording = buildRecording(config(seed), protocol, interventionList);
     for (const { branch, fraction } of targets) {
       const id = branch % recording.branches.length;
       const index = Math.floor(fraction * recording.frontier(id));

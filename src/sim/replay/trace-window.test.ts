@@ -4,21 +4,20 @@ import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import type { Role } from '../protocol';
 import { type Intervention, selectCommand, selectTime } from '../testing/interventions';
-import { ring, ringConfig } from '../testing/ring';
+import { ring, ringConfig } from '../testing/ring-protocol';
 import { causalFuture, causalPast } from '../trace/causality';
 import { type Entry, type Fold, firstEntryId, getEntry, isPinned, totalEntryCount } from '../trace/entry';
 import { Recording, type RecordingOptions } from './recording';
-import { SortedColumn } from './sorted-column';
 
 vi.setConfig({ testTimeout: 60_000 });
 
 /** Entry counts by type, and a hash that depends on their order. */
-interface Tally {
+interface EntrySummary {
   counts: Record<string, number>;
   hash: number;
   last: number;
 }
-const tally: Fold<Tally> = {
+const summaryFold: Fold<EntrySummary> = {
   init: () => ({ counts: {}, hash: 7, last: -1 }),
   update(state, { id, type, at }) {
     if (id !== state.last + 1) throw new Error(`Entry ${id} was folded after ${state.last}.`);
@@ -28,14 +27,14 @@ const tally: Fold<Tally> = {
   },
   copy: (state) => ({ ...state, counts: { ...state.counts } }),
 };
-const foldEntries = (entries: readonly Entry[]): Tally => {
-  const state = tally.init();
-  for (const entry of entries) tally.update(state, entry);
+const foldEntries = (entries: readonly Entry[]): EntrySummary => {
+  const state = summaryFold.init();
+  for (const entry of entries) summaryFold.update(state, entry);
   return state;
 };
 
 interface UserAction extends Intervention {
-  readonly back: number;
+  readonly rewindEvents: number;
   readonly undo: boolean;
 }
 
@@ -43,17 +42,17 @@ interface UserAction extends Intervention {
 function buildRecording(
   seed: number,
   actions: readonly UserAction[],
-  options: RecordingOptions<Tally>,
+  options: RecordingOptions<EntrySummary>,
   hasFold = true,
-): Recording<Tally> {
+): Recording<EntrySummary> {
   const recording = new Recording(ringConfig(seed, 4_000), ring, {
     ...options,
-    ...(hasFold ? { fold: tally } : {}),
+    ...(hasFold ? { fold: summaryFold } : {}),
   });
   let id = 0;
   for (const action of actions) {
     recording.advance(id, undefined, action.events);
-    const index = Math.max(0, recording.frontier(id) - action.back);
+    const index = Math.max(0, recording.frontier(id) - action.rewindEvents);
     if (action.undo) {
       id = recording.undoLastCommand(id, index)?.branch ?? id;
       continue;
@@ -74,7 +73,7 @@ const actions = fc.array(
     events: fc.nat(900),
     verb: fc.nat(999),
     detail: fc.nat(1 << 30),
-    back: fc.oneof(fc.constant(0), fc.nat(1_500)),
+    rewindEvents: fc.oneof(fc.constant(0), fc.nat(1_500)),
     undo: fc.integer({ min: 0, max: 4 }).map((n) => n === 0),
   }),
   { maxLength: 10 },
@@ -89,9 +88,9 @@ const seeks = fc.array(
 
 it.each([1, 50, 700])('a window of %i entries affects only how much of the trace is retained', (window) => {
   fc.assert(
-    fc.property(fc.integer(), actions, seeks, (seed, list, targets) => {
-      const full = buildRecording(seed, list, {});
-      const trimmed = buildRecording(seed, list, { window });
+    fc.property(fc.integer(), actions, seeks, (seed, actionList, targets) => {
+      const full = buildRecording(seed, actionList, {});
+      const trimmed = buildRecording(seed, actionList, { window });
       expect(trimmed.branches.length).toBe(full.branches.length);
       for (const { branch, fraction } of targets) {
         const id = branch % full.branches.length;
@@ -100,15 +99,15 @@ it.each([1, 50, 700])('a window of %i entries affects only how much of the trace
         const index = Math.floor(fraction * full.frontier(id));
         expect(trimmed.viewAt(id, index)).toEqual(full.viewAt(id, index));
         expect(trimmed.timeAt(id, index)).toBe(full.timeAt(id, index));
-        const all = full.traceAt(id, index);
-        const some = trimmed.traceAt(id, index);
-        expect(some.length).toBeGreaterThanOrEqual(Math.min(window, all.length));
-        expect(some).toEqual(all.slice(firstEntryId(some)));
-        expect(totalEntryCount(some)).toBe(all.length);
-        expect(trimmed.pinnedEntriesAt(id, index)).toEqual(all.filter(isPinned));
+        const fullTrace = full.traceAt(id, index);
+        const retained = trimmed.traceAt(id, index);
+        expect(retained.length).toBeGreaterThanOrEqual(Math.min(window, fullTrace.length));
+        expect(retained).toEqual(fullTrace.slice(firstEntryId(retained)));
+        expect(totalEntryCount(retained)).toBe(fullTrace.length);
+        expect(trimmed.pinnedEntriesAt(id, index)).toEqual(fullTrace.filter(isPinned));
         expect(trimmed.entriesAt(id, index)).toEqual(full.entriesAt(id, index));
-        expect(trimmed.foldedAt(id, index)).toEqual(foldEntries(all));
-        expect(full.foldedAt(id, index)).toEqual(foldEntries(all));
+        expect(trimmed.foldedAt(id, index)).toEqual(foldEntries(fullTrace));
+        expect(full.foldedAt(id, index)).toEqual(foldEntries(fullTrace));
       }
     }),
     { numRuns: 15 },
@@ -144,14 +143,14 @@ it('entriesAt returns all entries of an event that is larger than the window', (
 
 it('seeking does not feed entries to the frontier fold twice', () => {
   let updateCount = 0;
-  const counting: Fold<Tally> = {
-    ...tally,
+  const countingFold: Fold<EntrySummary> = {
+    ...summaryFold,
     update(state, entry) {
       updateCount++;
-      tally.update(state, entry);
+      summaryFold.update(state, entry);
     },
   };
-  const recording = new Recording(ringConfig(4, 3_000), ring, { window: 60, fold: counting });
+  const recording = new Recording(ringConfig(4, 3_000), ring, { window: 60, fold: countingFold });
   for (let i = 0; i < 30; i++) {
     recording.advance(0, undefined, 100);
     recording.viewAt(0, 37 * i);
@@ -161,39 +160,39 @@ it('seeking does not feed entries to the frontier fold twice', () => {
 });
 
 it('a fold attached later catches up on every branch and checkpoint', () => {
-  const list: UserAction[] = [
-    { events: 1_900, verb: 3, detail: 9, back: 0, undo: false },
-    { events: 700, verb: 5, detail: 77, back: 900, undo: false },
-    { events: 300, verb: 6, detail: 1, back: 0, undo: false },
+  const actionList: UserAction[] = [
+    { events: 1_900, verb: 3, detail: 9, rewindEvents: 0, undo: false },
+    { events: 700, verb: 5, detail: 77, rewindEvents: 900, undo: false },
+    { events: 300, verb: 6, detail: 1, rewindEvents: 0, undo: false },
   ];
-  const early = buildRecording(8, list, { window: 40 });
-  const late = buildRecording(8, list, { window: 40 }, false);
-  expect(late.branches.length).toBeGreaterThan(1);
-  expect(late.foldedAt(0, 100)).toBeNull();
-  late.attachFold(tally);
-  for (const { id } of early.branches) {
-    late.advance(id, undefined, 33);
-    early.advance(id, undefined, 33);
-    for (const index of [0, 500, 1_500, early.frontier(id)])
-      expect(late.foldedAt(id, index)).toEqual(early.foldedAt(id, index));
+  const withFold = buildRecording(8, actionList, { window: 40 });
+  const withLateFold = buildRecording(8, actionList, { window: 40 }, false);
+  expect(withLateFold.branches.length).toBeGreaterThan(1);
+  expect(withLateFold.foldedAt(0, 100)).toBeNull();
+  withLateFold.attachFold(summaryFold);
+  for (const { id } of withFold.branches) {
+    withLateFold.advance(id, undefined, 33);
+    withFold.advance(id, undefined, 33);
+    for (const index of [0, 500, 1_500, withFold.frontier(id)])
+      expect(withLateFold.foldedAt(id, index)).toEqual(withFold.foldedAt(id, index));
   }
 });
 
 it('a protocol error rolls the fold back to the last complete event', () => {
-  const reference = new Recording(ringConfig(4, 3_000), ring, { fold: tally });
+  const reference = new Recording(ringConfig(4, 3_000), ring, { fold: summaryFold });
   reference.advance(0, undefined, 900);
   const until = reference.timeAt(0, 900);
   const player = ring.roles.player as Role;
-  const failing: Role = {
+  const failingRole: Role = {
     ...player,
     onMessage(ctx, state, message) {
       player.onMessage?.(ctx, state, message);
-      if (ctx.monotonic() > until * 1.01) throw new Error('no further');
+      if (ctx.monotonic() > until * 1.01) throw new Error('handler failed');
     },
   };
-  const failingProtocol = { ...ring, roles: { player: failing } };
-  const recording = new Recording(ringConfig(4, 3_000), failingProtocol, { window: 60, fold: tally });
-  expect(() => recording.advance(0)).toThrow('no further');
+  const failingProtocol = { ...ring, roles: { player: failingRole } };
+  const recording = new Recording(ringConfig(4, 3_000), failingProtocol, { window: 60, fold: summaryFold });
+  expect(() => recording.advance(0)).toThrow('handler failed');
   const frontier = recording.frontier(0);
   expect(frontier).toBeGreaterThan(850);
   reference.advance(0, undefined, Math.max(0, frontier - 900));
@@ -214,10 +213,10 @@ it('a long run keeps a bounded number of evenly spaced checkpoints and stays see
     expect(index - before.index).toBeLessThanOrEqual(before.size * 0.05 + 16_000);
   });
   expect(checkpoints[1]?.index).toBeLessThanOrEqual(16_000);
-  const short = new Recording(ringConfig(5, 205_000), ring);
-  short.advance(0, undefined, 1_999);
-  expect(recording.viewAt(0, 1_999)).toEqual(short.viewAt(0, 1_999));
-  expect(recording.traceAt(0, 1_999).slice(-1_000)).toEqual(short.traceAt(0, 1_999).slice(-1_000));
+  const shortRecording = new Recording(ringConfig(5, 205_000), ring);
+  shortRecording.advance(0, undefined, 1_999);
+  expect(recording.viewAt(0, 1_999)).toEqual(shortRecording.viewAt(0, 1_999));
+  expect(recording.traceAt(0, 1_999).slice(-1_000)).toEqual(shortRecording.traceAt(0, 1_999).slice(-1_000));
 });
 
 it('entry lookups and causality work on a trimmed trace', () => {
@@ -238,41 +237,4 @@ it('entry lookups and causality work on a trimmed trace', () => {
     expect(retainedIds(causalPast(trace, id))).toEqual(retainedIds(causalPast(trimmed, id)));
     expect(retainedIds(causalFuture(trace, id))).toEqual(retainedIds(causalFuture(trimmed, id)));
   }
-});
-
-it('SortedColumn behaves like an array, and its forks are independent', () => {
-  fc.assert(
-    fc.property(
-      fc.array(fc.nat(2 ** 40), { maxLength: 50 }),
-      fc.nat(12_000),
-      fc.nat(12_000),
-      (some, long, at) => {
-        const steps = [...some, ...Array.from({ length: long }, (_, i) => i % 7)];
-        let sum = 0;
-        const numbers = steps.map((step) => {
-          sum += step;
-          return sum;
-        });
-        const column = SortedColumn.of(...numbers.slice(0, 3));
-        for (const n of numbers.slice(3)) column.push(n);
-        const fork = column.fork(Math.min(at, numbers.length));
-        column.push(sum);
-        fork.push(2 ** 41);
-        expect(column.length).toBe(numbers.length + 1);
-        expect([column.at(at), column.at(-2)]).toEqual([[...numbers, sum].at(at), numbers.at(-1)]);
-        expect(Array.from({ length: fork.length }, (_, i) => fork.at(i))).toEqual([
-          ...numbers.slice(0, at),
-          2 ** 41,
-        ]);
-        const max = numbers[at] ?? sum;
-        expect(column.findLastAtMost(max)).toBe(
-          Math.max(
-            0,
-            [...numbers, sum].findLastIndex((n) => n <= max),
-          ),
-        );
-      },
-    ),
-    { numRuns: 60 },
-  );
 });

@@ -6,7 +6,7 @@ import type { Command, Verb } from '../faults/command';
 import { invertCommand } from '../faults/invert-command';
 import { Simulation } from '../runtime/simulation';
 import { applyInterventions, type Intervention, selectCommand, selectTime } from '../testing/interventions';
-import { ring, ringConfig } from '../testing/ring';
+import { ring, ringConfig } from '../testing/ring-protocol';
 import type { View } from '../view';
 import { Recording } from './recording';
 
@@ -27,7 +27,7 @@ type Inverse = (view: View, command: Command) => readonly Command[] | null;
 
 const INVERTIBLE_VERBS: readonly Verb[] = [
   'cut',
-  'mend',
+  'heal',
   'rule',
   'set',
   'pause',
@@ -45,9 +45,9 @@ function inverseProperty(undo: Inverse, verbCounts = new Map<Verb, number>()) {
     fc.integer(),
     fc.array(intervention, { maxLength: 12 }),
     intervention,
-    (seed, before, last) => {
+    (seed, setupInterventions, last) => {
       const simulation = new Simulation(ringConfig(seed), ring);
-      applyInterventions(simulation, before);
+      applyInterventions(simulation, setupInterventions);
       const view = simulation.view();
       const command = selectCommand(view, ring, last);
       const inverseCommands = undo(view, command);
@@ -70,9 +70,9 @@ it('the inverse of a command restores the previous settings', () => {
 it.each(['cut', 'rule', 'slow', 'clock', 'set', 'hold'] as const)(
   'the inverse test fails if %s is not inverted',
   (verb) => {
-    const incomplete: Inverse = (view, command) =>
+    const brokenInverse: Inverse = (view, command) =>
       command.verb === verb ? [] : invertCommand(view, command);
-    expect(fc.check(inverseProperty(incomplete), { numRuns: 600, seed: 7 }).failed).toBe(true);
+    expect(fc.check(inverseProperty(brokenInverse), { numRuns: 600, seed: 7 }).failed).toBe(true);
   },
 );
 
@@ -99,14 +99,17 @@ function undoProperty(undo: Undo) {
     fc.integer(),
     fc.array(intervention, { minLength: 1, maxLength: 8 }),
     fc.nat(40),
-    (seed, list, back) => {
+    (seed, interventionList, rewindEvents) => {
       const recording = new Recording(ringConfig(seed), ring);
       let id = 0;
       let at = 0;
-      const applied: { branch: number; index: number }[] = [];
-      for (const current of list as Intervention[]) {
+      const appliedCommands: { branch: number; index: number }[] = [];
+      for (const current of interventionList as Intervention[]) {
         recording.advance(id, undefined, current.events);
-        const position = Math.max(0, recording.frontier(id) - (applied.length % 2 === 0 ? 0 : back));
+        const position = Math.max(
+          0,
+          recording.frontier(id) - (appliedCommands.length % 2 === 0 ? 0 : rewindEvents),
+        );
         const next =
           position < recording.frontier(id) ? recording.timeAt(id, position + 1) : recording.nextAt(id);
         const command = selectCommand(recording.viewAt(id, position), ring, current);
@@ -117,11 +120,11 @@ function undoProperty(undo: Undo) {
           command,
         );
         if (result.rejection !== null) continue;
-        applied.push({ branch: id, index: position });
+        appliedCommands.push({ branch: id, index: position });
         id = result.branch;
         at = result.index;
       }
-      const last = applied.at(-1);
+      const last = appliedCommands.at(-1);
       if (!last) return;
       const undone = undo(recording, id, at);
       expect(undone?.index).toBe(last.index);
@@ -131,9 +134,9 @@ function undoProperty(undo: Undo) {
       // Compare the continuations, unless the branch has later steps of its own.
       recording.advance(branch, undefined, 60);
       const { steps, trace } = recording.branch(branch);
-      const before = steps.filter((step) => step.index < last.index);
-      if (before.length < steps.length) return;
-      const reference = new Recording(ringConfig(seed), ring, { steps: before });
+      const earlierSteps = steps.filter((step) => step.index < last.index);
+      if (earlierSteps.length < steps.length) return;
+      const reference = new Recording(ringConfig(seed), ring, { steps: earlierSteps });
       reference.advance(0, undefined, recording.frontier(branch) - reference.frontier(0));
       expect(trace).toEqual(reference.branch(0).trace);
     },
@@ -149,8 +152,8 @@ it('any command can be undone by a branch without it', () => {
 
 it('the undo test fails if the command is kept', () => {
   const brokenUndo: Undo = (recording, id, index) => {
-    const found = recording.undoLastCommand(id, index);
-    return found && { branch: id, index: found.index + 1 };
+    const result = recording.undoLastCommand(id, index);
+    return result && { branch: id, index: result.index + 1 };
   };
   expect(fc.check(undoProperty(brokenUndo), { numRuns: 50 }).failed).toBe(true);
 });

@@ -6,7 +6,7 @@
 import { reanchor } from '../clocks/physical-clock';
 import type { Command, LinkRef, LinkRules, MessageRef } from '../faults/command';
 import { validateClock, validateDuration, validateLinkRules } from '../faults/validation';
-import { formatSuggestion } from '../suggestion';
+import { formatSuggestion } from '../name-suggestion';
 import { freezeDeep, type Micros } from '../values';
 import { type Core, createTask } from './core';
 import {
@@ -20,7 +20,7 @@ import {
   queueMessage,
   removeMessage,
 } from './network';
-import type { Nodes } from './nodes';
+import type { NodeRuntime } from './node-runtime';
 import { copyMessage, type InFlightMessage, type LinkState } from './state';
 
 /** Returns the reason a command would have no effect in the current state, or null if it is valid. */
@@ -37,7 +37,7 @@ export function validateCommand(core: Core, command: Command): string | null {
         validateMessageCommand(core, command.verb, command.message)
       );
     case 'cut':
-    case 'mend':
+    case 'heal':
       return validateLinks(core, command.links);
     case 'rule':
       return validateLinks(core, command.links) ?? validateLinkRules(command.rules);
@@ -48,11 +48,11 @@ export function validateCommand(core: Core, command: Command): string | null {
   }
 }
 
-const unknownNodeError = (core: Core, name: string): string =>
+const formatUnknownNode = (core: Core, name: string): string =>
   `There is no node called ${name}.${formatSuggestion(name, core.names)}`;
 
 function validateMessageCommand(core: Core, verb: string, ref: MessageRef): string | null {
-  for (const name of [ref.from, ref.to]) if (core.indexOf(name) < 0) return unknownNodeError(core, name);
+  for (const name of [ref.from, ref.to]) if (core.indexOf(name) < 0) return formatUnknownNode(core, name);
   const message = findMessage(core, ref);
   const isHeld = message !== null && message.heldAt >= 0;
   if (verb === 'release') return isHeld ? null : `${formatMessageRef(ref)} is not being held.`;
@@ -63,7 +63,7 @@ function validateMessageCommand(core: Core, verb: string, ref: MessageRef): stri
 
 function validateLinks(core: Core, links: readonly LinkRef[]): string | null {
   for (const { from, to } of links) {
-    for (const name of [from, to]) if (core.indexOf(name) < 0) return unknownNodeError(core, name);
+    for (const name of [from, to]) if (core.indexOf(name) < 0) return formatUnknownNode(core, name);
     if (core.link(core.indexOf(from), core.indexOf(to)) === null)
       return `No link goes from ${from} to ${to}.`;
   }
@@ -81,7 +81,7 @@ function validateParam(core: Core, param: string, value: unknown): string | null
 
 function validateNodeCommand(core: Core, command: Extract<Command, { node: unknown }>): string | null {
   const nodeState = core.state.nodes[core.indexOf(command.node)];
-  if (!nodeState) return unknownNodeError(core, command.node);
+  if (!nodeState) return formatUnknownNode(core, command.node);
   const { node } = command;
   switch (command.verb) {
     case 'crash': {
@@ -113,7 +113,7 @@ function validateNodeCommand(core: Core, command: Extract<Command, { node: unkno
  * Executes a command and emits the resulting trace entries.
  * @returns The reason it was rejected, or null.
  */
-export function applyCommand(core: Core, nodes: Nodes, command: Command): string | null {
+export function applyCommand(core: Core, nodes: NodeRuntime, command: Command): string | null {
   const rejection = validateCommand(core, command);
   if (core.freezesValues) freezeDeep(command);
   const node = 'node' in command ? core.indexOf(command.node) : -1;
@@ -122,7 +122,7 @@ export function applyCommand(core: Core, nodes: Nodes, command: Command): string
   return rejection;
 }
 
-function execute(core: Core, nodes: Nodes, command: Command, cause: number): void {
+function execute(core: Core, nodes: NodeRuntime, command: Command, cause: number): void {
   switch (command.verb) {
     case 'drop':
     case 'hold':
@@ -132,7 +132,7 @@ function execute(core: Core, nodes: Nodes, command: Command, cause: number): voi
       executeOnMessage(core, command, cause);
       break;
     case 'cut':
-    case 'mend':
+    case 'heal':
     case 'rule':
       executeOnLinks(core, command, cause);
       break;
@@ -158,7 +158,7 @@ function executeOnMessage(core: Core, command: Extract<Command, { message: unkno
   const name = getMessageName(core, message);
   switch (command.verb) {
     case 'drop':
-      dropMessage(core, message, 'dropped by hand', getProgress(message, state.now), cause);
+      dropMessage(core, message, 'dropped manually', getProgress(message, state.now), cause);
       break;
     case 'hold':
       core.emit('held', -1, cause, name);
@@ -193,10 +193,10 @@ function withHoldTimeAdded(message: InFlightMessage, now: Micros): InFlightMessa
 /** Returns a copy that arrives `byUs` later. `leftAt` is adjusted so that its current progress is unchanged. */
 function withDelay(message: InFlightMessage, now: Micros, byUs: Micros): InFlightMessage {
   const progress = getProgress(message, now);
-  const slower = copyMessage(message);
-  slower.arrivesAt = Math.max(message.arrivesAt, now) + byUs;
-  if (progress < 1) slower.leftAt = Math.floor((now - progress * slower.arrivesAt) / (1 - progress));
-  return slower;
+  const delayed = copyMessage(message);
+  delayed.arrivesAt = Math.max(message.arrivesAt, now) + byUs;
+  if (progress < 1) delayed.leftAt = Math.floor((now - progress * delayed.arrivesAt) / (1 - progress));
+  return delayed;
 }
 
 function executeOnLinks(core: Core, command: Extract<Command, { links: unknown }>, cause: number): void {
@@ -212,7 +212,7 @@ function executeOnLinks(core: Core, command: Extract<Command, { links: unknown }
 
 function executeOnNode(
   core: Core,
-  nodes: Nodes,
+  nodes: NodeRuntime,
   command: Extract<Command, { node: unknown }>,
   cause: number,
 ): void {

@@ -6,8 +6,8 @@ import type { SimulationConfig } from '../config';
 import type { Protocol, Role } from '../protocol';
 import type { Step } from '../replay/branch';
 import { applyInterventions, type Intervention } from '../testing/interventions';
-import { ring, ringConfig } from '../testing/ring';
-import { shop, shopConfig } from '../testing/shop';
+import { ring, ringConfig } from '../testing/ring-protocol';
+import { shop, shopConfig } from '../testing/shop-protocol';
 import { Simulation } from './simulation';
 
 // Property tests are slow on a busy machine.
@@ -42,9 +42,9 @@ function replayThroughJson(
 }
 
 function roundTripProperty(config: (seed: number) => SimulationConfig, protocol: Protocol) {
-  return fc.property(fc.integer(), interventions, (seed, list: Intervention[]) => {
+  return fc.property(fc.integer(), interventions, (seed, interventionList: Intervention[]) => {
     const original = new Simulation(config(seed), protocol);
-    const steps = applyInterventions(original, list);
+    const steps = applyInterventions(original, interventionList);
     const cloned = replayThroughJson(config(seed), protocol, steps, original.index);
     expect(cloned.digest).toBe(original.digest);
     expect(cloned.trace).toEqual(original.trace);
@@ -64,10 +64,10 @@ const player = ring.roles.player as Role<object>;
 const invalidRoles: Record<string, Role> = {
   'a set in memory': {
     ...player,
-    init: (ctx) => ({ ...player.init(ctx), met: new Set() }),
-    onMessage(ctx, state: { met: Set<string> }, message) {
-      state.met.add(message.from);
-      if (state.met.size === 2) ctx.note('met both');
+    init: (ctx) => ({ ...player.init(ctx), senders: new Set() }),
+    onMessage(ctx, state: { senders: Set<string> }, message) {
+      state.senders.add(message.from);
+      if (state.senders.size === 2) ctx.note('heard from both');
       player.onMessage?.(ctx, state, message);
     },
   },
@@ -75,15 +75,15 @@ const invalidRoles: Record<string, Role> = {
     ...player,
     init: (ctx) => ({
       ...player.init(ctx),
-      tally: new (class Tally {
+      counter: new (class Counter {
         count = 0;
         add() {
           this.count++;
         }
       })(),
     }),
-    onMessage(ctx, state: { tally: { add(): void } }, message) {
-      state.tally.add();
+    onMessage(ctx, state: { counter: { add(): void } }, message) {
+      state.counter.add();
       player.onMessage?.(ctx, state, message);
     },
   },

@@ -7,27 +7,27 @@ import {
   formatEntries,
   type ScriptedCall,
 } from '../testing/scripted-run';
-import { shop, shopConfig } from '../testing/shop';
+import { shop, shopConfig } from '../testing/shop-protocol';
 import type { Entry, Outcome } from '../trace/entry';
 import { extractOperations } from '../trace/operations';
 import { findMatch } from '../trace/pattern';
 import { Simulation } from './simulation';
 
 /** Creates a call that stays open until a timer completes it. */
-const timedCall = (at: number, us: number, outcome: Outcome): ScriptedCall => [
+const createTimedCall = (at: number, us: number, outcome: Outcome): ScriptedCall => [
   at,
   'a',
   ['stay open'],
   ['after', `end${at}`, us, [['complete', outcome]]],
 ];
-const operationLines = (calls: readonly ScriptedCall[]) =>
-  formatEntries(createScriptedRun(calls).run().trace, 'invoked', 'waits', 'completed', 'late');
-const stripDetails = (lines: string[]) => lines.map((line) => line.replace(/ (f|seen)=.*$/, ''));
+const formatOperationEntries = (calls: readonly ScriptedCall[]) =>
+  formatEntries(createScriptedRun(calls).run().trace, 'invoked', 'queued', 'completed', 'late');
+const stripDetails = (lines: string[]) => lines.map((line) => line.replace(/ (f|observation)=.*$/, ''));
 
 describe('an operation', () => {
   it('completes once, with its outcome', () => {
     for (const outcome of ['ok', 'failed', 'unknown'] as const) {
-      expect(stripDetails(operationLines([timedCall(0, 5_000, outcome)]))).toEqual([
+      expect(stripDetails(formatOperationEntries([createTimedCall(0, 5_000, outcome)]))).toEqual([
         '0 a invoked op=a/1 process=a',
         `5000 a completed op=a/1 outcome=${outcome}`,
       ]);
@@ -44,7 +44,7 @@ describe('an operation', () => {
         ['after', 'y', 9, [['complete', 'ok', 'a/1']]],
       ],
     ];
-    expect(stripDetails(operationLines(calls)).slice(1)).toEqual([
+    expect(stripDetails(formatOperationEntries(calls)).slice(1)).toEqual([
       '5 a completed op=a/1 outcome=unknown',
       '9 a late op=a/1 outcome=ok',
     ]);
@@ -52,19 +52,19 @@ describe('an operation', () => {
       {
         id: 'a/1',
         outcome: 'unknown',
-        seen: { as: 'timeout' },
+        observation: { as: 'timeout' },
         completedAt: 5,
-        late: [{ at: 9, seen: { as: 'value' } }],
+        late: [{ at: 9, observation: { as: 'value' } }],
       },
     ]);
   });
 
   it('with an unknown outcome makes the client continue as a new process', () => {
     const lines = stripDetails(
-      operationLines([
-        timedCall(0, 5_000, 'unknown'),
-        timedCall(6_000, 5_000, 'failed'),
-        timedCall(20_000, 1, 'ok'),
+      formatOperationEntries([
+        createTimedCall(0, 5_000, 'unknown'),
+        createTimedCall(6_000, 5_000, 'failed'),
+        createTimedCall(20_000, 1, 'ok'),
       ]),
     );
     expect(lines.filter((line) => line.includes('invoked'))).toEqual([
@@ -75,11 +75,11 @@ describe('an operation', () => {
   });
 
   it('is open in a prefix of the trace that ends before its completion', () => {
-    const { trace } = createScriptedRun([timedCall(0, 5_000, 'ok')]).run();
+    const { trace } = createScriptedRun([createTimedCall(0, 5_000, 'ok')]).run();
     const invoked = trace.find((e) => e.type === 'invoked')?.id as number;
     expect(extractOperations(trace, invoked)).toEqual([]);
     expect(extractOperations(trace, invoked + 1)).toMatchObject([
-      { outcome: 'open', seen: null, completedAt: null },
+      { outcome: 'open', observation: null, completedAt: null },
     ]);
     expect(extractOperations(trace)).toMatchObject([
       { outcome: 'ok', completedAt: 5_000, invokedEntry: invoked },
@@ -91,12 +91,16 @@ describe('a client', () => {
   it('queues calls while busy and runs them in order', () => {
     expect(
       stripDetails(
-        operationLines([timedCall(0, 10_000, 'ok'), timedCall(1_000, 5, 'ok'), timedCall(2_000, 5, 'ok')]),
+        formatOperationEntries([
+          createTimedCall(0, 10_000, 'ok'),
+          createTimedCall(1_000, 5, 'ok'),
+          createTimedCall(2_000, 5, 'ok'),
+        ]),
       ),
     ).toEqual([
       '0 a invoked op=a/1 process=a',
-      '1000 a waits what=call name=do',
-      '2000 a waits what=call name=do',
+      '1000 a queued itemType=call name=do',
+      '2000 a queued itemType=call name=do',
       '10000 a completed op=a/1 outcome=ok',
       '10000 a invoked op=a/2 process=a',
       '10005 a completed op=a/2 outcome=ok',
@@ -107,7 +111,7 @@ describe('a client', () => {
 
   it('does not let a new call overtake queued ones at the same instant', () => {
     const simulation = createScriptedRun([
-      timedCall(0, 10_000, 'ok'),
+      createTimedCall(0, 10_000, 'ok'),
       [1_000, 'a', ['remember', 'first']],
     ]).run(9_999);
     // The operation completes at 10 ms, and a command adds a call before the next event.
@@ -117,7 +121,10 @@ describe('a client', () => {
   });
 
   it('exposes its open operation and queue length in the view', () => {
-    const simulation = createScriptedRun([timedCall(0, 10_000, 'ok'), timedCall(1_000, 5, 'ok')]).run(1_000);
+    const simulation = createScriptedRun([
+      createTimedCall(0, 10_000, 'ok'),
+      createTimedCall(1_000, 5, 'ok'),
+    ]).run(1_000);
     expect(simulation.view().nodes[0]).toMatchObject({
       open: { id: 'a/1', f: 'do', invokedAt: 0 },
       queuedCalls: 1,
@@ -130,10 +137,10 @@ describe('a client', () => {
       { at: 9_000, command: { verb: 'restart', node: a } },
     ] as const;
     const calls = [
-      timedCall(0, 10_000, 'ok'),
-      timedCall(1_000, 5, 'ok'),
-      timedCall(2_000, 7, 'ok'),
-      timedCall(4_000, 9, 'ok'),
+      createTimedCall(0, 10_000, 'ok'),
+      createTimedCall(1_000, 5, 'ok'),
+      createTimedCall(2_000, 7, 'ok'),
+      createTimedCall(4_000, 9, 'ok'),
     ];
     const simulation = createScriptedRun(calls, { script }).run();
     expect(stripDetails(formatEntries(simulation.trace, 'invoked', 'completed'))).toEqual([
@@ -146,7 +153,9 @@ describe('a client', () => {
       '9012 a invoked op=a/4 process=a#1',
       '9021 a completed op=a/4 outcome=ok',
     ]);
-    expect(simulation.trace.find((e) => e.type === 'completed')).toMatchObject({ seen: { as: 'crash' } });
+    expect(simulation.trace.find((e) => e.type === 'completed')).toMatchObject({
+      observation: { as: 'crash' },
+    });
   });
 
   it('queues calls while paused', () => {
@@ -156,10 +165,10 @@ describe('a client', () => {
     ] as const;
     const simulation = createScriptedRun([[1_000, 'a', ['remember', 1]]], { script }).run();
     expect(
-      formatEntries(simulation.trace, 'waits', 'invoked').map((line) =>
+      formatEntries(simulation.trace, 'queued', 'invoked').map((line) =>
         line.split(' ').slice(0, 3).join(' '),
       ),
-    ).toEqual(['1000 a waits', '5000 a invoked']);
+    ).toEqual(['1000 a queued', '5000 a invoked']);
   });
 
   it('can be invoked by a command, which becomes the cause of the operation', () => {
@@ -191,9 +200,9 @@ describe('a call with an id', () => {
   const config = shopConfig(1, 1);
   const [firstCall] = config.workload ?? [];
   if (!firstCall) throw new Error('The shop has no calls.');
-  const named = { ...config, workload: [{ ...firstCall, id: 'the charge' }] };
+  const configWithId = { ...config, workload: [{ ...firstCall, id: 'the charge' }] };
   const slow = {
-    ...named,
+    ...configWithId,
     params: { tries: 1 },
     links: config.links.map((l) => ({
       ...l,
@@ -230,6 +239,6 @@ describe('a call with an id', () => {
 
   it('has the same digest as without the id', () => {
     const digest = (runConfig: typeof config) => new Simulation(runConfig, shop).run().view().digest;
-    expect(digest(named)).toBe(digest({ ...config, workload: [firstCall] }));
+    expect(digest(configWithId)).toBe(digest({ ...config, workload: [firstCall] }));
   });
 });

@@ -2,7 +2,14 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { createClock, monotonicAt, reanchor, ticksAt, timeOfTicks, wallAt } from '../clocks/physical-clock';
+import {
+  createClock,
+  getTimeAtTicks,
+  monotonicAt,
+  reanchor,
+  ticksAt,
+  wallAt,
+} from '../clocks/physical-clock';
 import type { Command } from '../faults/command';
 import { b, createScriptedRun, formatEntries, type ScriptedCall } from '../testing/scripted-run';
 
@@ -12,9 +19,9 @@ const clockCommand = (at: number, settings: object) => ({
 });
 
 describe('clock readings', () => {
-  const reading: ScriptedCall[] = [[1_000_000, 'b', ['read clocks']]];
+  const readCalls: ScriptedCall[] = [[1_000_000, 'b', ['read clocks']]];
   const readClocks = (clocks: object, script: ReturnType<typeof clockCommand>[] = []) =>
-    createScriptedRun(reading, { clocks: { b: clocks }, script })
+    createScriptedRun(readCalls, { clocks: { b: clocks }, script })
       .run()
       .view().nodes[1]?.state;
 
@@ -60,7 +67,7 @@ describe('clock readings', () => {
 
 describe('timers', () => {
   const calls: ScriptedCall[] = [[0, 'b', ['after', 't', 100_000]]];
-  const firedTimers = (script: ReturnType<typeof clockCommand>[], clocks = {}) =>
+  const getFiredTimers = (script: ReturnType<typeof clockCommand>[], clocks = {}) =>
     formatEntries(createScriptedRun(calls, { script, clocks: { b: clocks } }).run().trace, 'timer fired');
 
   it('are unaffected by wall clock steps', () => {
@@ -69,18 +76,18 @@ describe('timers', () => {
       clockCommand(20, { stepUs: -500_000 }),
       clockCommand(30, { offsetUs: 3 }),
     ];
-    expect(firedTimers(steps)).toEqual(firedTimers([]));
-    // Not even by rounding on a drifting clock.
-    expect(firedTimers(steps, { driftPpm: -77 })).toEqual(firedTimers([], { driftPpm: -77 }));
+    expect(getFiredTimers(steps)).toEqual(getFiredTimers([]));
+    // On a drifting clock, steps must not change the rounding either.
+    expect(getFiredTimers(steps, { driftPpm: -77 })).toEqual(getFiredTimers([], { driftPpm: -77 }));
   });
 
   it('fire early on a fast clock and late on a slow one', () => {
-    expect(firedTimers([], { driftPpm: 250_000 })).toEqual(['80000 b timer fired name=t']);
-    expect(firedTimers([], { driftPpm: -200_000 })).toEqual(['125000 b timer fired name=t']);
+    expect(getFiredTimers([], { driftPpm: 250_000 })).toEqual(['80000 b timer fired name=t']);
+    expect(getFiredTimers([], { driftPpm: -200_000 })).toEqual(['125000 b timer fired name=t']);
   });
 
   it('are rescheduled when the drift changes', () => {
-    expect(firedTimers([clockCommand(50_000, { driftPpm: 250_000 })])).toEqual([
+    expect(getFiredTimers([clockCommand(50_000, { driftPpm: 250_000 })])).toEqual([
       '90000 b timer fired name=t',
     ]);
   });
@@ -134,20 +141,20 @@ describe('clock arithmetic', () => {
 
   it('stays integral, monotonic and continuous across rate changes', () => {
     fc.assert(
-      fc.property(changes, fc.nat(1_000_000), (list, span) => {
-        const c = createClock(5, 0);
+      fc.property(changes, fc.nat(1_000_000), (rateChanges, span) => {
+        const clock = createClock(5, 0);
         let at = 0;
-        for (const change of list) {
+        for (const change of rateChanges) {
           at += change.after;
-          const [monotonic, ticks] = [monotonicAt(c, at), ticksAt(c, at)];
-          reanchor(c, at);
-          c.driftPpm = change.driftPpm;
-          c.factor = change.factor;
-          expect([monotonicAt(c, at), ticksAt(c, at)]).toEqual([monotonic, ticks]);
-          expect(monotonicAt(c, at + span)).toBeGreaterThanOrEqual(monotonic);
-          expect(ticksAt(c, at + span)).toBeGreaterThanOrEqual(ticks);
-          expect(wallAt(c, at)).toBe(monotonic + 5);
-          expect(Number.isSafeInteger(monotonicAt(c, at + span))).toBe(true);
+          const [monotonic, ticks] = [monotonicAt(clock, at), ticksAt(clock, at)];
+          reanchor(clock, at);
+          clock.driftPpm = change.driftPpm;
+          clock.factor = change.factor;
+          expect([monotonicAt(clock, at), ticksAt(clock, at)]).toEqual([monotonic, ticks]);
+          expect(monotonicAt(clock, at + span)).toBeGreaterThanOrEqual(monotonic);
+          expect(ticksAt(clock, at + span)).toBeGreaterThanOrEqual(ticks);
+          expect(wallAt(clock, at)).toBe(monotonic + 5);
+          expect(Number.isSafeInteger(monotonicAt(clock, at + span))).toBe(true);
         }
       }),
     );
@@ -155,19 +162,19 @@ describe('clock arithmetic', () => {
 
   it('finds the earliest time at which a deadline is reached', () => {
     fc.assert(
-      fc.property(changes, fc.nat(10_000_000), (list, delay) => {
-        const c = createClock(0, 0);
+      fc.property(changes, fc.nat(10_000_000), (rateChanges, delay) => {
+        const clock = createClock(0, 0);
         let at = 0;
-        for (const change of list) {
+        for (const change of rateChanges) {
           at += change.after;
-          reanchor(c, at);
-          c.driftPpm = change.driftPpm;
-          c.factor = change.factor;
+          reanchor(clock, at);
+          clock.driftPpm = change.driftPpm;
+          clock.factor = change.factor;
         }
-        const deadline = ticksAt(c, at) + delay;
-        const due = timeOfTicks(c, deadline, at);
-        expect(ticksAt(c, due)).toBeGreaterThanOrEqual(deadline);
-        if (due > at) expect(ticksAt(c, due - 1)).toBeLessThan(deadline);
+        const deadline = ticksAt(clock, at) + delay;
+        const due = getTimeAtTicks(clock, deadline, at);
+        expect(ticksAt(clock, due)).toBeGreaterThanOrEqual(deadline);
+        if (due > at) expect(ticksAt(clock, due - 1)).toBeLessThan(deadline);
       }),
     );
   });

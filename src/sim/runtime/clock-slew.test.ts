@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   createClock,
+  getRemainingSlew,
   monotonicAt,
   offsetAt,
-  remainingSlew,
   startSlew,
   wallAt,
 } from '../clocks/physical-clock';
@@ -21,7 +21,7 @@ import {
 import { UntimedSimulation } from '../untimed/untimed-simulation';
 
 const clockCommand = (settings: object): Command => ({ verb: 'clock', node: b, ...settings }) as Command;
-const readings = (...at: number[]): ScriptedCall[] => at.map((t) => [t, 'b', ['read clocks']]);
+const createReadCalls = (...at: number[]): ScriptedCall[] => at.map((t) => [t, 'b', ['read clocks']]);
 function readClocks(
   calls: ScriptedCall[],
   script: { at: number; command: Command }[],
@@ -37,7 +37,7 @@ describe('a slew', () => {
   it('corrects the wall clock at the given rate without affecting the monotonic clock', () => {
     // The clock is 100 ms behind and slews at 10%, so the correction runs from 1 s to 2 s.
     const script = [{ at: 1_000_000, command: clockCommand({ slewUs: 100_000, slewPpm: 100_000 }) }];
-    const actual = readClocks(readings(1_000_000, 1_500_000, 2_000_000, 3_000_000), script, {
+    const actual = readClocks(createReadCalls(1_000_000, 1_500_000, 2_000_000, 3_000_000), script, {
       offsetUs: -100_000,
     });
     expect(actual).toEqual([
@@ -49,13 +49,13 @@ describe('a slew', () => {
   });
   it('defaults to 0.5 ms per second', () => {
     const script = [{ at: 0, command: clockCommand({ slewUs: -10_000 }) }];
-    expect(readClocks(readings(4_000_000), script)).toEqual([[3_998_000, 4_000_000]]);
+    expect(readClocks(createReadCalls(4_000_000), script)).toEqual([[3_998_000, 4_000_000]]);
   });
   it('is stopped by another slew, a step or a new offset', () => {
     const first = { at: 0, command: clockCommand({ slewUs: 100_000, slewPpm: 100_000 }) };
     const at = 500_000;
     const readAfter = (settings: object) =>
-      readClocks(readings(5_000_000), [first, { at, command: clockCommand(settings) }]);
+      readClocks(createReadCalls(5_000_000), [first, { at, command: clockCommand(settings) }]);
     expect(readAfter({ slewUs: 0 })).toEqual([[5_050_000, 5_000_000]]);
     expect(readAfter({ slewUs: -20_000, slewPpm: 100_000 })).toEqual([[5_030_000, 5_000_000]]);
     expect(readAfter({ stepUs: 7 })).toEqual([[5_050_007, 5_000_000]]);
@@ -72,7 +72,7 @@ describe('a slew', () => {
     ]);
   });
   it('appears in the view while in progress', () => {
-    const simulation = createScriptedRun(readings(100_000, 2_000_000));
+    const simulation = createScriptedRun(createReadCalls(100_000, 2_000_000));
     simulation.apply(clockCommand({ slewUs: 50_000, slewPpm: 100_000 }));
     simulation.run(100_000);
     expect(simulation.view().nodes[1]).toMatchObject({
@@ -83,7 +83,7 @@ describe('a slew', () => {
     expect(simulation.view().nodes[1]).not.toHaveProperty('slew');
   });
   it('is restored by the inverse of a later clock command', () => {
-    const simulation = createScriptedRun(readings(100_000, 2_000_000));
+    const simulation = createScriptedRun(createReadCalls(100_000, 2_000_000));
     simulation.apply(clockCommand({ slewUs: 50_000, slewPpm: 100_000 }));
     simulation.run(100_000);
     const before = simulation.view();
@@ -160,28 +160,28 @@ describe('slew arithmetic', () => {
         fc.array(change, { minLength: 1, maxLength: 4 }),
         fc.integer({ min: -900_000, max: 900_000 }),
         fc.nat(3_000),
-        (list, drift, span) => {
-          const c = createClock(5, drift);
+        (slews, drift, span) => {
+          const clock = createClock(5, drift);
           let at = 0;
-          for (const { after, byUs, ppm } of list) {
+          for (const { after, byUs, ppm } of slews) {
             at += after;
-            const wall = wallAt(c, at);
-            startSlew(c, at, byUs, ppm);
-            expect([wallAt(c, at), remainingSlew(c, at)]).toEqual([wall, byUs]);
-            expect(wallAt(c, at + span)).toBeGreaterThanOrEqual(wall);
-            expect(wallAt(c, at + span + 1)).toBeGreaterThanOrEqual(wallAt(c, at + span));
+            const wall = wallAt(clock, at);
+            startSlew(clock, at, byUs, ppm);
+            expect([wallAt(clock, at), getRemainingSlew(clock, at)]).toEqual([wall, byUs]);
+            expect(wallAt(clock, at + span)).toBeGreaterThanOrEqual(wall);
+            expect(wallAt(clock, at + span + 1)).toBeGreaterThanOrEqual(wallAt(clock, at + span));
             // A slew never exceeds its rate.
-            const [moved, passed] = [
-              offsetAt(c, at + span) - offsetAt(c, at),
-              monotonicAt(c, at + span) - monotonicAt(c, at),
+            const [correctionUs, elapsedUs] = [
+              offsetAt(clock, at + span) - offsetAt(clock, at),
+              monotonicAt(clock, at + span) - monotonicAt(clock, at),
             ];
-            expect(Math.abs(moved)).toBeLessThanOrEqual((passed * ppm) / 1e6);
-            expect(Number.isSafeInteger(wallAt(c, at + span))).toBe(true);
+            expect(Math.abs(correctionUs)).toBeLessThanOrEqual((elapsedUs * ppm) / 1e6);
+            expect(Number.isSafeInteger(wallAt(clock, at + span))).toBe(true);
           }
-          const before = offsetAt(c, at);
-          startSlew(c, at, 1_000, 500_000);
-          expect(offsetAt(c, at + 40_000)).toBe(before + 1_000);
-          expect(remainingSlew(c, at + 40_000)).toBe(0);
+          const before = offsetAt(clock, at);
+          startSlew(clock, at, 1_000, 500_000);
+          expect(offsetAt(clock, at + 40_000)).toBe(before + 1_000);
+          expect(getRemainingSlew(clock, at + 40_000)).toBe(0);
         },
       ),
     );
@@ -189,17 +189,20 @@ describe('slew arithmetic', () => {
 });
 
 describe('a leap second', () => {
-  const leap = (settings: object) =>
-    readClocks(readings(999_000, 1_001_000, 50_000_000, 100_000_000, 102_000_000), [
+  const readWallTimes = (settings: object) =>
+    readClocks(createReadCalls(999_000, 1_001_000, 50_000_000, 100_000_000, 102_000_000), [
       { at: 1_000_000, command: clockCommand(settings) },
     ]).map(([wall]) => wall as number);
   it('repeats a second when stepped, making a duration negative', () => {
-    const [before, after] = leap({ stepUs: -1_000_000 });
+    const [before, after] = readWallTimes({ stepUs: -1_000_000 });
     expect((after as number) - (before as number)).toBe(2_000 - 1_000_000);
   });
   it('keeps durations within 1% when smeared over 100 seconds', () => {
-    const [before, after, half, almost, end] = leap({ slewUs: -1_000_000, slewPpm: 10_000 }) as number[];
+    const [before, after, at50Seconds, at100Seconds, at102Seconds] = readWallTimes({
+      slewUs: -1_000_000,
+      slewPpm: 10_000,
+    }) as number[];
     expect((after as number) - (before as number)).toBeGreaterThan(1_980);
-    expect([half, almost, end]).toEqual([49_510_000, 99_010_000, 101_000_000]);
+    expect([at50Seconds, at100Seconds, at102Seconds]).toEqual([49_510_000, 99_010_000, 101_000_000]);
   });
 });

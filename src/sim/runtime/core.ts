@@ -36,8 +36,23 @@ function createEntry<T extends EntryType>(common: CommonFields, type: T, fields:
   const { id, event, at, node, local, cause } = common;
   switch (type) {
     case 'dropped': {
-      const { from, to, kind, nth, copy, reason, place } = fields as EntryFields<'dropped'>;
-      return { id, event, at, node, local, cause, type: 'dropped', from, to, kind, nth, copy, reason, place };
+      const { from, to, kind, nth, copy, reason, progress } = fields as EntryFields<'dropped'>;
+      return {
+        id,
+        event,
+        at,
+        node,
+        local,
+        cause,
+        type: 'dropped',
+        from,
+        to,
+        kind,
+        nth,
+        copy,
+        reason,
+        progress,
+      };
     }
     case 'invoked': {
       const { op, process, f, value } = fields as EntryFields<'invoked'>;
@@ -45,12 +60,12 @@ function createEntry<T extends EntryType>(common: CommonFields, type: T, fields:
     }
     case 'completed':
     case 'late': {
-      const { op, outcome, seen } = fields as EntryFields<'completed'>;
-      return { id, event, at, node, local, cause, type, op, outcome, seen };
+      const { op, outcome, observation } = fields as EntryFields<'completed'>;
+      return { id, event, at, node, local, cause, type, op, outcome, observation };
     }
-    case 'waits': {
-      const { what, name } = fields as EntryFields<'waits'>;
-      return { id, event, at, node, local, cause, type: 'waits', what, name };
+    case 'queued': {
+      const { itemType, name } = fields as EntryFields<'queued'>;
+      return { id, event, at, node, local, cause, type: 'queued', itemType, name };
     }
     default: {
       const entry = { id, event, at, node, local, cause, type };

@@ -20,7 +20,7 @@ const crash = (disk: 'kept' | 'lost', overrides: object = {}): Command => ({
   ...overrides,
 });
 const restart: Command = { verb: 'restart', node: b };
-const nodeB = (simulation: Simulation) => simulation.view().nodes[1];
+const getNodeB = (simulation: Simulation) => simulation.view().nodes[1];
 
 function runWithCommands(
   calls: readonly ScriptedCall[],
@@ -39,21 +39,29 @@ describe('an immediate crash', () => {
   ];
 
   it('loses memory but keeps the disk for recovery', () => {
-    const down = runWithCommands(calls, [[1_000, crash('kept')]]);
-    expect(nodeB(down)).toMatchObject({ status: 'crashed', label: 'down', state: null, durable: { x: 1 } });
-    const up = runWithCommands(calls, [
+    const crashedRun = runWithCommands(calls, [[1_000, crash('kept')]]);
+    expect(getNodeB(crashedRun)).toMatchObject({
+      status: 'crashed',
+      label: 'down',
+      state: null,
+      durable: { x: 1 },
+    });
+    const restartedRun = runWithCommands(calls, [
       [1_000, crash('kept')],
       [2_000, restart],
     ]);
-    expect(nodeB(up)).toMatchObject({ status: 'running', state: { values: [{ x: 1, list: ['one'] }] } });
+    expect(getNodeB(restartedRun)).toMatchObject({
+      status: 'running',
+      state: { values: [{ x: 1, list: ['one'] }] },
+    });
   });
 
   it('can also lose the disk', () => {
-    const up = runWithCommands(calls, [
+    const restartedRun = runWithCommands(calls, [
       [1_000, crash('lost')],
       [2_000, restart],
     ]);
-    expect(nodeB(up)).toMatchObject({ durable: {}, state: { values: [{}] } });
+    expect(getNodeB(restartedRun)).toMatchObject({ durable: {}, state: { values: [{}] } });
   });
 
   it('keeps the initial disk contents', () => {
@@ -65,17 +73,17 @@ describe('an immediate crash', () => {
       ],
       { durable: { b: { old: true } } },
     );
-    expect(nodeB(simulation)).toMatchObject({ state: { values: [{ old: true }] } });
+    expect(getNodeB(simulation)).toMatchObject({ state: { values: [{ old: true }] } });
   });
 
   it('passes a copy of the disk to onRecover', () => {
     const mutatingProtocol: Protocol = {
       ...scriptedProtocol,
       roles: {
-        puppet: {
+        scripted: {
           init: () => ({}),
           onRecover: (_, durable) => durable,
-          onInvoke: (_, state: object) => Object.assign(state, { scribbled: true }),
+          onInvoke: (_, state: object) => Object.assign(state, { mutated: true }),
         },
       },
     };
@@ -83,11 +91,11 @@ describe('an immediate crash', () => {
     const simulation = new Simulation(config, mutatingProtocol);
     simulation.apply(crash('kept'));
     simulation.apply(restart);
-    expect(nodeB(simulation.run())).toMatchObject({
+    expect(getNodeB(simulation.run())).toMatchObject({
       durable: { old: 1 },
-      state: { old: 1, scribbled: true },
+      state: { old: 1, mutated: true },
     });
-    expect(nodeB(simulation)?.durable).not.toHaveProperty('scribbled');
+    expect(getNodeB(simulation)?.durable).not.toHaveProperty('mutated');
   });
 
   it('cancels timers and drops incoming messages', () => {
@@ -102,7 +110,7 @@ describe('an immediate crash', () => {
       ],
     );
     expect(formatEntries(simulation.trace, 'timer fired', 'dropped')).toEqual([
-      '10000 dropped hi 1 a>b reason=receiver down place=1',
+      '10000 dropped hi 1 a>b reason=receiver down progress=1',
     ]);
   });
 
@@ -115,7 +123,7 @@ describe('an immediate crash', () => {
       ],
     );
     expect(formatEntries(simulation.trace, 'dropped')).toEqual([
-      '12000 dropped hi 1 a>b reason=receiver down place=1',
+      '12000 dropped hi 1 a>b reason=receiver down progress=1',
     ]);
   });
 
@@ -159,24 +167,24 @@ describe('a crash after effect k', () => {
   ];
 
   /** Reports whether the write and the reply happened when the handler crashed after k effects. */
-  function outcome(calls: readonly ScriptedCall[], k: number): string {
+  function describeOutcome(calls: readonly ScriptedCall[], k: number): string {
     const simulation = runWithCommands(calls, [
       [0, crash('kept', { afterEffect: k })],
       [50_000, restart],
     ]);
-    const written = nodeB(simulation)?.durable.done === true;
-    const answered = formatEntries(simulation.trace, 'delivered').some((line) => line.includes('ack'));
-    return `${written ? 'written' : 'not written'}, ${answered ? 'answered' : 'not answered'}`;
+    const isWritten = getNodeB(simulation)?.durable.done === true;
+    const isAnswered = formatEntries(simulation.trace, 'delivered').some((line) => line.includes('ack'));
+    return `${isWritten ? 'written' : 'not written'}, ${isAnswered ? 'answered' : 'not answered'}`;
   }
 
   it('distinguishes persist-then-send from send-then-persist', () => {
-    expect([0, 1, 2, 3].map((k) => outcome(persistThenSend, k))).toEqual([
+    expect([0, 1, 2, 3].map((k) => describeOutcome(persistThenSend, k))).toEqual([
       'not written, not answered',
       'written, not answered',
       'written, answered',
       'written, answered',
     ]);
-    expect([0, 1, 2, 3].map((k) => outcome(sendThenPersist, k))).toEqual([
+    expect([0, 1, 2, 3].map((k) => describeOutcome(sendThenPersist, k))).toEqual([
       'not written, not answered',
       'not written, answered',
       'written, answered',
@@ -205,7 +213,7 @@ describe('a crash after effect k', () => {
       '100 b timer fired name=t',
       '200 b timer fired name=u',
     ]);
-    expect(nodeB(timers)?.status).toBe('crashed');
+    expect(getNodeB(timers)?.status).toBe('crashed');
   });
 
   it('triggers once, even on a handler without effects', () => {
@@ -220,14 +228,14 @@ describe('a crash after effect k', () => {
       ],
     );
     expect(formatEntries(simulation.trace, 'crashed')).toHaveLength(1);
-    expect(nodeB(simulation)).toMatchObject({ status: 'running', armed: null });
+    expect(getNodeB(simulation)).toMatchObject({ status: 'running', armed: null });
   });
 
   it('appears in the view while armed, and can be disarmed', () => {
     const arm = [0, crash('lost', { afterEffect: 1, on: 'do' })] as const;
-    expect(nodeB(runWithCommands([], [arm]))?.armed).toEqual({ disk: 'lost', afterEffect: 1, on: 'do' });
+    expect(getNodeB(runWithCommands([], [arm]))?.armed).toEqual({ disk: 'lost', afterEffect: 1, on: 'do' });
     const simulation = runWithCommands(persistThenSend, [arm, [5_000, { verb: 'disarm', node: b }]]);
-    expect(nodeB(simulation)).toMatchObject({ status: 'running', armed: null });
+    expect(getNodeB(simulation)).toMatchObject({ status: 'running', armed: null });
     expect(simulation.validateCommand({ verb: 'disarm', node: b })).toBe('No crash is armed at b.');
   });
 
@@ -243,7 +251,7 @@ describe('a crash after effect k', () => {
           [
             ['persist', 'k', 1],
             ['choose', 9],
-            ['note', 'never said'],
+            ['note', 'skipped'],
             ['choose', 9],
           ],
         ],

@@ -1,6 +1,6 @@
 /** Builds `View` snapshots from the simulation state. */
 
-import { monotonicAt, offsetAt, remainingSlew, timeOfTicks, wallAt } from '../clocks/physical-clock';
+import { getRemainingSlew, getTimeAtTicks, monotonicAt, offsetAt, wallAt } from '../clocks/physical-clock';
 import type { Description } from '../protocol';
 import { clonePlain, type Json, type Micros, type NodeId } from '../values';
 import type { LinkView, MessageLedger, MessageView, NodeView, View } from '../view';
@@ -8,7 +8,10 @@ import type { Core } from './core';
 import { getProgress } from './network';
 import { type InFlightMessage, isMessage, type NodeState, type SimulationState } from './state';
 
-/** Counts in-flight and held messages directly, so that `isBalanced` really checks the running counters. */
+/**
+ * Computes the message counts. In-flight and held messages are counted from the queues, not derived from the
+ * other counts, so that `isBalanced` is a real check.
+ */
 export function computeLedger(state: SimulationState): MessageLedger {
   let inFlight = 0;
   for (const item of state.queue) if (isMessage(item)) inFlight++;
@@ -17,7 +20,7 @@ export function computeLedger(state: SimulationState): MessageLedger {
 }
 
 function createSlewView({ clock }: NodeState, now: Micros): Pick<NodeView, 'slew'> {
-  const leftUs = remainingSlew(clock, now);
+  const leftUs = getRemainingSlew(clock, now);
   return leftUs === 0 || clock.slew === null ? {} : { slew: { leftUs, ppm: clock.slew.ppm } };
 }
 
@@ -45,7 +48,7 @@ function createNodeView(core: Core, i: number): NodeView {
     timers: node.timers.map((t) => ({
       name: t.name,
       setAt: t.setAt,
-      dueAt: core.isUntimed ? now : timeOfTicks(node.clock, t.deadline, 0),
+      dueAt: core.isUntimed ? now : getTimeAtTicks(node.clock, t.deadline, 0),
     })),
     wall: wallAt(node.clock, now),
     monotonic: monotonicAt(node.clock, now),

@@ -3,19 +3,19 @@
 import { describe, expect, it } from 'vitest';
 import { SimulationError } from '../errors';
 import type { Context, Protocol } from '../protocol';
-import { ring, ringConfig } from '../testing/ring';
-import { shop, shopConfig } from '../testing/shop';
+import { ring, ringConfig } from '../testing/ring-protocol';
+import { shop, shopConfig } from '../testing/shop-protocol';
 import { type Json, nodeId } from '../values';
 import { Simulation } from './simulation';
 
 const [a, b] = [nodeId('a'), nodeId('b')];
 
-/** Creates two nodes, of which the first runs `act` on initialization. */
+/** Creates two nodes, of which the first runs `action` on initialization. */
 function createFrozenRun(
-  act: (ctx: Context) => void,
+  action: (ctx: Context) => void,
   onMessage: Protocol['roles'][string]['onMessage'] = () => {},
 ): Simulation {
-  const roles = { first: { init: act }, second: { init: () => ({}), onMessage } };
+  const roles = { first: { init: action }, second: { init: () => ({}), onMessage } };
   const nodes = [
     { id: b, role: 'second' },
     { id: a, role: 'first' },
@@ -26,12 +26,12 @@ function createFrozenRun(
 
 describe('the freeze option', () => {
   it('throws if a body is mutated after sending', () => {
-    const act = (ctx: Context) => {
+    const action = (ctx: Context) => {
       const body = { n: 1 };
       ctx.send(b, 'hello', body);
       body.n = 2;
     };
-    expect(() => createFrozenRun(act)).toThrow(TypeError);
+    expect(() => createFrozenRun(action)).toThrow(TypeError);
   });
 
   it('throws if a received body is mutated at any depth', () => {
@@ -45,20 +45,20 @@ describe('the freeze option', () => {
   });
 
   it('throws if a persisted value is mutated', () => {
-    const act = (ctx: Context) => {
+    const action = (ctx: Context) => {
       const value = [1];
       ctx.persist('list', value);
       value.push(2);
     };
-    expect(() => createFrozenRun(act)).toThrow(TypeError);
+    expect(() => createFrozenRun(action)).toThrow(TypeError);
   });
 
   it('throws if a list read from disk is mutated', () => {
-    const act = (ctx: Context) => {
+    const action = (ctx: Context) => {
       ctx.append('list', 1);
       (ctx.durable('list') as Json[]).push(2);
     };
-    expect(() => createFrozenRun(act)).toThrow(TypeError);
+    expect(() => createFrozenRun(action)).toThrow(TypeError);
   });
 
   it.each<[string, unknown]>([
@@ -92,15 +92,15 @@ describe('the freeze option', () => {
 
 it('freezing does not change the trace or the digest', () => {
   for (const seed of [1, 2, 3]) {
-    const plain = [
+    const unfrozenRuns = [
       new Simulation(ringConfig(seed), ring).run(),
       new Simulation(shopConfig(seed), shop).run(),
     ];
-    const strict = [
+    const frozenRuns = [
       new Simulation(ringConfig(seed), ring, { freeze: true }).run(),
       new Simulation(shopConfig(seed), shop, { freeze: true }).run(),
     ];
-    expect(strict.map((w) => w.digest)).toEqual(plain.map((w) => w.digest));
-    expect(strict.map((w) => w.trace)).toEqual(plain.map((w) => w.trace));
+    expect(frozenRuns.map((run) => run.digest)).toEqual(unfrozenRuns.map((run) => run.digest));
+    expect(frozenRuns.map((run) => run.trace)).toEqual(unfrozenRuns.map((run) => run.trace));
   }
 });

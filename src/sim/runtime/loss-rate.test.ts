@@ -3,10 +3,10 @@
 import fc from 'fast-check';
 import { expect, it, vi } from 'vitest';
 import type { SimulationConfig } from '../config';
-import { ring, ringConfig } from '../testing/ring';
+import { ring, ringConfig } from '../testing/ring-protocol';
 import { scriptedProtocol } from '../testing/scripted-protocol';
 import { type ScriptedCall, scriptedConfig } from '../testing/scripted-run';
-import { shop, shopConfig } from '../testing/shop';
+import { shop, shopConfig } from '../testing/shop-protocol';
 import type { Entry } from '../trace/entry';
 import { Simulation } from './simulation';
 
@@ -38,46 +38,46 @@ function fixedWorkload(seed: number): SimulationConfig {
   return scriptedConfig(calls, { nodes: 'abc', rules, seed });
 }
 
-const name = (e: Entry) => ('from' in e ? `${e.kind} ${e.nth} ${e.from}>${e.to}` : '');
-const finalEntries = (simulation: Simulation) =>
+const getMessageName = (e: Entry) => ('from' in e ? `${e.kind} ${e.nth} ${e.from}>${e.to}` : '');
+const getDeliveriesAndDrops = (simulation: Simulation) =>
   simulation.trace.filter((e) => e.type === 'delivered' || e.type === 'dropped');
-const lostNames = (simulation: Simulation) =>
+const getLostNames = (simulation: Simulation) =>
   new Set(
-    finalEntries(simulation)
+    getDeliveriesAndDrops(simulation)
       .filter((e) => e.type === 'dropped')
-      .map(name),
+      .map(getMessageName),
   );
-const sentNames = (simulation: Simulation) =>
-  new Set(simulation.trace.filter((e) => e.type === 'sent').map(name));
+const getSentNames = (simulation: Simulation) =>
+  new Set(simulation.trace.filter((e) => e.type === 'sent').map(getMessageName));
 
 type ConfigFactory = (
   config: (seed: number) => SimulationConfig,
   seed: number,
   loss: number,
 ) => SimulationConfig;
-const sameSeed: ConfigFactory = (config, seed, loss) => withLoss(config(seed), loss);
+const withSameSeed: ConfigFactory = (config, seed, loss) => withLoss(config(seed), loss);
 /** Mimics a sequential RNG, where any change affects all later draws. */
-const reseeded: ConfigFactory = (config, seed, loss) =>
+const withLossDependentSeed: ConfigFactory = (config, seed, loss) =>
   withLoss(config(seed + Math.floor(loss * 1000)), loss);
 
 function monotonicLossProperty(createConfig: ConfigFactory) {
   return fc.property(fc.integer(), lossRates, (seed, { low, high }) => {
     const lowLoss = new Simulation(createConfig(fixedWorkload, seed, low), scriptedProtocol).run();
     const highLoss = new Simulation(createConfig(fixedWorkload, seed, high), scriptedProtocol).run();
-    const lostAtHighRate = lostNames(highLoss);
-    for (const message of lostNames(lowLoss)) expect(lostAtHighRate).toContain(message);
-    const arrived = new Map(finalEntries(lowLoss).map((e) => [name(e), e.at]));
-    for (const e of finalEntries(highLoss))
-      if (e.type === 'delivered') expect(e.at).toBe(arrived.get(name(e)));
+    const lostAtHighRate = getLostNames(highLoss);
+    for (const message of getLostNames(lowLoss)) expect(lostAtHighRate).toContain(message);
+    const arrived = new Map(getDeliveriesAndDrops(lowLoss).map((e) => [getMessageName(e), e.at]));
+    for (const e of getDeliveriesAndDrops(highLoss))
+      if (e.type === 'delivered') expect(e.at).toBe(arrived.get(getMessageName(e)));
   });
 }
 
 it('with a fixed workload, lost messages stay lost and the others keep their arrival times', () => {
-  fc.assert(monotonicLossProperty(sameSeed), { numRuns: 300 });
+  fc.assert(monotonicLossProperty(withSameSeed), { numRuns: 300 });
 });
 
 it('the test fails for a sequential RNG', () => {
-  expect(fc.check(monotonicLossProperty(reseeded), { numRuns: 100 }).failed).toBe(true);
+  expect(fc.check(monotonicLossProperty(withLossDependentSeed), { numRuns: 100 }).failed).toBe(true);
 });
 
 it.each([
@@ -88,19 +88,24 @@ it.each([
   (_, protocol, config) => {
     fc.assert(
       fc.property(fc.integer(), lossRates, (seed, { low, high }) => {
-        const lowLoss = new Simulation(sameSeed(config, seed, low), protocol).run();
-        const highLoss = new Simulation(sameSeed(config, seed, high), protocol).run();
+        const lowLoss = new Simulation(withSameSeed(config, seed, low), protocol).run();
+        const highLoss = new Simulation(withSameSeed(config, seed, high), protocol).run();
         // Messages still in flight at the end are neither lost nor delivered.
         const arrived = new Set(
-          finalEntries(highLoss)
+          getDeliveriesAndDrops(highLoss)
             .filter((e) => e.type === 'delivered' && e.copy === 0)
-            .map(name),
+            .map(getMessageName),
         );
-        const sentAtHighRate = sentNames(highLoss);
-        for (const e of finalEntries(lowLoss)) {
-          if (e.type !== 'dropped' || e.reason !== 'lost' || e.copy > 0 || !sentAtHighRate.has(name(e)))
+        const sentAtHighRate = getSentNames(highLoss);
+        for (const e of getDeliveriesAndDrops(lowLoss)) {
+          if (
+            e.type !== 'dropped' ||
+            e.reason !== 'lost' ||
+            e.copy > 0 ||
+            !sentAtHighRate.has(getMessageName(e))
+          )
             continue;
-          expect(arrived).not.toContain(name(e));
+          expect(arrived).not.toContain(getMessageName(e));
         }
       }),
       { numRuns: 200 },

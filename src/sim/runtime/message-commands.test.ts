@@ -29,7 +29,7 @@ function runCommands(...commands: readonly (readonly [at: number, command: Comma
 describe('a message', () => {
   it('is dropped at its current position', () => {
     expect(runCommands([4_000, { verb: 'drop', message: hi }])).toEqual([
-      '4000 dropped hi 1 a>b reason=dropped by hand place=0.4',
+      '4000 dropped hi 1 a>b reason=dropped manually progress=0.4',
     ]);
   });
 
@@ -51,7 +51,7 @@ describe('a message', () => {
   it('can be dropped while it is held', () => {
     expect(
       runCommands([4_000, { verb: 'hold', message: hi }], [7_000, { verb: 'drop', message: hi }]),
-    ).toEqual(['4000 held hi 1 a>b', '7000 dropped hi 1 a>b reason=dropped by hand place=0.4']);
+    ).toEqual(['4000 held hi 1 a>b', '7000 dropped hi 1 a>b reason=dropped manually progress=0.4']);
   });
 
   it('keeps its position when delayed, and continues more slowly', () => {
@@ -67,14 +67,14 @@ describe('a message', () => {
     ]);
   });
 
-  it('gives each copy its own number and one more latency', () => {
+  it('can be duplicated, and each copy gets its own number and arrives one latency later', () => {
     const copy: Command = { verb: 'duplicate', message: hi };
     expect(
       runCommands([1_000, copy], [2_000, copy], [3_000, { verb: 'duplicate', message: { ...hi, copy: 1 } }]),
     ).toEqual([
-      '1000 duplicated hi 1/1 a>b of=0',
-      '2000 duplicated hi 1/2 a>b of=0',
-      '3000 duplicated hi 1/3 a>b of=1',
+      '1000 duplicated hi 1/1 a>b sourceCopy=0',
+      '2000 duplicated hi 1/2 a>b sourceCopy=0',
+      '3000 duplicated hi 1/3 a>b sourceCopy=1',
       '10000 delivered hi 1 a>b',
       '20000 delivered hi 1/1 a>b',
       '20000 delivered hi 1/2 a>b',
@@ -86,7 +86,7 @@ describe('a message', () => {
     const copy: Command = { verb: 'duplicate', message: hi };
     expect(
       runCommands([1_000, copy], [2_000, { verb: 'drop', message: { ...hi, copy: 1 } }], [3_000, copy]),
-    ).toContain('3000 duplicated hi 1/2 a>b of=0');
+    ).toContain('3000 duplicated hi 1/2 a>b sourceCopy=0');
   });
 
   it('can be duplicated while held, and the copy starts from there', () => {
@@ -161,5 +161,9 @@ it('a message released onto a cut link is dropped', () => {
       [5_000, { verb: 'cut', links }],
       [6_000, { verb: 'release', message: hi }],
     ),
-  ).toEqual(['4000 held hi 1 a>b', '6000 released hi 1 a>b', '7000 dropped hi 1 a>b reason=cut place=0.5']);
+  ).toEqual([
+    '4000 held hi 1 a>b',
+    '6000 released hi 1 a>b',
+    '7000 dropped hi 1 a>b reason=cut progress=0.5',
+  ]);
 });

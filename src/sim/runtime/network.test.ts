@@ -10,7 +10,7 @@ import {
   type ScriptedOptions,
 } from '../testing/scripted-run';
 
-const outcomes = (calls: readonly ScriptedCall[], setup: ScriptedOptions = {}) =>
+const getDeliveryLines = (calls: readonly ScriptedCall[], setup: ScriptedOptions = {}) =>
   formatEntries(createScriptedRun(calls, setup).run().trace, 'delivered', 'dropped', 'duplicated');
 
 const twelveSends: ScriptedCall[] = Array.from({ length: 12 }, (_, i) => [
@@ -18,19 +18,19 @@ const twelveSends: ScriptedCall[] = Array.from({ length: 12 }, (_, i) => [
   'a',
   ['send', 'b', 'm'],
 ]);
-const arrivals = (rules: Partial<LinkRules>, calls = twelveSends, seed = 4) =>
+const getArrivalOrder = (rules: Partial<LinkRules>, calls = twelveSends, seed = 4) =>
   createScriptedRun(calls, { rules, seed })
     .run()
     .trace.flatMap((e) => (e.type === 'delivered' ? [e.nth] : []));
 
 describe('latency', () => {
   it('defaults to 10 ms', () => {
-    expect(outcomes([[500, 'a', ['send', 'b', 'hi']]])).toEqual(['10500 delivered hi 1 a>b']);
+    expect(getDeliveryLines([[500, 'a', ['send', 'b', 'hi']]])).toEqual(['10500 delivered hi 1 a>b']);
   });
 
   it('can differ by direction', () => {
     const setup = { back: { latency: { profile: 'constant', us: 2_000 } } } as const;
-    expect(outcomes([[0, 'a', ['send', 'b', 'ping', [['send', 'a', 'pong']]]]], setup)).toEqual([
+    expect(getDeliveryLines([[0, 'a', ['send', 'b', 'ping', [['send', 'a', 'pong']]]]], setup)).toEqual([
       '10000 delivered ping 1 a>b',
       '12000 delivered pong 1 b>a',
     ]);
@@ -40,7 +40,7 @@ describe('latency', () => {
     const calls: ScriptedCall[] = [
       [0, 'a', ['send', 'b', 'x'], ['send', 'b', 'y'], ['send', 'c', 'x'], ['send', 'b', 'x']],
     ];
-    expect(outcomes(calls, { nodes: 'abc' })).toEqual([
+    expect(getDeliveryLines(calls, { nodes: 'abc' })).toEqual([
       '10000 delivered x 1 a>b',
       '10000 delivered y 1 a>b',
       '10000 delivered x 1 a>c',
@@ -54,20 +54,20 @@ describe('order', () => {
   const sorted = Array.from({ length: 12 }, (_, i) => i + 1);
 
   it('is not preserved when latencies vary', () => {
-    expect(arrivals({ latency })).not.toEqual(sorted);
+    expect(getArrivalOrder({ latency })).not.toEqual(sorted);
   });
 
   it('is preserved on a FIFO link', () => {
     for (let seed = 0; seed < 20; seed++)
-      expect(arrivals({ latency, fifo: true }, twelveSends, seed)).toEqual(sorted);
+      expect(getArrivalOrder({ latency, fifo: true }, twelveSends, seed)).toEqual(sorted);
   });
 
   it('is broken by reordering, which adds one more latency', () => {
     const rules = { reorder: 0.3 } as const;
-    expect(arrivals({})).toEqual(sorted);
-    expect(arrivals(rules)).not.toEqual(sorted);
-    const times = createScriptedRun(twelveSends, { rules, seed: 4 }).run().trace;
-    for (const e of times) {
+    expect(getArrivalOrder({})).toEqual(sorted);
+    expect(getArrivalOrder(rules)).not.toEqual(sorted);
+    const trace = createScriptedRun(twelveSends, { rules, seed: 4 }).run().trace;
+    for (const e of trace) {
       if (e.type === 'delivered') expect([10_000, 20_000]).toContain(e.at - (e.nth - 1) * 1_000);
     }
   });
@@ -79,46 +79,46 @@ describe('loss and duplication', () => {
     simulation.next();
     const [message] = simulation.view().messages;
     expect(message).toMatchObject({ status: 'in flight', leftAt: 0, arrivesAt: 10_000 });
-    expect(message).not.toHaveProperty('doom');
+    expect(message).not.toHaveProperty('dropReason');
     expect(formatEntries(simulation.run().trace, 'delivered', 'dropped')).toEqual([
-      '5000 dropped hi 1 a>b reason=lost place=0.5',
+      '5000 dropped hi 1 a>b reason=lost progress=0.5',
     ]);
   });
 
   it('delivers a copy one latency later, with the number of its original', () => {
-    expect(outcomes([[0, 'a', ['send', 'b', 'hi']]], { rules: { duplicate: 1 } })).toEqual([
-      '0 duplicated hi 1/1 a>b of=0',
+    expect(getDeliveryLines([[0, 'a', ['send', 'b', 'hi']]], { rules: { duplicate: 1 } })).toEqual([
+      '0 duplicated hi 1/1 a>b sourceCopy=0',
       '10000 delivered hi 1 a>b',
       '20000 delivered hi 1/1 a>b',
     ]);
   });
 
   it('can deliver a copy of a lost message', () => {
-    expect(outcomes([[0, 'a', ['send', 'b', 'hi']]], { rules: { duplicate: 1, loss: 1 } })).toEqual([
-      '0 duplicated hi 1/1 a>b of=0',
-      '5000 dropped hi 1 a>b reason=lost place=0.5',
+    expect(getDeliveryLines([[0, 'a', ['send', 'b', 'hi']]], { rules: { duplicate: 1, loss: 1 } })).toEqual([
+      '0 duplicated hi 1/1 a>b sourceCopy=0',
+      '5000 dropped hi 1 a>b reason=lost progress=0.5',
       '20000 delivered hi 1/1 a>b',
     ]);
   });
 
   it('loses messages at about the configured rate', () => {
-    const many: ScriptedCall[] = Array.from({ length: 2_000 }, (_, i) => [i * 10, 'a', ['send', 'b', 'm']]);
-    const lost = 2_000 - arrivals({ loss: 0.3 }, many).length;
-    expect(lost).toBeGreaterThan(520);
-    expect(lost).toBeLessThan(680);
+    const calls: ScriptedCall[] = Array.from({ length: 2_000 }, (_, i) => [i * 10, 'a', ['send', 'b', 'm']]);
+    const lostCount = 2_000 - getArrivalOrder({ loss: 0.3 }, calls).length;
+    expect(lostCount).toBeGreaterThan(520);
+    expect(lostCount).toBeLessThan(680);
   });
 });
 
 describe('bandwidth', () => {
   const rules = { bandwidth: { bytesPerSecond: 100_000, queueLimit: 3 } };
-  const burst = (n: number): ScriptedCall => [
+  const createBurst = (n: number): ScriptedCall => [
     0,
     'a',
     ...Array.from({ length: n }, () => ['send', 'b', 'm'] as const),
   ];
 
   it('transmits messages one at a time: 100 bytes at 100 kB/s take 1 ms', () => {
-    expect(outcomes([burst(3)], { rules })).toEqual([
+    expect(getDeliveryLines([createBurst(3)], { rules })).toEqual([
       '11000 delivered m 1 a>b',
       '12000 delivered m 2 a>b',
       '13000 delivered m 3 a>b',
@@ -126,54 +126,54 @@ describe('bandwidth', () => {
   });
 
   it('drops messages at the sender when the queue is full', () => {
-    expect(outcomes([burst(5)], { rules }).slice(0, 2)).toEqual([
-      '0 dropped m 4 a>b reason=queue full place=0',
-      '0 dropped m 5 a>b reason=queue full place=0',
+    expect(getDeliveryLines([createBurst(5)], { rules }).slice(0, 2)).toEqual([
+      '0 dropped m 4 a>b reason=queue full progress=0',
+      '0 dropped m 5 a>b reason=queue full progress=0',
     ]);
   });
 
   it('accepts messages again once the queue drains', () => {
-    const lines = outcomes([burst(5), [1_000, 'a', ['send', 'b', 'm']]], { rules });
+    const lines = getDeliveryLines([createBurst(5), [1_000, 'a', ['send', 'b', 'm']]], { rules });
     expect(lines).toContain('14000 delivered m 6 a>b');
   });
 
   it('takes time proportional to the message size', () => {
-    expect(outcomes([[0, 'a', ['send', 'b', 'big', [], 1_000]]], { rules })).toEqual([
+    expect(getDeliveryLines([[0, 'a', ['send', 'b', 'big', [], 1_000]]], { rules })).toEqual([
       '20000 delivered big 1 a>b',
     ]);
   });
 });
 
 describe('a cut link', () => {
-  const both = [
+  const bothDirections = [
     { from: a, to: b },
     { from: b, to: a },
   ];
 
   it('drops messages halfway until it is healed', () => {
     const script = [
-      { at: 1_000, command: { verb: 'cut', links: both } },
-      { at: 50_000, command: { verb: 'mend', links: both } },
+      { at: 1_000, command: { verb: 'cut', links: bothDirections } },
+      { at: 50_000, command: { verb: 'heal', links: bothDirections } },
     ] as const;
     const calls: ScriptedCall[] = [
       [2_000, 'a', ['send', 'b', 'hi']],
       [60_000, 'a', ['send', 'b', 'hi']],
     ];
-    expect(outcomes(calls, { script })).toEqual([
-      '7000 dropped hi 1 a>b reason=cut place=0.5',
+    expect(getDeliveryLines(calls, { script })).toEqual([
+      '7000 dropped hi 1 a>b reason=cut progress=0.5',
       '70000 delivered hi 2 a>b',
     ]);
   });
 
   it('drops messages in flight at their current position', () => {
-    const script = [{ at: 2_500, command: { verb: 'cut', links: both } }] as const;
+    const script = [{ at: 2_500, command: { verb: 'cut', links: bothDirections } }] as const;
     const calls: ScriptedCall[] = [
       [0, 'a', ['send', 'b', 'hi']],
       [1_000, 'b', ['send', 'a', 'yo']],
     ];
-    expect(outcomes(calls, { script })).toEqual([
-      '2500 dropped hi 1 a>b reason=cut place=0.25',
-      '2500 dropped yo 1 b>a reason=cut place=0.15',
+    expect(getDeliveryLines(calls, { script })).toEqual([
+      '2500 dropped hi 1 a>b reason=cut progress=0.25',
+      '2500 dropped yo 1 b>a reason=cut progress=0.15',
     ]);
   });
 
@@ -183,15 +183,15 @@ describe('a cut link', () => {
       [1_000, 'a', ['send', 'b', 'hi']],
       [1_000, 'b', ['send', 'a', 'yo']],
     ];
-    expect(outcomes(calls, { script })).toEqual([
-      '6000 dropped hi 1 a>b reason=cut place=0.5',
+    expect(getDeliveryLines(calls, { script })).toEqual([
+      '6000 dropped hi 1 a>b reason=cut progress=0.5',
       '11000 delivered yo 1 b>a',
     ]);
   });
 
   it('does not affect other links', () => {
-    const script = [{ at: 0, command: { verb: 'cut', links: both } }] as const;
-    expect(outcomes([[1_000, 'a', ['send', 'c', 'hi']]], { nodes: 'abc', script })).toEqual([
+    const script = [{ at: 0, command: { verb: 'cut', links: bothDirections } }] as const;
+    expect(getDeliveryLines([[1_000, 'a', ['send', 'c', 'hi']]], { nodes: 'abc', script })).toEqual([
       '11000 delivered hi 1 a>c',
     ]);
   });
@@ -214,5 +214,8 @@ it('a rule change applies only to messages sent afterwards', () => {
     [0, 'a', ['send', 'b', 'old']],
     [600, 'a', ['send', 'b', 'new']],
   ];
-  expect(outcomes(calls, { script })).toEqual(['1600 delivered new 1 a>b', '10000 delivered old 1 a>b']);
+  expect(getDeliveryLines(calls, { script })).toEqual([
+    '1600 delivered new 1 a>b',
+    '10000 delivered old 1 a>b',
+  ]);
 });

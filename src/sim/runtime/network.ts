@@ -123,7 +123,7 @@ export function sendMessage(
     body,
     nth,
     copy: 0,
-    copies: 0,
+    maxCopy: 0,
     sendIndex: link.sent++,
     sentEntry: 0,
     sentAt: now,
@@ -186,19 +186,20 @@ export function duplicateMessage(
   copies = findCopies(core, message),
 ): void {
   const link = core.link(message.from, message.to) as LinkState;
-  const copy = message.copies + 1;
-  for (const sibling of copies) sibling.copies = copy;
+  const copy = message.maxCopy + 1;
+  for (const sibling of copies) sibling.maxCopy = copy;
   const clone = copyMessage(message, copy);
-  clone.copies = copy;
+  clone.maxCopy = copy;
   clone.heldAt = -1;
   clone.sentEntry = core.emit('duplicated', message.from, cause, {
     ...getMessageName(core, clone),
-    of: message.copy,
+    sourceCopy: message.copy,
   });
   core.state.counts.duplicated++;
   if (!core.isUntimed) {
     const stream = core.linkStreams[message.from * core.nodeCount + message.to] as number;
-    // Derive the count from the original, so that an extra copy does not change other messages' draws.
+    // Derive the RNG counter from the original's, so that an extra copy does not change other messages'
+    // draws.
     const drawCount = message.sendIndex * 64 + copy;
     clone.arrivesAt += sampleLatency(
       link.rules.latency,
@@ -228,7 +229,7 @@ export function dropMessage(
   cause: number,
 ): void {
   core.state.counts.dropped++;
-  core.emit('dropped', -1, cause, { ...getMessageName(core, message), reason, place: progress });
+  core.emit('dropped', -1, cause, { ...getMessageName(core, message), reason, progress });
 }
 
 /** Drops all messages in flight on a link direction, in arrival order. */

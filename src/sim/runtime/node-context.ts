@@ -19,7 +19,7 @@ import type { NodeState } from './state';
 /** The message size on a bandwidth-limited link if the sender gives none. */
 const DEFAULT_BYTES = 100;
 
-const notAListError = (node: NodeId, action: string, key: string): SimulationError =>
+const createNotAListError = (node: NodeId, action: string, key: string): SimulationError =>
   new SimulationError(`${node} ${action} ${key}, which is not a list.`);
 
 export type ClockChange = Omit<Extract<Command, { verb: 'clock' }>, 'verb' | 'node'>;
@@ -31,7 +31,7 @@ export interface NodeHost {
   setTimer(node: number, name: string, delayUs: Micros, data: Json, cause: number): void;
   cancelTimer(node: number, name: string, cause: number): void;
   changeClock(node: number, change: ClockChange, cause: number): void;
-  complete(node: number, op: string, outcome: Outcome, seen: Observation, cause: number): void;
+  complete(node: number, op: string, outcome: Outcome, observation: Observation, cause: number): void;
 }
 
 export class NodeContext implements Context {
@@ -79,11 +79,11 @@ export class NodeContext implements Context {
     return this.crashAfter >= 0 && this.effects >= this.crashAfter;
   }
 
-  /** Counts an effect. Returns true if it must be skipped because the handler has crashed. */
-  private skipsEffect(): boolean {
-    if (this.hasCrashed) return true;
+  /** Counts an effect, or returns false if the handler has crashed and the effect must be skipped. */
+  private tryCountEffect(): boolean {
+    if (this.hasCrashed) return false;
     this.effects++;
-    return false;
+    return true;
   }
 
   nodes(role?: string): readonly NodeId[] {
@@ -92,19 +92,19 @@ export class NodeContext implements Context {
   }
 
   send(to: NodeId, kind: string, body: Json = null, bytes = DEFAULT_BYTES): void {
-    if (this.skipsEffect()) return;
+    if (!this.tryCountEffect()) return;
     const receiver = this.core.indexOf(to);
     if (receiver < 0) throw new SimulationError(`${this.self} sends ${kind} to ${to}, which is not a node.`);
     sendMessage(this.core, this.node, receiver, kind, body, bytes, this.cause);
   }
 
   after(name: string, delayUs: Micros, data: Json = null): void {
-    if (this.skipsEffect()) return;
+    if (!this.tryCountEffect()) return;
     this.host.setTimer(this.node, name, delayUs, data, this.cause);
   }
 
   cancel(name: string): void {
-    if (this.skipsEffect()) return;
+    if (!this.tryCountEffect()) return;
     this.host.cancelTimer(this.node, name, this.cause);
   }
 
@@ -124,7 +124,7 @@ export class NodeContext implements Context {
   }
 
   adjustClock(change: Parameters<Context['adjustClock']>[0]): void {
-    if (this.skipsEffect()) return;
+    if (!this.tryCountEffect()) return;
     if (this.core.isUntimed) {
       throw new SimulationError(`${this.self} adjusts its clock, but an untimed simulation has no clocks.`);
     }
@@ -168,12 +168,12 @@ export class NodeContext implements Context {
 
   list(key: string): DurableList | undefined {
     const value = this.nodeState.durable[key];
-    if (value !== undefined && !Array.isArray(value)) throw notAListError(this.self, 'reads', key);
+    if (value !== undefined && !Array.isArray(value)) throw createNotAListError(this.self, 'reads', key);
     return value;
   }
 
   persist(key: string, value: Json): void {
-    if (this.skipsEffect()) return;
+    if (!this.tryCountEffect()) return;
     if (this.core.freezesValues) freezeDeep(value);
     const { durable } = this.nodeState;
     this.host.lists.markShared(durable[key]);
@@ -182,19 +182,19 @@ export class NodeContext implements Context {
   }
 
   append(key: string, value: Json): void {
-    if (this.skipsEffect()) return;
+    if (!this.tryCountEffect()) return;
     const { durable } = this.nodeState;
     const list = durable[key] ?? [];
-    if (!Array.isArray(list)) throw notAListError(this.self, 'appends to', key);
+    if (!Array.isArray(list)) throw createNotAListError(this.self, 'appends to', key);
     const extended = this.host.lists.append(list, value);
     if (this.core.freezesValues) freezeDeep(extended);
     durable[key] = extended;
     this.core.emitPersisted(this.node, this.cause, key, value, true);
   }
 
-  complete(op: string, outcome: Outcome, seen: Observation): void {
-    if (this.skipsEffect()) return;
-    this.host.complete(this.node, op, outcome, seen, this.cause);
+  complete(op: string, outcome: Outcome, observation: Observation): void {
+    if (!this.tryCountEffect()) return;
+    this.host.complete(this.node, op, outcome, observation, this.cause);
   }
 
   note(text: string, data?: NoteData): void {
@@ -210,7 +210,10 @@ export class NodeContext implements Context {
 export class CopyOnWriteLists {
   private readonly unshared = new Set<readonly Json[]>();
 
-  /** @param alwaysCopies Set if lists are frozen, or shared without notice as in model checking. */
+  /**
+   * @param alwaysCopies Set if lists are frozen, or may be shared without a call to `markShared`, as in model
+   * checking.
+   */
   constructor(private readonly alwaysCopies: boolean) {}
 
   /** Returns the list with `value` appended. */

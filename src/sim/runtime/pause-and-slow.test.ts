@@ -13,10 +13,10 @@ describe('a paused node', () => {
 
   it('queues messages and timers, and handles them in arrival order', () => {
     const simulation = createScriptedRun(calls, { script: [pause(1_000), resume(30_000)] }).run();
-    expect(formatEntries(simulation.trace, 'waits', 'timer fired', 'delivered', 'resumed')).toEqual([
-      '5000 b waits what=timer name=soon',
-      '10000 b waits what=message name=x',
-      '11000 b waits what=message name=y',
+    expect(formatEntries(simulation.trace, 'queued', 'timer fired', 'delivered', 'resumed')).toEqual([
+      '5000 b queued itemType=timer name=soon',
+      '10000 b queued itemType=message name=x',
+      '11000 b queued itemType=message name=y',
       '30000 b resumed',
       '30000 b timer fired name=soon',
       '30000 delivered x 1 a>b',
@@ -50,7 +50,9 @@ describe('a paused node', () => {
     const drift = { at: 20_000, command: { verb: 'clock', node: b, driftPpm: 500_000 } } as const;
     const simulation = createScriptedRun(calls, { script: [pause(1_000), drift, resume(30_000)] }).run();
     expect(formatEntries(simulation.trace, 'timer fired')[0]).toBe('30000 b timer fired name=soon');
-    expect(formatEntries(simulation.trace, 'waits').filter((line) => line.includes('timer'))).toHaveLength(1);
+    expect(formatEntries(simulation.trace, 'queued').filter((line) => line.includes('timer'))).toHaveLength(
+      1,
+    );
   });
 
   it('loses its inbox in a crash', () => {

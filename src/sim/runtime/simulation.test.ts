@@ -25,10 +25,10 @@ describe('a script', () => {
     const simulation = createScriptedRun(pings, {
       script: [{ at: 15_000, command: { verb: 'pause', node: b } }],
     }).run();
-    expect(formatEntries(simulation.trace, 'paused', 'waits')).toEqual([
+    expect(formatEntries(simulation.trace, 'paused', 'queued')).toEqual([
       '15000 b paused',
-      '30000 b waits what=message name=ping',
-      '50000 b waits what=message name=ping',
+      '30000 b queued itemType=message name=ping',
+      '50000 b queued itemType=message name=ping',
     ]);
   });
 
@@ -112,7 +112,7 @@ describe('a run', () => {
     const echo: Protocol = {
       ...scriptedProtocol,
       roles: {
-        puppet: {
+        scripted: {
           init: (ctx) => (ctx.self === a ? ctx.send(b, 'again') : undefined),
           onMessage: (ctx, _, message) => ctx.send(message.from, 'again'),
         },
@@ -172,13 +172,13 @@ describe('rejects a configuration if', () => {
   const invalidConfigs: readonly (readonly [string, Partial<SimulationConfig>, string])[] = [
     [
       'two nodes share a name',
-      { nodes: [...base.nodes, { id: a, role: 'puppet' }] },
+      { nodes: [...base.nodes, { id: a, role: 'scripted' }] },
       'Two nodes are called a.',
     ],
     [
       'a role is unknown',
-      { nodes: [{ id: a, role: 'king' }], links: [] },
-      'Protocol puppet has no role king.',
+      { nodes: [{ id: a, role: 'unknown' }], links: [] },
+      'Protocol scripted has no role unknown.',
     ],
     [
       'a link names an unknown node',
@@ -198,7 +198,7 @@ describe('rejects a configuration if', () => {
     ],
     [
       'a clock is stopped',
-      { nodes: [{ id: a, role: 'puppet', driftPpm: -1_000_000 }], links: [] },
+      { nodes: [{ id: a, role: 'scripted', driftPpm: -1_000_000 }], links: [] },
       'A clock drifts',
     ],
   ];
@@ -221,7 +221,7 @@ describe('rejects a configuration if', () => {
     ],
     [
       'a latency profile is unknown',
-      { latency: { profile: 'psychic' } as never },
+      { latency: { profile: 'unknown' } as never },
       'There is no such latency profile.',
     ],
     ['a bandwidth is 0', { bandwidth: { bytesPerSecond: 0, queueLimit: 1 } }, 'whole bytes per second'],
@@ -249,10 +249,10 @@ it('choose() depends on the seed and is recorded in the trace', () => {
     [0, 'a', ['choose', 6], ['choose', 6]],
     [0, 'b', ['choose', 6]],
   ];
-  const values = (seed: number) =>
+  const getChoices = (seed: number) =>
     createScriptedRun(calls, { seed })
       .run()
       .trace.flatMap((e) => (e.type === 'chose' ? [`${e.node}${e.value}`] : []));
-  expect(values(1)).toEqual(values(1));
-  expect(new Set([1, 2, 3, 4, 5, 6].map((seed) => values(seed).join())).size).toBeGreaterThan(3);
+  expect(getChoices(1)).toEqual(getChoices(1));
+  expect(new Set([1, 2, 3, 4, 5, 6].map((seed) => getChoices(seed).join())).size).toBeGreaterThan(3);
 });

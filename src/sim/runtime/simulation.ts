@@ -7,8 +7,8 @@ import type { SimulationConfig } from '../config';
 import { SimulationError } from '../errors';
 import type { Command } from '../faults/command';
 import { MAX_TIME_US } from '../faults/validation';
+import { formatSuggestion } from '../name-suggestion';
 import type { Protocol } from '../protocol';
-import { formatSuggestion } from '../suggestion';
 import type { Entry } from '../trace/entry';
 import type { Micros } from '../values';
 import type { View } from '../view';
@@ -17,14 +17,14 @@ import { Core, createTask, type SimulationOptions } from './core';
 import { createView } from './create-view';
 import { fixTop, pop, push, remove } from './heap';
 import { dropMessage, getProgress } from './network';
-import { Nodes } from './nodes';
+import { NodeRuntime } from './node-runtime';
 import { copyState, isMessage, type QueueItem, type SimulationState, type Task } from './state';
 
 /**
  * Schedules the scenario's workload and timed script commands. Only the next item is queued, so a long
  * workload neither slows down events nor enlarges checkpoints.
  */
-export class Agenda {
+class WorkloadScheduler {
   /** Sorted by due time. Immutable, so that copies of the queue can share them. */
   private readonly items: readonly Task[];
 
@@ -47,22 +47,22 @@ export class Agenda {
     }
     this.items = items.sort((a, b) => a.at - b.at || a.seq - b.seq);
     // Untimed runs have no "next" item: the model checker chooses among all of them.
-    if (core.isUntimed) while (state.agendaIndex < items.length) this.enqueueNext();
+    if (core.isUntimed) while (state.scheduledCount < items.length) this.enqueueNext();
     else this.enqueueNext();
   }
 
   private enqueueNext(): void {
     const { state } = this.core;
-    const next = this.items[state.agendaIndex];
+    const next = this.items[state.scheduledCount];
     if (next === undefined) return;
-    state.agendaIndex++;
+    state.scheduledCount++;
     push(state.queue, next);
   }
 
-  /** Queues the next item if the task that was just dequeued belongs to the agenda. */
+  /** Queues the next item if the task that was just dequeued came from this scheduler. */
   onDequeued(item: Task): void {
     const { state } = this.core;
-    if (this.items[state.agendaIndex - 1]?.seq === item.seq) this.enqueueNext();
+    if (this.items[state.scheduledCount - 1]?.seq === item.seq) this.enqueueNext();
   }
 }
 
@@ -74,19 +74,19 @@ const MAX_QUEUE_LENGTH = 50_000;
 /** A deterministic run of a protocol: the same configuration and commands always give the same trace. */
 export class Simulation {
   readonly core: Core;
-  readonly nodes: Nodes;
-  private readonly agenda: Agenda;
+  readonly nodes: NodeRuntime;
+  private readonly scheduler: WorkloadScheduler;
   /** The limits at which the run stops. */
   private readonly maxTimeUs: Micros;
   private readonly maxEvents: number;
 
   constructor(config: SimulationConfig, protocol: Protocol, options: SimulationOptions = {}) {
     this.core = new Core(config, protocol, options);
-    this.nodes = new Nodes(this.core);
+    this.nodes = new NodeRuntime(this.core);
     this.maxTimeUs = Math.min(config.stop?.atUs ?? MAX_TIME_US, MAX_TIME_US);
     this.maxEvents = config.stop?.events ?? Number.MAX_SAFE_INTEGER;
     for (let i = 0; i < config.nodes.length; i++) this.nodes.start(i);
-    this.agenda = new Agenda(this.core);
+    this.scheduler = new WorkloadScheduler(this.core);
   }
 
   get trace(): readonly Entry[] {
@@ -165,14 +165,14 @@ export class Simulation {
         this.nodes.fireTimer(item);
         break;
       case 'invoke':
-        this.agenda.onDequeued(item);
+        this.scheduler.onDequeued(item);
         this.nodes.invoke(item);
         break;
       case 'dequeue':
         this.nodes.startQueuedCall(item.node);
         break;
       case 'script':
-        this.agenda.onDequeued(item);
+        this.scheduler.onDequeued(item);
         applyCommand(this.core, this.nodes, item.command as Command);
     }
   }

@@ -24,7 +24,10 @@ export interface Task {
   node: number;
   /** The timer's name, or the call's workload id (empty if it has none). */
   name: string;
-  /** Distinguishes a live timer from one that was reset. For a queued call: the id of its `waits` entry, or −1. */
+  /**
+   * For a timer: an id that changes when the timer is reset, to recognize stale items. For a queued call: the
+   * id of its `queued` entry, or −1.
+   */
   token: number;
   call: { readonly f: string; readonly value: Json } | null;
   command: Command | null;
@@ -42,7 +45,7 @@ export interface InFlightMessage {
   readonly nth: number;
   readonly copy: number;
   /** The highest copy number so far, kept equal across all remaining copies. */
-  copies: number;
+  maxCopy: number;
   /** The number of earlier messages on this link direction; the RNG counter for its draws. */
   readonly sendIndex: number;
   /** The id of the `sent` or `duplicated` entry. */
@@ -133,13 +136,14 @@ export interface SimulationState {
   /** A binary heap. */
   queue: QueueItem[];
   /** The number of workload calls and script commands queued so far. */
-  agendaIndex: number;
+  scheduledCount: number;
   held: InFlightMessage[];
   params: Record<string, string | number | boolean>;
   counts: { sent: number; duplicated: number; delivered: number; dropped: number };
   /** By script item: the pattern matches still needed to trigger it, or 0. */
   pendingMatches: number[];
-  spent: { lost: number; duplicated: number; crashes: number };
+  /** Untimed runs only: how much of each fault budget has been used. */
+  faultsUsed: { lost: number; duplicated: number; crashes: number };
 }
 
 /** Clones a message. The fields are listed so that all messages share one hidden class, which is faster. */
@@ -153,7 +157,7 @@ export const copyMessage = (message: InFlightMessage, copy = message.copy): InFl
   body: message.body,
   nth: message.nth,
   copy,
-  copies: message.copies,
+  maxCopy: message.maxCopy,
   sendIndex: message.sendIndex,
   sentEntry: message.sentEntry,
   sentAt: message.sentAt,
@@ -207,7 +211,7 @@ export const copyState = (state: SimulationState): SimulationState => ({
   params: { ...state.params },
   counts: { ...state.counts },
   pendingMatches: state.pendingMatches.slice(),
-  spent: { ...state.spent },
+  faultsUsed: { ...state.faultsUsed },
 });
 
 /** The number of fields of a message, and an upper bound for a task. */
@@ -229,14 +233,14 @@ export function sizeOfState({ nodes, links, queue, held }: SimulationState): num
 }
 
 /**
- * Copies only what a choice at `node` can change, leaving `state` intact. Links are shared because untimed
- * sends copy them on write. The fields are listed for speed.
+ * Untimed runs only: copies just what a step at `node` can change, leaving `state` intact. Links are shared
+ * because untimed sends copy them on write. The fields are listed for speed.
  */
 export function forkState(state: SimulationState, node: number, copiesMessages: boolean): SimulationState {
   const nodes = state.nodes.slice();
   nodes[node] = copyNode(nodes[node] as NodeState);
   const { sent, duplicated, delivered, dropped } = state.counts;
-  const { spent } = state;
+  const { faultsUsed } = state;
   return {
     now: state.now,
     seq: state.seq,
@@ -247,16 +251,15 @@ export function forkState(state: SimulationState, node: number, copiesMessages: 
     nodes,
     links: state.links.slice(),
     queue: copiesMessages ? state.queue.map(copyQueueItem) : state.queue.slice(),
-    agendaIndex: state.agendaIndex,
+    scheduledCount: state.scheduledCount,
     held: state.held,
     params: state.params,
     counts: { sent, duplicated, delivered, dropped },
     pendingMatches: state.pendingMatches.length === 0 ? state.pendingMatches : state.pendingMatches.slice(),
-    spent: { lost: spent.lost, duplicated: spent.duplicated, crashes: spent.crashes },
+    faultsUsed: { lost: faultsUsed.lost, duplicated: faultsUsed.duplicated, crashes: faultsUsed.crashes },
   };
 }
 
-/** Validates a configuration and builds the initial state. */
 function assertValid(error: string | null): void {
   if (error !== null) throw new SimulationError(error);
 }
@@ -277,6 +280,10 @@ function createLinks(config: SimulationConfig, indexOf: (name: string) => number
   return links;
 }
 
+/**
+ * Validates a configuration and builds the initial state.
+ * @throws {SimulationError} If the configuration is invalid.
+ */
 export function createInitialState(
   config: SimulationConfig,
   protocol: Protocol,
@@ -299,12 +306,12 @@ export function createInitialState(
     }),
     links: createLinks(config, indexOf),
     queue: [],
-    agendaIndex: 0,
+    scheduledCount: 0,
     held: [],
     params: { ...protocol.params, ...config.params },
     counts: { sent: 0, duplicated: 0, delivered: 0, dropped: 0 },
     pendingMatches: (config.script ?? []).map((item) => ('when' in item ? (item.when.nth ?? 1) : 0)),
-    spent: { lost: 0, duplicated: 0, crashes: 0 },
+    faultsUsed: { lost: 0, duplicated: 0, crashes: 0 },
   };
 }
 

@@ -37,7 +37,7 @@ function createRun(steps: readonly Step[]): Simulation {
 }
 
 /** Reference model: computes when each timer fires. */
-function expectedFirings(steps: readonly Step[]): string[] {
+function getExpectedFirings(steps: readonly Step[]): string[] {
   const fired: string[] = [];
   let pending: { name: number; at: number }[] = [];
   const fireUntil = (at: number, inclusive: boolean): void => {
@@ -59,12 +59,12 @@ it('fires timers at the same times as the reference model', () => {
   fc.assert(
     fc.property(fc.array(step, { minLength: 30, maxLength: 200 }), (steps) => {
       // Avoid ties between steps and timers, whose order depends on which was set first.
-      const tieFree = steps.map((s) => ({ ...s, delayUs: s.delayUs * 10 + 5 }));
-      const run = createRun(tieFree).run();
+      const tieFreeSteps = steps.map((s) => ({ ...s, delayUs: s.delayUs * 10 + 5 }));
+      const run = createRun(tieFreeSteps).run();
       const fired = run.trace.flatMap((e) =>
         e.type === 'timer fired' && e.name !== 'step' ? [`${e.at} ${e.name}`] : [],
       );
-      expect([...fired].sort()).toEqual(expectedFirings(tieFree));
+      expect([...fired].sort()).toEqual(getExpectedFirings(tieFreeSteps));
     }),
   );
 });

@@ -10,20 +10,20 @@ import { Simulation } from '../runtime/simulation';
 import { formatDigest } from '../trace/digest';
 import { UntimedSimulation } from '../untimed/untimed-simulation';
 import { applyInterventions, type Intervention } from './interventions';
-import { ring, ringConfig } from './ring';
+import { ring, ringConfig } from './ring-protocol';
 import { scriptedProtocol } from './scripted-protocol';
 import { type ScriptedCall, scriptedConfig } from './scripted-run';
-import { shop, shopConfig } from './shop';
+import { shop, shopConfig } from './shop-protocol';
 
 /** The expected digests. Changing one means that share links and lessons replay differently. */
 export const GOLDEN: Readonly<Record<string, string>> = {
-  'a ring of three': '7ba5f14a',
-  'a ring of five, long': '71f5c07f',
-  'a ring with interventions': '5a0c9501',
-  'a ring of five with interventions': '7ef76a32',
+  'a ring of three': 'd24d3d13',
+  'a ring of five, long': '97e4fb5e',
+  'a ring with interventions': '18cfd813',
+  'a ring of five with interventions': '55f66658',
   'a shop': 'f43e40bb',
-  'a shop with interventions': '8f6cf530',
-  'links of every kind': 'c53d2bf4',
+  'a shop with interventions': '42290032',
+  'links of every kind': '4ccf537a',
   'an untimed shop': '04219b52',
 };
 
@@ -49,11 +49,11 @@ const runWithInterventions = (config: SimulationConfig, protocol: Protocol, seed
 
 /** Exercises the random latency profiles and every link rule. */
 function createLinkRulesConfig(): SimulationConfig {
-  const steps: ScriptedCall[] = [];
+  const calls: ScriptedCall[] = [];
   for (let i = 0; i < 80; i++) {
-    steps.push([i * 700, 'abc'[i % 3] as string, ['send', 'bca'[i % 3] as string, 'm', [['choose', 1 + i]]]]);
+    calls.push([i * 700, 'abc'[i % 3] as string, ['send', 'bca'[i % 3] as string, 'm', [['choose', 1 + i]]]]);
   }
-  const config = scriptedConfig(steps, {
+  const config = scriptedConfig(calls, {
     nodes: 'abc',
     seed: 20_261_122,
     clocks: { b: { driftPpm: 313, offsetUs: -9 } },

@@ -5,8 +5,8 @@ import { expect, it, vi } from 'vitest';
 import { VERBS } from '../faults/command';
 import { Simulation } from '../runtime/simulation';
 import { applyInterventions } from './interventions';
-import { ring, ringConfig } from './ring';
-import { shop, shopConfig } from './shop';
+import { ring, ringConfig } from './ring-protocol';
+import { shop, shopConfig } from './shop-protocol';
 
 // Property tests are slow on a busy machine.
 vi.setConfig({ testTimeout: 60_000 });
@@ -25,9 +25,9 @@ it.each([
   const appliedCounts = new Map<string, number>();
   const rejectedVerbs = new Set<string>();
   fc.assert(
-    fc.property(fc.integer(), interventions, (seed, list) => {
+    fc.property(fc.integer(), interventions, (seed, interventionList) => {
       const simulation = create(seed);
-      applyInterventions(simulation, list);
+      applyInterventions(simulation, interventionList);
       for (const entry of simulation.trace) {
         if (entry.type !== 'command') continue;
         const { verb } = entry.command;

@@ -1,6 +1,6 @@
 /**
- * Maps arbitrary integers to commands that target the current state of a run, for property tests. The mapping
- * is deterministic.
+ * Random commands for property tests. An intervention is a few arbitrary integers, which are mapped
+ * deterministically to a command that targets the current state of a run.
  */
 
 import { type Command, VERBS, type Verb } from '../faults/command';
@@ -10,7 +10,10 @@ import type { Simulation } from '../runtime/simulation';
 import type { NodeId } from '../values';
 import type { NodeView, View } from '../view';
 
-/** Run `events` events, then apply the command selected by `verb` and `detail`. */
+/**
+ * Runs `events` events, then applies a command. `verb` selects the command's verb, and `detail` its target
+ * and arguments.
+ */
 export interface Intervention {
   readonly events: number;
   readonly verb: number;
@@ -54,13 +57,13 @@ const canRepair = (n: NodeView, verb: Verb): boolean =>
 function findRepairVerbs(view: View): Verb[] {
   const ifRepairable = (verb: Verb) => (view.nodes.some((n) => canRepair(n, verb)) ? [verb] : []);
   const release = view.messages.some((m) => m.status === 'held') ? (['release'] as const) : [];
-  const mend = view.links.some((l) => l.cut) ? (['mend'] as const) : [];
+  const heal = view.links.some((l) => l.cut) ? (['heal'] as const) : [];
   return [
     ...ifRepairable('restart'),
     ...ifRepairable('resume'),
     ...ifRepairable('disarm'),
     ...release,
-    ...mend,
+    ...heal,
   ];
 }
 
@@ -79,14 +82,14 @@ export function selectCommand(view: View, protocol: Protocol, intervention: Inte
     case 'duplicate':
     case 'delay': {
       const matching = view.messages.filter((m) => (m.status === 'held') === (verb === 'release'));
-      const found = digits.pick(matching.length > 0 ? matching : view.messages);
-      const message = found
-        ? { from: found.from, to: found.to, kind: found.kind, nth: found.nth, copy: found.copy }
+      const target = digits.pick(matching.length > 0 ? matching : view.messages);
+      const message = target
+        ? { from: target.from, to: target.to, kind: target.kind, nth: target.nth, copy: target.copy }
         : { from: node, to: node, kind: 'nothing', nth: 1 };
       return verb === 'delay' ? { verb, message, byUs: digits.nextInt(40_000) } : { verb, message };
     }
     case 'cut':
-    case 'mend':
+    case 'heal':
     case 'rule': {
       const link = digits.pick(view.links);
       const links = link ? [{ from: link.from, to: link.to }] : [];
@@ -96,8 +99,8 @@ export function selectCommand(view: View, protocol: Protocol, intervention: Inte
     case 'crash': {
       const disk = digits.nextInt(3) === 0 ? 'lost' : 'kept';
       const armed = { verb, node, disk, afterEffect: digits.nextInt(4) } as const;
-      const kinds = [{ verb, node, disk }, armed, { ...armed, on: 'invoke' }] as const;
-      return kinds[digits.nextInt(3)] as Command;
+      const crashCommands = [{ verb, node, disk }, armed, { ...armed, on: 'invoke' }] as const;
+      return crashCommands[digits.nextInt(3)] as Command;
     }
     case 'slow':
       return { verb, node, factor: 1 + digits.nextInt(5) };
@@ -109,9 +112,13 @@ export function selectCommand(view: View, protocol: Protocol, intervention: Inte
       ][digits.nextInt(3)] as Command;
     case 'set': {
       const param = digits.pick(Object.keys(protocol.params)) ?? 'none';
-      const now = view.params[param];
+      const current = view.params[param];
       const value =
-        typeof now === 'number' ? 1 + digits.nextInt(4) : typeof now === 'boolean' ? !now : 'other';
+        typeof current === 'number'
+          ? 1 + digits.nextInt(4)
+          : typeof current === 'boolean'
+            ? !current
+            : 'other';
       return { verb, param, value };
     }
     case 'invoke':

@@ -73,11 +73,11 @@ function executeActions(ctx: Context, state: ScriptedState, actions: Json | unde
 }
 
 export const scriptedProtocol: Protocol = {
-  name: 'puppet',
+  name: 'scripted',
   assumes: [],
   params: { timeout: 1000, mode: 'calm', eager: false },
   roles: {
-    puppet: {
+    scripted: {
       init: (): ScriptedState => ({ op: '', values: [] }),
       onInvoke(ctx, state: ScriptedState, op) {
         state.op = op.id;

@@ -10,7 +10,7 @@ import { type Action, scriptedProtocol } from './scripted-protocol';
 
 export const [a, b, c] = [nodeId('a'), nodeId('b'), nodeId('c')];
 
-/** At a time in microseconds, a node is called to execute some actions. */
+/** A client call that makes `node` execute `actions` at time `at`, in microseconds. */
 export type ScriptedCall = readonly [at: number, node: string, ...actions: Action[]];
 
 /** Creates a call that executes the given actions. */
@@ -20,6 +20,7 @@ export const createCall = (...actions: Action[]): OperationCall => ({
 });
 
 export interface ScriptedOptions {
+  /** One letter per node. Defaults to `ab`. */
   readonly nodes?: string;
   readonly rules?: Partial<LinkRules>;
   readonly back?: Partial<LinkRules>;
@@ -39,7 +40,7 @@ export function scriptedConfig(
   const names = [...nodes].map(nodeId);
   return {
     seed,
-    nodes: names.map((id) => ({ id, role: 'puppet', ...clocks?.[id] })),
+    nodes: names.map((id) => ({ id, role: 'scripted', ...clocks?.[id] })),
     links: names.flatMap((from, i) =>
       names.slice(i + 1).map((to) => ({ between: [from, to] as const, rules, ...(back ? { back } : {}) })),
     ),
@@ -77,7 +78,7 @@ const OMITTED_FIELDS = new Set([
   'kind',
   'nth',
   'copy',
-  // Repeats the `invoked` entry.
+  // `request` only repeats the fields of the `invoked` entry.
   'request',
 ]);
 

@@ -24,7 +24,7 @@ export function findPredecessors(trace: readonly Entry[]): readonly (readonly nu
     }
     if ('copy' in entry) {
       const previous = lastByMessage.get(
-        getMessageKey(entry, entry.type === 'duplicated' ? entry.of : entry.copy) ?? '',
+        getMessageKey(entry, entry.type === 'duplicated' ? entry.sourceCopy : entry.copy) ?? '',
       );
       if (previous !== undefined) predecessors.add(previous);
       lastByMessage.set(getMessageKey(entry, entry.copy) ?? '', entry.id);
@@ -68,7 +68,7 @@ export function causalFuture(
 export type CausalRelation = 'before' | 'after' | 'concurrent' | 'same';
 
 /** Returns how entry `a` is ordered relative to entry `b`. */
-export function causalRelation(trace: readonly Entry[], a: number, b: number): CausalRelation {
+export function getCausalRelation(trace: readonly Entry[], a: number, b: number): CausalRelation {
   if (a === b) return 'same';
   if (causalPast(trace, b).has(a)) return 'before';
   return causalPast(trace, a).has(b) ? 'after' : 'concurrent';

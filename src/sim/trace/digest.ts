@@ -39,14 +39,17 @@ export const formatDigest = (digest: number): string => (digest >>> 0).toString(
  * of d' depends only on that byte and c. So after n steps the hash is d · pⁿ plus a term that depends only on
  * the string and the initial low byte.
  */
-class HashTable {
+class StringHashTable {
   /** pⁿ, with one step for the length and one per character. */
   readonly power: number;
   /** The additive term by initial low byte; 0 if not computed yet. */
   readonly terms = new Int32Array(256);
-  /** The two most recent successors. Keys tend to recur in the same order, so this avoids a map lookup. */
-  next: HashTable | null = null;
-  olderNext: HashTable | null = null;
+  /**
+   * The tables of the last two strings that were hashed right after this one. Keys tend to recur in the same
+   * order, so this avoids a map lookup.
+   */
+  next: StringHashTable | null = null;
+  olderNext: StringHashTable | null = null;
 
   constructor(readonly text: string) {
     let power = 1;
@@ -59,20 +62,20 @@ class HashTable {
 const MAX_TABLES = 500;
 const MAX_CACHED_LENGTH = 40;
 
-const tables = new Map<string, HashTable>();
-let lastTable = new HashTable('');
+const tables = new Map<string, StringHashTable>();
+let lastTable = new StringHashTable('');
 
-function getTable(text: string): HashTable | null {
+function getTable(text: string): StringHashTable | null {
   const cached = tables.get(text);
   if (cached !== undefined) return cached;
   if (tables.size >= MAX_TABLES || text.length > MAX_CACHED_LENGTH) return null;
   for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) > 255) return null;
-  const table = new HashTable(text);
+  const table = new StringHashTable(text);
   tables.set(text, table);
   return table;
 }
 
-function getSuccessorTable(previous: HashTable, text: string): HashTable | null {
+function getSuccessorTable(previous: StringHashTable, text: string): StringHashTable | null {
   const { next, olderNext } = previous;
   if (next !== null && next.text === text) return next;
   if (olderNext !== null && olderNext.text === text) return olderNext;

@@ -5,7 +5,7 @@ import { type Entry, type EntryType, TYPE_CODE } from './entry';
 
 /** Entry types with no visible effect, which comparisons skip. */
 const IGNORED_TYPES: ReadonlySet<EntryType> = new Set<EntryType>([
-  ...(['command', 'note', 'chose', 'started', 'waits'] as const),
+  ...(['command', 'note', 'chose', 'started', 'queued'] as const),
   ...(['timer set', 'timer cancelled'] as const),
 ]);
 

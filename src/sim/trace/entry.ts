@@ -15,7 +15,7 @@ export interface Observation {
   readonly value?: Json;
 }
 
-export type DropReason = 'lost' | 'cut' | 'queue full' | 'receiver down' | 'dropped by hand';
+export type DropReason = 'lost' | 'cut' | 'queue full' | 'receiver down' | 'dropped manually';
 
 interface EntryBase {
   /** The index in the full trace, from 0. */
@@ -49,9 +49,12 @@ export type Entry = EntryBase &
         readonly type: 'dropped';
         readonly reason: DropReason;
         /** Progress along the link, from 0 at the sender to 1 at the receiver. */
-        readonly place: number;
+        readonly progress: number;
       })
-    | (MessageName & { readonly type: 'duplicated' /** The source's copy number. */; readonly of: number })
+    | (MessageName & {
+        readonly type: 'duplicated' /** The source's copy number. */;
+        readonly sourceCopy: number;
+      })
     | (MessageName & { readonly type: 'held' | 'released' })
     | (MessageName & { readonly type: 'delayed'; readonly byUs: Micros })
     | { readonly type: 'timer set'; readonly name: string; readonly delayUs: Micros }
@@ -95,10 +98,10 @@ export type Entry = EntryBase &
         /** The original request, for display. Undefined for late replies. Not part of the digest. */
         readonly request?: { readonly f: string; readonly value: Json };
         readonly outcome: Outcome;
-        readonly seen: Observation;
+        readonly observation: Observation;
       }
     /** A message, timer or call is queued at a paused or busy node. `name` is its kind or name. */
-    | { readonly type: 'waits'; readonly what: 'message' | 'timer' | 'call'; readonly name: string }
+    | { readonly type: 'queued'; readonly itemType: 'message' | 'timer' | 'call'; readonly name: string }
     | { readonly type: 'chose'; readonly n: number; readonly value: number }
     | { readonly type: 'note'; readonly text: string; readonly data?: NoteData }
   );
@@ -139,7 +142,7 @@ export const TYPE_CODE: { readonly [T in EntryType]: number } = {
   late: 22,
   chose: 23,
   note: 24,
-  waits: 25,
+  queued: 25,
 };
 
 /** The structured form of a note: a fact that no message, timer or disk write shows. */

@@ -18,9 +18,13 @@ export interface OperationRecord {
   readonly completedEntry: number | null;
   /** `open` until the operation completes. If it is still open at the end of the run, its outcome is unknown. */
   readonly outcome: Outcome | 'open';
-  readonly seen: Observation | null;
+  readonly observation: Observation | null;
   /** Replies that arrived after the operation completed. */
-  readonly late: readonly { readonly at: Micros; readonly entry: number; readonly seen: Observation }[];
+  readonly late: readonly {
+    readonly at: Micros;
+    readonly entry: number;
+    readonly observation: Observation;
+  }[];
 }
 
 type MutableRecord = { -readonly [K in keyof OperationRecord]: OperationRecord[K] } & { id: string };
@@ -43,7 +47,7 @@ export function extractOperations(trace: readonly Entry[], end = trace.length): 
         completedAt: null,
         completedEntry: null,
         outcome: 'open',
-        seen: null,
+        observation: null,
         late: [],
       });
     } else if (entry.type === 'completed') {
@@ -52,10 +56,10 @@ export function extractOperations(trace: readonly Entry[], end = trace.length): 
       op.completedAt = entry.at;
       op.completedEntry = entry.id;
       op.outcome = entry.outcome;
-      op.seen = entry.seen;
+      op.observation = entry.observation;
     } else if (entry.type === 'late') {
       const op = operations.get(entry.op);
-      if (op) op.late = [...op.late, { at: entry.at, entry: entry.id, seen: entry.seen }];
+      if (op) op.late = [...op.late, { at: entry.at, entry: entry.id, observation: entry.observation }];
     }
   }
   return [...operations.values()];

@@ -1,4 +1,7 @@
-/** Patterns over trace entries. Scripts and lessons use them to refer to a moment in a run. */
+/**
+ * Patterns over trace entries. Scripts and lessons use them to refer to an event in a run, such as the second
+ * delivery of a `ping`.
+ */
 
 import { canonicalJson, type Json } from '../values';
 import type { Entry, EntryType, Outcome } from './entry';
@@ -18,11 +21,11 @@ export interface Pattern {
   /** An operation id, or the id of its call in the workload. */
   readonly op?: string;
   /** A value contained at any depth in the message body or persisted value. */
-  readonly holding?: Json;
+  readonly contains?: Json;
   /** For writes: whether the value was appended to a list rather than replacing it. */
   readonly append?: boolean;
   readonly outcome?: Outcome;
-  readonly seen?: 'value' | 'error' | 'timeout' | 'crash';
+  readonly observation?: 'value' | 'error' | 'timeout' | 'crash';
   readonly reason?: string;
   readonly verb?: string;
   readonly nth?: number;
@@ -55,10 +58,12 @@ export function matchesPattern(pattern: Pattern, entry: Entry): boolean {
   if (pattern.message !== undefined && (!('nth' in entry) || entry.nth !== pattern.message)) return false;
   if (pattern.verb !== undefined && (entry.type !== 'command' || entry.command.verb !== pattern.verb))
     return false;
-  if (pattern.holding !== undefined && !containsValue(getPayload(entry), canonicalJson(pattern.holding)))
+  if (pattern.contains !== undefined && !containsValue(getPayload(entry), canonicalJson(pattern.contains)))
     return false;
-  if (pattern.seen === undefined) return true;
-  return (entry.type === 'completed' || entry.type === 'late') && entry.seen.as === pattern.seen;
+  if (pattern.observation === undefined) return true;
+  return (
+    (entry.type === 'completed' || entry.type === 'late') && entry.observation.as === pattern.observation
+  );
 }
 
 /** Returns the `nth` match in `trace[0..end)`, or null. */
@@ -73,7 +78,7 @@ export function findMatch(pattern: Pattern, trace: readonly Entry[], end = trace
 
 /** Counts the matches in `trace[0..end)`, ignoring `nth`. */
 export function countMatches(pattern: Pattern, trace: readonly Entry[], end = trace.length): number {
-  let n = 0;
-  for (let i = 0; i < end; i++) if (matchesPattern(pattern, trace[i] as Entry)) n++;
-  return n;
+  let count = 0;
+  for (let i = 0; i < end; i++) if (matchesPattern(pattern, trace[i] as Entry)) count++;
+  return count;
 }

@@ -18,7 +18,7 @@ import type { Entry } from '../trace/entry';
 import { extractOperations, type OperationRecord } from '../trace/operations';
 import type { View } from '../view';
 import { NodeSwap } from './node-swap';
-import { type NodePart, StateInterner, StringInterner } from './state-interner';
+import { type InternedNode, StateInterner, StringInterner } from './state-interner';
 import { getMessageKey } from './state-key';
 import type { Choice, UntimedSimulation } from './untimed-simulation';
 
@@ -26,7 +26,7 @@ import type { Choice, UntimedSimulation } from './untimed-simulation';
 function getEntryKey(entry: Entry): string | null {
   if (entry.type === 'invoked') return `(${entry.process}:${entry.op}:${entry.f}`;
   if (entry.type !== 'completed' && entry.type !== 'late') return null;
-  return `${entry.type === 'late' ? '+' : ')'}${entry.op}:${entry.outcome}:${JSON.stringify(entry.seen)}`;
+  return `${entry.type === 'late' ? '+' : ')'}${entry.op}:${entry.outcome}:${JSON.stringify(entry.observation)}`;
 }
 
 interface HistoryNode {
@@ -76,7 +76,10 @@ class HistoryInterner {
   }
 }
 
-/** A choice that is independent of any state: its message is identified by content. */
+/**
+ * A choice that can be reused in any state, because its message is identified by content rather than by
+ * sequence number.
+ */
 export interface Move {
   readonly choice: Choice;
   /** The interned message id, or −1. */
@@ -85,9 +88,9 @@ export interface Move {
 
 interface Transition {
   readonly move: Move;
-  /** The node's part id after the transition. */
+  /** The id of the node's state after the transition. */
   readonly to: number;
-  /** The id of the bag of messages sent; 0 is the empty bag. */
+  /** The id of the multiset of messages sent; 0 if there are none. */
   readonly sends: number;
   readonly historySegment: number;
   readonly crashes: 0 | 1;
@@ -102,7 +105,10 @@ export interface EdgeVisitor {
 }
 
 export class ChoiceGraph {
-  /** Row length: one part id per node, the bag in flight, three spent fault budgets, and the history id. */
+  /**
+   * The row length: one state id per node, the id of the multiset of messages in flight, the counts of
+   * losses, duplications and crashes, and the history id.
+   */
   readonly width: number;
   readonly next: Int32Array;
   private readonly interner: StateInterner;
@@ -115,8 +121,8 @@ export class ChoiceGraph {
   private readonly deliveryTransitions: Map<number, readonly Transition[]>[] = [];
   private readonly loseMoves: Move[] = [];
   private readonly duplicateMoves: Move[] = [];
-  /** Every handler run so far, as a part id and a message id (−1 for timers, calls and restarts). */
-  readonly handlers: (readonly [node: number, message: number])[] = [];
+  /** Every handler run so far. The message id is −1 for timers, calls and restarts. */
+  readonly handlers: (readonly [nodeStateId: number, messageId: number])[] = [];
 
   /**
    * @param simulation Is mutated by the graph and must not be used afterwards.
@@ -138,12 +144,12 @@ export class ChoiceGraph {
   loadInitialState(): void {
     const { base, nodeCount, next } = this;
     for (let i = 0; i < nodeCount; i++) next[i] = this.interner.internNode(base, i);
-    next[nodeCount] = this.interner.internBag(
+    next[nodeCount] = this.interner.internMultiset(
       base.queue.filter(isMessage).map((m) => this.interner.internMessage(m)),
     );
-    next[nodeCount + 1] = base.spent.lost;
-    next[nodeCount + 2] = base.spent.duplicated;
-    next[nodeCount + 3] = base.spent.crashes;
+    next[nodeCount + 1] = base.faultsUsed.lost;
+    next[nodeCount + 2] = base.faultsUsed.duplicated;
+    next[nodeCount + 3] = base.faultsUsed.crashes;
     next[nodeCount + 4] = 0;
   }
 
@@ -153,31 +159,36 @@ export class ChoiceGraph {
   }
 
   /**
-   * Visits every edge of the state at offset `at` in `states`.
+   * Visits every edge of the state at `offset` in `states`.
    * @param nodeMask Restricts the choices to these nodes. A network fault counts towards the message's
    * receiver.
    * @returns The number of edges.
    */
-  visitEdges(states: Int32Array, at: number, edges: EdgeVisitor, nodeMask = -1): number {
+  visitEdges(states: Int32Array, offset: number, edges: EdgeVisitor, nodeMask = -1): number {
     const { next, interner, nodeCount, simulation } = this;
     const { budgets } = simulation;
-    for (let i = 0; i < this.width; i++) next[i] = states[at + i] as number;
-    const bag = next[nodeCount] as number;
+    for (let i = 0; i < this.width; i++) next[i] = states[offset + i] as number;
+    const inFlightId = next[nodeCount] as number;
     let count = 0;
-    for (const m of interner.getDistinctMessages(bag)) {
-      const nodeIndex = (interner.messages[m] as InFlightMessage).to;
+    for (const messageId of interner.getDistinctMessages(inFlightId)) {
+      const nodeIndex = (interner.messages[messageId] as InFlightMessage).to;
       if ((nodeMask & (1 << nodeIndex)) === 0) continue;
-      const remaining = simulation.redelivers ? bag : interner.remove(bag, m);
-      for (const transition of this.getDeliveryTransitions(next[nodeIndex] as number, m))
-        count += this.visitTransition(nodeIndex, remaining, transition, edges);
+      const remainingId = simulation.redelivers ? inFlightId : interner.remove(inFlightId, messageId);
+      for (const transition of this.getDeliveryTransitions(next[nodeIndex] as number, messageId))
+        count += this.visitTransition(nodeIndex, remainingId, transition, edges);
       if ((next[nodeCount + 1] as number) < budgets.maxLost) {
-        count += this.visitNetworkFault(interner.remove(bag, m), nodeCount + 1, this.getLoseMove(m), edges);
+        count += this.visitNetworkFault(
+          interner.remove(inFlightId, messageId),
+          nodeCount + 1,
+          this.getLoseMove(messageId),
+          edges,
+        );
       }
       if ((next[nodeCount + 2] as number) < budgets.maxDuplicated) {
         count += this.visitNetworkFault(
-          interner.union(bag, interner.internBag([m])),
+          interner.union(inFlightId, interner.internMultiset([messageId])),
           nodeCount + 2,
-          this.getDuplicateMove(m),
+          this.getDuplicateMove(messageId),
           edges,
         );
       }
@@ -185,7 +196,7 @@ export class ChoiceGraph {
     for (let i = 0; i < nodeCount; i++) {
       if ((nodeMask & (1 << i)) === 0) continue;
       for (const transition of this.getLocalTransitions(next[i] as number))
-        count += this.visitTransition(i, bag, transition, edges);
+        count += this.visitTransition(i, inFlightId, transition, edges);
     }
     return count;
   }
@@ -193,22 +204,23 @@ export class ChoiceGraph {
   /** Applies a node transition to `next`, visits it, and restores `next`. */
   private visitTransition(
     nodeIndex: number,
-    remaining: number,
+    remainingId: number,
     transition: Transition,
     edges: EdgeVisitor,
   ): number {
     const { next, nodeCount, interner } = this;
     const crashes = next[nodeCount + 3] as number;
     if (transition.crashes === 1 && crashes >= this.simulation.budgets.maxCrashes) return 0;
-    const [node, bag, history] = [
+    const [nodeStateId, inFlightId, history] = [
       next[nodeIndex] as number,
       next[nodeCount] as number,
       next[nodeCount + 4] as number,
     ];
-    const after = transition.sends === 0 ? remaining : interner.union(remaining, transition.sends);
+    const nextInFlightId =
+      transition.sends === 0 ? remainingId : interner.union(remainingId, transition.sends);
     if (
-      transition.to === node &&
-      after === bag &&
+      transition.to === nodeStateId &&
+      nextInFlightId === inFlightId &&
       transition.historySegment === 0 &&
       transition.crashes === 0
     ) {
@@ -216,78 +228,85 @@ export class ChoiceGraph {
       return 1;
     }
     next[nodeIndex] = transition.to;
-    next[nodeCount] = after;
+    next[nodeCount] = nextInFlightId;
     next[nodeCount + 3] = crashes + transition.crashes;
     next[nodeCount + 4] = this.histories.append(history, transition.historySegment);
     edges.onEdge(transition.move);
-    next[nodeIndex] = node;
-    next[nodeCount] = bag;
+    next[nodeIndex] = nodeStateId;
+    next[nodeCount] = inFlightId;
     next[nodeCount + 3] = crashes;
     next[nodeCount + 4] = history;
     return 1;
   }
 
-  /** Visits a loss or duplication, which spends one unit of the budget in column `budget`. */
-  private visitNetworkFault(after: number, budget: number, move: Move, edges: EdgeVisitor): number {
+  /** Visits a loss or duplication, which increments the fault count in `budgetColumn`. */
+  private visitNetworkFault(
+    nextInFlightId: number,
+    budgetColumn: number,
+    move: Move,
+    edges: EdgeVisitor,
+  ): number {
     const { next, nodeCount } = this;
-    const bag = next[nodeCount] as number;
-    next[nodeCount] = after;
-    (next[budget] as number)++;
+    const inFlightId = next[nodeCount] as number;
+    next[nodeCount] = nextInFlightId;
+    (next[budgetColumn] as number)++;
     edges.onEdge(move);
-    next[nodeCount] = bag;
-    (next[budget] as number)--;
+    next[nodeCount] = inFlightId;
+    (next[budgetColumn] as number)--;
     return 1;
   }
 
-  private getDeliveryTransitions(node: number, message: number): readonly Transition[] {
-    this.deliveryTransitions[node] ??= new Map();
-    const byMessage = this.deliveryTransitions[node] as Map<number, readonly Transition[]>;
-    let found = byMessage.get(message);
-    if (found === undefined) {
+  private getDeliveryTransitions(nodeStateId: number, message: number): readonly Transition[] {
+    this.deliveryTransitions[nodeStateId] ??= new Map();
+    const byMessage = this.deliveryTransitions[nodeStateId] as Map<number, readonly Transition[]>;
+    let transitions = byMessage.get(message);
+    if (transitions === undefined) {
       const m = copyMessage(this.interner.messages[message] as InFlightMessage);
       const choice: Choice = { do: 'deliver', message: getMessageName(this.simulation.core, m) };
-      found = this.computeTransitions(this.isolateNode(node, [m]), node, message, [choice]);
-      byMessage.set(message, found);
-      this.handlers.push([node, message]);
+      transitions = this.computeTransitions(this.isolateNode(nodeStateId, [m]), nodeStateId, message, [
+        choice,
+      ]);
+      byMessage.set(message, transitions);
+      this.handlers.push([nodeStateId, message]);
     }
-    return found;
+    return transitions;
   }
 
   /** Returns the transitions that need no message: timers, calls and restarts. */
-  private getLocalTransitions(node: number): readonly Transition[] {
-    let found = this.localTransitions[node];
-    if (found === undefined) {
-      const state = this.isolateNode(node, []);
-      const { nodeIndex } = this.interner.nodes[node] as NodePart;
+  private getLocalTransitions(nodeStateId: number): readonly Transition[] {
+    let transitions = this.localTransitions[nodeStateId];
+    if (transitions === undefined) {
+      const state = this.isolateNode(nodeStateId, []);
+      const { nodeIndex } = this.interner.nodes[nodeStateId] as InternedNode;
       const choices = this.simulation.adopt(state).choices();
       const nodeChoices = choices.filter((choice) => this.simulation.affectedNode(choice) === nodeIndex);
-      found = this.computeTransitions(state, node, -1, nodeChoices);
-      this.localTransitions[node] = found;
-      this.handlers.push([node, -1]);
+      transitions = this.computeTransitions(state, nodeStateId, -1, nodeChoices);
+      this.localTransitions[nodeStateId] = transitions;
+      this.handlers.push([nodeStateId, -1]);
     }
-    return found;
+    return transitions;
   }
 
   /** Builds a state in which only this node has pending tasks and messages. */
-  private isolateNode(node: number, messages: readonly InFlightMessage[]): SimulationState {
-    const part = this.interner.nodes[node] as NodePart;
+  private isolateNode(nodeStateId: number, messages: readonly InFlightMessage[]): SimulationState {
+    const interned = this.interner.nodes[nodeStateId] as InternedNode;
     const nodes = this.base.nodes.slice();
-    nodes[part.nodeIndex] = part.node;
-    const queue: QueueItem[] = [...part.tasks, ...messages];
-    const spent = { lost: 0, duplicated: 0, crashes: 0 };
-    return { ...this.base, seq: this.seq, nodes, queue, spent };
+    nodes[interned.nodeIndex] = interned.node;
+    const queue: QueueItem[] = [...interned.tasks, ...messages];
+    const faultsUsed = { lost: 0, duplicated: 0, crashes: 0 };
+    return { ...this.base, seq: this.seq, nodes, queue, faultsUsed };
   }
 
   /** Runs each choice along every handler path. */
   private computeTransitions(
     state: SimulationState,
-    node: number,
+    nodeStateId: number,
     message: number,
     choices: readonly Choice[],
   ): readonly Transition[] {
     const { simulation } = this;
-    const { nodeIndex } = this.interner.nodes[node] as NodePart;
-    const found: Transition[] = [];
+    const { nodeIndex } = this.interner.nodes[nodeStateId] as InternedNode;
+    const transitions: Transition[] = [];
     for (const first of choices) {
       const pending: Choice[] = [first];
       for (let choice = pending.pop(); choice; choice = pending.pop()) {
@@ -295,31 +314,39 @@ export class ChoiceGraph {
         // Sequence numbers identify timers, so they must never be reused.
         state.seq = this.seq;
         const stats = simulation.takeFrom(state, choice, entries);
-        const { state: s } = simulation.core;
-        this.seq = s.seq;
-        const sent = s.queue.filter(isMessage).map((m) => this.interner.internMessage(m));
-        found.push({
+        const { state: nextState } = simulation.core;
+        this.seq = nextState.seq;
+        const sent = nextState.queue.filter(isMessage).map((m) => this.interner.internMessage(m));
+        transitions.push({
           move: { choice, message },
-          to: this.interner.internNode(s, nodeIndex),
+          to: this.interner.internNode(nextState, nodeIndex),
           // With redelivery, the delivered message is still queued, but the handler did not send it.
-          sends: this.interner.internBag(sent.filter((m) => m !== message)),
+          sends: this.interner.internMultiset(sent.filter((m) => m !== message)),
           historySegment: entries === null ? 0 : this.histories.internSegment(entries),
-          crashes: s.spent.crashes === 0 ? 0 : 1,
+          crashes: nextState.faultsUsed.crashes === 0 ? 0 : 1,
         });
         pending.push(...simulation.alternatives(choice, stats));
       }
     }
-    return found;
+    return transitions;
   }
 
-  /** Returns a handler's possible results: the node's next part id and the bag of messages sent. */
-  getResults(node: number, message: number): readonly { readonly to: number; readonly sends: number }[] {
-    return message < 0 ? this.getLocalTransitions(node) : this.getDeliveryTransitions(node, message);
+  /**
+   * Returns a handler's possible results: the id of the node's next state, and of the multiset of messages
+   * sent.
+   */
+  getResults(
+    nodeStateId: number,
+    message: number,
+  ): readonly { readonly to: number; readonly sends: number }[] {
+    return message < 0
+      ? this.getLocalTransitions(nodeStateId)
+      : this.getDeliveryTransitions(nodeStateId, message);
   }
 
-  /** Returns the index of the node that a part belongs to. */
-  getNodeIndex(part: number): number {
-    return (this.interner.nodes[part] as NodePart).nodeIndex;
+  /** Returns the index of the node that a node state belongs to. */
+  getNodeIndex(nodeStateId: number): number {
+    return (this.interner.nodes[nodeStateId] as InternedNode).nodeIndex;
   }
 
   getReceiver(message: number): number {
@@ -327,86 +354,91 @@ export class ChoiceGraph {
   }
 
   /** Creates the permutation that swaps two nodes. */
-  createSwap(a: number, b: number, sets: readonly string[]): NodeSwap {
-    return new NodeSwap(this.interner, this.simulation.core.names, a, b, new Set(sets));
+  createSwap(a: number, b: number, setKeys: readonly string[]): NodeSwap {
+    return new NodeSwap(this.interner, this.simulation.core.names, a, b, new Set(setKeys));
   }
 
   /** Returns whether running a handler commutes with swapping two node names. Operations are ignored. */
-  commutes(swap: NodeSwap, node: number, message: number): boolean {
+  commutes(swap: NodeSwap, nodeStateId: number, message: number): boolean {
     const toKey = (to: number, sends: number, crashes: number) => `${to},${sends},${crashes}`;
     const original =
-      message < 0 ? this.getLocalTransitions(node) : this.getDeliveryTransitions(node, message);
+      message < 0 ? this.getLocalTransitions(nodeStateId) : this.getDeliveryTransitions(nodeStateId, message);
     const swapped =
       message < 0
-        ? this.getLocalTransitions(swap.mapNode(node))
-        : this.getDeliveryTransitions(swap.mapNode(node), swap.mapMessage(message));
-    const renamed = original
+        ? this.getLocalTransitions(swap.mapNode(nodeStateId))
+        : this.getDeliveryTransitions(swap.mapNode(nodeStateId), swap.mapMessage(message));
+    const renamedKeys = original
       .map((transition) =>
-        toKey(swap.mapNode(transition.to), swap.mapBag(transition.sends), transition.crashes),
+        toKey(swap.mapNode(transition.to), swap.mapMultiset(transition.sends), transition.crashes),
       )
       .sort();
-    const found = swapped
+    const swappedKeys = swapped
       .map((transition) => toKey(transition.to, transition.sends, transition.crashes))
       .sort();
-    return renamed.join(';') === found.join(';');
+    return renamedKeys.join(';') === swappedKeys.join(';');
   }
 
-  /** Returns the message ids in a bag. */
-  messagesIn(bag: number): readonly number[] {
-    return this.interner.getMessages(bag);
+  messagesIn(multisetId: number): readonly number[] {
+    return this.interner.getMessages(multisetId);
   }
 
   /** Describes a handler for error messages. */
-  describeHandler(node: number, message: number): string {
+  describeHandler(nodeStateId: number, message: number): string {
     const { names } = this.simulation.core;
-    const name = names[(this.interner.nodes[node] as NodePart).nodeIndex];
+    const name = names[(this.interner.nodes[nodeStateId] as InternedNode).nodeIndex];
     if (message < 0) return `a timer, call or restart handler of ${name}`;
     const { kind, from } = this.interner.messages[message] as InFlightMessage;
     return `the handler of ${name} for ${kind} from ${names[from]}`;
   }
 
-  private getLoseMove(m: number): Move {
-    this.loseMoves[m] ??= { choice: { do: 'lose', message: this.getMessageName(m) }, message: m };
-    return this.loseMoves[m] as Move;
+  private getLoseMove(messageId: number): Move {
+    this.loseMoves[messageId] ??= {
+      choice: { do: 'lose', message: this.getMessageName(messageId) },
+      message: messageId,
+    };
+    return this.loseMoves[messageId] as Move;
   }
 
-  private getDuplicateMove(m: number): Move {
-    this.duplicateMoves[m] ??= { choice: { do: 'duplicate', message: this.getMessageName(m) }, message: m };
-    return this.duplicateMoves[m] as Move;
+  private getDuplicateMove(messageId: number): Move {
+    this.duplicateMoves[messageId] ??= {
+      choice: { do: 'duplicate', message: this.getMessageName(messageId) },
+      message: messageId,
+    };
+    return this.duplicateMoves[messageId] as Move;
   }
 
-  private getMessageName(m: number) {
-    return getMessageName(this.simulation.core, this.interner.messages[m] as InFlightMessage);
+  private getMessageName(messageId: number) {
+    return getMessageName(this.simulation.core, this.interner.messages[messageId] as InFlightMessage);
   }
 
   /**
-   * Returns a view of the state at offset `at`, valid until the next call. States record neither times nor
-   * message totals, so the view uses placeholders that keep the ledger balanced.
+   * Returns a view of the state at `offset`, valid until the next call. States record neither times nor
+   * message totals, so the view uses placeholders that keep the message counts consistent.
    */
-  view(states: Int32Array, at: number, depth: number): View {
+  view(states: Int32Array, offset: number, depth: number): View {
     const { base, interner, nodeCount, simulation } = this;
-    const nodeParts = Array.from(
+    const internedNodes = Array.from(
       { length: nodeCount },
-      (_, i) => interner.nodes[states[at + i] as number] as NodePart,
+      (_, i) => interner.nodes[states[offset + i] as number] as InternedNode,
     );
-    const messages = interner.getMessages(states[at + nodeCount] as number).map((m, nth) => {
+    const messages = interner.getMessages(states[offset + nodeCount] as number).map((m, nth) => {
       return { ...copyMessage(interner.messages[m] as InFlightMessage), nth: nth + 1, copy: 0 };
     });
-    const [lost, duplicated, crashes] = states.slice(at + nodeCount + 1, at + nodeCount + 4);
+    const [lost, duplicated, crashes] = states.slice(offset + nodeCount + 1, offset + nodeCount + 4);
     simulation.adopt({
       ...base,
       index: depth,
       now: base.now + depth,
-      nodes: nodeParts.map(({ node }) => node),
-      queue: [...nodeParts.flatMap(({ tasks }) => tasks), ...messages],
+      nodes: internedNodes.map(({ node }) => node),
+      queue: [...internedNodes.flatMap(({ tasks }) => tasks), ...messages],
       counts: { sent: messages.length, duplicated: 0, delivered: 0, dropped: 0 },
-      spent: { lost: lost as number, duplicated: duplicated as number, crashes: crashes as number },
+      faultsUsed: { lost: lost as number, duplicated: duplicated as number, crashes: crashes as number },
     });
     return createLiveView(simulation);
   }
 
-  operations(states: Int32Array, at: number): readonly OperationRecord[] {
-    return this.histories.operations(states[at + this.width - 1] as number);
+  operations(states: Int32Array, offset: number): readonly OperationRecord[] {
+    return this.histories.operations(states[offset + this.width - 1] as number);
   }
 
   /** Converts moves to choices that can be replayed in order from the initial state. */

@@ -1,17 +1,17 @@
 /**
- * Swaps the names of two nodes throughout interned state parts. A name is replaced where it is a whole
- * string, an object key, or the prefix of an operation id. Callers must check that the nodes really are
- * symmetric.
+ * Swaps the names of two nodes in interned node states and messages, for symmetry reduction. A name is
+ * replaced where it is a whole string, an object key, or the prefix of an operation id. Callers must check
+ * that the nodes really are symmetric.
  */
 
 import { copyMessage, type InFlightMessage, type NodeState, type Task } from '../runtime/state';
 import type { Json, NodeId } from '../values';
-import type { NodePart, StateInterner } from './state-interner';
+import type { InternedNode, StateInterner } from './state-interner';
 
 export class NodeSwap {
   private readonly nodes: number[] = [];
   private readonly messages: number[] = [];
-  private readonly bags: number[] = [];
+  private readonly multisets: number[] = [];
 
   /**
    * @param a Index of the first node.
@@ -31,7 +31,7 @@ export class NodeSwap {
   }
 
   mapNode(id: number): number {
-    this.nodes[id] ??= this.renameNode(this.interner.nodes[id] as NodePart);
+    this.nodes[id] ??= this.renameNode(this.interner.nodes[id] as InternedNode);
     return this.nodes[id] as number;
   }
 
@@ -40,14 +40,14 @@ export class NodeSwap {
     return this.messages[id] as number;
   }
 
-  mapBag(id: number): number {
-    this.bags[id] ??= this.interner.internBag(
+  mapMultiset(id: number): number {
+    this.multisets[id] ??= this.interner.internMultiset(
       this.interner.getMessages(id).map((message) => this.mapMessage(message)),
     );
-    return this.bags[id] as number;
+    return this.multisets[id] as number;
   }
 
-  private renameNode({ nodeIndex, node, tasks }: NodePart): number {
+  private renameNode({ nodeIndex, node, tasks }: InternedNode): number {
     const to = this.mapIndex(nodeIndex);
     const nodes: NodeState[] = [];
     nodes[to] = {

@@ -1,6 +1,6 @@
 /**
- * Interns the parts of an untimed state (nodes, messages, and bags of messages in flight) as small integers.
- * Parts are keyed by their full serialization, so ids are equal exactly when the parts are.
+ * Interns the components of an untimed state as small integers: node states, messages, and multisets of
+ * messages in flight. Each is keyed by its full serialization, so ids are equal exactly when the values are.
  */
 
 import {
@@ -13,7 +13,7 @@ import {
 import { getCallsKey, getMessageKey, getNodeKey } from './state-key';
 
 /** A node's state together with its queued timers and calls. */
-export interface NodePart {
+export interface InternedNode {
   readonly nodeIndex: number;
   readonly node: NodeState;
   readonly tasks: readonly Task[];
@@ -28,47 +28,47 @@ export class StringInterner {
   }
 
   intern(text: string): number {
-    const found = this.ids.get(text);
-    if (found !== undefined) return found;
+    const existingId = this.ids.get(text);
+    if (existingId !== undefined) return existingId;
     this.ids.set(text, this.ids.size);
     return this.ids.size - 1;
   }
 }
 
 /** Assigns ids to multisets of message ids, stored sorted. */
-class BagInterner {
-  readonly all: (readonly number[])[] = [];
+class MultisetInterner {
+  readonly values: (readonly number[])[] = [];
   private readonly ids = new StringInterner();
 
   intern(list: readonly number[]): number {
     const sorted = [...list].sort((a, b) => a - b);
     const id = this.ids.intern(sorted.join());
-    if (id === this.all.length) this.all.push(sorted);
+    if (id === this.values.length) this.values.push(sorted);
     return id;
   }
 }
 
 export class StateInterner {
-  readonly nodes: NodePart[] = [];
-  /** By part id: the id used to compare states, which ignores the node's operation and process counters. */
+  readonly nodes: InternedNode[] = [];
+  /** By node state id: the id used to compare states, which ignores the node's operation and process counters. */
   readonly comparisonIds: number[] = [];
   readonly messages: InFlightMessage[] = [];
   private readonly nodeIds = new StringInterner();
   private readonly comparisonKeys = new StringInterner();
   private readonly messageIds = new StringInterner();
-  private readonly bags = new BagInterner();
-  /** By bag id: its messages without duplicates. */
-  private readonly distinct: (readonly number[] | undefined)[] = [];
+  private readonly multisets = new MultisetInterner();
+  /** By multiset id: its messages without duplicates. */
+  private readonly distinctMessages: (readonly number[] | undefined)[] = [];
   private readonly unionCache: Map<number, number>[] = [];
   private readonly removalCache: Map<number, number>[] = [];
 
-  /** @param asSet Treat the messages in flight as a set rather than a multiset. */
-  constructor(private readonly asSet: boolean) {
-    // The empty bag gets id 0.
-    this.internBag([]);
+  /** @param ignoresDuplicates Treat the messages in flight as a set rather than a multiset. */
+  constructor(private readonly ignoresDuplicates: boolean) {
+    // The empty multiset gets id 0.
+    this.internMultiset([]);
   }
 
-  /** Interns a node. Its state is retained and must not be mutated afterwards. */
+  /** Returns the id of a node's state. The state is retained and must not be mutated afterwards. */
   internNode(state: Pick<SimulationState, 'nodes' | 'queue'>, nodeIndex: number): number {
     const node = state.nodes[nodeIndex] as NodeState;
     const key = `${nodeIndex}:${getNodeKey(node)}[${getCallsKey(state, nodeIndex)}]`;
@@ -87,42 +87,44 @@ export class StateInterner {
     return id;
   }
 
-  /** Interns a bag of message ids. */
-  internBag(messages: readonly number[]): number {
-    return this.bags.intern(this.asSet ? [...new Set(messages)] : messages);
+  /** Returns the id of a multiset of message ids. */
+  internMultiset(messages: readonly number[]): number {
+    return this.multisets.intern(this.ignoresDuplicates ? [...new Set(messages)] : messages);
   }
 
-  getMessages(bag: number): readonly number[] {
-    return this.bags.all[bag] as readonly number[];
+  getMessages(multisetId: number): readonly number[] {
+    return this.multisets.values[multisetId] as readonly number[];
   }
 
-  /** Returns the messages of a bag without duplicates. */
-  getDistinctMessages(bag: number): readonly number[] {
-    let list = this.distinct[bag];
+  getDistinctMessages(multisetId: number): readonly number[] {
+    let list = this.distinctMessages[multisetId];
     if (list === undefined) {
-      list = [...new Set(this.getMessages(bag))];
-      this.distinct[bag] = list;
+      list = [...new Set(this.getMessages(multisetId))];
+      this.distinctMessages[multisetId] = list;
     }
     return list;
   }
 
-  union(bag: number, otherBag: number): number {
-    this.unionCache[bag] ??= new Map();
-    const cached = (this.unionCache[bag] as Map<number, number>).get(otherBag);
+  union(multisetId: number, otherMultisetId: number): number {
+    this.unionCache[multisetId] ??= new Map();
+    const cached = (this.unionCache[multisetId] as Map<number, number>).get(otherMultisetId);
     if (cached !== undefined) return cached;
-    const sum = this.internBag([...this.getMessages(bag), ...this.getMessages(otherBag)]);
-    this.unionCache[bag]?.set(otherBag, sum);
-    return sum;
+    const unionId = this.internMultiset([
+      ...this.getMessages(multisetId),
+      ...this.getMessages(otherMultisetId),
+    ]);
+    this.unionCache[multisetId]?.set(otherMultisetId, unionId);
+    return unionId;
   }
 
-  remove(bag: number, message: number): number {
-    this.removalCache[bag] ??= new Map();
-    const cached = (this.removalCache[bag] as Map<number, number>).get(message);
+  remove(multisetId: number, message: number): number {
+    this.removalCache[multisetId] ??= new Map();
+    const cached = (this.removalCache[multisetId] as Map<number, number>).get(message);
     if (cached !== undefined) return cached;
-    const remaining = [...this.getMessages(bag)];
+    const remaining = [...this.getMessages(multisetId)];
     remaining.splice(remaining.indexOf(message), 1);
-    const rest = this.internBag(remaining);
-    this.removalCache[bag]?.set(message, rest);
-    return rest;
+    const remainingId = this.internMultiset(remaining);
+    this.removalCache[multisetId]?.set(message, remainingId);
+    return remainingId;
   }
 }

@@ -29,17 +29,20 @@ export function getNodeKey(node: NodeState): string {
 /** Serializes a node's pending calls, starting with those queued at the node. */
 export function getCallsKey(state: Pick<SimulationState, 'nodes' | 'queue'>, node: number): string {
   const { queuedCalls } = state.nodes[node] as NodeState;
-  const due = state.queue.filter((p): p is Task => p.type === 'invoke' && p.node === node);
-  if (due.length + queuedCalls.length === 0) return '';
-  due.sort((a, b) => a.at - b.at || a.seq - b.seq);
-  return [...queuedCalls, ...due].map((c) => canonicalJson(c.call)).join();
+  const scheduledCalls = state.queue.filter((p): p is Task => p.type === 'invoke' && p.node === node);
+  if (scheduledCalls.length + queuedCalls.length === 0) return '';
+  scheduledCalls.sort((a, b) => a.at - b.at || a.seq - b.seq);
+  return [...queuedCalls, ...scheduledCalls].map((c) => canonicalJson(c.call)).join();
 }
 
-/** @param asSet Ignore how many copies of a message are in flight, as when messages can be redelivered. */
-export function getStateKey(state: SimulationState, asSet: boolean): string {
+/**
+ * @param ignoresDuplicates Ignore how many copies of a message are in flight, as when messages can be
+ * redelivered.
+ */
+export function getStateKey(state: SimulationState, ignoresDuplicates: boolean): string {
   const nodes = state.nodes.map((node, i) => `${getNodeKey(node)}[${getCallsKey(state, i)}]`);
   const messages = state.queue.filter(isMessage).map(getMessageKey).sort();
-  const inFlight = asSet ? [...new Set(messages)] : messages;
-  const { lost, duplicated, crashes } = state.spent;
+  const inFlight = ignoresDuplicates ? [...new Set(messages)] : messages;
+  const { lost, duplicated, crashes } = state.faultsUsed;
   return `${nodes.join('|')}|${inFlight.join()}|${lost},${duplicated},${crashes}`;
 }

@@ -4,7 +4,7 @@ import type { Budgets, SimulationConfig } from '../config';
 import type { Protocol } from '../protocol';
 import { scriptedProtocol } from '../testing/scripted-protocol';
 import { a, b, type ScriptedCall, scriptedConfig } from '../testing/scripted-run';
-import { shop, shopConfig } from '../testing/shop';
+import { shop, shopConfig } from '../testing/shop-protocol';
 import { type Choice, UntimedSimulation } from './untimed-simulation';
 
 const NO_FAULTS: Budgets = { maxLost: 0, maxDuplicated: 0, maxCrashes: 0 };
@@ -26,8 +26,12 @@ function formatChoice(choice: Choice): string {
 
 describe('choices', () => {
   it('initially offers one call per node', () => {
-    const started = createRun([send('hi'), [5, 'b', ['send', 'a', 'yo']], [9, 'a', ['send', 'b', 'last']]]);
-    expect(started.choices().map(formatChoice)).toEqual(['invoke a', 'invoke b']);
+    const simulation = createRun([
+      send('hi'),
+      [5, 'b', ['send', 'a', 'yo']],
+      [9, 'a', ['send', 'b', 'last']],
+    ]);
+    expect(simulation.choices().map(formatChoice)).toEqual(['invoke a', 'invoke b']);
   });
 
   it('offers every delivery, and losses and duplications within the budgets', () => {
@@ -91,16 +95,16 @@ describe('alternatives', () => {
   it('lists the other results of choose()', () => {
     const simulation = createRun([[0, 'a', ['choose', 2], ['choose', 3]]]);
     const before = simulation.checkpoint();
-    const found: unknown[] = [];
+    const states: unknown[] = [];
     const explore = (choice: Choice) => {
-      const taken = simulation.restore(before).take(choice);
-      found.push(simulation.view().nodes[0]?.state);
-      simulation.alternatives(choice, taken).forEach(explore);
+      const stats = simulation.restore(before).take(choice);
+      states.push(simulation.view().nodes[0]?.state);
+      simulation.alternatives(choice, stats).forEach(explore);
     };
     explore(invokeA);
-    const all = [0, 1].flatMap((x) => [0, 1, 2].map((y) => ({ op: 'a/1', values: [x, y] })));
-    expect(found).toHaveLength(6);
-    expect(found).toEqual(expect.arrayContaining(all));
+    const expectedStates = [0, 1].flatMap((x) => [0, 1, 2].map((y) => ({ op: 'a/1', values: [x, y] })));
+    expect(states).toHaveLength(6);
+    expect(states).toEqual(expect.arrayContaining(expectedStates));
   });
 
   it('lists a crash at each effect boundary, within the budget', () => {
@@ -108,16 +112,16 @@ describe('alternatives', () => {
       maxCrashes: 1,
     });
     const before = simulation.checkpoint();
-    const taken = simulation.take(invokeA);
-    expect(taken).toEqual({ effects: 2, arities: [] });
-    const alternatives = simulation.alternatives(invokeA, taken);
+    const stats = simulation.take(invokeA);
+    expect(stats).toEqual({ effects: 2, arities: [] });
+    const alternatives = simulation.alternatives(invokeA, stats);
     expect(alternatives).toEqual([0, 1, 2].map((crashAfter) => ({ ...invokeA, crashAfter })));
     const outcomes = alternatives.map((alternative) => {
       simulation.restore(before).take(alternative);
       return `${Object.keys(simulation.view().nodes[0]?.durable ?? {}).length} written, ${simulation.view().ledger.sent} sent`;
     });
     expect(outcomes).toEqual(['0 written, 0 sent', '1 written, 0 sent', '1 written, 1 sent']);
-    expect(simulation.alternatives(invokeA, taken)).toEqual([]);
+    expect(simulation.alternatives(invokeA, stats)).toEqual([]);
   });
 
   it('is empty for a choice that runs no handler', () => {
@@ -137,11 +141,11 @@ describe('alternatives', () => {
 
 describe('errors', () => {
   it.each(['now', 'monotonic'] as const)('throws if a handler calls %s()', (clock) => {
-    const reads: Protocol = {
+    const clockReadingProtocol: Protocol = {
       ...scriptedProtocol,
-      roles: { puppet: { init: () => ({}), onInvoke: (ctx) => void ctx[clock]() } },
+      roles: { scripted: { init: () => ({}), onInvoke: (ctx) => void ctx[clock]() } },
     };
-    const simulation = new UntimedSimulation(scriptedConfig([send()]), reads, NO_FAULTS);
+    const simulation = new UntimedSimulation(scriptedConfig([send()]), clockReadingProtocol, NO_FAULTS);
     expect(() => simulation.take(invokeA)).toThrow(
       `a reads ${clock}(), but an untimed simulation has no clocks.`,
     );
@@ -163,7 +167,7 @@ describe('errors', () => {
 });
 
 describe('stateKey', () => {
-  const keyAfter = (calls: readonly ScriptedCall[], ...choices: Choice[]) => {
+  const getKeyAfter = (calls: readonly ScriptedCall[], ...choices: Choice[]) => {
     const simulation = createRun(calls, { maxLost: 9, maxDuplicated: 9, maxCrashes: 9 });
     for (const choice of choices) simulation.take(choice);
     return simulation.stateKey();
@@ -171,59 +175,59 @@ describe('stateKey', () => {
   const deliver = (kind: string): Choice => ({ do: 'deliver', message: { ...hi, kind } });
 
   it('does not depend on the path to a state', () => {
-    const twoWays: ScriptedCall[] = [send('x'), [0, 'b', ['send', 'a', 'y'], ['send', 'a', 'z']]];
-    const [invokeB, back]: Choice[] = [
+    const calls: ScriptedCall[] = [send('x'), [0, 'b', ['send', 'a', 'y'], ['send', 'a', 'z']]];
+    const [invokeB, deliverToA]: Choice[] = [
       { do: 'invoke', node: b },
       { do: 'deliver', message: { ...hi, from: b, to: a, kind: 'z' } },
     ];
-    expect(keyAfter(twoWays, invokeA, invokeB as Choice, deliver('x'), back as Choice)).toBe(
-      keyAfter(twoWays, invokeB as Choice, back as Choice, invokeA, deliver('x')),
+    expect(getKeyAfter(calls, invokeA, invokeB as Choice, deliver('x'), deliverToA as Choice)).toBe(
+      getKeyAfter(calls, invokeB as Choice, deliverToA as Choice, invokeA, deliver('x')),
     );
   });
 
   it('ignores the order of messages and of keys', () => {
-    expect(keyAfter([send('x', 'y')], invokeA)).toBe(keyAfter([send('y', 'x')], invokeA));
+    expect(getKeyAfter([send('x', 'y')], invokeA)).toBe(getKeyAfter([send('y', 'x')], invokeA));
     const persistKeys = (...keys: string[]): ScriptedCall => [
       0,
       'a',
       ...keys.map((key) => ['persist', key, 1] as const),
     ];
-    expect(keyAfter([persistKeys('k', 'l')], invokeA)).toBe(keyAfter([persistKeys('l', 'k')], invokeA));
+    expect(getKeyAfter([persistKeys('k', 'l')], invokeA)).toBe(getKeyAfter([persistKeys('l', 'k')], invokeA));
   });
 
   it('distinguishes different states', () => {
     const keys = [
-      keyAfter([send()], invokeA),
-      keyAfter([send('x')], invokeA),
-      keyAfter([send('x', 'x')], invokeA),
-      keyAfter([send('x')], invokeA, { do: 'lose', message: { ...hi, kind: 'x' } }),
-      keyAfter([[0, 'a', ['persist', 'k', 1]]], invokeA),
-      keyAfter([[0, 'a', ['persist', 'k', '1']]], invokeA),
-      keyAfter([[0, 'a', ['remember', 1]]], invokeA),
-      keyAfter([[0, 'a', ['after', 't', 1]]], invokeA),
-      keyAfter([[0, 'a', ['after', 'tt', 1]]], invokeA),
-      keyAfter([[0, 'a', ['stay open']]], invokeA),
-      keyAfter([send()], { ...invokeA, crashAfter: 0 }),
-      keyAfter([send(), send()], invokeA),
+      getKeyAfter([send()], invokeA),
+      getKeyAfter([send('x')], invokeA),
+      getKeyAfter([send('x', 'x')], invokeA),
+      getKeyAfter([send('x')], invokeA, { do: 'lose', message: { ...hi, kind: 'x' } }),
+      getKeyAfter([[0, 'a', ['persist', 'k', 1]]], invokeA),
+      getKeyAfter([[0, 'a', ['persist', 'k', '1']]], invokeA),
+      getKeyAfter([[0, 'a', ['remember', 1]]], invokeA),
+      getKeyAfter([[0, 'a', ['after', 't', 1]]], invokeA),
+      getKeyAfter([[0, 'a', ['after', 'tt', 1]]], invokeA),
+      getKeyAfter([[0, 'a', ['stay open']]], invokeA),
+      getKeyAfter([send()], { ...invokeA, crashAfter: 0 }),
+      getKeyAfter([send(), send()], invokeA),
     ];
     expect(new Set(keys).size).toBe(keys.length);
   });
 
   it('ignores a delivered message that had no effect', () => {
-    expect(keyAfter([send('x')], invokeA, deliver('x'))).toBe(keyAfter([send()], invokeA));
+    expect(getKeyAfter([send('x')], invokeA, deliver('x'))).toBe(getKeyAfter([send()], invokeA));
   });
 
   it('separates a message kind from its body', () => {
-    const sends = (kind: string, body: number): Protocol => ({
+    const createSendingProtocol = (kind: string, body: number): Protocol => ({
       ...scriptedProtocol,
-      roles: { puppet: { init: (ctx) => (ctx.self === a ? ctx.send(b, kind, body) : null) } },
+      roles: { scripted: { init: (ctx) => (ctx.self === a ? ctx.send(b, kind, body) : null) } },
     });
     const key = (kind: string, body: number) => {
       const config: SimulationConfig = {
         ...scriptedConfig([]),
         nodes: [...scriptedConfig([]).nodes].reverse(),
       };
-      return new UntimedSimulation(config, sends(kind, body), NO_FAULTS).stateKey();
+      return new UntimedSimulation(config, createSendingProtocol(kind, body), NO_FAULTS).stateKey();
     };
     expect(key('m', 11)).not.toBe(key('m1', 1));
   });
@@ -232,10 +236,10 @@ describe('stateKey', () => {
 it('a random walk is unchanged by a JSON round trip at every step', () => {
   const budgets = { maxLost: 2, maxDuplicated: 2, maxCrashes: 2 };
   fc.assert(
-    fc.property(fc.array(fc.nat(1_000), { maxLength: 40 }), (picks) => {
+    fc.property(fc.array(fc.nat(1_000), { maxLength: 40 }), (choiceIndices) => {
       const original = new UntimedSimulation(shopConfig(1), shop, budgets, { freeze: true });
       const cloned = new UntimedSimulation(shopConfig(1), shop, budgets);
-      for (const pick of picks) {
+      for (const pick of choiceIndices) {
         const choices = original.choices();
         expect(cloned.restore(JSON.parse(JSON.stringify(cloned.checkpoint()))).choices()).toEqual(choices);
         const choice = choices[pick % Math.max(1, choices.length)];
@@ -256,30 +260,30 @@ describe('takeFrom', () => {
   function* exploreStates() {
     const budgets = { maxLost: 1, maxDuplicated: 1, maxCrashes: 1 };
     const simulation = new UntimedSimulation(shopConfig(1), shop, budgets, { trace: null });
-    const open = [simulation.checkpoint()];
-    for (let i = 0; i < 300 && i < open.length; i++) {
-      const state = open[i] as (typeof open)[number];
+    const queue = [simulation.checkpoint()];
+    for (let i = 0; i < 300 && i < queue.length; i++) {
+      const state = queue[i] as (typeof queue)[number];
       simulation.adopt(state);
       for (const choice of simulation.choices()) {
         const before = JSON.stringify(state);
         simulation.takeFrom(state, choice);
         yield { simulation, state, choice, before };
-        open.push(simulation.core.state);
+        queue.push(simulation.core.state);
       }
     }
   }
 
   it('leaves the source state unchanged and matches take() on a copy', () => {
     const budgets = { maxLost: 1, maxDuplicated: 1, maxCrashes: 1 };
-    const copying = new UntimedSimulation(shopConfig(1), shop, budgets, { trace: null });
-    let taken = 0;
+    const copyingSimulation = new UntimedSimulation(shopConfig(1), shop, budgets, { trace: null });
+    let choiceCount = 0;
     for (const { simulation, state, choice, before } of exploreStates()) {
       expect(JSON.stringify(state)).toBe(before);
-      copying.restore(state).take(choice);
-      expect(copying.stateKey()).toBe(simulation.stateKey());
-      expect(copying.digest).toBe(simulation.digest);
-      taken++;
+      copyingSimulation.restore(state).take(choice);
+      expect(copyingSimulation.stateKey()).toBe(simulation.stateKey());
+      expect(copyingSimulation.digest).toBe(simulation.digest);
+      choiceCount++;
     }
-    expect(taken).toBeGreaterThan(300);
+    expect(choiceCount).toBeGreaterThan(300);
   });
 });

@@ -65,7 +65,7 @@ export class UntimedSimulation extends Simulation {
   /** Returns the enabled choices, each on its default handler path. Identical messages are listed once. */
   choices(): readonly Choice[] {
     const { state, nodeCount } = this.core;
-    const { spent } = state;
+    const { faultsUsed } = state;
     const result: Choice[] = [];
     const seen = new Set<string>();
     for (const item of [...state.queue].sort((a, b) => a.seq - b.seq)) {
@@ -75,8 +75,8 @@ export class UntimedSimulation extends Simulation {
         seen.add(key);
         const message = getMessageName(this.core, item);
         result.push({ do: 'deliver', message });
-        if (spent.lost < this.budgets.maxLost) result.push({ do: 'lose', message });
-        if (spent.duplicated < this.budgets.maxDuplicated) result.push({ do: 'duplicate', message });
+        if (faultsUsed.lost < this.budgets.maxLost) result.push({ do: 'lose', message });
+        if (faultsUsed.duplicated < this.budgets.maxDuplicated) result.push({ do: 'duplicate', message });
       } else if (item.type === 'timer' && this.nodes.isLive(item)) {
         result.push({ do: 'fire', node: this.getNodeId(item.node), timer: item.name });
       }
@@ -119,7 +119,7 @@ export class UntimedSimulation extends Simulation {
 
   private mayCrash(choice: Choice): boolean {
     const { maxCrashes, mayCrash } = this.budgets;
-    if (this.core.state.spent.crashes >= maxCrashes) return false;
+    if (this.core.state.faultsUsed.crashes >= maxCrashes) return false;
     const node = 'node' in choice ? choice.node : choice.message.to;
     // A crashed node cannot crash again.
     if (this.core.state.nodes[this.affectedNode(choice)]?.status === 'crashed') return false;
@@ -159,20 +159,20 @@ export class UntimedSimulation extends Simulation {
     state.now += EVENT_SPACING_US;
     switch (choice.do) {
       case 'deliver': {
-        const found = this.findMessage(choice.message);
+        const inFlightMessage = this.findMessage(choice.message);
         // Leave a copy in flight, so that the message can be delivered again.
-        if (this.redelivers) duplicateMessage(core, found);
-        const message = this.remove(found);
+        if (this.redelivers) duplicateMessage(core, inFlightMessage);
+        const message = this.remove(inFlightMessage);
         return this.runHandler(message.to, choice, () => this.nodes.deliver(message));
       }
       case 'lose': {
         const message = this.remove(this.findMessage(choice.message));
-        state.spent.lost++;
+        state.faultsUsed.lost++;
         dropMessage(core, message, 'lost', 0.5, message.sentEntry);
         return NO_STATS;
       }
       case 'duplicate':
-        state.spent.duplicated++;
+        state.faultsUsed.duplicated++;
         duplicateMessage(core, this.findMessage(choice.message));
         return NO_STATS;
       case 'fire': {
@@ -220,7 +220,7 @@ export class UntimedSimulation extends Simulation {
     context.arities = [];
     if (path.crashAfter !== undefined && nodeState.status === 'running') {
       nodeState.armed = { disk: 'kept', afterEffect: path.crashAfter, on: null, entry: -1 };
-      this.core.state.spent.crashes++;
+      this.core.state.faultsUsed.crashes++;
     }
     context.enter(node, -1, -1);
     handler();
@@ -232,9 +232,9 @@ export class UntimedSimulation extends Simulation {
   }
 
   private findMessage(ref: MessageRef): InFlightMessage {
-    const found = this.core.state.queue.find(matchesRef(this.core, ref));
-    if (!found) throw new SimulationError(`${formatMessageRef(ref)} is not in flight.`);
-    return found;
+    const inFlightMessage = this.core.state.queue.find(matchesRef(this.core, ref));
+    if (!inFlightMessage) throw new SimulationError(`${formatMessageRef(ref)} is not in flight.`);
+    return inFlightMessage;
   }
 
   /** Heap order is irrelevant in untimed runs, so splicing is safe. */

@@ -18,7 +18,7 @@ interface Event {
 
 interface Peer {
   received: number;
-  last: number;
+  lastSender: number;
   onMessage(loop: Loop, message: Message): void;
 }
 
@@ -70,39 +70,45 @@ class Loop {
     const { heap } = this;
     const top = heap[0] as Event;
     const last = heap.pop() as Event;
-    const n = heap.length;
+    const size = heap.length;
     let i = 0;
-    for (let child = 1; child < n; child = 2 * i + 1) {
+    for (let child = 1; child < size; child = 2 * i + 1) {
       let smallerChild = heap[child] as Event;
-      if (child + 1 < n && isEarlier(heap[child + 1] as Event, smallerChild))
+      if (child + 1 < size && isEarlier(heap[child + 1] as Event, smallerChild))
         smallerChild = heap[++child] as Event;
       if (isEarlier(last, smallerChild)) break;
       heap[i] = smallerChild;
       i = child;
     }
-    if (n > 0) heap[i] = last;
+    if (size > 0) heap[i] = last;
     return top;
   }
 }
 
 /** Runs `events` events with `inFlight` messages circulating, and returns the trace. */
-export function runBaselineLoop(events: number, inFlight: number, useIntegerTime = false): readonly Event[] {
+export function runBaselineLoop(
+  eventCount: number,
+  inFlight: number,
+  useIntegerTime = false,
+): readonly Event[] {
   const loop = new Loop(1, useIntegerTime);
   const peers: Peer[] = [];
   for (let id = 0; id < 5; id++) {
     peers.push({
       received: 0,
-      last: -1,
-      onMessage(to, message) {
+      lastSender: -1,
+      onMessage(eventLoop, message) {
         this.received++;
-        this.last = message.from;
-        to.send(id, (id + 1 + Math.floor(to.random() * 4)) % 5, 'ping', { n: message.body.n + 1 });
+        this.lastSender = message.from;
+        eventLoop.send(id, (id + 1 + Math.floor(eventLoop.random() * 4)) % 5, 'ping', {
+          n: message.body.n + 1,
+        });
       },
     });
   }
   for (let i = 0; i < inFlight; i++) loop.send(i % 5, (i + 1) % 5, 'ping', { n: 0 });
   const trace: Event[] = [];
-  for (let i = 0; i < events; i++) {
+  for (let i = 0; i < eventCount; i++) {
     const event = loop.next();
     loop.now = event.at;
     peers[event.message.to]?.onMessage(loop, event.message);

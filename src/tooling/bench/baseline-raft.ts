@@ -7,7 +7,7 @@ interface Entry {
 }
 
 interface Message {
-  type: 'vote?' | 'vote' | 'append' | 'appended';
+  type: 'voteRequest' | 'voteResponse' | 'appendRequest' | 'appendResponse';
   from: number;
   to: number;
   term: number;
@@ -35,16 +35,16 @@ interface Server {
   term: number;
   votedFor: number;
   log: Entry[];
-  commit: number;
+  commitIndex: number;
   votes: Set<number>;
-  match: number[];
-  next: number[];
+  matchIndex: number[];
+  nextIndex: number[];
   /** Incremented to invalidate pending election timers. */
   timerEpoch: number;
   leaderEpoch: number;
 }
 
-const SERVERS = 5;
+const SERVER_COUNT = 5;
 const isEarlier = (x: Event, y: Event): boolean => x.at < y.at || (x.at === y.at && x.seq < y.seq);
 
 class Cluster {
@@ -57,17 +57,17 @@ class Cluster {
 
   constructor(seed: number) {
     this.rngState = seed;
-    for (let id = 0; id < SERVERS; id++) {
+    for (let id = 0; id < SERVER_COUNT; id++) {
       this.servers.push({
         id,
         role: 'follower',
         term: 0,
         votedFor: -1,
         log: [],
-        commit: 0,
+        commitIndex: 0,
         votes: new Set(),
-        match: new Array(SERVERS).fill(0),
-        next: new Array(SERVERS).fill(1),
+        matchIndex: new Array(SERVER_COUNT).fill(0),
+        nextIndex: new Array(SERVER_COUNT).fill(1),
         timerEpoch: 0,
         leaderEpoch: 0,
       });
@@ -108,17 +108,17 @@ class Cluster {
     const { heap } = this;
     const top = heap[0] as Event;
     const last = heap.pop() as Event;
-    const n = heap.length;
+    const size = heap.length;
     let i = 0;
-    for (let child = 1; child < n; child = 2 * i + 1) {
+    for (let child = 1; child < size; child = 2 * i + 1) {
       let smallerChild = heap[child] as Event;
-      if (child + 1 < n && isEarlier(heap[child + 1] as Event, smallerChild))
+      if (child + 1 < size && isEarlier(heap[child + 1] as Event, smallerChild))
         smallerChild = heap[++child] as Event;
       if (isEarlier(last, smallerChild)) break;
       heap[i] = smallerChild;
       i = child;
     }
-    if (n > 0) heap[i] = last;
+    if (size > 0) heap[i] = last;
     return top;
   }
 
@@ -126,23 +126,23 @@ class Cluster {
     this.push(this.now + 10 + this.random() * 5, 'message', message);
   }
 
-  private resetElectionTimer(s: Server): void {
-    s.timerEpoch++;
-    this.push(this.now + 100 * (1 + this.random()), 'election', null, s.id, 0, s.timerEpoch);
+  private resetElectionTimer(server: Server): void {
+    server.timerEpoch++;
+    this.push(this.now + 100 * (1 + this.random()), 'election', null, server.id, 0, server.timerEpoch);
   }
 
-  private becomeFollower(s: Server, term: number): void {
-    const wasLeader = s.role === 'leader';
-    s.term = term;
-    s.role = 'follower';
-    s.votedFor = -1;
-    s.leaderEpoch++;
-    if (wasLeader) this.resetElectionTimer(s);
+  private becomeFollower(server: Server, term: number): void {
+    const wasLeader = server.role === 'leader';
+    server.term = term;
+    server.role = 'follower';
+    server.votedFor = -1;
+    server.leaderEpoch++;
+    if (wasLeader) this.resetElectionTimer(server);
   }
 
-  private message(
+  private sendRpc(
     type: Message['type'],
-    s: Server,
+    server: Server,
     to: number,
     index: number,
     logTerm: number,
@@ -150,135 +150,165 @@ class Cluster {
     commit: number,
     success: boolean,
   ): void {
-    const { term, id: from } = s;
+    const { term, id: from } = server;
     this.send({ type, from, to, term, sentAt: this.now, index, logTerm, entries, commit, success });
   }
 
-  private append(s: Server, peer: number): void {
-    const previous = (s.next[peer] as number) - 1;
-    const last = Math.min(previous + 1, s.log.length);
-    const entries = s.log.slice(previous, last);
-    this.message('append', s, peer, previous, termAt(s, previous), entries, Math.min(s.commit, last), true);
+  private sendAppend(server: Server, peer: number): void {
+    const previous = (server.nextIndex[peer] as number) - 1;
+    const last = Math.min(previous + 1, server.log.length);
+    const entries = server.log.slice(previous, last);
+    this.sendRpc(
+      'appendRequest',
+      server,
+      peer,
+      previous,
+      getTermAt(server, previous),
+      entries,
+      Math.min(server.commitIndex, last),
+      true,
+    );
   }
 
-  private becomeLeader(s: Server): void {
-    s.role = 'leader';
-    s.timerEpoch++;
-    s.leaderEpoch++;
-    for (let peer = 0; peer < SERVERS; peer++) {
-      s.next[peer] = s.log.length + 1;
-      s.match[peer] = 0;
-      if (peer !== s.id) this.push(this.now, 'heartbeat', null, s.id, peer, s.leaderEpoch);
+  private becomeLeader(server: Server): void {
+    server.role = 'leader';
+    server.timerEpoch++;
+    server.leaderEpoch++;
+    for (let peer = 0; peer < SERVER_COUNT; peer++) {
+      server.nextIndex[peer] = server.log.length + 1;
+      server.matchIndex[peer] = 0;
+      if (peer !== server.id) this.push(this.now, 'heartbeat', null, server.id, peer, server.leaderEpoch);
     }
   }
 
-  private handle(s: Server, m: Message): void {
-    if (m.term > s.term) this.becomeFollower(s, m.term);
-    if (m.type === 'vote?') {
-      const lastTerm = termAt(s, s.log.length);
-      const isUpToDate = m.logTerm > lastTerm || (m.logTerm === lastTerm && m.index >= s.log.length);
-      const success = m.term === s.term && isUpToDate && (s.votedFor < 0 || s.votedFor === m.from);
+  private handle(server: Server, message: Message): void {
+    if (message.term > server.term) this.becomeFollower(server, message.term);
+    if (message.type === 'voteRequest') {
+      const lastTerm = getTermAt(server, server.log.length);
+      const isUpToDate =
+        message.logTerm > lastTerm || (message.logTerm === lastTerm && message.index >= server.log.length);
+      const success =
+        message.term === server.term &&
+        isUpToDate &&
+        (server.votedFor < 0 || server.votedFor === message.from);
       if (success) {
-        s.votedFor = m.from;
-        this.resetElectionTimer(s);
+        server.votedFor = message.from;
+        this.resetElectionTimer(server);
       }
-      this.message('vote', s, m.from, 0, 0, [], 0, success);
-    } else if (m.type === 'vote') {
-      if (s.role !== 'candidate' || m.term !== s.term || !m.success) return;
-      s.votes.add(m.from);
-      if (2 * s.votes.size > SERVERS) this.becomeLeader(s);
-    } else if (m.type === 'append') this.handleAppend(s, m);
-    else if (s.role === 'leader' && m.term === s.term) this.handleAppendResponse(s, m);
+      this.sendRpc('voteResponse', server, message.from, 0, 0, [], 0, success);
+    } else if (message.type === 'voteResponse') {
+      if (server.role !== 'candidate' || message.term !== server.term || !message.success) return;
+      server.votes.add(message.from);
+      if (2 * server.votes.size > SERVER_COUNT) this.becomeLeader(server);
+    } else if (message.type === 'appendRequest') this.handleAppend(server, message);
+    else if (server.role === 'leader' && message.term === server.term)
+      this.handleAppendResponse(server, message);
   }
 
-  private handleAppend(s: Server, m: Message): void {
+  private handleAppend(server: Server, message: Message): void {
     let success = false;
     let index = 0;
-    if (m.term === s.term) {
-      s.role = 'follower';
-      this.resetElectionTimer(s);
-      if (m.index === 0 || (m.index <= s.log.length && termAt(s, m.index) === m.logTerm)) {
+    if (message.term === server.term) {
+      server.role = 'follower';
+      this.resetElectionTimer(server);
+      if (
+        message.index === 0 ||
+        (message.index <= server.log.length && getTermAt(server, message.index) === message.logTerm)
+      ) {
         success = true;
-        index = m.index;
-        for (const entry of m.entries) {
+        index = message.index;
+        for (const entry of message.entries) {
           index++;
-          if (termAt(s, index) !== entry.term) {
-            s.log.length = index - 1;
-            s.log.push(entry);
+          if (getTermAt(server, index) !== entry.term) {
+            server.log.length = index - 1;
+            server.log.push(entry);
           }
         }
-        if (m.commit > s.commit) s.commit = m.commit;
+        if (message.commit > server.commitIndex) server.commitIndex = message.commit;
       }
     }
-    this.message('appended', s, m.from, index, 0, [], 0, success);
+    this.sendRpc('appendResponse', server, message.from, index, 0, [], 0, success);
   }
 
-  private handleAppendResponse(s: Server, m: Message): void {
-    const peer = m.from;
-    if (!m.success) {
-      s.next[peer] = Math.max(1, (s.next[peer] as number) - 1);
-      return this.append(s, peer);
+  private handleAppendResponse(server: Server, message: Message): void {
+    const peer = message.from;
+    if (!message.success) {
+      server.nextIndex[peer] = Math.max(1, (server.nextIndex[peer] as number) - 1);
+      return this.sendAppend(server, peer);
     }
-    s.match[peer] = Math.max(s.match[peer] as number, m.index);
-    s.next[peer] = m.index + 1;
-    const sorted = s.match.map((n, i) => (i === s.id ? s.log.length : n)).sort((a, b) => a - b);
-    const n = sorted[SERVERS >> 1] as number;
-    if (n > s.commit && termAt(s, n) === s.term) s.commit = n;
-    if ((s.next[peer] as number) <= s.log.length) this.append(s, peer);
+    server.matchIndex[peer] = Math.max(server.matchIndex[peer] as number, message.index);
+    server.nextIndex[peer] = message.index + 1;
+    const sorted = server.matchIndex
+      .map((index, i) => (i === server.id ? server.log.length : index))
+      .sort((a, b) => a - b);
+    const majorityIndex = sorted[SERVER_COUNT >> 1] as number;
+    if (majorityIndex > server.commitIndex && getTermAt(server, majorityIndex) === server.term)
+      server.commitIndex = majorityIndex;
+    if ((server.nextIndex[peer] as number) <= server.log.length) this.sendAppend(server, peer);
   }
 
-  private campaign(s: Server): void {
-    s.term++;
-    s.votedFor = s.id;
-    s.role = 'candidate';
-    s.votes = new Set([s.id]);
-    this.resetElectionTimer(s);
-    for (let peer = 0; peer < SERVERS; peer++) {
-      if (peer !== s.id) this.message('vote?', s, peer, s.log.length, termAt(s, s.log.length), [], 0, false);
+  private campaign(server: Server): void {
+    server.term++;
+    server.votedFor = server.id;
+    server.role = 'candidate';
+    server.votes = new Set([server.id]);
+    this.resetElectionTimer(server);
+    for (let peer = 0; peer < SERVER_COUNT; peer++) {
+      if (peer !== server.id)
+        this.sendRpc(
+          'voteRequest',
+          server,
+          peer,
+          server.log.length,
+          getTermAt(server, server.log.length),
+          [],
+          0,
+          false,
+        );
     }
   }
 
-  private request(): void {
+  private handleClientRequest(): void {
     const leader = this.servers.find(({ role }) => role === 'leader');
     if (!leader) return;
     leader.log.push({ term: leader.term, value: 'v' });
-    for (let peer = 0; peer < SERVERS; peer++) {
-      if (peer !== leader.id && leader.next[peer] === leader.log.length) this.append(leader, peer);
+    for (let peer = 0; peer < SERVER_COUNT; peer++) {
+      if (peer !== leader.id && leader.nextIndex[peer] === leader.log.length) this.sendAppend(leader, peer);
     }
   }
 
-  /** Sends no requests if `everyMs` is 0. */
-  run(untilMs: number, everyMs: number): this {
-    if (everyMs > 0) this.push(everyMs, 'request', null);
+  /** Sends no requests if `requestIntervalMs` is 0. */
+  run(untilMs: number, requestIntervalMs: number): this {
+    if (requestIntervalMs > 0) this.push(requestIntervalMs, 'request', null);
     while (this.now < untilMs) {
       const event = this.pop();
       this.now = event.at;
-      const s = this.servers[event.server] as Server;
+      const server = this.servers[event.server] as Server;
       if (event.kind === 'message' && event.message) {
         this.handle(this.servers[event.message.to] as Server, event.message);
         this.trace.push(event);
       } else if (event.kind === 'election') {
-        if (event.timerEpoch === s.timerEpoch && s.role !== 'leader') this.campaign(s);
+        if (event.timerEpoch === server.timerEpoch && server.role !== 'leader') this.campaign(server);
       } else if (event.kind === 'heartbeat') {
-        if (event.timerEpoch !== s.leaderEpoch || s.role !== 'leader') continue;
-        this.append(s, event.peer);
-        this.push(this.now + 50, 'heartbeat', null, s.id, event.peer, event.timerEpoch);
+        if (event.timerEpoch !== server.leaderEpoch || server.role !== 'leader') continue;
+        this.sendAppend(server, event.peer);
+        this.push(this.now + 50, 'heartbeat', null, server.id, event.peer, event.timerEpoch);
       } else {
-        this.push(this.now + everyMs, 'request', null);
-        this.request();
+        this.push(this.now + requestIntervalMs, 'request', null);
+        this.handleClientRequest();
       }
     }
     return this;
   }
 
   get committed(): number {
-    return Math.max(...this.servers.map(({ commit }) => commit));
+    return Math.max(...this.servers.map(({ commitIndex }) => commitIndex));
   }
 }
 
-const termAt = (s: Server, index: number): number =>
-  index < 1 || index > s.log.length ? 0 : (s.log[index - 1] as Entry).term;
+const getTermAt = (server: Server, index: number): number =>
+  index < 1 || index > server.log.length ? 0 : (server.log[index - 1] as Entry).term;
 
-/** Runs five servers for `seconds`, with a request every `everyMs` (0 for none). */
-export const runBaselineRaft = (seconds: number, everyMs: number): Cluster =>
-  new Cluster(1).run(seconds * 1000, everyMs);
+/** Runs five servers for `seconds`, with a request every `requestIntervalMs` (0 for none). */
+export const runBaselineRaft = (seconds: number, requestIntervalMs: number): Cluster =>
+  new Cluster(1).run(seconds * 1000, requestIntervalMs);

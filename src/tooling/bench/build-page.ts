@@ -6,8 +6,8 @@ import react from '@vitejs/plugin-react';
 import { build } from 'vite';
 
 /** Builds an HTML file of this folder into a temporary directory, and returns that directory. */
-export async function buildPage(page: string): Promise<string> {
-  const out = await mkdtemp(join(tmpdir(), 'faultline-bench-'));
+export async function buildPage(htmlFile: string): Promise<string> {
+  const outDir = await mkdtemp(join(tmpdir(), 'faultline-bench-'));
   const root = fileURLToPath(new URL('.', import.meta.url));
   await build({
     configFile: false,
@@ -19,7 +19,7 @@ export async function buildPage(page: string): Promise<string> {
     },
     plugins: [react()],
     worker: { format: 'es' },
-    build: { outDir: out, rolldownOptions: { input: join(root, page) } },
+    build: { outDir, rolldownOptions: { input: join(root, htmlFile) } },
   });
-  return out;
+  return outDir;
 }

@@ -3,16 +3,16 @@
 import type { History, ObjectName } from '#/checkers';
 import { BudgetTracker } from '../../checkers/budget-tracker';
 import { findLinearization } from '../../checkers/linearizable/find-linearization';
-import { wingGong } from '../../checkers/linearizable/wing-gong.fixture';
+import { checkWithWingGong } from '../../checkers/linearizable/wing-gong.fixture';
 import { getSequentialObject } from '../../checkers/object-specs';
 import { appendHistory, randomHistory } from '../../checkers/random-histories.fixture';
-import { median, type Row, ratio, timeInterleaved } from './measure';
+import { median, medianRatio, type ReportRow, timeInterleaved } from './measure';
 
 const ROUNDS = 2;
 const SEEDS = 3;
 
-const withLostWrites = (name: ObjectName, operations: number) => (seed: number) =>
-  randomHistory(name, seed, {
+const createLostWritesGenerator = (objectName: ObjectName, operations: number) => (seed: number) =>
+  randomHistory(objectName, seed, {
     operations,
     processes: 10,
     values: 0,
@@ -24,7 +24,7 @@ const withLostWrites = (name: ObjectName, operations: number) => (seed: number) 
   });
 
 /** Removes `length` operations, whose results would make the search trivial. */
-const withoutLengths =
+const omitLengthOperations =
   (generate: (seed: number) => History) =>
   (seed: number): History => {
     const { operations, ...rest } = generate(seed);
@@ -34,21 +34,21 @@ const withoutLengths =
 /** `maxSteps` limits the baseline, whose steps are slow on long strings. */
 function compare(
   label: string,
-  name: ObjectName,
+  objectName: ObjectName,
   generate: (seed: number) => History,
   maxSteps = 100_000,
-): Row {
-  const object = getSequentialObject(name);
+): ReportRow {
+  const object = getSequentialObject(objectName);
   const histories = Array.from({ length: SEEDS }, (_, seed) => generate(seed));
   const statuses = histories.map(
     (history) =>
       findLinearization(history, object, new BudgetTracker({ budget: { steps: 5_000_000, bytes: 2 ** 27 } }))
         .status,
   );
-  const decided = statuses.filter((status) => status === 'linearizable').length;
+  const decidedCount = statuses.filter((status) => status === 'linearizable').length;
   const times = timeInterleaved(
     {
-      baseline: () => histories.map((history) => wingGong(history, object, maxSteps)),
+      baseline: () => histories.map((history) => checkWithWingGong(history, object, maxSteps)),
       ours: () =>
         histories.map((history) =>
           findLinearization(
@@ -60,32 +60,32 @@ function compare(
     },
     ROUNDS,
   );
-  const speedup = ratio(times.baseline, times.ours);
+  const speedup = medianRatio(times.baseline, times.ours);
   return {
     label: `${label}: how much faster than Wing & Gong, stopped after ${maxSteps / 1000} thousand steps`,
-    measured: `${speedup.toFixed(1)} times (${median(times.ours).toFixed(0)} ms for ${SEEDS}); ${decided} of ${SEEDS} decided`,
+    measured: `${speedup.toFixed(1)} times (${median(times.ours).toFixed(0)} ms for ${SEEDS}); ${decidedCount} of ${SEEDS} decided`,
     goal: `at least 1, and all decided`,
-    isMet: speedup >= 1 && decided === SEEDS,
+    isMet: speedup >= 1 && decidedCount === SEEDS,
   };
 }
 
-export function benchmarkLostWrites(): Row[] {
+export function benchmarkLostWrites(): ReportRow[] {
   return [
     compare(
       '150 operations on a register, a third of them lost',
       'register',
-      withLostWrites('register', 150),
+      createLostWritesGenerator('register', 150),
     ),
     compare(
       '150 operations on a cas-register, a third of them lost',
       'cas-register',
-      withLostWrites('cas-register', 150),
+      createLostWritesGenerator('cas-register', 150),
     ),
-    ...(['queue', 'stack'] as const).map((name) =>
+    ...(['queue', 'stack'] as const).map((objectName) =>
       compare(
-        `60 operations on a ${name}, a third of them lost`,
-        name,
-        withoutLengths(withLostWrites(name, 60)),
+        `60 operations on a ${objectName}, a third of them lost`,
+        objectName,
+        omitLengthOperations(createLostWritesGenerator(objectName, 60)),
       ),
     ),
     ...[10, 25, 50].map((clients) =>

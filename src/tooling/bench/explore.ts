@@ -6,62 +6,63 @@ import type { ProtocolModule } from '#/protocols';
 import { type ExploreScenarioOptions, exploreScenario, type Reduction } from '#/scenario/explore';
 import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
-import { countCommitStates } from './baseline-commit';
-import { median, type Row, ratio, timeInterleaved } from './measure';
+import { countCommitStates } from './baseline-two-phase-commit';
+import { median, medianRatio, type ReportRow, timeInterleaved } from './measure';
 
-const RESOURCES = 6;
-const STATES = 50_816;
+const RESOURCE_MANAGERS = 6;
+const EXPECTED_STATES = 50_816;
 const ROUNDS = 7;
-const GOAL = 100_000;
-const GOALS = ['the transaction can still end'];
+const MIN_STATES_PER_SECOND = 100_000;
+const REACHABILITY_GOALS = ['the transaction can still end'];
 
-export async function run(): Promise<Row[]> {
+export async function run(): Promise<ReportRow[]> {
   const scenario = schema.parse(await scenarioLoaders['two-phase-commit']());
   const module = await loadProtocol('two-phase-commit');
   const raft = schema.parse(await scenarioLoaders['raft-three']());
-  const variant = { params: { resourceManagers: RESOURCES } };
+  const variant = { params: { resourceManagers: RESOURCE_MANAGERS } };
   const explore = (options: ExploreScenarioOptions = {}) => {
     const { states } = exploreScenario(scenario, module, { variant, ...options });
-    if (states !== STATES) throw new Error(`It has ${STATES} states, and ${states} were found.`);
+    if (states !== EXPECTED_STATES) throw new Error(`Expected ${EXPECTED_STATES} states, found ${states}.`);
     return states;
   };
   const times = timeInterleaved(
     {
-      plain: () => {
-        const states = countCommitStates(RESOURCES);
-        if (states !== STATES) throw new Error(`By hand ${states} states were found, not ${STATES}.`);
+      baseline: () => {
+        const states = countCommitStates(RESOURCE_MANAGERS);
+        if (states !== EXPECTED_STATES)
+          throw new Error(`Expected ${EXPECTED_STATES} baseline states, found ${states}.`);
         return states;
       },
       explorer: () => explore(),
       withInvariant: () => explore({ properties: ['consistent'] }),
-      withGoal: () => explore({ goals: GOALS }),
+      withGoal: () => explore({ goals: REACHABILITY_GOALS }),
     },
     ROUNDS,
   );
-  const rate = (timesMs: readonly number[]) => STATES / (median(timesMs) / 1000);
-  const perSecond = (timesMs: readonly number[]) => `${Math.round(rate(timesMs) / 1000)},000 states/s`;
+  const getRate = (timesMs: readonly number[]) => EXPECTED_STATES / (median(timesMs) / 1000);
+  const formatRate = (timesMs: readonly number[]) => `${Math.round(getRate(timesMs) / 1000)},000 states/s`;
   return [
-    { label: 'plain objects, copied by hand, joined keys', measured: perSecond(times.plain) },
+    { label: 'hand-written baseline', measured: formatRate(times.baseline) },
     {
-      label: 'the explorer on the protocol as it is written',
-      measured: perSecond(times.explorer),
-      goal: `at least ${GOAL / 1000},000 states/s`,
-      isMet: rate(times.explorer) >= GOAL,
+      label: 'model checker',
+      measured: formatRate(times.explorer),
+      goal: `at least ${MIN_STATES_PER_SECOND / 1000},000 states/s`,
+      isMet: getRate(times.explorer) >= MIN_STATES_PER_SECOND,
     },
     {
-      label: 'the explorer against plain objects',
-      measured: `${ratio(times.plain, times.explorer).toFixed(2)} of their speed`,
+      label: 'model checker relative to the baseline',
+      measured: `${medianRatio(times.baseline, times.explorer).toFixed(2)} of its speed`,
       goal: 'at least 1',
-      isMet: ratio(times.plain, times.explorer) >= 1,
+      isMet: medianRatio(times.baseline, times.explorer) >= 1,
     },
-    { label: 'the explorer, with an invariant', measured: perSecond(times.withInvariant) },
-    { label: 'the explorer, with a reachability goal', measured: perSecond(times.withGoal) },
+    { label: 'model checker, with an invariant', measured: formatRate(times.withInvariant) },
+    { label: 'model checker, with a reachability goal', measured: formatRate(times.withGoal) },
     ...measureReductions('six resource managers', scenario, module, { variant }),
-    ...measureReductions('the same, delivered once', scenario, module, {
+    ...measureReductions('six resource managers, no redelivery', scenario, module, {
       variant,
       bounds: { redelivers: false },
     }),
-    ...measureReductions('one election of three Rafts', raft, await loadProtocol('raft'), {
+    ...measureReductions('one Raft election, three servers', raft, await loadProtocol('raft'), {
       variant: { workload: [] },
     }),
   ];
@@ -73,13 +74,13 @@ function measureReductions(
   scenario: Scenario,
   module: ProtocolModule,
   options: ExploreScenarioOptions,
-): readonly Row[] {
+): readonly ReportRow[] {
   const stateCounts = { full: 0, symmetry: 0, order: 0 };
   const createCase = (name: keyof typeof stateCounts) => () => {
     const reduce: { reduce?: Reduction } = name === 'full' ? {} : { reduce: name };
     const { states, representedStates } = exploreScenario(scenario, module, { ...options, ...reduce });
     if (name === 'symmetry' && representedStates !== stateCounts.full) {
-      throw new Error(`${states} stand for ${representedStates}, and there are ${stateCounts.full}.`);
+      throw new Error(`Symmetry reduction covers ${representedStates} states, expected ${stateCounts.full}.`);
     }
     stateCounts[name] = states;
     return states;
@@ -90,13 +91,14 @@ function measureReductions(
     { full: createCase('full'), symmetry: createCase('symmetry'), order: createCase('order') },
     3,
   );
-  const seconds = (timesMs: readonly number[]) => `${(median(timesMs) / 1000).toFixed(2)} s`;
-  const formatRatio = (timesMs: readonly number[]) => `${ratio(timesMs, times.full).toFixed(2)} of the time`;
+  const formatSeconds = (timesMs: readonly number[]) => `${(median(timesMs) / 1000).toFixed(2)} s`;
+  const formatRatio = (timesMs: readonly number[]) =>
+    `${medianRatio(timesMs, times.full).toFixed(2)} of the time`;
   return [
-    { label, measured: `${stateCounts.full} states, ${seconds(times.full)}` },
+    { label, measured: `${stateCounts.full} states, ${formatSeconds(times.full)}` },
     ...(['symmetry', 'order'] as const).map((name) => ({
       label: `${label}: ${name}`,
-      measured: `${stateCounts[name]} states, ${seconds(times[name])}, ${formatRatio(times[name])}`,
+      measured: `${stateCounts[name]} states, ${formatSeconds(times[name])}, ${formatRatio(times[name])}`,
     })),
   ];
 }

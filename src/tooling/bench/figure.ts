@@ -1,17 +1,17 @@
 // Measures a playing figure: script time per frame, late frames, and frames requested while idle. The
-// baselines are a page of plain moving tokens and an idle page.
+// baselines are an idle page, and a page that animates plain SVG shapes ("tokens") without React.
 import { rm } from 'node:fs/promises';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { DISABLE_ADDRESS_BAR_FLAG, ensureBrowser } from '../scripts/browsers.mjs';
 import { serve } from '../scripts/serve.mjs';
 import { buildPage } from './build-page';
-import { type Frames, sampleFrames, watchFrames } from './frames';
-import { median, quantile, type Row } from './measure';
+import { type FrameTimings, sampleFrames, watchFrames } from './frame-timings';
+import { median, quantile, type ReportRow } from './measure';
 
 const ROUNDS = 3;
 const SAMPLE_MS = 2_000;
 const LATE_MS = 25;
-const goals = { timesPlain: 2, p95Ms: 20, late: 0.05 };
+const goals = { maxBaselineRatio: 2, p95Ms: 20, maxLateFraction: 0.05 };
 
 const cases = {
   idle: 'idle',
@@ -23,17 +23,17 @@ const cases = {
 type Case = keyof typeof cases;
 
 interface Sample {
-  playing: Frames;
+  playing: FrameTimings;
   /** Frames requested in one second while paused. */
-  paused: number;
-  offScreen: number;
+  pausedFrames: number;
+  offScreenFrames: number;
   inFlight: number;
 }
 
 /** Counts the frames in one second, after animations have settled. */
-async function framesAtRest(page: Page): Promise<number> {
+async function countIdleFrames(page: Page): Promise<number> {
   await sampleFrames(page, 300);
-  return (await sampleFrames(page, 1_000)).scripts.length;
+  return (await sampleFrames(page, 1_000)).scriptTimesMs.length;
 }
 
 async function samplePage(browser: Browser, url: string): Promise<Sample> {
@@ -41,26 +41,26 @@ async function samplePage(browser: Browser, url: string): Promise<Sample> {
   try {
     await watchFrames(page);
     await page.goto(url);
-    await page.waitForFunction(() => 'busy' in window);
-    await page.evaluate(() => window.busy.play());
+    await page.waitForFunction(() => 'figureBench' in window);
+    await page.evaluate(() => window.figureBench.play());
     await sampleFrames(page, 1_000);
     const playing = await sampleFrames(page, SAMPLE_MS);
-    const inFlight = await page.evaluate(() => window.busy.inFlight());
-    await page.evaluate(() => window.busy.pause());
-    const paused = await framesAtRest(page);
+    const inFlight = await page.evaluate(() => window.figureBench.inFlight());
+    await page.evaluate(() => window.figureBench.pause());
+    const pausedFrames = await countIdleFrames(page);
     await page.evaluate(() => {
       document.body.style.paddingTop = '300vh';
     });
-    await page.evaluate(() => window.busy.play());
-    const offScreen = await framesAtRest(page);
-    return { playing, paused, offScreen, inFlight };
+    await page.evaluate(() => window.figureBench.play());
+    const offScreenFrames = await countIdleFrames(page);
+    return { playing, pausedFrames, offScreenFrames, inFlight };
   } finally {
     await page.close();
   }
 }
 
 async function sampleAll(): Promise<Record<Case, Sample[]>> {
-  const root = await buildPage('busy-page.html');
+  const root = await buildPage('figure-page.html');
   const server = await serve({ root, port: 0 });
   const { path } = await ensureBrowser('chromium');
   const browser = await chromium.launch({
@@ -72,7 +72,7 @@ async function sampleAll(): Promise<Record<Case, Sample[]>> {
   try {
     for (let round = 0; round < ROUNDS; round++)
       for (const name of names)
-        samples[name].push(await samplePage(browser, `${server.url}busy-page.html?${cases[name]}`));
+        samples[name].push(await samplePage(browser, `${server.url}figure-page.html?${cases[name]}`));
   } finally {
     await browser.close();
     await server.close();
@@ -83,53 +83,57 @@ async function sampleAll(): Promise<Record<Case, Sample[]>> {
 
 const formatMs = (time: number): string => `${time.toFixed(2)} ms`;
 /** Returns the median of a statistic over the rounds. */
-const medianOf = (rounds: readonly Sample[], pick: (frames: Frames) => number): number =>
+const getMedianOverRounds = (rounds: readonly Sample[], pick: (frames: FrameTimings) => number): number =>
   median(rounds.map(({ playing }) => pick(playing)));
-const medianScriptMs = ({ scripts }: Frames): number => median(scripts);
+const medianScriptMs = ({ scriptTimesMs }: FrameTimings): number => median(scriptTimesMs);
 /** Unlike the median, the mean includes the frames in which React renders. */
-const mean = ({ scripts }: Frames): number =>
-  scripts.reduce((sum, formatMs) => sum + formatMs, 0) / scripts.length;
-const p95 = ({ gaps }: Frames): number => quantile(gaps, 0.95);
-const lateFraction = ({ gaps }: Frames): number => gaps.filter((gap) => gap > LATE_MS).length / gaps.length;
+const meanScriptMs = ({ scriptTimesMs }: FrameTimings): number =>
+  scriptTimesMs.reduce((sum, ms) => sum + ms, 0) / scriptTimesMs.length;
+const p95IntervalMs = ({ intervalsMs }: FrameTimings): number => quantile(intervalsMs, 0.95);
+const lateFraction = ({ intervalsMs }: FrameTimings): number =>
+  intervalsMs.filter((gap) => gap > LATE_MS).length / intervalsMs.length;
 const formatTiming = (rounds: readonly Sample[]): string =>
-  `p95 ${formatMs(medianOf(rounds, p95))}, ${(100 * medianOf(rounds, lateFraction)).toFixed(1)} % over ${LATE_MS} ms`;
+  `p95 ${formatMs(getMedianOverRounds(rounds, p95IntervalMs))}, ${(100 * getMedianOverRounds(rounds, lateFraction)).toFixed(1)} % over ${LATE_MS} ms`;
 
-export async function run(): Promise<Row[]> {
+export async function run(): Promise<ReportRow[]> {
   const samples = await sampleAll();
   const [figureMs, baselineMs] = [
-    medianOf(samples.figure40, medianScriptMs),
-    medianOf(samples.plain40, medianScriptMs),
+    getMedianOverRounds(samples.figure40, medianScriptMs),
+    getMedianOverRounds(samples.plain40, medianScriptMs),
   ];
-  const heavy = { p95: medianOf(samples.figure300, p95), late: medianOf(samples.figure300, lateFraction) };
+  const heavyLoadTiming = {
+    p95: getMedianOverRounds(samples.figure300, p95IntervalMs),
+    lateFraction: getMedianOverRounds(samples.figure300, lateFraction),
+  };
   const idleFrames = [...samples.figure40, ...samples.figure300].reduce(
-    (n, sample) => n + sample.paused + sample.offScreen,
+    (total, sample) => total + sample.pausedFrames + sample.offScreenFrames,
     0,
   );
-  const [lightLoad, heavyLoad] = [samples.figure40[0]?.inFlight, samples.figure300[0]?.inFlight];
+  const [lightInFlight, heavyInFlight] = [samples.figure40[0]?.inFlight, samples.figure300[0]?.inFlight];
   return [
     { label: 'an idle page', measured: formatTiming(samples.idle) },
     {
-      label: '40 plain tokens, script a frame',
-      measured: `${formatMs(baselineMs)}; mean ${formatMs(medianOf(samples.plain40, mean))}`,
+      label: '40 plain tokens, script time per frame',
+      measured: `${formatMs(baselineMs)}; mean ${formatMs(getMedianOverRounds(samples.plain40, meanScriptMs))}`,
     },
     {
-      label: `figure, ${lightLoad} in flight, script a frame`,
-      measured: `${formatMs(figureMs)}, ${(figureMs / baselineMs).toFixed(1)} times that; mean ${formatMs(medianOf(samples.figure40, mean))}`,
-      goal: `at most ${goals.timesPlain} times`,
-      isMet: figureMs <= goals.timesPlain * baselineMs,
+      label: `figure, ${lightInFlight} in flight, script time per frame`,
+      measured: `${formatMs(figureMs)}, ${(figureMs / baselineMs).toFixed(1)} times the baseline; mean ${formatMs(getMedianOverRounds(samples.figure40, meanScriptMs))}`,
+      goal: `at most ${goals.maxBaselineRatio} times`,
+      isMet: figureMs <= goals.maxBaselineRatio * baselineMs,
     },
     {
       label: '300 plain tokens',
-      measured: `${formatTiming(samples.plain300)}, ${formatMs(medianOf(samples.plain300, medianScriptMs))}`,
+      measured: `${formatTiming(samples.plain300)}, ${formatMs(getMedianOverRounds(samples.plain300, medianScriptMs))}`,
     },
     {
-      label: `figure, ${heavyLoad} in flight`,
-      measured: `${formatTiming(samples.figure300)}, ${formatMs(medianOf(samples.figure300, medianScriptMs))} of script`,
-      goal: `p95 at most ${goals.p95Ms} ms, under ${100 * goals.late} % late`,
-      isMet: heavy.p95 <= goals.p95Ms && heavy.late < goals.late,
+      label: `figure, ${heavyInFlight} in flight`,
+      measured: `${formatTiming(samples.figure300)}, ${formatMs(getMedianOverRounds(samples.figure300, medianScriptMs))} of script`,
+      goal: `p95 at most ${goals.p95Ms} ms, under ${100 * goals.maxLateFraction} % late`,
+      isMet: heavyLoadTiming.p95 <= goals.p95Ms && heavyLoadTiming.lateFraction < goals.maxLateFraction,
     },
     {
-      label: 'frames used paused or out of sight',
+      label: 'frames requested while paused or off screen',
       measured: String(idleFrames),
       goal: 'none',
       isMet: idleFrames === 0,

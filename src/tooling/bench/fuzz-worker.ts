@@ -11,10 +11,10 @@ export interface FuzzShard {
 }
 
 export interface ShardResult {
-  readonly survived: number;
+  readonly passedSchedules: number;
   readonly events: number;
   readonly violatedProperty: string | null;
-  readonly undecided: number;
+  readonly undecidedCount: number;
 }
 
 const { schedules, seed } = workerData as FuzzShard;
@@ -24,9 +24,9 @@ let next = fuzzer.next();
 while (!next.done) next = fuzzer.next();
 const { events, counterexample, schedules: survived, undecided } = next.value;
 const outcome: ShardResult = {
-  survived,
+  passedSchedules: survived,
   events,
   violatedProperty: counterexample?.property ?? null,
-  undecided: undecided.length,
+  undecidedCount: undecided.length,
 };
 parentPort?.postMessage(outcome);

@@ -2,18 +2,15 @@
 // counterexample is to the model checker's shortest one.
 import { Worker } from 'node:worker_threads';
 import { scenarioLoaders } from '#/catalogue/loaders';
-import {
-  findShortestViolation,
-  loadMutantScenario,
-  type ShortestViolation,
-} from '#/catalogue/mutant-scenario';
+import { loadMutantScenario } from '#/catalogue/mutant-scenario';
+import { findShortestViolation, type ShortestViolation } from '#/catalogue/shortest-violation';
 import type { ProtocolModule } from '#/protocols';
 import { exploreScenario } from '#/scenario/explore';
 import { type FuzzScenarioOptions, type FuzzScenarioResult, fuzzScenario } from '#/scenario/fuzz';
 import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
 import type { FuzzShard, ShardResult } from './fuzz-worker';
-import type { Row } from './measure';
+import type { ReportRow } from './measure';
 
 const SCHEDULES = 10_000;
 const CORES = 2;
@@ -28,11 +25,17 @@ const MAX_STATES = 700_000;
 function timeFuzz(scenario: Scenario, module: ProtocolModule, options: FuzzScenarioOptions) {
   const startMs = performance.now();
   const fuzzer = fuzzScenario(scenario, module, options);
-  let first = Number.NaN;
+  let firstViolationSeconds = Number.NaN;
   for (let next = fuzzer.next(); ; next = fuzzer.next()) {
-    const now = (performance.now() - startMs) / 1000;
-    if (next.done) return { first: first || now, seconds: now, result: next.value as FuzzScenarioResult };
-    if (next.value.phase === 'shrinking' && Number.isNaN(first)) first = now;
+    const elapsedSeconds = (performance.now() - startMs) / 1000;
+    if (next.done)
+      return {
+        firstViolationSeconds: firstViolationSeconds || elapsedSeconds,
+        seconds: elapsedSeconds,
+        result: next.value as FuzzScenarioResult,
+      };
+    if (next.value.phase === 'shrinking' && Number.isNaN(firstViolationSeconds))
+      firstViolationSeconds = elapsedSeconds;
   }
 }
 
@@ -49,78 +52,82 @@ function runShard(workerData: FuzzShard): Promise<ShardResult> {
   });
 }
 
-async function benchmarkThroughput(): Promise<Row[]> {
+async function benchmarkThroughput(): Promise<ReportRow[]> {
   const startMs = performance.now();
   const shards = Array.from({ length: CORES }, (_, i) => ({ seed: i + 1, schedules: SCHEDULES / CORES }));
   const outcomes = await Promise.all(shards.map(runShard));
   const minutes = (performance.now() - startMs) / 60_000;
-  const sum = (pick: (outcome: ShardResult) => number) => outcomes.reduce((total, o) => total + pick(o), 0);
-  const violations = outcomes.flatMap((o) => o.violatedProperty ?? []);
-  const millions = (sum((o) => o.events) / 1e6).toFixed(1);
+  const sum = (pick: (outcome: ShardResult) => number) =>
+    outcomes.reduce((total, outcome) => total + pick(outcome), 0);
+  const violations = outcomes.flatMap((outcome) => outcome.violatedProperty ?? []);
+  const millionEvents = (sum((outcome) => outcome.events) / 1e6).toFixed(1);
   return [
     {
       label: `five servers, correct Raft: ${SCHEDULES} schedules on ${CORES} threads`,
-      measured: `${(60 * minutes).toFixed(0)} s, ${millions} million events`,
+      measured: `${(60 * minutes).toFixed(0)} s, ${millionEvents} million events`,
       goal: `under ${MAX_MINUTES} min`,
       isMet: minutes < MAX_MINUTES,
     },
     {
-      label: 'of these, broken or undecided',
-      measured: violations.join(', ') || `none, ${sum((o) => o.undecided)} undecided`,
+      label: 'schedules with a violation or no verdict',
+      measured: violations.join(', ') || `none, ${sum((outcome) => outcome.undecidedCount)} undecided`,
       goal: 'none',
-      isMet: violations.length === 0 && sum((o) => o.undecided) === 0 && sum((o) => o.survived) === SCHEDULES,
+      isMet:
+        violations.length === 0 &&
+        sum((outcome) => outcome.undecidedCount) === 0 &&
+        sum((outcome) => outcome.passedSchedules) === SCHEDULES,
     },
   ];
 }
 
-/** Compares a counterexample's length with the shortest one. `times` is an upper bound on their ratio. */
+/** Compares a counterexample's length with the shortest one. `lengthRatio` is an upper bound on their ratio. */
 function compareWithShortest(
   steps: number,
   shortest: ShortestViolation | null,
-): { text: string; times: number } {
-  if (shortest === null) return { text: 'not model-checkable, since it needs clocks', times: 0 };
+): { text: string; lengthRatio: number } {
+  if (shortest === null) return { text: 'not model-checkable, since it needs clocks', lengthRatio: 0 };
   const lowerBound = 'choices' in shortest ? shortest.choices : shortest.moreThan + 1;
   const boundText = 'choices' in shortest ? `${lowerBound}` : `more than ${shortest.moreThan}`;
   return {
     text: `the shortest ${boundText}: ${(steps / lowerBound).toFixed(2)} times`,
-    times: steps / lowerBound,
+    lengthRatio: steps / lowerBound,
   };
 }
 
-async function benchmarkRaftMutants(): Promise<Row[]> {
+async function benchmarkRaftMutants(): Promise<ReportRow[]> {
   const module = await loadProtocol('raft');
-  const rows: Row[] = [];
+  const rows: ReportRow[] = [];
   const checkedControls = new Set<string>();
   for (const mutant of Object.keys(module.mutants ?? {})) {
-    const simulation = await loadMutantScenario(module, mutant);
-    if (simulation === null) continue;
-    const { extraEvents, scenario, variant } = simulation;
-    const { first, result, seconds } = timeFuzz(scenario, module, {
+    const mutantSetup = await loadMutantScenario(module, mutant);
+    if (mutantSetup === null) continue;
+    const { extraEvents, scenario, variant } = mutantSetup;
+    const { firstViolationSeconds, result, seconds } = timeFuzz(scenario, module, {
       variant,
       mutant,
       extraEvents,
       schedules: 10_000,
     });
     const { counterexample } = result;
-    const { text, times } = compareWithShortest(
+    const { text, lengthRatio } = compareWithShortest(
       counterexample?.explanation.steps ?? 0,
-      findShortestViolation(simulation, module, mutant, MAX_STATES),
+      findShortestViolation(mutantSetup, module, mutant, MAX_STATES),
     );
     rows.push({
       label: `${mutant}, in ${scenario.name}`,
       measured: counterexample
-        ? `schedule ${counterexample.scheduleNumber}, ${first.toFixed(1)} s; ${seconds.toFixed(1)} s in all; ${counterexample.originalStepCount} faults, ${counterexample.steps.length} left; ${counterexample.explanation.steps} steps, ${text}`
+        ? `schedule ${counterexample.scheduleNumber}, ${firstViolationSeconds.toFixed(1)} s; ${seconds.toFixed(1)} s in all; ${counterexample.originalStepCount} faults, ${counterexample.steps.length} left; ${counterexample.explanation.steps} steps, ${text}`
         : `not in ${result.schedules} schedules, ${seconds.toFixed(1)} s`,
       goal: `under ${MAX_SECONDS} s, at most ${MAX_LENGTH_RATIO} times`,
-      isMet: counterexample !== null && seconds < MAX_SECONDS && times <= MAX_LENGTH_RATIO,
+      isMet: counterexample !== null && seconds < MAX_SECONDS && lengthRatio <= MAX_LENGTH_RATIO,
     });
-    const name = `${scenario.name} ${JSON.stringify(variant.params ?? {})}`;
-    if (checkedControls.has(name)) continue;
-    checkedControls.add(name);
+    const controlName = `${scenario.name} ${JSON.stringify(variant.params ?? {})}`;
+    if (checkedControls.has(controlName)) continue;
+    checkedControls.add(controlName);
     const control = timeFuzz(scenario, module, { variant, schedules: CONTROL_SCHEDULES }).result;
     if (control.counterexample || control.undecided.length > 0) {
       rows.push({
-        label: `${name}: as it should be`,
+        label: `${controlName}: correct Raft`,
         measured: String(control.counterexample?.property),
         goal: 'none',
         isMet: false,
@@ -131,7 +138,7 @@ async function benchmarkRaftMutants(): Promise<Row[]> {
     ...rows,
     {
       label: `these ${checkedControls.size} scenarios, correct Raft: ${CONTROL_SCHEDULES} schedules in each`,
-      measured: rows.some(({ goal }) => goal === 'none') ? 'broken' : 'none broken',
+      measured: rows.some(({ goal }) => goal === 'none') ? 'violated' : 'no violation',
       goal: 'none',
       isMet: rows.every(({ goal }) => goal !== 'none'),
     },
@@ -139,31 +146,34 @@ async function benchmarkRaftMutants(): Promise<Row[]> {
 }
 
 /** Compares the shrunk counterexample of each two-phase commit mutant with the shortest one. */
-async function benchmarkCommitMutants(): Promise<Row[]> {
+async function benchmarkCommitMutants(): Promise<ReportRow[]> {
   const scenario = schema.parse(await scenarioLoaders['two-phase-commit']());
   const module = await loadProtocol(scenario.protocol);
   const faults = { redelivers: false, maxLost: 1, maxDuplicated: 1, maxCrashes: 1 };
   return Object.entries(module.mutants ?? {}).map(([mutant, { params }]) => {
     const { result, seconds } = timeFuzz(scenario, module, { mutant, schedules: 5_000 });
-    const bounds = mutant === 'forgets' || mutant === 'says-before-writing' ? faults : {};
-    const path = exploreScenario(scenario, module, {
+    const bounds = mutant === 'forgets' || mutant === 'sends-before-persisting' ? faults : {};
+    const shortestLength = exploreScenario(scenario, module, {
       bounds,
       properties: ['consistent'],
       variant: { params: { ...params, mutant } },
       stopAtViolation: true,
     }).violations.consistent?.path.length;
     const steps = result.counterexample?.explanation.steps ?? Number.POSITIVE_INFINITY;
-    const { times, text } = compareWithShortest(steps, path === undefined ? null : { choices: path });
+    const { lengthRatio, text } = compareWithShortest(
+      steps,
+      shortestLength === undefined ? null : { choices: shortestLength },
+    );
     return {
       label: `two-phase commit, ${mutant}`,
       measured: `schedule ${result.counterexample?.scheduleNumber}; ${seconds.toFixed(1)} s in all; ${steps} steps, ${text}`,
       goal: `under ${MAX_SECONDS} s, at most ${MAX_LENGTH_RATIO} times`,
-      isMet: result.counterexample !== null && seconds < MAX_SECONDS && times <= MAX_LENGTH_RATIO,
+      isMet: result.counterexample !== null && seconds < MAX_SECONDS && lengthRatio <= MAX_LENGTH_RATIO,
     };
   });
 }
 
-export async function run(): Promise<Row[]> {
+export async function run(): Promise<ReportRow[]> {
   return [
     ...(await benchmarkThroughput()),
     ...(await benchmarkRaftMutants()),

@@ -19,8 +19,8 @@ function findFreePort(): Promise<number> {
     const server = createServer();
     server.once('error', reject);
     server.listen(0, '127.0.0.1', () => {
-      const url = server.address();
-      server.close(() => resolve(typeof url === 'object' && url ? url.port : 0));
+      const address = server.address();
+      server.close(() => resolve(typeof address === 'object' && address ? address.port : 0));
     });
   });
 }
@@ -46,7 +46,7 @@ export async function audit(url: string): Promise<AuditResult> {
       onlyCategories: ['performance', ...categories],
     });
     if (!result || result.lhr.runtimeError)
-      throw new Error(`Lighthouse could not look at ${url}: ${result?.lhr.runtimeError?.message}`);
+      throw new Error(`Lighthouse could not audit ${url}: ${result?.lhr.runtimeError?.message}`);
     const { audits, categories: categoryResults } = result.lhr;
     const scores = Object.fromEntries(
       categories.map((name) => [name, Math.round((categoryResults[name]?.score ?? 0) * 100)]),

@@ -1,5 +1,5 @@
-// A script that simulates 60 s of `cascading` in a worker thread, and prints its time and memory use as JSON,
-// with the baseline loop's time for as many events.
+// A script that simulates 60 s of the `cascading` scenario in a worker thread. Prints JSON with its time and
+// memory use, and the time that the baseline loop needs for the same number of events.
 import { fileURLToPath } from 'node:url';
 import { getHeapStatistics } from 'node:v8';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
@@ -15,19 +15,19 @@ export interface LoadRun {
   /** Wall-clock seconds per round. `cpuSeconds` includes garbage collection. */
   readonly seconds: readonly number[];
   readonly cpuSeconds: readonly number[];
-  readonly bare: readonly number[];
+  readonly baselineSeconds: readonly number[];
   readonly events: number;
   readonly calls: number;
   /** The peak live heap, above the level before the run. */
   readonly heapMb: number;
   /** The growth of the resident set during the first run. */
-  readonly grownMb: number;
+  readonly rssGrowthMb: number;
 }
 
-const megabytes = (bytes: number): number => bytes / 2 ** 20;
+const toMegabytes = (bytes: number): number => bytes / 2 ** 20;
 const getPeakRssMb = (): number => process.resourceUsage().maxRSS / 1024;
 
-async function timed(work: () => unknown): Promise<number> {
+async function measureSeconds(work: () => unknown): Promise<number> {
   const startMs = performance.now();
   await work();
   return (performance.now() - startMs) / 1000;
@@ -36,35 +36,35 @@ async function timed(work: () => unknown): Promise<number> {
 async function measure(): Promise<LoadRun> {
   const scenario = schema.parse(await scenarioLoaders.cascading());
   await loadProtocol(scenario.protocol);
-  const [seconds, cpuSeconds, bare]: [number[], number[], number[]] = [[], [], []];
-  let [events, calls, heapMb, grownMb] = [0, 0, 0, 0];
+  const [seconds, cpuSeconds, baselineSeconds]: [number[], number[], number[]] = [[], [], []];
+  let [events, calls, heapMb, rssGrowthMb] = [0, 0, 0, 0];
   const getLiveHeapMb = (): number => {
     globalThis.gc?.();
-    return megabytes(getHeapStatistics().used_heap_size);
+    return toMegabytes(getHeapStatistics().used_heap_size);
   };
   const runRound = async (): Promise<void> => {
-    const startMs = process.cpuUsage();
-    seconds.push(await timed(() => simulate({ scenario }, { report() {} })));
-    const { user, system } = process.cpuUsage(startMs);
+    const cpuAtStart = process.cpuUsage();
+    seconds.push(await measureSeconds(() => simulate({ scenario }, { report() {} })));
+    const { user, system } = process.cpuUsage(cpuAtStart);
     cpuSeconds.push((user + system) / 1_000_000);
   };
-  const before = getLiveHeapMb();
-  const resident = process.memoryUsage().rss / 2 ** 20;
+  const initialHeapMb = getLiveHeapMb();
+  const initialRssMb = process.memoryUsage().rss / 2 ** 20;
   await runRound();
-  grownMb = getPeakRssMb() - resident;
+  rssGrowthMb = getPeakRssMb() - initialRssMb;
   // Run again with forced collections, to measure the live heap.
   const sampleHeap = () => {
-    heapMb = Math.max(heapMb, getLiveHeapMb() - before);
+    heapMb = Math.max(heapMb, getLiveHeapMb() - initialHeapMb);
   };
   const run = await simulate({ scenario }, { report: sampleHeap });
   sampleHeap();
   events = run.view.index;
   calls = run.metrics?.buckets.reduce((sum, { nodes }) => sum + countCalls(nodes), 0) ?? 0;
   for (let round = 0; round < ROUNDS; round++) {
-    bare.push(await timed(() => runBaselineLoop(events, 200)));
+    baselineSeconds.push(await measureSeconds(() => runBaselineLoop(events, 200)));
     if (round > 0) await runRound();
   }
-  return { seconds, cpuSeconds, bare, events, calls, heapMb, grownMb };
+  return { seconds, cpuSeconds, baselineSeconds, events, calls, heapMb, rssGrowthMb };
 }
 
 const countCalls = (nodes: Readonly<Record<string, { readonly callsStarted: number }>>): number =>

@@ -7,9 +7,9 @@ import { chromium } from '@playwright/test';
 import { ensureBrowser } from '../scripts/browsers.mjs';
 import { serve } from '../scripts/serve.mjs';
 import { buildPage } from './build-page';
+import type { LoadResult } from './load-in-browser';
 import type { LoadRun } from './load-in-node';
-import type { LoadResult } from './load-page';
-import { median, type Row } from './measure';
+import { median, type ReportRow } from './measure';
 
 const GOAL_SECONDS = 5;
 const GOAL_MB = 128;
@@ -24,79 +24,86 @@ function runInNode(): LoadRun {
   return JSON.parse(stdout) as LoadRun;
 }
 
-async function runInChromium(): Promise<{ results: readonly LoadResult[]; bare: readonly number[] }> {
-  const root = await buildPage('load-page.html');
+async function runInChromium(): Promise<{
+  results: readonly LoadResult[];
+  baselineSeconds: readonly number[];
+}> {
+  const root = await buildPage('load-in-browser.html');
   const server = await serve({ root, port: 0 });
   const { path } = await ensureBrowser('chromium');
   const browser = await chromium.launch({ executablePath: path, args: ['--disable-gpu'] });
-  const [results, bare]: [LoadResult[], number[]] = [[], []];
+  const [results, baselineSeconds]: [LoadResult[], number[]] = [[], []];
   try {
     const page = await browser.newPage();
-    await page.goto(`${server.url}load-page.html`);
+    await page.goto(`${server.url}load-in-browser.html`);
     await page.waitForFunction(() => 'load' in window);
     for (let round = 0; round < ROUNDS; round++) {
       const run = await page.evaluate(() => window.load.compute());
       results.push(run);
-      bare.push(await page.evaluate((events) => window.load.bare(events), run.events));
+      baselineSeconds.push(await page.evaluate((events) => window.load.timeBaseline(events), run.events));
     }
   } finally {
     await browser.close();
     await server.close();
     await rm(root, { recursive: true });
   }
-  return { results, bare };
+  return { results, baselineSeconds };
 }
 
 /** Uses CPU time where it is available, since wall time includes other processes. */
 function createSpeedRows(
   label: string,
   seconds: readonly number[],
-  bare: readonly number[],
+  baselineSeconds: readonly number[],
   cpuSeconds = seconds,
-): Row[] {
+): ReportRow[] {
   const medianSeconds = median(cpuSeconds);
-  const times = median(seconds.map((value, round) => value / (bare[round] as number)));
-  const list = (values: readonly number[]): string => values.map((value) => value.toFixed(2)).join(', ');
-  const wall = cpuSeconds === seconds ? '' : `; on the wall ${list(seconds)}`;
+  const slowdown = median(seconds.map((value, round) => value / (baselineSeconds[round] as number)));
+  const formatList = (values: readonly number[]): string =>
+    values.map((value) => value.toFixed(2)).join(', ');
+  const wallTimeText = cpuSeconds === seconds ? '' : `; wall time ${formatList(seconds)}`;
   return [
-    { label: `${label}: the bare loop, as many events`, measured: `${median(bare).toFixed(2)} s` },
+    {
+      label: `${label}: baseline loop with the same event count`,
+      measured: `${median(baselineSeconds).toFixed(2)} s`,
+    },
     {
       label: `${label}: the run and its metrics`,
-      measured: `${medianSeconds.toFixed(2)} s (${list(cpuSeconds)}${wall}), ${times.toFixed(1)} times the bare loop`,
+      measured: `${medianSeconds.toFixed(2)} s (${formatList(cpuSeconds)}${wallTimeText}), ${slowdown.toFixed(1)} times the baseline`,
       goal: `under ${GOAL_SECONDS} s`,
       isMet: medianSeconds < GOAL_SECONDS,
     },
   ];
 }
 
-export async function run(): Promise<Row[]> {
-  const node = runInNode();
-  const { results, bare } = await runInChromium();
+export async function run(): Promise<ReportRow[]> {
+  const nodeRun = runInNode();
+  const { results, baselineSeconds } = await runInChromium();
   return [
-    { label: 'events, calls', measured: `${node.events}, ${node.calls}` },
-    ...createSpeedRows('a worker thread of Node', node.seconds, node.bare, node.cpuSeconds),
+    { label: 'events, calls', measured: `${nodeRun.events}, ${nodeRun.calls}` },
+    ...createSpeedRows('Node worker thread', nodeRun.seconds, nodeRun.baselineSeconds, nodeRun.cpuSeconds),
     {
       label: 'peak live heap',
-      measured: `${node.heapMb.toFixed(0)} MB`,
+      measured: `${nodeRun.heapMb.toFixed(0)} MB`,
       goal: `under ${GOAL_MB} MB`,
-      isMet: node.heapMb < GOAL_MB,
+      isMet: nodeRun.heapMb < GOAL_MB,
     },
     {
       label: 'process growth, including garbage',
-      measured: `${node.grownMb.toFixed(0)} MB`,
+      measured: `${nodeRun.rssGrowthMb.toFixed(0)} MB`,
       goal: `under ${GOAL_MB} MB`,
-      isMet: node.grownMb < GOAL_MB,
+      isMet: nodeRun.rssGrowthMb < GOAL_MB,
     },
     ...createSpeedRows(
-      'a worker of Chromium',
+      'Chromium worker',
       results.map(({ seconds }) => seconds),
-      bare,
+      baselineSeconds,
     ),
     {
       label: 'progress reports',
-      measured: `${results[0]?.progress}`,
+      measured: `${results[0]?.progressReports}`,
       goal: 'more than 10',
-      isMet: (results[0]?.progress ?? 0) > 10,
+      isMet: (results[0]?.progressReports ?? 0) > 10,
     },
   ];
 }

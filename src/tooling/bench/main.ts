@@ -1,27 +1,28 @@
 // `npm run bench [name …]`. Benchmarks report ratios against baselines measured in the same run, because
 // absolute times depend on the machine. To add one, export `run` from a file here and list it below.
-import type { Row } from './measure';
+import type { ReportRow } from './measure';
 
-const benchmarks: Readonly<Record<string, () => Promise<{ run: () => Row[] | Promise<Row[]> }>>> = {
-  simulator: () => import('./simulator'),
-  explore: () => import('./explore'),
-  fuzz: () => import('./fuzz'),
-  checkers: () => import('./checkers'),
-  seek: () => import('./seek'),
-  scrub: () => import('./scrub'),
-  figure: () => import('./figure'),
-  playback: () => import('./playback'),
-  page: () => import('./page'),
-  verdict: () => import('./verdict'),
-  load: () => import('./load'),
-  raft: () => import('./raft'),
-};
+const benchmarks: Readonly<Record<string, () => Promise<{ run: () => ReportRow[] | Promise<ReportRow[]> }>>> =
+  {
+    simulator: () => import('./simulator'),
+    explore: () => import('./explore'),
+    fuzz: () => import('./fuzz'),
+    checkers: () => import('./checkers'),
+    seek: () => import('./seek'),
+    scrub: () => import('./scrub'),
+    figure: () => import('./figure'),
+    playback: () => import('./playback'),
+    page: () => import('./first-visit'),
+    verdict: () => import('./verdict'),
+    load: () => import('./load'),
+    raft: () => import('./raft'),
+  };
 
-const selected = process.argv.slice(2);
-const unknown = selected.filter((name) => !(name in benchmarks));
-if (unknown.length > 0) {
+const selectedNames = process.argv.slice(2);
+const unknownNames = selectedNames.filter((name) => !(name in benchmarks));
+if (unknownNames.length > 0) {
   console.error(
-    `No benchmark is called ${unknown.join(', ')}. There are: ${Object.keys(benchmarks).join(', ')}.`,
+    `No benchmark is called ${unknownNames.join(', ')}. There are: ${Object.keys(benchmarks).join(', ')}.`,
   );
   process.exit(2);
 }
@@ -33,7 +34,7 @@ if (!globalThis.gc) {
 }
 
 for (const [name, load] of Object.entries(benchmarks)) {
-  if (selected.length > 0 && !selected.includes(name)) continue;
+  if (selectedNames.length > 0 && !selectedNames.includes(name)) continue;
   const rows = await (await load()).run();
   const width = Math.max(...rows.map((row) => row.label.length));
   console.log(`\n${name}`);

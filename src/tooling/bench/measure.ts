@@ -1,9 +1,9 @@
 // Measurement helpers. Cases are interleaved, so that machine noise affects all of them, and the median round
 // is reported.
 
-export interface Row {
+export interface ReportRow {
   readonly label: string;
-  /** With its unit. */
+  /** The formatted result, with its unit. */
   readonly measured: string;
   readonly goal?: string;
   readonly isMet?: boolean;
@@ -41,14 +41,14 @@ export function timeInterleaved<Name extends string>(
 }
 
 /** Returns the median per-round ratio of `reference` to `measured`. */
-export const ratio = (reference: readonly number[], measured: readonly number[]): number =>
+export const medianRatio = (reference: readonly number[], measured: readonly number[]): number =>
   median(reference.map((time, round) => time / (measured[round] as number)));
 
 /** Creates a value, and returns it with the heap that it retains. */
-export function measureRetainedHeap<T>(make: () => T): { megabytes: number; value: T } {
+export function measureRetainedHeap<T>(create: () => T): { megabytes: number; value: T } {
   collectGarbage();
   const before = process.memoryUsage().heapUsed;
-  const value = make();
+  const value = create();
   collectGarbage();
   return { megabytes: (process.memoryUsage().heapUsed - before) / 2 ** 20, value };
 }

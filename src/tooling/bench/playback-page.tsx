@@ -10,13 +10,13 @@ import '#/ui/global.css';
 
 declare global {
   interface Window {
-    playing: {
+    playbackBench: {
       play(): void;
       pause(): void;
       seek(seconds: number): void;
       isSeeking(): boolean;
-      at(): number;
-      events(): number;
+      getTimeSeconds(): number;
+      getEventCount(): number;
       /** Requests every frame from now on, so that all are recorded. */
       requestAllFrames(): void;
     };
@@ -34,30 +34,30 @@ async function startFigure(): Promise<void> {
   const player = new Player({ scenario, module, opening, ticker: animationTicker });
   await player.loadMetrics();
   createRoot(root).render(<Figure run={player} size="lesson" />);
-  window.playing = {
+  window.playbackBench = {
     play: () => player.play(),
     pause: () => player.pause(),
     seek: (seconds) => player.seek(seconds * 1_000_000),
     isSeeking: () => player.store.getState().seekTarget !== null,
-    at: () => player.now() / 1_000_000,
-    events: () => player.store.getState().index,
-    requestAllFrames: loop,
+    getTimeSeconds: () => player.now() / 1_000_000,
+    getEventCount: () => player.store.getState().index,
+    requestAllFrames: runEmptyFrameLoop,
   };
 }
 
-function loop(): void {
-  requestAnimationFrame(loop);
+function runEmptyFrameLoop(): void {
+  requestAnimationFrame(runEmptyFrameLoop);
 }
 
 function startIdlePage(): void {
-  window.playing = {
-    play: loop,
+  window.playbackBench = {
+    play: runEmptyFrameLoop,
     pause: () => {},
     seek: () => {},
     isSeeking: () => false,
-    at: () => 0,
-    events: () => 0,
-    requestAllFrames: loop,
+    getTimeSeconds: () => 0,
+    getEventCount: () => 0,
+    requestAllFrames: runEmptyFrameLoop,
   };
 }
 

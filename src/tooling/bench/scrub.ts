@@ -5,7 +5,7 @@ import { scenarioLoaders } from '#/catalogue/loaders';
 import { nullTicker, Player } from '#/player';
 import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
-import { median, quantile, type Row } from './measure';
+import { median, quantile, type ReportRow } from './measure';
 
 const LESSONS = [
   '18-lamport',
@@ -15,11 +15,11 @@ const LESSONS = [
   '33-raft',
   '38-starting-small',
 ];
-const LAB = ['raft', 'cascading'] as const;
+const LAB_SCENARIOS = ['raft', 'cascading'] as const;
 const SEEKS = 400;
 const MAX_MS = 16;
 
-async function measureScenario(label: string, data: unknown): Promise<Row> {
+async function measureScenario(label: string, data: unknown): Promise<ReportRow> {
   const scenario = schema.parse(data) as Scenario;
   const module = await loadProtocol(scenario.protocol);
   const player = new Player({ scenario, module, ticker: nullTicker });
@@ -27,7 +27,7 @@ async function measureScenario(label: string, data: unknown): Promise<Row> {
   const startMs = performance.now();
   player.recording.advance(0);
   const events = player.recording.frontier(0);
-  const perEvent = (performance.now() - startMs) / events;
+  const msPerEvent = (performance.now() - startMs) / events;
   const { end } = player.timeScale();
   let rngState = 7;
   const times = Array.from({ length: SEEKS }, () => {
@@ -40,22 +40,22 @@ async function measureScenario(label: string, data: unknown): Promise<Row> {
     return performance.now() - seekStartMs;
   });
   const p95 = quantile(times, 0.95);
-  const inEvents = Math.round(p95 / perEvent);
+  const p95InEvents = Math.round(p95 / msPerEvent);
   return {
     label: `${label}, ${events} events`,
-    measured: `p95 ${p95.toFixed(1)} ms, median ${median(times).toFixed(1)} ms; p95 as long as ${inEvents} events take`,
+    measured: `p95 ${p95.toFixed(1)} ms, median ${median(times).toFixed(1)} ms; p95 equals simulating ${p95InEvents} events`,
     goal: `p95 under ${MAX_MS} ms`,
     isMet: p95 < MAX_MS,
   };
 }
 
-export async function run(): Promise<Row[]> {
-  const rows: Row[] = [];
+export async function run(): Promise<ReportRow[]> {
+  const rows: ReportRow[] = [];
   for (const lesson of LESSONS) {
     const { default: data } = await import(`../../../lessons/${lesson}/scenario.ts`);
     rows.push(await measureScenario(`lesson ${lesson}`, data));
   }
-  for (const name of LAB)
+  for (const name of LAB_SCENARIOS)
     rows.push(await measureScenario(`the lab’s ${name}`, await scenarioLoaders[name]()));
   return rows;
 }

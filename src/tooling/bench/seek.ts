@@ -1,8 +1,8 @@
 // Measures seek time and memory use of a long recording.
 import { type Protocol, Recording, type SimulationConfig } from '#/sim';
-import { ring, ringConfig } from '../../sim/testing/ring';
-import { fiveNodes, fiveNodesConfig } from './five-nodes';
-import { measureRetainedHeap, median, quantile, type Row } from './measure';
+import { ring, ringConfig } from '../../sim/testing/ring-protocol';
+import { createFiveNodesConfig, createForwardingProtocol } from './five-node-workloads';
+import { measureRetainedHeap, median, quantile, type ReportRow } from './measure';
 
 const EVENTS = 100_000;
 const SEEKS = 400;
@@ -23,11 +23,11 @@ function measureRecording(
   config: SimulationConfig,
   protocol: Protocol,
   maxMegabytes: number | null = MAX_MB,
-): Row[] {
+): ReportRow[] {
   const { megabytes, value: recording } = measureRetainedHeap(() => {
-    const created = new Recording(config, protocol);
-    created.advance(0);
-    return created;
+    const newRecording = new Recording(config, protocol);
+    newRecording.advance(0);
+    return newRecording;
   });
   if (recording.frontier(0) !== EVENTS) throw new Error(`${label}: the run ended early.`);
   const times = createSeekTargets().map((index) => {
@@ -36,7 +36,7 @@ function measureRecording(
     return performance.now() - startMs;
   });
   const p95 = quantile(times, 0.95);
-  const perEvent = recording.branch(0).trace.length / EVENTS;
+  const entriesPerEvent = recording.branch(0).trace.length / EVENTS;
   return [
     {
       label: `${label}: seek to a random event of ${EVENTS}`,
@@ -46,15 +46,15 @@ function measureRecording(
     },
     {
       label: `${label}: memory of the recording`,
-      measured: `${megabytes.toFixed(1)} MB, ${perEvent.toFixed(1)} entries an event`,
+      measured: `${megabytes.toFixed(1)} MB, ${entriesPerEvent.toFixed(1)} entries per event`,
       ...(maxMegabytes === null ? {} : { goal: `under ${maxMegabytes} MB`, isMet: megabytes < maxMegabytes }),
     },
   ];
 }
 
-export function run(): Row[] {
+export function run(): ReportRow[] {
   return [
-    ...measureRecording('five nodes messaging', fiveNodesConfig(EVENTS), fiveNodes(8)),
+    ...measureRecording('five nodes messaging', createFiveNodesConfig(EVENTS), createForwardingProtocol(8)),
     // This writes more trace entries than any lesson does, so it has no memory goal.
     ...measureRecording('a ring with timers and disks', ringConfig(1, EVENTS, 5), ring, null),
   ];

@@ -10,14 +10,14 @@ import { extractOperations, nodeId, Simulation } from '#/sim';
 
 export interface TimedVerdict {
   readonly verdict: CheckVerdict;
-  readonly ms: readonly number[];
+  readonly durationsMs: readonly number[];
 }
 
 declare global {
   interface Window {
     verdicts: {
       /** Returns the verdict and each round's duration. */
-      time(policy: string, models: readonly ModelName[], rounds: number): Promise<TimedVerdict>;
+      measure(policy: string, models: readonly ModelName[], rounds: number): Promise<TimedVerdict>;
     };
   }
 }
@@ -31,10 +31,13 @@ const workload = Array.from({ length: OPERATIONS }, (_, i) => ({
   op: i % 3 === 0 ? { f: 'write', value: i + 1 } : { f: 'read', value: null },
 }));
 
-/** Simulates the workload, with a 7 s partition if the policy stays available. */
+/** Simulates the workload under a replication policy. The `available` policy also gets a 7 s partition. */
 async function simulateHistory(policy: string): Promise<History> {
-  const [base, module] = [schema.parse(await scenarioLoaders.register()), await loadProtocol('register')];
-  const scenario: Scenario = { ...base, workload, stop: { atUs: 60_000_000 } };
+  const [baseScenario, module] = [
+    schema.parse(await scenarioLoaders.register()),
+    await loadProtocol('register'),
+  ];
+  const scenario: Scenario = { ...baseScenario, workload, stop: { atUs: 60_000_000 } };
   const simulation = new Simulation(
     buildConfig(scenario, module, { knobs: { policy } }),
     module.protocol,
@@ -45,17 +48,18 @@ async function simulateHistory(policy: string): Promise<History> {
   ]);
   if (policy === 'available') {
     simulation.apply({ verb: 'cut', links });
-    simulation.run(12_000_000).apply({ verb: 'mend', links });
+    simulation.run(12_000_000).apply({ verb: 'heal', links });
   }
   const history = buildHistory(policy, extractOperations(simulation.run().trace), module);
-  if (history?.operations.length !== OPERATIONS) throw new Error(`${policy}: not ${OPERATIONS} operations.`);
+  if (history?.operations.length !== OPERATIONS)
+    throw new Error(`${policy}: expected ${OPERATIONS} operations.`);
   return history;
 }
 
 window.verdicts = {
-  async time(policy, models, rounds) {
+  async measure(policy, models, rounds) {
     const history = await simulateHistory(policy);
-    const ms: number[] = [];
+    const durationsMs: number[] = [];
     let verdict: CheckVerdict = 'unknown';
     for (let round = -3; round < rounds; round++) {
       const startMs = performance.now();
@@ -63,11 +67,11 @@ window.verdicts = {
         checkHistory(history, 'register', model, { budget: { steps: 200_000 } }),
       );
       const elapsedMs = performance.now() - startMs;
-      if (round >= 0) ms.push(elapsedMs);
+      if (round >= 0) durationsMs.push(elapsedMs);
       verdict = results[0]?.verdict ?? 'unknown';
       // Yield, so that the browser does its own work between rounds.
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
-    return { verdict, ms };
+    return { verdict, durationsMs };
   },
 };

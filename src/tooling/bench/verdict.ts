@@ -5,7 +5,7 @@ import { modelNames } from '../../checkers';
 import { ensureBrowser } from '../scripts/browsers.mjs';
 import { serve } from '../scripts/serve.mjs';
 import { buildPage } from './build-page';
-import { median, quantile, type Row } from './measure';
+import { median, quantile, type ReportRow } from './measure';
 
 const ROUNDS = 15;
 const GOAL_MS = 50;
@@ -13,12 +13,12 @@ const GOAL_MS = 50;
 /** The models that a figure checks, strongest first. */
 const figureModels = modelNames.filter((model) => model !== 'convergent');
 
-export async function run(): Promise<Row[]> {
+export async function run(): Promise<ReportRow[]> {
   const root = await buildPage('verdict-page.html');
   const server = await serve({ root, port: 0 });
   const { path } = await ensureBrowser('chromium');
   const browser = await chromium.launch({ executablePath: path, args: ['--disable-gpu'] });
-  const rows: Row[] = [];
+  const rows: ReportRow[] = [];
   try {
     const page = await browser.newPage();
     await page.goto(`${server.url}verdict-page.html`);
@@ -28,11 +28,11 @@ export async function run(): Promise<Row[]> {
         ['linearizable', ['linearizable']],
         ['all ten models', figureModels],
       ] as const) {
-        const { verdict, ms } = await page.evaluate(
-          ({ policy: p, models: m, rounds }) => window.verdicts.time(p, m, rounds),
+        const { verdict, durationsMs } = await page.evaluate(
+          ({ policy, models, rounds }) => window.verdicts.measure(policy, models, rounds),
           { policy, models: [...models], rounds: ROUNDS },
         );
-        const [medianMs, p90Ms] = [median(ms), quantile(ms, 0.9)];
+        const [medianMs, p90Ms] = [median(durationsMs), quantile(durationsMs, 0.9)];
         rows.push({
           label: `200 operations, ${policy}, ${label}`,
           measured: `${medianMs.toFixed(1)} ms, p90 ${p90Ms.toFixed(1)} ms${models.length === 1 ? `: ${verdict}` : ''}`,

@@ -67,7 +67,7 @@ function checkLink(file: SourceFile, target: string, files: readonly SourceFile[
   return null;
 }
 
-function check(files: readonly SourceFile[]): Violation[] {
+function findBrokenLinks(files: readonly SourceFile[]): Violation[] {
   return files
     .filter(({ path }) => isMarkdown(path) && !isLintSource(path))
     .flatMap((file) => {
@@ -82,7 +82,7 @@ function check(files: readonly SourceFile[]): Violation[] {
 export const linkRule: Rule = {
   name: 'no broken links',
   fix: 'link to an existing file, heading or lesson, or to an https URL',
-  check,
+  check: findBrokenLinks,
   invalid: [
     example('a missing file', 'README.md', 'See [the simulator](src/sim/README.md).'),
     example('a missing heading', 'README.md', '# Start\n\nSee [below](#finish).'),

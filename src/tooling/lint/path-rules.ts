@@ -2,7 +2,7 @@
 
 import { example, type Rule } from './rule';
 
-const project = (title: string, ...paths: string[]) => ({
+const multiFileExample = (title: string, ...paths: string[]) => ({
   title,
   files: paths.map((path) => ({ path, text: '' })),
 });
@@ -24,12 +24,17 @@ const caseCollisions: Rule = {
     });
   },
   invalid: [
-    project('a component and a module', 'src/Spans.tsx', 'src/spans.ts'),
-    project('two tests', 'src/Charts.test.tsx', 'src/charts.test.ts'),
-    project('a component and a folder', 'src/Log.tsx', 'src/log/index.ts'),
+    multiFileExample('a component and a module', 'src/Spans.tsx', 'src/spans.ts'),
+    multiFileExample('two tests', 'src/Charts.test.tsx', 'src/charts.test.ts'),
+    multiFileExample('a component and a folder', 'src/Log.tsx', 'src/log/index.ts'),
   ],
   valid: [
-    project('a component with its styles and test', 'src/Log.tsx', 'src/Log.module.css', 'src/log.test.ts'),
+    multiFileExample(
+      'a component with its styles and test',
+      'src/Log.tsx',
+      'src/Log.module.css',
+      'src/log.test.ts',
+    ),
   ],
 };
 

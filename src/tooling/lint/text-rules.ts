@@ -75,6 +75,9 @@ const JARGON = [
   'whoever',
   'in vain',
   'house rule',
+  'mend',
+  'patience',
+  'time-out',
 ];
 
 /** Matches a term, or its plural, as a word or as part of a camelCase, kebab-case or UPPER_CASE name. */
@@ -86,11 +89,15 @@ function toWordPattern(term: string): string {
   return `(?:(?<![a-zA-Z])(?:${lower}|${camel})|${pascal}|${sentence})s?(?![a-z])|(?<![A-Z])${lower.toUpperCase()}S?(?![A-Z])`;
 }
 
+/** Migrations of saved progress have to spell the old names. */
+const isMigration = (path: string) => /^src\/lesson\/progress\/(?:migrations|run-renames)\./.test(path);
+
 const jargon: Rule = {
   name: 'no project-specific jargon in code',
   fix: 'use the standard technical term',
-  check: forbid(new RegExp(JARGON.map(toWordPattern).join('|'), 'g'), (path) =>
-    /^(?:src|e2e)\/.*\.(?:tsx?|m?js|css)$/.test(path),
+  check: forbid(
+    new RegExp(JARGON.map(toWordPattern).join('|'), 'g'),
+    (path) => /^(?:src|e2e)\/.*\.(?:tsx?|m?js|css)$/.test(path) && !isMigration(path),
   ),
   invalid: [
     example('a comment', 'src/sim/a.ts', '// Whoever asks waits.'),
@@ -98,7 +105,10 @@ const jargon: Rule = {
     example('a constant', 'e2e/a.spec.ts', 'const MAX_ORDEALS = 3;'),
     example('a phrase in a name', 'src/sim/a.ts', 'const inVain = 0;'),
   ],
-  valid: [example('a longer word', 'src/sim/a.ts', '// A bestseller, a storyteller and a newline.')],
+  valid: [
+    example('a longer word', 'src/sim/a.ts', '// A bestseller, a storyteller and a newline.'),
+    example('a migration', 'src/lesson/progress/migrations.ts', "const old = 'mend';"),
+  ],
 };
 
 export const textRules: readonly Rule[] = [

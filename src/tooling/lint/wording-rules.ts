@@ -90,9 +90,6 @@ const UNCLEAR_PHRASES: readonly (readonly [pattern: RegExp, replacement: string,
   [/\bbring(?:s|ing)? it about\b/gi, 'make', 'Bring it about that both fail.'],
 ];
 
-/** Identifiers that are stored in runs, links or saved progress. The UI never shows them as they are. */
-const SERIALIZED_NAMES = /^time-out of (?:(?:call )?\d+)?$|\btime-out, \d charges?(?=$|')|^turned away$/g;
-
 const CHECKED_PATHS = /^(?:lessons\/.*\.(?:mdx|ts)|src\/.*\.tsx?|.*(?:README|CONTRIBUTING|CHANGELOG)\.md)$/;
 
 const plainLanguage: Rule = {
@@ -105,7 +102,6 @@ const plainLanguage: Rule = {
         findReadableText(file)
           // A string without a space is an identifier, not prose.
           .filter(({ text }) => /\S\s+\S/.test(text))
-          .map(({ text, offset }) => ({ text: text.replace(SERIALIZED_NAMES, blankOut), offset }))
           .flatMap((span) =>
             UNCLEAR_PHRASES.flatMap(([pattern, replacement]) =>
               findMatches(file, span, pattern, `write ${replacement}`),
@@ -124,8 +120,7 @@ const plainLanguage: Rule = {
     ),
   ],
   valid: [
-    example('an identifier', 'src/sim/a.ts', "const verb = 'mend';"),
-    example('a serialized name', 'src/protocols/a.ts', "const timer = 'time-out of ';"),
+    example('an identifier', 'src/sim/a.ts', "const verb = 'heal';"),
     example('standard terms', 'lessons/01-a/lesson.mdx', 'Any replica may answer, at 50 calls per second.'),
     example('"one" as a number', 'lessons/01-a/lesson.mdx', 'Ask this one again: one reply is enough.'),
   ],

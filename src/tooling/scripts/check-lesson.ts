@@ -6,9 +6,9 @@
 import { execFile } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { program } from 'commander';
-import type { Verdict } from '#/course/verify/verdict';
+import type { ItemVerdict } from '#/course/verify/verdict';
 import { lint, projectRoot, readProjectFiles, rules } from '../lint/lint';
-import { parseFrontMatter } from '../vite/front-matter';
+import { parseFrontMatter } from '../vite/read-lessons';
 import { countWords } from '../vite/reading-time';
 
 interface ProcessResult {
@@ -35,9 +35,9 @@ async function runTool(path: string, ...args: string[]): Promise<readonly string
 async function verifyLesson(slug: string): Promise<readonly string[]> {
   const { stdout, output } = await runNode('--import', 'tsx', 'src/cli/main.ts', 'verify', slug, '--json');
   if (stdout === '') return [output];
-  const verdicts: Verdict[] = JSON.parse(stdout);
+  const verdicts: ItemVerdict[] = JSON.parse(stdout);
   return verdicts
-    .filter(({ verdict }) => verdict !== 'held')
+    .filter(({ verdict }) => verdict !== 'passed')
     .map(
       ({ kind, id, verdict, detail }) =>
         `${kind} ${id}: ${verdict === 'unknown' ? 'unknown. ' : ''}${detail}`,

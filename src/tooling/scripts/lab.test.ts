@@ -16,11 +16,11 @@ writeFileSync(
   '[{:process 0 :type :invoke :f :write :value 1} {:process 0 :type :ok :f :write :value 1}]',
 );
 
-const lab = (...args: string[]) =>
+const runLab = (...args: string[]) =>
   spawnSync(process.execPath, ['src/tooling/scripts/lab.mjs', ...args], { encoding: 'utf8' });
 
 function checkHistory(): void {
-  const { status, stdout, stderr } = lab('check', historyFile, '--json');
+  const { status, stdout, stderr } = runLab('check', historyFile, '--json');
   expect([status, stderr]).toEqual([0, '']);
   expect(JSON.parse(stdout)).toMatchObject([{ results: { linearizable: { verdict: 'ok' } } }]);
 }
@@ -52,7 +52,7 @@ describe('the lab launcher', () => {
   });
 
   it('runs other commands from source', () => {
-    const { status, stdout } = lab('schema', 'check');
+    const { status, stdout } = runLab('schema', 'check');
     expect(status).toBe(0);
     expect(JSON.parse(stdout)).toHaveProperty('$schema');
   });

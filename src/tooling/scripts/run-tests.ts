@@ -104,7 +104,10 @@ async function runCli<Entry>(
   };
 }
 
-/** Hands results for the whole course to the build, which publishes them. */
+/**
+ * Saves results in a file and puts its path in an environment variable, so that the build can publish them.
+ * Skipped if only one lesson is tested.
+ */
 function passToBuild(variable: string, name: string, data: unknown): void {
   if (lesson) return;
   const path = prepareReport(name);
@@ -115,7 +118,7 @@ function passToBuild(variable: string, name: string, data: unknown): void {
 const stages = {
   lint: () =>
     runChecks(
-      'src/tooling/scripts/check-lock.mjs',
+      'src/tooling/scripts/check-lockfile.mjs',
       'node_modules/@biomejs/biome/bin/biome ci --colors=off .',
       'node_modules/knip/bin/knip.js --config=.config/knip.ts --no-progress',
       // Without tests as entry points, this finds the files that only tests import.
@@ -140,7 +143,7 @@ const stages = {
     const folder = lessonFolders.find((name) => name.slice(3) === lesson);
     const scenario = folder && (await import(`../../../lessons/${folder}/scenario.ts`)).default.name;
     const { entries, counts } = await runCli<FuzzResult>('fuzz-report', scenario, (reports) => {
-      // Surviving the fuzzer without an exception is a check too, also for a scenario that guarantees nothing.
+      // Each scenario that is fuzzed without an exception also counts as one passed check.
       const { passed, failed } = countFuzzResults(reports);
       return { passed: passed + reports.length, failed };
     });
@@ -180,10 +183,10 @@ program
   .parse();
 const { full, lesson, build } = program.opts<{ full?: true; lesson?: string; build: boolean }>();
 
-const defaults = (full ? ALL_STAGES : QUICK_STAGES).filter(
+const defaultStages = (full ? ALL_STAGES : QUICK_STAGES).filter(
   (stage) => !lesson || LESSON_STAGES.includes(stage),
 );
-const selected = new Set(program.args.length > 0 ? program.args : defaults);
+const selected = new Set(program.args.length > 0 ? program.args : defaultStages);
 if (!build) selected.delete('build');
 else if (BROWSER_STAGES.some((stage) => selected.has(stage))) selected.add('build');
 
@@ -200,7 +203,7 @@ for (const stage of ALL_STAGES.filter((name) => selected.has(name))) {
   results.set(stage, { ...counts, seconds: Math.round((performance.now() - startMs) / 1000) });
 }
 
-const total = (key: keyof Counts) => [...results.values()].reduce((sum, counts) => sum + counts[key], 0);
+const sumCounts = (key: keyof Counts) => [...results.values()].reduce((sum, counts) => sum + counts[key], 0);
 console.table(Object.fromEntries(results));
-console.log(`${total('passed')} passed, ${total('failed')} failed`);
-process.exitCode = total('failed') > 0 ? 1 : 0;
+console.log(`${sumCounts('passed')} passed, ${sumCounts('failed')} failed`);
+process.exitCode = sumCounts('failed') > 0 ? 1 : 0;

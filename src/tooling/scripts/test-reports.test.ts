@@ -23,9 +23,9 @@ it('counts skipped browser tests as failures and retried ones as passes', () => 
 });
 
 it('counts an unknown verdict as a failure', () => {
-  expect(countVerdicts(['held', 'unknown', 'failed'].map((verdict) => ({ lesson: 'cap', verdict })))).toEqual(
-    { passed: 1, failed: 2 },
-  );
+  expect(
+    countVerdicts(['passed', 'unknown', 'failed'].map((verdict) => ({ lesson: 'cap', verdict }))),
+  ).toEqual({ passed: 1, failed: 2 });
 });
 
 it('fails guaranteed properties that are violated or undecided, and ignores the others', () => {

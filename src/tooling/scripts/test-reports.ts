@@ -40,7 +40,7 @@ export interface LessonVerdict {
 }
 
 export const countVerdicts = (verdicts: readonly LessonVerdict[]): Counts =>
-  countResults(verdicts.map(({ verdict }) => verdict === 'held'));
+  countResults(verdicts.map(({ verdict }) => verdict === 'passed'));
 
 export interface FuzzResult {
   readonly properties: {

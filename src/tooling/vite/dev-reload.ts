@@ -7,14 +7,14 @@ import { join } from 'node:path';
 import type { Plugin, ViteDevServer } from 'vite';
 
 /** Vite starts watching files and serving the bundle shortly after the last plugin hook. */
-const AFTER_BUNDLE_MS = 500;
+const POST_BUNDLE_DELAY_MS = 500;
 
 /** Returns a fingerprint of all source files and their modification times. */
 const fingerprintSources = (root: string): string =>
   ['lessons', 'src']
-    .flatMap((top) =>
-      readdirSync(join(root, top), { recursive: true, encoding: 'utf8' }).map((path) =>
-        join(root, top, path),
+    .flatMap((directory) =>
+      readdirSync(join(root, directory), { recursive: true, encoding: 'utf8' }).map((path) =>
+        join(root, directory, path),
       ),
     )
     .map((file) => `${file} ${statSync(file, { throwIfNoEntry: false })?.mtimeMs}`)
@@ -42,7 +42,7 @@ export function devReload(): Plugin {
       if (error) wasBroken = true;
     },
     generateBundle() {
-      setTimeout(handleBundle, AFTER_BUNDLE_MS);
+      setTimeout(handleBundle, POST_BUNDLE_DELAY_MS);
     },
   };
 }

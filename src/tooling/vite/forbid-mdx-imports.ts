@@ -11,11 +11,11 @@ interface File {
 
 export function forbidMdxImports() {
   return (tree: Node, file: File): void => {
-    const code = tree.children?.find((node) => node.type === 'mdxjsEsm');
-    if (code === undefined) return;
-    const location = `${file.path ?? 'A lesson'}, line ${code.position?.start.line ?? '?'}`;
+    const esmNode = tree.children?.find((node) => node.type === 'mdxjsEsm');
+    if (esmNode === undefined) return;
+    const location = `${file.path ?? 'A lesson'}, line ${esmNode.position?.start.line ?? '?'}`;
     throw new Error(
-      `${location}: a lesson's page imports and exports nothing. Put data in scenario.ts or lesson.ts.`,
+      `${location}: a lesson's MDX must not contain import or export. Put data in scenario.ts or lesson.ts.`,
     );
   };
 }

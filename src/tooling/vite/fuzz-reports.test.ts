@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { validateReports } from './fuzz-reports';
 
-const createReports = (change: object = {}, overrides: object = {}) => ({
+const createReports = (propertyOverrides: object = {}, overrides: object = {}) => ({
   commit: '054c4c1',
   scenarios: [
     {
@@ -13,7 +13,7 @@ const createReports = (change: object = {}, overrides: object = {}) => ({
           schedules: 1_000,
           violatedBy: null,
           hasUndecided: false,
-          ...change,
+          ...propertyOverrides,
         },
       ],
       events: 5,

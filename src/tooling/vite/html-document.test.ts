@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { type PageParts, renderDocument, renderNotFoundDocument, renderShellDocument } from './html-document';
+import { type PageData, renderDocument, renderNotFoundDocument, renderShellDocument } from './html-document';
 
 const template = `<head><!--policy--><!--page head--><!--boot-->
 <link rel="icon" href="./icon.svg" /><script type="module" crossorigin src="./assets/a.js"></script>
 <link rel="stylesheet" crossorigin href="./assets/a.css"></head><body><div id="root"><!--page--></div></body>`;
 
-const parts: PageParts = {
+const page: PageData = {
   path: 'learn/neither/',
   html: '<main>$1 & words</main>',
   title: 'A "title" & more',
@@ -17,13 +17,13 @@ const parts: PageParts = {
 };
 
 describe('renderDocument', () => {
-  const html = renderDocument(template, parts);
+  const html = renderDocument(template, page);
 
   it('makes every URL relative to the base', () => {
     expect(html).toContain('href="../../icon.svg"');
     expect(html).toContain('<link rel="stylesheet" href="../../assets/a.css" />');
     expect(html).not.toContain('="./');
-    expect(renderDocument(template, { ...parts, path: '' })).toContain('href="./assets/a.css"');
+    expect(renderDocument(template, { ...page, path: '' })).toContain('href="./assets/a.css"');
   });
 
   it('loads no script before the first paint', () => {
@@ -38,26 +38,26 @@ describe('renderDocument', () => {
 
   it('makes preview URLs absolute only if the site URL is known', () => {
     expect(html).toContain('content="../../preview.png"');
-    const withSite = renderDocument(template, { ...parts, site: 'https://lab.example/x/' });
+    const withSite = renderDocument(template, { ...page, site: 'https://lab.example/x/' });
     expect(withSite).toContain('content="https://lab.example/x/preview.png"');
     expect(withSite).toContain('property="og:url" content="https://lab.example/x/learn/neither/"');
   });
 
   it('throws if the page would violate the CSP', () => {
-    expect(() => renderDocument(template, { ...parts, html: '<p style="color:red">' })).toThrow(
+    expect(() => renderDocument(template, { ...page, html: '<p style="color:red">' })).toThrow(
       /\/learn\/neither\/: .*inline style/,
     );
   });
 });
 
 it('404.html requests nothing before it has found the base', () => {
-  const html = renderNotFoundDocument(template, parts);
+  const html = renderNotFoundDocument(template, page);
   expect(html).toContain('data-entry="assets/a.js" data-styles="assets/a.css"');
   expect(html.replace(/<noscript>.*<\/noscript>/, '')).not.toContain('rel="stylesheet"');
 });
 
 it('shell.html is two folders deep, and has no page content', () => {
-  const html = renderShellDocument(template, parts);
+  const html = renderShellDocument(template, page);
   expect(html).toContain('data-entry="../../assets/a.js"');
   expect(html).toContain('data-path="-/-/"');
   expect(html).not.toContain('words');

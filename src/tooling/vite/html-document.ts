@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createPolicy, findCspViolation } from './csp';
 
-export interface PageParts {
+export interface PageData {
   /** The path relative to the base, such as 'learn/neither/'. */
   path: string;
   html: string;
@@ -36,19 +36,19 @@ export function readBootScript(): string {
  * Returns the full HTML of a page.
  * @throws If the page would violate the CSP.
  */
-export function renderDocument(template: string, parts: PageParts): string {
-  const toBase = '../'.repeat(parts.path.split('/').length - 1) || './';
+export function renderDocument(template: string, page: PageData): string {
+  const toBase = '../'.repeat(page.path.split('/').length - 1) || './';
   const boot = readBootScript();
-  const attributes = `data-entry="${toBase}${parts.entry}" data-chunks="${parts.chunks.map((file) => toBase + file).join(' ')}"`;
+  const attributes = `data-entry="${toBase}${page.entry}" data-chunks="${page.chunks.map((file) => toBase + file).join(' ')}"`;
   return fillTemplate(
     template,
-    parts,
+    page,
     toBase,
     [boot],
     [
       `<script ${attributes}>${boot}</script>`,
-      ...parts.styles.map((file) => `<link rel="stylesheet" href="${toBase}${file}" />`),
-      ...parts.fonts.map(
+      ...page.styles.map((file) => `<link rel="stylesheet" href="${toBase}${file}" />`),
+      ...page.fonts.map(
         (file) => `<link rel="preload" href="${toBase}${file}" as="font" type="font/woff2" crossorigin />`,
       ),
     ],
@@ -56,20 +56,20 @@ export function renderDocument(template: string, parts: PageParts): string {
 }
 
 /** Returns 404.html. It can be served at any depth, so a script finds the base before requesting anything. */
-export function renderNotFoundDocument(template: string, parts: PageParts): string {
+export function renderNotFoundDocument(template: string, page: PageData): string {
   const [boot, findBase] = [
     readBootScript(),
     readInlineScript(new URL('../../app/boot/find-base.js', import.meta.url)),
   ];
   return fillTemplate(
     template,
-    parts,
+    page,
     './',
     [boot, findBase],
     [
       `<script>${boot}</script>`,
-      `<script data-entry="${parts.entry}" data-styles="${parts.styles.join(' ')}">${findBase}</script>`,
-      `<noscript>${parts.styles.map((file) => `<link rel="stylesheet" href="./${file}" />`).join('')}</noscript>`,
+      `<script data-entry="${page.entry}" data-styles="${page.styles.join(' ')}">${findBase}</script>`,
+      `<noscript>${page.styles.map((file) => `<link rel="stylesheet" href="./${file}" />`).join('')}</noscript>`,
       `<meta name="robots" content="noindex" />`,
     ],
   );
@@ -79,50 +79,50 @@ export function renderNotFoundDocument(template: string, parts: PageParts): stri
  * Returns shell.html, the service worker's offline fallback for lesson and embed pages. It is empty, and the
  * client renders the page that the URL names.
  */
-export function renderShellDocument(template: string, parts: PageParts): string {
+export function renderShellDocument(template: string, page: PageData): string {
   const html = '<p class="text">Opening the page…</p>';
-  return renderDocument(template, { ...parts, path: '-/-/', title: 'Faultline', html });
+  return renderDocument(template, { ...page, path: '-/-/', title: 'Faultline', html });
 }
 
 function fillTemplate(
   template: string,
-  parts: PageParts,
+  page: PageData,
   toBase: string,
   scripts: string[],
-  boot: string[],
+  bootTags: string[],
 ): string {
-  const problem = findCspViolation(parts.html);
-  if (problem) throw new Error(`/${parts.path}: ${problem}`);
-  const document = stripBundlerTags(template)
+  const violation = findCspViolation(page.html);
+  if (violation) throw new Error(`/${page.path}: ${violation}`);
+  const html = stripBundlerTags(template)
     .replaceAll(/(href|src)="\.\//g, `$1="${toBase}`)
-    .replace('<div id="root">', `<div id="root" data-path="${escapeHtml(parts.path)}">`);
+    .replace('<div id="root">', `<div id="root" data-path="${escapeHtml(page.path)}">`);
   return Object.entries({
     policy: `<meta http-equiv="Content-Security-Policy" content="${createPolicy(scripts)}" />`,
-    'page head': renderHeadTags(parts, toBase).join('\n    '),
-    boot: boot.join('\n    '),
-    page: parts.html,
-  }).reduce((text, [placeholder, content]) => text.replace(`<!--${placeholder}-->`, () => content), document);
+    'page head': renderHeadTags(page, toBase).join('\n    '),
+    boot: bootTags.join('\n    '),
+    page: page.html,
+  }).reduce((text, [placeholder, content]) => text.replace(`<!--${placeholder}-->`, () => content), html);
 }
 
-function renderHeadTags({ title, description, path, site }: PageParts, toBase: string): string[] {
-  const preview = site === undefined ? `${toBase}preview.png` : `${site}preview.png`;
-  const property = (name: string, value: string) =>
+function renderHeadTags({ title, description, path, site }: PageData, toBase: string): string[] {
+  const previewUrl = site === undefined ? `${toBase}preview.png` : `${site}preview.png`;
+  const renderMetaProperty = (name: string, value: string) =>
     `<meta property="${name}" content="${escapeHtml(value)}" />`;
   return [
     `<title>${escapeHtml(title)}</title>`,
     `<meta name="description" content="${escapeHtml(description)}" />`,
-    property('og:site_name', 'Faultline'),
-    property('og:type', path.startsWith('learn/') ? 'article' : 'website'),
-    property('og:title', title),
-    property('og:description', description),
-    property('og:image', preview),
-    property('og:image:width', '1200'),
-    property('og:image:height', '630'),
-    property(
+    renderMetaProperty('og:site_name', 'Faultline'),
+    renderMetaProperty('og:type', path.startsWith('learn/') ? 'article' : 'website'),
+    renderMetaProperty('og:title', title),
+    renderMetaProperty('og:description', description),
+    renderMetaProperty('og:image', previewUrl),
+    renderMetaProperty('og:image:width', '1200'),
+    renderMetaProperty('og:image:height', '630'),
+    renderMetaProperty(
       'og:image:alt',
       'A network of three nodes above a timeline of its messages: the reply to A was lost at a cut link.',
     ),
-    ...(site === undefined ? [] : [property('og:url', site + path)]),
+    ...(site === undefined ? [] : [renderMetaProperty('og:url', site + path)]),
     '<meta name="twitter:card" content="summary_large_image" />',
   ];
 }

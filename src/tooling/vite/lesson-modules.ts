@@ -6,18 +6,18 @@
  */
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
-import { type LessonFolder, readLessons, toListedLesson } from './front-matter';
 import { type ClaimResult, loadClaimResults } from './lesson-verification';
+import { type LessonFolder, readLessons, toListedLesson } from './read-lessons';
 
 const indexId = '\0virtual:lessons';
 const loadersId = '\0virtual:lesson-loaders';
 const scenariosId = '\0virtual:lesson-scenarios';
-const lessonId = '\0virtual:lesson/';
+const lessonIdPrefix = '\0virtual:lesson/';
 
 /** Puts a lesson's slug in its chunk name, so that a new service worker can tell which lessons were cached. */
 export const chunkFileNames = ({ facadeModuleId: id }: { facadeModuleId?: string | null }): string =>
-  id?.startsWith(lessonId)
-    ? `assets/lesson.${id.slice(lessonId.length)}.[hash].js`
+  id?.startsWith(lessonIdPrefix)
+    ? `assets/lesson.${id.slice(lessonIdPrefix.length)}.[hash].js`
     : 'assets/[name]-[hash].js';
 
 export function lessonModules(): Plugin {
@@ -42,14 +42,14 @@ export function lessonModules(): Plugin {
         }
         if (id === loadersId) {
           const loaders = readLessons(root).map(
-            (l) => `${JSON.stringify(l.slug)}: () => import('virtual:lesson/${l.slug}')`,
+            (lesson) => `${JSON.stringify(lesson.slug)}: () => import('virtual:lesson/${lesson.slug}')`,
           );
           return `export const lessonLoaders = { ${loaders.join(', ')} };`;
         }
         if (id === scenariosId) return generateScenariosModule(readLessons(root));
-        if (!id.startsWith(lessonId)) return undefined;
-        const lesson = readLessons(root, id.slice(lessonId.length))[0];
-        if (!lesson) throw new Error(`There is no lesson called ${id.slice(lessonId.length)}.`);
+        if (!id.startsWith(lessonIdPrefix)) return undefined;
+        const lesson = readLessons(root, id.slice(lessonIdPrefix.length))[0];
+        if (!lesson) throw new Error(`There is no lesson called ${id.slice(lessonIdPrefix.length)}.`);
         this.addWatchFile(join(root, lesson.folder, 'lesson.mdx'));
         return generateLessonModule(lesson, isBuild ? await loadClaimResults(root, lesson.slug) : {});
       },

@@ -24,7 +24,7 @@ interface Verdict extends ClaimResult {
 export function parseClaimResults(output: string, slug: string): Record<string, ClaimResult> {
   const verdicts = (JSON.parse(output) as Verdict[]).filter(({ lesson }) => lesson === slug);
   if (verdicts.length === 0) throw new Error(`Verification gave no verdicts for ${slug}.`);
-  const failures = verdicts.filter((v) => v.verdict !== 'held');
+  const failures = verdicts.filter((v) => v.verdict !== 'passed');
   if (failures.length > 0) {
     throw new Error(failures.map((v) => `${v.kind} ${v.id}: ${v.verdict}. ${v.detail}`).join('\n'));
   }

@@ -32,18 +32,18 @@ export async function collectNotices(root: string): Promise<string> {
   const bundled = Object.entries(packages).filter(
     ([path, { dev, optional }]) => path !== '' && ((!dev && !optional) || WORKBOX_RUNTIME.test(path)),
   );
-  const parts = await Promise.all(
+  const notices = await Promise.all(
     bundled.map(async ([path, { version, license }]) => {
       const name = path.slice(path.lastIndexOf('node_modules/') + 'node_modules/'.length);
       return `${name} ${version} (${license})\n\n${await readNotice(join(root, path))}`;
     }),
   );
   const separator = `\n\n${'-'.repeat(72)}\n\n`;
-  return ['Faultline is built with these packages. Their licences follow.', ...parts].join(separator);
+  return ['Faultline is built with these packages. Their licences follow.', ...notices].join(separator);
 }
 
 async function readNotice(folder: string): Promise<string> {
   const file = (await readdir(folder)).find((name) => /^licen[cs]e(\.|$)/i.test(name));
-  if (file === undefined) throw new Error(`${folder} has no licence file, so the site can't carry it.`);
+  if (file === undefined) throw new Error(`${folder} has no licence file, so it cannot be bundled.`);
   return (await readFile(join(folder, file), 'utf8')).trim();
 }

@@ -8,7 +8,7 @@ import { basename, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
 import {
-  type PageParts,
+  type PageData,
   readBootScript,
   renderDocument,
   renderNotFoundDocument,
@@ -17,7 +17,7 @@ import {
 import { chunkFileNames } from './lesson-modules';
 import { parseStyles, toStandaloneSvg } from './standalone-svg';
 
-type App = typeof import('../../app/prerender');
+type PrerenderModule = typeof import('../../app/prerender');
 
 export function prerender(): Plugin[] {
   return [injectBootScript(), writePages()];
@@ -44,8 +44,12 @@ function writePages(): Plugin {
         modulePreload: { polyfill: false },
         reportCompressedSize: false,
         rolldownOptions: {
-          // The lesson plugin waits for verification, which the bundler would report as a slow plugin.
-          checks: { bundlerTimings: false },
+          checks: {
+            // The lesson plugin waits for verification, which the bundler would report as a slow plugin.
+            bundlerTimings: false,
+            // lucide-react has "use client" directives, which only matter to React Server Components.
+            moduleLevelDirective: false,
+          },
           onLog: (level, log, report) => report(level === 'warn' ? 'error' : level, log),
         },
       },
@@ -70,7 +74,7 @@ function writePages(): Plugin {
                     },
                     {
                       name: 'figure-format',
-                      test: /src[\\/]figure[\\/](?:format[\\/](?:time|entries|commands)|network[\\/]text-metrics|timeline[\\/]tape[\\/](?:text-width|trace-spans))\.ts$/,
+                      test: /src[\\/]figure[\\/](?:format[\\/](?:time|entries|commands)|network[\\/]text-metrics|timeline[\\/]events[\\/](?:text-width|trace-spans))\.ts$/,
                     },
                     { name: 'author', test: /src[\\/]course[\\/]author[\\/]/ },
                   ],
@@ -103,47 +107,63 @@ function writePages(): Plugin {
         await builder.build(client);
         await builder.build(ssr);
         const root = builder.config.root;
-        const app: App = await import(pathToFileURL(join(root, '.cache/prerender/prerender.js')).href);
+        const app: PrerenderModule = await import(
+          pathToFileURL(join(root, '.cache/prerender/prerender.js')).href
+        );
         const dist = join(root, 'dist');
-        const [sheet] = (await readdir(join(dist, 'assets'))).filter((file) => file.endsWith('.css'));
-        if (sheet === undefined) throw new Error('The bundle has no styles.');
-        const count = await writeAll(app, new ChunkGraph(chunks), `assets/${sheet}`, dist);
-        const imageCount = await writeLessonImages(app, `assets/${sheet}`, dist);
+        const [styleSheet] = (await readdir(join(dist, 'assets'))).filter((file) => file.endsWith('.css'));
+        if (styleSheet === undefined) throw new Error('The bundle has no styles.');
+        const count = await writeHtmlFiles(app, new ChunkGraph(chunks), `assets/${styleSheet}`, dist);
+        const imageCount = await writeLessonImages(app, `assets/${styleSheet}`, dist);
         builder.config.logger.info(`${count} pages and ${imageCount} images written.`);
       },
     },
   };
 }
 
-async function writeAll(app: App, files: ChunkGraph, sheet: string, dist: string): Promise<number> {
+async function writeHtmlFiles(
+  app: PrerenderModule,
+  chunkGraph: ChunkGraph,
+  styleSheet: string,
+  dist: string,
+): Promise<number> {
   const template = await readFile(join(dist, 'index.html'), 'utf8');
   const fonts = app.preloadedFonts.map((url) => `assets/${basename(url)}`);
   const site = process.env.FAULTLINE_URL?.replace(/\/*$/, '/');
-  const getParts = async (path: string): Promise<PageParts> => {
+  const getPageData = async (path: string): Promise<PageData> => {
     const { modules, ...rendered } = await app.renderPage(path);
-    return { path, ...rendered, ...files.getPageChunks(modules), styles: [sheet], fonts, site };
+    return { path, ...rendered, ...chunkGraph.getPageChunks(modules), styles: [styleSheet], fonts, site };
   };
   const paths = await app.listPaths();
   for (const path of paths)
-    await write(join(dist, path, 'index.html'), renderDocument(template, await getParts(path)));
-  await write(join(dist, '404.html'), renderNotFoundDocument(template, await getParts('404.html')));
-  await write(join(dist, 'shell.html'), renderShellDocument(template, await getParts('404.html')));
+    await writeFileWithDirs(
+      join(dist, path, 'index.html'),
+      renderDocument(template, await getPageData(path)),
+    );
+  await writeFileWithDirs(
+    join(dist, '404.html'),
+    renderNotFoundDocument(template, await getPageData('404.html')),
+  );
+  await writeFileWithDirs(
+    join(dist, 'shell.html'),
+    renderShellDocument(template, await getPageData('404.html')),
+  );
   return paths.length + 2;
 }
 
 /** Writes each lesson's images next to its page. */
-async function writeLessonImages(app: App, sheet: string, dist: string): Promise<number> {
-  const styles = parseStyles([await readFile(join(dist, sheet), 'utf8')]);
+async function writeLessonImages(app: PrerenderModule, styleSheet: string, dist: string): Promise<number> {
+  const styles = parseStyles([await readFile(join(dist, styleSheet), 'utf8')]);
   let count = 0;
   for (const slug of app.slugs)
     for (const { name, svg } of await app.renderLessonImages(slug)) {
-      await write(join(dist, 'learn', slug, name), toStandaloneSvg(svg, styles));
+      await writeFileWithDirs(join(dist, 'learn', slug, name), toStandaloneSvg(svg, styles));
       count++;
     }
   return count;
 }
 
-async function write(file: string, text: string): Promise<void> {
+async function writeFileWithDirs(file: string, text: string): Promise<void> {
   await mkdir(dirname(file), { recursive: true });
   await writeFile(file, text);
 }

@@ -9,25 +9,25 @@ export interface LessonLength {
 
 const WORDS_PER_MINUTE = 200;
 
-/** The opening run and the story each play for at most 15 s. */
-const TWO_RUNS_MS = 30_000;
+/** A lesson plays two runs of at most 15 s each: the opening run and the story. */
+const PLAYBACK_MS = 30_000;
 
 export function estimateMinutes({ words, questions, playbackMs }: LessonLength): number {
   return Math.ceil(words / WORDS_PER_MINUTE + questions + playbackMs / 60_000);
 }
 
 /** Measures a lesson from its MDX source and its data source. */
-export function measureLesson(page: string, data: string): LessonLength {
+export function measureLesson(mdxSource: string, dataSource: string): LessonLength {
   return {
-    words: countWords(page),
-    questions: (data.match(/^\s*question:/gm) ?? []).length,
-    playbackMs: TWO_RUNS_MS,
+    words: countWords(mdxSource),
+    questions: (dataSource.match(/^\s*question:/gm) ?? []).length,
+    playbackMs: PLAYBACK_MS,
   };
 }
 
 /** Counts visible words, without front matter, tags, URLs or the list of sources. */
-export function countWords(page: string): number {
-  const text = page
+export function countWords(mdxSource: string): number {
+  const text = mdxSource
     .replace(/^---\r?\n[\s\S]*?\r?\n---/, '')
     .replace(/<Sources>[\s\S]*?<\/Sources>/g, '')
     .replace(/<[^>]*>/g, ' ')

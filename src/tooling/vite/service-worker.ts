@@ -7,7 +7,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Plugin } from 'vite';
-import { readLessons } from './front-matter';
+import { readLessons } from './read-lessons';
 
 export function serviceWorker(): Plugin {
   return {
@@ -20,12 +20,15 @@ export function serviceWorker(): Plugin {
         const { root } = builder.config;
         const { count, size, warnings } = await generateWorker(join(root, 'dist'));
         for (const warning of warnings) throw new Error(`The service worker would be incomplete: ${warning}`);
-        const worker = join(root, 'dist/sw.js');
-        const parts = ['previous-version-cache.js', 'lesson-cache.js'].map((name) =>
+        const workerPath = join(root, 'dist/sw.js');
+        const prependedScripts = ['previous-version-cache.js', 'lesson-cache.js'].map((name) =>
           readFileSync(join(root, 'src/app/offline', name), 'utf8'),
         );
-        const start = `installLessonCache(self, ${JSON.stringify(listLessonScripts(root))});`;
-        writeFileSync(worker, [...parts, start, readFileSync(worker, 'utf8')].join('\n'));
+        const installCall = `installLessonCache(self, ${JSON.stringify(listLessonScripts(root))});`;
+        writeFileSync(
+          workerPath,
+          [...prependedScripts, installCall, readFileSync(workerPath, 'utf8')].join('\n'),
+        );
         builder.config.logger.info(`${count} files precached, ${Math.round(size / 1024)} kB.`);
       },
     },

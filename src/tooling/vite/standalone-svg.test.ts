@@ -12,16 +12,16 @@ const createSvg = (content: string) => `<svg viewBox="0 0 9 9"><title>Lost.</tit
 const disc = '<circle class="disc" r="4"></circle>';
 
 it('inlines only the rules that apply, for both themes', () => {
-  const file = toStandaloneSvg(createSvg(disc), styles);
-  expect(file).toContain('.disc{fill:var(--ink)}');
-  expect(file).toContain('--ink:#eee');
-  expect(file).not.toMatch(/--link|hover|menu|button/);
+  const svg = toStandaloneSvg(createSvg(disc), styles);
+  expect(svg).toContain('.disc{fill:var(--ink)}');
+  expect(svg).toContain('--ink:#eee');
+  expect(svg).not.toMatch(/--link|hover|menu|button/);
 });
 
 it('keeps no font that needs a download', () => {
-  const file = toStandaloneSvg(createSvg('<text class="name">A</text>'), styles);
-  expect(file).toContain('src:local(Arial)');
-  expect(file).not.toContain('url(');
+  const svg = toStandaloneSvg(createSvg('<text class="name">A</text>'), styles);
+  expect(svg).toContain('src:local(Arial)');
+  expect(svg).not.toContain('url(');
 });
 
 it('applies the print rules', () => {
@@ -31,8 +31,8 @@ it('applies the print rules', () => {
 });
 
 it('removes hidden placeholder elements', () => {
-  const file = toStandaloneSvg(createSvg(`${disc}<g display="none"><path class="disc"></path></g>`), styles);
-  expect(file).not.toContain('<path');
+  const svg = toStandaloneSvg(createSvg(`${disc}<g display="none"><path class="disc"></path></g>`), styles);
+  expect(svg).not.toContain('<path');
 });
 
 it('throws if the image is empty or no rule applies', () => {

@@ -1,6 +1,6 @@
 /**
- * An inline label with the shape that it has in a figure, so colour is never the only cue. Can be a link or a
- * button.
+ * An inline label that names a figure element in prose. It shows the element's shape, so colour is never the
+ * only cue. Can be a link or a button.
  */
 import type { ReactNode } from 'react';
 import { cx } from '../cx';
@@ -16,7 +16,7 @@ export interface ChipProps {
   href?: string | undefined;
   /** Renders a button. */
   onClick?: (() => void) | undefined;
-  /** True if the thing that it names is selected elsewhere. */
+  /** True if the element that the chip names is selected in the figure. */
   highlighted?: boolean | undefined;
   className?: string | undefined;
   children: ReactNode;
@@ -27,7 +27,7 @@ export function Chip({ shape, hue, href, onClick, highlighted = false, className
     styles.chip,
     hue && styles[hue],
     highlighted && styles.highlighted,
-    (href || onClick) && styles.active,
+    (href || onClick) && styles.interactive,
     className,
   );
   const content = (

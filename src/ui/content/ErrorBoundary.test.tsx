@@ -8,7 +8,7 @@ const Child = () => {
   if (shouldThrow) throw new Error('Render failed.');
   return <p>recovered</p>;
 };
-const page = (resetKey = 'one') => (
+const createTree = (resetKey = 'one') => (
   <>
     <h1>Still here</h1>
     <ErrorBoundary
@@ -32,7 +32,7 @@ beforeEach(() => {
 afterEach(() => vi.restoreAllMocks());
 
 it('replaces only the failed subtree, and re-renders it on retry', () => {
-  const { container, get, unmount } = render(page());
+  const { container, get, unmount } = render(createTree());
   expect(container.textContent).toBe('Still hereRender failed.');
   click(get('button'));
   expect(container.textContent).toBe('Still hereRender failed.');
@@ -43,11 +43,11 @@ it('replaces only the failed subtree, and re-renders it on retry', () => {
 });
 
 it('resets when resetKey changes', () => {
-  const { container, rerender, unmount } = render(page());
+  const { container, rerender, unmount } = render(createTree());
   shouldThrow = false;
-  rerender(page());
+  rerender(createTree());
   expect(container.textContent).toContain('failed');
-  rerender(page('two'));
+  rerender(createTree('two'));
   expect(container.textContent).toBe('Still hererecovered');
   unmount();
 });

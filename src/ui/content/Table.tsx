@@ -36,13 +36,13 @@ export function Table<T>({
   empty,
   className,
 }: TableProps<T>) {
-  const frame = useRef<HTMLElement>(null);
+  const containerRef = useRef<HTMLElement>(null);
   const captionId = useId();
-  const isOverflowing = useOverflow(frame);
+  const isOverflowing = useOverflow(containerRef);
   return (
     <section
-      ref={frame}
-      className={cx(styles.frame, className)}
+      ref={containerRef}
+      className={cx(styles.scrollContainer, className)}
       // A scrollable region must be reachable by keyboard.
       {...(isOverflowing ? { tabIndex: 0, 'aria-labelledby': captionId } : {})}
     >
@@ -53,7 +53,7 @@ export function Table<T>({
         <thead>
           <tr>
             {columns.map((column) => (
-              <th key={column.id} scope="col" className={cx(column.align === 'end' && styles.end)}>
+              <th key={column.id} scope="col" className={cx(column.align === 'end' && styles.alignEnd)}>
                 {column.header}
               </th>
             ))}
@@ -75,7 +75,7 @@ export function Table<T>({
                   <Cell
                     key={column.id}
                     scope={column.rowHeader ? 'row' : undefined}
-                    className={cx(column.align === 'end' && styles.end)}
+                    className={cx(column.align === 'end' && styles.alignEnd)}
                   >
                     {column.cell(row, index)}
                   </Cell>
@@ -90,14 +90,14 @@ export function Table<T>({
 }
 
 /** Returns whether the element overflows horizontally. False on the server and in the first render. */
-function useOverflow(frame: { current: HTMLElement | null }): boolean {
+function useOverflow(containerRef: { current: HTMLElement | null }): boolean {
   const [isOverflowing, setOverflowing] = useState(false);
   useEffect(() => {
-    const element = frame.current;
+    const element = containerRef.current;
     if (!element || typeof ResizeObserver === 'undefined') return;
     const observer = new ResizeObserver(() => setOverflowing(element.scrollWidth > element.clientWidth));
     observer.observe(element);
     return () => observer.disconnect();
-  }, [frame]);
+  }, [containerRef]);
   return isOverflowing;
 }

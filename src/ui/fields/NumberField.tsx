@@ -74,7 +74,7 @@ export function NumberField({ label, hint, error, step = 1, unit, ...input }: Nu
   return (
     <Field label={label} hint={hint} error={error}>
       {(controlProps) => (
-        <span className={styles.line}>
+        <span className={styles.inputRow}>
           <NumberInput {...controlProps} {...input} step={step} />
           {unit && <span>{unit}</span>}
         </span>

@@ -49,7 +49,7 @@ export function Select<V extends string>({
   return (
     <Field label={label} hint={hint} error={error}>
       {(controlProps) => (
-        <span className={styles.frame}>
+        <span className={styles.wrapper}>
           <select
             {...controlProps}
             className={`${fieldStyles.control} ${styles.select}`}

@@ -8,7 +8,7 @@ import { Slider } from './Slider';
 let page: Rendered | undefined;
 afterEach(() => page?.unmount());
 
-function Latency({ onCommit }: { onCommit: (value: number) => void }) {
+function LatencySlider({ onCommit }: { onCommit: (value: number) => void }) {
   const [value, setValue] = useState(40);
   return (
     <Slider
@@ -29,63 +29,63 @@ function Latency({ onCommit }: { onCommit: (value: number) => void }) {
 }
 
 function renderSlider() {
-  const committed = vi.fn<(value: number) => void>();
-  page = render(<Latency onCommit={committed} />);
+  const onCommit = vi.fn<(value: number) => void>();
+  page = render(<LatencySlider onCommit={onCommit} />);
   const range = page.get<HTMLInputElement>('input[type=range]');
   const numberInput = page.get<HTMLInputElement>('input[type=number]');
-  const button = (name: string) => (page as Rendered).get(`button[aria-label^="${name}"]`);
-  return { committed, range, numberInput, button };
+  const getButton = (name: string) => (page as Rendered).get(`button[aria-label^="${name}"]`);
+  return { onCommit, range, numberInput, getButton };
 }
 
 describe('Slider', () => {
   test('updates the value text while dragging, and commits only on release', () => {
-    const { committed, range, numberInput } = renderSlider();
+    const { onCommit, range, numberInput } = renderSlider();
     expect(range.getAttribute('aria-valuetext')).toBe('40 milliseconds');
     setInputValue(range, '55', 'input');
     setInputValue(range, '60', 'input');
     expect(range.getAttribute('aria-valuetext')).toBe('60 milliseconds');
     expect(numberInput.value).toBe('60');
-    expect(committed).not.toHaveBeenCalled();
+    expect(onCommit).not.toHaveBeenCalled();
     setInputValue(range, '60', 'change');
-    expect(committed.mock.calls).toEqual([[60]]);
+    expect(onCommit.mock.calls).toEqual([[60]]);
   });
 
   test('steps with minus and plus, and keeps focus at the limits', () => {
-    const { committed, button, range } = renderSlider();
-    click(button('More'));
-    click(button('Less'));
-    expect(committed.mock.calls).toEqual([[45], [40]]);
+    const { onCommit, getButton, range } = renderSlider();
+    click(getButton('More'));
+    click(getButton('Less'));
+    expect(onCommit.mock.calls).toEqual([[45], [40]]);
     setInputValue(range, '100', 'input', 'change');
-    const more = button('More');
-    more.focus();
-    click(more);
-    expect(committed).toHaveBeenCalledTimes(3);
-    expect(more.getAttribute('aria-disabled')).toBe('true');
-    expect(document.activeElement).toBe(more);
+    const moreButton = getButton('More');
+    moreButton.focus();
+    click(moreButton);
+    expect(onCommit).toHaveBeenCalledTimes(3);
+    expect(moreButton.getAttribute('aria-disabled')).toBe('true');
+    expect(document.activeElement).toBe(moreButton);
   });
 
   test('resets to the default value and then disables the reset button', () => {
-    const { committed, button } = renderSlider();
-    const reset = button('Reset');
-    expect(reset.getAttribute('aria-label')).toBe('Reset Latency to 20 milliseconds');
-    click(reset);
-    click(reset);
-    expect(committed.mock.calls).toEqual([[20]]);
+    const { onCommit, getButton } = renderSlider();
+    const resetButton = getButton('Reset');
+    expect(resetButton.getAttribute('aria-label')).toBe('Reset Latency to 20 milliseconds');
+    click(resetButton);
+    click(resetButton);
+    expect(onCommit.mock.calls).toEqual([[20]]);
   });
 
   test('snaps a typed number on commit and ignores invalid text', () => {
-    const { committed, numberInput } = renderSlider();
+    const { onCommit, numberInput } = renderSlider();
     setInputValue(numberInput, '63', 'input');
-    expect(committed).not.toHaveBeenCalled();
+    expect(onCommit).not.toHaveBeenCalled();
     setInputValue(numberInput, '63', 'change');
-    expect(committed.mock.calls).toEqual([[65]]);
+    expect(onCommit.mock.calls).toEqual([[65]]);
     setInputValue(numberInput, '', 'input', 'change');
     expect(numberInput.value).toBe('65');
-    expect(committed).toHaveBeenCalledTimes(1);
+    expect(onCommit).toHaveBeenCalledTimes(1);
   });
 
   test('renders no style attribute on the server', () => {
-    const html = renderToString(<Latency onCommit={() => {}} />);
+    const html = renderToString(<LatencySlider onCommit={() => {}} />);
     expect(html).toContain('x2="40%"');
     expect(html).not.toContain('style=');
   });

@@ -66,14 +66,14 @@ export function Slider({
     onCommit?.(next);
   });
 
-  const nudge = (delta: number) => commit(snap(displayValue + delta, bounds));
+  const stepBy = (delta: number) => commit(snap(displayValue + delta, bounds));
 
   return (
     <div className={cx(styles.slider, className)}>
       <label className={styles.label} htmlFor={id}>
         {label}
       </label>
-      <span className={styles.number}>
+      <span className={styles.valueRow}>
         <NumberInput
           {...bounds}
           value={displayValue}
@@ -91,13 +91,13 @@ export function Slider({
           />
         )}
       </span>
-      <span className={styles.line}>
+      <span className={styles.trackRow}>
         <IconButton
           label={`Less: ${label}`}
           icon={<MinusIcon size={18} />}
           tabIndex={-1}
           unavailable={disabled || displayValue <= min}
-          onClick={() => nudge(-step)}
+          onClick={() => stepBy(-step)}
         />
         <span className={styles.rail}>
           <svg className={styles.track} aria-hidden="true" focusable="false">
@@ -133,7 +133,7 @@ export function Slider({
           icon={<PlusIcon size={18} />}
           tabIndex={-1}
           unavailable={disabled || displayValue >= max}
-          onClick={() => nudge(step)}
+          onClick={() => stepBy(step)}
         />
       </span>
       {hint && (

@@ -7,7 +7,7 @@ import { Dialog } from './Dialog';
 let page: Rendered | undefined;
 afterEach(() => page?.unmount());
 
-function Host({ modal, onClose }: { modal?: boolean; onClose?: () => void }) {
+function DialogWithTrigger({ modal, onClose }: { modal?: boolean; onClose?: () => void }) {
   const [open, setOpen] = useState(false);
   return (
     <>
@@ -35,7 +35,7 @@ function Host({ modal, onClose }: { modal?: boolean; onClose?: () => void }) {
 }
 
 function open(props: { modal?: boolean; onClose?: () => void } = {}) {
-  page = render(<Host {...props} />);
+  page = render(<DialogWithTrigger {...props} />);
   page.get('#open').focus();
   click(page.get('#open'));
   page.get('#inside').focus();
@@ -44,7 +44,7 @@ function open(props: { modal?: boolean; onClose?: () => void } = {}) {
 
 describe('Dialog', () => {
   test('is empty until opened, and is labelled by its title', () => {
-    page = render(<Host />);
+    page = render(<DialogWithTrigger />);
     expect(page.get('dialog').textContent).toBe('');
     click(page.get('#open'));
     const dialog = page.get<HTMLDialogElement>('dialog');

@@ -91,7 +91,7 @@ export function Dialog({
       }}
     >
       {open && (
-        <div className={styles.inner}>
+        <div className={styles.content}>
           <header className={styles.header}>
             <h2 id={headingId} className={styles.title}>
               {title}

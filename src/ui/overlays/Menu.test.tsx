@@ -19,15 +19,15 @@ beforeEach(() => {
   };
 });
 
-function openMenu(extra: MenuEntry[] = []) {
+function openMenu(extraItems: MenuEntry[] = []) {
   const onSelect = vi.fn<(id: string) => void>();
-  const action = (id: string, label: string) => ({ id, label, onSelect: () => onSelect(id) });
+  const createAction = (id: string, label: string) => ({ id, label, onSelect: () => onSelect(id) });
   const items: MenuEntry[] = [
     { heading: 'Machine' },
-    action('crash', 'Crash'),
-    { ...action('restart', 'Restart'), unavailable: true },
-    action('pause', 'Pause'),
-    ...extra,
+    createAction('crash', 'Crash'),
+    { ...createAction('restart', 'Restart'), unavailable: true },
+    createAction('pause', 'Pause'),
+    ...extraItems,
   ];
   page = render(<Menu label="Node B" items={items} />);
   page.get('button').focus();
@@ -83,7 +83,7 @@ describe('Menu', () => {
   });
 
   test('exposes the checked state of an option', () => {
-    const { view } = openMenu([{ id: 'lanes', label: 'Truth lanes', checked: false, onSelect: () => {} }]);
+    const { view } = openMenu([{ id: 'lanes', label: 'Show lanes', checked: false, onSelect: () => {} }]);
     expect(view.get('[role=menuitemcheckbox]').getAttribute('aria-checked')).toBe('false');
   });
 

@@ -12,7 +12,7 @@ import {
 } from 'react';
 import { Button, type ButtonProps } from '../buttons/Button';
 import { CheckIcon } from '../icons';
-import { shortcutKey } from '../shortcut-key';
+import { getShortcutKey } from '../shortcut-key';
 import styles from './Menu.module.css';
 import popoverStyles from './Popover.module.css';
 import { usePopover } from './use-popover';
@@ -97,7 +97,7 @@ function findByTypeahead(
   const findByPrefix = (prefix: string) =>
     candidates.find((element) => element.textContent?.trim().toLowerCase().startsWith(prefix));
   // The typed character comes first, because the menu may be translated.
-  return findByPrefix(letter) ?? findByPrefix(shortcutKey(event));
+  return findByPrefix(letter) ?? findByPrefix(getShortcutKey(event));
 }
 
 export interface MenuAction {

@@ -1,4 +1,7 @@
-/** Four tiers, two thousand calls per second, and a database that slows down for ten seconds. */
+/**
+ * A cascading failure: four tiers, two thousand calls per second, and a database that slows down for ten
+ * seconds.
+ */
 
 import {
   choice,
@@ -17,7 +20,7 @@ import {
 } from '#/course/author';
 import { QUEUE_ORDERS } from '#/protocols/policies/pool';
 import { BACKOFF_KINDS } from '#/protocols/policies/retry';
-import { labelWithValues } from '../../service/defaults';
+import { toChoiceOptions } from '../../service/choice-options';
 import { cascade } from '../defaults';
 
 const chain = ['users', 'web', 'orders', 'stock', 'database'] as const;
@@ -36,7 +39,7 @@ export default {
     { at: 20 * second, command: set('slowdown', 1) },
   ],
   stop: { atUs: 60 * second },
-  pace: 1_000_000,
+  playbackUsPerSecond: 1_000_000,
   faults: faults(networkFaults, nodeFaults, 'set', 'invoke'),
   knobs: [
     slider('rate', 'Calls per second', param('callsPerSecond'), range(0, 4000, 100), { default: 2000 }),
@@ -48,8 +51,8 @@ export default {
     slider('user-retries', 'Retries of the users', param('userRetries'), range(0, 4, 1, 'tries'), {
       default: 0,
     }),
-    choice('back-off', 'Pause before a retry', param('backOff'), {
-      options: labelWithValues(BACKOFF_KINDS),
+    choice('backoff', 'Pause before a retry', param('backoff'), {
+      options: toChoiceOptions(BACKOFF_KINDS),
 
       default: 'exponential',
     }),
@@ -65,18 +68,21 @@ export default {
       default: 0,
       advanced: true,
     }),
-    toggle('travels', 'Requests say how long their caller waits', param('deadlineTravels'), {
+    toggle('propagate-deadline', 'Requests say how long their caller waits', param('propagatesDeadline'), {
       default: false,
       advanced: true,
     }),
-    toggle('sheds', 'Tiers reject late requests', param('shedsLate'), {
+    toggle('shed-expired', 'Tiers reject late requests', param('shedsExpired'), {
       help: 'They can only know that a request is late if it says how long its caller waits.',
       default: false,
       advanced: true,
     }),
-    slider('room', 'Room in each queue', param('room'), range(0, 2000, 10), { default: 500, advanced: true }),
+    slider('queue-capacity', 'Room in each queue', param('queueCapacity'), range(0, 2000, 10), {
+      default: 500,
+      advanced: true,
+    }),
     choice('order', 'Queue order', param('order'), {
-      options: labelWithValues(QUEUE_ORDERS),
+      options: toChoiceOptions(QUEUE_ORDERS),
 
       default: 'first in, first out',
       advanced: true,
@@ -97,7 +103,7 @@ export default {
   ],
   actions: [
     { id: 'slow', label: 'Make the database 3× slower', command: set('slowdown', 3), primary: true },
-    { id: 'well', label: 'Restore the database', command: set('slowdown', 1) },
+    { id: 'restore', label: 'Restore the database', command: set('slowdown', 1) },
     {
       id: 'cut',
       label: 'Stop the database from replying',
@@ -106,7 +112,7 @@ export default {
   ],
   moments: {
     slow: { label: 'the database slows down', when: { type: 'command', verb: 'set' } },
-    refused: { label: 'a request is rejected', when: { type: 'sent', kind: 'refusal' } },
+    rejected: { label: 'a request is rejected', when: { type: 'sent', kind: 'rejection' } },
     failed: { label: 'a tier gives up', when: { type: 'sent', kind: 'failure' } },
   },
   opening: { atUs: 9 * second },

@@ -23,11 +23,11 @@ export const chainOfServices = {
     databaseWorkUs: 12_000,
     timeoutStepUs: 0,
     retries: 0,
-    shedsLate: true,
-    leastLeftUs: 100_000,
+    shedsExpired: true,
+    minRemainingUs: 100_000,
   },
   stop: { atUs: 13 * second },
-  // Slow until the run ends.
+  // The slowdown lasts until the run ends.
   script: [
     {
       id: 'slow-database',
@@ -45,11 +45,11 @@ export const chainOfServices = {
       range(1, 10, 0.5, '×'),
       { help: 'How many times as long the database takes for a request, from 3 s on.', default: 3 },
     ),
-    slider('patience', 'Users wait', param('userTimeoutUs'), range(0.5, 5, 0.5, 's'), {
+    slider('user-timeout', 'Users wait', param('userTimeoutUs'), range(0.5, 5, 0.5, 's'), {
       help: 'How long a user waits for an answer before leaving.',
       default: 1,
     }),
-    toggle('time-left', 'Send deadline', param('deadlineTravels'), {
+    toggle('propagate-deadline', 'Send deadline', param('propagatesDeadline'), {
       help: 'Each request says how long its caller will still wait. Servers skip what would be too late.',
       default: false,
     }),
@@ -58,7 +58,7 @@ export const chainOfServices = {
       default: 5,
       advanced: true,
     }),
-    slider('room', 'Room in the queue', param('room'), range(0, 200, 5), {
+    slider('queue-capacity', 'Room in the queue', param('queueCapacity'), range(0, 200, 5), {
       help: 'How many requests can wait at each server. If there is no room, a request is rejected.',
       default: 100,
       advanced: true,

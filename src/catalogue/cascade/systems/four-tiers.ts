@@ -32,8 +32,8 @@ export const fourTiers = {
     databaseWorkers: 1,
     databaseWorkUs: 12_000,
     timeoutStepUs: 0,
-    retryPauseUs: 80_000,
-    backOff: 'full jitter',
+    backoffBaseUs: 80_000,
+    backoff: 'full jitter',
   },
   stop: { atUs: 38_000_000 },
   script: [
@@ -67,7 +67,10 @@ export const fourTiers = {
       default: false,
       advanced: true,
     }),
-    slider('room', 'Room in each queue', param('room'), range(0, 1000, 1), { default: 50, advanced: true }),
+    slider('queue-capacity', 'Room in each queue', param('queueCapacity'), range(0, 1000, 1), {
+      default: 50,
+      advanced: true,
+    }),
     choice('order', 'Queue order', param('order'), {
       options: { 'first in, first out': 'oldest first', 'last in, first out': 'newest first' },
       default: 'first in, first out',
@@ -80,9 +83,9 @@ export const fourTiers = {
   ],
   actions: [
     {
-      // Shedding only part of the load for this long would not be enough, because the queues are full of
-      // retries.
-      id: 'less',
+      // Sheds all load: the queues are so full of retries that shedding only some of it for 5 s would not
+      // drain them.
+      id: 'shed-load',
       label: 'Reject every call for 5 seconds',
       command: set('callsPerSecond', 0),
       followUps: [{ afterUs: 5_000_000, command: set('callsPerSecond', 50) }],
@@ -91,9 +94,9 @@ export const fourTiers = {
   moments: {
     slow: { label: 'database slow', when: { type: 'command', verb: 'set' } },
     fast: { label: 'database fast again', when: { type: 'command', verb: 'set', nth: 2 } },
-    refused: {
+    rejected: {
       label: 'the database rejects a request',
-      when: { type: 'sent', kind: 'refusal', from: 'database' },
+      when: { type: 'sent', kind: 'rejection', from: 'database' },
     },
   },
 } as const;

@@ -8,8 +8,12 @@ import { DEFAULT_LATENCY_US, incidentScript } from '../incidents';
 
 const defaultLink = constantLatency(DEFAULT_LATENCY_US);
 
-const safeguardToggle = (id: string, safeguard: keyof typeof SAFEGUARD_NOTES, label: string, help: string) =>
-  toggle(id, label, param(safeguard), { help, default: false });
+const createSafeguardToggle = (
+  id: string,
+  safeguard: keyof typeof SAFEGUARD_NOTES,
+  label: string,
+  help: string,
+) => toggle(id, label, param(safeguard), { help, default: false });
 
 export default {
   ...checkout,
@@ -31,47 +35,52 @@ export default {
     link('shop', 'payments', defaultLink),
     link('shop', 'warehouse', defaultLink),
   ],
-  params: { metrics: true, storm: 'replies lost' },
+  params: { metrics: true, incident: 'replies lost' },
   script: incidentScript,
   stop: { atUs: 60 * second },
-  pace: 3_000_000,
+  playbackUsPerSecond: 3_000_000,
   knobs: [
     {
-      id: 'storm',
+      id: 'incident',
       label: 'Storm',
-      bind: { param: 'storm' },
+      bind: { param: 'incident' },
       kind: [{ value: 'none', label: 'none' }, ...INCIDENTS.map((value) => ({ value, label: value }))],
       default: 'replies lost',
     },
-    safeguardToggle('timeouts', 'timeouts', 'Timeouts', 'A call ends after 1 s, and is made once more.'),
-    safeguardToggle(
+    createSafeguardToggle(
+      'timeouts',
+      'timeouts',
+      'Timeouts',
+      'A call ends after 1 s, and is made once more.',
+    ),
+    createSafeguardToggle(
       'retries',
-      'recognises',
+      'deduplicates',
       'Safe retries',
       'Everybody recognises an order that they have had already.',
     ),
-    safeguardToggle(
+    createSafeguardToggle(
       'breaker',
       'breaker',
       'Circuit breaker',
       'After five failures in a row, payments isn’t called for 1 s.',
     ),
-    safeguardToggle(
+    createSafeguardToggle(
       'outbox',
       'outbox',
       'Outbox',
       'A message to the warehouse is kept until it is confirmed.',
     ),
-    safeguardToggle(
+    createSafeguardToggle(
       'review',
       'review',
       'Fallacy review',
       'After the first strike, the team repairs the cause.',
     ),
   ],
-  primaryKnobs: ['storm', 'timeouts', 'retries', 'outbox'],
+  primaryKnobs: ['incident', 'timeouts', 'retries', 'outbox'],
   primaryActions: [],
   actions: [],
   moments: { strike: { label: 'the storm strikes', when: { type: 'command' } } },
-  summarizer: 'storm',
+  summarizer: 'incident',
 } as const;

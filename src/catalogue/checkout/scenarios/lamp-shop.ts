@@ -1,4 +1,7 @@
-/** Four customers buy a lamp each. During the second order, the shop's server crashes between its two steps. */
+/**
+ * The dual-write problem. Four customers buy a lamp each. During the second order, the shop crashes between
+ * saving the order and notifying the warehouse.
+ */
 
 import {
   bothWays,
@@ -19,9 +22,9 @@ import {
 } from '#/course/author';
 import { checkout } from '../defaults';
 
-const links = bothWays('shop', 'warehouse');
+const warehouseLinks = bothWays('shop', 'warehouse');
 
-const purchase = (name: string, at: number) =>
+const createPurchase = (name: string, at: number) =>
   ({ id: `${name}-buys`, at, node: 'customers', op: { f: 'buy', value: 'lamp' } }) as const;
 
 export default {
@@ -41,19 +44,19 @@ export default {
     link('shop', 'warehouse', constantLatency(50 * ms)),
   ],
   workload: [
-    purchase('ann', 500_000),
-    purchase('ben', 2_500_000),
-    purchase('cleo', 4_500_000),
-    purchase('dan', 6_500_000),
+    createPurchase('ann', 500_000),
+    createPurchase('ben', 2_500_000),
+    createPurchase('cleo', 4_500_000),
+    createPurchase('dan', 6_500_000),
   ],
   script: [timedFault('crash', 2500 * ms, second, crash('shop', { afterEffect: 1, on: 'order' }))],
   stop: { atUs: 12 * second },
-  pace: 800_000,
-  primaryKnobs: ['tells', 'lost', 'recognises'],
+  playbackUsPerSecond: 800_000,
+  primaryKnobs: ['notification', 'lost', 'deduplicates'],
   primaryActions: ['crash'],
   until: { type: 'completed', nth: 4 },
   knobs: [
-    choice('tells', 'Tell warehouse', param('tells'), {
+    choice('notification', 'Tell warehouse', param('notification'), {
       options: { 'after saving': 'after saving', 'before saving': 'before saving', outbox: 'with outbox' },
       help: 'With an outbox, the shop saves the message together with the order, and sends it until the warehouse answers.',
       default: 'after saving',
@@ -63,11 +66,11 @@ export default {
       default: 1,
       advanced: true,
     }),
-    slider('lost', 'Messages lost', loss(links), range(0, 60, 10, '%'), {
+    slider('lost', 'Messages lost', loss(warehouseLinks), range(0, 60, 10, '%'), {
       help: 'Between the shop and the warehouse.',
       default: 0,
     }),
-    toggle('recognises', 'Ignore repeats', param('recognises'), {
+    toggle('deduplicates', 'Ignore repeats', param('deduplicates'), {
       help: 'The warehouse remembers order numbers, and ships nothing if the same order arrives again.',
       default: false,
     }),
@@ -97,7 +100,7 @@ export default {
   observe: 'parcels',
   explore: {
     ...{ maxCrashes: 1, mayCrash: ['shop'], depth: 60, states: 100_000 },
-    workload: [purchase('ann', 0)],
-    params: { sendsMost: 2 },
+    workload: [createPurchase('ann', 0)],
+    params: { maxSends: 2 },
   },
 } as const;

@@ -1,4 +1,7 @@
-/** Three servers and a monitor. One crashes, one freezes, one is unplugged, all at the same moment. */
+/**
+ * A heartbeat failure detector monitors three servers. At the same time, one crashes, one pauses and one is
+ * partitioned.
+ */
 
 import {
   bothWays,
@@ -19,9 +22,10 @@ import {
 import { failureDetector } from '../defaults';
 
 const servers = ['A', 'B', 'C'] as const;
-const fromServers = servers.map((from) => ({ from, to: 'monitor' }));
-const cableOfC = bothWays('monitor', 'C');
-const durationOf = (scripted: string) => ({ scripted, adjusts: 'length', scale: 1_000_000 }) as const;
+const replyLinks = servers.map((from) => ({ from, to: 'monitor' }));
+const linksToC = bothWays('monitor', 'C');
+const durationInSecondsOf = (scripted: string) =>
+  ({ scripted, adjusts: 'length', scale: 1_000_000 }) as const;
 
 export default {
   ...failureDetector,
@@ -31,21 +35,21 @@ export default {
     'A monitor asks three servers every half second whether they are there. After 3 s, server A crashes, server B freezes for 4 s, and server C is unplugged for 4 s. After 4 missed answers in a row, the monitor declares a server dead.',
   seed: 22,
   nodes: [
-    { id: 'monitor', role: 'asker', label: 'Monitor', x: 18, y: 50 },
-    { id: 'A', role: 'answerer', x: 66, y: 26 },
-    { id: 'B', role: 'answerer', x: 82, y: 50 },
-    { id: 'C', role: 'answerer', x: 66, y: 74 },
+    { id: 'monitor', role: 'monitor', label: 'Monitor', x: 18, y: 50 },
+    { id: 'A', role: 'responder', x: 66, y: 26 },
+    { id: 'B', role: 'responder', x: 82, y: 50 },
+    { id: 'C', role: 'responder', x: 66, y: 74 },
   ],
   links: servers.map((server) => link('monitor', server, constantLatency(5 * ms))),
-  params: { firstUs: 250_000, everyUs: 500_000, patienceUs: 400_000, limit: 4 },
+  params: { initialDelayUs: 250_000, intervalUs: 500_000, timeoutUs: 400_000, limit: 4 },
   script: [
     timedFault('crash', 3 * second, 60 * second, crash('A')),
     timedFault('freeze', 3 * second, 4 * second, pause('B')),
-    timedFault('cable', 3 * second, 4 * second, cut(cableOfC)),
+    timedFault('cable', 3 * second, 4 * second, cut(linksToC)),
   ],
   stop: { atUs: 12 * second },
-  pace: 1_200_000,
-  // Don't skip idle time: the wait is what the scenario shows.
+  playbackUsPerSecond: 1_200_000,
+  // Don't skip idle time, because the scenario is about how long detection takes.
   compressIdleTime: false,
   knobs: [
     slider('limit', 'Missed answers', param('limit'), range(1, 12, 1), {
@@ -55,15 +59,15 @@ export default {
     {
       id: 'frozen',
       label: 'B is frozen for',
-      bind: durationOf('freeze'),
+      bind: durationInSecondsOf('freeze'),
       kind: range(0, 8, 0.5, 's'),
       default: 4,
     },
-    slider('lost', 'Answers lost', loss(fromServers), range(0, 60, 5, '%'), { default: 0 }),
+    slider('lost', 'Answers lost', loss(replyLinks), range(0, 60, 5, '%'), { default: 0 }),
     {
       id: 'unplugged',
       label: 'C is unplugged for',
-      bind: durationOf('cable'),
+      bind: durationInSecondsOf('cable'),
       kind: range(0, 8, 0.5, 's'),
       default: 4,
       advanced: true,
@@ -71,7 +75,7 @@ export default {
     {
       id: 'down',
       label: 'A is down for',
-      bind: durationOf('crash'),
+      bind: durationInSecondsOf('crash'),
       kind: range(0, 60, 1, 's'),
       default: 60,
       advanced: true,
@@ -85,7 +89,7 @@ export default {
   ],
   moments: {
     crashed: { label: 'A crashes', when: { type: 'crashed', node: 'A' } },
-    verdict: { label: 'A is declared dead', when: { type: 'persisted', key: 'verdicts', holding: 'A' } },
+    verdict: { label: 'A is declared dead', when: { type: 'persisted', key: 'verdicts', contains: 'A' } },
   },
   summarizer: 'verdicts',
 } as const;

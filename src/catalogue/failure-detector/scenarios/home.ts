@@ -1,4 +1,4 @@
-/** The home page's demo: one question, one link, and three faults that look identical to the asker. */
+/** The home page's demo: A pings B. A cut link, a crash and a slow server all look the same to A. */
 
 import {
   bothWays,
@@ -27,17 +27,17 @@ export default {
     'A asks B whether it is there, and stops waiting after 300 ms. Messages take 75 ms each way, and B needs 10 ms to answer.',
   seed: 7,
   nodes: [
-    { id: 'A', role: 'asker', x: 18, y: 50 },
-    { id: 'B', role: 'answerer', x: 82, y: 50 },
+    { id: 'A', role: 'monitor', x: 18, y: 50 },
+    { id: 'B', role: 'responder', x: 82, y: 50 },
   ],
   links: [link('A', 'B', constantLatency(75 * ms))],
-  params: { firstUs: 0, again: false, workUs: 10_000 },
+  params: { initialDelayUs: 0, repeats: false, workUs: 10_000 },
   stop: { atUs: 400 * ms },
   // Set explicitly, because the home page reads this scenario without the schema's defaults.
-  pace: 100_000,
-  faults: faults(nodeFaults, 'drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'mend'),
+  playbackUsPerSecond: 100_000,
+  faults: faults(nodeFaults, 'drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal'),
   knobs: [
-    slider('patience', 'A stops waiting after', param('patienceUs'), range(50, 390, 10, 'ms'), {
+    slider('timeout', 'A stops waiting after', param('timeoutUs'), range(50, 390, 10, 'ms'), {
       help: 'How long A waits for an answer before it gives up.',
       default: 300,
     }),
@@ -52,11 +52,11 @@ export default {
   ],
   primaryActions: ['cut', 'crash', 'slow'],
   results: {
-    answered: '{peers} answered, so {asker} knows it’s running.',
-    silence: '{asker} hears nothing. Is {peers} down?',
+    answered: '{peers} answered, so {monitor} knows it’s running.',
+    silence: '{monitor} hears nothing. Is {peers} down?',
   },
-  moments: { asked: { label: 'A asks', when: { type: 'sent', kind: 'question' } } },
-  // Opens with the question in flight, so that any fault affects it.
+  moments: { requested: { label: 'A asks', when: { type: 'sent', kind: 'question' } } },
+  // Starts with the ping in flight, so that any fault affects it.
   opening: { atUs: 40 * ms },
-  observe: 'heard',
+  observe: 'silence',
 } as const;

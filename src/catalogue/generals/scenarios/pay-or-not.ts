@@ -1,4 +1,7 @@
-/** Three bank servers, optionally four. The commander sends conflicting orders. */
+/**
+ * The Byzantine generals problem on three bank servers, optionally four. The commander sends conflicting
+ * orders.
+ */
 
 import { choice, constantLatency, link, ms, param, second, toggle } from '#/course/author';
 import { generals } from '../defaults';
@@ -29,7 +32,7 @@ export default {
   params: { commanderLies: 'C' },
   workload: [{ id: 'order', at: 5 * ms, node: 'A', op: { f: 'order', value: 'pay' } }],
   stop: { atUs: second },
-  primaryKnobs: ['a-lies', 'c-lies', 'fourth', 'signed'],
+  primaryKnobs: ['a-lies', 'c-lies', 'fourth-server', 'signed'],
   primaryActions: [],
   knobs: [
     choice('a-lies', 'A lies to', param('commanderLies'), {
@@ -42,20 +45,28 @@ export default {
       help: 'C tells this server the opposite of what A said to C.',
       default: 'nobody',
     }),
-    toggle('fourth', 'Server D', param('fourth'), { help: 'A fourth server takes part.', default: false }),
+    toggle('fourth-server', 'Server D', param('hasFourthServer'), {
+      help: 'A fourth server takes part.',
+      default: false,
+    }),
     toggle('signed', 'Signatures', param('signed'), {
       help: 'A signs what it says, and nobody else can sign for A.',
       default: false,
     }),
-    choice('in-doubt', 'If the answers are a tie', param('inDoubt'), {
-      options: { 'do as told': 'do what A told it', 'don’t pay': 'don’t pay' },
+    choice('tie-break', 'If the answers are a tie', param('tieBreak'), {
+      options: { 'follow the commander': 'do what A told it', 'don’t pay': 'don’t pay' },
       help: 'What a server does if as many say “pay” as “don’t pay”.',
-      default: 'do as told',
+      default: 'follow the commander',
       advanced: true,
     }),
   ],
   actions: [],
-  moments: { told: { label: 'everybody has an order', when: { type: 'delivered', kind: 'order', nth: 2 } } },
+  moments: {
+    'orders delivered': {
+      label: 'everybody has an order',
+      when: { type: 'delivered', kind: 'order', nth: 2 },
+    },
+  },
   summarizer: 'payments',
   explore: { depth: 40, states: 50_000 },
 } as const;

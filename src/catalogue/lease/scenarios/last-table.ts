@@ -1,4 +1,7 @@
-/** Two servers compete to book the last table. The lock holder pauses past its lease, and the other takes over. */
+/**
+ * Leases and fencing tokens. Two servers compete to book a restaurant's last table. The lock holder pauses
+ * until its lease has expired, and the other takes over.
+ */
 
 import {
   choice,
@@ -58,14 +61,14 @@ export default {
     choice('checks', 'Storage checks', param('checks'), {
       options: {
         nothing: 'nothing',
-        'all numbers': 'lock numbers',
-        'numbers of writes': 'lock numbers on writes',
+        'all tokens': 'lock numbers',
+        'write tokens': 'lock numbers on writes',
         'free table': 'if table is free',
       },
       help: 'What the storage looks at before it accepts a request.',
       default: 'nothing',
     }),
-    toggle('looks', 'Servers check their lease before they book', param('looks'), {
+    toggle('checks-lease', 'Servers check their lease before they book', param('checksLease'), {
       default: false,
       advanced: true,
     }),

@@ -1,4 +1,7 @@
-/** Sam watches the oven on a tablet, over a link with just enough bandwidth. */
+/**
+ * Bandwidth and queueing delay: an oven camera streams pictures to a tablet, over a link with just enough
+ * bandwidth.
+ */
 
 import { link, ms, param, range, second, slider } from '#/course/author';
 import { liveUpdates } from '../defaults';
@@ -17,7 +20,7 @@ export default {
     { id: 'tablet', role: 'screen', label: 'Sam’s tablet', x: 82, y: 50 },
   ],
   links: [link('camera', 'tablet', { latency: { profile: 'constant', us: 20 * ms }, fifo: true })],
-  params: { pictureEveryUs: 1_000_000, doneAtUs: 80_000_000, burntAtUs: 90_000_000 },
+  params: { pictureIntervalUs: 1_000_000, doneAtUs: 80_000_000, burntAtUs: 90_000_000 },
   stop: { atUs: 120 * second },
   compressIdleTime: false,
   knobs: [

@@ -1,4 +1,4 @@
-/** Nora’s phone polls for the location of her pizza. */
+/** The cost of polling versus pushing: a phone tracks the location of a pizza delivery. */
 
 import {
   choice,
@@ -13,7 +13,7 @@ import {
 } from '#/course/author';
 import { liveUpdates } from '../defaults';
 
-const report = (at: number, status: string) =>
+const createReport = (at: number, status: string) =>
   ({ at, node: 'courier', op: { f: 'report', value: status } }) as const;
 
 export default {
@@ -33,27 +33,27 @@ export default {
     link('tracker', 'courier', constantLatency(50 * ms)),
   ],
   workload: [
-    report(5_300_000, 'left the shop'),
-    report(35_700_000, 'in your street'),
-    report(50_400_000, 'at the door'),
+    createReport(5_300_000, 'left the shop'),
+    createReport(35_700_000, 'in your street'),
+    createReport(50_400_000, 'at the door'),
   ],
   stop: { atUs: 60500 * ms },
   compressIdleTime: false,
   faults: faults(networkFaults, 'set', 'invoke'),
   knobs: [
-    slider('ask-every', 'Ask every', param('askEveryUs'), range(1, 30, 1, 's'), { default: 1 }),
+    slider('poll-interval', 'Ask every', param('pollIntervalUs'), range(1, 30, 1, 's'), { default: 1 }),
     slider('answer', 'Answer', param('answerBytes'), range(1, 50, 1, 'kB'), {
       help: 'How much data each answer has. A change that is told without being asked for has 20 kB.',
       default: 20,
     }),
-    choice('learns', 'Nora’s phone', param('learns'), {
-      options: { asks: 'asks', 'is told': 'is told', both: 'is told, and asks' },
-      default: 'asks',
+    choice('delivery', 'Nora’s phone', param('delivery'), {
+      options: { poll: 'asks', push: 'is told', both: 'is told, and asks' },
+      default: 'poll',
     }),
   ],
-  primaryKnobs: ['ask-every', 'answer', 'learns'],
-  actions: [{ id: 'tell', label: 'Tell me instead', setKnobs: { learns: 'is told' } }],
-  primaryActions: ['tell'],
+  primaryKnobs: ['poll-interval', 'answer', 'delivery'],
+  actions: [{ id: 'push', label: 'Tell me instead', setKnobs: { delivery: 'push' } }],
+  primaryActions: ['push'],
   kinds: {
     question: { short: '?', shape: 'square', label: 'question' },
     answer: { short: 'ANS', shape: 'circle', label: 'answer' },

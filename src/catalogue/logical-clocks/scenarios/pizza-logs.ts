@@ -1,4 +1,4 @@
-/** A pizza shop’s three servers, a door and four logs. Which line comes first? */
+/** Merges the logs of four servers in a pizza shop, sorted by skewed wall clocks or by logical timestamps. */
 
 import {
   bothWays,
@@ -16,7 +16,7 @@ import {
 } from '#/course/author';
 import { logicalClocks } from '../defaults';
 
-const operation = (id: string, at: number, node: string, f: string, value: string) =>
+const createOperation = (id: string, at: number, node: string, f: string, value: string) =>
   ({ id, at, node, op: { f, value } }) as const;
 
 export default {
@@ -38,15 +38,15 @@ export default {
     link('kitchen', 'door', constantLatency(40 * ms)),
   ],
   durable: {
-    shop: { task: { says: 'ordered', next: 'payment' } },
-    payment: { task: { says: 'paid', next: 'kitchen' } },
-    kitchen: { task: { says: 'in the oven' } },
-    door: { task: { says: 'opened' } },
+    shop: { task: { text: 'ordered', next: 'payment' } },
+    payment: { task: { text: 'paid', next: 'kitchen' } },
+    kitchen: { task: { text: 'in the oven' } },
+    door: { task: { text: 'opened' } },
   },
   workload: [
-    operation('first-order', 600_000, 'shop', 'order', 'pizza 1'),
-    operation('second-order', 1_100_000, 'shop', 'order', 'pizza 2'),
-    operation('door-opens', 1_600_000, 'door', 'open', 'door'),
+    createOperation('first-order', 600_000, 'shop', 'order', 'pizza 1'),
+    createOperation('second-order', 1_100_000, 'shop', 'order', 'pizza 2'),
+    createOperation('door-opens', 1_600_000, 'door', 'open', 'door'),
   ],
   stop: { atUs: 3 * second },
   primaryKnobs: ['payment-clock', 'latency', 'sort'],
@@ -78,7 +78,7 @@ export default {
     {
       id: 'unlock',
       label: 'Unlock',
-      command: invoke('kitchen', 'tell', 'door'),
+      command: invoke('kitchen', 'notify', 'door'),
       at: { type: 'persisted', node: 'kitchen', nth: 2 },
     },
     { id: 'open', label: 'Open the door', command: invoke('door', 'open', 'door') },

@@ -1,4 +1,7 @@
-/** Kim and Sam edit a shared shopping list while both phones are offline. */
+/**
+ * A CRDT shopping list: Kim and Sam edit it while their phones are disconnected, and the copies are merged
+ * afterwards.
+ */
 
 import {
   bothWays,
@@ -16,17 +19,17 @@ import {
   timedFault,
 } from '#/course/author';
 import { createPayload } from '#/protocols/or-set/payload';
-import { sharedList } from '../defaults';
+import { orSet } from '../defaults';
 
 const phoneLinks = bothWays('kim', 'sam');
-const list = createPayload('cheese');
+const initialList = createPayload('cheese');
 
-const edit = (f: string, value: string) => ({ f, value }) as const;
-const createAction = (id: string, label: string, node: string, op: ReturnType<typeof edit>) =>
+const createEdit = (f: string, value: string) => ({ f, value }) as const;
+const createAction = (id: string, label: string, node: string, op: ReturnType<typeof createEdit>) =>
   ({ id, label, command: { verb: 'invoke', node, op } }) as const;
 
 export default {
-  ...sharedList,
+  ...orSet,
   name: 'two-phones',
   title: 'Two offline edits, one list',
   summary:
@@ -37,11 +40,11 @@ export default {
     { id: 'sam', role: 'replica', label: 'Sam', x: 80, y: 50 },
   ],
   links: [link('kim', 'sam', constantLatency(50 * ms))],
-  params: { versions: 'wall clock', againUs: 1_000_000 },
-  durable: { kim: { list }, sam: { list } },
+  params: { versions: 'wall clock', resendUs: 1_000_000 },
+  durable: { kim: { list: initialList }, sam: { list: initialList } },
   workload: [
-    { id: 'kim-deletes', at: second, node: 'kim', op: edit('remove', 'cheese') },
-    { id: 'sam-adds', at: 2 * second, node: 'sam', op: edit('add', 'ham') },
+    { id: 'kim-deletes', at: second, node: 'kim', op: createEdit('remove', 'cheese') },
+    { id: 'sam-adds', at: 2 * second, node: 'sam', op: createEdit('add', 'ham') },
   ],
   script: [timedFault('offline', 500 * ms, 2 * second, cut(phoneLinks))],
   stop: { atUs: 12 * second },
@@ -67,23 +70,23 @@ export default {
     }),
   ],
   actions: [
-    createAction('sam-cheese', 'Sam adds cheese', 'sam', edit('add', 'cheese')),
-    createAction('kim-cheese', 'Kim adds cheese', 'kim', edit('add', 'cheese')),
-    createAction('sam-deletes', 'Sam deletes cheese', 'sam', edit('remove', 'cheese')),
+    createAction('sam-cheese', 'Sam adds cheese', 'sam', createEdit('add', 'cheese')),
+    createAction('kim-cheese', 'Kim adds cheese', 'kim', createEdit('add', 'cheese')),
+    createAction('sam-deletes', 'Sam deletes cheese', 'sam', createEdit('remove', 'cheese')),
   ],
   moments: {
     deleted: { label: 'Kim deletes the cheese', when: { type: 'completed', op: 'kim-deletes' } },
     added: { label: 'Sam adds ham', when: { type: 'completed', op: 'sam-adds' } },
-    online: { label: 'the phones are online again', when: { type: 'command', verb: 'mend' } },
+    online: { label: 'the phones are online again', when: { type: 'command', verb: 'heal' } },
   },
   opening: { atUs: 100 * ms },
   results: {
-    'nothing changed': 'Both lists {say}.',
-    apart: 'The two lists differ.',
-    lost: 'Both lists {say}. Missing: {lost}.',
-    back: 'Both lists {say}. But Kim deleted the {back}.',
-    'lost and back': 'Both lists {say}. Missing: {lost}. Back: {back}.',
-    right: 'Both lists {say}. That is right.',
+    'nothing changed': 'Both lists {contents}.',
+    diverged: 'The two lists differ.',
+    lost: 'Both lists {contents}. Missing: {lost}.',
+    resurrected: 'Both lists {contents}. But Kim deleted the {resurrected}.',
+    'lost and resurrected': 'Both lists {contents}. Missing: {lost}. Back: {resurrected}.',
+    converged: 'Both lists {contents}. That is right.',
   },
   checks: ['the lists agree', 'nothing added gets lost', 'nothing deleted comes back'],
   explore: {
@@ -92,6 +95,6 @@ export default {
     depth: 60,
     states: 100_000,
     // No resends, which keeps the state space finite.
-    params: { versions: 'counter', againUs: 0 },
+    params: { versions: 'counter', resendUs: 0 },
   },
 } as const;

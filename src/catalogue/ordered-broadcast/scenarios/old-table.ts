@@ -1,9 +1,12 @@
-/** Three colleagues, one question and one answer. The answer overtakes the question, and a table is deleted. */
+/**
+ * A causality violation in a chat. Cem receives a reply before the question that it answers, misreads it, and
+ * deletes a database table.
+ */
 
 import { choice, latency, link, ms, param, range, second, slider } from '#/course/author';
 import { orderedBroadcast } from '../defaults';
 
-const post = (id: string, at: number, node: string, value: string) =>
+const createPost = (id: string, at: number, node: string, value: string) =>
   ({ id, at, node, op: { f: 'post', value } }) as const;
 
 export default {
@@ -24,12 +27,12 @@ export default {
     link('Ann', 'Cem', { latency: { profile: 'constant', us: 100 * ms }, fifo: true }),
   ],
   durable: {
-    Bob: { habit: { to: 'Still used?', says: 'Yes.' } },
-    Cem: { habit: { to: 'Yes.', says: 'Deleted.', unless: 'Still used?', afterUs: second } },
+    Bob: { autoReply: { to: 'Still used?', text: 'Yes.' } },
+    Cem: { autoReply: { to: 'Yes.', text: 'Deleted.', unless: 'Still used?', afterUs: second } },
   },
   workload: [
-    post('cem-asks', 200_000, 'Cem', 'Delete it?'),
-    post('ann-asks', 1_000_000, 'Ann', 'Still used?'),
+    createPost('cem-asks', 200_000, 'Cem', 'Delete it?'),
+    createPost('ann-asks', 1_000_000, 'Ann', 'Still used?'),
   ],
   stop: { atUs: 10 * second },
   compressIdleTime: false,
@@ -45,21 +48,21 @@ export default {
       default: 2,
     }),
     choice('hold', 'Replies shown', param('order'), {
-      options: { 'as it arrives': 'At once', 'causes first': 'After question' },
+      options: { arrival: 'At once', causal: 'After question' },
       help: 'Whether a reply waits until its question is on the same screen.',
-      default: 'as it arrives',
+      default: 'arrival',
     }),
   ],
   actions: [],
   kinds: { post: { short: 'MSG', shape: 'square', label: 'message' } },
   moments: {
     asked: { label: 'Ann asks', when: { type: 'invoked', node: 'Ann' } },
-    answered: { label: 'Cem sees the answer', when: { type: 'persisted', node: 'Cem', holding: 'Yes.' } },
+    answered: { label: 'Cem sees the answer', when: { type: 'persisted', node: 'Cem', contains: 'Yes.' } },
   },
   verdicts: [{ property: 'no reply comes first', yes: 'Causal', no: 'Not causal' }],
   summarizer: 'conversation',
   explore: {
     ...{ maxDuplicated: 1, depth: 60, states: 100_000 },
-    workload: [post('ann-asks', 0, 'Ann', 'Still used?')],
+    workload: [createPost('ann-asks', 0, 'Ann', 'Still used?')],
   },
 } as const;

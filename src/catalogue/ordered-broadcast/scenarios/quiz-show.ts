@@ -1,4 +1,7 @@
-/** Two players press their buzzers, each in another city. Who was first? */
+/**
+ * Total order broadcast. Two quiz players in different cities press their buzzers, and both screens must
+ * agree on who was first.
+ */
 
 import {
   bothWays,
@@ -48,14 +51,14 @@ export default {
       default: 30,
     }),
     choice('order', 'Order set by', param('order'), {
-      options: { 'as it arrives': 'Nobody', 'by the first': 'Oslo', 'by the last': 'Lisbon' },
+      options: { arrival: 'Nobody', 'first is sequencer': 'Oslo', 'last is sequencer': 'Lisbon' },
       help: 'Which server gives every buzz its number. All screens follow these numbers.',
-      default: 'as it arrives',
+      default: 'arrival',
     }),
   ],
   actions: [
-    { id: 'cut', label: 'Cut the link', command: cut(bothWays('Oslo', 'Lisbon')), undo: 'mend' },
-    { id: 'mend', label: 'Repair the link', command: heal(bothWays('Oslo', 'Lisbon')) },
+    { id: 'cut', label: 'Cut the link', command: cut(bothWays('Oslo', 'Lisbon')), undo: 'heal' },
+    { id: 'heal', label: 'Repair the link', command: heal(bothWays('Oslo', 'Lisbon')) },
   ],
   moments: {
     ann: { label: 'Ann buzzes', when: { type: 'invoked', node: 'Oslo' } },

@@ -1,4 +1,7 @@
-/** A comment, written on a train. The server shows it, and its answer gets lost in a tunnel. */
+/**
+ * An ambiguous timeout. A phone posts a birthday comment and loses its connection, so the server publishes
+ * the comment but its reply is lost.
+ */
 
 import {
   bothWays,
@@ -34,8 +37,8 @@ export default {
   script: [timedFault('tunnel', 300 * ms, 500 * ms, cut(bothDirections))],
   stop: { atUs: 40 * second },
   compressIdleTime: false,
-  primaryKnobs: ['no-signal', 'after-timeout', 'memory'],
-  primaryActions: ['again'],
+  primaryKnobs: ['no-signal', 'after-timeout', 'deduplication'],
+  primaryActions: ['resend'],
   knobs: [
     slider('no-signal', 'No signal for', durationOf('tunnel'), range(0, 3, 0.5, 's'), {
       help: 'How long your phone can’t reach the server. It begins while the answer is on its way.',
@@ -67,16 +70,16 @@ export default {
   ],
   actions: [
     {
-      id: 'again',
+      id: 'resend',
       label: 'Resend',
-      command: invoke('phone', 'again'),
-      at: { type: 'completed', seen: 'timeout' },
+      command: invoke('phone', 'resend'),
+      at: { type: 'completed', observation: 'timeout' },
     },
     { id: 'refuse', label: 'Refuse new comments', command: invoke('server', 'move out') },
   ],
   moments: {
     shown: { label: 'friends see the comment', when: { type: 'persisted', key: 'ledger' } },
-    again: { label: 'the comment is sent again', when: { type: 'sent', kind: 'order', nth: 2 } },
+    resent: { label: 'the comment is sent again', when: { type: 'sent', kind: 'order', nth: 2 } },
   },
   summarizer: 'posted',
   groundTruth: { client: 'phone', server: 'server', key: 'ledger', unit: 'comment' },
@@ -84,7 +87,7 @@ export default {
     ...{ maxLost: 2, depth: 40, states: 50_000 },
     workload: [
       { at: 0, node: 'phone', op: { f: 'comment' } },
-      { at: 1, node: 'phone', op: { f: 'again' } },
+      { at: 1, node: 'phone', op: { f: 'resend' } },
     ],
   },
 } as const;

@@ -1,4 +1,7 @@
-/** Nora orders over a café's Wi-Fi, and the learner controls the router. */
+/**
+ * A man-in-the-middle attack. A pizza order passes through a router that can read it, flip a bit, replay it
+ * or impersonate the shop.
+ */
 
 import { bothWays, constantLatency, cut, link, ms, second } from '#/course/author';
 import { orders } from '../defaults';
@@ -20,7 +23,7 @@ export default {
     link('phone', 'router', constantLatency(50 * ms)),
     link('router', 'kitchen', constantLatency(50 * ms)),
   ],
-  params: { memory: 'with the work' },
+  params: { deduplication: 'with the work' },
   workload: [{ at: 10 * ms, node: 'phone', op: { f: 'order', value: 1 } }],
   stop: { atUs: 5 * second },
   knobs: [encryptKnob, sealKnob, certificateKnob, attackKnob],
@@ -28,15 +31,15 @@ export default {
   actions: [
     { id: 'read', label: 'Read it', setKnobs: { attack: 'read' } },
     { id: 'flip', label: 'Flip one bit', setKnobs: { attack: 'flip' } },
-    { id: 'pose', label: 'Pose as the shop', setKnobs: { attack: 'pose' } },
+    { id: 'impersonate', label: 'Pose as the shop', setKnobs: { attack: 'impersonate' } },
     { id: 'cut', label: 'Cut the Wi-Fi', command: cut(bothWays('phone', 'router')) },
   ],
-  primaryActions: ['read', 'flip', 'pose'],
+  primaryActions: ['read', 'flip', 'impersonate'],
   kinds: handshakeKinds,
   moments: {
     ordered: { label: 'the order leaves', when: { type: 'sent', kind: 'order', from: 'phone' } },
     passed: { label: 'the order leaves your router', when: { type: 'sent', kind: 'order', from: 'router' } },
   },
-  summarizer: 'robbery',
+  summarizer: 'attack',
   checks: ['no order is baked twice'],
 } as const;

@@ -1,4 +1,7 @@
-/** Twenty orders over a link that loses messages: repeated until confirmed, some are baked twice. */
+/**
+ * At-least-once delivery. Twenty pizza orders are retried over a lossy link until they are confirmed, so some
+ * are processed twice.
+ */
 
 import { bothWays, constantLatency, cut, heal, link, ms, second } from '#/course/author';
 import { orders } from '../defaults';
@@ -18,10 +21,10 @@ export default {
     { id: 'kitchen', role: 'kitchen', label: 'Sam’s kitchen', x: 82, y: 50 },
   ],
   links: [link('app', 'kitchen', constantLatency(50 * ms))],
-  params: { orders: 20, firstUs: 60_000, everyUs: 60_000 },
+  params: { orders: 20, initialDelayUs: 60_000, intervalUs: 60_000 },
   stop: { atUs: 20 * second },
   knobs: [lossKnob(bothDirections), repeatAfterKnob, sendModeKnob, deduplicationKnob],
-  primaryKnobs: ['lost', 'repeat-after', 'sends', 'memory'],
+  primaryKnobs: ['lost', 'repeat-after', 'sends', 'deduplication'],
   actions: [
     {
       id: 'cut',

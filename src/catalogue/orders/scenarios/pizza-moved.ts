@@ -1,4 +1,7 @@
-/** Three phones know where the kitchen is. Then it moves. */
+/**
+ * Stale address caches. Three phones cache the kitchen's address, and keep sending orders there after it has
+ * moved.
+ */
 
 import { constantLatency, invoke, link, ms, second } from '#/course/author';
 import { orders } from '../defaults';
@@ -22,13 +25,13 @@ export default {
     { id: 'new', role: 'kitchen', label: 'New kitchen', x: 88, y: 74 },
   ],
   links: phones.flatMap((phone) =>
-    ['book', 'old', 'new'].map((place) => link(phone, place, constantLatency(50 * ms))),
+    ['book', 'old', 'new'].map((server) => link(phone, server, constantLatency(50 * ms))),
   ),
-  params: { orders: 1000, firstUs: 1_000_000, staggerUs: 9_000_000, everyUs: 2_000_000 },
+  params: { orders: 1000, initialDelayUs: 1_000_000, staggerUs: 9_000_000, intervalUs: 2_000_000 },
   stop: { atUs: 90 * second },
   compressIdleTime: false,
   knobs: [addressTtlKnob, gracePeriodKnob, repeatLookupKnob],
-  primaryKnobs: ['address-kept', 'stays-open'],
+  primaryKnobs: ['address-ttl', 'grace-period'],
   actions: [
     {
       id: 'move',

@@ -1,4 +1,4 @@
-/** Nora pays for one pizza. The first receipt gets lost, so her phone asks again. */
+/** Idempotency keys. The receipt for a payment is lost, so the phone retries and may be charged twice. */
 
 import {
   choice,
@@ -16,10 +16,13 @@ import {
 } from '#/course/author';
 import { payments } from '../defaults';
 
-const receipts = [{ from: 'till', to: 'phone' }] as const;
+const receiptLinks = [{ from: 'till', to: 'phone' }] as const;
 
-/** Crashes the service `afterEffect` effects after the work on the first request, and restarts it soon after. */
-const crashAction = (id: string, label: string, afterEffect: number) =>
+/**
+ * Creates a button that crashes the service while it completes the first request, after `afterEffect` effects
+ * such as sends and disk writes. It restarts soon after.
+ */
+const createCrashAction = (id: string, label: string, afterEffect: number) =>
   ({
     id,
     label,
@@ -46,8 +49,8 @@ export default {
       id: 'receipts-lost',
       at: 0,
       durationUs: 300 * ms,
-      command: { verb: 'rule', links: receipts, rules: { loss: 1 } },
-      endCommand: { verb: 'rule', links: receipts, rules: { loss: 0 } },
+      command: { verb: 'rule', links: receiptLinks, rules: { loss: 1 } },
+      endCommand: { verb: 'rule', links: receiptLinks, rules: { loss: 0 } },
     },
   ],
   stop: { atUs: 2 * second },
@@ -55,7 +58,7 @@ export default {
   primaryActions: ['crash-after'],
   until: { type: 'completed' },
   knobs: [
-    choice('saves-key', 'Key is saved', param('memory'), {
+    choice('saves-key', 'Key is saved', param('deduplication'), {
       options: {
         never: 'never',
         'after the work': 'after charge',
@@ -76,13 +79,13 @@ export default {
     }),
   ],
   actions: [
-    crashAction('crash-before', 'Crash before charge', 0),
-    crashAction('crash-after', 'Crash after charge', 1),
+    createCrashAction('crash-before', 'Crash before charge', 0),
+    createCrashAction('crash-after', 'Crash after charge', 1),
     { id: 'pay', label: 'Pay again', command: invoke('phone', 'pay', 10) },
   ],
   moments: {
     charged: { label: 'the card is charged', when: { type: 'persisted', key: 'ledger' } },
-    again: { label: 'the phone tries again', when: { type: 'sent', kind: 'order', nth: 2 } },
+    resent: { label: 'the phone tries again', when: { type: 'sent', kind: 'order', nth: 2 } },
   },
   summarizer: 'paid',
   results: {

@@ -1,10 +1,11 @@
-/** Two teams rename a field on a Friday, a few seconds apart. */
+/** An incompatible schema change. A server and its two clients deploy a renamed field a few seconds apart. */
 
 import { constantLatency, link, ms, second } from '#/course/author';
 import { orders } from '../defaults';
 import { deployTimeKnob, dualReadKnob } from '../knobs';
 
-const deploy = (id: string, at: number, node: string) => ({ id, at, node, op: { f: 'deploy' } }) as const;
+const createDeployment = (id: string, at: number, node: string) =>
+  ({ id, at, node, op: { f: 'deploy' } }) as const;
 
 export default {
   ...orders,
@@ -22,11 +23,11 @@ export default {
     link('phone', 'kitchen', constantLatency(300 * ms)),
     link('web', 'kitchen', constantLatency(50 * ms)),
   ],
-  params: { orders: 1000, firstUs: 250_000, everyUs: 250_000, addressed: true },
+  params: { orders: 1000, initialDelayUs: 250_000, intervalUs: 250_000, hasAddressField: true },
   workload: [
-    deploy('kitchen-deploys', 3_000_000, 'kitchen'),
-    deploy('phone-deploys', 7_000_000, 'phone'),
-    deploy('web-deploys', 7_000_000, 'web'),
+    createDeployment('kitchen-deploys', 3_000_000, 'kitchen'),
+    createDeployment('phone-deploys', 7_000_000, 'phone'),
+    createDeployment('web-deploys', 7_000_000, 'web'),
   ],
   stop: { atUs: 12 * second },
   compressIdleTime: false,
@@ -36,7 +37,7 @@ export default {
     deployTimeKnob('web-deploys', 'Web shop deploys at', 7),
     dualReadKnob,
   ],
-  primaryKnobs: ['kitchen-deploys', 'phone-deploys', 'web-deploys', 'reads-both'],
+  primaryKnobs: ['kitchen-deploys', 'phone-deploys', 'web-deploys', 'dual-read'],
   actions: [
     {
       id: 'at-once',

@@ -1,10 +1,13 @@
-/** One app on four networks, and a kitchen that crashes. */
+/**
+ * Fixed versus adaptive timeouts. Four clients with very different latencies order from a server that later
+ * crashes.
+ */
 
 import { crash, link, ms, second } from '#/course/author';
 import { orders } from '../defaults';
 import { timeoutKnob, timeoutModeKnob } from '../knobs';
 
-const links = [
+const clientLatencies = [
   ['office', 4, 6],
   ['home', 30, 50],
   ['train', 100, 250],
@@ -19,7 +22,7 @@ export default {
     'An office, a home, a train and a ferry order a pizza every second. Each way takes about 5, 40, 175 and 300 ms. An app reports a failure if no confirmation comes in time. After 9 s, the kitchen crashes.',
   seed: 9,
   nodes: [
-    ...links.map(([id], i) => ({
+    ...clientLatencies.map(([id], i) => ({
       id,
       role: 'app',
       label: `${id[0]?.toUpperCase()}${id.slice(1)}`,
@@ -28,15 +31,15 @@ export default {
     })),
     { id: 'kitchen', role: 'kitchen', label: 'Sam’s kitchen', x: 86, y: 50 },
   ],
-  links: links.map(([id, min, max]) =>
-    link(id, 'kitchen', { latency: { profile: 'uniform', minUs: min * 1000, maxUs: max * 1000 } }),
+  links: clientLatencies.map(([id, minMs, maxMs]) =>
+    link(id, 'kitchen', { latency: { profile: 'uniform', minUs: minMs * 1000, maxUs: maxMs * 1000 } }),
   ),
-  params: { orders: 12, firstUs: 100_000, everyUs: 1_000_000 },
+  params: { orders: 12, initialDelayUs: 100_000, intervalUs: 1_000_000 },
   script: [{ at: 9 * second, command: crash('kitchen') }],
   stop: { atUs: 14500 * ms },
   compressIdleTime: false,
   knobs: [timeoutKnob, timeoutModeKnob],
-  primaryKnobs: ['timeout', 'patience'],
+  primaryKnobs: ['timeout', 'timeout-mode'],
   actions: [
     {
       id: 'crash',

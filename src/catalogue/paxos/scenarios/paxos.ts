@@ -45,12 +45,12 @@ export default {
   ],
   script: [timedFault('crash', 260 * ms, 60 * second, crash('ann'))],
   stop: { atUs: 10 * second },
-  primaryKnobs: ['asks', 'crashes', 'bob-starts', 'wait'],
+  primaryKnobs: ['prepare', 'crashes', 'bob-starts', 'backoff'],
   primaryActions: [],
   until: { type: 'completed', nth: 2 },
   knobs: [
-    choice('asks', 'Ask first', param('mutant'), {
-      options: { none: 'yes', 'writes-without-asking': 'no' },
+    choice('prepare', 'Ask first', param('mutant'), {
+      options: { none: 'yes', 'skips-prepare': 'no' },
       help: 'Without asking, a server sends its own name to be stored at once.',
       default: 'none',
     }),
@@ -67,7 +67,7 @@ export default {
       help: 'How long after Ann’s server Bob’s server begins.',
       default: 400,
     }),
-    slider('wait', 'Random wait', param('waitUs'), range(0, 500, 50, 'ms'), {
+    slider('backoff', 'Random wait', param('backoffUs'), range(0, 500, 50, 'ms'), {
       help: 'A server that is refused waits for a random time, at most this long, before it tries again.',
       default: 0,
     }),
@@ -84,24 +84,24 @@ export default {
   moments: {
     promised: { label: 'a storage server promises', when: { type: 'persisted', key: 'promised' } },
     stored: { label: 'a storage server stores a name', when: { type: 'persisted', key: 'accepted' } },
-    told: { label: 'a server knows whose seat it is', when: { type: 'completed', outcome: 'ok' } },
+    acknowledged: { label: 'a server knows whose seat it is', when: { type: 'completed', outcome: 'ok' } },
   },
   opening: { atUs: 30 * ms },
   summarizer: 'decision',
   results: {
     'nothing chosen': 'Nobody has seat 12A yet.',
-    'going round': '{proposals} attempts, and nobody has the seat.',
-    'nobody knows': 'The seat is {value}’s. Nobody knows it yet.',
-    'some know': 'The seat is {value}’s. {informed} knows it, {others} doesn’t.',
-    'all know': 'The seat is {value}’s, and both know it.',
-    overwritten: 'The seat was {value}’s. Now it is {later}’s.',
-    'told differently': 'Both Ann and Bob were told: the seat is yours.',
+    livelock: '{proposals} attempts, and nobody has the seat.',
+    'learned by none': 'The seat is {value}’s. Nobody knows it yet.',
+    'learned by some': 'The seat is {value}’s. {informed} knows it, {uninformed} doesn’t.',
+    'learned by all': 'The seat is {value}’s, and both know it.',
+    overwritten: 'The seat was {value}’s. Now it is {laterValue}’s.',
+    'conflicting results': 'Both Ann and Bob were told: the seat is yours.',
   },
   explore: {
     // Explores every schedule of three ballots, with messages delayed, duplicated or lost.
     redelivers: true,
     depth: 100,
     states: 2_000_000,
-    params: { saveUs: 0, refuses: false, reports: false, maxNumber: 3 },
+    params: { diskWriteUs: 0, sendsRejections: false, sendsAccepted: false, maxBallot: 3 },
   },
 } as const;

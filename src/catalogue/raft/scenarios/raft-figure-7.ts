@@ -1,5 +1,5 @@
 /**
- * Figure 7 of the paper: the possible follower logs when a leader is elected in term 8. A follower may be
+ * Figure 7 of the Raft paper: the possible follower logs when a leader is elected in term 8. A follower may be
  * missing entries (a, b), have extra uncommitted entries (c, d), or both (e, f).
  */
 
@@ -38,13 +38,16 @@ export default {
     f: createDisk(7, '', 1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3),
   },
   stop: { atUs: second },
-  pace: 40_000,
+  playbackUsPerSecond: 40_000,
   knobs: [knobs.latency(servers), knobs.heartbeat],
   actions: [],
   moments: {
-    leads: { label: 'the leader comes to power', when: { type: 'persisted', node: 'leader', key: 'led' } },
-    refused: { label: 'a follower’s log does not fit', when: { type: 'delivered', kind: 'Appended' } },
+    elected: {
+      label: 'the leader comes to power',
+      when: { type: 'persisted', node: 'leader', key: 'leaderships' },
+    },
+    rejected: { label: 'a follower’s log does not fit', when: { type: 'delivered', kind: 'Appended' } },
   },
-  opening: { moment: 'leads' },
+  opening: { moment: 'elected' },
   observe: 'logs',
 } as const;

@@ -1,5 +1,5 @@
 /**
- * Figure 8 of the paper, starting at (b). S1 replicated its term-2 entry only to S2; S5 wrote a term-3 entry
+ * Figure 8 of the Raft paper, starting at (b). S1 replicated its term-2 entry only to S2; S5 wrote a term-3 entry
  * at the same index and is down. S1 is re-elected, copies its old entry to a majority (c) and crashes. S5 is
  * then elected and overwrites it (d). So entries from earlier terms cannot be committed by counting replicas
  * (§5.4.2).
@@ -13,8 +13,8 @@ import { createDisk, createLinks, partitionLinks } from '../scenario-builders';
 
 const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
 
-/** The term-2 entry is Alice's pending write. */
-const withCall = (disk: ReturnType<typeof createDisk>) => ({
+/** Marks the term-2 entry as Alice's pending write. */
+const withPendingWrite = (disk: ReturnType<typeof createDisk>) => ({
   ...disk,
   log: disk.log.map((entry) => (entry.term === 2 ? { ...entry, call: 'alice/1' } : entry)),
 });
@@ -22,7 +22,7 @@ const withCall = (disk: ReturnType<typeof createDisk>) => ({
 const onLogWrite = (id: string) => ({ type: 'persisted', node: id, key: 'log' }) as const;
 
 /** S3 and S4 acknowledge the old entry. Their links are cut before the next entry arrives. */
-const cutsAfterCopy = ['S3', 'S4'].map((id) => ({
+const cutsAfterReplication = ['S3', 'S4'].map((id) => ({
   when: onLogWrite(id),
   afterUs: 16 * ms,
   command: cut([{ from: 'S1', to: id }]),
@@ -48,8 +48,8 @@ export default {
   params: { electionMinUs: 150_000, electionMaxUs: 400_000, maxEntries: 1 },
   durable: {
     alice: { home: 'S1' },
-    S1: withCall(createDisk(3, '', 1, 2)),
-    S2: withCall(createDisk(3, '', 1, 2)),
+    S1: withPendingWrite(createDisk(3, '', 1, 2)),
+    S2: withPendingWrite(createDisk(3, '', 1, 2)),
     S3: createDisk(3, 'S5', 1),
     S4: createDisk(3, 'S5', 1),
     S5: createDisk(3, 'S5', 1, 3),
@@ -58,21 +58,25 @@ export default {
   script: [
     { at: 0, command: crash('S5') },
     {
-      when: { type: 'persisted', node: 'S1', key: 'led' },
+      when: { type: 'persisted', node: 'S1', key: 'leaderships' },
       command: cut(partitionLinks(['S1'], ['S2', 'S5'])),
     },
-    ...cutsAfterCopy,
+    ...cutsAfterReplication,
     { when: onLogWrite('S4'), afterUs: 30 * ms, command: crash('S1') },
-    { when: { type: 'persisted', node: 'S1', key: 'led' }, command: restart('S5') },
+    { when: { type: 'persisted', node: 'S1', key: 'leaderships' }, command: restart('S5') },
     {
-      when: { type: 'persisted', node: 'S5', key: 'led' },
+      when: { type: 'persisted', node: 'S5', key: 'leaderships' },
       afterUs: 400 * ms,
       command: heal(partitionLinks(['S1'], ['S2', 'S3', 'S4', 'S5'])),
     },
-    { when: { type: 'persisted', node: 'S5', key: 'led' }, afterUs: 400 * ms, command: restart('S1') },
+    {
+      when: { type: 'persisted', node: 'S5', key: 'leaderships' },
+      afterUs: 400 * ms,
+      command: restart('S1'),
+    },
   ],
   stop: { atUs: 2 * second },
-  pace: 60_000,
+  playbackUsPerSecond: 60_000,
   knobs: [
     choice('mutant', 'An entry is committed', param('mutant'), {
       options: {
@@ -84,15 +88,15 @@ export default {
   ],
   actions: [],
   moments: {
-    again: { label: 'S1 leads again', when: { type: 'persisted', node: 'S1', key: 'led' } },
+    'next election': { label: 'S1 leads again', when: { type: 'persisted', node: 'S1', key: 'leaderships' } },
     majority: {
       label: 'a majority has the entry of term 2',
       when: { type: 'persisted', node: 'S3', key: 'log' },
     },
-    s5: { label: 'S5 is elected', when: { type: 'persisted', node: 'S5', key: 'led' } },
+    s5: { label: 'S5 is elected', when: { type: 'persisted', node: 'S5', key: 'leaderships' } },
     answered: { label: 'Alice is answered', when: { type: 'completed', node: 'alice' } },
     overwritten: { label: 'the entry of term 2 is overwritten', when: { ...onLogWrite('S3'), nth: 2 } },
   },
-  opening: { moment: 'again' },
+  opening: { moment: 'next election' },
   observe: 'logs',
 } as const;

@@ -43,7 +43,7 @@ export default {
   ],
   script: [{ at: 900 * ms, command: cut(partitionLinks(['S1', 'alice'], ['S2', 'S3'])) }],
   stop: { atUs: 2500 * ms },
-  pace: 60_000,
+  playbackUsPerSecond: 60_000,
   knobs: [
     slider(
       'drift',
@@ -55,7 +55,9 @@ export default {
         default: 0,
       },
     ),
-    slider('bound', 'The lease allows for', param('driftBoundPercent'), range(0, 50, 1, '%'), { default: 1 }),
+    slider('drift-bound', 'The lease allows for', param('driftBoundPercent'), range(0, 50, 1, '%'), {
+      default: 1,
+    }),
     { ...knobs.reads, default: 'lease', advanced: false },
     { ...knobs.electionMin, default: 300, advanced: true },
     { ...knobs.electionMax, default: 400, advanced: true },
@@ -67,7 +69,7 @@ export default {
       command: { verb: 'clock', node: 'S1', driftPpm: -500_000 },
       primary: true,
     },
-    { id: 'mend', label: 'Repair the network', command: heal(partitionLinks(['S1', 'alice'], ['S2', 'S3'])) },
+    { id: 'heal', label: 'Repair the network', command: heal(partitionLinks(['S1', 'alice'], ['S2', 'S3'])) },
     { id: 'read', label: 'Alice reads', command: invoke('alice', 'read') },
     { id: 'bob', label: 'Bob reads', command: invoke('bob', 'read') },
   ],
@@ -76,5 +78,5 @@ export default {
     written: { label: 'Bob’s second write is answered', when: { type: 'completed', node: 'bob', nth: 2 } },
   },
   opening: { atUs: 850 * ms },
-  observe: 'ends',
+  observe: 'outcomes',
 } as const;

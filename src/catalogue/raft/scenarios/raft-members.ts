@@ -4,7 +4,7 @@
  */
 
 import { createDisk, createLog } from '../scenario-builders';
-import { call, connectNeighbours, createSmallScenario, layOutRow } from '../small-scenario';
+import { connectNeighbours, createCall, createSmallScenario, layOutRow } from '../small-scenario';
 
 const removeS2 = { index: 2, term: 1, f: 'members', value: ['S1', 'S3', 'S4'], call: '' };
 
@@ -24,6 +24,6 @@ export default createSmallScenario({
     S4: createDisk(1, 'S1', 1),
     bob: { home: 'S2' },
   },
-  workload: [{ id: 'bob-removes-S1', ...call(400, 'bob', 'remove', 'S1') }],
+  workload: [{ id: 'bob-removes-S1', ...createCall(400, 'bob', 'remove', 'S1') }],
   explore: { maxTerm: 3 },
 });

@@ -1,6 +1,6 @@
 /** Two servers with one client each. Every quorum needs both. */
 
-import { call, createSmallScenario } from '../small-scenario';
+import { createCall, createSmallScenario } from '../small-scenario';
 
 export default createSmallScenario({
   name: 'raft-pair',
@@ -22,6 +22,6 @@ export default createSmallScenario({
     ['bob', 'S2'],
   ],
   durable: { alice: { home: 'S1' }, bob: { home: 'S2' } },
-  workload: [call(400, 'alice', 'write', 1), call(800, 'bob', 'read')],
+  workload: [createCall(400, 'alice', 'write', 1), createCall(800, 'bob', 'read')],
   explore: { maxTerm: 2 },
 });

@@ -1,11 +1,11 @@
-/** Three servers in a row with a client at each end. */
+/** Client operations on three servers connected in a line (S1–S2–S3), with a client at each end. */
 
 import { createDisk } from '../scenario-builders';
-import { call, connectNeighbours, createSmallScenario, layOutRow } from '../small-scenario';
+import { connectNeighbours, createCall, createSmallScenario, layOutRow } from '../small-scenario';
 
 /** Alternates between a compare-and-set of the initial value and a write. */
-const createUpdate = (at: number, client: string, i: number) =>
-  i % 2 === 0 ? call(at, client, 'cas', [0, i + 1]) : call(at, client, 'write', i + 1);
+const createUpdate = (atMs: number, client: string, i: number) =>
+  i % 2 === 0 ? createCall(atMs, client, 'cas', [0, i + 1]) : createCall(atMs, client, 'write', i + 1);
 
 export default createSmallScenario({
   name: 'raft-row-calls',
@@ -21,13 +21,13 @@ export default createSmallScenario({
   connections: [...connectNeighbours('S1', 'S2', 'S3'), ['alice', 'S1'], ['bob', 'S3']],
   // Without a timeout, a blocked client would issue no further calls.
   params: { timeoutUs: 90_000 },
-  // S3 has already campaigned once, unheard.
+  // S3 starts in term 1: it has already campaigned once, but no other server received its vote request.
   durable: { S3: createDisk(1, 'S3'), alice: { home: 'S1' }, bob: { home: 'S3' } },
   workload: [300, 500, 700, 900, 1100].flatMap((at, i) => [
     createUpdate(at, 'alice', i),
     createUpdate(at + 50, 'bob', i + 1),
-    call(at + 100, 'alice', 'read'),
-    call(at + 150, 'bob', 'read'),
+    createCall(at + 100, 'alice', 'read'),
+    createCall(at + 150, 'bob', 'read'),
   ]),
   explore: { maxTerm: 2 },
 });

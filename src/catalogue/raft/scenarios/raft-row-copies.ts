@@ -1,7 +1,10 @@
-/** Duplication and reordering on the links from the client to S1 and from S1 to S2. */
+/**
+ * Duplicated and reordered messages, on three servers connected in a line (S1–S2–S3). The links from the
+ * client to S1 and from S1 to S2 are affected.
+ */
 
 import { ms, pause, resume } from '#/course/author';
-import { call, connectNeighbours, createSmallScenario, layOutRow } from '../small-scenario';
+import { connectNeighbours, createCall, createSmallScenario, layOutRow } from '../small-scenario';
 
 const unreliableLinks = [
   ['alice', 'S1'],
@@ -22,15 +25,15 @@ export default createSmallScenario({
     rules: { latency: { profile: 'uniform', minUs: 5_000, maxUs: 80_000 }, duplicate: 0.25 },
   },
   params: { timeoutUs: 300_000 },
-  // S3 is paused at first, so that S1 has time to lead.
   durable: { alice: { home: 'S1' } },
   workload: [300, 450, 600, 750, 900, 1050].map((at, i) =>
     i % 3 === 0
-      ? call(at, 'alice', 'cas', [0, i + 1])
+      ? createCall(at, 'alice', 'cas', [0, i + 1])
       : i % 3 === 1
-        ? call(at, 'alice', 'read')
-        : call(at, 'alice', 'write', i + 1),
+        ? createCall(at, 'alice', 'read')
+        : createCall(at, 'alice', 'write', i + 1),
   ),
+  // S3 is paused at first, so that S1 has time to become leader.
   script: [
     { at: 0, command: pause('S3') },
     { at: 900 * ms, command: resume('S3') },

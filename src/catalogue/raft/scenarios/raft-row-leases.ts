@@ -1,18 +1,22 @@
 /**
- * Leases with a drift bound of 50%. Only S1's lease and S2's refusal to vote keep a deposed leader from
- * serving stale reads.
+ * Lease reads on three servers connected in a line (S1–S2–S3), with a drift bound of 50%. To prevent stale
+ * reads, S2 must refuse to vote for S3 until S1's lease has expired.
  */
 
 import { cut, heal, ms, pause, resume } from '#/course/author';
 import { createLog, partitionLinks } from '../scenario-builders';
-import { call, connectNeighbours, createSmallScenario, layOutRow } from '../small-scenario';
+import { connectNeighbours, createCall, createSmallScenario, layOutRow } from '../small-scenario';
 
-const createNoOpDisk = (n: number) => ({
+const createNoOpDisk = (entryCount: number) => ({
   'term and vote': { currentTerm: 1, votedFor: '' },
-  log: createLog(...new Array<number>(n).fill(1)).map((entry) => ({ ...entry, f: 'no-op', value: null })),
+  log: createLog(...new Array<number>(entryCount).fill(1)).map((entry) => ({
+    ...entry,
+    f: 'no-op',
+    value: null,
+  })),
 });
 
-const base = createSmallScenario({
+const baseScenario = createSmallScenario({
   name: 'raft-row-leases',
   title: 'Three servers in a row, with leases',
   summary:
@@ -41,8 +45,8 @@ const base = createSmallScenario({
     bob: { home: 'S2' },
   },
   workload: Array.from({ length: 16 }, (_, i) => [
-    call(660 + 30 * i, 'alice', 'read'),
-    call(810 + 30 * i, 'bob', 'write', i + 1),
+    createCall(660 + 30 * i, 'alice', 'read'),
+    createCall(810 + 30 * i, 'bob', 'write', i + 1),
   ]).flat(),
   script: [
     { at: 0, command: pause('S3') },
@@ -55,12 +59,12 @@ const base = createSmallScenario({
 const slowRules = { latency: { profile: 'uniform', minUs: 20_000, maxUs: 120_000 } };
 
 export default {
-  ...base,
-  links: base.links.map((link) =>
+  ...baseScenario,
+  links: baseScenario.links.map((link) =>
     link.between.join() === 'S1,S2' ? { ...link, back: { ...link.rules, ...slowRules } } : link,
   ),
   actions: [
-    ...base.actions,
-    { id: 'mend', label: 'Let S1 be heard', command: heal(partitionLinks(['S1'], ['S2'])) },
+    ...baseScenario.actions,
+    { id: 'heal', label: 'Let S1 be heard', command: heal(partitionLinks(['S1'], ['S2'])) },
   ],
 } as const;

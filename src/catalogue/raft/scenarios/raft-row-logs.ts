@@ -1,4 +1,7 @@
-/** A follower whose log has the same length as the others but a conflicting entry. */
+/**
+ * Conflicting logs on three servers connected in a line. S1's log is as long as the others, but its entry has
+ * a different term.
+ */
 
 import { createDisk } from '../scenario-builders';
 import { connectNeighbours, createSmallScenario, layOutRow } from '../small-scenario';

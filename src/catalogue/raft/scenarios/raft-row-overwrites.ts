@@ -1,5 +1,5 @@
 /**
- * Figure 8 (b) on three servers. S1 has an unreplicated term-2 entry. S3, elected by S2 in term 3, has a
+ * The Raft paper's Figure 8 (b) on three servers. S1 has an unreplicated term-2 entry. S3, elected by S2 in term 3, has a
  * different entry at the same index.
  */
 

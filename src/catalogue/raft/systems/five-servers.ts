@@ -53,16 +53,19 @@ export const fiveServers = {
       default: 50,
       advanced: true,
     }),
-    slider('patience', 'Client timeout', param('timeoutUs'), range(100, 4000, 100, 'ms'), {
+    slider('timeout', 'Client timeout', param('timeoutUs'), range(100, 4000, 100, 'ms'), {
       default: 700,
       advanced: true,
     }),
   ],
   actions: [],
   moments: {
-    stands: { label: 'a server asks for votes', when: { type: 'sent', kind: 'RequestVote' } },
-    leads: { label: 'a server is elected', when: { type: 'persisted', key: 'led' } },
-    again: { label: 'another server is elected', when: { type: 'persisted', key: 'led', nth: 2 } },
+    'election started': { label: 'a server asks for votes', when: { type: 'sent', kind: 'RequestVote' } },
+    elected: { label: 'a server is elected', when: { type: 'persisted', key: 'leaderships' } },
+    'next election': {
+      label: 'another server is elected',
+      when: { type: 'persisted', key: 'leaderships', nth: 2 },
+    },
     answered: { label: 'Alice has her answer', when: { type: 'completed', op: 'alice-writes-red' } },
   },
 } as const;

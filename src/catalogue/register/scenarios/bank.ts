@@ -20,8 +20,8 @@ export default {
   seed: 5,
   ...threeReplicas,
   nodes: [
-    ...threeReplicas.nodes.filter((n) => n.id === 'B'),
-    ...threeReplicas.nodes.filter((n) => n.id !== 'B'),
+    ...threeReplicas.nodes.filter((node) => node.id === 'B'),
+    ...threeReplicas.nodes.filter((node) => node.id !== 'B'),
   ],
   workload: [
     { at: 100 * ms, node: 'alice', op: { f: 'read' } },
@@ -32,11 +32,11 @@ export default {
     { at: 1600 * ms, node: 'bob', op: { f: 'read' } },
   ],
   stop: { atUs: 20 * second },
-  pace: 200_000,
+  playbackUsPerSecond: 200_000,
   knobs: [{ ...knobs.policy, default: 'available' }, knobs.latency, knobs.loss, knobs.merge, knobs.timeout],
   actions: [
     { id: 'cut', label: 'Cut A off from B and C', command: cut(partitionLinks), primary: true },
-    { id: 'mend', label: 'Repair the network', command: heal(partitionLinks) },
+    { id: 'heal', label: 'Repair the network', command: heal(partitionLinks) },
     { id: 'alice', label: 'Alice takes 60', command: { verb: 'invoke', node: 'alice', op: withdrawal } },
     { id: 'bob', label: 'Bob takes 60', command: { verb: 'invoke', node: 'bob', op: withdrawal } },
     { id: 'pay-in', label: 'Bob pays 60 in', command: { verb: 'invoke', node: 'bob', op: deposit } },
@@ -45,7 +45,7 @@ export default {
   moments: {
     paid: {
       label: 'a machine hands out cash',
-      when: { type: 'completed', seen: 'value', node: 'alice', nth: 2 },
+      when: { type: 'completed', observation: 'value', node: 'alice', nth: 2 },
     },
   },
   opening: { atUs: 130 * ms },

@@ -25,7 +25,7 @@ export default {
   ...threeReplicas,
   workload: calls,
   stop: { atUs: 15 * second },
-  pace: 200_000,
+  playbackUsPerSecond: 200_000,
   knobs: [
     knobs.policy,
     toggle('follower-reads', 'Followers answer reads', param('followerReads'), {
@@ -44,7 +44,7 @@ export default {
   ],
   actions: [
     { id: 'cut', label: 'Cut A off from B and C', command: cut(partitionLinks), primary: true },
-    { id: 'mend', label: 'Repair the network', command: heal(partitionLinks) },
+    { id: 'heal', label: 'Repair the network', command: heal(partitionLinks) },
     { id: 'write', label: 'Alice writes 99', command: invoke('alice', 'write', 99) },
     { id: 'read', label: 'Bob reads', command: invoke('bob', 'read') },
     { id: 'crash', label: 'Crash A', command: crash('A') },
@@ -52,7 +52,7 @@ export default {
   ],
   moments: {
     written: { label: 'the first write is on a disk', when: { type: 'persisted', key: 'register' } },
-    told: { label: 'a follower hears of it', when: { type: 'delivered', kind: 'replicate' } },
+    replicated: { label: 'a follower hears of it', when: { type: 'delivered', kind: 'replicate' } },
   },
   opening: { atUs: 133 * ms },
   observe: 'values',

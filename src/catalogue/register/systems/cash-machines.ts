@@ -44,7 +44,7 @@ export const cashMachines = {
     link('C', 'B', replicaLink),
     link('B', 'bob', clientLink),
   ],
-  params: { giveUpUs: 220_000, timeoutUs: 800_000, resendUs: 400_000 },
+  params: { peerTimeoutUs: 220_000, timeoutUs: 800_000, resendUs: 400_000 },
   durable: { alice: { home: 'A' }, bob: { home: 'B' } },
   workload: [
     { id: 'alice-withdraws', at: 10 * ms, node: 'alice', op: withdrawal },
@@ -75,20 +75,20 @@ export const cashMachines = {
       default: 15,
       advanced: true,
     }),
-    slider('patience', 'Replica timeout', param('giveUpUs'), range(20, 1000, 20, 'ms'), {
+    slider('peer-timeout', 'Replica timeout', param('peerTimeoutUs'), range(20, 1000, 20, 'ms'), {
       help: 'How long a replica waits for a majority. It waits twice as long for A.',
       default: 220,
       advanced: true,
     }),
   ],
   actions: [
-    { id: 'cut', label: 'Cut B off', command: cut(partitionLinks), undo: 'mend' },
-    { id: 'mend', label: 'Repair the network', command: heal(partitionLinks) },
+    { id: 'cut', label: 'Cut B off', command: cut(partitionLinks), undo: 'heal' },
+    { id: 'heal', label: 'Repair the network', command: heal(partitionLinks) },
     { id: 'take-a', label: 'Alice takes out 60', command: { verb: 'invoke', node: 'alice', op: withdrawal } },
     { id: 'take-b', label: 'Bob takes out 60', command: { verb: 'invoke', node: 'bob', op: withdrawal } },
   ],
   moments: {
-    taken: { label: 'Alice has her answer', when: { type: 'completed', op: 'alice-withdraws' } },
-    asked: { label: 'Bob asks for 60', when: { type: 'invoked', op: 'bob-withdraws' } },
+    answered: { label: 'Alice has her answer', when: { type: 'completed', op: 'alice-withdraws' } },
+    requested: { label: 'Bob asks for 60', when: { type: 'invoked', op: 'bob-withdraws' } },
   },
 } as const;

@@ -46,17 +46,17 @@ export const geoReplicas = {
     link('dublin', 'singapore', constantLatency(90 * ms)),
     link('york', 'singapore', constantLatency(110 * ms)),
   ],
-  params: { giveUpUs: 0, timeoutUs: 0, resendUs: 0 },
+  params: { peerTimeoutUs: 0, timeoutUs: 0, resendUs: 0 },
   durable: { ann: { home: 'york' }, bob: { home: 'dublin' }, leo: { home: 'singapore' } },
   workload: [{ id: 'leo-saves', at: WRITE_AT_US, node: 'leo', op: { f: 'write', value: '$12' } }],
   script: [readAfterWrite('bob'), readAfterWrite('ann')],
   stop: { atUs: 4 * second },
   knobs: [
-    slider('save', 'Copies to save', param('writeCopies'), range(1, 3, 1), {
+    slider('write-quorum', 'Copies to save', param('writeQuorum'), range(1, 3, 1), {
       help: 'How many copies must have the new price before Leo hears “saved”.',
       default: 1,
     }),
-    slider('look', 'Copies to read', param('readCopies'), range(1, 3, 1), {
+    slider('read-quorum', 'Copies to read', param('readQuorum'), range(1, 3, 1), {
       help: 'When a customer looks at the price, the nearest server asks this many copies. The latest price counts.',
       default: 1,
     }),
@@ -71,10 +71,10 @@ export const geoReplicas = {
       id: 'cut',
       label: 'Cut New York off',
       command: cut([...bothWays('singapore', 'york'), ...bothWays('dublin', 'york')]),
-      undo: 'mend',
+      undo: 'heal',
     },
     {
-      id: 'mend',
+      id: 'heal',
       label: 'Repair the network',
       command: heal([...bothWays('singapore', 'york'), ...bothWays('dublin', 'york')]),
     },
@@ -83,9 +83,9 @@ export const geoReplicas = {
   results: {
     unchanged: 'A pizza costs $10 everywhere.',
     saving: 'Leo is waiting for “saved”.',
-    saved: 'Leo waited for {saved} ms. The new price is saved.',
-    looking: 'Bob and Ann are waiting for the price.',
-    old: '{old} of {views} customers saw $10 within {looked} ms. Leo waited {saved} ms.',
-    fresh: 'All customers saw $12 within {looked} ms. Leo waited {saved} ms.',
+    saved: 'Leo waited for {writeMs} ms. The new price is saved.',
+    reading: 'Bob and Ann are waiting for the price.',
+    stale: '{stale} of {reads} customers saw $10 within {readMs} ms. Leo waited {writeMs} ms.',
+    fresh: 'All customers saw $12 within {readMs} ms. Leo waited {writeMs} ms.',
   },
 } as const;

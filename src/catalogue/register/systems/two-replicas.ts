@@ -36,7 +36,7 @@ export const twoReplicas = {
     { id: 'bob', role: 'client', label: 'Bob', x: 88, y: 50 },
   ],
   links: [link('alice', 'A', clientLink), link('A', 'B', replicaLink), link('B', 'bob', clientLink)],
-  params: { giveUpUs: 250_000, timeoutUs: 1_200_000 },
+  params: { peerTimeoutUs: 250_000, timeoutUs: 1_200_000 },
   durable: { alice: { home: 'A' }, bob: { home: 'B' } },
   workload: [
     { id: 'alice-writes', at: 10 * ms, node: 'alice', op: { f: 'write', value: 1 } },
@@ -62,13 +62,13 @@ export const twoReplicas = {
     { id: 'read-b', label: 'Bob reads', command: invoke('bob', 'read') },
     { id: 'read-a', label: 'Alice reads', command: invoke('alice', 'read') },
     { id: 'write', label: 'Alice writes 2', command: invoke('alice', 'write', 2) },
-    { id: 'cut', label: 'Cut the link', command: cut(replicaLinks), undo: 'mend' },
-    { id: 'mend', label: 'Repair the link', command: heal(replicaLinks) },
+    { id: 'cut', label: 'Cut the link', command: cut(replicaLinks), undo: 'heal' },
+    { id: 'heal', label: 'Repair the link', command: heal(replicaLinks) },
   ],
   moments: {
     written: { label: 'the write is on A’s disk', when: { type: 'persisted', node: 'A' } },
-    told: { label: 'Alice hears that it is done', when: { type: 'completed', node: 'alice' } },
-    heard: { label: 'B gets the update', when: { type: 'delivered', kind: 'replicate' } },
+    acknowledged: { label: 'Alice hears that it is done', when: { type: 'completed', node: 'alice' } },
+    replicated: { label: 'B gets the update', when: { type: 'delivered', kind: 'replicate' } },
   },
   results: {
     fresh: '{reader} read {value}. A single copy could say that too.',

@@ -1,7 +1,10 @@
-/** Nora loads the menu, next door or from the other side of the world. */
+/**
+ * The cost of round trips. A phone loads a menu from a server at an adjustable distance, with sequential,
+ * parallel or batched requests.
+ */
 
 import { bothWays, choice, constantLatency, link, param, range, second, slider } from '#/course/author';
-import { places } from '#/protocols/round-trips/places';
+import { cities } from '#/protocols/round-trips/cities';
 import { roundTrips } from '../defaults';
 
 const links = bothWays('phone', 'server');
@@ -31,24 +34,24 @@ export default {
     ),
     slider('dishes', 'Dishes', param('dishes'), range(1, 30, 1), { default: 12 }),
     slider('work', 'Work per dish', param('workUs'), range(0, 50, 0.5, 'ms'), { default: 5 }),
-    choice('way', 'The phone asks', param('way'), {
+    choice('strategy', 'The phone asks', param('strategy'), {
       options: {
-        'one by one': 'for one dish after another',
-        together: 'for all dishes at the same time',
-        'in one request': 'in one request',
+        sequential: 'for one dish after another',
+        parallel: 'for all dishes at the same time',
+        batched: 'in one request',
       },
-      default: 'one by one',
+      default: 'sequential',
     }),
   ],
-  primaryKnobs: ['distance', 'dishes', 'work', 'way'],
+  primaryKnobs: ['distance', 'dishes', 'work', 'strategy'],
   actions: [
     { id: 'sydney', label: 'Move Nora to Sydney', setKnobs: { distance: 17_000 } },
     { id: 'faster', label: 'Make the server 10× faster', setKnobs: { work: 0.5 } },
   ],
   primaryActions: ['sydney', 'faster'],
   moments: {
-    asked: { label: 'the first request leaves', when: { type: 'sent', kind: 'request' } },
+    requested: { label: 'the first request leaves', when: { type: 'sent', kind: 'request' } },
     'first dish': { label: 'the first dish is there', when: { type: 'delivered', kind: 'answer' } },
   },
-  map: { node: 'phone', knob: 'distance', places },
+  map: { node: 'phone', knob: 'distance', places: cities },
 } as const;

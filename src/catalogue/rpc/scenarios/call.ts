@@ -1,4 +1,7 @@
-/** A browser and a payment service with every fault enabled. Used by the sandbox and embeds, not by a lesson. */
+/**
+ * A remote procedure call from a browser to a payment service, with every fault enabled. Used by the sandbox
+ * and embeds, not by a lesson.
+ */
 
 import {
   crash,
@@ -20,9 +23,9 @@ import {
 } from '#/course/author';
 import { rpc } from '../defaults';
 
-const request = { from: 'browser', to: 'payment' };
-const reply = { from: 'payment', to: 'browser' };
-const percent = range(0, 100, 5, '%');
+const requestLink = { from: 'browser', to: 'payment' };
+const replyLink = { from: 'payment', to: 'browser' };
+const percentRange = range(0, 100, 5, '%');
 
 export default {
   ...rpc,
@@ -39,32 +42,32 @@ export default {
   params: { retries: 1 },
   workload: [{ id: 'charge', at: 10 * ms, node: 'browser', op: { f: 'charge', value: 10 } }],
   stop: { atUs: 3 * second },
-  pace: 80_000,
+  playbackUsPerSecond: 80_000,
   faults: faults(networkFaults, nodeFaults, 'disarm', 'clock', 'set', 'invoke'),
   knobs: [
     slider(
       'latency',
       'Latency, each way',
-      { latency: 'uniform', links: [request, reply] },
+      { latency: 'uniform', links: [requestLink, replyLink] },
       range(2, 400, 2, 'ms'),
       { default: 40 },
     ),
     slider('timeout', 'Browser timeout', param('timeoutUs'), range(20, 1000, 10, 'ms'), { default: 200 }),
-    slider('loss', 'Messages lost', loss([request, reply]), percent, { default: 0 }),
+    slider('loss', 'Messages lost', loss([requestLink, replyLink]), percentRange, { default: 0 }),
     slider('retries', 'Retries after a timeout', param('retries'), range(0, 3, 1, 'tries'), { default: 1 }),
     slider('work', 'Work before an answer', param('workUs'), range(0, 500, 10, 'ms'), {
       default: 0,
       advanced: true,
     }),
-    slider('duplication', 'Messages duplicated', duplicates([request, reply]), percent, {
+    slider('duplication', 'Messages duplicated', duplicates([requestLink, replyLink]), percentRange, {
       default: 0,
       advanced: true,
     }),
   ],
   actions: [
     { id: 'charge', label: 'Charge 10 again', command: invoke('browser', 'charge', 10), primary: true },
-    { id: 'cut', label: 'Cut the link', command: cut([request, reply]) },
-    { id: 'mend', label: 'Repair the link', command: heal([request, reply]) },
+    { id: 'cut', label: 'Cut the link', command: cut([requestLink, replyLink]) },
+    { id: 'heal', label: 'Repair the link', command: heal([requestLink, replyLink]) },
     { id: 'crash', label: 'Crash the service', command: crash('payment') },
     { id: 'restart', label: 'Restart the service', command: restart('payment') },
   ],
@@ -74,7 +77,7 @@ export default {
     error: { short: 'ERR', shape: 'circle', label: 'error reply' },
   },
   moments: {
-    asked: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } },
+    requested: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } },
     written: { label: 'the charge is written', when: { type: 'persisted', key: 'ledger' } },
   },
   opening: { atUs: 0 },

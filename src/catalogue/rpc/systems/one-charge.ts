@@ -18,8 +18,8 @@ import {
 } from '#/course/author';
 import { rpc } from '../defaults';
 
-const request = { from: 'browser', to: 'payment' };
-const reply = { from: 'payment', to: 'browser' };
+const requestLink = { from: 'browser', to: 'payment' };
+const replyLink = { from: 'payment', to: 'browser' };
 
 export const oneCharge = {
   ...rpc,
@@ -32,9 +32,9 @@ export const oneCharge = {
   workload: [{ id: 'charge', at: 10 * ms, node: 'browser', op: { f: 'charge', value: 10 } }],
   stop: { atUs: 2 * second },
   knobs: [
-    slider('requests-lost', 'Requests lost', loss([request]), range(0, 100, 5, '%'), { default: 0 }),
-    slider('replies-lost', 'Replies lost', loss([reply]), range(0, 100, 5, '%'), { default: 0 }),
-    slider('latency', 'Network delay', latency([request, reply]), range(5, 400, 5, 'ms'), {
+    slider('requests-lost', 'Requests lost', loss([requestLink]), range(0, 100, 5, '%'), { default: 0 }),
+    slider('replies-lost', 'Replies lost', loss([replyLink]), range(0, 100, 5, '%'), { default: 0 }),
+    slider('latency', 'Network delay', latency([requestLink, replyLink]), range(5, 400, 5, 'ms'), {
       help: 'How long a message takes, each way.',
       default: 50,
     }),
@@ -47,11 +47,17 @@ export const oneCharge = {
       default: 0,
       advanced: true,
     }),
-    slider('duplication', 'Messages duplicated', duplicates([request, reply]), range(0, 100, 5, '%'), {
-      help: 'The network delivers some messages twice.',
-      default: 0,
-      advanced: true,
-    }),
+    slider(
+      'duplication',
+      'Messages duplicated',
+      duplicates([requestLink, replyLink]),
+      range(0, 100, 5, '%'),
+      {
+        help: 'The network delivers some messages twice.',
+        default: 0,
+        advanced: true,
+      },
+    ),
     choice('account', 'Account', param('account'), {
       options: { open: 'has money', empty: 'is empty: every charge is declined' },
       default: 'open',
@@ -64,14 +70,14 @@ export const oneCharge = {
     }),
   ],
   actions: [
-    { id: 'cut', label: 'Cut the link', command: cut([request, reply]), undo: 'mend' },
-    { id: 'mend', label: 'Repair the link', command: heal([request, reply]) },
+    { id: 'cut', label: 'Cut the link', command: cut([requestLink, replyLink]), undo: 'heal' },
+    { id: 'heal', label: 'Repair the link', command: heal([requestLink, replyLink]) },
     { id: 'charge', label: 'Charge 10 again', command: invoke('browser', 'charge', 10) },
   ],
   moments: {
-    asked: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } },
+    requested: { label: 'the request leaves', when: { type: 'sent', kind: 'charge' } },
     written: { label: 'the charge is written', when: { type: 'persisted', key: 'ledger' } },
-    'gave up': { label: 'the browser gives up', when: { type: 'completed', seen: 'timeout' } },
+    'gave up': { label: 'the browser gives up', when: { type: 'completed', observation: 'timeout' } },
   },
   groundTruth: { client: 'browser', server: 'payment', key: 'ledger', unit: 'charge' },
 } as const;

@@ -1,4 +1,7 @@
-/** Nora books a trip: a flight at one company, and a hotel at another. The hotel is full. */
+/**
+ * A saga that books a flight and a hotel with two services. The hotel is full, so the flight booking must be
+ * compensated.
+ */
 
 import {
   constantLatency,
@@ -15,7 +18,7 @@ import {
 } from '#/course/author';
 import { saga } from '../defaults';
 
-const request = { from: 'site', to: 'flight', kind: 'transaction', nth: 1 } as const;
+const flightRequest = { from: 'site', to: 'flight', kind: 'transaction', nth: 1 } as const;
 
 export default {
   ...saga,
@@ -26,7 +29,7 @@ export default {
   seed: 1,
   nodes: [
     { id: 'flight', role: 'service', label: 'Airline', x: 15, y: 50 },
-    { id: 'site', role: 'sec', label: 'Site', x: 50, y: 50 },
+    { id: 'site', role: 'coordinator', label: 'Site', x: 50, y: 50 },
     { id: 'hotel', role: 'service', label: 'Hotel', x: 85, y: 50 },
   ],
   links: [link('site', 'flight', constantLatency(50 * ms)), link('site', 'hotel', constantLatency(50 * ms))],
@@ -36,19 +39,19 @@ export default {
       id: 'late',
       at: 30 * ms,
       durationUs: 0,
-      command: { verb: 'hold', message: request },
-      endCommand: { verb: 'release', message: request },
+      command: { verb: 'hold', message: flightRequest },
+      endCommand: { verb: 'release', message: flightRequest },
     },
   ],
   stop: { atUs: 8 * second },
-  primaryKnobs: ['late', 'fails', 'remembers'],
+  primaryKnobs: ['late', 'compensates', 'remembers'],
   primaryActions: ['crash'],
   knobs: [
     slider('late', 'Request delayed', durationOf('late'), range(0, 3, 0.5, 's'), {
       help: 'How long the request for the flight is stuck in the network.',
       default: 0,
     }),
-    toggle('fails', 'Undo on failure', param('compensates'), {
+    toggle('compensates', 'Undo on failure', param('compensates'), {
       help: 'If a step fails, the site cancels the steps before it.',
       default: true,
     }),
@@ -56,13 +59,13 @@ export default {
       help: 'The airline and the hotel write down which trips were cancelled, and ignore late requests for them.',
       default: true,
     }),
-    toggle('hotel-full', 'Hotel is full', param('lastRefuses'), { default: true, advanced: true }),
+    toggle('hotel-full', 'Hotel is full', param('lastServiceRejects'), { default: true, advanced: true }),
     toggle('log', 'Site keeps a log', param('keepsLog'), {
       help: 'Which trips have begun, and which have ended. After a crash, the site cancels those that have not ended.',
       default: true,
       advanced: true,
     }),
-    slider('waits', 'Site waits', param('patienceUs'), range(0.2, 3, 0.2, 's'), {
+    slider('timeout', 'Site waits', param('timeoutUs'), range(0.2, 3, 0.2, 's'), {
       help: 'How long it waits for an answer before it cancels the trip.',
       default: 1,
       advanced: true,
@@ -79,7 +82,7 @@ export default {
   ],
   moments: {
     flight: { label: 'the flight is booked', when: { type: 'persisted', node: 'flight' } },
-    told: { label: 'Nora gets an answer', when: { type: 'completed' } },
+    answered: { label: 'Nora gets an answer', when: { type: 'completed' } },
   },
   results: {
     'nothing asked': 'Nora hasn’t booked a trip yet.',
@@ -95,7 +98,8 @@ export default {
   checks: ['all or nothing', 'the customer is told the truth'],
   explore: {
     ...{ maxLost: 1, maxCrashes: 1, mayCrash: ['site'], depth: 100, states: 100_000 },
-    // Two attempts cover one lost message. A restarted site starts counting again.
+    // Two compensation attempts are enough for one lost message. The count resets when the coordinator
+    // restarts.
     params: { compensationTries: 2 },
   },
 } as const;

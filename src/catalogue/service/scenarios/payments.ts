@@ -17,7 +17,7 @@ import {
 } from '#/course/author';
 import { service } from '../defaults';
 
-const requests = [{ from: 'shop', to: 'payments' }] as const;
+const requestLinks = [{ from: 'shop', to: 'payments' }] as const;
 
 export default {
   ...service,
@@ -37,7 +37,7 @@ export default {
   },
   script: [timedFault('outage', 3 * second, 5 * second, crash('payments'))],
   stop: { atUs: 14 * second },
-  pace: 1_200_000,
+  playbackUsPerSecond: 1_200_000,
   knobs: [
     toggle('breaker', 'Circuit breaker', param('breaker'), {
       help: 'It stops the calls to a service that keeps failing.',
@@ -48,7 +48,7 @@ export default {
       default: 5,
       advanced: true,
     }),
-    slider('lost', 'Requests lost', loss(requests), range(0, 80, 5, '%'), { default: 0 }),
+    slider('lost', 'Requests lost', loss(requestLinks), range(0, 80, 5, '%'), { default: 0 }),
     slider('failures', 'Failures to open', param('breakerFailures'), range(2, 10, 1), {
       help: 'How many of the last 10 calls must fail before the breaker opens.',
       default: 5,
@@ -75,7 +75,8 @@ export default {
       label: 'Crash payments',
       command: crash('payments'),
       undo: 'restart',
-      // If pressed after the run has ended, the crash is placed after the service's restart.
+      // Where the crash is inserted if the button is pressed after the run has ended: after the service's
+      // restart.
       at: { type: 'delivered', kind: 'answer', to: 'shop', nth: 90 },
     },
     { id: 'restart', label: 'Start payments', command: restart('payments') },

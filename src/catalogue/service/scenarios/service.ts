@@ -18,7 +18,8 @@ import {
 import { QUEUE_ORDERS } from '#/protocols/policies/pool';
 import { BACKOFF_KINDS } from '#/protocols/policies/retry';
 import { DISTRIBUTIONS } from '#/protocols/service/workload';
-import { labelWithValues, service } from '../defaults';
+import { toChoiceOptions } from '../choice-options';
+import { service } from '../defaults';
 
 export default {
   ...service,
@@ -37,15 +38,15 @@ export default {
     { at: 8 * second, command: set('slowdown', 1) },
   ],
   stop: { atUs: 15 * second },
-  pace: 500_000,
+  playbackUsPerSecond: 500_000,
   knobs: [
     slider('rate', 'Calls per second', param('callsPerSecond'), range(0, 60, 1), { default: 15 }),
     slider('workers', 'Workers', param('workers'), range(1, 8, 1), { default: 2 }),
-    slider('room', 'Room in the queue', param('room'), range(0, 100, 1), { default: 20 }),
+    slider('queue-capacity', 'Room in the queue', param('queueCapacity'), range(0, 100, 1), { default: 20 }),
     slider('timeout', 'Client timeout', param('timeoutUs'), range(50, 2000, 50, 'ms'), { default: 400 }),
     slider('retries', 'Retries', param('retries'), range(0, 5, 1, 'tries'), { default: 2 }),
-    choice('back-off', 'Pause before a retry', param('backOff'), {
-      options: labelWithValues(BACKOFF_KINDS),
+    choice('backoff', 'Pause before a retry', param('backoff'), {
+      options: toChoiceOptions(BACKOFF_KINDS),
 
       default: 'full jitter',
     }),
@@ -61,12 +62,12 @@ export default {
       default: 0,
       advanced: true,
     }),
-    toggle('sheds', 'Reject requests past their deadline', param('shedsLate'), {
+    toggle('shed-expired', 'Reject requests past their deadline', param('shedsExpired'), {
       default: false,
       advanced: true,
     }),
     choice('order', 'Order of the queue', param('order'), {
-      options: labelWithValues(QUEUE_ORDERS),
+      options: toChoiceOptions(QUEUE_ORDERS),
 
       default: 'first in, first out',
       advanced: true,
@@ -86,8 +87,8 @@ export default {
       default: 'open',
       advanced: true,
     }),
-    choice('shape', 'How long work takes', param('workShape'), {
-      options: labelWithValues(DISTRIBUTIONS),
+    choice('shape', 'How long work takes', param('workDistribution'), {
+      options: toChoiceOptions(DISTRIBUTIONS),
 
       default: 'exponential',
       advanced: true,
@@ -95,7 +96,7 @@ export default {
   ],
   actions: [
     { id: 'slow', label: 'Make the service 3× slower', command: set('slowdown', 3), primary: true },
-    { id: 'well', label: 'Restore the service', command: set('slowdown', 1) },
+    { id: 'restore', label: 'Restore the service', command: set('slowdown', 1) },
     { id: 'call', label: 'Call once', command: invoke('client', 'call') },
     { id: 'crash', label: 'Crash the service', command: crash('service') },
     { id: 'restart', label: 'Restart the service', command: restart('service') },
@@ -103,11 +104,11 @@ export default {
   kinds: {
     request: { short: 'REQ', shape: 'square', label: 'request' },
     answer: { short: 'ANS', shape: 'circle', label: 'answer' },
-    refusal: { short: 'REF', shape: 'diamond', label: 'refusal' },
+    rejection: { short: 'REF', shape: 'diamond', label: 'refusal' },
   },
   moments: {
     slow: { label: 'the service slows down', when: { type: 'command', verb: 'set' } },
-    refused: { label: 'a request is rejected', when: { type: 'sent', kind: 'refusal' } },
+    rejected: { label: 'a request is rejected', when: { type: 'sent', kind: 'rejection' } },
   },
   opening: { atUs: 5 * second },
 } as const;

@@ -28,11 +28,11 @@ export const reconnectStorm = {
     callsPerSecond: 0,
     workers: 1,
     workUs: 10_000,
-    workShape: 'constant',
-    room: 10,
+    workDistribution: 'constant',
+    queueCapacity: 10,
     timeoutUs: 5_000_000,
     retries: 2_000,
-    retryCapUs: 1_600_000,
+    backoffCapUs: 1_600_000,
   },
   workload: [{ id: 'reconnect', at: 200 * ms, node: 'phones', op: { f: 'reconnect' } }],
   stop: { atUs: 12 * second },
@@ -41,18 +41,18 @@ export const reconnectStorm = {
       id: 'service-down',
       at: 200 * ms,
       durationUs: 0,
-      command: set('refusesAll', true),
-      endCommand: set('refusesAll', false),
+      command: set('rejectsAll', true),
+      endCommand: set('rejectsAll', false),
     },
   ],
-  faults: faults(nodeFaults, 'cut', 'mend', 'rule', 'set', 'invoke'),
+  faults: faults(nodeFaults, 'cut', 'heal', 'rule', 'set', 'invoke'),
   knobs: [
-    choice('wait', 'Wait', param('backOff'), {
+    choice('wait', 'Wait', param('backoff'), {
       options: { fixed: 'fixed', exponential: 'doubling', 'full jitter': 'random' },
       help: 'How long a phone waits before it tries again.',
       default: 'exponential',
     }),
-    slider('first-wait', 'First wait', param('retryPauseUs'), range(100, 800, 100, 'ms'), {
+    slider('first-wait', 'First wait', param('backoffBaseUs'), range(100, 800, 100, 'ms'), {
       help: 'How long a phone waits before its second try.',
       default: 200,
     }),
@@ -66,7 +66,7 @@ export const reconnectStorm = {
   kinds: {
     request: { short: 'REQ', shape: 'square', label: 'call' },
     answer: { short: 'ANS', shape: 'circle', label: 'answer' },
-    refusal: { short: 'REF', shape: 'diamond', label: 'refusal' },
+    rejection: { short: 'REF', shape: 'diamond', label: 'refusal' },
   },
   moments: {},
 } as const;

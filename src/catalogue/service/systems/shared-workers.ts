@@ -24,20 +24,20 @@ export const sharedWorkers = {
   ],
   params: {
     ...{ callsPerSecond: 30, timeoutUs: second, retries: 0 },
-    ...{ heavyClient: 'readers', heavyTimes: 1, workUs: 50_000, room: 20 },
+    ...{ heavyClient: 'readers', heavyFactor: 1, workUs: 50_000, queueCapacity: 20 },
   },
   stop: { atUs: 12 * second },
-  // Slow until the run ends.
+  // The slowdown lasts until the run ends.
   script: [
     {
       id: 'slow-reviews',
       at: 3 * second,
       durationUs: 9 * second,
-      command: set('heavyTimes', 40),
-      endCommand: set('heavyTimes', 1),
+      command: set('heavyFactor', 40),
+      endCommand: set('heavyFactor', 1),
     },
   ],
-  faults: faults(nodeFaults, 'cut', 'mend', 'rule', 'set', 'invoke'),
+  faults: faults(nodeFaults, 'cut', 'heal', 'rule', 'set', 'invoke'),
   knobs: [
     slider('slower', 'Reviews slower', { scripted: 'slow-reviews', adjusts: 'value' }, range(1, 60, 1, '×'), {
       help: 'How many times as long the review service takes for an answer, from 3 s on.',
@@ -62,7 +62,7 @@ export const sharedWorkers = {
   kinds: {
     request: { short: 'REQ', shape: 'square', label: 'request' },
     answer: { short: 'ANS', shape: 'circle', label: 'answer' },
-    refusal: { short: 'REF', shape: 'diamond', label: 'refusal' },
+    rejection: { short: 'REF', shape: 'diamond', label: 'refusal' },
     lookup: { short: 'GET', shape: 'square', label: 'question about reviews' },
     found: { short: 'REV', shape: 'circle', label: 'reviews' },
   },
@@ -70,7 +70,7 @@ export const sharedWorkers = {
   results: {
     'nobody calls': 'Nobody has ordered yet.',
     'all served': 'No order failed. All visitors saw reviews.',
-    'readers fail': 'No order failed. {unread} visitors saw no reviews.',
-    'orders fail': '{unordered} of {orders} orders failed.',
+    'readers fail': 'No order failed. {failedReads} visitors saw no reviews.',
+    'orders fail': '{failedOrders} of {orders} orders failed.',
   },
 } as const;

@@ -41,7 +41,7 @@ export default {
     link('A', 'time'),
     link('B', 'time'),
   ],
-  params: { roam: true },
+  params: { roundRobin: true },
   durable: { alice: { home: 'A' }, bob: { home: 'B' } },
   workload: [
     { id: 'first-write', at: 1500 * ms, node: 'alice', op: write(1) },
@@ -50,9 +50,9 @@ export default {
     { at: 1800 * ms, node: 'bob', op: { f: 'read' } },
   ],
   stop: { atUs: 20 * second },
-  pace: 100_000,
+  playbackUsPerSecond: 100_000,
   knobs: [
-    choice('stamps', 'Writes are stamped by', param('stamps'), {
+    choice('timestamps', 'Writes are stamped by', param('timestamps'), {
       options: { 'wall clock': 'the wall clock', hybrid: 'a hybrid logical clock' },
       default: 'wall clock',
     }),
@@ -63,7 +63,7 @@ export default {
     slider('latency', 'Between the replicas', latency(bothWays('A', 'B')), range(0, 1000, 10, 'ms'), {
       default: 40,
     }),
-    toggle('roam', 'Each call goes to the next replica', param('roam'), { default: true }),
+    toggle('round-robin', 'Each call goes to the next replica', param('roundRobin'), { default: true }),
     slider('slew', 'Slew rate', param('slewPpm'), range(500, 100_000, 500, 'ppm'), {
       default: 500,
       advanced: true,
@@ -86,10 +86,10 @@ export default {
     write: { short: 'W', shape: 'square', label: 'write' },
     put: { short: 'PUT', shape: 'square', label: 'new entry' },
     done: { short: 'ACK', shape: 'circle', label: 'acknowledgement' },
-    kept: { short: 'ACK', shape: 'circle', label: 'acknowledgement of an entry' },
+    inserted: { short: 'ACK', shape: 'circle', label: 'acknowledgement of an entry' },
     value: { short: 'VAL', shape: 'circle', label: 'value' },
-    news: { short: 'NEWS', shape: 'hexagon', label: 'replication message' },
-    ask: { short: 'ASK', shape: 'square', label: 'time request' },
+    gossip: { short: 'NEWS', shape: 'hexagon', label: 'replication message' },
+    'time request': { short: 'ASK', shape: 'square', label: 'time request' },
     time: { short: 'TIME', shape: 'circle', label: 'time reply' },
   },
   moments: {

@@ -9,7 +9,7 @@ import { ntp } from '../defaults';
 const LEAP_AT_US = 3_000_000;
 /** Slews one second over ten seconds. */
 const SMEAR_PPM = 100_000;
-const measure = { f: 'measure', value: 40 };
+const measureOp = { f: 'measure', value: 40 };
 
 export default {
   ...ntp,
@@ -25,24 +25,24 @@ export default {
   ],
   links: [link('A', 'time', constantLatency(20 * ms)), link('B', 'time', constantLatency(20 * ms))],
   params: { discipline: 'watch' },
-  workload: ['A', 'B'].map((node) => ({ at: LEAP_AT_US - 20_000, node, op: measure })),
+  workload: ['A', 'B'].map((node) => ({ at: LEAP_AT_US - 20_000, node, op: measureOp })),
   script: [
     { at: LEAP_AT_US, command: { verb: 'clock', node: 'time', stepUs: -1_000_000 } },
     { at: LEAP_AT_US, command: { verb: 'clock', node: 'A', stepUs: -1_000_000 } },
     { at: LEAP_AT_US, command: { verb: 'clock', node: 'B', slewUs: -1_000_000, slewPpm: SMEAR_PPM } },
   ],
   stop: { atUs: 20 * second },
-  pace: 100_000,
+  playbackUsPerSecond: 100_000,
   clocks: true,
   knobs: [slider('poll', 'Sync interval', param('pollUs'), range(200, 20_000, 200, 'ms'), { default: 1000 })],
   actions: [
     {
       id: 'measure-a',
       label: 'A measures 40 ms',
-      command: { verb: 'invoke', node: 'A', op: measure },
+      command: { verb: 'invoke', node: 'A', op: measureOp },
       primary: true,
     },
-    { id: 'measure-b', label: 'B measures 40 ms', command: { verb: 'invoke', node: 'B', op: measure } },
+    { id: 'measure-b', label: 'B measures 40 ms', command: { verb: 'invoke', node: 'B', op: measureOp } },
   ],
   moments: {
     leap: { label: 'the leap second', when: { type: 'clock changed', node: 'A' } },

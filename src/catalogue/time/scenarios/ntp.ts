@@ -37,11 +37,11 @@ export default {
   // The measurement spans the arrival of A's first reply.
   workload: [{ at: 1060 * ms, node: 'A', op: { f: 'measure', value: 40 } }],
   stop: { atUs: 60 * second },
-  pace: 100_000,
+  playbackUsPerSecond: 100_000,
   clocks: true,
   knobs: [
-    slider('there', 'From A to the server', latency([toServer]), latencyRange, { default: 60 }),
-    slider('back', 'From the server to A', latency([toNode]), latencyRange, { default: 20 }),
+    slider('request-delay', 'From A to the server', latency([toServer]), latencyRange, { default: 60 }),
+    slider('reply-delay', 'From the server to A', latency([toNode]), latencyRange, { default: 20 }),
     choice('discipline', 'Clock sync', param('discipline'), {
       options: { off: 'off', watch: 'measure only', step: 'step', slew: 'slew', ntpd: 'step or slew' },
       default: 'step',
@@ -71,7 +71,7 @@ export default {
     },
   ],
   moments: {
-    asked: { label: 'A asks', when: { type: 'sent', kind: 'ask', from: 'A' } },
+    requested: { label: 'A asks', when: { type: 'sent', kind: 'time request', from: 'A' } },
     corrected: { label: 'A corrects its clock', when: { type: 'clock changed', node: 'A' } },
     measured: { label: 'A has measured', when: { type: 'completed', node: 'A' } },
   },

@@ -40,7 +40,8 @@ export const cancelledOrder = {
   durable: { shop: { home: 'A' }, bank: { home: 'B' } },
   workload: [
     { id: 'shop-orders', at: 25 * ms, node: 'shop', op: write('ordered') },
-    // Consistency models need a read to detect a lost write. It happens well after the part the lesson shows.
+    // The consistency checker needs a read to detect a lost write. It is scheduled after the events that the
+    // lesson shows.
     { id: 'shop-looks', at: 900 * ms, node: 'shop', op: { f: 'read' } },
   ],
   script: [
@@ -59,12 +60,12 @@ export const cancelledOrder = {
       range(0, 30, 1, 'ms'),
       { help: 'A’s clock is fast by this much, and B’s clock is slow by as much.', default: 7 },
     ),
-    slider('wait', 'Wait', param('waitUs'), range(0, 100, 1, 'ms'), {
+    slider('wait', 'Wait', param('commitWaitUs'), range(0, 100, 1, 'ms'), {
       help: 'How long a server waits before it stores a write and says “done”.',
       default: 0,
     }),
-    choice('stamps', 'Timestamps', param('stamps'), {
-      options: { 'wall clock': 'Clock', hybrid: 'Hybrid', asked: 'Ask' },
+    choice('timestamps', 'Timestamps', param('timestamps'), {
+      options: { 'wall clock': 'Clock', hybrid: 'Hybrid', oracle: 'Ask' },
       help: 'Clock: from the server’s own clock. Hybrid: that, or more if it has heard of a later timestamp. Ask: from the timestamp server.',
       default: 'wall clock',
     }),
@@ -79,7 +80,7 @@ export const cancelledOrder = {
         advanced: true,
       },
     ),
-    slider('news', 'Replication delay', latency(bothWays('A', 'B')), range(1, 100, 1, 'ms'), {
+    slider('replication-delay', 'Replication delay', latency(bothWays('A', 'B')), range(1, 100, 1, 'ms'), {
       help: 'How long an update takes from one server to the other.',
       default: 20,
       advanced: true,
@@ -91,8 +92,8 @@ export const cancelledOrder = {
     value: { short: 'VAL', shape: 'circle', label: 'value' },
     write: { short: 'W', shape: 'square', label: 'write' },
     done: { short: 'ACK', shape: 'circle', label: 'done' },
-    news: { short: 'UPD', shape: 'hexagon', label: 'update' },
-    ask: { short: 'ASK', shape: 'square', label: 'timestamp?' },
+    gossip: { short: 'UPD', shape: 'hexagon', label: 'update' },
+    'time request': { short: 'ASK', shape: 'square', label: 'timestamp?' },
     time: { short: 'TIME', shape: 'circle', label: 'timestamp' },
   },
   moments: {
@@ -102,10 +103,10 @@ export const cancelledOrder = {
   results: {
     'nothing written': 'Nobody has ordered a pizza yet.',
     writing: 'Saving “{value}” …',
-    spreading: '“{value}” is on one server.',
-    kept: 'The order is cancelled. A save took {took} ms.',
-    apart: 'The servers disagree about the order.',
+    replicating: '“{value}” is on one server.',
+    converged: 'The order is cancelled. A save took {writeMs} ms.',
+    diverged: 'The servers disagree about the order.',
     unknown: 'Nobody knows if “{value}” is saved.',
-    lost: 'An unpaid pizza gets baked. A save took {took} ms.',
+    lost: 'An unpaid pizza gets baked. A save took {writeMs} ms.',
   },
 } as const;

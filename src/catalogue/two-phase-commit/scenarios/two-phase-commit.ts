@@ -1,9 +1,9 @@
-/** A transaction manager and up to six resource managers. */
+/** Two-phase commit with a transaction manager and up to six resource managers. */
 
 import { bothWays, crash, link, loss, ms, param, range, restart, second, slider } from '#/course/author';
 import { twoPhaseCommit } from '../defaults';
 
-const resources = Array.from({ length: 6 }, (_, i) => `rm${i + 1}`);
+const resourceManagerIds = Array.from({ length: 6 }, (_, i) => `rm${i + 1}`);
 
 /** The resource managers surround the transaction manager. */
 const positions = [
@@ -15,7 +15,7 @@ const positions = [
   [9, 50],
 ] as const;
 
-const links = bothWays('tm', ...resources);
+const links = bothWays('tm', ...resourceManagerIds);
 
 export default {
   ...twoPhaseCommit,
@@ -26,11 +26,16 @@ export default {
   seed: 6,
   nodes: [
     { id: 'tm', role: 'manager', label: 'manager', x: 50, y: 50 },
-    ...resources.map((id, i) => ({ id, role: 'resource', x: positions[i]?.[0], y: positions[i]?.[1] })),
+    ...resourceManagerIds.map((id, i) => ({
+      id,
+      role: 'resource',
+      x: positions[i]?.[0],
+      y: positions[i]?.[1],
+    })),
   ],
-  links: resources.map((id) => link('tm', id)),
+  links: resourceManagerIds.map((id) => link('tm', id)),
   stop: { atUs: 4 * second },
-  pace: 20_000,
+  playbackUsPerSecond: 20_000,
   knobs: [
     slider(
       'resource-managers',
@@ -39,11 +44,11 @@ export default {
       range(1, 6, 1),
       { default: 3 },
     ),
-    slider('refusing', 'Of these, refuse', param('refusing'), range(0, 6, 1), {
+    slider('abort-count', 'Of these, refuse', param('abortCount'), range(0, 6, 1), {
       help: 'The last ones abort before they would prepare, and tell nobody.',
       default: 0,
     }),
-    slider('patience', 'The manager waits', param('patienceUs'), range(50, 2000, 10, 'ms'), {
+    slider('timeout', 'The manager waits', param('timeoutUs'), range(50, 2000, 10, 'ms'), {
       default: 1000,
     }),
     slider('latency', 'Latency, each way', { latency: 'uniform', links }, range(2, 400, 2, 'ms'), {

@@ -15,37 +15,43 @@ const STATE_GAP = 30;
 const BOX = { y: 4, height: 30 };
 const HEIGHT = 64;
 
-interface Pill {
+interface StateBox {
   readonly id: string;
   readonly x: number;
   readonly width: number;
 }
 
-function layoutRow({ states }: StateGraph): readonly Pill[] {
+function layoutRow({ states }: StateGraph): readonly StateBox[] {
   let x = 2;
   return states.map((id) => {
     const width = Math.ceil(textWidth(id, FONT_SIZE, true)) + 20;
-    const pill = { id, x, width };
+    const box = { id, x, width };
     x += width + STATE_GAP;
-    return pill;
+    return box;
   });
 }
 
 /** Routes a straight arrow between adjacent states, and a path below the row otherwise. */
 function routeTransition(
-  from: Pill,
-  to: Pill,
+  from: StateBox,
+  to: StateBox,
   isAdjacent: boolean,
-): { readonly d: string; readonly head: string } {
+): { readonly d: string; readonly arrowheadTransform: string } {
   const isForward = to.x > from.x;
   if (isAdjacent) {
-    const [a, b] = isForward ? [from.x + from.width, to.x - 2] : [from.x, to.x + to.width + 2];
+    const [startX, endX] = isForward ? [from.x + from.width, to.x - 2] : [from.x, to.x + to.width + 2];
     const y = BOX.y + (isForward ? 9 : 21);
-    return { d: `M${a} ${y}H${b}`, head: `translate(${b} ${y}) rotate(${isForward ? 0 : 180})` };
+    return {
+      d: `M${startX} ${y}H${endX}`,
+      arrowheadTransform: `translate(${endX} ${y}) rotate(${isForward ? 0 : 180})`,
+    };
   }
-  const [a, b] = [from.x + from.width / 2, to.x + to.width / 2];
+  const [startX, endX] = [from.x + from.width / 2, to.x + to.width / 2];
   const [top, bottom] = [BOX.y + BOX.height, HEIGHT - 6];
-  return { d: `M${a} ${top}V${bottom}H${b}V${top + 2}`, head: `translate(${b} ${top + 2}) rotate(-90)` };
+  return {
+    d: `M${startX} ${top}V${bottom}H${endX}V${top + 2}`,
+    arrowheadTransform: `translate(${endX} ${top + 2}) rotate(-90)`,
+  };
 }
 
 export function SmallStatechart({ chart }: StatechartProps) {
@@ -66,7 +72,7 @@ export function SmallStatechart({ chart }: StatechartProps) {
     >
       <p className={styles.title}>{chart.title}</p>
       <svg
-        className={styles.picture}
+        className={styles.svg}
         aria-hidden="true"
         focusable="false"
         width={width}
@@ -75,20 +81,30 @@ export function SmallStatechart({ chart }: StatechartProps) {
         fontSize={FONT_SIZE}
       >
         {chart.graph.transitions.map(({ id, from, to }) => {
-          const [a, b] = [row.findIndex((p) => p.id === from), row.findIndex((p) => p.id === to)];
-          if (a === b) return null;
-          const { d, head } = routeTransition(row[a] as Pill, row[b] as Pill, Math.abs(a - b) === 1);
+          const [fromIndex, toIndex] = [
+            row.findIndex((p) => p.id === from),
+            row.findIndex((p) => p.id === to),
+          ];
+          if (fromIndex === toIndex) return null;
+          const { d, arrowheadTransform } = routeTransition(
+            row[fromIndex] as StateBox,
+            row[toIndex] as StateBox,
+            Math.abs(fromIndex - toIndex) === 1,
+          );
           return (
-            <g key={id} className={cx(styles.transition, machine.lastTransition?.id === id && styles.taken)}>
+            <g
+              key={id}
+              className={cx(styles.transition, machine.lastTransition?.id === id && styles.highlighted)}
+            >
               <path className={styles.edge} d={d} />
-              <path className={styles.arrowhead} d="M0 0L-8 -4.5V4.5z" transform={head} />
+              <path className={styles.arrowhead} d="M0 0L-8 -4.5V4.5z" transform={arrowheadTransform} />
             </g>
           );
         })}
-        {row.map(({ id, x, width: pillWidth }) => (
+        {row.map(({ id, x, width: boxWidth }) => (
           <g key={id} className={cx(styles.state, id === machine.state && styles.current)} data-state={id}>
-            <rect {...BOX} x={x} width={pillWidth} rx={8} />
-            <text x={x + pillWidth / 2} y={BOX.y + 20} textAnchor="middle" className={styles.name}>
+            <rect {...BOX} x={x} width={boxWidth} rx={8} />
+            <text x={x + boxWidth / 2} y={BOX.y + 20} textAnchor="middle" className={styles.name}>
               {id}
             </text>
           </g>

@@ -94,7 +94,7 @@ export function Statechart({ chart }: StatechartProps) {
       <p className={styles.title}>
         {chart.title}
         {machines.length === 1 && (
-          <span className={styles.owner}> {formatInstance(run.scenario, machine)}</span>
+          <span className={styles.instanceName}> {formatInstance(run.scenario, machine)}</span>
         )}
       </p>
       {machines.length > 1 && (
@@ -165,7 +165,7 @@ function StateChangeList({ chart, machine }: { chart: StatechartDefinition; mach
   const selected = useRunState(({ selection }) => (selection?.on === 'entry' ? selection.id : null));
   const branchKey = useRunState((s) => `${s.recordingId} ${s.branch}`);
   const { node, version, lastTransition } = machine;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `version` tracks the state changes.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `version` increases with each state change.
   const changes = useMemo(
     () => getStateChanges(chart, run.trace(), node, MAX_STATE_CHANGES, run.metrics()),
     [chart, run, node, version, lastTransition === null, branchKey],

@@ -28,7 +28,7 @@ export const StatechartDiagram = memo(
   function StatechartDiagram({ layout, state, lastTransition }: StatechartDiagramProps) {
     return (
       <svg
-        className={styles.picture}
+        className={styles.svg}
         aria-hidden="true"
         focusable="false"
         width={layout.width}
@@ -36,11 +36,11 @@ export const StatechartDiagram = memo(
         viewBox={`0 0 ${layout.width} ${layout.height}`}
         fontSize={LABEL_FONT_SIZE}
       >
-        {layout.transitions.map((line) => (
+        {layout.transitions.map((path) => (
           <TransitionArrow
-            key={line.transition.id}
-            line={line}
-            at={lastTransition?.id === line.transition.id ? lastTransition.at : null}
+            key={path.transition.id}
+            path={path}
+            takenAt={lastTransition?.id === path.transition.id ? lastTransition.at : null}
           />
         ))}
         {layout.states.map((box) => (
@@ -56,13 +56,13 @@ export const StatechartDiagram = memo(
     a.lastTransition?.at === b.lastTransition?.at,
 );
 
-function TransitionArrow({ line, at }: { line: TransitionPath; at: number | null }) {
-  const { transition, d, head, lines, x, y } = line;
+function TransitionArrow({ path, takenAt }: { path: TransitionPath; takenAt: number | null }) {
+  const { transition, d, head, lines, x, y } = path;
   return (
     <g
-      className={cx(styles.transition, at !== null && styles.taken)}
+      className={cx(styles.transition, takenAt !== null && styles.highlighted)}
       data-transition={transition.id}
-      data-taken={at !== null}
+      data-taken={takenAt !== null}
     >
       <path className={styles.edge} d={d} />
       <path
@@ -81,9 +81,9 @@ function TransitionArrow({ line, at }: { line: TransitionPath; at: number | null
           {text}
         </text>
       ))}
-      {at !== null && (
+      {takenAt !== null && (
         <text x={x} y={y + lines.length * LINE_HEIGHT} textAnchor="middle" className={styles.event}>
-          at {formatTime(at)}
+          at {formatTime(takenAt)}
         </text>
       )}
     </g>

@@ -9,8 +9,8 @@ import { buildHistory } from '#/scenario/history';
 import { preloadConsistency } from '../../drawer-tabs';
 import { Figure } from '../../Figure';
 import type { Run } from '../../run';
-import { boxesOverlap, getTextBox } from '../../timeline/tape/place-labels';
-import { LABEL_SIZE } from '../../timeline/tape/text-width';
+import { boxesOverlap, getTextBox } from '../../timeline/events/place-labels';
+import { LABEL_SIZE } from '../../timeline/events/text-width';
 import { module, twoClients } from './two-clients.fixture';
 import type { ModelVerdict, VerdictSource } from './use-verdicts';
 
@@ -164,10 +164,10 @@ describe('ConsistencyPanel', () => {
     const { player, checker, getText, getModelButton } = await mountLoaded();
     const verdicts = createVerdicts(player, {});
     checker.setState({ verdicts, isStale: false });
-    expect(getText('verdicts')).toContain('2 operations');
-    expect(getText('verdicts')).not.toContain('as of');
+    expect(getText('consistency')).toContain('2 operations');
+    expect(getText('consistency')).not.toContain('as of');
     checker.setState({ verdicts, isStale: true });
-    expect(getText('verdicts')).toContain('2 operations, as of 410 ms; still checking');
+    expect(getText('consistency')).toContain('2 operations, as of 410 ms; still checking');
     expect(getModelButton('linearizable').dataset.verdict).toBe('ok');
   });
 

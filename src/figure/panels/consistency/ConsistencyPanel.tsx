@@ -9,7 +9,7 @@ import type { Verdicts } from '#/player';
 import { cx } from '#/ui';
 import { formatTime } from '../../format/time';
 import { useRunState } from '../../run';
-import type { Overlay } from '../../timeline/tape/overlay';
+import type { Overlay } from '../../timeline/events/overlay';
 import styles from './ConsistencyPanel.module.css';
 import { DISPLAYED_MODELS, MODEL_LABELS, VERDICT_LABELS } from './model-labels';
 import { createNotesOverlay, type OperationNotes } from './notes-overlay';
@@ -46,20 +46,20 @@ export interface ConsistencyPanelProps {
 
 export function ConsistencyPanel({ onChange }: ConsistencyPanelProps) {
   const { verdicts, isStale } = useVerdicts();
-  const [selected, setSelected] = useState<ModelName | null>(null);
+  const [selectedModel, setSelectedModel] = useState<ModelName | null>(null);
   const [process, setProcess] = useState<string | null>(null);
   const branchKey = useRunState((s) => `${s.recordingId} ${s.branch}`);
   const id = useId();
 
   const findVerdict = (model: ModelName) => verdicts?.models.find((v) => v.model === model);
-  const current = selected === null ? undefined : findVerdict(selected);
+  const selectedVerdict = selectedModel === null ? undefined : findVerdict(selectedModel);
   const notes = useMemo(
     // Entry ids are only valid within the branch that was checked.
     () =>
-      verdicts && current && branchKey === `${verdicts.recordingId} ${verdicts.branch}`
-        ? getOperationNotes(verdicts, current, process)
+      verdicts && selectedVerdict && branchKey === `${verdicts.recordingId} ${verdicts.branch}`
+        ? getOperationNotes(verdicts, selectedVerdict, process)
         : NO_NOTES,
-    [verdicts, current, branchKey, process],
+    [verdicts, selectedVerdict, branchKey, process],
   );
   const isApplicable = (model: ModelName) => findVerdict(model)?.verdict !== 'not-applicable';
   const notApplicable = DISPLAYED_MODELS.filter((model) => !isApplicable(model));
@@ -71,7 +71,7 @@ export function ConsistencyPanel({ onChange }: ConsistencyPanelProps) {
 
   return (
     // biome-ignore lint/a11y/useSemanticElements: avoids duplicate landmarks across figures.
-    <section role="group" className={styles.panel} aria-label="Consistency so far" data-part="verdicts">
+    <section role="group" className={styles.panel} aria-label="Consistency so far" data-part="consistency">
       <p className={styles.header}>
         <span className={styles.title}>Consistency so far</span>
         <span data-stale={isStale}>{formatCheckStatus(verdicts, isStale)}</span>
@@ -84,11 +84,11 @@ export function ConsistencyPanel({ onChange }: ConsistencyPanelProps) {
               <button
                 type="button"
                 className={cx(styles.model, styles[verdict])}
-                aria-expanded={selected === model}
-                aria-controls={selected === model ? `${id}reason` : undefined}
+                aria-expanded={selectedModel === model}
+                aria-controls={selectedModel === model ? `${id}reason` : undefined}
                 data-model={model}
                 data-verdict={verdict}
-                onClick={() => setSelected(selected === model ? null : model)}
+                onClick={() => setSelectedModel(selectedModel === model ? null : model)}
               >
                 <VerdictIcon verdict={verdict} />
                 <span>
@@ -107,14 +107,14 @@ export function ConsistencyPanel({ onChange }: ConsistencyPanelProps) {
           {notApplicable.map((model) => MODEL_LABELS[model].name).join(', ')}.
         </p>
       )}
-      {selected && isApplicable(selected) && (
+      {selectedModel && isApplicable(selectedModel) && (
         <VerdictExplanation
           id={`${id}reason`}
-          model={selected}
+          model={selectedModel}
           verdicts={verdicts}
-          verdict={current}
+          verdict={selectedVerdict}
           process={process}
-          onProcess={setProcess}
+          onSelectProcess={setProcess}
         />
       )}
     </section>

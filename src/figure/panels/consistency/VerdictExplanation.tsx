@@ -6,7 +6,7 @@ import type { OperationRecord } from '#/sim';
 import { capitalize, formatNode } from '../../format/names';
 import { formatTime } from '../../format/time';
 import { useRun, useRunState } from '../../run';
-import { formatOperationWithResult } from '../../timeline/tape/operation-labels';
+import { formatOperationWithResult } from '../../timeline/events/operation-labels';
 import { MODEL_LABELS, VERDICT_LABELS } from './model-labels';
 import { formatBlame, getWitnessOrder } from './operation-notes';
 import type { ModelVerdict } from './use-verdicts';
@@ -22,7 +22,7 @@ interface VerdictExplanationProps {
   verdict: ModelVerdict | undefined;
   /** The process whose order is shown, for models with one order per process. */
   process: string | null;
-  onProcess: (process: string) => void;
+  onSelectProcess: (process: string) => void;
 }
 
 export function VerdictExplanation({
@@ -31,7 +31,7 @@ export function VerdictExplanation({
   verdicts,
   verdict,
   process,
-  onProcess,
+  onSelectProcess,
 }: VerdictExplanationProps) {
   const { name, definition } = MODEL_LABELS[model];
   return (
@@ -61,7 +61,12 @@ export function VerdictExplanation({
         </>
       )}
       {verdicts && verdict?.verdict === 'ok' && getWitnessOrder(verdict, process).length > 0 && (
-        <WitnessOrder verdicts={verdicts} verdict={verdict} process={process} onProcess={onProcess} />
+        <WitnessOrder
+          verdicts={verdicts}
+          verdict={verdict}
+          process={process}
+          onSelectProcess={onSelectProcess}
+        />
       )}
     </div>
   );
@@ -82,8 +87,11 @@ function WitnessOrder({
   verdicts,
   verdict,
   process,
-  onProcess,
-}: Pick<VerdictExplanationProps, 'process' | 'onProcess'> & { verdicts: Verdicts; verdict: ModelVerdict }) {
+  onSelectProcess,
+}: Pick<VerdictExplanationProps, 'process' | 'onSelectProcess'> & {
+  verdicts: Verdicts;
+  verdict: ModelVerdict;
+}) {
   const { scenario } = useRun();
   const order = getWitnessOrder(verdict, process);
   const processes = (verdict.witness ?? []).flatMap((w) => (w.process === null ? [] : [w.process]));
@@ -99,7 +107,7 @@ function WitnessOrder({
               key={candidate}
               type="button"
               aria-pressed={candidate === selected}
-              onClick={() => onProcess(candidate)}
+              onClick={() => onSelectProcess(candidate)}
             >
               for {formatProcess(candidate, (node) => formatNode(scenario, node))}
             </button>
@@ -143,7 +151,7 @@ function OperationButton({ operation, note }: { operation: OperationRecord | und
       aria-pressed={isSelected}
       onClick={() => run.select(isSelected ? null : { on: 'entry', id: entry })}
     >
-      {formatOperationWithResult(operation, operation.seen)}
+      {formatOperationWithResult(operation, operation.observation)}
       <span className={styles.meta}>
         {' '}
         by {formatNode(scenario, operation.node)} at {formatTime(operation.invokedAt)}

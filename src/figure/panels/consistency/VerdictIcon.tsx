@@ -1,6 +1,6 @@
 /**
- * An icon for a verdict, distinguishable by shape. Its colours come from the `--tone` and `--on` CSS
- * properties.
+ * An icon for a verdict, distinguishable by shape. The `--tone` CSS property sets its colour, and `--on-tone`
+ * that of the glyph on it.
  */
 
 import type { CheckVerdict } from '#/checkers';
@@ -18,13 +18,13 @@ export function VerdictIcon({ verdict }: { verdict: CheckVerdict | 'none' }) {
     >
       {verdict === 'ok' && (
         <>
-          <circle className={styles.body} cx={10} cy={10} r={9} />
+          <circle className={styles.iconFill} cx={10} cy={10} r={9} />
           <path className={styles.glyph} d="m5.5 10.5 3 3 6-7" />
         </>
       )}
       {verdict === 'violated' && (
         <>
-          <path className={styles.body} d="M10 0 20 10 10 20 0 10z" />
+          <path className={styles.iconFill} d="M10 0 20 10 10 20 0 10z" />
           <path className={styles.glyph} d="m7 7 6 6m0-6-6 6" />
         </>
       )}

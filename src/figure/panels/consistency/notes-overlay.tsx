@@ -4,10 +4,10 @@
  */
 
 import type { Micros } from '#/sim';
-import type { Frame } from '../../timeline/tape/frame';
-import type { Overlay } from '../../timeline/tape/overlay';
-import type { LabelCandidate, LabelPosition } from '../../timeline/tape/place-labels';
-import { CALL_HEIGHT, type CallBar } from '../../timeline/tape/span-layout';
+import type { Overlay } from '../../timeline/events/overlay';
+import type { LabelCandidate, LabelPosition } from '../../timeline/events/place-labels';
+import { CALL_HEIGHT, type CallBar } from '../../timeline/events/span-layout';
+import type { Viewport } from '../../timeline/events/viewport';
 import styles from './notes-overlay.module.css';
 
 export interface OperationNote {
@@ -25,14 +25,15 @@ export type OperationNotes = ReadonlyMap<number, OperationNote>;
 function getLabelCandidates(
   notes: OperationNotes,
   calls: readonly CallBar[],
-  frame: Frame,
+  viewport: Viewport,
 ): LabelCandidate[] {
   return calls.flatMap(({ entry, x1, y }): LabelCandidate[] => {
     const note = notes.get(entry);
     if (!note) return [];
     const isOrdered = note.kind === 'ordered';
-    const x = note.point === undefined ? Math.max(x1, frame.left) + (isOrdered ? 6 : 0) : frame.x(note.point);
-    const spots = [0, 12, -12, 24, -24].flatMap((offset) =>
+    const x =
+      note.point === undefined ? Math.max(x1, viewport.left) + (isOrdered ? 6 : 0) : viewport.x(note.point);
+    const positions = [0, 12, -12, 24, -24].flatMap((offset) =>
       [y + CALL_HEIGHT + 13, y - 4].map(
         (baseline): LabelPosition => ({
           text: note.label,
@@ -42,7 +43,7 @@ function getLabelCandidates(
         }),
       ),
     );
-    return [{ key: `n${entry}`, entry, weight: 95, hue: isOrdered ? 'ink' : 'vermilion', spots }];
+    return [{ key: `n${entry}`, entry, weight: 95, hue: isOrdered ? 'ink' : 'vermilion', positions }];
   });
 }
 
@@ -50,9 +51,10 @@ const STRIPE_SPACING = 9;
 
 /** Returns the path of diagonal stripes that stay inside the bar. */
 function getStripesPath(from: number, to: number, top: number): string {
-  const [bottom, rise] = [top + CALL_HEIGHT, Math.min(CALL_HEIGHT, to - from)];
+  const [bottom, stripeHeight] = [top + CALL_HEIGHT, Math.min(CALL_HEIGHT, to - from)];
   let d = '';
-  for (let x = from; x <= to - rise; x += STRIPE_SPACING) d += `M${x} ${bottom}l${rise} ${-rise}`;
+  for (let x = from; x <= to - stripeHeight; x += STRIPE_SPACING)
+    d += `M${x} ${bottom}l${stripeHeight} ${-stripeHeight}`;
   return d;
 }
 
@@ -60,20 +62,20 @@ function getStripesPath(from: number, to: number, top: number): string {
 export function createNotesOverlay(notes: OperationNotes): Overlay | undefined {
   if (notes.size === 0) return undefined;
   return {
-    getLabelCandidates: (calls, frame) => getLabelCandidates(notes, calls, frame),
-    Marks: ({ calls, frame, past }) =>
+    getLabelCandidates: (calls, viewport) => getLabelCandidates(notes, calls, viewport),
+    Marks: ({ calls, viewport, elapsedClip }) =>
       calls.map(({ entry, x1, x2, y }) => {
         const note = notes.get(entry);
         if (!note) return null;
-        const from = Math.max(x1, frame.left);
-        const to = Math.max(x2 ?? frame.right, from + 2);
-        const x = note.point === undefined ? null : frame.x(note.point);
+        const from = Math.max(x1, viewport.left);
+        const to = Math.max(x2 ?? viewport.right, from + 2);
+        const x = note.point === undefined ? null : viewport.x(note.point);
         return (
           <g
             key={entry}
             className={styles.note}
             data-note={note.kind}
-            clipPath={x2 === null ? past : undefined}
+            clipPath={x2 === null ? elapsedClip : undefined}
           >
             {note.kind === 'stale' && <path className={styles.stripes} d={getStripesPath(from, to, y)} />}
             {note.kind !== 'ordered' && (

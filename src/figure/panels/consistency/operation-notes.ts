@@ -29,14 +29,16 @@ export function countMissedWrites({ initial, operations }: History, index: numbe
   const writes = operations.filter(
     (op) => op.key === read.key && op.outcome !== 'failed' && getWrite(op) !== null,
   );
-  const sources = writes.filter((op) => isEqual(getWrite(op)?.value, read.value));
-  const [source] = sources;
+  const matchingWrites = writes.filter((op) => isEqual(getWrite(op)?.value, read.value));
+  const [observedWrite] = matchingWrites;
   const isInitialValue = isEqual(initial, read.value);
-  if (sources.length + (isInitialValue ? 1 : 0) !== 1) return 0;
+  if (matchingWrites.length + (isInitialValue ? 1 : 0) !== 1) return 0;
   // A write with an unknown outcome may have taken effect at any time.
-  if (source && !isCompleted(source)) return 0;
-  const since = source?.end ?? Number.NEGATIVE_INFINITY;
-  return writes.filter((op) => isCompleted(op) && op.start > since && (op.end as number) < read.start).length;
+  if (observedWrite && !isCompleted(observedWrite)) return 0;
+  const observedWriteEnd = observedWrite?.end ?? Number.NEGATIVE_INFINITY;
+  return writes.filter(
+    (op) => isCompleted(op) && op.start > observedWriteEnd && (op.end as number) < read.start,
+  ).length;
 }
 
 /** Returns "stale by 2 writes" for a stale read, otherwise "to blame". */
@@ -47,7 +49,7 @@ export function formatBlame(history: History, index: number): string {
     : `stale by ${missedWrites} ${missedWrites === 1 ? 'write' : 'writes'}`;
 }
 
-/** Uses virtual time, unlike the checker's history. */
+/** An operation's interval in virtual time. */
 type OperationInterval = Pick<OperationRecord, 'invokedAt' | 'completedAt' | 'outcome'>;
 
 /**

@@ -1,13 +1,13 @@
 /**
- * A minimal scenario with a stale read. Alice writes 1 to her copy at 100 ms, and Bob reads 0 from his at 300
- * ms. The copies never synchronize.
+ * A minimal scenario with a stale read. Alice writes 1 to her replica at 100 ms, and Bob reads 0 from his at
+ * 300 ms. The replicas never synchronize.
  */
 
 import type { ProtocolModule } from '#/protocols';
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Context, NodeId, Operation } from '#/sim';
 
-const copy = {
+const replicaRole = {
   init: () => ({ value: 0 }),
   onMessage(ctx: Context, state: { value: number }, message: { from: NodeId; kind: string; body: unknown }) {
     const { op, value } = message.body as { op: string; value: number };
@@ -15,7 +15,7 @@ const copy = {
     ctx.send(message.from, 'answer', { op, value: state.value });
   },
 };
-const client = {
+const clientRole = {
   init: () => ({}),
   onInvoke(ctx: Context, _: object, op: Operation) {
     const [server] = ctx.nodes('copy').filter((id) => id === `${ctx.self}-copy`);
@@ -28,7 +28,12 @@ const client = {
 };
 
 export const module: ProtocolModule = {
-  protocol: { name: 'copies', roles: { client, copy } as never, assumes: ['pause'], params: {} },
+  protocol: {
+    name: 'copies',
+    roles: { client: clientRole, copy: replicaRole } as never,
+    assumes: ['pause'],
+    params: {},
+  },
   observers: {},
   properties: {},
   limitations: [],
@@ -37,7 +42,7 @@ export const module: ProtocolModule = {
 };
 
 const [alice, bob] = ['alice', 'bob'] as NodeId[] as [NodeId, NodeId];
-const [aliceCopy, bobCopy] = ['alice-copy', 'bob-copy'] as NodeId[] as [NodeId, NodeId];
+const [aliceReplica, bobReplica] = ['alice-copy', 'bob-copy'] as NodeId[] as [NodeId, NodeId];
 const rules = { latency: { profile: 'constant', us: 30_000 } } as const;
 
 export const twoClients: Scenario = {
@@ -48,20 +53,20 @@ export const twoClients: Scenario = {
   seed: 1,
   nodes: [
     { id: alice, role: 'client', x: 20, y: 20 },
-    { id: aliceCopy, role: 'copy', x: 80, y: 20 },
+    { id: aliceReplica, role: 'copy', x: 80, y: 20 },
     { id: bob, role: 'client', x: 20, y: 80 },
-    { id: bobCopy, role: 'copy', x: 80, y: 80 },
+    { id: bobReplica, role: 'copy', x: 80, y: 80 },
   ],
   links: [
-    { between: [alice, aliceCopy], rules },
-    { between: [bob, bobCopy], rules },
+    { between: [alice, aliceReplica], rules },
+    { between: [bob, bobReplica], rules },
   ],
   workload: [
     { at: 100_000, node: alice, op: { f: 'write', value: 1 } },
     { at: 300_000, node: bob, op: { f: 'read', value: null } },
   ],
   stop: { atUs: 2_000_000 },
-  pace: 200_000,
+  playbackUsPerSecond: 200_000,
   faults: ['pause'],
   knobs: [],
   actions: [],

@@ -88,13 +88,13 @@ describe('FuzzReportPanel', () => {
     };
     const withViolation = {
       ...reports,
-      scenarios: [{ ...report, properties: [{ ...violation, link: '#s=v1.abc' }] }],
+      scenarios: [{ ...report, properties: [{ ...violation, link: '#s=v2.abc' }] }],
     } as PublishedReports;
     const panel = await mount(async () => withViolation, createPlayer());
     expect(panel.textContent).toContain(
       '“everybody decides” is not guaranteed, but was checked: schedule 5 violated it.',
     );
-    expect(panel.querySelector('a')?.getAttribute('href')).toBe('../lab/#s=v1.abc');
+    expect(panel.querySelector('a')?.getAttribute('href')).toBe('../lab/#s=v2.abc');
   });
 
   test('says "Not run" if there is no report for the scenario', async () => {

@@ -31,7 +31,7 @@ const createReport = (...properties: FuzzReport['properties']): FuzzReport => ({
 
 describe('formatAssumedFaults', () => {
   test('lists the faults that a protocol tolerates', () => {
-    expect(formatAssumedFaults(['drop', 'delay', 'cut', 'mend', 'crash', 'restart'])).toBe(
+    expect(formatAssumedFaults(['drop', 'delay', 'cut', 'heal', 'crash', 'restart'])).toBe(
       'lost and late messages, cut links and crashes without disk loss',
     );
     expect(formatAssumedFaults(['clock'])).toBe('wrong clocks');

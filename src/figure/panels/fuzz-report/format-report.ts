@@ -55,13 +55,13 @@ export function formatFuzzResults({ properties, truncatedAtUs }: FuzzReport): re
   const [first] = passing;
   const subject = passing.length === 1 ? 'the property' : 'any of these properties';
   const texts: readonly Sentence[] = properties.flatMap(
-    ({ property, isGuaranteed, violatedBy, schedules: n, link }) => {
+    ({ property, isGuaranteed, violatedBy, schedules: passedCount, link }) => {
       if (isGuaranteed && violatedBy === null) return [];
       if (isGuaranteed)
         return [{ text: `“${property}” should hold, but ${formatViolation(violatedBy)}.`, link }];
       return [
         {
-          text: `“${property}” is not guaranteed, but was checked: ${formatViolation(violatedBy, n)}.`,
+          text: `“${property}” is not guaranteed, but was checked: ${formatViolation(violatedBy, passedCount)}.`,
           link,
         },
       ];

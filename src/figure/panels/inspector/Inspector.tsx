@@ -99,7 +99,7 @@ function Summary({
 }) {
   const status = getSubjectStatus(subject);
   return (
-    <div className={styles.summary}>
+    <div className={styles.narrowSummary}>
       <p>
         <b>{getSubjectName(subject, scenario)}</b>
         {status && `: ${status}`}
@@ -130,7 +130,7 @@ export function Inspector({ className }: InspectorProps) {
   return (
     // biome-ignore lint/a11y/useSemanticElements: avoids duplicate landmarks across figures.
     <section role="group" className={cx(styles.inspector, className)} aria-label={`Inspector: ${name}`}>
-      <div className={styles.wide}>
+      <div className={styles.wideLayout}>
         <p className={styles.title}>{name}</p>
         <DetailPanel subject={subject} view={view} />
       </div>

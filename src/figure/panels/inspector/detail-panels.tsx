@@ -20,25 +20,25 @@ import {
 } from '../../controls/interventions';
 import { formatEntry } from '../../format/entries';
 import { formatMessage, formatNode, formatValue } from '../../format/names';
-import { describeTimer, formatOperation } from '../../format/protocol-terms';
+import { formatOperation, getTimerTerms } from '../../format/protocol-terms';
 import { formatSkew, formatTime } from '../../format/time';
 import { formatClock, getClockReadings, isClockSkewed } from '../../network/clocks';
 import { useRun, useRunState } from '../../run';
-import { useTimestamps } from '../../timeline/tape/timestamp-context';
+import { useTimestamps } from '../../timeline/events/timestamp-context';
 import { formatLog } from '../log-rows';
 import styles from './Inspector.module.css';
 
-interface Fact {
+interface Field {
   readonly name: string;
   readonly value: ReactNode;
 }
 
-function FactList({ facts }: { facts: readonly Fact[] }) {
-  if (facts.length === 0) return null;
+function FieldList({ fields }: { fields: readonly Field[] }) {
+  if (fields.length === 0) return null;
   return (
-    <dl className={styles.facts}>
-      {facts.map(({ name, value }) => (
-        <div key={name} className={styles.fact}>
+    <dl className={styles.fields}>
+      {fields.map(({ name, value }) => (
+        <div key={name} className={styles.field}>
           <dt>{name}</dt>
           <dd>{value}</dd>
         </div>
@@ -92,14 +92,14 @@ function formatNodeStatus(node: NodeView): string {
 }
 
 /** Returns a one-line summary of the clock, followed by all its readings if `isDetailed`. */
-function getClockFacts(node: NodeView, view: View, at: number, isDetailed: boolean): readonly Fact[] {
+function getClockFields(node: NodeView, view: View, at: number, isDetailed: boolean): readonly Field[] {
   const interval = { from: view.at, at };
-  const state = { name: 'its clock', value: formatClock(node, interval) };
-  if (!isDetailed) return [state];
+  const summary = { name: 'its clock', value: formatClock(node, interval) };
+  if (!isDetailed) return [summary];
   const { wall, monotonic, offset, slewLeft } = getClockReadings(node, interval);
   const slewText = slewLeft === 0 ? 'none' : `${formatSkew(slewLeft)} to go, at ${node.slew?.ppm} ppm`;
   return [
-    state,
+    summary,
     { name: 'wall clock', value: formatTime(wall) },
     { name: 'monotonic clock', value: formatTime(monotonic) },
     { name: 'offset', value: `${formatSkew(offset)}: wall clock less monotonic clock` },
@@ -109,8 +109,8 @@ function getClockFacts(node: NodeView, view: View, at: number, isDetailed: boole
 }
 
 function formatArmedCrash({ afterEffect, on }: NonNullable<NodeView['armed']>): string {
-  const when = afterEffect === 0 ? 'before its first effect' : `after effect ${afterEffect}`;
-  return `${when} of the next ${on ?? 'thing it handles'}`;
+  const timing = afterEffect === 0 ? 'before its first effect' : `after effect ${afterEffect}`;
+  return `${timing} of the next ${on ?? 'thing it handles'}`;
 }
 
 /** Shows a node's state, durable storage, timers and clock. */
@@ -118,7 +118,7 @@ export function NodePanel({ node, view }: { node: NodeView; view: View }) {
   const { scenario } = useRun();
   const at = useRunState((s) => Math.max(view.at, s.mode === 'playing' ? view.at : s.at));
   const name = formatNode(scenario, node.id);
-  const facts: Fact[] = [
+  const fields: Field[] = [
     { name: 'role', value: node.role },
     { name: 'state', value: formatNodeStatus(node) },
     ...(node.status === 'crashed' ? [] : node.facts),
@@ -135,15 +135,15 @@ export function NodePanel({ node, view }: { node: NodeView; view: View }) {
     ...(node.armed ? [{ name: 'will crash', value: formatArmedCrash(node.armed) }] : []),
     ...(node.status === 'crashed'
       ? []
-      : getClockFacts(node, view, at, scenario.clocks === true || isClockSkewed(node, view.at))),
+      : getClockFields(node, view, at, scenario.clocks === true || isClockSkewed(node, view.at))),
     ...node.timers.map((t) => ({
-      name: describeTimer(t.name).noun,
-      value: `${describeTimer(t.name).fires} at ${formatTime(t.dueAt)}`,
+      name: getTimerTerms(t.name).noun,
+      value: `${getTimerTerms(t.name).firedVerb} at ${formatTime(t.dueAt)}`,
     })),
   ];
   return (
     <>
-      <FactList facts={facts} />
+      <FieldList fields={fields} />
       {Object.entries(node.durable).map(([key, value]) => (
         <DurableTable key={key} name={key} value={value} />
       ))}
@@ -161,9 +161,9 @@ export function EntryPanel({ entry }: { entry: Entry }) {
   const run = useRun();
   const { scenario } = run;
   const timestamps = useTimestamps();
-  const timestamp = timestamps?.words(entry, run.trace());
+  const timestamp = timestamps?.format(entry, run.trace());
   const cause = entry.cause >= 0 ? getEntry(run.trace(), entry.cause) : undefined;
-  const facts: Fact[] = [
+  const fields: Field[] = [
     { name: 'at', value: formatTime(entry.at) },
     ...(entry.node === null || entry.local === entry.at
       ? []
@@ -174,7 +174,7 @@ export function EntryPanel({ entry }: { entry: Entry }) {
   return (
     <>
       <p className={styles.sentence}>{formatEntry(entry, scenario)}</p>
-      <FactList facts={facts} />
+      <FieldList fields={fields} />
       {entry.cause >= 0 && (
         <p className={styles.cause}>
           <span>
@@ -264,12 +264,12 @@ export function MessagePanel({ message }: { message: MessageView }) {
   const { scenario } = run;
   const timestamps = useTimestamps();
   const sent = getEntry(run.trace(), message.entry);
-  const timestamp = sent && timestamps?.words(sent, run.trace());
+  const timestamp = sent && timestamps?.format(sent, run.trace());
   const [from, to] = [formatNode(scenario, message.from), formatNode(scenario, message.to)];
   return (
     <>
-      <FactList
-        facts={[
+      <FieldList
+        fields={[
           { name: 'path', value: `${from} → ${to}` },
           { name: 'body', value: formatValue(message.body, 120) },
           ...(timestamps && timestamp

@@ -7,13 +7,13 @@
 import { type PointerEvent, useId, useRef } from 'react';
 import type { HistoryOperation } from '#/checkers';
 import { cx } from '#/ui';
-import { truncateToWidth } from '../tape/text-width';
+import { truncateToWidth } from '../events/text-width';
 import styles from './HistoryDiagram.module.css';
 import { type Bar, type HistoryLayout, LANE, layoutHistory, TEXT } from './history-layout';
 
 /** What is to be seen of one operation. The words stand under its bar: no look speaks by itself. */
 export interface OperationMark {
-  readonly words: string;
+  readonly label: string;
   readonly look: 'marked' | 'stale' | 'blamed' | 'plain' | 'absent';
 }
 
@@ -28,7 +28,7 @@ export interface HistoryDiagramProps {
   /** A bar's point was dragged to a time, which may lie outside the bar. */
   onDrag?: ((number: number, time: number) => void) | undefined;
   /** On paper the points are left out, for a pencil to place. */
-  blank?: boolean | undefined;
+  hidesPointsInPrint?: boolean | undefined;
 }
 
 export function HistoryDiagram({
@@ -37,7 +37,7 @@ export function HistoryDiagram({
   points = {},
   onPress,
   onDrag,
-  blank = false,
+  hidesPointsInPrint = false,
 }: HistoryDiagramProps) {
   const plan = layoutHistory(operations);
   const svg = useRef<SVGSVGElement>(null);
@@ -54,7 +54,7 @@ export function HistoryDiagram({
   }
 
   return (
-    <div className={cx(styles.frame, blank && styles.blank)}>
+    <div className={cx(styles.frame, hidesPointsInPrint && styles.blank)}>
       <svg
         ref={svg}
         className={styles.picture}
@@ -150,10 +150,10 @@ function OperationBar({ bar, mark, place, stripes }: OperationBarProps) {
         {bar.words.slice(String(bar.number).length)}
         {bar.open && ' ?'}
       </text>
-      {mark && mark.words !== '' && (
+      {mark && mark.label !== '' && (
         <text className={cx(styles.words, styles.note)} y={top + LANE.note} {...words}>
           {/* Under one bar there is room for one line. */}
-          {place < 0 ? mark.words : `${place + 1}. ${mark.words}`}
+          {place < 0 ? mark.label : `${place + 1}. ${mark.label}`}
         </text>
       )}
     </>
@@ -178,7 +178,7 @@ function Points({ plan, points, order, marks }: PointsProps) {
       <g key={number} className={styles.point} data-point={number}>
         <line className={styles.tick} x1={x} x2={x} y1={top + LANE.bar - 4} y2={top + LANE.end + 4} />
         <circle className={styles.head} cx={x} cy={top + (LANE.bar + LANE.end) / 2} r={6} />
-        {!marks[number]?.words && (
+        {!marks[number]?.label && (
           <text className={cx(styles.words, styles.place)} x={x} y={top + LANE.note} textAnchor="middle">
             {i + 1}.
           </text>

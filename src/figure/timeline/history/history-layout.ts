@@ -4,7 +4,7 @@
  */
 
 import type { HistoryOperation } from '#/checkers';
-import { textWidth } from '../tape/text-width';
+import { textWidth } from '../events/text-width';
 import { formatOperation, isUnanswered } from './format-operation';
 
 export const TEXT = 14;

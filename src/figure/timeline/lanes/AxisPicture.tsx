@@ -23,9 +23,9 @@ function zigzag(x: number, top: number, bottom: number): string {
 }
 
 /** `line`: where the time axis is. */
-function Folds({ frame, line }: { frame: Axis; line: number }) {
-  const [top, bottom] = [frame.tears.length > 0 ? 0 : line - 8, line + 8];
-  return frame.folds.map(({ x1, x2 }) => {
+function Folds({ viewport, line }: { viewport: Axis; line: number }) {
+  const [top, bottom] = [viewport.tears.length > 0 ? 0 : line - 8, line + 8];
+  return viewport.folds.map(({ x1, x2 }) => {
     const width = Math.min(2 * TORN, x2 - x1);
     const x = Math.round((x1 + x2) / 2);
     return (
@@ -40,12 +40,12 @@ function Folds({ frame, line }: { frame: Axis; line: number }) {
 
 export interface TimeAxis {
   /** Where moments stand. The same object as long as they stand there. */
-  readonly frame: Axis;
+  readonly viewport: Axis;
   /** From where to where a picture may reach. */
   readonly top: number;
   readonly bottom: number;
   /** The clip that ends at the head, as a reference: what has been. */
-  readonly past: string;
+  readonly elapsedClip: string;
 }
 
 const Context = createContext<TimeAxis | null>(null);
@@ -63,7 +63,7 @@ const AIR = 18;
 const EDGE = 7;
 
 /** Where the moments of a time scale stand in a picture of some width, with room for names at the left. */
-export function useAxisFrame(timeScale: TimeScale, width: number, left: number, zoom = 1): Axis {
+export function useAxisViewport(timeScale: TimeScale, width: number, left: number, zoom = 1): Axis {
   const page = useCursorSelector((run) => pageOf(timeScale, run.now(), zoom).fromMs);
   return useMemo(() => {
     const whole = pageOf(timeScale, 0, zoom);
@@ -73,7 +73,7 @@ export function useAxisFrame(timeScale: TimeScale, width: number, left: number, 
 
 export interface AxisPictureProps {
   timeScale: TimeScale;
-  frame: Axis;
+  viewport: Axis;
   /** In pixels, with the axis. */
   height: number;
   /** Virtual times of a story's steps; null for one that this run never comes to. */
@@ -84,16 +84,19 @@ export interface AxisPictureProps {
   over?: ReactNode;
 }
 
-export function AxisPicture({ timeScale, frame, height, marks, children, over }: AxisPictureProps) {
+export function AxisPicture({ timeScale, viewport, height, marks, children, over }: AxisPictureProps) {
   const id = useId();
   const line = height - FOOT;
-  const past = `url(#${id}past)`;
-  const axis = useMemo((): TimeAxis => ({ frame, top: 4, bottom: line - AIR, past }), [frame, line, past]);
+  const elapsedClip = `url(#${id}past)`;
+  const axis = useMemo(
+    (): TimeAxis => ({ viewport, top: 4, bottom: line - AIR, elapsedClip }),
+    [viewport, line, elapsedClip],
+  );
   const clip = useRef<SVGRectElement>(null);
   const now = useRef<SVGPathElement>(null);
   const head = useRef<SVGGElement>(null);
   const at = useRunState((s) => s.at);
-  const xOf = (t: Micros) => Math.min(frame.right, Math.max(frame.left, frame.x(t)));
+  const xOf = (t: Micros) => Math.min(viewport.right, Math.max(viewport.left, viewport.x(t)));
   useFrames((t, write) => {
     const x = xOf(t);
     write(clip.current, 'width', tenths(x + EDGE));
@@ -107,36 +110,40 @@ export function AxisPicture({ timeScale, frame, height, marks, children, over }:
           <rect ref={clip} x={-EDGE} y={-4} width={tenths(xOf(at) + EDGE)} height={height + 8} />
         </clipPath>
       </defs>
-      <rect className={styles.ground} width={frame.width} height={height} />
+      <rect className={styles.background} width={viewport.width} height={height} />
       {/* Under the picture, whose words stay legible where it passes them. */}
       <path ref={now} className={styles.now} d={`M0 0V${line}`} transform={place} data-now="" />
       <Context.Provider value={axis}>{children}</Context.Provider>
-      <Folds frame={frame} line={line} />
+      <Folds viewport={viewport} line={line} />
       <Context.Provider value={axis}>{over}</Context.Provider>
       <rect
         className={styles.grip}
-        x={frame.left - EDGE}
+        x={viewport.left - EDGE}
         y={line - 16}
-        width={frame.right - frame.left + 2 * EDGE}
+        width={viewport.right - viewport.left + 2 * EDGE}
         height={FOOT + 16}
         data-grip=""
       />
       <g className={styles.axis}>
-        <path className={styles.whole} d={`M${frame.left} ${line}H${frame.right}`} />
-        <path className={styles.gone} clipPath={past} d={`M${frame.left} ${line}H${frame.right}`} />
-        {!marks && <Events frame={frame} line={line} />}
+        <path className={styles.whole} d={`M${viewport.left} ${line}H${viewport.right}`} />
+        <path
+          className={styles.gone}
+          clipPath={elapsedClip}
+          d={`M${viewport.left} ${line}H${viewport.right}`}
+        />
+        {!marks && <Events viewport={viewport} line={line} />}
         {marks?.map((mark, i) =>
-          mark === null || frame.x(mark) < frame.left || frame.x(mark) > frame.right ? null : (
+          mark === null || viewport.x(mark) < viewport.left || viewport.x(mark) > viewport.right ? null : (
             <path
               // biome-ignore lint/suspicious/noArrayIndexKey: a step has no other name, and two may be at one moment.
               key={i}
               className={cx(styles.mark, mark <= at && styles.passed)}
               data-mark={mark <= at ? 'passed' : 'ahead'}
-              d={`M${tenths(frame.x(mark))} ${line - 7}l7 7l-7 7l-7 -7z`}
+              d={`M${tenths(viewport.x(mark))} ${line - 7}l7 7l-7 7l-7 -7z`}
             />
           ),
         )}
-        <Ticks timeScale={timeScale} frame={frame} y={height - 7} />
+        <Ticks timeScale={timeScale} viewport={viewport} y={height - 7} />
       </g>
       <g ref={head} className={styles.head} transform={place}>
         <rect className={styles.ring} x={-11} y={line - 16} width={22} height={32} rx={7} />
@@ -147,8 +154,8 @@ export function AxisPicture({ timeScale, frame, height, marks, children, over }:
   );
 }
 
-function Ticks({ timeScale, frame, y }: { timeScale: TimeScale; frame: Axis; y: number }) {
-  const ticks = useMemo(() => ticksOf(timeScale, frame), [timeScale, frame]);
+function Ticks({ timeScale, viewport, y }: { timeScale: TimeScale; viewport: Axis; y: number }) {
+  const ticks = useMemo(() => ticksOf(timeScale, viewport), [timeScale, viewport]);
   return ticks.map(({ at, x, text }) => (
     <text key={at} x={tenths(x)} y={y} textAnchor="middle">
       {text}
@@ -160,13 +167,13 @@ function Ticks({ timeScale, frame, y }: { timeScale: TimeScale; frame: Axis; y: 
 const MOST_EVENTS = 40;
 
 /** A short stroke for each event that has been. */
-function Events({ frame, line }: { frame: Axis; line: number }) {
+function Events({ viewport, line }: { viewport: Axis; line: number }) {
   const run = useRun();
   const index = useRunState((s) => s.index);
   const branch = useRunState((s) => s.branch);
   const times = run.branches[branch]?.times;
   if (!times) return null;
-  const places = eventPlaces(times, Math.min(times.length, index + 1), frame);
+  const places = eventPlaces(times, Math.min(times.length, index + 1), viewport);
   if (run.isMetered || places.length > MOST_EVENTS) return null;
   return <path className={styles.events} d={places.map((x) => `M${x} ${line - 6}v12`).join('')} />;
 }

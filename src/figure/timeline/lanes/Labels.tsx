@@ -1,7 +1,7 @@
 /** The words beside what is drawn, above everything else, so that their halo keeps them legible. */
 
 import { cx } from '#/ui';
-import type { RelationOf } from '../tape/causal-relation';
+import type { RelationOf } from '../events/causal-relation';
 import type { Drawing } from './drawing';
 import styles from './Lanes.module.css';
 

@@ -50,11 +50,11 @@ describe('the lanes of a run', () => {
     expect(one('[data-write]')).toBeNull();
     act(() => run.seek(70_000));
     expect(one('[data-write="1"]')?.textContent).toContain('1 charge');
-    expect(one('[data-apart="open"]')).not.toBeNull();
+    expect(one('[data-knowledge-gap="open"]')).not.toBeNull();
     expect(container.textContent).toContain('Browser doesn’t know');
     act(() => run.seek(110_000));
-    expect(one('[data-known="ok"]')?.textContent).toContain('receipt');
-    expect(one('[data-apart="closed"]')).not.toBeNull();
+    expect(one('[data-known-outcome="ok"]')?.textContent).toContain('receipt');
+    expect(one('[data-knowledge-gap="closed"]')).not.toBeNull();
   });
 
   it('write little with a frame, only what has changed, and ask the page for nothing', () => {

@@ -5,7 +5,7 @@ import type { TimeScale } from '#/player';
 import type { Micros } from '#/sim';
 import type { ResponsiveHeights } from '../../network/ResponsiveFallbacks';
 import { useRun } from '../../run';
-import type { Overlay } from '../tape/overlay';
+import type { Overlay } from '../events/overlay';
 import { LanesDiagram } from './LanesDiagram';
 import { getNameColumnWidth } from './rows';
 import { TimeAxis } from './TimeAxis';
@@ -15,11 +15,11 @@ export interface LanesProps {
   /** In pixels, with the axis. */
   height: number;
   /** The same for the time until scripts have measured, where the window decides. */
-  early?: ResponsiveHeights | undefined;
+  fallbackHeights?: ResponsiveHeights | undefined;
   /** Virtual times of a story's steps; null for one that this run never comes to. */
   marks?: readonly (Micros | null)[] | undefined;
   /** The moment at which a promise is broken. */
-  breaksAt?: Micros | null | undefined;
+  violationAt?: Micros | null | undefined;
   /** What a judge of the calls draws over them. */
   overlay?: Overlay | undefined;
   timeScale?: TimeScale | undefined;
@@ -29,12 +29,12 @@ export interface LanesProps {
   children?: ReactNode;
 }
 
-export function Lanes({ breaksAt = null, overlay, children, ...axis }: LanesProps) {
+export function Lanes({ violationAt = null, overlay, children, ...axis }: LanesProps) {
   const { scenario } = useRun();
   return (
     <TimeAxis {...axis} left={(width) => getNameColumnWidth(scenario, width)}>
       {children ?? <LanesDiagram overlay={overlay} />}
-      {breaksAt !== null && <ViolationMarker at={breaksAt} />}
+      {violationAt !== null && <ViolationMarker at={violationAt} />}
     </TimeAxis>
   );
 }

@@ -6,10 +6,10 @@
 import { useMemo } from 'react';
 import { cx } from '#/ui';
 import { useRun } from '../../run';
-import type { RelationOf } from '../tape/causal-relation';
-import { useRelation } from '../tape/causal-relation';
-import { TrafficHistograms } from '../tape/TrafficHistograms';
-import { textWidth } from '../tape/text-width';
+import type { RelationOf } from '../events/causal-relation';
+import { useRelation } from '../events/causal-relation';
+import { TrafficHistograms } from '../events/TrafficHistograms';
+import { textWidth } from '../events/text-width';
 import { useTimeAxis } from './AxisPicture';
 import { type Axis, wholeStretches } from './axis';
 import { baseIn, type CallBox, SIZE } from './call-boxes';
@@ -28,32 +28,32 @@ import { type LanesDiagramProps, usePosition } from './use-position';
 interface LeaderBarsProps {
   reigns: readonly LeaderSpan[];
   rows: readonly Row[];
-  frame: Axis;
-  past: string;
+  viewport: Axis;
+  elapsedClip: string;
 }
 
 /** In the first stretch between folds that has room for it. */
-function placeOf(width: number, from: number, to: number, frame: Axis): number | null {
-  const stretch = wholeStretches(frame, from, to).find(({ x1, x2 }) => x2 - x1 >= width + 12);
+function placeOf(width: number, from: number, to: number, viewport: Axis): number | null {
+  const stretch = wholeStretches(viewport, from, to).find(({ x1, x2 }) => x2 - x1 >= width + 12);
   return stretch ? stretch.x1 + 8 : null;
 }
 
-function LeaderBars({ reigns, rows, frame, past }: LeaderBarsProps) {
+function LeaderBars({ reigns, rows, viewport, elapsedClip }: LeaderBarsProps) {
   const gap = (rows[1]?.y ?? 100) - (rows[0]?.y ?? 0);
   const height = Math.min(20, gap - 2);
   return reigns.map(({ entry, at, node, text, end }) => {
     const row = rows.find(({ id }) => id === node);
-    const from = Math.max(frame.left, frame.x(at));
-    const to = Math.min(frame.right, end === null ? frame.right : frame.x(end));
+    const from = Math.max(viewport.left, viewport.x(at));
+    const to = Math.min(viewport.right, end === null ? viewport.right : viewport.x(end));
     if (!row || to <= from) return null;
     const y = row.y - height / 2;
     const short = text.replace(/^leads /, '');
     const said = [text, short].flatMap((words) => {
-      const x = placeOf(textWidth(words, SIZE), from, to, frame);
+      const x = placeOf(textWidth(words, SIZE), from, to, viewport);
       return x === null ? [] : [{ words, x }];
     })[0];
     return (
-      <g key={entry} className={styles.reign} clipPath={past} data-reign={node}>
+      <g key={entry} className={styles.reign} clipPath={elapsedClip} data-leadership={node}>
         <rect x={from} y={y} width={to - from} height={height} rx={3} />
         {said && (
           <text x={said.x} y={baseIn(y, height)}>
@@ -69,11 +69,11 @@ function LeaderBars({ reigns, rows, frame, past }: LeaderBarsProps) {
 interface CallsProps {
   calls: readonly CallBox[];
   right: number;
-  past: string;
+  elapsedClip: string;
   relationOf: RelationOf;
 }
 
-function Calls({ calls, right, past, relationOf }: CallsProps) {
+function Calls({ calls, right, elapsedClip, relationOf }: CallsProps) {
   return calls.map(({ entry, endEntry, x1, x2, y, height, outcome, inside }) => {
     const to = x2 ?? right + 10;
     const open = outcome === 'open' || outcome === 'unknown';
@@ -84,7 +84,7 @@ function Calls({ calls, right, past, relationOf }: CallsProps) {
         className={cx(styles.call, styles[outcome], relation && styles[relation])}
         data-entry={entry}
         data-call={outcome}
-        clipPath={x2 === null ? past : undefined}
+        clipPath={x2 === null ? elapsedClip : undefined}
       >
         <rect className={styles.ground} x={x1} y={y} width={Math.max(1, to - x1)} height={height} rx={3} />
         <path
@@ -119,10 +119,10 @@ function NodeLanes({ top, bottom, overlay }: LanesDiagramProps) {
   const run = useRun();
   const { scenario } = run;
   const axis = useTimeAxis();
-  const { frame, past } = axis;
+  const { viewport, elapsedClip } = axis;
   const place = useMemo(
-    () => ({ frame, top: top ?? axis.top, bottom: bottom ?? axis.bottom }),
-    [frame, top, bottom, axis],
+    () => ({ viewport, top: top ?? axis.top, bottom: bottom ?? axis.bottom }),
+    [viewport, top, bottom, axis],
   );
   const position = usePosition();
   const busy = run.isMetered === true || position.traffic !== null;
@@ -139,30 +139,35 @@ function NodeLanes({ top, bottom, overlay }: LanesDiagramProps) {
   return (
     <>
       <Cuts {...lines} top={place.top} bottom={place.bottom + 4} />
-      <Names rows={rows} room={frame.left - 6} />
+      <Names rows={rows} room={viewport.left - 6} />
       <LaneLines {...lines} />
       {drawing.traffic ? (
         <TrafficHistograms
           traffic={drawing.traffic}
-          frame={frame}
+          viewport={viewport}
           lanes={{ lanes: rows, top: place.top, axis: place.bottom, height: place.bottom }}
-          past={past}
+          elapsedClip={elapsedClip}
         />
       ) : (
         <Lines
           arrows={drawing.arrows}
           crowded={drawing.crowded}
-          frame={frame}
-          past={past}
+          viewport={viewport}
+          elapsedClip={elapsedClip}
           relationOf={relationOf}
           plain={(rows[1]?.y ?? 100) - (rows[0]?.y ?? 0) < CLOSE}
         />
       )}
-      <LeaderBars reigns={position.standing.reigns} rows={rows} frame={frame} past={past} />
-      <Calls calls={drawing.calls} right={frame.right} past={past} relationOf={relationOf} />
-      {overlay && <overlay.Marks calls={drawing.calls} frame={frame} past={past} />}
+      <LeaderBars
+        reigns={position.standing.reigns}
+        rows={rows}
+        viewport={viewport}
+        elapsedClip={elapsedClip}
+      />
+      <Calls calls={drawing.calls} right={viewport.right} elapsedClip={elapsedClip} relationOf={relationOf} />
+      {overlay && <overlay.Marks calls={drawing.calls} viewport={viewport} elapsedClip={elapsedClip} />}
       <Labels drawing={drawing} relationOf={relationOf} />
-      {!drawing.crowded && <Heads arrows={drawing.arrows} frame={frame} />}
+      {!drawing.crowded && <Heads arrows={drawing.arrows} viewport={viewport} />}
     </>
   );
 }

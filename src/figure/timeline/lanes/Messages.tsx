@@ -4,9 +4,9 @@ import { memo, useRef } from 'react';
 import type { Micros } from '#/sim';
 import { cx } from '#/ui';
 import { useRunState } from '../../run';
-import type { Arrow, XY } from '../tape/arrows';
-import type { RelationOf } from '../tape/causal-relation';
-import { ArrowMark, DenseArrows } from '../tape/MessageArrows';
+import type { Arrow, XY } from '../events/arrows';
+import type { RelationOf } from '../events/causal-relation';
+import { ArrowMark, DenseArrows } from '../events/MessageArrows';
 import type { Axis } from './axis';
 import styles from './Lanes.module.css';
 import { tenths, useFrames } from './use-frames';
@@ -14,21 +14,28 @@ import { tenths, useFrames } from './use-frames';
 interface MessagesProps {
   arrows: readonly Arrow[];
   crowded: boolean;
-  frame: Axis;
-  past: string;
+  viewport: Axis;
+  elapsedClip: string;
   relationOf: RelationOf;
   plain?: boolean;
 }
 
-export const Lines = memo(function Lines({ arrows, crowded, frame, past, relationOf, plain }: MessagesProps) {
+export const Lines = memo(function Lines({
+  arrows,
+  crowded,
+  viewport,
+  elapsedClip,
+  relationOf,
+  plain,
+}: MessagesProps) {
   if (crowded) return <DenseArrows arrows={arrows} />;
   return arrows.map((arrow) => (
     <ArrowMark
       key={arrow.entry}
       arrow={arrow}
       relation={relationOf(arrow.entry, arrow.endEntry)}
-      edge={frame.right}
-      past={past}
+      edge={viewport.right}
+      elapsedClip={elapsedClip}
       plain={plain}
     />
   ));
@@ -51,7 +58,7 @@ function heightAt([x1, y1]: XY, [x2, y2]: XY, x: number): number {
 }
 
 /** All heads of a shape are one path: however many there are, a frame writes no more than that. */
-export function Heads({ arrows, frame }: Pick<MessagesProps, 'arrows' | 'frame'>) {
+export function Heads({ arrows, viewport }: Pick<MessagesProps, 'arrows' | 'viewport'>) {
   const at = useRunState((s) => s.at);
   const group = useRef<SVGGElement>(null);
   const moving = arrows.filter(({ ahead }) => ahead !== null);
@@ -67,7 +74,7 @@ export function Heads({ arrows, frame }: Pick<MessagesProps, 'arrows' | 'frame'>
   // By whole pixels: nobody sees less, and many frames then have nothing to write.
   let drawn = { x: Number.NaN, paths: [] as readonly string[] };
   const pathsAt = (t: Micros): readonly string[] => {
-    const x = Math.round(Math.min(frame.right, Math.max(frame.left, frame.x(t))));
+    const x = Math.round(Math.min(viewport.right, Math.max(viewport.left, viewport.x(t))));
     if (x !== drawn.x) drawn = { x, paths: shapes.map((shape) => pathAt(x, shape)) };
     return drawn.paths;
   };
@@ -79,7 +86,7 @@ export function Heads({ arrows, frame }: Pick<MessagesProps, 'arrows' | 'frame'>
   });
   const now = pathsAt(at);
   return (
-    <g ref={group} className={styles.heads} data-heads={moving.length}>
+    <g ref={group} className={styles.heads} data-arrowheads={moving.length}>
       {shapes.map((shape, i) => (
         <path key={shape} className={cx(styles[shape])} d={now[i]} />
       ))}

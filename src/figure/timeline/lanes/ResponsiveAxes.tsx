@@ -2,36 +2,43 @@
 
 import { cx } from '#/ui';
 import type { ResponsiveHeights } from '../../network/ResponsiveFallbacks';
-import { AxisPicture, type AxisPictureProps, useAxisFrame } from './AxisPicture';
+import { AxisPicture, type AxisPictureProps, useAxisViewport } from './AxisPicture';
 import styles from './TimeAxis.module.css';
 
 const PHONE_WIDTH = 358;
 /** In the lowest window that still holds the whole figure. */
 const LOWEST = 160;
 
-interface ResponsiveAxesProps extends Omit<AxisPictureProps, 'frame'> {
+interface ResponsiveAxesProps extends Omit<AxisPictureProps, 'viewport'> {
   /** In a window that is wide enough. */
   width: number;
   leftOf: (width: number) => number;
-  early: ResponsiveHeights | undefined;
+  fallbackHeights: ResponsiveHeights | undefined;
 }
 
-export function ResponsiveAxes({ early, width, height, ...rest }: ResponsiveAxesProps) {
+export function ResponsiveAxes({ fallbackHeights, width, height, ...rest }: ResponsiveAxesProps) {
   return (
     <>
-      <EarlyAxis {...rest} className={styles.phone} width={PHONE_WIDTH} height={early?.phone ?? height} />
-      {early && <EarlyAxis {...rest} className={styles.low} width={width} height={early.low} />}
-      {early && <EarlyAxis {...rest} className={styles.lowest} width={width} height={LOWEST} />}
+      <EarlyAxis
+        {...rest}
+        className={styles.phone}
+        width={PHONE_WIDTH}
+        height={fallbackHeights?.phone ?? height}
+      />
+      {fallbackHeights && (
+        <EarlyAxis {...rest} className={styles.low} width={width} height={fallbackHeights.shortWindow} />
+      )}
+      {fallbackHeights && <EarlyAxis {...rest} className={styles.lowest} width={width} height={LOWEST} />}
     </>
   );
 }
 
-interface EarlyAxisProps extends Omit<ResponsiveAxesProps, 'early'> {
+interface EarlyAxisProps extends Omit<ResponsiveAxesProps, 'fallbackHeights'> {
   className: string | undefined;
 }
 
 function EarlyAxis({ className, width, leftOf, height, ...drawn }: EarlyAxisProps) {
-  const frame = useAxisFrame(drawn.timeScale, width, leftOf(width));
+  const viewport = useAxisViewport(drawn.timeScale, width, leftOf(width));
   return (
     <svg
       className={cx(styles.sheet, className)}
@@ -41,7 +48,7 @@ function EarlyAxis({ className, width, leftOf, height, ...drawn }: EarlyAxisProp
       viewBox={`0 0 ${width} ${height}`}
       preserveAspectRatio="none"
     >
-      <AxisPicture {...drawn} frame={frame} height={height} />
+      <AxisPicture {...drawn} viewport={viewport} height={height} />
     </svg>
   );
 }

@@ -13,7 +13,7 @@ import type { ResponsiveHeights } from '../../network/ResponsiveFallbacks';
 import type { Run } from '../../run';
 import { useHasMetrics, useRun, useRunState } from '../../run';
 import { useElementSize } from '../../use-element-size';
-import { AxisPicture, useAxisFrame } from './AxisPicture';
+import { AxisPicture, useAxisViewport } from './AxisPicture';
 import { ResponsiveAxes } from './ResponsiveAxes';
 import styles from './TimeAxis.module.css';
 import { useScrubbing } from './use-scrubbing';
@@ -46,7 +46,7 @@ export interface TimeAxisProps {
   /** In pixels, with the axis. */
   height: number;
   /** The same for the time until scripts have measured, where the window decides. */
-  early?: ResponsiveHeights | undefined;
+  fallbackHeights?: ResponsiveHeights | undefined;
   /** Room for names at the left. */
   left: number | ((width: number) => number);
   /** Virtual times of a story's steps; null for one that this run never comes to. */
@@ -59,19 +59,19 @@ export interface TimeAxisProps {
   /** What stands on the axis, in SVG. */
   children: ReactNode;
   /** Words that a fold in time must not tear. */
-  over?: ReactNode;
+  foreground?: ReactNode;
 }
 
 export function TimeAxis({
   height,
-  early,
+  fallbackHeights,
   left,
   marks,
   timeScale: shared,
   zoom = 1,
   className,
   children,
-  over,
+  foreground,
 }: TimeAxisProps) {
   const run = useRun();
   const own = useRunState(() => run.timeScale());
@@ -80,15 +80,19 @@ export function TimeAxis({
   const measured = useElementSize(box, 'clientWidth', NARROWEST);
   const width = measured || SERVER_WIDTH;
   const leftOf = (room: number) => (typeof left === 'number' ? left : left(room));
-  const frame = useAxisFrame(timeScale, width, leftOf(width), zoom);
+  const viewport = useAxisViewport(timeScale, width, leftOf(width), zoom);
   const svg = useRef<SVGSVGElement>(null);
   const range = useRef<HTMLInputElement>(null);
   const at = useRunState((s) => s.at);
-  const gestures = useScrubbing(svg, range, frame, timeScale);
+  const gestures = useScrubbing(svg, range, viewport, timeScale);
 
-  const drawn = { timeScale, marks, children, over };
+  const drawn = { timeScale, marks, children, over: foreground };
   return (
-    <div ref={box} className={cx(styles.box, measured === null && styles.early, className)} data-part="lanes">
+    <div
+      ref={box}
+      className={cx(styles.box, measured === null && styles.fallbackHeights, className)}
+      data-part="lanes"
+    >
       <TimeRange ref={range} timeScale={timeScale} at={at} />
       <svg
         ref={svg}
@@ -100,12 +104,14 @@ export function TimeAxis({
         preserveAspectRatio="none"
         {...gestures}
       >
-        <AxisPicture {...drawn} frame={frame} height={height} />
+        <AxisPicture {...drawn} viewport={viewport} height={height} />
       </svg>
       {measured === null && (
         // Until a browser would come to draw them, it has measured, and they are gone.
         <Suspense>
-          {import.meta.env.SSR && <ResponsiveAxes {...drawn} {...{ width, height, early, leftOf }} />}
+          {import.meta.env.SSR && (
+            <ResponsiveAxes {...drawn} {...{ width, height, fallbackHeights, leftOf }} />
+          )}
         </Suspense>
       )}
     </div>

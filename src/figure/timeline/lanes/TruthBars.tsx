@@ -9,7 +9,7 @@ import { cx } from '#/ui';
 import { formatKind } from '../../format/names';
 import { formatTime } from '../../format/time';
 import { type Run, useRun, useRunState } from '../../run';
-import { textWidth } from '../tape/text-width';
+import { textWidth } from '../events/text-width';
 import type { Axis } from './axis';
 import styles from './Truth.module.css';
 import type { Known, Truth } from './truth';
@@ -20,8 +20,8 @@ const SIZE = 14;
 interface Drawn {
   truth: Truth;
   bars: Bars;
-  frame: Axis;
-  past: string;
+  viewport: Axis;
+  elapsedClip: string;
 }
 
 const fits = (text: string, room: number): boolean => textWidth(text, SIZE, true) <= room;
@@ -30,24 +30,24 @@ const fits = (text: string, room: number): boolean => textWidth(text, SIZE, true
 const fitting = (texts: readonly string[], room: number): string | undefined =>
   texts.find((text) => fits(text, room));
 
-export function Knows({ truth, bars, frame, past }: Drawn) {
+export function Knows({ truth, bars, viewport, elapsedClip }: Drawn) {
   const run = useRun();
-  const head = frame.x(useRunState((s) => s.at));
+  const head = viewport.x(useRunState((s) => s.at));
   return truth.known.map((known, i) => {
     const next = truth.known[i + 1];
-    const until = next ? Math.min(frame.right, frame.x(next.from)) : frame.right;
-    const x1 = Math.max(frame.left, frame.x(known.from));
-    if (until <= frame.left || x1 >= frame.right) return null;
+    const until = next ? Math.min(viewport.right, viewport.x(next.from)) : viewport.right;
+    const x1 = Math.max(viewport.left, viewport.x(known.from));
+    if (until <= viewport.left || x1 >= viewport.right) return null;
     const due = known.to === null ? dueOf(run, known.from) : null;
-    const x2 = Math.min(until, frame.x(known.to ?? due ?? Number.MAX_SAFE_INTEGER));
+    const x2 = Math.min(until, viewport.x(known.to ?? due ?? Number.MAX_SAFE_INTEGER));
     // While it lasts, the head has its word on the left, and what is promised on the right.
     const [gone, left] = known.to === null ? [Math.min(x2, head), Math.max(x1, head)] : [x2, x2];
     const waits = fits('waiting', gone - x1 - 14);
     const drawn = { y: bars.knows, height: bars.height };
     return (
-      <g key={known.op} data-known={known.outcome}>
-        {due !== null && <Promised from={x1} to={x2} isOpen={frame.x(due) > frame.right} {...drawn} />}
-        <g clipPath={past}>
+      <g key={known.op} data-known-outcome={known.outcome}>
+        {due !== null && <Promised from={x1} to={x2} isOpen={viewport.x(due) > viewport.right} {...drawn} />}
+        <g clipPath={elapsedClip}>
           <rect
             className={styles.plain}
             x={x1 - 1}
@@ -61,7 +61,9 @@ export function Knows({ truth, bars, frame, past }: Drawn) {
         {known.to !== null && known.outcome === 'unknown' && (
           <GaveUp from={x1} to={x2} until={until} {...drawn} />
         )}
-        {known.to !== null && <After run={run} known={known} x={x2} until={until} {...drawn} past={past} />}
+        {known.to !== null && (
+          <After run={run} known={known} x={x2} until={until} {...drawn} elapsedClip={elapsedClip} />
+        )}
         {waits && (
           <text className={styles.strong} x={x1 + 9} y={baseOf(drawn)}>
             waiting
@@ -113,11 +115,11 @@ interface AfterProps extends Bar {
   known: Known;
   x: number;
   until: number;
-  past: string;
+  elapsedClip: string;
 }
 
 /** What the client is left with when it no longer waits. */
-function After({ run, known, x, until, past, y, height }: AfterProps) {
+function After({ run, known, x, until, elapsedClip, y, height }: AfterProps) {
   const { outcome } = known;
   const texts = outcome === 'unknown' ? ['unknown', '?'] : answerTexts(run, known);
   const text = texts.find((one) => textWidth(one, SIZE) <= until - x - 10);
@@ -126,7 +128,7 @@ function After({ run, known, x, until, past, y, height }: AfterProps) {
       {outcome === 'unknown' ? (
         <path className={styles.unknown} d={`M${until} ${y}H${x}v${height}H${until}`} />
       ) : (
-        <g className={styles[outcome]} clipPath={past}>
+        <g className={styles[outcome]} clipPath={elapsedClip}>
           <rect className={styles.answer} x={x} y={y} width={Math.max(0, until - x)} height={height} />
           <path d={`M${x} ${y}v${height}`} />
         </g>
@@ -151,29 +153,34 @@ function answerTexts(run: Run, { endEntry, outcome }: Known): readonly string[] 
   return outcome === 'ok' ? [`has its ${what}`, what, 'ok'] : [what, 'failed'];
 }
 
-export function Did({ truth, bars, frame, past, unit }: Drawn & { unit: string }) {
+export function Did({ truth, bars, viewport, elapsedClip, unit }: Drawn & { unit: string }) {
   const ended = useRunState((s) => s.hasEnded);
   const base = baseOf({ y: bars.did, height: bars.height });
   if (truth.writes.length === 0) {
     // Where the head isn't: it comes to the end of the axis only when the run ends.
     return (
-      <text className={styles.nothing} x={ended ? frame.end - 10 : frame.right} y={base} textAnchor="end">
+      <text
+        className={styles.nothing}
+        x={ended ? viewport.end - 10 : viewport.right}
+        y={base}
+        textAnchor="end"
+      >
         {ended ? 'nothing' : 'nothing yet'}
       </text>
     );
   }
   return truth.writes.map(({ at, total, entry }, i) => {
     const next = truth.writes[i + 1];
-    const x1 = Math.max(frame.left, frame.x(at));
-    const x2 = next ? Math.min(frame.right, frame.x(next.at) - 2) : frame.right;
-    if (x2 <= frame.left || x1 >= frame.right) return null;
+    const x1 = Math.max(viewport.left, viewport.x(at));
+    const x2 = next ? Math.min(viewport.right, viewport.x(next.at) - 2) : viewport.right;
+    if (x2 <= viewport.left || x1 >= viewport.right) return null;
     const text = fitting([`${total} ${unit}${total === 1 ? '' : 's'}`, String(total)], x2 - x1 - 10);
     return (
       <g key={entry} data-write={total}>
         <text className={styles.strong} x={x1 + 8} y={base}>
           {text}
         </text>
-        <g clipPath={past}>
+        <g clipPath={elapsedClip}>
           <rect className={styles.done} x={x1} y={bars.did} width={x2 - x1} height={bars.height} />
           <text className={styles.onDone} x={x1 + 8} y={base}>
             {text}
@@ -185,16 +192,18 @@ export function Did({ truth, bars, frame, past, unit }: Drawn & { unit: string }
 }
 
 /** From what the client did not see until it learns of it, if it does. */
-export function Apart({ truth, bars, frame, past }: Drawn) {
+export function Apart({ truth, bars, viewport, elapsedClip }: Drawn) {
   return truth.apart.map(({ from, to, entry }) => {
-    const x1 = Math.max(frame.left, frame.x(from));
-    const x2 = to === null ? frame.right : Math.min(frame.right, frame.x(to));
+    const x1 = Math.max(viewport.left, viewport.x(from));
+    const x2 = to === null ? viewport.right : Math.min(viewport.right, viewport.x(to));
     if (x2 <= x1) return null;
     const height = bars.answers - bars.asks;
     return (
-      <g key={entry} clipPath={past} data-apart={to === null ? 'open' : 'closed'}>
+      <g key={entry} clipPath={elapsedClip} data-knowledge-gap={to === null ? 'open' : 'closed'}>
         <rect className={styles.wedge} x={x1} y={bars.asks} width={x2 - x1} height={height} />
-        {frame.x(from) >= frame.left && <path className={styles.part} d={`M${x1} ${bars.asks}v${height}`} />}
+        {viewport.x(from) >= viewport.left && (
+          <path className={styles.part} d={`M${x1} ${bars.asks}v${height}`} />
+        )}
       </g>
     );
   });

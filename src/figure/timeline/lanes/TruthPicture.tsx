@@ -6,7 +6,7 @@
 import { useMemo } from 'react';
 import { capitalize, formatNode } from '../../format/names';
 import { useRun } from '../../run';
-import { useRelation } from '../tape/causal-relation';
+import { useRelation } from '../events/causal-relation';
 import { useTimeAxis } from './AxisPicture';
 import { drawingOf } from './drawing';
 import { Labels } from './Labels';
@@ -23,7 +23,7 @@ export function TruthPicture({ top, bottom }: LanesDiagramProps) {
   const run = useRun();
   const { scenario } = run;
   const axis = useTimeAxis();
-  const { frame, past } = axis;
+  const { viewport, elapsedClip } = axis;
   const [from, to] = [top ?? axis.top, bottom ?? axis.bottom];
   const bars = useMemo(() => barsOf(from, to), [from, to]);
   const { client, server, unit } = scenario.groundTruth as NonNullable<typeof scenario.groundTruth>;
@@ -44,16 +44,16 @@ export function TruthPicture({ top, bottom }: LanesDiagramProps) {
     );
     const more = {
       calls: false,
-      labelCandidates: getDivergenceLabels(rows[0]?.name ?? '', known, bars, frame),
-      taken: takenBy(known, bars, frame),
+      labelCandidates: getDivergenceLabels(rows[0]?.name ?? '', known, bars, viewport),
+      taken: takenBy(known, bars, viewport),
     };
-    const place = { frame, top: from, bottom: to };
+    const place = { viewport, top: from, bottom: to };
     return { truth: known, drawing: drawingOf(position, scenario, place, rows, more) };
-  }, [position, operations, scenario, frame, from, to, bars, rows]);
+  }, [position, operations, scenario, viewport, from, to, bars, rows]);
   const relationOf = useRelation();
   const lines = { rows, drawing, axis };
-  const drawn = { truth, bars, frame, past };
-  const room = frame.left - 6;
+  const drawn = { truth, bars, viewport, elapsedClip };
+  const room = viewport.left - 6;
   return (
     <>
       <Cuts {...lines} top={bars.asks} bottom={bars.answers} />
@@ -61,11 +61,11 @@ export function TruthPicture({ top, bottom }: LanesDiagramProps) {
       <Name name={rows[1]?.name ?? ''} verb="did" y={bars.did - 6} room={room} />
       <Apart {...drawn} />
       <LaneLines {...lines} />
-      <Lines arrows={drawing.arrows} crowded={drawing.crowded} {...{ frame, past, relationOf }} />
+      <Lines arrows={drawing.arrows} crowded={drawing.crowded} {...{ viewport, elapsedClip, relationOf }} />
       <Knows {...drawn} />
       <Did {...drawn} unit={unit} />
       <Labels drawing={drawing} relationOf={relationOf} />
-      {!drawing.crowded && <Heads arrows={drawing.arrows} frame={frame} />}
+      {!drawing.crowded && <Heads arrows={drawing.arrows} viewport={viewport} />}
     </>
   );
 }

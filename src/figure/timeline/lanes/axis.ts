@@ -5,8 +5,8 @@
 
 import type { TimeScale } from '#/player';
 import type { Micros, NumberList } from '#/sim';
-import type { Frame } from '../tape/frame';
-import { textWidth } from '../tape/text-width';
+import { textWidth } from '../events/text-width';
+import type { Viewport } from '../events/viewport';
 
 /** From one place on the page to another. */
 export interface Stretch {
@@ -14,7 +14,7 @@ export interface Stretch {
   readonly x2: number;
 }
 
-export interface Axis extends Frame {
+export interface Axis extends Viewport {
   /** Where the last moment worth watching stands. */
   readonly end: number;
   /** Stretches in which nothing happens, wide enough to be seen. */

@@ -1,11 +1,11 @@
 /** Calls as boxes on the lanes of those who made them, and what they say. Pure; CSS pixels. */
 
 import type { LaneLabels } from '#/protocols';
-import { isInSight } from '../tape/arrows';
-import { formatOperationWithResult } from '../tape/operation-labels';
-import type { LabelCandidate, LabelPosition } from '../tape/place-labels';
-import { textWidth } from '../tape/text-width';
-import { type CallSpan, endWithin, type TraceSpans } from '../tape/trace-spans';
+import { isInSight } from '../events/arrows';
+import { formatOperationWithResult } from '../events/operation-labels';
+import type { LabelCandidate, LabelPosition } from '../events/place-labels';
+import { textWidth } from '../events/text-width';
+import { type CallSpan, endWithin, type TraceSpans } from '../events/trace-spans';
 import { type Axis, type Stretch, wholeStretches } from './axis';
 import { BOX, type Row } from './rows';
 
@@ -34,10 +34,10 @@ interface Said {
 interface Scene {
   readonly story: TraceSpans;
   readonly entries: number;
-  readonly frame: Axis;
+  readonly viewport: Axis;
 }
 
-export function callBoxes({ story, entries, frame }: Scene, rows: readonly Row[], said: Said): CallBox[] {
+export function callBoxes({ story, entries, viewport }: Scene, rows: readonly Row[], said: Said): CallBox[] {
   const found: CallBox[] = [];
   const gap = Math.min(...rows.slice(1).map((row, i) => row.y - (rows[i] as Row).y), BOX * 2);
   const height = Math.min(BOX, Math.max(15, gap - 2));
@@ -45,14 +45,14 @@ export function callBoxes({ story, entries, frame }: Scene, rows: readonly Row[]
     if (call.entry >= entries) break;
     const end = endWithin(call.end, entries);
     const row = rows.find(({ id }) => id === call.node);
-    if (!row || !isInSight(frame, call.at, end?.at ?? Number.MAX_SAFE_INTEGER)) continue;
-    const [x1, x2] = [frame.x(call.at), end && frame.x(end.at)];
+    if (!row || !isInSight(viewport, call.at, end?.at ?? Number.MAX_SAFE_INTEGER)) continue;
+    const [x1, x2] = [viewport.x(call.at), end && viewport.x(end.at)];
     const outcome = end?.outcome ?? 'open';
     const texts = textsOf(call, outcome, said);
     found.push({
       ...{ entry: call.entry, endEntry: end?.entry ?? null, x1, x2 },
       ...{ y: row.side < 0 ? row.y - height - 1 : row.y + 1, height, call, outcome, texts },
-      inside: x2 === null ? null : insideOf(texts, wholeStretches(frame, x1, x2)),
+      inside: x2 === null ? null : insideOf(texts, wholeStretches(viewport, x1, x2)),
     });
   }
   return found;
@@ -68,10 +68,11 @@ function insideOf(texts: readonly string[], stretches: readonly Stretch[]): Call
 
 /** The protocol's own words first. */
 function textsOf(call: CallSpan, outcome: CallBox['outcome'], { shared, callText }: Said): readonly string[] {
-  const own = callText?.(call, outcome === 'ok' ? (call.end?.seen ?? null) : null);
+  const own = callText?.(call, outcome === 'ok' ? (call.end?.observation ?? null) : null);
   if (own && outcome !== 'unknown') return [own, own.split(' ').at(-1) as string];
   const said =
-    own ?? formatOperationWithResult(call, shared && outcome === 'ok' ? (call.end?.seen ?? null) : null);
+    own ??
+    formatOperationWithResult(call, shared && outcome === 'ok' ? (call.end?.observation ?? null) : null);
   return outcome === 'unknown' ? [`${said}: unknown`, 'unknown', '?'] : [said, call.f];
 }
 
@@ -82,15 +83,15 @@ export const baseIn = (y: number, height: number): number => y + height / 2 + SI
 const ASIDE = 8;
 
 /** What has no room in its box stands after it, or before. */
-export function getCallLabels(calls: readonly CallBox[], frame: Axis): readonly LabelCandidate[] {
+export function getCallLabels(calls: readonly CallBox[], viewport: Axis): readonly LabelCandidate[] {
   return calls.flatMap(({ entry, x1, x2, y, height, texts, inside }): LabelCandidate[] => {
     if (inside !== null) return [];
     const base = baseIn(y, height);
-    const [from, to] = [Math.max(x1, frame.left), Math.min(x2 ?? frame.right, frame.right)];
-    const spots = texts.flatMap((text): LabelPosition[] => {
+    const [from, to] = [Math.max(x1, viewport.left), Math.min(x2 ?? viewport.right, viewport.right)];
+    const positions = texts.flatMap((text): LabelPosition[] => {
       const before: LabelPosition = { text, x: from - ASIDE, y: base, anchor: 'end' };
       return x2 === null ? [before] : [{ text, x: to + ASIDE, y: base, anchor: 'start' }, before];
     });
-    return [{ key: `c${entry}`, entry, weight: 90, hue: 'ink', spots }];
+    return [{ key: `c${entry}`, entry, weight: 90, hue: 'ink', positions }];
   });
 }

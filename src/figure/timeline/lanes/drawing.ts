@@ -4,18 +4,18 @@ import type { LaneLabels } from '#/protocols';
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Entry, MessageView, Micros } from '#/sim';
 import { totalEntryCount } from '#/sim';
-import { type Arrow, arrowsOf } from '../tape/arrows';
-import type { Overlay } from '../tape/overlay';
+import { type Arrow, arrowsOf } from '../events/arrows';
+import type { Overlay } from '../events/overlay';
 import {
   type Box,
   type LabelCandidate,
   type PlacedLabel,
   placeLabels,
   type Segment,
-} from '../tape/place-labels';
-import { bandsOf, type CutBand, type LaneRun, laneRunsOf, lanesById } from '../tape/span-layout';
-import type { TraceReading } from '../tape/trace-reader';
-import { type TrafficDrawing, trafficDrawing } from '../tape/traffic';
+} from '../events/place-labels';
+import { bandsOf, type CutBand, type LaneRun, laneRunsOf, lanesById } from '../events/span-layout';
+import type { TraceReading } from '../events/trace-reader';
+import { type TrafficDrawing, trafficDrawing } from '../events/traffic';
 import { type Axis, TORN } from './axis';
 import { type CallBox, callBoxes, getCallLabels } from './call-boxes';
 import { getChangeLabels, getCutLabels, getIdleLabels, getLossLabels } from './label-candidates';
@@ -37,7 +37,7 @@ export interface Position extends TraceReading {
 
 /** A picture's place on its axis. */
 export interface Place {
-  readonly frame: Axis;
+  readonly viewport: Axis;
   readonly top: number;
   readonly bottom: number;
 }
@@ -89,19 +89,19 @@ function linesOf(arrows: readonly Arrow[], rows: readonly Row[], { left, right }
 export function drawingOf(
   position: Position,
   scenario: Scenario,
-  { frame, top, bottom }: Place,
+  { viewport, top, bottom }: Place,
   rows: readonly Row[],
   more: More = {},
 ): Drawing {
   const { story, lasting, trace, messages } = position;
   const scene = {
-    ...{ story, entries: totalEntryCount(trace), frame, lanes: lanesById(rows), scenario },
+    ...{ story, entries: totalEntryCount(trace), viewport, lanes: lanesById(rows), scenario },
     underWay: new Map(messages.map((m) => [m.entry, m])),
   };
   const traffic = position.traffic
     ? trafficDrawing(
         position.traffic,
-        frame,
+        viewport,
         { lanes: rows, top, axis: bottom, height: bottom },
         position.at,
         getHistogramHeight(rows),
@@ -113,30 +113,35 @@ export function drawingOf(
   const runs = laneRunsOf({ ...scene, story: lasting });
   const cuts = bandsOf({ ...scene, story: lasting });
   const candidates = [
-    ...getCutLabels(cuts, frame, top, bottom),
-    ...getIdleLabels(runs, frame),
-    ...getCallLabels(calls, frame),
+    ...getCutLabels(cuts, viewport, top, bottom),
+    ...getIdleLabels(runs, viewport),
+    ...getCallLabels(calls, viewport),
     ...(crowded ? [] : getLossLabels(arrows, scenario)),
-    ...(crowded ? [] : getChangeLabels(position.standing.changes, rows, frame)),
+    ...(crowded ? [] : getChangeLabels(position.standing.changes, rows, viewport)),
     ...(more.labelCandidates ?? []),
-    ...(more.ofCalls?.(calls, frame) ?? []),
+    ...(more.ofCalls?.(calls, viewport) ?? []),
   ];
   const taken = [
     ...(more.taken ?? []),
-    ...frame.tears.map(({ x1, x2 }) => ({
+    ...viewport.tears.map(({ x1, x2 }) => ({
       x: (x1 + x2) / 2 - TORN,
       y: top,
       width: 2 * TORN,
       height: bottom - top,
     })),
-    ...calls.map(({ x1, x2, y, height }) => ({ x: x1, y, width: (x2 ?? frame.right) - x1, height })),
+    ...calls.map(({ x1, x2, y, height }) => ({ x: x1, y, width: (x2 ?? viewport.right) - x1, height })),
     ...(crowded ? [] : arrows.flatMap(({ points }) => [points[0], points.at(-1)]))
       .filter((end) => end !== undefined)
       .map((end) => around(end, 4)),
   ];
   // Any lower, the handle of the time axis would pass over the words.
-  const area = { x: frame.left, y: top - 4, width: frame.width - frame.left, height: bottom - top + 10 };
-  const lines = linesOf(crowded ? [] : arrows, rows, frame);
+  const area = {
+    x: viewport.left,
+    y: top - 4,
+    width: viewport.width - viewport.left,
+    height: bottom - top + 10,
+  };
+  const lines = linesOf(crowded ? [] : arrows, rows, viewport);
   return {
     ...{ arrows, crowded, runs, cuts, calls, traffic },
     labels: placeLabels(candidates, area, SIZE, taken, lines),

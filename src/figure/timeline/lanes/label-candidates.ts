@@ -2,9 +2,9 @@
 
 import type { Scenario } from '#/scenario/schema/scenario';
 import { formatKind } from '../../format/names';
-import type { Arrow, XY } from '../tape/arrows';
-import { dedupeLabels, type LabelCandidate, type LabelPosition } from '../tape/place-labels';
-import type { CutBand, LaneRun } from '../tape/span-layout';
+import type { Arrow, XY } from '../events/arrows';
+import { dedupeLabels, type LabelCandidate, type LabelPosition } from '../events/place-labels';
+import type { CutBand, LaneRun } from '../events/span-layout';
 import type { Axis } from './axis';
 import type { NodeStatusHistory } from './node-status';
 import type { Row } from './rows';
@@ -30,13 +30,13 @@ export function getLossLabels(arrows: readonly Arrow[], scenario: Scenario): rea
       down.add(journey.to);
     }
     const texts = short === 'lost' ? [`${formatKind(scenario, journey.kind)} lost`, short] : [short];
-    const spots = texts.flatMap((text): LabelPosition[] => [
+    const positions = texts.flatMap((text): LabelPosition[] => [
       { text, x: x + 11, y: y + 5, anchor: 'start' },
       { text, x: x - 11, y: y + 5, anchor: 'end' },
       { text, x, y: y + 20, anchor: 'middle' },
       { text, x, y: y - 10, anchor: 'middle' },
     ]);
-    return [{ key: `x${entry}`, hue: 'vermilion', entry, weight: 70, spots }];
+    return [{ key: `x${entry}`, hue: 'vermilion', entry, weight: 70, positions }];
   });
   return candidates.length > MOST_NAMED ? candidates.slice(0, 1) : dedupeLabels(candidates);
 }
@@ -45,43 +45,43 @@ export function getLossLabels(arrows: readonly Arrow[], scenario: Scenario): rea
 export function getChangeLabels(
   changes: NodeStatusHistory['changes'],
   rows: readonly Row[],
-  frame: Axis,
+  viewport: Axis,
 ): readonly LabelCandidate[] {
   return changes.flatMap(({ entry, at, node, text }): LabelCandidate[] => {
-    const [x, y] = [frame.x(at), rows.find(({ id }) => id === node)?.y];
-    if (y === undefined || x < frame.left || x > frame.right) return [];
-    const spots = [6, 24, 48].flatMap((by): LabelPosition[] => [
+    const [x, y] = [viewport.x(at), rows.find(({ id }) => id === node)?.y];
+    if (y === undefined || x < viewport.left || x > viewport.right) return [];
+    const positions = [6, 24, 48].flatMap((by): LabelPosition[] => [
       { text, x: x + by, y: y - 5, anchor: 'start' },
       { text, x: x - by, y: y - 5, anchor: 'end' },
       { text, x: x + by, y: y + 15, anchor: 'start' },
       { text, x: x - by, y: y + 15, anchor: 'end' },
     ]);
-    return [{ key: `v${entry}`, hue: 'ink', entry, weight: 80, spots }];
+    return [{ key: `v${entry}`, hue: 'ink', entry, weight: 80, positions }];
   });
 }
 
 export function getCutLabels(
   cuts: readonly CutBand[],
-  frame: Axis,
+  viewport: Axis,
   top: number,
   bottom: number,
 ): readonly LabelCandidate[] {
   return cuts.map(({ entry, x1 }) => {
-    const x = Math.max(x1, frame.left) + 7;
-    const spots = [top + 10, bottom - 2, (top + bottom) / 2].flatMap((y): LabelPosition[] => [
+    const x = Math.max(x1, viewport.left) + 7;
+    const positions = [top + 10, bottom - 2, (top + bottom) / 2].flatMap((y): LabelPosition[] => [
       { text: 'network cut', x, y, anchor: 'start' },
       { text: 'cut', x, y, anchor: 'start' },
     ]);
-    return { key: `b${entry}`, hue: 'plum', entry, weight: 40, spots };
+    return { key: `b${entry}`, hue: 'plum', entry, weight: 40, positions };
   });
 }
 
-export function getIdleLabels(runs: readonly LaneRun[], frame: Axis): readonly LabelCandidate[] {
+export function getIdleLabels(runs: readonly LaneRun[], viewport: Axis): readonly LabelCandidate[] {
   return runs.flatMap(({ entry, how, x1, y }): LabelCandidate[] => {
     if (how === 'running') return [];
-    const x = Math.max(x1, frame.left) + 14;
+    const x = Math.max(x1, viewport.left) + 14;
     const beside = how === 'paused' ? [-9, 20] : [-6, 16];
-    const spots: LabelPosition[] = beside.map((by) => ({ text: how, x, y: y + by, anchor: 'start' }));
-    return [{ key: `d${entry}`, hue: 'slate', entry, weight: 60, spots }];
+    const positions: LabelPosition[] = beside.map((by) => ({ text: how, x, y: y + by, anchor: 'start' }));
+    return [{ key: `d${entry}`, hue: 'slate', entry, weight: 60, positions }];
   });
 }

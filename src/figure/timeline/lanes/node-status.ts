@@ -21,11 +21,11 @@ export interface NodeStatusHistory {
 
 export function getNodeStatusHistory(
   trace: readonly Entry[],
-  { change, leads }: LaneLabels,
+  { change, formatLeadership }: LaneLabels,
 ): NodeStatusHistory {
   const changes: Told[] = [];
   const reigns: LeaderSpan[] = [];
-  if (!change && !leads) return { changes, reigns };
+  if (!change && !formatLeadership) return { changes, reigns };
   const held = new Map<string, Entry & { type: 'persisted' }>();
   const end = (node: string, at: Micros) => {
     const last = reigns.findLast((reign) => reign.node === node);
@@ -40,7 +40,7 @@ export function getNodeStatusHistory(
     const text = change?.(entry, held.get(place)?.value);
     if (text) changes.push({ entry: id, at, node, text });
     held.set(place, entry);
-    const leading = leads?.(entry);
+    const leading = formatLeadership?.(entry);
     if (leading !== undefined) end(node, at);
     if (leading) reigns.push({ entry: id, at, node, text: leading, end: null });
   }

@@ -2,9 +2,9 @@
 
 import type { Scenario } from '#/scenario/schema/scenario';
 import { formatNode } from '../../format/names';
-import type { Lane } from '../tape/frame';
-import { callersOf } from '../tape/frame';
-import { textWidth, truncateToWidth } from '../tape/text-width';
+import { textWidth, truncateToWidth } from '../events/text-width';
+import type { Lane } from '../events/viewport';
+import { callersOf } from '../events/viewport';
 
 export interface Row extends Lane {
   /** On which side of the lane its calls stand: away from those whom it asks. */
@@ -18,7 +18,7 @@ export const BOX = 20;
 const HALF = 9;
 
 /** Room for names; long ones are cut short rather than squeezing time. */
-export function namesWidth(names: readonly string[], width: number): number {
+export function measureNameColumn(names: readonly string[], width: number): number {
   const widest = Math.max(...names.map((name) => textWidth(name, NAME_SIZE, true)));
   return Math.round(Math.min(100, Math.max(width < 480 ? 26 : 38, widest + 12)));
 }
@@ -26,7 +26,7 @@ export function namesWidth(names: readonly string[], width: number): number {
 /** The room for what stands at the left of the lanes of a scenario. */
 export function getNameColumnWidth(scenario: Scenario, width: number): number {
   const names = scenario.nodes.map(({ id }) => formatNode(scenario, id));
-  return namesWidth(scenario.groundTruth ? [...names, 'knows'] : names, width);
+  return measureNameColumn(scenario.groundTruth ? [...names, 'knows'] : names, width);
 }
 
 export const fittedName = (name: string, room: number): string =>

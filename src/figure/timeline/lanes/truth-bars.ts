@@ -1,6 +1,6 @@
 /** Where the bars of what is known and what was done stand, and where they part. Pure; CSS pixels. */
 
-import type { Box, LabelCandidate, LabelPosition } from '../tape/place-labels';
+import type { Box, LabelCandidate, LabelPosition } from '../events/place-labels';
 import type { Axis } from './axis';
 import type { Truth } from './truth';
 
@@ -27,12 +27,12 @@ export function barsOf(top: number, bottom: number): Bars {
 }
 
 /** The rows of the bars are theirs, but for the time before anything was done. */
-export function takenBy({ writes }: Truth, { height, knows, did }: Bars, frame: Axis): readonly Box[] {
+export function takenBy({ writes }: Truth, { height, knows, did }: Bars, viewport: Axis): readonly Box[] {
   const first = writes[0];
-  const x = first ? frame.x(first.at) : frame.left;
+  const x = first ? viewport.x(first.at) : viewport.left;
   return [
-    { x: frame.left, y: knows, width: frame.width, height },
-    { x, y: did, width: frame.width - x, height },
+    { x: viewport.left, y: knows, width: viewport.width, height },
+    { x, y: did, width: viewport.width - x, height },
   ];
 }
 
@@ -45,15 +45,15 @@ export function getDivergenceLabels(
   client: string,
   { apart }: Truth,
   bars: Bars,
-  frame: Axis,
+  viewport: Axis,
 ): readonly LabelCandidate[] {
   return apart.flatMap((part): LabelCandidate[] => {
     const { from, to, entry } = part;
-    const x = frame.x(from);
-    if (x < frame.left || to !== null) return [];
+    const x = viewport.x(from);
+    if (x < viewport.left || to !== null) return [];
     const text = partText(client, part);
     const middle = (bars.asks + bars.answers) / 2;
-    const spots: LabelPosition[] = [
+    const positions: LabelPosition[] = [
       { text, x: x - 8, y: bars.did + bars.height / 2 + 5, anchor: 'end' },
       ...[middle + 5, bars.asks + 18, bars.answers - 8].flatMap((y): LabelPosition[] => [
         { text, x: x + 60, y, anchor: 'start' },
@@ -61,6 +61,6 @@ export function getDivergenceLabels(
         { text, x: x - 8, y, anchor: 'end' },
       ]),
     ];
-    return [{ key: `p${entry}`, hue: 'vermilion', entry, weight: 65, spots }];
+    return [{ key: `p${entry}`, hue: 'vermilion', entry, weight: 65, positions }];
   });
 }

@@ -20,7 +20,7 @@ const call: Scenario = {
   links: [{ between: [browser, payment], rules: { latency: { profile: 'constant', us: 50_000 } } }],
   workload: [{ at: 10_000, node: browser, op: { f: 'charge', value: 10 } }],
   stop: { atUs: 2_000_000 },
-  pace: 80_000,
+  playbackUsPerSecond: 80_000,
   faults: [],
   knobs: [],
   actions: [],

@@ -2,8 +2,8 @@
 
 import { useMemo, useState } from 'react';
 import { useRun, useRunState } from '../../run';
-import type { Overlay } from '../tape/overlay';
-import { TraceReader } from '../tape/trace-reader';
+import type { Overlay } from '../events/overlay';
+import { TraceReader } from '../events/trace-reader';
 import { useTimeAxis } from './AxisPicture';
 import type { Position } from './drawing';
 import { getNodeStatusHistory } from './node-status';
@@ -20,17 +20,17 @@ export interface LanesDiagramProps {
 export function usePosition(): Position {
   const run = useRun();
   useRunState((s) => `${s.recordingId} ${s.branch} ${s.index}`);
-  const { frame } = useTimeAxis();
+  const { viewport } = useTimeAxis();
   const [reader] = useState(() => new TraceReader());
   const trace = run.trace();
   const view = run.view();
   return useMemo(
     () => ({
-      ...reader.read(run, trace, frame),
+      ...reader.read(run, trace, viewport),
       standing: getNodeStatusHistory(trace, run.laneLabels ?? {}),
       callText: run.laneLabels?.call,
       ...{ trace, at: view.at, messages: view.messages, shared: Boolean(run.loadChecker) },
     }),
-    [run, trace, view, frame, reader],
+    [run, trace, view, viewport, reader],
   );
 }

@@ -32,7 +32,7 @@ function markedEntry(target: EventTarget): number | null {
 export function useScrubbing(
   svg: { current: SVGSVGElement | null },
   range: { current: HTMLInputElement | null },
-  frame: Axis,
+  viewport: Axis,
   timeScale: TimeScale,
 ) {
   const run = useRun();
@@ -44,7 +44,7 @@ export function useScrubbing(
   function go(clientX: number, dragging: boolean): void {
     const box = svg.current?.getBoundingClientRect();
     if (!box || box.width === 0) return;
-    const ms = frame.msAt(((clientX - box.left) * frame.width) / box.width);
+    const ms = viewport.msAt(((clientX - box.left) * viewport.width) / box.width);
     run.seek(Math.round(timeScale.timeAt(Math.min(timeScale.lengthMs, Math.max(0, ms)))), dragging);
   }
 

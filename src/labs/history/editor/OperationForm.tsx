@@ -23,6 +23,7 @@ export interface OperationFormProps {
   editor: EditorStore;
   draft: Draft;
   op: DraftOperation;
+  /** The time increment of the start and end fields. */
   step: number;
 }
 
@@ -32,10 +33,10 @@ const MAX_TIME = 1e15;
 export function OperationForm({ editor, draft, op, step }: OperationFormProps) {
   const [error, setError] = useState<string | null>(null);
   const { object, processes } = draft;
-  const kinds = operationKinds[object].map(({ type }) => type);
+  const operationTypes = operationKinds[object].map(({ type }) => type);
   const isLast = getLane(draft, op.process).at(-1)?.id === op.id;
   const updateOperation = (changes: { [K in keyof OperationFields]?: OperationFields[K] | undefined }) =>
-    editor.edit((d) => updateFields(d, op.id, changes));
+    editor.edit((current) => updateFields(current, op.id, changes));
   const earliest = Math.min(0, op.start);
 
   function applyEdit(edit: (draft: Draft) => Draft, errorMessage: string): void {
@@ -56,7 +57,7 @@ export function OperationForm({ editor, draft, op, step }: OperationFormProps) {
           options={processes.map((value) => ({ value, label: value }))}
           onChange={(process) =>
             applyEdit(
-              (d) => moveOperation(d, op.id, op.start, process, step, earliest),
+              (current) => moveOperation(current, op.id, op.start, process, step, earliest),
               `There is no room on ${process} for it.`,
             )
           }
@@ -64,8 +65,8 @@ export function OperationForm({ editor, draft, op, step }: OperationFormProps) {
         <Select
           label="Operation"
           value={op.type}
-          options={[...new Set([...kinds, op.type])].map((value) => ({ value, label: value }))}
-          onChange={(type) => applyEdit((d) => setType(d, op.id, type), '')}
+          options={[...new Set([...operationTypes, op.type])].map((value) => ({ value, label: value }))}
+          onChange={(type) => applyEdit((current) => setType(current, op.id, type), '')}
         />
         {hasKeys(object) && (
           <LiveTextField
@@ -88,7 +89,7 @@ export function OperationForm({ editor, draft, op, step }: OperationFormProps) {
           step={step}
           onCommit={(start) =>
             applyEdit(
-              (d) => resizeOperation(d, op.id, 'start', start, step, earliest),
+              (current) => resizeOperation(current, op.id, 'start', start, step, earliest),
               'It cannot begin before what its process did before, nor after its own end.',
             )
           }
@@ -102,7 +103,7 @@ export function OperationForm({ editor, draft, op, step }: OperationFormProps) {
             step={step}
             onCommit={(end) =>
               applyEdit(
-                (d) => resizeOperation(d, op.id, 'end', end, step, earliest),
+                (current) => resizeOperation(current, op.id, 'end', end, step, earliest),
                 'It cannot end after what its process does next, nor before its own start.',
               )
             }
@@ -116,7 +117,7 @@ export function OperationForm({ editor, draft, op, step }: OperationFormProps) {
             { value: 'failed', label: 'failed: it did not happen' },
             { value: 'unknown', label: 'unknown: no answer was seen', disabled: !isLast },
           ]}
-          onChange={(outcome) => applyEdit((d) => setOutcome(d, op.id, outcome, step), '')}
+          onChange={(outcome) => applyEdit((current) => setOutcome(current, op.id, outcome, step), '')}
         />
       </div>
       {error && (
@@ -125,7 +126,9 @@ export function OperationForm({ editor, draft, op, step }: OperationFormProps) {
         </p>
       )}
       <ButtonRow label="This operation">
-        <Button onClick={() => editor.edit((d) => removeOperation(d, op.id))}>Delete this operation</Button>
+        <Button onClick={() => editor.edit((current) => removeOperation(current, op.id))}>
+          Delete this operation
+        </Button>
       </ButtonRow>
     </form>
   );
@@ -135,10 +138,10 @@ interface ValueFieldsProps extends Pick<OperationFormProps, 'editor' | 'draft' |
   updateOperation: (changes: { [K in keyof OperationFields]?: OperationFields[K] | undefined }) => void;
 }
 
-function ValueFields({ editor, draft, op, updateOperation: setStatus }: ValueFieldsProps): ReactNode {
-  const { value } = getOperationKind(draft.object, op.type);
-  if (value === 'none' || (value === 'out' && (isOpen(op) || op.outcome === 'failed'))) return null;
-  if (value === 'steps') {
+function ValueFields({ editor, draft, op, updateOperation }: ValueFieldsProps): ReactNode {
+  const { value: valueKind } = getOperationKind(draft.object, op.type);
+  if (valueKind === 'none' || (valueKind === 'out' && (isOpen(op) || op.outcome === 'failed'))) return null;
+  if (valueKind === 'steps') {
     return (
       <LiveTextField
         editor={editor}
@@ -148,13 +151,13 @@ function ValueFields({ editor, draft, op, updateOperation: setStatus }: ValueFie
         onText={(text) => {
           const parsed = parseTxn(text);
           if ('error' in parsed) return parsed.error;
-          setStatus({ value: parsed.steps as OperationFields['value'] });
+          updateOperation({ value: parsed.steps as OperationFields['value'] });
           return null;
         }}
       />
     );
   }
-  if (value === 'pair') {
+  if (valueKind === 'pair') {
     const [expected = null, next = null]: readonly Value[] = Array.isArray(op.value)
       ? op.value
       : [op.value ?? null];
@@ -165,7 +168,7 @@ function ValueFields({ editor, draft, op, updateOperation: setStatus }: ValueFie
           label="Expected"
           text={formatValue(expected)}
           onText={(text) => {
-            setStatus({ value: [parseValue(text), next] });
+            updateOperation({ value: [parseValue(text), next] });
             return null;
           }}
         />
@@ -174,7 +177,7 @@ function ValueFields({ editor, draft, op, updateOperation: setStatus }: ValueFie
           label="New"
           text={formatValue(next)}
           onText={(text) => {
-            setStatus({ value: [expected, parseValue(text)] });
+            updateOperation({ value: [expected, parseValue(text)] });
             return null;
           }}
         />
@@ -185,7 +188,7 @@ function ValueFields({ editor, draft, op, updateOperation: setStatus }: ValueFie
             { value: 'yes', label: 'what was expected' },
             { value: 'no', label: 'another value' },
           ]}
-          onChange={(found) => setStatus({ result: found === 'yes' })}
+          onChange={(found) => updateOperation({ result: found === 'yes' })}
         />
       </>
     );
@@ -193,11 +196,11 @@ function ValueFields({ editor, draft, op, updateOperation: setStatus }: ValueFie
   return (
     <LiveTextField
       editor={editor}
-      label={value === 'out' ? 'What came back' : 'Value'}
+      label={valueKind === 'out' ? 'What came back' : 'Value'}
       hint="Leave it blank for nothing."
       text={formatValue(op.value)}
       onText={(text) => {
-        setStatus({ value: parseValue(text) });
+        updateOperation({ value: parseValue(text) });
         return null;
       }}
     />

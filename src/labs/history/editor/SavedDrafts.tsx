@@ -7,14 +7,17 @@ import { useEditorState } from './editor-store';
 import styles from './SavedDrafts.module.css';
 
 export function SavedDrafts({ editor }: { editor: EditorStore }) {
-  const { others, quarantined } = useEditorState(editor, (state) => state.saved);
+  const { others: otherDrafts, quarantined: quarantinedKeys } = useEditorState(
+    editor,
+    (state) => state.saved,
+  );
   return (
     <div data-part="saved-drafts">
-      {others.length > 0 && (
+      {otherDrafts.length > 0 && (
         <>
           <h3 className={styles.title}>Your other drawings in this browser</h3>
           <ul className={styles.list}>
-            {others.map(({ key, name, operationCount }) => (
+            {otherDrafts.map(({ key, name, operationCount }) => (
               <li key={key}>
                 <span className={styles.name}>
                   {name}, {operationCount} {operationCount === 1 ? 'operation' : 'operations'}
@@ -30,7 +33,7 @@ export function SavedDrafts({ editor }: { editor: EditorStore }) {
           </ul>
         </>
       )}
-      {quarantined.map((name, i) => (
+      {quarantinedKeys.map((name, i) => (
         <div key={name}>
           <p>A drawing that could not be read whole is kept as it was.</p>
           <ButtonRow label="The unreadable drawing">

@@ -35,7 +35,7 @@ const buildDraft = (
     },
     object,
   );
-const valid = [
+const validDrafts = [
   buildDraft('cas-register', ['write', 1], ['cas', [1, 2]], ['read', 2]),
   buildDraft('kv', ['put', 'a'], ['append', 'b'], ['get', 'ab']),
   buildDraft('queue', ['enqueue', 1], ['dequeue', 1], ['length', 0]),
@@ -45,11 +45,11 @@ const valid = [
   buildDraft('multi-register', ['txn', [['write', 'x', 1]]], ['txn', [['read', 'x', 1]]]),
 ];
 
-const nest = (levels: number): unknown => (levels === 0 ? 1 : [nest(levels - 1)]);
-const hostile = fc.oneof(
+const createNestedArray = (levels: number): unknown => (levels === 0 ? 1 : [createNestedArray(levels - 1)]);
+const maliciousValue = fc.oneof(
   fc.constantFrom<unknown>(
     ...[null, true, 0, -1, 0.5, 1e308, 2 ** 53, '', [], {}, [null], { length: 1e9 }, { toJSON: 'no' }],
-    ...['constructor', 'toString', '__proto__', '\u202e\u001b[2J', 'x'.repeat(5_000), nest(500)],
+    ...['constructor', 'toString', '__proto__', '\u202e\u001b[2J', 'x'.repeat(5_000), createNestedArray(500)],
     ...['queue', 'stack', 'kv', 'counter', 'failed', 'C1', 'cas', 'txn', Array(5_000).fill(0)],
   ),
   fc.jsonValue({ maxDepth: 3 }),
@@ -58,30 +58,30 @@ const hostile = fc.oneof(
 /** Serializes a draft, replacing the JSON values at the given positions (in serialization order). */
 function corrupt(draft: Draft, replacements: readonly (readonly [number, unknown])[]): string {
   let position = -1;
-  const marked = JSON.stringify(JSON.parse(serializeDraft(draft)), (_, value: unknown) => {
+  const withPlaceholders = JSON.stringify(JSON.parse(serializeDraft(draft)), (_, value: unknown) => {
     position++;
     const index = replacements.findIndex(([at]) => at === position);
-    return index === -1 ? value : `instead ${index}`;
+    return index === -1 ? value : `placeholder ${index}`;
   });
-  return marked.replace(/"instead (\d)"/g, (_, index: string) =>
+  return withPlaceholders.replace(/"placeholder (\d)"/g, (_, index: string) =>
     JSON.stringify(replacements[Number(index)]?.[1]),
   );
 }
 
 export function checkCorruptedDrafts(numRuns: number): void {
   // Positions 0 and 1 are the root and the version.
-  const replacementLists = fc.array(fc.tuple(fc.integer({ min: 2, max: 40 }), hostile), {
+  const replacementLists = fc.array(fc.tuple(fc.integer({ min: 2, max: 40 }), maliciousValue), {
     minLength: 1,
     maxLength: 3,
   });
   let loadedCount = 0;
   fc.assert(
-    fc.property(fc.constantFrom(...valid), replacementLists, (draft, replacements) => {
+    fc.property(fc.constantFrom(...validDrafts), replacementLists, (draft, replacements) => {
       const text = corrupt(draft, replacements);
       const fakeStorage = createFakeStorage();
       fakeStorage.setItem(STORAGE_KEY, text);
       const editor = createEditorStore(
-        valid[0] as Draft,
+        validDrafts[0] as Draft,
         createDraftStore(() => fakeStorage),
       );
       editor.restore();

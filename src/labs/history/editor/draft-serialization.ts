@@ -10,11 +10,12 @@ import { MAX_OPERATIONS, MAX_PROCESSES } from './edits';
 const VERSION = 1;
 /** An imported history may have one process per operation, and the user can add more. */
 const MAX_LANES = MAX_OPERATIONS + MAX_PROCESSES;
+const MAX_WARNINGS = 10;
 
 const isRecord = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const isTime = (value: unknown): value is number => typeof value === 'number' && Number.isFinite(value);
-const isName = (value: unknown): value is string => typeof value === 'string';
+const isString = (value: unknown): value is string => typeof value === 'string';
 const outcomes: readonly unknown[] = ['ok', 'failed', 'unknown'];
 
 function isOperation(value: unknown, processes: ReadonlySet<string>): value is DraftOperation {
@@ -22,10 +23,10 @@ function isOperation(value: unknown, processes: ReadonlySet<string>): value is D
   const { id, process, type, key, start, end, outcome } = value;
   return (
     Number.isInteger(id) &&
-    isName(process) &&
+    isString(process) &&
     processes.has(process) &&
-    isName(type) &&
-    (key === undefined || isName(key)) &&
+    isString(type) &&
+    (key === undefined || isString(key)) &&
     isTime(start) &&
     (end === null || (isTime(end) && end >= start)) &&
     outcomes.includes(outcome)
@@ -66,26 +67,29 @@ export interface ParsedDraft {
 /** Returns null if the value is not a draft. */
 function validateDraft(value: unknown): ParsedDraft | null {
   if (!isRecord(value)) return null;
-  const { name, initial = null, processes, operations, replicas } = value;
+  const { name, initial = null, processes, operations, replicas, warnings } = value;
   const object = objectNames.find((objectName) => objectName === value.object);
-  if (!isName(name) || !object || !Array.isArray(processes) || !Array.isArray(operations)) return null;
-  const lanes = new Set<string>(processes.filter(isName).slice(0, MAX_LANES));
+  if (!isString(name) || !object || !Array.isArray(processes) || !Array.isArray(operations)) return null;
+  const lanes = new Set<string>(processes.filter(isString).slice(0, MAX_LANES));
   const ids = new Set<number>();
-  const valid: DraftOperation[] = [];
+  const validOperations: DraftOperation[] = [];
   for (const op of operations.slice(0, MAX_OPERATIONS)) {
     if (!isOperation(op, lanes) || ids.has(op.id)) continue;
     ids.add(op.id);
-    valid.push(sanitizeOperation(op));
+    validOperations.push(sanitizeOperation(op));
   }
   const draft: Draft = {
     name,
     object,
     initial: initial as Draft['initial'],
     processes: [...lanes],
-    operations: valid,
+    operations: validOperations,
     ...(isRecord(replicas) ? { replicas: replicas as NonNullable<Draft['replicas']> } : {}),
+    ...(Array.isArray(warnings)
+      ? { warnings: [...new Set(warnings.filter(isString))].slice(0, MAX_WARNINGS) }
+      : {}),
   };
-  return { draft, skipped: processes.length - lanes.size + operations.length - valid.length };
+  return { draft, skipped: processes.length - lanes.size + operations.length - validOperations.length };
 }
 
 export const serializeDraft = (draft: Draft): string => JSON.stringify({ v: VERSION, drawn: draft });

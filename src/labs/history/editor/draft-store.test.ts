@@ -36,7 +36,7 @@ const openTab = (fakeStorage: Storage) => {
     state: () => editor.store.getState(),
   };
 };
-const otherNames = (editor: ReturnType<typeof openTab>) =>
+const getOtherDraftNames = (editor: ReturnType<typeof openTab>) =>
   editor.state().saved.others.map(({ name }) => name);
 
 beforeEach(() => void vi.useFakeTimers());
@@ -54,7 +54,7 @@ describe('a draft', () => {
 
   it.each([
     ['long names', { ...example, name: 'n'.repeat(5_000), processes: ['C1', 'C2', 'p'.repeat(500)] }],
-    ['a process for each of many operations', manyProcesses(edits.MAX_OPERATIONS)],
+    ['a process for each of many operations', createManyProcessDraft(edits.MAX_OPERATIONS)],
   ])('round-trips with %s', (_title, draft) => {
     expect(parseDraft(serializeDraft(draft))).toEqual({ draft, skipped: 0 });
   });
@@ -68,11 +68,11 @@ describe('a draft', () => {
     editor.open({ ...example, name: 'opened next' });
     vi.runAllTimers();
     const reopened = openTab(fakeStorage);
-    expect([reopened.name(), otherNames(reopened)]).toEqual(['opened next', ['mine']]);
+    expect([reopened.name(), getOtherDraftNames(reopened)]).toEqual(['opened next', ['mine']]);
     reopened.openSaved(reopened.state().saved.others[0]?.key ?? '');
-    expect([reopened.name(), otherNames(reopened)]).toEqual(['mine', ['opened next']]);
+    expect([reopened.name(), getOtherDraftNames(reopened)]).toEqual(['mine', ['opened next']]);
     reopened.remove(reopened.state().saved.others[0]?.key ?? '');
-    expect(otherNames(openTab(fakeStorage))).toEqual([]);
+    expect(getOtherDraftNames(openTab(fakeStorage))).toEqual([]);
     expect(openTab(fakeStorage).name()).toBe('mine');
   });
 
@@ -84,11 +84,11 @@ describe('a draft', () => {
     vi.runAllTimers();
     editor.undo();
     vi.runAllTimers();
-    expect([openTab(fakeStorage).name(), otherNames(openTab(fakeStorage)), otherNames(editor)]).toEqual([
-      'mine',
-      [],
-      [],
-    ]);
+    expect([
+      openTab(fakeStorage).name(),
+      getOtherDraftNames(openTab(fakeStorage)),
+      getOtherDraftNames(editor),
+    ]).toEqual(['mine', [], []]);
   });
 });
 
@@ -101,9 +101,9 @@ describe('two tabs', () => {
     tabB.rename('there');
     tabA.rename('here again');
     tabB.handleStorageEvent(STORAGE_KEY);
-    expect(otherNames(tabB)).toEqual(['here again']);
-    const third = openTab(fakeStorage);
-    expect([third.name(), ...otherNames(third)].sort()).toEqual(['here again', 'there']);
+    expect(getOtherDraftNames(tabB)).toEqual(['here again']);
+    const tabC = openTab(fakeStorage);
+    expect([tabC.name(), ...getOtherDraftNames(tabC)].sort()).toEqual(['here again', 'there']);
   });
 
   it('lose nothing if both write at once', () => {
@@ -114,7 +114,7 @@ describe('two tabs', () => {
     fakeStorage.items.clear();
     tabB.rename('there');
     tabA.handleStorageEvent(STORAGE_KEY);
-    expect([openTab(fakeStorage).name(), ...otherNames(openTab(fakeStorage))].sort()).toEqual([
+    expect([openTab(fakeStorage).name(), ...getOtherDraftNames(openTab(fakeStorage))].sort()).toEqual([
       'here',
       'there',
     ]);
@@ -123,11 +123,11 @@ describe('two tabs', () => {
 
 describe('storage errors', () => {
   it('warns if storage is blocked or full, and keeps the existing data', () => {
-    const forbidden = createDraftStore(() => {
+    const blockedStore = createDraftStore(() => {
       throw new Error('denied');
     });
-    expect(forbidden.write(example, true)).toBe(STORAGE_WARNINGS.forbidden);
-    expect(forbidden.read()).toEqual({ draft: null, warning: null });
+    expect(blockedStore.write(example, true)).toBe(STORAGE_WARNINGS.forbidden);
+    expect(blockedStore.read()).toEqual({ draft: null, warning: null });
     const fakeStorage = createFakeStorage();
     openTab(fakeStorage).rename('first');
     const editor = openTab(fakeStorage);
@@ -162,12 +162,12 @@ describe('storage errors', () => {
   });
 
   it('recovers valid operations next to invalid ones, and quarantines the original', () => {
-    const hostile = fc.oneof(
+    const invalidOperation = fc.oneof(
       fc.jsonValue({ maxDepth: 2 }),
       fc.constantFrom<unknown>(null, { id: 1 }, { ...example.operations[0], end: -1 }, 'x'.repeat(1_000)),
     );
     fc.assert(
-      fc.property(fc.array(hostile, { minLength: 1, maxLength: 4 }), fc.nat(2), (invalid, index) => {
+      fc.property(fc.array(invalidOperation, { minLength: 1, maxLength: 4 }), fc.nat(2), (invalid, index) => {
         const fakeStorage = createFakeStorage();
         const operations = [
           ...example.operations.slice(0, index),
@@ -206,7 +206,7 @@ describe('storage errors', () => {
   });
 });
 
-function manyProcesses(count: number): Draft {
+function createManyProcessDraft(count: number): Draft {
   const [first] = history.operations;
   const operations = Array.from({ length: count }, (_, i) => ({ ...first, process: `p${i}` }) as never);
   return createDraft({ name: 'many', initial: null, operations }, 'register');

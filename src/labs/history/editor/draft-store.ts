@@ -51,13 +51,13 @@ export interface DraftStore {
   listSaved(): SavedItems;
   /** Loads another saved draft, and makes its key the current one. */
   open(key: string): Draft | null;
-  readRaw(name: string): string | null;
-  remove(name: string): void;
-  /** Returns whether another tab's write to `name` replaced the open draft. */
-  isOverwritten(name: string | null): boolean;
+  readRaw(key: string): string | null;
+  remove(key: string): void;
+  /** Returns whether another tab's write to `key` replaced the open draft. */
+  isOverwritten(key: string | null): boolean;
 }
 
-const isDraftKey = (name: string): boolean => /^\.?\d*$/.test(name.slice(STORAGE_KEY.length));
+const isDraftKey = (key: string): boolean => /^\.?\d*$/.test(key.slice(STORAGE_KEY.length));
 
 /** `getStorage` may throw, as reading `window.localStorage` does when storage is blocked. */
 export function createDraftStore(getStorage: () => Storage | null): DraftStore {
@@ -70,47 +70,47 @@ export function createDraftStore(getStorage: () => Storage | null): DraftStore {
   const listKeys = (): string[] => storage.keys(STORAGE_KEY).filter(isDraftKey);
   function findFreeKey(): string {
     const usedKeys = listKeys();
-    for (let n = 2; ; n++) {
-      const name = n === 2 && !usedKeys.includes(STORAGE_KEY) ? STORAGE_KEY : `${STORAGE_KEY}.${n}`;
-      if (!usedKeys.includes(name)) return name;
+    for (let suffix = 2; ; suffix++) {
+      const key = suffix === 2 && !usedKeys.includes(STORAGE_KEY) ? STORAGE_KEY : `${STORAGE_KEY}.${suffix}`;
+      if (!usedKeys.includes(key)) return key;
     }
   }
-  function setCurrent(name: string | null, text: string | null, isEdited: boolean): void {
-    [currentKey, lastText, wasEdited] = [name, text, isEdited];
+  function setCurrent(key: string | null, text: string | null, isEdited: boolean): void {
+    [currentKey, lastText, wasEdited] = [key, text, isEdited];
   }
 
   /** Restores quarantined drafts that this version can read. */
   function recoverQuarantined(): void {
-    for (const name of storage.keys(QUARANTINE_KEY)) {
-      const text = storage.read(name);
+    for (const key of storage.keys(QUARANTINE_KEY)) {
+      const text = storage.read(key);
       const parsed = text === null ? null : parseDraft(text);
       if (text === null || !parsed || parsed === 'newer' || parsed.skipped > 0) continue;
-      if (storage.write(findFreeKey(), text) === null) storage.remove(name);
+      if (storage.write(findFreeKey(), text) === null) storage.remove(key);
     }
   }
 
   return {
     read() {
       recoverQuarantined();
-      const latest = storage.read(LATEST_KEY);
-      const keys = listKeys().sort((a, b) => Number(b === latest) - Number(a === latest));
+      const latestKey = storage.read(LATEST_KEY);
+      const keys = listKeys().sort((a, b) => Number(b === latestKey) - Number(a === latestKey));
       let warning: string | null = null;
       let loaded: Draft | null = null;
-      for (const name of keys) {
-        const text = storage.read(name) as string;
+      for (const key of keys) {
+        const text = storage.read(key) as string;
         const parsed = parseDraft(text);
         if (parsed === 'newer') warning ??= STORAGE_WARNINGS.newer;
         else if (!parsed || parsed.skipped > 0) {
           warning = STORAGE_WARNINGS.unreadable;
-          const isMoved = storage.quarantine(name, QUARANTINE_KEY);
+          const isMoved = storage.quarantine(key, QUARANTINE_KEY);
           if (!loaded && parsed) {
             loaded = parsed.draft;
             // If it couldn't be quarantined, save under a new key instead of overwriting it.
-            setCurrent(isMoved ? name : null, null, true);
+            setCurrent(isMoved ? key : null, null, true);
           }
         } else if (!loaded) {
           loaded = parsed.draft;
-          setCurrent(name, text, true);
+          setCurrent(key, text, true);
         }
       }
       return { draft: loaded, warning };
@@ -121,38 +121,38 @@ export function createDraftStore(getStorage: () => Storage | null): DraftStore {
       // Another tab has written to this key, so use a new one.
       if (storedText !== null && storedText !== lastText) currentKey = null;
       if (text !== storedText) {
-        const duplicateKey = listKeys().find((name) => name !== currentKey && storage.read(name) === text);
+        const duplicateKey = listKeys().find((key) => key !== currentKey && storage.read(key) === text);
         if (duplicateKey !== undefined) {
           if (currentKey !== null && !wasEdited) storage.remove(currentKey);
           setCurrent(duplicateKey, text, true);
         }
       }
-      const name = currentKey ?? findFreeKey();
-      const warning = storage.write(name, text);
+      const key = currentKey ?? findFreeKey();
+      const warning = storage.write(key, text);
       if (warning !== null) return STORAGE_WARNINGS[warning];
-      setCurrent(name, text, isEdited);
-      if (storage.read(LATEST_KEY) !== name) storage.write(LATEST_KEY, name);
+      setCurrent(key, text, isEdited);
+      if (storage.read(LATEST_KEY) !== key) storage.write(LATEST_KEY, key);
       return null;
     },
     currentKey: () => currentKey,
     detach: () => setCurrent(null, null, false),
     listSaved() {
-      const others = listKeys().flatMap((name) => {
-        const parsed = name === currentKey ? null : parseDraft(storage.read(name) ?? '');
+      const others = listKeys().flatMap((key) => {
+        const parsed = key === currentKey ? null : parseDraft(storage.read(key) ?? '');
         if (!parsed || parsed === 'newer') return [];
-        return [{ key: name, name: parsed.draft.name, operationCount: parsed.draft.operations.length }];
+        return [{ key, name: parsed.draft.name, operationCount: parsed.draft.operations.length }];
       });
       return { others, quarantined: storage.keys(QUARANTINE_KEY) };
     },
-    open(name) {
-      const text = storage.read(name);
+    open(key) {
+      const text = storage.read(key);
       const parsed = text === null ? null : parseDraft(text);
       if (!parsed || parsed === 'newer') return null;
-      setCurrent(name, text, true);
+      setCurrent(key, text, true);
       return parsed.draft;
     },
     readRaw: storage.read,
     remove: storage.remove,
-    isOverwritten: (name) => name === currentKey && name !== null && storage.read(name) !== lastText,
+    isOverwritten: (key) => key === currentKey && key !== null && storage.read(key) !== lastText,
   };
 }

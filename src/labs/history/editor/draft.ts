@@ -12,12 +12,15 @@ export interface DraftOperation extends HistoryOperation {
 export interface Draft {
   readonly name: string;
   readonly object: ObjectName;
+  /** In a history with keys, an object gives each key its own initial value. */
   readonly initial: History['initial'];
   /** Lanes, top to bottom. */
   readonly processes: readonly string[];
   readonly operations: readonly DraftOperation[];
   /** Passed through unchanged; the editor doesn't show it. */
   readonly replicas?: History['replicas'];
+  /** The parser's warnings about the file that the draft came from. Shown beside the verdict. */
+  readonly warnings?: readonly string[];
 }
 
 /** Returns the processes in order of first appearance, or in numeric order if all are numbers. */
@@ -28,7 +31,7 @@ function listProcesses({ operations }: History): readonly string[] {
     : processes;
 }
 
-export function createDraft(history: History, object: ObjectName): Draft {
+export function createDraft(history: History, object: ObjectName, warnings: readonly string[] = []): Draft {
   return {
     name: history.name,
     object,
@@ -36,6 +39,7 @@ export function createDraft(history: History, object: ObjectName): Draft {
     processes: listProcesses(history),
     operations: history.operations.map((op, index) => ({ ...op, id: index + 1 })),
     ...(history.replicas ? { replicas: history.replicas } : {}),
+    ...(warnings.length > 0 ? { warnings } : {}),
   };
 }
 

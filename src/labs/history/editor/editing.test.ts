@@ -31,8 +31,8 @@ const getInterval = (source: Draft, id: number) => [
 function isValid(source: Draft): boolean {
   return source.processes.every((process) => {
     const lane = getLane(source, process);
-    return lane.every((op, i) => {
-      const next = lane[i + 1];
+    return lane.every((op, operationId) => {
+      const next = lane[operationId + 1];
       return (op.end === null || op.end > op.start) && (!next || (op.end !== null && op.end < next.start));
     });
   });
@@ -63,8 +63,8 @@ describe('moving', () => {
     expect(getInterval(moved, 3)).toEqual([7, 11]);
   });
   it('rejects a second pending operation in a lane, and an unknown lane', () => {
-    const open = edits.setOutcome(draft, 3, 'unknown', 1);
-    expect(edits.moveOperation(open, 3, 20, 'C2', 1)).toBe(open);
+    const withPending = edits.setOutcome(draft, 3, 'unknown', 1);
+    expect(edits.moveOperation(withPending, 3, 20, 'C2', 1)).toBe(withPending);
     expect(edits.moveOperation(draft, 3, 20, 'C9', 1)).toBe(draft);
   });
   it('resizes up to the neighbours, and never past the other end', () => {
@@ -80,31 +80,33 @@ describe('moving', () => {
     const process = fc.constantFrom('C1', 'C2');
     const randomEdit = fc.oneof(
       fc.tuple(id, time, process).map(
-        ([i, t, p]) =>
-          (d: Draft) =>
-            edits.moveOperation(d, i, t, p, 1),
+        ([operationId, targetTime, processName]) =>
+          (current: Draft) =>
+            edits.moveOperation(current, operationId, targetTime, processName, 1),
       ),
       fc.tuple(id, time).map(
-        ([i, t]) =>
-          (d: Draft) =>
-            edits.resizeOperation(d, i, 'end', t, 1),
+        ([operationId, targetTime]) =>
+          (current: Draft) =>
+            edits.resizeOperation(current, operationId, 'end', targetTime, 1),
       ),
       fc.tuple(id, time).map(
-        ([i, t]) =>
-          (d: Draft) =>
-            edits.resizeOperation(d, i, 'start', t, 1),
+        ([operationId, targetTime]) =>
+          (current: Draft) =>
+            edits.resizeOperation(current, operationId, 'start', targetTime, 1),
       ),
       fc.tuple(id, fc.constantFrom('ok', 'failed', 'unknown')).map(
-        ([i, o]) =>
-          (d: Draft) =>
-            edits.setOutcome(d, i, o, 1),
+        ([operationId, outcome]) =>
+          (current: Draft) =>
+            edits.setOutcome(current, operationId, outcome, 1),
       ),
-      process.map((p) => (d: Draft) => edits.appendOperation(d, p, 1)?.draft ?? d),
+      process.map(
+        (processName) => (current: Draft) => edits.appendOperation(current, processName, 1)?.draft ?? current,
+      ),
       fc.constant(edits.spaceEvenly),
     );
     fc.assert(
       fc.property(fc.array(randomEdit, { maxLength: 12 }), (editList) => {
-        expect(isValid(editList.reduce((d, item) => item(d), draft))).toBe(true);
+        expect(isValid(editList.reduce((current, applyEdit) => applyEdit(current), draft))).toBe(true);
       }),
       { numRuns: 500 },
     );
@@ -136,13 +138,13 @@ describe('other edits', () => {
       end: null,
       outcome: 'unknown',
     });
-    const answered = getOperation(edits.setOutcome(draft, 4, 'ok', 1), 4);
-    expect(answered).toMatchObject({ start: 12, end: 15 });
-    expect(isOk(answered)).toBe(true);
+    const completedOperation = getOperation(edits.setOutcome(draft, 4, 'ok', 1), 4);
+    expect(completedOperation).toMatchObject({ start: 12, end: 15 });
+    expect(isOk(completedOperation)).toBe(true);
   });
   it('spaces operations evenly and keeps their order', () => {
-    const even = edits.spaceEvenly(draft);
-    expect(even.operations.map(({ start, end }) => [start, end])).toEqual([
+    const spacedDraft = edits.spaceEvenly(draft);
+    expect(spacedDraft.operations.map(({ start, end }) => [start, end])).toEqual([
       [1, 3],
       [2, 4],
       [5, 7],
@@ -192,7 +194,7 @@ describe('the editor store', () => {
   it('undoes and redoes a drag as one step', () => {
     const { store, edit, beginBatch, commitBatch, undo, redo } = createEditor();
     beginBatch();
-    for (const to of [1, 2, 3]) edit((d) => edits.moveOperation(d, 1, to, 'C1', 1));
+    for (const to of [1, 2, 3]) edit((current) => edits.moveOperation(current, 1, to, 'C1', 1));
     commitBatch();
     expect(store.getState().past).toHaveLength(1);
     undo();
@@ -203,16 +205,16 @@ describe('the editor store', () => {
   it('cancels a drag without an undo step', () => {
     const { store, edit, beginBatch, cancelBatch } = createEditor();
     beginBatch();
-    edit((d) => edits.moveOperation(d, 1, 3, 'C1', 1));
+    edit((current) => edits.moveOperation(current, 1, 3, 'C1', 1));
     cancelBatch();
     expect(store.getState()).toMatchObject({ draft, past: [], isBatching: false });
   });
   it('ignores no-op edits, and deselects a deleted operation', () => {
     const { store, edit, select } = createEditor();
-    edit((d) => edits.removeOperation(d, 99));
+    edit((current) => edits.removeOperation(current, 99));
     expect(store.getState().past).toHaveLength(0);
     select(1);
-    edit((d) => edits.removeOperation(d, 1));
+    edit((current) => edits.removeOperation(current, 1));
     expect(store.getState().selected).toBeNull();
   });
   it('opening another history can be undone', () => {

@@ -16,6 +16,7 @@ export interface EditorState {
   readonly draft: Draft;
   readonly past: readonly Draft[];
   readonly future: readonly Draft[];
+  /** The ID of the selected operation. */
   readonly selected: number | null;
   /** Incremented when another history is opened, so that views can reset their zoom. */
   readonly openCount: number;
@@ -42,14 +43,14 @@ export interface EditorStore {
   /** Opens another saved draft. */
   openSaved(key: string): void;
   /** Deletes a saved draft or quarantined data. */
-  remove(name: string): void;
-  readRaw(name: string): string | null;
+  remove(key: string): void;
+  readRaw(key: string): string | null;
   /** Returns the current draft if it is an unedited preview, and therefore not in storage. */
   preview(): Draft | null;
   /** Loads the saved draft. Call once, after hydration. */
   restore(): void;
   /** Handles a `storage` event from another tab. A null key means that storage was cleared. */
-  handleStorageEvent(name: string | null): void;
+  handleStorageEvent(key: string | null): void;
   /** Saves pending changes immediately. */
   flush(): void;
 }
@@ -89,17 +90,17 @@ export function createEditorStore(initial: Draft, drafts: DraftStore): EditorSto
     clearTimeout(saveTimer);
     saveTimer = setTimeout(save, SAVE_DELAY_MS);
   }
-  const validSelection = (draft: Draft, id: number | null) => (findOperation(draft, id) ? id : null);
+  const keepValidSelection = (draft: Draft, id: number | null) => (findOperation(draft, id) ? id : null);
 
-  function set(draft: Draft, rest: Partial<EditorState>): void {
+  function setDraft(draft: Draft, rest: Partial<EditorState>): void {
     const { selected } = { ...store.getState(), ...rest };
-    store.setState({ ...rest, draft, selected: validSelection(draft, selected) });
+    store.setState({ ...rest, draft, selected: keepValidSelection(draft, selected) });
     scheduleSave();
   }
-  function change(draft: Draft, rest: Partial<EditorState> = {}): void {
+  function pushDraft(draft: Draft, rest: Partial<EditorState> = {}): void {
     const { past, draft: previous, isBatching } = store.getState();
-    if (isBatching) set(draft, rest);
-    else set(draft, { past: [...past, previous].slice(-MAX_UNDO_STEPS), future: [], ...rest });
+    if (isBatching) setDraft(draft, rest);
+    else setDraft(draft, { past: [...past, previous].slice(-MAX_UNDO_STEPS), future: [], ...rest });
   }
 
   return {
@@ -108,11 +109,11 @@ export function createEditorStore(initial: Draft, drafts: DraftStore): EditorSto
       const { draft } = store.getState();
       const next = apply(draft);
       if (next !== draft) isEdited = true;
-      if (next !== draft) change(next, select === undefined ? {} : { selected: select });
-      else if (select !== undefined) store.setState({ selected: validSelection(draft, select) });
+      if (next !== draft) pushDraft(next, select === undefined ? {} : { selected: select });
+      else if (select !== undefined) store.setState({ selected: keepValidSelection(draft, select) });
       return next !== draft;
     },
-    select: (id) => store.setState(({ draft }) => ({ selected: validSelection(draft, id) })),
+    select: (id) => store.setState(({ draft }) => ({ selected: keepValidSelection(draft, id) })),
     beginBatch() {
       if (batchStart) return;
       batchStart = store.getState().draft;
@@ -129,17 +130,17 @@ export function createEditorStore(initial: Draft, drafts: DraftStore): EditorSto
       const previous = batchStart;
       batchStart = null;
       store.setState({ isBatching: false });
-      if (previous) set(previous, {});
+      if (previous) setDraft(previous, {});
     },
     undo() {
       const { past, future, draft, openCount, isBatching } = store.getState();
-      const last = past.at(-1);
-      if (isBatching || !last) return;
+      const previousDraft = past.at(-1);
+      if (isBatching || !previousDraft) return;
       isEdited = true;
-      set(last, {
+      setDraft(previousDraft, {
         past: past.slice(0, -1),
         future: [draft, ...future],
-        openCount: openCount + Number(last.name !== draft.name),
+        openCount: openCount + Number(previousDraft.name !== draft.name),
       });
     },
     redo() {
@@ -147,7 +148,7 @@ export function createEditorStore(initial: Draft, drafts: DraftStore): EditorSto
       const [next] = future;
       if (isBatching || !next) return;
       isEdited = true;
-      set(next, {
+      setDraft(next, {
         past: [...past, draft],
         future: future.slice(1),
         openCount: openCount + Number(next.name !== draft.name),
@@ -161,7 +162,7 @@ export function createEditorStore(initial: Draft, drafts: DraftStore): EditorSto
       }
       isEdited = false;
       preview = mode ? draft : null;
-      change(draft, { selected: null, openCount: store.getState().openCount + 1 });
+      pushDraft(draft, { selected: null, openCount: store.getState().openCount + 1 });
       if (mode) cancelSave();
     },
     openSaved(key) {
@@ -169,11 +170,11 @@ export function createEditorStore(initial: Draft, drafts: DraftStore): EditorSto
       const draft = drafts.open(key);
       if (!draft) return refreshSaved();
       isEdited = true;
-      change(draft, { selected: null, openCount: store.getState().openCount + 1 });
+      pushDraft(draft, { selected: null, openCount: store.getState().openCount + 1 });
       refreshSaved();
     },
-    remove(name) {
-      drafts.remove(name);
+    remove(key) {
+      drafts.remove(key);
       refreshSaved();
       if (store.getState().saved.quarantined.length === 0) loadWarning = null;
       // Deleting may have freed enough space to save.
@@ -191,8 +192,8 @@ export function createEditorStore(initial: Draft, drafts: DraftStore): EditorSto
       if (warning) store.setState({ warning });
       refreshSaved();
     },
-    handleStorageEvent(name) {
-      if (drafts.isOverwritten(name)) save();
+    handleStorageEvent(key) {
+      if (drafts.isOverwritten(key)) save();
       refreshSaved();
     },
     flush() {

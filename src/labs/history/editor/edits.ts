@@ -1,6 +1,7 @@
 /**
  * The edits of the history editor, as pure functions from one draft to the next. An impossible edit returns
- * the draft unchanged.
+ * the draft unchanged. A lane is the operations of one process, and `step` is the smallest distance between
+ * two times.
  */
 
 import type { ObjectName } from '#/checkers';
@@ -8,10 +9,7 @@ import { type Draft, type DraftOperation, findOperation, getLane, getTimeSpan } 
 import { getOperationKind, operationKinds, type ValueKind } from './operation-kinds';
 import type { Value } from './value-syntax';
 
-/**
- * Finds where an operation fits in its lane. A process's operations never overlap, and none follows a pending
- * one.
- */
+/** A free time interval in a lane. A process's operations never overlap, and none follows a pending one. */
 interface Gap {
   readonly from: number;
   readonly to: number;
@@ -44,16 +42,17 @@ function findNearestStart(
   earliest = 0,
 ): number | null {
   const length = op.end === null ? INFINITY : op.end - op.start;
-  let best: number | null = null;
+  let nearestStart: number | null = null;
   for (const { from, to } of findGaps(getOtherOperations(draft, op, process), margin, earliest)) {
     // A pending operation must be last in its lane.
     const latest =
       length === INFINITY ? (to === INFINITY ? INFINITY : Number.NEGATIVE_INFINITY) : to - length;
     if (latest < from) continue;
     const start = Math.min(Math.max(target, from), latest);
-    if (best === null || Math.abs(start - target) < Math.abs(best - target)) best = start;
+    if (nearestStart === null || Math.abs(start - target) < Math.abs(nearestStart - target))
+      nearestStart = start;
   }
-  return best;
+  return nearestStart;
 }
 
 /** Returns the interval between an operation's neighbours. */
@@ -93,10 +92,10 @@ export function moveOperation(
 ): Draft {
   const op = findOperation(draft, id);
   if (!op || !draft.processes.includes(process)) return draft;
-  const at = findNearestStart(draft, op, process, start, step, earliest);
-  if (at === null || (at === op.start && process === op.process)) return draft;
-  const end = op.end === null ? null : op.end + (at - op.start);
-  return mapOperation(draft, id, (previous) => ({ ...previous, process, start: at, end }));
+  const newStart = findNearestStart(draft, op, process, start, step, earliest);
+  if (newStart === null || (newStart === op.start && process === op.process)) return draft;
+  const end = op.end === null ? null : op.end + (newStart - op.start);
+  return mapOperation(draft, id, (previous) => ({ ...previous, process, start: newStart, end }));
 }
 
 /** Moves one end of an operation, up to its neighbour. */
@@ -137,12 +136,19 @@ export function updateFields(
 }
 
 /** Converts an operation to another type, and keeps its value if that still makes sense. */
-function convertOperation(draft: Draft, op: DraftOperation, type: string, from: ValueKind): DraftOperation {
+function convertOperation(
+  draft: Draft,
+  op: DraftOperation,
+  type: string,
+  previousKind: ValueKind,
+): DraftOperation {
   const { key: _key, value: _value, result: _result, ...rest } = op;
   const valueKind = getOperationKind(draft.object, type).value;
   const isCompatible =
-    from === valueKind || (from === 'in' && valueKind === 'out') || (from === 'out' && valueKind === 'in');
-  const value = isCompatible ? op.value : freshValue(draft, type);
+    previousKind === valueKind ||
+    (previousKind === 'in' && valueKind === 'out') ||
+    (previousKind === 'out' && valueKind === 'in');
+  const value = isCompatible ? op.value : getUnusedValue(draft, type);
   return {
     ...rest,
     type,
@@ -173,8 +179,8 @@ export function setOutcome(
     const end = op.end ?? Math.min(op.start + 3 * step, getResizeLimits(draft, op, step).to);
     return mapOperation(draft, id, (previous) => ({ ...previous, outcome, end }));
   }
-  const last = getLane(draft, op.process).at(-1)?.id === id;
-  return last ? mapOperation(draft, id, (previous) => ({ ...previous, outcome, end: null })) : draft;
+  const isLastInLane = getLane(draft, op.process).at(-1)?.id === id;
+  return isLastInLane ? mapOperation(draft, id, (previous) => ({ ...previous, outcome, end: null })) : draft;
 }
 
 export function removeOperation(draft: Draft, id: number): Draft {
@@ -182,10 +188,10 @@ export function removeOperation(draft: Draft, id: number): Draft {
   return operations.length === draft.operations.length ? draft : { ...draft, operations };
 }
 
-const newId = (draft: Draft): number => draft.operations.reduce((max, op) => Math.max(max, op.id), 0) + 1;
+const getNextId = (draft: Draft): number => draft.operations.reduce((max, op) => Math.max(max, op.id), 0) + 1;
 
 /** Returns a value that hasn't been written yet, so that writes can be told apart. */
-function freshValue(draft: Draft, type: string): Value | undefined {
+function getUnusedValue(draft: Draft, type: string): Value | undefined {
   const { value } = getOperationKind(draft.object, type);
   const numbers = draft.operations.flatMap((op) => (typeof op.value === 'number' ? [op.value] : []));
   const max = Math.min(
@@ -201,10 +207,10 @@ function freshValue(draft: Draft, type: string): Value | undefined {
 function createOperation(draft: Draft, process: string, start: number, end: number): DraftOperation {
   const last = getLane(draft, process).at(-1);
   const type = last?.type ?? operationKinds[draft.object][0]?.type ?? 'read';
-  const value = freshValue(draft, type);
+  const value = getUnusedValue(draft, type);
   const key = last?.key;
   return {
-    id: newId(draft),
+    id: getNextId(draft),
     process,
     type,
     ...(key === undefined ? {} : { key }),
@@ -245,10 +251,10 @@ export function insertOperation(draft: Draft, process: string, at: number, step:
 /** Adds a process with the next free name. */
 export function addProcess(draft: Draft): { draft: Draft; process: string } | null {
   if (draft.processes.length >= MAX_PROCESSES) return null;
-  const stem = /^(.*?)\d*$/.exec(draft.processes[0] ?? 'C1')?.[1] ?? 'C';
+  const prefix = /^(.*?)\d*$/.exec(draft.processes[0] ?? 'C1')?.[1] ?? 'C';
   let number = draft.processes.length + 1;
-  while (draft.processes.includes(`${stem}${number}`)) number++;
-  const process = `${stem}${number}`;
+  while (draft.processes.includes(`${prefix}${number}`)) number++;
+  const process = `${prefix}${number}`;
   return { draft: { ...draft, processes: [...draft.processes, process] }, process };
 }
 
@@ -267,8 +273,8 @@ export function setObject(draft: Draft, object: ObjectName): Draft {
   const operations = draft.operations.map((op) => {
     if (kinds.some(({ type }) => type === op.type)) return op;
     const previous = getOperationKind(draft.object, op.type).value;
-    const to = kinds.find(({ value }) => value === previous) ?? kinds[0];
-    return to ? convertOperation(next, op, to.type, previous) : op;
+    const targetKind = kinds.find(({ value }) => value === previous) ?? kinds[0];
+    return targetKind ? convertOperation(next, op, targetKind.type, previous) : op;
   });
   return { ...next, operations };
 }
@@ -280,14 +286,14 @@ export function spaceEvenly(draft: Draft): Draft {
   const times = [
     ...new Set(draft.operations.flatMap(({ start, end }) => (end === null ? [start] : [start, end]))),
   ];
-  const rank = new Map(times.sort((a, b) => a - b).map((at, index) => [at, index + 1]));
-  const at = (moment: number): number => rank.get(moment) ?? 0;
+  const rank = new Map(times.sort((a, b) => a - b).map((getRank, index) => [getRank, index + 1]));
+  const getRank = (time: number): number => rank.get(time) ?? 0;
   return {
     ...draft,
     operations: draft.operations.map((op) => ({
       ...op,
-      start: at(op.start),
-      end: op.end === null ? null : at(op.end),
+      start: getRank(op.start),
+      end: op.end === null ? null : getRank(op.end),
     })),
   };
 }

@@ -27,8 +27,8 @@ export function formatLabel(op: DraftOperation, object: ObjectName): string {
       : value === 'pair'
         ? formatPair(op.value)
         : displayValue(op.value);
-  const failed = value === 'pair' && op.result === false ? ' no' : '';
-  return `${short} ${key ? `${key}=` : ''}${valueLabel}${failed}`;
+  const mismatchSuffix = value === 'pair' && op.result === false ? ' no' : '';
+  return `${short} ${key ? `${key}=` : ''}${valueLabel}${mismatchSuffix}`;
 }
 
 /** Formats a unitless time with at most three decimals. */

@@ -15,21 +15,29 @@ export interface OperationKind {
   readonly value: ValueKind;
 }
 
-const kind = (type: string, short: string, value: ValueKind): OperationKind => ({ type, short, value });
+const defineKind = (type: string, short: string, value: ValueKind): OperationKind => ({ type, short, value });
 
-const read = kind('read', 'r', 'out');
-const write = kind('write', 'w', 'in');
+const read = defineKind('read', 'r', 'out');
+const write = defineKind('write', 'w', 'in');
 
 export const operationKinds: Readonly<Record<ObjectName, readonly OperationKind[]>> = {
   register: [write, read],
-  'cas-register': [write, read, kind('cas', 'cas', 'pair')],
-  kv: [kind('put', 'put', 'in'), kind('get', 'get', 'out'), kind('append', 'app', 'in')],
-  'multi-register': [kind('txn', 'txn', 'steps')],
-  queue: [kind('enqueue', 'enq', 'in'), kind('dequeue', 'deq', 'out'), kind('length', 'len', 'out')],
-  stack: [kind('push', 'push', 'in'), kind('pop', 'pop', 'out'), kind('length', 'len', 'out')],
-  mutex: [kind('acquire', 'acq', 'none'), kind('release', 'rel', 'none')],
-  set: [kind('add', 'add', 'in'), kind('read', 'r', 'out')],
-  counter: [kind('add', 'add', 'in'), kind('read', 'r', 'out')],
+  'cas-register': [write, read, defineKind('cas', 'cas', 'pair')],
+  kv: [defineKind('put', 'put', 'in'), defineKind('get', 'get', 'out'), defineKind('append', 'app', 'in')],
+  'multi-register': [defineKind('txn', 'txn', 'steps')],
+  queue: [
+    defineKind('enqueue', 'enq', 'in'),
+    defineKind('dequeue', 'deq', 'out'),
+    defineKind('length', 'len', 'out'),
+  ],
+  stack: [
+    defineKind('push', 'push', 'in'),
+    defineKind('pop', 'pop', 'out'),
+    defineKind('length', 'len', 'out'),
+  ],
+  mutex: [defineKind('acquire', 'acq', 'none'), defineKind('release', 'rel', 'none')],
+  set: [defineKind('add', 'add', 'in'), defineKind('read', 'r', 'out')],
+  counter: [defineKind('add', 'add', 'in'), defineKind('read', 'r', 'out')],
 };
 
 export const objectTitles: Readonly<Record<ObjectName, string>> = {
@@ -67,6 +75,6 @@ const OBJECTS_BY_SIMPLICITY: readonly ObjectName[] = [
 export function inferObject(types: Iterable<string>): ObjectName | null {
   const uniqueTypes = [...new Set(types)];
   const supportsAll = (object: ObjectName) =>
-    uniqueTypes.every((type) => operationKinds[object].some((k) => k.type === type));
+    uniqueTypes.every((type) => operationKinds[object].some((kind) => kind.type === type));
   return OBJECTS_BY_SIMPLICITY.find(supportsAll) ?? null;
 }

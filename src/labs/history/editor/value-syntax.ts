@@ -21,8 +21,8 @@ function parseJsonOrString(text: string): Value {
   }
 }
 
-export function parseValue(text: string): Value {
-  const trimmed = text.trim().slice(0, MAX_INPUT_LENGTH);
+export function parseValue(text: string, maxLength = MAX_INPUT_LENGTH): Value {
+  const trimmed = text.trim().slice(0, maxLength);
   return trimmed === '' ? null : parseJsonOrString(trimmed);
 }
 
@@ -49,11 +49,11 @@ export function formatTxn(value: Value | undefined): string {
 /** Parses the format of `formatTxn`, or returns an error message. */
 export function parseTxn(text: string): { readonly steps: TxnStep[] } | { readonly error: string } {
   const steps: TxnStep[] = [];
-  for (const part of text.slice(0, MAX_INPUT_LENGTH).split(',')) {
-    if (part.trim() === '') continue;
-    const match = /^\s*(r|read|w|write)\s+([^\s,]+)(?:\s+([^,]*))?$/.exec(part);
+  for (const stepText of text.slice(0, MAX_INPUT_LENGTH).split(',')) {
+    if (stepText.trim() === '') continue;
+    const match = /^\s*(r|read|w|write)\s+([^\s,]+)(?:\s+([^,]*))?$/.exec(stepText);
     if (!match) {
-      return { error: `“${part.trim()}” is neither a read such as “r x 1” nor a write such as “w x 1”.` };
+      return { error: `“${stepText.trim()}” is neither a read such as “r x 1” nor a write such as “w x 1”.` };
     }
     const [, kind = 'r', key = '', stepValue = ''] = match;
     steps.push([kind.startsWith('r') ? 'read' : 'write', key, parseValue(stepValue)]);

@@ -4,7 +4,7 @@ import { createRoot } from 'react-dom/client';
 import { expect, it, vi } from 'vitest';
 import { createDraftStore } from '../editor/draft-store';
 import { createEditorStore } from '../editor/editor-store';
-import { example } from '../example';
+import { example } from '../initial-history';
 import { type OpenHandle, OpenPanel } from './OpenPanel';
 
 const failToLoad = () => Promise.reject(new TypeError('error loading dynamically imported module'));

@@ -13,7 +13,8 @@ import {
   useRef,
   useState,
 } from 'react';
-import type { ParseOptions, ParseRemark } from '#/history/parse-options';
+import { decodeText } from '#/history/decode-text';
+import { getWarnings, type ParseOptions, type ParseRemark } from '#/history/parse-options';
 import type { SpaceTime } from '#/history/shiviz/space-time';
 import type { ParsedHistory } from '#/history/validate-history';
 import { Button, ButtonRow, Notice, Select, TextField, UploadIcon } from '#/ui';
@@ -47,12 +48,12 @@ function ParseRemarks({
 interface ParseErrorNoticeProps {
   error: ParseError | string;
   /** The source's name, such as a file name. */
-  from: string;
+  sourceLabel: string;
   onChoose: (parseOptions: ParseOptions) => void;
 }
 
 /** Shows why a file could not be opened, with its position and any alternative ways to parse it. */
-function ParseErrorNotice({ error, from, onChoose }: ParseErrorNoticeProps) {
+function ParseErrorNotice({ error, sourceLabel, onChoose }: ParseErrorNoticeProps) {
   if (typeof error === 'string') {
     return (
       <Notice tone="error" title="The lab cannot read this" live="assertive">
@@ -73,7 +74,7 @@ function ParseErrorNotice({ error, from, onChoose }: ParseErrorNoticeProps) {
       ))}
     >
       <p>
-        {isUnsupported ? '' : `${from}, line ${line}, column ${column}: `}
+        {isUnsupported ? '' : `${sourceLabel}, line ${line}, column ${column}: `}
         {reason} Your drawing has not changed.
       </p>
       {!isUnsupported && excerpt.text.trim() !== '' && (
@@ -85,7 +86,7 @@ function ParseErrorNotice({ error, from, onChoose }: ParseErrorNoticeProps) {
   );
 }
 
-const MAX_FILE_BYTES = 20_000_000;
+const MAX_FILE_BYTES = 40_000_000;
 
 /** Loaded only when a vector clock log is opened. */
 const SpaceTimeView = lazy(async () => {
@@ -120,19 +121,19 @@ export interface OpenPanelProps {
 }
 
 export function OpenPanel({ editor, hash, ref, loadParser = importParser }: OpenPanelProps) {
-  const [pasted, setPasted] = useState('');
+  const [pastedText, setPastedText] = useState('');
   const [error, setError] = useState<ParseError | string | null>(null);
   /** Kept so that it can be parsed again with other options. */
   const [source, setSource] = useState<Source>({ text: '', label: '', name: '', parseOptions: {} });
-  const [current, setCurrent] = useState<ParsedHistory | null>(null);
+  const [openedHistory, setOpenedHistory] = useState<ParsedHistory | null>(null);
   const [status, setStatus] = useState('');
   const [histories, setHistories] = useState<{
-    from: string;
+    sourceLabel: string;
     items: readonly ParsedHistory[];
     selectedIndex: number;
   } | null>(null);
   const [logs, setLogs] = useState<{
-    from: string;
+    sourceLabel: string;
     items: readonly SpaceTime[];
     selectedIndex: number;
   } | null>(null);
@@ -140,8 +141,8 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
 
   function openHistory(opened: ParsedHistory | undefined): void {
     if (!opened) return;
-    setCurrent(opened);
-    editor.open(createDraft(opened.history, opened.object));
+    setOpenedHistory(opened);
+    editor.open(createDraft(opened.history, opened.object, getWarnings(opened.remarks)));
     const { length } = opened.history.operations;
     setStatus(
       `${opened.history.name}: ${length} ${length === 1 ? 'operation' : 'operations'} on the timeline. Undo brings back what was there.`,
@@ -150,7 +151,7 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
 
   async function open(
     text: string,
-    from: string,
+    sourceLabel: string,
     name: string,
     parseOptions: ParseOptions = {},
   ): Promise<void> {
@@ -165,19 +166,26 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
     }
     setStatus('');
     setHistories(null);
-    setCurrent(null);
-    setSource({ text, label: from, name, parseOptions });
+    setOpenedHistory(null);
+    setSource({ text, label: sourceLabel, name, parseOptions });
     if (!parsed.ok) return setError(parsed);
     setError(null);
-    if ('executions' in parsed) return setLogs({ from, items: parsed.executions, selectedIndex: 0 });
-    setHistories(parsed.histories.length > 1 ? { from, items: parsed.histories, selectedIndex: 0 } : null);
+    if ('executions' in parsed) return setLogs({ sourceLabel, items: parsed.executions, selectedIndex: 0 });
+    setHistories(
+      parsed.histories.length > 1 ? { sourceLabel, items: parsed.histories, selectedIndex: 0 } : null,
+    );
     openHistory(parsed.histories[0]);
   }
 
   async function openFile(file: File): Promise<void> {
     try {
       if (file.size > MAX_FILE_BYTES) throw new Error('it is larger than any history this page could show');
-      await open(await file.text(), file.name, file.name.replace(/\.[^.]*$/, '') || 'history');
+      const decoded = decodeText(new Uint8Array(await file.arrayBuffer()));
+      if (typeof decoded !== 'string') {
+        setHistories(null);
+        return setError(`${file.name}, line ${decoded.line}, column ${decoded.column}: ${decoded.reason}`);
+      }
+      await open(decoded, file.name, file.name.replace(/\.[^.]*$/, '') || 'history');
     } catch (error) {
       setHistories(null);
       setError(`${file.name} could not be read: ${error instanceof Error ? error.message : String(error)}.`);
@@ -213,12 +221,12 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
   }
 
   return (
-    <div className={styles.open} data-part="open">
+    <div className={styles.panel} data-part="open-panel">
       <form
         className={styles.paste}
         onSubmit={(event) => {
           event.preventDefault();
-          void open(pasted, 'What was pasted', 'pasted history');
+          void open(pastedText, 'What was pasted', 'pasted history');
         }}
       >
         <TextField
@@ -227,11 +235,11 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
           rows={4}
           mono
           spellCheck={false}
-          value={pasted}
-          onChange={setPasted}
+          value={pastedText}
+          onChange={setPastedText}
         />
         <ButtonRow label="Open">
-          <Button type="submit" unavailable={pasted.trim() === ''}>
+          <Button type="submit" unavailable={pastedText.trim() === ''}>
             Open what is pasted
           </Button>
           <Button icon={<UploadIcon size={18} />} onClick={() => fileInput.current?.click()}>
@@ -241,16 +249,16 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
             ref={fileInput}
             type="file"
             hidden
-            data-part="file"
+            data-part="file-input"
             accept=".json,.jsonl,.ndjson,.edn,.log,.txt,application/json,text/plain"
             onChange={handleFileChange}
           />
         </ButtonRow>
       </form>
-      {error && <ParseErrorNotice error={error} from={source.label} onChoose={reparse} />}
+      {error && <ParseErrorNotice error={error} sourceLabel={source.label} onChoose={reparse} />}
       {histories && (
         <Select
-          label={`Histories in ${histories.from}`}
+          label={`Histories in ${histories.sourceLabel}`}
           value={String(histories.selectedIndex)}
           options={histories.items.map(({ history }, index) => ({
             value: String(index),
@@ -267,7 +275,7 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
         <>
           {logs.items.length > 1 && (
             <Select
-              label={`Executions in ${logs.from}`}
+              label={`Executions in ${logs.sourceLabel}`}
               value={String(logs.selectedIndex)}
               options={logs.items.map(({ name }, index) => ({
                 value: String(index),
@@ -279,9 +287,9 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
           <Suspense fallback={<p>Drawing the log.</p>}>
             {logs.items[logs.selectedIndex] && (
               <SpaceTimeView
-                key={`${logs.from} ${logs.selectedIndex}`}
+                key={`${logs.sourceLabel} ${logs.selectedIndex}`}
                 log={logs.items[logs.selectedIndex] as SpaceTime}
-                title={logs.items[logs.selectedIndex]?.name || logs.from}
+                title={logs.items[logs.selectedIndex]?.name || logs.sourceLabel}
               />
             )}
           </Suspense>
@@ -293,7 +301,7 @@ export function OpenPanel({ editor, hash, ref, loadParser = importParser }: Open
       <p role="status" className={styles.status}>
         {status}
       </p>
-      {current && <ParseRemarks remarks={current.remarks} onChoose={reparse} />}
+      {openedHistory && <ParseRemarks remarks={openedHistory.remarks} onChoose={reparse} />}
     </div>
   );
 }

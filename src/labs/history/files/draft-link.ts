@@ -23,7 +23,7 @@ async function pipeBytes(
     .stream()
     .pipeThrough(stream as ReadableWritablePair<Uint8Array>);
   const reader = source.getReader();
-  const parts: Uint8Array[] = [];
+  const chunks: Uint8Array[] = [];
   let length = 0;
   for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
     length += chunk.value.length;
@@ -31,13 +31,13 @@ async function pipeBytes(
       await reader.cancel();
       return null;
     }
-    parts.push(chunk.value);
+    chunks.push(chunk.value);
   }
   const output = new Uint8Array(length);
   let offset = 0;
-  for (const part of parts) {
-    output.set(part, offset);
-    offset += part.length;
+  for (const bytesChunk of chunks) {
+    output.set(bytesChunk, offset);
+    offset += bytesChunk.length;
   }
   return output;
 }
@@ -58,23 +58,23 @@ export async function decodeDraftLink(
   hash: string,
 ): Promise<{ readonly draft: Draft } | { readonly error: string }> {
   const body = hash.slice(hash.indexOf(HASH_PREFIX) + HASH_PREFIX.length).trim();
-  const damaged = { error: 'This link is damaged: part of it is missing or was changed.' };
-  if (body.length > MAX_LINK_LENGTH) return damaged;
+  const damagedLinkError = { error: 'This link is damaged: part of it is missing or was changed.' };
+  if (body.length > MAX_LINK_LENGTH) return damagedLinkError;
   const match = /^v(\d{1,6})\.([A-Za-z0-9_-]+)$/.exec(body);
-  if (!match) return damaged;
+  if (!match) return damagedLinkError;
   if (match[1] !== '1') {
     return {
       error: 'This link was made by a newer version of the lab. Reload the page to get that version.',
     };
   }
   const compressed = fromBase64(match[2] ?? '');
-  if (!compressed || typeof DecompressionStream === 'undefined') return damaged;
+  if (!compressed || typeof DecompressionStream === 'undefined') return damagedLinkError;
   try {
     const bytes = await pipeBytes(compressed, new DecompressionStream('deflate-raw'), MAX_DECOMPRESSED_BYTES);
     if (bytes === null) return { error: 'This link unpacks to far more than a drawing holds.' };
     const draft = parseDraftStrict(new TextDecoder().decode(bytes));
     return draft ? { draft } : { error: 'This link holds something that is not a history.' };
   } catch {
-    return damaged;
+    return damagedLinkError;
   }
 }

@@ -9,7 +9,7 @@ import { decodeDraftLink, encodeDraftLink, isDraftLink, MAX_LINK_LENGTH } from '
 import { getExcerpt, parseText } from './parse-text';
 
 const histories = examples.map(({ history }) => history);
-const first = histories[0] as (typeof histories)[number];
+const firstHistory = histories[0] as (typeof histories)[number];
 
 const log = `a {"a":1} a: first
 b {"a":1,"b":1} b: hears of a
@@ -19,10 +19,15 @@ a {"a":2,"b":2,"c":1} a: hears of b`;
 
 describe('parseText', () => {
   it('parses one history or several', async () => {
-    const single = await parseText(serializeHistory(first, 'register'), 'x');
-    expect(single).toMatchObject({ ok: true, histories: [{ history: first, object: 'register' }] });
+    const single = await parseText(serializeHistory(firstHistory, 'register'), 'x');
+    expect(single).toMatchObject({ ok: true, histories: [{ history: firstHistory, object: 'register' }] });
     const several = await parseText(`[${histories.map((h) => serializeHistory(h)).join()}]`, 'x');
     expect(several.ok && 'histories' in several && several.histories).toHaveLength(histories.length);
+  });
+  it('parses exported initial values per key', async () => {
+    const operations = firstHistory.operations.map((op) => ({ ...op, key: 'x' }));
+    const history = { ...firstHistory, operations, initial: { x: 9, y: 4 } };
+    expect(await parseText(serializeHistory(history), 'x')).toMatchObject({ histories: [{ history }] });
   });
   it('parses a vector clock log', async () => {
     const parsed = await parseText(log, 'x');
@@ -36,7 +41,7 @@ describe('parseText', () => {
     });
   });
   it('reports the position of an error in a history, with an excerpt', async () => {
-    const invalid = serializeHistory(first).replace('"write"', '"wrote"');
+    const invalid = serializeHistory(firstHistory).replace('"write"', '"wrote"');
     const parsed = await parseText(invalid, 'x');
     expect(parsed).toMatchObject({ ok: false, line: 5 });
     if (!parsed.ok) expect(parsed.excerpt.text.slice(parsed.excerpt.at)).toMatch(/^"wrote"/);
@@ -64,7 +69,7 @@ describe('parseText', () => {
 });
 
 describe('draft links', () => {
-  const draft = createDraft(first, 'register');
+  const draft = createDraft(firstHistory, 'register');
   it('round-trip a draft', async () => {
     for (const history of histories) {
       const hash = (await encodeDraftLink(createDraft(history, 'register'))) ?? '';
@@ -72,6 +77,12 @@ describe('draft links', () => {
       const parsed = await decodeDraftLink(hash);
       expect('draft' in parsed && draftToHistory(parsed.draft)).toEqual(history);
     }
+  });
+  it('keep initial values per key and warnings', async () => {
+    const keyed = createDraft({ ...firstHistory, initial: { x: 9, y: 4 } }, 'register', [
+      '1 read was ignored.',
+    ]);
+    expect(await decodeDraftLink((await encodeDraftLink(keyed)) ?? '')).toEqual({ draft: keyed });
   });
   it('are not created for a draft that is too long', async () => {
     const operations = Array.from({ length: 3_000 }, (_, i) => ({
@@ -100,8 +111,8 @@ describe('draft links', () => {
   });
   it('never throw on random input', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.base64String({ maxLength: 200 }), async (junk) => {
-        expect(await decodeDraftLink(`#h=v1.${junk.replace(/[+/=]/g, '_')}`)).toHaveProperty('error');
+      fc.asyncProperty(fc.base64String({ maxLength: 200 }), async (randomText) => {
+        expect(await decodeDraftLink(`#h=v1.${randomText.replace(/[+/=]/g, '_')}`)).toHaveProperty('error');
       }),
       { numRuns: 200 },
     );

@@ -1,8 +1,9 @@
 /** Parses pasted or uploaded text into histories or a vector clock log. */
 
+import { getParseTimeLimitMs } from '#/history/parse-input';
 import type { ParseOptions } from '#/history/parse-options';
+import type { ParseFailure } from '#/history/parser-utils';
 import type { SpaceTime } from '#/history/shiviz/space-time';
-import type { ParseFailure } from '#/history/source-text';
 import type { ParsedHistory } from '#/history/validate-history';
 import { createParserClient } from '#/workers/clients';
 import { parseHistory } from '#/workers/parser-jobs';
@@ -32,11 +33,17 @@ export function getExcerpt(text: string, line: number, column: number): ParseErr
 }
 
 export const createErrorAt = (text: string, line: number, column: number, reason: string): ParseError => ({
-  ...{ ok: false, line, column, reason },
+  ok: false,
+  line,
+  column,
+  reason,
   excerpt: getExcerpt(text, line, column),
 });
 
 const client = createParserClient();
+
+/** A page can't measure a worker's CPU time, so its timeout allows for a busy machine. */
+const BUSY_MACHINE_FACTOR = 10;
 
 /** Parses `text` in a worker. Invalid, oversized or too slow input yields a result with `ok: false`. */
 export async function parseText(
@@ -50,22 +57,27 @@ export async function parseText(
     excerpt: getExcerpt(text, failure.line, failure.column),
   });
   const input = { text, options: { name, ...parseOptions } };
+  const limitMs = getParseTimeLimitMs(text);
+  const timeout = limitMs === null ? {} : { timeoutMs: BUSY_MACHINE_FACTOR * limitMs };
   const parsed = await client
-    .run('parseHistory', input, { timeoutMs: 800 + text.length / 100, fallback: () => parseHistory })
+    .run('parseHistory', input, { ...timeout, fallback: () => parseHistory })
     .catch((error: unknown) => {
       if (!(error instanceof JobTimeoutError)) throw error;
       return createErrorAt(
         text,
         1,
         1,
-        'Reading this takes too long. If it begins with a pattern, write that with fewer .* in it.',
+        'Reading this takes too long. Use fewer .* in the pattern on this line.',
       );
     });
   if (!parsed.ok) return toError(parsed);
   if ('executions' in parsed) return parsed;
-  const largest = parsed.histories.reduce((sum, { history }) => Math.max(sum, history.operations.length), 0);
-  if (largest > MAX_OPERATIONS) {
-    const message = `It holds ${largest} operations, and this page draws at most ${MAX_OPERATIONS}.`;
+  const maxOperationCount = parsed.histories.reduce(
+    (max, { history }) => Math.max(max, history.operations.length),
+    0,
+  );
+  if (maxOperationCount > MAX_OPERATIONS) {
+    const message = `It holds ${maxOperationCount} operations, and this page draws at most ${MAX_OPERATIONS}.`;
     return toError({
       line: 1,
       column: 1,

@@ -4,9 +4,9 @@ import { useEffect, useRef, useState } from 'react';
 
 export function useFileDrop(onDrop: (file: File) => void): boolean {
   const [isOver, setOver] = useState(false);
-  const latest = useRef(onDrop);
+  const latestOnDrop = useRef(onDrop);
   useEffect(() => {
-    latest.current = onDrop;
+    latestOnDrop.current = onDrop;
   });
   useEffect(() => {
     const hasFile = (event: DragEvent) => event.dataTransfer?.types.includes('Files') ?? false;
@@ -24,7 +24,7 @@ export function useFileDrop(onDrop: (file: File) => void): boolean {
       const file = event.dataTransfer?.files[0];
       if (!file) return;
       event.preventDefault();
-      latest.current(file);
+      latestOnDrop.current(file);
     };
     addEventListener('dragover', handleDragOver);
     addEventListener('dragleave', handleDragLeave);

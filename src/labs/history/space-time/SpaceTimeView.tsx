@@ -11,7 +11,7 @@ const PAGE_SIZE = 50;
 const DOT_RADIUS = 5;
 
 /** Returns the SVG path of an arrowhead. */
-function arrowheadPath(from: Dot, to: Dot): string {
+function getArrowheadPath(from: Dot, to: Dot): string {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const [ux, uy] = [(to.x - from.x) / length, (to.y - from.y) / length];
   const [x, y] = [to.x - ux * DOT_RADIUS, to.y - uy * DOT_RADIUS];
@@ -31,8 +31,8 @@ export function SpaceTimeView({ log, title }: { log: SpaceTime; title: string })
   const layout = useMemo(() => layoutSpaceTime(log), [log]);
   const { ordered, concurrent } = useMemo(() => countOrderedPairs(log), [log]);
   const isVisible = (x: number) => x >= viewport.left && x <= viewport.right;
-  const missingCount = log.missing.reduce((sum, { count }) => sum + count, 0);
-  const longest = layout.dots.reduce((max, { timestamp }) => Math.max(max, timestamp), 0);
+  const missingCount = log.gaps.reduce((sum, { count }) => sum + count, 0);
+  const longestChain = layout.dots.reduce((max, { timestamp }) => Math.max(max, timestamp), 0);
   return (
     <figure className={styles.figure} aria-label={`Space-time diagram: ${title}`} data-part="space-time">
       {/* biome-ignore lint/a11y/useSemanticElements: a region would add a needless landmark. */}
@@ -60,7 +60,7 @@ export function SpaceTimeView({ log, title }: { log: SpaceTime; title: string })
               .map(({ from, to }) => (
                 <g key={`${from.index} ${to.index}`}>
                   <path className={styles.arrow} d={`M${from.x} ${from.y}L${to.x} ${to.y}`} />
-                  <path className={styles.arrowhead} d={arrowheadPath(from, to)} />
+                  <path className={styles.arrowhead} d={getArrowheadPath(from, to)} />
                 </g>
               ))}
             {layout.dots
@@ -68,7 +68,7 @@ export function SpaceTimeView({ log, title }: { log: SpaceTime; title: string })
               .map(({ index, x, y, event, isMissing }) => (
                 <circle
                   key={index}
-                  className={isMissing ? styles.missing : styles.dot}
+                  className={isMissing ? styles.missingEvent : styles.dot}
                   cx={x}
                   cy={y}
                   r={DOT_RADIUS}
@@ -78,7 +78,7 @@ export function SpaceTimeView({ log, title }: { log: SpaceTime; title: string })
               ))}
           </svg>
           <svg
-            className={styles.names}
+            className={styles.hostLabels}
             width={layout.labelWidth}
             height={layout.height}
             aria-hidden="true"
@@ -97,7 +97,7 @@ export function SpaceTimeView({ log, title }: { log: SpaceTime; title: string })
         {title}: {log.hosts.length} hosts and {log.events.length} events. Of all pairs of events {ordered} are
         ordered, one before the other, and {concurrent} are concurrent. The longest chain of causes has{' '}
         {missingCount > 0 && 'at least '}
-        {longest} events.
+        {longestChain} events.
         {missingCount > 0 &&
           ` The clocks count ${missingCount} ${missingCount === 1 ? 'event' : 'events'} that the log does not have, drawn as hollow dots.`}
       </figcaption>
@@ -112,8 +112,8 @@ function EventTable({ log }: { log: SpaceTime }) {
     const timestamps = getLamportTimestamps(log);
     return log.events.map((event, index) => ({ event, timestamp: timestamps[index] ?? 0 }));
   }, [log]);
-  const pages = Math.max(1, Math.ceil(rows.length / PAGE_SIZE));
-  const pageIndex = Math.min(page, pages - 1);
+  const pageCount = Math.max(1, Math.ceil(rows.length / PAGE_SIZE));
+  const pageIndex = Math.min(page, pageCount - 1);
   const columns: readonly Column<(typeof rows)[number]>[] = [
     { id: 'line', header: 'Line', align: 'end', cell: ({ event }) => event.line },
     { id: 'host', header: 'Host', cell: ({ event }) => event.host },
@@ -129,12 +129,12 @@ function EventTable({ log }: { log: SpaceTime }) {
         rows={rows.slice(pageIndex * PAGE_SIZE, (pageIndex + 1) * PAGE_SIZE)}
         rowKey={({ event }) => event.line}
       />
-      {pages > 1 && (
+      {pageCount > 1 && (
         <ButtonRow label="Pages of the events">
           <Button unavailable={pageIndex === 0} onClick={() => setPage(pageIndex - 1)}>
             Earlier events
           </Button>
-          <Button unavailable={pageIndex === pages - 1} onClick={() => setPage(pageIndex + 1)}>
+          <Button unavailable={pageIndex === pageCount - 1} onClick={() => setPage(pageIndex + 1)}>
             Later events
           </Button>
         </ButtonRow>

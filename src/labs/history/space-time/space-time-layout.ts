@@ -63,7 +63,7 @@ export function layoutSpaceTime(log: SpaceTime): SpaceTimeLayout {
   const labelWidth = 22 + Math.min(longestName, MAX_HOST_LENGTH) * 8.5;
   const lanes = log.hosts.map((host, index) => ({ host, y: TOP + index * LANE_HEIGHT }));
   const laneY = new Map(lanes.map(({ host, y }) => [host, y]));
-  const allEvents = [...log.events, ...log.missing];
+  const allEvents = [...log.events, ...log.gaps];
   const dots = allEvents.map((event, index): Dot => {
     const timestamp = timestamps.get(event) ?? 1;
     const x = labelWidth + (columns.get(timestamp) ?? 1) * COLUMN_WIDTH - 8;
@@ -76,22 +76,24 @@ export function layoutSpaceTime(log: SpaceTime): SpaceTimeLayout {
       y: laneY.get(event.host) ?? TOP,
     };
   });
-  const byCount = new Map(dots.map((dot) => [`${getClockEntry(dot.event)} ${dot.event.host}`, dot]));
+  const dotsByClockEntry = new Map(dots.map((dot) => [`${getClockEntry(dot.event)} ${dot.event.host}`, dot]));
   const eventsByHost = groupByHost(allEvents);
   const arrows = dots.flatMap((to) => {
     const hostEvents = eventsByHost.get(to.event.host);
     const previous = hostEvents?.[countEventsUpTo(hostEvents, getClockEntry(to.event) - 1) - 1];
     // A missing event's clock is unknown.
-    const advanced = to.isMissing ? [] : getAdvancedEntries(to.event, previous);
-    const sources = advanced.flatMap(([host, count]) => byCount.get(`${count} ${host}`) ?? []);
-    const direct = sources.filter(
+    const advancedEntries = to.isMissing ? [] : getAdvancedEntries(to.event, previous);
+    const senders = advancedEntries.flatMap(
+      ([host, count]) => dotsByClockEntry.get(`${count} ${host}`) ?? [],
+    );
+    const directSenders = senders.filter(
       (source) =>
-        !sources.some(
+        !senders.some(
           (other) =>
             other !== source && getClockEntry(other.event, source.event.host) >= getClockEntry(source.event),
         ),
     );
-    return direct.map((from) => ({ from, to }));
+    return directSenders.map((from) => ({ from, to }));
   });
   return {
     dots,

@@ -34,7 +34,7 @@ export interface OperationBarsProps {
 const SOLID_WIDTH = 56;
 const BADGE_RADIUS = 9;
 
-function outlinePath({ x1, x2, y, isOpen, text, label }: Bar): string {
+function getOutlinePath({ x1, x2, y, isOpen, text, label }: Bar): string {
   const bottom = y + BAR_HEIGHT;
   if (!isOpen) return `M${x2} ${y}H${x1}V${bottom}H${x2}z`;
   const solidEnd = Math.min(x2, label?.place === 'inside' ? label.x + text.length * 8 + 8 : x1 + SOLID_WIDTH);
@@ -42,7 +42,7 @@ function outlinePath({ x1, x2, y, isOpen, text, label }: Bar): string {
 }
 
 /** Returns the shrinking dashes that end a pending operation's outline. */
-function fadePath({ x1, x2, y, text, label }: Bar): string {
+function getFadePath({ x1, x2, y, text, label }: Bar): string {
   const from = label?.place === 'inside' ? label.x + text.length * 8 + 8 : x1 + SOLID_WIDTH;
   const dash = (x: number, length: number) =>
     x + length > x2 ? '' : `M${x} ${y}h${length}M${x} ${y + BAR_HEIGHT}h${length}`;
@@ -68,7 +68,7 @@ export function OperationBars({
   annotations,
   isStale,
 }: OperationBarsProps) {
-  const stripes = `${useId()}stripes`;
+  const stripePatternId = `${useId()}stripes`;
   const { lanes, width, height } = layout;
   const bars = layout.bars.filter((bar) => isVisible(bar, viewport));
   const points = layoutOrderBadges(bars, view, annotations);
@@ -79,7 +79,7 @@ export function OperationBars({
   );
   return (
     <svg
-      className={styles.drawing}
+      className={styles.svg}
       width={width}
       height={height}
       viewBox={`0 0 ${width} ${height}`}
@@ -88,7 +88,7 @@ export function OperationBars({
     >
       <defs>
         <pattern
-          id={stripes}
+          id={stripePatternId}
           width="8"
           height="8"
           patternUnits="userSpaceOnUse"
@@ -123,7 +123,7 @@ export function OperationBars({
           data-bar={bar.op.id}
           className={cx(
             styles.bar,
-            bar.op.outcome === 'failed' ? styles.failed : bar.isOpen ? styles.open : undefined,
+            bar.op.outcome === 'failed' ? styles.failed : bar.isOpen ? styles.pending : undefined,
             bar.op.id === selected && styles.selected,
             annotations.blamed.has(bar.op.id) && styles.blamed,
             isStale && styles.stale,
@@ -142,13 +142,13 @@ export function OperationBars({
               y={bar.y}
               width={bar.isOpen ? Math.min(SOLID_WIDTH, bar.x2 - bar.x1) : bar.x2 - bar.x1}
               height={BAR_HEIGHT}
-              fill={`url(#${stripes})`}
+              fill={`url(#${stripePatternId})`}
             />
           )}
-          <path className={styles.outline} d={outlinePath(bar)} />
+          <path className={styles.outline} d={getOutlinePath(bar)} />
           {bar.isOpen && (
             <>
-              <path className={styles.fade} d={fadePath(bar)} />
+              <path className={styles.fade} d={getFadePath(bar)} />
               <path
                 className={styles.pendingTail}
                 d={`M${bar.x1 + SOLID_WIDTH + 60} ${bar.y + BAR_HEIGHT / 2}H${bar.x2}`}
@@ -168,23 +168,23 @@ export function OperationBars({
           )}
         </g>
       ))}
-      <g className={styles.below}>
+      <g className={styles.statusLabels}>
         {labelsBelow.map(({ key, x, y, text }) => (
-          <text key={key} x={x} y={y} className={cx(text === 'blamed' && styles.blame)}>
+          <text key={key} x={x} y={y} className={cx(text === 'blamed' && styles.blamedLabel)}>
             {text}
           </text>
         ))}
       </g>
-      <g className={cx(styles.points, isStale && styles.stale)}>
-        {points.map(({ id, place, x, badgeX, y, isRealTime }) => (
-          <g key={id} data-place={place}>
+      <g className={cx(styles.orderBadges, isStale && styles.stale)}>
+        {points.map(({ id, rank, x, badgeX, y, isRealTime }) => (
+          <g key={id} data-place={rank}>
             {/* A tick in two parts, to leave the bar's label readable. Omitted if the order is not a real-time order. */}
             {isRealTime && (
               <path d={`M${x} ${y - 5}v10M${x} ${y + BAR_HEIGHT - 5}v5L${badgeX} ${y + BAR_HEIGHT + 2}`} />
             )}
             <circle cx={badgeX} cy={y + BAR_HEIGHT + BADGE_RADIUS} r={BADGE_RADIUS} />
             <text x={badgeX} y={y + BAR_HEIGHT + BADGE_RADIUS + 4.5}>
-              {place}
+              {rank}
             </text>
           </g>
         ))}
@@ -204,7 +204,7 @@ function layoutOrderBadges(bars: readonly Bar[], view: View, annotations: Annota
       return [
         {
           id: bar.op.id,
-          place: entry.rank,
+          rank: entry.rank,
           x: entry.at === null ? middle : timeToX(view, entry.at),
           y: bar.y,
           isRealTime: entry.at !== null,

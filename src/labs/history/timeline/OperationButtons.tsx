@@ -16,7 +16,7 @@ const useIsomorphicLayoutEffect: typeof useLayoutEffect =
   typeof document === 'undefined' ? () => {} : useLayoutEffect;
 
 /** The clickable width of a pending operation. */
-const OPEN_WIDTH = 64;
+const PENDING_WIDTH = 64;
 const HIT_PADDING = 6;
 
 export interface OperationButtonsProps {
@@ -53,9 +53,9 @@ export function OperationButtons({
 }
 
 function getAccessibleName(op: DraftOperation, object: ObjectName, annotations: Annotations): string {
-  const place = annotations.ranks.get(op.id)?.rank;
-  const blamed = annotations.blamed.has(op.id) ? ', blamed' : '';
-  return `${describeOperation(op, object)}${blamed}${place === undefined ? '' : `, number ${place} in the order`}`;
+  const rank = annotations.ranks.get(op.id)?.rank;
+  const blamedSuffix = annotations.blamed.has(op.id) ? ', blamed' : '';
+  return `${describeOperation(op, object)}${blamedSuffix}${rank === undefined ? '' : `, number ${rank} in the order`}`;
 }
 
 interface OperationButtonProps
@@ -78,7 +78,7 @@ function OperationButton({
 }: OperationButtonProps) {
   const ref = useRef<HTMLButtonElement>(null);
   const { op, x1, x2, y, isOpen } = bar;
-  const width = isOpen ? Math.min(OPEN_WIDTH, x2 - x1) : x2 - x1;
+  const width = isOpen ? Math.min(PENDING_WIDTH, x2 - x1) : x2 - x1;
   useIsomorphicLayoutEffect(() => {
     const { style, dataset } = ref.current as HTMLButtonElement;
     style.setProperty('left', `${x1}px`);

@@ -42,15 +42,15 @@ export function TimelineEditor({ editor, annotations, isStale, onStep }: Timelin
 
   const bars = layout.bars.filter((bar) => isVisible(bar, viewport) || bar.op.id === selected);
   const tabStopId = bars.some((bar) => bar.op.id === selected) ? selected : (bars[0]?.op.id ?? null);
-  const handlers = useBarDrag(editor, layout, view, step, canvas);
-  const keys = useBarKeys(
+  const dragHandlers = useBarDrag(editor, layout, view, step, canvas);
+  const keyHandlers = useBarKeys(
     editor,
     layout,
     step,
     (id) => {
       pendingFocusId.current = id;
     },
-    handlers.cancel,
+    dragHandlers.cancel,
   );
 
   useEffect(() => onStep(step), [step, onStep]);
@@ -84,11 +84,11 @@ export function TimelineEditor({ editor, annotations, isStale, onStep }: Timelin
           ref={canvas}
           className={styles.canvas}
           onPointerDown={(event) => {
-            if (!(event.target as Element).closest('button')) handlers.onCanvasPointerDown(event);
+            if (!(event.target as Element).closest('button')) dragHandlers.onCanvasPointerDown(event);
           }}
-          onPointerMove={handlers.onMove}
-          onPointerUp={handlers.onUp}
-          onPointerCancel={handlers.onCancel}
+          onPointerMove={dragHandlers.onMove}
+          onPointerUp={dragHandlers.onUp}
+          onPointerCancel={dragHandlers.onCancel}
         >
           <OperationBars
             layout={layout}
@@ -103,16 +103,16 @@ export function TimelineEditor({ editor, annotations, isStale, onStep }: Timelin
               bars={bars}
               object={draft.object}
               tabStopId={tabStopId}
-              grabbedId={keys.grabbedId}
+              grabbedId={keyHandlers.grabbedId}
               annotations={annotations}
-              onPointerDown={handlers.onBarPointerDown}
-              onKeyDown={keys.onKeyDown}
+              onPointerDown={dragHandlers.onBarPointerDown}
+              onKeyDown={keyHandlers.onKeyDown}
               onFocus={(id) => editor.select(id)}
-              onBlur={keys.onBlur}
+              onBlur={keyHandlers.onBlur}
             />
           </div>
           <svg
-            className={styles.names}
+            className={styles.laneLabels}
             width={view.labelWidth}
             height={layout.height}
             aria-hidden="true"
@@ -129,7 +129,7 @@ export function TimelineEditor({ editor, annotations, isStale, onStep }: Timelin
         </div>
       </div>
       <p className="visually-hidden" role="status">
-        {selectedOperation && (keys.grabbedId !== null || isBatching)
+        {selectedOperation && (keyHandlers.grabbedId !== null || isBatching)
           ? describeOperation(selectedOperation, draft.object)
           : ''}
       </p>

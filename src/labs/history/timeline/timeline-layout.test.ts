@@ -18,7 +18,7 @@ import {
   xToTime,
 } from './timeline-layout';
 
-const history = (...operations: readonly (readonly [string, number, number | null])[]): History => ({
+const createHistory = (...operations: readonly (readonly [string, number, number | null])[]): History => ({
   name: 'some',
   initial: null,
   operations: operations.map(([process, start, end], i) => ({
@@ -30,7 +30,7 @@ const history = (...operations: readonly (readonly [string, number, number | nul
     outcome: end === null ? 'unknown' : 'ok',
   })),
 });
-const draft = createDraft(history(['C1', 0, 4], ['C2', 2, 6], ['C1', 8, null]), 'register');
+const draft = createDraft(createHistory(['C1', 0, 4], ['C2', 2, 6], ['C1', 8, null]), 'register');
 
 describe('the timeline layout', () => {
   it('converts between time and x', () => {
@@ -52,11 +52,11 @@ describe('the timeline layout', () => {
     expect(findLaneAt(lanes, 5_000)?.process).toBe('C2');
   });
   it('fits a small history, and keeps the labels of a long one readable', () => {
-    const small = layoutTimeline(draft, fitView(draft, 800));
-    expect(small.width).toBeLessThanOrEqual(810);
-    const many = Array.from({ length: 500 }, (_, i) => ['C1', i * 2, i * 2 + 1] as const);
-    const long = createDraft(history(...many), 'register');
-    const layout = layoutTimeline(long, fitView(long, 800));
+    const smallLayout = layoutTimeline(draft, fitView(draft, 800));
+    expect(smallLayout.width).toBeLessThanOrEqual(810);
+    const manyOperations = Array.from({ length: 500 }, (_, i) => ['C1', i * 2, i * 2 + 1] as const);
+    const longDraft = createDraft(createHistory(...manyOperations), 'register');
+    const layout = layoutTimeline(longDraft, fitView(longDraft, 800));
     expect(layout.width).toBeGreaterThan(8_000);
     expect(layout.bars.every((bar) => bar.label !== null)).toBe(true);
   });
@@ -71,7 +71,12 @@ describe('the timeline layout', () => {
         fc.array(op, { minLength: 1, maxLength: 30 }),
         fc.integer({ min: 1, max: 60 }),
         (ops, scale) => {
-          const sample = createDraft(history(...ops.map(([p, s, l]) => [p, s, s + l] as const)), 'register');
+          const sample = createDraft(
+            createHistory(
+              ...ops.map(([process, start, duration]) => [process, start, start + duration] as const),
+            ),
+            'register',
+          );
           const { bars } = layoutTimeline(sample, { width: 0, labelWidth: 76, from: 0, scale });
           const boxes = bars.flatMap(({ label, text, y, x1, x2 }) => {
             if (!label) return [];
@@ -102,7 +107,7 @@ describe('the timeline layout', () => {
     );
   });
   it('stacks concurrent operations of one process', () => {
-    const concurrent = createDraft(history(['C1', 0, 8], ['C1', 2, 6], ['C1', 9, 10]), 'register');
+    const concurrent = createDraft(createHistory(['C1', 0, 8], ['C1', 2, 6], ['C1', 9, 10]), 'register');
     const { bars, lanes } = layoutTimeline(concurrent, { width: 0, labelWidth: 76, from: 0, scale: 30 });
     const [a, b, c] = bars.map((bar) => bar.y);
     expect(b).toBeGreaterThan((a ?? 0) + BAR_HEIGHT);
@@ -123,7 +128,7 @@ describe('the timeline layout', () => {
   it('uses round steps, and integers if all times are integers', () => {
     expect([0.03, 0.2, 0.7, 1, 3, 12, 700].map(roundStep)).toEqual([0.05, 0.2, 1, 1, 5, 20, 1000]);
     expect(getKeyboardStep(draft, { width: 0, labelWidth: 76, from: 0, scale: 300 })).toBe(1);
-    const fractional = createDraft(history(['C1', 0.5, 1.5]), 'register');
+    const fractional = createDraft(createHistory(['C1', 0.5, 1.5]), 'register');
     expect(getKeyboardStep(fractional, { width: 0, labelWidth: 76, from: 0, scale: 300 })).toBe(0.02);
   });
   it('puts ticks at round times with enough space between them', () => {

@@ -4,6 +4,7 @@ import { isOpen } from '#/checkers';
 import { type Draft, type DraftOperation, getTimeSpan } from '../editor/draft';
 import { formatLabel } from '../editor/format-operation';
 
+/** The mapping from history time to x coordinates. */
 export interface View {
   /** The width of the lane labels. */
   readonly labelWidth: number;
@@ -49,10 +50,10 @@ export const BAR_HEIGHT = 28;
 /** Space above a bar for its label, and below it for verdict annotations. */
 const SPACE_ABOVE = 20;
 const SPACE_BELOW = 20;
-const LANE_PAD = 4;
+const LANE_PADDING = 4;
 export const AXIS_HEIGHT = 26;
 const RIGHT_MARGIN = 110;
-const PAD = 10;
+const PLOT_PADDING = 10;
 /** Padding between a label and the ends of its bar. */
 const LABEL_PADDING = 6;
 
@@ -69,7 +70,7 @@ export function fitView(draft: Draft, width: number): View {
   const from = first >= 0 && first <= last - first ? 0 : first - (last - first) * 0.05;
   const longestName = draft.processes.reduce((max, name) => Math.max(max, name.length), 2);
   const labelWidth = 22 + Math.min(longestName, MAX_NAME_LENGTH) * 8.5;
-  const plotWidth = Math.max(120, width - labelWidth - PAD - RIGHT_MARGIN);
+  const plotWidth = Math.max(120, width - labelWidth - PLOT_PADDING - RIGHT_MARGIN);
   const fitScale = plotWidth / Math.max(last - from, Number.EPSILON * Math.abs(last), 1e-6);
   const lengths = draft.operations.flatMap(({ start, end }) => (end === null ? [] : [end - start]));
   const medianLength = median(lengths);
@@ -84,15 +85,15 @@ export function fitView(draft: Draft, width: number): View {
 }
 
 export const timeToX = (view: View, at: number): number =>
-  view.labelWidth + PAD + (at - view.from) * view.scale;
+  view.labelWidth + PLOT_PADDING + (at - view.from) * view.scale;
 export const xToTime = (view: View, x: number): number =>
-  view.from + (x - view.labelWidth - PAD) / view.scale;
+  view.from + (x - view.labelWidth - PLOT_PADDING) / view.scale;
 
 /** Returns the smallest of 1, 2 or 5 times a power of ten that is at least `min`. */
 export function roundStep(min: number): number {
   if (!(min > 0) || !Number.isFinite(min)) return 1;
   const power = 10 ** Math.floor(Math.log10(min));
-  const factor = [1, 2, 5, 10].find((n) => n * power >= min * (1 - 1e-9)) ?? 10;
+  const factor = [1, 2, 5, 10].find((candidate) => candidate * power >= min * (1 - 1e-9)) ?? 10;
   return factor >= 1 && power < 1 ? factor / Math.round(1 / power) : factor * power;
 }
 
@@ -125,16 +126,16 @@ export function layoutTimeline(draft: Draft, view: View): TimelineLayout {
   const { to } = getTimeSpan(draft.operations);
   const width = Math.max(
     view.width,
-    Math.ceil(Math.max(timeToX(view, to), view.labelWidth + PAD) + RIGHT_MARGIN),
+    Math.ceil(Math.max(timeToX(view, to), view.labelWidth + PLOT_PADDING) + RIGHT_MARGIN),
   );
   const byProcess = new Map<string, DraftOperation[]>(draft.processes.map((process) => [process, []]));
   for (const op of [...draft.operations].sort((a, b) => a.start - b.start))
     byProcess.get(op.process)?.push(op);
-  let top = LANE_PAD;
+  let top = LANE_PADDING;
   for (const [process, lane] of byProcess) {
     const { rows, count } = assignRows(lane);
     const height =
-      SPACE_ABOVE + count * BAR_HEIGHT + (count - 1) * (SPACE_ABOVE + 2) + SPACE_BELOW + LANE_PAD;
+      SPACE_ABOVE + count * BAR_HEIGHT + (count - 1) * (SPACE_ABOVE + 2) + SPACE_BELOW + LANE_PADDING;
     lanes.push({ process, top, height, y: top + SPACE_ABOVE + BAR_HEIGHT / 2 });
     const labelEnds: number[] = [];
     lane.forEach((op, index) => {
@@ -148,10 +149,10 @@ export function layoutTimeline(draft: Draft, view: View): TimelineLayout {
       let label: Bar['label'] = null;
       if (labelSize + 2 * LABEL_PADDING <= x2 - x1) {
         const isCentred = op.end !== null && x2 - x1 < 300;
-        label = { x: isCentred ? (x1 + x2 - labelSize) / 2 : x1 + PAD, place: 'inside' };
+        label = { x: isCentred ? (x1 + x2 - labelSize) / 2 : x1 + PLOT_PADDING, place: 'inside' };
       } else if ((labelEnds[row] ?? Number.NEGATIVE_INFINITY) <= x1) {
         label = { x: x1, place: 'above' };
-        labelEnds[row] = x1 + labelSize + PAD;
+        labelEnds[row] = x1 + labelSize + PLOT_PADDING;
       }
       const y = top + SPACE_ABOVE + row * (BAR_HEIGHT + SPACE_ABOVE + 2);
       bars.push({ op, x1, x2, y, isOpen: isOpen(op), text, label });

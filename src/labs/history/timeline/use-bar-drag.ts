@@ -12,7 +12,7 @@ import { BAR_HEIGHT, findLaneAt, type TimelineLayout, type View, xToTime } from 
 type DragTarget = 'start' | 'end' | 'whole';
 
 interface Drag {
-  readonly pointer: number;
+  readonly pointerId: number;
   readonly target: DragTarget;
   readonly id: number;
   readonly op: DraftOperation;
@@ -46,7 +46,7 @@ export function useBarDrag(
   const drag = useRef<Drag | null>(null);
   const hasMoved = useRef(false);
   /** A press in a gap, which creates an operation once it is dragged. */
-  const gapPress = useRef<{ pointer: number; x: number; y: number } | null>(null);
+  const gapPress = useRef<{ pointerId: number; x: number; y: number } | null>(null);
 
   const toCanvasPoint = ({ clientX, clientY }: { clientX: number; clientY: number }) => {
     const box = canvas.current?.getBoundingClientRect();
@@ -56,10 +56,10 @@ export function useBarDrag(
 
   /** Creates an operation where the pointer went down, and continues as a resize of its end. */
   function createOperation(event: PointerEvent): void {
-    const from = gapPress.current;
-    if (!from || Math.abs(event.clientX - from.x) < CREATE_THRESHOLD_PX) return;
+    const press = gapPress.current;
+    if (!press || Math.abs(event.clientX - press.x) < CREATE_THRESHOLD_PX) return;
     gapPress.current = null;
-    const point = toCanvasPoint({ clientX: from.x, clientY: from.y });
+    const point = toCanvasPoint({ clientX: press.x, clientY: press.y });
     const lane = findLaneAt(layout.lanes, point.y);
     if (!lane || point.x < view.labelWidth) return;
     const at = snap(xToTime(view, point.x));
@@ -71,22 +71,22 @@ export function useBarDrag(
     if (!op) return;
     hasMoved.current = true;
     drag.current = {
-      pointer: event.pointerId,
+      pointerId: event.pointerId,
       target: 'end',
       id: added.id,
       op,
-      x: from.x,
-      y: from.y,
+      x: press.x,
+      y: press.y,
       barY: lane.y,
     };
   }
 
   function endDrag(event: PointerEvent, shouldCommit: boolean): void {
-    if (gapPress.current?.pointer === event.pointerId) {
+    if (gapPress.current?.pointerId === event.pointerId) {
       gapPress.current = null;
       editor.select(null);
     }
-    if (drag.current?.pointer !== event.pointerId) return;
+    if (drag.current?.pointerId !== event.pointerId) return;
     if (hasMoved.current) shouldCommit ? editor.commitBatch() : editor.cancelBatch();
     drag.current = null;
     hasMoved.current = false;
@@ -98,7 +98,7 @@ export function useBarDrag(
       const grip = event.target instanceof HTMLElement ? event.target.dataset.grip : undefined;
       const target: DragTarget = grip === 'start' || grip === 'end' ? grip : 'whole';
       drag.current = {
-        pointer: event.pointerId,
+        pointerId: event.pointerId,
         target,
         id: op.id,
         op,
@@ -112,28 +112,28 @@ export function useBarDrag(
     onCanvasPointerDown(event) {
       // Touching a gap scrolls.
       if (event.button !== 0 || event.pointerType === 'touch' || drag.current) return;
-      gapPress.current = { pointer: event.pointerId, x: event.clientX, y: event.clientY };
+      gapPress.current = { pointerId: event.pointerId, x: event.clientX, y: event.clientY };
       event.currentTarget.setPointerCapture(event.pointerId);
     },
     onMove(event) {
-      if (gapPress.current?.pointer === event.pointerId) createOperation(event);
-      const current = drag.current;
-      if (current?.pointer !== event.pointerId) return;
-      const [dx, dy] = [event.clientX - current.x, event.clientY - current.y];
+      if (gapPress.current?.pointerId === event.pointerId) createOperation(event);
+      const activeDrag = drag.current;
+      if (activeDrag?.pointerId !== event.pointerId) return;
+      const [dx, dy] = [event.clientX - activeDrag.x, event.clientY - activeDrag.y];
       if (!hasMoved.current) {
         if (Math.abs(dx) < DRAG_THRESHOLD_PX && Math.abs(dy) < BAR_HEIGHT / 2) return;
         hasMoved.current = true;
         editor.beginBatch();
       }
       const delta = snap(dx / view.scale);
-      const earliest = Math.min(view.from, current.op.start);
-      const { id, op, target } = current;
+      const earliest = Math.min(view.from, activeDrag.op.start);
+      const { id, op, target } = activeDrag;
       editor.edit((draft) => {
         if (target === 'start') return resizeOperation(draft, id, 'start', op.start + delta, step, earliest);
         if (target === 'end')
           return resizeOperation(draft, id, 'end', (op.end ?? op.start) + delta, step, earliest);
         const lane =
-          Math.abs(dy) < BAR_HEIGHT ? null : findLaneAt(layout.lanes, current.barY + BAR_HEIGHT / 2 + dy);
+          Math.abs(dy) < BAR_HEIGHT ? null : findLaneAt(layout.lanes, activeDrag.barY + BAR_HEIGHT / 2 + dy);
         return moveOperation(draft, id, op.start + delta, lane?.process ?? op.process, step, earliest);
       });
     },

@@ -4,7 +4,7 @@
  */
 
 import { type KeyboardEvent, useState } from 'react';
-import { shortcutKey } from '#/ui';
+import { getShortcutKey } from '#/ui';
 import type { DraftOperation } from '../editor/draft';
 import type { EditorStore } from '../editor/editor-store';
 import { moveOperation, removeOperation, resizeOperation } from '../editor/edits';
@@ -33,12 +33,12 @@ function findNeighbour(layout: TimelineLayout, op: DraftOperation, key: string):
     return laneBars[laneIndex + dx];
   }
   const dy = VERTICAL_KEYS[key];
-  const from = layout.bars[index];
-  if (!dy || !from) return undefined;
+  const currentBar = layout.bars[index];
+  if (!dy || !currentBar) return undefined;
   const lanes = layout.lanes.map((lane) => lane.process);
   for (let lane = lanes.indexOf(op.process) + dy; lane >= 0 && lane < lanes.length; lane += dy) {
     const candidates = layout.bars.filter((bar) => bar.op.process === lanes[lane]);
-    const distance = (bar: Bar) => Math.abs(bar.x1 - from.x1);
+    const distance = (bar: Bar) => Math.abs(bar.x1 - currentBar.x1);
     const [first, ...rest] = candidates;
     if (first) return rest.reduce((best, bar) => (distance(bar) < distance(best) ? bar : best), first);
   }
@@ -63,13 +63,13 @@ export function useBarKeys(
 
   function moveGrabbed(op: DraftOperation, key: string): void {
     const lanes = layout.lanes.map((lane) => lane.process);
-    const to = lanes[lanes.indexOf(op.process) + (VERTICAL_KEYS[key] ?? 0)] ?? op.process;
+    const targetProcess = lanes[lanes.indexOf(op.process) + (VERTICAL_KEYS[key] ?? 0)] ?? op.process;
     editor.edit((draft) =>
       moveOperation(
         draft,
         op.id,
         op.start + (HORIZONTAL_KEYS[key] ?? 0) * step,
-        to,
+        targetProcess,
         step,
         Math.min(0, op.start),
       ),
@@ -80,7 +80,7 @@ export function useBarKeys(
     const { key, shiftKey } = event;
     if (event.ctrlKey || event.metaKey) {
       if (grabbedId !== null) return false;
-      const letter = shortcutKey(event);
+      const letter = getShortcutKey(event);
       if (letter === 'z') shiftKey ? editor.redo() : editor.undo();
       else if (letter === 'y') editor.redo();
       return letter === 'z' || letter === 'y';

@@ -12,7 +12,7 @@ import { findStrongest } from './lattice-layout';
 import type { DraftCheck } from './use-draft-check';
 
 /** Progress is shown only after this delay, to avoid flicker. */
-const SLOW_MS = 500;
+const PROGRESS_DELAY_MS = 500;
 
 const joinWithAnd = (items: readonly string[]): string =>
   items.length < 2 ? items.join() : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
@@ -21,15 +21,15 @@ const formatModels = (models: readonly ModelName[]): string =>
 
 /** Names the strongest satisfied models, and any undecided ones. */
 function summarizeVerdicts(verdicts: Verdicts): string {
-  const modelsWith = (verdict: string) =>
+  const getModelsWith = (verdict: string) =>
     modelNames.filter((model) => verdicts[model]?.result.verdict === verdict);
-  const unknown = modelsWith('unknown');
-  const undecidedText = unknown.length === 0 ? '' : ` Not decided: ${formatModels(unknown)}.`;
-  const strongestModels = findStrongest(modelsWith('ok'));
+  const undecidedModels = getModelsWith('unknown');
+  const undecidedText = undecidedModels.length === 0 ? '' : ` Not decided: ${formatModels(undecidedModels)}.`;
+  const strongestModels = findStrongest(getModelsWith('ok'));
   if (strongestModels.length > 0)
     return `Strongest models satisfied: ${formatModels(strongestModels)}.${undecidedText}`;
-  if (unknown.length > 3) return 'No model is known to be satisfied; most are not decided.';
-  return modelsWith('violated').length > 0
+  if (undecidedModels.length > 3) return 'No model is known to be satisfied; most are not decided.';
+  return getModelsWith('violated').length > 0
     ? `None of these models is satisfied.${undecidedText}`
     : undecidedText.trim();
 }
@@ -40,7 +40,7 @@ export function CheckStatus({ check, operations }: { check: DraftCheck; operatio
   const isSlow = useIsSlow(isBusy);
   const isFinished = mode === 'done' || mode === 'idle';
   return (
-    <div className={styles.status} data-part="job" data-mode={mode}>
+    <div className={styles.status} data-part="check-status" data-mode={mode}>
       <p className={styles.statusText} aria-live="polite">
         {isFinished &&
           `${summarizeVerdicts(verdicts)} Checked: ${operations} ${operations === 1 ? 'operation' : 'operations'}.`}
@@ -79,7 +79,7 @@ function useIsSlow(isBusy: boolean): boolean {
   const [isSlow, setSlow] = useState(false);
   useEffect(() => {
     if (!isBusy) return setSlow(false);
-    const timer = setTimeout(() => setSlow(true), SLOW_MS);
+    const timer = setTimeout(() => setSlow(true), PROGRESS_DELAY_MS);
     return () => clearTimeout(timer);
   }, [isBusy]);
   return isSlow;

@@ -28,7 +28,7 @@ export function Examples({ editor, onShow }: ExamplesProps) {
       >
         {examples.map(({ weaker, stronger, name, caption, history }) => (
           <li key={`${weaker} ${stronger}`}>
-            <button type="button" className={styles.show} onClick={() => show(history, stronger)}>
+            <button type="button" className={styles.exampleButton} onClick={() => show(history, stronger)}>
               {capitalize(getModelName(weaker))}, not {getModelName(stronger)}
             </button>
             <p>
@@ -41,7 +41,11 @@ export function Examples({ editor, onShow }: ExamplesProps) {
       <ul className={styles.list}>
         {anomalies.map(({ violatedModel, name, caption, history }) => (
           <li key={violatedModel}>
-            <button type="button" className={styles.show} onClick={() => show(history, violatedModel)}>
+            <button
+              type="button"
+              className={styles.exampleButton}
+              onClick={() => show(history, violatedModel)}
+            >
               Not {getModelName(violatedModel)}
             </button>
             <p>

@@ -52,6 +52,11 @@ export function VerdictDetails({
       <p data-verdict={status}>
         <strong>{capitalize(VERDICT_LABELS[status])}.</strong> {result?.reason}
       </p>
+      {draft.warnings?.map((warning) => (
+        <p key={warning} className={styles.warning} data-part="warning">
+          <strong>Warning about the opened file:</strong> <span>{warning}</span>
+        </p>
+      ))}
       {status === 'violated' && blamed.length > 0 && (
         <>
           <h4>To blame, striped on the timeline</h4>

@@ -7,6 +7,7 @@ import type { Draft, DraftOperation } from '../editor/draft';
 import type { Verdict } from './check-machine';
 
 export interface Annotations {
+  /** The IDs of the operations that cause the violation. */
   readonly blamed: ReadonlySet<number>;
   /** Each operation's 1-based rank, and its linearization point if the order respects real time. */
   readonly ranks: ReadonlyMap<number, { readonly rank: number; readonly at: number | null }>;
@@ -20,16 +21,16 @@ const NO_ANNOTATIONS: Annotations = { blamed: new Set(), ranks: new Map(), order
 export function findLinearizationPoints(
   order: readonly Pick<DraftOperation, 'start' | 'end'>[],
 ): readonly number[] | null {
-  const latest: number[] = [];
+  const latestTimes: number[] = [];
   let limit = Number.POSITIVE_INFINITY;
   for (const { end } of [...order].reverse()) {
     limit = Math.min(limit, end ?? Number.POSITIVE_INFINITY);
-    latest.unshift(limit);
+    latestTimes.unshift(limit);
   }
   let previous = Number.NEGATIVE_INFINITY;
   const points: number[] = [];
   for (const [index, { start }] of order.entries()) {
-    const [from, to] = [Math.max(start, previous), latest[index] ?? Number.POSITIVE_INFINITY];
+    const [from, to] = [Math.max(start, previous), latestTimes[index] ?? Number.POSITIVE_INFINITY];
     if (from > to) return null;
     // A pending operation has no upper bound, so any time after its start will do.
     const until = Number.isFinite(to) ? to : from + 1;

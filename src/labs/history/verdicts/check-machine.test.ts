@@ -17,7 +17,7 @@ const request: CheckRequest = {
   models: ['linearizable', 'sequential'],
   budget: DEFAULT_BUDGET,
 };
-const ok: CheckResult = { verdict: 'ok', reason: 'Fine.', operations: [], steps: 1 };
+const okResult: CheckResult = { verdict: 'ok', reason: 'Fine.', operations: [], steps: 1 };
 
 interface FakeCheck {
   isCancelled: boolean;
@@ -25,7 +25,7 @@ interface FakeCheck {
 }
 
 let checks: FakeCheck[] = [];
-const newest = () => checks.at(-1) as FakeCheck;
+const getLatestCheck = () => checks.at(-1) as FakeCheck;
 const startFakeCheck: typeof startCheck = (_, listener) => {
   const check: FakeCheck = { isCancelled: false, emit: (...events) => events.forEach(listener) };
   checks.push(check);
@@ -65,15 +65,15 @@ describe('checkMachine', () => {
     const { requestCheck, snapshot } = startMachine();
     requestCheck();
     vi.advanceTimersByTime(DEBOUNCE_MS);
-    newest().emit(
+    getLatestCheck().emit(
       { type: 'STARTED', model: 'linearizable' },
       { type: 'STEPS', model: 'linearizable', steps: 900 },
     );
     expect(snapshot().context.progress).toEqual({ model: 'linearizable', steps: 900 });
-    newest().emit({ type: 'CHECKED', model: 'linearizable', result: ok });
-    expect(snapshot().context.verdicts.linearizable).toEqual({ result: ok, ids: [7] });
+    getLatestCheck().emit({ type: 'CHECKED', model: 'linearizable', result: okResult });
+    expect(snapshot().context.verdicts.linearizable).toEqual({ result: okResult, ids: [7] });
     expect(snapshot().context.currentModels).toEqual(['linearizable']);
-    newest().emit({ type: 'FINISHED' });
+    getLatestCheck().emit({ type: 'FINISHED' });
     expect(snapshot().value).toBe('done');
     expect(snapshot().context.progress).toBeNull();
   });
@@ -82,12 +82,12 @@ describe('checkMachine', () => {
     const { requestCheck, snapshot } = startMachine();
     requestCheck();
     vi.advanceTimersByTime(DEBOUNCE_MS);
-    newest().emit({ type: 'CHECKED', model: 'linearizable', result: ok }, { type: 'FINISHED' });
+    getLatestCheck().emit({ type: 'CHECKED', model: 'linearizable', result: okResult }, { type: 'FINISHED' });
     requestCheck();
     vi.advanceTimersByTime(DEBOUNCE_MS);
     expect(checks).toHaveLength(2);
     requestCheck();
-    expect(newest().isCancelled).toBe(true);
+    expect(getLatestCheck().isCancelled).toBe(true);
     // The previous verdict stays, but is not marked as current.
     expect(snapshot().context.verdicts.linearizable).toBeDefined();
     expect(snapshot().context.currentModels).toEqual([]);
@@ -101,8 +101,8 @@ describe('checkMachine', () => {
     vi.advanceTimersByTime(DEBOUNCE_MS);
     actor.send({ type: 'CANCEL' });
     expect(snapshot().value).toBe('cancelled');
-    expect(newest().isCancelled).toBe(true);
-    newest().emit({ type: 'FINISHED' });
+    expect(getLatestCheck().isCancelled).toBe(true);
+    getLatestCheck().emit({ type: 'FINISHED' });
     expect(snapshot().value).toBe('cancelled');
     actor.send({ type: 'RETRY' });
     expect(snapshot().value).toBe('checking');
@@ -113,14 +113,14 @@ describe('checkMachine', () => {
     const { actor, requestCheck, snapshot } = startMachine();
     requestCheck();
     vi.advanceTimersByTime(DEBOUNCE_MS);
-    newest().emit(
-      { type: 'CHECKED', model: 'linearizable', result: ok },
-      { type: 'CHECKED', model: 'sequential', result: ok },
+    getLatestCheck().emit(
+      { type: 'CHECKED', model: 'linearizable', result: okResult },
+      { type: 'CHECKED', model: 'sequential', result: okResult },
       { type: 'FINISHED' },
     );
     requestCheck();
     vi.advanceTimersByTime(DEBOUNCE_MS);
-    newest().emit({ type: 'CHECKED', model: 'sequential', result: ok });
+    getLatestCheck().emit({ type: 'CHECKED', model: 'sequential', result: okResult });
     actor.send({ type: 'CANCEL' });
     expect(Object.keys(snapshot().context.verdicts)).toEqual(['sequential']);
     requestCheck();
@@ -132,7 +132,7 @@ describe('checkMachine', () => {
     const { requestCheck, snapshot } = startMachine();
     requestCheck();
     vi.advanceTimersByTime(DEBOUNCE_MS);
-    newest().emit({ type: 'CHECKED', model: 'linearizable', result: ok }, { type: 'FINISHED' });
+    getLatestCheck().emit({ type: 'CHECKED', model: 'linearizable', result: okResult }, { type: 'FINISHED' });
     requestCheck(true);
     expect(snapshot().context.verdicts).toEqual({});
   });
@@ -141,10 +141,10 @@ describe('checkMachine', () => {
     const { requestCheck, snapshot } = startMachine();
     requestCheck();
     vi.advanceTimersByTime(DEBOUNCE_MS);
-    newest().emit({ type: 'CHECKED', model: 'linearizable', result: ok }, { type: 'FINISHED' });
+    getLatestCheck().emit({ type: 'CHECKED', model: 'linearizable', result: okResult }, { type: 'FINISHED' });
     requestCheck();
     vi.advanceTimersByTime(DEBOUNCE_MS);
-    newest().emit({ type: 'FAILED', reason: 'out of memory' });
+    getLatestCheck().emit({ type: 'FAILED', reason: 'out of memory' });
     expect([snapshot().value, snapshot().context.reason]).toEqual(['failed', 'out of memory']);
     expect(snapshot().context.verdicts).toEqual({});
   });

@@ -15,13 +15,18 @@ describe('the lattice layout', () => {
   });
   it('has no crossing edges', () => {
     const lines = edges.map(([a, b]) => [positions[a], positions[b]] as const);
-    const side = (p: { x: number; y: number }, q: { x: number; y: number }, r: { x: number; y: number }) =>
-      Math.sign((q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x));
+    const getOrientation = (
+      p: { x: number; y: number },
+      q: { x: number; y: number },
+      r: { x: number; y: number },
+    ) => Math.sign((q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x));
     for (const [i, [a, b]] of lines.entries()) {
       for (const [c, d] of lines.slice(i + 1)) {
         if (a === c || a === d || b === c || b === d) continue;
-        const cross = side(a, b, c) * side(a, b, d) < 0 && side(c, d, a) * side(c, d, b) < 0;
-        expect(cross).toBe(false);
+        const isCrossing =
+          getOrientation(a, b, c) * getOrientation(a, b, d) < 0 &&
+          getOrientation(c, d, a) * getOrientation(c, d, b) < 0;
+        expect(isCrossing).toBe(false);
       }
     }
   });

@@ -32,7 +32,6 @@ export const positions: Readonly<Record<ModelName, Position>> = {
   convergent: { x: 2, y: 5 },
 };
 
-/** The models in reading order. */
 export const modelsInReadingOrder: readonly ModelName[] = [...modelNames].sort(
   (a, b) => positions[a].y - positions[b].y || positions[a].x - positions[b].x,
 );

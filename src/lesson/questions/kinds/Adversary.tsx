@@ -12,7 +12,7 @@ import { onRunEnd } from '../../players/on-run-end';
 import { usePlayer } from '../../players/use-player';
 import type { SavedRun } from '../../progress/answer';
 import card from '../Card.module.css';
-import { QuestionFrame } from '../QuestionFrame';
+import { QuestionCard } from '../QuestionCard';
 import { useQuestion } from '../use-question';
 
 export function Adversary({ question }: { question: QuestionOf<'adversary'> }) {
@@ -22,7 +22,7 @@ export function Adversary({ question }: { question: QuestionOf<'adversary'> }) {
   // The Begin button disappears when pressed, so move focus to what replaces it.
   const attemptRef = useFocusWhen<HTMLDivElement>(isStarted);
   return (
-    <QuestionFrame
+    <QuestionCard
       question={question}
       controller={controller}
       task="Make it happen"
@@ -43,9 +43,9 @@ export function Adversary({ question }: { question: QuestionOf<'adversary'> }) {
         </>
       }
       variant={isCorrect ? undefined : question.solution}
-      feedback={(heading) => (
+      feedback={(headingRef) => (
         <>
-          <h3 ref={heading} tabIndex={-1} className={card.heading}>
+          <h3 ref={headingRef} tabIndex={-1} className={card.heading}>
             {isCorrect ? 'You made it happen' : 'A run that does it'}
           </h3>
           <p>{question.reason}</p>
@@ -57,21 +57,21 @@ export function Adversary({ question }: { question: QuestionOf<'adversary'> }) {
           <AdversaryRun
             variant={question.variant}
             goal={question.goal}
-            onMet={(run) => controller.lock({ kind: 'adversary', run })}
+            onGoalMet={(run) => controller.lock({ kind: 'adversary', run })}
           />
         </div>
       )}
-    </QuestionFrame>
+    </QuestionCard>
   );
 }
 
 interface AdversaryRunProps {
   variant: Variant;
   goal: QuestionOf<'adversary'>['goal'];
-  onMet: (run: SavedRun) => void;
+  onGoalMet: (run: SavedRun) => void;
 }
 
-function AdversaryRun({ variant, goal, onMet }: AdversaryRunProps) {
+function AdversaryRun({ variant, goal, onGoalMet }: AdversaryRunProps) {
   const { simulator } = useLesson();
   const { scenario, module } = simulator;
   const player = usePlayer({ scenario, module, variant });
@@ -82,7 +82,7 @@ function AdversaryRun({ variant, goal, onMet }: AdversaryRunProps) {
     () =>
       onRunEnd(player, (run, savedRun) => {
         const { isMet, outcomes } = gradeRun(goal, run, scenario, module);
-        if (isMet) onMet(savedRun);
+        if (isMet) onGoalMet(savedRun);
         else
           setStatus(
             `Not yet: this run ended with ${outcomes.find((check) => !check.holds)?.actual}. Make another.`,

@@ -29,7 +29,7 @@ export function ClockLanes({ nodes, events }: ClockLanesProps) {
   });
   return (
     <section
-      className={styles.frame}
+      className={styles.scroller}
       aria-label="The script as lanes; the table below says the same"
       {...focusableProps}
     >

@@ -7,43 +7,43 @@ import { gradeDiagnose, type QuestionOf } from '#/course/grading/answer-key';
 import { Checkbox } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
 import card from '../Card.module.css';
-import { QuestionFrame } from '../QuestionFrame';
+import { QuestionCard } from '../QuestionCard';
 import { useQuestion } from '../use-question';
 import styles from './Diagnose.module.css';
 
-const emptyAnswer = { worlds: [] as string[], unknowable: false };
+const emptyAnswer = { variants: [] as string[], isAmbiguous: false };
 
 export function Diagnose({ question }: { question: QuestionOf<'diagnose'> }) {
   const { simulator } = useLesson();
   const controller = useQuestion(question);
-  const { worlds: variantIds, unknowable } =
+  const { variants: variantIds, isAmbiguous } =
     controller.answer?.kind === 'diagnose' ? controller.answer : emptyAnswer;
 
   function toggle(id: string, isChecked: boolean): void {
     const others = variantIds.filter((variant) => variant !== id);
     const marked = isChecked ? [...others, id] : others;
-    controller.choose({ kind: 'diagnose', worlds: marked, unknowable: marked.length > 1 });
+    controller.choose({ kind: 'diagnose', variants: marked, isAmbiguous: marked.length > 1 });
   }
 
   return (
-    <QuestionFrame
+    <QuestionCard
       question={question}
       controller={controller}
       task="Mark all that fit"
       asksConfidence
       validationError={variantIds.length === 0 ? 'Mark at least one answer.' : null}
       variant={question.variant}
-      feedback={(heading) => {
-        const key = simulator.getAnswerKey(question);
-        const grade = gradeDiagnose(key, { worlds: variantIds, unknowable });
+      feedback={(headingRef) => {
+        const answerKey = simulator.getAnswerKey(question);
+        const grade = gradeDiagnose(answerKey, { variants: variantIds, isAmbiguous });
         return (
           <>
-            <h3 ref={heading} tabIndex={-1} className={card.heading}>
+            <h3 ref={headingRef} tabIndex={-1} className={card.heading}>
               {grade.isCorrect ? 'These, and no rule tells them apart' : 'The runs say otherwise'}
             </h3>
-            <ul className={styles.verdicts}>
+            <ul className={styles.feedbackList}>
               {question.candidates.map(({ id, text, because: explanation }) => {
-                const isConsistent = key.candidates.find((variant) => variant.id === id)?.isConsistent;
+                const isConsistent = answerKey.candidates.find((variant) => variant.id === id)?.isConsistent;
                 const isMissed = grade.missed.includes(id);
                 const isWronglyMarked = grade.extra.includes(id);
                 return (
@@ -55,9 +55,9 @@ export function Diagnose({ question }: { question: QuestionOf<'diagnose'> }) {
                 );
               })}
             </ul>
-            {unknowable !== key.isAmbiguous && (
+            {isAmbiguous !== answerKey.isAmbiguous && (
               <p>
-                {key.isAmbiguous
+                {answerKey.isAmbiguous
                   ? 'More than one fits, so you can’t know from here which it is.'
                   : 'Only one fits, so you can know from here which it is.'}
               </p>
@@ -78,6 +78,6 @@ export function Diagnose({ question }: { question: QuestionOf<'diagnose'> }) {
           />
         ))}
       </fieldset>
-    </QuestionFrame>
+    </QuestionCard>
   );
 }

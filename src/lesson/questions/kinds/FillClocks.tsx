@@ -1,19 +1,19 @@
 /** Asks for the logical clock value of each event, and names the likely mistake behind a wrong one. */
 
 import { useMemo } from 'react';
+import type { ClockError, ClockName } from '#/course/exercise-clocks';
 import type { QuestionOf } from '#/course/grading/answer-key';
 import type { RowGrade } from '#/course/grading/fill-clocks';
 import { computeFillClocksKey, gradeFillClocks } from '#/course/grading/fill-clocks';
-import type { ClockError, PaperClock } from '#/course/paper-clocks';
 import type { Column } from '#/ui';
 import card from '../Card.module.css';
-import { QuestionFrame } from '../QuestionFrame';
+import { QuestionCard } from '../QuestionCard';
 import { useQuestion } from '../use-question';
 import { ClockLanes } from './ClockLanes';
 import styles from './kinds.module.css';
 import { NumberGrid } from './NumberGrid';
 
-const clockNames: Readonly<Record<PaperClock, string>> = {
+const clockNames: Readonly<Record<ClockName, string>> = {
   lamport: 'Lamport clock',
   vector: 'vector clock',
   hlc: 'hybrid logical clock',
@@ -22,16 +22,18 @@ const clockNames: Readonly<Record<PaperClock, string>> = {
 const mistakeExplanations: Readonly<Record<ClockError, string>> = {
   'no-increment':
     'That stamp belongs to another event already. No two have the same: where l stays, c goes up by one.',
-  wall: 'That is the wall clock alone. It was handed a stamp that is ahead of it, and what it says now would be earlier than what it has heard of.',
+  'copies-wall-clock':
+    'That is the wall clock alone. It was handed a stamp that is ahead of it, and what it says now would be earlier than what it has heard of.',
   'ignores-message':
     'That leaves out the stamp that came with the message. Then a receipt could come before its sending.',
   'no-own-increment':
     'A receipt is an event as well: it has to come after everything it knows of, and so it is counted.',
-  'ticks-l': 'l is what some wall clock has read. Events don’t increase it; they increase c.',
+  'increments-physical-time':
+    'l is what some wall clock has read. Events don’t increase it; they increase c.',
   'no-reset': 'c does not count events. It begins again at 0 whenever the node’s own clock is the largest.',
   'always-resets':
     'With that, two events one after the other have the same stamp. Where l stays, c goes up by one.',
-  'own-c': 'l came with the message, and c goes on from the c that came with it.',
+  'ignores-message-counter': 'l came with the message, and c goes on from the c that came with it.',
 };
 
 const formatRow = (row: readonly (number | null)[]): string => row.map((n) => n ?? '–').join(', ');
@@ -44,7 +46,7 @@ function formatRowGrade({ isCorrect, answer, row, error, isFollowOnError }: RowG
   return error === null ? correction : `${correction} ${mistakeExplanations[error]}`;
 }
 
-/** Describes an event, such as "A sends “m”" or "C alone". */
+/** Describes an event, such as "A sends “m”", or "C alone" for a local event. */
 function formatEvent({ node, kind, message }: QuestionOf<'fill-clocks'>['events'][number]): string {
   if (kind === 'send') return `${node} sends “${message}”`;
   return kind === 'receive' ? `${node} receives “${message}”` : `${node} alone`;
@@ -53,24 +55,24 @@ function formatEvent({ node, kind, message }: QuestionOf<'fill-clocks'>['events'
 type ClockEvent = QuestionOf<'fill-clocks'>['events'][number];
 
 export function FillClocks({ question }: { question: QuestionOf<'fill-clocks'> }) {
-  const key = useMemo(() => computeFillClocksKey(question), [question]);
+  const answerKey = useMemo(() => computeFillClocksKey(question), [question]);
   const controller = useQuestion(
     question,
     (answer) =>
       answer.kind === 'fill-clocks' &&
-      gradeFillClocks(question, key, answer.cells).every((row) => row.isCorrect),
+      gradeFillClocks(question, answerKey, answer.cells).every((row) => row.isCorrect),
   );
   // A retry starts from the previous attempt.
   const draft = controller.answer ?? controller.attempts.at(-1)?.answer;
   const cells = draft?.kind === 'fill-clocks' ? draft.cells : {};
-  const { columns } = key;
-  const getCorrectRow = (id: string) => key.events.find((event) => event.id === id)?.row ?? [];
-  const incompleteIds = key.blankIds.filter((id) =>
+  const { columns } = answerKey;
+  const getCorrectRow = (id: string) => answerKey.events.find((event) => event.id === id)?.row ?? [];
+  const incompleteIds = answerKey.blankIds.filter((id) =>
     columns.some((_, i) => (cells[id]?.[i] ?? null) === null),
   );
 
-  function setCell({ id }: ClockEvent, slot: number, value: number | null): void {
-    const row = columns.map((_, i) => (i === slot ? value : (cells[id]?.[i] ?? null)));
+  function setCell({ id }: ClockEvent, columnIndex: number, value: number | null): void {
+    const row = columns.map((_, i) => (i === columnIndex ? value : (cells[id]?.[i] ?? null)));
     controller.choose({ kind: 'fill-clocks', cells: { ...cells, [id]: row } });
   }
 
@@ -98,21 +100,21 @@ export function FillClocks({ question }: { question: QuestionOf<'fill-clocks'> }
   ];
 
   return (
-    <QuestionFrame
+    <QuestionCard
       question={question}
       controller={controller}
       task="Fill in the clocks"
       prompt={<p className={card.question}>{question.question}</p>}
       asksConfidence
       validationError={incompleteIds.length > 0 ? `Still empty: ${incompleteIds.join(', ')}.` : null}
-      feedback={(heading) => {
-        const grades = gradeFillClocks(question, key, cells);
+      feedback={(headingRef) => {
+        const grades = gradeFillClocks(question, answerKey, cells);
         return (
           <>
-            <h3 ref={heading} tabIndex={-1} className={card.heading}>
+            <h3 ref={headingRef} tabIndex={-1} className={card.heading}>
               {grades.every((row) => row.isCorrect) ? 'So the clocks go' : 'The clocks go otherwise'}
             </h3>
-            <ul className={styles.verdicts}>
+            <ul className={styles.feedbackList}>
               {grades.map((grade) => (
                 <li key={grade.id}>
                   <b>{grade.id}:</b> {formatRowGrade(grade)}
@@ -128,16 +130,18 @@ export function FillClocks({ question }: { question: QuestionOf<'fill-clocks'> }
       <NumberGrid
         caption={`The stamps of a ${clockNames[question.clock]}`}
         leadingColumns={leadingColumns}
-        slots={columns.map((slot) => ({ id: slot, header: slot }))}
+        inputColumns={columns.map((columnIndex) => ({ id: columnIndex, header: columnIndex }))}
         rows={question.events}
         rowKey={(event) => event.id}
         renderFixed={(event, i) =>
-          controller.isRevealed || !key.blankIds.includes(event.id) ? getCorrectRow(event.id)[i] : undefined
+          controller.isRevealed || !answerKey.blankIds.includes(event.id)
+            ? getCorrectRow(event.id)[i]
+            : undefined
         }
         getValue={(event, i) => cells[event.id]?.[i] ?? null}
         getLabel={(event, i) => `${columns[i]} of ${event.id}`}
         onChange={setCell}
       />
-    </QuestionFrame>
+    </QuestionCard>
   );
 }

@@ -11,14 +11,14 @@ import { getProgressStore } from '../../progress/use-progress';
 import { preloadMisconception } from '../Explanation';
 import { QuestionSamples } from '../QuestionSamples';
 import { renderBeforeEach } from './render-questions.fixture';
-import { createLogLesson, logQuestions } from './samples';
+import { createLogLesson, logQuestions } from './sample-questions';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
-const figure8 = scenario.parse(await scenarioLoaders['raft-figure-8']()) as Scenario;
-const prepared = await prepareLesson(createLogLesson(figure8));
+const figure8Scenario = scenario.parse(await scenarioLoaders['raft-figure-8']()) as Scenario;
+const prepared = await prepareLesson(createLogLesson(figure8Scenario));
 
-const page = renderBeforeEach(prepared);
-const getCard = () => page().querySelector('[data-question=logs]') as HTMLElement;
+const getPage = renderBeforeEach(prepared);
+const getCard = () => getPage().querySelector('[data-question=logs]') as HTMLElement;
 const getInput = (name: string) => {
   const found = [...getCard().querySelectorAll('input')].find(
     (element) => element.getAttribute('aria-label') === name,
@@ -106,6 +106,6 @@ it('explains each wrong cell and the misconception behind it', async () => {
   expect(
     getProgressStore()
       .getLesson('gallery')
-      .answers.logs?.map(({ right }) => right),
+      .answers.logs?.map(({ isCorrect }) => isCorrect),
   ).toEqual([false, true]);
 });

@@ -1,4 +1,4 @@
-/** Shows Raft logs at one moment and asks for their contents at a later one. */
+/** Shows Raft logs at one point in a run and asks for their contents at a later point. */
 
 import type { RefObject } from 'react';
 import { useMemo } from 'react';
@@ -16,7 +16,7 @@ import { Button, type Column } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
 import card from '../Card.module.css';
 import { Explanation } from '../Explanation';
-import { QuestionFrame } from '../QuestionFrame';
+import { QuestionCard } from '../QuestionCard';
 import { useQuestion } from '../use-question';
 import styles from './kinds.module.css';
 import { NumberGrid } from './NumberGrid';
@@ -37,7 +37,7 @@ function formatCellGrade(cell: LogCellGrade, getNodeLabel: (node: string) => str
   const correction = `Entry ${column}: you wrote ${formatTerm(entered)}; ${expected === null ? 'there is none' : `it is ${expected}`}.`;
   if (overwritten) {
     const verb = expected === null ? 'was taken off' : 'was replaced';
-    return `${correction} The ${formatTerm(entered)} did stand there, and ${verb}${formatCause(overwritten.by, getNodeLabel)} at ${formatTime(overwritten.atUs)}.`;
+    return `${correction} The ${formatTerm(entered)} did stand there, and ${verb}${formatCause(overwritten.sender, getNodeLabel)} at ${formatTime(overwritten.atUs)}.`;
   }
   if (writtenLater)
     return `${correction} A ${formatTerm(entered)} comes there only at ${formatTime(writtenLater.atUs)}.`;
@@ -47,22 +47,22 @@ function formatCellGrade(cell: LogCellGrade, getNodeLabel: (node: string) => str
 }
 
 interface LogFeedbackProps {
-  heading: RefObject<HTMLHeadingElement | null>;
+  headingRef: RefObject<HTMLHeadingElement | null>;
   question: QuestionOf<'fill-log'>;
   grades: readonly LogRowGrade[];
   getNodeLabel: (node: string) => string;
 }
 
-function LogFeedback({ heading, question, grades, getNodeLabel }: LogFeedbackProps) {
-  const decoys = [...new Set(grades.map(({ decoy }) => decoy))].flatMap(
-    (index) => question.decoys[index] ?? [],
+function LogFeedback({ headingRef, question, grades, getNodeLabel }: LogFeedbackProps) {
+  const matchedMistakes = [...new Set(grades.map(({ nearMissIndex }) => nearMissIndex))].flatMap(
+    (index) => question.nearMisses[index] ?? [],
   );
   return (
     <>
-      <h3 ref={heading} tabIndex={-1} className={card.heading}>
+      <h3 ref={headingRef} tabIndex={-1} className={card.heading}>
         {grades.every(({ isCorrect }) => isCorrect) ? 'That is what the logs say' : 'The logs say otherwise'}
       </h3>
-      <ul className={styles.verdicts}>
+      <ul className={styles.feedbackList}>
         {grades.map(({ node, isCorrect, wrongCells }) => (
           <li key={node}>
             <b>{getNodeLabel(node)}:</b>{' '}
@@ -70,7 +70,7 @@ function LogFeedback({ heading, question, grades, getNodeLabel }: LogFeedbackPro
           </li>
         ))}
       </ul>
-      {decoys.map(({ because, counterfactual, misconception }) => (
+      {matchedMistakes.map(({ because, counterfactual, misconception }) => (
         <div key={because} className={styles.history}>
           <Explanation answer={{ because, misconception }} />
           <p className={card.muted}>
@@ -89,31 +89,39 @@ type Row = FillLogKey['rows'][number];
 
 export function FillLog({ question }: { question: QuestionOf<'fill-log'> }) {
   const { scenario, module } = useLesson().getSimulator(question.extraScenario);
-  const key = useMemo(() => computeFillLogKey(question, scenario, module), [question, scenario, module]);
+  const answerKey = useMemo(
+    () => computeFillLogKey(question, scenario, module),
+    [question, scenario, module],
+  );
   const controller = useQuestion(
     question,
     (answer) =>
-      answer.kind === 'fill-log' && gradeFillLog(question, key, answer.cells).every((row) => row.isCorrect),
+      answer.kind === 'fill-log' &&
+      gradeFillLog(question, answerKey, answer.cells).every((row) => row.isCorrect),
   );
   // A retry starts from the previous attempt.
   const draft = controller.answer ?? controller.attempts.at(-1)?.answer;
   const cells = draft?.kind === 'fill-log' ? draft.cells : {};
   const getNodeLabel = (id: string) => scenario.nodes.find((node) => node.id === id)?.label ?? id;
-  const emptyRows = key.rows.filter(({ node }) => (cells[node] ?? []).every((cell) => cell === null));
+  const emptyRows = answerKey.rows.filter(({ node }) => (cells[node] ?? []).every((cell) => cell === null));
 
   const setRows = (rows: typeof cells) =>
     controller.choose({ kind: 'fill-log', cells: { ...cells, ...rows } });
-  const setCell = ({ node }: Row, slot: number, value: number | null) =>
-    setRows({ [node]: key.columns.map((_, i) => (i === slot ? value : (cells[node]?.[i] ?? null))) });
+  const setCell = ({ node }: Row, columnIndex: number, value: number | null) =>
+    setRows({
+      [node]: answerKey.columns.map((_, i) => (i === columnIndex ? value : (cells[node]?.[i] ?? null))),
+    });
 
   /** Prefills the answer with the earlier logs. */
   function copyEarlierLogs(): void {
-    const rows = key.rows.map(({ node }) => {
-      const log = key.paused.nodes.find(({ id }) => id === node)?.log;
+    const rows = answerKey.rows.map(({ node }) => {
+      const log = answerKey.paused.nodes.find(({ id }) => id === node)?.log;
       const committedCount = log?.cells.filter(({ committed }) => committed).length ?? 0;
       return [
         node,
-        key.columns.map((slot, i) => (slot === COMMITTED ? committedCount : (log?.cells[i]?.term ?? null))),
+        answerKey.columns.map((slot, i) =>
+          slot === COMMITTED ? committedCount : (log?.cells[i]?.term ?? null),
+        ),
       ];
     });
     setRows(Object.fromEntries(rows));
@@ -124,7 +132,7 @@ export function FillLog({ question }: { question: QuestionOf<'fill-log'> }) {
   ];
 
   return (
-    <QuestionFrame
+    <QuestionCard
       question={question}
       controller={controller}
       task="Fill in the log"
@@ -144,32 +152,32 @@ export function FillLog({ question }: { question: QuestionOf<'fill-log'> }) {
       }
       variant={question.variant}
       scenarioName={question.extraScenario}
-      feedback={(heading) => (
+      feedback={(headingRef) => (
         <LogFeedback
-          heading={heading}
+          headingRef={headingRef}
           question={question}
-          grades={gradeFillLog(question, key, cells)}
+          grades={gradeFillLog(question, answerKey, cells)}
           getNodeLabel={getNodeLabel}
         />
       )}
     >
       <div className={styles.history}>
-        <p>The logs as they stand at {formatTime(key.paused.atUs)}:</p>
-        <LogsSnapshot nodes={key.paused.nodes} getName={getNodeLabel} />
+        <p>The logs as they stand at {formatTime(answerKey.paused.atUs)}:</p>
+        <LogsSnapshot nodes={answerKey.paused.nodes} getName={getNodeLabel} />
       </div>
       <div className={styles.history}>
         <p>
-          When {question.when}, at {formatTime(key.atUs)}: write the term of each entry, from 1 to at most{' '}
-          {question.entries}, and leave empty what is not there.
+          When {question.when}, at {formatTime(answerKey.atUs)}: write the term of each entry, from 1 to at
+          most {question.entries}, and leave empty what is not there.
         </p>
         <NumberGrid
           caption={`The logs when ${question.when}`}
           leadingColumns={leadingColumns}
-          slots={key.columns.map((slot) => ({
+          inputColumns={answerKey.columns.map((slot) => ({
             id: slot,
             header: slot === COMMITTED ? 'committed up to' : slot,
           }))}
-          rows={key.rows}
+          rows={answerKey.rows}
           rowKey={({ node }) => node}
           renderFixed={({ node, cells: expected }, slot) =>
             controller.isRevealed ? (
@@ -178,16 +186,16 @@ export function FillLog({ question }: { question: QuestionOf<'fill-log'> }) {
           }
           getValue={({ node }, slot) => cells[node]?.[slot] ?? null}
           getLabel={({ node }, slot) =>
-            key.columns[slot] === COMMITTED
+            answerKey.columns[slot] === COMMITTED
               ? `${getNodeLabel(node)}, committed up to entry`
-              : `${getNodeLabel(node)}, entry ${key.columns[slot]}, term`
+              : `${getNodeLabel(node)}, entry ${answerKey.columns[slot]}, term`
           }
           onChange={setCell}
           maxDigits={3}
           isNarrow
         />
       </div>
-    </QuestionFrame>
+    </QuestionCard>
   );
 }
 

@@ -23,7 +23,7 @@ import { Checkbox, cx, Disclosure } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
 import card from '../Card.module.css';
 import { Explanation } from '../Explanation';
-import { QuestionFrame } from '../QuestionFrame';
+import { QuestionCard } from '../QuestionCard';
 import { useQuestion } from '../use-question';
 import styles from './kinds.module.css';
 import { PointSlider } from './PointSlider';
@@ -43,7 +43,9 @@ function formatConflict(
   const op = history.operations[operation - 1];
   if (!op) return '';
   const subject = `operation ${operation}, the ${op.type} by ${op.process},`;
-  const names = predecessors.map((number) => formatOperation(history.operations[number - 1] as never));
+  const names = predecessors.map((operationNumber) =>
+    formatOperation(history.operations[operationNumber - 1] as never),
+  );
   const context =
     names.length === 0 ? 'Nothing took effect before it.' : `Before it took effect: ${names.join(', ')}.`;
   if (op.type === 'cas') {
@@ -59,22 +61,22 @@ interface PointsFeedbackProps {
   question: QuestionOf<'linearization-points'>;
   answerKey: LinearizationPointsKey;
   answer: PointsAnswer;
-  heading: RefObject<HTMLHeadingElement | null>;
+  headingRef: RefObject<HTMLHeadingElement | null>;
 }
 
 /** Shows the first result that a placement contradicts, why no placement exists, or a valid one. */
-function PointsFeedback({ question, answerKey: key, answer, heading }: PointsFeedbackProps) {
-  const grade = gradePoints(key, answer);
-  const { history, checkResult, witness } = key;
-  const conflict = !grade.isCorrect && grade.why === 'conflict' ? grade.conflict : null;
+function PointsFeedback({ question, answerKey, answer, headingRef }: PointsFeedbackProps) {
+  const grade = gradePoints(answerKey, answer);
+  const { history, checkResult, witness } = answerKey;
+  const conflict = !grade.isCorrect && grade.reason === 'conflict' ? grade.conflict : null;
   const marks: Record<number, OperationMark> = {};
-  if (conflict) marks[conflict.operation] = { words: 'not this answer', look: 'blamed' };
+  if (conflict) marks[conflict.operation] = { label: 'not this answer', look: 'blamed' };
   else if (!witness) {
-    for (const index of checkResult.operations) marks[index + 1] = { words: 'to blame', look: 'blamed' };
+    for (const index of checkResult.operations) marks[index + 1] = { label: 'to blame', look: 'blamed' };
   }
   const displayedPoints = answer.none ? (witness ?? {}) : answer.points;
   const order = getPointOrder(answer.points).join();
-  const decoy = answer.none ? undefined : question.decoys.find((d) => d.order.join() === order);
+  const matchedMistake = answer.none ? undefined : question.nearMisses.find((d) => d.order.join() === order);
   const title = grade.isCorrect
     ? answer.none
       ? 'There is none'
@@ -84,26 +86,28 @@ function PointsFeedback({ question, answerKey: key, answer, heading }: PointsFee
       : 'It cannot have been so';
   return (
     <>
-      <h3 ref={heading} tabIndex={-1} className={card.heading}>
+      <h3 ref={headingRef} tabIndex={-1} className={card.heading}>
         {title}
       </h3>
-      {conflict && <p>{formatConflict(conflict, key)}</p>}
-      {decoy && <Explanation answer={decoy} />}
-      {!grade.isCorrect && grade.why === 'there is one' && (
+      {conflict && <p>{formatConflict(conflict, answerKey)}</p>}
+      {matchedMistake && <Explanation answer={matchedMistake} />}
+      {!grade.isCorrect && grade.reason === 'placement exists' && (
         <p>With these points every answer is what the object would have said.</p>
       )}
       <QuestionHistoryView
-        display={key}
+        questionHistory={answerKey}
         subject={question.subject}
         marks={marks}
-        points={pointsToTimes(key, displayedPoints)}
+        points={pointsToTimes(answerKey, displayedPoints)}
         caption={answer.none ? 'The history' : 'The history, and where your points stand'}
       />
       {grade.isCorrect && grade.order && (
         <p>
           One after the other:{' '}
-          {grade.order.map((number) => formatOperation(history.operations[number - 1] as never)).join(', ')}.
-          Each answer follows from those before it.
+          {grade.order
+            .map((operationNumber) => formatOperation(history.operations[operationNumber - 1] as never))
+            .join(', ')}
+          . Each answer follows from those before it.
         </p>
       )}
       {!witness && (
@@ -112,9 +116,9 @@ function PointsFeedback({ question, answerKey: key, answer, heading }: PointsFee
       {conflict && witness && (
         <Disclosure summary="Show a placement that works" className={card.interactive}>
           <QuestionHistoryView
-            display={key}
+            questionHistory={answerKey}
             subject={question.subject}
-            points={pointsToTimes(key, witness)}
+            points={pointsToTimes(answerKey, witness)}
           />
         </Disclosure>
       )}
@@ -125,25 +129,25 @@ function PointsFeedback({ question, answerKey: key, answer, heading }: PointsFee
 
 export function LinearizationPoints({ question }: { question: QuestionOf<'linearization-points'> }) {
   const { simulator } = useLesson();
-  const key = useMemo(
+  const answerKey = useMemo(
     () => computeLinearizationPointsKey(question, simulator.module, simulator.runToEnd),
     [question, simulator],
   );
   const controller = useQuestion(
     question,
-    (answer) => answer.kind === 'linearization-points' && gradePoints(key, answer).isCorrect,
+    (answer) => answer.kind === 'linearization-points' && gradePoints(answerKey, answer).isCorrect,
   );
   const [announcement, setAnnouncement] = useState('');
   const draft = controller.answer?.kind === 'linearization-points' ? controller.answer : null;
-  const points: Points = draft && !draft.none ? draft.points : (draft?.points ?? key.start);
-  const claimsNone = draft?.none ?? false;
-  const { operations } = key.history;
-  const timeToColumn = useMemo(() => createColumnScale(key), [key]);
-  const times = pointsToTimes(key, points);
+  const points: Points = draft && !draft.none ? draft.points : (draft?.points ?? answerKey.start);
+  const claimsImpossible = draft?.none ?? false;
+  const { operations } = answerKey.history;
+  const timeToColumn = useMemo(() => createColumnScale(answerKey), [answerKey]);
+  const times = pointsToTimes(answerKey, points);
 
-  const getOperationLabel = (number: number) => {
-    const op = operations[number - 1];
-    return op ? `${number}, ${formatOperation(op)} by ${op.process}` : String(number);
+  const getOperationLabel = (operationNumber: number) => {
+    const op = operations[operationNumber - 1];
+    return op ? `${operationNumber}, ${formatOperation(op)} by ${op.process}` : String(operationNumber);
   };
   const setPoints = (next: Points) =>
     controller.choose({ kind: 'linearization-points', points: next, none: false });
@@ -152,38 +156,38 @@ export function LinearizationPoints({ question }: { question: QuestionOf<'linear
     setPoints({ ...points, [slot.number]: Math.min(slot.last, Math.max(slot.first, Math.round(column))) });
   }
 
-  function setOmitted({ number, first, last }: Slot, isOmitted: boolean): void {
-    const { [number]: _, ...others } = points;
-    setPoints(isOmitted ? others : { ...others, [number]: Math.round((first + last) / 2) });
+  function setOmitted({ number: operationNumber, first, last }: Slot, isOmitted: boolean): void {
+    const { [operationNumber]: _, ...others } = points;
+    setPoints(isOmitted ? others : { ...others, [operationNumber]: Math.round((first + last) / 2) });
     setAnnouncement(
       isOmitted
-        ? `${getOperationLabel(number)} never took effect.`
-        : `${getOperationLabel(number)} took effect.`,
+        ? `${getOperationLabel(operationNumber)} never took effect.`
+        : `${getOperationLabel(operationNumber)} took effect.`,
     );
   }
 
   /** Describes a point's position for screen readers: its rank and its predecessor. */
-  function describePosition(number: number): string {
+  function describePosition(operationNumber: number): string {
     const order = Object.entries(points).sort(([, a], [, b]) => a - b);
-    const rank = order.findIndex(([n]) => Number(n) === number);
+    const rank = order.findIndex(([n]) => Number(n) === operationNumber);
     const previous = order[rank - 1];
     return `${rank + 1} of ${order.length}${previous ? `, after ${getOperationLabel(Number(previous[0]))}` : ', before all others'}`;
   }
 
   const omittedMarks: Record<number, OperationMark> = {};
-  for (const { number } of key.slots) {
-    if (!(number in points)) omittedMarks[number] = { words: 'never', look: 'absent' };
+  for (const { number: operationNumber } of answerKey.slots) {
+    if (!(operationNumber in points)) omittedMarks[operationNumber] = { label: 'never', look: 'absent' };
   }
-  const grade = gradePoints(key, { points, none: claimsNone });
+  const grade = gradePoints(answerKey, { points, none: claimsImpossible });
   const validationError =
     draft === null
       ? 'Move a point, or say that there is no such placement.'
-      : !grade.isCorrect && grade.why === 'tie'
+      : !grade.isCorrect && grade.reason === 'tie'
         ? `${getOperationLabel(grade.operations[0])} and ${getOperationLabel(grade.operations[1])} take effect at the same moment. Move one of them.`
         : null;
 
   return (
-    <QuestionFrame
+    <QuestionCard
       question={question}
       controller={controller}
       task="Place the linearization points"
@@ -191,25 +195,25 @@ export function LinearizationPoints({ question }: { question: QuestionOf<'linear
       asksConfidence
       validationError={validationError}
       variant={'run' in question.subject ? question.subject.run : undefined}
-      feedback={(heading) => (
+      feedback={(headingRef) => (
         <PointsFeedback
           question={question}
-          answerKey={key}
-          answer={{ points, none: claimsNone }}
-          heading={heading}
+          answerKey={answerKey}
+          answer={{ points, none: claimsImpossible }}
+          headingRef={headingRef}
         />
       )}
     >
       {!controller.isRevealed && (
         <>
           <QuestionHistoryView
-            display={key}
+            questionHistory={answerKey}
             subject={question.subject}
-            points={claimsNone ? {} : times}
+            points={claimsImpossible ? {} : times}
             marks={omittedMarks}
-            blank
-            onDrag={(number, time) => {
-              const slot = key.slots.find((s) => s.number === number);
+            hidesPointsInPrint
+            onDrag={(operationNumber, time) => {
+              const slot = answerKey.slots.find((s) => s.number === operationNumber);
               if (slot) movePoint(slot, timeToColumn(time));
             }}
           />
@@ -218,7 +222,7 @@ export function LinearizationPoints({ question }: { question: QuestionOf<'linear
           </p>
           <fieldset className={cx(styles.group, styles.screenOnly)}>
             <legend>When each takes effect</legend>
-            {key.slots.map((slot) => (
+            {answerKey.slots.map((slot) => (
               <PointSlider
                 key={slot.number}
                 slot={slot}
@@ -232,7 +236,7 @@ export function LinearizationPoints({ question }: { question: QuestionOf<'linear
             <Checkbox
               className={styles.noneOption}
               label="There is no such placement."
-              checked={claimsNone}
+              checked={claimsImpossible}
               onChange={(isChecked) =>
                 controller.choose({ kind: 'linearization-points', points, none: isChecked })
               }
@@ -243,6 +247,6 @@ export function LinearizationPoints({ question }: { question: QuestionOf<'linear
           </p>
         </>
       )}
-    </QuestionFrame>
+    </QuestionCard>
   );
 }

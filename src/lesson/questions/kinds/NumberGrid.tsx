@@ -11,18 +11,17 @@ export interface NumberGridProps<T> {
   caption: string;
   /** Columns before the inputs. The first one names the row. */
   leadingColumns: readonly Column<T>[];
-  /** One input column per slot. */
-  slots: readonly { readonly id: string; readonly header: ReactNode }[];
+  inputColumns: readonly { readonly id: string; readonly header: ReactNode }[];
   rows: readonly T[];
   rowKey: (row: T) => string;
   /** Returns read-only content for a cell, or undefined to render an input. */
-  renderFixed: (row: T, slot: number) => ReactNode | undefined;
-  getValue: (row: T, slot: number) => number | null;
+  renderFixed: (row: T, columnIndex: number) => ReactNode | undefined;
+  getValue: (row: T, columnIndex: number) => number | null;
   /** Returns an input's accessible name, such as "S3, entry 2, term". */
-  getLabel: (row: T, slot: number) => string;
-  onChange: (row: T, slot: number, value: number | null) => void;
+  getLabel: (row: T, columnIndex: number) => string;
+  onChange: (row: T, columnIndex: number, value: number | null) => void;
   maxDigits?: number | undefined;
-  /** Uses the minimum touch target width. */
+  /** Narrows the inputs to the minimum width of a touch target. */
   isNarrow?: boolean | undefined;
 }
 
@@ -45,7 +44,7 @@ export function NumberGrid<T>(props: NumberGridProps<T>) {
   const {
     caption,
     leadingColumns,
-    slots,
+    inputColumns,
     rows,
     rowKey,
     renderFixed,
@@ -62,7 +61,7 @@ export function NumberGrid<T>(props: NumberGridProps<T>) {
     return digitsOnly === '' ? null : Number(digitsOnly);
   }
 
-  function moveFocus(event: KeyboardEvent<HTMLInputElement>, row: number, slot: number): void {
+  function moveFocus(event: KeyboardEvent<HTMLInputElement>, row: number, columnIndex: number): void {
     const direction = keyDirections[event.key];
     if (
       !direction ||
@@ -73,13 +72,13 @@ export function NumberGrid<T>(props: NumberGridProps<T>) {
     )
       return;
     event.preventDefault();
-    let [nextRow, nextSlot] = [row + direction[0], slot + direction[1]];
+    let [nextRow, nextColumn] = [row + direction[0], columnIndex + direction[1]];
     for (
       ;
-      nextRow >= 0 && nextRow < rows.length && nextSlot >= 0 && nextSlot < slots.length;
-      nextRow += direction[0], nextSlot += direction[1]
+      nextRow >= 0 && nextRow < rows.length && nextColumn >= 0 && nextColumn < inputColumns.length;
+      nextRow += direction[0], nextColumn += direction[1]
     ) {
-      const next = gridRef.current?.querySelector<HTMLInputElement>(`[data-cell="${nextRow} ${nextSlot}"]`);
+      const next = gridRef.current?.querySelector<HTMLInputElement>(`[data-cell="${nextRow} ${nextColumn}"]`);
       if (!next) continue;
       next.focus();
       next.select();
@@ -87,25 +86,25 @@ export function NumberGrid<T>(props: NumberGridProps<T>) {
     }
   }
 
-  const columns = slots.map(
-    ({ id, header }, slot): Column<T> => ({
+  const columns = inputColumns.map(
+    ({ id, header }, columnIndex): Column<T> => ({
       id,
       header,
       align: 'end',
       cell: (row, rowIndex) => {
-        const content = renderFixed(row, slot);
+        const content = renderFixed(row, columnIndex);
         if (content !== undefined) return content;
         return (
           <input
             type="text"
             className={cx(styles.cell, isNarrow && styles.narrow)}
-            aria-label={getLabel(row, slot)}
+            aria-label={getLabel(row, columnIndex)}
             inputMode="numeric"
             autoComplete="off"
-            data-cell={`${rowIndex} ${slot}`}
-            value={String(getValue(row, slot) ?? '')}
-            onChange={({ target }) => onChange(row, slot, parseInput(target.value))}
-            onKeyDown={(event) => moveFocus(event, rowIndex, slot)}
+            data-cell={`${rowIndex} ${columnIndex}`}
+            value={String(getValue(row, columnIndex) ?? '')}
+            onChange={({ target }) => onChange(row, columnIndex, parseInput(target.value))}
+            onKeyDown={(event) => moveFocus(event, rowIndex, columnIndex)}
           />
         );
       },

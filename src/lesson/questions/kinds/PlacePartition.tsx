@@ -9,7 +9,7 @@ import { cx, RadioGroup } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
 import card from '../Card.module.css';
 import { Explanation } from '../Explanation';
-import { QuestionFrame } from '../QuestionFrame';
+import { QuestionCard } from '../QuestionCard';
 import { QuestionRun } from '../QuestionRun';
 import { useQuestion } from '../use-question';
 import styles from './kinds.module.css';
@@ -48,7 +48,7 @@ export function PlacePartition({ question }: { question: QuestionOf<'place-parti
 
   const nonEmptySides = sides.filter((side) => side.length > 0);
   return (
-    <QuestionFrame
+    <QuestionCard
       question={question}
       controller={controller}
       task="Place the partition"
@@ -58,20 +58,20 @@ export function PlacePartition({ question }: { question: QuestionOf<'place-parti
         nonEmptySides.length < 2 ? 'All nodes are on one side. Put at least one on another side.' : null
       }
       variant={controller.isRevealed ? grade(nonEmptySides).variant : undefined}
-      feedback={(heading) => {
+      feedback={(headingRef) => {
         const { isMet, outcomes } = grade(nonEmptySides);
-        const text = formatPartition(nonEmptySides);
-        const decoy = question.decoys.find((d) => formatPartition(d.sides) === text);
+        const partitionText = formatPartition(nonEmptySides);
+        const matchedMistake = question.nearMisses.find((d) => formatPartition(d.sides) === partitionText);
         return (
           <>
-            <h3 ref={heading} tabIndex={-1} className={card.heading}>
+            <h3 ref={headingRef} tabIndex={-1} className={card.heading}>
               {isMet ? 'Cut so, the run does it' : 'Cut so, the run ends otherwise'}
             </h3>
             <p>
               <span className={card.muted}>You cut:</span>{' '}
               {nonEmptySides.map((side) => side.map(getNodeLabel).join(', ')).join(' from ')}.
             </p>
-            <ul className={styles.verdicts}>
+            <ul className={styles.feedbackList}>
               {outcomes.map(({ check, holds, actual: observed }, i) => (
                 <li key={formatCheck(check)}>
                   {question.labels?.[i] ?? `Wanted: ${formatCheck(check)}`}:{' '}
@@ -79,7 +79,7 @@ export function PlacePartition({ question }: { question: QuestionOf<'place-parti
                 </li>
               ))}
             </ul>
-            {decoy && <Explanation answer={decoy} />}
+            {matchedMistake && <Explanation answer={matchedMistake} />}
             <p>{question.reason}</p>
             {!isMet && (
               <QuestionRun
@@ -129,6 +129,6 @@ export function PlacePartition({ question }: { question: QuestionOf<'place-parti
       <p role="status" className="visually-hidden">
         {announcement}
       </p>
-    </QuestionFrame>
+    </QuestionCard>
   );
 }

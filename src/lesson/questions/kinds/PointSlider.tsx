@@ -6,6 +6,7 @@ import { Checkbox, ChevronRightIcon, IconButton } from '#/ui';
 import styles from './PointSlider.module.css';
 
 export interface PointSliderProps {
+  /** The operation's number, and the range of diagram columns in which its point may lie. */
   slot: Slot;
   name: string;
   points: Points;
@@ -20,40 +21,40 @@ export interface PointSliderProps {
  * interval.
  */
 export function findColumnPastNeighbor(
-  { number, first, last }: Slot,
+  { number: operationNumber, first, last }: Slot,
   points: Points,
   direction: -1 | 1,
 ): number | null {
-  const current = points[number];
+  const current = points[operationNumber];
   if (current === undefined) return null;
-  const occupied = Object.entries(points).flatMap(([n, position]) =>
-    Number(n) === number ? [] : [position],
+  const occupied = Object.entries(points).flatMap(([otherNumber, position]) =>
+    Number(otherNumber) === operationNumber ? [] : [position],
   );
-  const ahead = occupied
+  const pointsAhead = occupied
     .filter((position) => (position - current) * direction >= 0)
     .sort((a, b) => (a - b) * direction);
-  let column = ahead[0] === undefined ? null : ahead[0] + direction;
+  let column = pointsAhead[0] === undefined ? null : pointsAhead[0] + direction;
   while (column !== null && occupied.includes(column)) column += direction;
   return column === null || column < first || column > last ? null : column;
 }
 
 export function PointSlider({ slot, name, points, valueText, onMove, onOmitChange }: PointSliderProps) {
   const id = useId();
-  const { number, first, last, isOptional } = slot;
-  const position = points[number];
-  const [earlier, later] = [
+  const { number: operationNumber, first, last, isOptional } = slot;
+  const position = points[operationNumber];
+  const [earlierColumn, laterColumn] = [
     findColumnPastNeighbor(slot, points, -1),
     findColumnPastNeighbor(slot, points, 1),
   ];
   return (
     <div className={styles.row}>
       <label htmlFor={id}>{name}</label>
-      <span className={styles.line}>
+      <span className={styles.controls}>
         <IconButton
           label={`Before the point ahead of it: ${name}`}
           icon={<ChevronRightIcon size={18} className={styles.flipped} />}
-          unavailable={earlier === null}
-          onClick={() => earlier !== null && onMove(earlier)}
+          unavailable={earlierColumn === null}
+          onClick={() => earlierColumn !== null && onMove(earlierColumn)}
         />
         <input
           id={id}
@@ -70,8 +71,8 @@ export function PointSlider({ slot, name, points, valueText, onMove, onOmitChang
         <IconButton
           label={`After the point behind it: ${name}`}
           icon={<ChevronRightIcon size={18} />}
-          unavailable={later === null}
-          onClick={() => later !== null && onMove(later)}
+          unavailable={laterColumn === null}
+          onClick={() => laterColumn !== null && onMove(laterColumn)}
         />
       </span>
       {isOptional && (

@@ -11,7 +11,7 @@ import { prepareLesson } from '../../prepare-lesson';
 import { parseProgress } from '../../progress/parse-progress';
 import { getProgressStore } from '../../progress/use-progress';
 import { QuestionSamples } from '../QuestionSamples';
-import { createQuizLesson } from './samples';
+import { createQuizLesson } from './sample-questions';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 const serviceScenario = scenario.parse(await scenarioLoaders.service()) as Scenario;
@@ -113,7 +113,7 @@ describe('PredictChart', () => {
     expect(page.querySelector('article')?.dataset.state).toBe('right');
     expect(getText()).toContain('Right');
     expect(getText()).not.toContain('They part');
-    const answers = { charted: [{ answer: { kind: 'predict-chart', chart: 'two' }, right: true }] };
+    const answers = { charted: [{ answer: { kind: 'predict-chart', chart: 'two' }, isCorrect: true }] };
     expect(parseProgress(getProgressStore().exportJson())).toMatchObject({
       invalidPaths: [],
       progress: { lessons: { gallery: { answers } } },

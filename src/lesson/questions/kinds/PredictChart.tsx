@@ -14,7 +14,7 @@ import {
   type PredictChartKey,
 } from '#/course/grading/predict-chart';
 import { formatTime, SmallChart, type SmallLine } from '#/figure';
-import { computeWholeRun } from '#/player';
+import { computeFullRun } from '#/player';
 import type { FullRun } from '#/scenario/full-run';
 import { formatMeasure, measures } from '#/scenario/metrics/measures';
 import type { Variant } from '#/scenario/schema/scenario';
@@ -23,7 +23,7 @@ import { useLesson } from '../../page/LessonContext';
 import type { LessonSimulator } from '../../page/lesson-simulator';
 import card from '../Card.module.css';
 import { Explanation } from '../Explanation';
-import { QuestionFrame } from '../QuestionFrame';
+import { QuestionCard } from '../QuestionCard';
 import { useQuestion } from '../use-question';
 import styles from './PredictChart.module.css';
 
@@ -45,7 +45,7 @@ async function simulateVariants(
   const keys = variants.map((variant) => JSON.stringify(variant));
   const missingKeys = [...new Set(keys)].filter((key) => !cache.has(key));
   for (const [i, key] of missingKeys.entries()) {
-    const run = await computeWholeRun({
+    const run = await computeFullRun({
       scenario: simulator.scenario,
       variant: JSON.parse(key) as Variant,
       signal,
@@ -104,13 +104,13 @@ const unitLabels = {
 } as const;
 
 /** Ratios are drawn as percentages. */
-const getScale = ({ measure }: Pick<Series, 'measure'>): number =>
+const getUnitFactor = ({ measure }: Pick<Series, 'measure'>): number =>
   measures[measure].unit === 'share' ? 100 : 1;
 
-function toLine(series: Series, name: string, look: SmallLine['look']): SmallLine {
-  const scale = getScale(series);
-  const points = series.points.map((p) => ({ ...p, value: p.value === null ? null : p.value * scale }));
-  return { name, look, points };
+function toLine(series: Series, name: string, variant: SmallLine['variant']): SmallLine {
+  const unitFactor = getUnitFactor(series);
+  const points = series.points.map((p) => ({ ...p, value: p.value === null ? null : p.value * unitFactor }));
+  return { name, variant, points };
 }
 
 export function PredictChart({ question }: QuestionProps) {
@@ -120,7 +120,7 @@ export function PredictChart({ question }: QuestionProps) {
     question,
     (answer) => key !== null && answer.kind === 'predict-chart' && gradeChart(key, answer.chart).isCorrect,
   );
-  const chosen = controller.answer?.kind === 'predict-chart' ? controller.answer.chart : null;
+  const chosenId = controller.answer?.kind === 'predict-chart' ? controller.answer.chart : null;
   const statusText =
     charts.status === 'computing'
       ? `The lab is computing the charts from their worlds: ${Math.floor(charts.fraction * 100)} %.`
@@ -130,24 +130,24 @@ export function PredictChart({ question }: QuestionProps) {
   const measureInfo = measures[question.measure];
   const loadingError = key === null ? 'The charts are not there yet.' : null;
   return (
-    <QuestionFrame
+    <QuestionCard
       question={question}
       controller={controller}
       task="Predict the chart"
       prompt={<p className={card.question}>{question.question}</p>}
       asksConfidence
       validationError={
-        loadingError ?? (chosen === null ? 'Choose the chart that you think is this world’s.' : null)
+        loadingError ?? (chosenId === null ? 'Choose the chart that you think is this world’s.' : null)
       }
       variant={question.variant}
-      feedback={(heading) =>
-        chosen !== null &&
+      feedback={(headingRef) =>
+        chosenId !== null &&
         (key === null ? (
-          <h3 ref={heading} tabIndex={-1} className={card.heading}>
+          <h3 ref={headingRef} tabIndex={-1} className={card.heading}>
             {statusText}
           </h3>
         ) : (
-          <ChartFeedback question={question} chart={key} chosen={chosen} heading={heading} />
+          <ChartFeedback question={question} chart={key} chosenId={chosenId} headingRef={headingRef} />
         ))
       }
     >
@@ -157,7 +157,7 @@ export function PredictChart({ question }: QuestionProps) {
       </p>
       <RadioGroup
         legend="This world’s chart is:"
-        value={chosen}
+        value={chosenId}
         options={question.options.map(({ id }, i) => ({
           value: id,
           label: <ChartOption question={question} chart={key} index={i} />,
@@ -176,7 +176,7 @@ export function PredictChart({ question }: QuestionProps) {
           <ChartTable question={question} chart={key} />
         </Disclosure>
       )}
-    </QuestionFrame>
+    </QuestionCard>
   );
 }
 
@@ -197,7 +197,7 @@ function ChartOption({
       <span>Chart {getChartLetter(index)}</span>
       <span className={styles.chartSlot}>
         {series && chart && (
-          <SmallChart lines={lines} max={chart.maxValue * getScale(series)} format={formatAxisValue} />
+          <SmallChart lines={lines} max={chart.maxValue * getUnitFactor(series)} format={formatAxisValue} />
         )}
       </span>
     </>
@@ -208,20 +208,23 @@ function ChartOption({
 function useAxisFormatter({
   measure,
 }: Pick<QuestionProps['question'], 'measure'>): (value: number) => string {
-  return useMemo(() => (value: number) => formatMeasure(measure, value / getScale({ measure })), [measure]);
+  return useMemo(
+    () => (value: number) => formatMeasure(measure, value / getUnitFactor({ measure })),
+    [measure],
+  );
 }
 
 interface ChartFeedbackProps extends ChartProps {
-  chosen: string;
-  heading: RefObject<HTMLHeadingElement | null>;
+  chosenId: string;
+  headingRef: RefObject<HTMLHeadingElement | null>;
 }
 
 /** Overlays the chosen chart on the actual one and marks where they first diverge. */
-function ChartFeedback({ question, chart, chosen, heading }: ChartFeedbackProps) {
-  const grade = gradeChart(chart, chosen);
+function ChartFeedback({ question, chart, chosenId, headingRef }: ChartFeedbackProps) {
+  const grade = gradeChart(chart, chosenId);
   const { actual, maxValue } = chart;
   const formatAxisValue = useAxisFormatter(question);
-  const option = question.options.find(({ id }) => id === chosen);
+  const option = question.options.find(({ id }) => id === chosenId);
   const correctIndex = chart.options.findIndex(({ isCorrect }) => isCorrect);
   const lines = useMemo(() => {
     const actualLine = toLine(actual, 'this world', 'primary');
@@ -232,14 +235,14 @@ function ChartFeedback({ question, chart, chosen, heading }: ChartFeedbackProps)
   const { firstDifference } = grade;
   return (
     <>
-      <h3 ref={heading} tabIndex={-1} className={card.heading}>
+      <h3 ref={headingRef} tabIndex={-1} className={card.heading}>
         {grade.isCorrect ? 'Right' : `Not quite. The run gives chart ${getChartLetter(correctIndex)}`}
       </h3>
       <SmallChart
         lines={lines}
-        max={maxValue * getScale(actual)}
+        max={maxValue * getUnitFactor(actual)}
         format={formatAxisValue}
-        mark={firstDifference?.actual.fromUs}
+        highlightUs={firstDifference?.actual.fromUs}
       />
       {firstDifference && (
         <p>

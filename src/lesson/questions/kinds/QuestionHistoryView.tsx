@@ -7,7 +7,7 @@ import { Disclosure } from '#/ui';
 import styles from './kinds.module.css';
 
 export interface QuestionHistoryViewProps extends Omit<HistoryDiagramProps, 'operations'> {
-  display: QuestionHistory;
+  questionHistory: QuestionHistory;
   subject: Subject;
   caption?: string;
 }
@@ -16,27 +16,27 @@ export interface QuestionHistoryViewProps extends Omit<HistoryDiagramProps, 'ope
 export const getTimeFormatter = (subject: Subject): ((at: number) => string) =>
   'run' in subject ? (at) => formatTime(at * 1000) : (at) => String(Math.round(at * 100) / 100);
 
-function formatInitialValuePrefix(object: string): string {
-  if (object === 'kv') return 'Each key holds';
+function formatInitialValuePrefix(objectType: string): string {
+  if (objectType === 'kv') return 'Each key holds';
   // Avoids the checkers' term "register" in learner-facing text.
-  if (object === 'register') return 'The shared value is';
-  return `The ${object.replace('cas-', 'compare-and-set ').replace('-', ' ')} holds`;
+  if (objectType === 'register') return 'The shared value is';
+  return `The ${objectType.replace('cas-', 'compare-and-set ').replace('-', ' ')} holds`;
 }
 
 export function QuestionHistoryView({
-  display,
+  questionHistory,
   subject,
   caption = 'The history',
   ...diagramProps
 }: QuestionHistoryViewProps) {
-  const { history, object, displayed, isToScale } = display;
+  const { history, object: objectType, displayed: displayedOperations, isToScale } = questionHistory;
   const initialValue =
     history.initial === null ? 'nothing' : JSON.stringify(history.initial).replaceAll('"', '');
   return (
     <div className={styles.history}>
-      <HistoryDiagram operations={displayed} {...diagramProps} />
+      <HistoryDiagram operations={displayedOperations} {...diagramProps} />
       <p className={styles.note}>
-        {formatInitialValuePrefix(object)} {initialValue} at first. Time runs to the right
+        {formatInitialValuePrefix(objectType)} {initialValue} at first. Time runs to the right
         {isToScale ? '' : ', not to scale'}.
       </p>
       <Disclosure summary="The same as a table">
@@ -44,7 +44,7 @@ export function QuestionHistoryView({
           caption={caption}
           operations={history.operations}
           marks={diagramProps.marks}
-          time={getTimeFormatter(subject)}
+          formatTime={getTimeFormatter(subject)}
         />
       </Disclosure>
     </div>

@@ -8,38 +8,40 @@ import { formatOperation, type OperationMark } from '#/figure';
 import { Checkbox } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
 import card from '../Card.module.css';
-import { QuestionFrame } from '../QuestionFrame';
+import { QuestionCard } from '../QuestionCard';
 import { useQuestion } from '../use-question';
 import styles from './kinds.module.css';
 import { getTimeFormatter, QuestionHistoryView } from './QuestionHistoryView';
 
 const createStaleMark = (writeCount: number): OperationMark => ({
-  words: `stale by ${writeCount} ${writeCount === 1 ? 'write' : 'writes'}`,
+  label: `stale by ${writeCount} ${writeCount === 1 ? 'write' : 'writes'}`,
   look: 'stale',
 });
 
-const quoteOperation = ({ history }: StaleReadsKey, number: number): string => {
-  const op = history.operations[number - 1];
-  return op ? `“${formatOperation(op)}” (${number})` : String(number);
+const quoteOperation = ({ history }: StaleReadsKey, operationNumber: number): string => {
+  const op = history.operations[operationNumber - 1];
+  return op ? `“${formatOperation(op)}” (${operationNumber})` : String(operationNumber);
 };
 
 const formatList = (items: readonly string[]): string =>
   items.length < 2 ? (items[0] ?? '') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
 
-const describeSource = (read: ReadKey, key: StaleReadsKey): string =>
+const describeSource = (read: ReadKey, answerKey: StaleReadsKey): string =>
   read.sourceWrite === null
     ? 'what was there at first'
-    : `what ${quoteOperation(key, read.sourceWrite)} wrote`;
+    : `what ${quoteOperation(answerKey, read.sourceWrite)} wrote`;
 
-function explainStaleRead(read: ReadKey, key: StaleReadsKey): string {
-  const newer = formatList(read.missedWrites.map((number) => quoteOperation(key, number)));
+function explainStaleRead(read: ReadKey, answerKey: StaleReadsKey): string {
+  const missedWritesText = formatList(
+    read.missedWrites.map((operationNumber) => quoteOperation(answerKey, operationNumber)),
+  );
   const verbPhrase = read.missedWrites.length === 1 ? 'had begun and ended' : 'had each begun and ended';
-  const after = read.sourceWrite === null ? '' : ' after that write was over and';
-  return `${createStaleMark(read.missedWrites.length).words}. It returned ${describeSource(read, key)}; ${newer} ${verbPhrase}${after} before it began.`;
+  const afterSourceClause = read.sourceWrite === null ? '' : ' after that write was over and';
+  return `${createStaleMark(read.missedWrites.length).label}. It returned ${describeSource(read, answerKey)}; ${missedWritesText} ${verbPhrase}${afterSourceClause} before it began.`;
 }
 
-function explainFreshRead(read: ReadKey, key: StaleReadsKey): string {
-  const { operations } = key.history;
+function explainFreshRead(read: ReadKey, answerKey: StaleReadsKey): string {
+  const { operations } = answerKey.history;
   const op = operations[read.read - 1];
   const sourceWrite = read.sourceWrite === null ? null : operations[read.sourceWrite - 1];
   // Concurrent writes that would have made the read stale if they had completed before it began.
@@ -49,10 +51,12 @@ function explainFreshRead(read: ReadKey, key: StaleReadsKey): string {
       return [];
     const startsBetween =
       other.start < op.start && (sourceWrite === null || (sourceWrite?.end ?? Infinity) < other.start);
-    return startsBetween && (other.end === null || other.end >= op.start) ? [quoteOperation(key, i + 1)] : [];
+    return startsBetween && (other.end === null || other.end >= op.start)
+      ? [quoteOperation(answerKey, i + 1)]
+      : [];
   });
   if (concurrentWrites.length === 0)
-    return `not stale. Nothing newer than ${describeSource(read, key)} was over when it began.`;
+    return `not stale. Nothing newer than ${describeSource(read, answerKey)} was over when it began.`;
   const verb = concurrentWrites.length === 1 ? 'was' : 'were';
   return `not stale. ${formatList(concurrentWrites)} ${verb} not over when it began; it would be stale if ${concurrentWrites.length === 1 ? 'that write' : 'one of them'} had been.`;
 }
@@ -61,17 +65,17 @@ const emptyAnswer = { reads: [] as readonly number[], none: false };
 
 export function StaleReads({ question }: { question: QuestionOf<'stale-reads'> }) {
   const { simulator } = useLesson();
-  const key = useMemo(
+  const answerKey = useMemo(
     () => computeStaleReadsKey(question, simulator.module, simulator.runToEnd),
     [question, simulator],
   );
   const controller = useQuestion(
     question,
-    (answer) => answer.kind === 'stale-reads' && gradeStaleReads(key, answer).isCorrect,
+    (answer) => answer.kind === 'stale-reads' && gradeStaleReads(answerKey, answer).isCorrect,
   );
   const { reads, none: claimsNone } =
     controller.answer?.kind === 'stale-reads' ? controller.answer : emptyAnswer;
-  const { operations } = key.history;
+  const { operations } = answerKey.history;
   const formatTime = getTimeFormatter(question.subject);
 
   function toggle(read: number, isChecked: boolean): void {
@@ -82,17 +86,17 @@ export function StaleReads({ question }: { question: QuestionOf<'stale-reads'> }
 
   const marks: Record<number, OperationMark> = {};
   if (controller.isRevealed) {
-    for (const { read, missedWrites } of key.reads)
+    for (const { read, missedWrites } of answerKey.reads)
       if (missedWrites.length > 0) marks[read] = createStaleMark(missedWrites.length);
-  } else for (const read of reads) marks[read] = { words: 'marked', look: 'marked' };
+  } else for (const read of reads) marks[read] = { label: 'marked', look: 'marked' };
 
-  const getOperationLabel = (number: number) => {
-    const op = operations[number - 1];
-    return op ? `${number}, ${formatOperation(op)} by ${op.process}` : String(number);
+  const getOperationLabel = (operationNumber: number) => {
+    const op = operations[operationNumber - 1];
+    return op ? `${operationNumber}, ${formatOperation(op)} by ${op.process}` : String(operationNumber);
   };
 
   return (
-    <QuestionFrame
+    <QuestionCard
       question={question}
       controller={controller}
       task="Mark the stale reads"
@@ -106,18 +110,20 @@ export function StaleReads({ question }: { question: QuestionOf<'stale-reads'> }
         reads.length === 0 && !claimsNone ? 'Mark the stale reads, or say that none of them is stale.' : null
       }
       variant={'run' in question.subject ? question.subject.run : undefined}
-      feedback={(heading) => {
-        const grade = gradeStaleReads(key, { reads, none: claimsNone });
+      feedback={(headingRef) => {
+        const grade = gradeStaleReads(answerKey, { reads, none: claimsNone });
         return (
           <>
-            <h3 ref={heading} tabIndex={-1} className={card.heading}>
+            <h3 ref={headingRef} tabIndex={-1} className={card.heading}>
               {grade.isCorrect ? 'These are the stale ones' : 'The times say otherwise'}
             </h3>
-            <ul className={styles.verdicts}>
-              {key.reads.map((read) => (
+            <ul className={styles.feedbackList}>
+              {answerKey.reads.map((read) => (
                 <li key={read.read}>
                   <b>{getOperationLabel(read.read)}:</b>{' '}
-                  {read.missedWrites.length > 0 ? explainStaleRead(read, key) : explainFreshRead(read, key)}
+                  {read.missedWrites.length > 0
+                    ? explainStaleRead(read, answerKey)
+                    : explainFreshRead(read, answerKey)}
                   {grade.missed.includes(read.read) && ' You left it out.'}
                   {grade.extra.includes(read.read) && ' You marked it.'}{' '}
                   {question.notes.find((note) => note.read === read.read)?.because}
@@ -130,13 +136,15 @@ export function StaleReads({ question }: { question: QuestionOf<'stale-reads'> }
       }}
     >
       <QuestionHistoryView
-        display={key}
+        questionHistory={answerKey}
         subject={question.subject}
         marks={marks}
         onPress={
           controller.isRevealed
             ? undefined
-            : (number) => key.reads.some((r) => r.read === number) && toggle(number, !reads.includes(number))
+            : (operationNumber) =>
+                answerKey.reads.some((r) => r.read === operationNumber) &&
+                toggle(operationNumber, !reads.includes(operationNumber))
         }
       />
       <fieldset
@@ -144,7 +152,7 @@ export function StaleReads({ question }: { question: QuestionOf<'stale-reads'> }
         disabled={controller.isRevealed}
         aria-labelledby={`ask-${question.id}`}
       >
-        {key.reads.map(({ read }) => {
+        {answerKey.reads.map(({ read }) => {
           const op = operations[read - 1];
           return (
             <Checkbox
@@ -165,6 +173,6 @@ export function StaleReads({ question }: { question: QuestionOf<'stale-reads'> }
           onChange={(isChecked) => controller.choose({ kind: 'stale-reads', reads: [], none: isChecked })}
         />
       </fieldset>
-    </QuestionFrame>
+    </QuestionCard>
   );
 }

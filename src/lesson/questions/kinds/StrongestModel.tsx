@@ -14,7 +14,7 @@ import { Disclosure, RadioGroup } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
 import card from '../Card.module.css';
 import { Explanation } from '../Explanation';
-import { QuestionFrame } from '../QuestionFrame';
+import { QuestionCard } from '../QuestionCard';
 import { useQuestion } from '../use-question';
 import styles from './kinds.module.css';
 import { QuestionHistoryView } from './QuestionHistoryView';
@@ -23,7 +23,7 @@ type QuestionProps = { question: QuestionOf<'strongest-model'> };
 
 export function StrongestModel({ question }: QuestionProps) {
   const { simulator } = useLesson();
-  const display = useMemo(
+  const questionHistory = useMemo(
     () => getQuestionHistory(question.subject, simulator.module, simulator.runToEnd),
     [question, simulator],
   );
@@ -34,24 +34,28 @@ export function StrongestModel({ question }: QuestionProps) {
       answer.model,
     ).isCorrect;
   });
-  const chosen = controller.answer?.kind === 'strongest-model' ? controller.answer.model : null;
+  const chosenModel = controller.answer?.kind === 'strongest-model' ? controller.answer.model : null;
   return (
-    <QuestionFrame
+    <QuestionCard
       question={question}
       controller={controller}
       task="Choose the strongest model"
       prompt={<p className={card.question}>{question.question}</p>}
       asksConfidence
-      validationError={chosen === null ? 'Choose a model, or say that it satisfies none of them.' : null}
+      validationError={chosenModel === null ? 'Choose a model, or say that it satisfies none of them.' : null}
       variant={'run' in question.subject ? question.subject.run : undefined}
-      feedback={(heading) =>
-        chosen !== null && <ModelFeedback question={question} chosen={chosen} heading={heading} />
+      feedback={(headingRef) =>
+        chosenModel !== null && (
+          <ModelFeedback question={question} chosenModel={chosenModel} headingRef={headingRef} />
+        )
       }
     >
-      {!controller.isRevealed && <QuestionHistoryView display={display} subject={question.subject} />}
+      {!controller.isRevealed && (
+        <QuestionHistoryView questionHistory={questionHistory} subject={question.subject} />
+      )}
       <RadioGroup
         legend="The strongest promise that this run keeps:"
-        value={chosen}
+        value={chosenModel}
         options={[
           ...question.options.map(({ model }) => ({
             value: model as string,
@@ -63,7 +67,7 @@ export function StrongestModel({ question }: QuestionProps) {
         onChange={(model) => controller.choose({ kind: 'strongest-model', model })}
         disabled={controller.isRevealed}
       />
-    </QuestionFrame>
+    </QuestionCard>
   );
 }
 
@@ -71,29 +75,31 @@ const capitalize = (text: string): string => `${text.slice(0, 1).toUpperCase()}$
 const getModelName = (model: ModelName): string => MODEL_LABELS[model].name;
 
 interface ModelFeedbackProps extends QuestionProps {
-  chosen: string;
-  heading: React.RefObject<HTMLHeadingElement | null>;
+  chosenModel: string;
+  headingRef: React.RefObject<HTMLHeadingElement | null>;
 }
 
 /** Marks the offending operations if the answer is too strong, and shows a witness order if it is too weak. */
-function ModelFeedback({ question, chosen, heading }: ModelFeedbackProps) {
+function ModelFeedback({ question, chosenModel, headingRef }: ModelFeedbackProps) {
   const { simulator } = useLesson();
-  const key = useMemo(
+  const answerKey = useMemo(
     () => computeStrongestModelKey(question, simulator.module, simulator.runToEnd),
     [question, simulator],
   );
-  const grade = gradeStrongestModel(key, chosen);
-  const tooStrong = !grade.isCorrect && grade.why === 'too strong' ? grade.chosen : null;
-  const tooWeak = !grade.isCorrect && grade.why === 'too weak' ? grade : null;
-  // The next stronger model's violation explains why the answer is the strongest.
-  const violated = tooStrong ?? key.options.find((o) => o.checkResult.verdict === 'violated') ?? null;
+  const grade = gradeStrongestModel(answerKey, chosenModel);
+  const tooStrong = !grade.isCorrect && grade.reason === 'too strong' ? grade.chosen : null;
+  const tooWeak = !grade.isCorrect && grade.reason === 'too weak' ? grade : null;
+  // The violation to show: that of the chosen model if it is too strong, otherwise that of the first violated
+  // option.
+  const violatedModel =
+    tooStrong ?? answerKey.options.find((o) => o.checkResult.verdict === 'violated') ?? null;
   const marks: Record<number, OperationMark> = {};
-  for (const index of violated?.checkResult.operations ?? [])
-    marks[index + 1] = { words: 'to blame', look: 'blamed' };
-  const option = question.options.find(({ model }) => model === chosen);
+  for (const index of violatedModel?.checkResult.operations ?? [])
+    marks[index + 1] = { label: 'to blame', look: 'blamed' };
+  const option = question.options.find(({ model }) => model === chosenModel);
   return (
     <>
-      <h3 ref={heading} tabIndex={-1} className={card.heading}>
+      <h3 ref={headingRef} tabIndex={-1} className={card.heading}>
         {grade.isCorrect
           ? 'Right: that is the strongest'
           : tooStrong
@@ -108,13 +114,13 @@ function ModelFeedback({ question, chosen, heading }: ModelFeedbackProps) {
       )}
       {tooWeak && !tooWeak.chosen && <p>It satisfies {getModelName(tooWeak.answer.model)}.</p>}
       {option && <Explanation answer={grade.isCorrect ? { because: option.because } : option} />}
-      <QuestionHistoryView display={key} subject={question.subject} marks={marks} />
+      <QuestionHistoryView questionHistory={answerKey} subject={question.subject} marks={marks} />
       {!grade.answer && <p>None of these models allows this history.</p>}
       <p>{question.reason}</p>
       <Disclosure summary="How the checker decided">
-        {violated && (
+        {violatedModel && (
           <p>
-            <b>Not {getModelName(violated.model)}.</b> {violated.checkResult.reason}
+            <b>Not {getModelName(violatedModel.model)}.</b> {violatedModel.checkResult.reason}
           </p>
         )}
         {grade.answer && <Witness answer={grade.answer} question={question} />}

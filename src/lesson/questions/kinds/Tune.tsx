@@ -9,7 +9,7 @@ import { Button } from '#/ui';
 import { useLesson } from '../../page/LessonContext';
 import card from '../Card.module.css';
 import { Explanation } from '../Explanation';
-import { QuestionFrame } from '../QuestionFrame';
+import { QuestionCard } from '../QuestionCard';
 import { QuestionRun } from '../QuestionRun';
 import { useQuestion } from '../use-question';
 import styles from './kinds.module.css';
@@ -44,45 +44,45 @@ export function Tune({ question }: { question: QuestionOf<'tune'> }) {
     tunableKnobs.map(({ knob, initial }) => [knob.id, initial]),
   );
   const [overrides, setOverrides] = useState<Settings>({});
-  /** The settings of each run so far. */
-  const [runs, setRuns] = useState<readonly Settings[]>([]);
+  const [triedSettings, setTriedSettings] = useState<readonly Settings[]>([]);
   const settings: Settings = { ...initialSettings, ...overrides };
-  const lastRun = runs.at(-1);
+  const lastSettings = triedSettings.at(-1);
   const savedSettings = controller.answer?.kind === 'tune' ? controller.answer.knobs : null;
   const solution = { ...initialSettings, ...(savedSettings ?? question.solution) };
-  const decoy =
-    lastRun && question.decoys.find((d) => areSettingsEqual({ ...initialSettings, ...d.knobs }, lastRun));
+  const matchedMistake =
+    lastSettings &&
+    question.nearMisses.find((d) => areSettingsEqual({ ...initialSettings, ...d.knobs }, lastSettings));
 
-  function run(): void {
-    setRuns([...runs, settings]);
+  function runWithSettings(): void {
+    setTriedSettings([...triedSettings, settings]);
     if (grade(settings).isMet) controller.lock({ kind: 'tune', knobs: settings });
   }
 
   return (
-    <QuestionFrame
+    <QuestionCard
       question={question}
       controller={controller}
       task="Tune it to a target"
       prompt={<p className={card.question}>{question.question}</p>}
-      isStarted={runs.length > 0}
+      isStarted={triedSettings.length > 0}
       actions={
-        lastRun && (
+        lastSettings && (
           <Button onClick={() => controller.lock({ kind: 'tune', knobs: null })}>
             Show me settings that do it
           </Button>
         )
       }
       variant={controller.isRevealed ? grade(solution).variant : undefined}
-      feedback={(heading) => (
+      feedback={(headingRef) => (
         <>
-          <h3 ref={heading} tabIndex={-1} className={card.heading}>
+          <h3 ref={headingRef} tabIndex={-1} className={card.heading}>
             {savedSettings ? 'Tuned so, the run meets the target' : 'Settings that meet the target'}
           </h3>
           <p>
             <span className={card.muted}>{savedSettings ? 'You set:' : 'Set so:'}</span>{' '}
             {formatSettings(tunableKnobs, solution)}.
           </p>
-          <TargetResults question={question} checked={grade(solution).outcomes} />
+          <TargetResults question={question} outcomes={grade(solution).outcomes} />
           <p>{question.reason}</p>
         </>
       )}
@@ -98,57 +98,60 @@ export function Tune({ question }: { question: QuestionOf<'tune'> }) {
             onChange={(id, value) => setOverrides({ ...overrides, [id]: value })}
           />
           <p>
-            <Button variant="primary" onClick={run}>
+            <Button variant="primary" onClick={runWithSettings}>
               Run it with these settings
             </Button>
           </p>
           <div role="status" className={styles.group}>
-            {lastRun && (
+            {lastSettings && (
               <>
                 <p>
-                  <span className={card.muted}>Run {runs.length}:</span>{' '}
-                  {formatSettings(tunableKnobs, lastRun)}.
+                  <span className={card.muted}>Run {triedSettings.length}:</span>{' '}
+                  {formatSettings(tunableKnobs, lastSettings)}.
                 </p>
-                <TargetResults question={question} checked={grade(lastRun).outcomes} />
-                {decoy && <Explanation answer={decoy} />}
+                <TargetResults question={question} outcomes={grade(lastSettings).outcomes} />
+                {matchedMistake && <Explanation answer={matchedMistake} />}
               </>
             )}
           </div>
-          {lastRun && (
+          {lastSettings && (
             <QuestionRun
-              key={runs.length}
-              variant={grade(lastRun).variant}
-              buttonLabel={`Watch run ${runs.length}`}
+              key={triedSettings.length}
+              variant={grade(lastSettings).variant}
+              buttonLabel={`Watch run ${triedSettings.length}`}
             />
           )}
         </>
       )}
-    </QuestionFrame>
+    </QuestionCard>
   );
 }
 
 interface TargetResultsProps {
   question: QuestionOf<'tune'>;
-  checked: ReturnType<typeof gradeTune>['outcomes'];
+  outcomes: ReturnType<typeof gradeTune>['outcomes'];
 }
 
-/** Lists each clause of the target and whether the run meets it. */
-function TargetResults({ question, checked }: TargetResultsProps) {
+/** Lists each condition of the target and whether the run meets it. */
+function TargetResults({ question, outcomes }: TargetResultsProps) {
   return (
-    <ul className={styles.verdicts}>
+    <ul className={styles.feedbackList}>
       {question.labels.map((clause, i) => (
         <li key={clause}>
-          Wanted: {clause}. {formatVerdict(checked[i])}
+          Wanted: {clause}. {formatVerdict(outcomes[i])}
         </li>
       ))}
     </ul>
   );
 }
 
-/** Omits the observed value for properties, where it would only repeat the clause. */
-function formatVerdict(checked: TargetResultsProps['checked'][number] | undefined): string {
-  if (!checked || checked.holds) return 'So it is.';
-  return 'property' in checked.check || !isInformative(checked) ? 'Not so.' : `Not so: ${checked.actual}.`;
+/**
+ * Says whether one condition of the target holds. For a property, omits the observed value, which would only
+ * repeat the condition.
+ */
+function formatVerdict(outcome: TargetResultsProps['outcomes'][number] | undefined): string {
+  if (!outcome || outcome.holds) return 'So it is.';
+  return 'property' in outcome.check || !isInformative(outcome) ? 'Not so.' : `Not so: ${outcome.actual}.`;
 }
 
 const areSettingsEqual = (a: Settings, b: Settings): boolean =>

@@ -1,5 +1,8 @@
 // @vitest-environment happy-dom
-/** Tests the history and partition questions through both their form controls and their diagrams. */
+/**
+ * Tests the history and partition questions through both their form controls and their diagrams, and the lazy
+ * loading of question components.
+ */
 
 import { act } from 'react';
 import { createRoot, hydrateRoot, type Root } from 'react-dom/client';
@@ -14,7 +17,7 @@ import { getProgressStore } from '../../progress/use-progress';
 import { QuestionSamples } from '../QuestionSamples';
 import { createLazyComponent, getQuestionModuleIds } from './load-components';
 import { findColumnPastNeighbor } from './PointSlider';
-import { createSampleLesson, sampleQuestions } from './samples';
+import { createSampleLesson, sampleQuestions } from './sample-questions';
 
 (globalThis as { IS_REACT_ACT_ENVIRONMENT?: boolean }).IS_REACT_ACT_ENVIRONMENT = true;
 const registerScenario = scenario.parse(await scenarioLoaders.register()) as Scenario;
@@ -55,17 +58,17 @@ const choose = (text: string | RegExp, within: HTMLElement) => {
   if (!label) throw new Error(`Nothing to choose is called ${text}.`);
   act(() => label.click());
 };
-const getBar = (within: HTMLElement, number: number) =>
-  within.querySelector(`[data-operation="${number}"]`) as SVGGElement;
+const getBar = (within: HTMLElement, operationNumber: number) =>
+  within.querySelector(`[data-operation="${operationNumber}"]`) as SVGGElement;
 const click = (element: Element | null | undefined) =>
   act(() => void element?.dispatchEvent(new MouseEvent('click', { bubbles: true })));
 const getStatus = (card: HTMLElement) =>
   [...card.querySelectorAll('[role=status]')].map((element) => element.textContent).join(' ');
 const getSavedAnswers = () => getProgressStore().getLesson('gallery').answers;
-const slide = (card: HTMLElement, number: number, to: number) =>
+const movePoint = (card: HTMLElement, operationNumber: number, to: number) =>
   act(() => {
     const input = [...card.querySelectorAll<HTMLInputElement>('input[type=range]')].find((element) =>
-      card.querySelector(`label[for="${element.id}"]`)?.textContent?.startsWith(`${number},`),
+      card.querySelector(`label[for="${element.id}"]`)?.textContent?.startsWith(`${operationNumber},`),
     );
     const setValue = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, 'value')?.set;
     setValue?.call(input, String(to));
@@ -123,7 +126,7 @@ describe('StaleReads', () => {
     expect(getSavedAnswers().stale).toEqual([
       {
         answer: { kind: 'stale-reads', reads: [5], none: false },
-        right: true,
+        isCorrect: true,
         hints: 0,
         confidence: 'certain',
       },
@@ -144,7 +147,7 @@ describe('StaleReads', () => {
 });
 
 describe('StrongestModel', () => {
-  const answer = (model: RegExp) => {
+  const submitAnswer = (model: RegExp) => {
     render();
     const card = getQuestion('strongest');
     choose(model, card);
@@ -153,7 +156,7 @@ describe('StrongestModel', () => {
   };
 
   it('marks the offending operation if the answer is too strong', () => {
-    const card = answer(/^Linearizable/);
+    const card = submitAnswer(/^Linearizable/);
     expect(card.dataset.state).toBe('wrong');
     expect(card.textContent).toContain('Not quite: that model is too strong');
     expect(card.textContent).toContain('had B’s read begun before');
@@ -162,7 +165,7 @@ describe('StrongestModel', () => {
   });
 
   it('shows the stronger model and its witness if the answer is too weak', () => {
-    const card = answer(/^PRAM/);
+    const card = submitAnswer(/^PRAM/);
     expect(card.dataset.state).toBe('wrong');
     expect(card.textContent).toMatch(/PRAM is true of it, and so is sequential, which asks for more/);
     expect([...card.querySelectorAll('ol li')].map((li) => li.textContent)).toEqual([
@@ -172,13 +175,13 @@ describe('StrongestModel', () => {
   });
 
   it('explains why the next stronger model fails if the answer is correct', () => {
-    const card = answer(/^Sequential/);
+    const card = submitAnswer(/^Sequential/);
     expect(card.dataset.state).toBe('right');
     expect(card.textContent).toContain('Not linearizable.');
   });
 
   it('rejects “None of these” if a model is satisfied', () => {
-    const card = answer(/^None of these/);
+    const card = submitAnswer(/^None of these/);
     expect(card.textContent).toContain('It satisfies sequential.');
   });
 });
@@ -189,13 +192,13 @@ describe('LinearizationPoints', () => {
     const card = getQuestion('points');
     press('Certain', card);
     expect(getStatus(card)).toContain('Move a point, or say that there is no such placement');
-    slide(card, 1, 100);
-    slide(card, 2, 100);
+    movePoint(card, 1, 100);
+    movePoint(card, 2, 100);
     press('Certain', card);
     expect(card.dataset.state).not.toBe('wrong');
     expect(getStatus(card)).toMatch(/take effect at the same moment/);
-    slide(card, 1, 20);
-    slide(card, 2, 30);
+    movePoint(card, 1, 20);
+    movePoint(card, 2, 30);
     choose(/It never took effect/, card);
     press('Certain', card);
     expect(card.dataset.state).toBe('wrong');
@@ -210,8 +213,8 @@ describe('LinearizationPoints', () => {
     render();
     const card = getQuestion('points');
     choose(/It never took effect/, card);
-    slide(card, 2, 30);
-    slide(card, 1, 130);
+    movePoint(card, 2, 30);
+    movePoint(card, 1, 130);
     press('Certain', card);
     expect(card.dataset.state).toBe('right');
     expect(card.textContent).toContain('One after the other: write 2, read → 2, write 1, read → 1.');
@@ -277,15 +280,15 @@ describe('LazyQuestion', () => {
     const loaded = new Promise<void>((resolve) => {
       finishLoading = resolve;
     });
-    const kind = createLazyComponent(async () => {
+    const lazyComponent = createLazyComponent(async () => {
       await loaded;
       if (!StaleReads) throw new Error('StaleReads was not loaded.');
       return StaleReads;
     });
     return {
       finishLoading,
-      kind,
-      lesson: { ...singleQuestionLesson, questionComponents: { 'stale-reads': kind } },
+      lazyComponent,
+      lesson: { ...singleQuestionLesson, questionComponents: { 'stale-reads': lazyComponent } },
     };
   };
 
@@ -302,7 +305,7 @@ describe('LazyQuestion', () => {
   });
 
   it('replays input made before hydration, without hydration errors', async () => {
-    const { finishLoading, kind, lesson } = deferComponent();
+    const { finishLoading, lazyComponent, lesson } = deferComponent();
     const onRecoverableError = vi.fn();
     await act(async () => {
       root = hydrateRoot(page, <QuestionSamples lesson={lesson} />, { onRecoverableError });
@@ -313,7 +316,7 @@ describe('LazyQuestion', () => {
     expect(card.dataset.state).toBe('unanswered');
     await act(async () => {
       finishLoading();
-      await kind.promise;
+      await lazyComponent.promise;
     });
     await vi.waitFor(async () => {
       await act(async () => {});
@@ -325,16 +328,16 @@ describe('LazyQuestion', () => {
 
   it('retries loading after a failure', async () => {
     let loadCount = 0;
-    const kind = createLazyComponent(() => {
+    const lazyComponent = createLazyComponent(() => {
       loadCount++;
       return Promise.reject(new Error('offline'));
     });
-    kind.load();
-    kind.load();
+    lazyComponent.load();
+    lazyComponent.load();
     expect(loadCount).toBe(1);
     await Promise.resolve();
     await Promise.resolve();
-    kind.load();
+    lazyComponent.load();
     expect(loadCount).toBe(2);
   });
 });
@@ -352,8 +355,8 @@ it('parses the stored answers of every lazy question kind', () => {
     { kind: 'steps', blanks: { '2 vote': 'S5' } },
   ];
   const parseAnswers = (rawAnswers: unknown[]) => {
-    const q = rawAnswers.map((answer) => ({ answer, right: true, hints: 0 }));
-    return parseProgress(JSON.stringify({ version: 2, lessons: { cap: { answers: { q } } } }));
+    const attempts = rawAnswers.map((answer) => ({ answer, isCorrect: true, hints: 0 }));
+    return parseProgress(JSON.stringify({ version: 3, lessons: { cap: { answers: { q: attempts } } } }));
   };
   expect(parseAnswers(answers)).toMatchObject({
     invalidPaths: [],

@@ -52,8 +52,8 @@ export async function loadQuestionComponents(questions: readonly Question[]): Pr
     (kind) => [kind, createLazyComponent(loaders[kind] as () => Promise<QuestionComponent>)] as const,
   );
   if (!isAwaitingHydration()) {
-    for (const [, kind] of entries) kind.load();
-    await Promise.all(entries.map(([, kind]) => kind.promise));
+    for (const [, component] of entries) component.load();
+    await Promise.all(entries.map(([, component]) => component.promise));
   }
   return Object.fromEntries(entries);
 }

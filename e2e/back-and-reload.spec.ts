@@ -1,0 +1,84 @@
+// Back and reload bring each tool back as the user left it.
+
+import { button, getByPart, goTo, timeSlider, waitForPage, watchClipboard } from './support/actions';
+import { expect, type Page, test } from './support/fixtures';
+import { modelButton, openHistoryLab, operationBar } from './support/history-lab';
+
+async function leaveAndGoBack(page: Page): Promise<void> {
+  await page.getByRole('link', { name: 'Course', exact: true }).first().click();
+  await expect(page).toHaveTitle(/course/i);
+  await page.goBack();
+}
+
+async function reload(page: Page): Promise<void> {
+  await page.reload();
+  await waitForPage(page);
+}
+
+for (const [name, restorePage] of Object.entries({ Back: leaveAndGoBack, reload })) {
+  test(`${name} restores the lab's scenario, settings, faults and position`, {
+    tag: ['@smoke', '@firefox'],
+  }, async ({ page }) => {
+    await page.goto('lab/#scenario=two-phase-commit');
+    await waitForPage(page);
+    await page.getByRole('figure', { name: 'All of them, or none' }).waitFor();
+    await page.getByLabel('Scenario', { exact: true }).selectOption('raft');
+    const figure = page.getByRole('figure', { name: 'Raft on five servers' });
+    const setting = getByPart(page, 'primary-controls').getByRole('slider').first();
+    await figure.waitFor();
+    await setting.press('ArrowRight');
+    await goTo(figure, 100_000);
+    await button(figure, /^Cut the link between/)
+      .first()
+      .press('Enter');
+    await goTo(figure, 400_000);
+    await expect(timeSlider(figure)).toHaveAttribute('aria-valuetext', /400/);
+    const value = await setting.inputValue();
+
+    await restorePage(page);
+    await expect(button(figure, /^Repair the link between/)).toHaveCount(1);
+    await expect(timeSlider(figure)).toHaveAttribute('aria-valuetext', /400/);
+    await expect(setting).toHaveValue(value);
+  });
+
+  test(`${name} restores a fault that is the only change in the lab`, async ({ page }) => {
+    await page.goto('lab/');
+    await waitForPage(page);
+    await button(page, /^Cut the link between/)
+      .first()
+      .press('Enter');
+    await restorePage(page);
+    await expect(button(page, /^Repair the link between/)).toHaveCount(1);
+  });
+
+  test(`${name} restores the chaos search and its result`, async ({ page }) => {
+    await page.goto('chaos/');
+    await waitForPage(page);
+    await page.getByLabel('System', { exact: true }).selectOption('two-phase-commit');
+    await page.getByLabel('Built').selectOption({ label: 'wrong: forgets' });
+    await button(page, 'Search for a run that breaks it').click();
+    const verdict = getByPart(page, 'counterexample').locator('[data-part=verdict]').first();
+    const text = await verdict.innerText();
+
+    await restorePage(page);
+    await expect(verdict).toHaveText(text, { useInnerText: true });
+    await expect(page.getByLabel('Built')).toHaveValue('forgets');
+  });
+
+  test(`${name} restores a history from a link and the selected model`, async ({ page }) => {
+    const readClipboard = await watchClipboard(page);
+    await openHistoryLab(page);
+    const count = await operationBar(page, /./).count();
+    await button(page, 'Copy a link').click();
+    await expect.poll(readClipboard).toContain('#h=');
+    await button(page, 'Add operation').click();
+    await expect(operationBar(page, /./)).toHaveCount(count + 1);
+    await page.goto(await readClipboard());
+    await expect(operationBar(page, /./)).toHaveCount(count);
+    await modelButton(page, 'sequential').click();
+
+    await restorePage(page);
+    await expect(modelButton(page, 'sequential')).toHaveAttribute('aria-pressed', 'true');
+    await expect(operationBar(page, /./)).toHaveCount(count);
+  });
+}

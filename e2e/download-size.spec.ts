@@ -1,0 +1,70 @@
+// Download budgets, measured on what a browser really requests. Sizes are in kB (1,000 bytes) after gzip.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { encodeResponseBody } from '../src/tooling/scripts/serve.mjs';
+import { waitForPage, waitForShell } from './support/actions';
+import { expect, test } from './support/fixtures';
+import { lessonSlugs } from './support/lesson-slugs';
+
+const BUDGET_KB = {
+  initialScripts: 160,
+  allScripts: 400,
+  fonts: 180,
+  preloadedFonts: 90,
+  offline: 1550 + 5 * lessonSlugs.length,
+};
+
+const dist = fileURLToPath(new URL('../dist/', import.meta.url));
+
+function expectWithinBudget(budget: keyof typeof BUDGET_KB, paths: string[]): number {
+  const sizeKb =
+    paths.reduce((sum, path) => sum + encodeResponseBody(join(dist, path)).body.length, 0) / 1000;
+  test.info().annotations.push({ type: budget, description: `${sizeKb} kB` });
+  expect(sizeKb, `${budget} were measured`).toBeGreaterThan(0);
+  expect.soft(sizeKb, budget).toBeLessThanOrEqual(BUDGET_KB[budget]);
+  return sizeKb;
+}
+
+test.use({ viewport: { width: 390, height: 844 } });
+
+for (const slug of [null, ...lessonSlugs]) {
+  test(`${slug ? `lesson ${slug}` : 'home'}: downloads fit the budget`, { tag: '@size' }, async ({
+    page,
+    baseURL,
+  }) => {
+    const toPath = (url: string) => url.slice(baseURL?.length);
+    const paths = new Set<string>();
+    page.on('requestfinished', (request) => paths.add(toPath(request.url())));
+    const getDownloads = (extension: string) => [...paths].filter((path) => path.endsWith(extension));
+
+    await page.goto(slug ? `learn/${slug}/` : '');
+    await waitForShell(page);
+    await page.waitForLoadState('networkidle');
+    const initialKb = expectWithinBudget('initialScripts', getDownloads('.js'));
+    await waitForPage(page);
+    await page.waitForLoadState('networkidle');
+    expect(expectWithinBudget('allScripts', getDownloads('.js'))).toBeGreaterThan(initialKb);
+    expectWithinBudget('fonts', getDownloads('.woff2'));
+    const preloads = await page
+      .locator('link[rel=preload][as=font]')
+      .evaluateAll((links: HTMLLinkElement[]) => links.map(({ href }) => href));
+    expectWithinBudget('preloadedFonts', preloads.map(toPath));
+  });
+}
+
+test('the offline cache fits the budget', { tag: '@size' }, () => {
+  const entries = [...readFileSync(join(dist, 'sw.js'), 'utf8').matchAll(/url:"([^"]+)"/g)];
+  expectWithinBudget(
+    'offline',
+    entries.map(([, path = '']) => path),
+  );
+});
+
+test('a protocol is bundled once for the page and once for workers', { tag: '@smoke' }, () => {
+  const assets = join(dist, 'assets');
+  const copies = readdirSync(assets).filter((name) =>
+    readFileSync(join(assets, name)).includes('The lock service is a single server.'),
+  );
+  expect(copies).toHaveLength(2);
+});

@@ -1,0 +1,156 @@
+/**
+ * Collects and validates the distinct variants that a lesson uses. Each is labeled with its first use, for
+ * error messages.
+ */
+
+import type { Scenario, Variant } from '#/scenario/schema/scenario';
+import { canonicalJson } from '#/sim';
+import { createPartitionVariant } from '../grading/place-partition';
+import { createTuneVariant } from '../grading/tune';
+import type { LessonData } from '../schema/lesson';
+import type { Question, Sides } from '../schema/quiz';
+
+export interface LabeledVariant {
+  readonly label: string;
+  readonly variant: Variant;
+}
+
+function getQuestionVariants(question: Question, scenario: Scenario): readonly LabeledVariant[] {
+  const withLabel = (suffix: string, variant: Variant): LabeledVariant => ({
+    label: `${question.id}${suffix}`,
+    variant,
+  });
+  if (question.kind === 'fill-clocks') return [];
+  if ('subject' in question) return 'run' in question.subject ? [withLabel('', question.subject.run)] : [];
+  const variants = [withLabel('', question.variant)];
+  switch (question.kind) {
+    case 'predict':
+      for (const { id, counterfactual } of question.options) {
+        if (counterfactual && 'variant' in counterfactual)
+          variants.push(withLabel(`, option ${id}`, counterfactual.variant));
+      }
+      return variants;
+    case 'diagnose':
+      return [
+        ...variants,
+        ...question.candidates.map(({ id, variant }) => withLabel(`, candidate ${id}`, variant)),
+      ];
+    case 'adversary':
+      variants.push(withLabel(', solution', question.solution));
+      return [
+        ...variants,
+        ...question.nearMisses.map((nearMiss, i) => withLabel(`, near miss ${i + 1}`, nearMiss)),
+      ];
+    case 'place-partition': {
+      const withPartition = (suffix: string, sides: Sides) =>
+        withLabel(suffix, createPartitionVariant(question, scenario, sides));
+      variants.push(withPartition(', solution', question.solution));
+      return [
+        ...variants,
+        ...question.nearMisses.map(({ sides }, i) => withPartition(`, near miss ${i + 1}`, sides)),
+      ];
+    }
+    case 'fill-log':
+      for (const [i, { counterfactual }] of question.nearMisses.entries()) {
+        if ('variant' in counterfactual)
+          variants.push(withLabel(`, near miss ${i + 1}`, counterfactual.variant));
+      }
+      return variants;
+    case 'predict-chart':
+      return [...variants, ...question.options.map(({ id, variant }) => withLabel(`, chart ${id}`, variant))];
+    case 'tune':
+      variants.push(withLabel(', solution', createTuneVariant(question, question.solution)));
+      return [
+        ...variants,
+        ...question.nearMisses.map(({ knobs }, i) =>
+          withLabel(`, near miss ${i + 1}`, createTuneVariant(question, knobs)),
+        ),
+      ];
+    case 'order':
+      return variants;
+  }
+}
+
+/** Returns the variants of the lesson's main scenario, or those of `extraScenario` if given. */
+export function collectVariants(data: LessonData, extraScenario?: string): readonly LabeledVariant[] {
+  return deduplicate(
+    extraScenario === undefined ? getMainVariants(data) : getExtraScenarioVariants(data, extraScenario),
+  );
+}
+
+function getExtraScenarioVariants(data: LessonData, extraScenario: string): readonly LabeledVariant[] {
+  const { claims, scenario } = data;
+  const variants: LabeledVariant[] = [{ label: extraScenario, variant: {} }];
+  for (const claim of claims) {
+    if (claim.kind === 'run' && claim.extraScenario === extraScenario)
+      variants.push({ label: claim.id, variant: claim.variant });
+  }
+  for (const question of data.quiz) {
+    if ('extraScenario' in question && question.extraScenario === extraScenario)
+      variants.push(...getQuestionVariants(question, scenario));
+  }
+  return variants;
+}
+
+const usesMainScenario = (item: object): boolean =>
+  !('extraScenario' in item) || item.extraScenario === undefined;
+
+function getMainVariants(data: LessonData): readonly LabeledVariant[] {
+  const variants: LabeledVariant[] = [{ label: 'the scenario itself', variant: {} }];
+  variants.push({ label: 'the story', variant: data.story.variant });
+  for (const claim of data.claims) {
+    if (claim.kind === 'run' && usesMainScenario(claim))
+      variants.push({ label: claim.id, variant: claim.variant });
+    if (claim.kind === 'indistinguishable') {
+      variants.push({ label: `${claim.id}, left`, variant: claim.left });
+      variants.push({ label: `${claim.id}, right`, variant: claim.right });
+    }
+    if (claim.kind !== 'reachable') continue;
+    for (const [name, variant] of Object.entries(claim.outcomes)) {
+      variants.push({ label: `${claim.id}, "${name}"`, variant });
+    }
+  }
+  for (const question of [data.prediction, ...data.quiz].filter(usesMainScenario)) {
+    variants.push(...getQuestionVariants(question, data.scenario));
+  }
+  if (data.challenge.start)
+    variants.push({ label: 'the start of the challenge', variant: data.challenge.start });
+  data.challenge.solution.forEach((variant, i) => {
+    variants.push({ label: `solution ${i + 1} of the challenge`, variant });
+  });
+  data.challenge.nearMisses.forEach(({ variant }, i) => {
+    variants.push({ label: `near miss ${i + 1} of the challenge`, variant });
+  });
+  for (const [name, variant] of Object.entries(data.figures ?? {}))
+    variants.push({ label: `figure ${name}`, variant });
+  for (const [name, { left, right }] of Object.entries(data.comparisons ?? {})) {
+    variants.push(
+      { label: `comparison ${name}, left`, variant: left },
+      { label: `comparison ${name}, right`, variant: right },
+    );
+  }
+  return variants;
+}
+
+function deduplicate(variants: readonly LabeledVariant[]): readonly LabeledVariant[] {
+  const seen = new Set<string>();
+  return variants.filter(({ variant }) => {
+    const text = canonicalJson(variant);
+    return !seen.has(text) && seen.add(text);
+  });
+}
+
+/** Runs `validate` on each variant and returns its messages and exceptions, prefixed with the variant's label. */
+export const validateEach = (
+  variants: readonly LabeledVariant[],
+  validate: (variant: Variant) => string | null,
+): string[] =>
+  variants.flatMap(({ label, variant }) => {
+    let message: string | null;
+    try {
+      message = validate(variant);
+    } catch (error) {
+      message = error instanceof Error ? error.message : String(error);
+    }
+    return message === null ? [] : [`${label}: ${message}`];
+  });

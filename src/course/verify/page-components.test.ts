@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import { type LessonData, lessonData } from '../schema/lesson';
+import { smallLesson } from '../small-lesson.fixture';
+import { verifyPage } from './page-components';
+
+const data: LessonData = lessonData.parse(smallLesson);
+const [claim] = data.claims;
+const verifyUsage = (component: string, attributes: Record<string, string> = {}) =>
+  verifyPage([{ component, attributes, line: 7 }], data);
+
+it.each([
+  ['Intro', {}],
+  ['Claims', {}],
+  ['Claims', { only: `${claim?.id}, ${claim?.id}` }],
+  ['Chip', { kind: 'receipt' }],
+  ['Chip', { kind: 'dropped' }],
+])('accepts <%s> with %j', (component, attributes) => {
+  expect(verifyUsage(component, attributes).verdict).toBe('passed');
+});
+
+it.each([
+  ['Reconcile', {}, 'there is no <Reconcile>.'],
+  ['constructor', {}, 'there is no <constructor>.'],
+  ['Claims', { only: `${claim?.id}, another` }, '<Claims only="another"> refers to an unknown name.'],
+  ['Comparison', { name: 'retyr' }, '<Comparison name="retyr"> refers to an unknown name.'],
+  ['Variant', { name: 'calm' }, '<Variant name="calm"> refers to an unknown name.'],
+  ['Comparison', {}, '<Comparison> has no name="…".'],
+  ['Grid', { claim: `${claim?.id}` }, 'refers to an unknown name. There are: none.'],
+  ['Chip', { kind: 'lost' }, '<Chip kind="lost"> refers to an unknown name.'],
+])('rejects <%s> with %j and reports the line', (component, attributes, expected) => {
+  const { verdict, detail } = verifyUsage(component, attributes);
+  expect(verdict).toBe('failed');
+  expect(detail).toContain('Line 7: ');
+  expect(detail).toContain(expected);
+});

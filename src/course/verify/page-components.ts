@@ -1,0 +1,89 @@
+/** Verifies that every component on a lesson's page exists, and that its attributes refer to the lesson's data. */
+
+import { formatSuggestion } from '#/sim';
+import type { LessonData } from '../schema/lesson';
+import { failIfAny, type Verdict } from './verdict';
+
+/** A component as it appears in `lesson.mdx`. */
+export interface ComponentUsage {
+  readonly component: string;
+  readonly attributes: Readonly<Record<string, string>>;
+  readonly line: number;
+}
+
+/** The legend symbols that every figure has, in addition to the scenario's message kinds. */
+const symbolNames = [
+  'dropped',
+  'held',
+  'duplicate',
+  'timer',
+  'timeout',
+  'written',
+  'crashed',
+  'paused',
+  'leader',
+  'candidate',
+  'follower',
+  'partition',
+  'operation',
+  'unknown',
+  'stale',
+] as const;
+export type SymbolName = (typeof symbolNames)[number];
+
+type GetNames = (data: LessonData) => readonly string[];
+
+/**
+ * The available components. An attribute that refers to lesson data maps to a function that returns its valid
+ * values.
+ */
+const components = {
+  Intro: {},
+  Prediction: {},
+  Story: {},
+  Chip: { kind: ({ scenario }) => [...Object.keys(scenario.kinds), ...symbolNames] },
+  Term: {},
+  Claims: { only: ({ claims }) => claims.map(({ id }) => id) },
+  Comparison: { name: ({ comparisons }) => Object.keys(comparisons ?? {}) },
+  Variant: { name: ({ figures }) => Object.keys(figures ?? {}) },
+  Challenge: {},
+  Grid: { claim: ({ claims }) => claims.flatMap(({ kind, id }) => (kind === 'grid' ? [id] : [])) },
+  Checklist: {},
+  Pitfalls: {},
+  Limitations: {},
+  Quiz: {},
+  Sources: {},
+} satisfies Readonly<Record<string, Readonly<Record<string, GetNames>>>>;
+export type PageComponentName = keyof typeof components;
+
+/** Without this attribute, the component shows everything. */
+const OPTIONAL_ATTRIBUTE = 'only';
+
+export function verifyPage(usages: readonly ComponentUsage[], data: LessonData): Verdict {
+  const errors = usages.flatMap((usage) =>
+    validateUsage(usage, data).map((error) => `Line ${usage.line}: ${error}`),
+  );
+  return failIfAny(errors, `The page uses ${usages.length} components, and all their references resolve.`);
+}
+
+function validateUsage({ component, attributes }: ComponentUsage, data: LessonData): readonly string[] {
+  if (!Object.hasOwn(components, component)) {
+    return [`there is no <${component}>.${formatSuggestion(component, Object.keys(components))}`];
+  }
+  const references: Readonly<Record<string, GetNames>> = components[component as PageComponentName];
+  return Object.entries(references).flatMap(([attribute, getNames]) => {
+    const value = attributes[attribute];
+    if (value === undefined) {
+      return attribute === OPTIONAL_ATTRIBUTE ? [] : [`<${component}> has no ${attribute}="…".`];
+    }
+    const validNames = getNames(data);
+    return value
+      .split(',')
+      .map((name) => name.trim())
+      .filter((name) => !validNames.includes(name))
+      .map(
+        (name) =>
+          `<${component} ${attribute}="${name}"> refers to an unknown name.${formatSuggestion(name, validNames)}`,
+      );
+  });
+}

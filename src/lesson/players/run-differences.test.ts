@@ -1,0 +1,46 @@
+/** Checks, using the lessons' data, that a figure calls two runs the same only if their result texts agree. */
+
+import { expect, it } from 'vitest';
+import type { LessonData } from '#/course/schema/lesson';
+import { nullTicker, Player, PlayerPair } from '#/player';
+import { loadProtocol } from '#/scenario/protocol';
+import { scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import type { NodeId } from '#/sim';
+
+const scenarios = import.meta.glob<{ default: unknown }>('/lessons/*/scenario.ts', { eager: true });
+const lessons = import.meta.glob<Pick<LessonData, 'comparisons'>>('/lessons/*/lesson.ts', { eager: true });
+
+async function createLessonPlayer(folder: string, variant: Variant): Promise<Player> {
+  const scenario = schema.parse(scenarios[`/lessons/${folder}/scenario.ts`]?.default);
+  return new Player({ scenario, module: await loadProtocol(scenario.protocol), variant, ticker: nullTicker });
+}
+
+const pairs = Object.entries(lessons).flatMap(([path, { comparisons = {} }]) =>
+  Object.values(comparisons).map((pair) => [path.split('/')[2] as string, pair] as const),
+);
+
+it.each(pairs)('in %s, compared runs have the same result until they diverge', async (folder, pair) => {
+  const comparison = new PlayerPair(
+    await createLessonPlayer(folder, pair.left),
+    await createLessonPlayer(folder, pair.right),
+  );
+  comparison.seek(comparison.combined.timeScale().end);
+  const divergenceUs = comparison.findFirstDifference() ?? 0;
+  for (let atUs = divergenceUs - 1; atUs > 0; atUs -= Math.ceil(divergenceUs / 10)) {
+    comparison.seek(atUs);
+    expect(comparison.left.result(false)?.text, `at ${atUs} µs`).toBe(comparison.right.result(false)?.text);
+  }
+});
+
+it('treats a knob that only affects cost as a change', async () => {
+  const player = await createLessonPlayer('08-transport-is-free', {});
+  const { id } = player.scenario.knobs.find(({ label }) => label === 'Answer') ?? { id: '' };
+  expect(player.setKnobs({ [id]: 2 })).toBeNull();
+  expect(player.store.getState().noEffect).toBe(false);
+  player.setKnobs({ [id]: 2 });
+  expect(player.store.getState().noEffect).toBe(true);
+  expect(
+    player.dispatch({ verb: 'crash', node: player.view().nodes[0]?.id as NodeId, disk: 'kept' }),
+  ).toBeNull();
+  expect(player.store.getState().noEffect, 'a fault resets noEffect').toBe(false);
+});

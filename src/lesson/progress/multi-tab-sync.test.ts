@@ -1,0 +1,133 @@
+/** Concurrent writes from several tabs must converge without losing data. */
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import type { SavedRun } from './answer';
+import { deliverAllEvents, FakeBrowser } from './fake-browser.fixture';
+import { emptyLessonProgress } from './progress';
+
+const createPrediction = (option: string) => ({ option, confidence: 'certain' }) as const;
+const createRun = (at: number): SavedRun => ({
+  steps: [{ index: 0, at, command: { verb: 'pause', node: 'browser' } as never }],
+});
+
+describe('two tabs', () => {
+  const openTwoTabs = async () => {
+    const browser = new FakeBrowser();
+    return { browser, tabA: await browser.open(), tabB: await browser.open() };
+  };
+
+  it('merge their changes and agree on one prediction', async () => {
+    const { browser, tabA, tabB } = await openTwoTabs();
+    tabA.update('neither', (lesson) => ({ ...lesson, prediction: createPrediction('none') }));
+    tabB.update('neither', (lesson) => ({
+      ...lesson,
+      storyStepsSeen: 2,
+      prediction: createPrediction('once'),
+    }));
+    await deliverAllEvents([tabA, tabB]);
+    const pages = [tabA, tabB, await browser.open()];
+    for (const page of pages) expect(page.getLesson('neither').storyStepsSeen).toBe(2);
+    expect(new Set(pages.map((page) => page.getLesson('neither').prediction?.option)).size).toBe(1);
+  });
+
+  it('keep both sides of concurrent writes', async () => {
+    const { browser, tabA, tabB } = await openTwoTabs();
+    tabA.saveRun('cap', createRun(1));
+    tabB.saveRun('cap', createRun(2));
+    tabA.update('cap', (lesson) => ({ ...lesson, storyStepsSeen: 1 }));
+    tabB.update('clocks', (lesson) => ({ ...lesson, isStoryFinished: true }));
+    await deliverAllEvents([tabA, tabB]);
+    const { progress } = (await browser.open()).store.getState();
+    expect(progress.runs.cap).toHaveLength(2);
+    expect(progress.lessons.clocks?.isStoryFinished).toBe(true);
+  });
+
+  it('both reset, even if one wrote before it saw the reset', async () => {
+    const { browser, tabA, tabB } = await openTwoTabs();
+    tabA.update('neither', (lesson) => ({ ...lesson, prediction: createPrediction('none') }));
+    await deliverAllEvents([tabA, tabB]);
+    tabA.reset();
+    tabB.update('cap', (lesson) => ({ ...lesson, isStoryFinished: true }));
+    await deliverAllEvents([tabA, tabB]);
+    tabA.update('clocks', (lesson) => ({ ...lesson, isStoryFinished: true }));
+    await deliverAllEvents([tabA, tabB]);
+    for (const page of [tabA, tabB, await browser.open()]) {
+      expect(page.getLesson('neither')).toEqual(emptyLessonProgress);
+      expect(page.getLesson('clocks').isStoryFinished).toBe(true);
+    }
+  });
+
+  it('both delete their runs', async () => {
+    const { browser, tabA, tabB } = await openTwoTabs();
+    tabA.saveRun('cap', createRun(1));
+    await deliverAllEvents([tabA, tabB]);
+    tabB.deleteRuns();
+    await deliverAllEvents([tabA, tabB]);
+    tabA.saveRun('cap', createRun(2));
+    expect((await browser.open()).store.getState().progress.runs.cap).toHaveLength(1);
+  });
+});
+
+type Tab = Awaited<ReturnType<FakeBrowser['open']>>;
+
+/** Each action returns an invariant that must hold in every tab afterwards. */
+const actions: readonly ((tab: Tab, seed: number) => (tab: Tab) => boolean)[] = [
+  (tab, seed) => {
+    tab.update(`l${seed % 3}`, (lesson) => ({
+      ...lesson,
+      storyStepsSeen: Math.max(lesson.storyStepsSeen, seed),
+    }));
+    return (otherTab) => otherTab.getLesson(`l${seed % 3}`).storyStepsSeen >= seed;
+  },
+  (tab, seed) => {
+    const answer = { kind: 'predict', option: `o${seed}` } as const;
+    const id = `q${seed % 4}`;
+    tab.update('quiz', (lesson) => ({
+      ...lesson,
+      answers: {
+        ...lesson.answers,
+        [id]: [...(lesson.answers[id] ?? []), { answer, isCorrect: true, hints: 0 }],
+      },
+    }));
+    return (otherTab) => JSON.stringify(otherTab.getLesson('quiz').answers[id]).includes(`"o${seed}"`);
+  },
+  (tab, seed) => {
+    tab.saveRun('cap', createRun(seed));
+    return (otherTab) =>
+      otherTab.store.getState().progress.runs.cap?.some(({ steps }) => steps[0]?.at === seed) ?? false;
+  },
+  (tab, seed) => {
+    tab.saveRun('cap', { ...createRun(seed), knobs: { loss: seed % 2 } });
+    return () => true;
+  },
+  (tab, seed) => {
+    tab.update('done', (lesson) => ({ ...lesson, isDone: true, storyStepsSeen: seed }));
+    return (otherTab) => otherTab.getLesson('done').isDone;
+  },
+];
+
+it('converges on all changes, for any interleaving of actions and storage events', async () => {
+  const action = fc.record({
+    tab: fc.nat(2),
+    action: fc.nat(actions.length - 1),
+    n: fc.nat(7),
+    deliveries: fc.nat(3),
+  });
+  await fc.assert(
+    fc.asyncProperty(fc.array(action, { maxLength: 25 }), async (steps) => {
+      const browser = new FakeBrowser();
+      const tabs = [await browser.open(), await browser.open(), await browser.open()];
+      const invariants: ((tab: Tab) => boolean)[] = [];
+      for (const { tab, action: actionIndex, n: seed, deliveries } of steps) {
+        const page = tabs[tab] as Tab;
+        invariants.push((actions[actionIndex] as (typeof actions)[0])(page, seed));
+        for (let i = 0; i < deliveries; i++) await page.deliverEvent();
+      }
+      await deliverAllEvents(tabs);
+      const pages = [...tabs, await browser.open()];
+      expect(new Set(pages.map((page) => page.exportJson())).size).toBe(1);
+      for (const page of pages) expect(invariants.filter((invariant) => !invariant(page))).toEqual([]);
+    }),
+    { numRuns: 300 },
+  );
+});

@@ -1,0 +1,94 @@
+/**
+ * Runs the catalogue's standalone scenarios on their protocols, and checks that they are valid and have the
+ * expected results.
+ */
+
+import { expect, it } from 'vitest';
+import cascading from '#/catalogue/cascade/scenarios/cascading';
+import home from '#/catalogue/failure-detector/scenarios/home';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import bank from '#/catalogue/register/scenarios/bank';
+import register from '#/catalogue/register/scenarios/register';
+import call from '#/catalogue/rpc/scenarios/call';
+import service from '#/catalogue/service/scenarios/service';
+import { validateScenario } from '#/course/validate';
+import { exploreScenario } from '#/scenario/explore';
+import { runToEnd } from '#/scenario/finished-run';
+import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario as schema } from '#/scenario/schema/scenario';
+
+const parse = (data: unknown): Scenario => schema.parse(data);
+
+it('registers each scenario under its own name', async () => {
+  for (const [name, load] of Object.entries(scenarioLoaders)) {
+    expect(parse(await load()).name).toBe(name);
+  }
+});
+
+it.each([
+  ['home', home],
+  ['call', call],
+  ['register', register],
+  ['bank', bank],
+  ['service', service],
+  ['cascading', cascading],
+])('%s is a valid scenario', async (name, data) => {
+  const scenario = parse(data);
+  expect(scenario.name).toBe(name);
+  expect(validateScenario(scenario, await loadProtocol(scenario.protocol))).toEqual([]);
+});
+
+it.each([
+  ['register', register],
+  ['bank', bank],
+])('%s defines a style for every message kind that is sent under any replication policy', async (_, data) => {
+  const scenario = parse(data);
+  const module = await loadProtocol(scenario.protocol);
+  for (const policy of module.choices.policy ?? []) {
+    const { trace } = runToEnd(scenario, module, { knobs: { policy } });
+    const sentKinds = new Set(trace.flatMap((entry) => (entry.type === 'sent' ? [entry.kind] : [])));
+    expect([...sentKinds].filter((kind) => !Object.hasOwn(scenario.kinds, kind))).toEqual([]);
+  }
+});
+
+it.each(['cut', 'crash', 'slow'])(
+  'home: node A observes the same events under the fault %s as under a cut link',
+  async (id) => {
+    const scenario = parse(home);
+    const module = await loadProtocol('failure-detector');
+    const observeFromA = (variant: Parameters<typeof runToEnd>[2]) => {
+      const { trace, view } = runToEnd(scenario, module, variant);
+      const events = trace.flatMap((e) =>
+        e.node === 'A' && e.type !== 'command' ? [`${e.at} ${e.type}`] : [],
+      );
+      return { label: view.nodes[0]?.label, events };
+    };
+    const observeWithAction = (name: string) => {
+      const command = scenario.actions.find((action) => action.id === name)?.command as never;
+      return observeFromA({ script: [{ at: 40_000, command }] });
+    };
+    expect(observeFromA({}).label).toBe('heard “yes”');
+    expect(observeWithAction(id).label).toBe('hears nothing');
+    expect(observeWithAction(id)).toEqual(observeWithAction('cut'));
+  },
+);
+
+it('call: is explored completely within its bounds', async () => {
+  const result = exploreScenario(parse(call), await loadProtocol('rpc'), { properties: call.checks });
+  expect(result.complete).toBe(true);
+  expect(result.violations).toEqual({});
+});
+
+it.each([
+  ['register', register, 'linearizable'],
+  ['bank', bank, 'nobody overdraws'],
+])('%s: is explored completely and violates the expected property', async (_, data, property) => {
+  const scenario = parse(data);
+  const result = exploreScenario(scenario, await loadProtocol(scenario.protocol), {
+    properties: [property],
+    variant: { params: { followerReads: true, policy: scenario.name === 'bank' ? 'available' : 'leader' } },
+  });
+  expect(result.complete).toBe(true);
+  expect(result.states).toBeLessThan(5000);
+  expect(Object.keys(result.violations)).toEqual([property]);
+});

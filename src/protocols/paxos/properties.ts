@@ -1,0 +1,57 @@
+/** The safety properties of consensus, based on which proposals a majority of acceptors has accepted. */
+
+import type { View } from '#/sim';
+import type { ProtocolModule } from '../module';
+import { getNodeDisk, getRoleStates } from '../selectors';
+import { getAcceptedProposals } from './acceptor';
+import type { ProposerState } from './proposer';
+import type { Proposal } from './types';
+
+/** Returns the proposals accepted by a majority, in ballot order. No single node can observe this. */
+function getChosenProposals({ nodes }: View): readonly Proposal[] {
+  const acceptors = nodes.filter(({ role }) => role === 'acceptor');
+  const tally = new Map<number, Proposal & { votes: number }>();
+  for (const acceptor of acceptors)
+    for (const { n, value } of getAcceptedProposals(getNodeDisk(acceptor)))
+      tally.set(n, { n, value, votes: (tally.get(n)?.votes ?? 0) + 1 });
+  return [...tally.values()].filter(({ votes }) => votes * 2 > acceptors.length).sort((a, b) => a.n - b.n);
+}
+
+/** Returns the first chosen proposal, and the first later one with a different value (a violation), if any. */
+export function getFirstAndConflicting(view: View): readonly [Proposal | undefined, Proposal | undefined] {
+  const [first, ...later] = getChosenProposals(view);
+  return [first, later.find(({ value }) => value !== first?.value)];
+}
+
+const getLearnedValues = (view: View): readonly string[] =>
+  getRoleStates<ProposerState>(view, 'proposer').flatMap(({ learned }) =>
+    learned === null ? [] : [learned],
+  );
+
+export const properties: ProtocolModule['properties'] = {
+  'one value is chosen': {
+    description: 'Only a single value is ever chosen.',
+    isInvariant: true,
+    holds: (view) => getFirstAndConflicting(view)[1] === undefined,
+    explainViolation(view) {
+      const [first, conflicting] = getFirstAndConflicting(view);
+      if (!first || !conflicting) return null;
+      return `“${first.value}” was chosen as proposal ${first.n}, and “${conflicting.value}” as proposal ${conflicting.n}.`;
+    },
+  },
+  'only a chosen value is learned': {
+    description: 'A proposer says that a value is chosen only if it is.',
+    isInvariant: true,
+    holds(view) {
+      const learned = getLearnedValues(view);
+      if (learned.length === 0) return true;
+      const chosen = getChosenProposals(view).map(({ value }) => value);
+      return learned.every((value) => chosen.includes(value));
+    },
+    explainViolation(view) {
+      const chosen = getChosenProposals(view).map(({ value }) => value);
+      const unchosen = getLearnedValues(view).find((value) => !chosen.includes(value));
+      return unchosen === undefined ? null : `A proposer says that “${unchosen}” is chosen, and it isn’t.`;
+    },
+  },
+};

@@ -1,0 +1,38 @@
+import { describe, expect, it, vi } from 'vitest';
+import threeServers from '#/catalogue/raft/scenarios/raft-three';
+import { exploreScenario } from '#/scenario/explore';
+import { scenario as schema } from '#/scenario/schema/scenario';
+import { raft } from './index';
+import type { MutantName } from './mutant-names';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+const goal = 'a leader can still be elected';
+const servers = ['S1', 'S2', 'S3'];
+/** Each server has voted for itself in term 1, and one more election may start. */
+const splitVote = schema.parse({
+  ...threeServers,
+  durable: {
+    ...threeServers.durable,
+    ...Object.fromEntries(servers.map((id) => [id, { 'term and vote': { currentTerm: 1, votedFor: id } }])),
+  },
+});
+
+const exploreGoal = (mutant: MutantName | 'none') =>
+  exploreScenario(splitVote, raft, {
+    variant: { params: { mutant, maxTerm: 2 }, workload: [] },
+    goals: [goal],
+  });
+
+describe('after a three-way split vote', () => {
+  it('a leader can be elected in the next term', () => {
+    const { complete, goals } = exploreGoal('none');
+    expect(complete).toBe(true);
+    expect(goals[goal]).toMatchObject({ holds: true, checked: 1 });
+  });
+  it('no leader can be elected if servers keep their votes across terms', () => {
+    const { complete, goals } = exploreGoal('keeps-its-vote');
+    expect(complete).toBe(true);
+    expect(goals[goal]).toMatchObject({ holds: false, checked: 1, stuck: 1, path: [] });
+  });
+});

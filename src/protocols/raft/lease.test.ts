@@ -1,0 +1,34 @@
+import { describe, expect, it } from 'vitest';
+import { safetyProperties } from '#/catalogue/raft/defaults';
+import lease from '#/catalogue/raft/scenarios/raft-lease';
+import { checkHistory } from '#/checkers';
+import { runToEnd } from '#/scenario/finished-run';
+import { buildHistory } from '#/scenario/history';
+import { scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { raft } from './index';
+
+describe('lease reads', () => {
+  const scenario = schema.parse(lease);
+  const checkLinearizability = (variant: Variant) => {
+    const history = buildHistory('lease', runToEnd(scenario, raft, variant).operations, raft);
+    return history && checkHistory(history, 'cas-register', 'linearizable').verdict;
+  };
+  const withDrift = (driftPpm: number) => ({
+    script: [{ at: 850_000, command: { verb: 'clock', node: 'S1', driftPpm } as never }],
+  });
+  it('are linearizable while drift is within the bound', () => {
+    expect(checkLinearizability({})).toBe('ok');
+    expect(checkLinearizability(withDrift(-10_000))).toBe('ok');
+    expect(checkLinearizability(withDrift(10_000))).toBe('ok');
+  });
+  it('are stale when the leader’s clock is slower than the bound', () => {
+    expect(checkLinearizability(withDrift(-500_000))).toBe('violated');
+    // Only reads are affected: the log's safety properties still hold.
+    const { view } = runToEnd(scenario, raft, withDrift(-500_000));
+    expect(safetyProperties.filter((name) => !raft.properties[name]?.holds(view, []))).toEqual([]);
+  });
+  it('tolerate the drift with a wider bound, as do ReadIndex reads', () => {
+    expect(checkLinearizability({ ...withDrift(-500_000), params: { driftBoundPercent: 50 } })).toBe('ok');
+    expect(checkLinearizability({ ...withDrift(-500_000), params: { reads: 'read index' } })).toBe('ok');
+  });
+});

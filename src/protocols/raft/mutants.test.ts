@@ -1,0 +1,92 @@
+/** Each mutant names a small scenario in which fuzzing catches it and correct Raft passes. */
+
+import { describe, expect, it, vi } from 'vitest';
+import { scenarioLoaders } from '#/catalogue/loaders';
+import { loadMutantScenario } from '#/catalogue/mutant-scenario';
+import { findShortestViolation } from '#/catalogue/shortest-violation';
+import { validateScenario } from '#/course/validate';
+import { type FuzzScenarioOptions, type FuzzScenarioResult, fuzzScenario } from '#/scenario/fuzz';
+import { loadProtocol } from '#/scenario/protocol';
+import { scenario as schema } from '#/scenario/schema/scenario';
+import { raft } from './index';
+import { type MutantName, mutantNames as mutantChoices } from './mutant-names';
+import { mutants } from './mutants';
+
+vi.setConfig({ testTimeout: 60_000 });
+
+// `loadProtocol` adds the consistency models to the properties.
+const module = await loadProtocol('raft');
+const mutantNames = Object.keys(mutants) as MutantName[];
+const loadSetup = async (mutant: string) => {
+  const setup = await loadMutantScenario(module, mutant);
+  if (!setup) throw new Error(`${mutant} has no fuzz scenario`);
+  return setup;
+};
+
+async function fuzzMutant(mutant: MutantName, options: FuzzScenarioOptions): Promise<FuzzScenarioResult> {
+  const { scenario, variant } = await loadSetup(mutant);
+  const search = fuzzScenario(scenario, module, { variant, extraEvents: 0, ...options });
+  for (let next = search.next(); ; next = search.next()) if (next.done) return next.value;
+}
+
+describe('each mutant’s scenario', () => {
+  it.each(mutantNames)('%s: exists and is valid', async (mutant) => {
+    const { scenario } = await loadSetup(mutant);
+    expect(Object.keys(scenarioLoaders)).toContain(scenario.name);
+    expect(validateScenario(scenario, module)).toEqual([]);
+    expect(schema.parse(scenario)).toEqual(scenario);
+  });
+  it.each(mutantNames)('%s: correct Raft passes 20 fault schedules', async (mutant) => {
+    const result = await fuzzMutant(mutant, {
+      schedules: 20,
+      properties: [...new Set([mutants[mutant].breaks, 'election safety', 'leader completeness'])],
+    });
+    expect(result).toMatchObject({ counterexample: null, schedules: 20, undecided: [] });
+  });
+});
+
+describe('fuzzing a mutant’s scenario', () => {
+  it.each<[MutantName, string]>([
+    ['votes-for-any-log', 'to lead term'],
+    ['counts-reachable', 'As entry'],
+    ['does-not-step-down', 'have both led term'],
+    ['counts-late-votes', 'have both led term'],
+    ['clears-vote-on-following', 'have both led term'],
+    ['counts-votes-twice', 'have both led term 1'],
+    ['counts-old-terms', 'of term 2 was committed'],
+    ['commits-unmatched-entries', 'As entry'],
+    ['skips-the-no-op', 'read'],
+    ['keeps-its-vote', 'A leader serves'],
+  ])('catches %s and explains it with "%s"', async (mutant, expectedText) => {
+    const { counterexample } = await fuzzMutant(mutant, { mutant, schedules: 200 });
+    expect(counterexample?.property).toBe(mutants[mutant].breaks);
+    expect(counterexample?.explanation.sentence).toContain(expectedText);
+    expect(counterexample?.link).toMatch(/^#s=/);
+  });
+  it('finds a smaller counterexample with a larger budget', async () => {
+    const mutant = 'votes-for-any-log';
+    const first = await fuzzMutant(mutant, { mutant });
+    const smaller = await fuzzMutant(mutant, { mutant, extraEvents: 20_000 });
+    const steps = smaller.counterexample?.explanation.steps ?? 0;
+    expect(steps).toBeLessThan(first.counterexample?.explanation.steps ?? 0);
+    expect(smaller.counterexample?.scheduleNumber).toBe(first.counterexample?.scheduleNumber);
+    const shortest = findShortestViolation(await loadSetup(mutant), module, mutant, 300_000);
+    expect(shortest).toEqual({ choices: 8 });
+    expect(steps).toBeGreaterThanOrEqual(8);
+    expect(steps).toBeLessThanOrEqual(12);
+  });
+});
+
+describe('mutants', () => {
+  it('violate declared properties under tolerated faults', () => {
+    const propertyNames = [...Object.keys(raft.properties), 'linearizable'];
+    for (const { breaks, faults, misconception } of Object.values(mutants)) {
+      expect(propertyNames).toContain(breaks);
+      expect(faults.filter((verb) => !raft.protocol.assumes.includes(verb))).toEqual([]);
+      expect(misconception).toMatch(/^[A-Z].*\.$/);
+    }
+    expect(raft.choices.mutant).toEqual(mutantChoices);
+    expect(mutantChoices[0]).toBe('none');
+    expect(mutantChoices.length).toBeGreaterThan(10);
+  });
+});

@@ -1,0 +1,28 @@
+import type { Json } from '#/sim';
+import { type Cell, readCell } from './cell';
+
+/**
+ * A read-modify-write operation. `add` appends an item to the union of all sibling lists and returns the new
+ * list. `choose` replaces the value and returns the old one, which distinguishes deliberate replacement from
+ * a lost update.
+ */
+export type Edit = 'add' | 'choose';
+
+/** Lists are stored as display text: "flour, cheese". */
+const parseItems = (list: Json): readonly string[] => String(list).split(', ');
+
+export const unionItems = (lists: readonly Json[]): readonly string[] => [
+  ...new Set(lists.flatMap(parseItems)),
+];
+
+/** Returns the new value and the client's result, or null if `f` is not an edit. */
+export function applyEdit(
+  f: string,
+  cell: Cell,
+  value: Json,
+): { readonly next: Json; readonly result: Json } | null {
+  if (f === 'choose') return { next: value, result: readCell(cell) };
+  if (f !== 'add') return null;
+  const next = unionItems([...cell.versions.map((version) => version.value), value]).join(', ');
+  return { next, result: next };
+}

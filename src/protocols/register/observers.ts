@@ -1,0 +1,34 @@
+/** Observers: one-line descriptions of the cluster's state, for checks in lessons and tests. */
+
+import type { Json, NodeView, View } from '#/sim';
+import { getNodeDisk, getNodeState, getRoleNodes } from '../selectors';
+import { type Cell, createCell } from './cell';
+import type { ClientState } from './client';
+import { formatCell } from './describe';
+import { getRecord } from './disk';
+
+/** Formats each client's number of successful calls: "alice 2, bob 0". */
+export const formatSuccessCounts = (view: View): string =>
+  getRoleNodes(view, 'client')
+    .map((node) => `${node.id} ${getNodeState<ClientState>(node)?.ok ?? '?'}`)
+    .join(', ');
+
+export const getCells = (node: NodeView): Readonly<Record<string, Cell>> =>
+  getRecord(getNodeDisk(node)).cells;
+
+export const getKeys = (view: View): readonly string[] =>
+  [...new Set(getRoleNodes(view, 'replica').flatMap((node) => Object.keys(getCells(node))))].sort();
+
+/** Creates an observer of each replica's stored values: "A 2, B 2, C 0". */
+export const createValuesObserver =
+  (initial: Json, format: (cell: Cell) => string = formatCell) =>
+  (view: View): string => {
+    const keys = getKeys(view);
+    const formatKey = (node: NodeView, key: string) => format(getCells(node)[key] ?? createCell(initial));
+    return getRoleNodes(view, 'replica')
+      .map(
+        (node) =>
+          `${node.id} ${(keys.length > 0 ? keys : ['']).map((key) => formatKey(node, key)).join(' and ')}`,
+      )
+      .join(', ');
+  };

@@ -1,0 +1,55 @@
+/** Helpers that all replication policies share: configuration lookups, replies and peer timeouts. */
+
+import type { Json, NodeId } from '#/sim';
+import { parseCallId } from './disk';
+import type { QuorumRound, RegisterContext, RegisterSpec } from './types';
+
+export const getPeers = (ctx: RegisterContext): readonly NodeId[] =>
+  ctx.nodes('replica').filter((id) => id !== ctx.self);
+
+/** Returns the key's own policy, or else the global one. */
+export const getPolicy = (ctx: RegisterContext, key: string) =>
+  ctx.params[`${key}Policy`] ?? ctx.params.policy;
+
+/** The first replica. There is no failover. */
+export const getLeader = (ctx: RegisterContext): NodeId => ctx.nodes('replica')[0] as NodeId;
+
+const getMajoritySize = (ctx: RegisterContext): number => Math.floor(ctx.nodes('replica').length / 2) + 1;
+
+/** Returns the number of replies, including the local one, that complete the current phase. */
+export function getQuorumSize(ctx: RegisterContext, { request, phase }: QuorumRound): number {
+  if (getPolicy(ctx, request.key) !== 'quorum') return getMajoritySize(ctx);
+  return (phase === 'querying' ? ctx.params.readQuorum : ctx.params.writeQuorum) ?? 1;
+}
+
+export function sendReply(ctx: RegisterContext, to: NodeId, call: string, value: Json): void {
+  ctx.send(to, 'answer', { call, value });
+}
+
+/** `outcome` is `failed` only if the call can never take effect. */
+export function sendRejection(
+  ctx: RegisterContext,
+  to: NodeId,
+  call: string,
+  reason: string,
+  outcome: 'failed' | 'unknown',
+): void {
+  ctx.send(to, 'rejection', { call, reason, outcome });
+}
+
+const getPeerTimerName = (call: string): string => `peer timeout of ${call}`;
+
+/** Starts the timeout for peers, unless `peerTimeoutUs` is 0. */
+export function startPeerTimeout(ctx: RegisterContext, call: string, multiplier = 1): void {
+  const peerTimeoutUs = ctx.params.peerTimeoutUs * multiplier;
+  if (peerTimeoutUs > 0) ctx.after(getPeerTimerName(call), peerTimeoutUs, call);
+}
+
+export function cancelPeerTimeout(ctx: RegisterContext, call: string): void {
+  if (ctx.params.peerTimeoutUs > 0) ctx.cancel(getPeerTimerName(call));
+}
+
+export const getClient = (call: string): NodeId => parseCallId(call).client as NodeId;
+
+export const supportsCas = ({ cas }: RegisterSpec, key: string): boolean =>
+  typeof cas === 'boolean' ? cas : cas.includes(key);

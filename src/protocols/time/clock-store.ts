@@ -1,0 +1,105 @@
+/**
+ * The `clock-store` protocol: a last-writer-wins store with wall-clock, hybrid or oracle timestamps
+ * (`timestamps`). Replicas can synchronize with a time server.
+ */
+
+import { defineProtocol, type Json } from '#/sim';
+import type { LaneLabels, ProtocolModule } from '../module';
+import { asMessage } from '../selectors';
+import { client } from './client';
+import {
+  errorIsHalfAsymmetry,
+  errorWithinBound,
+  noNegativeDuration,
+  noNegativeMonotonic,
+} from './clock-properties';
+import { DEFAULT_DISCIPLINE_PARAMS, DISCIPLINE_CHOICES } from './discipline';
+import { formatClockErrors, formatKeyCount, formatValues } from './observers';
+import { replica } from './replica';
+import { noEntryOverwritten, noWriteLost, ownWritesInOrder, replicasAgree } from './store-properties';
+import { latestWriteSummarizer } from './summary';
+import { timeServer } from './time-server';
+import { formatClock, formatValue } from './timestamp';
+import type { Cell, Cells, StoreParams, TimeDisk, TimeMessages } from './types';
+
+const formatCell = ({ value, timestamp }: Cell): string => `${formatValue(value)}, ${formatClock(timestamp)}`;
+
+/** Returns the value or timestamp that a message carries, or null. */
+function formatMessage(message: { readonly kind: string; readonly body: Json }): string | null {
+  const { kind, body } = asMessage<TimeMessages>(message);
+  // A string ID means that the time server is timestamping a write, not answering a poll.
+  if (kind === 'time') return typeof body.requestId === 'string' ? formatClock({ l: body.t1, c: 0 }) : null;
+  if (kind === 'write' || kind === 'value') return formatValue(body.value ?? null);
+  if (kind !== 'gossip') return null;
+  const [first, ...others] = Object.values(body.cells);
+  return first && others.length === 0 ? formatValue(first.value) : null;
+}
+
+const laneLabels: LaneLabels = {
+  call({ f, value }, result) {
+    if (f === 'read') return result?.as === 'value' ? `reads ${formatValue(result.value ?? null)}` : 'reads';
+    if (f !== 'write' || value === null || typeof value === 'object') return null;
+    return result?.as === 'value' ? `${formatValue(value)}: done` : formatValue(value);
+  },
+  change({ key, value }, before) {
+    if (key !== 'store') return null;
+    const [newCells, oldCells] = [value as Cells, (before ?? {}) as Cells];
+    const changedKeys = Object.keys(newCells).filter((name) => newCells[name]?.call !== oldCells[name]?.call);
+    return changedKeys.map((name) => formatCell(newCells[name] as Cell)).join('; ') || null;
+  },
+};
+
+export const clockStore: ProtocolModule = {
+  protocol: defineProtocol<TimeMessages, StoreParams, TimeDisk>({
+    name: 'clock-store',
+    roles: { client, replica, time: timeServer },
+    // Crashes are not tolerated, because a client keeps its latest timestamp only in memory. Clock faults are
+    // not either, except with hybrid timestamps.
+    assumes: [
+      'drop',
+      'hold',
+      'release',
+      'delay',
+      'duplicate',
+      'cut',
+      'heal',
+      'rule',
+      'pause',
+      'resume',
+      'slow',
+    ],
+    params: {
+      ...DEFAULT_DISCIPLINE_PARAMS,
+      timestamps: 'wall clock',
+      commitWaitUs: 0,
+      roundRobin: false,
+      discipline: 'off',
+      gossipUs: 1_000_000,
+      timeoutUs: 2_000_000,
+      keyUs: 1_000,
+      initial: 0,
+    },
+  }),
+  observers: { values: formatValues, keys: formatKeyCount, errors: formatClockErrors },
+  summarizers: { latestWrite: latestWriteSummarizer },
+  formatMessage,
+  laneLabels,
+  properties: {
+    'no acknowledged write is lost': noWriteLost,
+    'own writes in order': ownWritesInOrder,
+    'replicas agree': replicasAgree,
+    'no entry is overwritten': noEntryOverwritten,
+    'certain to within half the round trip': errorWithinBound,
+    'off by half the asymmetry': errorIsHalfAsymmetry,
+    'no negative duration': noNegativeDuration,
+    'no negative monotonic duration': noNegativeMonotonic,
+  },
+  limitations: [
+    'Nothing is ever deleted, and the replicas are always the same ones.',
+    'Nodes do not crash: a client keeps its latest timestamp only in memory.',
+    'There is at most one time server, and no clock learns its own drift.',
+  ],
+  choices: { ...DISCIPLINE_CHOICES, timestamps: ['wall clock', 'hybrid', 'oracle'] },
+  minimums: { gossipUs: 10_000 },
+  history: { object: 'register', initial: 0 },
+};
