@@ -14,11 +14,12 @@ test('computes the same digests as Node', { tag: '@firefox' }, async ({ page }) 
   expect(await computeDigests(page, await bundleGoldenRuns())).toEqual(GOLDEN);
 });
 
-test('detects a JavaScript engine that gets one multiplication wrong', { tag: '@firefox' }, async ({
+test('detects a JavaScript engine that occasionally multiplies wrongly', { tag: '@firefox' }, async ({
   page,
 }) => {
   const code = await bundleGoldenRuns();
+  // A single wrong bit can go unnoticed, because a random draw may not use its lowest bit.
   const faultyImul =
-    'const { imul } = Math; let n = 0; Math.imul = (a, b) => imul(a, b) ^ (++n === 5000 ? 1 : 0);';
+    'const { imul } = Math; let n = 0; Math.imul = (a, b) => imul(a, b) ^ (++n % 5000 === 0 ? 1 : 0);';
   expect(await computeDigests(page, `{ ${faultyImul} }\n${code}`)).not.toEqual(GOLDEN);
 });

@@ -123,7 +123,7 @@ test('restores the draft after a reload', async ({ page }) => {
   await openHistoryLab(page);
   await operationBar(page, /^C1: write 1/).click();
   await typeInto(page, 'Value', '7');
-  await page.getByLabel('Value').blur();
+  await page.getByLabel('Value', { exact: true }).blur();
   await page.reload();
   await waitForPage(page);
   await expect(operationBar(page, /^C1: write 7/)).toBeAttached();

@@ -37,18 +37,19 @@ test("shows each entry's term, and marks committed entries by border and text", 
 
   // A crashed server's row shows its disk, and the layout doesn't shift.
   const input = pointerDriver(page);
-  const getRowRect = () =>
-    getLogRow(page, 'S5').evaluate((rowElement) => {
-      const [rowRect, table] = [rowElement, rowElement.closest('table') as Element].map((e) =>
-        e.getBoundingClientRect(),
-      );
-      return [rowRect?.width, (rowRect?.y ?? 0) - (table?.y ?? 0)];
-    });
-  const before = await getRowRect();
+  // Measure the row's header, because the row itself widens if playback appends an entry.
+  const measureHeader = () =>
+    getLogRow(page, 'S5')
+      .getByRole('rowheader')
+      .evaluate((header) => {
+        const { width, y } = header.getBoundingClientRect();
+        return { width, offsetY: y - (header.closest('table') as Element).getBoundingClientRect().y };
+      });
+  const before = await measureHeader();
   await input.press(button(figure, 'Crash S2'));
   await expect(getLogRow(page, 'S2').getByRole('rowheader')).toHaveText('S2 crashed');
   await expect(getLogCells(page, 'S2')).toHaveText(['term 1 no-op, on disk', 'term 1 1, on disk']);
-  expect(await getRowRect()).toEqual(before);
+  expect(await measureHeader()).toEqual(before);
   expect(await getBorderStyle('S2', 0)).toBe('dashed');
   for (const theme of themes) {
     await selectTheme(page, theme);

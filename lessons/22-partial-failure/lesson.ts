@@ -61,7 +61,7 @@ export const claims = [
   }),
   claim.run('patience', variants.highLimit, {
     text: 'If the monitor waits for 10 missed answers, it declares only A dead, after 4.9 s of silence.',
-    checks: numbers({ servers: 1, falseAlarms: 0, after: 4.9 }),
+    checks: numbers({ servers: 1, falseAlarms: 0, detectionSeconds: 4.9 }),
   }),
 ];
 
@@ -143,7 +143,7 @@ export const quiz = [
     knobs: ['limit'],
     must: {
       'B isn’t declared dead': run.counts('falseAlarms', 0),
-      'A is declared dead after at most 3 s of silence': run.counts('after', { atMost: 3 }),
+      'A is declared dead after at most 3 s of silence': run.counts('detectionSeconds', { atMost: 3 }),
     },
     solution: { limit: 6 },
     nearMisses: [
@@ -166,7 +166,7 @@ export const challenge = ask.challenge('find-the-dead', 'Find the dead server', 
   must: {
     'A is declared dead': run.counts('dead', 1),
     'no other server is declared dead': run.counts('falseAlarms', 0),
-    'A has been silent for at most 3 s': run.counts('after', { atMost: 3 }),
+    'A has been silent for at most 3 s': run.counts('detectionSeconds', { atMost: 3 }),
     'at least 8 of B’s answers are missing': run.has(
       { type: 'timer fired', node: 'monitor', name: 'wait for B' },
       { atLeast: 8 },

@@ -15,7 +15,7 @@ import * as variants from './scenario';
 
 /** Messages to the warehouse are lost, yet every customer sees a success. */
 export const story = defineStory(variants.greenDashboard, [
-  step('All is well', { type: 'delivered', kind: 'thanks', nth: 5 }).caption(
+  step('All is well', { type: 'delivered', kind: 'confirmed', nth: 5 }).caption(
     'Customers pay, the shop tells the warehouse, and thanks them. A few workers do it all.',
   ),
   step('The link is full', { type: 'command', verb: 'rule' }).caption(

@@ -6,7 +6,6 @@ export {
   type PreparedLesson,
 } from './page/LessonContext';
 export { LessonText } from './page/LessonText';
-export { toSavedRun } from './players/on-run-end';
 
 export { createPlayer, createStoryPlayer, usePlayer, usePlayerState } from './players/use-player';
 export { prepareLesson } from './prepare-lesson';

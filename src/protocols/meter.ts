@@ -46,8 +46,8 @@ export interface Gauge {
   readonly workerStates?: readonly (WorkerState | null)[];
 }
 
-/** A `held` worker is blocked, waiting for another service to reply. */
-export type WorkerState = 'idle' | 'working' | 'held';
+/** A `blocked` worker is waiting for another service to reply. */
+export type WorkerState = 'idle' | 'working' | 'blocked';
 
 /** Returns a node's gauge, or null if the node has no workers or is down. */
 export type GetGauge = (view: View, node: NodeId) => Gauge | null;

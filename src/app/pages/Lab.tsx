@@ -1,7 +1,8 @@
 /** The lab page: any scenario or shared run in a full-page figure. */
 import type { Catalogue } from '#/course/parse-catalogue';
 import { Sandbox, type SavedRunStore } from '#/labs';
-import { getProgressStore, toSavedRun, useSavedRuns } from '#/lesson';
+import { getProgressStore, useSavedRuns } from '#/lesson';
+import { toSavedRun } from '#/player';
 import type { ProtocolModule } from '#/protocols';
 import type { Scenario } from '#/scenario/schema/scenario';
 import { useHash } from '../router';

@@ -11,7 +11,7 @@ export const checkout = {
   kinds: {
     order: { short: 'ORD', shape: 'square', label: 'order' },
     page: { short: 'PAGE', shape: 'square', label: 'page' },
-    thanks: { short: 'OK', shape: 'circle', label: 'thanks' },
+    confirmed: { short: 'OK', shape: 'circle', label: 'thanks' },
     error: { short: 'ERR', shape: 'diamond', label: 'error' },
     charge: { short: 'PAY', shape: 'square', label: 'payment request' },
     receipt: { short: 'RCP', shape: 'circle', label: 'receipt' },

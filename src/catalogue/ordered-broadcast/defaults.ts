@@ -13,7 +13,7 @@ export const chat = {
     request: { short: 'NEW', shape: 'square', label: 'new message' },
     saved: { short: 'OK', shape: 'circle', label: 'confirmation' },
     read: { short: '?', shape: 'hexagon', label: 'request for the chat' },
-    chat: { short: 'CHAT', shape: 'circle', label: 'chat' },
+    readReply: { short: 'CHAT', shape: 'circle', label: 'chat' },
   },
   observe: 'shown',
 } as const;

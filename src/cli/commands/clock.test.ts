@@ -210,7 +210,7 @@ describe('invalid input', () => {
     [withEvent(4, { wallMs: undefined }), /The event b3 has no wallMs, which a hybrid clock needs/],
     [withEvent(4, { wallMs: -1 }), /The wallMs of event b3 must be a non-negative number/],
     [withEvent(4, { wallMs: '7' }), /The wallMs of event b3 must be a non-negative number/],
-  ])('%#', async (input, expected) => {
+  ])('rejects invalid input %#', async (input, expected) => {
     const { stdout, stderr, exitCode } = await runLab('clock --kind hlc s.json --json', input);
     expect([exitCode, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(expected);

@@ -23,7 +23,7 @@ it('describes durable writes without exposing internal fields', () => {
   expect(formatWrite('raft', 'log', { ...entry, f: 'no-op', call: '' }, true)).toBe(
     'adds a no-op to its log (term 1)',
   );
-  const cells = { feed: { versions: [{ value: 'hello', n: 1, by: 'A' }] } };
+  const cells = { feed: { versions: [{ value: 'hello', versionNumber: 1, writer: 'A' }] } };
   expect(formatWrite('register', 'register', { cells, served: {}, changes: 1 }, false)).toBe(
     'stores feed “hello”',
   );

@@ -125,7 +125,7 @@ function formatJobCall(f: string, value: Json): string {
 }
 
 function formatOrderWrite(key: string, value: Json): string | null {
-  const { n: orderNumber, message } = asFields(value);
+  const { orderNumber, message } = asFields(value);
   if (key === 'orders')
     return `saves order ${formatOperand(orderNumber)}${message ? ' and its message to the warehouse' : ''}`;
   if (key === 'sent') return `notes that the warehouse has order ${formatOperand(orderNumber)}`;
@@ -189,7 +189,7 @@ const TERMS_BY_PROTOCOL: Readonly<Record<string, ProtocolTerms>> = {
     formatWrite: (key, value) =>
       key === 'ledger'
         ? `charges ${formatOperand(asFields(value).amount)} dollars`
-        : `saves key ${formatOperand(asFields(value).n)}`,
+        : `saves key ${formatOperand(asFields(value).orderNumber)}`,
   },
   'ordered-broadcast': { formatCall: formatPostCall, formatWrite: formatPostWrite },
   price: registerTerms,

@@ -57,7 +57,7 @@ function Crew({ node, crew, y }: CrewProps) {
           // biome-ignore lint/suspicious/noArrayIndexKey: workers have no names, only places.
           <g key={i} className={cx(css.worker, css[worker])} data-worker={worker}>
             <rect x={left} y={y} width={across} height={HEIGHT} rx={1.5} />
-            {worker === 'held' && across >= ROOM_FOR_SIGN && (
+            {worker === 'blocked' && across >= ROOM_FOR_SIGN && (
               <path d={`M${middle - 2} ${y + 2.5}v5M${middle + 2} ${y + 2.5}v5`} />
             )}
           </g>

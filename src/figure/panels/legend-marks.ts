@@ -111,7 +111,7 @@ const MARKS: readonly MarkDefinition[] = [
   },
   { selector: '[data-fill]', description: 'Requests that wait in the queue of this node.' },
   { selector: '[data-worker="working"]', description: 'A worker that is busy with a request.' },
-  { selector: '[data-worker="held"]', description: 'A worker that waits for another service.' },
+  { selector: '[data-worker="blocked"]', description: 'A worker that waits for another service.' },
   {
     selector: `.${mergedLogStyles.beforeCause}`,
     description: 'This line stands above the line that caused it.',

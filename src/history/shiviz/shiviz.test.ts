@@ -93,7 +93,7 @@ describe('error positions', () => {
     ],
     [`a {"a":1} ${'x'.repeat(5_000)}`, '1:1 A line of a log has at most 4000 characters.'],
     ['', '1:1 There is nothing in it.'],
-  ])('%#', (text, expected) => {
+  ])('rejects invalid log %#', (text, expected) => {
     expect(getError(text)).toContain(expected);
   });
   it.each([
@@ -107,7 +107,7 @@ describe('error positions', () => {
     ],
     [{ parser: '(?<host>a) (?<clock>b)(?<event>c)' }, 'The pattern matches nothing here.'],
     [{ delimiter: 'q?' }, 'The delimiter matches nothing at all here.'],
-  ])('%#', (options, expected) => {
+  ])('rejects the options %o', (options, expected) => {
     expect(getError(singleLineLog, options)).toContain(expected);
   });
   it('stay within the text for any corrupted log', () => {
@@ -210,7 +210,7 @@ it('preserves causality when a trace is exported and parsed again', () => {
             if (isBefore) ordered++;
             const [event, earlier] = [diagram.events[i], diagram.events[j]];
             if (event && earlier && happensBefore(earlier, event) !== isBefore)
-              expect([entry, other]).toBe('unrelated');
+              expect.fail(`The clocks and the trace disagree on the order of ${other.id} and ${entry.id}`);
           }
         }
         expect(countOrderedPairs(diagram)).toEqual({

@@ -1,11 +1,10 @@
 /** A lesson's opening: a short description of the figure, and a list of tasks to try in it. */
 
 import { Children, isValidElement, type ReactNode, useEffect, useMemo, useState } from 'react';
-import type { Player } from '#/player';
+import { type Player, toSavedRun } from '#/player';
 import { cx } from '#/ui';
 import { createPlayGate, useActivityState, useLesson } from '../page/LessonContext';
 import { useFigureRun } from '../page/use-figure-run';
-import { toSavedRun } from '../players/on-run-end';
 import { getProgressStore } from '../progress/use-progress';
 import styles from './Intro.module.css';
 import { PredictionCard } from './Prediction';

@@ -5,9 +5,8 @@
 
 import { useEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { Figure, type FigureProps, formatCommand, formatTime } from '#/figure';
-import type { Player } from '#/player';
+import { loadSavedRun, type Player } from '#/player';
 import { Button, cx } from '#/ui';
-import { loadSavedRun } from '../players/on-run-end';
 import { createShareSource } from '../players/share-source';
 import type { SavedRun } from '../progress/answer';
 import { useSavedRuns } from '../progress/use-progress';

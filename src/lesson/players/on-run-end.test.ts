@@ -6,37 +6,12 @@ import type { FinishedRun } from '#/scenario/finished-run';
 import { simulateFullRun } from '#/scenario/full-run';
 import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario } from '#/scenario/schema/scenario';
-import type { Command } from '#/sim';
 import { lesson01 } from '../lesson-01.fixture';
 import { prepareLesson } from '../prepare-lesson';
-import { loadSavedRun, onRunEnd, toSavedRun } from './on-run-end';
+import { onRunEnd } from './on-run-end';
 
 const { data, module } = await prepareLesson(lesson01);
 const createPlayer = () => new Player({ scenario: data.scenario, module, ticker: nullTicker });
-const cutCommand = data.scenario.actions.find((a) => a.id === 'cut')?.command as Command;
-
-describe('replay', () => {
-  it('reproduces a saved run', () => {
-    const original = createPlayer();
-    original.dispatch(cutCommand);
-    original.runUntil('end');
-    const savedRun = toSavedRun(original);
-    expect(savedRun.steps.map((step) => step.command.verb)).toEqual(['cut']);
-    const replayed = createPlayer();
-    expect(loadSavedRun(replayed, JSON.parse(JSON.stringify(savedRun)))).toBeNull();
-    expect(replayed.store.getState().index).toBe(0);
-    replayed.runUntil('end');
-    expect(replayed.view().digest).toBe(original.view().digest);
-  });
-
-  it('returns an error message for a run that no longer applies', () => {
-    const player = createPlayer();
-    const outdatedRun = { steps: [{ index: 9_999, at: 1, command: cutCommand }] } as never;
-    expect(loadSavedRun(player, outdatedRun)).toMatch(/earlier version/);
-    player.runUntil('end');
-    expect(player.store.getState().isComplete).toBe(true);
-  });
-});
 
 describe('onRunEnd', () => {
   it('fires once each time the end is reached', () => {

@@ -1,8 +1,6 @@
-import { loadSavedRun, type Player, toSavedRun } from '#/player';
+import { type Player, toSavedRun } from '#/player';
 import { type FinishedRun, toFinishedRun } from '#/scenario/finished-run';
 import type { SavedRun } from '../progress/answer';
-
-export { loadSavedRun, toSavedRun };
 
 /** Calls `listener` each time the player reaches the end of a run. Returns an unsubscribe function. */
 export function onRunEnd(

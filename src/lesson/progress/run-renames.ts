@@ -91,7 +91,7 @@ export const RUN_RENAMES: readonly RunRenames[] = [
       'by the last': 'last is sequencer',
       'causes first': 'causal',
     },
-    kinds: { look: 'read' },
+    kinds: { look: 'read', chat: 'readReply' },
   },
   {
     scenarios: ['clocks', 'central-time', 'clock-store'],
@@ -171,7 +171,7 @@ export const RUN_RENAMES: readonly RunRenames[] = [
       openAfter: 'breakerFailures',
       refuses: 'rejectsCharges',
     },
-    kinds: { refusal: 'rejection', sorry: 'error' },
+    kinds: { refusal: 'rejection', sorry: 'error', thanks: 'confirmed' },
   },
   {
     scenarios: ['sagas', 'trip'],

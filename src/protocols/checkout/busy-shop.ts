@@ -1,6 +1,5 @@
 /**
- * The busy shop, registered as the role `store`. A few workers serve page requests and purchases from one
- * queue.
+ * The `store` role: a shop server with a worker pool that serves page requests and purchases from one queue.
  */
 
 import type { Json, Message, NodeId } from '#/sim';
@@ -78,19 +77,19 @@ function startPurchase(
   ctx: CheckoutContext,
   state: BusyShopState,
   node: NodeId,
-  { from, n, buyer }: CrowdOrder,
+  { from, orderNumber, buyer }: CrowdOrder,
 ): void {
   const id = ++state.lastPurchaseId;
   const purchase: Purchase = {
     id,
-    order: { from, n },
+    order: { from, orderNumber },
     customer: { node, buyer },
     step: 'paying',
     attempts: 0,
     breakerGeneration: 0,
   };
   if (hasOrder(ctx, 'orders', purchase.order) && isEnabled(ctx, state.readFlags, 'deduplicates'))
-    endPurchase(ctx, state, purchase, 'thanks');
+    endPurchase(ctx, state, purchase, 'confirmed');
   else sendCharge(ctx, state, purchase);
 }
 
@@ -99,7 +98,7 @@ function endPurchase(
   ctx: CheckoutContext,
   state: BusyShopState,
   { id, customer }: Purchase,
-  answer: 'thanks' | 'error',
+  answer: 'confirmed' | 'error',
 ): void {
   delete state.purchases[id];
   if (customer === null) return;
@@ -165,19 +164,19 @@ function handleChargeReply(
 function saveOrder(ctx: CheckoutContext, state: BusyShopState, purchase: Purchase): void {
   const { id, order } = purchase;
   if (hasOrder(ctx, 'orders', order) && isEnabled(ctx, state.readFlags, 'deduplicates'))
-    return endPurchase(ctx, state, purchase, 'thanks');
+    return endPurchase(ctx, state, purchase, 'confirmed');
   ctx.append('orders', { ...order, message: true });
   notifyWarehouse(ctx, order);
   state.purchases[id] = { ...purchase, step: 'shipping' };
 }
 
 function handleShipped(ctx: CheckoutContext, state: BusyShopState, order: Order): void {
-  if (!hasOrder(ctx, 'sent', order)) ctx.append('sent', { from: order.from, n: order.n });
-  ctx.cancel(`resend ${order.from} ${order.n}`);
+  if (!hasOrder(ctx, 'sent', order)) ctx.append('sent', { from: order.from, orderNumber: order.orderNumber });
+  ctx.cancel(`resend ${order.from} ${order.orderNumber}`);
   for (const purchase of Object.values(state.purchases)) {
     if (purchase.step !== 'shipping' || !isSameOrder(purchase.order, order)) continue;
     ctx.cancel(getPurchaseTimerName(purchase.id));
-    endPurchase(ctx, state, purchase, 'thanks');
+    endPurchase(ctx, state, purchase, 'confirmed');
   }
 }
 
@@ -191,7 +190,7 @@ function handlePurchaseTimer(ctx: CheckoutContext, state: BusyShopState, id: num
   if (purchase.step === 'paying' && purchase.attempts === 0) return sendCharge(ctx, state, purchase);
   if (!isEnabled(ctx, state.readFlags, 'timeouts')) return;
   if (purchase.step === 'paying') return handleFailedCharge(ctx, state, purchase, true);
-  endPurchase(ctx, state, purchase, 'thanks');
+  endPurchase(ctx, state, purchase, 'confirmed');
   if (isEnabled(ctx, state.readFlags, 'outbox')) sendFromOutbox(ctx, state.sendCounts, purchase.order);
 }
 

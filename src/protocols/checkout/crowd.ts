@@ -11,7 +11,7 @@ export interface Purchase {
   readonly atUs: number;
   /** Null until the answer arrives. */
   readonly durationUs: number | null;
-  readonly answer: 'thanks' | 'error' | null;
+  readonly answer: 'confirmed' | 'error' | null;
 }
 
 export interface CrowdState {
@@ -41,7 +41,7 @@ function ownsCustomer(ctx: CheckoutContext, buyer: number): boolean {
 
 function submitOrder(ctx: CheckoutContext, buyer: number, orderNumber: number): void {
   const shop = ctx.nodes('store')[0];
-  if (shop !== undefined) ctx.send(shop, 'order', { from: formatCustomer(buyer), n: orderNumber, buyer });
+  if (shop !== undefined) ctx.send(shop, 'order', { from: formatCustomer(buyer), orderNumber, buyer });
 }
 
 function startNextPurchase(ctx: CheckoutContext, state: CrowdState): void {
@@ -66,7 +66,7 @@ function onMessage(ctx: CheckoutContext, state: CrowdState, { kind, body }: Mess
     if (ctx.monotonic() - body <= FAST_PAGE_US) state.fastPageCount++;
     return;
   }
-  if ((kind !== 'thanks' && kind !== 'error') || !('buyer' in body)) return;
+  if ((kind !== 'confirmed' && kind !== 'error') || !('buyer' in body)) return;
   const { buyer } = body;
   const purchase = state.purchases[buyer];
   if (purchase === undefined || purchase.answer !== null) return;

@@ -3,7 +3,7 @@
 import type { Operation } from '#/sim';
 import type { CheckoutContext, CheckoutRole } from './types';
 
-type OrderStatus = 'nothing yet' | 'thanks' | 'silence';
+type OrderStatus = 'pending' | 'confirmed' | 'timed-out';
 
 export interface CustomerState {
   /** By order number, from 1. */
@@ -17,8 +17,8 @@ function buy(ctx: CheckoutContext, state: CustomerState, op: Operation): void {
   const shop = ctx.nodes('shop')[0];
   if (shop === undefined) return;
   const orderNumber = ++state.orderCount;
-  state.orders[orderNumber] = { op: op.id, status: 'nothing yet' };
-  ctx.send(shop, 'order', { from: ctx.self, n: orderNumber });
+  state.orders[orderNumber] = { op: op.id, status: 'pending' };
+  ctx.send(shop, 'order', { from: ctx.self, orderNumber });
   ctx.after(getTimeoutTimerName(orderNumber), ctx.params.customerTimeoutUs, orderNumber);
 }
 
@@ -29,9 +29,9 @@ function endOrder(
   status: OrderStatus,
 ): void {
   const order = state.orders[orderNumber];
-  if (order === undefined || order.status === 'thanks') return;
+  if (order === undefined || order.status === 'confirmed') return;
   state.orders[orderNumber] = { ...order, status };
-  if (status === 'silence') return ctx.complete(order.op, 'unknown', { as: 'timeout' });
+  if (status === 'timed-out') return ctx.complete(order.op, 'unknown', { as: 'timeout' });
   ctx.cancel(getTimeoutTimerName(orderNumber));
   ctx.complete(order.op, 'ok', { as: 'value', value: 'thanks' });
 }
@@ -40,22 +40,22 @@ export const customer: CheckoutRole<CustomerState> = {
   init: (): CustomerState => ({ orders: {}, orderCount: 0 }),
   onInvoke: buy,
   onMessage(ctx, state, { kind, body }) {
-    if (kind === 'thanks' && 'n' in body) endOrder(ctx, state, body.n, 'thanks');
+    if (kind === 'confirmed' && 'orderNumber' in body) endOrder(ctx, state, body.orderNumber, 'confirmed');
   },
-  onTimer: (ctx, state, { data }) => endOrder(ctx, state, data as number, 'silence'),
+  onTimer: (ctx, state, { data }) => endOrder(ctx, state, data as number, 'timed-out'),
   describe(state: CustomerState) {
     const statuses = Object.values(state.orders).map(({ status }) => status);
     const countWithStatus = (expected: OrderStatus) =>
       statuses.filter((status) => status === expected).length;
     return {
       label:
-        countWithStatus('silence') > 0
-          ? `${countWithStatus('silence')} got no answer`
+        countWithStatus('timed-out') > 0
+          ? `${countWithStatus('timed-out')} got no answer`
           : `${state.orderCount} ordered`,
       emphasis: 'filled',
       facts: [
         { name: 'ordered', value: String(state.orderCount) },
-        { name: 'thanked', value: String(countWithStatus('thanks')) },
+        { name: 'thanked', value: String(countWithStatus('confirmed')) },
       ],
     };
   },

@@ -47,7 +47,7 @@ export const checkout: ProtocolModule = {
   summarizers: { parcels: parcelsSummarizer, incident: incidentSummarizer, dashboard: dashboardSummarizer },
   formatMessage: (message) => {
     const { kind, body } = asMessage<CheckoutMessages>(message);
-    return kind === 'order' || kind === 'ship' ? `order ${body.n}` : null;
+    return kind === 'order' || kind === 'ship' ? `order ${body.orderNumber}` : null;
   },
   properties: {
     'every order has a parcel': {

@@ -10,30 +10,38 @@ export type SendCounts = Record<string, number>;
 
 const getResendTimerName = (order: Order): string => `resend ${formatOrder(order)}`;
 
-export function notifyWarehouse(ctx: CheckoutContext, { from, n }: Order): void {
+export function notifyWarehouse(ctx: CheckoutContext, { from, orderNumber }: Order): void {
   const warehouse = ctx.nodes('warehouse')[0];
-  if (warehouse !== undefined) ctx.send(warehouse, 'ship', { from, n });
+  if (warehouse !== undefined) ctx.send(warehouse, 'ship', { from, orderNumber });
 }
 
-export function sendFromOutbox(ctx: CheckoutContext, sendCounts: SendCounts, { from, n }: Order): void {
-  const orderKey = formatOrder({ from, n });
+export function sendFromOutbox(
+  ctx: CheckoutContext,
+  sendCounts: SendCounts,
+  { from, orderNumber }: Order,
+): void {
+  const orderKey = formatOrder({ from, orderNumber });
   const maxSends = ctx.params.maxSends;
   sendCounts[orderKey] = (sendCounts[orderKey] ?? 0) + 1;
-  notifyWarehouse(ctx, { from, n });
+  notifyWarehouse(ctx, { from, orderNumber });
   if (maxSends === 0 || (sendCounts[orderKey] ?? 0) < maxSends)
-    ctx.after(getResendTimerName({ from, n }), ctx.params.resendIntervalUs, { from, n });
+    ctx.after(getResendTimerName({ from, orderNumber }), ctx.params.resendIntervalUs, { from, orderNumber });
 }
 
 /** Saves the order and notifies the warehouse. The `notification` parameter decides which comes first. */
-export function saveAndNotify(ctx: CheckoutContext, sendCounts: SendCounts, { from, n }: Order): void {
+export function saveAndNotify(
+  ctx: CheckoutContext,
+  sendCounts: SendCounts,
+  { from, orderNumber }: Order,
+): void {
   const mode = ctx.params.notification;
   if (mode === 'outbox') {
-    ctx.append('orders', { from, n, message: true });
-    return sendFromOutbox(ctx, sendCounts, { from, n });
+    ctx.append('orders', { from, orderNumber, message: true });
+    return sendFromOutbox(ctx, sendCounts, { from, orderNumber });
   }
-  if (mode === 'before saving') notifyWarehouse(ctx, { from, n });
-  ctx.append('orders', { from, n });
-  if (mode === 'after saving') notifyWarehouse(ctx, { from, n });
+  if (mode === 'before saving') notifyWarehouse(ctx, { from, orderNumber });
+  ctx.append('orders', { from, orderNumber });
+  if (mode === 'after saving') notifyWarehouse(ctx, { from, orderNumber });
 }
 
 /** Returns the outbox: saved messages with no recorded acknowledgement. */
@@ -45,6 +53,6 @@ export function getUnsentOrders({ orders = [], sent = [] }: Partial<CheckoutDisk
 export function markSent(ctx: CheckoutContext, order: Order): void {
   const unsent = getUnsentOrders({ orders: ctx.durable('orders') ?? [], sent: ctx.durable('sent') ?? [] });
   if (!unsent.some((other) => isSameOrder(other, order))) return;
-  ctx.append('sent', { from: order.from, n: order.n });
+  ctx.append('sent', { from: order.from, orderNumber: order.orderNumber });
   ctx.cancel(getResendTimerName(order));
 }

@@ -1,6 +1,6 @@
-/** Parameters of the small shop (lesson 31) and the busy shop (lessons 37 and 38). */
+/** Parameters of the `shop` role (lesson 31) and the `store` role (lessons 37 and 38). */
 
-/** The incidents that the busy shop can face, one for each of the eight fallacies of distributed computing. */
+/** The incidents that the `store` role can face, one for each of the eight fallacies of distributed computing. */
 export const INCIDENTS = [
   'replies lost',
   'slow charges',
@@ -19,7 +19,7 @@ export const PARAM_CHOICES = {
 } as const;
 
 export const DEFAULT_PARAMS = {
-  // The small shop.
+  // The `shop` role.
   /** When the shop notifies the warehouse of an order. */
   notification: 'after saving' as (typeof PARAM_CHOICES.notification)[number],
   customerTimeoutUs: 1_000_000,
@@ -27,7 +27,7 @@ export const DEFAULT_PARAMS = {
   resendIntervalUs: 500_000,
   maxSends: 0,
 
-  // The busy shop's safeguards. Read them through `isEnabled`.
+  // The `store` role's safeguards. Read them through `isEnabled`.
   timeouts: false,
   deduplicates: false,
   breaker: false,

@@ -42,9 +42,9 @@ function onCharge(
 
 function completeCharge(ctx: CheckoutContext, state: PaymentsState, data: Json): void {
   const { call, to, amount } = data as { call: ChargeRequest; to: NodeId; amount: number };
-  const { from, n } = call;
+  const { from, orderNumber } = call;
   const isDuplicate = hasOrder(ctx, 'charges', call) && isEnabled(ctx, state.readFlags, 'deduplicates');
-  if (!isDuplicate) ctx.append('charges', { from, n, amount });
+  if (!isDuplicate) ctx.append('charges', { from, orderNumber, amount });
   ctx.send(to, 'receipt', call);
 }
 

@@ -16,7 +16,7 @@ const countByOrder = (orders: readonly Order[]): ReadonlyMap<string, number> => 
 const getOrders = (view: View, role: string, key: OrderListKey): readonly Order[] =>
   getRoleNodes(view, role).flatMap((node) => getNodeDisk<CheckoutDisk>(node)[key] ?? []);
 
-/** Results of the small shop. An order counts as paid once the shop has saved it. */
+/** Results of the `shop` role. An order counts as paid once the shop has saved it. */
 interface OrderTotals {
   readonly paid: number;
   readonly parcels: number;
@@ -55,8 +55,9 @@ export function isEveryConfirmedOrderSaved(view: View): boolean {
   const savedOrders = new Set(getOrders(view, 'shop', 'orders').map(formatOrder));
   return getRoleNodes(view, 'customer').every((node) =>
     Object.entries(getNodeState<CustomerState>(node)?.orders ?? {}).every(
-      ([n, { status }]) =>
-        status !== 'thanks' || savedOrders.has(formatOrder({ from: node.id, n: Number(n) })),
+      ([orderNumber, { status }]) =>
+        status !== 'confirmed' ||
+        savedOrders.has(formatOrder({ from: node.id, orderNumber: Number(orderNumber) })),
     ),
   );
 }
@@ -79,12 +80,12 @@ function countOutageSeconds(purchases: readonly Purchase[]): number {
   for (const { atUs, answer } of purchases) {
     const second = Math.floor(atUs / SECOND_US);
     const [succeeded, attempted] = countsBySecond.get(second) ?? [0, 0];
-    countsBySecond.set(second, [succeeded + (answer === 'thanks' ? 1 : 0), attempted + 1]);
+    countsBySecond.set(second, [succeeded + (answer === 'confirmed' ? 1 : 0), attempted + 1]);
   }
   return [...countsBySecond.values()].filter(([succeeded, attempted]) => 2 * succeeded < attempted).length;
 }
 
-/** Results of the busy shop. The field names are also the placeholders in its result sentences. */
+/** Results of the `store` role. The field names are also the placeholders in its result sentences. */
 interface ShopReport {
   readonly customers: number;
   /** Customers who paid, who paid twice, and who paid the wrong amount. */
@@ -99,9 +100,9 @@ interface ShopReport {
   readonly unanswered: number;
   readonly meanLatencyMs: number;
   /** The percentage of pages that loaded within a second. */
-  readonly pages: number;
+  readonly fastPagePercent: number;
   /** The number of seconds in which most purchases failed. */
-  readonly down: number;
+  readonly outageSeconds: number;
   /** The number of calls to the payment service. */
   readonly calls: number;
 }
@@ -132,8 +133,8 @@ export function createShopReport(view: View): ShopReport {
     meanLatencyMs: Math.round(
       durationsUs.reduce((sum, us) => sum + us, 0) / Math.max(1, durationsUs.length) / 1000,
     ),
-    pages: pageCount === 0 ? 100 : Math.floor((100 * fastPageCount) / pageCount),
-    down: countOutageSeconds(purchases),
+    fastPagePercent: pageCount === 0 ? 100 : Math.floor((100 * fastPageCount) / pageCount),
+    outageSeconds: countOutageSeconds(purchases),
     calls: sumOverRole<PaymentsState>(view, 'payments', ({ calls }) => calls),
   };
 }
@@ -147,9 +148,9 @@ export const areChargesCorrect = ({ chargedTwice, wrongAmount }: ShopReport): bo
   chargedTwice === 0 && wrongAmount === 0;
 export const isEveryParcelSent = ({ missing, doubleParcels }: ShopReport): boolean =>
   missing === 0 && doubleParcels === 0;
-export const isDowntimeAcceptable = ({ down }: ShopReport): boolean => down <= 13;
+export const isDowntimeAcceptable = ({ outageSeconds }: ShopReport): boolean => outageSeconds <= 13;
 export const isAvailable = (report: ShopReport): boolean =>
-  report.pages >= 90 && isDowntimeAcceptable(report);
+  report.fastPagePercent >= 90 && isDowntimeAcceptable(report);
 export const isCallCountAcceptable = ({ calls, customers }: ShopReport): boolean => calls <= 1.1 * customers;
 
 export const hasSurvived = (report: ShopReport): boolean =>

@@ -1,5 +1,5 @@
 /**
- * The busy shop's safeguards, each a feature flag.
+ * The `store` role's safeguards, each a feature flag.
  *
  * A node reads a flag only when the flag would change its behaviour, and records the first read in the trace.
  * A flag that no node read cannot have affected the run, so the result can be reused for both of its values.

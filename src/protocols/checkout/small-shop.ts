@@ -1,4 +1,4 @@
-/** The small shop's role. It saves each order, notifies the warehouse and confirms to the customer. */
+/** The `shop` role: a minimal shop server. It saves each order, notifies the warehouse and confirms to the customer. */
 
 import type { NodeId } from '#/sim';
 import { getUnsentOrders, markSent, type SendCounts, saveAndNotify, sendFromOutbox } from './outbox';
@@ -11,7 +11,7 @@ interface SmallShopState {
 function onOrder(ctx: CheckoutContext, state: SmallShopState, from: NodeId, order: Order): void {
   if (!(ctx.params.deduplicates && hasOrder(ctx, 'orders', order)))
     saveAndNotify(ctx, state.sendCounts, order);
-  ctx.send(from, 'thanks', { n: order.n });
+  ctx.send(from, 'confirmed', { orderNumber: order.orderNumber });
 }
 
 export const smallShop: CheckoutRole<SmallShopState> = {

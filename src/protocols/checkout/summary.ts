@@ -14,7 +14,7 @@ import type { Safeguard } from './safeguards';
 /** The safeguards that count toward the summary's `safeguards` value: all except `metrics`. */
 const COUNTED_SAFEGUARDS: readonly Safeguard[] = ['timeouts', 'deduplicates', 'breaker', 'outbox', 'review'];
 
-/** Reports the busy shop's worst failure from the customers' point of view. */
+/** Reports the `store` role's worst failure from the customers' point of view. */
 export const incidentSummarizer: Summarizer = {
   outcomes: {
     'nothing bought': { text: 'Nobody has bought anything yet.', tone: 'plain' },
@@ -23,8 +23,8 @@ export const incidentSummarizer: Summarizer = {
     'paid too much': { text: '{wrongAmount|customer|customers} paid a wrong amount.', tone: 'bad' },
     'no parcel': { text: '{missing|customer|customers} paid, and got no parcel.', tone: 'bad' },
     'two parcels': { text: '{doubleParcels|customer|customers} got two parcels.', tone: 'bad' },
-    closed: { text: 'For {down} s, most customers couldn’t buy.', tone: 'bad' },
-    slow: { text: 'Only {pages} % of pages opened within 1 s.', tone: 'bad' },
+    closed: { text: 'For {outageSeconds} s, most customers couldn’t buy.', tone: 'bad' },
+    slow: { text: 'Only {fastPagePercent} % of pages opened within 1 s.', tone: 'bad' },
     billed: { text: 'Payments bills {calls} calls for {customers} purchases.', tone: 'bad' },
     healthy: { text: '{paid} customers paid once, and got one parcel each.', tone: 'good' },
   },
@@ -72,7 +72,7 @@ export const dashboardSummarizer: Summarizer = {
 
 const TOTALS_TEXT = '{paid|order|orders} saved, {parcels|parcel|parcels} sent';
 
-/** Compares the small shop's saved orders with the parcels shipped. */
+/** Compares the `shop` role's saved orders with the parcels shipped. */
 export const parcelsSummarizer: Summarizer = {
   outcomes: {
     'nothing ordered': { text: 'Nobody has ordered yet.', tone: 'plain' },

@@ -3,10 +3,10 @@
 import type { Context, Role } from '#/sim';
 import type { CheckoutParams } from './params';
 
-/** Identifies an order by its customer (`from`) and that customer's order number (`n`). */
-export type Order = { readonly from: string; readonly n: number };
+/** Identifies an order by its customer (`from`) and that customer's order number. */
+export type Order = { readonly from: string; readonly orderNumber: number };
 
-/** An order in the busy shop. `buyer` is the customer's number within the crowd. */
+/** An order in the `store` role. `buyer` is the customer's number within the crowd. */
 export type CrowdOrder = Order & { readonly buyer: number };
 
 /** An order in the shop's database. `message` is set if an outbox entry was saved in the same write. */
@@ -24,7 +24,7 @@ export type ChargeRequest = Order & {
 
 export interface CheckoutMessages {
   order: Order | CrowdOrder;
-  thanks: Pick<Order, 'n'> | Pick<CrowdOrder, 'buyer'>;
+  confirmed: Pick<Order, 'orderNumber'> | Pick<CrowdOrder, 'buyer'>;
   error: Pick<CrowdOrder, 'buyer'>;
   /** A page request or its response. The body is the time of the request. */
   page: number;
@@ -50,9 +50,10 @@ export type CheckoutRole<State> = Role<State, CheckoutMessages, CheckoutParams, 
 export type OrderListKey = Exclude<keyof CheckoutDisk, 'address'>;
 
 /** Formats an order as its customer and order number, for use as a key. */
-export const formatOrder = ({ from, n }: Order): string => `${from} ${n}`;
+export const formatOrder = ({ from, orderNumber }: Order): string => `${from} ${orderNumber}`;
 
-export const isSameOrder = (a: Order, b: Order): boolean => a.n === b.n && a.from === b.from;
+export const isSameOrder = (a: Order, b: Order): boolean =>
+  a.orderNumber === b.orderNumber && a.from === b.from;
 
 /** Returns whether one of the node's durable lists contains the order. */
 export function hasOrder(ctx: CheckoutContext, key: OrderListKey, order: Order): boolean {

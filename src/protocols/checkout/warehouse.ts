@@ -10,11 +10,11 @@ export const warehouse: CheckoutRole<{ readFlags: ReadFlags }> = {
   init: () => ({ readFlags: {} }),
   onMessage(ctx, state, { from: shop, kind, body }) {
     if (kind !== 'ship') return;
-    const { from, n } = body;
+    const { from, orderNumber } = body;
     const isDuplicate =
-      hasOrder(ctx, 'parcels', { from, n }) && isEnabled(ctx, state.readFlags, 'deduplicates');
-    if (!isDuplicate) ctx.append('parcels', { from, n });
-    ctx.send(shop, 'shipped', { from, n });
+      hasOrder(ctx, 'parcels', { from, orderNumber }) && isEnabled(ctx, state.readFlags, 'deduplicates');
+    if (!isDuplicate) ctx.append('parcels', { from, orderNumber });
+    ctx.send(shop, 'shipped', { from, orderNumber });
   },
   describe(_state, durable) {
     const parcelCount = durable.parcels?.length ?? 0;

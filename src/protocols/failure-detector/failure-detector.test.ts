@@ -121,7 +121,7 @@ describe('with a limit of missed answers', () => {
   const crash: Command = { verb: 'crash', node: B, disk: 'kept' };
 
   it('declares a crashed node dead exactly once', () => {
-    const correctVerdict = { declared: 1, servers: 1, dead: 1, falseAlarms: 0, after: 1.1 };
+    const correctVerdict = { declared: 1, servers: 1, dead: 1, falseAlarms: 0, detectionSeconds: 1.1 };
     expect(runWithLimit(3, [[90, crash]])).toEqual(correctVerdict);
     expect(
       runWithLimit(3, [
@@ -132,7 +132,7 @@ describe('with a limit of missed answers', () => {
   });
 
   it('counts the verdict as wrong for a partitioned or paused node, before and after it returns', () => {
-    const wrongVerdict = { declared: 1, servers: 1, dead: 0, falseAlarms: 1, after: 0 };
+    const wrongVerdict = { declared: 1, servers: 1, dead: 0, falseAlarms: 1, detectionSeconds: 0 };
     const outages: [Command, Command][] = [
       [cutLink, { ...cutLink, verb: 'heal' } as Command],
       [

@@ -49,7 +49,7 @@ interface VerdictCounts {
   readonly dead: number;
   readonly falseAlarms: number;
   /** Seconds of silence before the first correct verdict, or 0. */
-  readonly after: number;
+  readonly detectionSeconds: number;
 }
 
 export function countVerdicts(view: View): VerdictCounts {
@@ -66,7 +66,7 @@ export function countVerdicts(view: View): VerdictCounts {
     servers: new Set(deadVerdicts.map(({ peer }) => peer)).size,
     dead: correctVerdicts.length,
     falseAlarms: deadVerdicts.length - correctVerdicts.length,
-    after: Math.round((correctVerdicts[0]?.silentUs ?? 0) / 100_000) / 10,
+    detectionSeconds: Math.round((correctVerdicts[0]?.silentUs ?? 0) / 100_000) / 10,
   };
 }
 
@@ -90,7 +90,7 @@ export const verdictSummarizer: Summarizer = {
     'no verdict': { text: 'No server has been declared dead.', tone: 'good' },
     'crash not noticed': { text: 'A server has crashed. The monitor hasn’t noticed yet.', tone: 'apart' },
     right: {
-      text: 'Right: {dead|server|servers} declared dead after {after} s of silence.',
+      text: 'Right: {dead|server|servers} declared dead after {detectionSeconds} s of silence.',
       tone: 'good',
     },
     'some alive': {

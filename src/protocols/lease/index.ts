@@ -21,7 +21,7 @@ export const lease: ProtocolModule = {
     /** For example, "Bob by B, Nora by A". */
     bookings: (view) =>
       getBookings(view)
-        .map(({ guest, by }) => `${guest} by ${by}`)
+        .map(({ guest, server }) => `${guest} by ${server}`)
         .join(', ') || 'free',
   },
   summarizers: { tables: bookingSummarizer },

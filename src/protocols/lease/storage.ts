@@ -36,7 +36,7 @@ function onMessage(ctx: LeaseContext, _state: null, { kind, from, body }: Messag
     return ctx.send(from, 'done', { token });
   if (shouldReject(ctx, kind, token, bookings)) return ctx.send(from, 'rejected', { token });
   if (kind === 'read') return ctx.send(from, 'table', { token, isFree: bookings.length === 0 });
-  ctx.persist(BOOKINGS_KEY, [...bookings, { token, guest: body.guest, by: from }]);
+  ctx.persist(BOOKINGS_KEY, [...bookings, { token, guest: body.guest, server: from }]);
   ctx.send(from, 'done', { token });
 }
 

@@ -20,9 +20,9 @@ export const bookingSummarizer: Summarizer = {
     const [first, second] = bookings;
     const values = {
       bookings: bookings.length,
-      server: first?.by ?? '',
+      server: first?.server ?? '',
       guest: first?.guest ?? '',
-      server2: second?.by ?? '',
+      server2: second?.server ?? '',
       guest2: second?.guest ?? '',
     };
     const toSummary = (outcome: string) => ({ outcome, values });

@@ -3,8 +3,8 @@ import type { Context, Role } from '#/sim';
 /** A grant of the lock. Its fencing token increases with every grant. */
 export type Lock = { readonly token: number };
 
-/** A booking of the table. `by` is the server that wrote it. */
-export type Booking = Lock & { readonly guest: string; readonly by: string };
+/** A booking of the table, with the server that wrote it. */
+export type Booking = Lock & { readonly guest: string; readonly server: string };
 
 export interface LeaseMessages {
   acquire: null;

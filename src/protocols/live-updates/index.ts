@@ -46,7 +46,7 @@ export const liveUpdates: ProtocolModule = {
       description: 'No news counts as new twice.',
       holds: (view) =>
         getRoleStates<ScreenState>(view, 'screen').every(
-          (state) => state.updateCount <= (state.current?.n ?? 0),
+          (state) => state.updateCount <= (state.current?.sequenceNumber ?? 0),
         ),
     },
     'news is shown within 5 s': {

@@ -33,8 +33,8 @@ function handleScreenMessage(
 ): void {
   if (update === null) return;
   state.messages++;
-  if (update.n <= (state.current?.n ?? 0)) return;
-  state.current = { n: update.n, at: update.at, text: update.text };
+  if (update.sequenceNumber <= (state.current?.sequenceNumber ?? 0)) return;
+  state.current = { sequenceNumber: update.sequenceNumber, at: update.at, text: update.text };
   state.updateCount++;
   state.maxDelayUs = Math.max(state.maxDelayUs, ctx.monotonic() - update.at);
   checkOven(ctx, state, update);
@@ -86,7 +86,7 @@ function sendUpdate(
   if (to === undefined) return;
   state.lastText = text;
   state.lastSentAtUs = ctx.monotonic();
-  ctx.send(to, kind, { n: ++state.sent, at: state.lastSentAtUs, text }, bytes);
+  ctx.send(to, kind, { sequenceNumber: ++state.sent, at: state.lastSentAtUs, text }, bytes);
 }
 
 /** Returns what the camera sees, or null if there is no oven. */
@@ -139,11 +139,11 @@ function sendLatest(
   kind: 'answer' | 'change',
   bytes: number,
 ): void {
-  const { n, at, text } = state.latest ?? { n: 0, at: 0, text: null };
+  const { sequenceNumber, at, text } = state.latest ?? { sequenceNumber: 0, at: 0, text: null };
   state.sentMessages++;
   state.sentBytes += bytes;
-  ctx.send(to, kind, { n, at, text, isNew: n > state.lastSentNumber }, bytes);
-  state.lastSentNumber = Math.max(state.lastSentNumber, n);
+  ctx.send(to, kind, { sequenceNumber, at, text, isNew: sequenceNumber > state.lastSentNumber }, bytes);
+  state.lastSentNumber = Math.max(state.lastSentNumber, sequenceNumber);
 }
 
 /** Stores the latest update, answers polls and pushes changes. */
@@ -154,7 +154,7 @@ export const tracker: UpdateRole<TrackerState> = {
       return sendLatest(ctx, state, message.from, 'answer', ctx.params.answerBytes);
     }
     const update = message.body;
-    if (update === null || update.n <= (state.latest?.n ?? 0)) return;
+    if (update === null || update.sequenceNumber <= (state.latest?.sequenceNumber ?? 0)) return;
     state.latest = update;
     if (ctx.params.delivery === 'poll') return;
     for (const screen of ctx.nodes('screen')) {

@@ -18,7 +18,7 @@ const canStillReceive = (view: View): boolean => view.params.delivery !== 'push'
  */
 function findPendingUpdate(view: View): { readonly text: string; readonly delayUs: number } | null {
   const source = getRoleStates<SourceState>(view, 'source')[0];
-  const displayedSequenceNumber = getRoleStates<ScreenState>(view, 'screen')[0]?.current?.n ?? 0;
+  const displayedSequenceNumber = getRoleStates<ScreenState>(view, 'screen')[0]?.current?.sequenceNumber ?? 0;
   if (source === undefined || source.sent <= displayedSequenceNumber) return null;
   const delayUs = canStillReceive(view) ? view.at - source.lastSentAtUs : Number.POSITIVE_INFINITY;
   return { text: source.lastText ?? 'news', delayUs };

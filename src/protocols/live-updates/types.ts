@@ -2,7 +2,7 @@ import type { Context, Role } from '#/sim';
 
 export interface Update {
   /** The sequence number, from 1. */
-  readonly n: number;
+  readonly sequenceNumber: number;
   /** When the update was created, on the source's clock. */
   readonly at: number;
   /** A short caption for the event or picture, or null if it has none. */

@@ -27,7 +27,7 @@ const editSequences: readonly (readonly Edit[])[] = singleEdits.flatMap((edit) =
 /** Returns a replica's payload after its edits. Their timestamps interleave with those of other replicas. */
 const applyEdits = (replicaId: string, replicaIndex: number, sequence: readonly Edit[]): Payload =>
   sequence.reduce((payload, [operation, item], i) => {
-    const timestamp = { at: 1 + replicaIndex + 3 * i, by: replicaId };
+    const timestamp = { at: 1 + replicaIndex + 3 * i, replica: replicaId };
     return (operation === 'add' ? addItem : removeItem)(payload, item, timestamp).next;
   }, createPayload('milk'));
 

@@ -10,9 +10,9 @@ export type Payload = {
   /** Tombstones: the tags of removed additions. */
   readonly removed: readonly string[];
   /** The highest sequence number in any tag that this replica has seen. */
-  readonly n: number;
-  /** The time (`at`) and replica (`by`) of the last change, for last-writer-wins. */
-  readonly last: { readonly at: number; readonly by: string };
+  readonly maxSequenceNumber: number;
+  /** The time and replica of the last change, for last-writer-wins. */
+  readonly last: { readonly at: number; readonly replica: string };
 };
 
 export const MERGE_RULES = [
@@ -26,8 +26,8 @@ export type MergeRule = (typeof MERGE_RULES)[number];
 export const createPayload = (...items: readonly string[]): Payload => ({
   tags: items.map((item) => `${item} 0`),
   removed: [],
-  n: 0,
-  last: { at: 0, by: '' },
+  maxSequenceNumber: 0,
+  last: { at: 0, replica: '' },
 });
 
 export const getItem = (tag: string): string => tag.slice(0, tag.lastIndexOf(' '));
@@ -49,9 +49,12 @@ interface Change {
 }
 
 export const addItem = (payload: Payload, item: string, timestamp: Timestamp): Change => {
-  const sequenceNumber = payload.n + 1;
-  const tags = [`${item} ${timestamp.by}${sequenceNumber}`];
-  return { next: { ...payload, tags: union(payload.tags, tags), n: sequenceNumber, last: timestamp }, tags };
+  const sequenceNumber = payload.maxSequenceNumber + 1;
+  const tags = [`${item} ${timestamp.replica}${sequenceNumber}`];
+  return {
+    next: { ...payload, tags: union(payload.tags, tags), maxSequenceNumber: sequenceNumber, last: timestamp },
+    tags,
+  };
 };
 
 /** Removes exactly those additions of the item that this replica has observed. */
@@ -59,12 +62,18 @@ export const removeItem = (payload: Payload, item: string, timestamp: Timestamp)
   const tags = payload.tags.filter((tag) => getItem(tag) === item);
   const remaining = payload.tags.filter((tag) => !tags.includes(tag));
   return {
-    next: { tags: remaining, removed: union(payload.removed, tags), n: payload.n, last: timestamp },
+    next: {
+      tags: remaining,
+      removed: union(payload.removed, tags),
+      maxSequenceNumber: payload.maxSequenceNumber,
+      last: timestamp,
+    },
     tags,
   };
 };
 
-const isAfter = (a: Timestamp, b: Timestamp): boolean => (a.at === b.at ? a.by > b.by : a.at > b.at);
+const isAfter = (a: Timestamp, b: Timestamp): boolean =>
+  a.at === b.at ? a.replica > b.replica : a.at > b.at;
 
 /** Merges two payloads. Every rule is commutative, associative and idempotent. */
 export function mergePayloads(rule: MergeRule, a: Payload, b: Payload): Payload {
@@ -78,5 +87,10 @@ export function mergePayloads(rule: MergeRule, a: Payload, b: Payload): Payload 
     'two-phase set': () => allTags.filter((tag) => !removedItems.includes(getItem(tag))),
     'observed-remove set': () => allTags.filter((tag) => !tombstones.includes(tag)),
   };
-  return { tags: mergeTagsByRule[rule](), removed: tombstones, n: Math.max(a.n, b.n), last: later.last };
+  return {
+    tags: mergeTagsByRule[rule](),
+    removed: tombstones,
+    maxSequenceNumber: Math.max(a.maxSequenceNumber, b.maxSequenceNumber),
+    last: later.last,
+  };
 }

@@ -70,7 +70,7 @@ export const replica: Role<ReplicaState, ListMessages, ListParams, ListDisk> = {
     const before = readPayload(ctx);
     const item = String(value);
     const at = ctx.params.versions === 'wall clock' ? ctx.now() : before.last.at + 1;
-    const timestamp = { at, by: ctx.self };
+    const timestamp = { at, replica: ctx.self };
     const { next, tags } =
       f === 'add' ? addItem(before, item, timestamp) : removeItem(before, item, timestamp);
     persistPayload(ctx, next);

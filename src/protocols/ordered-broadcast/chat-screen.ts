@@ -32,13 +32,18 @@ function sendToPrimary(
   text: Json | undefined,
 ): void {
   if (text === undefined) return ctx.send(getPrimary(ctx), 'read', { call: operationId });
-  const post: Post = { author: ctx.self, n: ++state.postCount, text: String(text), dependencies: {} };
+  const post: Post = {
+    author: ctx.self,
+    sequenceNumber: ++state.postCount,
+    text: String(text),
+    dependencies: {},
+  };
   ctx.send(getPrimary(ctx), 'request', { call: operationId, post });
 }
 
 function serveAsPrimary(ctx: BroadcastContext, { from, kind, body }: Message<BroadcastMessages>): void {
   if (kind === 'read')
-    return ctx.send(from, 'chat', { call: body.call, text: toChatText(getDeliveredPosts(ctx)) });
+    return ctx.send(from, 'readReply', { call: body.call, text: toChatText(getDeliveredPosts(ctx)) });
   if (kind !== 'request' || !('call' in body)) return;
   const { call, post } = body;
   if (!getDeliveredPosts(ctx).some((other) => isSamePost(other, post))) deliverPost(ctx, post);

@@ -10,7 +10,8 @@ export function countByAuthor(posts: readonly Post[]): Readonly<Record<string, n
   return counts;
 }
 
-export const isSamePost = (a: Post, b: Post): boolean => a.author === b.author && a.n === b.n;
+export const isSamePost = (a: Post, b: Post): boolean =>
+  a.author === b.author && a.sequenceNumber === b.sequenceNumber;
 
 /** Returns whether `posts` includes everything that the post's author had seen. */
 export const hasAllDependencies = ({ dependencies }: Post, posts: readonly Post[]): boolean => {

@@ -15,7 +15,10 @@ function getSequencer(ctx: BroadcastContext): NodeId | null {
 function canDeliver(ctx: BroadcastContext, post: Post, delivered: readonly Post[]): boolean {
   if (post.position !== undefined) return post.position <= delivered.length;
   if (ctx.params.order !== 'causal') return true;
-  return hasAllDependencies(post, delivered) && (countByAuthor(delivered)[post.author] ?? 0) === post.n - 1;
+  return (
+    hasAllDependencies(post, delivered) &&
+    (countByAuthor(delivered)[post.author] ?? 0) === post.sequenceNumber - 1
+  );
 }
 
 /** Starts the reply timer if a newly delivered post triggers this screen's scripted reply. */
@@ -51,9 +54,9 @@ function deliverReadyPosts(ctx: BroadcastContext, state: ScreenState): void {
     deliverPost(ctx, next);
     state.delivered = [...state.delivered, next];
     scheduleAutoReply(ctx, next);
-    const call = next.author === ctx.self ? state.calls[next.n] : undefined;
+    const call = next.author === ctx.self ? state.calls[next.sequenceNumber] : undefined;
     if (call === undefined) continue;
-    delete state.calls[next.n];
+    delete state.calls[next.sequenceNumber];
     ctx.complete(call, 'ok', { as: 'value', value: null });
   }
 }
@@ -78,7 +81,7 @@ function sequencePost(ctx: BroadcastContext, state: ScreenState, post: Post): vo
 function submitPost(ctx: BroadcastContext, state: ScreenState, text: string): void {
   const post: Post = {
     author: ctx.self,
-    n: ++state.postCount,
+    sequenceNumber: ++state.postCount,
     text,
     dependencies: countByAuthor(getDeliveredPosts(ctx)),
   };

@@ -6,7 +6,7 @@ export type Post = {
   /** The node that wrote the post. */
   readonly author: string;
   /** The sequence number among the author's posts, from 1. */
-  readonly n: number;
+  readonly sequenceNumber: number;
   readonly text: string;
   /** A vector clock: the number of posts from each screen that the author had seen. */
   readonly dependencies: Readonly<Record<string, number>>;
@@ -33,7 +33,7 @@ export interface BroadcastMessages {
   // operation ID.
   saved: { readonly call: string };
   read: { readonly call: string };
-  chat: { readonly call: string; readonly text: string | null };
+  readReply: { readonly call: string; readonly text: string | null };
 }
 
 /**

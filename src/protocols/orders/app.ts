@@ -58,8 +58,8 @@ function updateRtt(rtt: RttEstimate | null, sampleUs: number): RttEstimate {
 }
 
 /** Returns whether to resend an order after a timeout. */
-function shouldRetry({ sends, retries }: OrdersParams, attempts: number): boolean {
-  switch (sends) {
+function shouldRetry({ sends: retryPolicy, retries }: OrdersParams, attempts: number): boolean {
+  switch (retryPolicy) {
     case 'once':
       return false;
     case 'with retries':
@@ -73,17 +73,23 @@ export interface AppState {
   /** By order number, from 1. */
   orders: Record<string, PlacedOrder>;
   orderCount: number;
-  address: AddressCache;
+  addressCache: AddressCache;
   rtt: RttEstimate | null;
   field: AddressField | null;
   sessionKeys: SessionKeys;
 }
 
+/** The error text that users see for a failed order. */
+const ERROR_LABELS: Partial<Record<OrderStatus, string>> = {
+  'wrong-address': 'wrong address',
+  'invalid-certificate': 'false certificate',
+};
+
 const getTimeoutTimerName = (orderNumber: number): string => `wait for order ${orderNumber}`;
 
 function updateOrder(state: AppState, order: PlacedOrder, changes: Partial<PlacedOrder>): PlacedOrder {
   const updated = { ...order, ...changes };
-  state.orders[order.n] = updated;
+  state.orders[order.orderNumber] = updated;
   return updated;
 }
 
@@ -91,61 +97,69 @@ function updateOrder(state: AppState, order: PlacedOrder, changes: Partial<Place
 function createOrderBody(
   ctx: OrdersContext,
   state: AppState,
-  { n, amount }: PlacedOrder,
+  { orderNumber, amount }: PlacedOrder,
 ): OrdersMessages['order'] | null {
-  const order = { from: ctx.self, n };
+  const order = { from: ctx.self, orderNumber };
   if (ctx.nodes('router').length === 0) return { ...order, amount, ...writeAddress(state.field) };
   const key = state.sessionKeys[formatOrderId(order)];
-  return key === undefined ? null : encodeOrder(ctx.params, order, formatOrderText(n, amount), key);
+  return key === undefined ? null : encodeOrder(ctx.params, order, formatOrderText(orderNumber, amount), key);
 }
 
 function sendOrder(ctx: OrdersContext, state: AppState, order: PlacedOrder): void {
   const kitchen = resolveKitchen(ctx, state);
   if (kitchen === null) return;
   const body = createOrderBody(ctx, state, order);
-  if (body === null) return sendHello(ctx, kitchen, order.n);
+  if (body === null) return sendHello(ctx, kitchen, order.orderNumber);
   const timeoutUs = getTimeoutUs(ctx.params, state.rtt);
   const sentAtUs = isTimeoutAdaptive(ctx.params) ? ctx.monotonic() : 0;
   updateOrder(state, order, { attempts: order.attempts + 1, timeoutUs, sentAtUs });
   ctx.send(kitchen, 'order', body);
-  ctx.after(getTimeoutTimerName(order.n), timeoutUs, order.n);
+  ctx.after(getTimeoutTimerName(order.orderNumber), timeoutUs, order.orderNumber);
 }
 
 /** Creates and sends an order. `op` is the ID of the operation to complete, or null for a generated order. */
 function placeOrder(ctx: OrdersContext, state: AppState, amount: number, op: string | null): void {
-  const n = ++state.orderCount;
+  const orderNumber = ++state.orderCount;
   const timeoutUs = getTimeoutUs(ctx.params, state.rtt);
-  const order: PlacedOrder = { n, amount, attempts: 0, status: 'nothing yet', timeoutUs, sentAtUs: 0, op };
-  state.orders[n] = order;
+  const order: PlacedOrder = {
+    orderNumber,
+    amount,
+    attempts: 0,
+    status: 'pending',
+    timeoutUs,
+    sentAtUs: 0,
+    op,
+  };
+  state.orders[orderNumber] = order;
   // Start the timeout now, in case the lookup or handshake never completes.
-  ctx.after(getTimeoutTimerName(n), timeoutUs, n);
+  ctx.after(getTimeoutTimerName(orderNumber), timeoutUs, orderNumber);
   sendOrder(ctx, state, order);
 }
 
 /** Resends the most recent timed-out order under its original number. */
 function resendOrder(ctx: OrdersContext, state: AppState, op: string): void {
-  const order = Object.values(state.orders).findLast(({ status }) => status === 'silence');
+  const order = Object.values(state.orders).findLast(({ status }) => status === 'timed-out');
   if (order === undefined) ctx.complete(op, 'failed', { as: 'error', value: 'nothing to send again' });
-  else sendOrder(ctx, state, updateOrder(state, order, { status: 'nothing yet', op }));
+  else sendOrder(ctx, state, updateOrder(state, order, { status: 'pending', op }));
 }
 
 function endOrder(ctx: OrdersContext, state: AppState, order: PlacedOrder, status: OrderStatus): void {
-  const isLate = order.status === 'silence';
-  if (order.status !== 'nothing yet' && !isLate) return;
-  if (isLate && status !== 'confirmation') return;
-  updateOrder(state, order, { status: isLate ? 'late confirmation' : status });
-  ctx.cancel(getTimeoutTimerName(order.n));
+  const isLate = order.status === 'timed-out';
+  if (order.status !== 'pending' && !isLate) return;
+  if (isLate && status !== 'confirmed') return;
+  updateOrder(state, order, { status: isLate ? 'confirmed-late' : status });
+  ctx.cancel(getTimeoutTimerName(order.orderNumber));
   if (order.op === null) return;
-  if (status === 'confirmation') ctx.complete(order.op, 'ok', { as: 'value', value: order.amount });
-  else if (status === 'silence') ctx.complete(order.op, 'unknown', { as: 'timeout' });
-  else ctx.complete(order.op, 'failed', { as: 'error', value: status });
+  if (status === 'confirmed') ctx.complete(order.op, 'ok', { as: 'value', value: order.amount });
+  else if (status === 'timed-out') ctx.complete(order.op, 'unknown', { as: 'timeout' });
+  else ctx.complete(order.op, 'failed', { as: 'error', value: ERROR_LABELS[status] ?? status });
 }
 
 function onConfirmation(ctx: OrdersContext, state: AppState, order: PlacedOrder): void {
   if (isTimeoutAdaptive(ctx.params) && order.attempts === 1) {
     state.rtt = updateRtt(state.rtt, ctx.monotonic() - order.sentAtUs);
   }
-  endOrder(ctx, state, order, 'confirmation');
+  endOrder(ctx, state, order, 'confirmed');
 }
 
 function onCertificate(
@@ -155,28 +169,28 @@ function onCertificate(
   certificate: Certificate,
 ): void {
   const key = acceptCertificate(ctx, certificate);
-  if (order.status !== 'nothing yet' || order.attempts > 0) return;
-  if (key === null) return endOrder(ctx, state, order, 'false certificate');
+  if (order.status !== 'pending' || order.attempts > 0) return;
+  if (key === null) return endOrder(ctx, state, order, 'invalid-certificate');
   state.sessionKeys[formatOrderId(certificate)] = key;
   sendOrder(ctx, state, order);
 }
 
 function onMessage(ctx: OrdersContext, state: AppState, message: Message<OrdersMessages>): void {
   if (message.kind === 'address') {
-    return cacheAddress(ctx, state, message.body.place, () => {
+    return cacheAddress(ctx, state, message.body.address, () => {
       for (const order of Object.values(state.orders)) {
-        if (order.attempts === 0 && order.status === 'nothing yet') sendOrder(ctx, state, order);
+        if (order.attempts === 0 && order.status === 'pending') sendOrder(ctx, state, order);
       }
     });
   }
   if (message.kind === 'lookup') return;
-  const order = state.orders[message.body.n];
+  const order = state.orders[message.body.orderNumber];
   if (order === undefined) return;
   if (message.kind === 'confirmation') onConfirmation(ctx, state, order);
   else if (message.kind === 'certificate') onCertificate(ctx, state, order, message.body);
   else if (message.kind === 'wrong address') {
     if (ctx.params.repeatsLookup) invalidateAddress(state);
-    endOrder(ctx, state, order, 'wrong address');
+    endOrder(ctx, state, order, 'wrong-address');
   }
 }
 
@@ -188,9 +202,9 @@ function onTimer(ctx: OrdersContext, state: AppState, timer: { name: string; dat
     return;
   }
   const order = state.orders[timer.data as number];
-  if (order === undefined || order.status !== 'nothing yet') return;
+  if (order === undefined || order.status !== 'pending') return;
   if (shouldRetry(ctx.params, order.attempts)) sendOrder(ctx, state, order);
-  else endOrder(ctx, state, order, 'silence');
+  else endOrder(ctx, state, order, 'timed-out');
 }
 
 function getFirstOrderDelayUs(ctx: OrdersContext): number {
@@ -206,7 +220,7 @@ export const app: OrdersRole<AppState> = {
     return {
       orders: {},
       orderCount: 0,
-      address: EMPTY_ADDRESS_CACHE,
+      addressCache: EMPTY_ADDRESS_CACHE,
       rtt: null,
       field: getDeployedField(ctx),
       sessionKeys: {},
@@ -228,8 +242,8 @@ export const app: OrdersRole<AppState> = {
   describe(state: AppState) {
     const countWithStatus = (status: OrderStatus) =>
       Object.values(state.orders).filter((order) => order.status === status).length;
-    const { orderCount, field, address } = state;
-    const timedOutCount = countWithStatus('silence') + countWithStatus('late confirmation');
+    const { orderCount, field, addressCache } = state;
+    const timedOutCount = countWithStatus('timed-out') + countWithStatus('confirmed-late');
     const ordersLabel = orderCount === 1 ? '1 order' : `${orderCount} orders`;
     const statusLabel = timedOutCount === 0 ? ordersLabel : `${timedOutCount} given up`;
     return {
@@ -237,10 +251,10 @@ export const app: OrdersRole<AppState> = {
       emphasis: 'filled',
       facts: [
         { name: 'orders', value: String(orderCount) },
-        { name: 'confirmed', value: String(countWithStatus('confirmation')) },
+        { name: 'confirmed', value: String(countWithStatus('confirmed')) },
         { name: 'given up', value: String(timedOutCount) },
-        ...(address.lookupCount > 0
-          ? [{ name: 'kitchen is', value: address.place ?? 'to be looked up' }]
+        ...(addressCache.lookupCount > 0
+          ? [{ name: 'kitchen is', value: addressCache.address ?? 'to be looked up' }]
           : []),
       ],
     };

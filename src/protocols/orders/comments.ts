@@ -22,9 +22,9 @@ function getComments(view: View): readonly (AppOrder & { readonly shown: number 
 }
 
 function getStatusLabel(status: OrderStatus): 'sending' | 'sent' | 'not sent' | 'refused' {
-  if (status === 'nothing yet') return 'sending';
-  if (status === 'silence') return 'not sent';
-  return status === 'wrong address' ? 'refused' : 'sent';
+  if (status === 'pending') return 'sending';
+  if (status === 'timed-out') return 'not sent';
+  return status === 'wrong-address' ? 'refused' : 'sent';
 }
 
 const countVisible = (view: View): number => getLedger(view).length;
@@ -154,7 +154,7 @@ export const comments: ProtocolModule = {
   summarizers: { posted: commentsSummarizer },
   formatMessage(message) {
     const { kind, body } = asMessage<OrdersMessages>(message);
-    return kind === 'order' ? `comment ${body.n}` : null;
+    return kind === 'order' ? `comment ${body.orderNumber}` : null;
   },
   properties: {
     'shown at most once': {
@@ -166,7 +166,7 @@ export const comments: ProtocolModule = {
       description: 'If the phone says “not sent”, friends don’t see the comment.',
       holds: (view: View) =>
         getComments(view).every(
-          ({ status, shown: visibleCount }) => status !== 'silence' || visibleCount === 0,
+          ({ status, shown: visibleCount }) => status !== 'timed-out' || visibleCount === 0,
         ),
     },
   },

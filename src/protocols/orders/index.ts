@@ -25,11 +25,14 @@ import { formatOrderId, type OrdersDisk, type OrdersMessages } from './types';
 /** Labels a message with what an eavesdropper could read. */
 function formatMessage(message: { readonly kind: string; readonly body: Json }): string | null {
   const { kind, body } = asMessage<OrdersMessages>(message);
-  if (kind === 'address') return body.place;
-  if (kind === 'confirmation') return `ok ${body.n}`;
+  if (kind === 'address') return body.address;
+  if (kind === 'confirmation') return `ok ${body.orderNumber}`;
   if (kind !== 'order') return null;
   if (!('bytes' in body))
-    return detectField(body) ?? (body.amount === 1 ? `order ${body.n}` : `order ${body.n}: ${body.amount}`);
+    return (
+      detectField(body) ??
+      (body.amount === 1 ? `order ${body.orderNumber}` : `order ${body.orderNumber}: ${body.amount}`)
+    );
   const text = readPlaintext(body, null);
   if (text !== null) return /\d+ pizzas?/.exec(text)?.[0] ?? 'noise';
   // Only two bytes of ciphertext fit in the label, so show the amount, which the bit-flip attack changes.
@@ -68,7 +71,7 @@ export const orders: ProtocolModule = {
       description: 'Every customer with a confirmation gets a pizza.',
       holds(view) {
         const isBaked = createIsBaked(view);
-        return getOrders(view).every((order) => order.status !== 'confirmation' || isBaked(order));
+        return getOrders(view).every((order) => order.status !== 'confirmed' || isBaked(order));
       },
     },
     'no order is baked twice': {

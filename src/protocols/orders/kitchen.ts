@@ -32,7 +32,8 @@ function isDuplicate(ctx: OrdersContext, order: OrderId): boolean {
   return false;
 }
 
-const saveKey = (ctx: OrdersContext, { from, n }: OrderId): void => ctx.append('keys', { from, n });
+const saveKey = (ctx: OrdersContext, { from, orderNumber }: OrderId): void =>
+  ctx.append('keys', { from, orderNumber });
 
 function saveKeyBeforeWork(ctx: OrdersContext, order: OrderId): void {
   if (ctx.params.deduplication === 'before the work') saveKey(ctx, order);
@@ -64,8 +65,8 @@ export interface KitchenState {
 
 type Job = { readonly order: LedgerEntry; readonly to: NodeId };
 
-const sendConfirmation = (ctx: OrdersContext, to: NodeId, { from, n }: OrderId): void =>
-  ctx.send(to, 'confirmation', { from, n });
+const sendConfirmation = (ctx: OrdersContext, to: NodeId, { from, orderNumber }: OrderId): void =>
+  ctx.send(to, 'confirmation', { from, orderNumber });
 
 /** Returns null if the order fails authentication or cannot be parsed. */
 function parseOrder(
@@ -74,8 +75,8 @@ function parseOrder(
   body: OrdersMessages['order'],
 ): LedgerEntry | null {
   if (!('bytes' in body)) {
-    const { from, n, amount } = body;
-    return { from, n, amount, ...readAddress(state.readableFields, body) };
+    const { from, orderNumber, amount } = body;
+    return { from, orderNumber, amount, ...readAddress(state.readableFields, body) };
   }
   const key = state.sessionKeys[formatOrderId(body)];
   const order = key === undefined ? null : decodeOrder(ctx.params, body, key);
@@ -107,11 +108,11 @@ function rejectMisdirected(
   ctx: OrdersContext,
   state: KitchenState,
   sender: NodeId,
-  { from, n }: OrderId,
+  { from, orderNumber }: OrderId,
 ): void {
   state.misdirected++;
   state.lastMisdirectedUs = ctx.monotonic() - (state.movedAtUs ?? 0);
-  ctx.send(sender, 'wrong address', { from, n });
+  ctx.send(sender, 'wrong address', { from, orderNumber });
 }
 
 function setReadableFields(ctx: OrdersContext, state: KitchenState, readableFields: ReadableFields): void {

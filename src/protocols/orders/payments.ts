@@ -33,11 +33,11 @@ const paymentSummarizer: Summarizer = {
   summarize({ view }) {
     const { ordered: price, pizzas: chargedAmount } = getTotals(view);
     const statuses = getOrders(view).map(({ status }) => status);
-    const receiptCount = statuses.filter((status) => status === 'confirmation').length;
+    const receiptCount = statuses.filter((status) => status === 'confirmed').length;
     const values = { price, paid: chargedAmount, purchases: statuses.length, receipts: receiptCount };
     const toSummary = (outcome: string) => ({ outcome, values });
     if (statuses.length === 0) return toSummary('nothing asked');
-    if (statuses.includes('nothing yet')) {
+    if (statuses.includes('pending')) {
       if (chargedAmount === 0) return toSummary('asked');
       return toSummary(chargedAmount > price ? 'too much, no receipt yet' : 'charged, no receipt yet');
     }
@@ -52,8 +52,8 @@ const buyer: OrdersRole<AppState> = {
   ...app,
   describe(state: AppState) {
     const placedOrders = Object.values(state.orders);
-    const receiptCount = placedOrders.filter(({ status }) => status === 'confirmation').length;
-    const isWaiting = placedOrders.some(({ status }) => status === 'nothing yet');
+    const receiptCount = placedOrders.filter(({ status }) => status === 'confirmed').length;
+    const isWaiting = placedOrders.some(({ status }) => status === 'pending');
     const statusLabel = isWaiting ? 'no receipt yet' : receiptCount > 0 ? 'has a receipt' : 'doesn’t know';
     return {
       label: placedOrders.length === 0 ? 'ready to pay' : statusLabel,
@@ -74,7 +74,7 @@ const paymentService: OrdersRole<KitchenState> = {
   describe(_state, durable) {
     const charges = durable.ledger ?? [];
     const totalLabel = `${charges.reduce((sum, { amount }) => sum + amount, 0)} dollars`;
-    const keys = (durable.keys ?? []).map(({ n }) => n);
+    const keys = (durable.keys ?? []).map(({ orderNumber }) => orderNumber);
     return {
       label: totalLabel,
       facts: [
@@ -96,7 +96,7 @@ export const payments: ProtocolModule = {
     /** Example: "receipt, 20 dollars". */
     outcome(view) {
       const responses = getOrders(view).map((order) =>
-        order.status === 'confirmation' ? 'receipt' : 'no receipt',
+        order.status === 'confirmed' ? 'receipt' : 'no receipt',
       );
       return `${responses.join(' and ') || 'nothing asked'}, ${getTotals(view).pizzas} dollars`;
     },
@@ -104,7 +104,7 @@ export const payments: ProtocolModule = {
   summarizers: { paid: paymentSummarizer },
   formatMessage(message) {
     const { kind, body } = asMessage<OrdersMessages>(message);
-    return kind === 'order' && 'amount' in body ? `key ${body.n}: $${body.amount}` : null;
+    return kind === 'order' && 'amount' in body ? `key ${body.orderNumber}: $${body.amount}` : null;
   },
   properties: {
     'charged at most once': {
@@ -119,7 +119,7 @@ export const payments: ProtocolModule = {
       description: 'Every customer with a receipt has paid.',
       holds(view: View) {
         const isCharged = createIsBaked(view);
-        return getOrders(view).every((order) => order.status !== 'confirmation' || isCharged(order));
+        return getOrders(view).every((order) => order.status !== 'confirmed' || isCharged(order));
       },
     },
   },

@@ -45,7 +45,8 @@ function selectAttack(ctx: OrdersContext, orderNumber: number): Attack {
 const getKitchen = (ctx: OrdersContext): NodeId => ctx.nodes('kitchen')[0] as NodeId;
 
 function onHello(ctx: OrdersContext, state: RouterState, hello: Hello): void {
-  if (selectAttack(ctx, hello.n) !== 'impersonate') return ctx.send(getKitchen(ctx), 'hello', { ...hello });
+  if (selectAttack(ctx, hello.orderNumber) !== 'impersonate')
+    return ctx.send(getKitchen(ctx), 'hello', { ...hello });
   const privateKey = getPrivateKey(ctx.self);
   state.appKeys[formatOrderId(hello)] = getSharedKey(privateKey, hello.key);
   ctx.send(getKitchen(ctx), 'hello', { ...hello, key: getPublicKey(privateKey) });
@@ -54,7 +55,7 @@ function onHello(ctx: OrdersContext, state: RouterState, hello: Hello): void {
 /** An impersonator can forward the kitchen's signature, but it does not match the substituted key. */
 function onCertificate(ctx: OrdersContext, state: RouterState, certificate: Certificate): void {
   const to = certificate.from;
-  if (selectAttack(ctx, certificate.n) !== 'impersonate')
+  if (selectAttack(ctx, certificate.orderNumber) !== 'impersonate')
     return ctx.send(to, 'certificate', { ...certificate });
   const privateKey = getPrivateKey(ctx.self);
   state.kitchenKeys[formatOrderId(certificate)] = getSharedKey(privateKey, certificate.key);
@@ -63,7 +64,7 @@ function onCertificate(ctx: OrdersContext, state: RouterState, certificate: Cert
 
 function onOrder(ctx: OrdersContext, state: RouterState, message: SecureOrder): void {
   const forward = (outgoing: SecureOrder): void => ctx.send(getKitchen(ctx), 'order', { ...outgoing });
-  const attack = selectAttack(ctx, message.n);
+  const attack = selectAttack(ctx, message.orderNumber);
   if (attack === 'none') return forward(message);
   const orderId = formatOrderId(message);
   const text = readPlaintext(message, state.appKeys[orderId] ?? null);

@@ -38,26 +38,26 @@ export const formatOrderText = (orderNumber: number, amount: number): string =>
 
 export function encodeOrder(
   params: OrdersParams,
-  { from, n }: OrderId,
+  { from, orderNumber }: OrderId,
   text: string,
   key: number,
 ): SecureOrder {
   const isEncrypted = params.encrypts;
-  const bytes = isEncrypted ? applyKeystream(toBytes(text), key, n) : toBytes(text);
-  return { from, n, bytes, isEncrypted, seal: params.seals ? computeMac(bytes, key) : null };
+  const bytes = isEncrypted ? applyKeystream(toBytes(text), key, orderNumber) : toBytes(text);
+  return { from, orderNumber, bytes, isEncrypted, seal: params.seals ? computeMac(bytes, key) : null };
 }
 
 /** Returns the text, or null if it is encrypted and there is no key. */
 export const readPlaintext = (message: SecureOrder, key: number | null): string | null => {
   if (!message.isEncrypted) return toText(message.bytes);
-  return key === null ? null : toText(applyKeystream(message.bytes, key, message.n));
+  return key === null ? null : toText(applyKeystream(message.bytes, key, message.orderNumber));
 };
 
 /** Returns null if authentication fails or the text cannot be parsed. */
 export function decodeOrder(params: OrdersParams, message: SecureOrder, key: number): LedgerEntry | null {
   if (params.seals && message.seal !== computeMac(message.bytes, key)) return null;
   const match = /^order (\d+): (\d+) pizzas?, card 4242$/.exec(readPlaintext(message, key) ?? '');
-  return match && { from: message.from, n: Number(match[1]), amount: Number(match[2]) };
+  return match && { from: message.from, orderNumber: Number(match[1]), amount: Number(match[2]) };
 }
 
 /** Flips bits in one byte. For example, the mask 8 turns "1" into "9". */
@@ -69,8 +69,8 @@ export const flipBits = (message: SecureOrder, offset: number, mask: number): Se
 /** Session keys by order ID, such as "phone 1". */
 export type SessionKeys = Record<string, number>;
 
-export function sendHello(ctx: OrdersContext, to: NodeId, n: number): void {
-  ctx.send(to, 'hello', { from: ctx.self, n, key: getPublicKey(getPrivateKey(ctx.self)) });
+export function sendHello(ctx: OrdersContext, to: NodeId, orderNumber: number): void {
+  ctx.send(to, 'hello', { from: ctx.self, orderNumber, key: getPublicKey(getPrivateKey(ctx.self)) });
 }
 
 /** The kitchen's side of the handshake. It does not authenticate the app's key. */
@@ -85,7 +85,7 @@ export function handleHello(
   const key = getPublicKey(privateKey);
   ctx.send(sender, 'certificate', {
     from: hello.from,
-    n: hello.n,
+    orderNumber: hello.orderNumber,
     key,
     signature: sign(key),
   });

@@ -35,7 +35,7 @@ export const pizzasSummarizer: Summarizer = {
   },
 };
 
-const hasTimedOut = ({ status }: AppOrder): boolean => status === 'silence' || status === 'late confirmation';
+const hasTimedOut = ({ status }: AppOrder): boolean => status === 'timed-out' || status === 'confirmed-late';
 const getFirstApp = (view: View): string => getRoleNodes(view, 'app')[0]?.id ?? 'app';
 const isKitchenDown = (view: View): boolean =>
   getRoleNodes(view, 'kitchen').every(({ status }) => status === 'crashed');
@@ -102,7 +102,7 @@ export const moveSummarizer: Summarizer = {
     const kitchens = getRoleStates<KitchenState>(view, 'kitchen');
     const misdirectedCount = kitchens.reduce((sum, kitchen) => sum + kitchen.misdirected, 0);
     const lastUs = Math.max(0, ...kitchens.map(({ lastMisdirectedUs }) => lastMisdirectedUs));
-    const lookupCount = sumOverRole<AppState>(view, 'app', ({ address }) => address.lookupCount);
+    const lookupCount = sumOverRole<AppState>(view, 'app', ({ addressCache }) => addressCache.lookupCount);
     const { pizzas } = getTotals(view);
     const values = {
       pizzas,

@@ -49,7 +49,7 @@ export function getTotals(view: View): Totals {
     extra: pizzas - sum(orders.map((order) => Math.min(order.amount, getBakedAmount(order)))),
     none: orders.filter((order) => getBakedAmount(order) === 0).length,
     isInProgress:
-      orders.some(({ status }) => status === 'nothing yet') ||
+      orders.some(({ status }) => status === 'pending') ||
       view.messages.some(({ kind }) => kind === 'order') ||
       getRoleStates<AppState>(view, 'app').some(({ orderCount }) => orderCount < plannedOrderCount),
   };

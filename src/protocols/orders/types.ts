@@ -4,7 +4,7 @@ import type { Context, NodeId, Role } from '#/sim';
 import type { OrdersParams } from './params';
 
 /** Identifies an order: the app that placed it, and its number there. */
-export type OrderId = { readonly from: NodeId; readonly n: number };
+export type OrderId = { readonly from: NodeId; readonly orderNumber: number };
 
 /** The name of the field that holds the delivery address, before and after the rename. */
 export type AddressField = 'address' | 'deliverTo';
@@ -17,7 +17,7 @@ export type PlainOrder = OrderId & { readonly amount: number } & Readonly<
     Partial<Record<AddressField, string>>
   >;
 
-/** An order sent through the router, as text that may be encrypted and authenticated. `n` is also the nonce. */
+/** An order sent through the router, as text that may be encrypted and authenticated. `orderNumber` is also the nonce. */
 export type SecureOrder = OrderId & {
   readonly bytes: readonly number[];
   readonly isEncrypted: boolean;
@@ -36,18 +36,18 @@ export type LedgerEntry = OrderId & {
   readonly to?: string | null;
 };
 
-/** An order's status at the app. A `late confirmation` arrived after the app gave up. */
+/** An order's status at the app. `confirmed-late` means that the confirmation arrived after the app gave up. */
 export type OrderStatus =
-  | 'nothing yet'
-  | 'confirmation'
-  | 'silence'
-  | 'late confirmation'
-  | 'wrong address'
-  | 'false certificate';
+  | 'pending'
+  | 'confirmed'
+  | 'timed-out'
+  | 'confirmed-late'
+  | 'wrong-address'
+  | 'invalid-certificate';
 
 /** An order as the app tracks it. */
 export interface PlacedOrder {
-  readonly n: number;
+  readonly orderNumber: number;
   /** Pizzas, or dollars in the payments protocol. */
   readonly amount: number;
   readonly attempts: number;
@@ -66,7 +66,7 @@ export interface OrdersMessages {
   'wrong address': OrderId;
   /** An address lookup and its reply. */
   lookup: null;
-  address: { readonly place: NodeId | null };
+  address: { readonly address: NodeId | null };
   hello: Hello;
   certificate: Certificate;
 }
@@ -75,7 +75,7 @@ export interface OrdersDisk {
   ledger: readonly LedgerEntry[];
   /** Idempotency keys that were saved separately from the ledger. */
   keys: readonly OrderId[];
-  place: NodeId | null;
+  address: NodeId | null;
   field: AddressField;
   reads: ReadableFields;
   'moved at': number;
@@ -85,6 +85,7 @@ export type OrdersContext = Context<OrdersMessages, OrdersParams, OrdersDisk>;
 export type OrdersRole<State> = Role<State, OrdersMessages, OrdersParams, OrdersDisk>;
 
 /** Example: "phone 1". */
-export const formatOrderId = ({ from, n }: OrderId): string => `${from} ${n}`;
+export const formatOrderId = ({ from, orderNumber }: OrderId): string => `${from} ${orderNumber}`;
 
-export const isSameOrder = (a: OrderId, b: OrderId): boolean => a.n === b.n && a.from === b.from;
+export const isSameOrder = (a: OrderId, b: OrderId): boolean =>
+  a.orderNumber === b.orderNumber && a.from === b.from;

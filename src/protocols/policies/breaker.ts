@@ -67,28 +67,28 @@ const INITIAL_CONTEXT: BreakerContext = {
 export const breakerMachine = setup({
   types: { context: {} as BreakerContext, events: {} as BreakerEvent },
   guards: {
-    'of this era': ({ context, event }) => isCurrentGeneration(context, event),
-    'one failure too many': ({ context, event }) =>
+    isCurrentGeneration: ({ context, event }) => isCurrentGeneration(context, event),
+    reachesFailureThreshold: ({ context, event }) =>
       isCurrentGeneration(context, event) &&
       appendResult(context, true, event.policy).filter(Boolean).length >= event.policy.failures,
-    'open long enough': ({ context, event }) => event.nowUs - context.openedAtUs >= event.policy.openUs,
-    'a probe is left': ({ context, event }) => context.probesSent < event.policy.probes,
-    'the last probe needed': ({ context, event }) =>
+    hasOpenPeriodElapsed: ({ context, event }) => event.nowUs - context.openedAtUs >= event.policy.openUs,
+    hasProbesLeft: ({ context, event }) => context.probesSent < event.policy.probes,
+    reachesSuccessThreshold: ({ context, event }) =>
       isCurrentGeneration(context, event) && context.probesSucceeded + 1 >= event.policy.probes,
   },
   actions: {
-    'remember success': assign(({ context, event }) => ({
+    recordSuccess: assign(({ context, event }) => ({
       recentFailures: appendResult(context, false, event.policy),
     })),
-    'remember failure': assign(({ context, event }) => ({
+    recordFailure: assign(({ context, event }) => ({
       recentFailures: appendResult(context, true, event.policy),
     })),
     open: assign(({ context, event }) => ({
       ...{ recentFailures: [], openedAtUs: event.nowUs, probesSent: 0, probesSucceeded: 0 },
       generation: context.generation + 1,
     })),
-    'send a probe': assign(({ context }) => ({ probesSent: context.probesSent + 1 })),
-    'count the probe': assign(({ context }) => ({ probesSucceeded: context.probesSucceeded + 1 })),
+    recordProbeSent: assign(({ context }) => ({ probesSent: context.probesSent + 1 })),
+    recordProbeSuccess: assign(({ context }) => ({ probesSucceeded: context.probesSucceeded + 1 })),
     close: assign(({ context }) => ({
       recentFailures: [],
       probesSent: 0,
@@ -103,24 +103,24 @@ export const breakerMachine = setup({
   states: {
     closed: {
       on: {
-        success: { guard: 'of this era', actions: 'remember success' },
+        success: { guard: 'isCurrentGeneration', actions: 'recordSuccess' },
         failure: [
-          { guard: 'one failure too many', target: 'open', actions: 'open' },
-          { guard: 'of this era', actions: 'remember failure' },
+          { guard: 'reachesFailureThreshold', target: 'open', actions: 'open' },
+          { guard: 'isCurrentGeneration', actions: 'recordFailure' },
         ],
       },
     },
     open: {
-      on: { call: { guard: 'open long enough', target: 'half-open', actions: 'send a probe' } },
+      on: { call: { guard: 'hasOpenPeriodElapsed', target: 'half-open', actions: 'recordProbeSent' } },
     },
     'half-open': {
       on: {
-        call: { guard: 'a probe is left', actions: 'send a probe' },
+        call: { guard: 'hasProbesLeft', actions: 'recordProbeSent' },
         success: [
-          { guard: 'the last probe needed', target: 'closed', actions: 'close' },
-          { guard: 'of this era', actions: 'count the probe' },
+          { guard: 'reachesSuccessThreshold', target: 'closed', actions: 'close' },
+          { guard: 'isCurrentGeneration', actions: 'recordProbeSuccess' },
         ],
-        failure: { guard: 'of this era', target: 'open', actions: 'open' },
+        failure: { guard: 'isCurrentGeneration', target: 'open', actions: 'open' },
       },
     },
   },

@@ -117,7 +117,7 @@ function applyWrite(ctx: RegisterContext, key: string, cell: Cell, value: Json):
   if (versions !== 'wall clock') return writeVersion(cell, value, ctx.self);
   // The local clock may give this write an older timestamp than the stored value. The write is then
   // acknowledged but lost.
-  return mergeLatest(cell, { versions: [{ value, n: ctx.now(), by: ctx.self }] });
+  return mergeLatest(cell, { versions: [{ value, versionNumber: ctx.now(), writer: ctx.self }] });
 }
 
 export function executeLocally(

@@ -8,9 +8,9 @@ import { canonicalJson, type Json } from '#/sim';
 type Version = {
   readonly value: Json;
   /** The version number: a counter or a wall-clock timestamp. */
-  readonly n: number;
+  readonly versionNumber: number;
   /** The replica that wrote it; empty for the initial value. */
-  readonly by: string;
+  readonly writer: string;
 };
 
 export type Cell = {
@@ -20,9 +20,10 @@ export type Cell = {
   readonly vector?: Readonly<Record<string, number>>;
 };
 
-export const createCell = (value: Json): Cell => ({ versions: [{ value, n: 0, by: '' }] });
+export const createCell = (value: Json): Cell => ({ versions: [{ value, versionNumber: 0, writer: '' }] });
 
-const isAfter = (a: Version, b: Version): boolean => (a.n === b.n ? a.by > b.by : a.n > b.n);
+const isAfter = (a: Version, b: Version): boolean =>
+  a.versionNumber === b.versionNumber ? a.writer > b.writer : a.versionNumber > b.versionNumber;
 
 export const getLatestVersion = ({ versions }: Cell): Version =>
   versions.reduce((latest, version) => (isAfter(version, latest) ? version : latest));
@@ -34,11 +35,11 @@ export const readCell = ({ versions }: Cell): Json =>
   versions.length === 1 ? (versions[0] as Version).value : versions.map((version) => version.value);
 
 const getHighestVersionNumber = (cell: Cell): number =>
-  Math.max(getLatestVersion(cell).n, ...Object.values(cell.vector ?? {}));
+  Math.max(getLatestVersion(cell).versionNumber, ...Object.values(cell.vector ?? {}));
 
 /** Returns a cell with one new version that supersedes `cell`. */
 export const writeVersion = (cell: Cell, value: Json, writer: string): Cell => ({
-  versions: [{ value, n: getHighestVersionNumber(cell) + 1, by: writer }],
+  versions: [{ value, versionNumber: getHighestVersionNumber(cell) + 1, writer }],
 });
 
 /** Merges by last-writer-wins. */
@@ -46,7 +47,12 @@ export const mergeLatest = (a: Cell, b: Cell): Cell =>
   isAfter(getLatestVersion(b), getLatestVersion(a)) ? b : a;
 
 const getVersionVector = ({ versions, vector }: Cell): Readonly<Record<string, number>> =>
-  vector ?? Object.fromEntries(versions.filter(({ by }) => by !== '').map(({ by, n }) => [by, n]));
+  vector ??
+  Object.fromEntries(
+    versions
+      .filter(({ writer }) => writer !== '')
+      .map(({ writer, versionNumber }) => [writer, versionNumber]),
+  );
 
 /**
  * Like `writeVersion`, but records the superseded versions so that stale copies are recognized.
@@ -57,7 +63,7 @@ export function writeWithVector(cell: Cell, value: Json, writer: string, countsP
   const versionNumber =
     Math.max(0, ...(countsPerReplica ? [vector[writer] ?? 0] : Object.values(vector))) + 1;
   return {
-    versions: [{ value, n: versionNumber, by: writer }],
+    versions: [{ value, versionNumber, writer }],
     vector: { ...vector, [writer]: versionNumber },
   };
 }
@@ -65,14 +71,16 @@ export function writeWithVector(cell: Cell, value: Json, writer: string, countsP
 /** Merges two cells, keeping concurrent versions as siblings. */
 export function mergeSiblings(a: Cell, b: Cell): Cell {
   const [vectorA, vectorB] = [getVersionVector(a), getVersionVector(b)];
-  const hasVersion = (cell: Cell, v: Version) => cell.versions.some((w) => w.by === v.by && w.n === v.n);
+  const hasVersion = (cell: Cell, v: Version) =>
+    cell.versions.some((w) => w.writer === v.writer && w.versionNumber === v.versionNumber);
   const isUnseen = (v: Version, vector: Readonly<Record<string, number>>) =>
-    v.by === '' ? Object.keys(vector).length === 0 : v.n > (vector[v.by] ?? 0);
+    v.writer === '' ? Object.keys(vector).length === 0 : v.versionNumber > (vector[v.writer] ?? 0);
   const versions = [
     ...a.versions.filter((v) => hasVersion(b, v) || isUnseen(v, vectorB)),
     ...b.versions.filter((v) => !hasVersion(a, v) && isUnseen(v, vectorA)),
   ].sort((v, w) => (isAfter(v, w) ? 1 : -1));
   const vector: Record<string, number> = { ...vectorA };
-  for (const [by, n] of Object.entries(vectorB)) vector[by] = Math.max(vector[by] ?? 0, n);
+  for (const [writer, versionNumber] of Object.entries(vectorB))
+    vector[writer] = Math.max(vector[writer] ?? 0, versionNumber);
   return { versions, vector };
 }

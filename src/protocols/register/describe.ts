@@ -20,9 +20,9 @@ export const formatCell = ({ versions }: Cell): string =>
  * its values.
  */
 function formatVersionedCell(cell: Cell): string {
-  const { n: versionNumber } = getLatestVersion(cell);
+  const { versionNumber } = getLatestVersion(cell);
   if (versionNumber === 0 || cell.versions.length > 1) return formatCell(cell);
-  const vector = Object.entries(cell.vector ?? {}).map(([by, count]) => `${by}${count}`);
+  const vector = Object.entries(cell.vector ?? {}).map(([writer, count]) => `${writer}${count}`);
   return `${formatCell(cell)} (${vector.sort().join(' ') || versionNumber})`;
 }
 
@@ -34,8 +34,8 @@ export const getCellFormatter = ({ edit, showsVersion }: RegisterSpec): ((cell: 
 
 function formatVersion(cell: Cell): string {
   if (cell.versions.length > 1) return `${cell.versions.length} siblings`;
-  const { n, by } = getLatestVersion(cell);
-  return n === 0 ? 'initial value' : `version ${n} by ${by}`;
+  const { versionNumber, writer } = getLatestVersion(cell);
+  return versionNumber === 0 ? 'initial value' : `version ${versionNumber} by ${writer}`;
 }
 
 /** Returns all cells, including accounts that were never written. */

@@ -48,13 +48,13 @@ function run(params: Record<string, string | number> = {}, script: readonly [num
 describe('a slow dependency', () => {
   it('blocks every worker of a shared pool, so that unrelated calls fail', () => {
     const { workerStates, summary } = run();
-    expect(workerStates).toEqual(['held', 'held', 'held', 'held']);
+    expect(workerStates).toEqual(['blocked', 'blocked', 'blocked', 'blocked']);
     expect(summary.outcome).toBe('orders fail');
   });
   it('blocks only its own compartment when the pool is split', () => {
     const { workerStates, summary } = run({ layout: 'split', heavyWorkers: 1 });
-    expect(workerStates?.slice(3)).toEqual([null, 'held']);
-    expect(workerStates?.slice(0, 3)).not.toContain('held');
+    expect(workerStates?.slice(3)).toEqual([null, 'blocked']);
+    expect(workerStates?.slice(0, 3)).not.toContain('blocked');
     expect(summary.outcome).toBe('readers fail');
   });
   it('causes no failures while it is fast', () => {
@@ -64,7 +64,7 @@ describe('a slow dependency', () => {
     const { workerStates } = run({ heavyFactor: 1 }, [
       [SECOND_US, { verb: 'cut', links: [{ from: reviews, to: shop }] }],
     ]);
-    expect(workerStates).toEqual(['held', 'held', 'held', 'held']);
+    expect(workerStates).toEqual(['blocked', 'blocked', 'blocked', 'blocked']);
   });
 });
 

@@ -131,7 +131,7 @@ function getWorkerStates(
   const runningJobIds = Object.keys(pools[compartment].running);
   const blockedCount = runningJobIds.filter((id) => origins[id]?.heavy).length;
   return Array.from({ length: Math.max(workerCount, runningJobIds.length) }, (_, i) =>
-    i < blockedCount ? 'held' : i < runningJobIds.length ? 'working' : 'idle',
+    i < blockedCount ? 'blocked' : i < runningJobIds.length ? 'working' : 'idle',
   );
 }
 

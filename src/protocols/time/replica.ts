@@ -85,7 +85,7 @@ function onTimestampReply(
   const { [requestId]: write, ...remainingWrites } = state.awaitingTimestamp ?? {};
   if (write === undefined) return null;
   state.awaitingTimestamp = remainingWrites;
-  return startCommitWait(ctx, { ...write, timestamp: { l: t1, c: 0, by: ctx.self } });
+  return startCommitWait(ctx, { ...write, timestamp: { l: t1, c: 0, writer: ctx.self } });
 }
 
 /**

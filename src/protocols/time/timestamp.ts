@@ -22,14 +22,15 @@ export function tickClock(
 }
 
 export const createTimestamp = (ctx: StoreContext, clock: HybridTimestamp): Timestamp =>
-  isHybrid(ctx) ? { ...clock, by: ctx.self } : { l: ctx.now(), c: 0, by: ctx.self };
+  isHybrid(ctx) ? { ...clock, writer: ctx.self } : { l: ctx.now(), c: 0, writer: ctx.self };
 
 /** True if `incoming` wins over `stored`. Ties are broken by replica name, then by value. */
 export function isSupersededBy(stored: Cell | undefined, incoming: Cell): boolean {
   if (stored === undefined) return true;
   const order = hybridClock.compare(stored.timestamp, incoming.timestamp);
   if (order !== 0) return order === -1;
-  if (stored.timestamp.by !== incoming.timestamp.by) return stored.timestamp.by < incoming.timestamp.by;
+  if (stored.timestamp.writer !== incoming.timestamp.writer)
+    return stored.timestamp.writer < incoming.timestamp.writer;
   return canonicalJson(stored.value) < canonicalJson(incoming.value);
 }
 
@@ -44,4 +45,4 @@ export const formatValue = (value: Json): string =>
 export const formatClock = ({ l, c }: HybridTimestamp): string => `${l / 1000} ms${c > 0 ? ` + ${c}` : ''}`;
 
 export const formatTimestamp = (timestamp: Timestamp): string =>
-  `${formatClock(timestamp)} by ${timestamp.by}`;
+  `${formatClock(timestamp)} by ${timestamp.writer}`;

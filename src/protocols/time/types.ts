@@ -5,8 +5,8 @@ import type { Context, Json, Message, Micros, NodeId, Role } from '#/sim';
 /** A hybrid logical clock value: physical time `l` in microseconds and counter `c`. */
 type ClockValue = { readonly l: Micros; readonly c: number };
 
-/** Wall-clock timestamps have c = 0. `by` is the replica that accepted the write. */
-export type Timestamp = ClockValue & { readonly by: string };
+/** Wall-clock timestamps have c = 0. `writer` is the replica that accepted the write. */
+export type Timestamp = ClockValue & { readonly writer: string };
 
 /** The value that a replica stores under one key, with the write that produced it. */
 export type Cell = {

@@ -86,7 +86,7 @@ export default {
   ],
   kinds: {
     order: { short: 'ORD', shape: 'square', label: 'order' },
-    thanks: { short: 'OK', shape: 'circle', label: 'thanks' },
+    confirmed: { short: 'OK', shape: 'circle', label: 'thanks' },
     ship: { short: 'SHIP', shape: 'hexagon', label: 'message to the warehouse' },
     shipped: { short: 'OK', shape: 'circle', label: 'answer of the warehouse' },
   },
