@@ -165,13 +165,16 @@ test('virtualizes 2,000 operations and checks them in a worker', async ({ page }
   await expect(page.getByRole('table')).toContainText('1 to 25 of 2000');
 });
 
-/** Builds a slow-to-check history: many adds with unknown outcomes, and reads that no subset explains. */
+/**
+ * Builds a slow-to-check history: many adds with unknown outcomes, and reads that no subset explains. The reads
+ * are below the sum of all adds, or the checker would reject them without a search.
+ */
 function createHardHistory(): string {
   const adds = Array.from({ length: 22 }, (_, i) =>
     createOperation(`P${i}`, 'add', 2 ** i, i, i % 3 === 0 ? 100 + i : null),
   );
   const reads = [
-    createOperation('Z', 'read', 12_345_678, 500, 501),
+    createOperation('Z', 'read', 3_345_678, 500, 501),
     createOperation('Z', 'read', 3, 503, 504),
   ];
   return JSON.stringify({ name: 'hard', model: 'counter', initial: 0, ops: [...adds, ...reads] });
@@ -189,8 +192,8 @@ test('shows the progress of a long check, stays responsive, and can stop and res
   await axe('checking', '[data-part=check-status]');
   // An edit during the check restarts it.
   await page.getByRole('table').getByRole('button', { name: 'read, which gave 3', exact: true }).click();
-  await typeInto(page, 'What came back', '12345678');
-  await expect(operationBar(page, /^Z: read, which gave 12345678, from 503/)).toBeAttached();
+  await typeInto(page, 'What came back', '3345678');
+  await expect(operationBar(page, /^Z: read, which gave 3345678, from 503/)).toBeAttached();
   await expect(button(checkStatus, 'Stop checking')).toBeVisible();
   await button(checkStatus, 'Stop checking').click();
   await expect(checkStatus).toHaveAttribute('data-mode', 'cancelled');

@@ -23,8 +23,8 @@ export interface ListedLesson {
   /** The technical term that the lesson teaches. */
   term: string;
   /** The main idea in one sentence, shown as the subtitle. */
-  point: string;
+  summary: string;
   /** The teaser shown at the end of the previous lesson. */
-  next: string;
+  teaser: string;
   minutes: number;
 }

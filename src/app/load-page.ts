@@ -90,7 +90,7 @@ async function loadRoute(route: Route, trigger: LoadTrigger): Promise<PageConten
       const lesson = createElement(Lesson, { frontMatter, body });
       const title = `${frontMatter.title} · Faultline`;
       return {
-        ...createPage(route, title, frontMatter.point, lesson),
+        ...createPage(route, title, frontMatter.summary, lesson),
         hasDeferredContent: trigger !== undefined,
       };
     }

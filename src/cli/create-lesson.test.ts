@@ -48,7 +48,15 @@ it('uses the part of the preceding lesson, unless --part is given', () => {
 it('writes valid front matter for a title with quotes', () => {
   const page = readFileSync(join(root, 'lessons/17-clocks/lesson.mdx'), 'utf8');
   const frontMatter = parse(/^---\n([\s\S]*?)\n---/.exec(page)?.[1] ?? '') as Record<string, unknown>;
-  expect(Object.keys(frontMatter)).toEqual(['title', 'term', 'point', 'say', 'next', 'part', 'terms']);
+  expect(Object.keys(frontMatter)).toEqual([
+    'title',
+    'term',
+    'summary',
+    'takeaways',
+    'teaser',
+    'part',
+    'terms',
+  ]);
   expect(frontMatter.title).toBe('Time is the network’s "lie"');
 });
 

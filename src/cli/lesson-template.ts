@@ -154,12 +154,12 @@ export const challenge = ask.challenge('challenge', 'WRITE a short title', {
 const renderPage = ({ title, part }: LessonTemplateOptions) => `---
 title: ${JSON.stringify(title)}
 term: WRITE the search term
-point: WRITE the main idea in one or two plain sentences.
-say:
+summary: WRITE the main idea in one or two plain sentences.
+takeaways:
   - WRITE what a reader could repeat tomorrow.
   - WRITE a second line.
   - WRITE a third line.
-next: WRITE an invitation of at most 12 words.
+teaser: WRITE an invitation of at most 12 words.
 part: ${part}
 terms:
   - term: WRITE a word that this lesson introduces

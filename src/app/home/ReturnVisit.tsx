@@ -56,7 +56,7 @@ export function ReturnVisit() {
               : 'Go on with the next lesson'
             : 'Go on where you stopped'}
         </PageTitle>
-        <p className={styles.caption}>{progress && (preview?.caption ?? lesson.point)}</p>
+        <p className={styles.caption}>{progress && (preview?.caption ?? lesson.summary)}</p>
         <ButtonLink
           href={hrefTo(path, `/learn/${lesson.slug}/`)}
           variant="primary"

@@ -47,7 +47,7 @@ export function LessonFooter({ frontMatter, takeaways }: Props) {
               Next · Lesson {nextLesson.number} · {nextLesson.minutes} min
             </p>
             <h2 className={styles.title}>{nextLesson.title}</h2>
-            <p className={styles.teaser}>{nextLesson.next}</p>
+            <p className={styles.teaser}>{nextLesson.teaser}</p>
           </>
         ) : (
           <h2 className={styles.title}>That was the course</h2>

@@ -21,7 +21,7 @@ export function Lesson({ frontMatter, body }: Props) {
           Lesson {frontMatter.number} of {lessons.length} · {frontMatter.minutes} min
         </p>
         <PageTitle>{frontMatter.title}</PageTitle>
-        <p className={cx('subtitle', styles.summary)}>{frontMatter.point}</p>
+        <p className={cx('subtitle', styles.summary)}>{frontMatter.summary}</p>
       </header>
       <ProgressWarning isLive />
       {body}

@@ -33,6 +33,7 @@ export const DEFAULT_PARAMS = {
   breaker: false,
   outbox: false,
   metrics: false,
+  /** After an incident first occurs, the team fixes its root cause. */
   review: false,
 
   /** Selects the incident in the scenario's script. */

@@ -31,7 +31,7 @@ describe('after a three-way split vote', () => {
     expect(goals[goal]).toMatchObject({ holds: true, checked: 1 });
   });
   it('no leader can be elected if servers keep their votes across terms', () => {
-    const { complete, goals } = exploreGoal('keeps-its-vote');
+    const { complete, goals } = exploreGoal('never-clears-vote');
     expect(complete).toBe(true);
     expect(goals[goal]).toMatchObject({ holds: false, checked: 1, stuck: 1, path: [] });
   });

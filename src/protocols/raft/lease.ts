@@ -53,7 +53,7 @@ function extendLease(ctx: RaftContext, state: ServerState): void {
   const quorumRound = getQuorumValue(ctx, state, (m) => (m === self ? round : (state.ackedRound[m] ?? 0)));
   const confirmedRound = state.pendingRounds.findLast((r) => r.round <= quorumRound);
   if (confirmedRound === undefined) return;
-  const startUs = hasMutation(ctx, 'lease-from-the-answer') ? ctx.monotonic() : confirmedRound.atUs;
+  const startUs = hasMutation(ctx, 'lease-starts-at-reply') ? ctx.monotonic() : confirmedRound.atUs;
   state.leaseUntilUs = Math.max(state.leaseUntilUs, startUs + getLeaseDurationUs(ctx));
   state.pendingRounds = state.pendingRounds.filter((r) => r.round > confirmedRound.round);
 }

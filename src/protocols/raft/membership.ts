@@ -45,7 +45,7 @@ export function planMembershipChange(
   );
   if (hasPendingChange) return { reason: 'another change is not yet committed' };
   const hasCommittedInTerm = getTermAt(ctx, state.commitIndex) === state.currentTerm;
-  if (!hasCommittedInTerm && !hasMutation(ctx, 'changes-members-at-once')) {
+  if (!hasCommittedInTerm && !hasMutation(ctx, 'reconfigures-before-commit')) {
     return { reason: 'the leader has not yet committed an entry of its term' };
   }
   if (operation === 'add') return { members: [...members, serverId].sort() };

@@ -12,18 +12,18 @@ export const mutantNames = [
   'counts-reachable',
   'does-not-step-down',
   'accepts-old-leaders',
-  'answers-before-storing',
+  'replies-before-persisting',
   'truncates-on-every-append',
   'counts-votes-twice',
   'counts-late-votes',
-  'keeps-its-vote',
+  'never-clears-vote',
   'commits-unmatched-entries',
   'reads-without-quorum',
   'skips-the-no-op',
   'reapplies-retries',
   'lease-without-margin',
-  'lease-from-the-answer',
-  'changes-members-at-once',
+  'lease-starts-at-reply',
+  'reconfigures-before-commit',
 ] as const;
 
 export type MutantName = Exclude<(typeof mutantNames)[number], 'none'>;

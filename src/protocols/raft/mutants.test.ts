@@ -56,7 +56,7 @@ describe('fuzzing a mutant’s scenario', () => {
     ['counts-old-terms', 'of term 2 was committed'],
     ['commits-unmatched-entries', 'As entry'],
     ['skips-the-no-op', 'read'],
-    ['keeps-its-vote', 'A leader serves'],
+    ['never-clears-vote', 'A leader serves'],
   ])('catches %s and explains it with "%s"', async (mutant, expectedText) => {
     const { counterexample } = await fuzzMutant(mutant, { mutant, schedules: 200 });
     expect(counterexample?.property).toBe(mutants[mutant].breaks);

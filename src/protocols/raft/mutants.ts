@@ -53,7 +53,7 @@ export const mutants = {
     faults: ['cut', 'heal', 'delay', 'pause', 'resume'],
     setup: { scenario: 'raft-row', bounds: {} },
   },
-  'answers-before-storing': {
+  'replies-before-persisting': {
     misconception: 'It is quicker to acknowledge an entry first and to write it to disk right after.',
     breaks: 'leader completeness',
     faults: ['crash', 'restart'],
@@ -81,7 +81,7 @@ export const mutants = {
     faults: ['delay', 'rule'],
     setup: { scenario: 'raft-row', bounds: {} },
   },
-  'keeps-its-vote': {
+  'never-clears-vote': {
     misconception: 'Having voted for somebody, a server stays with its vote in later terms.',
     breaks: 'a leader serves',
     faults: ['crash'],
@@ -133,14 +133,14 @@ export const mutants = {
     params: { reads: 'lease' },
     setup: { scenario: 'raft-row-leases' },
   },
-  'lease-from-the-answer': {
+  'lease-starts-at-reply': {
     misconception: 'A lease begins when the answers of a majority have come in.',
     breaks: 'linearizable',
     faults: ['cut', 'heal', 'delay', 'rule'],
     params: { reads: 'lease' },
     setup: { scenario: 'raft-row-leases', params: { driftBoundPercent: 1 } },
   },
-  'changes-members-at-once': {
+  'reconfigures-before-commit': {
     misconception: 'One server at a time is safe, so a new leader may change the members right away.',
     breaks: 'leader completeness',
     faults: ['cut', 'heal'],

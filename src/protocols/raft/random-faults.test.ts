@@ -91,7 +91,7 @@ describe('random fault schedules', () => {
     ['counts-votes-twice', 2, { extraFaults: 10 }],
     ['counts-late-votes', 15, threeFastServers],
     ['clears-vote-on-following', 29, threeFastServers],
-    ['keeps-its-vote', 1, threeFastServers],
+    ['never-clears-vote', 1, threeFastServers],
     ['commits-unmatched-entries', 2, threeFastServers],
     ['reads-without-quorum', 19, threeFastServers],
     ['skips-the-no-op', 6, threeFastServers],

@@ -64,7 +64,7 @@ export function onAppendEntries(
   }
   const matchIndex = prevLogIndex + entries.length;
   const reply: AppendEntriesReply = { term: state.currentTerm, success: true, matchIndex, round };
-  if (hasMutation(ctx, 'answers-before-storing')) {
+  if (hasMutation(ctx, 'replies-before-persisting')) {
     ctx.send(from, 'Appended', reply);
     storeEntries(ctx, state, body);
   } else {

@@ -141,10 +141,10 @@ const disjointMajorities: ClusterOptions = {
 
 describe('scripted fault schedules', () => {
   it.each<[MutantName, ClusterOptions]>([
-    ['answers-before-storing', crashAfterAck],
-    ['lease-from-the-answer', slowReplies],
+    ['replies-before-persisting', crashAfterAck],
+    ['lease-starts-at-reply', slowReplies],
     ['lease-without-margin', skewedClocks],
-    ['changes-members-at-once', disjointMajorities],
+    ['reconfigures-before-commit', disjointMajorities],
   ])('catch %s and pass correct Raft', (mutant, options) => {
     const params = raft.mutants?.[mutant]?.params ?? {};
     expect(checkRun(options, params).violations).toEqual([]);

@@ -39,7 +39,7 @@ export function recordLeadership(ctx: RaftContext, state: ServerState): void {
 export function updateTerm(ctx: RaftContext, state: ServerState, term: number): void {
   const wasLeader = state.role === 'leader';
   state.currentTerm = term;
-  if (!hasMutation(ctx, 'keeps-its-vote')) state.votedFor = '';
+  if (!hasMutation(ctx, 'never-clears-vote')) state.votedFor = '';
   if (wasLeader && hasMutation(ctx, 'does-not-step-down')) {
     persistTermAndVote(ctx, state);
     recordLeadership(ctx, state);

@@ -52,7 +52,8 @@ export type Entry = EntryBase &
         readonly progress: number;
       })
     | (MessageName & {
-        readonly type: 'duplicated' /** The source's copy number. */;
+        readonly type: 'duplicated';
+        /** The copy number of the message that was duplicated. */
         readonly sourceCopy: number;
       })
     | (MessageName & { readonly type: 'held' | 'released' })
@@ -79,7 +80,8 @@ export type Entry = EntryBase &
       }
     | {
         readonly type: 'command';
-        readonly command: Command /** Why it was rejected, if it was. */;
+        readonly command: Command;
+        /** Why the command was rejected, or null if it was applied. */
         readonly rejection: string | null;
       }
     | {
@@ -102,6 +104,7 @@ export type Entry = EntryBase &
       }
     /** A message, timer or call is queued at a paused or busy node. `name` is its kind or name. */
     | { readonly type: 'queued'; readonly itemType: 'message' | 'timer' | 'call'; readonly name: string }
+    /** A node made a random choice: `value` is the index it drew from `n` options. */
     | { readonly type: 'chose'; readonly n: number; readonly value: number }
     | { readonly type: 'note'; readonly text: string; readonly data?: NoteData }
   );

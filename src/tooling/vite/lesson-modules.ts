@@ -65,7 +65,7 @@ const generateScenariosModule = (lessons: readonly LessonFolder[]): string =>
 
 /** Generates the `LessonModule` for one lesson, which becomes one chunk. */
 function generateLessonModule(
-  { folder, say, startsWithPrediction }: LessonFolder,
+  { folder, takeaways, startsWithPrediction }: LessonFolder,
   claimResults: Record<string, ClaimResult>,
 ): string {
   return [
@@ -73,7 +73,7 @@ function generateLessonModule(
     `import * as lesson from '/${folder}/lesson.ts';`,
     `import scenario from '/${folder}/scenario.ts';`,
     `export { Body };`,
-    `export const takeaways = ${JSON.stringify(say)};`,
+    `export const takeaways = ${JSON.stringify(takeaways)};`,
     `export const startsWithPrediction = ${startsWithPrediction};`,
     `export const claimResults = ${JSON.stringify(claimResults)};`,
     `export const data = { ...lesson, scenario };`,

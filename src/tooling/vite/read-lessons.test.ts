@@ -7,9 +7,9 @@ import { dataFiles, parseFrontMatter, readLessons } from './read-lessons';
 const validLines = [
   'title: T',
   'term: Timeouts',
-  'point: P.',
-  'say: [One., Two., Three.]',
-  'next: Come and see.',
+  'summary: P.',
+  'takeaways: [One., Two., Three.]',
+  'teaser: Come and see.',
   'part: 0',
   'terms: [{ term: timeout, means: It ends a wait. }]',
 ];
@@ -23,9 +23,9 @@ describe('parseFrontMatter', () => {
     expect(parseFrontMatter(createMdx(validLines), 'f')).toEqual({
       title: 'T',
       term: 'Timeouts',
-      point: 'P.',
-      say: ['One.', 'Two.', 'Three.'],
-      next: 'Come and see.',
+      summary: 'P.',
+      takeaways: ['One.', 'Two.', 'Three.'],
+      teaser: 'Come and see.',
       part: 0,
       terms: [{ term: 'timeout', means: 'It ends a wait.', also: [] }],
     });
@@ -36,9 +36,13 @@ describe('parseFrontMatter', () => {
     ['an unknown field', createMdx([...validLines, 'minute: 3']), /f: invalid front matter.*minute/],
     ['a missing field', createMdx(validLines.slice(1)), /title/],
     ['an unknown part', createMdxReplacing('part: 0', 'part: 8'), /part/],
-    ['two takeaways', createMdxReplacing(', Three.]', ']'), /say: write exactly three lines/],
-    ['four takeaways', createMdxReplacing('Three.]', 'Three., Four.]'), /say: write exactly three lines/],
-    ['a long teaser', createMdxReplacing('Come and see', 'a '.repeat(13)), /next: write at most 12 words/],
+    ['two takeaways', createMdxReplacing(', Three.]', ']'), /takeaways: write exactly three lines/],
+    [
+      'four takeaways',
+      createMdxReplacing('Three.]', 'Three., Four.]'),
+      /takeaways: write exactly three lines/,
+    ],
+    ['a long teaser', createMdxReplacing('Come and see', 'a '.repeat(13)), /teaser: write at most 12 words/],
     ['an empty list of terms', createMdxReplacing(/terms:.*/, 'terms: []'), /terms/],
   ])('rejects %s, and names the location', (_what, source, expectedError) => {
     expect(() => parseFrontMatter(source, 'f')).toThrow(expectedError);

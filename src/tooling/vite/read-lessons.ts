@@ -26,11 +26,11 @@ export const FrontMatter = z.strictObject({
   /** The topic, as people would search for it. */
   term: nonEmptyText.max(26),
   /** The main idea in one or two plain sentences: under the title, in search results and in link previews. */
-  point: nonEmptyText.max(200),
+  summary: nonEmptyText.max(200),
   /** The takeaways shown under "What you can now say". */
-  say: z.array(nonEmptyText.max(120)).length(3, 'write exactly three lines'),
+  takeaways: z.array(nonEmptyText.max(120)).length(3, 'write exactly three lines'),
   /** The teaser shown at the end of the previous lesson. */
-  next: nonEmptyText.refine((line) => line.split(/\s+/).length <= 12, 'write at most 12 words'),
+  teaser: nonEmptyText.refine((line) => line.split(/\s+/).length <= 12, 'write at most 12 words'),
   /**
    * The part of the course: 0 The one sentence, 1 The eight fallacies, 2 CAP, 3 Consistency models, 4 Time, 5 Failure modes,
    * 6 Patterns, 7 Correct, and starting small.
@@ -55,7 +55,7 @@ export interface LessonFolder extends FrontMatter {
 }
 
 export function toListedLesson({
-  say,
+  takeaways,
   terms,
   folder,
   startsWithPrediction,

@@ -1,4 +1,7 @@
-/** A small scenario that exposes every mutant quickly. S2 is the only acceptor that both proposers can reach. */
+/**
+ * Paxos with the acceptors in a row (a line topology): the middle one, S2, is the only acceptor that both
+ * proposers can reach. Small enough to expose every mutant quickly.
+ */
 
 import { bothWays, cut, ms, second } from '#/course/author';
 import paxos from './paxos';
