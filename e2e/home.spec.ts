@@ -4,7 +4,7 @@ import { button, resultLine, waitForPage, waitForShell } from './support/actions
 import { expect, type Page, test } from './support/fixtures';
 
 const startLink = (page: Page) => page.getByRole('link', { name: /^Start with lesson 1/ });
-const getObservationRows = (page: Page) => page.locator('[data-strip]');
+const getObservationRows = (page: Page) => page.locator('[data-observation-row]');
 /** Returns the labels of the visible primary buttons. */
 const getPrimaryButtons = (page: Page) =>
   page.evaluate(() => {
@@ -76,6 +76,7 @@ test('shows a returning visitor where they stopped, from the first paint', { tag
   await page.goto('learn/neither/');
   await waitForPage(page);
   await page.evaluate(() => {
+    // Progress in format version 1, with that version's field names, so that this also tests the migration.
     const lesson = {
       ...{
         touched: true,

@@ -15,6 +15,7 @@ test('keeps the valid parts of progress that has an oversized run and an invalid
 }, async ({ page }) => {
   const lessons = {
     neither: { done: true, answers: {}, runs: [oversizedRun] },
+    // `bet` is the prediction, as progress format versions 1 and 2 named it.
     cap: { done: true, bet: { option: 4 } },
   };
   await page.addInitScript(

@@ -48,7 +48,7 @@ export const protocolNames: readonly string[] = Object.keys(loaders);
 
 /** Smaller builds without mutants, for pages that only run the protocol. */
 const loadersWithoutMutants: typeof loaders = {
-  raft: () => import('./raft/core').then((m) => m.raftCore),
+  raft: () => import('./raft/module-without-mutants').then((m) => m.raftWithoutMutants),
 };
 
 /**

@@ -15,7 +15,7 @@ it("finds no knob without effect in the scenarios that don't measure load", asyn
 it('detects a knob without effect', async () => {
   const call = allScenarios.find(({ name }) => name === 'call');
   if (!call) throw new Error('There is no scenario called call.');
-  const deadKnobs: Knob = {
+  const deadKnob: Knob = {
     id: 'dead',
     label: 'Longest pause',
     bind: { param: 'backoffCapUs', scale: 1000 },
@@ -23,5 +23,5 @@ it('detects a knob without effect', async () => {
     default: 1000,
   };
   const noRetries = call.knobs.filter(({ id }) => id !== 'retries');
-  expect(await findDeadKnobs({ ...call, knobs: [...noRetries, deadKnobs] })).toEqual(['Longest pause']);
+  expect(await findDeadKnobs({ ...call, knobs: [...noRetries, deadKnob] })).toEqual(['Longest pause']);
 });

@@ -26,7 +26,7 @@ export function ObservationTimeline({ player, condition, isPlaying, observations
           <li
             key={rowCondition}
             className={cx(styles.row, observations[rowCondition] && styles.hasObservation)}
-            data-strip={rowCondition}
+            data-observation-row={rowCondition}
           >
             <span className={styles.label}>{CONDITION_LABELS[rowCondition]}</span>
             {isPlaying && rowCondition === condition ? (

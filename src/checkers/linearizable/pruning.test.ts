@@ -88,8 +88,8 @@ it.each([10, 25, 50])('derives the order of 170 appends by %i clients from the f
   const text = history.operations.at(-1)?.value as string;
   const corruptedText = text.replace(/x \d+ 80 y/, '');
   expect(corruptedText).not.toBe(text);
-  const corruptedOps = history.operations.map((createOp) =>
-    createOp.value === text ? { ...createOp, value: corruptedText } : createOp,
+  const corruptedOps = history.operations.map((op) =>
+    op.value === text ? { ...op, value: corruptedText } : op,
   );
   expect(checkLinearizable({ ...history, operations: corruptedOps }, 'kv').verdict).toBe('violated');
 });

@@ -318,7 +318,13 @@ const contentCases: [string, (lesson: Untyped) => void, ItemVerdict['kind'], str
     /No candidate is consistent/,
   ],
   ['only consistent candidates', (l) => l.quiz[1].candidates.pop(), 'quiz', 'which', /question is trivial/],
-  ['a start that meets the goal', (l) => (l.quiz[2].variant = receiptLost), 'quiz', 'break', /start meets/],
+  [
+    'an initial variant that already meets the goal',
+    (l) => (l.quiz[2].variant = receiptLost),
+    'quiz',
+    'break',
+    /start meets/,
+  ],
   [
     'a solution that misses the goal',
     (l) => (l.quiz[2].solution = noFaults),
@@ -371,7 +377,7 @@ const contentCases: [string, (lesson: Untyped) => void, ItemVerdict['kind'], str
     /near misses together meet the target/,
   ],
   [
-    'checks that the start meets',
+    'checks that the initial variant already passes',
     (l) => (l.challenge.target = { checks: [{ observed: 'receipt, 1 charge' }] }),
     'challenge',
     'table',

@@ -40,11 +40,11 @@ async function mount(run: Player) {
   return container;
 }
 
-const getCells = (container: Element, createNode: string) => [
-  ...container.querySelectorAll(`[data-node=${createNode}] td`),
+const getCells = (container: Element, nodeId: string) => [
+  ...container.querySelectorAll(`[data-node=${nodeId}] td`),
 ];
 const getTexts = (cells: readonly Element[]) => cells.map((cell) => cell.textContent);
-const getRowTexts = (container: Element, createNode: string) => getTexts(getCells(container, createNode));
+const getRowTexts = (container: Element, nodeId: string) => getTexts(getCells(container, nodeId));
 
 describe('ReplicatedLogs', () => {
   test('shows the term, command and commit status of each entry', async () => {
@@ -55,16 +55,16 @@ describe('ReplicatedLogs', () => {
     const commitStates = new Set<string>();
     for (let i = 0; i < 160; i++) {
       act(() => run.step());
-      for (const createNode of run.view().nodes) {
-        if (!createNode.log) continue;
-        const cells = getCells(container, createNode.id).slice(0, createNode.log.cells.length);
+      for (const node of run.view().nodes) {
+        if (!node.log) continue;
+        const cells = getCells(container, node.id).slice(0, node.log.cells.length);
         const matches = cells.map((cell) =>
           /term (\d+) (.*), (committed|only stored)/.exec(cell.textContent ?? ''),
         );
         expect(matches.map((t) => [Number(t?.[1]), t?.[2], t?.[3] === 'committed'])).toEqual(
-          createNode.log.cells.map(({ term, label, committed }) => [term, label, committed]),
+          node.log.cells.map(({ term, label, committed }) => [term, label, committed]),
         );
-        for (const { committed } of createNode.log.cells) commitStates.add(String(committed));
+        for (const { committed } of node.log.cells) commitStates.add(String(committed));
       }
     }
     expect([...commitStates].sort()).toEqual(['false', 'true']);

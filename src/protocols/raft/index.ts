@@ -1,7 +1,7 @@
 /** Raft with its mutant descriptions. Lesson pages load `./core` instead, which omits them. */
 
 import type { ProtocolModule } from '../module';
-import { raftCore } from './core';
+import { raftWithoutMutants } from './module-without-mutants';
 import { mutants } from './mutants';
 
-export const raft: ProtocolModule = { ...raftCore, mutants };
+export const raft: ProtocolModule = { ...raftWithoutMutants, mutants };

@@ -161,7 +161,7 @@ describe('outcomes and terminal checks', () => {
   it('lists outcomes sorted by label, each with a path that reaches it', () => {
     const system = systems.randomSink();
     const { outcomes } = explore(createSimulation(system), createDieOptions());
-    expect(Object.entries(outcomes).map(([name, { count: countStates }]) => [name, countStates])).toEqual([
+    expect(Object.entries(outcomes).map(([name, { count }]) => [name, count])).toEqual([
       ['die 1', 1],
       ['die 2', 1],
       ['die 3', 2],

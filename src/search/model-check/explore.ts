@@ -30,7 +30,7 @@ interface LabelCount {
   readonly firstState: number;
   /**
    * With symmetry reduction, the specific state that has the label, among those that `firstState` represents.
-   * Otherwise null.
+   * It is encoded as a row: one integer per component of the state. Otherwise null.
    */
   readonly row: Int32Array | null;
 }
@@ -290,6 +290,7 @@ class Explorer implements EdgeVisitor {
   private addState(move: Move | null): void {
     const representative = this.symmetry?.canonicalize(this.graph.next);
     const state = this.states.add(representative?.row ?? this.graph.next, this.options.states);
+    // -2 means that the table is full, and -1 that the state was already in it.
     if (state === -2) this.complete = false;
     if (this.goalChecker && move) this.goalChecker.addEdge(this.current, this.states.lastId, move.choice);
     if (state < 0) return;

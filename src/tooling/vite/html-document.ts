@@ -57,7 +57,7 @@ export function renderDocument(template: string, page: PageData): string {
 
 /** Returns 404.html. It can be served at any depth, so a script finds the base before requesting anything. */
 export function renderNotFoundDocument(template: string, page: PageData): string {
-  const [boot, findBase] = [
+  const [boot, findBaseScript] = [
     readBootScript(),
     readInlineScript(new URL('../../app/boot/find-base.js', import.meta.url)),
   ];
@@ -65,10 +65,10 @@ export function renderNotFoundDocument(template: string, page: PageData): string
     template,
     page,
     './',
-    [boot, findBase],
+    [boot, findBaseScript],
     [
       `<script>${boot}</script>`,
-      `<script data-entry="${page.entry}" data-styles="${page.styles.join(' ')}">${findBase}</script>`,
+      `<script data-entry="${page.entry}" data-styles="${page.styles.join(' ')}">${findBaseScript}</script>`,
       `<noscript>${page.styles.map((file) => `<link rel="stylesheet" href="./${file}" />`).join('')}</noscript>`,
       `<meta name="robots" content="noindex" />`,
     ],

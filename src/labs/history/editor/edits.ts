@@ -286,7 +286,7 @@ export function spaceEvenly(draft: Draft): Draft {
   const times = [
     ...new Set(draft.operations.flatMap(({ start, end }) => (end === null ? [start] : [start, end]))),
   ];
-  const rank = new Map(times.sort((a, b) => a - b).map((getRank, index) => [getRank, index + 1]));
+  const rank = new Map(times.sort((a, b) => a - b).map((time, index) => [time, index + 1]));
   const getRank = (time: number): number => rank.get(time) ?? 0;
   return {
     ...draft,

@@ -26,7 +26,7 @@ import { INITIAL_VALUE } from './state';
 import { raftSummary } from './summary';
 import type { RaftDisk, RaftMessages, RaftParams } from './types';
 
-export const raftCore: ProtocolModule = {
+export const raftWithoutMutants: ProtocolModule = {
   protocol: defineProtocol<RaftMessages, RaftParams, RaftDisk>({
     name: 'raft',
     roles: { client, server },
