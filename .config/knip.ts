@@ -14,6 +14,8 @@ export default {
     'src/**/*.test.{ts,tsx}',
     // Bundled by path for the browser tests.
     'src/sim/testing/golden.ts!',
+    // The source of lessons/COMPONENTS.md, which its test writes.
+    'src/lesson/component-reference.ts!',
   ],
   project: [
     'src/**/*.{ts,tsx,mjs,css}!',

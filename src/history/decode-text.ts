@@ -4,6 +4,12 @@ import type { ParseFailure } from './parser-utils';
 
 type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
 
+/** A global in both Node and browsers, whose types this layer doesn't load. */
+declare const TextDecoder: new (
+  encoding: Encoding,
+  options?: { fatal: boolean },
+) => { decode(bytes: Uint8Array): string };
+
 const SAMPLE_BYTES = 4096;
 
 /**

@@ -1,5 +1,5 @@
 /**
- * The reference for the MDX components, shown in the gallery and rendered to lessons/COMPONENTS.md. Its type
+ * The reference for the MDX components, which is rendered to lessons/COMPONENTS.md. Its type
  * requires an entry for every component and prop.
  */
 

@@ -39,7 +39,7 @@ it('adds a knob for every link rule, defaulting to its current value', async () 
   const defaults = Object.fromEntries(extended.knobs.map((k) => [k.label, k.default]));
   expect(defaults).toMatchObject({
     Timeout: 200,
-    'Retry pause': 0,
+    'Backoff base': 0,
     Account: 'open',
     'browser to payment: latency': 50,
     'payment to browser: lost': 25,

@@ -46,7 +46,7 @@ it('resumes the most recent unfinished lesson', () => {
 
 it('agrees with boot.js on whether the course was started', () => {
   const boot = readFileSync(new URL('../../app/boot/boot.js', import.meta.url), 'utf8');
-  const source = /const hasProgress =\s+\/(.+)\/;/.exec(boot)?.[1];
+  const source = /const STARTED_PATTERN =\s+\/(.+)\/;/.exec(boot)?.[1];
   if (source === undefined) throw new Error('The progress pattern was not found in boot.js.');
   for (const name of [PROGRESS_KEY, ...OLDER_KEYS]) expect(boot).toContain(`'${name}'`);
   const matchesBootPattern = (progress: Progress) => new RegExp(source).test(JSON.stringify(progress));

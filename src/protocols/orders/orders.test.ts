@@ -55,6 +55,7 @@ it('keeps result sentences complete and within 60 characters throughout a run', 
 describe('a lossy link', () => {
   it('bakes too many with retries, too few without, and the right number with deduplication', () => {
     expect(getResultText(lossScenario)).toBe('20 orders, 29 pizzas. Nobody ordered 9 of them.');
+    // 'with the work' stores the idempotency key atomically with the order.
     expect(getResultText(lossScenario, { deduplication: 'with the work' })).toBe(
       '20 orders, 20 pizzas. Every customer got one.',
     );
@@ -93,6 +94,7 @@ describe('a lossy link', () => {
 });
 
 describe('a man in the middle', () => {
+  // `seal` adds a message authentication code (MAC).
   const protectionSets = [false, true].flatMap((encrypt) =>
     [false, true].flatMap((seal) => [false, true].map((certificate) => ({ encrypt, seal, certificate }))),
   );
@@ -132,6 +134,7 @@ describe('a man in the middle', () => {
 });
 
 describe('a kitchen that moves', () => {
+  // The node `book` is the address book: a name service such as DNS.
   const moveScript: NonNullable<Variant['script']> = [
     { at: 20_000_000, command: { verb: 'invoke', node: nodeId('old'), op: { f: 'move out' } } },
     { at: 20_000_000, command: { verb: 'invoke', node: nodeId('book'), op: { f: 'move' } } },

@@ -214,7 +214,7 @@ describe('a drawing', () => {
   test('of a crowd is a texture without names', () => {
     const busy = {
       ...sampleScenario,
-      pace: 2_000_000,
+      playbackUsPerSecond: 2_000_000,
       links: [{ between: ['browser', 'payment'], rules: { latency: { profile: 'constant', us: 400 } } }],
       workload: Array.from({ length: 600 }, (_, i) => ({
         at: i * 1000,

@@ -111,7 +111,7 @@ describe('skylines', () => {
 describe('reading', () => {
   const run = (landmarks: readonly Entry[] = []) =>
     ({
-      scenario: { pace: PACE },
+      scenario: { playbackUsPerSecond: PACE },
       store: { getState: () => ({ recordingId: 0, branch: 0 }) },
       branches: [{ id: 0, parent: null }],
       pinnedEntries: () => landmarks,

@@ -33,7 +33,7 @@ describe('Tune', () => {
       select.dispatchEvent(new Event('change', { bubbles: true }));
     });
 
-  it('reports each clause per run, and is correct once a run meets them all', () => {
+  it('shows which checks each run passes, and is correct once a run passes all', () => {
     const card = getQuestion('tuned');
     press('Run it with these settings', card);
     expect(card.dataset.state).toBe('unanswered');
