@@ -123,7 +123,7 @@ export function Network({ height, fallbackHeights, readOnly = false, leader, cla
   // Looked up once, since of a node that is down nobody can say.
   const queueNodes = useMemo(() => getQueueNodes(run), [run]);
   const km = getMapDistanceKm(run);
-  const seen = useMemo(() => ({ served: queueNodes, km }), [queueNodes, km]);
+  const seen = useMemo(() => ({ queueNodes, km }), [queueNodes, km]);
   const layout = useMemo(
     () => computeLayout(scenario, width || undefined, height, seen),
     [scenario, width, height, seen],

@@ -52,7 +52,7 @@ it.each(lessons.map((scenario) => [scenario.name, scenario] as const))(
     const module = await loadProtocol(scenario.protocol);
     const player = new Player({ scenario, module, ticker: nullTicker });
     player.seek(player.timeScale().end);
-    const seen = { served: getQueueNodes(player), km: getMapDistanceKm(player) };
+    const seen = { queueNodes: getQueueNodes(player), km: getMapDistanceKm(player) };
     const { preferred, shortWindow, phone } = getDiagramSizes(scenario).network;
     for (const [width, height] of [
       [672, preferred],

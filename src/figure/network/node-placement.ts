@@ -89,14 +89,18 @@ function spread(
   return (value) => (most - least < 1 ? alone : from + ((value - least) / (most - least)) * (to - from));
 }
 
-/** `served`: nodes that have a queue, which are boxes with a bar under them. */
-export function placeNodes(scenario: Scenario, size: Size, served: ReadonlySet<string>): readonly Placed[] {
+/** `queueNodes`: nodes that have a queue, which are boxes with a bar under them. */
+export function placeNodes(
+  scenario: Scenario,
+  size: Size,
+  queueNodes: ReadonlySet<string>,
+): readonly Placed[] {
   const { nodes } = scenario;
   const { width, height } = size;
   const row = isSingleRow(scenario);
   let radius = radiusIn(scenario, size);
   const extentOf = (id: string): Extent => {
-    if (!served.has(id)) return { form: 'disc', across: radius, up: radius };
+    if (!queueNodes.has(id)) return { form: 'disc', across: radius, up: radius };
     const name = textWidth(formatNode(scenario, id as NodeId), 13, true);
     const room = (0.86 * width) / nodes.length;
     return {
@@ -118,7 +122,7 @@ export function placeNodes(scenario: Scenario, size: Size, served: ReadonlySet<s
     const right = width - Math.max(sideAt(last), (0.85 * (100 - last) * width) / 100);
     const x = spread(xs, left, right, width / 2);
     // One row stands a little above the middle, since words are below; more rows reach from edge to edge.
-    const under = served.size > 0 ? BAR + 20 : height > 170 ? 44 : 27;
+    const under = queueNodes.size > 0 ? BAR + 20 : height > 170 ? 44 : 27;
     const middle = Math.max(radius + (hasArch(scenario) ? ARCH : 6), (height - under) / 2);
     const clustered = clusterOf(scenario).size > 0;
     const isBetween = ({ x, y }: { x: number; y: number }): boolean =>
