@@ -3,9 +3,11 @@ import { act, Profiler } from 'react';
 import { hydrateRoot } from 'react-dom/client';
 import { renderToString } from 'react-dom/server';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
+import { scenarioLoaders } from '#/catalogue/loaders';
 import { Player } from '#/player';
 import { ManualTicker } from '#/player/manual-ticker.fixture';
 import { loadProtocol } from '#/scenario/protocol';
+import { type Scenario, scenario as scenarioSchema } from '#/scenario/schema/scenario';
 import { KnobPanel } from '../controls/KnobPanel';
 import { MessageList } from '../controls/MessageList';
 import { PartitionForm } from '../controls/PartitionForm';
@@ -249,4 +251,11 @@ describe('selecting', () => {
       'ledger',
     );
   });
+});
+
+test('draws a queue bar under a node that has a queue', async () => {
+  const service = scenarioSchema.parse(await scenarioLoaders.service()) as Scenario;
+  const player = new Player({ scenario: service, module: await loadProtocol('service'), ticker: frames });
+  expect(written(player)).toContain('data-gauge');
+  expect(written(newPlayer())).not.toContain('data-gauge');
 });

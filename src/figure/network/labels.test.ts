@@ -42,7 +42,7 @@ function viewOf(scenario: Scenario, words: string, cut: (from: string, to: strin
           timers: [],
         },
         ...{ wall: i === 0 ? 12_000 : 0, monotonic: 0, offsetUs: 0, driftPpm: 0, slowdown: i === 0 ? 4 : 1 },
-        ...{ open: null, waiting: 0 },
+        ...{ open: null, queuedCalls: 0 },
       }) as unknown as NodeView,
   );
   const links = scenario.links.flatMap(({ between: [a, b] }) =>

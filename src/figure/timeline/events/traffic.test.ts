@@ -10,7 +10,7 @@ const trace: readonly Entry[] = Array.from({ length: 30_000 }, (_, id) => {
   const common = { id, event: id + 1, at: id * 100, local: id * 100, node: 'b', cause: -1 };
   const message = { from: 'a', to: 'b', kind: 'ping', nth: id + 1, copy: 0 };
   const how =
-    id % 10 === 9 ? { type: 'dropped', reason: 'lost', place: 0.5 } : { type: 'delivered', body: 0 };
+    id % 10 === 9 ? { type: 'dropped', reason: 'lost', progress: 0.5 } : { type: 'delivered', body: 0 };
   return { ...common, ...message, ...how } as unknown as Entry;
 });
 const PACE = 1_000_000;
