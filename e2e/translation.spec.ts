@@ -124,8 +124,15 @@ const journeys: Record<string, Step[]> = {
   ],
 };
 
+/** Leaves out the screen reader narration, which depends on timing and so can differ between two pages. */
+function getTextWithoutNarration(main: HTMLElement): string {
+  for (const narration of main.querySelectorAll<HTMLElement>('[data-part=narration]'))
+    narration.hidden = true;
+  return main.innerText;
+}
+
 const readText = async (page: Page) =>
-  (await page.locator('main').innerText())
+  (await page.locator('main').evaluate(getTextWithoutNarration))
     .replaceAll('\u200b', '')
     .replace(/\s+/g, ' ')
     .split(/(?<=\.) /);
