@@ -19,18 +19,8 @@ export default adapt(oneCharge, {
   summary:
     'A browser asks a payment service to charge 10, and waits 200 ms for a reply. The service writes each charge first, then sends a receipt. Each message takes 50 ms.',
   primaryKnobs: ['requests-lost', 'replies-lost', 'latency', 'timeout'],
-  until: { type: 'completed' },
+  faultDefaults: { atUs: 30 * ms, downtimeUs: 100 * ms, delayUs: 200 * ms },
   opening: { atUs: 30 * ms },
-  results: {
-    asked: 'The browser has asked for a charge of {amount}.',
-    'charged, answer on its way': 'The card is charged. A reply is on its way.',
-    'charged, silence': 'The card is charged. The browser doesn’t know.',
-    'charged and known': 'Charged once, and the browser has the receipt.',
-    'not charged, unknown': 'Nothing was charged. The browser doesn’t know.',
-    'charged, unknown': 'The card was charged. The browser doesn’t know.',
-    'charged more than known': 'Charged {charges|time|times}. The browser thinks it was once.',
-    declined: 'Declined. Nothing was charged, and the browser knows.',
-  },
   explore: {
     maxLost: 2,
     maxDuplicated: 1,

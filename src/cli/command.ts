@@ -116,3 +116,6 @@ export const mapValues = <T, U>(
   transform: (value: T, key: string) => U,
 ): Record<string, U> =>
   Object.fromEntries(Object.entries(record).map(([key, value]) => [key, transform(value, key)]));
+
+/** The parser of an option that may be repeated. */
+export const collect = (value: string, previous: readonly string[]): string[] => [...previous, value];

@@ -11,7 +11,7 @@ import { encodeLink } from '#/scenario/link/codec';
 import { openLink } from '#/scenario/link/open';
 import { createPayload } from '#/scenario/link/payload';
 import { loadProtocol } from '#/scenario/protocol';
-import { getResult } from '#/scenario/result';
+import { formatResult, getResult } from '#/scenario/result';
 import { type Scenario, type Variant, variant as variantSchema } from '#/scenario/schema/scenario';
 import { type Command, formatDigest, nodeId, Recording } from '#/sim';
 import { loadRawCatalogue } from './load-catalogue';
@@ -25,8 +25,8 @@ const { catalogue } = parseCatalogue(rawCatalogue);
 async function describeRun(scenario: Scenario, variant: Variant = {}): Promise<string> {
   const module = await loadProtocol(scenario.protocol);
   const run = simulateFullRun(scenario, module, variant);
-  const result = getResult(scenario, module, run)?.text ?? 'no result';
-  return `${formatDigest(run.view.digest)}, ${run.view.index} events: ${result}`;
+  const result = getResult(scenario, module, run);
+  return `${formatDigest(run.view.digest)}, ${run.view.index} events, ${result.status}: ${formatResult(result)}`;
 }
 
 /** Returns a link to a run in which the last node crashes and restarts, so that recovery is pinned too. */

@@ -53,7 +53,7 @@ export default adapt(rpc, {
   workload: [{ id: 'charge', at: 10 * ms, node: 'browser', op: { f: 'charge', value: 10 } }],
   stop: { atUs: 2 * second },
   primaryKnobs: ['requests-lost', 'replies-lost', 'timeout'],
-  until: { type: 'completed' },
+  faultDefaults: { atUs: 30 * ms, downtimeUs: 100 * ms, delayUs: 200 * ms },
   knobs: [
     slider('requests-lost', 'Requests lost', loss([request]), range(0, 100, 5, '%'), { default: 0 }),
     slider('replies-lost', 'Replies lost', loss([reply]), range(0, 100, 5, '%'), { default: 0 }),

@@ -6,12 +6,19 @@
 import { z } from 'zod';
 import { modelNames } from '#/checkers';
 import { verdictKinds } from '#/course/verify/verdict';
+import { NODE_FAULTS } from '#/scenario/faults';
 
 const count = z.int().min(0);
 const fraction = z.number().min(0).max(1).nullable();
 const measurement = z.number().min(0).nullable();
 const descriptions = z.record(z.string(), z.string());
-const resultValues = z.record(z.string(), z.union([z.number(), z.string()]));
+const resultValues = z.record(z.string(), z.number());
+const status = z
+  .enum(['ok', 'degraded', 'violated', 'running'])
+  .describe(
+    'violated: a safety property broke. degraded: work was refused, unanswered or late. A run that has ended is never running.',
+  );
+const resultText = z.string().describe('Both lines of the result that the page shows at the end of the run.');
 
 const listOutput = z.strictObject({
   lessons: z.array(z.strictObject({ slug: z.string(), scenarios: z.array(z.string()) })),
@@ -36,10 +43,14 @@ const protocolOutput = z.strictObject({
   kinds: z.record(z.string(), z.strictObject({ short: z.string(), shape: z.string(), label: z.string() })),
   scenarios: z.array(z.string()),
   observers: z.array(z.string()),
-  summarizers: z.record(z.string(), descriptions).describe('By summarizer: the text of each outcome.'),
-  numbers: z
-    .record(z.string(), resultValues)
-    .describe('By summarizer: its values at the end of an example run.'),
+  specs: z.record(
+    z.string(),
+    z.strictObject({
+      safety: z.array(z.string()),
+      liveness: z.array(z.string()),
+      numbers: resultValues.describe('Its numeric facts at the end of an example run.'),
+    }),
+  ),
 });
 
 const measures = z.strictObject({
@@ -141,10 +152,33 @@ const runOutput = z.strictObject({
     }),
   ),
   outcome: z.string().nullable().describe('How the scenario’s observer classifies the final state.'),
-  result: z.string().nullable().describe('The result sentence that the page shows at the end of the run.'),
-  numbers: resultValues.describe('The values computed by the scenario’s summarizer.'),
-  checks: z.array(z.strictObject({ property: z.string(), holds: z.boolean() })),
+  status,
+  result: resultText,
+  settled: z.boolean().describe('False if the run reached its time limit with work left.'),
+  requests: z
+    .strictObject({ total: count, answered: count, failed: count, unanswered: count, inProgress: count })
+    .describe('The users’ requests by how they ended. A valid refusal counts as answered.'),
+  effects: count.nullable().describe('How often the requested work took effect, such as a charge.'),
+  nodesDown: z.array(z.string()),
+  numbers: resultValues.describe('The numeric facts that the scenario’s spec measures.'),
+  checks: z.array(
+    z.strictObject({
+      property: z.string(),
+      kind: z.enum(['safety', 'liveness']),
+      holds: z.boolean().nullable().describe('Null if the run gave it nothing to check.'),
+    }),
+  ),
   metrics: metrics.nullable().describe('Null if the protocol has no workers and queues.'),
+});
+
+const failuresOutput = z.strictObject({
+  scenario: z.string(),
+  atMs: z.number().describe('When each fault starts.'),
+  downtimeMs: z.number().describe('How long a node is down before it restarts.'),
+  delayMs: z.number().describe('The extra delay of a slow link.'),
+  cells: z.array(
+    z.strictObject({ node: z.string(), fault: z.enum(NODE_FAULTS), status, result: resultText }),
+  ),
 });
 
 export const verifyOutput = z.array(
@@ -313,6 +347,7 @@ export const outputSchemas = {
   list: listOutput,
   protocol: protocolOutput,
   run: runOutput,
+  failures: failuresOutput,
   verify: verifyOutput,
   explore: exploreOutput,
   fuzz: fuzzOutput,

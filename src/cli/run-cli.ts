@@ -2,6 +2,7 @@ import { Command, InvalidArgumentError } from 'commander';
 import { escapeInvisible } from '#/history/escape-invisible';
 import {
   type ConfigureCommand,
+  collect,
   type Environment,
   ExitCode,
   getCommanderExitCode,
@@ -25,6 +26,7 @@ const COMMANDS: readonly (readonly [
     () => import('./commands/protocol'),
   ],
   ['run', 'simulate one run of a scenario', () => import('./commands/run')],
+  ['failures', 'show what happens when each node fails', () => import('./commands/failures')],
   ['verify', 'verify the claims and questions of lessons', () => import('./commands/verify')],
   ['explore', 'model-check a scenario within bounds', () => import('./commands/explore')],
   ['fuzz', 'find and shrink a fault schedule that violates a property', () => import('./commands/fuzz')],
@@ -125,6 +127,7 @@ function findOperands(argv: readonly string[]): string[] {
 function rejectRepeatedOptions(command: Command): void {
   for (const option of command.options) {
     const parse = option.parseArg;
+    if (parse === collect) continue;
     let isSet = false;
     option.argParser((text, previous: unknown) => {
       if (isSet) throw new InvalidArgumentError('The option is given twice.');

@@ -67,7 +67,7 @@ export class Grid {
     const violated = this.spec.properties.flatMap(({ property }) =>
       this.module.properties[property]?.holds(run.view, run.operations) ? [] : [property],
     );
-    const cell = { violated, text: getResult(this.scenario, this.module, run)?.text ?? '' };
+    const cell = { violated, text: getResult(this.scenario, this.module, run).text };
     this.cache.set(variantValue, [...(this.cache.get(variantValue) ?? []), { choice, switchesRead, cell }]);
     this.runCount++;
     return cell;

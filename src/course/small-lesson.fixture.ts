@@ -35,7 +35,6 @@ export const smallLesson = {
     workload: [{ id: 'charge', at: 10_000, node: 'browser', op: { f: 'charge', value: 10 } }],
     stop: { atUs: 2_000_000 },
     playbackUsPerSecond: 80_000,
-    faults: ['drop', 'cut'],
     knobs: [
       {
         id: 'retries',

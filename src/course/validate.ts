@@ -7,7 +7,6 @@ import type { ProtocolModule } from '#/protocols';
 import { getActionCommands } from '#/scenario/action-commands';
 import { buildConfig } from '#/scenario/build-config';
 import { type Scalar, validateKnobValue } from '#/scenario/knobs';
-import { getSummarizer } from '#/scenario/result';
 import type { Scenario } from '#/scenario/schema/scenario';
 import { type Command, type Entry, Simulation } from '#/sim';
 import type { LessonData } from './schema/lesson';
@@ -223,7 +222,7 @@ function getStartError(
   }
 }
 
-/** Checks that the knobs, actions, summarizer and outcomes that the scenario refers to exist. */
+/** Checks that the knobs, actions and spec that the scenario refers to exist. */
 function validateReferences(scenario: Scenario, module: ProtocolModule): readonly string[] {
   const errors: string[] = [];
   const knobs = new Set(scenario.knobs.map((knob) => knob.id));
@@ -245,16 +244,10 @@ function validateReferences(scenario: Scenario, module: ProtocolModule): readonl
   for (const { id, bind } of scenario.knobs) {
     if ('scripted' in bind) requireId(scriptedIds, bind.scripted, `The knob ${id}`);
   }
-  if (scenario.summarizer !== undefined && !Object.hasOwn(module.summarizers ?? {}, scenario.summarizer)) {
-    errors.push(`Protocol ${module.protocol.name} has no summarizer called ${scenario.summarizer}.`);
-  }
-  const outcomes = getSummarizer(scenario, module)?.outcomes ?? {};
-  for (const outcome of Object.keys(scenario.results ?? {})) {
-    if (!Object.hasOwn(outcomes, outcome)) {
-      const knownIds = Object.keys(outcomes).join(', ') || 'none';
-      errors.push(`results has an entry for ${outcome}, which is not an outcome. There are: ${knownIds}.`);
-    }
-  }
+  if (scenario.spec !== undefined && !Object.hasOwn(module.specs ?? {}, scenario.spec))
+    errors.push(`Protocol ${module.protocol.name} has no spec called ${scenario.spec}.`);
+  if ((scenario.faultDefaults?.atUs ?? 0) > scenario.stop.atUs)
+    errors.push('faultDefaults.atUs is after the end of the run.');
   return errors;
 }
 

@@ -50,7 +50,6 @@ export const busyScenario: Scenario = {
   ),
   stop: { atUs: 600_000_000 },
   playbackUsPerSecond: 5_000,
-  faults: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'crash', 'restart'],
   knobs: [],
   actions: [],
   kinds: { ping: { short: 'PING', shape: 'square', label: 'ping' } },

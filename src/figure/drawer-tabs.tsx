@@ -19,6 +19,7 @@ const lazyCharts = clientLazy<ChartsProps>(() => import('./charts/Charts').then(
 const lazyConsistency = clientLazy<ConsistencyPanelProps>(() =>
   import('./panels/consistency/ConsistencyPanel').then((m) => m.ConsistencyPanel),
 );
+const lazyFailures = clientLazy<object>(() => import('./panels/FailureTable').then((m) => m.FailureTable));
 const lazyFuzzReport = clientLazy<object>(() =>
   import('./panels/fuzz-report/FuzzReportPanel').then((m) => m.FuzzReportPanel),
 );
@@ -46,6 +47,11 @@ function LazyConsistency(props: ConsistencyPanelProps) {
       {Panel ? <Panel {...props} /> : <p>Consistency so far: not checked yet</p>}
     </div>
   );
+}
+
+function LazyFailures() {
+  const Panel = lazyFailures.useComponent();
+  return Panel && <Panel />;
 }
 
 function LazyFuzzReport() {
@@ -102,6 +108,7 @@ export function getDrawerTabs({
     isPartVisible('faults') &&
       !locked && { id: 'messages', label: 'Messages', panel: <LazyPanel tab="messages" /> },
     isPartVisible('faults') && !locked && { id: 'links', label: 'Links', panel: <LazyPanel tab="links" /> },
+    isPartVisible('faults') && !locked && { id: 'failures', label: 'Failures', panel: <LazyFailures /> },
     isPartVisible('inspector') && {
       id: 'inspector',
       label: 'Inspector',

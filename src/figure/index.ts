@@ -23,7 +23,7 @@ export { MODEL_LABELS, VERDICT_LABELS } from './panels/consistency/model-labels'
 export { VerdictIcon } from './panels/consistency/VerdictIcon';
 export { FuzzReportProvider } from './panels/fuzz-report/report-source';
 export { LogsSnapshot } from './panels/ReplicatedLogs';
-export { ToneIcon } from './panels/ToneIcon';
+export { StatusIcon } from './panels/StatusIcon';
 export { renderSnapshot } from './render-snapshot';
 export { RunProvider, useStateOfRun } from './run';
 export type { ShareSource } from './ShareMenu';

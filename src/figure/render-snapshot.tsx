@@ -72,7 +72,7 @@ function Snapshot({ mapBackground, children }: SnapshotProps) {
       height={height}
       viewBox={`0 0 ${SNAPSHOT_WIDTH} ${height}`}
     >
-      <title>{run.result()?.text ?? scenario.title}</title>
+      <title>{run.result().text}</title>
       <rect className={styles.background} width={SNAPSHOT_WIDTH} height={height} />
       <NetworkDiagram
         layout={layout}

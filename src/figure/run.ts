@@ -19,17 +19,22 @@ import type {
   TimeScale,
 } from '#/player';
 import type { Gauge, LaneLabels, MergedLog, Statechart } from '#/protocols';
+import type { TimedCommand } from '#/scenario/faults';
 import type { Scalar } from '#/scenario/knobs';
 import type { Metrics } from '#/scenario/metrics/buckets';
 import type { computeMeasure } from '#/scenario/metrics/totals';
 import type { Result } from '#/scenario/result';
-import type { Action, Scenario } from '#/scenario/schema/scenario';
+import type { Action, Scenario, Variant } from '#/scenario/schema/scenario';
 import type { Branch, Command, Divergence, Entry, Json, Micros, NodeId, OperationRecord, View } from '#/sim';
 
 /** The run up to the cursor. */
 export interface RunData {
   readonly scenario: Scenario;
   readonly store: { getState(): PlayerState; subscribe(listener: () => void): () => void };
+  /** What the run is built from. `scenario` above may have the sandbox's extra knobs; this one doesn't. */
+  readonly options: { readonly scenario: Scenario };
+  /** The current settings, as a variant of `options.scenario`. */
+  readonly variant: Variant;
   view(): View;
   /**
    * Returns the same array while the position is unchanged. A long run keeps only its latest entries, so look
@@ -42,10 +47,8 @@ export interface RunData {
    */
   pinnedEntries(): readonly Entry[];
   operations(): readonly OperationRecord[];
-  /** Null if the protocol has no summarizer. Pass false to match a server render, which has no metrics. */
-  result(includeMetrics?: boolean): Result | null;
-  /** Returns whether a property holds, or null if the protocol has no such property. */
-  checkProperty(name: string): boolean | null;
+  /** Pass false to match a server render, which has no metrics. */
+  result(includeMetrics?: boolean): Result;
 }
 
 /** The time information that views need to draw axes and animate. */
@@ -104,6 +107,8 @@ interface CommandControls {
   /** Applies one of the scenario's actions and starts playback. */
   runAction(action: Action): string | null;
   validateAction(action: Action): string | null;
+  /** Plays a run with only these faults. The current run is kept as a branch. */
+  playFaults(faults: readonly TimedCommand[]): void;
   /** Reverts the last command or knob change. */
   undo(): void;
   redo(): void;

@@ -23,19 +23,6 @@ export const sampleScenario: Scenario = {
   workload: [{ at: 10_000, node: browser, op: { f: 'charge', value: 10 } }],
   stop: { atUs: 2_000_000 },
   playbackUsPerSecond: 80_000,
-  faults: [
-    'drop',
-    'hold',
-    'release',
-    'delay',
-    'duplicate',
-    'cut',
-    'heal',
-    'crash',
-    'restart',
-    'pause',
-    'resume',
-  ],
   knobs: [
     {
       id: 'timeout',

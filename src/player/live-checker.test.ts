@@ -29,7 +29,6 @@ const scenario: Scenario = {
   })),
   stop: { atUs: 2_000_000 },
   playbackUsPerSecond: 80_000,
-  faults: ['cut', 'heal'],
   knobs: [],
   actions: [],
   kinds: {},

@@ -51,7 +51,6 @@ const scenario: Scenario = {
   links: [{ between: [a, b], rules: { latency: { profile: 'constant', us: 1_000 } } }],
   stop: { atUs: 2_000_000 },
   playbackUsPerSecond: 1_000_000,
-  faults: ['pause', 'resume', 'cut'],
   knobs: [],
   actions: [],
   kinds: {},

@@ -26,7 +26,6 @@ const scenario: Scenario = {
   ],
   stop: { atUs: 2_000_000 },
   playbackUsPerSecond: 80_000,
-  faults: [],
   knobs: [],
   actions: [],
   kinds: {},

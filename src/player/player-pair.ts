@@ -87,7 +87,7 @@ export class PlayerPair {
     let [lastSame, firstDifferent] = [0, divergenceTime];
     for (let at = divergenceTime - 1; at > lastSame; at = Math.floor((lastSame + firstDifferent) / 2)) {
       this.seek(at);
-      if (this.left.result(false)?.text === this.right.result(false)?.text) lastSame = at;
+      if (this.left.result(false).text === this.right.result(false).text) lastSame = at;
       else firstDifferent = at;
     }
     this.seek(now);

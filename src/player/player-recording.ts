@@ -15,10 +15,10 @@ import {
   type Protocol,
   Recording,
   type RecordingOptions,
+  type RunEnding,
   type SimulationConfig,
   SimulationError,
   type Step,
-  type View,
 } from '#/sim';
 
 /** A command to apply after `index` events or, if `index` is null, at the time `at`. */
@@ -101,10 +101,10 @@ export class PlayerRecording extends Recording {
   }
 
   /**
-   * Returns the full trace and final view of a branch, without recording any further events on it. Returns
+   * Returns the full trace, history and final view of a branch, without recording any further events on it. Returns
    * null if the run continues for more than `maxEvents` after its last command.
    */
-  previewToEnd(branch: number, maxEvents: number): { trace: readonly Entry[]; view: View } | null {
+  previewToEnd(branch: number, maxEvents: number): RunEnding | null {
     const { steps, trace } = this.branch(branch);
     const remaining = (steps.at(-1)?.index ?? -1) + 1 + maxEvents - this.frontier(branch);
     if (remaining < 0) return null;
@@ -118,7 +118,8 @@ export class PlayerRecording extends Recording {
     }
     const copy = new PlayerRecording(this.config, this.protocol, { steps });
     const frontier = copy.advance(0, undefined, maxEvents);
-    return copy.nextAt(0) === null ? { trace: copy.branch(0).trace, view: copy.viewAt(0, frontier) } : null;
+    const { trace: fullTrace, history } = copy.branch(0);
+    return copy.nextAt(0) === null ? { trace: fullTrace, history, view: copy.viewAt(0, frontier) } : null;
   }
 
   override advance(branch: number, until?: Micros, events?: number): number {

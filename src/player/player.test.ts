@@ -28,7 +28,6 @@ const scenario: Scenario = {
   workload: [{ at: 10_000, node: browser, op: { f: 'charge', value: 10 } }],
   stop: { atUs: 2_000_000 },
   playbackUsPerSecond: 80_000,
-  faults: ['cut', 'heal', 'drop'],
   knobs: [],
   actions: [],
   kinds: {},

@@ -1,5 +1,6 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { ProtocolModule } from '#/protocols';
+import type { TimedCommand } from '#/scenario/faults';
 import type { Action } from '#/scenario/schema/scenario';
 import type { Command, Json, Micros, NodeId, Pattern, Step } from '#/sim';
 import { Cursor } from './cursor';
@@ -46,7 +47,7 @@ export class Player {
     this.session = session;
     this.preview = preview;
     this.cursor = cursor;
-    this.reader = new RunReader(store, session);
+    this.reader = new RunReader(store, session, preview);
     this.playback = new Playback(store, session, preview, cursor);
     this.navigator = new RunNavigator(store, session, preview, cursor, this.playback);
     this.editor = new RunEditor(store, session, preview, cursor, this.reader, this.playback, this.navigator);
@@ -89,10 +90,10 @@ export class Player {
   trace = () => this.reader.trace();
   pinnedEntries = () => this.reader.pinnedEntries();
   operations = () => this.reader.operations();
+  history = () => this.reader.history();
   result = (includeMetrics?: boolean) => this.reader.result(includeMetrics);
   metrics = () => this.reader.metrics();
   finalMetrics = () => this.reader.finalMetrics();
-  checkProperty = (name: string) => this.reader.checkProperty(name);
   causalCones = () => this.reader.causalCones();
   nextEventTime = () => this.reader.nextEventTime();
   findDivergence = (other: ComparableRun) => this.divergences.find(this, other);
@@ -132,6 +133,7 @@ export class Player {
   validateCommand = (command: Command) => this.editor.validateCommand(command);
   runAction = (action: Action) => this.editor.runAction(action);
   validateAction = (action: Action) => this.editor.validateAction(action);
+  playFaults = (faults: readonly TimedCommand[]) => this.editor.playFaults(faults);
   getKnob = (id: string) => this.editor.getKnob(id);
   setKnobs = (values: KnobValues, isDragging?: boolean) => this.editor.setKnobs(values, isDragging);
   knobOverrides = () => this.session.knobs;

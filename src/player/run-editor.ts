@@ -1,6 +1,6 @@
 import { getActionCommands } from '#/scenario/action-commands';
+import type { TimedCommand } from '#/scenario/faults';
 import { getInitialKnobValue, type Scalar, validateKnobValue } from '#/scenario/knobs';
-import { getResult } from '#/scenario/result';
 import type { Action } from '#/scenario/schema/scenario';
 import type { Command, Micros, Step, View } from '#/sim';
 import type { Cursor } from './cursor';
@@ -141,6 +141,25 @@ export class RunEditor {
     return null;
   }
 
+  /** Plays a run with only these faults, from its initial position. The current run is kept as a branch. */
+  playFaults(faults: readonly TimedCommand[]): void {
+    const { recording, scenario } = this.session;
+    let branch = recording.getBranchWithoutCommands(this.store.state.branch);
+    for (const { at, command } of faults) {
+      recording.advance(branch, at);
+      branch = recording.applyCommand(branch, recording.indexAt(branch, at), at, command).branch;
+    }
+    const openingUs = scenario.opening && 'atUs' in scenario.opening ? scenario.opening.atUs : 0;
+    const at = Math.min(openingUs, faults[0]?.at ?? 0);
+    this.store.batch(() => {
+      this.playback.stop('paused');
+      this.session.redoStack = [];
+      this.store.update({ noEffect: false, previousResult: null, selection: null });
+      this.cursor.moveTo(branch, recording.indexAt(branch, at), at);
+      this.playback.play();
+    });
+  }
+
   isModified(): boolean {
     return Object.keys(this.session.knobs).length > 0 || this.getCommands().length > 0;
   }
@@ -173,7 +192,7 @@ export class RunEditor {
     this.fingerprintBeforeChange = this.getFingerprint();
     this.session.knobHistory.push({ knobs: this.session.knobs, commandCount: this.getCommands().length });
     this.store.update({
-      previousResult: hasStarted && hasEnded ? (this.reader.result()?.text ?? null) : null,
+      previousResult: hasStarted && hasEnded ? this.reader.result().text : null,
     });
   }
 
@@ -224,9 +243,7 @@ export class RunEditor {
    */
   private getFingerprint(): string | null {
     const { lookahead } = this.preview;
-    if (!lookahead) return null;
-    const result = getResult(this.session.scenario, this.session.module, { ...lookahead, metrics: null });
-    return `${lookahead.view.digest} ${result?.text}`;
+    return lookahead && `${lookahead.view.digest} ${lookahead.result.text}`;
   }
 
   private explainRedundantAction({ setKnobs = {}, command, followUps }: Action): string | null {

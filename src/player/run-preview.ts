@@ -1,15 +1,15 @@
 /** Looks ahead to the end of a run, to fit its time scale and locate its story steps before it is played. */
 
 import { findFirstMatches } from '#/course/verify/find-first-matches';
-import type { Scenario } from '#/scenario/schema/scenario';
+import { getResult, type Result } from '#/scenario/result';
+import { findPlaybackEnd } from '#/scenario/run-end';
 import {
   type Entry,
   extractOperations,
   findMatch,
   type Micros,
   type OperationRecord,
-  type Step,
-  type View,
+  type RunEnding,
 } from '#/sim';
 import type { PlayerRecording } from './player-recording';
 import type { Session } from './session';
@@ -17,10 +17,9 @@ import type { PlayerStore } from './store';
 import { createLinearScale, createTimeScale, type TimeScale } from './time-scale';
 
 /** A branch simulated to its end. Views must not draw any of it that lies after the cursor. */
-export interface Lookahead {
-  readonly trace: readonly Entry[];
+export interface Lookahead extends RunEnding {
   readonly operations: readonly OperationRecord[];
-  readonly view: View;
+  readonly result: Result;
   /** The time at which playback ends. */
   readonly end: Micros;
 }
@@ -82,16 +81,12 @@ export class RunPreview {
   }
 
   /**
-   * Records branch 0 up to `until` or the end of playback, whichever is earlier. The lookahead starts from
-   * the last recorded event, so calling this before a seek avoids simulating the same events twice.
+   * Records branch 0 up to `until`. The lookahead starts from the last recorded event, so calling this before
+   * a seek avoids simulating the same events twice.
    */
   recordTowardsEnd(until: Micros, maxEvents: number): void {
-    const { recording, scenario, module } = this.session;
-    if (module.meter) return;
-    const start = recording.frontier(0);
-    const match = scenario.until ? recording.advanceToMatch(0, scenario.until, maxEvents, until) : null;
-    const end = getEarlyEnd(match, recording.branch(0).steps) ?? until;
-    recording.advance(0, Math.min(end, until), maxEvents - (recording.frontier(0) - start));
+    const { recording, module } = this.session;
+    if (!module.meter) recording.advance(0, until, maxEvents);
   }
 
   private getCurrent(): BranchPreview {
@@ -105,10 +100,10 @@ export class RunPreview {
   }
 
   private compute(branch: number): Omit<BranchPreview, 'recording' | 'key'> {
-    const { recording, scenario, module, options } = this.session;
+    const { scenario, module, options } = this.session;
     // Load scenarios (those with a `meter`) are too long to simulate ahead, and always play to their time
     // limit.
-    const lookahead = module.meter ? null : computeLookahead(recording, branch, scenario);
+    const lookahead = module.meter ? null : computeLookahead(this.session, branch);
     if (!lookahead) {
       const { atUs } = scenario.stop;
       const lengthMs = (atUs * 1_000) / (scenario.playbackUsPerSecond ?? DEFAULT_PACE_US);
@@ -125,17 +120,10 @@ export class RunPreview {
   }
 }
 
-function computeLookahead(recording: PlayerRecording, branch: number, scenario: Scenario): Lookahead | null {
-  const outcome = recording.previewToEnd(branch, MAX_LOOKAHEAD_EVENTS);
-  if (!outcome) return null;
-  const { trace, view } = outcome;
-  const lastEntryAt = trace.findLast(({ type }) => type !== 'timer cancelled')?.at ?? 0;
-  const match = scenario.until && findMatch(scenario.until, trace);
-  const end = getEarlyEnd(match, recording.branch(branch).steps) ?? Math.min(scenario.stop.atUs, lastEntryAt);
-  return { trace, view, operations: extractOperations(trace), end };
-}
-
-/** Playback ends at the entry that matches the scenario's `until` pattern, unless a user command comes later. */
-function getEarlyEnd(match: Entry | null | undefined, steps: readonly Step[]): Micros | null {
-  return match && steps.every((step) => !('at' in step) || step.at <= match.at) ? match.at : null;
+function computeLookahead({ recording, scenario, module }: Session, branch: number): Lookahead | null {
+  const ending = recording.previewToEnd(branch, MAX_LOOKAHEAD_EVENTS);
+  if (!ending) return null;
+  const result = getResult(scenario, module, { ...ending, metrics: null });
+  const end = Math.min(scenario.stop.atUs, findPlaybackEnd(ending, module, result.isSettled));
+  return { ...ending, operations: extractOperations(ending.trace), result, end };
 }

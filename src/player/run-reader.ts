@@ -11,11 +11,13 @@ import {
   findPredecessors,
   firstEntryId,
   getEntry,
+  type HistoryEvent,
   type Micros,
   type OperationRecord,
   type Recording,
   type View,
 } from '#/sim';
+import type { RunPreview } from './run-preview';
 import type { PlayerOptions, Session } from './session';
 import type { PlayerState, PlayerStore, Selection } from './store';
 
@@ -49,11 +51,12 @@ interface PositionCache {
 /** Derives data from the run at the cursor, at most once per position. Never reveals anything after the cursor. */
 export class RunReader {
   private cache: PositionCache | null = null;
-  private cachedResult: { readonly key: string; readonly result: Result | null } | null = null;
+  private cachedResult: { readonly key: string; readonly result: Result } | null = null;
 
   constructor(
     private readonly store: PlayerStore,
     private readonly session: Session,
+    private readonly preview: RunPreview,
   ) {}
 
   view(): View {
@@ -88,21 +91,30 @@ export class RunReader {
     return this.session.metricsAt?.(branch, events !== undefined && index >= events ? at : atUs) ?? null;
   }
 
-  result(includeMetrics = true): Result | null {
-    const { recordingId, branch, index, hasMetrics } = this.store.state;
-    const metrics = includeMetrics ? this.metrics() : null;
-    const key = `${recordingId}:${branch}:${index}:${includeMetrics && hasMetrics}:${metrics?.buckets.length}`;
-    if (this.cachedResult?.key !== key) {
-      const run = { view: this.view(), operations: this.operations(), metrics };
-      this.cachedResult = { key, result: getResult(this.session.scenario, this.session.module, run) };
-    }
-    return this.cachedResult.result;
+  history(): readonly HistoryEvent[] {
+    const { branch, index } = this.store.state;
+    return this.session.recording.historyAt(branch, index);
   }
 
-  checkProperty(name: string): boolean | null {
-    const { properties } = this.session.module;
-    const property = Object.hasOwn(properties, name) ? properties[name] : undefined;
-    return property ? property.holds(this.view(), this.operations()) : null;
+  result(includeMetrics = true): Result {
+    const { scenario, module } = this.session;
+    const { recordingId, branch, index, hasMetrics, hasEnded } = this.store.state;
+    // Playback may end before the last routine event, so the final result comes from the complete run.
+    if (hasEnded && this.preview.lookahead) return this.preview.lookahead.result;
+    const metrics = includeMetrics ? (hasEnded ? this.finalMetrics() : this.metrics()) : null;
+    const key = [
+      recordingId,
+      branch,
+      index,
+      hasEnded,
+      includeMetrics && hasMetrics,
+      metrics?.buckets.length,
+    ].join();
+    if (this.cachedResult?.key !== key) {
+      const run = { view: this.view(), history: this.history(), metrics };
+      this.cachedResult = { key, result: getResult(scenario, module, run, hasEnded) };
+    }
+    return this.cachedResult.result;
   }
 
   causalCones(): CausalCones | null {

@@ -4,14 +4,8 @@ import type { ProtocolModule } from './module';
 
 export type { Gauge, LoadListener, Meter } from './meter';
 export type { LaneLabels, MergedLog, Property, ProtocolModule } from './module';
+export type { LoadMetrics, RequestCounts, RunSnapshot, Spec, SpecProperty } from './spec';
 export type { MachineInstance, Statechart, StateGraph, Transition } from './statechart';
-export type {
-  LoadMetrics,
-  Outcome,
-  Summarizer,
-  Summary,
-  Tone,
-} from './summarizer';
 
 const loaders: Readonly<Record<string, () => Promise<ProtocolModule>>> = {
   'failure-detector': () => import('./failure-detector').then((m) => m.failureDetector),

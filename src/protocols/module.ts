@@ -5,6 +5,7 @@
 
 import type { Entry, Json, NodeId, Observation, OperationRecord, Params, Protocol, Verb, View } from '#/sim';
 import type { GetGauge, MeterFactory } from './meter';
+import type { Spec } from './spec';
 import type { Statechart } from './statechart';
 import type { Summarizer } from './summarizer';
 
@@ -121,6 +122,8 @@ export interface ProtocolModule {
   readonly observers: Readonly<Record<string, (view: View) => string>>;
   /** Summarizers by name. A scenario that names none uses the first. */
   readonly summarizers?: Readonly<Record<string, Summarizer>>;
+  /** The specs that decide a run's status and result, by name. A scenario that names none uses the first. */
+  readonly specs?: Readonly<Record<string, Spec>>;
   /** Labels a message in at most three short words, such as "charge 10". Returns null if the kind is enough. */
   readonly formatMessage?: (message: { readonly kind: string; readonly body: Json }) => string | null;
   /**
@@ -128,6 +131,11 @@ export interface ProtocolModule {
    * messages are background traffic.
    */
   readonly isRoutine?: (message: { readonly kind: string; readonly body: Json }) => boolean;
+  /**
+   * Returns true for a timer that runs forever, such as a heartbeat's. A run can be settled while these are
+   * pending.
+   */
+  readonly isRoutineTimer?: (name: string) => boolean;
   readonly laneLabels?: LaneLabels;
   readonly properties: Readonly<Record<string, Property>>;
   /** Reachability goals, keyed by a phrase such as "the transaction can still end". */

@@ -20,7 +20,6 @@ const callScenario: Scenario = {
   workload: [{ at: 10_000, node: browser, op: { f: 'charge', value: 10 } }],
   stop: { atUs: 2_000_000 },
   playbackUsPerSecond: 80_000,
-  faults: [],
   knobs: [
     {
       id: 'timeout',

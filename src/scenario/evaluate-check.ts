@@ -11,7 +11,7 @@ import type { FinishedRun } from './finished-run';
 import { formatCallId, formatTimes, outcomeLabels } from './format-check';
 import { formatMeasure } from './metrics/measures';
 import { computeMeasure } from './metrics/totals';
-import { getResultNumbers } from './result';
+import { formatResult, getResult } from './result';
 import type { Check } from './schema/check';
 import type { Scenario } from './schema/scenario';
 
@@ -33,8 +33,12 @@ export function evaluateCheck(
     const actual = observer ? observer(run.view) : 'the scenario names no observer';
     return { holds: actual === check.observed, actual };
   }
+  if ('status' in check) {
+    const result = getResult(scenario, module, run);
+    return { holds: result.status === check.status, actual: formatResult(result).replace(/\.$/, '') };
+  }
   if ('number' in check) {
-    const numbers = getResultNumbers(scenario, module, run);
+    const { numbers } = getResult(scenario, module, run);
     const value = Object.hasOwn(numbers, check.number) ? numbers[check.number] : undefined;
     if (typeof value !== 'number') throw new SimulationError(formatUnknownNumber(check.number, numbers));
     return { holds: isInRange(check, value), actual: `${check.number}: ${value}` };
@@ -85,8 +89,8 @@ const isInRange = ({ is: exact, atLeast, atMost }: Range, value: number): boolea
   (atLeast === undefined || value >= atLeast) &&
   (atMost === undefined || value <= atMost);
 
-function formatUnknownNumber(name: string, numbers: Readonly<Record<string, unknown>>): string {
-  const names = Object.keys(numbers).filter((key) => typeof numbers[key] === 'number');
+function formatUnknownNumber(name: string, numbers: Readonly<Record<string, number>>): string {
+  const names = Object.keys(numbers);
   return `No number is called ${name} at the end of this run. There are: ${names.join(', ') || 'none'}.`;
 }
 

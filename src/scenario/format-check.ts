@@ -20,6 +20,7 @@ export function formatCheck(check: Check): string {
     const valueParts = check.returned === undefined ? [] : [`the reply is ${canonicalJson(check.returned)}`];
     return `${formatCallId(check.operation)}: ${[...outcomeParts, ...valueParts].join(', and ')}`;
   }
+  if ('status' in check) return STATUS_LABELS[check.status];
   if ('measure' in check) return formatMeasureCheck(check);
   if ('list' in check) return `the ${check.list} of ${check.node} has length ${check.length}`;
   return formatProperties([check]);
@@ -42,6 +43,12 @@ export function formatChecks(checks: readonly Check[]): string {
 /** Formats a call id for display: “Bob reads” for `bob-reads`. */
 export const formatCallId = (id: string): string =>
   `“${id.charAt(0).toUpperCase()}${id.slice(1).replaceAll('-', ' ')}”`;
+
+const STATUS_LABELS = {
+  ok: 'every request is answered, and nothing goes wrong',
+  degraded: 'some work is refused, late or left unanswered',
+  violated: 'a safety property is violated',
+} as const;
 
 export const outcomeLabels = {
   ok: 'succeeds',

@@ -7,7 +7,8 @@ import type { ProtocolModule } from '#/protocols';
 import {
   type Entry,
   type EntryOf,
-  extractOperations,
+  extractHistory,
+  type HistoryEvent,
   type OperationRecord,
   Simulation,
   SimulationError,
@@ -15,6 +16,7 @@ import {
   type View,
 } from '#/sim';
 import { buildConfig } from './build-config';
+import type { TimedCommand } from './faults';
 import type { Metrics } from './metrics/buckets';
 import { createMetricsFold, getDefaultBucketWidth, getMetricsAt } from './metrics/fold';
 import type { Scenario, Variant } from './schema/scenario';
@@ -26,6 +28,7 @@ export interface FullRun {
   readonly metrics: Metrics | null;
   readonly view: View;
   readonly operations: readonly OperationRecord[];
+  readonly history: readonly HistoryEvent[];
   /** The scripted and manual commands. Undefined for runs taken from the player. */
   readonly commands?: readonly EntryOf<'command'>[];
   /** Null if the trace was not retained. */
@@ -35,15 +38,14 @@ export interface FullRun {
 export class IncrementalRun {
   private readonly simulation: Simulation;
   private readonly metricsUpTo: (at: number) => Metrics | null;
-  /** The entries that make up operations. There are few, so all are retained. */
-  private readonly operationEntries: Entry[] = [];
-  private readonly commands: EntryOf<'command'>[] = [];
+  private readonly history: HistoryEvent[] = [];
   /** The trace so far, or null once it exceeds the limit. */
   private trace: Entry[] | null;
   private nextStep = 0;
   private isFinished = false;
 
   /**
+   * @param steps The user's commands, in order. One that is rejected when its time comes has no effect.
    * @param maxTraceEntries The trace is retained if it has at most this many entries.
    * @throws {SimulationError} If the variant is invalid.
    */
@@ -51,7 +53,7 @@ export class IncrementalRun {
     private readonly scenario: Scenario,
     module: ProtocolModule,
     variant: Variant = {},
-    private readonly steps: readonly Step[] = [],
+    private readonly steps: readonly (Step | TimedCommand)[] = [],
     maxTraceEntries = 0,
   ) {
     this.trace = maxTraceEntries > 0 ? [] : null;
@@ -62,11 +64,8 @@ export class IncrementalRun {
     const sink = (entry: Entry): void => {
       if (state) fold?.update(state, entry);
       if (this.trace && this.trace.push(entry) > maxTraceEntries) this.trace = null;
-      if (entry.type === 'invoked' || entry.type === 'completed' || entry.type === 'late')
-        this.operationEntries.push(entry);
-      else if (entry.type === 'command') this.commands.push(entry);
     };
-    this.simulation = new Simulation(config, module.protocol, { trace: null, sink });
+    this.simulation = new Simulation(config, module.protocol, { trace: null, sink, history: this.history });
   }
 
   /**
@@ -76,18 +75,24 @@ export class IncrementalRun {
   advance(events: number): boolean {
     for (let remaining = events; remaining > 0; remaining--) {
       const step = this.steps[this.nextStep];
-      if (step?.index === this.simulation.index) {
+      if (step && this.isDue(step)) {
         if (!('command' in step))
           throw new SimulationError('A timed run cannot contain model-checker choices.');
         this.simulation.apply(step.command, step.at);
         this.nextStep++;
       } else if (!this.simulation.next()) {
-        if (step) throw new SimulationError(`The run ends before its step at event ${step.index}.`);
+        if (step && 'index' in step)
+          throw new SimulationError(`The run ends before its step at event ${step.index}.`);
         this.isFinished = true;
         return false;
       }
     }
     return true;
+  }
+
+  private isDue(step: Step | TimedCommand): boolean {
+    if ('index' in step) return step.index === this.simulation.index;
+    return (this.simulation.nextAt() ?? Number.POSITIVE_INFINITY) > step.at;
   }
 
   /** The number of events simulated so far. */
@@ -114,8 +119,9 @@ export class IncrementalRun {
       nodes: this.scenario.nodes,
       metrics: this.metrics(),
       view: this.simulation.view(),
-      operations: extractOperations(this.operationEntries),
-      commands: this.commands,
+      operations: extractHistory(this.history).operations,
+      history: this.history,
+      commands: this.history.filter((item) => item.type === 'command'),
       trace: this.trace,
     };
   }
@@ -129,7 +135,7 @@ export function simulateFullRun(
   scenario: Scenario,
   module: ProtocolModule,
   variant: Variant = {},
-  steps: readonly Step[] = [],
+  steps: readonly (Step | TimedCommand)[] = [],
   maxTraceEntries = 0,
 ): FullRun {
   const run = new IncrementalRun(scenario, module, variant, steps, maxTraceEntries);

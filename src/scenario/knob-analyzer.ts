@@ -7,8 +7,7 @@ import type { ProtocolModule } from '#/protocols';
 import {
   type Context,
   type Entry,
-  extractOperations,
-  type OperationRecord,
+  type HistoryEvent,
   type Params,
   type Protocol,
   type Role,
@@ -56,7 +55,7 @@ export interface ObservedRun {
   readonly isComplete: boolean;
   /** The final view. */
   readonly view: View;
-  readonly operations: readonly OperationRecord[];
+  readonly history: readonly HistoryEvent[];
 }
 
 /** Wraps a role's handlers so that reads of `ctx.params` go through `track`. */
@@ -85,16 +84,14 @@ function observeRun(config: SimulationConfig, protocol: Protocol, maxEvents: num
       },
     });
   const roles = Object.entries(protocol.roles).map(([name, role]) => [name, instrumentRole(role, track)]);
-  const operationEntries: Entry[] = [];
+  const history: HistoryEvent[] = [];
   const sink = (entry: Entry): void => {
     if (entry.type === 'sent') directions.add(`${entry.from} ${entry.to}`);
-    else if (entry.type === 'invoked' || entry.type === 'completed' || entry.type === 'late')
-      operationEntries.push(entry);
   };
   const simulation = new Simulation(
     config,
     { ...protocol, roles: Object.fromEntries(roles) },
-    { trace: null, sink },
+    { trace: null, sink, history },
   );
   const digests = [simulation.digest];
   while (digests.length <= maxEvents && simulation.next()) digests.push(simulation.digest);
@@ -105,7 +102,7 @@ function observeRun(config: SimulationConfig, protocol: Protocol, maxEvents: num
     directions,
     isComplete,
     view: simulation.view(),
-    operations: extractOperations(operationEntries),
+    history,
   };
 }
 
@@ -321,13 +318,13 @@ export class KnobAnalyzer {
     });
   }
 
-  private serializeResult(view: View, { operations }: ObservedRun): string {
-    const result = getResult(this.scenario, this.module, { view, operations, metrics: null });
+  private serializeResult(view: View, { history }: ObservedRun): string {
+    const result = getResult(this.scenario, this.module, { view, history, metrics: null });
     return JSON.stringify([result, this.module.mergeLogs?.(view)]);
   }
 }
 
-/** Sets a knob's parameter in a view, since a summarizer may read a parameter that no node reads. */
+/** Sets a knob's parameter in a view, since a spec may read a parameter that no node reads. */
 function withParam(view: View, knob: Knob, value: Scalar): View {
   const command = 'param' in knob.bind ? createKnobCommand(knob, value) : null;
   if (command?.verb !== 'set') return view;

@@ -45,7 +45,6 @@ const clockScenario = {
   params: { discipline: 'off' },
   stop: { atUs: 5_000_000 },
   playbackUsPerSecond: 100_000,
-  faults: ['clock'],
   knobs: [offsetKnob, driftKnob, serverLagKnob],
   actions: [],
   kinds: {},

@@ -24,7 +24,6 @@ const call: Scenario = {
   ],
   stop: { atUs: 2_000_000 },
   playbackUsPerSecond: 80_000,
-  faults: [],
   knobs: [],
   actions: [],
   kinds: {},

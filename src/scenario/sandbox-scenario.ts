@@ -1,7 +1,7 @@
-/** Extends a scenario for the sandbox, with every fault and a knob for every parameter and link rule. */
+/** Extends a scenario for the sandbox, with a knob for every parameter and link rule. */
 
 import type { ProtocolModule } from '#/protocols';
-import { type LinkRules, Simulation, VERBS, type View } from '#/sim';
+import { type LinkRules, Simulation, type View } from '#/sim';
 import { buildConfig } from './build-config';
 import { createKnobCommand, readKnobValue } from './knobs';
 import type { Knob, Scenario, Variant } from './schema/scenario';
@@ -122,7 +122,7 @@ export interface SandboxScenario {
   readonly toBaseVariant: (variant: Variant) => Variant;
 }
 
-/** Adds all faults and knobs to a scenario. Added knobs default to their initial values in `variant`. */
+/** Adds all knobs to a scenario. Added knobs default to their initial values in `variant`. */
 export function createSandboxScenario(
   scenario: Scenario,
   module: ProtocolModule,
@@ -175,7 +175,6 @@ export function createSandboxScenario(
   return {
     scenario: {
       ...scenario,
-      faults: VERBS.filter((verb) => verb !== 'set'),
       knobs: [...scenario.knobs, ...addedKnobs],
     },
     toBaseVariant,

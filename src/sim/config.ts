@@ -59,6 +59,7 @@ export interface SimulationConfig {
 
 export const DEFAULT_RULES: LinkRules = {
   latency: { profile: 'constant', us: 10_000 },
+  delayUs: 0,
   loss: 0,
   duplicate: 0,
   reorder: 0,

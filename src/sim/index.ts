@@ -26,7 +26,7 @@ export { MAX_TIME_US } from './faults/validation';
 export { formatSuggestion } from './name-suggestion';
 export * from './protocol';
 export type { Branch, Step } from './replay/branch';
-export { type CommandResult, Recording, type RecordingOptions } from './replay/recording';
+export { type CommandResult, Recording, type RecordingOptions, type RunEnding } from './replay/recording';
 export type { NumberList } from './replay/sorted-column';
 export { createLiveView } from './runtime/live-view';
 export { Simulation } from './runtime/simulation';
@@ -49,6 +49,14 @@ export {
   type Outcome,
   totalEntryCount,
 } from './trace/entry';
+export {
+  type Effect,
+  extractHistory,
+  type HistoryEvent,
+  type Outage,
+  type RequestRecord,
+  type RunHistory,
+} from './trace/history';
 export { extractOperations, type OperationRecord } from './trace/operations';
 export { countMatches, findMatch, matchesPattern, type Pattern } from './trace/pattern';
 export { ChoiceGraph, type EdgeVisitor, type Move } from './untimed/choice-graph';

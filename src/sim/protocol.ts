@@ -5,6 +5,7 @@
 
 import type { Verb } from './faults/command';
 import type { NoteData, Observation, Outcome } from './trace/entry';
+import type { HistoryRecord } from './trace/history';
 import type { Json, Micros, NodeId } from './values';
 
 export type Params = Readonly<Record<string, string | number | boolean>>;
@@ -96,6 +97,11 @@ export interface Context<Messages = JsonRecord, P = Params, Disk = JsonRecord> {
    * @param data The same fact in structured form, for metrics and views.
    */
   note(text: string, data?: NoteData): void;
+  /**
+   * Adds a fact to the run's history, from which results are computed. Nodes cannot read it back, and it
+   * changes neither the trace nor the digest.
+   */
+  record(record: HistoryRecord): void;
 }
 
 /** A replicated log for display, starting at the first retained entry. */

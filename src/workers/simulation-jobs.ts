@@ -1,5 +1,6 @@
 /** Every job that runs a protocol. They share one worker bundle, because each bundle contains all protocols. */
 
+import { computeFailureTable, type FailureCell } from '#/scenario/failure-table';
 import { type FullRun, IncrementalRun } from '#/scenario/full-run';
 import {
   type FuzzProgress,
@@ -52,6 +53,20 @@ export async function simulate(
     await yieldToPage?.();
   }
   return computation.result();
+}
+
+/** Computes a failure table, and reports each cell as soon as it is known. */
+export async function computeFailures(
+  { scenario, variant }: Pick<RunRequest, 'scenario' | 'variant'>,
+  { report, yieldToPage }: JobContext<FailureCell>,
+): Promise<readonly FailureCell[]> {
+  const cells = [];
+  for (const cell of computeFailureTable(scenario, await loadProtocol(scenario.protocol), variant)) {
+    cells.push(cell);
+    report(cell);
+    await yieldToPage?.();
+  }
+  return cells;
 }
 
 export interface FuzzRequest {

@@ -1,5 +1,5 @@
 /** The home page's figure: two nodes, three faults, and what A observes under each. */
-import { Network, RunProvider, ToneIcon } from '#/figure';
+import { Network, RunProvider, StatusIcon } from '#/figure';
 import { Button, CrashIcon, CutIcon, DelayIcon } from '#/ui';
 import styles from './FaultDemo.module.css';
 import { ObservationTimeline } from './ObservationTimeline';
@@ -48,8 +48,8 @@ export function FaultDemo(demo: FaultDemoState) {
         </div>
         <div className={styles.result}>
           <p role="status" className={styles.resultText}>
-            <ToneIcon tone={showsConclusion ? 'apart' : (result?.tone ?? 'plain')} />
-            <span>{showsConclusion ? 'Three different faults look the same to A.' : result?.text}</span>
+            <StatusIcon status={showsConclusion ? 'degraded' : result.status} />
+            <span>{showsConclusion ? 'Three different faults look the same to A.' : result.text}</span>
           </p>
           <p className={styles.header}>
             <b>What A sees</b>

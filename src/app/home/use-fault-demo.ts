@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { usePlayer, usePlayerState } from '#/lesson';
 import type { ProtocolModule } from '#/protocols';
-import { getResult, type Result } from '#/scenario/result';
+import type { Result } from '#/scenario/result';
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Entry, Micros } from '#/sim';
 
@@ -42,7 +42,7 @@ export interface FaultDemoState {
   readonly observations: Readonly<Partial<Record<Condition, Observation | undefined>>>;
   /** True once every fault has been played to its end. */
   readonly isComplete: boolean;
-  readonly result: Result | null;
+  readonly result: Result;
   /** Injects the fault, or removes it if it is active, and replays the request. */
   readonly toggleFault: (fault: Fault) => void;
 }
@@ -74,15 +74,13 @@ export function useFaultDemo(scenario: Scenario, module: ProtocolModule): FaultD
     setObservations((previous) => ({ ...previous, [next]: observeRun(player) }));
   };
 
-  const precomputedRun = player.lookahead();
-  const finalResult = precomputedRun && getResult(scenario, module, { ...precomputedRun, metrics: null });
   return {
     player,
     condition,
     isPlaying,
     observations,
     isComplete,
-    result: isPlaying ? player.result() : finalResult,
+    result: (!isPlaying && player.lookahead()?.result) || player.result(),
     toggleFault,
   };
 }

@@ -1,13 +1,10 @@
 /**
- * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
- * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ * Fields that this folder's scenarios share: the protocol, how each kind of message is drawn
+ * (`kinds`), and the function that labels a run's outcome (`observe`).
  */
-
-import { faults, nodeFaults } from '#/course/author';
 
 export const cascade = {
   protocol: 'cascade',
-  faults: faults(nodeFaults, 'cut', 'heal', 'rule', 'set', 'invoke'),
   kinds: {
     request: { short: 'REQ', shape: 'square', label: 'request' },
     answer: { short: 'ANS', shape: 'circle', label: 'answer' },

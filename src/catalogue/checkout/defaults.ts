@@ -1,13 +1,10 @@
 /**
- * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
- * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ * Fields that this folder's scenarios share: the protocol, how each kind of message is drawn
+ * (`kinds`), and the function that labels a run's outcome (`observe`).
  */
-
-import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const checkout = {
   protocol: 'checkout',
-  faults: faults(networkFaults, nodeFaults, 'disarm', 'set', 'invoke'),
   kinds: {
     order: { short: 'ORD', shape: 'square', label: 'order' },
     page: { short: 'PAGE', shape: 'square', label: 'page' },

@@ -1,13 +1,10 @@
 /**
- * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
- * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ * Fields that this folder's scenarios share: the protocol, how each kind of message is drawn
+ * (`kinds`), and the function that labels a run's outcome (`observe`).
  */
-
-import { faults, networkFaults } from '#/course/author';
 
 export const liveUpdates = {
   protocol: 'live-updates',
-  faults: faults(networkFaults, 'set'),
   kinds: {
     picture: { short: 'PIC', shape: 'square', label: 'picture' },
     'take out': { short: 'OUT', shape: 'circle', label: 'take it out' },

@@ -1,13 +1,10 @@
 /**
- * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
- * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ * Fields that this folder's scenarios share: the protocol, how each kind of message is drawn
+ * (`kinds`), and the function that labels a run's outcome (`observe`).
  */
-
-import { faults, networkFaults } from '#/course/author';
 
 export const chat = {
   protocol: 'chat',
-  faults: faults(networkFaults, 'set'),
   kinds: {
     post: { short: 'MSG', shape: 'square', label: 'message' },
     request: { short: 'NEW', shape: 'square', label: 'new message' },
@@ -20,7 +17,6 @@ export const chat = {
 
 export const orderedBroadcast = {
   protocol: 'ordered-broadcast',
-  faults: faults(networkFaults, 'set', 'invoke'),
   kinds: {
     post: { short: 'BUZZ', shape: 'diamond', label: 'buzz' },
     request: { short: 'NO?', shape: 'square', label: 'request for a number' },

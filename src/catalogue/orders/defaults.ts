@@ -1,13 +1,10 @@
 /**
- * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
- * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ * Fields that this folder's scenarios share: the protocol, how each kind of message is drawn
+ * (`kinds`), and the function that labels a run's outcome (`observe`).
  */
-
-import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const comments = {
   protocol: 'comments',
-  faults: faults(networkFaults, nodeFaults, 'disarm', 'set', 'invoke'),
   kinds: {
     order: { short: 'NEW', shape: 'square', label: 'comment' },
     confirmation: { short: 'OK', shape: 'circle', label: 'answer' },
@@ -18,7 +15,6 @@ export const comments = {
 
 export const orders = {
   protocol: 'orders',
-  faults: faults(networkFaults, nodeFaults, 'disarm', 'set', 'invoke'),
   kinds: {
     order: { short: 'ORD', shape: 'square', label: 'order' },
     confirmation: { short: 'OK', shape: 'circle', label: 'confirmation' },
@@ -28,7 +24,6 @@ export const orders = {
 
 export const payments = {
   protocol: 'payments',
-  faults: faults(networkFaults, nodeFaults, 'disarm', 'set', 'invoke'),
   kinds: {
     order: { short: 'PAY', shape: 'square', label: 'payment request' },
     confirmation: { short: 'RCP', shape: 'circle', label: 'receipt' },

@@ -1,13 +1,10 @@
 /**
- * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
- * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ * Fields that this folder's scenarios share: the protocol, how each kind of message is drawn
+ * (`kinds`), and the function that labels a run's outcome (`observe`).
  */
-
-import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const paxos = {
   protocol: 'paxos',
-  faults: faults(networkFaults, nodeFaults, 'disarm', 'set'),
   kinds: {
     prepare: { short: 'ASK', shape: 'hexagon', label: 'prepare request' },
     promise: { short: 'PROM', shape: 'circle', label: 'promise' },

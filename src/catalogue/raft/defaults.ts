@@ -1,7 +1,5 @@
 /** Defaults for Raft scenarios: message styles, available faults and checks. */
 
-import { faults, networkFaults, nodeFaults } from '#/course/author';
-
 /** The safety properties of Figure 3 in the Raft paper. */
 export const safetyProperties = [
   'election safety',
@@ -14,7 +12,6 @@ export const raft = {
   protocol: 'raft',
   checks: safetyProperties,
   playbackUsPerSecond: 100_000,
-  faults: faults(networkFaults, nodeFaults, 'disarm', 'clock', 'set', 'invoke'),
   kinds: {
     RequestVote: { short: 'VOTE', shape: 'hexagon', label: 'vote request' },
     Vote: { short: 'V', shape: 'circle', label: 'vote reply' },

@@ -1,13 +1,10 @@
 /**
- * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
- * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ * Fields that this folder's scenarios share: the protocol, how each kind of message is drawn
+ * (`kinds`), and the function that labels a run's outcome (`observe`).
  */
-
-import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const bank = {
   protocol: 'bank',
-  faults: faults(networkFaults, nodeFaults, 'set', 'invoke'),
   kinds: {
     read: { short: 'R?', shape: 'square', label: 'balance request' },
     write: { short: 'W', shape: 'square', label: 'new balance' },
@@ -27,7 +24,6 @@ export const bank = {
 
 export const dinnerPlan = {
   protocol: 'dinner-plan',
-  faults: faults(networkFaults, nodeFaults, 'set', 'invoke'),
   kinds: {
     read: { short: 'R?', shape: 'square', label: 'question' },
     choose: { short: 'NEW', shape: 'square', label: 'new plan' },
@@ -40,7 +36,6 @@ export const dinnerPlan = {
 
 export const price = {
   protocol: 'price',
-  faults: faults(networkFaults, nodeFaults, 'set', 'invoke'),
   kinds: {
     read: { short: '?', shape: 'square', label: 'question' },
     write: { short: 'NEW', shape: 'square', label: 'new price' },
@@ -56,7 +51,6 @@ export const price = {
 
 export const register = {
   protocol: 'register',
-  faults: faults(networkFaults, nodeFaults, 'set', 'invoke'),
   kinds: {
     read: { short: 'READ', shape: 'square', label: 'read' },
     write: { short: 'W', shape: 'square', label: 'write' },
@@ -71,7 +65,6 @@ export const register = {
 
 export const shoppingList = {
   protocol: 'shopping-list',
-  faults: faults(networkFaults, nodeFaults, 'clock', 'set', 'invoke'),
   kinds: {
     read: { short: 'R?', shape: 'square', label: 'question' },
     add: { short: 'ADD', shape: 'square', label: 'new item' },

@@ -1,6 +1,6 @@
 /** The topology and knobs shared by the register scenarios: three replicas, with Alice at A and Bob at B. */
 
-import { bothWays, faults, link, networkFaults, nodeFaults } from '#/course/author';
+import { bothWays, link } from '#/course/author';
 
 const replicaLinks = [...bothWays('A', 'B'), ...bothWays('A', 'C'), ...bothWays('B', 'C')];
 /** The links that isolate A and its client. */
@@ -17,7 +17,6 @@ export const threeReplicas = {
   links: [link('alice', 'A'), link('bob', 'B'), link('A', 'B'), link('A', 'C'), link('B', 'C')],
   params: { peerTimeoutUs: 500_000 },
   durable: { alice: { home: 'A' }, bob: { home: 'B' } },
-  faults: faults(networkFaults, nodeFaults, 'clock', 'set', 'invoke'),
   kinds: {
     read: { short: 'R?', shape: 'square', label: 'read' },
     write: { short: 'W', shape: 'square', label: 'write' },

@@ -1,13 +1,10 @@
 /**
- * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
- * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ * Fields that this folder's scenarios share: the protocol, how each kind of message is drawn
+ * (`kinds`), and the function that labels a run's outcome (`observe`).
  */
-
-import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const service = {
   protocol: 'service',
-  faults: faults(networkFaults, nodeFaults, 'set', 'invoke'),
   kinds: {
     request: { short: 'PAY', shape: 'square', label: 'payment' },
     answer: { short: 'OK', shape: 'circle', label: 'reply' },

@@ -1,13 +1,10 @@
 /**
- * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
- * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ * Fields that this folder's scenarios share: the protocol, how each kind of message is drawn
+ * (`kinds`), and the function that labels a run's outcome (`observe`).
  */
-
-import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const clockStore = {
   protocol: 'clock-store',
-  faults: faults(networkFaults, 'pause', 'resume', 'slow', 'clock', 'set', 'invoke'),
   kinds: {
     read: { short: 'R?', shape: 'square', label: 'read' },
     write: { short: 'W', shape: 'square', label: 'write' },
@@ -20,7 +17,6 @@ export const clockStore = {
 
 export const ntp = {
   protocol: 'ntp',
-  faults: faults(networkFaults, nodeFaults, 'clock', 'set', 'invoke'),
   kinds: {
     'time request': { short: 'ASK', shape: 'square', label: 'time request' },
     time: { short: 'TIME', shape: 'circle', label: 'time reply' },

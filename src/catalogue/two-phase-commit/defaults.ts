@@ -1,13 +1,10 @@
 /**
- * Fields that this folder's scenarios share: the protocol, the faults that users may inject, how each kind of
- * message is drawn (`kinds`), and the function that labels a run's outcome (`observe`).
+ * Fields that this folder's scenarios share: the protocol, how each kind of message is drawn
+ * (`kinds`), and the function that labels a run's outcome (`observe`).
  */
-
-import { faults, networkFaults, nodeFaults } from '#/course/author';
 
 export const twoPhaseCommit = {
   protocol: 'two-phase-commit',
-  faults: faults(networkFaults, nodeFaults, 'disarm', 'set'),
   kinds: {
     prepared: { short: 'PREP', shape: 'square', label: 'Prepared message' },
     commit: { short: 'COMM', shape: 'circle', label: 'commit order' },

@@ -1,8 +1,8 @@
 /** `lab protocol`: a reference of the names that scenarios, claims and questions can use with a protocol. */
 
-import { type ProtocolModule, protocolNames } from '#/protocols';
+import { type ProtocolModule, protocolNames, type Spec } from '#/protocols';
 import { simulateFullRun } from '#/scenario/full-run';
-import { getResultNumbers, getSummarizer } from '#/scenario/result';
+import { getResult, getSpec } from '#/scenario/result';
 import type { Scenario } from '#/scenario/schema/scenario';
 import { type ConfigureCommand, ExitCode, formatTable, mapValues } from '../command';
 import { findProtocolDefaults, findSystemImports } from '../load-catalogue';
@@ -37,10 +37,11 @@ export const configure: ConfigureCommand = (command, context) => {
       kinds: Object.fromEntries(messageKinds),
       scenarios: scenarios.map((scenario) => scenario.name).sort(),
       observers: Object.keys(module.observers),
-      summarizers: mapValues(module.summarizers ?? {}, ({ outcomes }) =>
-        mapValues(outcomes, ({ text }) => text),
-      ),
-      numbers: getExampleValues(scenarios, module),
+      specs: mapValues(module.specs ?? {}, (spec) => ({
+        safety: Object.keys(spec.safety),
+        liveness: Object.keys(spec.liveness),
+        numbers: getExampleNumbers(spec, scenarios, module),
+      })),
     };
     const lines = [
       ...(defaults?.readme ? [`Documentation: ${defaults.readme}`] : []),
@@ -59,14 +60,10 @@ function getOperationNames({ workload = [], script = [], actions }: Scenario): r
   ];
 }
 
-/** Returns each summarizer's values at the end of the first scenario that uses it. */
-function getExampleValues(scenarios: readonly Scenario[], module: ProtocolModule) {
-  return Object.fromEntries(
-    Object.entries(module.summarizers ?? {}).flatMap(([name, summarizer]) => {
-      const scenario = scenarios.find((candidate) => getSummarizer(candidate, module) === summarizer);
-      return scenario ? [[name, getResultNumbers(scenario, module, simulateFullRun(scenario, module))]] : [];
-    }),
-  );
+/** Returns a spec's numbers at the end of the first scenario that uses it. */
+function getExampleNumbers(spec: Spec, scenarios: readonly Scenario[], module: ProtocolModule) {
+  const scenario = scenarios.find((candidate) => getSpec(candidate, module) === spec);
+  return scenario ? getResult(scenario, module, simulateFullRun(scenario, module)).numbers : {};
 }
 
 /** Formats a titled, indented table. Returns no lines if there are no rows. */
@@ -91,27 +88,18 @@ function formatReference(json: JsonOutput<'protocol'>): readonly string[] {
     ),
     ...formatSection('Properties, for `checks` and claims:', Object.entries(json.properties)),
     ...formatSection('Goals, for `lab explore --goal`:', Object.entries(json.goals)),
-    ...Object.entries(json.summarizers).flatMap(([summarizer, outcomes]) =>
-      formatSection(`Outcomes of summarizer ${summarizer}, for \`results\`:`, Object.entries(outcomes)),
-    ),
-    ...Object.entries(json.numbers).flatMap(([summarizer, values]) => {
-      const getRows = (type: 'number' | 'string') =>
-        Object.entries(values).flatMap(([name, value]) =>
-          typeof value === type ? [[name, String(value)]] : [],
-        );
-      return [
-        ...formatSection(
-          `Numeric values of summarizer ${summarizer}, for checks and \`results\`, with examples:`,
-          getRows('number'),
-        ),
-        ...formatSection(
-          'String values, for `results` only. Check strings with `observed` or `run.answers`:',
-          getRows('string'),
-        ),
-      ];
-    }),
+    ...Object.entries(json.specs).flatMap(([name, { safety, liveness, numbers }]) => [
+      ...formatSection(`Properties of spec ${name}, which decide the status:`, [
+        ...safety.map((property) => ['safety', property]),
+        ...liveness.map((property) => ['liveness', property]),
+      ]),
+      ...formatSection(
+        `Numbers of spec ${name}, for checks, with examples:`,
+        Object.entries(numbers).map(([number, value]) => [number, String(value)]),
+      ),
+    ]),
     ...(json.scenarios.length > 0
       ? formatSection('Scenarios that use it:', json.scenarios)
-      : ['', 'No scenario uses it yet. Operations and summarizer values are listed once one does.']),
+      : ['', 'No scenario uses it yet. Operations and numbers are listed once one does.']),
   ];
 }

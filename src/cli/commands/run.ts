@@ -1,21 +1,23 @@
-/** `lab run`: simulates one run of a scenario, or of a lesson's variant. Exits with 1 if a property is violated. */
+/** `lab run`: simulates one run of a scenario, or of a lesson's variant. Exits with 1 if its status is `violated`. */
 
 import { findScenario, type RawCatalogue, type RawLesson } from '#/course/parse-catalogue';
 import { buildConfig } from '#/scenario/build-config';
+import type { TimedCommand } from '#/scenario/faults';
 import { simulateFullRun } from '#/scenario/full-run';
-import { getScenarioChecks } from '#/scenario/properties';
-import { getResult, getResultNumbers } from '#/scenario/result';
+import { formatResult, getResult } from '#/scenario/result';
 import { type Scenario, type Variant, variant as variantSchema } from '#/scenario/schema/scenario';
 import { formatDigest, formatSuggestion, isBalanced, type OperationRecord } from '#/sim';
 import {
   type CommandResult,
   type ConfigureCommand,
+  collect,
   formatTable,
   getExitCode,
   parseSeed,
   UsageError,
   withUsageErrors,
 } from '../command';
+import { FAULT_HELP, parseFaults } from '../fault-options';
 import type { JsonOutput } from '../output-schemas';
 import {
   addKnobOptions,
@@ -29,12 +31,20 @@ import { formatMetrics, toMetricsJson } from './run-metrics';
 type RunJson = JsonOutput<'run'>;
 type OperationJson = RunJson['operations'][number];
 
+interface RunOptions {
+  readonly seed?: number;
+  readonly variant?: string;
+  readonly fault: readonly string[];
+}
+
 export const configure: ConfigureCommand = async (command, context) => {
   const { catalogue, rawCatalogue } = await loadValidCatalogue(context);
   command
     .argument('[scenario]', 'see `lab list`; with --variant, a lesson’s slug')
     .option('--seed <n>', 'the random seed (default: that of the scenario)', parseSeed)
-    .option('--variant <name>', 'run a variant that the lesson’s scenario.ts exports');
+    .option('--variant <name>', 'run a variant that the lesson’s scenario.ts exports')
+    .option('--fault <kind:node@ms>', 'inject a fault; may be repeated', collect, [])
+    .addHelpText('after', FAULT_HELP);
   const { firstOperand = '' } = context;
   const namedLesson = rawCatalogue.lessons.find(({ slug }) => slug === firstOperand);
   const knobs = addKnobOptions(
@@ -42,14 +52,15 @@ export const configure: ConfigureCommand = async (command, context) => {
     findScenario(catalogue, getScenarioName(namedLesson) ?? firstOperand),
   );
 
-  command.action(async (name: string | undefined, options: { seed?: number; variant?: string }) => {
+  command.action(async (name: string | undefined, options: RunOptions) => {
     const { scenarioName, variant } =
       options.variant === undefined
         ? { scenarioName: name, variant: undefined }
         : getLessonVariant(rawCatalogue, name, options.variant);
     const scenario = getScenario(catalogue, scenarioName);
     const seed = options.seed ?? variant?.seed ?? scenario.seed;
-    context.print(await run(scenario, { ...variant, seed, knobs: { ...variant?.knobs, ...knobs } }));
+    const faults = parseFaults(options.fault, scenario);
+    context.print(await run(scenario, { ...variant, seed, knobs: { ...variant?.knobs, ...knobs } }, faults));
   });
 };
 
@@ -77,16 +88,18 @@ function getLessonVariant({ lessons }: RawCatalogue, slug: string | undefined, n
   );
 }
 
-async function run(scenario: Scenario, variant: Variant & { seed: number }): Promise<CommandResult> {
+async function run(
+  scenario: Scenario,
+  variant: Variant & { seed: number },
+  faults: readonly TimedCommand[],
+): Promise<CommandResult> {
   const module = await getProtocol(scenario.protocol);
   // Validate the knobs first, so that a bad value exits with 2 and an error during the run with 1.
   withUsageErrors(() => buildConfig(scenario, module, variant));
 
-  const { view, operations, metrics } = simulateFullRun(scenario, module, variant);
-  const checks = getScenarioChecks(scenario, module, variant).map((property) => ({
-    property,
-    holds: module.properties[property]?.holds(view, operations) ?? false,
-  }));
+  const fullRun = simulateFullRun(scenario, module, variant, faults);
+  const { view, operations, metrics } = fullRun;
+  const result = getResult(scenario, module, fullRun);
   const json: RunJson = {
     scenario: scenario.name,
     seed: variant.seed,
@@ -96,12 +109,21 @@ async function run(scenario: Scenario, variant: Variant & { seed: number }): Pro
     ledger: view.ledger,
     operations: operations.map(toOperationJson),
     outcome: module.observers[scenario.observe ?? '']?.(view) ?? null,
-    result: getResult(scenario, module, { view, operations, metrics })?.text ?? null,
-    numbers: getResultNumbers(scenario, module, { view, operations, metrics }),
-    checks,
+    status: result.status,
+    result: formatResult(result),
+    settled: result.isSettled,
+    requests: result.requests,
+    effects: result.effects,
+    nodesDown: [...result.nodesDown],
+    numbers: result.numbers,
+    checks: result.properties.map(({ property, kind, verdict }) => ({
+      property,
+      kind,
+      holds: verdict === 'unchecked' ? null : verdict === 'ok',
+    })),
     metrics: metrics && toMetricsJson(metrics),
   };
-  const isViolated = !isBalanced(view.ledger) || checks.some(({ holds }) => !holds);
+  const isViolated = !isBalanced(view.ledger) || result.status === 'violated';
   return { json, lines: formatRun(json), exitCode: getExitCode(isViolated) };
 }
 
@@ -136,17 +158,19 @@ function formatRun(json: RunJson): readonly string[] {
     operation.outcome,
     formatResponse(operation),
   ]);
-  const values = Object.entries(json.numbers)
-    .filter(([, value]) => value !== '')
-    .map(([name, value]) => `${name} ${value}`);
+  const values = Object.entries(json.numbers).map(([name, value]) => `${name} ${value}`);
   return [
     `${scenario}, seed ${seed}: ${events} events in ${virtualMs} ms of virtual time, digest ${digest}.`,
     `${ledger.sent} sent + ${ledger.duplicated} duplicated = ${ledger.delivered} delivered + ${ledger.inFlight} in flight + ${ledger.held} held + ${ledger.dropped} dropped`,
-    ...(result === null ? [] : [`Result: ${result}`]),
+    `Status: ${json.status}`,
+    `Result: ${result}`,
     ...(outcome === null ? [] : [`Observed: ${outcome}`]),
     ...(values.length === 0 ? [] : [`Values: ${values.join(', ')}`]),
     ...(metrics === null ? [] : formatMetrics(metrics)),
     ...(operationRows.length === 0 ? [] : ['Operations:', ...formatTable(operationRows)]),
-    ...json.checks.map(({ holds, property }) => `${holds ? 'holds' : 'FAILS'}: ${property}`),
+    ...json.checks.map(
+      ({ holds, property }) =>
+        `${holds === null ? 'nothing to check' : holds ? 'holds' : 'FAILS'}: ${property}`,
+    ),
   ];
 }

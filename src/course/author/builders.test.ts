@@ -14,15 +14,12 @@ import {
   delay,
   drop,
   duplicate,
-  faults,
   heal,
   inFlight,
   invoke,
   link,
   message,
   ms,
-  networkFaults,
-  nodeFaults,
   numbers,
   pause,
   restart,
@@ -56,11 +53,6 @@ it.each([
   expect(command.safeParse({ ...value, verb: 'explode' }).success).toBe(false);
 });
 
-it('lists faults in canonical order', () => {
-  expect(faults('invoke', nodeFaults, 'drop')).toEqual(faults('drop', 'invoke', nodeFaults));
-  expect(faults(networkFaults, 'set')).not.toContain('crash');
-});
-
 it('builds exact and range checks for numbers', () => {
   const checks = numbers({ orders: 20, pizzas: { atLeast: 21 } });
   expect(checks).toEqual([
@@ -85,7 +77,6 @@ const createScenario = (script: Scenario['script']): Scenario =>
     params: { initialDelayUs: 0, repeats: false, timeoutUs: second },
     script,
     stop: { atUs: 2 * second },
-    faults: faults(networkFaults, nodeFaults),
     knobs: [],
     actions: [],
     kinds: {},

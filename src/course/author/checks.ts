@@ -22,6 +22,8 @@ export const run = {
   /** The protocol's property holds. */
   satisfies: (property: string) => ({ property, holds: true }),
   violates: (property: string) => ({ property, holds: false }),
+  /** The run ends with this status. */
+  hasStatus: (status: CheckWith<'status'>['status']) => ({ status }),
   /** The call with this id returns this value. */
   returns: (operation: string, returned: Exclude<OperationCheck['returned'], undefined>) => ({
     operation,

@@ -1,6 +1,6 @@
 /** Builders for commands, links and script items. */
 
-import type { LinkRules, Verb } from '#/sim';
+import type { LinkRules } from '#/sim';
 
 export interface Link {
   readonly from: string;
@@ -68,43 +68,6 @@ export const invoke = (node: string, f: string, value?: Operand) =>
 /** Changes the latency or reliability of links: `rule(bothWays('A', 'B'), { loss: 0.3 })`. */
 export const rule = (links: readonly Link[], rules: Partial<LinkRules>) =>
   ({ verb: 'rule', links, rules }) as const;
-
-export type Fault = Verb;
-
-const IS_NETWORK_FAULT: Readonly<Record<Fault, boolean>> = {
-  drop: true,
-  hold: true,
-  release: true,
-  delay: true,
-  duplicate: true,
-  cut: true,
-  heal: true,
-  rule: true,
-  crash: false,
-  disarm: false,
-  restart: false,
-  pause: false,
-  resume: false,
-  slow: false,
-  clock: false,
-  set: false,
-  invoke: false,
-};
-const ALL_FAULTS = Object.keys(IS_NETWORK_FAULT) as Fault[];
-
-/** Faults that affect messages and links. */
-export const networkFaults: readonly Fault[] = ALL_FAULTS.filter((fault) => IS_NETWORK_FAULT[fault]);
-/** Faults that affect a node, except for clock faults. */
-export const nodeFaults: readonly Fault[] = ['crash', 'restart', 'pause', 'resume', 'slow'];
-
-/**
- * Lists the faults that learners may inject: `faults(networkFaults, nodeFaults, 'clock')`. The order is
- * canonical, so that share links stay stable.
- */
-export function faults(...groups: readonly (Fault | readonly Fault[])[]): readonly Fault[] {
-  const selected = new Set<Fault>(groups.flat());
-  return ALL_FAULTS.filter((fault) => selected.has(fault));
-}
 
 type MessageCommand = ReturnType<typeof drop | typeof duplicate | typeof delay>;
 

@@ -16,7 +16,7 @@ const scenario = schema.parse({
   nodes: ['Ann', 'Bob'].map((id) => ({ id, role: 'screen', x: 50, y: 50 })),
   links: [{ between: ['Ann', 'Bob'], rules: { latency: { profile: 'constant', us: 30_000 } } }],
   params: { order: 'one copy' },
-  ...{ workload: calls, stop: { atUs: 200_000 }, faults: [], knobs: [], actions: [], kinds: {}, moments: {} },
+  ...{ workload: calls, stop: { atUs: 200_000 }, knobs: [], actions: [], kinds: {}, moments: {} },
   explore: { maxLost: 0, maxDuplicated: 0, maxCrashes: 0, depth: 20, states: 1000 },
 }) as Scenario;
 

@@ -52,17 +52,12 @@ function verifyComparison(
 
 const MAX_RESULT_LENGTH = 60;
 
-/** Checks that each variant's final result sentence fits the figure and has no unresolved placeholder. */
+/** Checks that each variant's final result sentence fits the figure. */
 function verifyResults(runner: ScenarioRunner, variants: readonly LabeledVariant[]): Verdict {
   const errors = validateEach(variants, (variant) => {
-    const result = getResult(runner.scenario, runner.module, runner.run(variant));
-    if (!result) return null;
-    const { outcome, text } = result;
-    const [placeholder] = /\{.*?\}/.exec(text) ?? [];
-    if (placeholder)
-      return `the result "${outcome}" needs ${placeholder}, which the summarizer doesn't report.`;
+    const { text } = getResult(runner.scenario, runner.module, runner.run(variant));
     return text.length > MAX_RESULT_LENGTH
-      ? `"${text}" has ${text.length} characters. Override "${outcome}" in \`results\` with at most ${MAX_RESULT_LENGTH} characters.`
+      ? `"${text}" has ${text.length} characters. Shorten it in the scenario's spec to at most ${MAX_RESULT_LENGTH}.`
       : null;
   });
   return failIfAny(

@@ -92,22 +92,17 @@ export function PartitionForm() {
   const [direction, setDirection] = useState<Direction>('both');
   const links = findCrossingLinks(view, side, direction);
   const cuts = groupCutLinks(view);
-  const canRepair = scenario.faults.includes('heal');
   return (
     <div className={styles.form}>
-      {scenario.faults.includes('cut') && (
-        <>
-          <SidePicker side={side} setSide={setSide} />
-          <Select label="What is cut" value={direction} options={DIRECTIONS} onChange={setDirection} />
-          <Button
-            icon={<PartitionIcon />}
-            unavailable={links.length === 0}
-            onClick={() => run.dispatch({ verb: 'cut', links })}
-          >
-            {links.length === 0 ? 'Cut between them' : `Cut ${formatLinks(scenario, links)}`}
-          </Button>
-        </>
-      )}
+      <SidePicker side={side} setSide={setSide} />
+      <Select label="What is cut" value={direction} options={DIRECTIONS} onChange={setDirection} />
+      <Button
+        icon={<PartitionIcon />}
+        unavailable={links.length === 0}
+        onClick={() => run.dispatch({ verb: 'cut', links })}
+      >
+        {links.length === 0 ? 'Cut between them' : `Cut ${formatLinks(scenario, links)}`}
+      </Button>
       <p className={styles.legend}>Cut now</p>
       {cuts.length === 0 ? (
         <p className={styles.empty}>Every link is whole.</p>
@@ -118,21 +113,19 @@ export function PartitionForm() {
             return (
               <li key={name} className={styles.cut}>
                 <span>{name}</span>
-                {canRepair && (
-                  <Button
-                    icon={<HealIcon />}
-                    aria-label={`Repair ${name}`}
-                    onClick={() => run.dispatch({ verb: 'heal', links: group })}
-                  >
-                    Repair
-                  </Button>
-                )}
+                <Button
+                  icon={<HealIcon />}
+                  aria-label={`Repair ${name}`}
+                  onClick={() => run.dispatch({ verb: 'heal', links: group })}
+                >
+                  Repair
+                </Button>
               </li>
             );
           })}
         </ul>
       )}
-      {canRepair && cuts.length > 1 && (
+      {cuts.length > 1 && (
         <Button icon={<HealIcon />} onClick={() => run.dispatch({ verb: 'heal', links: cuts.flat() })}>
           Repair all
         </Button>

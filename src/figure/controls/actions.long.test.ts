@@ -65,7 +65,7 @@ it('detects an action without an effect in every scenario', async () => {
       label: 'Nothing',
       command: { verb: 'rule', links: [{ from, to }], rules: {} },
     };
-    const withNoOp = schema.parse({ ...scenario, faults: ['rule'], actions: [noOp] });
+    const withNoOp = schema.parse({ ...scenario, actions: [noOp] });
     expect(await findIneffectiveActions(withNoOp)).toEqual([`${scenario.name}: Nothing`]);
   }
 });

@@ -1,9 +1,10 @@
 /**
- * Interventions are the commands that a user can apply to a node, link or message in its current state,
- * limited to the faults that the scenario allows. Menus, the inspector and the message list all use these.
+ * Interventions are the commands that a user can apply to a node, link or message in its current state.
+ * Menus, the inspector and the message list all use these.
  */
 
 import type { ReactNode } from 'react';
+import { getFaultDefaults } from '#/scenario/faults';
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Command, MessageRef, MessageView, NodeId, NodeView, View } from '#/sim';
 import {
@@ -37,15 +38,8 @@ export interface Intervention {
 
 const ICON_SIZE = 18;
 
-function filterAllowed(
-  scenario: Scenario,
-  interventions: readonly (Intervention | false)[],
-): readonly Intervention[] {
-  return interventions.filter(
-    (intervention): intervention is Intervention =>
-      intervention !== false && scenario.faults.includes(intervention.command.verb),
-  );
-}
+const compact = (interventions: readonly (Intervention | false)[]): readonly Intervention[] =>
+  interventions.filter((intervention) => intervention !== false);
 
 /** Rounds down to 1, 2 or 5 times a power of ten. */
 function roundDown(us: number): number {
@@ -66,7 +60,7 @@ export function getNodeInterventions(node: NodeView, scenario: Scenario): readon
   const { id, status } = node;
   const [, clockStepUs] = getVisibleDurations(scenario);
   const isUp = status !== 'crashed';
-  return filterAllowed(scenario, [
+  return compact([
     isUp && {
       id: 'crash',
       label: 'Crash',
@@ -74,12 +68,13 @@ export function getNodeInterventions(node: NodeView, scenario: Scenario): readon
       shortcutKey: 'c',
       command: { verb: 'crash', node: id, disk: 'kept' },
     },
-    isUp && {
-      id: 'crash-lost',
-      label: 'Crash and lose the disk',
-      icon: <CrashIcon size={ICON_SIZE} />,
-      command: { verb: 'crash', node: id, disk: 'lost' },
-    },
+    isUp &&
+      Object.keys(node.durable).length > 0 && {
+        id: 'crash-lost',
+        label: 'Crash and lose the disk',
+        icon: <CrashIcon size={ICON_SIZE} />,
+        command: { verb: 'crash', node: id, disk: 'lost' },
+      },
     node.armed !== null && {
       id: 'disarm',
       label: 'Call off the crash',
@@ -159,7 +154,7 @@ export function getMessageInterventions(
       command: { verb: 'delay', message, byUs },
     }),
   );
-  return filterAllowed(scenario, [
+  return compact([
     {
       id: 'drop',
       label: 'Drop',
@@ -210,10 +205,16 @@ export function getLinkInterventions(
   const isCut = (from: NodeId, to: NodeId) => view.links.some((l) => l.from === from && l.to === to && l.cut);
   const cutDirections = directions.filter((direction) => isCut(direction.from, direction.to));
   const intactDirections = directions.filter((direction) => !isCut(direction.from, direction.to));
+  const rules = view.links
+    .filter((l) => directions.some(({ from, to }) => l.from === from && l.to === to))
+    .map((l) => l.rules);
+  const isDelayed = rules.some((rule) => rule.delayUs > 0);
+  const isLossy = rules.some((rule) => rule.loss > 0);
+  const { delayUs } = getFaultDefaults(scenario);
   const formatName = (id: NodeId) => formatNode(scenario, id);
   const formatDirection = ({ from, to }: { from: NodeId; to: NodeId }) =>
     `${formatName(from)} to ${formatName(to)}`;
-  return filterAllowed(scenario, [
+  return compact([
     cutDirections.length > 0 && {
       id: 'heal',
       label: cutDirections.length === 2 ? 'Repair, both ways' : 'Repair',
@@ -246,6 +247,18 @@ export function getLinkInterventions(
           }),
         )
       : []),
+    {
+      id: 'delay',
+      label: isDelayed ? 'Remove the delay' : `Delay by ${formatTime(delayUs)}`,
+      icon: <DelayIcon size={ICON_SIZE} />,
+      command: { verb: 'rule', links: directions, rules: { delayUs: isDelayed ? 0 : delayUs } },
+    },
+    {
+      id: 'loss',
+      label: isLossy ? 'Stop dropping messages' : 'Drop half of the messages',
+      icon: <DropIcon size={ICON_SIZE} />,
+      command: { verb: 'rule', links: directions, rules: { loss: isLossy ? 0 : 0.5 } },
+    },
   ]);
 }
 

@@ -11,6 +11,8 @@ const formatPercent = (fraction: number): string => `${Number((fraction * 100).t
 
 function formatLinkRules(rules: Extract<Command, { verb: 'rule' }>['rules']): string {
   const parts: string[] = [];
+  if (rules.delayUs !== undefined)
+    parts.push(rules.delayUs > 0 ? `${formatTime(rules.delayUs)} of extra delay` : 'no extra delay');
   if (rules.loss !== undefined) parts.push(`loss ${formatPercent(rules.loss)}`);
   if (rules.duplicate !== undefined) parts.push(`duplication ${formatPercent(rules.duplicate)}`);
   if (rules.reorder !== undefined) parts.push(`reordering ${formatPercent(rules.reorder)}`);

@@ -224,7 +224,7 @@ export function Network({ height, fallbackHeights, readOnly = false, leader, cla
   }, [run, readOnly]);
 
   useFocusKept(box);
-  const cuttable = !readOnly && scenario.faults.includes('cut');
+  const cuttable = !readOnly;
   const drawn = { view, selection, getHighlight: lightOf, isReducedMotion: still };
   const unmeasured = width === null;
 
@@ -251,9 +251,7 @@ export function Network({ height, fallbackHeights, readOnly = false, leader, cla
             )}
           </Suspense>
         )}
-        {!readOnly && scenario.faults.includes('drop') && (
-          <DragHint {...{ layout, view }} tokens={rest?.tokens ?? NO_TOKENS} />
-        )}
+        {!readOnly && <DragHint {...{ layout, view }} tokens={rest?.tokens ?? NO_TOKENS} />}
         {!readOnly && (
           // biome-ignore lint/a11y/useSemanticElements: a page with several figures would have as many landmarks of one name.
           <section role="group" className={css.spots} aria-label="The network">

@@ -55,8 +55,6 @@ export function attachGestures(options: GestureOptions): () => void {
   let longPress: ReturnType<typeof setTimeout> | undefined;
   let swallowClick = false;
 
-  const may = (verb: Command['verb']): boolean => run.scenario.faults.includes(verb);
-
   function pointOf(event: PointerEvent | MouseEvent): Point {
     const at = box.getBoundingClientRect();
     const scale = options.layout().width / (at.width || 1);
@@ -103,10 +101,10 @@ export function attachGestures(options: GestureOptions): () => void {
     if (doing?.what !== 'pressing') return;
     clearTimeout(longPress);
     const { token, spot } = doing;
-    if (token && (may('drop') || may('hold') || may('release'))) {
+    if (token) {
       run.pause();
       doing = { what: 'dragging', token };
-    } else if (may('cut') && spot?.dataset.hitTarget !== 'node') {
+    } else if (spot?.dataset.hitTarget !== 'node') {
       doing = { what: 'drawing', drawn: [start, at] };
     } else return end();
     swallowClick = true;
@@ -114,8 +112,7 @@ export function attachGestures(options: GestureOptions): () => void {
   }
 
   function fateAt(token: Token, at: Point): DropAction {
-    const fate = getDropAction(options.layout(), token, at);
-    return fate !== null && may(fate) ? fate : null;
+    return getDropAction(options.layout(), token, at);
   }
 
   function move(event: PointerEvent): void {
@@ -141,7 +138,7 @@ export function attachGestures(options: GestureOptions): () => void {
         .view()
         .messages.filter((m) => m.status === 'held' && m.from === token.from && m.to === token.to);
       const count = held.length + (token.status === 'held' ? 0 : 1);
-      layer.offer(way && may('hold') ? trayPath(options.layout(), way, count) : '', at, fateAt(token, at));
+      layer.offer(way ? trayPath(options.layout(), way, count) : '', at, fateAt(token, at));
     }
   }
 

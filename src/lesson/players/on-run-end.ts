@@ -40,6 +40,7 @@ function getRunResult(player: Player): FinishedRun | null {
     trace: trace[0]?.id === 0 ? trace : null,
     view: player.view(),
     operations: player.operations(),
+    history: player.history(),
     metrics,
   });
 }

@@ -1,6 +1,6 @@
 /** One note, from a laptop to a server. */
 
-import { constantLatency, faults, link, ms, second } from '#/course/author';
+import { constantLatency, link, ms, second } from '#/course/author';
 
 export default {
   name: 'one-note',
@@ -15,7 +15,6 @@ export default {
   links: [link('laptop', 'server', constantLatency(50 * ms))],
   workload: [{ id: 'laptop-saves', at: 10 * ms, node: 'laptop', op: { f: 'save', value: 'buy milk' } }],
   stop: { atUs: second },
-  faults: faults('drop', 'delay', 'cut', 'heal', 'rule'),
   knobs: [
     {
       id: 'replies-lost',

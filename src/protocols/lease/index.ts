@@ -5,8 +5,8 @@ import type { ProtocolModule } from '../module';
 import { asMessage } from '../selectors';
 import { lockService } from './lock-service';
 import { server } from './server';
+import { bookingSpec } from './spec';
 import { getBookings, storage } from './storage';
-import { bookingSummarizer } from './summary';
 import { type Booking, type LeaseDisk, type LeaseMessages, type LeaseParams, STORAGE_CHECKS } from './types';
 
 export const lease: ProtocolModule = {
@@ -24,7 +24,7 @@ export const lease: ProtocolModule = {
         .map(({ guest, server }) => `${guest} by ${server}`)
         .join(', ') || 'free',
   },
-  summarizers: { tables: bookingSummarizer },
+  specs: { tables: bookingSpec },
   formatMessage(message) {
     const { kind, body } = asMessage<LeaseMessages>(message);
     if (kind === 'lock') return `lock ${body.token}`;

@@ -34,7 +34,7 @@ const createScenario = (order: string, bobToCemLatencyMs: number, readAtMs: numb
       invokeAt(210, 'Bob', 'get'),
     ],
     stop: { atUs: 1_000_000 },
-    ...{ faults: [], knobs: [], actions: [], kinds: {}, moments: {} },
+    ...{ knobs: [], actions: [], kinds: {}, moments: {} },
   }) as Scenario;
 
 const runScenario = (order: string, bobToCemLatencyMs = 250, readAtMs = 190) => {

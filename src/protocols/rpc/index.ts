@@ -6,7 +6,7 @@ import { BACKOFF_KINDS } from '../policies/retry';
 import { getNodeDisk, getNodeState } from '../selectors';
 import { type ClientState, client } from './client';
 import { server } from './server';
-import { chargeSummarizer } from './summary';
+import { chargeSpec } from './spec';
 import type { RpcDisk, RpcMessages, RpcParams } from './types';
 
 const findClient = (view: View) => view.nodes.find((node) => node.role === 'client');
@@ -44,7 +44,7 @@ export const rpc: ProtocolModule = {
     },
   }),
   observers: { outcome: formatOutcome },
-  summarizers: { charged: chargeSummarizer },
+  specs: { charged: chargeSpec },
   formatMessage: ({ kind, body }) =>
     kind === 'charge' ? `charge ${(body as { amount?: number }).amount ?? ''}` : null,
   properties: {

@@ -7,7 +7,9 @@ import { json, micros, name, z } from './zod';
 export const check = z.union([
   /** The name of the run's outcome, such as "timeout, 1 charge", as the scenario's observer reports it. */
   z.strictObject({ observed: name }),
-  /** A number that the scenario's summarizer reports, such as the pizzas baked. */
+  /** The run's final status. */
+  z.strictObject({ status: z.enum(['ok', 'degraded', 'violated']) }),
+  /** A number that the scenario's spec measures, such as the pizzas baked. */
   z.strictObject({
     number: name,
     is: z.optional(z.number()),

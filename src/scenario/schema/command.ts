@@ -16,6 +16,8 @@ const intRange = (min: number, max: number) => z.int().check(z.minimum(min), z.m
 
 export const rules = z.strictObject({
   latency: z.optional(latency),
+  /** Added to the latency of every message. */
+  delayUs: z.optional(micros),
   loss: z.optional(probability),
   duplicate: z.optional(probability),
   reorder: z.optional(probability),

@@ -1,6 +1,6 @@
 /** The schema of a scenario: the data that runs, figures and the fuzzer are built from. */
 
-import { command, node, pattern, rules, scriptItem, verb } from './command';
+import { command, node, pattern, rules, scriptItem } from './command';
 import { json, micros, name, operand, scalar, seed, shortText, z } from './zod';
 
 /** What a knob controls. `scale` converts the knob's unit to the simulator's. */
@@ -237,12 +237,15 @@ export const scenario = z.strictObject({
   workload: z.optional(calls),
   /** Scripted faults: commands at a time or on an event. */
   script: z.optional(z.array(z.union([scriptItem, timedFault]))),
-  /** The time and event limits of a run. */
+  /** The time and event limits. A run that has not settled by then ends there, and says what is unfinished. */
   stop: z.strictObject({ atUs: micros, events: z.optional(z.int()) }),
   /** The playback speed, in virtual microseconds per real second. Only very long runs need to set it. */
   playbackUsPerSecond: z._default(z.int().check(z.minimum(100), z.maximum(60_000_000)), 100_000),
-  /** The faults that a learner may inject. */
-  faults: z.array(verb),
+  /**
+   * Used by the failure table: the suggested moment for a fault, how long a node stays down before it
+   * restarts, and the extra delay of a slow link. Required in lessons.
+   */
+  faultDefaults: z.optional(z.strictObject({ atUs: micros, downtimeUs: micros, delayUs: micros })),
   /** The sliders, switches and menus of the figure. */
   knobs: z.array(knob),
   /** The buttons of the figure. */
@@ -292,22 +295,12 @@ export const scenario = z.strictObject({
         .check(z.minLength(2), z.maxLength(12)),
     }),
   ),
-  /** The name of one of the protocol's summarizers, which write the result sentence. Defaults to the first. */
+  /** The name of one of the protocol's specs, which decide a run's status and result. Defaults to the first. */
+  spec: z.optional(name),
+  // TRANSITION: delete these four fields.
   summarizer: z.optional(name),
-  /** Overrides of the summarizer's sentences, by outcome. */
   results: z.optional(z.record(name, shortText)),
-  /** Verdicts shown next to the result, each for a property or a consistency model. */
-  verdicts: z.optional(
-    z
-      .array(
-        z.union([
-          z.strictObject({ property: name, yes: shortText, no: shortText }),
-          z.strictObject({ model: name, yes: shortText, no: shortText }),
-        ]),
-      )
-      .check(z.maxLength(3)),
-  ),
-  /** Playback stops at the first matching event. Later user actions are still shown. */
+  verdicts: z.optional(z.array(z.record(name, shortText))),
   until: z.optional(pattern),
   /** Set to false where durations matter, so that playback doesn't skip idle time. */
   compressIdleTime: z.optional(z.boolean()),

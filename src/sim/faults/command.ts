@@ -28,6 +28,8 @@ interface Bandwidth {
 /** The behaviour of one direction of a link. Probabilities range from 0 to 1. */
 export interface LinkRules {
   readonly latency: Latency;
+  /** Added to the latency of every message. Raising it also delays the messages in flight. */
+  readonly delayUs: Micros;
   readonly loss: number;
   readonly duplicate: number;
   /** The probability that a message is delayed by a second latency sample, so that later ones can overtake it. */

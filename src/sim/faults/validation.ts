@@ -49,7 +49,10 @@ export function validateLinkRules(rules: Partial<LinkRules>): string | null {
     if (!isCount(bytesPerSecond)) return 'A bandwidth must be whole bytes per second, 1 or more.';
     if (!isCount(queueLimit)) return 'A queue must hold at least one message.';
   }
-  return rules.latency === undefined ? null : validateLatency(rules.latency);
+  return (
+    validateDuration('A delay', rules.delayUs ?? 0) ??
+    (rules.latency === undefined ? null : validateLatency(rules.latency))
+  );
 }
 
 export function validateClock(clock: {

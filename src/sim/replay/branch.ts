@@ -6,6 +6,7 @@
 import type { Command } from '../faults/command';
 import { type SimulationState, sizeOfState } from '../runtime/state';
 import { type Entry, isPinned } from '../trace/entry';
+import type { HistoryEvent } from '../trace/history';
 import type { Choice } from '../untimed/untimed-simulation';
 import type { Micros } from '../values';
 import { SortedColumn } from './sorted-column';
@@ -36,6 +37,8 @@ export interface Branch {
   readonly trace: Entry[];
   /** Entries that are retained even after `trace` is trimmed; see `isPinned`. */
   readonly pinnedEntries: Entry[];
+  /** The raw history up to the frontier, which is never trimmed. */
+  readonly history: HistoryEvent[];
   /** The entry count and virtual time after each event, starting at position 0. */
   readonly entryCounts: SortedColumn;
   readonly times: SortedColumn;
@@ -55,7 +58,11 @@ const MAX_CHECKPOINT_VALUES = 4_000_000;
 /** Large states are checkpointed less often, so that copying stays a small share of the run time. */
 const EVENTS_PER_VALUE = 0.05;
 
-export function createRootBranch(trace: readonly Entry[], state: SimulationState): Branch {
+export function createRootBranch(
+  trace: readonly Entry[],
+  history: readonly HistoryEvent[],
+  state: SimulationState,
+): Branch {
   return {
     id: 0,
     parent: null,
@@ -64,6 +71,7 @@ export function createRootBranch(trace: readonly Entry[], state: SimulationState
     steps: [],
     trace: [...trace],
     pinnedEntries: trace.filter(isPinned),
+    history: [...history],
     entryCounts: SortedColumn.of(trace.length),
     times: SortedColumn.of(0),
     checkpoints: [{ index: 0, state, size: sizeOfState(state), foldState: null }],
@@ -93,6 +101,7 @@ export function forkBranch(
     steps: from.steps.filter((step) => step.index < index),
     trace,
     pinnedEntries: from.pinnedEntries.filter((entry) => entry.event <= index),
+    history: from.history.filter(({ event }) => event <= index),
     entryCounts: from.entryCounts.fork(index + 1),
     times: from.times.fork(index + 1),
     checkpoints: from.checkpoints.filter((c) => c.index <= index),

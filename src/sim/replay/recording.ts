@@ -11,6 +11,7 @@ import { MAX_TIME_US } from '../faults/validation';
 import type { Protocol } from '../protocol';
 import { Simulation } from '../runtime/simulation';
 import { type Entry, type Fold, firstEntryId, isPinned, trimTrace } from '../trace/entry';
+import type { HistoryEvent } from '../trace/history';
 import { UntimedSimulation } from '../untimed/untimed-simulation';
 import { canonicalJson, type Micros } from '../values';
 import type { View } from '../view';
@@ -51,6 +52,12 @@ export interface CommandResult {
   readonly rejection: string | null;
 }
 
+export interface RunEnding {
+  readonly trace: readonly Entry[];
+  readonly history: readonly HistoryEvent[];
+  readonly view: View;
+}
+
 export class Recording<S = unknown> {
   private readonly branchList: Branch[] = [];
   /** An LRU cache of simulations positioned at branch frontiers. */
@@ -68,8 +75,9 @@ export class Recording<S = unknown> {
     private readonly options: RecordingOptions<S> = {},
   ) {
     this.window = options.window ?? Number.MAX_SAFE_INTEGER;
-    const simulation = this.createSimulation();
-    this.branchList.push(createRootBranch(simulation.trace, simulation.checkpoint()));
+    const history: HistoryEvent[] = [];
+    const simulation = this.createSimulation(history);
+    this.branchList.push(createRootBranch(simulation.trace, history, simulation.checkpoint()));
     if (options.fold) this.attachFold(options.fold);
     for (const step of options.steps ?? []) this.replayStep(this.branch(0), step);
   }
@@ -168,6 +176,12 @@ export class Recording<S = unknown> {
     return (this.pinnedCache as { list: readonly Entry[] }).list;
   }
 
+  /** Returns the raw history up to a position. */
+  historyAt(id: number, index: number): readonly HistoryEvent[] {
+    const { history } = this.branch(id);
+    return history.slice(0, history.findLastIndex(({ event }) => event <= index) + 1);
+  }
+
   /** Returns the entries emitted by one event. */
   entriesAt(id: number, index: number): readonly Entry[] {
     const branch = this.branch(id);
@@ -227,21 +241,24 @@ export class Recording<S = unknown> {
 
   /**
    * Simulates a branch from its frontier to the end of the run, without recording anything.
-   * @returns The retained trace followed by the new entries, and the final view. Null if the run doesn't end
+   * @returns The retained trace followed by the new entries, the history and the final view. Null if the run doesn't end
    * within `maxEvents`.
    */
-  protected simulateAhead(id: number, maxEvents: number): { trace: readonly Entry[]; view: View } | null {
+  protected simulateAhead(id: number, maxEvents: number): RunEnding | null {
     const branch = this.branch(id);
     const simulation = this.getFrontierSimulation(id);
     const state = simulation.checkpoint();
     const trace = [...branch.trace];
+    const history = [...branch.history];
     // If an event throws, the simulation is left in an unknown state and must not be reused.
     this.frontierSimulations.delete(id);
     simulation.core.trace = trace;
+    simulation.core.history = history;
     simulation.core.sink = null;
     for (let count = 0; count < maxEvents && simulation.next(); ) count++;
-    const outcome = simulation.nextAt() === null ? { trace, view: simulation.view() } : null;
+    const outcome = simulation.nextAt() === null ? { trace, history, view: simulation.view() } : null;
     simulation.restore(state, branch.trace);
+    simulation.core.history = branch.history;
     this.connectFold(simulation, branch);
     this.frontierSimulations.set(id, simulation);
     return outcome;
@@ -315,6 +332,14 @@ export class Recording<S = unknown> {
     return { branch: (existing ?? this.forkAt(branch, lastStep.index, cause)).id, index: lastStep.index };
   }
 
+  /** Returns a branch that has no commands. If there is none, forks `id` just before its first command. */
+  getBranchWithoutCommands(id: number): number {
+    const existing = this.branchList.find(({ steps }) => steps.length === 0);
+    const [step] = this.branch(id).steps;
+    if (existing || !step || !('command' in step)) return existing?.id ?? id;
+    return this.forkAt(this.branch(id), step.index, { command: step.command, at: step.at, isUndo: true }).id;
+  }
+
   private forkAt(parent: Branch, index: number, cause: Branch['cause']): Branch {
     const trace = this.traceAt(parent.id, index).slice();
     trimTrace(trace, this.window);
@@ -354,6 +379,7 @@ export class Recording<S = unknown> {
     } catch (error) {
       this.frontierSimulations.delete(branch.id);
       branch.trace.length = (branch.entryCounts.at(-1) as number) - firstEntryId(branch.trace);
+      branch.history.length = this.historyAt(branch.id, this.frontier(branch.id)).length;
       branch.foldState = this.recomputeFold(branch, this.frontier(branch.id));
       throw error;
     }
@@ -389,6 +415,7 @@ export class Recording<S = unknown> {
       simulation = this.createSimulation();
       rebuild(simulation, branch, this.frontier(id));
       simulation.core.trace = branch.trace;
+      simulation.core.history = branch.history;
       this.connectFold(simulation, branch);
     }
     this.frontierSimulations.delete(id);
@@ -424,10 +451,10 @@ export class Recording<S = unknown> {
     return simulation;
   }
 
-  private createSimulation(): Simulation {
+  private createSimulation(history?: HistoryEvent[]): Simulation {
     const { budgets } = this.options;
     return budgets
       ? new UntimedSimulation(this.config, this.protocol, budgets)
-      : new Simulation(this.config, this.protocol);
+      : new Simulation(this.config, this.protocol, history && { history });
   }
 }

@@ -9,6 +9,7 @@ import { validateClock, validateDuration, validateLinkRules } from '../faults/va
 import { formatSuggestion } from '../name-suggestion';
 import { freezeDeep, type Micros } from '../values';
 import { type Core, createTask } from './core';
+import { remove } from './heap';
 import {
   dropAllOnLink,
   dropMessage,
@@ -21,10 +22,12 @@ import {
   removeMessage,
 } from './network';
 import type { NodeRuntime } from './node-runtime';
-import { copyMessage, type InFlightMessage, type LinkState } from './state';
+import { copyMessage, type InFlightMessage, type LinkState, type QueueItem } from './state';
+import { isStoppedByUser } from './user-faults';
 
 /** Returns the reason a command would have no effect in the current state, or null if it is valid. */
-export function validateCommand(core: Core, command: Command): string | null {
+export function validateCommand(core: Core, command: Command, isFromUser = false): string | null {
+  if (isFromUser && takesOverCrash(core, command)) return null;
   switch (command.verb) {
     case 'drop':
     case 'hold':
@@ -46,6 +49,17 @@ export function validateCommand(core: Core, command: Command): string | null {
     default:
       return validateNodeCommand(core, command);
   }
+}
+
+/**
+ * A user may crash a node that is already down to lose its disk, or to keep it down after a scripted restart.
+ */
+function takesOverCrash(core: Core, command: Command): boolean {
+  if (command.verb !== 'crash' || command.afterEffect !== undefined) return false;
+  const node = core.state.nodes[core.indexOf(command.node)];
+  if (node?.status !== 'crashed') return false;
+  const losesData = command.disk === 'lost' && Object.keys(node.durable).length > 0;
+  return losesData || !isStoppedByUser(core.state.userFaults, command.node);
 }
 
 const formatUnknownNode = (core: Core, name: string): string =>
@@ -113,8 +127,13 @@ function validateNodeCommand(core: Core, command: Extract<Command, { node: unkno
  * Executes a command and emits the resulting trace entries.
  * @returns The reason it was rejected, or null.
  */
-export function applyCommand(core: Core, nodes: NodeRuntime, command: Command): string | null {
-  const rejection = validateCommand(core, command);
+export function applyCommand(
+  core: Core,
+  nodes: NodeRuntime,
+  command: Command,
+  isFromUser = false,
+): string | null {
+  const rejection = validateCommand(core, command, isFromUser);
   if (core.freezesValues) freezeDeep(command);
   const node = 'node' in command ? core.indexOf(command.node) : -1;
   const cause = core.emit('command', node, -1, { command, rejection });
@@ -204,9 +223,24 @@ function executeOnLinks(core: Core, command: Extract<Command, { links: unknown }
     const from = core.indexOf(ref.from);
     const to = core.indexOf(ref.to);
     const link = core.link(from, to) as LinkState;
-    if (command.verb === 'rule') link.rules = { ...link.rules, ...(command.rules as LinkRules) };
-    else link.cut = command.verb === 'cut';
+    if (command.verb === 'rule') {
+      const addedUs = (command.rules.delayUs ?? 0) - link.rules.delayUs;
+      link.rules = { ...link.rules, ...(command.rules as LinkRules) };
+      if (addedUs > 0 && !core.isUntimed) delayAllOnLink(core, from, to, addedUs, cause);
+    } else link.cut = command.verb === 'cut';
     if (command.verb === 'cut') dropAllOnLink(core, from, to, cause);
+  }
+}
+
+/** Delays the messages in flight on a link direction, keeping their order. */
+function delayAllOnLink(core: Core, from: number, to: number, byUs: Micros, cause: number): void {
+  const link = core.link(from, to) as LinkState;
+  const isOnLink = (item: QueueItem) => item.type === 'arrive' && item.from === from && item.to === to;
+  for (const message of remove(core.state.queue, isOnLink) as InFlightMessage[]) {
+    const delayed = withDelay(message, core.state.now, byUs);
+    core.emit('delayed', -1, cause, { ...getMessageName(core, message), byUs });
+    if (link.rules.fifo) link.lastArrival = Math.max(link.lastArrival, delayed.arrivesAt);
+    queueMessage(core, delayed);
   }
 }
 

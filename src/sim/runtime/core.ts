@@ -10,6 +10,7 @@ import type { Protocol, Role } from '../protocol';
 import { hashStreamName } from '../rng';
 import { hashCachedString, hashFields, hashInt, hashName, hashNumber, hashValue } from '../trace/digest';
 import { type Entry, type EntryOf, type EntryType, TYPE_CODE } from '../trace/entry';
+import { type HistoryEvent, isHistoryEntry } from '../trace/history';
 import { matchesPattern } from '../trace/pattern';
 import type { Json, Micros, NodeId } from '../values';
 import { push } from './heap';
@@ -80,6 +81,8 @@ export interface SimulationOptions {
   readonly trace?: Entry[] | null;
   /** Called with every entry as it is emitted, even if `trace` is null. */
   readonly sink?: (entry: Entry) => void;
+  /** The array that receives the run's history. By default, none is kept. */
+  readonly history?: HistoryEvent[];
   /** Disables time; the caller chooses each step. */
   readonly untimed?: boolean;
   /** Freezes sent and persisted values, so that a handler that mutates them throws. For tests. */
@@ -100,6 +103,7 @@ export class Core {
   state: SimulationState;
   trace: Entry[] | null;
   sink: ((entry: Entry) => void) | null;
+  history: HistoryEvent[] | null;
   readonly isUntimed: boolean;
   readonly freezesValues: boolean;
   readonly nodeCount: number;
@@ -119,6 +123,7 @@ export class Core {
   ) {
     this.trace = options.trace === undefined ? [] : options.trace;
     this.sink = options.sink ?? null;
+    this.history = options.history ?? null;
     this.isUntimed = options.untimed ?? false;
     this.freezesValues = options.freeze ?? false;
     this.nodeCount = config.nodes.length;
@@ -176,9 +181,9 @@ export class Core {
     return hashInt(hashNumber(hashInt(state.digest, code + ((node + 1) << 8)), state.now), cause);
   }
 
-  /** Whether entry objects are needed, by a trace, a sink or a pending script trigger. */
+  /** Whether entry objects are needed, by a trace, a sink, the history or a pending script trigger. */
   private get needsEntries(): boolean {
-    if (this.trace !== null || this.sink !== null) return true;
+    if (this.trace !== null || this.sink !== null || this.history !== null) return true;
     return this.hasTriggers && this.state.pendingMatches.some((remaining) => remaining > 0);
   }
 
@@ -327,6 +332,7 @@ export class Core {
   private write(entry: Entry): void {
     this.trace?.push(entry);
     this.sink?.(entry);
+    if (this.history !== null && isHistoryEntry(entry)) this.history.push(entry);
     if (this.hasTriggers) this.checkTriggers(entry);
   }
 

@@ -149,7 +149,8 @@ function scheduleDelivery(core: Core, link: LinkState, message: InFlightMessage,
     dropMessage(core, message, 'queue full', 0, message.sentEntry);
     return;
   }
-  let arrivesAt = departsAt + sampleLatency(rules.latency, seed, Purpose.latency, stream, sendIndex);
+  let arrivesAt =
+    departsAt + rules.delayUs + sampleLatency(rules.latency, seed, Purpose.latency, stream, sendIndex);
   if (rules.reorder > 0 && bernoulli(draw(seed, Purpose.reorder, stream, sendIndex), rules.reorder)) {
     arrivesAt += sampleLatency(rules.latency, seed, Purpose.reorderLatency, stream, sendIndex);
   }

@@ -11,6 +11,7 @@ import { validateClock } from '../faults/validation';
 import type { Context, DurableList, Params } from '../protocol';
 import { draw, Purpose, scaleToRange } from '../rng';
 import type { NoteData, Observation, Outcome } from '../trace/entry';
+import type { HistoryRecord } from '../trace/history';
 import { freezeDeep, type Json, type Micros, type NodeId } from '../values';
 import type { Core } from './core';
 import { sendMessage } from './network';
@@ -200,6 +201,12 @@ export class NodeContext implements Context {
   note(text: string, data?: NoteData): void {
     if (this.hasCrashed) return;
     this.core.emit('note', this.node, this.cause, data ? { text, data } : { text });
+  }
+
+  record(record: HistoryRecord): void {
+    if (this.hasCrashed) return;
+    const { history, state } = this.core;
+    history?.push({ type: 'recorded', event: state.index, at: state.now, node: this.self, record });
   }
 }
 

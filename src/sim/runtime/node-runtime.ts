@@ -281,8 +281,8 @@ export class NodeRuntime implements NodeHost {
       this.startOperation(item, cause);
       return;
     }
-    const { f } = item.call as { f: string };
-    const token = this.core.emit('queued', item.node, cause, { itemType: 'call', name: f });
+    const { f, value } = item.call as { f: string; value: Json };
+    const token = this.core.emit('queued', item.node, cause, { itemType: 'call', name: f }, { value });
     nodeState.queuedCalls.push({ ...item, token });
     // The client may be idle, with earlier calls still queued.
     this.scheduleQueuedCall(item.node);

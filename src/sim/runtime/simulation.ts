@@ -19,6 +19,7 @@ import { fixTop, pop, push, remove } from './heap';
 import { dropMessage, getProgress } from './network';
 import { NodeRuntime } from './node-runtime';
 import { copyState, isMessage, type QueueItem, type SimulationState, type Task } from './state';
+import { excludeUserFaults, updateUserFaults } from './user-faults';
 
 /**
  * Schedules the scenario's workload and timed script commands. Only the next item is queued, so a long
@@ -173,12 +174,13 @@ export class Simulation {
         break;
       case 'script':
         this.scheduler.onDequeued(item);
-        applyCommand(this.core, this.nodes, item.command as Command);
+        for (const command of excludeUserFaults(item.command as Command, this.core.state.userFaults))
+          applyCommand(this.core, this.nodes, command);
     }
   }
 
   /**
-   * Applies a command as an event of its own.
+   * Applies a user's command as an event of its own. The script will not undo a fault that it injects.
    * @param at A virtual time between the last event and the next.
    * @returns The reason it was rejected, or null.
    * @throws {SimulationError} If `at` is out of range.
@@ -192,12 +194,14 @@ export class Simulation {
     if (at > state.now) state.eventsAtNow = 0;
     state.now = at;
     state.index++;
-    return applyCommand(this.core, this.nodes, command);
+    const rejection = applyCommand(this.core, this.nodes, command, true);
+    if (rejection === null) state.userFaults = updateUserFaults(state.userFaults, command);
+    return rejection;
   }
 
-  /** Returns the reason a command would be rejected now, or null. */
+  /** Returns the reason a user's command would be rejected now, or null. */
   validateCommand(command: Command): string | null {
-    return validateCommand(this.core, command);
+    return validateCommand(this.core, command, true);
   }
 
   /**

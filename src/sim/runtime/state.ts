@@ -11,6 +11,7 @@ import { validateClock, validateDuration, validateLinkRules } from '../faults/va
 import type { Protocol } from '../protocol';
 import { DIGEST_START } from '../trace/digest';
 import { clonePlain, type Json, type Micros, sizeOf } from '../values';
+import type { UserFaults } from './user-faults';
 
 /** An item in the event queue, which is ordered by (time, sequence number). */
 export type QueueItem = InFlightMessage | Task;
@@ -142,6 +143,7 @@ export interface SimulationState {
   counts: { sent: number; duplicated: number; delivered: number; dropped: number };
   /** By script item: the pattern matches still needed to trigger it, or 0. */
   pendingMatches: number[];
+  userFaults: UserFaults;
   /** Untimed runs only: how much of each fault budget has been used. */
   faultsUsed: { lost: number; duplicated: number; crashes: number };
 }
@@ -256,6 +258,7 @@ export function forkState(state: SimulationState, node: number, copiesMessages: 
     params: state.params,
     counts: { sent, duplicated, delivered, dropped },
     pendingMatches: state.pendingMatches.length === 0 ? state.pendingMatches : state.pendingMatches.slice(),
+    userFaults: state.userFaults,
     faultsUsed: { lost: faultsUsed.lost, duplicated: faultsUsed.duplicated, crashes: faultsUsed.crashes },
   };
 }
@@ -311,6 +314,7 @@ export function createInitialState(
     params: { ...protocol.params, ...config.params },
     counts: { sent: 0, duplicated: 0, delivered: 0, dropped: 0 },
     pendingMatches: (config.script ?? []).map((item) => ('when' in item ? (item.when.nth ?? 1) : 0)),
+    userFaults: [],
     faultsUsed: { lost: 0, duplicated: 0, crashes: 0 },
   };
 }

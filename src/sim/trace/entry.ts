@@ -103,7 +103,13 @@ export type Entry = EntryBase &
         readonly observation: Observation;
       }
     /** A message, timer or call is queued at a paused or busy node. `name` is its kind or name. */
-    | { readonly type: 'queued'; readonly itemType: 'message' | 'timer' | 'call'; readonly name: string }
+    | {
+        readonly type: 'queued';
+        readonly itemType: 'message' | 'timer' | 'call';
+        readonly name: string;
+        /** A call's argument. Not part of the digest. */
+        readonly value?: Json;
+      }
     /** A node made a random choice: `value` is the index it drew from `n` options. */
     | { readonly type: 'chose'; readonly n: number; readonly value: number }
     | { readonly type: 'note'; readonly text: string; readonly data?: NoteData }

@@ -21,10 +21,10 @@ const icons = { info: InfoIcon, warning: WarningIcon, error: StopIcon, done: Che
 const roles = { polite: 'status', assertive: 'alert' } as const;
 
 export function Notice({ tone = 'info', title, live, actions, className, children }: NoticeProps) {
-  const ToneIcon = icons[tone];
+  const StatusIcon = icons[tone];
   return (
     <div className={cx(styles.notice, styles[tone], className)} role={live && roles[live]}>
-      <ToneIcon className={styles.icon} />
+      <StatusIcon className={styles.icon} />
       <div className={styles.body}>
         {title && <p className={styles.title}>{title}</p>}
         {children}

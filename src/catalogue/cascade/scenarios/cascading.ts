@@ -7,10 +7,7 @@ import {
   choice,
   constantLatency,
   cut,
-  faults,
   link,
-  networkFaults,
-  nodeFaults,
   param,
   range,
   second,
@@ -40,7 +37,6 @@ export default {
   ],
   stop: { atUs: 60 * second },
   playbackUsPerSecond: 1_000_000,
-  faults: faults(networkFaults, nodeFaults, 'set', 'invoke'),
   knobs: [
     slider('rate', 'Calls per second', param('callsPerSecond'), range(0, 4000, 100), { default: 2000 }),
     slider('timeout', 'Database timeout', param('timeoutUs'), range(10, 500, 10, 'ms'), {

@@ -5,11 +5,9 @@ import {
   constantLatency,
   crash,
   cut,
-  faults,
   heal,
   link,
   ms,
-  nodeFaults,
   param,
   range,
   restart,
@@ -35,7 +33,6 @@ export default {
   stop: { atUs: 400 * ms },
   // Set explicitly, because the home page reads this scenario without the schema's defaults.
   playbackUsPerSecond: 100_000,
-  faults: faults(nodeFaults, 'drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal'),
   knobs: [
     slider('timeout', 'A stops waiting after', param('timeoutUs'), range(50, 390, 10, 'ms'), {
       help: 'How long A waits for an answer before it gives up.',

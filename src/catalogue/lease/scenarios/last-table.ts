@@ -45,8 +45,8 @@ export default {
     createBooking('bob-books', 1_000_000, 'B', 'Bob'),
   ],
   script: [timedFault('freeze', 600 * ms, 5 * second, pause('A'))],
-  stop: { atUs: 15 * second },
-  until: { type: 'delivered', kind: 'release', nth: 2 },
+  stop: { atUs: 30 * second },
+  faultDefaults: { atUs: 550 * ms, downtimeUs: 2 * second, delayUs: 2 * second },
   primaryKnobs: ['lease', 'freeze', 'checks'],
   primaryActions: [],
   knobs: [
@@ -78,6 +78,5 @@ export default {
     'second lock': { label: 'B gets the lock', when: { type: 'delivered', to: 'B', kind: 'lock' } },
     'A wakes up': { label: 'A wakes up', when: { type: 'resumed', node: 'A' } },
   },
-  summarizer: 'tables',
   explore: { depth: 80, states: 100_000 },
 } as const;

@@ -1,16 +1,6 @@
 /** The cost of polling versus pushing: a phone tracks the location of a pizza delivery. */
 
-import {
-  choice,
-  constantLatency,
-  faults,
-  link,
-  ms,
-  networkFaults,
-  param,
-  range,
-  slider,
-} from '#/course/author';
+import { choice, constantLatency, link, ms, param, range, slider } from '#/course/author';
 import { liveUpdates } from '../defaults';
 
 const createReport = (at: number, status: string) =>
@@ -39,7 +29,6 @@ export default {
   ],
   stop: { atUs: 60500 * ms },
   compressIdleTime: false,
-  faults: faults(networkFaults, 'set', 'invoke'),
   knobs: [
     slider('poll-interval', 'Ask every', param('pollIntervalUs'), range(1, 30, 1, 's'), { default: 1 }),
     slider('answer', 'Answer', param('answerBytes'), range(1, 50, 1, 'kB'), {

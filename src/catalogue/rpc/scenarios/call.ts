@@ -7,14 +7,11 @@ import {
   crash,
   cut,
   duplicates,
-  faults,
   heal,
   invoke,
   link,
   loss,
   ms,
-  networkFaults,
-  nodeFaults,
   param,
   range,
   restart,
@@ -43,7 +40,6 @@ export default {
   workload: [{ id: 'charge', at: 10 * ms, node: 'browser', op: { f: 'charge', value: 10 } }],
   stop: { atUs: 3 * second },
   playbackUsPerSecond: 80_000,
-  faults: faults(networkFaults, nodeFaults, 'disarm', 'clock', 'set', 'invoke'),
   knobs: [
     slider(
       'latency',

@@ -30,7 +30,7 @@ export const oneCharge = {
   ],
   links: [link('browser', 'payment', constantLatency(50 * ms))],
   workload: [{ id: 'charge', at: 10 * ms, node: 'browser', op: { f: 'charge', value: 10 } }],
-  stop: { atUs: 2 * second },
+  stop: { atUs: 6 * second },
   knobs: [
     slider('requests-lost', 'Requests lost', loss([requestLink]), range(0, 100, 5, '%'), { default: 0 }),
     slider('replies-lost', 'Replies lost', loss([replyLink]), range(0, 100, 5, '%'), { default: 0 }),

@@ -4,10 +4,8 @@ import {
   choice,
   constantLatency,
   durationOf,
-  faults,
   link,
   ms,
-  nodeFaults,
   param,
   range,
   second,
@@ -45,7 +43,6 @@ export const reconnectStorm = {
       endCommand: set('rejectsAll', false),
     },
   ],
-  faults: faults(nodeFaults, 'cut', 'heal', 'rule', 'set', 'invoke'),
   knobs: [
     choice('wait', 'Wait', param('backoff'), {
       options: { fixed: 'fixed', exponential: 'doubling', 'full jitter': 'random' },

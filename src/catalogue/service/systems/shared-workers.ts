@@ -3,7 +3,7 @@
  * service, which becomes forty times slower.
  */
 
-import { choice, faults, link, ms, nodeFaults, param, range, second, set, slider } from '#/course/author';
+import { choice, link, ms, param, range, second, set, slider } from '#/course/author';
 import { service } from '../defaults';
 
 const latency = { profile: 'constant', us: ms } as const;
@@ -37,7 +37,6 @@ export const sharedWorkers = {
       endCommand: set('heavyFactor', 1),
     },
   ],
-  faults: faults(nodeFaults, 'cut', 'heal', 'rule', 'set', 'invoke'),
   knobs: [
     slider('slower', 'Reviews slower', { scripted: 'slow-reviews', adjusts: 'value' }, range(1, 60, 1, '×'), {
       help: 'How many times as long the review service takes for an answer, from 3 s on.',

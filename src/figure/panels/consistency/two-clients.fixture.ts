@@ -67,7 +67,6 @@ export const twoClients: Scenario = {
   ],
   stop: { atUs: 2_000_000 },
   playbackUsPerSecond: 200_000,
-  faults: ['pause'],
   knobs: [],
   actions: [],
   kinds: {},

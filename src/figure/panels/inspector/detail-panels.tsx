@@ -151,7 +151,7 @@ export function NodePanel({ node, view }: { node: NodeView; view: View }) {
         label={`What to do with ${name}`}
         interventions={getNodeInterventions(node, scenario)}
       />
-      {scenario.faults.includes('clock') && node.status !== 'crashed' && <ClockForm node={node} />}
+      {node.status !== 'crashed' && <ClockForm node={node} />}
     </>
   );
 }
@@ -214,6 +214,7 @@ const LINK_RULES: readonly { name: string; format: (link: LinkView) => string }[
   { name: 'latency', format: (l) => formatLatency(l.rules) },
   { name: 'lost', format: (l) => formatPercent(l.rules.loss) },
   { name: 'duplicated', format: (l) => formatPercent(l.rules.duplicate) },
+  { name: 'extra delay', format: (l) => formatTime(l.rules.delayUs) },
   { name: 'on a detour', format: (l) => formatPercent(l.rules.reorder) },
   { name: 'order', format: (l) => (l.rules.fifo ? 'preserved' : 'not guaranteed') },
   { name: 'bandwidth', format: (l) => formatBandwidth(l.rules) },

@@ -128,7 +128,7 @@ interface TimeRangeProps {
 function TimeRange({ ref, timeScale, at }: TimeRangeProps) {
   const run = useRun();
   const counted = useHasMetrics();
-  const says = useRunState(() => run.result(counted)?.text ?? null);
+  const says = useRunState(() => run.result(counted).text);
   const value = Math.round(Math.min(timeScale.lengthMs, timeScale.msAt(at)));
   return (
     <Range

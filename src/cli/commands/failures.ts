@@ -1,0 +1,48 @@
+/** `lab failures`: prints the failure table of a lesson or scenario. Exits with 0, whatever the cells say. */
+
+import { findScenario } from '#/course/parse-catalogue';
+import { buildConfig } from '#/scenario/build-config';
+import { computeFailureTable } from '#/scenario/failure-table';
+import { getFaultDefaults } from '#/scenario/faults';
+import { formatResult } from '#/scenario/result';
+import { type ConfigureCommand, ExitCode, formatTable, withUsageErrors } from '../command';
+import { parseFaultTime } from '../fault-options';
+import type { JsonOutput } from '../output-schemas';
+import { addKnobOptions, getProtocol, getScenario, loadValidCatalogue } from '../scenario-options';
+
+export const configure: ConfigureCommand = async (command, context) => {
+  const { catalogue } = await loadValidCatalogue(context);
+  command
+    .argument('[lesson]', 'a lesson or scenario; see `lab list`')
+    .option('--at <ms>', 'when each fault starts (default: the scenario’s suggested moment)');
+  const knobs = addKnobOptions(command, findScenario(catalogue, context.firstOperand ?? ''));
+
+  command.action(async (name: string | undefined, options: { at?: string }) => {
+    const scenario = getScenario(catalogue, name);
+    const module = await getProtocol(scenario.protocol);
+    withUsageErrors(() => buildConfig(scenario, module, { knobs }));
+    const { atUs: suggestedUs, downtimeUs, delayUs } = getFaultDefaults(scenario);
+    const atUs = options.at === undefined ? suggestedUs : parseFaultTime(options.at, scenario);
+
+    const json: JsonOutput<'failures'> = {
+      scenario: scenario.name,
+      atMs: atUs / 1000,
+      downtimeMs: downtimeUs / 1000,
+      delayMs: delayUs / 1000,
+      cells: Array.from(
+        computeFailureTable(scenario, module, { knobs }, atUs),
+        ({ node, fault, result }) => ({
+          node,
+          fault,
+          status: result.status,
+          result: formatResult(result),
+        }),
+      ),
+    };
+    const lines = [
+      `${json.scenario}: faults at ${json.atMs} ms, restart after ${json.downtimeMs} ms, delay of ${json.delayMs} ms.`,
+      ...formatTable(json.cells.map(({ node, fault, status, result }) => [node, fault, status, result])),
+    ];
+    context.print({ json, lines, exitCode: ExitCode.ok });
+  });
+};

@@ -1,0 +1,71 @@
+/** The spec of card payments: what was charged, compared with what the client was told. */
+
+import { defineSpec, formatTimes, getEffects, hasLostDisk } from '../spec';
+import type { Charge } from './types';
+
+export const chargeSpec = defineSpec({
+  requests: { noun: ['payment', 'payments'], validRefusals: ['declined'] },
+  effect: 'ledger',
+  measure(run) {
+    const { requests, view } = run;
+    const ledger = getEffects<Charge>(run, 'ledger');
+    const calls = requests.map((request) => ({
+      ...request,
+      charges: ledger.filter(({ value }) => value.call === request.id).length,
+    }));
+    return {
+      charges: ledger.length,
+      calls,
+      /** The sentences describe one payment. With more, the general ones are used. */
+      call: calls.length === 1 ? calls[0] : undefined,
+      client: run.getName(view.nodes.find(({ role }) => role === 'client')?.id ?? ''),
+      isSettled: run.isSettled,
+      isReplyInFlight: view.messages.some(({ kind, status }) => kind !== 'charge' && status === 'in flight'),
+      hasLostDisk: hasLostDisk(run, 'server'),
+    };
+  },
+  safety: {
+    'charged at most once': {
+      findViolation({ calls }) {
+        const call = calls.find(({ charges }) => charges > 1);
+        return call ? `The card was charged ${formatTimes(call.charges)} for one payment.` : null;
+      },
+      isExercised: ({ charges }) => charges > 0,
+    },
+    'declined means not charged': {
+      findViolation: ({ calls }) =>
+        calls.some(({ outcome, charges }) => outcome === 'failed' && charges > 0)
+          ? 'The payment was declined, but the card was charged.'
+          : null,
+      isExercised: ({ calls }) => calls.some(({ outcome }) => outcome === 'failed'),
+    },
+  },
+  liveness: {
+    'the client learns the outcome': {
+      coversRequests: true,
+      findViolation({ call, client, isSettled }) {
+        if (!call || call.outcome === 'ok' || call.outcome === 'failed') return null;
+        if (call.id === null) return `The ${client} never sent the payment. Nothing was charged.`;
+        const told = call.observation?.as === 'error' ? 'got an error' : 'doesn’t know';
+        if (call.charges > 0) return `The card was charged. The ${client} ${told}.`;
+        return `${isSettled ? 'Nothing was charged' : 'No charge so far'}. The ${client} ${told}.`;
+      },
+    },
+  },
+  describeProgress({ call, client, isReplyInFlight }) {
+    if (!call || call.id === null) return null;
+    if (call.outcome === 'ok') return `The ${client} has a receipt.`;
+    if (call.outcome === 'failed') return 'The payment was declined.';
+    if (call.outcome === 'open' && call.charges === 0)
+      return `The ${client} has asked for a charge of ${call.value}.`;
+    if (call.outcome === 'open' && isReplyInFlight) return 'The card is charged. A reply is on its way.';
+    if (call.charges > 0) return `The card is charged. The ${client} doesn’t know.`;
+    return `The ${client} has stopped waiting. No charge so far.`;
+  },
+  describeSuccess({ call, client }) {
+    if (call?.outcome === 'ok') return `Charged once, and the ${client} has the receipt.`;
+    return call ? `Declined. Nothing was charged, and the ${client} knows.` : null;
+  },
+  findBrokenAssumption: ({ hasLostDisk, charges }) =>
+    hasLostDisk && charges > 0 ? 'Losing the record of a charge doesn’t undo the charge.' : null,
+});

@@ -1,0 +1,87 @@
+/** The general sentences of a result, which are built from facts that every run has. */
+
+import type { RequestCounts, RunSnapshot, Spec } from '#/protocols';
+import { capitalize, formatCount, formatDuration, formatList, formatNumber } from '#/protocols/spec';
+import type { LinkView, Micros, NodeId } from '#/sim';
+import type { PendingWork } from './run-end';
+
+type Noun = Spec['requests']['noun'];
+
+export function formatProgress({ total, answered }: RequestCounts, [one, many]: Noun): string {
+  if (total === 0) return `No ${many} yet.`;
+  if (total === 1) return `The ${one} ${answered === 1 ? 'was answered' : 'has not succeeded so far'}.`;
+  return `${formatNumber(answered)} of ${formatNumber(total)} ${many} answered so far.`;
+}
+
+export function formatSuccess({ answered, inProgress }: RequestCounts, [one, many]: Noun): string {
+  if (answered === 0) return 'Every property holds.';
+  if (inProgress > 0) return `${formatCount(answered, `${one} was`, `${many} were`)} answered. None failed.`;
+  if (answered === 1) return `The ${one} was answered.`;
+  return `${answered === 2 ? 'Both' : `All ${formatNumber(answered)}`} ${many} were answered.`;
+}
+
+/** Says how many requests failed or got no answer. Returns null if none did. */
+export function formatShortfall(
+  { total, failed, unanswered }: RequestCounts,
+  [one, many]: Noun,
+): string | null {
+  if (failed + unanswered === 0) return null;
+  const [count, outcome] = unanswered > 0 ? [unanswered, 'got no answer'] : [failed, 'ended in an error'];
+  if (total === 1) return `The ${one} ${outcome}.`;
+  const rest = unanswered > 0 && failed > 0 ? `, ${formatNumber(failed)} an error` : '';
+  return `${formatNumber(count)} of ${formatNumber(total)} ${many} ${outcome}${rest}.`;
+}
+
+/** Names the nodes that are down, paused or cut off, the lost disks, and any other cut links. */
+export function formatFaults({ view: { nodes, links }, outages, getName }: RunSnapshot): string {
+  const describe = (ids: readonly NodeId[], singular: string, plural: string) =>
+    ids.length > 0 && `${capitalize(formatList(ids.map(getName)))} ${ids.length === 1 ? singular : plural}.`;
+  const withStatus = (status: string) => nodes.filter((node) => node.status === status).map(({ id }) => id);
+  const touches = (link: LinkView, id: NodeId) => link.from === id || link.to === id;
+  const getLinks = (id: NodeId) => links.filter((link) => touches(link, id));
+
+  // With one link there is no telling which end is cut off, so the link is named instead.
+  const isolated = nodes
+    .map(({ id }) => id)
+    .filter((id) => getLinks(id).length > 2 && getLinks(id).every(({ cut }) => cut));
+  const cutPairs = links.filter(
+    (link) =>
+      link.cut &&
+      !isolated.some((id) => touches(link, id)) &&
+      !links.some(
+        (other, i) =>
+          other.cut && other.from === link.to && other.to === link.from && i < links.indexOf(link),
+      ),
+  );
+  const pairNames = cutPairs.map(({ from, to }) => `${getName(from)}–${getName(to)}`);
+  const wiped = [...new Set(outages.filter(({ isDiskLost }) => isDiskLost).map(({ node }) => node))];
+  return [
+    describe(withStatus('crashed'), 'is down', 'are down'),
+    describe(wiped, 'lost its disk', 'lost their disks'),
+    describe(withStatus('paused'), 'is paused', 'are paused'),
+    describe(isolated, 'is cut off', 'are cut off'),
+    pairNames.length === 1 && `The link ${pairNames[0]} is cut.`,
+    pairNames.length === 2 && `The links ${formatList(pairNames)} are cut.`,
+    pairNames.length > 2 && `${pairNames.length} links are cut.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** Says what is left of a run that did not settle. */
+export function formatUnfinished(
+  { counts, requests }: RunSnapshot,
+  { messages, isIdle }: PendingWork,
+  { requests: { noun, getDeadlineUs } }: Spec,
+  limitUs: Micros,
+): string {
+  if (isIdle) return `${formatCount(messages.length, 'message is', 'messages are')} still undelivered.`;
+  const stopped = `Stopped at ${formatDuration(limitUs)}`;
+  const openCount = getDeadlineUs
+    ? counts.inProgress
+    : requests.filter(({ outcome }) => outcome === 'open').length;
+  if (openCount > 0) return `${stopped}, with ${formatCount(openCount, ...noun)} still waiting.`;
+  if (getDeadlineUs) return '';
+  if (messages.length > 0) return `${stopped}, with ${formatCount(messages.length, 'message')} undelivered.`;
+  return `${stopped}, with a retry or timer still pending.`;
+}

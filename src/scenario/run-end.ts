@@ -1,0 +1,47 @@
+/**
+ * When a run ends. Every run is simulated until no event is left or its time limit is reached. Heartbeats and
+ * the like never stop, so a run also counts as settled if nothing else is left.
+ */
+
+import type { ProtocolModule } from '#/protocols';
+import type { MessageView, Micros, RunEnding, View } from '#/sim';
+
+/** What could still happen after the end of a run. */
+export interface PendingWork {
+  /** Messages that are in flight, held or waiting at a paused node, other than routine ones. */
+  readonly messages: readonly MessageView[];
+  /** True if a running node has a timer that is not routine, such as a retry. */
+  readonly hasTimers: boolean;
+  /** True if no event at all is left. */
+  readonly isIdle: boolean;
+}
+
+export function findPendingWork({ nodes, links, messages }: View, module: ProtocolModule): PendingWork {
+  const timers = nodes.flatMap((node) => (node.status === 'running' ? node.timers : []));
+  const canArrive = ({ from, to }: MessageView) =>
+    !nodes.some(({ id, status }) => id === to && status === 'crashed') &&
+    !links.some((link) => link.from === from && link.to === to && link.cut);
+  return {
+    messages: messages.filter((message) => canArrive(message) && !module.isRoutine?.(message)),
+    hasTimers: timers.some(({ name }) => !module.isRoutineTimer?.(name)),
+    isIdle: timers.length === 0 && !messages.some(({ status }) => status === 'in flight'),
+  };
+}
+
+/**
+ * Returns the time at which playback ends: after the last event that matters. The result at that time is the
+ * result of the whole run.
+ */
+export function findPlaybackEnd(
+  { trace, history, view }: RunEnding,
+  module: ProtocolModule,
+  isSettled: boolean,
+): Micros {
+  const hasOnlyRoutineLeft = isSettled && !findPendingWork(view, module).isIdle;
+  const lastEntry = trace.findLast((entry) =>
+    hasOnlyRoutineLeft
+      ? entry.type === 'delivered' && !module.isRoutine?.(entry)
+      : entry.type !== 'timer cancelled',
+  );
+  return Math.max(lastEntry?.at ?? 0, history.at(-1)?.at ?? 0);
+}

@@ -1,0 +1,142 @@
+/**
+ * The history of a run: what was requested, what took effect, and what each client was told. It is kept
+ * outside the nodes, so neither a crash nor a lost disk changes it.
+ */
+
+import type { Json, Micros, NodeId } from '../values';
+import type { Entry, EntryType, Observation, Outcome } from './entry';
+import { extractOperations, type OperationRecord } from './operations';
+
+/** A fact that a handler reports with `ctx.record`, because no operation or disk write shows it. */
+export type HistoryRecord =
+  /** A client starts a request of its own accord, such as a load generator's call. Retries are not requests. */
+  | { readonly kind: 'request'; readonly id: string | number; readonly f: string; readonly value?: Json }
+  /** How this node's latest request with that id ended. A later response replaces an earlier one. */
+  | {
+      readonly kind: 'response';
+      readonly id: string | number;
+      readonly outcome: Outcome;
+      readonly observation: Observation;
+    }
+  /** Something that cannot be taken back, such as a post appearing on a screen. */
+  | { readonly kind: 'effect'; readonly name: string; readonly value?: Json };
+
+/** The raw form of a history: the relevant trace entries and all records, in order. */
+export type HistoryEvent =
+  | Entry
+  | {
+      readonly type: 'recorded';
+      readonly event: number;
+      readonly at: Micros;
+      readonly node: NodeId;
+      readonly record: HistoryRecord;
+    };
+
+const HISTORY_TYPES: ReadonlySet<EntryType> = new Set<EntryType>([
+  ...(['invoked', 'completed', 'late', 'persisted'] as const),
+  ...(['command', 'crashed', 'restarted', 'paused', 'resumed'] as const),
+]);
+
+export const isHistoryEntry = (entry: Entry): boolean =>
+  HISTORY_TYPES.has(entry.type) || (entry.type === 'queued' && entry.itemType === 'call');
+
+/** An operation, a call that is still queued at its client, or a recorded request. */
+export interface RequestRecord {
+  /** The operation's id or the recorded id. Null for a call that has not started, as when its client is down. */
+  readonly id: string | number | null;
+  readonly node: NodeId;
+  readonly f: string;
+  readonly value: Json;
+  /** When the user asked, including any time in the client's queue. */
+  readonly startedAt: Micros;
+  readonly endedAt: Micros | null;
+  readonly outcome: Outcome | 'open';
+  /** What the client was told. `crash` if it went down while it was waiting. */
+  readonly observation: Observation | null;
+}
+
+/** A disk write, named after its key, or a recorded effect. For an append, `value` is the new item. */
+export interface Effect<Value = Json> {
+  readonly name: string;
+  readonly node: NodeId;
+  readonly at: Micros;
+  /** The index of the event that caused it. Orders effects that have the same time. */
+  readonly event: number;
+  readonly value: Value;
+}
+
+/** A period in which a node was down. */
+export interface Outage {
+  readonly node: NodeId;
+  readonly from: Micros;
+  /** Null if the node has not restarted. */
+  readonly to: Micros | null;
+  readonly isDiskLost: boolean;
+}
+
+/** Each list is in time order. */
+export interface RunHistory {
+  readonly operations: readonly OperationRecord[];
+  readonly requests: readonly RequestRecord[];
+  readonly effects: readonly Effect[];
+  readonly outages: readonly Outage[];
+}
+
+type Mutable<T> = { -readonly [K in keyof T]: T[K] };
+
+export function extractHistory(events: readonly HistoryEvent[]): RunHistory {
+  const requests: Mutable<RequestRecord>[] = [];
+  const effects: Effect[] = [];
+  const outages: Mutable<Outage>[] = [];
+  const requestsByKey = new Map<string, Mutable<RequestRecord>>();
+  const start = (key: string, fields: Pick<RequestRecord, 'id' | 'node' | 'f' | 'value' | 'startedAt'>) => {
+    const request = { ...fields, endedAt: null, outcome: 'open' as const, observation: null };
+    requests.push(request);
+    requestsByKey.set(key, request);
+  };
+  const end = (
+    request: Mutable<RequestRecord> | undefined,
+    endedAt: Micros,
+    { outcome, observation }: Pick<RequestRecord, 'outcome' | 'observation'>,
+  ) => request && Object.assign(request, { endedAt, outcome, observation });
+
+  for (const item of events) {
+    const { at, event, node } = item;
+    if (node === null) continue;
+    if (item.type === 'recorded') {
+      const { record } = item;
+      if (record.kind === 'effect')
+        effects.push({ name: record.name, node, at, event, value: record.value ?? null });
+      else if (record.kind === 'response') end(requestsByKey.get(`record ${node} ${record.id}`), at, record);
+      else {
+        const { id, f, value = null } = record;
+        start(`record ${node} ${id}`, { id, node, f, value, startedAt: at });
+      }
+    } else if (item.type === 'persisted') {
+      effects.push({ name: item.key, node, at, event, value: item.value });
+    } else if (item.type === 'queued') {
+      start(`queued ${item.id}`, { id: null, node, f: item.name, value: item.value ?? null, startedAt: at });
+    } else if (item.type === 'invoked') {
+      const { op: id, f, value } = item;
+      const queued = requestsByKey.get(`queued ${item.cause}`);
+      if (queued) requestsByKey.set(`op ${id}`, Object.assign(queued, { id }));
+      else start(`op ${id}`, { id, node, f, value, startedAt: at });
+    } else if (item.type === 'completed') {
+      end(requestsByKey.get(`op ${item.op}`), at, item);
+    } else if (item.type === 'crashed') {
+      // A node that is already down can still lose its disk.
+      const current = outages.find((outage) => outage.node === node && outage.to === null);
+      if (current) current.isDiskLost ||= item.disk === 'lost';
+      else outages.push({ node, from: at, to: null, isDiskLost: item.disk === 'lost' });
+      for (const request of requests) {
+        if (request.node === node && request.outcome === 'open' && request.id !== null)
+          end(request, at, { outcome: 'unknown', observation: { as: 'crash' } });
+      }
+    } else if (item.type === 'restarted') {
+      const outage = outages.findLast((candidate) => candidate.node === node);
+      if (outage) outage.to = at;
+    }
+  }
+  const operations = extractOperations(events.filter((item) => item.type !== 'recorded'));
+  return { operations, requests, effects, outages };
+}
