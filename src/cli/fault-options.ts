@@ -84,6 +84,8 @@ export function parseFaults(texts: readonly string[], scenario: Scenario): reado
         return getFaultCommands(scenario, node, kind, at);
       case 'cut':
         return [{ at, command: { verb: 'cut', links: getNodeLinks(scenario, node, peer) } }];
+      default:
+        return kind satisfies never;
     }
   });
 }
