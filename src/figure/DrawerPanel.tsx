@@ -2,6 +2,7 @@
 
 import type { Knob } from '#/scenario/schema/scenario';
 import { KnobPanel } from './controls/KnobPanel';
+import { LinkList } from './controls/LinkList';
 import { MessageList } from './controls/MessageList';
 import { PartitionForm } from './controls/PartitionForm';
 import { Branches } from './panels/Branches';
@@ -22,7 +23,12 @@ export function DrawerPanel(props: DrawerPanelProps) {
     case 'messages':
       return <MessageList />;
     case 'links':
-      return <PartitionForm />;
+      return (
+        <>
+          <LinkList />
+          <PartitionForm />
+        </>
+      );
     case 'inspector':
       return <Inspector />;
     case 'branches':

@@ -8,6 +8,7 @@ import type { DrawerPanelProps } from './DrawerPanel';
 import type { ConsistencyPanelProps, ConsistencyStatus } from './panels/consistency/ConsistencyPanel';
 import type { DrawerTab } from './panels/Drawer';
 import styles from './panels/Drawer.module.css';
+import { LazyFailureTable } from './panels/LazyFailureTable';
 import { type Run, useRun } from './run';
 import { TimeWindowProvider } from './timeline/events/TimeWindowProvider';
 import type { VisibleTimestamps } from './timeline/events/timestamp-context';
@@ -19,7 +20,6 @@ const lazyCharts = clientLazy<ChartsProps>(() => import('./charts/Charts').then(
 const lazyConsistency = clientLazy<ConsistencyPanelProps>(() =>
   import('./panels/consistency/ConsistencyPanel').then((m) => m.ConsistencyPanel),
 );
-const lazyFailures = clientLazy<object>(() => import('./panels/FailureTable').then((m) => m.FailureTable));
 const lazyFuzzReport = clientLazy<object>(() =>
   import('./panels/fuzz-report/FuzzReportPanel').then((m) => m.FuzzReportPanel),
 );
@@ -47,11 +47,6 @@ function LazyConsistency(props: ConsistencyPanelProps) {
       {Panel ? <Panel {...props} /> : <p>Consistency so far: not checked yet</p>}
     </div>
   );
-}
-
-function LazyFailures() {
-  const Panel = lazyFailures.useComponent();
-  return Panel && <Panel />;
 }
 
 function LazyFuzzReport() {
@@ -108,7 +103,7 @@ export function getDrawerTabs({
     isPartVisible('faults') &&
       !locked && { id: 'messages', label: 'Messages', panel: <LazyPanel tab="messages" /> },
     isPartVisible('faults') && !locked && { id: 'links', label: 'Links', panel: <LazyPanel tab="links" /> },
-    isPartVisible('faults') && !locked && { id: 'failures', label: 'Failures', panel: <LazyFailures /> },
+    isPartVisible('faults') && !locked && { id: 'failures', label: 'Failures', panel: <LazyFailureTable /> },
     isPartVisible('inspector') && {
       id: 'inspector',
       label: 'Inspector',

@@ -22,6 +22,7 @@ export { Comparison } from './panels/Comparison';
 export { MODEL_LABELS, VERDICT_LABELS } from './panels/consistency/model-labels';
 export { VerdictIcon } from './panels/consistency/VerdictIcon';
 export { FuzzReportProvider } from './panels/fuzz-report/report-source';
+export { LazyFailureTable } from './panels/LazyFailureTable';
 export { LogsSnapshot } from './panels/ReplicatedLogs';
 export { StatusIcon } from './panels/StatusIcon';
 export { renderSnapshot } from './render-snapshot';

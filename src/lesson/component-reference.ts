@@ -98,6 +98,13 @@ const docs: ComponentDocs = {
     props: { claim: 'The id of a claim of kind `grid`.' },
     example: '<Grid claim="habits" />',
   },
+  FailureTable: {
+    description:
+      'The failure table of the lesson’s scenario, with its switches: what happens when each node crashes, restarts, is partitioned or is delayed. Each cell is a run that can be played in the figure.',
+    reads: ['scenario'],
+    props: {},
+    example: '<FailureTable />',
+  },
   Checklist: {
     description:
       'Six questions about each remote call in the learner’s own system, with a first step for every “no”. It is saved with their progress, and can be copied or printed.',

@@ -7,7 +7,7 @@ import { Claims } from './components/Claims';
 import { Intro } from './components/Intro';
 import { LessonComparison } from './components/LessonComparison';
 import { LessonVariant } from './components/LessonVariant';
-import { Checklist, Grid } from './components/lazy-components';
+import { Checklist, FailureTable, Grid } from './components/lazy-components';
 import { Prediction } from './components/Prediction';
 import { Limitations, Pitfalls, Sources, Term } from './components/prose';
 import { Story } from './components/Story';
@@ -24,6 +24,7 @@ export const mdxComponents = {
   Variant: LessonVariant,
   Challenge,
   Grid,
+  FailureTable,
   Checklist,
   Pitfalls,
   Limitations,

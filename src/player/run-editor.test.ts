@@ -32,7 +32,7 @@ describe('setKnobs', () => {
     player.setKnobs({ [lossKnob.id]: 50 }, true);
     player.setKnobs({ [lossKnob.id]: 100 }, true);
     player.setKnobs({ [lossKnob.id]: 100 });
-    expect(player.result()?.outcome).toBe('not charged, unknown');
+    expect(player.result().text).toBe('Nothing was charged. The browser doesn’t know.');
     expect(player.store.getState()).toMatchObject({ hasEnded: true, previousResult: originalResult });
     expect(player.branches).toHaveLength(1);
     player.undo();

@@ -1,8 +1,8 @@
 /** All scenarios, and a helper that finds dead knobs: controls that never change a run. */
 
 import { scenarioLoaders } from '#/catalogue/loaders';
-import { loadProtocol } from '#/protocols';
 import { type EventLimits, KnobAnalyzer } from './knob-analyzer';
+import { loadProtocol } from './protocol';
 import { type Scenario, scenario as schema } from './schema/scenario';
 
 const lessons = import.meta.glob<{ default: unknown }>('/lessons/*/scenario.ts', { eager: true });

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { loadProtocol } from '#/protocols';
 import { allScenarios, findDeadKnobs } from './dead-knobs.fixture';
+import { loadProtocol } from './protocol';
 import type { Knob } from './schema/scenario';
 
 it("finds no knob without effect in the scenarios that don't measure load", async () => {

@@ -48,6 +48,7 @@ const components = {
   Variant: { name: ({ figures }) => Object.keys(figures ?? {}) },
   Challenge: {},
   Grid: { claim: ({ claims }) => claims.flatMap(({ kind, id }) => (kind === 'grid' ? [id] : [])) },
+  FailureTable: {},
   Checklist: {},
   Pitfalls: {},
   Limitations: {},

@@ -1,7 +1,7 @@
 /** Links, the cuts across them, the trays of what is held, and where a link can be taken hold of. */
 
 import type { Selection } from '#/player';
-import type { View } from '#/sim';
+import type { NodeId, View } from '#/sim';
 import { cx } from '#/ui';
 import { type CutMark, cutOf } from './cuts';
 import { type ElementRegistry, getLinkKey } from './element-registry';
@@ -25,6 +25,12 @@ interface LinksProps {
   pieces: ElementRegistry;
 }
 
+function getLinkFault({ links }: View, a: NodeId, b: NodeId): 'lossy' | 'delayed' | undefined {
+  const directions = links.filter(({ from, to }) => (from === a && to === b) || (from === b && to === a));
+  if (directions.some(({ rules }) => rules.loss > 0)) return 'lossy';
+  return directions.some(({ rules }) => rules.delayUs > 0) ? 'delayed' : undefined;
+}
+
 export function Links({ layout, view, selection, pieces }: LinksProps) {
   return layout.links.map((link) => {
     const chosen =
@@ -33,13 +39,15 @@ export function Links({ layout, view, selection, pieces }: LinksProps) {
       [link.a, link.b].includes(selection.link.to);
     const d = pathOf(link);
     const cut = cutOf(view, link);
+    const fault = cut === null ? getLinkFault(view, link.a, link.b) : undefined;
     return (
       <g
+        data-link-fault={fault}
         key={link.key}
         ref={pieces.ref(getLinkKey(link.key))}
         className={cx(
           css.link,
-          link.faint && cut === null && !chosen && css.faint,
+          link.faint && cut === null && !fault && !chosen && css.faint,
           cut === 'both' && css.severed,
         )}
       >

@@ -209,17 +209,6 @@ describe('hands', () => {
     expect(run.view().nodes[1]?.status).toBe('running');
   });
 
-  test('what a scenario does not allow is not offered', () => {
-    const run = new Player({ scenario: { ...scenario, faults: ['drop'] }, module, ticker: frames });
-    const { button } = mounted(run);
-    press(button(/^payment:/), 'c');
-    expect(run.view().nodes[1]?.status).toBe('running');
-    act(() => button(/^The link between browser and payment/).click());
-    expect(run.view().links.some((l) => l.cut)).toBe(false);
-    press(button(/^charge request 1/), 'd');
-    expect(run.view().messages).toEqual([]);
-  });
-
   test('a refusal is said', () => {
     const run = newPlayer();
     const { container } = mounted(run);

@@ -54,9 +54,9 @@ function getViewSignature(view: View, run: Pick<Run, 'gauge'>): string {
     const names = timers.map((timer) => timer.name).join('+');
     return [status, armed !== null, label, emphasis, votes, slowdown, names, gauge?.waiting, clock].join();
   });
-  const cut = view.links.map((link) => (link.cut ? 1 : 0)).join('');
+  const links = view.links.map(({ cut, rules }) => [cut, rules.loss > 0, rules.delayUs > 0]).join();
   const held = view.messages.filter((m) => m.status === 'held').map((m) => `${m.from} ${m.to}`);
-  return [...nodes, cut, ...held, oneIn(view)].join('|');
+  return [...nodes, links, ...held, oneIn(view)].join('|');
 }
 
 /** Redrawn at each event while time stands still, and only when something else than messages moved while it does not. */

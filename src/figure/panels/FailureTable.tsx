@@ -22,13 +22,14 @@ interface TableState {
 }
 
 /** Computes the cells in a worker, again whenever the settings change. */
-function useFailureCells(): TableState {
+function useFailureCells(isActive: boolean): TableState {
   const run = useRun();
   useRunState((state) => state.recordingId);
   const { scenario } = run.options;
   const settings = JSON.stringify(run.variant);
   const [state, setState] = useState<TableState & { readonly settings: string }>();
   useEffect(() => {
+    if (!isActive) return;
     const controller = new AbortController();
     let cells: readonly FailureCell[] = [];
     const compute = () =>
@@ -55,14 +56,21 @@ function useFailureCells(): TableState {
       clearTimeout(timer);
       controller.abort();
     };
-  }, [scenario, settings]);
+  }, [scenario, settings, isActive]);
   return state?.settings === settings ? state : { cells: [], error: null };
 }
 
-export function FailureTable({ onPlay }: { onPlay?: () => void }) {
+export interface FailureTableProps {
+  /** False postpones the computation, as for a table that is off screen. */
+  isActive?: boolean;
+  /** Called just before a cell's run starts to play. */
+  onPlay?: () => void;
+}
+
+export function FailureTable({ isActive = true, onPlay }: FailureTableProps) {
   const run = useRun();
   const { scenario } = run;
-  const { cells, error } = useFailureCells();
+  const { cells, error } = useFailureCells(isActive);
   const { atUs, downtimeUs, delayUs } = getFaultDefaults(scenario);
   const headings: Readonly<Record<NodeFault, string>> = {
     crash: 'Crashes',

@@ -57,6 +57,8 @@ const MARKS: readonly MarkDefinition[] = [
     description: 'How many messages were lost.',
   },
   { selector: '[data-cut], [data-cut-span]', description: CUT_DESCRIPTION },
+  { selector: '[data-link-fault="lossy"]', description: 'This link loses some messages.' },
+  { selector: '[data-link-fault="delayed"]', description: 'This link delays every message.' },
   { selector: '[data-lane="crashed"]', description: CRASH_DESCRIPTION },
   {
     selector: '[data-lane="paused"]',

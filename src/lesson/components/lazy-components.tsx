@@ -6,6 +6,9 @@ import styles from './lazy-components.module.css';
 
 const lazyGrid = clientLazy<GridProps>(() => import('./Grid').then((m) => m.Grid));
 const lazyChecklist = clientLazy<object>(() => import('../checklist/Checklist').then((m) => m.Checklist));
+const lazyFailureTable = clientLazy<object>(() =>
+  import('./LessonFailureTable').then((m) => m.LessonFailureTable),
+);
 
 export function Grid(props: GridProps) {
   const Component = lazyGrid.useComponent();
@@ -14,5 +17,10 @@ export function Grid(props: GridProps) {
 
 export function Checklist() {
   const Component = lazyChecklist.useComponent();
+  return Component ? <Component /> : <div className={styles.placeholder} />;
+}
+
+export function FailureTable() {
+  const Component = lazyFailureTable.useComponent();
   return Component ? <Component /> : <div className={styles.placeholder} />;
 }

@@ -128,7 +128,8 @@ describe('an immediate crash', () => {
   });
 
   it('is rejected for a crashed node, as is a restart for a running one', () => {
-    const simulation = runWithCommands([], [[1, crash('kept')]]);
+    const simulation = runWithCommands([], []);
+    simulation.apply(crash('kept'));
     expect(simulation.validateCommand(crash('kept'))).toBe('b is down already.');
     expect(runWithCommands([], []).validateCommand(restart)).toBe('b is not down.');
   });

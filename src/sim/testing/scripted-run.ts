@@ -86,6 +86,7 @@ const OMITTED_FIELDS = new Set([
 export function formatEntry(entry: Entry): string {
   const fields = Object.entries(entry)
     .filter(([key, value]) => !OMITTED_FIELDS.has(key) && value !== null)
+    .filter(([key]) => key !== 'value' || entry.type !== 'queued')
     .map(([key, value]) => ` ${key}=${typeof value === 'string' ? value : JSON.stringify(value)}`);
   const location = entry.node === null || 'from' in entry ? '' : ` ${entry.node}`;
   return `${entry.at}${location} ${entry.type}${formatMessage(entry)}${fields.join('')}`;

@@ -1,0 +1,65 @@
+// Off-script faults: the failure table, link faults, and the end of a run.
+
+import {
+  button,
+  getByPart,
+  lessonFigure,
+  openLesson,
+  openPanel,
+  resultLine,
+  timeSlider,
+} from './support/actions';
+import { expect, test } from './support/fixtures';
+
+const CHARGED_UNKNOWN = 'The card was charged. The browser doesn’t know.';
+
+test('a run goes on until a slow request has arrived', async ({ page }) => {
+  const figure = await openLesson(page, 'neither');
+  await figure.getByRole('slider', { name: 'Network delay' }).press('End');
+  await timeSlider(figure).press('End');
+  await expect(resultLine(figure)).toHaveText(CHARGED_UNKNOWN);
+  await expect(figure.locator('[data-part=result]')).toHaveAttribute('data-status', 'degraded');
+});
+
+test('a cell of the failure table plays its run, and the table follows the settings', {
+  tag: ['@smoke', '@firefox'],
+}, async ({ page }) => {
+  const figure = await openLesson(page, 'neither');
+  const panel = await openPanel(figure, 'Failures');
+  await expect(panel.getByRole('status')).toHaveText('0 OK, 8 degraded, 0 violated');
+
+  await panel.locator('[data-node=browser][data-fault=crash]').getByRole('button').click();
+  await expect(figure.locator('[data-part=result-detail]')).toHaveText('Browser is down.');
+  await expect(resultLine(figure)).toHaveText(CHARGED_UNKNOWN);
+
+  await figure.getByRole('slider', { name: 'Timeout' }).press('End');
+  await expect(panel.locator('[data-node=payment][data-fault=delay]')).toHaveAttribute('data-status', 'ok');
+});
+
+test('a link can be delayed, and is then drawn differently', async ({ page }) => {
+  const figure = await openLesson(page, 'neither');
+  const panel = await openPanel(figure, 'Links');
+  await button(panel, /^Delay by 200/).click();
+  await expect(figure.locator('[data-link-fault=delayed]')).toHaveCount(1);
+  await timeSlider(figure).press('End');
+  await expect(resultLine(figure)).toHaveText(CHARGED_UNKNOWN);
+});
+
+test('lesson correct: the failure table in the text changes with the fix', async ({ page }) => {
+  await openLesson(page, 'correct');
+  const table = page.locator('main [data-part=failure-table]').first();
+  await page.getByRole('heading', { name: /table/i }).first().scrollIntoViewIfNeeded();
+  await table.scrollIntoViewIfNeeded();
+  const totals = table.getByRole('status');
+  await expect(totals).toContainText('violated');
+  const before = await totals.innerText();
+
+  await getByPart(page, 'lesson-failure-table')
+    .getByRole('switch', { name: /outbox/i })
+    .click();
+  await expect(totals).toContainText('violated');
+  await expect(totals).not.toHaveText(before);
+  await table.locator('[data-node=shop][data-fault=crash]').getByRole('button').click();
+  await timeSlider(lessonFigure(page)).press('End');
+  await expect(lessonFigure(page).locator('[data-part=result-detail]')).toContainText('Shop is down.');
+});
