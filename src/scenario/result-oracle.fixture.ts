@@ -95,7 +95,7 @@ const MAX_CHECKED_EVENTS = 3_000;
 function findTextErrors({ text, detail }: Result): string[] {
   return [
     /undefined|NaN|null|Infinity|[{}]| {2}| [.,]/.test(`${text} ${detail}`.trim()) && 'has a missing value',
-    !/^[\p{Lu}\d“$].*[.…”]$/u.test(text) && 'is not a sentence',
+    !/^[\p{Lu}\d“$].*[.?…”]$/u.test(text) && 'is not a sentence',
     text.length > MAX_TEXT_LENGTH && `has more than ${MAX_TEXT_LENGTH} characters`,
   ].flatMap((error) => (error ? [`“${text}” ${error}`] : []));
 }
