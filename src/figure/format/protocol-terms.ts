@@ -180,6 +180,14 @@ const TERMS_BY_PROTOCOL: Readonly<Record<string, ProtocolTerms>> = {
         ? `books the table for ${formatOperand((value as Json[]).map((booking) => asFields(booking).guest ?? null)).replaceAll(' or ', ' and ')}`
         : `stores ${key} ${formatOperand(value)}`,
   },
+  'live-updates': {
+    formatWrite: (key, value) =>
+      key === 'latest'
+        ? `stores the report “${String(asFields(value).text)}”`
+        : key === 'seen'
+          ? 'sees that the pizza is done'
+          : 'has the pizza taken out',
+  },
   paxos: {
     formatCall: (_f, value) => `booking for ${String(value)}`,
     formatWrite: formatPaxosWrite,
