@@ -1,7 +1,7 @@
 /** Nora's phone in Sydney loads a menu from London, one dish per request. */
 
 import pizzaMenu from '#/catalogue/round-trips/scenarios/pizza-menu';
-import { adapt, constantLatency, link, type Variant } from '#/course/author';
+import { adapt, constantLatency, link, ms, type Variant } from '#/course/author';
 
 const SYDNEY_DISTANCE_KM = 17_000;
 
@@ -34,13 +34,7 @@ export default adapt(pizzaMenu, {
     },
   },
   primaryKnobs: ['distance', 'work', 'strategy'],
-  until: { type: 'completed' },
-  results: {
-    'not opened': 'Nora is {where}. She opens the menu.',
-    loading: '{dishes} of {all} dishes after {time}.',
-    'loaded slowly': 'Nora waited {time} {where}: {trips|round trip|round trips}.',
-    loaded: 'Nora waited {time} {where}: {trips|round trip|round trips}.',
-  },
+  faultDefaults: { atUs: 100 * ms, downtimeUs: 100 * ms, delayUs: 200 * ms },
 });
 
 // The default: Nora is in Sydney.

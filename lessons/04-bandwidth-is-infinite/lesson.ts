@@ -157,7 +157,7 @@ export const quiz = [
     ],
     knobs: ['picture'],
     must: {
-      'Sam sees the pizza at most 2 s late': run.counts('late', { atLeast: 1, atMost: 2 }),
+      'Sam sees the pizza at most 2 s late': run.counts('late', { atMost: 2 }),
       'the pictures are as large as possible': run.counts('picture', { atLeast: 80 }),
     },
     solution: { picture: 80 },
@@ -174,14 +174,14 @@ export const quiz = [
 
 /** Keep the picture size and the bandwidth, and still save the pizza. */
 export const challenge = ask.challenge('save-the-pizza', 'Save the pizza, and keep the sharp pictures', {
-  goal: 'Sam doesn’t want to give up his 150 kB pictures, and he can’t get a faster link. Let him see the finished pizza before it burns.',
+  goal: 'Sam doesn’t want to give up his 150 kB pictures, and he can’t get a faster link. Let him see the finished pizza and take it out before it burns.',
   hints: [
     'Sam needs the newest picture. Does he need all the others?',
     'The pictures are late because they wait in the buffer.',
     'Set Buffer size to 5, and play to the end.',
   ],
   must: {
-    'Sam sees the finished pizza less than 10 s late': run.counts('late', { atLeast: 1, atMost: 9 }),
+    'the pizza is taken out before it burns': run.hasStatus('ok'),
     'a picture has at least 150 kB': run.counts('picture', { atLeast: 150 }),
     'the link carries at most 125 kB per second': run.counts('bandwidth', { atMost: 125 }),
   },

@@ -18,15 +18,6 @@ export default adapt(pizzaCamera, {
     link: { label: 'Bandwidth', help: 'How much data the link carries per second.' },
     buffer: { label: 'Buffer size' },
   },
-  until: { type: 'persisted', key: 'seen' },
-  results: {
-    'no picture': 'Sam is waiting for the first picture.',
-    baking: 'Sam sees the oven as it was {behind} s ago.',
-    'done, not seen': 'The pizza is done. Sam still sees second {shown}.',
-    'burnt, not seen': 'The pizza is burnt. Sam still sees second {shown}.',
-    saved: 'Sam saw the finished pizza {late} s late. It’s good.',
-    burnt: 'Sam saw the finished pizza {late} s late. It’s burnt.',
-  },
 });
 
 // The default: 150 kB per picture.

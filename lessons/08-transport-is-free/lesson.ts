@@ -53,11 +53,11 @@ export const claims = [
   }),
   claim.run('lost', variants.pushLastLost, {
     text: 'If the last change gets lost and the phone never asks, Nora doesn’t learn that the pizza is there.',
-    checks: [run.counts('news', 2), run.violates('news is shown within 5 s')],
+    checks: [run.counts('news', 2), run.hasStatus('degraded')],
   }),
   claim.run('both', variants.pushAndPollLastLost, {
     text: 'If the phone also asks every 5 s, and answers are small, Nora knows in time, for $7.56.',
-    checks: [run.counts('news', 3), run.counts('dollars', 7.56), run.satisfies('news is shown within 5 s')],
+    checks: [run.counts('news', 3), run.counts('dollars', 7.56), run.hasStatus('ok')],
   }),
 ];
 
@@ -151,7 +151,7 @@ export const quiz = [
     ],
     knobs: ['poll-interval'],
     must: {
-      'Nora knows within 5 s': run.satisfies('news is shown within 5 s'),
+      'Nora knows within 5 s': run.hasStatus('ok'),
       'the bill is at most $30': run.counts('dollars', { atMost: 30 }),
     },
     solution: { 'poll-interval': 4 },
@@ -167,7 +167,7 @@ export const quiz = [
 
 /** Pushing updates is cheap, but not sufficient when one is lost. */
 export const challenge = ask.challenge('cheap-and-sure', 'Get the pizza while it’s hot', {
-  goal: 'The tracker tells Nora’s phone about each change, but the last message gets lost. Let her know within 5 s that the pizza is at the door, for at most $10 per million customers.',
+  goal: 'The tracker tells Nora’s phone about each change, but the last message gets lost. Let her know of every change within 5 s, for at most $10 per million customers.',
   hints: [
     'If the phone only gets told, nothing ever replaces a lost message.',
     'Let the phone ask as well. What makes an answer cheap?',
@@ -175,7 +175,7 @@ export const challenge = ask.challenge('cheap-and-sure', 'Get the pizza while it
   ],
   start: variants.changeLost,
   must: {
-    'Nora knows of every change within 5 s': run.satisfies('news is shown within 5 s'),
+    'Nora knows of every change within 5 s': run.hasStatus('ok'),
     'the bill is at most $10': run.counts('dollars', { atMost: 10 }),
   },
   solution: [variants.pushAndPollLastLost],

@@ -19,9 +19,6 @@ export default adapt(pizzaTracker, {
     createReport(28_200_000, 'nearby'),
     createReport(48_200_000, 'at the door'),
   ],
-  verdicts: [
-    { property: 'news is shown within 5 s', yes: 'Nora knows within 5 s', no: 'Nora knows too late' },
-  ],
 });
 
 const loseChange = (nth: number): ScriptItem => lose(message('tracker', 'phone', 'change', nth), 25 * ms);

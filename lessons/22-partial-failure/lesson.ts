@@ -156,7 +156,7 @@ export const quiz = [
 
 /** Message loss plus a pause: find a limit that is just high enough for both. */
 export const challenge = ask.challenge('find-the-dead', 'Find the dead server', {
-  goal: 'The network now loses 30 % of the answers, and B freezes for 2 s. A really crashes. Make the monitor declare A dead, and only A, after at most 3 s of silence.',
+  goal: 'The network now loses 30 % of the answers, and B freezes for 2 s. A really crashes. Make the monitor declare A dead, and only A, after at most 3 s of silence. Keep the monitor running.',
   hints: [
     'Leave the network and B as they are. You can choose only after how many missed answers a server is declared dead.',
     'If that number is too low, the monitor declares healthy servers dead. If it is too high, it notices the crash too late.',
@@ -164,8 +164,13 @@ export const challenge = ask.challenge('find-the-dead', 'Find the dead server', 
   ],
   start: variants.withLossyNetwork(4),
   must: {
-    'A is declared dead': run.counts('dead', 1),
-    'no other server is declared dead': run.counts('falseAlarms', 0),
+    'A is declared dead': run.has({ type: 'persisted', key: 'verdicts', contains: 'A' }),
+    'no other server is declared dead': run.counts('servers', { atMost: 1 }),
+    'no running server is declared dead': run.counts('falseAlarms', 0),
+    'the monitor asks every half second until the end': run.has(
+      { type: 'sent', kind: 'question', to: 'A' },
+      { atLeast: 24 },
+    ),
     'A has been silent for at most 3 s': run.counts('detectionSeconds', { atMost: 3 }),
     'at least 8 of B’s answers are missing': run.has(
       { type: 'timer fired', node: 'monitor', name: 'wait for B' },

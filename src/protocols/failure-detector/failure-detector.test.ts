@@ -1,12 +1,11 @@
-import { describe, expect, it } from 'vitest';
-import { type Command, nodeId, type Params, Simulation } from '#/sim';
+import { expect, it } from 'vitest';
+import { type Command, nodeId, Simulation } from '#/sim';
 import { failureDetector } from './index';
-import { countVerdicts, heartbeatSummarizer } from './summary';
 
 const [A, B, C] = [nodeId('A'), nodeId('B'), nodeId('C')];
 const ms = (milliseconds: number) => milliseconds * 1000;
 
-function createSimulation(params: Params = {}): Simulation {
+function createSimulation(): Simulation {
   const rules = { latency: { profile: 'constant', us: ms(80) } } as const;
   return new Simulation(
     {
@@ -21,7 +20,6 @@ function createSimulation(params: Params = {}): Simulation {
         { between: [A, C], rules },
       ],
       stop: { atUs: ms(5000) },
-      params,
     },
     failureDetector.protocol,
   );
@@ -81,23 +79,6 @@ it('ignores a late answer to an earlier question', () => {
   expect(getMonitorLabel(simulation.run(ms(700)))).toBe('B: no answer, since 300 ms; C answered');
 });
 
-it('summarizes who answered and who is silent', () => {
-  const summarize = (simulation: Simulation) => {
-    const { outcome, values } = heartbeatSummarizer.summarize({
-      view: simulation.view(),
-      operations: [],
-      load: null,
-    });
-    return [outcome, values?.peers];
-  };
-  expect(summarize(createSimulation())).toEqual(['nothing asked', undefined]);
-  expect(summarize(createSimulation().run(ms(100)))).toEqual(['asked', 'B and C']);
-  expect(summarize(createSimulation().run(ms(260)))).toEqual(['answered', 'B and C']);
-  const simulation = createSimulation().run(ms(90));
-  simulation.apply(cutLink);
-  expect(summarize(simulation.run(ms(450)))).toEqual(['silence', 'B']);
-});
-
 it('answers after the work time, multiplied by the slowdown', () => {
   const getAnswerTime = (slowdownFactor: number) => {
     const simulation = createSimulation();
@@ -110,49 +91,4 @@ it('answers after the work time, multiplied by the slowdown', () => {
   expect(getAnswerTime(1)).toBe(ms(270));
   expect(getAnswerTime(5)).toBe(ms(310));
   expect(getAnswerTime(100)).toBeUndefined();
-});
-
-describe('with a limit of missed answers', () => {
-  const runWithLimit = (limit: number, commands: readonly (readonly [number, Command])[], untilMs = 5000) => {
-    const simulation = createSimulation({ limit });
-    for (const [at, command] of commands) simulation.run(ms(at)).apply(command);
-    return countVerdicts(simulation.run(ms(untilMs)).view());
-  };
-  const crash: Command = { verb: 'crash', node: B, disk: 'kept' };
-
-  it('declares a crashed node dead exactly once', () => {
-    const correctVerdict = { declared: 1, servers: 1, dead: 1, falseAlarms: 0, detectionSeconds: 1.1 };
-    expect(runWithLimit(3, [[90, crash]])).toEqual(correctVerdict);
-    expect(
-      runWithLimit(3, [
-        [90, crash],
-        [3000, { verb: 'restart', node: B }],
-      ]),
-    ).toEqual(correctVerdict);
-  });
-
-  it('counts the verdict as wrong for a partitioned or paused node, before and after it returns', () => {
-    const wrongVerdict = { declared: 1, servers: 1, dead: 0, falseAlarms: 1, detectionSeconds: 0 };
-    const outages: [Command, Command][] = [
-      [cutLink, { ...cutLink, verb: 'heal' } as Command],
-      [
-        { verb: 'pause', node: B },
-        { verb: 'resume', node: B },
-      ],
-    ];
-    for (const [start, end] of outages) {
-      expect(runWithLimit(3, [[90, start]])).toEqual(wrongVerdict);
-      expect(
-        runWithLimit(3, [
-          [90, start],
-          [3000, end],
-        ]),
-      ).toEqual(wrongVerdict);
-    }
-  });
-
-  it('gives no verdict before the limit is reached', () => {
-    expect(runWithLimit(3, [[90, crash]], 1100)).toMatchObject({ declared: 0 });
-    expect(runWithLimit(20, [[90, crash]])).toMatchObject({ declared: 0 });
-  });
 });

@@ -3,9 +3,10 @@
  * answered, but never why another node did not.
  */
 
-import { defineProtocol, type NodeId } from '#/sim';
+import { defineProtocol, type NodeId, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
-import { formatSilentPeers, formatVerdictCounts, heartbeatSummarizer, verdictSummarizer } from './summary';
+import { getNodeDisk, getRoleNodes, getRoleStates } from '../selectors';
+import { answerSpec, verdictSpec } from './spec';
 import type {
   DetectorContext,
   DetectorDisk,
@@ -16,14 +17,15 @@ import type {
   Peer,
 } from './types';
 
-const INITIAL_PEER: Peer = { unanswered: 0, silentUs: 0, question: 0 };
+const INITIAL_PEER: Peer = { unanswered: 0, silentUs: 0, question: 0, isDead: false };
 
 function sendQuestions(ctx: DetectorContext, state: MonitorState): void {
+  ctx.record({ kind: 'effect', name: 'asked' });
   for (const peer of ctx.nodes('responder')) {
     const previous = state.peers[peer] ?? INITIAL_PEER;
     const question = previous.question + 1;
     state.peers[peer] = { ...previous, unanswered: previous.unanswered + 1, question };
-    ctx.send(peer, 'question', question);
+    ctx.send(peer, 'question', state.idOffset + question);
     ctx.after(`wait for ${peer}`, ctx.params.timeoutUs, peer);
   }
   if (ctx.params.repeats) ctx.after('heartbeat', ctx.params.intervalUs);
@@ -33,11 +35,11 @@ function handleTimeout(ctx: DetectorContext, state: MonitorState, peer: NodeId):
   const previous = state.peers[peer] ?? INITIAL_PEER;
   const timeoutUs = ctx.params.timeoutUs;
   const silentUs = timeoutUs + (previous.unanswered - 1) * ctx.params.intervalUs;
+  ctx.record({ kind: 'effect', name: 'timed out', value: peer });
   if (previous.silentUs === 0) ctx.note(`${ctx.self} has heard nothing from ${peer} in time.`);
   const isDead = ctx.params.limit > 0 && previous.unanswered >= ctx.params.limit;
-  const isNewlyDead = isDead && previous.deadSinceUs === undefined;
-  if (isNewlyDead) ctx.append('verdicts', { peer, status: 'dead', silentUs });
-  state.peers[peer] = { ...previous, silentUs, ...(isNewlyDead ? { deadSinceUs: ctx.monotonic() } : {}) };
+  if (isDead && !previous.isDead) ctx.append('verdicts', { peer, status: 'dead' });
+  state.peers[peer] = { ...previous, silentUs, isDead: isDead || previous.isDead };
 }
 
 const describeSinglePeer = ({ unanswered, silentUs }: Peer): string => {
@@ -52,7 +54,7 @@ const describePeer = (peer: string, { unanswered, silentUs, question }: Peer): s
 
 /** With more than two peers, the label has room only for the dead or silent ones. */
 function describeManyPeers(peers: readonly [string, Peer][]): string {
-  const deadPeers = peers.flatMap(([name, { deadSinceUs }]) => (deadSinceUs === undefined ? [] : [name]));
+  const deadPeers = peers.flatMap(([name, { isDead }]) => (isDead ? [name] : []));
   if (deadPeers.length > 0) return `dead: ${deadPeers.join(', ')}`;
   const silentPeers = peers.flatMap(([name, { silentUs }]) => (silentUs > 0 ? [name] : []));
   return silentPeers.length > 0 ? `no answer: ${silentPeers.join(', ')}` : 'all answer';
@@ -69,7 +71,17 @@ function describePeers(peers: readonly [string, Peer][]): string {
 const monitor: DetectorRole<MonitorState> = {
   init(ctx): MonitorState {
     ctx.after('heartbeat', ctx.params.initialDelayUs);
-    return { peers: {} };
+    return { peers: {}, idOffset: 0 };
+  },
+  onRecover(ctx, { verdicts = [] }): MonitorState {
+    ctx.after('heartbeat', ctx.params.initialDelayUs);
+    const peers: Record<string, Peer> = {};
+    if (verdicts.length > 0)
+      for (const id of ctx.nodes('responder')) {
+        const isDead = verdicts.findLast(({ peer }) => peer === id)?.status === 'dead';
+        peers[id] = { ...INITIAL_PEER, isDead };
+      }
+    return { peers, idOffset: ctx.monotonic() };
   },
   onTimer(ctx, state, timer) {
     if (timer.name === 'heartbeat') sendQuestions(ctx, state);
@@ -78,16 +90,11 @@ const monitor: DetectorRole<MonitorState> = {
   onMessage(ctx, state, message) {
     const previous = state.peers[message.from] ?? INITIAL_PEER;
     // Ignore late answers to earlier questions.
-    const { question, upUs } =
-      typeof message.body === 'number' ? { question: message.body, upUs: 0 } : message.body;
-    if (question !== previous.question) return;
+    if (message.body !== state.idOffset + previous.question) return;
+    ctx.record({ kind: 'effect', name: 'heard', value: message.from });
     if (previous.silentUs > 0) ctx.note(`${ctx.self} hears from ${message.from} again.`);
-    const { deadSinceUs, ...peerState } = previous;
-    if (deadSinceUs !== undefined) {
-      const wasAlive = upUs >= ctx.monotonic() - deadSinceUs;
-      ctx.append('verdicts', { peer: message.from, status: 'back', wasAlive });
-    }
-    state.peers[message.from] = { ...peerState, unanswered: 0, silentUs: 0 };
+    if (previous.isDead) ctx.append('verdicts', { peer: message.from, status: 'back' });
+    state.peers[message.from] = { ...INITIAL_PEER, question: previous.question };
     ctx.cancel(`wait for ${message.from}`);
   },
   describe(state: MonitorState) {
@@ -105,16 +112,10 @@ const monitor: DetectorRole<MonitorState> = {
 interface ResponderState {
   answered: number;
   pending: number;
-  /** The start time on the node's monotonic clock. Set only if the `limit` parameter is above 0. */
-  startedAtUs?: number;
 }
 
 const responder: DetectorRole<ResponderState> = {
-  init: (ctx): ResponderState => ({
-    answered: 0,
-    pending: 0,
-    ...(ctx.params.limit > 0 ? { startedAtUs: ctx.monotonic() } : {}),
-  }),
+  init: (): ResponderState => ({ answered: 0, pending: 0 }),
   onMessage(ctx, state, message) {
     if (message.kind !== 'question') return;
     state.pending++;
@@ -135,12 +136,20 @@ const responder: DetectorRole<ResponderState> = {
 function sendAnswer(ctx: DetectorContext, state: ResponderState, to: NodeId, question: number): void {
   state.pending--;
   state.answered++;
-  const { startedAtUs } = state;
-  ctx.send(
-    to,
-    'answer',
-    startedAtUs === undefined ? question : { question, upUs: ctx.monotonic() - startedAtUs },
-  );
+  ctx.send(to, 'answer', question);
+}
+
+function formatSilentPeers(view: View): string {
+  const peers = Object.entries(getRoleStates<MonitorState>(view, 'monitor')[0]?.peers ?? {});
+  const silentPeers = peers.flatMap(([name, { silentUs }]) => (silentUs > 0 ? [name] : []));
+  return silentPeers.length === 0 ? 'all answer' : `nothing from ${silentPeers.join(', ')}`;
+}
+
+/** Example: "3 declared dead, 2 back". */
+function formatVerdictCounts(view: View): string {
+  const { verdicts = [] } = getNodeDisk<DetectorDisk>(getRoleNodes(view, 'monitor')[0]);
+  const backCount = verdicts.filter(({ status }) => status === 'back').length;
+  return `${verdicts.length - backCount} declared dead, ${backCount} back`;
 }
 
 export const failureDetector: ProtocolModule = {
@@ -158,7 +167,7 @@ export const failureDetector: ProtocolModule = {
     },
   }),
   observers: { silence: formatSilentPeers, verdicts: formatVerdictCounts },
-  summarizers: { heartbeat: heartbeatSummarizer, verdicts: verdictSummarizer },
+  specs: { answers: answerSpec, verdicts: verdictSpec },
   formatMessage: ({ kind }) => (kind === 'question' ? 'are you there?' : 'yes, I’m here'),
   properties: {},
   limitations: [

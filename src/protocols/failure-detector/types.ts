@@ -1,15 +1,9 @@
 import type { Context, Role } from '#/sim';
 
-/**
- * A heartbeat reply. If the `limit` parameter is set, it includes the sender's uptime (`upUs`), from which
- * the monitor can tell that a peer it declared dead was running all along.
- */
-type Answer = { readonly question: number; readonly upUs: number };
-
+/** The body of both messages is the question's ID. */
 export interface DetectorMessages {
-  /** The body is the question's sequence number. */
   question: number;
-  answer: number | Answer;
+  answer: number;
 }
 
 export interface DetectorParams {
@@ -30,10 +24,6 @@ export interface DetectorParams {
 export interface Verdict {
   readonly peer: string;
   readonly status: 'dead' | 'back';
-  /** For `dead`: how long the peer had been silent. */
-  readonly silentUs?: number;
-  /** For `back`: whether the peer was running when it was declared dead. */
-  readonly wasAlive?: boolean;
 }
 
 export interface DetectorDisk {
@@ -48,12 +38,14 @@ export interface Peer {
   readonly unanswered: number;
   /** How long the peer had been silent at the latest timeout. */
   readonly silentUs: number;
-  /** The sequence number of the latest question. */
+  /** The number of questions sent since the monitor started. */
   readonly question: number;
-  /** When the peer was declared dead, on the monitor's monotonic clock. Removed when it answers again. */
-  readonly deadSinceUs?: number;
+  /** Whether the peer has been declared dead and has not answered since. */
+  readonly isDead: boolean;
 }
 
 export interface MonitorState {
   peers: Record<string, Peer>;
+  /** Added to a question's number to make its ID, so that IDs are not reused after a restart. */
+  readonly idOffset: number;
 }

@@ -7,8 +7,8 @@ import { defineProtocol } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { asMessage, getRoleStates } from '../selectors';
 import { type ScreenState, screen, source, tracker } from './roles';
-import { billSummarizer, getMaxDelayUs, ovenSummarizer } from './summary';
-import { DELIVERY_MODES, type UpdateDisk, type UpdateMessages, type UpdateParams } from './types';
+import { billSpec, ovenSpec } from './spec';
+import { DELIVERY_MODES, EMPTY_OVEN, type UpdateDisk, type UpdateMessages, type UpdateParams } from './types';
 
 export const liveUpdates: ProtocolModule = {
   protocol: defineProtocol<UpdateMessages, UpdateParams, UpdateDisk>({
@@ -33,7 +33,13 @@ export const liveUpdates: ProtocolModule = {
         .map((state) => `${state.messages} messages, ${state.updateCount} with news`)
         .join('; '),
   },
-  summarizers: { oven: ovenSummarizer, bill: billSummarizer },
+  specs: { oven: ovenSpec, bill: billSpec },
+  // Polls are not routine, because each one adds to the bill.
+  isRoutine(message) {
+    const { kind, body } = asMessage<UpdateMessages>(message);
+    return kind === 'picture' && body.text === EMPTY_OVEN;
+  },
+  isRoutineTimer: (name) => name === 'picture',
   formatMessage(message) {
     const { kind, body } = asMessage<UpdateMessages>(message);
     if (kind === 'question' || kind === 'take out') return null;
@@ -49,14 +55,11 @@ export const liveUpdates: ProtocolModule = {
           (state) => state.updateCount <= (state.current?.sequenceNumber ?? 0),
         ),
     },
-    'news is shown within 5 s': {
-      description: 'The screen shows everything new within 5 s.',
-      holds: (view) => getMaxDelayUs(view) <= 5_000_000,
-    },
   },
   limitations: [
     'Senders don’t slow down when the link is full, as TCP does.',
     'Open connections, processors and batteries cost nothing here.',
+    'A lost report, change or “take it out” isn’t sent again.',
   ],
   choices: { delivery: DELIVERY_MODES },
   minimums: { pollIntervalUs: 10_000 },

@@ -14,11 +14,8 @@ const [camera, tracker] = [await loadScenario('pizza-camera'), await loadScenari
 
 const getResultText = (scenario: Scenario, knobs: Variant['knobs'] = {}) =>
   getResult(scenario, module, { ...runToEnd(scenario, module, { knobs }), metrics: null })?.text;
-const getSummaryValues = (scenario: Scenario, knobs: Variant['knobs'] = {}) => {
-  const { view } = runToEnd(scenario, module, { knobs });
-  const summarizer = module.summarizers?.[scenario.summarizer ?? ''];
-  return summarizer?.summarize({ view, operations: [], load: null }).values ?? {};
-};
+const getNumbers = (scenario: Scenario, knobs: Variant['knobs'] = {}) =>
+  getResult(scenario, module, runToEnd(scenario, module, { knobs })).numbers;
 
 it.each([camera, tracker])('$name is a valid scenario', (scenario) => {
   expect(validateScenario(scenario, module)).toEqual([]);
@@ -47,9 +44,9 @@ describe('a camera over the oven', () => {
     );
   });
   it('has less delay with a shorter buffer', () => {
-    const getDelay = (buffer: number) => getSummaryValues(camera, { picture: 150, buffer }).late;
+    const getDelay = (buffer: number) => getNumbers(camera, { picture: 150, buffer }).late;
     expect([getDelay(2), getDelay(5), getDelay(50)]).toEqual([3, 6, 17]);
-    const withShortBuffer = getSummaryValues(camera, { picture: 150, buffer: 2 });
+    const withShortBuffer = getNumbers(camera, { picture: 150, buffer: 2 });
     expect(withShortBuffer).toMatchObject({ missing: 19, picture: 150, bandwidth: 125 });
   });
   it('shows a raw pizza on the tablet when it is already burnt', () => {
@@ -77,22 +74,20 @@ describe('a camera over the oven', () => {
 describe('a pizza tracker', () => {
   it('bills 57 polls that return nothing new', () => {
     expect(getResultText(tracker)).toBe('60 messages, 3 with news: $108 per million customers.');
-    expect(getSummaryValues(tracker)).toMatchObject({ messages: 60, news: 3, dollars: 108, late: 0.8 });
+    expect(getNumbers(tracker)).toMatchObject({ messages: 60, news: 3, dollars: 108, late: 0.8 });
   });
   it('is faster and cheaper with push', () => {
-    expect(getSummaryValues(tracker, { delivery: 'push' })).toMatchObject({
+    expect(getNumbers(tracker, { delivery: 'push' })).toMatchObject({
       messages: 3,
       dollars: 5.4,
       late: 0.1,
     });
-    expect(getSummaryValues(tracker, { delivery: 'both', 'poll-interval': 30, answer: 2 }).dollars).toBe(
-      5.76,
-    );
-    expect(getSummaryValues(tracker, { 'poll-interval': 5, answer: 2 })).toMatchObject({
+    expect(getNumbers(tracker, { delivery: 'both', 'poll-interval': 30, answer: 2 }).dollars).toBe(5.76);
+    expect(getNumbers(tracker, { 'poll-interval': 5, answer: 2 })).toMatchObject({
       dollars: 2.16,
       late: 4.8,
     });
-    expect(getSummaryValues(tracker, { 'poll-interval': 10 })).toMatchObject({ dollars: 10.8, late: 9.7 });
+    expect(getNumbers(tracker, { 'poll-interval': 10 })).toMatchObject({ dollars: 10.8, late: 9.7 });
   });
   const dropThirdMessage = (kind: string, from: string, to: string, knobs: Variant['knobs']) => {
     const message = { from: nodeId(from), to: nodeId(to), kind, nth: 3 };
@@ -100,8 +95,8 @@ describe('a pizza tracker', () => {
       { when: { type: 'sent', kind, message: 3 }, command: { verb: 'drop', message } },
     ];
     const run = runToEnd(tracker, module, { knobs, script });
-    const isOnTime = module.properties['news is shown within 5 s']?.holds(run.view, run.operations);
-    return { text: getResult(tracker, module, { ...run, metrics: null })?.text, isOnTime };
+    const { text, status } = getResult(tracker, module, run);
+    return { text, isOnTime: status === 'ok' };
   };
   it('bills a lost message', () => {
     const { text } = dropThirdMessage('change', 'tracker', 'phone', {

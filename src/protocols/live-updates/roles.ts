@@ -4,7 +4,7 @@
  */
 
 import type { Message, NodeId } from '#/sim';
-import type { Update, UpdateContext, UpdateMessages, UpdateRole } from './types';
+import { EMPTY_OVEN, type Update, type UpdateContext, type UpdateMessages, type UpdateRole } from './types';
 
 export interface ScreenState {
   current: Update | null;
@@ -13,16 +13,13 @@ export interface ScreenState {
   updateCount: number;
   /** The longest delay from an update's creation to its display. */
   maxDelayUs: number;
-  /** The time from the pizza being done until the screen showed it, or null until then. */
-  doneSeenDelayUs: number | null;
 }
 
 /** Tells the source to take the pizza out of the oven, on the first picture that shows it done. */
-function checkOven(ctx: UpdateContext, state: ScreenState, { at }: Update): void {
+function checkOven(ctx: UpdateContext, { at }: Update): void {
   const doneAtUs = ctx.params.doneAtUs;
-  if (doneAtUs === 0 || at < doneAtUs || state.doneSeenDelayUs !== null) return;
-  state.doneSeenDelayUs = ctx.monotonic() - doneAtUs;
-  ctx.persist('seen', state.doneSeenDelayUs);
+  if (doneAtUs === 0 || at < doneAtUs || ctx.durable('seen') !== undefined) return;
+  ctx.persist('seen', ctx.monotonic() - doneAtUs);
   for (const oven of ctx.nodes('source')) ctx.send(oven, 'take out', null, 0);
 }
 
@@ -37,7 +34,9 @@ function handleScreenMessage(
   state.current = { sequenceNumber: update.sequenceNumber, at: update.at, text: update.text };
   state.updateCount++;
   state.maxDelayUs = Math.max(state.maxDelayUs, ctx.monotonic() - update.at);
-  checkOven(ctx, state, update);
+  if (update.text === EMPTY_OVEN) return;
+  ctx.record({ kind: 'effect', name: 'shown', value: update.sequenceNumber });
+  checkOven(ctx, update);
 }
 
 /** Shows the newest update it has received by polling, by push, or both. */
@@ -45,7 +44,7 @@ export const screen: UpdateRole<ScreenState> = {
   init(ctx): ScreenState {
     const shouldPoll = ctx.nodes('tracker').length > 0 && ctx.params.delivery !== 'push';
     if (shouldPoll) ctx.after('next poll', ctx.params.pollIntervalUs);
-    return { current: null, messages: 0, updateCount: 0, maxDelayUs: 0, doneSeenDelayUs: null };
+    return { current: null, messages: 0, updateCount: 0, maxDelayUs: 0 };
   },
   onTimer(ctx) {
     const tracker = ctx.nodes('tracker')[0];
@@ -67,12 +66,10 @@ export const screen: UpdateRole<ScreenState> = {
   },
 };
 
-export interface SourceState {
+interface SourceState {
   sent: number;
-  /** When the latest update was sent, on the source's monotonic clock. */
-  lastSentAtUs: number;
+  sequenceNumber: number;
   lastText: string | null;
-  isPizzaOut: boolean;
 }
 
 function sendUpdate(
@@ -85,35 +82,44 @@ function sendUpdate(
   const to = ctx.nodes('tracker')[0] ?? ctx.nodes('screen')[0];
   if (to === undefined) return;
   state.lastText = text;
-  state.lastSentAtUs = ctx.monotonic();
-  ctx.send(to, kind, { sequenceNumber: ++state.sent, at: state.lastSentAtUs, text }, bytes);
+  state.sent++;
+  ctx.send(to, kind, { sequenceNumber: ++state.sequenceNumber, at: ctx.monotonic(), text }, bytes);
 }
 
 /** Returns what the camera sees, or null if there is no oven. */
-function describeOven(ctx: UpdateContext, { isPizzaOut }: SourceState): string | null {
+function describeOven(ctx: UpdateContext): string | null {
   const { doneAtUs, burntAtUs } = ctx.params;
   if (doneAtUs === 0) return null;
-  if (isPizzaOut) return 'oven empty';
+  if (ctx.durable('taken out')) return EMPTY_OVEN;
   const now = ctx.monotonic();
   return now < doneAtUs ? 'pizza raw' : now < burntAtUs ? 'pizza done' : 'pizza burnt';
 }
 
+function startSource(ctx: UpdateContext, sequenceNumber: number): SourceState {
+  const intervalUs = ctx.params.pictureIntervalUs;
+  if (intervalUs > 0) ctx.after('picture', intervalUs);
+  return { sent: 0, sequenceNumber, lastText: null };
+}
+
 /** A camera that sends pictures periodically, or a courier who reports events. */
 export const source: UpdateRole<SourceState> = {
-  init(ctx): SourceState {
-    const intervalUs = ctx.params.pictureIntervalUs;
-    if (intervalUs > 0) ctx.after('picture', intervalUs);
-    return { sent: 0, lastSentAtUs: 0, lastText: null, isPizzaOut: false };
-  },
+  init: (ctx) => startSource(ctx, 0),
+  // Receivers ignore old sequence numbers. Taking the next one from the clock saves a disk write per update.
+  onRecover: (ctx) => startSource(ctx, ctx.monotonic()),
   onTimer(ctx, state) {
-    sendUpdate(ctx, state, 'picture', describeOven(ctx, state), ctx.params.pictureBytes);
+    const text = describeOven(ctx);
+    // Keeps playback going while the pizza is in the oven, even if no picture arrives.
+    if (text !== EMPTY_OVEN) ctx.record({ kind: 'effect', name: 'picture taken' });
+    sendUpdate(ctx, state, 'picture', text, ctx.params.pictureBytes);
     ctx.after('picture', ctx.params.pictureIntervalUs);
   },
   /** The only message to a source is `take out`. */
-  onMessage(_, state) {
-    state.isPizzaOut = true;
+  onMessage(ctx) {
+    ctx.persist('taken out', true);
   },
   onInvoke(ctx, state, op) {
+    const report = { op: op.id, sequenceNumber: state.sequenceNumber + 1 };
+    ctx.record({ kind: 'effect', name: 'reported', value: report });
     sendUpdate(ctx, state, 'report', String(op.value ?? 'news'), 500);
     ctx.complete(op.id, 'ok', { as: 'value', value: null });
   },
@@ -123,12 +129,10 @@ export const source: UpdateRole<SourceState> = {
   }),
 };
 
-export interface TrackerState {
-  latest: Update | null;
+interface TrackerState {
   /** The sequence number of the newest update sent. */
   lastSentNumber: number;
-  /** Billed traffic, including messages that are lost. */
-  sentMessages: number;
+  /** Traffic since the last start, including messages that are lost. */
   sentBytes: number;
 }
 
@@ -139,8 +143,8 @@ function sendLatest(
   kind: 'answer' | 'change',
   bytes: number,
 ): void {
-  const { sequenceNumber, at, text } = state.latest ?? { sequenceNumber: 0, at: 0, text: null };
-  state.sentMessages++;
+  const { sequenceNumber, at, text } = ctx.durable('latest') ?? { sequenceNumber: 0, at: 0, text: null };
+  ctx.record({ kind: 'effect', name: 'billed', value: bytes });
   state.sentBytes += bytes;
   ctx.send(to, kind, { sequenceNumber, at, text, isNew: sequenceNumber > state.lastSentNumber }, bytes);
   state.lastSentNumber = Math.max(state.lastSentNumber, sequenceNumber);
@@ -148,20 +152,20 @@ function sendLatest(
 
 /** Stores the latest update, answers polls and pushes changes. */
 export const tracker: UpdateRole<TrackerState> = {
-  init: (): TrackerState => ({ latest: null, lastSentNumber: 0, sentMessages: 0, sentBytes: 0 }),
+  init: (): TrackerState => ({ lastSentNumber: 0, sentBytes: 0 }),
   onMessage(ctx, state, message) {
     if (message.kind === 'question') {
       return sendLatest(ctx, state, message.from, 'answer', ctx.params.answerBytes);
     }
     const update = message.body;
-    if (update === null || update.sequenceNumber <= (state.latest?.sequenceNumber ?? 0)) return;
-    state.latest = update;
+    if (update === null || update.sequenceNumber <= (ctx.durable('latest')?.sequenceNumber ?? 0)) return;
+    ctx.persist('latest', update);
     if (ctx.params.delivery === 'poll') return;
     for (const screen of ctx.nodes('screen')) {
       sendLatest(ctx, state, screen, 'change', ctx.params.changeBytes);
     }
   },
-  describe: ({ latest, sentBytes }: TrackerState) => ({
+  describe: ({ sentBytes }, { latest }) => ({
     label: sentBytes < 1e6 ? `${sentBytes / 1000} kB sent` : `${(sentBytes / 1e6).toFixed(1)} MB sent`,
     facts: [{ name: 'latest', value: latest?.text ?? 'nothing yet' }],
   }),

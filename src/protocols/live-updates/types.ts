@@ -1,13 +1,16 @@
 import type { Context, Role } from '#/sim';
 
 export interface Update {
-  /** The sequence number, from 1. */
+  /** Increases with every update, from 1. It jumps when the source restarts. */
   readonly sequenceNumber: number;
   /** When the update was created, on the source's clock. */
   readonly at: number;
   /** A short caption for the event or picture, or null if it has none. */
   readonly text: string | null;
 }
+
+/** The caption of a picture after the pizza was taken out. */
+export const EMPTY_OVEN = 'oven empty';
 
 export interface UpdateMessages {
   picture: Update;
@@ -39,6 +42,9 @@ export interface UpdateParams {
 export interface UpdateDisk {
   /** The time from the pizza being done until the screen showed it, in microseconds. */
   seen: number;
+  'taken out': boolean;
+  /** The tracker's newest update. */
+  latest: Update;
 }
 
 export type UpdateContext = Context<UpdateMessages, UpdateParams, UpdateDisk>;

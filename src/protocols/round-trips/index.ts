@@ -11,7 +11,7 @@ import {
   REQUEST_STRATEGIES,
   server,
 } from './roles';
-import { loadTimeSummarizer } from './summary';
+import { menuSpec } from './spec';
 
 export const roundTrips: ProtocolModule = {
   protocol: defineProtocol<MenuMessages, MenuParams>({
@@ -27,7 +27,7 @@ export const roundTrips: ProtocolModule = {
         .map(({ dishes, requests }) => `${dishes.length} dishes, ${requests} requests`)
         .join('; '),
   },
-  summarizers: { loaded: loadTimeSummarizer },
+  specs: { menu: menuSpec },
   formatMessage(message) {
     const { kind, body } = asMessage<MenuMessages>(message);
     const { from, count } = body;
@@ -47,6 +47,7 @@ export const roundTrips: ProtocolModule = {
     'There is no connection to be set up, which costs further round trips.',
     'Signals take the shortest way, at 200,000 km per second. Real cables make detours.',
     'The phone never asks again: if a message is lost, the menu stays incomplete.',
+    'A phone that crashes forgets the menu, and doesn’t open it again.',
   ],
   choices: { strategy: REQUEST_STRATEGIES },
   minimums: { dishes: 1 },

@@ -27,6 +27,9 @@ export interface PhoneState {
   requests: number;
 }
 
+/** Recorded whenever an answer adds dishes to the menu. */
+export type MenuProgress = { readonly op: string; readonly dishes: number; readonly trips: number };
+
 /** Dishes are numbered from 1. */
 type DishRange = { readonly from: number; readonly count: number };
 
@@ -54,6 +57,10 @@ export const phone: MenuRole<PhoneState> = {
     // A duplicate answer must not trigger another request.
     if (state.op === null || state.dishes.includes(from)) return;
     for (let dish = from; dish < from + count; dish++) state.dishes.push(dish);
+    // Parallel requests count as one round trip.
+    const trips = ctx.params.strategy === 'parallel' ? 1 : state.requests;
+    const progress: MenuProgress = { op: state.op, dishes: state.dishes.length, trips };
+    ctx.record({ kind: 'effect', name: 'dishes shown', value: progress });
     const dishCount = ctx.params.dishes;
     if (state.dishes.length >= dishCount)
       ctx.complete(state.op, 'ok', { as: 'value', value: state.dishes.length });

@@ -48,6 +48,7 @@ export default {
     timedFault('cable', 3 * second, 4 * second, cut(linksToC)),
   ],
   stop: { atUs: 12 * second },
+  faultDefaults: { atUs: 2 * second, downtimeUs: 3 * second, delayUs: 500 * ms },
   playbackUsPerSecond: 1_200_000,
   // Don't skip idle time, because the scenario is about how long detection takes.
   compressIdleTime: false,
@@ -91,5 +92,5 @@ export default {
     crashed: { label: 'A crashes', when: { type: 'crashed', node: 'A' } },
     verdict: { label: 'A is declared dead', when: { type: 'persisted', key: 'verdicts', contains: 'A' } },
   },
-  summarizer: 'verdicts',
+  spec: 'verdicts',
 } as const;

@@ -31,6 +31,7 @@ export default {
   links: [link('A', 'B', constantLatency(75 * ms))],
   params: { initialDelayUs: 0, repeats: false, workUs: 10_000 },
   stop: { atUs: 400 * ms },
+  faultDefaults: { atUs: 40 * ms, downtimeUs: 100 * ms, delayUs: 100 * ms },
   // Set explicitly, because the home page reads this scenario without the schema's defaults.
   playbackUsPerSecond: 100_000,
   knobs: [
@@ -48,10 +49,6 @@ export default {
     { id: 'fast', label: 'Make B fast', command: { verb: 'slow', node: 'B', factor: 1 } },
   ],
   primaryActions: ['cut', 'crash', 'slow'],
-  results: {
-    answered: '{peers} answered, so {monitor} knows it’s running.',
-    silence: '{monitor} hears nothing. Is {peers} down?',
-  },
   moments: { requested: { label: 'A asks', when: { type: 'sent', kind: 'question' } } },
   // Starts with the ping in flight, so that any fault affects it.
   opening: { atUs: 40 * ms },

@@ -22,6 +22,7 @@ export default {
   links: [link('camera', 'tablet', { latency: { profile: 'constant', us: 20 * ms }, fifo: true })],
   params: { pictureIntervalUs: 1_000_000, doneAtUs: 80_000_000, burntAtUs: 90_000_000 },
   stop: { atUs: 120 * second },
+  faultDefaults: { atUs: 70 * second, downtimeUs: 10 * second, delayUs: 2 * second },
   compressIdleTime: false,
   knobs: [
     slider('picture', 'Picture', param('pictureBytes'), range(50, 300, 5, 'kB'), { default: 120 }),
@@ -41,5 +42,5 @@ export default {
   actions: [{ id: 'sharper', label: 'Sharper pictures', setKnobs: { picture: 150 } }],
   primaryActions: ['sharper'],
   moments: { seen: { label: 'Sam sees that the pizza is done', when: { type: 'persisted', key: 'seen' } } },
-  summarizer: 'oven',
+  spec: 'oven',
 } as const;

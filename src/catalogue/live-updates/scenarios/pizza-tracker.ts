@@ -1,6 +1,6 @@
 /** The cost of polling versus pushing: a phone tracks the location of a pizza delivery. */
 
-import { choice, constantLatency, link, ms, param, range, slider } from '#/course/author';
+import { choice, constantLatency, link, ms, param, range, second, slider } from '#/course/author';
 import { liveUpdates } from '../defaults';
 
 const createReport = (at: number, status: string) =>
@@ -28,6 +28,7 @@ export default {
     createReport(50_400_000, 'at the door'),
   ],
   stop: { atUs: 60500 * ms },
+  faultDefaults: { atUs: 25 * second, downtimeUs: 5 * second, delayUs: 2 * second },
   compressIdleTime: false,
   knobs: [
     slider('poll-interval', 'Ask every', param('pollIntervalUs'), range(1, 30, 1, 's'), { default: 1 }),
@@ -50,5 +51,5 @@ export default {
     report: { short: 'REP', shape: 'diamond', label: 'report' },
   },
   moments: { news: { label: 'the courier reports', when: { type: 'sent', kind: 'report' } } },
-  summarizer: 'bill',
+  spec: 'bill',
 } as const;

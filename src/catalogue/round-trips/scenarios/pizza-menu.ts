@@ -3,7 +3,7 @@
  * parallel or batched requests.
  */
 
-import { bothWays, choice, constantLatency, link, param, range, second, slider } from '#/course/author';
+import { bothWays, choice, constantLatency, link, ms, param, range, second, slider } from '#/course/author';
 import { cities } from '#/protocols/round-trips/cities';
 import { roundTrips } from '../defaults';
 
@@ -23,6 +23,7 @@ export default {
   links: [link('phone', 'server', constantLatency(50))],
   workload: [{ at: 1, node: 'phone', op: { f: 'open the menu' } }],
   stop: { atUs: 30 * second },
+  faultDefaults: { atUs: 20 * ms, downtimeUs: 100 * ms, delayUs: 100 * ms },
   compressIdleTime: false,
   knobs: [
     slider(

@@ -1,0 +1,87 @@
+import heartbeats from '#/catalogue/failure-detector/scenarios/heartbeats';
+import home from '#/catalogue/failure-detector/scenarios/home';
+import { message } from '#/course/author';
+import { testSpecCases } from '../spec-cases.fixture';
+
+const SILENCE = 'degraded: A hears nothing. Is B down?';
+const answer = message('B', 'A', 'answer');
+
+await testSpecCases(home, [
+  ['reports an answer', {}, [], 'ok: B answered, so A knows it’s running.'],
+  ['reports a cut link as silence', {}, [[40, 'partition', 'B']], SILENCE],
+  ['reports a crash as silence', {}, [[40, 'crash', 'B']], SILENCE],
+  ['reports a slow server as silence', {}, [[40, { verb: 'slow', node: 'B', factor: 100 }]], SILENCE],
+  ['reports a late answer', { timeout: 50 }, [], 'degraded: B answered after A had stopped waiting.'],
+  ['doesn’t call a crashed server running', {}, [[100, 'crash', 'B']], 'ok: B answered in time. B is down.'],
+  [
+    'ignores an answer from before the monitor’s restart',
+    {},
+    [
+      [90, { verb: 'delay', message: answer, byUs: 100_000 }],
+      [90, 'crash', 'B'],
+      [90, 'wipe', 'A'],
+    ],
+    SILENCE,
+  ],
+]);
+
+const onlyCrash = { frozen: 0, unplugged: 0 };
+const noFaults = { ...onlyCrash, down: 0 };
+
+await testSpecCases(heartbeats, [
+  ['counts false alarms', {}, [], 'degraded: 3 servers were declared dead. 2 of them were alive.'],
+  [
+    'finds only the crash with a high limit',
+    { limit: 10 },
+    [],
+    'ok: Right: A was declared dead after 4.9 s of silence.',
+  ],
+  [
+    'keeps a verdict right after the server restarts',
+    { ...onlyCrash, down: 4 },
+    [],
+    'ok: Right: A was declared dead after 1.9 s',
+  ],
+  [
+    'keeps a verdict wrong after the server crashes',
+    noFaults,
+    [
+      [1000, 'partition', 'B'],
+      [9000, 'crash', 'B'],
+    ],
+    'degraded: B was declared dead while it was alive.',
+  ],
+  [
+    'keeps false alarms that the monitor’s disk lost',
+    {},
+    [[11_000, 'wipe', 'monitor']],
+    'degraded: 3 servers were declared dead. 2 of them were alive.',
+  ],
+  [
+    'reports a crash that is not noticed',
+    onlyCrash,
+    [[11_000, 'crash', 'C']],
+    'degraded: The monitor hasn’t noticed that C crashed.',
+  ],
+  [
+    'reports a monitor that stays down',
+    noFaults,
+    [[2000, 'crash', 'monitor']],
+    'degraded: The monitor has stopped asking the servers.',
+  ],
+  [
+    'reports the monitor’s downtime',
+    noFaults,
+    [[2000, 'restart', 'monitor']],
+    'degraded: The monitor asked no server for 3.5 s.',
+  ],
+  [
+    'doesn’t repeat a verdict after a monitor restart',
+    onlyCrash,
+    [
+      [6000, 'crash', 'monitor'],
+      [6000, { verb: 'restart', node: 'monitor' }],
+    ],
+    'ok: Right: A was declared dead after 1.9 s',
+  ],
+]);

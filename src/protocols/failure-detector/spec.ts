@@ -1,0 +1,162 @@
+/** The specs of the failure detector. They compare what the monitor concluded with what really happened. */
+
+import { getRoleNodes, getRunParams } from '../selectors';
+import { defineSpec, formatCount, formatDuration, formatList, getEffects, type RunSnapshot } from '../spec';
+import type { DetectorParams, Verdict } from './types';
+
+const formatSubject = (names: readonly string[]): string =>
+  `${formatList(names)} ${names.length === 1 ? 'was' : 'were'}`;
+
+function measureAnswers(run: RunSnapshot) {
+  const { view, effects, outages, getName } = run;
+  const peers = getRoleNodes(view, 'responder').map(({ id }) => {
+    const results = effects.filter(({ value }) => value === id);
+    return {
+      name: getName(id),
+      latest: results.at(-1)?.name,
+      hasTimedOut: results.some(({ name }) => name === 'timed out'),
+    };
+  });
+  const getNames = (matches: (peer: (typeof peers)[number]) => boolean) =>
+    peers.filter(matches).map(({ name }) => name);
+  return {
+    monitor: getName(getRoleNodes(view, 'monitor')[0]?.id ?? ''),
+    hasAsked: getEffects(run, 'asked').length > 0,
+    pending: getNames(({ latest }) => latest === undefined),
+    silent: getNames(({ latest }) => latest === 'timed out'),
+    answered: getNames(({ latest }) => latest === 'heard'),
+    timedOut: getNames(({ hasTimedOut }) => hasTimedOut),
+    isAnswerCurrent: outages.length === 0 && view.nodes.every(({ status }) => status === 'running'),
+  };
+}
+
+type AnswerFacts = ReturnType<typeof measureAnswers>;
+
+function describeTimeout({ monitor, silent, timedOut }: AnswerFacts): string | null {
+  if (silent.length > 0)
+    return `${monitor} hears nothing. ${silent.length === 1 ? 'Is' : 'Are'} ${formatList(silent)} down?`;
+  return timedOut.length > 0
+    ? `${formatList(timedOut)} answered after ${monitor} had stopped waiting.`
+    : null;
+}
+
+const describeAnswers = ({ monitor, answered, isAnswerCurrent }: AnswerFacts): string =>
+  isAnswerCurrent && answered.length === 1
+    ? `${answered[0]} answered, so ${monitor} knows it’s running.`
+    : `${formatList(answered)} answered in time.`;
+
+/** For a monitor that only asks, and declares no server dead. */
+export const answerSpec = defineSpec({
+  requests: { noun: ['question', 'questions'] },
+  measure: measureAnswers,
+  safety: {},
+  liveness: {
+    'every server answers in time': {
+      isExercised: ({ answered }) => answered.length > 0,
+      findViolation(facts) {
+        const { monitor, hasAsked, pending } = facts;
+        if (!hasAsked) return `${monitor} never asked.`;
+        if (pending.length === 0) return describeTimeout(facts);
+        return `${monitor} asked ${formatList(pending)}, but got no answer.`;
+      },
+    },
+  },
+  describeProgress(facts) {
+    const { monitor, hasAsked, pending } = facts;
+    if (!hasAsked) return 'Nothing has been asked yet.';
+    if (pending.length > 0) return `${monitor} has asked ${formatList(pending)}, and has no answer yet.`;
+    return describeTimeout(facts) ?? describeAnswers(facts);
+  },
+  describeSuccess: describeAnswers,
+});
+
+function measureVerdicts(run: RunSnapshot) {
+  const { view, outages, getName } = run;
+  const { intervalUs, initialDelayUs } = getRunParams<DetectorParams>(view);
+  const answers = getEffects<string>(run, 'heard');
+  const verdicts = getEffects<Verdict>(run, 'verdicts');
+  const alarms = verdicts
+    .filter(({ value }) => value.status === 'dead')
+    .map(({ at, value: { peer } }) => {
+      const lastAnswer = answers.findLast((answer) => answer.value === peer && answer.at < at);
+      return {
+        name: getName(peer),
+        isCorrect: outages.some(({ node, from, to }) => node === peer && from < at && at <= (to ?? at)),
+        // A silence starts when the next answer is due.
+        silentUs: Math.max(0, at - (lastAnswer ? lastAnswer.at + intervalUs : initialDelayUs)),
+      };
+    });
+  const correctAlarms = alarms.filter(({ isCorrect }) => isCorrect);
+  const names = [...new Set(alarms.map(({ name }) => name))].sort();
+  const isDeclaredDead = (id: string) =>
+    verdicts.findLast(({ value }) => value.peer === id)?.value.status === 'dead';
+  const askedAtUs = [0, ...getEffects(run, 'asked').map(({ at }) => at), view.at];
+  const longestGapUs = Math.max(...askedAtUs.map((at, i) => at - (askedAtUs[i - 1] ?? 0)));
+  return {
+    /** The number of times that a server was declared dead. */
+    declared: alarms.length,
+    /** The number of distinct servers that were declared dead. */
+    servers: names.length,
+    /** The number of times that a crashed server was declared dead. */
+    dead: correctAlarms.length,
+    falseAlarms: alarms.length - correctAlarms.length,
+    /** Seconds of silence before the first correct verdict, or 0. */
+    detectionSeconds: Math.round((correctAlarms[0]?.silentUs ?? 0) / 100_000) / 10,
+    names,
+    unnoticed: getRoleNodes(view, 'responder')
+      .filter(({ id, status }) => status === 'crashed' && !isDeclaredDead(id))
+      .map(({ id }) => getName(id)),
+    hasAsked: askedAtUs.length > 2,
+    isMonitorRunning: getRoleNodes(view, 'monitor').every(({ status }) => status === 'running'),
+    gap: longestGapUs >= 2 * intervalUs ? formatDuration(longestGapUs) : null,
+  };
+}
+
+type VerdictFacts = ReturnType<typeof measureVerdicts>;
+
+function describeFalseAlarms({ declared, servers, dead, falseAlarms, names }: VerdictFacts): string | null {
+  if (falseAlarms === 0) return null;
+  const subject = `${formatSubject(names)} declared dead`;
+  if (declared > servers) return `${subject} ${declared} times: ${formatCount(falseAlarms, 'false alarm')}.`;
+  if (dead === 0) return `${subject} while ${servers === 1 ? 'it was' : 'they were'} alive.`;
+  return `${servers} servers were declared dead. ${formatCount(falseAlarms, 'of them was', 'of them were')} alive.`;
+}
+
+const describeUnnoticedCrashes = ({ unnoticed }: VerdictFacts): string | null =>
+  unnoticed.length > 0 ? `The monitor hasn’t noticed that ${formatList(unnoticed)} crashed.` : null;
+
+function describeCorrectVerdicts({ declared, names, detectionSeconds }: VerdictFacts): string {
+  if (declared === 0) return 'No server has been declared dead.';
+  return declared === 1
+    ? `Right: ${names[0]} was declared dead after ${detectionSeconds} s of silence.`
+    : `Right: ${formatSubject(names)} declared dead, and had crashed.`;
+}
+
+/** Accuracy and completeness, as in Chandra and Toueg. The monitor itself cannot know whether they hold. */
+export const verdictSpec = defineSpec({
+  // Heartbeats go on until the time limit.
+  requests: { noun: ['question', 'questions'], getDeadlineUs: ({ timeoutUs }) => Number(timeoutUs) },
+  measure: measureVerdicts,
+  safety: {},
+  liveness: {
+    'only crashed servers are declared dead': {
+      findViolation: describeFalseAlarms,
+      isExercised: ({ hasAsked }) => hasAsked,
+    },
+    'every crashed server is declared dead': {
+      findViolation: describeUnnoticedCrashes,
+      isExercised: ({ dead }) => dead > 0,
+    },
+    'the monitor keeps asking': {
+      findViolation({ hasAsked, isMonitorRunning, gap }) {
+        if (!isMonitorRunning)
+          return `The monitor ${hasAsked ? 'has stopped asking' : 'never asked'} the servers.`;
+        return gap && `The monitor asked no server for ${gap}.`;
+      },
+      isExercised: ({ hasAsked }) => hasAsked,
+    },
+  },
+  describeProgress: (facts) =>
+    describeFalseAlarms(facts) ?? describeUnnoticedCrashes(facts) ?? describeCorrectVerdicts(facts),
+  describeSuccess: describeCorrectVerdicts,
+});

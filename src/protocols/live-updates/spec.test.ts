@@ -1,0 +1,77 @@
+import pizzaCamera from '#/catalogue/live-updates/scenarios/pizza-camera';
+import pizzaTracker from '#/catalogue/live-updates/scenarios/pizza-tracker';
+import { cut } from '#/course/author';
+import { testSpecCases } from '../spec-cases.fixture';
+
+const SAVED = 'ok: Sam saw the finished pizza 1 s late. It’s good.';
+const UNSEEN = 'degraded: The pizza burnt before Sam saw that it was done.';
+
+await testSpecCases(pizzaCamera, [
+  ['gives a short delay in milliseconds', { link: 500 }, [], 'ok: Sam saw the finished pizza 260 ms late.'],
+  ['shows the pictures of a restarted camera', {}, [[60_000, 'restart', 'camera']], SAVED],
+  ['keeps the pizza out after a camera restart', {}, [[85_000, 'restart', 'camera']], SAVED],
+  ['keeps Sam’s first sighting after a tablet restart', {}, [[85_000, 'wipe', 'tablet']], SAVED],
+  ['burns the pizza although no event is left', {}, [[10_000, 'crash', 'camera']], UNSEEN],
+  [
+    'burns the pizza if its picture is still queued',
+    { picture: 300, link: 50 },
+    [],
+    `${UNSEEN} Stopped at 120 s`,
+  ],
+  [
+    'burns the pizza if “take it out” is lost',
+    {},
+    [[0, cut([{ from: 'tablet', to: 'camera' }])]],
+    'degraded: Sam said “take it out” in time, but the pizza still burnt.',
+  ],
+]);
+
+const push = { delivery: 'push' };
+
+await testSpecCases(pizzaTracker, [
+  [
+    'accepts the reports of a restarted courier',
+    push,
+    [[40_000, 'wipe', 'courier']],
+    'ok: 3 messages, 3 with news: $5.40',
+  ],
+  [
+    'keeps the bill after a tracker restart',
+    {},
+    [[20_000, 'wipe', 'tracker']],
+    'ok: 60 messages, 3 with news: $108',
+  ],
+  [
+    'keeps a report across a tracker restart',
+    { 'poll-interval': 15 },
+    [[36_000, 'restart', 'tracker']],
+    'degraded: Nora knew 9.8 s late.',
+  ],
+  [
+    'counts news once after a phone restart',
+    {},
+    [[20_000, 'restart', 'phone']],
+    'ok: 55 messages, 3 with news',
+  ],
+  [
+    'reports a push that the phone missed',
+    push,
+    [[33_000, 'restart', 'phone']],
+    'degraded: Nora missed 1 report. Bill: $5.40',
+  ],
+  [
+    'counts a report’s wait for its courier',
+    push,
+    [
+      [40_000, { verb: 'pause', node: 'courier' }],
+      [58_000, { verb: 'resume', node: 'courier' }],
+    ],
+    'degraded: Nora knew 7.7 s late.',
+  ],
+  [
+    'reports a courier who stays down',
+    {},
+    [[40_000, 'crash', 'courier']],
+    'degraded: The courier couldn’t report “at the door”.',
+  ],
+]);

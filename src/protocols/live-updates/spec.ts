@@ -1,0 +1,140 @@
+/** The specs of the oven camera and the delivery tracker. In both, updates must reach the screen in time. */
+
+import { getRoleStates, getRunParams } from '../selectors';
+import { defineSpec, formatCount, formatDuration, getEffects, type RunSnapshot } from '../spec';
+import type { ScreenState } from './roles';
+import type { UpdateParams } from './types';
+
+const toSeconds = (us: number): number => Math.round(us / 1_000_000);
+
+function measureOven(run: RunSnapshot) {
+  const { view } = run;
+  const { doneAtUs, burntAtUs, pictureBytes } = getRunParams<UpdateParams>(view);
+  const seenAtUs = getEffects(run, 'seen')[0]?.at;
+  const takenOutAtUs = getEffects(run, 'taken out')[0]?.at;
+  // A run without events ends early, but the pizza goes on baking.
+  const nowUs = run.hasEnded ? Math.max(view.at, burntAtUs) : view.at;
+  const lateUs = Math.max(0, (seenAtUs ?? nowUs) - doneAtUs);
+  const late = toSeconds(lateUs);
+  const shown = getRoleStates<ScreenState>(view, 'screen')[0]?.current;
+  return {
+    late,
+    missing: view.ledger.dropped,
+    picture: pictureBytes / 1000,
+    bandwidth: (view.links[0]?.rules.bandwidth?.bytesPerSecond ?? 0) / 1000,
+    sighting:
+      seenAtUs === undefined
+        ? null
+        : `Sam saw the finished pizza ${late > 0 ? `${late} s` : formatDuration(lateUs)} late.`,
+    isSeenInTime: seenAtUs !== undefined && seenAtUs < burntAtUs,
+    isDone: nowUs >= doneAtUs,
+    isBurnt: (takenOutAtUs ?? nowUs) >= burntAtUs,
+    isTakenOut: takenOutAtUs !== undefined,
+    screen: shown && { second: Math.floor(shown.at / 1_000_000), age: toSeconds(nowUs - shown.at) },
+  };
+}
+
+type OvenFacts = ReturnType<typeof measureOven>;
+
+function describeBurntPizza({ sighting, isSeenInTime }: OvenFacts): string {
+  if (isSeenInTime) return 'Sam said “take it out” in time, but the pizza still burnt.';
+  return sighting ? `${sighting} It’s burnt.` : 'The pizza burnt before Sam saw that it was done.';
+}
+
+export const ovenSpec = defineSpec({
+  requests: { noun: ['request', 'requests'] },
+  measure: measureOven,
+  safety: {},
+  liveness: {
+    'the pizza is taken out before it burns': {
+      findViolation: (facts) => (facts.isBurnt ? describeBurntPizza(facts) : null),
+      isExercised: ({ isTakenOut }) => isTakenOut,
+    },
+  },
+  describeProgress(facts) {
+    const { sighting, screen, isDone, isBurnt, isTakenOut } = facts;
+    if (sighting && isBurnt) return describeBurntPizza(facts);
+    if (sighting) return isTakenOut ? `${sighting} It’s good.` : sighting;
+    const shown = screen ? `Sam still sees second ${screen.second}.` : 'Sam has no picture.';
+    if (isDone) return `The pizza is ${isBurnt ? 'burnt' : 'done'}. ${shown}`;
+    return screen ? `Sam sees the oven as it was ${screen.age} s ago.` : shown;
+  },
+  describeSuccess: ({ sighting }) => sighting && `${sighting} It’s good.`,
+});
+
+/** The bill is scaled to a million customers, at an assumed price per GB sent by the tracker. */
+const CUSTOMERS = 1_000_000;
+const DOLLARS_PER_GB = 0.09;
+const MAX_DELAY_US = 5_000_000;
+
+function measureBill(run: RunSnapshot) {
+  const sent = getEffects<{ op: string; sequenceNumber: number }>(run, 'reported');
+  const shown = getEffects<number>(run, 'shown');
+  const reports = run.requests.map(({ id, value, startedAt }) => {
+    const sequenceNumber = sent.find((report) => report.value.op === id)?.value.sequenceNumber;
+    // A newer report replaces an older one that the screen hasn't shown.
+    const update = shown.find((effect) => sequenceNumber !== undefined && effect.value >= sequenceNumber);
+    return {
+      text: String(value),
+      isSent: sequenceNumber !== undefined,
+      isPending: update === undefined,
+      isSkipped: update !== undefined && update.value !== sequenceNumber,
+      delayUs: (update?.at ?? run.view.at) - startedAt,
+    };
+  });
+  const sizes = getEffects<number>(run, 'billed');
+  const bytes = sizes.reduce((total, { value }) => total + value, 0);
+  const dollars = Math.round((bytes / 1e9) * CUSTOMERS * DOLLARS_PER_GB * 100) / 100;
+  return {
+    messages: sizes.length,
+    // A restarted screen shows the latest report again.
+    news: new Set(shown.map(({ value }) => value)).size,
+    dollars,
+    late: Math.round(Math.max(0, ...reports.map(({ delayUs }) => delayUs)) / 100_000) / 10,
+    bill: `$${Number.isInteger(dollars) ? dollars : dollars.toFixed(2)} per million customers`,
+    reports,
+    hasEnded: run.hasEnded,
+  };
+}
+
+type BillFacts = ReturnType<typeof measureBill>;
+
+const describeBill = ({ messages, news, bill }: BillFacts): string =>
+  `${formatCount(messages, 'message')}, ${news} with news: ${bill}.`;
+
+function describePendingReport({ reports }: BillFacts): string | null {
+  const report = reports.findLast(({ isPending }) => isPending);
+  if (!report) return null;
+  return report.isSent
+    ? `The courier says “${report.text}”. Nora doesn’t know.`
+    : `The courier couldn’t report “${report.text}”.`;
+}
+
+export const billSpec = defineSpec({
+  requests: { noun: ['report', 'reports'], getDeadlineUs: () => MAX_DELAY_US },
+  measure: measureBill,
+  safety: {},
+  liveness: {
+    'news is shown within 5 s': {
+      badge: { holds: 'Nora knows within 5 s', violated: 'Nora knows too late' },
+      coversRequests: true,
+      isExercised: ({ news }) => news > 0,
+      findViolation(facts) {
+        const { reports, hasEnded, late, bill } = facts;
+        const overdue = reports.filter(
+          ({ delayUs, isPending }) => delayUs > MAX_DELAY_US || (isPending && hasEnded),
+        );
+        if (overdue.length === 0) return null;
+        if (overdue.some(({ isPending }) => isPending)) return describePendingReport(facts);
+        const missedCount = reports.filter(({ isSkipped }) => isSkipped).length;
+        return missedCount > 0
+          ? `Nora missed ${formatCount(missedCount, 'report')}. Bill: ${bill}.`
+          : `Nora knew ${late} s late. Bill: ${bill}.`;
+      },
+    },
+  },
+  describeProgress: (facts) =>
+    describePendingReport(facts) ??
+    (facts.messages > 0 ? describeBill(facts) : 'Nora’s phone knows nothing yet.'),
+  describeSuccess: describeBill,
+});
