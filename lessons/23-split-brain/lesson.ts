@@ -141,7 +141,7 @@ export const quiz = [
   }),
   ask.adversary('careful-servers', 'Servers that check their clocks', variants.checksClockNoPause, {
     question:
-      'No server freezes, and each one looks at its clock before it books. The storage checks nothing. You are the network. Get the table booked twice.',
+      'No server freezes, and each one looks at its clock before it books. The storage checks nothing. You are the network. Get the table booked twice without a crash.',
     hints: [
       'A checks its lease, and then sends the booking. What can still go wrong?',
       'A’s booking must arrive after B has read that the table is free.',
@@ -149,7 +149,7 @@ export const quiz = [
     ],
     reason:
       'The check was right when A made it, and wrong when the booking arrived. Only the storage can check at that moment.',
-    goal: [expectBookings(2)],
+    goal: [expectBookings(2), run.has({ type: 'crashed' }, 0)],
     solution: variants.bookingLate,
     nearMisses: [variants.bookingSlightlyLate, variants.checksClockPaused],
   }),
@@ -157,7 +157,7 @@ export const quiz = [
 
 /** Storage checks fencing tokens only on writes, so A must resume between B's read and B's write. */
 export const challenge = ask.challenge('between-read-and-write', 'Book the table twice anyway', {
-  goal: 'This storage does check lock numbers, but only on writes. With a freeze of 5 s, it refuses A’s booking. Change how long A freezes, so that the table gets booked twice.',
+  goal: 'This storage does check lock numbers, but only on writes. With a freeze of 5 s, it refuses A’s booking. Change how long A freezes, so that the table gets booked twice without a crash.',
   hints: [
     'The storage refuses A as soon as B has written something.',
     'So A’s booking must arrive after B has read, and before B books.',
@@ -167,6 +167,7 @@ export const challenge = ask.challenge('between-read-and-write', 'Book the table
   must: {
     'the table is booked twice': run.counts('bookings', 2),
     'the storage checks lock numbers': run.has({ type: 'persisted', key: 'highest lock number' }),
+    'no node crashes': run.has({ type: 'crashed' }, 0),
   },
   solution: [variants.resumesBetweenReadAndWrite],
   nearMisses: [

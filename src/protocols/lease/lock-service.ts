@@ -46,7 +46,8 @@ export const lockService: LeaseRole<LockState> = {
   },
   onTimer: grantNext,
   describe({ holder, token }) {
-    const label = holder === null ? 'free' : `${holder} has lock ${token}`;
+    const heldLabel = holder === 'unknown' ? `lock ${token} may be held` : `${holder} has lock ${token}`;
+    const label = holder === null ? 'free' : heldLabel;
     return { label, facts: [{ name: 'last number', value: String(token) }] };
   },
 };

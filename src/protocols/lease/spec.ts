@@ -1,6 +1,6 @@
 /** The spec of the last table: it is booked once, and every guest is told whether they have it. */
 
-import { defineSpec, getEffects, hasLostDisk } from '../spec';
+import { defineSpec, getEffects } from '../spec';
 import type { Booking } from './types';
 
 export const bookingSpec = defineSpec({
@@ -12,6 +12,10 @@ export const bookingSpec = defineSpec({
     const written = getEffects<readonly Booking[]>(run, 'bookings').flatMap(({ value }) => value.slice(-1));
     const [first, second] = written.map(({ server, guest }) => `by ${run.getName(server)} for ${guest}`);
     const booking = written[0];
+    const isErased = (key: string) =>
+      getEffects(run, key).some(({ node, at }) =>
+        run.outages.some((outage) => outage.node === node && outage.isDiskLost && outage.from >= at),
+      );
     return {
       bookings: written.length,
       first,
@@ -20,7 +24,15 @@ export const bookingSpec = defineSpec({
       isGuestTold: run.requests.some(({ outcome }) => outcome === 'ok'),
       isBookingStored: run.view.nodes.some(({ durable }) => durable.bookings !== undefined),
       isSettled: run.isSettled,
-      hasLostDisk: hasLostDisk(run),
+      isGuestRefused: run.requests.some(
+        ({ outcome, value }) => outcome === 'failed' && value === booking?.guest,
+      ),
+      hasStorageLostData: isErased('bookings') || isErased('highest lock number'),
+      hasLockLostData: isErased('lock number'),
+      isWaitingForLostMessage:
+        run.isSettled &&
+        run.view.ledger.dropped > 0 &&
+        run.requests.some(({ id, outcome }) => id !== null && outcome === 'open'),
     };
   },
   safety: {
@@ -32,6 +44,10 @@ export const bookingSpec = defineSpec({
       findViolation: ({ guest, isGuestTold, isBookingStored }) =>
         isGuestTold && !isBookingStored ? `${guest} was given the table, but the booking is lost.` : null,
     },
+    'a refused guest has no booking': {
+      findViolation: ({ guest, isGuestRefused }) =>
+        isGuestRefused ? `The table was booked for ${guest}, who was refused.` : null,
+    },
   },
   liveness: {
     'somebody gets the table': {
@@ -40,11 +56,14 @@ export const bookingSpec = defineSpec({
     },
     'the guest with the table is told': {
       findViolation: ({ guest, isGuestTold }) =>
-        guest && !isGuestTold ? `The table was booked for ${guest}, who was never told.` : null,
+        guest && !isGuestTold ? `The table was booked for ${guest}, who wasn’t told.` : null,
     },
   },
   describeProgress: ({ first }) => (first ? `The table was booked ${first}.` : 'The last table is free.'),
   describeSuccess: ({ first }) => (first ? `The table is booked once: ${first}.` : null),
-  findBrokenAssumption: ({ hasLostDisk }) =>
-    hasLostDisk ? 'Fencing tokens only work if the lock service and the storage keep their disks.' : null,
+  findBrokenAssumption({ hasStorageLostData, hasLockLostData, isWaitingForLostMessage }) {
+    if (hasStorageLostData) return 'The lock only helps if the storage keeps what it has written.';
+    if (hasLockLostData) return 'A lock service without its disk gives out the same lock number again.';
+    return isWaitingForLostMessage ? 'These servers never send a lost message again.' : null;
+  },
 });

@@ -31,8 +31,8 @@ function onMessage(ctx: LeaseContext, _state: null, { kind, from, body }: Messag
   if (kind !== 'read' && kind !== 'write') return;
   const { token } = body;
   const bookings = ctx.durable(BOOKINGS_KEY) ?? [];
-  // A duplicate of an accepted write.
-  if (kind === 'write' && bookings.some((booking) => booking.token === token))
+  // A duplicate of an accepted write. Two servers can hold the same token if the lock service lost its disk.
+  if (kind === 'write' && bookings.some((booking) => booking.token === token && booking.server === from))
     return ctx.send(from, 'done', { token });
   if (shouldReject(ctx, kind, token, bookings)) return ctx.send(from, 'rejected', { token });
   if (kind === 'read') return ctx.send(from, 'table', { token, isFree: bookings.length === 0 });

@@ -1,6 +1,6 @@
 /** The spec of card payments: what was charged, compared with what the client was told. */
 
-import { defineSpec, formatTimes, getEffects, hasLostDisk } from '../spec';
+import { defineSpec, formatCount, formatTimes, getEffects } from '../spec';
 import type { Charge } from './types';
 
 export const chargeSpec = defineSpec({
@@ -20,8 +20,11 @@ export const chargeSpec = defineSpec({
       call: calls.length === 1 ? calls[0] : undefined,
       client: run.getName(view.nodes.find(({ role }) => role === 'client')?.id ?? ''),
       isSettled: run.isSettled,
+      hasClientCrashed: run.outages.some(({ node }) => node === requests[0]?.node),
       isReplyInFlight: view.messages.some(({ kind, status }) => kind !== 'charge' && status === 'in flight'),
-      hasLostDisk: hasLostDisk(run, 'server'),
+      hasLostCharge: ledger.some(({ node, at }) =>
+        run.outages.some((outage) => outage.node === node && outage.isDiskLost && outage.from >= at),
+      ),
     };
   },
   safety: {
@@ -51,6 +54,12 @@ export const chargeSpec = defineSpec({
         return `${isSettled ? 'Nothing was charged' : 'No charge so far'}. The ${client} ${told}.`;
       },
     },
+    'every payment is answered': {
+      findViolation: ({ calls, charges }) =>
+        calls.length > 1 && calls.some(({ outcome }) => outcome === 'unknown' || outcome === 'open')
+          ? `${calls.length} payments led to ${formatCount(charges, 'charge')}.`
+          : null,
+    },
   },
   describeProgress({ call, client, isReplyInFlight }) {
     if (!call || call.id === null) return null;
@@ -62,10 +71,15 @@ export const chargeSpec = defineSpec({
     if (call.charges > 0) return `The card is charged. The ${client} doesn’t know.`;
     return `The ${client} has stopped waiting. No charge so far.`;
   },
-  describeSuccess({ call, client }) {
+  describeSuccess({ call, client, hasClientCrashed }) {
+    // A client that crashes forgets its answer.
+    if (call && hasClientCrashed)
+      return call.outcome === 'ok'
+        ? `Charged once, and the ${client} got the receipt.`
+        : `Declined. Nothing was charged, and the ${client} was told.`;
     if (call?.outcome === 'ok') return `Charged once, and the ${client} has the receipt.`;
     return call ? `Declined. Nothing was charged, and the ${client} knows.` : null;
   },
-  findBrokenAssumption: ({ hasLostDisk, charges }) =>
-    hasLostDisk && charges > 0 ? 'Losing the record of a charge doesn’t undo the charge.' : null,
+  findBrokenAssumption: ({ hasLostCharge }) =>
+    hasLostCharge ? 'Losing the record of a charge doesn’t undo the charge.' : null,
 });

@@ -1,0 +1,47 @@
+import lastTable from '#/catalogue/lease/scenarios/last-table';
+import { delay, duplicate, message } from '#/course/author';
+import { testSpecCases } from '../spec-cases.fixture';
+
+const fenced = { checks: 'all tokens' };
+const read = message('A', 'storage', 'read');
+const readCopy = { ...read, copy: 1 };
+
+await testSpecCases(lastTable, [
+  ['reports a double booking', {}, [], 'violated: Booked twice: by B for Bob, by A for Nora.'],
+  ['accepts a fenced write as an answer', fenced, [], 'ok: The table is booked once: by B for Bob.'],
+  [
+    'counts a booking on a lost disk',
+    fenced,
+    [[3727, 'wipe', 'storage']],
+    'violated: Booked twice: by B for Bob, by A for Nora. Storage lost its disk. The lock only helps',
+  ],
+  [
+    'reports a lost booking',
+    fenced,
+    [[9000, 'wipe', 'storage']],
+    'violated: Bob was given the table, but the booking is lost.',
+  ],
+  [
+    'doesn’t take a reused token for a duplicate write',
+    fenced,
+    [[700, 'wipe', 'lock']],
+    'violated: Booked twice: by B for Bob, by A for Nora. Lock lost its disk. A lock service without',
+  ],
+  [
+    'reports a refused guest whose booking was written',
+    { ...fenced, freeze: 0 },
+    [
+      [511, duplicate(read)],
+      [511, delay(readCopy, 4_000_000)],
+      [726, delay(message('storage', 'A', 'done'), 9_000_000)],
+    ],
+    'violated: The table was booked for Nora, who was refused.',
+  ],
+  [
+    'counts a guest whose server crashed',
+    fenced,
+    [[550, 'restart', 'A']],
+    'degraded: 1 of 2 guests got no answer.',
+  ],
+  ['reports a table that stays free', {}, [[550, 'crash', 'storage']], 'degraded: Nobody got the table.'],
+]);

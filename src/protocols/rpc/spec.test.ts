@@ -1,0 +1,37 @@
+import { oneCharge } from '#/catalogue/rpc/systems/one-charge';
+import { invoke } from '#/course/author';
+import { testSpecCases } from '../spec-cases.fixture';
+
+const UNKNOWN_CHARGE = 'degraded: The card was charged. The browser doesn’t know.';
+
+await testSpecCases({ ...oneCharge, name: 'one-charge', title: 'One charge', summary: 'One charge.' }, [
+  ['confirms a charge', {}, [], 'ok: Charged once, and the browser has the receipt.'],
+  ['accepts a decline as an answer', { account: 'empty' }, [], 'ok: Declined. Nothing was charged'],
+  ['counts a charge that arrives after the timeout', { latency: 400 }, [], UNKNOWN_CHARGE],
+  ['counts a charge whose browser crashed', {}, [[30, 'crash', 'browser']], UNKNOWN_CHARGE],
+  ['reports a payment that never started', {}, [[0, 'crash', 'browser']], 'degraded: The browser never sent'],
+  [
+    'doesn’t claim that a crashed browser has the receipt',
+    {},
+    [[200, 'crash', 'browser']],
+    'ok: Charged once, and the browser got the receipt.',
+  ],
+  [
+    'tells an error from silence',
+    { receipts: 'fail' },
+    [],
+    'degraded: The card was charged. The browser got an error.',
+  ],
+  [
+    'counts a charge on a lost disk',
+    { retries: 1, 'replies-lost': 100 },
+    [[75, 'wipe', 'payment']],
+    'violated: The card was charged twice for one payment. The payment got no answer. Payment lost its disk. Losing the record',
+  ],
+  [
+    'counts the charges of several payments',
+    { 'replies-lost': 100 },
+    [[500, invoke('browser', 'charge', 10)]],
+    'degraded: 2 payments led to 2 charges. 2 of 2 payments got no answer.',
+  ],
+]);
