@@ -3,6 +3,7 @@
 import { defineProtocol, type OperationRecord, type Role, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { getNodeDisk, getRoleNodes } from '../selectors';
+import { defineSpec, formatCount } from '../spec';
 
 interface Messages {
   save: { call: string; note: string };
@@ -47,6 +48,25 @@ const getNotes = (view: View) =>
   getRoleNodes(view, 'server').flatMap((node) => getNodeDisk<Disk>(node).notes ?? []);
 const getConfirmed = (ops: readonly OperationRecord[]) => ops.filter(({ outcome }) => outcome === 'ok');
 
+const notesSpec = defineSpec({
+  requests: { noun: ['note', 'notes'] },
+  measure(run) {
+    const confirmed = getConfirmed(run.operations);
+    return {
+      confirmed: confirmed.length,
+      lost: confirmed.filter(({ value }) => !getNotes(run.view).includes(String(value))).length,
+    };
+  },
+  safety: {
+    'saved means stored': {
+      findViolation: ({ lost }) => (lost > 0 ? `The server lost ${formatCount(lost, 'saved note')}.` : null),
+    },
+  },
+  // That every request is answered needs no property.
+  liveness: {},
+  describeSuccess: ({ confirmed }) => `The client was told of ${formatCount(confirmed, 'saved note')}.`,
+});
+
 export const notes: ProtocolModule = {
   protocol: defineProtocol<Messages, Params, Disk>({
     name: 'notes',
@@ -57,19 +77,8 @@ export const notes: ProtocolModule = {
   }),
   // Labels for the state of a run, which claims and questions refer to.
   observers: { stored: (view) => `${getNotes(view).length} stored` },
-  // The result sentence under the figure, at any point in a run.
-  summarizers: {
-    saved: {
-      outcomes: {
-        confirmed: { text: '{stored|note|notes} stored, and the client knows.', tone: 'good' },
-        unconfirmed: { text: '{stored|note|notes} stored. The client knows of {known}.', tone: 'apart' },
-      },
-      summarize({ view, operations }) {
-        const values = { stored: getNotes(view).length, known: getConfirmed(operations).length };
-        return { outcome: values.stored === values.known ? 'confirmed' : 'unconfirmed', values };
-      },
-    },
-  },
+  // Decides the status and the result sentence under the figure.
+  specs: { saved: notesSpec },
   // The fuzzer and the model checker try to violate these.
   properties: {
     'saved means stored': {

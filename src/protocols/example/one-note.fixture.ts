@@ -15,6 +15,7 @@ export default {
   links: [link('laptop', 'server', constantLatency(50 * ms))],
   workload: [{ id: 'laptop-saves', at: 10 * ms, node: 'laptop', op: { f: 'save', value: 'buy milk' } }],
   stop: { atUs: second },
+  faultDefaults: { atUs: 30 * ms, downtimeUs: 100 * ms, delayUs: 200 * ms },
   knobs: [
     {
       id: 'replies-lost',

@@ -7,6 +7,7 @@ import { validateScenario } from '#/course/validate';
 import { simulateFullRun } from '#/scenario/full-run';
 import { getResult } from '#/scenario/result';
 import { scenario, type Variant } from '#/scenario/schema/scenario';
+import { nodeId } from '#/sim';
 import { notes } from './notes.fixture';
 import oneNote from './one-note.fixture';
 
@@ -25,17 +26,22 @@ it('has a valid scenario', () => {
 });
 
 it.each([
-  [{}, 'ok', '1 note stored, and the client knows.'],
-  [{ knobs: { 'replies-lost': 100 } }, 'unknown', '1 note stored. The client knows of 0.'],
+  [{}, 'ok', 'The client was told of 1 saved note.'],
+  [{ knobs: { 'replies-lost': 100 } }, 'unknown', 'The note got no answer.'],
 ])('with the variant %j, ends its operation as %s', (variant, outcome, expectedText) => {
-  const { view, operations, metrics } = run(variant);
+  const { view, operations, history, metrics } = run(variant);
   expect(operations.map((call) => call.outcome)).toEqual([outcome]);
-  expect(getResult(oneNoteScenario, notes, { view, operations, metrics })?.text).toBe(expectedText);
+  expect(getResult(oneNoteScenario, notes, { view, history, metrics }).text).toBe(expectedText);
   expect(notes.properties['saved means stored']?.holds(view, operations)).toBe(true);
 });
 
 it('violates its property if a note is lost', () => {
-  const { view, operations } = run({});
-  const nodes = view.nodes.map((node) => ({ ...node, durable: {} }));
-  expect(notes.properties['saved means stored']?.holds({ ...view, nodes }, operations)).toBe(false);
+  const wiped = run({
+    script: [{ at: 500_000, command: { verb: 'crash', node: nodeId('server'), disk: 'lost' } }],
+  });
+  expect(notes.properties['saved means stored']?.holds(wiped.view, wiped.operations)).toBe(false);
+  expect(getResult(oneNoteScenario, notes, wiped)).toMatchObject({
+    status: 'violated',
+    text: 'The server lost 1 saved note.',
+  });
 });
