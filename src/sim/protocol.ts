@@ -52,6 +52,8 @@ export interface Context<Messages = JsonRecord, P = Params, Disk = JsonRecord> {
   readonly params: P;
   /** Returns all node ids in configuration order, optionally filtered by role. */
   nodes(role?: string): readonly NodeId[];
+  /** Whether the topology has a link to the node. It says nothing about cuts. */
+  hasLink(to: NodeId): boolean;
   send<Kind extends keyof Messages & string>(
     to: NodeId,
     kind: Kind,

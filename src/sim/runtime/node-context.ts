@@ -92,6 +92,11 @@ export class NodeContext implements Context {
     return this.core.names.filter((_, i) => this.core.roleNames[i] === role);
   }
 
+  hasLink(to: NodeId): boolean {
+    const receiver = this.core.indexOf(to);
+    return receiver >= 0 && this.core.link(this.node, receiver) !== null;
+  }
+
   send(to: NodeId, kind: string, body: Json = null, bytes = DEFAULT_BYTES): void {
     if (!this.tryCountEffect()) return;
     const receiver = this.core.indexOf(to);
