@@ -7,12 +7,8 @@ export default adapt(cashMachines, {
   summary:
     'Three replicas, A, B and C, each keep a copy of an account with 100 in it. Alice takes out 60 through A. 80 ms later Bob takes out 60 through B. Messages between replicas take 50 ms.',
   primaryKnobs: ['cut', 'latency', 'policy'],
-  until: { type: 'completed', nth: 2 },
+  faultDefaults: { atUs: 15 * ms, downtimeUs: 100 * ms, delayUs: 100 * ms },
   opening: { atUs: 5 * ms },
-  verdicts: [
-    { model: 'linearizable', yes: 'Consistent', no: 'Not consistent' },
-    { property: 'no call ends in an error', yes: 'Available', no: 'Not available' },
-  ],
   explore: {
     depth: 80,
     states: 400_000,

@@ -156,7 +156,7 @@ export const quiz = [
 
 /** Read an old value without violating linearizability. */
 export const challenge = ask.challenge('old-but-allowed', 'An old value that is allowed', {
-  goal: 'Let Bob start his read after Alice has started her write. He must read 0, and the run must still be linearizable.',
+  goal: 'Let Bob start his read after Alice has started her write. Her write must succeed, he must read 0, and the run must still be linearizable.',
   hints: [
     'Look at the two bars. When may Bob’s read come before Alice’s write?',
     'If the bars overlap, either operation can come first.',
@@ -167,6 +167,7 @@ export const challenge = ask.challenge('old-but-allowed', 'An old value that is 
       { type: 'invoked', op: 'alice-writes' },
       { type: 'invoked', op: 'bob-reads' },
     ),
+    'Alice’s write succeeds': run.endsWith('alice-writes', 'ok'),
     'Bob reads 0': run.returns('bob-reads', 0),
     'the run is linearizable': run.satisfies('linearizable'),
   },

@@ -160,13 +160,14 @@ export const quiz = [
 
 /** Lose the other item under the same merge rule. */
 export const challenge = ask.challenge('no-ham', 'Lose the ham instead', {
-  goal: 'Keep the cheese, and make the ham disappear from both lists.',
+  goal: 'Let Sam’s phone save the ham. Then make the ham disappear from both lists, and keep the cheese.',
   hints: [
     'The phones keep the latest list. Whose list must be the latest?',
     'Kim adds cheese at 1 s. Sam must add the ham before that, and his list must not reach her.',
     'Kim’s phone is offline from 0.5 s on. Set “Sam adds at” to 0.5 s.',
   ],
   must: {
+    'Sam’s phone saves the ham': run.endsWith('sam-adds', 'ok'),
     'both lists say flour and cheese, and nothing else': { observed: 'K flour, cheese, S flour, cheese' },
   },
   solution: [variants.samFirst],

@@ -7,6 +7,7 @@ export default adapt(sharedShoppingList, {
   summary:
     'Kim and Sam share a shopping list. Her phone K and his phone S each keep a copy. Kim’s phone is offline from 0.5 s to 4.5 s. She adds cheese after 1 s, and Sam adds ham after 3 s.',
   primaryKnobs: ['offline', 'sam', 'merge'],
+  faultDefaults: { atUs: 2 * second, downtimeUs: 2 * second, delayUs: second },
   opening: { atUs: 100 * ms },
   explore: {
     depth: 60,

@@ -8,6 +8,7 @@ export default adapt(sharedDinnerPlan, {
     'Ann, Bob and Cem plan a dinner on their phones A, B and C. Ann chooses pizza. 50 ms later Bob chooses sushi. A message from phone to phone takes 100 ms.',
   primaryKnobs: ['gap', 'version'],
   primaryActions: ['cem'],
+  faultDefaults: { atUs: 50 * ms, downtimeUs: 100 * ms, delayUs: 200 * ms },
   opening: { atUs: 5 * ms },
 });
 

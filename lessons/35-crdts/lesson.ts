@@ -122,14 +122,14 @@ export const quiz = [
     ],
   }),
   ask.adversary('lose-the-ham', 'Making the ham disappear', variants.lastWriterWins, {
-    question: 'These phones keep the latest list. Make Sam’s ham disappear from both lists.',
+    question: 'These phones keep the latest list. Let Sam add ham, and make it disappear from both lists.',
     hints: [
       'Whose list must be the latest?',
       'Kim deletes the cheese at 1 s. Sam must add his ham before that.',
       'Set Sam adds at to 0.6 s.',
     ],
     reason: 'The latest list wins, even if its last change was about something else.',
-    goal: expectBothLists('empty'),
+    goal: [...expectBothLists('empty'), run.endsWith('sam-adds', 'ok')],
     solution: variants.kimLast,
     nearMisses: [variants.online, variants.kimLastObservedRemove],
   }),

@@ -16,7 +16,6 @@ export const threeReplicas = {
   ],
   links: [link('alice', 'A'), link('bob', 'B'), link('A', 'B'), link('A', 'C'), link('B', 'C')],
   params: { peerTimeoutUs: 500_000 },
-  durable: { alice: { home: 'A' }, bob: { home: 'B' } },
   kinds: {
     read: { short: 'R?', shape: 'square', label: 'read' },
     write: { short: 'W', shape: 'square', label: 'write' },

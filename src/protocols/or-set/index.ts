@@ -11,7 +11,7 @@ import { CORRECT_PARAMS, MUTANTS } from './mutants';
 import { formatPayload, MERGE_RULES, type Payload } from './payload';
 import { listsAgree, nothingLost, nothingResurrected } from './properties';
 import { getPayload, type ListDisk, type ListMessages, type ListParams, replica } from './replica';
-import { mergeSummary } from './summary';
+import { mergeSpec } from './spec';
 
 export const orSet: ProtocolModule = {
   protocol: defineProtocol<ListMessages, ListParams, ListDisk>({
@@ -42,7 +42,7 @@ export const orSet: ProtocolModule = {
         .map((node) => `${node.id} ${formatPayload(getPayload(getNodeDisk(node)))}`)
         .join('; '),
   },
-  summarizers: { merge: mergeSummary },
+  specs: { merge: mergeSpec },
   formatMessage: (message) => formatPayload(asMessage<ListMessages>(message).body),
   laneLabels: { call: formatEditCall, change: ({ value }) => formatPayload(value as Payload) },
   properties: {

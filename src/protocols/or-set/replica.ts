@@ -74,6 +74,7 @@ export const replica: Role<ReplicaState, ListMessages, ListParams, ListDisk> = {
     const { next, tags } =
       f === 'add' ? addItem(before, item, timestamp) : removeItem(before, item, timestamp);
     persistPayload(ctx, next);
+    ctx.record({ kind: 'effect', name: 'edit', value: { f, tags: [...tags] } });
     ctx.complete(id, 'ok', { as: 'value', value: [...tags] });
     state.unsyncedPeers = getPeers(ctx);
     syncPeers(ctx, state);

@@ -19,14 +19,9 @@ export interface ClientState {
   unknown: number;
 }
 
-/**
- * Returns the replica configured under the durable key `home`. By default, the nth client uses the nth
- * replica.
- */
+/** Returns the replica that the client has a link to. With links to several, the nth client uses the nth. */
 function getHomeReplica(ctx: RegisterContext): string {
-  const replicas = ctx.nodes('replica');
-  const configuredHome = ctx.durable('home');
-  if (typeof configuredHome === 'string') return configuredHome;
+  const replicas = ctx.nodes('replica').filter((id) => ctx.hasLink(id));
   return replicas[ctx.nodes('client').indexOf(ctx.self) % replicas.length] ?? '';
 }
 

@@ -6,7 +6,7 @@
 import { defineProtocol, type Protocol } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { formatClientOutcomes } from '../selectors';
-import type { Summarizer } from '../summarizer';
+import type { Spec } from '../spec';
 import { createClient } from './client';
 import {
   createChangeLabeler,
@@ -16,6 +16,7 @@ import {
   formatMessage,
   getCellFormatter,
 } from './describe';
+import { createListSpec, createPlanSpec } from './edit-specs';
 import { createValuesObserver, formatSuccessCounts } from './observers';
 import {
   everyOperationAnswered,
@@ -27,13 +28,7 @@ import {
 } from './properties';
 import { createReplica } from './replica';
 import { supportsCas } from './replica-helpers';
-import {
-  createListSummary,
-  createPayoutSummary,
-  createPlanSummary,
-  latencySummary,
-  readSummary,
-} from './summary';
+import { accountSpec, createPayoutSpec, createPriceSpec, createReadSpec } from './spec';
 import type { OperationName, RegisterDisk, RegisterMessages, RegisterParams, RegisterSpec } from './types';
 
 const createSupportCheck =
@@ -110,7 +105,7 @@ export const register: ProtocolModule = {
     values: createValuesObserver(registerSpec.initial),
   },
   laneLabels: { change: createChangeLabeler(registerSpec) },
-  summarizers: { reads: readSummary },
+  specs: { reads: createReadSpec(registerSpec.initial) },
   properties: {
     'every operation answered': everyOperationAnswered,
     'replicas agree': replicasAgree(registerSpec.initial),
@@ -129,7 +124,7 @@ export const bank: ProtocolModule = {
     values: createValuesObserver(bankSpec.initial),
   },
   laneLabels: { change: createChangeLabeler(bankSpec), call: formatAccountCall },
-  summarizers: { payouts: createPayoutSummary(bankSpec.initial) },
+  specs: { payouts: createPayoutSpec(bankSpec.initial) },
   properties: {
     'every operation answered': everyOperationAnswered,
     'no call ends in an error': noOperationRefused,
@@ -148,7 +143,7 @@ export const bank: ProtocolModule = {
 const createEditableModule = (
   protocol: Protocol,
   spec: RegisterSpec,
-  summarizers: Record<string, Summarizer>,
+  specs: Record<string, Spec>,
 ): ProtocolModule => ({
   protocol: { ...protocol, params: { ...protocol.params, policy: 'available' } },
   formatMessage: createMessageFormatter(spec),
@@ -158,7 +153,7 @@ const createEditableModule = (
     values: createValuesObserver(spec.initial, getCellFormatter(spec)),
   },
   laneLabels: { change: createChangeLabeler(spec), call: formatEditCall },
-  summarizers,
+  specs,
   properties: {
     'every operation answered': everyOperationAnswered,
     'replicas agree': replicasAgree(spec.initial),
@@ -185,7 +180,7 @@ export const price: ProtocolModule = {
     values: createValuesObserver(priceSpec.initial),
   },
   laneLabels: { change: createChangeLabeler(priceSpec) },
-  summarizers: { latency: latencySummary },
+  specs: { latency: createPriceSpec(priceSpec.initial) },
   properties: {
     'every operation answered': everyOperationAnswered,
     'replicas agree': replicasAgree(priceSpec.initial),
@@ -204,10 +199,10 @@ const planSpec = {
 } satisfies RegisterSpec;
 
 export const shoppingList = createEditableModule(createProtocol('shopping-list', listSpec), listSpec, {
-  list: createListSummary(listSpec.initial),
+  list: createListSpec(listSpec.initial),
 });
 export const dinnerPlan = createEditableModule(createProtocol('dinner-plan', planSpec), planSpec, {
-  plan: createPlanSummary(planSpec.initial),
+  plan: createPlanSpec(planSpec.initial),
 });
 
 export const bankAndFeed: ProtocolModule = {
@@ -219,6 +214,7 @@ export const bankAndFeed: ProtocolModule = {
     values: createValuesObserver(bankAndFeedSpec.initial),
   },
   laneLabels: { change: createChangeLabeler(bankAndFeedSpec), call: formatAccountCall },
+  specs: { account: accountSpec },
   properties: {
     'every operation answered': everyOperationAnswered,
     'no operation answered': noOperationAnswered,

@@ -73,8 +73,6 @@ export type ReplicaRecord = {
 
 export interface RegisterDisk {
   register: ReplicaRecord;
-  /** On a client: the replica it talks to. */
-  home: NodeId;
 }
 
 /** A request in progress under the `majority` or `quorum` policy. */

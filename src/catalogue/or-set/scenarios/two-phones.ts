@@ -79,15 +79,8 @@ export default {
     added: { label: 'Sam adds ham', when: { type: 'completed', op: 'sam-adds' } },
     online: { label: 'the phones are online again', when: { type: 'command', verb: 'heal' } },
   },
+  faultDefaults: { atUs: 1500 * ms, downtimeUs: 2 * second, delayUs: second },
   opening: { atUs: 100 * ms },
-  results: {
-    'nothing changed': 'Both lists {contents}.',
-    diverged: 'The two lists differ.',
-    lost: 'Both lists {contents}. Missing: {lost}.',
-    resurrected: 'Both lists {contents}. But Kim deleted the {resurrected}.',
-    'lost and resurrected': 'Both lists {contents}. Missing: {lost}. Back: {resurrected}.',
-    converged: 'Both lists {contents}. That is right.',
-  },
   checks: ['the lists agree', 'nothing added gets lost', 'nothing deleted comes back'],
   explore: {
     maxDuplicated: 1,

@@ -48,6 +48,7 @@ export default {
       when: { type: 'completed', observation: 'value', node: 'alice', nth: 2 },
     },
   },
+  faultDefaults: { atUs: 500 * ms, downtimeUs: second, delayUs: 400 * ms },
   opening: { atUs: 130 * ms },
   observe: 'values',
   explore: {

@@ -24,7 +24,7 @@ export default {
   seed: 5,
   ...threeReplicas,
   workload: calls,
-  stop: { atUs: 15 * second },
+  stop: { atUs: 30 * second },
   playbackUsPerSecond: 200_000,
   knobs: [
     knobs.policy,
@@ -54,6 +54,7 @@ export default {
     written: { label: 'the first write is on a disk', when: { type: 'persisted', key: 'register' } },
     replicated: { label: 'a follower hears of it', when: { type: 'delivered', kind: 'replicate' } },
   },
+  faultDefaults: { atUs: 2 * second, downtimeUs: 2 * second, delayUs: 400 * ms },
   opening: { atUs: 133 * ms },
   observe: 'values',
   explore: {

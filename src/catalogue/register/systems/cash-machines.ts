@@ -45,7 +45,6 @@ export const cashMachines = {
     link('B', 'bob', clientLink),
   ],
   params: { peerTimeoutUs: 220_000, timeoutUs: 800_000, resendUs: 400_000 },
-  durable: { alice: { home: 'A' }, bob: { home: 'B' } },
   workload: [
     { id: 'alice-withdraws', at: 10 * ms, node: 'alice', op: withdrawal },
     { id: 'bob-withdraws', at: 90 * ms, node: 'bob', op: withdrawal },

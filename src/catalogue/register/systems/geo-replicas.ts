@@ -47,7 +47,6 @@ export const geoReplicas = {
     link('york', 'singapore', constantLatency(110 * ms)),
   ],
   params: { peerTimeoutUs: 0, timeoutUs: 0, resendUs: 0 },
-  durable: { ann: { home: 'york' }, bob: { home: 'dublin' }, leo: { home: 'singapore' } },
   workload: [{ id: 'leo-saves', at: WRITE_AT_US, node: 'leo', op: { f: 'write', value: '$12' } }],
   script: [readAfterWrite('bob'), readAfterWrite('ann')],
   stop: { atUs: 4 * second },
@@ -80,12 +79,4 @@ export const geoReplicas = {
     },
   ],
   moments: { saved: { label: 'Leo hears that it is saved', when: { type: 'completed', op: 'leo-saves' } } },
-  results: {
-    unchanged: 'A pizza costs $10 everywhere.',
-    saving: 'Leo is waiting for “saved”.',
-    saved: 'Leo waited for {writeMs} ms. The new price is saved.',
-    reading: 'Bob and Ann are waiting for the price.',
-    stale: '{stale} of {reads} customers saw $10 within {readMs} ms. Leo waited {writeMs} ms.',
-    fresh: 'All customers saw $12 within {readMs} ms. Leo waited {writeMs} ms.',
-  },
 } as const;

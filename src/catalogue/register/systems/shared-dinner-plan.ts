@@ -43,7 +43,6 @@ export const sharedDinnerPlan = {
     link('B', 'C', replicaLink),
   ],
   params: { policy: 'available', versions: 'one per replica', resendUs: 0, timeoutUs: 0 },
-  durable: { ann: { home: 'A' }, bob: { home: 'B' }, cem: { home: 'C' } },
   workload: [
     { id: 'ann-chooses', at: FIRST_CHOICE_US, node: 'ann', op: choose('pizza') },
     { id: 'bob-chooses', at: FIRST_CHOICE_US + 50_000, node: 'bob', op: choose('sushi') },

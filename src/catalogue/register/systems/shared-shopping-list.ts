@@ -35,7 +35,6 @@ export const sharedShoppingList = {
   ],
   links: [link('kim', 'K', clientLink), link('K', 'S', replicaLink), link('sam', 'S', clientLink)],
   params: { versions: 'wall clock', resendUs: 1_000_000, timeoutUs: 0 },
-  durable: { kim: { home: 'K' }, sam: { home: 'S' } },
   workload: [
     { id: 'kim-adds', at: second, node: 'kim', op: add('cheese') },
     { id: 'sam-adds', at: 3 * second, node: 'sam', op: add('ham') },
@@ -71,11 +70,5 @@ export const sharedShoppingList = {
     cheese: { label: 'Kim has added cheese', when: { type: 'completed', op: 'kim-adds' } },
     ham: { label: 'Sam has added ham', when: { type: 'completed', op: 'sam-adds' } },
     online: { label: 'Kim’s phone is online again', when: { type: 'command', verb: 'heal' } },
-  },
-  results: {
-    'nothing added': 'Both lists say {list}.',
-    diverged: 'The two lists differ.',
-    missing: 'Both lists say {list}. Missing: {missing}.',
-    complete: 'Both lists say {list}. Nothing is missing.',
   },
 } as const;

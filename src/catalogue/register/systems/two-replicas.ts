@@ -37,7 +37,6 @@ export const twoReplicas = {
   ],
   links: [link('alice', 'A', clientLink), link('A', 'B', replicaLink), link('B', 'bob', clientLink)],
   params: { peerTimeoutUs: 250_000, timeoutUs: 1_200_000 },
-  durable: { alice: { home: 'A' }, bob: { home: 'B' } },
   workload: [
     { id: 'alice-writes', at: 10 * ms, node: 'alice', op: { f: 'write', value: 1 } },
     { id: 'bob-reads', at: 40 * ms, node: 'bob', op: { f: 'read' } },
@@ -69,9 +68,5 @@ export const twoReplicas = {
     written: { label: 'the write is on A’s disk', when: { type: 'persisted', node: 'A' } },
     acknowledged: { label: 'Alice hears that it is done', when: { type: 'completed', node: 'alice' } },
     replicated: { label: 'B gets the update', when: { type: 'delivered', kind: 'replicate' } },
-  },
-  results: {
-    fresh: '{reader} read {value}. A single copy could say that too.',
-    stale: '{reader} read {value} after the write of {newer} had ended.',
   },
 } as const;

@@ -1,0 +1,190 @@
+/**
+ * The specs of the shopping list and the dinner plan: no confirmed edit is lost, and the copies converge. A
+ * loss is only final at the end of the run, because a replica may still receive the edit.
+ */
+
+import { capitalize, defineSpec, formatList, type RunSnapshot } from '../spec';
+import { unionItems } from './edits';
+import {
+  describeFailures,
+  findFitting,
+  findLostDisk,
+  findWrongClock,
+  formatClients,
+  getCopies,
+  getExecutedCalls,
+  isAnswered,
+} from './spec-helpers';
+
+const getConfirmedEdits = ({ requests }: RunSnapshot) =>
+  requests.filter((request) => request.f !== 'read' && isAnswered(request));
+
+const haveSameItems = (lists: readonly (readonly string[])[]): boolean =>
+  new Set(lists.map((items) => items.toSorted().join())).size === 1;
+
+export const createListSpec = (initial: string) =>
+  defineSpec({
+    requests: { noun: ['change', 'changes'] },
+    measure(run) {
+      const lists = getCopies(run, initial).map(({ values }) => unionItems(values));
+      const added = getConfirmedEdits(run).map(({ value }) => String(value));
+      const lost = [...new Set(added)].filter((item) => !lists.flat().includes(item));
+      const isPair = lists.length === 2;
+      return {
+        run,
+        added: added.length,
+        lostCount: lost.length,
+        missing: lost.join(', '),
+        subject: isPair ? 'The two lists' : 'The lists',
+        /** Null while the lists differ. */
+        contents: haveSameItems(lists)
+          ? `${isPair ? 'Both' : 'All'} lists say ${lists[0]?.join(', ')}.`
+          : null,
+      };
+    },
+    safety: {
+      'nothing added gets lost': {
+        findViolation: ({ run, contents, missing }) =>
+          run.hasEnded && missing
+            ? findFitting(
+                contents && `${contents} Missing: ${missing}.`,
+                `Saved, but now on no list: ${missing}.`,
+                'Saved items are now on no list.',
+              )
+            : null,
+      },
+    },
+    liveness: {
+      'the lists agree': {
+        findViolation: ({ contents, subject }) => (contents ? null : `${subject} still differ.`),
+      },
+      'every change is confirmed': {
+        coversRequests: true,
+        findViolation({ run, contents }) {
+          const failures = describeFailures(run);
+          return failures && findFitting(contents && `${contents} ${failures}`, failures);
+        },
+      },
+    },
+    describeProgress: ({ contents, missing, subject }) =>
+      contents ? findFitting(missing && `${contents} Missing: ${missing}.`, contents) : `${subject} differ.`,
+    describeSuccess: ({ contents, subject }) =>
+      findFitting(`${contents} Nothing is missing.`, `${subject} agree. Nothing is missing.`),
+    findBrokenAssumption: (facts) => findLostDisk(facts) ?? findWrongClock(facts.run),
+  });
+
+/** Says which phones have which plans: "A and C have pizza. B has sushi." */
+function describeCopies(copies: ReturnType<typeof getCopies>): string {
+  const getPlans = ({ values }: (typeof copies)[number]) => formatList(values.map(String));
+  return [...new Set(copies.map(getPlans))]
+    .map((plans) => {
+      const names = copies.filter((copy) => getPlans(copy) === plans).map(({ name }) => name);
+      return `${formatList(names)} ${names.length === 1 ? 'has' : 'have'} ${plans}.`;
+    })
+    .join(' ');
+}
+
+export function createPlanSpec(initial: string) {
+  function measure(run: RunSnapshot) {
+    const copies = getCopies(run, initial);
+    const stored = copies.map(({ values }) => values.map(String));
+    const plans = haveSameItems(stored) ? (stored[0] ?? []) : [];
+    // A choice returns the plans that it replaced, whether or not its client got the answer.
+    const executed = [...getExecutedCalls(run)].flatMap(([id, result]) => {
+      const request = run.requests.find((other) => other.id === id);
+      return request
+        ? [{ ...request, plan: String(request.value), replaced: [result].flat().map(String) }]
+        : [];
+    });
+    const isReplacedAfter = (plan: string, index: number) =>
+      executed.slice(index + 1).some(({ replaced }) => replaced.includes(plan));
+    const lost = executed
+      .filter((choice, i) => isAnswered(choice) && !isReplacedAfter(choice.plan, i))
+      .flatMap(({ plan }) => (stored.flat().includes(plan) ? [] : [plan]));
+    const choices = getConfirmedEdits(run);
+    return {
+      run,
+      copies,
+      /** Empty while the phones differ. */
+      agreedPlans: plans,
+      plans: plans.length,
+      lost: [...new Set(lost)],
+      lostCount: lost.length,
+      /** Milliseconds from the first choice to the last. */
+      gapMs: ((choices.at(-1)?.startedAt ?? 0) - (choices[0]?.startedAt ?? 0)) / 1000,
+      lastChoice: executed.findLast(({ plan }) => plans.includes(plan)),
+    };
+  }
+  type Facts = ReturnType<typeof measure>;
+
+  function describePlans({ agreedPlans: plans }: Facts): string | null {
+    if (plans.length > 1) return `All phones show ${plans.length} plans: ${formatList(plans)}.`;
+    if (plans.length === 0) return null;
+    return plans[0] === initial ? 'No phone has a plan.' : `The plan is ${plans[0]}.`;
+  }
+
+  function describeLoss(facts: Facts): string | null {
+    if (facts.lost.length === 0) return null;
+    const gone = `${capitalize(formatList(facts.lost))} ${facts.lost.length === 1 ? 'is' : 'are'} gone`;
+    const plans = describePlans(facts);
+    return findFitting(
+      plans && `${plans} ${gone}, and nobody was told.`,
+      plans && `${plans} ${gone}.`,
+      `${gone}, and nobody was told.`,
+      'Several plans are gone, and nobody was told.',
+    );
+  }
+
+  function describeAgreement(facts: Facts): string | null {
+    const { run, lastChoice, plans } = facts;
+    const replaced =
+      lastChoice?.replaced.filter((plan) => plan !== initial && plan !== lastChoice.plan) ?? [];
+    return findFitting(
+      plans === 1 &&
+        lastChoice &&
+        replaced.length > 0 &&
+        `${describePlans(facts)} ${formatClients(run, [lastChoice])} chose to replace ${formatList(replaced)}.`,
+      describePlans(facts),
+    );
+  }
+
+  return defineSpec({
+    requests: { noun: ['choice', 'choices'] },
+    measure,
+    safety: {
+      'a plan is only replaced knowingly': {
+        findViolation: (facts) => (facts.run.hasEnded ? describeLoss(facts) : null),
+      },
+    },
+    liveness: {
+      'the phones agree': {
+        findViolation: ({ plans, copies }) =>
+          plans > 0
+            ? null
+            : findFitting(
+                `The phones disagree. ${describeCopies(copies)}`,
+                describeCopies(copies),
+                'The phones disagree.',
+              ),
+      },
+      'every choice is confirmed': {
+        coversRequests: true,
+        findViolation(facts) {
+          const [plans, failures] = [describePlans(facts), describeFailures(facts.run)];
+          return failures && findFitting(plans && `${plans} ${failures}`, failures);
+        },
+      },
+    },
+    describeProgress(facts) {
+      if (facts.run.requests.length === 0) return 'Nobody has made a plan yet.';
+      if (facts.plans === 0) return 'The phones don’t agree yet.';
+      return describeLoss(facts) ?? describeAgreement(facts);
+    },
+    describeSuccess: describeAgreement,
+    findBrokenAssumption: (facts) =>
+      findLostDisk(facts) ??
+      (facts.plans === 0 && facts.run.isSettled && facts.run.view.params.resendUs === 0
+        ? 'These phones assume that every update arrives. They don’t retry.'
+        : null),
+  });
+}

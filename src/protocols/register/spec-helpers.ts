@@ -1,0 +1,72 @@
+/** Facts and sentences that the register specs share. */
+
+import type { Json, RequestRecord } from '#/sim';
+import { getRoleNodes } from '../selectors';
+import { capitalize, formatList, hasLostDisk, type RunSnapshot } from '../spec';
+import { createCell } from './cell';
+import { getCells } from './observers';
+import type { ReplicaRecord } from './types';
+
+const MAX_SENTENCE_LENGTH = 60;
+
+/** Returns the first candidate that is short enough for the result line. */
+export const findFitting = (...candidates: readonly (string | false | null | undefined)[]): string | null =>
+  candidates.find((text) => text && text.length <= MAX_SENTENCE_LENGTH) || null;
+
+export const isAnswered = ({ outcome }: Pick<RequestRecord, 'outcome'>): boolean => outcome === 'ok';
+
+/** Names the clients of some requests: "Alice and Bob". */
+export const formatClients = (run: RunSnapshot, requests: readonly Pick<RequestRecord, 'node'>[]): string =>
+  formatList([...new Set(requests.map(({ node }) => capitalize(run.getName(node))))]);
+
+function describeFailure({ id, observation }: RequestRecord): string {
+  if (id === null) return 'never sent a request';
+  if (observation?.as === 'error') return 'got an error';
+  return observation?.as === 'timeout' ? 'timed out' : 'got no answer';
+}
+
+/**
+ * Says what happened to the requests that didn't succeed: "Alice timed out. Bob got an error." Returns null if
+ * there are none, or if one of their clients made several requests, which would be ambiguous.
+ */
+export function describeFailures(run: RunSnapshot): string | null {
+  const failed = run.requests.filter((request) => !isAnswered(request));
+  const isOnlyRequest = (request: RequestRecord) =>
+    run.requests.every((other) => other === request || other.node !== request.node);
+  if (failed.length === 0 || !failed.every(isOnlyRequest)) return null;
+  return [...new Set(failed.map(describeFailure))]
+    .map((failure) => {
+      const requests = failed.filter((request) => describeFailure(request) === failure);
+      return `${formatClients(run, requests)} ${failure}.`;
+    })
+    .join(' ');
+}
+
+/** Returns the values on each replica's disk now. A replica has several if it keeps siblings. */
+export const getCopies = ({ view, getName }: RunSnapshot, initial: Json) =>
+  getRoleNodes(view, 'replica').map((node) => ({
+    name: getName(node.id),
+    values: (getCells(node)[''] ?? createCell(initial)).versions.map(({ value }) => value),
+  }));
+
+/** Returns the result of each update that a replica has executed, by call ID, in order of execution. */
+export function getExecutedCalls({ effects }: RunSnapshot): ReadonlyMap<string, Json> {
+  const results = new Map<string, Json>();
+  for (const { name, value } of effects) {
+    if (name !== 'register') continue;
+    for (const [client, { serial, answer }] of Object.entries((value as ReplicaRecord).served))
+      if (answer !== undefined) results.set(`${client}/${serial}`, answer);
+  }
+  return results;
+}
+
+export const findLostDisk = ({ run }: { readonly run: RunSnapshot }): string | null =>
+  hasLostDisk(run, 'replica') ? 'This protocol assumes that every replica keeps its disk.' : null;
+
+/** Names the assumption that last-writer-wins makes about clocks, if a replica's clock is wrong. */
+export const findWrongClock = ({ view }: RunSnapshot): string | null =>
+  view.params.merge === 'last writer wins' &&
+  view.params.versions === 'wall clock' &&
+  getRoleNodes(view, 'replica').some(({ offsetUs }) => offsetUs !== 0)
+    ? 'Keeping the latest list assumes that the clocks are right.'
+    : null;

@@ -1,0 +1,35 @@
+/** Runs a scenario with a user's faults, for the tests of specs. */
+
+import { getFaultCommands, getNodeLinks, type NodeFault, type TimedCommand } from '#/scenario/faults';
+import { simulateFullRun } from '#/scenario/full-run';
+import { loadProtocol } from '#/scenario/protocol';
+import { formatResult, getResult } from '#/scenario/result';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { type Json, nodeId } from '#/sim';
+
+export async function loadRunner(data: unknown) {
+  const scenario = schema.parse(data) as Scenario;
+  const module = await loadProtocol(scenario.protocol);
+  const at = (atMs: number, command: TimedCommand['command']) => [{ at: atMs * 1000, command }];
+  return {
+    /** Returns the status and both lines of the result: "ok: Alice got 60." */
+    run(knobs: Variant['knobs'], ...commands: (readonly TimedCommand[])[]): string {
+      const result = getResult(
+        scenario,
+        module,
+        simulateFullRun(scenario, module, { knobs }, commands.flat()),
+      );
+      return `${result.status}: ${formatResult(result)}`;
+    },
+    fault: (node: string, fault: NodeFault, atMs: number) =>
+      getFaultCommands(scenario, nodeId(node), fault, atMs * 1000),
+    cut: (a: string, b: string, atMs: number) =>
+      at(atMs, { verb: 'cut', links: getNodeLinks(scenario, nodeId(a), nodeId(b)) }),
+    wipe: (node: string, atMs: number) => [
+      ...at(atMs, { verb: 'crash', node: nodeId(node), disk: 'lost' }),
+      ...at(atMs, { verb: 'restart', node: nodeId(node) }),
+    ],
+    invoke: (node: string, f: string, value: Json, atMs: number) =>
+      at(atMs, { verb: 'invoke', node: nodeId(node), op: { f, value } }),
+  };
+}

@@ -1,0 +1,359 @@
+/** The specs of the account, the plain register and the price: what clients were told, and what is stored. */
+
+import type { Json, OperationRecord, RequestRecord } from '#/sim';
+import { getRoleNodes } from '../selectors';
+import { defineSpec, formatCount, type RunSnapshot } from '../spec';
+import { isEqual } from './cell';
+import { formatValue } from './describe';
+import {
+  describeFailures,
+  findFitting,
+  findLostDisk,
+  formatClients,
+  getCopies,
+  getExecutedCalls,
+  isAnswered,
+} from './spec-helpers';
+
+const REQUESTS = { noun: ['request', 'requests'] } as const;
+const NOT_LINEARIZABLE = 'No single copy could have given these answers.';
+
+const isOpen = ({ outcome }: RequestRecord): boolean => outcome === 'open';
+const getResult = ({ observation }: Pick<RequestRecord, 'observation'>): Json => observation?.value ?? null;
+
+/** Returns the amount that a call withdraws: negative for a deposit, and 0 for a read. */
+const getDebit = ({ f, value }: RequestRecord): number =>
+  f === 'cas' && Array.isArray(value) ? Number(value[0]) - Number(value[1]) : 0;
+const sumDebits = (calls: readonly RequestRecord[]): number =>
+  calls.reduce((sum, call) => sum + getDebit(call), 0);
+
+/** Describes the first payout that exceeded the balance, counting every deposit that may have taken effect. */
+function findOverdraft(run: RunSnapshot, payouts: readonly RequestRecord[], initial: number): string | null {
+  const deposits = run.requests.filter(
+    (call) => getDebit(call) < 0 && call.outcome !== 'failed' && getResult(call) !== false,
+  );
+  for (const { endedAt } of payouts) {
+    const earlier = payouts.filter((payout) => Number(payout.endedAt) <= Number(endedAt));
+    const funds = initial - sumDebits(deposits.filter(({ startedAt }) => startedAt <= Number(endedAt)));
+    if (sumDebits(earlier) <= funds) continue;
+    const calls = deposits.length === 0 ? payouts : earlier;
+    const total = `${sumDebits(calls)} of ${funds}.`;
+    return findFitting(`Paid out: ${calls.map(getDebit).join(' + ')} = ${total}`, `Paid out: ${total}`);
+  }
+  return null;
+}
+
+/** Explains failed withdrawals that needed the first replica. */
+function explainLeaderFailure({ view, outages, requests, getName }: RunSnapshot): string | null {
+  const [leader, ...followers] = getRoleNodes(view, 'replica');
+  const failed = requests.filter((call) => call.f === 'cas' && call.id !== null && !isAnswered(call));
+  if (!leader || view.params.policy === 'available' || failed.length === 0) return null;
+  const name = getName(leader.id);
+  const isCutOff = followers.every(({ id }) =>
+    view.links.some(({ from, to, cut }) => cut && from === id && to === leader.id),
+  );
+  const wasDown = outages.some(
+    ({ node, from, to }) =>
+      node === leader.id &&
+      failed.some(({ startedAt, endedAt }) => from <= (endedAt ?? from) && startedAt <= (to ?? startedAt)),
+  );
+  if (wasDown || isCutOff || leader.status === 'paused')
+    return view.params.policy === 'majority'
+      ? `Even a majority can’t pay out without ${name}: there is no failover.`
+      : `Every withdrawal goes through ${name}: there is no failover.`;
+  return failed.some((call) => getResult(call) === 'the leader does not answer')
+    ? `Withdrawals go through ${name}, and no reply came back in time.`
+    : null;
+}
+
+/** The spec of an account that starts at `initial`. */
+export const createPayoutSpec = (initial: number) =>
+  defineSpec({
+    requests: REQUESTS,
+    measure(run) {
+      const withdrawals = run.requests.filter((call) => getDebit(call) > 0);
+      const confirmed = run.requests.filter((call) => isAnswered(call) && getResult(call) === true);
+      const payouts = withdrawals.filter((call) => confirmed.includes(call));
+      const declined = withdrawals.filter((call) => getResult(call) === false);
+      const executed = getExecutedCalls(run);
+      const paid = sumDebits(payouts);
+      const remaining = initial - sumDebits(confirmed);
+      const isPaid = ({ node }: RequestRecord) => payouts.some((payout) => payout.node === node);
+      return {
+        run,
+        paid,
+        balance: remaining + paid,
+        remaining,
+        payouts,
+        declined: formatClients(
+          run,
+          declined.filter((call) => !isPaid(call)),
+        ),
+        waiting: formatClients(run, withdrawals.filter(isOpen)),
+        bookedUnpaid: withdrawals.filter((call) => !isAnswered(call) && executed.get(`${call.id}`) === true),
+        paidText:
+          paid === 0
+            ? 'Nothing was paid out.'
+            : payouts.every(({ node }) => node === payouts[0]?.node)
+              ? `${formatClients(run, payouts)} got ${paid}.`
+              : `Paid out: ${paid} of ${remaining + paid}.`,
+      };
+    },
+    safety: {
+      'nobody overdraws': { findViolation: ({ run, payouts }) => findOverdraft(run, payouts, initial) },
+      linearizable: {
+        badge: { holds: 'Consistent', violated: 'Not consistent' },
+        findViolation: ({ run }) => (run.isConsistent('linearizable') ? null : NOT_LINEARIZABLE),
+      },
+      'a payout stays on record': {
+        findViolation: ({ run, paid }) =>
+          run.hasEnded &&
+          paid > 0 &&
+          run.requests.every((call) => getDebit(call) >= 0) &&
+          getCopies(run, initial).every(({ values }) => isEqual(values, [initial]))
+            ? `${paid} was paid out, but every replica says ${initial}.`
+            : null,
+      },
+    },
+    liveness: {
+      'every client learns the outcome': {
+        coversRequests: true,
+        findViolation({ run, paidText, bookedUnpaid }) {
+          const failures = describeFailures(run);
+          if (!failures) return null;
+          const timedOut = run.requests.filter(({ observation }) => observation?.as === 'timeout');
+          const failedCount = run.counts.total - run.counts.answered;
+          const clause = failures.slice(0, -1);
+          return findFitting(
+            bookedUnpaid.length > 0 &&
+              failedCount === 1 &&
+              `${clause}, but the ${sumDebits(bookedUnpaid)} were booked.`,
+            timedOut.length === failedCount && `${paidText} ${clause}: outcome unknown.`,
+            `${paidText} ${failures}`,
+            failures,
+          );
+        },
+      },
+      available: {
+        badge: { holds: 'Available', violated: 'Not available' },
+        // A client that has crashed is not the replicas' fault.
+        findViolation: ({ run, paidText }) =>
+          run.requests.some(({ observation }) => observation?.as === 'error' || observation?.as === 'timeout')
+            ? `${paidText} Not every request was served.`
+            : null,
+      },
+    },
+    describeProgress({ run, paid, paidText, waiting, declined, remaining }) {
+      if (run.requests.length === 0) return 'Nobody has asked for money yet.';
+      if (waiting) return `${paid > 0 ? `${paidText} ` : ''}${waiting} asked for money.`;
+      const failures = run.requests.some(isOpen) ? null : describeFailures(run);
+      if (failures) return findFitting(`${paidText} ${failures}`, failures);
+      const isBalanceKnown = run.counts.answered === run.counts.total;
+      if (paid === 0) return null;
+      return declined && isBalanceKnown
+        ? `${paidText} ${declined} got nothing: ${remaining} left.`
+        : paidText;
+    },
+    describeSuccess: ({ paidText, declined, remaining }) =>
+      declined ? findFitting(`${paidText} ${declined} got nothing: ${remaining} left.`) : paidText,
+    findBrokenAssumption: (facts) => findLostDisk(facts) ?? explainLeaderFailure(facts.run),
+  });
+
+/** The feed may be stale by design, so only the account has to be consistent. */
+export const accountSpec = defineSpec({
+  requests: REQUESTS,
+  measure: (run) => ({ run }),
+  safety: {
+    'the account is linearizable': {
+      findViolation: ({ run }) => (run.isConsistent('the account is linearizable') ? null : NOT_LINEARIZABLE),
+    },
+  },
+  liveness: {},
+  findBrokenAssumption: findLostDisk,
+});
+
+/**
+ * Returns a confirmed write that makes a value stale for a read: it began after every write of that value had
+ * ended, and it ended before the read began.
+ * @param read Omit it for the end of the run.
+ */
+function findMissedWrite(
+  writes: readonly OperationRecord[],
+  value: Json,
+  read?: OperationRecord,
+): OperationRecord | undefined {
+  const values = Array.isArray(value) ? value : [value];
+  const sourceEnds = writes
+    .filter((write) => write.outcome !== 'failed' && values.some((other) => isEqual(other, write.value)))
+    .filter((write) => !read || write.invokedEntry < Number(read.completedEntry))
+    // A write without an answer may take effect at any later time.
+    .map((write) => (isAnswered(write) ? Number(write.completedEntry) : Number.POSITIVE_INFINITY));
+  return writes.findLast(
+    (write) =>
+      isAnswered(write) &&
+      sourceEnds.every((end) => end < write.invokedEntry) &&
+      (!read || Number(write.completedEntry) < read.invokedEntry),
+  );
+}
+
+function measureReads(run: RunSnapshot, initial: Json) {
+  const writes = run.operations.filter(({ f }) => f === 'write');
+  const reads = run.operations
+    .filter((call) => call.f === 'read' && isAnswered(call))
+    .sort((a, b) => Number(a.completedEntry) - Number(b.completedEntry));
+  const staleReads = reads.filter((read) => findMissedWrite(writes, getResult(read), read));
+  const storedValues = getCopies(run, initial).flatMap(({ values }) => values);
+  return {
+    run,
+    writes,
+    answeredReads: reads,
+    staleReads,
+    reads: reads.length,
+    stale: staleReads.length,
+    lostWrite: run.hasEnded ? findMissedWrite(writes, storedValues) : undefined,
+  };
+}
+
+type ReadFacts = ReturnType<typeof measureReads>;
+
+const linearizable = {
+  findViolation: ({ run }: ReadFacts) => (run.isConsistent('linearizable') ? null : NOT_LINEARIZABLE),
+  isExercised: ({ reads }: ReadFacts) => reads > 0,
+};
+
+const keepsWrites = {
+  findViolation: ({ lostWrite }: ReadFacts) =>
+    lostWrite ? `The write of ${formatValue(lostWrite.value)} was confirmed, but no replica has it.` : null,
+};
+
+const describeRead = (run: RunSnapshot, read: OperationRecord): string =>
+  `${formatClients(run, [read])} read ${[getResult(read)].flat().map(formatValue).join(' or ')}`;
+
+/** The spec of a register that should behave like a single copy. */
+export const createReadSpec = (initial: Json) =>
+  defineSpec<ReadFacts>({
+    requests: REQUESTS,
+    measure: (run) => measureReads(run, initial),
+    safety: {
+      'no read is stale': {
+        findViolation({ run, writes, staleReads: [read], stale, reads }) {
+          const missed = read && findMissedWrite(writes, getResult(read), read);
+          if (!read || !missed) return null;
+          return findFitting(
+            stale === 1 &&
+              `${describeRead(run, read)} after the write of ${formatValue(missed.value)} had ended.`,
+            `${stale} of ${reads} answered reads returned old data.`,
+          );
+        },
+      },
+      linearizable: { ...linearizable, badge: { holds: 'Linearizable', violated: 'Not linearizable' } },
+      'a confirmed write is kept': keepsWrites,
+    },
+    liveness: {
+      'every request is answered': {
+        coversRequests: true,
+        findViolation({ run, answeredReads: [read], reads }) {
+          const failures = describeFailures(run);
+          return (
+            failures &&
+            findFitting(reads === 1 && read && `${failures} ${describeRead(run, read)}.`, failures)
+          );
+        },
+      },
+    },
+    describeProgress({ run, writes, answeredReads }) {
+      const [write, read] = [writes.at(-1), answeredReads.at(-1)];
+      const open = run.requests.findLast((call) => isOpen(call) && call.id !== null);
+      if (run.requests.length === 0) return 'Nobody has read or written yet.';
+      if (open)
+        return `${formatClients(run, [open])} is ${open.f === 'read' ? 'reading' : `writing ${formatValue(open.value)}`}.`;
+      if (run.counts.answered < run.counts.total) return null;
+      if (read) return `${describeRead(run, read)}.`;
+      return write
+        ? `${formatClients(run, [write])} has written ${formatValue(write.value)}. Nobody has read it yet.`
+        : null;
+    },
+    describeSuccess({ run, answeredReads }) {
+      const read = answeredReads.at(-1);
+      return read ? `${describeRead(run, read)}. A single copy could say that too.` : null;
+    },
+    findBrokenAssumption: findLostDisk,
+  });
+
+const getMaxDurationMs = (calls: readonly OperationRecord[]): number =>
+  Math.max(
+    0,
+    ...calls.map(({ invokedAt, completedAt }) => Math.round((Number(completedAt) - invokedAt) / 1000)),
+  );
+
+function measurePrice(run: RunSnapshot, initial: Json) {
+  const facts = measureReads(run, initial);
+  const { writes, answeredReads } = facts;
+  const saved = writes.filter(isAnswered);
+  const [writeMs, readMs] = [getMaxDurationMs(saved), getMaxDurationMs(answeredReads)];
+  const price = writes.at(-1)?.value ?? initial;
+  const writer = formatClients(run, writes);
+  return {
+    ...facts,
+    writeMs,
+    readMs,
+    /** Reads that began before the write had ended, and returned the old price. */
+    early: answeredReads.filter((read) => !isEqual(getResult(read), price)).length - facts.stale,
+    price: formatValue(price),
+    writer,
+    isSaved: saved.length > 0,
+    waitText: `${writer} waited ${writeMs} ms.`,
+  };
+}
+
+/** The spec of a price that one client changes and the others look at, with how long each had to wait. */
+export const createPriceSpec = (initial: Json) =>
+  defineSpec<ReturnType<typeof measurePrice>>({
+    requests: REQUESTS,
+    measure: (run) => measurePrice(run, initial),
+    safety: {
+      'no read is stale': {
+        findViolation({ run, stale, reads, staleReads, waitText }) {
+          if (stale === 0) return null;
+          const readers = run.requests.filter(({ f }) => f === 'read').map(({ node }) => node);
+          const prices = [...new Set(staleReads.map((read) => formatValue(getResult(read))))].join(' or ');
+          const who =
+            reads === 1
+              ? formatClients(run, staleReads)
+              : `${stale} of ${reads} ${new Set(readers).size === readers.length ? 'customers' : 'reads'}`;
+          return findFitting(
+            `${who} saw ${prices} within ${getMaxDurationMs(staleReads)} ms. ${waitText}`,
+            `${who} saw an old price.`,
+          );
+        },
+      },
+      'a confirmed write is kept': keepsWrites,
+      linearizable,
+    },
+    liveness: {
+      'every request is answered': {
+        coversRequests: true,
+        findViolation({ run, answeredReads }) {
+          const failures = describeFailures(run);
+          const prices = [...new Set(answeredReads.map((read) => formatValue(getResult(read))))];
+          const seen = prices.length === 1 && `${formatClients(run, answeredReads)} saw ${prices[0]}.`;
+          return failures && findFitting(seen && `${seen} ${failures}`, failures);
+        },
+      },
+    },
+    describeProgress({ run, writes, writer, isSaved, writeMs }) {
+      const waiting = run.requests.filter((call) => call.f === 'read' && isOpen(call) && call.id !== null);
+      const verb = waiting.length > 1 ? 'are' : 'is';
+      if (writes.some(({ outcome }) => outcome === 'open')) return `${writer} is waiting for “saved”.`;
+      if (waiting.length > 0) return `${formatClients(run, waiting)} ${verb} waiting for the price.`;
+      if (writes.length === 0) return `A pizza costs ${formatValue(initial)} everywhere.`;
+      return isSaved ? `${writer} waited for ${writeMs} ms. The new price is saved.` : null;
+    },
+    describeSuccess({ reads, early, price, readMs, waitText, isSaved }) {
+      if (reads === 0 || !isSaved) return null;
+      return early > 0
+        ? `${formatCount(early, 'read')} saw the old price, but began before “saved”.`
+        : findFitting(`All customers saw ${price} within ${readMs} ms. ${waitText}`);
+    },
+    findBrokenAssumption: findLostDisk,
+  });
