@@ -159,6 +159,8 @@ export interface Protocol<Messages = JsonRecord, P = Params, Disk = JsonRecord> 
   readonly assumes: readonly Verb[];
   /** The default parameters. A `set` command for any other name is rejected. */
   readonly params: P;
+  /** Durable keys that hold a node's configuration rather than its data. They survive the loss of its disk. */
+  readonly configKeys?: readonly string[];
 }
 
 /** Checks that a protocol's roles and default parameters agree on their types, then erases the types for the simulator. */

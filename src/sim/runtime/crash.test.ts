@@ -38,6 +38,13 @@ describe('an immediate crash', () => {
     [0, 'b', ['persist', 'x', 1], ['append', 'list', 'one'], ['remember', 'this']],
   ];
 
+  it('keeps configuration when the disk is lost', () => {
+    const config = scriptedConfig(calls, { script: [{ at: 1_000, command: crash('lost') }] });
+    const simulation = new Simulation(config, { ...scriptedProtocol, configKeys: ['x'] });
+    simulation.run();
+    expect(getNodeB(simulation)?.durable).toEqual({ x: 1 });
+  });
+
   it('loses memory but keeps the disk for recovery', () => {
     const crashedRun = runWithCommands(calls, [[1_000, crash('kept')]]);
     expect(getNodeB(crashedRun)).toMatchObject({

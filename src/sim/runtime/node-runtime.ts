@@ -353,7 +353,12 @@ export class NodeRuntime implements NodeHost {
     nodeState.state = null;
     nodeState.timers = [];
     nodeState.armed = null;
-    if (disk === 'lost') nodeState.durable = {};
+    if (disk === 'lost') {
+      const config = Object.entries(nodeState.durable).filter(([key]) =>
+        core.protocol.configKeys?.includes(key),
+      );
+      nodeState.durable = Object.fromEntries(config);
+    }
     const { inbox } = nodeState;
     nodeState.inbox = [];
     for (const item of inbox) if (isMessage(item)) dropMessage(core, item, 'receiver down', 1, entry);
