@@ -7,7 +7,7 @@ import { buildConfig } from '#/scenario/build-config';
 import { evaluateCheck } from '#/scenario/evaluate-check';
 import { getScenarioChecks } from '#/scenario/properties';
 import type { Scenario, Variant } from '#/scenario/schema/scenario';
-import { canonicalJson, type Entry, Recording, Simulation, type Step, type View } from '#/sim';
+import { canonicalJson, type Entry, type Json, Recording, Simulation, type Step, type View } from '#/sim';
 import { findFirstMatches } from './find-first-matches';
 import { type LabeledVariant, validateEach } from './labeled-variants';
 import type { ScenarioRunner } from './scenario-runner';
@@ -121,20 +121,30 @@ function getOpeningTime(scenario: Scenario, runner: ScenarioRunner): number {
   return when ? (findFirstMatches(runner, {}, [{ type: when.type }])[0]?.at ?? 0) : 0;
 }
 
-/** Checks that every scripted command is triggered and accepted. */
+/**
+ * Checks that every scripted command is triggered and accepted. A variant's own script may keep commands of
+ * the scenario's script from being triggered, as when a fault stops the reply that they wait for.
+ */
 export const verifyScripts = (runner: ScenarioRunner, variants: readonly LabeledVariant[]): Verdict =>
   failOnThrow(() =>
     failIfAny(
       validateEach(variants, (variant) => {
-        // Count in the built config: a timed fault expands to two commands, or none if a knob disables it.
-        const expectedCount = buildConfig(runner.scenario, runner.module, variant).script?.length ?? 0;
+        // Use the built config: a timed fault expands to two commands, or none if a knob disables it.
+        const expected = variant.script?.length
+          ? variant.script
+          : (buildConfig(runner.scenario, runner.module, variant).script ?? []);
         const applied = runner.run(variant).commands ?? [];
         const rejected = applied.find((entry) => entry.rejection !== null);
         if (rejected) return `a command of its script is rejected. ${rejected.rejection}`;
-        const missingCount = expectedCount - applied.length;
+        const unmatched = applied.map(({ command }) => canonicalJson(command as Json));
+        const missingCount = expected.filter(({ command }) => {
+          const index = unmatched.indexOf(canonicalJson(command as Json));
+          if (index >= 0) unmatched.splice(index, 1);
+          return index < 0;
+        }).length;
         return missingCount === 0
           ? null
-          : `${missingCount} of ${expectedCount} commands of its script are never triggered.`;
+          : `${missingCount} of ${expected.length} commands of its script are never triggered.`;
       }),
       `${variants.length} variants, in which every scripted command is triggered and takes effect.`,
     ),
