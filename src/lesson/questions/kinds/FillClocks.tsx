@@ -112,7 +112,9 @@ export function FillClocks({ question }: { question: QuestionOf<'fill-clocks'> }
         return (
           <>
             <h3 ref={headingRef} tabIndex={-1} className={card.heading}>
-              {grades.every((row) => row.isCorrect) ? 'So the clocks go' : 'The clocks go otherwise'}
+              {grades.every((row) => row.isCorrect)
+                ? 'All timestamps are right'
+                : 'Some timestamps are wrong'}
             </h3>
             <ul className={styles.feedbackList}>
               {grades.map((grade) => (

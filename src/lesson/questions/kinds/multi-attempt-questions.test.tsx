@@ -100,6 +100,6 @@ describe('FillClocks', () => {
     fill(card, 'c of b1', '2');
     press('Certain', card);
     expect(card.dataset.state).toBe('right');
-    expect(document.activeElement?.textContent).toBe('So the clocks go');
+    expect(document.activeElement?.textContent).toBe('All timestamps are right');
   });
 });
