@@ -184,7 +184,7 @@ export const quiz = [
     events: [
       event('ben', { type: 'persisted', node: 'Lisbon', nth: 1 }).label('Lisbon shows Ben'),
       event('ann', { type: 'persisted', node: 'Lisbon', nth: 2 }).label('Lisbon shows Ann'),
-      event('oslo', { type: 'persisted', node: 'Oslo', nth: 2 }).label('Oslo shows Ann'),
+      event('oslo', { type: 'persisted', node: 'Oslo', key: 'screen', nth: 2 }).label('Oslo shows Ann'),
     ],
   }),
 ];

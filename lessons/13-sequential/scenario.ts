@@ -3,14 +3,7 @@
 import quizShow from '#/catalogue/ordered-broadcast/scenarios/quiz-show';
 import { adapt, registerHistory, run, type Variant } from '#/course/author';
 
-export default adapt(quizShow, {
-  name: 'sequential',
-  until: { type: 'delivered', kind: 'post', nth: 2 },
-  results: {
-    agreed: 'Both screens show {first} first.',
-    'agreed, waited': 'Both screens show {first} first. {slow} waited {waited} ms.',
-  },
-});
+export default adapt(quizShow, { name: 'sequential' });
 
 export const noSequencer: Variant = {};
 export const lisbonSequencer: Variant = { knobs: { order: 'last is sequencer' } };

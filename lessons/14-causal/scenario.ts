@@ -15,15 +15,7 @@ import {
   type Variant,
 } from '#/course/author';
 
-export default adapt(oldTable, {
-  name: 'causal',
-  until: { type: 'delivered', kind: 'post', nth: 8 },
-  results: {
-    acted: '{reader} saw only “{answer}” and deleted a table in use.',
-    'question late': '{reader} saw “{answer}” first. The question came just in time.',
-    'in order': 'Everybody saw the question first. The table is safe.',
-  },
-});
+export default adapt(oldTable, { name: 'causal' });
 
 export const QUESTION = 'Still used?';
 export const ANSWER = 'Yes.';

@@ -11,12 +11,6 @@ export default adapt(groupChat, {
     'Ann, Bob and Cem plan their dinner in a chat. Each of them uses a server nearby. Ann writes “Pizza?”, and Bob writes “Sushi?” at the same time. Ann looks at the chat and writes “OK.” Then Bob and Cem look.',
   compressIdleTime: false,
   primaryKnobs: ['consistency', 'bob-to-cem', 'cem-looks'],
-  verdicts: [
-    { model: 'linearizable', yes: 'Linearizable', no: 'Not linearizable' },
-    { model: 'sequential', yes: 'Sequential', no: 'Not sequential' },
-    { property: 'no answer comes alone', yes: 'Causal', no: 'Not causal' },
-  ],
-  summarizer: 'chat',
   explore: {
     ...{ depth: 80, states: 200_000 },
     workload: [

@@ -169,7 +169,7 @@ export const quiz = [
 
 /** Two small clock errors in opposite directions add up to a large skew. */
 export const challenge = ask.challenge('lost-to-a-clock', 'Lose a write that came 200 ms later', {
-  goal: 'Ann now waits 200 ms before she turns the lamp off. Make her “off” disappear. No clock may be wrong by more than 120 ms.',
+  goal: 'Ann now waits 200 ms before she turns the lamp off. Make a replica throw her “off” away and keep “on”. No clock may be wrong by more than 120 ms.',
   hints: [
     'One clock that is 120 ms wrong isn’t enough. You have two.',
     '“Off” disappears if B’s clock is more than 200 ms behind A’s clock.',
@@ -177,7 +177,7 @@ export const challenge = ask.challenge('lost-to-a-clock', 'Lose a write that cam
   ],
   start: variants.withGap(variants.accurateClocks, 200),
   must: {
-    'an acknowledged write is lost': run.violates('no acknowledged write is lost'),
+    'a replica throws away an acknowledged write': run.counts('discarded', { atLeast: 1 }),
     'the writes are at least 200 ms apart': run.counts('gapMs', { atLeast: 200 }),
     'no clock is wrong by more than 120 ms': run.counts('clockErrorMs', { atMost: 120 }),
   },

@@ -195,7 +195,7 @@ export const quiz = [
 
 /** A log line sorts last only if a message links it to the others. */
 export const challenge = ask.challenge('door-last', 'Put the door where it belongs', {
-  goal: 'The door opens last, but its line stands near the top. Get it to the end of the list, sorted by Lamport number. If you press Unlock, the kitchen sends the door a message that unlocks it.',
+  goal: 'The door opens last, but its line stands near the top. Get it to the end of the list, sorted by Lamport number, with no line or message missing. If you press Unlock, the kitchen sends the door a message that unlocks it.',
   hints: [
     'The door’s clock doesn’t matter here. What does a new number depend on?',
     'The door has to see a large number before it opens.',
@@ -205,6 +205,7 @@ export const challenge = ask.challenge('door-last', 'Put the door where it belon
   must: {
     'the door’s line is the last one': run.counts('below door', 0),
     'the list is sorted by Lamport number': run.counts('numbered', 1),
+    'nothing is missing or out of order': run.hasStatus('ok'),
   },
   solution: [variants.unlocked],
   nearMisses: [

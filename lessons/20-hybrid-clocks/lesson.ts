@@ -162,7 +162,7 @@ export const quiz = [
 
 /** A server with an accurate clock adopts the time of a fast one, so its lines miss the backup. */
 export const challenge = ask.challenge('missed-oven', 'Make the backup miss a pizza', {
-  goal: 'Pizza 1 goes into the oven at 680 ms, and the kitchen’s clock is right. Make a backup as of 1,000 ms or later miss that line. Timestamps must be hybrid.',
+  goal: 'Pizza 1 goes into the oven at 680 ms, and the kitchen’s clock is right. Make a backup as of 1,000 ms or later miss that line. Timestamps must be hybrid, and both pizzas must still be baked.',
   hints: [
     'The kitchen’s own clock shows 680 ms. When does it use a later timestamp?',
     'It takes the larger time. So it must hear of a time after 1,000 ms.',
@@ -173,6 +173,7 @@ export const challenge = ask.challenge('missed-oven', 'Make the backup miss a pi
     'the backup has no line of the kitchen': run.counts('saved of kitchen', 0),
     'the backup is as of 1,000 ms or later': run.counts('as of', { atLeast: 1000 }),
     'timestamps are hybrid': run.counts('hybrid', 1),
+    'both pizzas are baked, and the logs are intact': run.hasStatus('ok'),
   },
   solution: [variants.withClock(400)],
   nearMisses: [

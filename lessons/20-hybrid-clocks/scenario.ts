@@ -24,7 +24,6 @@ export default adapt(shop, {
   workload: (workload ?? []).filter(({ node }) => isServer(node)),
   params: { sort: 'timestamp' },
   primaryKnobs: ['backup', 'payment-clock', 'timestamps'],
-  until: { type: 'persisted', node: 'kitchen', nth: 2 },
   knobs: [
     slider('backup', 'Backup as of', param('backupUs'), range(100, 1400, 20, 'ms'), {
       help: 'The backup has every line with a timestamp up to this moment.',
@@ -43,7 +42,7 @@ export default adapt(shop, {
     ordered: { label: 'Pizza 2 is ordered', when: { type: 'persisted', node: 'shop', nth: 2 } },
     paid: { label: 'Pizza 2 is paid for', when: { type: 'persisted', node: 'payment', nth: 2 } },
   },
-  summarizer: 'backup',
+  spec: 'backup',
   checks: ['an effect has the larger number'],
 });
 

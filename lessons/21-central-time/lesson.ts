@@ -175,7 +175,7 @@ const withLargeClockError = (variant: Parameters<typeof variants.withError>[1]) 
 
 /** Clock error is so large that waiting costs more than a round trip. */
 export const challenge = ask.challenge('bad-clocks', 'Bad clocks, quick saves', {
-  goal: 'Today each clock is off by 30 ms. Get the order cancelled, with no save longer than 50 ms.',
+  goal: 'Today each clock is off by 30 ms. Get the order cancelled, with every request answered and no save longer than 50 ms.',
   hints: [
     'How far apart are the two clocks now?',
     'They are 60 ms apart. So a wait that is long enough takes too long.',
@@ -185,6 +185,7 @@ export const challenge = ask.challenge('bad-clocks', 'Bad clocks, quick saves', 
   must: {
     'both servers keep “cancelled”': { observed: 'A cancelled, B cancelled' },
     'no save takes longer than 50 ms': run.counts('writeMs', { atMost: 50 }),
+    'every request is answered, and no write is lost': run.hasStatus('ok'),
     'the clocks are off by 30 ms': run.counts('clockErrorMs', { atLeast: 30 }),
   },
   solution: [withLargeClockError(variants.timestampServer)],

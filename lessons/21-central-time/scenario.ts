@@ -9,7 +9,6 @@ export default adapt(cancelledOrder, {
   compressIdleTime: false,
   primaryKnobs: ['error', 'wait', 'timestamps'],
   opening: { atUs: 23 * ms },
-  until: { type: 'delivered', kind: 'gossip', nth: 2 },
 });
 
 /** Each server uses its own clock and replies immediately. */

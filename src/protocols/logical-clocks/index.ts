@@ -6,7 +6,7 @@ import { asMessage, getNodeDisk, getRoleNodes } from '../selectors';
 import { formatClock } from '../time/timestamp';
 import { createMergedLog, mergeLines } from './merged-log';
 import { server } from './server';
-import { backupSummarizer, mergedLogSummarizer } from './summary';
+import { backupSpec, mergedLogSpec } from './spec';
 import { isBefore } from './timestamps';
 import {
   type ClockDisk,
@@ -32,14 +32,28 @@ export const logicalClocks: ProtocolModule = {
     name: 'logical-clocks',
     roles: { server },
     // Lost messages are not resent. That leaves fewer lines, but does not affect their order.
-    assumes: ['drop', 'hold', 'release', 'delay', 'duplicate', 'cut', 'heal', 'pause', 'resume', 'clock'],
+    assumes: [
+      'drop',
+      'hold',
+      'release',
+      'delay',
+      'duplicate',
+      'cut',
+      'heal',
+      'pause',
+      'resume',
+      'clock',
+      'crash',
+      'restart',
+    ],
     params: { sort: 'clock', timestamps: 'none', backupUs: 0 },
+    configKeys: ['task'],
   }),
   observers: {
     /** Example: "pizza 1 ordered, pizza 1 paid". */
     log: (view) => mergeLines(view).map(formatLine).join(', ') || 'empty',
   },
-  summarizers: { 'merged log': mergedLogSummarizer, backup: backupSummarizer },
+  specs: { 'merged log': mergedLogSpec, backup: backupSpec },
   mergeLogs: createMergedLog,
   formatMessage(message) {
     const { number, time } = asMessage<ClockMessages>(message).body;
@@ -65,9 +79,6 @@ export const logicalClocks: ProtocolModule = {
       holds: (view) => doCausesPrecedeEffects(view, isBefore),
     },
   },
-  limitations: [
-    'What gets lost isn’t sent again, so the next servers never hear of that job.',
-    'A server that crashes forgets numbers that it has heard of and not yet used.',
-  ],
+  limitations: ['A lost message isn’t sent again, so the later steps of its job never happen.'],
   choices: { sort: SORT_KEYS, timestamps: TIMESTAMP_MODES },
 };

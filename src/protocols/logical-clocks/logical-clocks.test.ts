@@ -37,7 +37,7 @@ describe('the merged log', () => {
     expect(runScenario({ 'payment-clock': 200 }).text).toBe(
       'The log says: pizza 1 in the oven, then pizza 1 paid.',
     );
-    expect(runScenario({ 'payment-clock': -40 }).text).toBe('Every line stands below its cause.');
+    expect(runScenario({ 'payment-clock': -40 }).text).toBe('Every line comes after its cause.');
   });
 
   it('sorted by Lamport number, puts causes first and orders concurrent lines arbitrarily', () => {
@@ -47,7 +47,7 @@ describe('the merged log', () => {
         ...['pizza 2 paid', 'pizza 1 in the oven', 'pizza 2 in the oven'],
       ],
       lamportNumbers: '1 1 2 2 3 3 4',
-      text: 'Every line stands below its cause.',
+      text: 'Every line comes after its cause.',
     });
   });
 
@@ -61,7 +61,7 @@ describe('the merged log', () => {
 describe('a backup as of 1,000 ms, sorted by timestamp', () => {
   const takeBackup = (timestamps: string, clockOffsetMs = -200) => {
     const params = { sort: 'timestamp', timestamps, backupUs: 1_000_000 };
-    const backupScenario = { ...scenario, summarizer: 'backup' };
+    const backupScenario = { ...scenario, spec: 'backup' };
     const run = runToEnd(backupScenario, module, { knobs: { 'payment-clock': clockOffsetMs }, params });
     const { lines = [], cut } = module.mergeLogs?.(run.view) ?? {};
     return {

@@ -18,14 +18,21 @@ export interface MergedLine extends LogLine {
 const compareLines = (sortKey: SortKey, a: LogLine, b: LogLine): number =>
   sortKey === 'timestamp' ? Number(isBefore(b, a)) - Number(isBefore(a, b)) : a[sortKey] - b[sortKey];
 
-/**
- * Returns the lines of all servers, sorted by the `sort` parameter. Ties are broken by the order of the
- * servers in the scenario.
- */
-export function mergeLines(view: View): readonly MergedLine[] {
-  const { sort, backupUs } = getRunParams<ClockParams>(view);
-  const lines = getRoleNodes(view, 'server')
-    .flatMap((node) => (getNodeDisk<ClockDisk>(node).log ?? []).map((line) => ({ ...line, node: node.id })))
+/** Returns the lines that are on the servers' disks now, sorted. */
+export const mergeLines = (view: View): readonly MergedLine[] =>
+  sortLines(
+    getRoleNodes(view, 'server').flatMap((node) =>
+      (getNodeDisk<ClockDisk>(node).log ?? []).map((line) => ({ ...line, node: node.id })),
+    ),
+    getRunParams<ClockParams>(view),
+  );
+
+/** Sorts lines by the `sort` parameter. Tied lines keep their order. */
+export function sortLines(
+  unsorted: readonly (LogLine & { readonly node: NodeId })[],
+  { sort, backupUs }: ClockParams,
+): readonly MergedLine[] {
+  const lines = [...unsorted]
     .sort((a, b) => compareLines(sort, a, b))
     .map((line) => ({ ...line, isInBackup: backupUs > 0 && (line.time ?? ZERO_TIME).l <= backupUs }));
   return lines.map((line, i) => {

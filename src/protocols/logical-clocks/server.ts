@@ -28,6 +28,11 @@ function logAndForward(ctx: ClockContext, state: ServerState, { call, job, step 
   if (next !== undefined) ctx.send(next, 'job', { call, job, step: step + 1, ...state });
 }
 
+function advanceClocks(ctx: ClockContext, state: ServerState, other: ServerState): void {
+  state.number = Math.max(state.number, other.number);
+  receiveTime(ctx, state, other);
+}
+
 /** Used to ignore duplicate messages. */
 const hasLogged = (ctx: ClockContext, { call, step }: Job): boolean =>
   (ctx.list('log')?.slice(0) ?? []).some((line) => line.call === call && line.step === step);
@@ -39,7 +44,10 @@ export const server: Role<ServerState, ClockMessages, ClockParams, ClockDisk> = 
   init(ctx): ServerState {
     const log = ctx.list('log');
     const lastLine = log?.[log.length - 1];
-    return { number: lastLine?.number ?? 0, ...getInitialTime(ctx, lastLine) };
+    const state = { number: lastLine?.number ?? 0, ...getInitialTime(ctx, lastLine) };
+    const stored = ctx.durable('clocks');
+    if (stored) advanceClocks(ctx, state, stored);
+    return state;
   },
   onInvoke(ctx, state, { id, f, value }) {
     if (f === 'notify') ctx.send(value as NodeId, 'notify', { ...state });
@@ -47,16 +55,16 @@ export const server: Role<ServerState, ClockMessages, ClockParams, ClockDisk> = 
     ctx.complete(id, 'ok', { as: 'value', value: null });
   },
   onMessage(ctx, state, { kind, body }) {
-    state.number = Math.max(state.number, body.number);
-    receiveTime(ctx, state, body);
-    if (kind === 'job' && !hasLogged(ctx, body)) logAndForward(ctx, state, body);
+    advanceClocks(ctx, state, body);
+    if (kind === 'notify') ctx.persist('clocks', { ...state });
+    else if (!hasLogged(ctx, body)) logAndForward(ctx, state, body);
   },
   describe({ number, time }: ServerState, durable) {
     return {
       label: time ? formatTime(time) : `number ${number}`,
       emphasis: 'filled',
       facts: [
-        { name: 'largest number it knows', value: String(number) },
+        { name: 'largest number seen', value: String(number) },
         { name: 'log', value: (durable.log ?? []).map(formatLine).join(', ') || 'empty' },
       ],
     };

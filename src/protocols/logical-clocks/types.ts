@@ -72,6 +72,8 @@ export interface ClockParams {
 export interface ClockDisk {
   task: Task;
   log: readonly LogLine[];
+  /** The clocks after the last `notify` message, which advances them without writing a line. */
+  clocks: ServerState;
 }
 
 export type ClockContext = Context<ClockMessages, ClockParams, ClockDisk>;

@@ -47,9 +47,12 @@ export function findStaleRead(
 }
 
 /** Finds two reads that have different posts at the same position. */
-export function findOrderConflict(
-  operations: Operations,
-): { readonly readers: readonly [string, string]; readonly posts: readonly [string, string] } | null {
+export function findOrderConflict(operations: Operations): {
+  readonly readers: readonly [string, string];
+  readonly posts: readonly [string, string];
+  /** The last post on which the reads agree. */
+  readonly after: string | undefined;
+} | null {
   const reads = getReads(operations);
   for (const [i, a] of reads.entries()) {
     for (const b of reads.slice(i + 1)) {
@@ -58,16 +61,20 @@ export function findOrderConflict(
       );
       if (position < 0) continue;
       const posts = [a.posts[position] as string, b.posts[position] as string] as const;
-      return { readers: [a.operation.node, b.operation.node], posts };
+      return { readers: [a.operation.node, b.operation.node], posts, after: a.posts[position - 1] };
     }
   }
   return null;
 }
 
 /** Finds a read in which a post is not preceded by everything its author had read or written. */
-export function findMissingCause(
-  operations: Operations,
-): { readonly reader: string; readonly answer: string; readonly missing: string } | null {
+export function findMissingCause(operations: Operations): {
+  readonly reader: string;
+  readonly answer: string;
+  readonly missing: string;
+  /** True if the read has the missing post, but after the answer. */
+  readonly isLate: boolean;
+} | null {
   const reads = getReads(operations);
   for (const write of getWrites(operations)) {
     const answer = getPostText(write);
@@ -85,7 +92,8 @@ export function findMissingCause(
       if (!posts.includes(answer)) continue;
       const precedingPosts = posts.slice(0, posts.indexOf(answer));
       const missing = dependencies.find((text) => !precedingPosts.includes(text));
-      if (missing !== undefined) return { reader: operation.node, answer, missing };
+      if (missing !== undefined)
+        return { reader: operation.node, answer, missing, isLate: posts.includes(missing) };
     }
   }
   return null;
@@ -99,10 +107,10 @@ const forbidAnomaly = (description: string, findAnomaly: (operations: Operations
 
 export const chatProperties: Readonly<Record<string, Property>> = {
   'nobody sees an old chat': forbidAnomaly(
-    'People who look see every post that was sent before.',
+    'A read returns every post that was saved before it began.',
     findStaleRead,
   ),
-  'all see one order': forbidAnomaly('All who look see the posts in the same order.', findOrderConflict),
+  'all see one order': forbidAnomaly('All readers see the posts in the same order.', findOrderConflict),
   'no answer comes alone': forbidAnomaly(
     'Nobody sees an answer without the post that it answers.',
     findMissingCause,

@@ -5,8 +5,8 @@
  */
 
 import type { Json, Message, NodeId } from '#/sim';
-import { deliverPost, getDeliveredPosts, isSamePost } from './posts';
-import { type ScreenState, screen } from './screen';
+import { deliverPost, getDeliveredPosts } from './posts';
+import { createPost, type ScreenState, screen } from './screen';
 import type { BroadcastContext, BroadcastMessages, BroadcastRole, Post } from './types';
 
 interface ChatState extends ScreenState {
@@ -32,21 +32,16 @@ function sendToPrimary(
   text: Json | undefined,
 ): void {
   if (text === undefined) return ctx.send(getPrimary(ctx), 'read', { call: operationId });
-  const post: Post = {
-    author: ctx.self,
-    sequenceNumber: ++state.postCount,
-    text: String(text),
-    dependencies: {},
-  };
+  const post = createPost(ctx, state, String(text));
   ctx.send(getPrimary(ctx), 'request', { call: operationId, post });
 }
 
 function serveAsPrimary(ctx: BroadcastContext, { from, kind, body }: Message<BroadcastMessages>): void {
   if (kind === 'read')
     return ctx.send(from, 'readReply', { call: body.call, text: toChatText(getDeliveredPosts(ctx)) });
-  if (kind !== 'request' || !('call' in body)) return;
+  if (kind !== 'request' || !('post' in body)) return;
   const { call, post } = body;
-  if (!getDeliveredPosts(ctx).some((other) => isSamePost(other, post))) deliverPost(ctx, post);
+  if (!getDeliveredPosts(ctx).some((other) => other.call === call)) deliverPost(ctx, { ...post, call });
   ctx.send(from, 'saved', { call });
 }
 
@@ -56,19 +51,22 @@ export const chatScreen: BroadcastRole<ChatState> = {
   onTimer: (ctx, state, timer) => screen.onTimer?.(ctx, state, timer),
   onInvoke(ctx, state, op) {
     if (!hasReplica(ctx)) sendToPrimary(ctx, state, op.id, op.f === 'get' ? undefined : op.value);
-    else if (op.f !== 'get') screen.onInvoke?.(ctx, state, op);
-    else ctx.complete(op.id, 'ok', { as: 'value', value: toChatText(getDeliveredPosts(ctx)) });
+    else if (op.f === 'get')
+      ctx.complete(op.id, 'ok', { as: 'value', value: toChatText(getDeliveredPosts(ctx)) });
+    else if (ctx.params.order !== 'one copy') screen.onInvoke?.(ctx, state, op);
+    else {
+      deliverPost(ctx, createPost(ctx, state, String(op.value)));
+      ctx.complete(op.id, 'ok', { as: 'value', value: null });
+    }
   },
 
   onMessage(ctx, state, message) {
     if (ctx.params.order !== 'one copy') return screen.onMessage?.(ctx, state, message);
     if (hasReplica(ctx)) return serveAsPrimary(ctx, message);
-    // Known bug: the primary also broadcasts its own posts. They arrive here without an operation ID
-    // (`call`), so the trace records a spurious completion. Fixing this would change the golden trace digests
-    // of lesson 16.
-    const { call, text = null } = message.body as { call: string; text?: string | null };
+    if (message.kind !== 'saved' && message.kind !== 'readReply') return;
+    const text = message.kind === 'readReply' ? message.body.text : null;
     state.lastRead = text ?? state.lastRead;
-    ctx.complete(call, 'ok', { as: 'value', value: text });
+    ctx.complete(message.body.call, 'ok', { as: 'value', value: text });
   },
 
   describe({ lastRead, holdback }: ChatState, durable) {

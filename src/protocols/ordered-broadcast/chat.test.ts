@@ -72,10 +72,9 @@ it('agrees with the consistency checkers for any link latency and read time', ()
   expect(new Set(runs.map(({ holds }) => holds('linearizable'))).size).toBe(2);
 });
 
-it('reports no anomaly before the first read', () => {
-  const scenario = { ...createScenario('one copy', 30, 190), stop: { atUs: 60_000 } };
-  const run = runToEnd(scenario, module);
-  expect(getResult(scenario, module, { ...run, metrics: null })?.text).toBe(
-    'Nobody has looked at the chat yet.',
-  );
+it('does not broadcast the primary’s own posts if there is one copy', () => {
+  const { trace } = runToEnd(createScenario('one copy', 30, 190), module);
+  expect(
+    trace.filter((entry) => entry.type === 'late' || (entry.type === 'sent' && entry.kind === 'post')),
+  ).toEqual([]);
 });

@@ -6,7 +6,7 @@ import { asMessage, getRoleNodes } from '../selectors';
 import { getNodePosts } from './posts';
 import { causalOrder, totalOrder } from './properties';
 import { screen } from './screen';
-import { conversationSummarizer, quizSummarizer } from './summary';
+import { conversationSpec, quizSpec } from './spec';
 import {
   type BroadcastDisk,
   type BroadcastMessages,
@@ -21,6 +21,7 @@ export const broadcastProtocol: Protocol<BroadcastMessages, BroadcastParams, Bro
   // Message loss is not tolerated, because nothing is resent.
   assumes: ['hold', 'release', 'delay', 'duplicate', 'pause', 'resume', 'slow'],
   params: { order: 'arrival', replyUs: 2_000_000 },
+  configKeys: ['autoReply'],
 };
 
 export const orderedBroadcast: ProtocolModule = {
@@ -39,7 +40,7 @@ export const orderedBroadcast: ProtocolModule = {
         )
         .join('; '),
   },
-  summarizers: { winners: quizSummarizer, conversation: conversationSummarizer },
+  specs: { winners: quizSpec, conversation: conversationSpec },
   formatMessage: (message) => asMessage<Pick<BroadcastMessages, 'post'>>(message).body.text,
   laneLabels: {
     // Omits the post's text, which the `change` label below already shows.
@@ -48,8 +49,8 @@ export const orderedBroadcast: ProtocolModule = {
   },
   properties: { 'all screens show one order': totalOrder, 'no reply comes first': causalOrder },
   limitations: [
-    'What gets lost isn’t sent again, and a server that crashes forgets what it held back.',
-    'Nobody takes over when the server that sets the order is down or cut off.',
+    'A lost message isn’t sent again, and a server that crashes forgets the messages that it held back.',
+    'No other server takes over when the server that sets the order is down or cut off.',
   ],
   choices: { order: DELIVERY_ORDERS },
 };

@@ -51,12 +51,12 @@ describe('quiz-show scenario: two concurrent posts', () => {
     });
     expect(runScenario(quizScenario, { order: 'last is sequencer' })).toEqual({
       screens: 'Oslo: Ben, Ann; Lisbon: Ben, Ann',
-      text: 'All screens show Ben first. Ann waited 60 ms.',
+      text: 'Both screens show Ben first. Ann waited 60 ms.',
     });
     expect(runScenario(quizScenario, { order: 'first is sequencer' }).text).toBe(
-      'All screens show Ann first. Ben waited 60 ms.',
+      'Both screens show Ann first. Ben waited 60 ms.',
     );
-    expect(runScenario(quizScenario, { gap: 40 }).text).toBe('All screens show Ann first.');
+    expect(runScenario(quizScenario, { gap: 40 }).text).toBe('Both screens show Ann first.');
   });
   it('has a total order in every schedule only with a sequencer', () => {
     const totalOrder = 'all screens show one order';
@@ -72,19 +72,19 @@ describe('old-table scenario: a question is delayed', () => {
     expect(runScenario(tableScenario)).toEqual({
       screens:
         'Ann: Delete it?, Still used?, Yes., Deleted.; Bob: Delete it?, Still used?, Yes., Deleted.; Cem: Delete it?, Yes., Deleted., Still used?',
-      text: 'Cem saw “Yes.” without its question, and acted.',
+      text: 'Cem saw only “Yes.” and deleted a table in use.',
     });
     expect(runScenario(tableScenario, { 'ann-to-cem': 0.1 }).text).toBe(
-      'Everybody saw the question before the answer.',
+      'Everybody saw the question first. The table is safe.',
     );
     expect(runScenario(tableScenario, { hold: 'causal' }).text).toBe(
-      'Everybody saw the question before the answer.',
+      'Everybody saw the question first. The table is safe.',
     );
     expect(runScenario(tableScenario, { 'ann-to-cem': 2.5 }).text).toBe(
-      'Cem saw “Yes.” before its question.',
+      'Cem saw “Yes.” first. The question came just in time.',
     );
     expect(runScenario({ ...tableScenario, stop: { atUs: 4_000_000 } }).text).toBe(
-      'Cem sees “Yes.” without its question.',
+      'Cem’s screen showed “Yes.” without “Still used?”.',
     );
   });
   it('delivers the question first in every schedule with causal or total order', () => {

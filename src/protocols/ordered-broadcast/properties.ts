@@ -26,7 +26,7 @@ export const totalOrder: Property = {
 };
 
 /** Returns the first post that was delivered before one of its dependencies. */
-export const findCausalViolation = (posts: readonly Post[]): Post | undefined =>
+const findCausalViolation = (posts: readonly Post[]): Post | undefined =>
   posts.find((post, i) => !hasAllDependencies(post, posts.slice(0, i)));
 
 export const causalOrder: Property = {

@@ -2,7 +2,7 @@
 
 import type { NodeId } from '#/sim';
 import { countByAuthor, deliverPost, getDeliveredPosts, hasAllDependencies, isSamePost } from './posts';
-import type { BroadcastContext, BroadcastRole, Post } from './types';
+import type { BroadcastContext, BroadcastRole, Post, WrittenPost } from './types';
 
 /** Returns the server that assigns the total order, or null if there is none. */
 function getSequencer(ctx: BroadcastContext): NodeId | null {
@@ -78,17 +78,28 @@ function sequencePost(ctx: BroadcastContext, state: ScreenState, post: Post): vo
   broadcast(ctx, state, { ...post, position: state.nextPosition++ });
 }
 
-function submitPost(ctx: BroadcastContext, state: ScreenState, text: string): void {
-  const post: Post = {
+export function createPost(ctx: BroadcastContext, state: ScreenState, text: string): Post {
+  const delivered = getDeliveredPosts(ctx);
+  const value: WrittenPost = { text, causes: delivered.map((post) => post.text) };
+  ctx.record({ kind: 'effect', name: 'written', value });
+  return {
     author: ctx.self,
     sequenceNumber: ++state.postCount,
     text,
-    dependencies: countByAuthor(getDeliveredPosts(ctx)),
+    dependencies: countByAuthor(delivered),
   };
+}
+
+function submitPost(ctx: BroadcastContext, state: ScreenState, text: string): void {
+  const post = createPost(ctx, state, text);
   const sequencer = getSequencer(ctx);
   if (sequencer === null) broadcast(ctx, state, post);
   else if (sequencer === ctx.self) sequencePost(ctx, state, post);
-  else ctx.send(sequencer, 'request', post);
+  else {
+    // A number that was reused after a restart would make the next post look like a duplicate.
+    ctx.persist('postCount', state.postCount);
+    ctx.send(sequencer, 'request', post);
+  }
 }
 
 /** Joins the last two posts, as in "Ann, Ben" or "Delete it? Yes.". An ellipsis stands for earlier ones. */
@@ -102,7 +113,11 @@ const formatLastPosts = (posts: readonly Post[]): string =>
 export const screen: BroadcastRole<ScreenState> = {
   init(ctx): ScreenState {
     const delivered = getDeliveredPosts(ctx);
-    const postCount = countByAuthor(delivered)[ctx.self] ?? 0;
+    const ownPosts = delivered.filter(({ author }) => author === ctx.self);
+    const postCount = Math.max(ctx.durable('postCount') ?? 0, ...ownPosts.map((post) => post.sequenceNumber));
+    // A crash cancels the timer of a reply that is still due.
+    if (!ownPosts.some(({ text }) => text === ctx.durable('autoReply')?.text))
+      for (const post of delivered) scheduleAutoReply(ctx, post);
     return { postCount, nextPosition: delivered.length, holdback: [], calls: {}, delivered };
   },
   onInvoke(ctx, state, op) {
@@ -111,7 +126,7 @@ export const screen: BroadcastRole<ScreenState> = {
   },
   onMessage(ctx, state, { kind, body }) {
     if (kind === 'post') receivePost(ctx, state, body);
-    else if (kind === 'request' && !('call' in body)) sequencePost(ctx, state, body);
+    else if (kind === 'request' && !('post' in body)) sequencePost(ctx, state, body);
   },
   onTimer(ctx, state) {
     const text = getAutoReplyText(ctx);

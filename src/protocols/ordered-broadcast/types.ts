@@ -12,7 +12,12 @@ export type Post = {
   readonly dependencies: Readonly<Record<string, number>>;
   /** The position in the total order, from 0, if there is a sequencer. */
   readonly position?: number;
+  /** With `one copy`: the operation ID, by which the primary detects duplicates. */
+  readonly call?: string;
 };
+
+/** The value of a `written` effect: a new post, and the texts that were on its author's screen. */
+export type WrittenPost = { readonly text: string; readonly causes: readonly string[] };
 
 /** A scripted reply, which scenarios put on a screen's disk. */
 interface AutoReply {
@@ -50,6 +55,8 @@ export interface BroadcastParams {
 export interface BroadcastDisk {
   /** The posts on the screen, in order of delivery. */
   screen: readonly Post[];
+  /** The last sequence number given to a post that went to the sequencer before it was delivered here. */
+  postCount: number;
   autoReply: AutoReply;
 }
 

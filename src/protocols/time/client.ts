@@ -3,8 +3,8 @@
  * next one in turn. It passes on the latest timestamp it has seen, which lets hybrid clocks order its writes.
  */
 
-import type { HybridTimestamp, Json, NodeId, Operation } from '#/sim';
-import { formatValue, INITIAL_CLOCK, maxClock } from './timestamp';
+import { type HybridTimestamp, hybridClock, type Json, type NodeId, type Operation } from '#/sim';
+import { formatValue, INITIAL_CLOCK } from './timestamp';
 import type { StoreContext, StoreRole, TimeMessage } from './types';
 
 interface BatchProgress {
@@ -90,7 +90,10 @@ function finishCall(ctx: StoreContext, state: ClientState, result: string): void
 function onMessage(ctx: StoreContext, state: ClientState, message: TimeMessage): void {
   if (message.kind !== 'done' && message.kind !== 'value' && message.kind !== 'inserted') return;
   const { call, value = null, clock } = message.body;
-  state.latestTimestamp = maxClock(state.latestTimestamp, clock);
+  if (hybridClock.compare(state.latestTimestamp, clock) === -1) {
+    state.latestTimestamp = clock;
+    ctx.persist('latestTimestamp', clock);
+  }
   if (message.kind === 'inserted') {
     // Ignore late replies to an earlier `add`.
     if (state.batch === null || !call.startsWith(`${state.call}.`)) return;
@@ -128,7 +131,7 @@ export const client: StoreRole<ClientState> = {
   init: (ctx): ClientState => ({
     home: getHomeIndex(ctx),
     calls: 0,
-    latestTimestamp: INITIAL_CLOCK,
+    latestTimestamp: ctx.durable('latestTimestamp') ?? INITIAL_CLOCK,
     call: '',
     pendingCall: '',
     batch: null,

@@ -316,7 +316,7 @@ describe('requests', () => {
       operations.map(({ outcome, observation }) => [outcome, observation?.value ?? observation?.as]),
     ).toEqual([
       ['failed', 'there is no fly here'],
-      ['ok', 0],
+      ['ok', 'value'],
       ['unknown', 'timeout'],
     ]);
   });

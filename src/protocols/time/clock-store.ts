@@ -13,11 +13,11 @@ import {
   noNegativeDuration,
   noNegativeMonotonic,
 } from './clock-properties';
-import { DEFAULT_DISCIPLINE_PARAMS, DISCIPLINE_CHOICES } from './discipline';
+import { DEFAULT_DISCIPLINE_PARAMS, DISCIPLINE_CHOICES, POLL_TIMER } from './discipline';
 import { formatClockErrors, formatKeyCount, formatValues } from './observers';
-import { replica } from './replica';
+import { GOSSIP_TIMER, replica } from './replica';
+import { lampSpec, orderSpec, storeSpec } from './spec';
 import { noEntryOverwritten, noWriteLost, ownWritesInOrder, replicasAgree } from './store-properties';
-import { latestWriteSummarizer } from './summary';
 import { timeServer } from './time-server';
 import { formatClock, formatValue } from './timestamp';
 import type { Cell, Cells, StoreParams, TimeDisk, TimeMessages } from './types';
@@ -53,8 +53,8 @@ export const clockStore: ProtocolModule = {
   protocol: defineProtocol<TimeMessages, StoreParams, TimeDisk>({
     name: 'clock-store',
     roles: { client, replica, time: timeServer },
-    // Crashes are not tolerated, because a client keeps its latest timestamp only in memory. Clock faults are
-    // not either, except with hybrid timestamps.
+    // Clock faults are not tolerated, except with hybrid timestamps. Neither are crashes, because a replica
+    // keeps its cache of replies only in memory.
     assumes: [
       'drop',
       'hold',
@@ -77,11 +77,17 @@ export const clockStore: ProtocolModule = {
       gossipUs: 1_000_000,
       timeoutUs: 2_000_000,
       keyUs: 1_000,
-      initial: 0,
     },
+    configKeys: ['home', 'isPinned'],
   }),
   observers: { values: formatValues, keys: formatKeyCount, errors: formatClockErrors },
-  summarizers: { latestWrite: latestWriteSummarizer },
+  specs: { store: storeSpec, lamp: lampSpec, order: orderSpec },
+  isRoutine(message) {
+    const { kind, body } = asMessage<TimeMessages>(message);
+    if (kind === 'gossip') return body.isPeriodic === true;
+    return (kind === 'time request' || kind === 'time') && typeof body.requestId === 'number';
+  },
+  isRoutineTimer: (name) => name === GOSSIP_TIMER || name === POLL_TIMER,
   formatMessage,
   laneLabels,
   properties: {
@@ -96,10 +102,10 @@ export const clockStore: ProtocolModule = {
   },
   limitations: [
     'Nothing is ever deleted, and the replicas are always the same ones.',
-    'Nodes do not crash: a client keeps its latest timestamp only in memory.',
+    'A replica that restarts no longer recognizes duplicates of earlier requests.',
     'There is at most one time server, and no clock learns its own drift.',
   ],
   choices: { ...DISCIPLINE_CHOICES, timestamps: ['wall clock', 'hybrid', 'oracle'] },
   minimums: { gossipUs: 10_000 },
-  history: { object: 'register', initial: 0 },
+  history: { object: 'register', initial: null },
 };

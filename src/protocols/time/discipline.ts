@@ -96,7 +96,8 @@ export function poll(ctx: SyncContext, state: DisciplineState): void {
 /** Handles a reply from the time server. Stale and duplicate replies are dropped. */
 export function onTimeReply(ctx: SyncContext, state: DisciplineState, message: TimeMessage<'time'>): void {
   const { requestId, t0, t1, t2 } = message.body;
-  if (requestId !== state.requestCount || state.requestedAt === null) return;
+  // Request numbers start over after a restart, so the origin timestamp must match too.
+  if (requestId !== state.requestCount || t0 !== state.requestedAt) return;
   const exchange = { t0, t1, t2, t3: ctx.now() };
   state.requestedAt = null;
   state.replyCount++;
@@ -121,7 +122,7 @@ export const formatOffset = (us: Micros): string => `${us < 0 ? '−' : '+'}${Ma
 
 export const formatDiscipline = ({ last }: DisciplineState): string =>
   last === null
-    ? 'has asked nobody'
+    ? 'not synced yet'
     : `was ${formatOffset(0 - getOffsetUs(last))}, ± ${getErrorBoundUs(last) / 1000} ms`;
 
 export function getDisciplineFacts({ last, requestCount, replyCount }: DisciplineState) {

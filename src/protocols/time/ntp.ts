@@ -16,12 +16,11 @@ import {
   formatDiscipline,
   getDisciplineFacts,
   onTimeReply,
-  POLL_TIMER,
   poll,
 } from './discipline';
 import { formatClockErrors } from './observers';
+import { syncSpec } from './spec';
 import { isStopwatchTimer, startStopwatch, stopStopwatch } from './stopwatch';
-import { clockErrorSummarizer } from './summary';
 import { timeServer } from './time-server';
 import type { SyncParams, SyncRole, TimeDisk, TimeMessages } from './types';
 
@@ -31,12 +30,18 @@ interface ClientState {
 
 const client: SyncRole<ClientState> = {
   init: (ctx): ClientState => ({ discipline: createDiscipline(ctx) }),
-  onMessage(ctx, state, message) {
-    if (message.kind === 'time') onTimeReply(ctx, state.discipline, message);
+  onMessage(ctx, { discipline }, message) {
+    const { replyCount, requestCount: id } = discipline;
+    if (message.kind === 'time') onTimeReply(ctx, discipline, message);
+    if (discipline.replyCount > replyCount)
+      ctx.record({ kind: 'response', id, outcome: 'ok', observation: { as: 'value', value: null } });
   },
-  onTimer(ctx, state, { name, data }) {
-    if (isStopwatchTimer(name)) stopStopwatch(ctx, data);
-    else if (name === POLL_TIMER) poll(ctx, state.discipline);
+  onTimer(ctx, { discipline }, { name, data }) {
+    if (isStopwatchTimer(name)) return stopStopwatch(ctx, data);
+    const { requestCount } = discipline;
+    poll(ctx, discipline);
+    if (discipline.requestCount > requestCount)
+      ctx.record({ kind: 'request', id: discipline.requestCount, f: 'poll' });
   },
   onInvoke(ctx, _state, op) {
     if (op.f === 'measure') return startStopwatch(ctx, op);
@@ -72,7 +77,7 @@ export const ntp: ProtocolModule = {
     params: DEFAULT_DISCIPLINE_PARAMS,
   }),
   observers: { errors: formatClockErrors },
-  summarizers: { clockError: clockErrorSummarizer },
+  specs: { sync: syncSpec },
   properties: {
     'certain to within half the round trip': errorWithinBound,
     'off by half the asymmetry': errorIsHalfAsymmetry,

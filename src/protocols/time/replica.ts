@@ -30,6 +30,7 @@ import type {
   Cell,
   Cells,
   ClientRequest,
+  Discard,
   Reply,
   ReplyKind,
   StoreContext,
@@ -113,7 +114,7 @@ export interface ReplicaState extends PendingWrites {
 export const getCells = (durable: Partial<TimeDisk>): Cells => durable.store ?? {};
 export const getEntries = (durable: Partial<TimeDisk>): TimeDisk['entries'] => durable.entries ?? {};
 
-const GOSSIP_TIMER = 'gossip';
+export const GOSSIP_TIMER = 'gossip';
 
 /** Returns the maximum of the stored timestamps and `received`. */
 function getMaxTimestamp(ctx: StoreContext, received: HybridTimestamp): HybridTimestamp {
@@ -148,6 +149,13 @@ function init(ctx: StoreContext): ReplicaState {
 /** Merges cells by last-writer-wins, and returns how many changed. */
 function mergeCells(ctx: StoreContext, cells: Cells): number {
   const stored = readCells(ctx);
+  for (const [key, cell] of Object.entries(cells)) {
+    const current = stored[key];
+    if (!current || current.call === cell.call) continue;
+    const [kept, discarded] = isSupersededBy(current, cell) ? [cell, current] : [current, cell];
+    const value: Discard = { kept: kept.call, discarded: discarded.call };
+    ctx.record({ kind: 'effect', name: 'discard', value });
+  }
   const newerKeys = Object.keys(cells).filter((key) => isSupersededBy(stored[key], cells[key] as Cell));
   if (newerKeys.length > 0) {
     const updates = Object.fromEntries(newerKeys.map((key) => [key, cells[key] as Cell]));
@@ -156,10 +164,11 @@ function mergeCells(ctx: StoreContext, cells: Cells): number {
   return newerKeys.length;
 }
 
-function broadcastCells(ctx: StoreContext, state: ReplicaState, cells: Cells): void {
+function broadcastCells(ctx: StoreContext, state: ReplicaState, cells: Cells, isPeriodic = false): void {
   if (Object.keys(cells).length === 0) return;
   for (const other of ctx.nodes('replica')) {
-    if (other !== ctx.self) ctx.send(other, 'gossip', { cells, clock: state.clock });
+    if (other !== ctx.self)
+      ctx.send(other, 'gossip', { cells, clock: state.clock, ...(isPeriodic && { isPeriodic }) });
   }
 }
 
@@ -194,7 +203,7 @@ function commitWrite(ctx: StoreContext, state: ReplicaState, write: TimestampedW
 }
 
 function onRead(ctx: StoreContext, state: ReplicaState, { call, key }: ClientRequest, from: NodeId): void {
-  const value = readCells(ctx)[key]?.value ?? ctx.params.initial;
+  const value = readCells(ctx)[key]?.value ?? null;
   sendReply(ctx, state, from, call, 'value', { call, value, clock: state.clock });
 }
 
@@ -202,7 +211,10 @@ function onRead(ctx: StoreContext, state: ReplicaState, { call, key }: ClientReq
 function onPut(ctx: StoreContext, state: ReplicaState, { call, value }: ClientRequest, from: NodeId): void {
   const key = String(Math.floor(ctx.now() / ctx.params.keyUs));
   const entries = ctx.durable('entries') ?? {};
-  if (Object.hasOwn(entries, key)) state.overwritten++;
+  if (Object.hasOwn(entries, key) && entries[key] !== value) {
+    state.overwritten++;
+    ctx.record({ kind: 'effect', name: 'overwrite' });
+  }
   ctx.persist('entries', { ...entries, [key]: value });
   sendReply(ctx, state, from, call, 'inserted', { call, clock: state.clock });
 }
@@ -232,7 +244,6 @@ function onMessage(ctx: StoreContext, state: ReplicaState, message: TimeMessage)
 
 export const replica: StoreRole<ReplicaState> = {
   init,
-  onRecover: init,
   onMessage,
   onTimer(ctx, state, { name, data }) {
     if (isStopwatchTimer(name)) return stopStopwatch(ctx, data);
@@ -240,7 +251,7 @@ export const replica: StoreRole<ReplicaState> = {
     if (isCommitWaitTimer(name)) return commitWrite(ctx, state, data as TimestampedWrite);
     if (!isSyncOff(ctx)) startPolling(ctx, state.discipline);
     state.clock = tickClock(ctx, state.clock);
-    broadcastCells(ctx, state, readCells(ctx));
+    broadcastCells(ctx, state, readCells(ctx), true);
     scheduleGossip(ctx);
   },
   onInvoke(ctx, _state, op) {

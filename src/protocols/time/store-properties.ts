@@ -24,8 +24,9 @@ export function parseWrite(op: OperationRecord): Write[] {
 const getStoredCallId = (node: NodeView, key: string): string | null =>
   getCells(getNodeDisk(node))[key]?.call ?? null;
 
-const endedBefore = (first: OperationRecord, second: OperationRecord): boolean =>
-  first.outcome === 'ok' && first.completedAt !== null && first.completedAt < second.invokedAt;
+/** Compares trace positions, because a queued call starts at the instant that the previous one ends. */
+export const endedBefore = (first: OperationRecord, second: OperationRecord): boolean =>
+  first.outcome === 'ok' && first.completedEntry !== null && first.completedEntry < second.invokedEntry;
 
 /**
  * Returns the lost writes. An acknowledged write is lost if some replica holds no value for its key, or the
@@ -47,21 +48,6 @@ function findLostWrites(
       return winner !== undefined && endedBefore(winner.op, op) && isRelevantPair(winner.op, op);
     });
   });
-}
-
-/**
- * Returns the lost writes that no replica holds. Unlike the properties below, this is meaningful while
- * messages are in flight.
- */
-export function findUnrecoverableWrites(
-  view: View,
-  operations: readonly OperationRecord[],
-): readonly OperationRecord[] {
-  return findLostWrites(view, operations, () => true)
-    .filter(({ key, op }) =>
-      getRoleNodes(view, 'replica').every((node) => getStoredCallId(node, key) !== op.id),
-    )
-    .map(({ op }) => op);
 }
 
 export const noWriteLost: Property = {

@@ -20,6 +20,9 @@ export type Cell = {
 
 export type Cells = Readonly<Record<string, Cell>>;
 
+/** The value of a `discard` effect: a replica compared two writes, given by call ID, and kept one. */
+export type Discard = { readonly kept: string; readonly discarded: string };
+
 export type ClientRequest = {
   readonly call: string;
   readonly key: string;
@@ -45,7 +48,7 @@ export interface TimeMessages extends Record<ReplyKind, Reply> {
   read: ClientRequest;
   write: ClientRequest;
   put: ClientRequest;
-  gossip: { readonly cells: Cells; readonly clock: ClockValue };
+  gossip: { readonly cells: Cells; readonly clock: ClockValue; readonly isPeriodic?: true };
 }
 
 export interface SyncParams {
@@ -67,7 +70,6 @@ export interface StoreParams extends SyncParams {
   readonly timeoutUs: Micros;
   /** The resolution of time-based keys. */
   readonly keyUs: Micros;
-  readonly initial: number;
 }
 
 export interface TimeDisk {
@@ -77,6 +79,8 @@ export interface TimeDisk {
   /** On a client: the replica that it uses by default, and whether it stays there despite `roundRobin`. */
   home: NodeId;
   isPinned: boolean;
+  /** On a client: the latest hybrid timestamp that it has observed. */
+  latestTimestamp: ClockValue;
 }
 
 export type TimeMessage<Kind extends keyof TimeMessages = keyof TimeMessages> = Extract<

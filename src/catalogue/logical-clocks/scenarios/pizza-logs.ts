@@ -24,7 +24,7 @@ export default {
   name: 'pizza-logs',
   title: 'Four logs in one list',
   summary:
-    'A pizza shop’s server passes each order on to Payment, and Payment to the kitchen. Each of them writes a line to its own log. The door writes one too, and hears from nobody. Payment’s clock is 200 ms slow, and the four logs are merged into one list.',
+    'A pizza shop’s server passes each order on to Payment, and Payment to the kitchen. Each of them writes a line to its own log. The door writes one too, but receives no messages. Payment’s clock is 200 ms slow, and the four logs are merged into one list.',
   seed: 1,
   nodes: [
     { id: 'shop', role: 'server', label: 'Shop', x: 18, y: 26 },
@@ -48,10 +48,10 @@ export default {
     createOperation('second-order', 1_100_000, 'shop', 'order', 'pizza 2'),
     createOperation('door-opens', 1_600_000, 'door', 'open', 'door'),
   ],
-  stop: { atUs: 3 * second },
+  stop: { atUs: 5 * second },
+  faultDefaults: { atUs: 500 * ms, downtimeUs: 300 * ms, delayUs: 200 * ms },
   primaryKnobs: ['payment-clock', 'latency', 'sort'],
   primaryActions: ['unlock'],
-  until: { type: 'persisted', node: 'door' },
   knobs: [
     slider('payment-clock', 'Payment’s clock', clockOffsetOf('payment'), range(-500, 500, 10, 'ms'), {
       help: 'How far it is off. Below zero it is slow, above zero it is fast.',
@@ -70,7 +70,7 @@ export default {
     ),
     choice('sort', 'Sort by', param('sort'), {
       options: { clock: 'Clock', number: 'Number' },
-      help: 'Which stamp puts the lines of the merged log in order. Equal stamps: Shop, Payment, Kitchen, Door.',
+      help: 'What the merged log is sorted by. Ties go in this order: Shop, Payment, Kitchen, Door.',
       default: 'clock',
     }),
   ],
@@ -86,6 +86,6 @@ export default {
   moments: {
     ordered: { label: 'Pizza 1 is ordered', when: { type: 'persisted', node: 'shop' } },
     baked: { label: 'Pizza 1 is in the oven', when: { type: 'persisted', node: 'kitchen' } },
-    door: { label: 'The door opens', when: { type: 'persisted', node: 'door' } },
+    door: { label: 'The door opens', when: { type: 'persisted', node: 'door', key: 'log' } },
   },
 } as const;

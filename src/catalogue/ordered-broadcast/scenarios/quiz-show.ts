@@ -35,7 +35,8 @@ export default {
     { id: 'ann-buzzes', at: 10 * ms, node: 'Oslo', op: { f: 'buzz', value: 'Ann' } },
     { id: 'ben-buzzes', at: 20 * ms, node: 'Lisbon', op: { f: 'buzz', value: 'Ben' } },
   ],
-  stop: { atUs: second },
+  stop: { atUs: 2 * second },
+  faultDefaults: { atUs: 15 * ms, downtimeUs: 20 * ms, delayUs: 100 * ms },
   primaryKnobs: ['gap', 'latency', 'order'],
   primaryActions: [],
   knobs: [
@@ -64,13 +65,6 @@ export default {
     ann: { label: 'Ann buzzes', when: { type: 'invoked', node: 'Oslo' } },
     ben: { label: 'Ben buzzes', when: { type: 'invoked', node: 'Lisbon' } },
   },
-  verdicts: [
-    {
-      property: 'all screens show one order',
-      yes: 'Sequentially consistent',
-      no: 'Not sequentially consistent',
-    },
-  ],
-  summarizer: 'winners',
+  spec: 'winners',
   explore: { maxDuplicated: 1, depth: 40, states: 50_000 },
 } as const;

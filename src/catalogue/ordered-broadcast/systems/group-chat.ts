@@ -45,7 +45,8 @@ export const groupChat = {
       command: { verb: 'invoke', ...write('Ann', 'OK.') },
     },
   ],
-  stop: { atUs: 2 * second },
+  stop: { atUs: 5 * second },
+  faultDefaults: { atUs: 30 * ms, downtimeUs: 50 * ms, delayUs: 100 * ms },
   knobs: [
     choice('consistency', 'Promise', param('order'), {
       options: {

@@ -88,7 +88,7 @@ export default {
     done: { short: 'ACK', shape: 'circle', label: 'acknowledgement' },
     inserted: { short: 'ACK', shape: 'circle', label: 'acknowledgement of an entry' },
     value: { short: 'VAL', shape: 'circle', label: 'value' },
-    gossip: { short: 'NEWS', shape: 'hexagon', label: 'replication message' },
+    gossip: { short: 'UPD', shape: 'hexagon', label: 'replication message' },
     'time request': { short: 'ASK', shape: 'square', label: 'time request' },
     time: { short: 'TIME', shape: 'circle', label: 'time reply' },
   },

@@ -38,20 +38,22 @@ export const cancelledOrder = {
   ],
   params: { gossipUs: 0, timeoutUs: 500_000 },
   durable: { shop: { home: 'A' }, bank: { home: 'B' } },
-  workload: [
-    { id: 'shop-orders', at: 25 * ms, node: 'shop', op: write('ordered') },
-    // The consistency checker needs a read to detect a lost write. It is scheduled after the events that the
-    // lesson shows.
-    { id: 'shop-looks', at: 900 * ms, node: 'shop', op: { f: 'read' } },
-  ],
+  workload: [{ id: 'shop-orders', at: 25 * ms, node: 'shop', op: write('ordered') }],
   script: [
     {
-      when: { type: 'completed', op: 'shop-orders' },
+      when: { type: 'completed', op: 'shop-orders', outcome: 'ok' },
       afterUs: ms,
       command: { verb: 'invoke', node: 'bank', op: write('cancelled') },
     },
+    // The consistency checker needs a read to detect a lost write.
+    {
+      when: { type: 'delivered', kind: 'gossip', from: 'B' },
+      afterUs: 5 * ms,
+      command: { verb: 'invoke', node: 'shop', op: { f: 'read' } },
+    },
   ],
-  stop: { atUs: second },
+  stop: { atUs: 3 * second },
+  faultDefaults: { atUs: 30 * ms, downtimeUs: 20 * ms, delayUs: 30 * ms },
   knobs: [
     slider(
       'error',
@@ -71,7 +73,7 @@ export const cancelledOrder = {
     }),
     slider(
       'distance',
-      'Way to ask',
+      'Delay to T',
       latency([...bothWays('A', 'time'), ...bothWays('B', 'time')]),
       range(1, 50, 1, 'ms'),
       {
@@ -100,13 +102,5 @@ export const cancelledOrder = {
     ordered: { label: 'The shop hears “done”', when: { type: 'completed', op: 'shop-orders' } },
     cancelled: { label: 'The billing service hears “done”', when: { type: 'completed', node: 'bank' } },
   },
-  results: {
-    'nothing written': 'Nobody has ordered a pizza yet.',
-    writing: 'Saving “{value}” …',
-    replicating: '“{value}” is on one server.',
-    converged: 'The order is cancelled. A save took {writeMs} ms.',
-    diverged: 'The servers disagree about the order.',
-    unknown: 'Nobody knows if “{value}” is saved.',
-    lost: 'An unpaid pizza gets baked. A save took {writeMs} ms.',
-  },
+  spec: 'order',
 } as const;

@@ -43,7 +43,8 @@ export const replicatedLamp = {
     { id: 'ann-turns-it-off', at: TURN_ON_AT_US + 60_000, node: 'ann', op: write('off') },
     { id: 'bob-looks', at: 800 * ms, node: 'bob', op: read },
   ],
-  stop: { atUs: 3 * second },
+  stop: { atUs: 10 * second },
+  faultDefaults: { atUs: 450 * ms, downtimeUs: 100 * ms, delayUs: 200 * ms },
   knobs: [
     slider('b-clock', 'B’s clock', clockOffsetOf('B'), skewRange, {
       help: 'How far it is off. Below zero it is slow, above zero it is fast.',
@@ -76,13 +77,5 @@ export const replicatedLamp = {
     off: { label: 'Ann hears that “off” is done', when: { type: 'completed', op: 'ann-turns-it-off' } },
     read: { label: 'Bob has looked', when: { type: 'completed', op: 'bob-looks' } },
   },
-  results: {
-    'nothing written': 'Ann hasn’t touched the lamp yet.',
-    writing: 'Ann turns the lamp {value}.',
-    replicating: 'The lamp is {value}. One replica doesn’t know yet.',
-    converged: 'The lamp is {value}, as Ann wanted.',
-    diverged: 'The replicas disagree. One says on, one says off.',
-    unknown: 'Ann turned the lamp {value}, and got no answer.',
-    lost: 'The lamp is still {stored}. Ann was told it’s {lost}.',
-  },
+  spec: 'lamp',
 } as const;

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import pizzaLogs from '#/catalogue/logical-clocks/scenarios/pizza-logs';
+import { nodeId } from '#/sim';
+import { apply, crash, cut, invoke, restart, runWithFaults } from '../time/run-faults.fixture';
+
+const unlock = invoke('kitchen', 1300, 'notify', 'door');
+
+it.each([
+  ['ok: Every line comes after its cause.', [crash('payment', 700), restart('payment', 800)]],
+  ['ok: Every line comes after its cause.', [crash('payment', 0, 'lost'), restart('payment', 10)]],
+  ['degraded: The log is missing “pizza 2 paid” and 1 more line.', [crash('payment', 700)]],
+  ['degraded: The log is missing “door opened”.', [crash('door', 0)]],
+  ['degraded: A message from Kitchen didn’t reach Door.', [cut('kitchen', 'door'), unlock]],
+  ['violated: 1 log line was written and then lost.', [crash('shop', 700, 'lost'), restart('shop', 800)]],
+] as const)('sorted by number %#: %s', async (line, faults) => {
+  expect((await runWithFaults(pizzaLogs, { sort: 'number' }, faults)).line).toBe(line);
+});
+
+it('keeps a number that it has only received across a restart', async () => {
+  const { numbers } = await runWithFaults(pizzaLogs, {}, [
+    unlock,
+    crash('door', 1400),
+    restart('door', 1500),
+  ]);
+  expect(numbers['number of door']).toBe(5);
+});
+
+it('reports a server’s own lines that a clock step has reordered', async () => {
+  const step = apply(800, { verb: 'clock', node: nodeId('shop'), stepUs: -600_000 });
+  const { text } = await runWithFaults(pizzaLogs, { 'payment-clock': 0 }, [step]);
+  expect(text).toBe('The log says: pizza 2 ordered, then pizza 1 ordered.');
+});

@@ -1,0 +1,181 @@
+/** The specs of the merged log and of the backup: causes come first, and every step of a job is logged. */
+
+import { getNodeDisk, getRoleNodes, getRunParams } from '../selectors';
+import {
+  defineSpec,
+  formatCount,
+  getEffects,
+  hasLostDisk,
+  type RunSnapshot,
+  type SpecProperty,
+} from '../spec';
+import { type MergedLine, mergeLines, sortLines } from './merged-log';
+import { ZERO_TIME } from './timestamps';
+import { type ClockDisk, type ClockParams, formatLine, type LogLine } from './types';
+
+/** Returns the lines that the requested jobs should have produced, but have not. */
+function findMissingLines({ requests, view }: RunSnapshot, lines: readonly MergedLine[]): readonly string[] {
+  const findFrom = (id: unknown, job: string, server: string | undefined): readonly string[] => {
+    const { task } = getNodeDisk<ClockDisk>(view.nodes.find((node) => node.id === server));
+    if (!task) return [];
+    const isLogged = lines.some(({ call, node }) => call === id && node === server);
+    return [...(isLogged ? [] : [formatLine({ job, text: task.text })]), ...findFrom(id, job, task.next)];
+  };
+  return requests.flatMap(({ id, f, value, node }) =>
+    f === 'notify' ? [] : findFrom(id, String(value), node),
+  );
+}
+
+function measureLogs(run: RunSnapshot) {
+  const written = getEffects<LogLine>(run, 'log');
+  const servers = getRoleNodes(run.view, 'server').map(({ id }) => ({
+    id,
+    log: written.filter(({ node }) => node === id).map(({ node, value }) => ({ ...value, node })),
+  }));
+  const merged = sortLines(
+    servers.flatMap(({ log }) => log),
+    getRunParams<ClockParams>(run.view),
+  );
+  const notifications = run.requests.filter(({ f, outcome }) => f === 'notify' && outcome === 'ok');
+  // A server writes its clocks to disk for every notification that it receives.
+  const lostNotification = notifications[getEffects(run, 'clocks').length];
+  return {
+    servers,
+    merged,
+    lines: merged.length,
+    erased: merged.length - mergeLines(run.view).length,
+    missingLines: findMissingLines(run, merged),
+    lostNotification: lostNotification && {
+      from: run.getName(lostNotification.node),
+      to: run.getName(String(lostNotification.value)),
+    },
+    hasLostDisk: hasLostDisk(run),
+  };
+}
+
+type LogFacts = ReturnType<typeof measureLogs>;
+
+const noLineErased: SpecProperty<LogFacts> = {
+  findViolation: ({ erased }) =>
+    erased > 0 ? `${formatCount(erased, 'log line was', 'log lines were')} written and then lost.` : null,
+};
+
+const liveness: Readonly<Record<string, SpecProperty<LogFacts>>> = {
+  'every step is logged': {
+    findViolation({ missingLines: [first, ...others] }) {
+      if (!first) return null;
+      return `The log is missing “${first}”${others.length > 0 ? ` and ${formatCount(others.length, 'more line')}` : ''}.`;
+    },
+  },
+  'every notification arrives': {
+    findViolation: ({ lostNotification: lost }) =>
+      lost ? `A message from ${lost.from} didn’t reach ${lost.to}.` : null,
+  },
+};
+
+const findBrokenAssumption = ({ hasLostDisk, erased }: LogFacts): string | null =>
+  hasLostDisk && erased > 0 ? 'A server that loses its disk also loses its logical clock.' : null;
+
+/** Returns the apparent duration of the first job, from the wall clock times on its first and last lines. */
+function getFirstJobDurationMs(lines: readonly MergedLine[]): number {
+  const [first] = lines.filter(({ step }) => step === 0).sort((a, b) => a.clock - b.clock);
+  const jobLines = lines.filter(({ call }) => call === first?.call).sort((a, b) => a.step - b.step);
+  return ((jobLines.at(-1)?.clock ?? 0) - (first?.clock ?? 0)) / 1000;
+}
+
+function measureMergedLog(run: RunSnapshot) {
+  const facts = measureLogs(run);
+  const { merged, servers } = facts;
+  const misplaced = merged.flatMap((line, i) => {
+    // A server's earlier lines are causes too. They only sort later if its clock was set back.
+    const cause =
+      line.misplacedCause ??
+      merged.slice(i + 1).find(({ node, number }) => node === line.node && number < line.number);
+    return cause ? [{ line, cause }] : [];
+  });
+  /** For each server: the Lamport number of its last line, and how many lines are sorted below that line. */
+  const lastLineNumbers = servers.flatMap(({ id, log }) => {
+    const index = merged.findIndex(({ node, call }) => node === id && call === log.at(-1)?.call);
+    return [
+      [`number of ${id}`, log.at(-1)?.number ?? 0],
+      [`below ${id}`, merged.length - 1 - index],
+    ] as const;
+  });
+  return {
+    ...facts,
+    ...(Object.fromEntries(lastLineNumbers) as object),
+    effects: merged.filter(({ step }) => step > 0).length,
+    misplaced: misplaced.length,
+    firstMisplaced: misplaced[0],
+    durationMs: getFirstJobDurationMs(merged),
+    /** 1 if the list is sorted by Lamport number. */
+    numbered: run.view.params.sort === 'number' ? 1 : 0,
+  };
+}
+
+export const mergedLogSpec = defineSpec<ReturnType<typeof measureMergedLog>>({
+  requests: { noun: ['request', 'requests'] },
+  effect: 'log',
+  measure: measureMergedLog,
+  safety: {
+    'no line is lost': noLineErased,
+    'every line stands below its cause': {
+      findViolation: ({ firstMisplaced: first }) =>
+        first ? `The log says: ${formatLine(first.line)}, then ${formatLine(first.cause)}.` : null,
+      isExercised: ({ effects }) => effects > 0,
+    },
+  },
+  liveness,
+  describeProgress: ({ lines }) =>
+    lines === 0 ? 'No server has written a line yet.' : 'So far, every line comes after its cause.',
+  describeSuccess: () => 'Every line comes after its cause.',
+  findBrokenAssumption,
+});
+
+function measureBackup(run: RunSnapshot) {
+  const facts = measureLogs(run);
+  const { merged, servers } = facts;
+  const { backupUs, timestamps } = getRunParams<ClockParams>(run.view);
+  const saved = merged.filter(({ isInBackup }) => isInBackup);
+  const withoutCause = saved.filter(({ misplacedCause }) => misplacedCause !== null);
+  /** For each server: its lines in the backup, and the time and counter of its last timestamp. */
+  const serverNumbers = servers.flatMap(({ id, log }) => {
+    const { l, c } = log.at(-1)?.time ?? ZERO_TIME;
+    return [
+      [`saved of ${id}`, saved.filter(({ node }) => node === id).length],
+      [`time of ${id}`, l / 1000],
+      [`count of ${id}`, c],
+    ] as const;
+  });
+  return {
+    ...facts,
+    ...(Object.fromEntries(serverNumbers) as object),
+    saved: saved.length,
+    broken: withoutCause.length,
+    firstBroken: withoutCause[0],
+    'as of': backupUs / 1000,
+    /** The furthest that a timestamp is ahead of its server's clock, in milliseconds. */
+    ahead: Math.max(0, ...merged.map(({ time = ZERO_TIME, clock }) => time.l - clock)) / 1000,
+    hybrid: timestamps === 'hybrid' ? 1 : 0,
+  };
+}
+
+export const backupSpec = defineSpec<ReturnType<typeof measureBackup>>({
+  requests: { noun: ['order', 'orders'] },
+  effect: 'log',
+  measure: measureBackup,
+  safety: {
+    'no line is lost': noLineErased,
+    'the backup has the cause of every line': {
+      findViolation: ({ firstBroken: line }) =>
+        line ? `In the backup, ${line.job} is ${line.text}, but not ${line.misplacedCause?.text}.` : null,
+      isExercised: ({ saved }) => saved > 0,
+    },
+  },
+  liveness,
+  describeProgress: ({ saved }) =>
+    saved === 0 ? 'The backup is empty so far.' : 'The backup makes sense so far.',
+  describeSuccess: ({ saved }) =>
+    saved === 0 ? 'The backup is empty: every timestamp is too late for it.' : 'The backup makes sense.',
+  findBrokenAssumption,
+});

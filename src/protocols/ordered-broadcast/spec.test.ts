@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import oldTable from '#/catalogue/ordered-broadcast/scenarios/old-table';
+import quizShow from '#/catalogue/ordered-broadcast/scenarios/quiz-show';
+import { groupChat } from '#/catalogue/ordered-broadcast/systems/group-chat';
+import { crash, cut, invoke, restart, runWithFaults } from '../time/run-faults.fixture';
+
+it.each([
+  ['degraded: 2 buzzes are missing on Oslo’s server.', [cut('Oslo', 'Lisbon')]],
+  ['degraded: 1 of 2 buzzes got no answer.', [crash('Oslo', 15), restart('Oslo', 35)]],
+  ['ok: Both screens showed Ben first. Ann waited 60 ms.', [crash('Oslo', 100)]],
+  [
+    'violated: Lisbon saw Ben first, and later Ann first.',
+    [crash('Lisbon', 25, 'lost'), restart('Lisbon', 30)],
+  ],
+] as const)('quiz with a sequencer %#: %s', async (line, faults) => {
+  expect((await runWithFaults(quizShow, { order: 'last is sequencer' }, faults)).line).toBe(line);
+});
+
+it('does not reuse a sequence number after a restart', async () => {
+  const faults = [crash('Oslo', 15), restart('Oslo', 16), invoke('Oslo', 17, 'buzz', 'Cem')];
+  const { text } = await runWithFaults(quizShow, { order: 'last is sequencer' }, faults);
+  expect(text).toBe('1 of 3 buzzes got no answer.');
+});
+
+it.each([
+  ['violated: Cem saw only “Yes.” and deleted a table in use.', {}, [cut('Ann', 'Cem')]],
+  ['degraded: 2 messages are missing on Cem’s server.', { hold: 'causal' }, [cut('Ann', 'Cem', 500)]],
+  ['degraded: Bob didn’t answer “Still used?”.', {}, [crash('Bob', 2000)]],
+  [
+    'ok: Everybody saw the question first. The table is safe.',
+    {},
+    [crash('Bob', 2000), restart('Bob', 5000)],
+  ],
+] as const)('conversation %#: %s', async (line, knobs, faults) => {
+  expect((await runWithFaults(oldTable, knobs, faults)).line).toBe(line);
+});
+
+it.each([
+  ['ok: No surprise, but Cem waited 180 ms.', []],
+  ['ok: No surprise, but Cem waited 180 ms.', [crash('Ann', 75, 'lost'), restart('Ann', 76)]],
+  ['degraded: “Pizza?” is missing on Bob’s server.', [cut('Ann', 'Bob')]],
+  ['violated: “Pizza?” was confirmed, but no server has it any more.', [crash('Bob', 400, 'lost')]],
+] as const)('chat with one copy %#: %s', async (line, faults) => {
+  expect((await runWithFaults(groupChat, {}, faults)).line).toBe(line);
+});

@@ -1,0 +1,268 @@
+/** The specs of the last-writer-wins store and of clock synchronization. */
+
+import type { Json, OperationRecord } from '#/sim';
+import { getNodeDisk, getRoleNodes, getRunParams } from '../selectors';
+import {
+  capitalize,
+  defineSpec,
+  formatCount,
+  formatDuration,
+  getEffects,
+  hasLostDisk,
+  type RunSnapshot,
+} from '../spec';
+import { getCells } from './replica';
+import type { Measurement } from './stopwatch';
+import { endedBefore, parseWrite } from './store-properties';
+import { formatValue } from './timestamp';
+import type { Cells, Discard, StoreParams } from './types';
+
+const quote = (value: Json): string => (typeof value === 'string' ? `“${value}”` : formatValue(value));
+
+function measureStore(run: RunSnapshot) {
+  const { operations, view } = run;
+  const getName = (node: string) => capitalize(run.getName(node));
+  const writes = operations.flatMap(parseWrite);
+  const acknowledged = writes.filter(({ op }) => op.outcome === 'ok');
+  const findWrite = (call: string | undefined) => writes.find(({ op }) => op.id === call);
+  const diskWrites = getEffects<Cells>(run, 'store');
+  const findSave = (id: unknown) =>
+    diskWrites.find(({ value }) => Object.values(value).some(({ call }) => call === id));
+  // A write whose reply was lost is still older than one that began after it was saved and given up on.
+  const isOlder = (a: OperationRecord, b: OperationRecord) =>
+    endedBefore(a, b) ||
+    (a.node === b.node && a.invokedEntry < b.invokedEntry && (findSave(a.id)?.at ?? Infinity) <= b.invokedAt);
+
+  const replicas = getRoleNodes(view, 'replica');
+  const newest = writes.at(-1);
+  const getStoredWrites = (key: string) =>
+    replicas.map((node) => findWrite(getCells(getNodeDisk(node))[key]?.call));
+  const stored = getStoredWrites(newest?.key ?? '').map((write) => write?.value ?? null);
+  const otherIndex = stored.findIndex((value) => value !== stored[0]);
+
+  const discards = getEffects<Discard>(run, 'discard').flatMap(({ node, value }) => {
+    const [kept, lost] = [findWrite(value.kept), findWrite(value.discarded)];
+    return kept && lost?.op.outcome === 'ok' && kept.value !== lost.value && isOlder(kept.op, lost.op)
+      ? [{ replica: getName(node), writer: getName(lost.op.node), kept, lost }]
+      : [];
+  });
+  const discard = discards.at(-1);
+  const staleRead = operations.find((read) => {
+    if (read.f !== 'read' || read.outcome !== 'ok') return false;
+    const sources = writes.filter(({ value }) => value === read.observation?.value);
+    return acknowledged.some(
+      ({ op }) => endedBefore(op, read) && sources.every((source) => endedBefore(source.op, op)),
+    );
+  });
+  const unanswered = run.requests.find(({ f, outcome }) => f === 'write' && outcome !== 'ok');
+  const offsetsUs = replicas.map(({ offsetUs }) => offsetUs);
+  const previous = writes.at(-2);
+  return {
+    discarded: new Set(discards.map(({ lost }) => lost)).size,
+    overwritten: getEffects(run, 'overwrite').length,
+    clockErrorMs: Math.max(0, ...offsetsUs.map(Math.abs)) / 1000,
+    /** The latency of the slowest acknowledged write. */
+    writeMs: Math.max(
+      0,
+      ...acknowledged.map(({ op }) => Math.round(((op.completedAt ?? 0) - op.invokedAt) / 1000)),
+    ),
+    gapMs: newest && previous ? (newest.op.invokedAt - previous.op.invokedAt) / 1000 : 0,
+    newest,
+    isNewestEverywhere: stored.every((value) => value === newest?.value),
+    discard,
+    isOlderEverywhere: discard?.lost === newest && stored.every((value) => value === discard?.kept.value),
+    // Until the run is settled, a copy may still be in flight.
+    erased: acknowledged.findLast(
+      ({ op, key }) =>
+        run.isSettled &&
+        getStoredWrites(key).every((write) => !write || endedBefore(write.op, op)) &&
+        diskWrites.some(
+          ({ node, at, value }) =>
+            value[key]?.call === op.id &&
+            run.outages.some(
+              (outage) => outage.isDiskLost && outage.node === node && (outage.to ?? Infinity) >= at,
+            ),
+        ),
+    ),
+    disagreement:
+      otherIndex > 0 &&
+      [0, otherIndex]
+        .map((i) => `${getName(replicas[i]?.id ?? '')} has ${quote(stored[i] ?? null)}`)
+        .join(', '),
+    staleRead: staleRead && { reader: getName(staleRead.node), value: staleRead.observation?.value ?? null },
+    unanswered: unanswered && {
+      ...unanswered,
+      client: getName(unanswered.node),
+      wasSaved: findSave(unanswered.id) !== undefined,
+    },
+    isSkewAboveWait: Math.max(...offsetsUs) - Math.min(...offsetsUs) > Number(view.params.commitWaitUs),
+    isSettled: run.isSettled,
+    hasLostDisk: hasLostDisk(run, 'replica'),
+    params: getRunParams<StoreParams>(view),
+  };
+}
+
+type StoreFacts = ReturnType<typeof measureStore>;
+
+/** The sentences that depend on what the store holds. */
+interface StoreWording {
+  readonly empty: string;
+  readonly formatWriting: (value: string) => string;
+  /** Every replica has the newest write. */
+  readonly formatSuccess: (value: string, writeMs: number) => string;
+  /** Every replica has an older write instead of the newest. */
+  readonly formatLoss: (values: { kept: string; lost: string; writer: string }, writeMs: number) => string;
+}
+
+const createStoreSpec = (wording: StoreWording) =>
+  defineSpec<StoreFacts>({
+    requests: { noun: ['request', 'requests'] },
+    measure: measureStore,
+    safety: {
+      'no write loses to an older one': {
+        findViolation({ discard, isOlderEverywhere, writeMs }) {
+          if (!discard) return null;
+          const { replica, writer, kept, lost } = discard;
+          return isOlderEverywhere
+            ? wording.formatLoss(
+                { kept: formatValue(kept.value), lost: formatValue(lost.value), writer },
+                writeMs,
+              )
+            : `${replica} kept ${quote(kept.value)} and threw away the newer ${quote(lost.value)}.`;
+        },
+      },
+      'an acknowledged write stays on a disk': {
+        findViolation: ({ erased }) =>
+          erased ? `${quote(erased.value)} was confirmed, but no server has it any more.` : null,
+      },
+      'no entry is overwritten': {
+        findViolation: ({ overwritten }) =>
+          overwritten > 0
+            ? `${formatCount(overwritten, 'entry was', 'entries were')} overwritten because keys collided.`
+            : null,
+      },
+    },
+    liveness: {
+      'every write is answered': {
+        findViolation({ unanswered }) {
+          if (!unanswered) return null;
+          const { id, client, value, wasSaved } = unanswered;
+          if (id === null) return `${client} didn’t send ${quote(value)}.`;
+          return wasSaved
+            ? `${quote(value)} was saved, but ${client} got no answer.`
+            : `No server saved ${quote(value)}, and ${client} got no answer.`;
+        },
+      },
+      'replicas agree': {
+        findViolation: ({ disagreement }) => (disagreement ? `The servers disagree: ${disagreement}.` : null),
+      },
+      // The store doesn't promise fresh reads, so a stale read only means that an update was late.
+      'updates arrive before they are read': {
+        findViolation: ({ staleRead }) =>
+          staleRead
+            ? `${staleRead.reader} read ${quote(staleRead.value)} after a newer write was done.`
+            : null,
+      },
+    },
+    describeProgress({ newest, isNewestEverywhere, disagreement }) {
+      if (!newest) return wording.empty;
+      if (newest.op.outcome === 'open') return wording.formatWriting(formatValue(newest.value));
+      if (isNewestEverywhere) return `Every server has ${quote(newest.value)}.`;
+      return disagreement ? `For now, ${disagreement}.` : null;
+    },
+    describeSuccess: ({ newest, isNewestEverywhere, writeMs }) =>
+      newest && isNewestEverywhere ? wording.formatSuccess(formatValue(newest.value), writeMs) : null,
+    findBrokenAssumption({
+      hasLostDisk,
+      discard,
+      unanswered,
+      disagreement,
+      isSettled,
+      isSkewAboveWait,
+      params,
+    }) {
+      if (hasLostDisk) return 'The store assumes that servers keep their disks.';
+      if (discard && params.commitWaitUs > 0 && params.timestamps !== 'oracle' && isSkewAboveWait)
+        return 'Commit wait assumes that clocks differ by no more than the wait.';
+      if (discard || unanswered) return null;
+      return disagreement && isSettled && params.gossipUs === 0 ? 'A lost update is never sent again.' : null;
+    },
+  });
+
+export const storeSpec = createStoreSpec({
+  empty: 'No value has been written yet.',
+  formatWriting: (value) => `Writing ${value}…`,
+  formatSuccess: (value) => `Every replica has the newest write: ${value}.`,
+  formatLoss: ({ lost, writer }) => `The newest write, ${lost}, is gone. ${writer} was told it’s saved.`,
+});
+
+export const lampSpec = createStoreSpec({
+  empty: 'Ann hasn’t touched the lamp yet.',
+  formatWriting: (value) => `Ann asks to turn the lamp ${value}.`,
+  formatSuccess: (value) => `The lamp is ${value}, as Ann wanted.`,
+  formatLoss: ({ kept, lost, writer }) => `The lamp is still ${kept}. ${writer} was told it’s ${lost}.`,
+});
+
+/** The only writes are "ordered" and then "cancelled". */
+export const orderSpec = createStoreSpec({
+  empty: 'Nobody has ordered a pizza yet.',
+  formatWriting: (value) => `Saving “${value}”…`,
+  formatSuccess: (value, writeMs) => `The order is ${value}. A save took ${writeMs} ms.`,
+  formatLoss: (_, writeMs) => `An unpaid pizza gets baked. A save took ${writeMs} ms.`,
+});
+
+/** Smaller errors are not visible in the figure. */
+const TOLERANCE_US = 1_000;
+const ACCURATE = 'Every clock is within 1 ms of the time server.';
+
+export const syncSpec = defineSpec({
+  // A reply that arrives after the next poll is ignored. The 10% allows for a clock that runs slow.
+  requests: { noun: ['request', 'requests'], getDeadlineUs: ({ pollUs }) => 1.1 * Number(pollUs) },
+  measure({ view, requests, outages, getName }) {
+    const referenceUs = getRoleNodes(view, 'time')[0]?.wall ?? view.at;
+    const clients = getRoleNodes(view, 'client');
+    const [worst] = clients
+      .map(({ id, wall }) => ({ id, us: wall - referenceUs }))
+      .sort((a, b) => Math.abs(b.us) - Math.abs(a.us));
+    const stopped = clients.find(({ id, status }) => {
+      const crashedAt = outages.findLast(({ node }) => node === id)?.from;
+      const hasResumed =
+        crashedAt === undefined ||
+        view.params.discipline === 'off' ||
+        requests.some(({ node, startedAt }) => node === id && startedAt > crashedAt);
+      return status !== 'running' || !hasResumed;
+    });
+    return {
+      clockError:
+        worst && Math.abs(worst.us) >= TOLERANCE_US
+          ? `${getName(worst.id)}’s clock is the furthest off: ${formatDuration(Math.abs(worst.us))} ${worst.us > 0 ? 'fast' : 'slow'}.`
+          : null,
+      stoppedClient: stopped && getName(stopped.id),
+      measurements: requests.flatMap(({ node, f, outcome, observation }) =>
+        f === 'measure' && outcome === 'ok'
+          ? [{ name: getName(node), ...(observation?.value as Measurement) }]
+          : [],
+      ),
+    };
+  },
+  safety: {
+    'no negative duration': {
+      findViolation({ measurements }) {
+        const negative = measurements.find(({ wallUs }) => wallUs < 0);
+        if (!negative) return null;
+        const { name, monotonicUs, wallUs } = negative;
+        return `${name}’s wall clock measured ${formatDuration(monotonicUs)} as −${formatDuration(-wallUs)}.`;
+      },
+      isExercised: ({ measurements }) => measurements.length > 0,
+    },
+  },
+  liveness: {
+    'every client keeps polling': {
+      findViolation: ({ stoppedClient }) =>
+        stoppedClient ? `${stoppedClient} isn’t asking for the time.` : null,
+    },
+    'every clock is accurate': { findViolation: ({ clockError }) => clockError },
+  },
+  describeProgress: ({ clockError }) => clockError ?? ACCURATE,
+  describeSuccess: () => ACCURATE,
+});
