@@ -145,7 +145,7 @@ export const quiz = [
 
 /** Two problems at once: the kitchen doesn't deduplicate, and the app's timeout is too short. */
 export const challenge = ask.challenge('twenty-for-twenty', 'Twenty orders, twenty pizzas', {
-  goal: 'The app has become impatient: it repeats an order after 60 ms. Sam bakes 40 pizzas. Get it down to exactly one per customer, with at most 50 orders sent. Leave the bad link as it is.',
+  goal: 'The app has become impatient: it repeats an order after 60 ms. Sam bakes 40 pizzas. Get it down to exactly one per customer, with every order confirmed and at most 50 orders sent. Leave the bad link as it is.',
   hints: [
     'Two things are wrong. One makes too many pizzas, the other sends too many messages.',
     'A confirmation can’t be back before 100 ms. An app that repeats earlier always sends an order twice.',
@@ -155,6 +155,7 @@ export const challenge = ask.challenge('twenty-for-twenty', 'Twenty orders, twen
   must: {
     'Sam bakes exactly 20 pizzas': run.counts('pizzas', 20),
     'every customer gets one': run.counts('none', 0),
+    'every order is baked once and confirmed': run.hasStatus('ok'),
     'the app sends at most 50 orders': run.has({ type: 'sent', kind: 'order' }, { atMost: 50 }),
     'at least 15 messages get lost': run.has({ type: 'dropped' }, { atLeast: 15 }),
   },

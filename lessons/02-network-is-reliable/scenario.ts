@@ -11,11 +11,6 @@ export default adapt(pizzaLost, {
     { id: 'kitchen', role: 'kitchen', label: 'Sam', x: 82, y: 50 },
   ],
   primaryKnobs: ['lost', 'sends', 'deduplication'],
-  results: {
-    'too many so far':
-      '{orders|order|orders}, {pizzas|pizza|pizzas} so far. {extra|is a duplicate|are duplicates}.',
-    'too few': '{orders} orders, {pizzas} pizzas. {none|customer stays|customers stay} hungry.',
-  },
 });
 
 /** The default: 30% loss, the app retries until confirmed, and Sam doesn't deduplicate. */

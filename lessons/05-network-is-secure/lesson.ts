@@ -177,7 +177,7 @@ export const quiz = [
 
 /** The learner now defends: three orders, three attacks and three protections. */
 export const challenge = ask.challenge('change-sides', 'Now protect Nora from your router', {
-  goal: 'Nora orders three times, one pizza each. Your router reads her first order, flips a bit of the second, and poses as the shop for the third. Make all three attacks fail.',
+  goal: 'Nora orders three times, one pizza each. Your router reads her first order, flips a bit of the second, and poses as the shop for the third. Make all three attacks fail: Sam must bake the first order, and Sam or the phone must reject the other two.',
   hints: [
     'Each switch stops one attack.',
     'Which attack still works while the order is encrypted? And which one while it is also sealed?',
@@ -187,6 +187,7 @@ export const challenge = ask.challenge('change-sides', 'Now protect Nora from yo
   must: {
     'your router doesn’t learn the card number': run.counts('cards', 0),
     'Sam bakes only the order that nobody changed': run.counts('pizzas', 1),
+    'Sam or the phone rejects the other two orders': run.counts('rejected', 2),
   },
   solution: [variants.threeOrders('encrypt', 'seal', 'certificate')],
   nearMisses: [

@@ -11,18 +11,10 @@ export default adapt(pizzaFlipped, {
   nodes: { phone: { label: 'Nora' }, router: { label: 'Your router' }, kitchen: { label: 'Sam' } },
   hint: 'Protect the order, or attack it',
   workload: [{ id: 'nora-orders', at: 10 * ms, node: 'phone', op: { f: 'order', value: 1 } }],
-  until: { type: 'completed', op: 'nora-orders' },
   knobs: {
     encrypt: { default: false },
     certificate: { label: 'Check certificate' },
     attack: { default: 'read' },
-  },
-  results: {
-    'as ordered': 'Sam baked 1 pizza, as ordered. You learned nothing.',
-    'card read': 'Nora gets her pizza. You have her card number.',
-    changed: 'Nora ordered {ordered|pizza|pizzas}. Sam baked {pizzas}.',
-    'changed, card read': 'Sam baked {pizzas} pizzas, not {ordered}. You have Nora’s card.',
-    stopped: 'Your attack failed. Nora waits for {missing|pizza|pizzas}.',
   },
 });
 

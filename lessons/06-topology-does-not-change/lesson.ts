@@ -161,7 +161,7 @@ export const quiz = [
 
 /** Shorter caching costs lookups; keeping both kitchens open costs only rent. */
 export const challenge = ask.challenge('no-wrong-order', 'Move without losing an order', {
-  goal: 'Move the kitchen so that no order goes to the hairdresser. The address book can answer at most 10 times.',
+  goal: 'Move the kitchen so that every order is confirmed, and none goes to the hairdresser. The address book can answer at most 10 times.',
   hints: [
     'Phones that forget an address sooner make fewer mistakes, but they ask the address book more often.',
     'You can’t change what the phones already know. But you can change what they find at the old address.',
@@ -170,6 +170,7 @@ export const challenge = ask.challenge('no-wrong-order', 'Move without losing an
   must: {
     'the kitchen moves': run.has({ type: 'invoked', node: 'old' }),
     'no order goes to the hairdresser': run.counts('misdirected', 0),
+    'every order is placed and confirmed in time': run.hasStatus('ok'),
     'the address book is asked at most 10 times': run.counts('lookups', { atMost: 10 }),
   },
   solution: [variants.openLongEnough],

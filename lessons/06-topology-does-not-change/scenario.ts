@@ -24,7 +24,6 @@ export default adapt(pizzaMoved, {
     'address-ttl': { label: 'Address kept', kind: secondsRange },
     'grace-period': { label: 'Old kitchen open', kind: secondsRange },
   },
-  results: { 'moved, none wrong': 'No order went wrong. It took {lookups|look-up|look-ups}.' },
 });
 
 const MOVE_AT_US = 20_000_000;

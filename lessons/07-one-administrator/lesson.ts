@@ -178,7 +178,7 @@ export const quiz = [
 
 /** Three deployments, with only one second in which both field names are accepted. */
 export const challenge = ask.challenge('one-second', 'Rename the field in one second', {
-  goal: 'This time the kitchen may read both names for 1 s at most. Move all three sides to the new name, and let no pizza lose its address.',
+  goal: 'This time the kitchen may read both names for 1 s at most. Move all three sides to the new name, and let no pizza lose its address. Every order must still be confirmed.',
   hints: [
     'While the kitchen reads both names, either name is fine. What must happen in that second?',
     'Both apps must switch in that second, and the last old order must arrive before it ends.',
@@ -186,6 +186,7 @@ export const challenge = ask.challenge('one-second', 'Rename the field in one se
   ],
   must: {
     'every pizza has an address': run.counts('lost', 0),
+    'every order is confirmed in time, and none goes wrong': run.hasStatus('ok'),
     'the kitchen reads both names for at most 1 s': run.counts('dualReadSeconds', { atMost: 1 }),
   },
   solution: [variants.closeTogether, variants.simultaneousWithOverlap],

@@ -25,10 +25,6 @@ export default adapt(pizzaRenamed, {
     'web-deploys': createDeployKnob('Web deploys', 6),
     'dual-read': { label: 'Reads both for' },
   },
-  results: {
-    'all with an address': '{pizzas|pizza|pizzas}, and each has an address.',
-    'no address': '{lost|pizza|pizzas} had no address, and nobody saw an error.',
-  },
 });
 
 const withDeployTimes = (kitchen: number, phone: number, web: number, overlapSeconds = 0): Variant => ({

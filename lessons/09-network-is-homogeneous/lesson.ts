@@ -55,7 +55,7 @@ export const claims = [
   claim.threshold('late-from', 'timeout', {
     text: 'From 60 ms on, the office notices the crash too late.',
     over: { from: 10, to: 100, step: 10 },
-    check: run.violates('a crash is noticed within 50 ms'),
+    check: run.counts('noticed', { atLeast: 51 }),
     rows: [row('One timeout for all', {}).holdsFrom(60)],
   }),
   claim.run('measured', variants.adaptiveTimeout, {
@@ -170,7 +170,7 @@ export const challenge = ask.challenge('fool-it', 'Fool an app that measures', {
   start: variants.adaptiveTimeout,
   must: {
     'there is exactly one false alarm': run.counts('alarms', 1),
-    'the office notices the crash within 50 ms': run.satisfies('a crash is noticed within 50 ms'),
+    'the office notices the crash within 50 ms': run.counts('noticed', { atLeast: 1, atMost: 50 }),
   },
   solution: [variants.confirmationLost],
   nearMisses: [

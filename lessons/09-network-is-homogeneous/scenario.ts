@@ -41,10 +41,6 @@ export default adapt(pizzaTimeout, {
     }),
   ],
   primaryKnobs: ['timeout', 'timeout-mode', 'ferry-delay'],
-  verdicts: [
-    { property: 'no false alarm', yes: 'No false alarm', no: 'False alarms' },
-    { property: 'a crash is noticed within 50 ms', yes: 'No late alarm', no: 'Late alarm' },
-  ],
 });
 
 const loseFifthMessage = (from: string, to: string, kind: string) => [

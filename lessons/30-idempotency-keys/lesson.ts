@@ -160,7 +160,7 @@ export const quiz = [
     ],
     reason:
       'The key was saved, and the charge wasn’t. The service takes the key as proof that the card was charged.',
-    goal: [{ observed: 'receipt, 0 dollars' }],
+    goal: numbers({ receipts: 1, paid: 0 }),
     solution: variants.keyFirstCrash,
     nearMisses: [variants.keyFirstLaterCrash, variants.keyFirstRequestLost],
   }),

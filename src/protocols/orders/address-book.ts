@@ -1,7 +1,7 @@
 /** Service discovery: apps look up the kitchen in an address book and cache the result. */
 
 import type { NodeId } from '#/sim';
-import type { OrdersContext, OrdersRole } from './types';
+import { type OrdersContext, type OrdersRole, recordEffect } from './types';
 
 export interface AddressCache {
   /** The kitchen's node, or null if a lookup is needed. */
@@ -18,6 +18,7 @@ export function resolveKitchen(ctx: OrdersContext, state: { addressCache: Addres
   const { address, lookupCount } = state.addressCache;
   if (address !== null) return address;
   state.addressCache = { address, lookupCount: lookupCount + 1 };
+  recordEffect(ctx, 'address looked up', null);
   ctx.send(addressBookNode, 'lookup', null);
   return null;
 }

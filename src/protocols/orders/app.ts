@@ -1,6 +1,6 @@
 /** The app role. It places orders, sends each to the kitchen and waits for a confirmation until the timeout. */
 
-import type { Json, Message } from '#/sim';
+import type { Json, Message, Observation, Outcome } from '#/sim';
 import {
   type AddressCache,
   cacheAddress,
@@ -26,6 +26,7 @@ import {
   type OrdersMessages,
   type OrdersRole,
   type PlacedOrder,
+  recordEffect,
 } from './types';
 
 // The round-trip time estimate for adaptive timeouts. It follows RFC 6298, but without the one-second minimum
@@ -131,28 +132,46 @@ function placeOrder(ctx: OrdersContext, state: AppState, amount: number, op: str
     op,
   };
   state.orders[orderNumber] = order;
+  if (op === null) ctx.record({ kind: 'request', id: orderNumber, f: 'order', value: amount });
+  recordEffect(ctx, 'order placed', { from: ctx.self, orderNumber, amount });
+  ctx.persist('last number', orderNumber);
   // Start the timeout now, in case the lookup or handshake never completes.
   ctx.after(getTimeoutTimerName(orderNumber), timeoutUs, orderNumber);
   sendOrder(ctx, state, order);
+}
+
+function setStatus(
+  ctx: OrdersContext,
+  state: AppState,
+  order: PlacedOrder,
+  status: OrderStatus,
+): PlacedOrder {
+  recordEffect(ctx, 'status changed', { from: ctx.self, orderNumber: order.orderNumber, status });
+  return updateOrder(state, order, { status });
 }
 
 /** Resends the most recent timed-out order under its original number. */
 function resendOrder(ctx: OrdersContext, state: AppState, op: string): void {
   const order = Object.values(state.orders).findLast(({ status }) => status === 'timed-out');
   if (order === undefined) ctx.complete(op, 'failed', { as: 'error', value: 'nothing to send again' });
-  else sendOrder(ctx, state, updateOrder(state, order, { status: 'pending', op }));
+  else sendOrder(ctx, state, setStatus(ctx, state, { ...order, op }, 'pending'));
+}
+
+function getResponse({ amount }: PlacedOrder, status: OrderStatus): readonly [Outcome, Observation] {
+  if (status === 'confirmed') return ['ok', { as: 'value', value: amount }];
+  if (status === 'timed-out') return ['unknown', { as: 'timeout' }];
+  return ['failed', { as: 'error', value: ERROR_LABELS[status] ?? status }];
 }
 
 function endOrder(ctx: OrdersContext, state: AppState, order: PlacedOrder, status: OrderStatus): void {
   const isLate = order.status === 'timed-out';
   if (order.status !== 'pending' && !isLate) return;
   if (isLate && status !== 'confirmed') return;
-  updateOrder(state, order, { status: isLate ? 'confirmed-late' : status });
+  setStatus(ctx, state, order, isLate ? 'confirmed-late' : status);
+  const [outcome, observation] = getResponse(order, status);
+  if (order.op === null) ctx.record({ kind: 'response', id: order.orderNumber, outcome, observation });
   ctx.cancel(getTimeoutTimerName(order.orderNumber));
-  if (order.op === null) return;
-  if (status === 'confirmed') ctx.complete(order.op, 'ok', { as: 'value', value: order.amount });
-  else if (status === 'timed-out') ctx.complete(order.op, 'unknown', { as: 'timeout' });
-  else ctx.complete(order.op, 'failed', { as: 'error', value: ERROR_LABELS[status] ?? status });
+  if (order.op !== null) ctx.complete(order.op, outcome, observation);
 }
 
 function onConfirmation(ctx: OrdersContext, state: AppState, order: PlacedOrder): void {
@@ -214,17 +233,25 @@ function getFirstOrderDelayUs(ctx: OrdersContext): number {
   return initialDelayUs + appIndex * staggerUs + jitterUs;
 }
 
+const createState = (ctx: OrdersContext): AppState => ({
+  orders: {},
+  orderCount: ctx.durable('last number') ?? 0,
+  addressCache: EMPTY_ADDRESS_CACHE,
+  rtt: null,
+  field: getDeployedField(ctx),
+  sessionKeys: {},
+});
+
 export const app: OrdersRole<AppState> = {
   init(ctx): AppState {
     if (ctx.params.orders > 0) ctx.after('next order', getFirstOrderDelayUs(ctx));
-    return {
-      orders: {},
-      orderCount: 0,
-      addressCache: EMPTY_ADDRESS_CACHE,
-      rtt: null,
-      field: getDeployedField(ctx),
-      sessionKeys: {},
-    };
+    return createState(ctx);
+  },
+  /** Goes on with the orders that it has not placed yet. It has forgotten those that were pending. */
+  onRecover(ctx): AppState {
+    const state = createState(ctx);
+    if (state.orderCount < ctx.params.orders) ctx.after('next order', ctx.params.intervalUs);
+    return state;
   },
   /**
    * `deploy` switches to the new address field name, and `resend` resends a timed-out order. Any other

@@ -42,7 +42,9 @@ it('shows “not sent” for a visible comment, and duplicates it on resend', ()
 it('shows the correct status and posts once only if both retries and deduplication are on', () => {
   expect(getResultText(withRetries)).toBe(sentTwiceText);
   expect(getResultText(withDeduplication)).toBe('Your phone says “not sent”. Friends see your comment.');
-  expect(getResultText(withDeduplication, resendScript)).toBe(sentOnceText);
+  expect(getResultText(withDeduplication, resendScript)).toBe(
+    'Your phone said “not sent” about a comment that friends saw.',
+  );
   expect(getResultText({ ...withRetries, ...withDeduplication })).toBe(sentOnceText);
 });
 
@@ -55,8 +57,8 @@ it('shows “refused” if the server refuses', () => {
 it('summarizes several comments', () => {
   const summarizeMany = (knobs: Variant['knobs']) =>
     getResultText({ lost: 30, 'no-signal': 0, ...knobs }, [], { orders: 20, intervalUs: 500_000 });
-  expect(summarizeMany({})).toMatch(/^\d+ comments are “not sent”\. Friends see \d+\.$/);
-  expect(summarizeMany(withRetries)).toMatch(/^Friends see \d+ of 20 comments twice\.$/);
+  expect(summarizeMany({})).toMatch(/^Friends see \d+ of \d+ comments marked “not sent”\.$/);
+  expect(summarizeMany(withRetries)).toMatch(/^Friends saw \d+ of 20 comments more than once\.$/);
   expect(summarizeMany({ ...withRetries, ...withDeduplication })).toBe(
     'All 20 comments are sent. Friends see each once.',
   );

@@ -1,17 +1,17 @@
 /**
  * The orders protocol relabelled as a phone that posts comments to a server. An order is a comment, and a
- * kitchen that has moved is a server that refuses comments. Only labels, summaries and properties differ.
+ * kitchen that has moved is a server that refuses comments. Only labels, specs and properties differ.
  */
 
 import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { asMessage } from '../selectors';
-import type { Summarizer } from '../summarizer';
 import { type AppState, app } from './app';
+import { commentSpec, getStatusLabel } from './comment-spec';
 import { orders, ordersProtocol } from './index';
 import { type KitchenState, kitchen } from './kitchen';
-import { type AppOrder, getLedger, getOrders, getTotals } from './totals';
-import { formatOrderId, type OrderStatus, type OrdersMessages, type OrdersRole } from './types';
+import { type AppOrder, getLedger, getOrders } from './totals';
+import { formatOrderId, type OrdersMessages, type OrdersRole } from './types';
 
 /** Returns every comment that a phone knows of, with the number of copies that friends see. */
 function getComments(view: View): readonly (AppOrder & { readonly shown: number })[] {
@@ -21,91 +21,7 @@ function getComments(view: View): readonly (AppOrder & { readonly shown: number 
   return getOrders(view).map((order) => ({ ...order, shown: copiesByOrder.get(formatOrderId(order)) ?? 0 }));
 }
 
-function getStatusLabel(status: OrderStatus): 'sending' | 'sent' | 'not sent' | 'refused' {
-  if (status === 'pending') return 'sending';
-  if (status === 'timed-out') return 'not sent';
-  return status === 'wrong-address' ? 'refused' : 'sent';
-}
-
 const countVisible = (view: View): number => getLedger(view).length;
-
-const SINGLE_COMMENT_OUTCOMES: Summarizer['outcomes'] = {
-  'nothing written': { text: 'You haven’t written a comment yet.', tone: 'plain' },
-  sending: { text: 'Your phone says “sending”. Friends see nothing yet.', tone: 'waiting' },
-  'sending, shown': { text: 'Friends see your comment. Your phone says “sending”.', tone: 'waiting' },
-  'sending, shown twice': {
-    text: 'Friends see {shown} comments. Your phone says “sending”.',
-    tone: 'bad',
-  },
-  sent: { text: 'Your phone says “sent”. Friends see your comment.', tone: 'good' },
-  'sent, shown twice': {
-    text: 'Your phone says “sent”. Friends see {shown} comments.',
-    tone: 'bad',
-  },
-  'not sent': { text: 'Your phone says “not sent”, and that’s true.', tone: 'plain' },
-  'not sent, shown': { text: 'Your phone says “not sent”. Friends see your comment.', tone: 'bad' },
-  'not sent, shown twice': { text: 'Your phone says “not sent”. Friends see {shown} comments.', tone: 'bad' },
-  refused: { text: 'Your phone says “refused”, and that’s true.', tone: 'plain' },
-  'refused, shown': { text: 'Your phone says “refused”. Friends see your comment.', tone: 'bad' },
-  'refused, shown twice': { text: 'Your phone says “refused”. Friends see {shown} comments.', tone: 'bad' },
-};
-
-const MULTI_COMMENT_OUTCOMES: Summarizer['outcomes'] = {
-  'several so far': { text: '“Sent”: {sent} of {comments} comments.', tone: 'waiting' },
-  'several, wrong labels': {
-    text: '{unsent|comment is|comments are} “not sent”. Friends see {mislabelled}.',
-    tone: 'bad',
-  },
-  'several, some twice': { text: 'Friends see {twice} of {comments} comments twice.', tone: 'bad' },
-  'several, some not sent': {
-    text: '{unsent} of {comments} comments “not sent”, and that’s true.',
-    tone: 'plain',
-  },
-  'several, all sent': { text: 'All {comments} comments are sent. Friends see each once.', tone: 'good' },
-};
-
-/** Compares the phone's status labels with what friends see. */
-const commentsSummarizer: Summarizer = {
-  outcomes: { ...SINGLE_COMMENT_OUTCOMES, ...MULTI_COMMENT_OUTCOMES },
-  summarize({ view }) {
-    const allComments = getComments(view);
-    const withLabel = (label: string) => allComments.filter(({ status }) => getStatusLabel(status) === label);
-    const unsent = withLabel('not sent');
-    const mislabelledCount = unsent.filter(({ shown }) => shown > 0).length;
-    const values = {
-      comments: allComments.length,
-      sent: withLabel('sent').length,
-      shown: countVisible(view),
-      twice: allComments.filter(({ shown }) => shown > 1).length,
-      unsent: unsent.length,
-      /** The comments marked "not sent" that friends can see, and those that they cannot. */
-      mislabelled: mislabelledCount,
-      labelledCorrectly: unsent.length - mislabelledCount,
-    };
-    return {
-      outcome: allComments.length > 1 ? classifyComments(view, values) : classifyComment(allComments[0]),
-      values,
-    };
-  },
-};
-
-function classifyComment(comment: ReturnType<typeof getComments>[number] | undefined): string {
-  if (comment === undefined) return 'nothing written';
-  const { status, shown } = comment;
-  const label = getStatusLabel(status);
-  if (shown > 1) return `${label}, shown twice`;
-  return shown === 1 && label !== 'sent' ? `${label}, shown` : label;
-}
-
-function classifyComments(
-  view: View,
-  { mislabelled: mislabelledCount, twice, unsent }: Record<string, number>,
-): string {
-  if (mislabelledCount) return 'several, wrong labels';
-  if (twice) return 'several, some twice';
-  if (getTotals(view).isInProgress) return 'several so far';
-  return unsent ? 'several, some not sent' : 'several, all sent';
-}
 
 const phone: OrdersRole<AppState> = {
   ...app,
@@ -151,7 +67,7 @@ export const comments: ProtocolModule = {
           .join(' and ') || 'nothing written'
       }, ${countVisible(view)} shown`,
   },
-  summarizers: { posted: commentsSummarizer },
+  specs: { posted: commentSpec },
   formatMessage(message) {
     const { kind, body } = asMessage<OrdersMessages>(message);
     return kind === 'order' ? `comment ${body.orderNumber}` : null;

@@ -10,15 +10,7 @@ import { kitchen } from './kitchen';
 import { DEFAULT_PARAMS, type OrdersParams, PARAM_CHOICES } from './params';
 import { router } from './router';
 import { AMOUNT_OFFSET, readPlaintext } from './secure-channel';
-import {
-  alarmsSummarizer,
-  attackSummarizer,
-  countFalseAlarms,
-  detectsCrashWithin,
-  moveSummarizer,
-  pizzasSummarizer,
-  renameSummarizer,
-} from './summary';
+import { alarmsSpec, attackSpec, moveSpec, pizzasSpec, renameSpec } from './spec';
 import { createIsBaked, getLedger, getOrders, getTotals } from './totals';
 import { formatOrderId, type OrdersDisk, type OrdersMessages } from './types';
 
@@ -58,13 +50,7 @@ export const orders: ProtocolModule = {
       return `${orderCount} orders, ${pizzaCount} pizzas, ${none} without`;
     },
   },
-  summarizers: {
-    pizzas: pizzasSummarizer,
-    attack: attackSummarizer,
-    moved: moveSummarizer,
-    renamed: renameSummarizer,
-    alarms: alarmsSummarizer,
-  },
+  specs: { pizzas: pizzasSpec, attack: attackSpec, moved: moveSpec, renamed: renameSpec, alarms: alarmsSpec },
   formatMessage,
   properties: {
     'a confirmation means a pizza': {
@@ -91,18 +77,10 @@ export const orders: ProtocolModule = {
       holds: (view) => getLedger(view).every(({ to }) => to !== null),
       isMonotonic: true,
     },
-    'no false alarm': {
-      description: 'No app reports a failure if the pizza was baked.',
-      holds: (view) => countFalseAlarms(view) === 0,
-    },
-    'a crash is noticed within 50 ms': {
-      description: 'The first app notices within 50 ms of ordering that the kitchen is down.',
-      holds: (view) => detectsCrashWithin(view, 50_000),
-    },
   },
   limitations: [
     'Pizzas are baked at once, or one after another as fast as they come: the oven is never full.',
-    'An app that crashes forgets its orders, and starts counting again at 1.',
+    'An app that crashes forgets its pending orders. Only its last order number is on disk.',
     'The kitchen remembers order numbers for ever.',
     'The cipher is a toy, and confirmations travel in the open.',
   ],

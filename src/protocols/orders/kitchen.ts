@@ -15,6 +15,7 @@ import {
   type OrdersMessages,
   type OrdersRole,
   type ReadableFields,
+  recordEffect,
 } from './types';
 
 // Returns whether the order's ID has been saved before. Depending on `deduplication`, IDs are saved never, in
@@ -57,8 +58,6 @@ export interface KitchenState {
   isOpen: boolean;
   /** The number of orders that arrived after closing. */
   misdirected: number;
-  /** The time from the move to the last such order. */
-  lastMisdirectedUs: number;
   /** The number of baking jobs started, which gives each a unique timer name. */
   jobs: number;
 }
@@ -79,8 +78,15 @@ function parseOrder(
     return { from, orderNumber, amount, ...readAddress(state.readableFields, body) };
   }
   const key = state.sessionKeys[formatOrderId(body)];
-  const order = key === undefined ? null : decodeOrder(ctx.params, body, key);
-  if (order === null) ctx.note(`${ctx.self} throws away an order that somebody has changed.`);
+  if (key === undefined) {
+    ctx.note(`${ctx.self} throws away an order for which it has no session key.`);
+    return null;
+  }
+  const order = decodeOrder(ctx.params, body, key);
+  if (order === null) {
+    ctx.note(`${ctx.self} throws away an order that somebody has changed.`);
+    recordEffect(ctx, 'order discarded', { from: body.from, orderNumber: body.orderNumber });
+  }
   return order;
 }
 
@@ -111,7 +117,7 @@ function rejectMisdirected(
   { from, orderNumber }: OrderId,
 ): void {
   state.misdirected++;
-  state.lastMisdirectedUs = ctx.monotonic() - (state.movedAtUs ?? 0);
+  recordEffect(ctx, 'order misdirected', { from, orderNumber });
   ctx.send(sender, 'wrong address', { from, orderNumber });
 }
 
@@ -125,7 +131,9 @@ function deploy(ctx: OrdersContext, state: KitchenState): void {
   const dualReadUs = ctx.params.dualReadUs;
   if (state.readableFields?.deliverTo === true) return;
   setReadableFields(ctx, state, { address: dualReadUs > 0, deliverTo: true });
-  if (dualReadUs > 0) ctx.after('end dual read', dualReadUs);
+  if (dualReadUs === 0) return;
+  ctx.persist('dual read ends at', ctx.monotonic() + dualReadUs);
+  ctx.after('end dual read', dualReadUs);
 }
 
 function moveOut(ctx: OrdersContext, state: KitchenState): void {
@@ -143,18 +151,22 @@ const createState = (ctx: OrdersContext): KitchenState => ({
   movedAtUs: null,
   isOpen: true,
   misdirected: 0,
-  lastMisdirectedUs: 0,
   jobs: 0,
 });
 
 export const kitchen: OrdersRole<KitchenState> = {
   init: createState,
-  /** Deployments and moves survive a restart. */
+  /** Deployments and moves survive a restart, and a dual read or grace period still ends on time. */
   onRecover(ctx, durable): KitchenState {
     const initial = createState(ctx);
     const movedAtUs = durable['moved at'] ?? null;
     const readableFields = durable.reads ?? initial.readableFields;
-    return { ...initial, readableFields, movedAtUs, isOpen: movedAtUs === null };
+    const dualReadEndUs = durable['dual read ends at'];
+    if (dualReadEndUs !== undefined && readableFields?.address)
+      ctx.after('end dual read', Math.max(0, dualReadEndUs - ctx.monotonic()));
+    const graceLeftUs = movedAtUs === null ? 0 : movedAtUs + ctx.params.gracePeriodUs - ctx.monotonic();
+    if (graceLeftUs > 0) ctx.after('close', graceLeftUs);
+    return { ...initial, readableFields, movedAtUs, isOpen: movedAtUs === null || graceLeftUs > 0 };
   },
   onInvoke(ctx, state, op) {
     if (op.f === 'deploy') deploy(ctx, state);

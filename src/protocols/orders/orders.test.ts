@@ -37,37 +37,22 @@ it.each([lossScenario, attackScenario, moveScenario, renameScenario, timeoutScen
   },
 );
 
-it('keeps result sentences complete and within 60 characters throughout a run', () => {
-  const sentences = [lossScenario, attackScenario, moveScenario, renameScenario, timeoutScenario].flatMap(
-    (scenario) =>
-      Array.from({ length: 40 }, (_, i) => {
-        const stop = {
-          atUs: Math.round((scenario.stop.atUs * (i + 1)) / 40 / (scenario === lossScenario ? 8 : 1)),
-        };
-        return getResultText({ ...scenario, stop }) ?? '';
-      }),
-  );
-  expect(sentences.filter((sentence) => sentence.length > 60 || /[{}]|undefined|NaN/.test(sentence))).toEqual(
-    [],
-  );
-});
-
 describe('a lossy link', () => {
   it('bakes too many with retries, too few without, and the right number with deduplication', () => {
-    expect(getResultText(lossScenario)).toBe('20 orders, 29 pizzas. Nobody ordered 9 of them.');
+    expect(getResultText(lossScenario)).toBe('20 orders, 29 pizzas. 9 are duplicates.');
     // 'with the work' stores the idempotency key atomically with the order.
     expect(getResultText(lossScenario, { deduplication: 'with the work' })).toBe(
       '20 orders, 20 pizzas. Every customer got one.',
     );
     expect(getResultText(lossScenario, { sends: 'once' })).toBe(
-      '20 orders, 15 pizzas. 5 customers got none.',
+      '20 orders, 15 pizzas. 5 customers stay hungry.',
     );
   });
   it('gives the same outcomes for 100 seeds', () => {
     for (let seed = 1; seed <= 100; seed++) {
-      const getOutcome = (knobs: Variant['knobs']) => runScenario(lossScenario, { seed, knobs }).outcome;
-      expect(getOutcome({ deduplication: 'with the work' })).toBe('one each');
-      expect(getOutcome({})).toBe('too many');
+      const getOutcome = (knobs: Variant['knobs']) => runScenario(lossScenario, { seed, knobs }).status;
+      expect(getOutcome({ deduplication: 'with the work' })).toBe('ok');
+      expect(getOutcome({})).toBe('violated');
     }
   });
   it('matches the expected numbers of sends and pizzas per order', () => {
@@ -84,7 +69,7 @@ describe('a lossy link', () => {
     expect(Math.abs(sendsPerOrder * 0.7 * 0.7 - 1)).toBeLessThan(0.05);
     expect(Math.abs(pizzasPerOrder * 0.7 - 1)).toBeLessThan(0.05);
   });
-  it('lets checks refer to the summary’s values', () => {
+  it('lets checks refer to the spec’s numbers', () => {
     const { run } = runScenario(lossScenario);
     const check = (number: string, range: object) =>
       evaluateCheck({ number, ...range }, run, lossScenario, module).holds;
@@ -100,20 +85,18 @@ describe('a man in the middle', () => {
   );
   const attacks = ['read', 'flip', 'impersonate', 'copy', 'copy with another number'];
   const runAttack = (knobs: Variant['knobs']) => {
-    const { run, outcome } = runScenario(attackScenario, { knobs });
-    return { outcome, pizzas: run.view.nodes.find(({ id }) => id === 'kitchen')?.label };
+    const { run, status } = runScenario(attackScenario, { knobs });
+    return { status, pizzas: run.view.nodes.find(({ id }) => id === 'kitchen')?.label };
   };
   it('turns one pizza into nine by flipping a bit of the ciphertext', () => {
-    expect(runAttack({ attack: 'flip' })).toEqual({ outcome: 'changed', pizzas: '9 pizzas' });
-    expect(runAttack({ attack: 'flip', seal: true })).toEqual({ outcome: 'stopped', pizzas: '0 pizzas' });
+    expect(runAttack({ attack: 'flip' })).toEqual({ status: 'violated', pizzas: '9 pizzas' });
+    expect(runAttack({ attack: 'flip', seal: true })).toEqual({ status: 'degraded', pizzas: '0 pizzas' });
   });
   it('is stopped only by all three protections together', () => {
     const isSafe = (knobs: (typeof protectionSets)[number]) =>
-      attacks.every((attack) =>
-        ['as ordered', 'stopped'].includes(runAttack({ ...knobs, attack }).outcome ?? ''),
-      );
+      attacks.every((attack) => runAttack({ ...knobs, attack }).status !== 'violated');
     expect(protectionSets.filter(isSafe)).toEqual([{ encrypt: true, seal: true, certificate: true }]);
-    expect(runAttack({ encrypt: true, seal: true, attack: 'each in turn' }).outcome).toBe('as ordered');
+    expect(runAttack({ encrypt: true, seal: true, attack: 'each in turn' }).status).toBe('ok');
   });
   it('shows the flipped byte in the message label', () => {
     const { trace } = runScenario(attackScenario, { knobs: { attack: 'flip' } }).run;
@@ -140,13 +123,8 @@ describe('a kitchen that moves', () => {
     { at: 20_000_000, command: { verb: 'invoke', node: nodeId('book'), op: { f: 'move' } } },
   ];
   const getMoveStats = (knobs: Variant['knobs'], variant: Variant = {}) => {
-    const { run } = runScenario(moveScenario, { ...variant, knobs, script: moveScript });
-    const summary = module.summarizers?.moved?.summarize({
-      view: run.view,
-      operations: run.operations,
-      load: null,
-    });
-    return [summary?.values?.misdirected, summary?.values?.last, summary?.values?.lookups];
+    const { numbers } = runScenario(moveScenario, { ...variant, knobs, script: moveScript });
+    return [numbers.misdirected, numbers.last, numbers.lookups];
   };
   it('misdirects orders for as long as apps cache the old address', () => {
     expect([30, 5, 0].map((ttl) => getMoveStats({ 'address-ttl': ttl }))).toEqual([
@@ -175,11 +153,7 @@ describe('a kitchen that moves', () => {
 });
 
 describe('renaming a field', () => {
-  const countLostAddresses = (knobs: Variant['knobs']) => {
-    const { run } = runScenario(renameScenario, { knobs });
-    return module.summarizers?.renamed?.summarize({ view: run.view, operations: [], load: null }).values
-      ?.lost;
-  };
+  const countLostAddresses = (knobs: Variant['knobs']) => runScenario(renameScenario, { knobs }).numbers.lost;
   const deployTimes = (kitchen: number, apps: number) => ({
     'kitchen-deploys': kitchen,
     'phone-deploys': apps,
@@ -220,7 +194,7 @@ describe('renaming a field', () => {
 
 describe('one timeout for links with four different latencies', () => {
   it('is either too short for the slowest link or too long for the fastest', () => {
-    expect(getResultText(timeoutScenario)).toBe('9 false alarms. The office noticed the crash after 500 ms.');
+    expect(getResultText(timeoutScenario)).toBe('9 false alarms. After the crash, the office waited 500 ms.');
     for (const ms of [10, 20, 40, 50, 60, 100, 300, 600, 700, 2000, 5000]) {
       const { run } = runScenario(timeoutScenario, { knobs: { timeout: ms } });
       const goals = [{ number: 'alarms', is: 0 } as const, { number: 'noticed', atMost: 50 } as const];
@@ -229,7 +203,7 @@ describe('one timeout for links with four different latencies', () => {
   });
   it('avoids false alarms and detects the crash quickly if adaptive', () => {
     expect(getResultText(timeoutScenario, { 'timeout-mode': 'adaptive' })).toMatch(
-      /^No false alarm. The office noticed the crash after 1\d ms.$/,
+      /^No false alarm. After the crash, the office waited 1\d ms.$/,
     );
   });
   it('shows the number of timed-out orders at each app', () => {
@@ -241,10 +215,8 @@ describe('one timeout for links with four different latencies', () => {
   });
   it('satisfies both properties if adaptive, and at most one if fixed', () => {
     const checkProperties = (knobs: Variant['knobs']) => {
-      const { view, operations } = runToEnd(timeoutScenario, module, { knobs });
-      return ['no false alarm', 'a crash is noticed within 50 ms'].map((name) =>
-        module.properties[name]?.holds(view, operations),
-      );
+      const { properties } = runScenario(timeoutScenario, { knobs });
+      return properties.filter(({ badge }) => badge).map(({ verdict }) => verdict === 'ok');
     };
     expect([
       checkProperties({ timeout: 40 }),

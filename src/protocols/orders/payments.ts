@@ -1,58 +1,25 @@
 /**
  * The orders protocol relabelled as payments. An order is a payment in dollars, its number is an idempotency
- * key, and a confirmation is a receipt. Only defaults, labels, summaries and properties differ.
+ * key, and a confirmation is a receipt. Only defaults, labels, specs and properties differ.
  */
 
 import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { asMessage } from '../selectors';
-import type { Summarizer } from '../summarizer';
 import { type AppState, app } from './app';
+import { isConfirmed } from './history';
 import { orders, ordersProtocol } from './index';
 import { type KitchenState, kitchen } from './kitchen';
 import { DEFAULT_PARAMS } from './params';
+import { paymentSpec } from './payment-spec';
 import { createIsBaked, getLedger, getOrders, getTotals } from './totals';
 import { isSameOrder, type OrdersMessages, type OrdersRole } from './types';
-
-/** Compares what the customer was charged with the price, and with what their phone knows. */
-const paymentSummarizer: Summarizer = {
-  outcomes: {
-    'nothing asked': { text: 'Nobody has paid yet.', tone: 'plain' },
-    asked: { text: 'Nothing is charged yet.', tone: 'waiting' },
-    'charged, no receipt yet': { text: '{paid} dollars charged. No receipt yet.', tone: 'apart' },
-    'too much, no receipt yet': {
-      text: '{paid} dollars charged instead of {price}. No receipt yet.',
-      tone: 'bad',
-    },
-    'paid once': { text: 'The customer paid {paid} dollars, as agreed.', tone: 'good' },
-    'paid too much': { text: 'The customer paid {paid} dollars instead of {price}.', tone: 'bad' },
-    'receipt for nothing': { text: 'The customer has a receipt, but paid {paid} dollars.', tone: 'bad' },
-    'not charged, unknown': { text: 'Nothing was charged. The customer doesn’t know.', tone: 'apart' },
-    'charged, unknown': { text: '{paid} dollars charged. The customer doesn’t know.', tone: 'apart' },
-  },
-  summarize({ view }) {
-    const { ordered: price, pizzas: chargedAmount } = getTotals(view);
-    const statuses = getOrders(view).map(({ status }) => status);
-    const receiptCount = statuses.filter((status) => status === 'confirmed').length;
-    const values = { price, paid: chargedAmount, purchases: statuses.length, receipts: receiptCount };
-    const toSummary = (outcome: string) => ({ outcome, values });
-    if (statuses.length === 0) return toSummary('nothing asked');
-    if (statuses.includes('pending')) {
-      if (chargedAmount === 0) return toSummary('asked');
-      return toSummary(chargedAmount > price ? 'too much, no receipt yet' : 'charged, no receipt yet');
-    }
-    if (receiptCount < statuses.length)
-      return toSummary(chargedAmount === 0 ? 'not charged, unknown' : 'charged, unknown');
-    if (chargedAmount > price) return toSummary('paid too much');
-    return toSummary(chargedAmount === price ? 'paid once' : 'receipt for nothing');
-  },
-};
 
 const buyer: OrdersRole<AppState> = {
   ...app,
   describe(state: AppState) {
     const placedOrders = Object.values(state.orders);
-    const receiptCount = placedOrders.filter(({ status }) => status === 'confirmed').length;
+    const receiptCount = placedOrders.filter(isConfirmed).length;
     const isWaiting = placedOrders.some(({ status }) => status === 'pending');
     const statusLabel = isWaiting ? 'no receipt yet' : receiptCount > 0 ? 'has a receipt' : 'doesn’t know';
     return {
@@ -101,7 +68,7 @@ export const payments: ProtocolModule = {
       return `${responses.join(' and ') || 'nothing asked'}, ${getTotals(view).pizzas} dollars`;
     },
   },
-  summarizers: { paid: paymentSummarizer },
+  specs: { paid: paymentSpec },
   formatMessage(message) {
     const { kind, body } = asMessage<OrdersMessages>(message);
     return kind === 'order' && 'amount' in body ? `key ${body.orderNumber}: $${body.amount}` : null;

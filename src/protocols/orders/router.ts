@@ -21,6 +21,7 @@ import {
   type Hello,
   type OrdersContext,
   type OrdersRole,
+  recordEffect,
   type SecureOrder,
 } from './types';
 
@@ -70,7 +71,10 @@ function onOrder(ctx: OrdersContext, state: RouterState, message: SecureOrder): 
   const text = readPlaintext(message, state.appKeys[orderId] ?? null);
   state.hasInspected = true;
   state.lastPlaintext = text;
-  state.knowsCard ||= text?.includes(CARD_TEXT) === true;
+  if (text?.includes(CARD_TEXT)) {
+    state.knowsCard = true;
+    recordEffect(ctx, 'card read', null);
+  }
   switch (attack) {
     case 'read':
       return forward(message);

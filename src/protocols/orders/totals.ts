@@ -1,9 +1,11 @@
-/** Compares what was ordered with what was baked. */
+/**
+ * Compares what was ordered with what was baked, in the nodes' current state. It is for observers and the model
+ * checker, which have no history. Results use `history.ts`.
+ */
 
 import type { View } from '#/sim';
-import { getNodeDisk, getNodeState, getRoleNodes, getRoleStates, getRunParams } from '../selectors';
+import { getNodeDisk, getNodeState, getRoleNodes } from '../selectors';
 import type { AppState } from './app';
-import type { OrdersParams } from './params';
 import { formatOrderId, type OrderId, type OrdersDisk, type PlacedOrder } from './types';
 
 export interface AppOrder extends PlacedOrder, OrderId {}
@@ -17,19 +19,14 @@ export const getOrders = (view: View): readonly AppOrder[] =>
     Object.values(getNodeState<AppState>(node)?.orders ?? {}).map((order) => ({ ...order, from: node.id })),
   );
 
-/** Counts for a run. The field names are placeholders in result sentences, such as `{extra}`. */
-export interface Totals {
+interface Totals {
   readonly orders: number;
-  /** The number of pizzas ordered. */
-  readonly ordered: number;
   /** The number of pizzas baked. */
   readonly pizzas: number;
   /** Pizzas baked beyond what was ordered. */
   readonly extra: number;
   /** Orders for which nothing was baked. */
   readonly none: number;
-  /** True while an order is pending, in flight or still to be placed. */
-  readonly isInProgress: boolean;
 }
 
 export function getTotals(view: View): Totals {
@@ -41,17 +38,11 @@ export function getTotals(view: View): Totals {
   const getBakedAmount = (order: OrderId): number => amountsByOrder.get(formatOrderId(order)) ?? 0;
   const sum = (amounts: readonly number[]): number => amounts.reduce((total, amount) => total + amount, 0);
   const pizzas = sum(ledger.map(({ amount }) => amount));
-  const plannedOrderCount = getRunParams<OrdersParams>(view).orders;
   return {
     orders: orders.length,
-    ordered: sum(orders.map(({ amount }) => amount)),
     pizzas,
     extra: pizzas - sum(orders.map((order) => Math.min(order.amount, getBakedAmount(order)))),
     none: orders.filter((order) => getBakedAmount(order) === 0).length,
-    isInProgress:
-      orders.some(({ status }) => status === 'pending') ||
-      view.messages.some(({ kind }) => kind === 'order') ||
-      getRoleStates<AppState>(view, 'app').some(({ orderCount }) => orderCount < plannedOrderCount),
   };
 }
 

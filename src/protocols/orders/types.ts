@@ -79,10 +79,30 @@ export interface OrdersDisk {
   field: AddressField;
   reads: ReadableFields;
   'moved at': number;
+  'dual read ends at': number;
+  /** An app's last order number, so that it never reuses one after a restart. */
+  'last number': number;
 }
+
+/** The effects that nodes record in the run's history, because no disk write shows them. */
+export type OrdersEffects = {
+  'order placed': OrderId & { readonly amount: number };
+  'status changed': OrderId & { readonly status: OrderStatus };
+  'order misdirected': OrderId;
+  /** The kitchen found that an order was changed on its way. */
+  'order discarded': OrderId;
+  'address looked up': null;
+  'card read': null;
+};
 
 export type OrdersContext = Context<OrdersMessages, OrdersParams, OrdersDisk>;
 export type OrdersRole<State> = Role<State, OrdersMessages, OrdersParams, OrdersDisk>;
+
+export const recordEffect = <Name extends keyof OrdersEffects>(
+  ctx: OrdersContext,
+  name: Name,
+  value: OrdersEffects[Name],
+): void => ctx.record({ kind: 'effect', name, value });
 
 /** Example: "phone 1". */
 export const formatOrderId = ({ from, orderNumber }: OrderId): string => `${from} ${orderNumber}`;

@@ -81,7 +81,8 @@ export default {
     shown: { label: 'friends see the comment', when: { type: 'persisted', key: 'ledger' } },
     resent: { label: 'the comment is sent again', when: { type: 'sent', kind: 'order', nth: 2 } },
   },
-  summarizer: 'posted',
+  faultDefaults: { atUs: 200 * ms, downtimeUs: 500 * ms, delayUs: second },
+  spec: 'posted',
   groundTruth: { client: 'phone', server: 'server', key: 'ledger', unit: 'comment' },
   explore: {
     ...{ maxLost: 2, depth: 40, states: 50_000 },

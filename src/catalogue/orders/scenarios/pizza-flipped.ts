@@ -40,6 +40,7 @@ export default {
     ordered: { label: 'the order leaves', when: { type: 'sent', kind: 'order', from: 'phone' } },
     passed: { label: 'the order leaves your router', when: { type: 'sent', kind: 'order', from: 'router' } },
   },
-  summarizer: 'attack',
+  faultDefaults: { atUs: 240 * ms, downtimeUs: 100 * ms, delayUs: 300 * ms },
+  spec: 'attack',
   checks: ['no order is baked twice'],
 } as const;

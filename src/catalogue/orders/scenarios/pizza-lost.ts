@@ -38,6 +38,7 @@ export default {
   moments: {
     'baked again': { label: 'pizza 21 is baked', when: { type: 'persisted', key: 'ledger', nth: 21 } },
   },
-  summarizer: 'pizzas',
+  faultDefaults: { atUs: 200 * ms, downtimeUs: 500 * ms, delayUs: 200 * ms },
+  spec: 'pizzas',
   checks: ['a confirmation means a pizza'],
 } as const;

@@ -49,6 +49,7 @@ export default {
     'goes wrong': { label: 'an order goes wrong', when: { type: 'sent', kind: 'wrong address' } },
   },
   opening: { atUs: 20 * second },
-  summarizer: 'moved',
+  faultDefaults: { atUs: 22 * second, downtimeUs: 5 * second, delayUs: second },
+  spec: 'moved',
   checks: ['a confirmation means a pizza'],
 } as const;

@@ -53,10 +53,9 @@ export default {
       endCommand: { verb: 'rule', links: receiptLinks, rules: { loss: 0 } },
     },
   ],
-  stop: { atUs: 2 * second },
+  stop: { atUs: 6 * second },
   primaryKnobs: ['no-receipts', 'saves-key'],
   primaryActions: ['crash-after'],
-  until: { type: 'completed' },
   knobs: [
     choice('saves-key', 'Key is saved', param('deduplication'), {
       options: {
@@ -87,16 +86,8 @@ export default {
     charged: { label: 'the card is charged', when: { type: 'persisted', key: 'ledger' } },
     resent: { label: 'the phone tries again', when: { type: 'sent', kind: 'order', nth: 2 } },
   },
-  summarizer: 'paid',
-  results: {
-    'nothing asked': 'Nora hasn’t paid yet.',
-    asked: 'Nora has asked to pay {price} dollars.',
-    'paid once': 'Nora paid {paid} dollars for a {price}-dollar pizza.',
-    'paid too much': 'Nora paid {paid} dollars for a {price}-dollar pizza.',
-    'receipt for nothing': 'Nora has a receipt, but she paid nothing.',
-    'not charged, unknown': 'Nora paid nothing, and her phone doesn’t know.',
-    'charged, unknown': 'Nora paid {paid} dollars, and her phone doesn’t know.',
-  },
+  faultDefaults: { atUs: 100 * ms, downtimeUs: 200 * ms, delayUs: 200 * ms },
+  spec: 'paid',
   groundTruth: { client: 'phone', server: 'till', key: 'ledger', unit: 'charge' },
   explore: {
     ...{ maxLost: 1, maxDuplicated: 1, maxCrashes: 1, mayCrash: ['till'], depth: 60, states: 100_000 },

@@ -50,6 +50,7 @@ export default {
     'kitchen deploys': { label: 'the kitchen deploys', when: { type: 'invoked', node: 'kitchen' } },
     'apps deploy': { label: 'the phone app deploys', when: { type: 'invoked', node: 'phone' } },
   },
-  summarizer: 'renamed',
+  faultDefaults: { atUs: 1500 * ms, downtimeUs: 2 * second, delayUs: second },
+  spec: 'renamed',
   checks: ['a confirmation means a pizza'],
 } as const;

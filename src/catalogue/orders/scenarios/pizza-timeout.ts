@@ -36,7 +36,7 @@ export default {
   ),
   params: { orders: 12, initialDelayUs: 100_000, intervalUs: 1_000_000 },
   script: [{ at: 9 * second, command: crash('kitchen') }],
-  stop: { atUs: 14500 * ms },
+  stop: { atUs: 20 * second },
   compressIdleTime: false,
   knobs: [timeoutKnob, timeoutModeKnob],
   primaryKnobs: ['timeout', 'timeout-mode'],
@@ -50,6 +50,7 @@ export default {
   ],
   primaryActions: ['crash'],
   moments: { crash: { label: 'the kitchen crashes', when: { type: 'crashed', node: 'kitchen' } } },
-  summarizer: 'alarms',
+  faultDefaults: { atUs: 4 * second, downtimeUs: 2 * second, delayUs: 200 * ms },
+  spec: 'alarms',
   checks: ['a confirmation means a pizza'],
 } as const;

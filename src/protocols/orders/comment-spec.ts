@@ -1,0 +1,160 @@
+/** The spec of comments: the phone's status labels, compared with what friends see. */
+
+import type { Micros } from '#/sim';
+import { getRoleNodes } from '../selectors';
+import { defineSpec, formatCount, formatNumber, hasLostDisk, type RunSnapshot } from '../spec';
+import { findTimeout, getOrderHistories, isConfirmed, type OrderHistory } from './history';
+import type { OrderStatus } from './types';
+
+export function getStatusLabel(status: OrderStatus): 'sending' | 'sent' | 'not sent' | 'refused' {
+  if (status === 'pending') return 'sending';
+  if (status === 'timed-out') return 'not sent';
+  return status === 'wrong-address' ? 'refused' : 'sent';
+}
+
+const isFailure = (status: OrderStatus): boolean => status === 'timed-out' || status === 'wrong-address';
+
+/** @param wipes When the server lost its disk, and with it every comment that friends could see. */
+function toComment(order: OrderHistory, wipes: readonly Micros[]) {
+  const { entries, changes } = order;
+  const survives = (from: Micros, until: Micros) => !wipes.some((at) => from <= at && at < until);
+  const confirmedAt = changes.find(({ value }) => isConfirmed(value))?.at;
+  return {
+    ...order,
+    label: getStatusLabel(order.status),
+    /** The copies that friends see now. */
+    shown: entries.filter(({ at }) => survives(at, Number.POSITIVE_INFINITY)).length,
+    wasShownTwice: entries.slice(1).some(({ at }, i) => survives(entries[i]?.at ?? at, at)),
+    /** A failure that the phone reported while friends saw the comment. */
+    falseStatus: changes.find(
+      (change, i) =>
+        isFailure(change.value.status) &&
+        entries.some(
+          ({ at, event }) =>
+            event < (changes[i + 1]?.event ?? Number.POSITIVE_INFINITY) && survives(at, change.at),
+        ),
+    )?.value.status,
+    /** True if the comment was confirmed, and at that time or later the server had no copy. */
+    wasLost:
+      confirmedAt !== undefined &&
+      (wipes.some((at) => at >= confirmedAt) ||
+        !entries.some(({ at }) => at <= confirmedAt && survives(at, confirmedAt))),
+  };
+}
+
+type Comment = ReturnType<typeof toComment>;
+
+function measureComments(run: RunSnapshot) {
+  const server = getRoleNodes(run.view, 'kitchen')[0]?.id;
+  const wipes = run.outages
+    .filter(({ node, isDiskLost }) => node === server && isDiskLost)
+    .map(({ from }) => from);
+  const all = getOrderHistories(run).map((order) => toComment(order, wipes));
+  const count = (predicate: (comment: Comment) => boolean) => all.filter(predicate).length;
+  return {
+    all,
+    /** The only comment. With more, the sentences give counts. */
+    only: run.counts.total === 1 ? all[0] : undefined,
+    comments: run.counts.total,
+    sent: count(isConfirmed),
+    refused: count(({ label }) => label === 'refused'),
+    shown: all.reduce((sum, { shown }) => sum + shown, 0),
+    twice: count(({ wasShownTwice }) => wasShownTwice),
+    unsent: count(({ label }) => label === 'not sent'),
+    /** The comments marked "not sent" that friends can see, and those that they cannot. */
+    mislabelled: count(({ label, shown }) => label === 'not sent' && shown > 0),
+    labelledCorrectly: count(({ label, shown }) => label === 'not sent' && shown === 0),
+    hasLostPhoneDisk: hasLostDisk(run, 'app'),
+    hasLostServerDisk: wipes.length > 0,
+  };
+}
+
+function describeComment({ label, shown, isForgotten }: Comment): string {
+  const friends = `Friends see ${['nothing', 'your comment'][shown] ?? `${shown} comments`}.`;
+  if (isForgotten && label === 'sending') return `Your phone got no answer. ${friends}`;
+  const phone = `Your phone ${isForgotten ? 'said' : 'says'} “${label}”`;
+  return shown === 0 && (label === 'not sent' || label === 'refused')
+    ? `${phone}, and that’s true.`
+    : `${phone}. ${friends}`;
+}
+
+const formatShare = (count: number, total: number): string =>
+  `${formatNumber(count)} of ${formatCount(total, 'comment')}`;
+
+// Every property covers the requests, because a comment whose operation timed out can be confirmed later.
+export const commentSpec = defineSpec({
+  requests: {
+    noun: ['comment', 'comments'],
+    ignoredOps: ['resend', 'move out'],
+    validRefusals: ['wrong address'],
+  },
+  effect: 'ledger',
+  measure: measureComments,
+  safety: {
+    'shown at most once': {
+      coversRequests: true,
+      findViolation({ only, twice, comments }) {
+        if (twice === 0) return null;
+        if (only && only.shown > 1) return describeComment(only);
+        return `Friends saw ${only ? 'your comment' : formatShare(twice, comments)} more than once.`;
+      },
+      isExercised: ({ all }) => all.some(({ entries }) => entries.length > 0),
+    },
+    'sent means shown': {
+      coversRequests: true,
+      findViolation({ all, only }) {
+        const lostCount = all.filter(({ wasLost }) => wasLost).length;
+        if (lostCount === 0) return null;
+        return only
+          ? 'The server confirmed your comment, but lost it.'
+          : `The server lost ${formatCount(lostCount, 'comment')} marked “sent”.`;
+      },
+    },
+    'not sent means not shown': {
+      coversRequests: true,
+      findViolation({ all, only, unsent, mislabelled }) {
+        const falseStatus = all.find((comment) => comment.falseStatus)?.falseStatus;
+        if (!falseStatus) return null;
+        if (only && isFailure(only.status) && only.shown > 0) return describeComment(only);
+        if (unsent > 1 && mislabelled > 0)
+          return `Friends see ${formatShare(mislabelled, unsent)} marked “not sent”.`;
+        return `Your phone said “${getStatusLabel(falseStatus)}” about a comment that friends saw.`;
+      },
+    },
+  },
+  liveness: {
+    'every comment is answered in time': {
+      coversRequests: true,
+      findViolation({ all, only, comments, sent, refused, unsent }) {
+        const unanswered = comments - sent - refused;
+        if (all.length === 0 && comments === 1) return 'Your phone never sent the comment.';
+        if (unanswered > 0) {
+          if (only) return describeComment(only);
+          return unanswered === unsent
+            ? `${formatShare(unsent, comments)} “not sent”, and that’s true.`
+            : `${formatShare(unanswered, comments)} got no answer.`;
+        }
+        const lateCount = all.filter(findTimeout).length;
+        if (lateCount === 0) return null;
+        return only
+          ? `Your comment was ${only.label}, but only after a timeout.`
+          : `${formatShare(lateCount, comments)} got an answer only after a timeout.`;
+      },
+    },
+  },
+  describeProgress({ all, only, sent, comments }) {
+    if (all.length === 0) return null;
+    return only ? describeComment(only) : `“Sent”: ${formatShare(sent, comments)}.`;
+  },
+  describeSuccess({ only, sent, refused }) {
+    if (only) return describeComment(only);
+    return refused > 0
+      ? `The server refused ${formatShare(refused, sent + refused)}.`
+      : `All ${formatNumber(sent)} comments are sent. Friends see each once.`;
+  },
+  findBrokenAssumption({ all, hasLostServerDisk, hasLostPhoneDisk }) {
+    if (!all.some(({ wasLost }) => wasLost)) return null;
+    if (hasLostServerDisk) return '“Sent” is only true while the server keeps its disk.';
+    return hasLostPhoneDisk ? 'Deduplication fails if the phone reuses comment numbers.' : null;
+  },
+});

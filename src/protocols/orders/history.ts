@@ -1,0 +1,90 @@
+/** Reads from a run's history what became of each order. */
+
+import type { Effect, Micros } from '#/sim';
+import { getEffects, type RunSnapshot } from '../spec';
+import { formatOrderId, type LedgerEntry, type OrderId, type OrderStatus, type OrdersEffects } from './types';
+
+export const getRecorded = <Name extends keyof OrdersEffects>(run: RunSnapshot, name: Name) =>
+  getEffects<OrdersEffects[Name]>(run, name);
+
+export interface OrderHistory extends OrderId {
+  readonly amount: number;
+  readonly placedAt: Micros;
+  readonly placedEvent: number;
+  /** The last status that the app showed. */
+  status: OrderStatus;
+  readonly changes: Effect<OrdersEffects['status changed']>[];
+  /** Its ledger entries, including those on a disk that was lost since. */
+  readonly entries: Effect<LedgerEntry>[];
+  /** True if the app has crashed since it placed the order. */
+  readonly isForgotten: boolean;
+}
+
+export const isConfirmed = ({ status }: { readonly status: OrderStatus }): boolean =>
+  status === 'confirmed' || status === 'confirmed-late';
+
+export const findTimeout = ({ changes }: OrderHistory) =>
+  changes.find(({ value }) => value.status === 'timed-out');
+
+export const sumAmounts = (items: readonly { readonly amount: number }[]): number =>
+  items.reduce((sum, { amount }) => sum + amount, 0);
+
+/** Returns the orders that the apps placed, oldest first. */
+export function getOrderHistories(run: RunSnapshot): readonly OrderHistory[] {
+  // An app that loses its disk uses its order numbers again, so an id can have several orders.
+  const ordersById = new Map<string, OrderHistory[]>();
+  const getCandidates = ({ value, event }: Effect<OrderId>) =>
+    (ordersById.get(formatOrderId(value)) ?? []).filter(({ placedEvent }) => placedEvent <= event);
+
+  const orders = getRecorded(run, 'order placed').map(({ value, at, event }) => {
+    const order: OrderHistory = {
+      ...value,
+      placedAt: at,
+      placedEvent: event,
+      status: 'pending',
+      changes: [],
+      entries: [],
+      isForgotten: run.outages.some(
+        ({ node, from, to }) => node === value.from && from >= at && (to === null || to > at),
+      ),
+    };
+    ordersById.set(formatOrderId(value), [...(ordersById.get(formatOrderId(value)) ?? []), order]);
+    return order;
+  });
+  for (const change of getRecorded(run, 'status changed')) {
+    const order = getCandidates(change).at(-1);
+    if (!order) continue;
+    order.changes.push(change);
+    order.status = change.value.status;
+  }
+  for (const entry of getEffects<LedgerEntry>(run, 'ledger')) {
+    const candidates = getCandidates(entry);
+    (candidates.findLast(({ entries }) => entries.length === 0) ?? candidates.at(-1))?.entries.push(entry);
+  }
+  return orders;
+}
+
+/** Compares what was ordered with what was baked. */
+export function measureOrders(run: RunSnapshot) {
+  const histories = getOrderHistories(run);
+  const count = (predicate: (order: OrderHistory) => boolean) => histories.filter(predicate).length;
+  const ordered = sumAmounts(histories);
+  const pizzas = sumAmounts(getEffects<LedgerEntry>(run, 'ledger').map(({ value }) => value));
+  const bakedAsOrdered = sumAmounts(histories.filter(({ entries }) => entries.length > 0));
+  return {
+    histories,
+    orders: histories.length,
+    ordered,
+    pizzas,
+    /** Pizzas baked beyond what was ordered. */
+    extra: pizzas - bakedAsOrdered,
+    /** Pizzas that were ordered but not baked. */
+    missing: ordered - bakedAsOrdered,
+    /** Orders for which nothing was baked. */
+    none: count(({ entries }) => entries.length === 0),
+    /** Orders that were confirmed after the app had given up. */
+    late: count((order) => isConfirmed(order) && findTimeout(order) !== undefined),
+    /** A confirmation can overtake work in progress, so it is only known to be false at the end. */
+    falseConfirmations: run.hasEnded ? count((order) => isConfirmed(order) && order.entries.length === 0) : 0,
+  };
+}
