@@ -81,7 +81,7 @@ export const paymentSpec = defineSpec({
     if (receipts === purchases && paid === price) return formatPaid(facts);
     return `${paid} dollars charged. ${receipts === 0 ? 'No receipt yet' : `${formatCount(receipts, 'receipt')} so far`}.`;
   },
-  describeSuccess: formatPaid,
+  describeSuccess: (facts) => formatPaid(facts),
   findBrokenAssumption({ hasLostServiceDisk, hasLostPhoneDisk, paid, falseReceipts }) {
     if (hasLostPhoneDisk && falseReceipts > 0) return 'Idempotency keys fail if the phone uses a key again.';
     return hasLostServiceDisk && paid > 0 ? 'A lost disk loses the keys, but doesn’t undo a charge.' : null;

@@ -105,27 +105,27 @@ export const pizzasSpec = defineSpec({
   },
 });
 
+function measureAttack(run: RunSnapshot) {
+  const facts = measurePizzas(run);
+  const discardedIds = new Set(getRecorded(run, 'order discarded').map(({ value }) => formatOrderId(value)));
+  const unbaked = facts.histories.filter(({ entries }) => entries.length === 0);
+  const discarded = unbaked.filter((order) => discardedIds.has(formatOrderId(order)));
+  const refused = unbaked.filter(({ status }) => status === 'invalid-certificate');
+  return {
+    ...facts,
+    cards: Math.min(1, getRecorded(run, 'card read').length),
+    protections: ['encrypts', 'seals', 'checksCertificate'].filter((name) => run.view.params[name]).length,
+    /** Orders that the seal or the certificate check stopped. */
+    rejected: discarded.length + refused.length,
+    isCertificateRejected: refused.length > 0,
+  };
+}
+
 /** The learner controls the router, and must gain neither extra pizzas nor the card number. */
-export const attackSpec = defineSpec({
+export const attackSpec = defineSpec<ReturnType<typeof measureAttack>>({
   requests,
   effect: 'ledger',
-  measure(run) {
-    const facts = measurePizzas(run);
-    const discardedIds = new Set(
-      getRecorded(run, 'order discarded').map(({ value }) => formatOrderId(value)),
-    );
-    const unbaked = facts.histories.filter(({ entries }) => entries.length === 0);
-    const discarded = unbaked.filter((order) => discardedIds.has(formatOrderId(order)));
-    const refused = unbaked.filter(({ status }) => status === 'invalid-certificate');
-    return {
-      ...facts,
-      cards: Math.min(1, getRecorded(run, 'card read').length),
-      protections: ['encrypts', 'seals', 'checksCertificate'].filter((name) => run.view.params[name]).length,
-      /** Orders that the seal or the certificate check stopped. */
-      rejected: discarded.length + refused.length,
-      isCertificateRejected: refused.length > 0,
-    };
-  },
+  measure: measureAttack,
   safety: {
     ...safety,
     'every pizza was ordered': {
@@ -192,26 +192,28 @@ function describeMisdirected({ misdirected, last }: { misdirected: number; last:
     : `${misdirected} orders went to the hairdresser, the last after ${last} s.`;
 }
 
+function measureMove(run: RunSnapshot) {
+  const rejections = getRecorded(run, 'order misdirected');
+  const lastRejection = rejections.at(-1);
+  const moves = getEffects(run, 'moved at');
+  const move = moves.findLast(({ event }) => event < (lastRejection?.event ?? 0));
+  return {
+    ...measurePizzas(run),
+    // The network can duplicate an order.
+    misdirected: new Set(rejections.map(({ value }) => formatOrderId(value))).size,
+    /** Whole seconds from the move to the last misdirected order. */
+    last: move && lastRejection ? Math.floor((lastRejection.at - move.at) / 1_000_000) : 0,
+    lookups: getRecorded(run, 'address looked up').length,
+    hasMoved: moves.length > 0 || getEffects(run, 'address').length > 0,
+    hasLostBookDisk: hasLostDisk(run, 'address book'),
+  };
+}
+
 /** No order goes to the kitchen's old address after it has closed. */
-export const moveSpec = defineSpec({
+export const moveSpec = defineSpec<ReturnType<typeof measureMove>>({
   requests: endlessRequests,
   effect: 'ledger',
-  measure(run) {
-    const rejections = getRecorded(run, 'order misdirected');
-    const lastRejection = rejections.at(-1);
-    const moves = getEffects(run, 'moved at');
-    const move = moves.findLast(({ event }) => event < (lastRejection?.event ?? 0));
-    return {
-      ...measurePizzas(run),
-      // The network can duplicate an order.
-      misdirected: new Set(rejections.map(({ value }) => formatOrderId(value))).size,
-      /** Whole seconds from the move to the last misdirected order. */
-      last: move && lastRejection ? Math.floor((lastRejection.at - move.at) / 1_000_000) : 0,
-      lookups: getRecorded(run, 'address looked up').length,
-      hasMoved: moves.length > 0 || getEffects(run, 'address').length > 0,
-      hasLostBookDisk: hasLostDisk(run, 'address book'),
-    };
-  },
+  measure: measureMove,
   safety,
   liveness: { 'no order goes to the old address': { findViolation: describeMisdirected }, ...liveness },
   describeProgress(facts) {
@@ -230,21 +232,23 @@ export const moveSpec = defineSpec({
     hasLostBookDisk && misdirected > 0 ? 'The address book must keep the new address on its disk.' : null,
 });
 
+const measureRename = (run: RunSnapshot) => ({
+  ...measurePizzas(run),
+  lost: getEffects<LedgerEntry>(run, 'ledger').filter(({ value }) => value.to === null).length,
+  dualReadSeconds: getRunParams<OrdersParams>(run.view).dualReadUs / 1_000_000,
+  hasFailedOrder: run.counts.failed + run.counts.unanswered > 0,
+  hasLostDeployment: run.outages.some(
+    ({ node, from, isDiskLost }) =>
+      isDiskLost &&
+      run.operations.some((op) => op.node === node && op.f === 'deploy' && op.invokedAt <= from),
+  ),
+});
+
 /** The kitchen can read every order's address while the field is renamed. */
-export const renameSpec = defineSpec({
+export const renameSpec = defineSpec<ReturnType<typeof measureRename>>({
   requests: endlessRequests,
   effect: 'ledger',
-  measure: (run) => ({
-    ...measurePizzas(run),
-    lost: getEffects<LedgerEntry>(run, 'ledger').filter(({ value }) => value.to === null).length,
-    dualReadSeconds: getRunParams<OrdersParams>(run.view).dualReadUs / 1_000_000,
-    hasFailedOrder: run.counts.failed + run.counts.unanswered > 0,
-    hasLostDeployment: run.outages.some(
-      ({ node, from, isDiskLost }) =>
-        isDiskLost &&
-        run.operations.some((op) => op.node === node && op.f === 'deploy' && op.invokedAt <= from),
-    ),
-  }),
+  measure: measureRename,
   safety: {
     'every pizza has an address': {
       findViolation({ lost, hasFailedOrder, late }) {
@@ -303,7 +307,7 @@ function describeAlarms({ alarms, noticed, app }: ReturnType<typeof measureAlarm
  * Timeouts are neither too short nor too long. Even then, a run in which the kitchen crashes is degraded: a
  * good timeout reports the outage sooner, but the orders still get no answer.
  */
-export const alarmsSpec = defineSpec({
+export const alarmsSpec = defineSpec<ReturnType<typeof measureAlarms>>({
   requests,
   effect: 'ledger',
   measure: measureAlarms,
