@@ -191,7 +191,7 @@ export const quiz = [
 
 /** The learner fills in the outcome table by producing runs. */
 export const challenge = ask.challenge('outcome-table', 'What the browser saw, and what was charged', {
-  goal: 'Each run you make fills one cell of this table. Fill them all. One cell can’t be filled: find it, and press “Never?”.',
+  goal: 'Each run you make fills one cell of this table. Fill them all, without losing a disk. One cell can’t be filled: find it, and press “Never?”.',
   hints: [
     'Drag a message off its link to lose it. Press it to duplicate it. Look behind More settings for an empty account.',
     'The rows are what the browser got before it gave up. The columns count the requests that reached the service.',

@@ -21,12 +21,12 @@ export function formatSuccess({ answered, inProgress }: RequestCounts, [one, man
 }
 
 /** Says how many requests failed or got no answer. Returns null if none did. */
-export function formatShortfall(
-  { total, failed, unanswered }: RequestCounts,
-  [one, many]: Noun,
-): string | null {
+export function formatShortfall({ counts, operations }: RunSnapshot, [one, many]: Noun): string | null {
+  const { total, failed, unanswered } = counts;
   if (failed + unanswered === 0) return null;
-  const [count, outcome] = unanswered > 0 ? [unanswered, 'got no answer'] : [failed, 'ended in an error'];
+  const hasLateReply = operations.some(({ outcome, late }) => outcome !== 'ok' && late.length > 0);
+  const silence = hasLateReply ? 'got no answer in time' : 'got no answer';
+  const [count, outcome] = unanswered > 0 ? [unanswered, silence] : [failed, 'ended in an error'];
   if (total === 1) return `The ${one} ${outcome}.`;
   const rest = unanswered > 0 && failed > 0 ? `, ${formatNumber(failed)} an error` : '';
   return `${formatNumber(count)} of ${formatNumber(total)} ${many} ${outcome}${rest}.`;

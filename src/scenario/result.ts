@@ -111,7 +111,7 @@ export function getResult(
     })),
   );
   const broken = checks.find(({ kind, violation }) => violation !== null && (hasEnded || kind === 'safety'));
-  const shortfall = formatShortfall(counts, spec.requests.noun);
+  const shortfall = formatShortfall(snapshot, spec.requests.noun);
   const hasDoneWork = counts.answered > 0 || checks.some(({ isExercised }) => isExercised);
 
   const [status, text] = ((): readonly [Status, string] => {

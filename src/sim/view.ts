@@ -41,6 +41,8 @@ export interface NodeView {
   readonly log?: LogView;
   readonly state: Json;
   readonly durable: Readonly<Record<string, Json>>;
+  /** True if losing the disk would lose anything. See `Protocol.configKeys`. */
+  readonly hasDiskData: boolean;
   readonly timers: readonly TimerView[];
   readonly wall: Micros;
   readonly monotonic: Micros;

@@ -11,13 +11,15 @@ export type OutcomeTable = Extract<Challenge['target'], { outcomes: unknown }>;
 export const listCells = (table: Pick<OutcomeTable, 'rows' | 'columns'>): readonly string[] =>
   table.rows.flatMap((row) => table.columns.map((column) => `${row}, ${column}`));
 
-/** Returns the cells that a finished run fills. */
+/** Returns the cells that a finished run fills. A run in which a disk is lost fills none. */
 export function getFilledCells(
   table: Pick<OutcomeTable, 'rows' | 'columns' | 'axes'>,
-  run: Pick<FinishedRun, 'view' | 'operations'>,
+  run: Pick<FinishedRun, 'view' | 'operations' | 'history'>,
   scenario: Pick<Scenario, 'observe'>,
   module: ProtocolModule,
 ): readonly string[] {
+  // Observers and properties read the nodes' disks, so they would misjudge such a run.
+  if (run.history.some((item) => item.type === 'crashed' && item.disk === 'lost')) return [];
   if (!table.axes) {
     const outcome = module.observers[scenario.observe ?? '']?.(run.view);
     return outcome === undefined ? [] : [outcome];

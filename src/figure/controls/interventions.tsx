@@ -69,7 +69,7 @@ export function getNodeInterventions(node: NodeView, scenario: Scenario): readon
       command: { verb: 'crash', node: id, disk: 'kept' },
     },
     isUp &&
-      Object.keys(node.durable).length > 0 && {
+      node.hasDiskData && {
         id: 'crash-lost',
         label: 'Crash and lose the disk',
         icon: <CrashIcon size={ICON_SIZE} />,

@@ -1,7 +1,7 @@
 /** Versions and limits of share links. Kept apart from the codec so that light pages can import them. */
 
 /** Increment when the same scenario, seed and steps give a different trace. The golden tests detect this. */
-export const ENGINE_VERSION = 2;
+export const ENGINE_VERSION = 3;
 
 /** The version of the link format. A link with an older version opens its scenario, but not its run. */
 export const LINK_VERSION = 2;

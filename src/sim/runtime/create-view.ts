@@ -45,6 +45,7 @@ function createNodeView(core: Core, i: number): NodeView {
     state: clonePlain(node.state as Json),
     // Durable values are immutable, so a shallow copy is enough.
     durable: { ...node.durable },
+    hasDiskData: Object.keys(node.durable).some((key) => !core.protocol.configKeys?.includes(key)),
     timers: node.timers.map((t) => ({
       name: t.name,
       setAt: t.setAt,

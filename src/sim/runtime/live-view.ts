@@ -40,6 +40,9 @@ class LiveNodeView implements NodeView {
   get facts() {
     return this.getSnapshot().facts;
   }
+  get hasDiskData() {
+    return this.getSnapshot().hasDiskData;
+  }
   get timers() {
     return this.getSnapshot().timers;
   }
