@@ -11,7 +11,7 @@ import type { FinishedRun } from './finished-run';
 import { formatCallId, formatTimes, outcomeLabels } from './format-check';
 import { formatMeasure } from './metrics/measures';
 import { computeMeasure } from './metrics/totals';
-import { formatResult, getResult } from './result';
+import { formatResult, getResult, type Result } from './result';
 import type { Check } from './schema/check';
 import type { Scenario } from './schema/scenario';
 
@@ -62,13 +62,24 @@ export function evaluateCheck(
   }
   if ('operation' in check) return evaluateOperationCheck(check, run.operations);
   const property = module.properties[check.property];
-  if (!property) return { holds: false, actual: `there is no property "${check.property}"` };
+  if (!property) return evaluateSpecCheck(check, getResult(scenario, module, run));
   const holds = property.holds(run.view, run.operations);
   const explanation = holds ? null : property.explainViolation?.(run.view, run.operations);
   return {
     holds: holds === check.holds,
     actual: holds ? 'it holds' : (explanation ?? 'it does not hold').replace(/\.$/, ''),
   };
+}
+
+/** Checks a property of the scenario's spec. With nothing to check, it neither holds nor is violated. */
+function evaluateSpecCheck(
+  { property, holds }: Extract<Check, { property: string }>,
+  { properties }: Result,
+): { readonly holds: boolean; readonly actual: string } {
+  const verdict = properties.find((other) => other.property === property)?.verdict;
+  if (!verdict) return { holds: false, actual: `there is no property "${property}"` };
+  const labels = { ok: 'it holds', violated: 'it does not hold', unchecked: 'there was nothing to check' };
+  return { holds: verdict === (holds ? 'ok' : 'violated'), actual: labels[verdict] };
 }
 
 function formatOrder(first: Entry | null, later: Entry | null): string {
