@@ -172,7 +172,7 @@ export const quiz = [
 
 /** Without a log, the site forgets what it has to compensate. */
 export const challenge = ask.challenge('forgotten-flight', 'Leave Nora with half a trip', {
-  goal: 'This site undoes its steps, and the airline remembers cancelled trips. But the site keeps no log. Leave Nora with a flight and no hotel.',
+  goal: 'This site undoes its steps, and the airline remembers cancelled trips. But the site keeps no log. Leave Nora with a flight and no hotel, even after the site has restarted.',
   hints: [
     'The site will cancel the flight. Who could stop it?',
     'Without a log, the site forgets everything when it crashes.',
@@ -182,6 +182,7 @@ export const challenge = ask.challenge('forgotten-flight', 'Leave Nora with half
   must: {
     'Nora has a flight and no hotel': { observed: 'told nothing, flight booked' },
     'the site crashes': run.has({ type: 'crashed', node: 'site' }),
+    'the site is back, and doesn’t cancel the flight': run.hasStatus('violated'),
   },
   solution: [variants.noLogCrash],
   nearMisses: [

@@ -162,7 +162,7 @@ export const quiz = [
 
 /** The opposite case: the dashboard shows errors, but no invariant is violated. */
 export const challenge = ask.challenge('honest-errors', 'Errors that harm nobody', {
-  goal: 'You have seen a green dashboard and missing parcels. Now find the opposite. At least five customers see an error, but everybody who pays does so once and gets one parcel.',
+  goal: 'You have seen a green dashboard and missing parcels. Now find the opposite. At least five customers see an error, but everybody who pays does so once and gets one parcel. At least 45 customers must pay.',
   hints: [
     'First repair what this shop lacks.',
     'Then choose a storm in which the shop has to say no.',
@@ -170,6 +170,7 @@ export const challenge = ask.challenge('honest-errors', 'Errors that harm nobody
   ],
   must: {
     'five customers see an error': run.counts('errors', { atLeast: 5 }),
+    'at least 45 customers pay': run.counts('paid', { atLeast: 45 }),
     'nobody pays too much': run.satisfies('everybody pays once'),
     'everybody who has paid gets one parcel': run.satisfies('one parcel per payment'),
   },

@@ -12,12 +12,7 @@ export default adapt(busyShop, {
     'Ninety customers buy a lamp each within 36 s. The link to the warehouse is full twice, for 5 s each: half of the messages get lost, and the others are 3 s late. The shop has good habits, but no outbox.',
   knobs: busyShop.knobs.map((knob) => ({ ...knob, default: knobDefaults[knob.id] ?? true })),
   primaryKnobs: ['incident', 'outbox', 'timeouts'],
-  until: { type: 'timer fired', name: 'next page', nth: 180 },
-  summarizer: 'dashboard',
-  verdicts: [
-    { property: 'nobody sees an error', yes: 'No errors', no: 'Errors' },
-    { property: 'answers are fast', yes: 'Fast answers', no: 'Slow answers' },
-  ],
+  spec: 'dashboard',
 });
 
 /** No outbox, and a congested link to the warehouse. */

@@ -140,7 +140,7 @@ export const quiz = [
 
 /** Survive one fault schedule with as few safeguards as possible. */
 export const challenge = ask.challenge('three-habits', 'Three habits against a full link', {
-  goal: 'The link to the warehouse is full. Half of the messages get lost, and the others are 3 s late. Get the shop through this storm with at most three habits.',
+  goal: 'The link to the warehouse is full. Half of the messages get lost, and the others are 3 s late. Get the shop through this storm with at most three habits. All 90 customers must buy their lamp.',
   hints: [
     'Three things go wrong: workers wait, orders get lost, and some orders arrive twice.',
     'There is one habit against each of them.',
@@ -149,6 +149,7 @@ export const challenge = ask.challenge('three-habits', 'Three habits against a f
   start: variants.congestedLink,
   must: {
     'the shop keeps its four promises': run.counts('survived', 1),
+    'all 90 customers buy their lamp': run.counts('paid', 90),
     'at most three habits are on': run.counts('safeguards', { atMost: 3 }),
     'messages to the warehouse get lost': run.has({ type: 'dropped', kind: 'ship' }),
   },

@@ -1,11 +1,12 @@
 /** A shop with no safeguards, and eight fault schedules, one for each fallacy. */
 
 import busyShop from '#/catalogue/checkout/scenarios/busy-shop';
-import { adapt, type Variant } from '#/course/author';
+import { adapt, second, type Variant } from '#/course/author';
 
 export default adapt(busyShop, {
   name: 'starting-small',
-  until: { type: 'timer fired', name: 'next page', nth: 180 },
+  // Before the first strike, whose double charge would otherwise decide every cell of the failure table.
+  faultDefaults: { ...busyShop.faultDefaults, atUs: 3 * second },
 });
 
 export const SAFEGUARDS = ['timeouts', 'retries', 'breaker', 'outbox', 'review'] as const;

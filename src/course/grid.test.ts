@@ -1,4 +1,6 @@
 import { expect, it } from 'vitest';
+import { nodeId } from '#/sim';
+import { Grid } from './grid';
 import { busyShop, choices, createGrid, findBestChoices, module, spec } from './grid.fixture';
 import { validateScenario } from './validate';
 
@@ -28,6 +30,17 @@ it('finds the minimal safeguards for each fault variant', () => {
   });
   expect([0, 1, 2, 3, 4, 5].map((size) => findBestChoices(grid, size).score)).toEqual([0, 1, 2, 4, 6, 7]);
   expect(grid.runCount).toBeLessThan(45);
+});
+
+it('passes no property that the run gave nothing to check', () => {
+  const script = [{ at: 0, command: { verb: 'crash', node: nodeId('shop'), disk: 'kept' } }] as const;
+  const { violated } = new Grid({ ...busyShop, script: [...script] }, module, spec).getCell([], 'none');
+  expect(violated).toEqual(spec.properties.map(({ property }) => property));
+});
+
+it('rejects a property that the spec lacks', () => {
+  const grid = new Grid(busyShop, module, { ...spec, properties: [{ property: 'luck', short: 'Luck' }] });
+  expect(() => grid.getCell([], 'none')).toThrow(/no property "luck"/);
 });
 
 it('passes without safeguards when there are no faults', () => {

@@ -10,10 +10,11 @@ import type { ProtocolModule } from '#/protocols';
 import { runToEnd } from '#/scenario/finished-run';
 import { getResult } from '#/scenario/result';
 import type { Scenario, Variant } from '#/scenario/schema/scenario';
+import { SimulationError } from '#/sim';
 import type { GridSpec } from './schema/claim';
 
 export interface GridCell {
-  /** Names of the properties that don't hold. */
+  /** Names of the spec's properties that are violated, or that the run gave nothing to check. */
   readonly violated: readonly string[];
   /** The run's result sentence. */
   readonly text: string;
@@ -55,6 +56,7 @@ export class Grid {
     return this.cache.get(variantValue)?.find(isEquivalent)?.cell ?? null;
   }
 
+  /** @throws {SimulationError} If the scenario's spec lacks one of the grid's properties. */
   getCell(choice: Choice, variantValue: string): GridCell {
     const cached = this.getCachedCell(choice, variantValue);
     if (cached) return cached;
@@ -64,10 +66,13 @@ export class Grid {
       const bind = this.scenario.knobs.find((knob) => knob.id === id)?.bind;
       return !this.module.getUsedFlags || !bind || !('param' in bind) || paramsRead.has(bind.param);
     });
-    const violated = this.spec.properties.flatMap(({ property }) =>
-      this.module.properties[property]?.holds(run.view, run.operations) ? [] : [property],
-    );
-    const cell = { violated, text: getResult(this.scenario, this.module, run).text };
+    const { properties: verdicts, text } = getResult(this.scenario, this.module, run);
+    const violated = this.spec.properties.flatMap(({ property }) => {
+      const verdict = verdicts.find((other) => other.property === property)?.verdict;
+      if (!verdict) throw new SimulationError(`The scenario's spec has no property "${property}".`);
+      return verdict === 'ok' ? [] : [property];
+    });
+    const cell = { violated, text };
     this.cache.set(variantValue, [...(this.cache.get(variantValue) ?? []), { choice, switchesRead, cell }]);
     this.runCount++;
     return cell;

@@ -1,7 +1,4 @@
-/**
- * Fields that this folder's scenarios share: the protocol, how each kind of message is drawn
- * (`kinds`), and the function that labels a run's outcome (`observe`).
- */
+/** Fields that this folder's scenarios share: the protocol, and how each kind of message is drawn (`kinds`). */
 
 export const checkout = {
   protocol: 'checkout',
@@ -16,5 +13,4 @@ export const checkout = {
     ship: { short: 'SHIP', shape: 'hexagon', label: 'message to the warehouse' },
     shipped: { short: 'OK', shape: 'circle', label: 'answer of the warehouse' },
   },
-  observe: 'incident',
 } as const;

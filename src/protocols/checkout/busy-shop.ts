@@ -13,6 +13,7 @@ import {
 import { getUnsentOrders, notifyWarehouse, type SendCounts, sendFromOutbox } from './outbox';
 import { isEnabled, type ReadFlags } from './safeguards';
 import {
+  type AddressLookup,
   type ChargeRequest,
   type CheckoutContext,
   type CheckoutMessages,
@@ -44,16 +45,15 @@ interface Purchase {
 type PageRequest = { readonly from: NodeId; readonly kind: 'page'; readonly body: number };
 type Request = PageRequest | { readonly from: NodeId; readonly kind: 'order'; readonly body: CrowdOrder };
 
-interface BusyShopState {
+export interface BusyShopState {
   queue: readonly Request[];
   busyWorkers: number;
   readFlags: ReadFlags;
   purchases: Record<string, Purchase>;
   lastPurchaseId: number;
   breaker: Breaker;
-  /** The payment service's address, as far as the shop knows. */
-  address: number;
-  hasAutomaticLookup: boolean;
+  /** The pages that workers are rendering, by the time of their request. */
+  activePages: Record<string, true>;
   sendCounts: SendCounts;
 }
 
@@ -65,6 +65,9 @@ const getBreakerPolicy = (ctx: CheckoutContext): BreakerPolicy => {
   return { window: failures, failures, openUs: ctx.params.openUs, probes: 1 };
 };
 const getBreakerInput = (ctx: CheckoutContext) => ({ nowUs: ctx.monotonic(), policy: getBreakerPolicy(ctx) });
+
+const getAddressLookup = (ctx: CheckoutContext): AddressLookup =>
+  ctx.durable('addressLookup') ?? { address: 1, newAddress: 1, isAutomatic: false };
 
 function requestBreakerPermission(ctx: CheckoutContext, state: BusyShopState): boolean {
   if (state.breaker.mode === 'closed' || !isEnabled(ctx, state.readFlags, 'breaker')) return true;
@@ -116,7 +119,12 @@ function sendCharge(ctx: CheckoutContext, state: BusyShopState, purchase: Purcha
     attempts: attempts + 1,
     breakerGeneration: state.breaker.memory.generation,
   };
-  ctx.send(payments, 'charge', { ...order, purchase: id, attempt: attempts + 1, address: state.address });
+  ctx.send(payments, 'charge', {
+    ...order,
+    purchase: id,
+    attempt: attempts + 1,
+    address: getAddressLookup(ctx).address,
+  });
   ctx.after(getPurchaseTimerName(id), ctx.params.timeoutUs, id);
 }
 
@@ -149,10 +157,13 @@ function handleChargeReply(
   ctx: CheckoutContext,
   state: BusyShopState,
   isPaid: boolean,
-  { purchase: id, attempt }: ChargeRequest,
+  reply: ChargeRequest,
 ): void {
+  const { purchase: id, attempt } = reply;
   const purchase = state.purchases[id];
   if (purchase === undefined || purchase.step !== 'paying' || purchase.attempts !== attempt) return;
+  // Purchase IDs start again after a restart, so the reply may be for another customer's order.
+  if (!isSameOrder(purchase.order, reply)) return;
   // This must be the first effect, so that a scripted crash can fall just before or after the write.
   if (isPaid) saveOrder(ctx, state, purchase);
   ctx.cancel(getPurchaseTimerName(id));
@@ -200,7 +211,7 @@ function handlePurchaseTimer(ctx: CheckoutContext, state: BusyShopState, id: num
  */
 function startAddressRepair(ctx: CheckoutContext, state: BusyShopState): void {
   const { preparedRepairUs, measuredRepairUs, blindRepairUs } = ctx.params;
-  const durationUs = state.hasAutomaticLookup
+  const durationUs = getAddressLookup(ctx).isAutomatic
     ? preparedRepairUs
     : isEnabled(ctx, state.readFlags, 'metrics')
       ? measuredRepairUs
@@ -213,9 +224,9 @@ function startAddressRepair(ctx: CheckoutContext, state: BusyShopState): void {
  * lookups.
  */
 function finishAddressRepair(ctx: CheckoutContext, state: BusyShopState): void {
-  state.address++;
-  if (!state.hasAutomaticLookup && ctx.params.metrics)
-    state.hasAutomaticLookup = isEnabled(ctx, state.readFlags, 'review');
+  const lookup = getAddressLookup(ctx);
+  const isAutomatic = lookup.isAutomatic || (ctx.params.metrics && isEnabled(ctx, state.readFlags, 'review'));
+  ctx.persist('addressLookup', { ...lookup, address: lookup.newAddress, isAutomatic });
 }
 
 /** Assigns queued requests to idle workers. */
@@ -223,9 +234,13 @@ function dispatchRequests(ctx: CheckoutContext, state: BusyShopState): void {
   while (state.busyWorkers < ctx.params.workers && state.queue.length > 0) {
     const [request, ...rest] = state.queue as [Request, ...Request[]];
     state.queue = rest;
+    // A duplicate would replace the original's timer, and its worker would never be freed.
+    if (request.kind === 'page' && state.activePages[request.body]) continue;
     state.busyWorkers++;
-    if (request.kind === 'page') ctx.after(`job ${request.body}`, ctx.params.pageUs, { ...request });
-    else startPurchase(ctx, state, request.from, request.body);
+    if (request.kind === 'page') {
+      state.activePages[request.body] = true;
+      ctx.after(`job ${request.body}`, ctx.params.pageUs, { ...request });
+    } else startPurchase(ctx, state, request.from, request.body);
   }
 }
 
@@ -236,8 +251,7 @@ const createState = (): BusyShopState => ({
   purchases: {},
   lastPurchaseId: 0,
   breaker: CLOSED_BREAKER,
-  address: 1,
-  hasAutomaticLookup: false,
+  activePages: {},
   sendCounts: {},
 });
 
@@ -262,6 +276,7 @@ function onTimer(
   if (name.startsWith('job')) {
     const { from, body } = data as PageRequest;
     ctx.send(from, 'page', body);
+    delete state.activePages[body];
     state.busyWorkers--;
   } else if (name.startsWith('resend')) sendFromOutbox(ctx, state.sendCounts, data as Order);
   else if (name === 'address repair') finishAddressRepair(ctx, state);
@@ -271,16 +286,20 @@ function onTimer(
 
 export const busyShop: CheckoutRole<BusyShopState> = {
   init: createState,
-  /** Purchases in progress are lost. The outbox is resent. */
+  /** Purchases in progress are lost. The outbox is resent, and an unfinished address repair starts again. */
   onRecover(ctx, durable): BusyShopState {
     const state = createState();
     const unsent = getUnsentOrders(durable);
     if (unsent.length > 0 && isEnabled(ctx, state.readFlags, 'outbox'))
       for (const order of unsent) sendFromOutbox(ctx, state.sendCounts, order);
+    const { address, newAddress } = getAddressLookup(ctx);
+    if (address !== newAddress) startAddressRepair(ctx, state);
     return state;
   },
   /** The `search` operation reports that the payment service no longer answers at its address. */
   onInvoke(ctx, state, { id }) {
+    const lookup = getAddressLookup(ctx);
+    ctx.persist('addressLookup', { ...lookup, newAddress: lookup.newAddress + 1 });
     startAddressRepair(ctx, state);
     ctx.complete(id, 'ok', { as: 'value', value: null });
   },

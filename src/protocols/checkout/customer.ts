@@ -5,18 +5,20 @@ import type { CheckoutContext, CheckoutRole } from './types';
 
 type OrderStatus = 'pending' | 'confirmed' | 'timed-out';
 
-export interface CustomerState {
+interface CustomerState {
   /** By order number, from 1. */
   orders: Record<string, { readonly op: string; readonly status: OrderStatus }>;
-  orderCount: number;
 }
 
 const getTimeoutTimerName = (orderNumber: number): string => `wait for order ${orderNumber}`;
 
+/** Takes the order number from an operation ID such as `customers/3`, so that a restart never reuses one. */
+export const getOrderNumber = (operationId: string): number => Number(operationId.split('/').at(-1));
+
 function buy(ctx: CheckoutContext, state: CustomerState, op: Operation): void {
   const shop = ctx.nodes('shop')[0];
   if (shop === undefined) return;
-  const orderNumber = ++state.orderCount;
+  const orderNumber = getOrderNumber(op.id);
   state.orders[orderNumber] = { op: op.id, status: 'pending' };
   ctx.send(shop, 'order', { from: ctx.self, orderNumber });
   ctx.after(getTimeoutTimerName(orderNumber), ctx.params.customerTimeoutUs, orderNumber);
@@ -37,7 +39,7 @@ function endOrder(
 }
 
 export const customer: CheckoutRole<CustomerState> = {
-  init: (): CustomerState => ({ orders: {}, orderCount: 0 }),
+  init: (): CustomerState => ({ orders: {} }),
   onInvoke: buy,
   onMessage(ctx, state, { kind, body }) {
     if (kind === 'confirmed' && 'orderNumber' in body) endOrder(ctx, state, body.orderNumber, 'confirmed');
@@ -51,10 +53,10 @@ export const customer: CheckoutRole<CustomerState> = {
       label:
         countWithStatus('timed-out') > 0
           ? `${countWithStatus('timed-out')} got no answer`
-          : `${state.orderCount} ordered`,
+          : `${statuses.length} ordered`,
       emphasis: 'filled',
       facts: [
-        { name: 'ordered', value: String(state.orderCount) },
+        { name: 'ordered', value: String(statuses.length) },
         { name: 'thanked', value: String(countWithStatus('confirmed')) },
       ],
     };

@@ -4,27 +4,20 @@ import { defineProtocol } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { asMessage } from '../selectors';
 import { busyShop } from './busy-shop';
+import { dashboardSpec, incidentSpec } from './busy-shop-spec';
 import { crowd } from './crowd';
 import { customer } from './customer';
 import { type CheckoutParams, DEFAULT_PARAMS, PARAM_CHOICES } from './params';
 import { payments } from './payments';
 import {
-  areChargesCorrect,
-  createShopReport,
   getOrderTotals,
   hasNoDuplicateParcels,
-  hasSurvived,
-  isAvailable,
-  isCallCountAcceptable,
-  isErrorFree,
   isEveryConfirmedOrderSaved,
   isEveryParcelOrdered,
-  isEveryParcelSent,
-  isFast,
 } from './properties';
 import { getUsedSafeguards } from './safeguards';
 import { smallShop } from './small-shop';
-import { dashboardSummarizer, incidentSummarizer, parcelsSummarizer } from './summary';
+import { parcelsSpec } from './small-shop-spec';
 import type { CheckoutDisk, CheckoutMessages } from './types';
 import { warehouse } from './warehouse';
 
@@ -42,9 +35,8 @@ export const checkout: ProtocolModule = {
       const { paid, parcels: parcelCount } = getOrderTotals(view);
       return `${paid} ${paid === 1 ? 'order' : 'orders'}, ${parcelCount} ${parcelCount === 1 ? 'parcel' : 'parcels'}`;
     },
-    incident: (view) => (hasSurvived(createShopReport(view)) ? 'survived' : 'not survived'),
   },
-  summarizers: { parcels: parcelsSummarizer, incident: incidentSummarizer, dashboard: dashboardSummarizer },
+  specs: { parcels: parcelsSpec, incident: incidentSpec, dashboard: dashboardSpec },
   formatMessage: (message) => {
     const { kind, body } = asMessage<CheckoutMessages>(message);
     return kind === 'order' || kind === 'ship' ? `order ${body.orderNumber}` : null;
@@ -66,30 +58,6 @@ export const checkout: ProtocolModule = {
     'thanks mean an order': {
       description: 'Every customer whom the shop has thanked has an order there.',
       holds: isEveryConfirmedOrderSaved,
-    },
-    'nobody sees an error': {
-      description: 'No customer sees an error.',
-      holds: (view) => isErrorFree(createShopReport(view)),
-    },
-    'answers are fast': {
-      description: 'An answer takes less than 1 s on average.',
-      holds: (view) => isFast(createShopReport(view)),
-    },
-    'everybody pays once': {
-      description: 'Nobody pays twice, or a wrong amount.',
-      holds: (view) => areChargesCorrect(createShopReport(view)),
-    },
-    'one parcel per payment': {
-      description: 'Every customer who has paid gets exactly one parcel.',
-      holds: (view) => isEveryParcelSent(createShopReport(view)),
-    },
-    'the shop is open': {
-      description: '90 % of pages open within 1 s, and buying is down for at most 13 s.',
-      holds: (view) => isAvailable(createShopReport(view)),
-    },
-    'no needless calls': {
-      description: 'The shop calls payments at most 1.1 times per purchase.',
-      holds: (view) => isCallCountAcceptable(createShopReport(view)),
     },
   },
   limitations: [

@@ -13,8 +13,8 @@ import {
   hasOrder,
 } from './types';
 
-export interface PaymentsState {
-  /** The number of charge requests received at the current address. Each one is billed to the shop. */
+interface PaymentsState {
+  /** The number of charge requests received since the service started. */
   calls: number;
   readFlags: ReadFlags;
 }
@@ -34,6 +34,7 @@ function onCharge(
   // Requests to the old address get no reply.
   if (call.address !== getAddress(ctx)) return;
   state.calls++;
+  ctx.record({ kind: 'effect', name: 'call billed' });
   if (ctx.params.rejectsCharges) return ctx.send(from, 'rejection', call);
   const isTampered = ctx.params.tampered && state.calls % TAMPER_INTERVAL === 0;
   const amount = isTampered ? TAMPERED_AMOUNT : PRICE;
@@ -63,7 +64,7 @@ export const payments: CheckoutRole<PaymentsState> = {
       label: `${charges} charged`,
       facts: [
         { name: 'charges', value: String(charges) },
-        { name: 'calls billed', value: String(calls) },
+        { name: 'calls since its start', value: String(calls) },
       ],
     };
   },

@@ -12,7 +12,7 @@ export type CrowdOrder = Order & { readonly buyer: number };
 /** An order in the shop's database. `message` is set if an outbox entry was saved in the same write. */
 type SavedOrder = Order & { readonly message?: true };
 
-type Charge = Order & { readonly amount: number };
+export type Charge = Order & { readonly amount: number };
 
 export type ChargeRequest = Order & {
   /** The purchase ID and attempt number, which match a reply to its request. */
@@ -20,6 +20,13 @@ export type ChargeRequest = Order & {
   readonly attempt: number;
   /** The address of the payment service, as far as the shop knows. */
   readonly address: number;
+};
+
+/** The shop's configuration of the payment service's address. A repair is under way while the two differ. */
+export type AddressLookup = {
+  readonly address: number;
+  readonly newAddress: number;
+  readonly isAutomatic: boolean;
 };
 
 export interface CheckoutMessages {
@@ -42,12 +49,13 @@ export interface CheckoutDisk {
   parcels: readonly Order[];
   charges: readonly Charge[];
   address: number;
+  addressLookup: AddressLookup;
 }
 
 export type CheckoutContext = Context<CheckoutMessages, CheckoutParams, CheckoutDisk>;
 export type CheckoutRole<State> = Role<State, CheckoutMessages, CheckoutParams, CheckoutDisk>;
 
-export type OrderListKey = Exclude<keyof CheckoutDisk, 'address'>;
+export type OrderListKey = Exclude<keyof CheckoutDisk, 'address' | 'addressLookup'>;
 
 /** Formats an order as its customer and order number, for use as a key. */
 export const formatOrder = ({ from, orderNumber }: Order): string => `${from} ${orderNumber}`;

@@ -11,7 +11,7 @@ import { MUTANTS } from './mutants';
 import { SAFEGUARDS, type SagaMessages, type SagaParams } from './params';
 import { allOrNothing, getSagaSnapshots, resultIsTruthful } from './properties';
 import { formatTransactionState, type ServiceDisk, service } from './service';
-import { tripSummarizer } from './summary';
+import { tripSpec } from './spec';
 
 export const saga: ProtocolModule = {
   protocol: defineProtocol<SagaMessages, SagaParams, CoordinatorDisk & ServiceDisk>({
@@ -40,7 +40,7 @@ export const saga: ProtocolModule = {
         )
         .join('; ') || 'nothing asked',
   },
-  summarizers: { trip: tripSummarizer },
+  specs: { trip: tripSpec },
   laneLabels: {
     call: (_call, observation) =>
       observation === null ? 'a trip' : String(observation.value ?? 'no answer'),

@@ -38,6 +38,8 @@ export default {
   params: { metrics: true, incident: 'replies lost' },
   script: incidentScript,
   stop: { atUs: 60 * second },
+  // Between the two strikes of the incident.
+  faultDefaults: { atUs: 15 * second, downtimeUs: 3 * second, delayUs: second },
   playbackUsPerSecond: 3_000_000,
   knobs: [
     {
@@ -82,5 +84,5 @@ export default {
   primaryActions: [],
   actions: [],
   moments: { strike: { label: 'the storm strikes', when: { type: 'command' } } },
-  summarizer: 'incident',
+  spec: 'incident',
 } as const;

@@ -51,10 +51,11 @@ export default {
   ],
   script: [timedFault('crash', 2500 * ms, second, crash('shop', { afterEffect: 1, on: 'order' }))],
   stop: { atUs: 12 * second },
+  // The third parcel has just been sent, and the shop doesn't know yet.
+  faultDefaults: { atUs: 4600 * ms, downtimeUs: 3 * second, delayUs: 300 * ms },
   playbackUsPerSecond: 800_000,
   primaryKnobs: ['notification', 'lost', 'deduplicates'],
   primaryActions: ['crash'],
-  until: { type: 'completed', nth: 4 },
   knobs: [
     choice('notification', 'Tell warehouse', param('notification'), {
       options: { 'after saving': 'after saving', 'before saving': 'before saving', outbox: 'with outbox' },
@@ -94,7 +95,7 @@ export default {
     saved: { label: 'order 2 is saved', when: { type: 'persisted', key: 'orders', nth: 2 } },
     back: { label: 'the shop is back', when: { type: 'restarted', node: 'shop' } },
   },
-  summarizer: 'parcels',
+  spec: 'parcels',
   checks: ['thanks mean an order'],
   limitations: ['A customer whose order gets no answer doesn’t try again.'],
   observe: 'parcels',

@@ -44,6 +44,7 @@ export default {
     },
   ],
   stop: { atUs: 8 * second },
+  faultDefaults: { atUs: 100 * ms, downtimeUs: 500 * ms, delayUs: second },
   primaryKnobs: ['late', 'compensates', 'remembers'],
   primaryActions: ['crash'],
   knobs: [
@@ -83,17 +84,6 @@ export default {
   moments: {
     flight: { label: 'the flight is booked', when: { type: 'persisted', node: 'flight' } },
     answered: { label: 'Nora gets an answer', when: { type: 'completed' } },
-  },
-  results: {
-    'nothing asked': 'Nora hasn’t booked a trip yet.',
-    'under way': 'Nora waits. {booked|booking|bookings} so far.',
-    booked: 'Nora has a {has}.',
-    cancelled: 'Nora was told “cancelled”. Nothing is booked.',
-    'left over': 'Nora was told “cancelled”, but she has a {has}.',
-    halfway: 'Nora has a {has}, but no {lacks}.',
-    failed: 'Nora’s trip failed. Nothing is booked.',
-    forgotten: 'The site forgot Nora’s trip. She has a {has}.',
-    'forgotten, nothing booked': 'The site forgot Nora’s trip. Nothing is booked.',
   },
   checks: ['all or nothing', 'the customer is told the truth'],
   explore: {

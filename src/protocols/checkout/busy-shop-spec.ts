@@ -1,0 +1,216 @@
+/** The specs of the `store` role: four promises to its customers, and the two checks on its dashboard. */
+
+import type { RequestRecord } from '#/sim';
+import { getRoleNodes, getRoleStates, getRunParams } from '../selectors';
+import {
+  defineSpec,
+  formatCount,
+  formatDuration,
+  getEffects,
+  hasLostDisk,
+  type RunSnapshot,
+  type SpecProperty,
+} from '../spec';
+import type { BusyShopState } from './busy-shop';
+import type { CheckoutParams } from './params';
+import { PRICE } from './payments';
+import type { Safeguard } from './safeguards';
+import type { Charge, Order } from './types';
+
+const SECOND_US = 1_000_000;
+
+/** The safeguards that count toward `safeguards`: all except `metrics`. */
+const COUNTED_SAFEGUARDS: readonly Safeguard[] = ['timeouts', 'deduplicates', 'breaker', 'outbox', 'review'];
+
+function countByCustomer(orders: readonly { readonly value: Order }[]): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const { value } of orders) counts.set(value.from, (counts.get(value.from) ?? 0) + 1);
+  return counts;
+}
+
+/** Counts the seconds in which fewer than half of the purchases succeeded. */
+function countOutageSeconds(purchases: readonly RequestRecord[]): number {
+  const balances = new Map<number, number>();
+  for (const { startedAt, outcome } of purchases) {
+    const second = Math.floor(startedAt / SECOND_US);
+    balances.set(second, (balances.get(second) ?? 0) + (outcome === 'ok' ? 1 : -1));
+  }
+  return [...balances.values()].filter((balance) => balance < 0).length;
+}
+
+function createReport(run: RunSnapshot) {
+  const { requests, counts, view } = run;
+  const params = getRunParams<CheckoutParams>(view);
+  const charges = getEffects<Charge>(run, 'charges');
+  const chargeCounts = countByCustomer(charges);
+  const parcelCounts = countByCustomer(getEffects<Order>(run, 'parcels'));
+  const countRepeats = (byCustomer: typeof chargeCounts) =>
+    [...byCustomer.values()].filter((n) => n > 1).length;
+  const pageCount = getEffects(run, 'page requested').length;
+  // The network can duplicate a page.
+  const fastPageCount = new Set(getEffects(run, 'page loaded fast').map(({ value }) => value)).size;
+  const getWaitUs = ({ startedAt, endedAt }: RequestRecord) => (endedAt ?? view.at) - startedAt;
+  const answered = requests.filter(({ outcome }) => outcome === 'ok' || outcome === 'failed');
+  const totalWaitUs = answered.reduce((sum, request) => sum + getWaitUs(request), 0);
+  const [shop] = getRoleStates<BusyShopState>(view, 'store');
+  return {
+    expectedCustomers: params.purchases,
+    customers: counts.total,
+    /** This and the following numbers count customers. */
+    paid: chargeCounts.size,
+    chargedTwice: countRepeats(chargeCounts),
+    wrongAmount: countByCustomer(charges.filter(({ value }) => value.amount !== PRICE)).size,
+    shipped: parcelCounts.size,
+    missing: [...chargeCounts.keys()].filter((customer) => !parcelCounts.has(customer)).length,
+    doubleParcels: countRepeats(parcelCounts),
+    errors: counts.failed,
+    unanswered: counts.unanswered,
+    /** Customers who waited so long that they submit the order again. */
+    timeouts: requests.filter((request) => getWaitUs(request) >= params.resubmitAfterUs).length,
+    mostCharges: Math.max(0, ...chargeCounts.values()),
+    mostParcels: Math.max(0, ...parcelCounts.values()),
+    meanLatencyMs: Math.round(totalWaitUs / Math.max(1, answered.length) / 1000),
+    fastPagePercent: pageCount === 0 ? 100 : Math.floor((100 * fastPageCount) / pageCount),
+    outageSeconds: countOutageSeconds(requests),
+    calls: getEffects(run, 'call billed').length,
+    safeguards: COUNTED_SAFEGUARDS.filter((safeguard) => params[safeguard]).length,
+    hasAnswers: answered.length > 0,
+    hasEnded: run.hasEnded,
+    isShopUp: getRoleNodes(view, 'store').every(({ status }) => status === 'running'),
+    isShopStuck: run.isSettled && shop?.busyWorkers === params.workers,
+    hasLostDisk: ['store', 'payments', 'warehouse'].some((role) => hasLostDisk(run, role)),
+  };
+}
+
+type Report = ReturnType<typeof createReport>;
+type Property = SpecProperty<Report>;
+
+const formatCustomers = (count: number): string => formatCount(count, 'customer');
+const hasPayments = ({ paid }: Report): boolean => paid > 0;
+
+const paysOnce: Property = {
+  findViolation({ chargedTwice, mostCharges, wrongAmount, isShopStuck }) {
+    const repeats = `${formatCustomers(chargedTwice)} paid ${mostCharges > 2 ? 'more than once' : 'twice'}.`;
+    if (chargedTwice > 0) return isShopStuck ? `The shop stopped, and ${repeats}` : repeats;
+    return wrongAmount > 0 ? `${formatCustomers(wrongAmount)} paid a wrong amount.` : null;
+  },
+  isExercised: hasPayments,
+};
+
+const noSecondParcel: Property = {
+  findViolation: ({ doubleParcels, mostParcels }) =>
+    doubleParcels > 0
+      ? `${formatCustomers(doubleParcels)} got ${mostParcels > 2 ? 'more than one parcel' : 'two parcels'}.`
+      : null,
+  isExercised: ({ shipped }) => shipped > 0,
+};
+
+const oneParcel: Property = {
+  findViolation: (report) =>
+    report.missing > 0
+      ? `${report.paid} paid, ${formatCount(report.missing, 'parcel is', 'parcels are')} missing.`
+      : noSecondParcel.findViolation(report),
+  isExercised: hasPayments,
+};
+
+const isNotStuck: Property = {
+  coversRequests: true,
+  findViolation({ isShopStuck, unanswered, errors }) {
+    if (!isShopStuck || unanswered === 0) return null;
+    return `The shop stopped. ${formatCustomers(unanswered)} got no answer${errors > 0 ? `, ${errors} an error` : ''}.`;
+  },
+};
+
+/** The thresholds of this and the following properties are arbitrary. */
+const isOpen: Property = {
+  findViolation(report) {
+    const { outageSeconds, fastPagePercent } = report;
+    if (outageSeconds > 13) return `For ${outageSeconds} s, most customers couldn’t buy.`;
+    if (fastPagePercent === 0) return 'Almost no page opened within 1 s.';
+    if (fastPagePercent < 90) return `Only ${fastPagePercent} % of pages opened within 1 s.`;
+    return isNotStuck.findViolation(report);
+  },
+};
+
+const noNeedlessCalls: Property = {
+  findViolation: ({ calls, customers }) =>
+    calls > 1.1 * customers
+      ? `Payments bills ${calls} calls for ${formatCount(customers, 'purchase')}.`
+      : null,
+  isExercised: ({ calls }) => calls > 0,
+};
+
+/** The shop survives an incident if it keeps these promises, even if some customers see an error. */
+const PROMISES = [paysOnce, oneParcel, isOpen, noNeedlessCalls];
+
+const incidentRules = {
+  requests: { noun: ['order', 'orders'], ignoredOps: ['move', 'search'] },
+  effect: 'charges',
+  measure(run: RunSnapshot) {
+    const report = createReport(run);
+    const hasSurvived = hasPayments(report) && PROMISES.every((promise) => !promise.findViolation(report));
+    return { ...report, survived: Number(hasSurvived) };
+  },
+  safety: { 'everybody pays once': paysOnce, 'nobody gets two parcels': noSecondParcel },
+  liveness: {
+    'the workers don’t wait forever': isNotStuck,
+    'one parcel per payment': oneParcel,
+    'the shop is open': isOpen,
+    'no needless calls': noNeedlessCalls,
+    'every customer orders': {
+      findViolation: ({ customers, expectedCustomers }: Report) =>
+        customers < expectedCustomers
+          ? `${expectedCustomers - customers} of ${expectedCustomers} customers placed no order.`
+          : null,
+    },
+    'every order is confirmed': {
+      coversRequests: true,
+      findViolation({ errors, unanswered }: Report) {
+        if (errors + unanswered === 0) return null;
+        const outcome =
+          unanswered === 0
+            ? `${formatCustomers(errors)} saw an error`
+            : `${formatCount(unanswered, 'order')} got no answer${errors > 0 ? `, ${errors} an error` : ''}`;
+        return `${outcome}. No parcel is missing.`;
+      },
+    },
+  },
+  describeProgress: ({ customers, paid, shipped }: Report) =>
+    customers > 0 ? `${paid} paid, ${formatCount(shipped, 'parcel')} sent so far.` : null,
+  describeSuccess: ({ paid }: Report) => `${paid} customers paid once, and got one parcel each.`,
+  findBrokenAssumption: ({ hasLostDisk }: Report) =>
+    hasLostDisk ? 'Safe retries and an outbox both need disks that survive.' : null,
+} as const;
+
+export const incidentSpec = defineSpec<Report>(incidentRules);
+
+/** While the shop is down, its earlier answers say nothing about its health. */
+const hasDashboardData = ({ hasAnswers, isShopUp, hasEnded }: Report): boolean =>
+  hasAnswers && (isShopUp || hasEnded);
+
+const findTimeouts = ({ timeouts }: Report): string | null =>
+  timeouts > 0 ? `${formatCustomers(timeouts)} timed out. No parcel is missing.` : null;
+
+/** Adds the dashboard's checks, which can both pass while customers lose money. */
+export const dashboardSpec = defineSpec<Report>({
+  ...incidentRules,
+  liveness: {
+    ...incidentRules.liveness,
+    'nobody sees an error': {
+      badge: { holds: 'No errors', violated: 'Errors or timeouts' },
+      findViolation: (report) =>
+        report.errors > 0 ? `${formatCustomers(report.errors)} saw an error.` : findTimeouts(report),
+      isExercised: hasDashboardData,
+    },
+    'answers are fast': {
+      badge: { holds: 'Fast answers', violated: 'Slow answers' },
+      // The mean can still fall before the end, but a timeout can't be taken back.
+      findViolation: (report) =>
+        report.hasEnded && report.meanLatencyMs >= 1000
+          ? `Answers took ${formatDuration(report.meanLatencyMs * 1000)} on average.`
+          : findTimeouts(report),
+      isExercised: hasDashboardData,
+    },
+  },
+  describeSuccess: ({ paid }) => `${paid} paid, and no parcel is missing.`,
+});

@@ -1,0 +1,137 @@
+import { describe, expect, it } from 'vitest';
+import busyShop from '#/catalogue/checkout/scenarios/busy-shop';
+import lampShop from '#/catalogue/checkout/scenarios/lamp-shop';
+import { getFaultCommands, type NodeFault, type TimedCommand } from '#/scenario/faults';
+import { simulateFullRun } from '#/scenario/full-run';
+import { loadProtocol } from '#/scenario/protocol';
+import { getResult } from '#/scenario/result';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { nodeId } from '#/sim';
+
+const module = await loadProtocol('checkout');
+
+type Knobs = Variant['knobs'];
+type Case = [title: string, knobs: Knobs, commands: readonly TimedCommand[], expected: string];
+
+const simulate = (scenario: Scenario, knobs: Knobs, commands: readonly TimedCommand[]) =>
+  getResult(scenario, module, simulateFullRun(scenario, module, { knobs }, commands));
+
+const reboot = (node: string, atMs: number, disk: 'kept' | 'lost' = 'kept'): TimedCommand[] => [
+  { at: atMs * 1000, command: { verb: 'crash', node: nodeId(node), disk } },
+  { at: atMs * 1000, command: { verb: 'restart', node: nodeId(node) } },
+];
+
+describe('the small shop', () => {
+  const scenario = schema.parse(lampShop) as Scenario;
+  const outbox = { notification: 'outbox', down: 0 };
+  const safeOutbox = { ...outbox, deduplicates: true };
+  const allSent = '4 orders saved, 4 parcels sent.';
+  const oneRepeat = 'violated: 4 orders saved, 5 parcels sent. 1 parcel was a repeat.';
+
+  it.each<Case>([
+    ['no crash', { down: 0 }, [], `ok: ${allSent}`],
+    ['a crash after saving', {}, [], 'degraded: 4 orders saved, 3 parcels sent.'],
+    [
+      'a crash before saving',
+      { notification: 'before saving' },
+      [],
+      'violated: 3 orders saved, 4 parcels sent. 1 parcel had no order.',
+    ],
+    [
+      'a crash with an outbox',
+      { notification: 'outbox' },
+      [],
+      `degraded: ${allSent} 1 customer got no answer.`,
+    ],
+    ['a crash before the acknowledgement', outbox, reboot('shop', 610), oneRepeat],
+    ['an ignored repeat', safeOutbox, reboot('shop', 610), `ok: ${allSent}`],
+    ['a lossy link', { ...safeOutbox, lost: 50 }, [], `ok: ${allSent}`],
+    ['new order numbers after a restart', safeOutbox, reboot('customers', 1000), `ok: ${allSent}`],
+    ['parcels sent before a disk was lost', safeOutbox, reboot('warehouse', 1000, 'lost'), `ok: ${allSent}`],
+    [
+      'lost orders',
+      safeOutbox,
+      reboot('shop', 1000, 'lost'),
+      'violated: The shop lost 1 order that it had confirmed.',
+    ],
+  ])('judges %s', (_, knobs, commands, expected) => {
+    const { status, text } = simulate(scenario, knobs, commands);
+    expect(`${status}: ${text}`).toBe(expected);
+  });
+});
+
+describe('the busy shop', () => {
+  const scenario = schema.parse({ ...busyShop, spec: 'dashboard' }) as Scenario;
+  const fault = (node: string, kind: NodeFault, atUs?: number) =>
+    getFaultCommands(scenario, nodeId(node), kind, atUs);
+  const noOutbox = { incident: 'full link', timeouts: true, retries: true, breaker: true, review: true };
+  const outbox = { ...noOutbox, outbox: true };
+  const calm = { ...outbox, incident: 'none' };
+  const healthy = 'ok: 90 paid, and no parcel is missing.';
+
+  it.each<Case>([
+    ['lost replies', {}, [], 'violated: The shop stopped, and 1 customer paid twice.'],
+    ['a full link', noOutbox, [], 'degraded: 90 paid, 12 parcels are missing.'],
+    ['a full link with an outbox', outbox, [], healthy],
+    [
+      'a warehouse restart',
+      noOutbox,
+      fault('warehouse', 'restart'),
+      'degraded: 90 paid, 20 parcels are missing.',
+    ],
+    ['a warehouse restart with an outbox', outbox, fault('warehouse', 'restart'), healthy],
+    [
+      'a payments crash',
+      outbox,
+      fault('payments', 'crash'),
+      'degraded: For 21 s, most customers couldn’t buy.',
+    ],
+    ['a crowd that resumes', calm, fault('train', 'restart'), 'degraded: 2 of 90 customers placed no order.'],
+    ['parcels sent before a disk was lost', calm, reboot('warehouse', 15_200, 'lost'), healthy],
+    ['charges made before a disk was lost', calm, reboot('payments', 15_200, 'lost'), healthy],
+  ])('judges %s', (_, knobs, commands, expected) => {
+    const { status, text } = simulate(scenario, knobs, commands);
+    expect(`${status}: ${text}`).toBe(expected);
+  });
+
+  const getBadges = (commands: readonly TimedCommand[]) =>
+    simulate(scenario, noOutbox, commands).properties.flatMap(({ badge, verdict }) =>
+      badge ? [verdict] : [],
+    );
+
+  it('has a green dashboard while parcels are missing', () => expect(getBadges([])).toEqual(['ok', 'ok']));
+
+  it.each([0, 15_000_000, 35_500_000])('has a red dashboard if the shop crashes at %i µs', (atUs) => {
+    expect(getBadges(fault('shop', 'crash', atUs))).toEqual(['violated', 'violated']);
+  });
+
+  it.each([8_000, 17_000])('finds the new payments address despite a restart at %i ms', (atMs) => {
+    const { numbers } = simulate(scenario, { ...outbox, incident: 'new address' }, reboot('shop', atMs));
+    expect(numbers.paid).toBeGreaterThan(55);
+  });
+
+  it('doesn’t take a receipt from before a restart for another customer’s', () => {
+    const receipt = { from: nodeId('payments'), to: nodeId('shop'), kind: 'receipt', nth: 1 };
+    const charge = { from: nodeId('shop'), to: nodeId('payments'), kind: 'charge', nth: 2 };
+    const { numbers } = simulate(scenario, { incident: 'none' }, [
+      { at: 210_000, command: { verb: 'delay', message: receipt, byUs: 350_000 } },
+      ...reboot('shop', 300),
+      { at: 530_000, command: { verb: 'drop', message: charge } },
+    ]);
+    // The second customer's card is charged only when the order is submitted again.
+    expect(numbers).toMatchObject({ paid: 90, shipped: 90, timeouts: 2 });
+  });
+
+  it('frees the worker of a duplicated page request', () => {
+    const commands = [1, 2, 3, 4].map(
+      (nth): TimedCommand => ({
+        at: nth * 200_000 - 140_000,
+        command: {
+          verb: 'duplicate',
+          message: { from: nodeId('customers'), to: nodeId('shop'), kind: 'page', nth },
+        },
+      }),
+    );
+    expect(simulate(scenario, calm, commands).status).toBe('ok');
+  });
+});

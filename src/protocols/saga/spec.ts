@@ -1,0 +1,131 @@
+/** The spec of Nora's trip: what is booked, compared with what she was told. */
+
+import type { Micros, RequestRecord } from '#/sim';
+import { getNodeState, getRoleNodes } from '../selectors';
+import { defineSpec, formatCount, getEffects, hasLostDisk, type RunSnapshot } from '../spec';
+import type { CoordinatorState } from './coordinator';
+import type { ServiceDisk } from './service';
+
+interface Booking {
+  readonly service: string;
+  readonly from: Micros;
+  /** When it was cancelled, or its service restarted with an empty disk. Infinite if neither has happened. */
+  readonly to: Micros;
+  readonly state: 'booked' | 'cancelled' | 'lost';
+}
+
+type Write = ServiceDisk[string];
+
+function getBookings(run: RunSnapshot, sagaId: string): readonly Booking[] {
+  const writes = getEffects<Write>(run, sagaId);
+  return writes.flatMap(({ node, at, event, value }): Booking[] => {
+    if (value !== 'done') return [];
+    const next = writes.find((write) => write.node === node && write.event > event);
+    const wipe = run.outages.find((outage) => outage.node === node && outage.isDiskLost && outage.from >= at);
+    const booking = { service: node, from: at };
+    if (wipe && wipe.from < (next?.at ?? Infinity))
+      return [{ ...booking, to: wipe.to ?? Infinity, state: 'lost' }];
+    return [{ ...booking, to: next?.at ?? Infinity, state: next ? 'cancelled' : 'booked' }];
+  });
+}
+
+function measureTrip(run: RunSnapshot, request: RequestRecord | undefined) {
+  const sagaId = String(request?.id);
+  const bookings = getBookings(run, sagaId);
+  const services = getRoleNodes(run.view, 'service').map(({ id }) => id);
+  const getServices = (isIncluded: (booking: Booking) => boolean) =>
+    services.filter((id) => bookings.some((booking) => booking.service === id && isIncluded(booking)));
+  const answer = request?.observation?.value === undefined ? null : String(request.observation.value);
+  const answeredAt = request?.endedAt ?? Infinity;
+  const has = getServices(({ state }) => state === 'booked');
+  const kept = getServices(({ state, from }) => state === 'booked' && from <= answeredAt);
+  const [site] = getRoleNodes(run.view, 'coordinator');
+  const isSiteIdle = run.isSettled && site?.status === 'running';
+  return {
+    booked: has.length,
+    has,
+    lacks: services.filter((id) => !has.includes(id)),
+    /** What Nora was told: booked, cancelled or failed. An answer after a restart doesn't reach her. */
+    answer,
+    bookedAfterAnswer: getServices(({ to }) => to > answeredAt),
+    lost: services.filter((id) => !kept.includes(id)),
+    isRequested: request !== undefined,
+    isStarted: (request?.id ?? null) !== null,
+    isInterrupted: request?.observation?.as === 'crash',
+    isRejected: getEffects<Write>(run, sagaId).some(
+      ({ value, at }) => value === 'rejected' && at <= answeredAt,
+    ),
+    isSiteIdle,
+    isForgotten: isSiteIdle && !getNodeState<CoordinatorState>(site)?.sagas[sagaId],
+    hasLostDisk: hasLostDisk(run),
+  };
+}
+
+type Trip = ReturnType<typeof measureTrip>;
+
+/** Formats "a flight and a hotel". */
+const formatBookings = (services: readonly string[]): string => `a ${services.join(' and a ')}`;
+
+const isHalfBooked = ({ has, lacks }: Trip): boolean => has.length > 0 && lacks.length > 0;
+
+const describeHalfTrip = ({ has, lacks }: Trip): string =>
+  `Nora has ${formatBookings(has)}, but no ${lacks.join(' or ')}.`;
+
+const describeBookings = ({ has }: Trip): string =>
+  has.length === 0 ? 'Nothing is booked.' : `She has ${formatBookings(has)}.`;
+
+function describeOutcome(trip: Trip): string {
+  if (trip.answer === 'booked') return `Nora has ${formatBookings(trip.has)}.`;
+  if (trip.answer !== null) return `Nora was told “${trip.answer}”. ${describeBookings(trip)}`;
+  if (!trip.isStarted) return 'The site never started Nora’s trip. Nothing is booked.';
+  return `${trip.isForgotten ? 'The site forgot Nora’s trip' : 'Nora got no answer'}. ${describeBookings(trip)}`;
+}
+
+export const tripSpec = defineSpec({
+  requests: { noun: ['trip', 'trips'], validRefusals: ['cancelled'] },
+  measure: (run) => measureTrip(run, run.requests[0]),
+  safety: {
+    'the customer is told the truth': {
+      coversRequests: true,
+      findViolation(trip) {
+        const { answer, has, lost, bookedAfterAnswer } = trip;
+        if (answer === 'booked')
+          return lost.length > 0 ? `Nora was told “booked”, but lost her ${lost.join(' and ')}.` : null;
+        if (answer === null || bookedAfterAnswer.length === 0) return null;
+        if (answer === 'failed' && isHalfBooked(trip)) return describeHalfTrip(trip);
+        const [verb, services] = has.length > 0 ? ['has', has] : ['had', bookedAfterAnswer];
+        return `Nora was told “${answer}”, but she ${verb} ${formatBookings(services)}.`;
+      },
+      isExercised: ({ answer }) => answer !== null,
+    },
+    // A site that is down or still retrying may yet cancel the rest.
+    'all or nothing': {
+      findViolation(trip) {
+        if (!trip.isSiteIdle || !isHalfBooked(trip)) return null;
+        return trip.isForgotten ? describeOutcome(trip) : describeHalfTrip(trip);
+      },
+      isExercised: ({ isStarted, isSiteIdle }) => isStarted && isSiteIdle,
+    },
+  },
+  liveness: {
+    'the customer gets an answer': {
+      coversRequests: true,
+      findViolation: (trip) => (trip.isRequested && trip.answer === null ? describeOutcome(trip) : null),
+    },
+    'a trip only fails if a service is full': {
+      coversRequests: true,
+      findViolation: ({ answer, isRejected }) =>
+        answer !== null && answer !== 'booked' && !isRejected
+          ? 'The site gave up after a timeout. Nothing is booked.'
+          : null,
+    },
+  },
+  describeProgress(trip) {
+    if (!trip.isRequested) return 'Nora hasn’t booked a trip yet.';
+    if (trip.answer !== null || trip.isInterrupted) return describeOutcome(trip);
+    return `Nora waits. ${formatCount(trip.booked, 'booking')} so far.`;
+  },
+  describeSuccess: describeOutcome,
+  findBrokenAssumption: ({ hasLostDisk }) =>
+    hasLostDisk ? 'A saga assumes that its log and its bookings survive a crash.' : null,
+});
