@@ -75,6 +75,8 @@ export interface Spec<Facts = unknown> {
   };
   /** The name of the effect that requests are meant to have, such as the disk key of a ledger. */
   readonly effect?: string;
+  /** True if routine timers may still change the result although no request is open, as before a first election. */
+  dependsOnRoutineTimers?(history: RunHistory): boolean;
   /** Reduces a run to the facts that the other functions use. Lesson claims can check the numeric ones. */
   measure(run: RunSnapshot): Facts;
   /** What must never happen, most serious first. Once one is violated, the rest of the run must not undo that. */

@@ -163,14 +163,16 @@ function createSnapshot(
   const requests = history.requests.filter(({ f }) => !spec.requests.ignoredOps?.includes(f));
   const pending = findPendingWork(view, module);
   // A routine timer, such as an election timeout, may still get an open request its answer.
-  const mayBeAnswered = !pending.isIdle && requests.some(({ outcome }) => outcome === 'open');
+  const mayChange =
+    !pending.isIdle &&
+    (requests.some(({ outcome }) => outcome === 'open') || spec.dependsOnRoutineTimers?.(history));
   return {
     ...history,
     requests,
     counts: countRequests(requests, spec, hasEnded ? scenario.stop.atUs : null, view),
     view,
     hasEnded,
-    isSettled: hasEnded && pending.messages.length === 0 && !pending.hasTimers && !mayBeAnswered,
+    isSettled: hasEnded && pending.messages.length === 0 && !pending.hasTimers && !mayChange,
     load: toLoadMetrics(metrics),
     getName: (id) => scenario.nodes.find((node) => node.id === id)?.label ?? id,
     isConsistent(model) {
