@@ -171,7 +171,7 @@ export const quiz = [
 
 /** Four servers tolerate one liar. The learner finds out what two liars can do. */
 export const challenge = ask.challenge('two-liars', 'Split four servers', {
-  goal: 'There are four servers, and nobody signs anything. A and C may lie. Make the honest servers do different things.',
+  goal: 'There are four servers, and nobody signs anything. A and C may lie, but every message must arrive in time. Make the honest servers do different things.',
   hints: [
     'One liar is not enough: three servers vote, and two of them have heard the truth.',
     'Both A and C have to lie. Then only B and D are honest.',
@@ -180,6 +180,7 @@ export const challenge = ask.challenge('two-liars', 'Split four servers', {
   start: variants.fourHonest,
   must: {
     'there are four servers': run.counts('servers', 4),
+    'every message arrives in time': run.has({ type: 'timer fired' }, 0),
     'the honest servers do different things': run.violates('honest servers agree'),
   },
   solution: [variants.twoLiars],

@@ -234,6 +234,7 @@ export const challenge = ask.challenge('lose-red', 'Make “red” disappear', {
   must: {
     'S1 stores “red”': run.has({ type: 'persisted', node: 'S1', key: 'log', contains: 'red' }),
     'Bob reads 0': run.returns('bob-reads', 0),
+    'no server loses its disk': run.counts('server disks lost', 0),
   },
   solution: [variants.storedOnTwo, variants.droppedThenCrashed],
   nearMisses: [

@@ -17,20 +17,21 @@ import {
   lieutenant,
   TIE_BREAKS,
 } from './roles';
-import { paymentSummarizer } from './summary';
+import { paymentSpec } from './spec';
 
 export const generals: ProtocolModule = {
   protocol: defineProtocol<GeneralsMessages, GeneralsParams, GeneralsDisk>({
     name: 'generals',
     roles: { commander, lieutenant },
-    // No message loss: a lieutenant waits for every report.
-    assumes: ['hold', 'release', 'delay', 'duplicate', 'pause', 'resume', 'slow'],
+    // Rounds are synchronous: a lost or late message makes its sender count as a traitor.
+    assumes: ['duplicate'],
     params: {
       hasFourthServer: false,
       signed: false,
       commanderLies: 'nobody',
       lieutenantLies: 'nobody',
       tieBreak: 'follow the commander',
+      roundUs: 50_000,
     },
   }),
   observers: {
@@ -42,7 +43,7 @@ export const generals: ProtocolModule = {
         )
         .join(', '),
   },
-  summarizers: { payments: paymentSummarizer },
+  specs: { payments: paymentSpec },
   formatMessage(message) {
     const { kind, body } = asMessage<GeneralsMessages>(message);
     const { pays, signature } = body;
@@ -65,7 +66,7 @@ export const generals: ProtocolModule = {
     },
   },
   limitations: [
-    'No message gets lost, and no server is silent.',
+    'Messages must arrive in time. A missing one counts as “don’t pay”.',
     'A liar lies to one other server. Two liars could do more.',
     'Nobody can steal a key and sign as somebody else.',
   ],

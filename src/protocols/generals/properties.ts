@@ -4,9 +4,14 @@
  */
 
 import type { NodeId, View } from '#/sim';
-import { getNodeState, getRoleNodes, getRoleStates, getRunParams } from '../selectors';
-import type { CommanderState, LieutenantState } from './roles';
-import { commanderLiesTo, type GeneralsParams, getParticipants, lieutenantLiesTo } from './roles';
+import { getNodeDisk, getRoleNodes, getRunParams } from '../selectors';
+import {
+  commanderLiesTo,
+  type GeneralsDisk,
+  type GeneralsParams,
+  getParticipants,
+  lieutenantLiesTo,
+} from './roles';
 
 export interface Decisions {
   /** The commander's decision; null before it is made. */
@@ -24,11 +29,11 @@ export function getDecisions(view: View): Decisions {
   const members = getParticipants(getRoleNodes(view, 'lieutenant'), params);
   const ids = members.map(({ id }) => id);
   return {
-    order: getRoleStates<CommanderState>(view, 'commander')[0]?.pays ?? null,
+    order: getRoleNodes(view, 'commander').map((node) => getNodeDisk<GeneralsDisk>(node))[0]?.order ?? null,
     isCommanderHonest: !ids.some((to) => commanderLiesTo(params, to)),
     honestLieutenants: members
       .filter(({ id }) => isHonest(params, id, ids))
-      .map((node) => ({ id: node.id, pays: getNodeState<LieutenantState>(node)?.pays ?? null })),
+      .map((node) => ({ id: node.id, pays: getNodeDisk<GeneralsDisk>(node).pays ?? null })),
   };
 }
 
@@ -40,4 +45,6 @@ export const hasAgreement = ({ honestLieutenants }: Decisions): boolean =>
 
 /** True unless an honest lieutenant has decided against an honest commander. */
 export const hasValidity = ({ order, isCommanderHonest, honestLieutenants }: Decisions): boolean =>
-  !isCommanderHonest || honestLieutenants.every(({ pays }) => pays === null || pays === order);
+  !isCommanderHonest ||
+  order === null ||
+  honestLieutenants.every(({ pays }) => pays === null || pays === order);

@@ -30,9 +30,14 @@ export interface GeneralsParams {
   readonly lieutenantLies: (typeof LIEUTENANT_LIES)[number];
   /** The decision in case of a tie. */
   readonly tieBreak: (typeof TIE_BREAKS)[number];
+  /** The length of each of the two rounds. 0 waits forever, for the model checker, which has no clocks. */
+  readonly roundUs: number;
 }
 
 export interface GeneralsDisk {
+  /** The commander's decision. */
+  order: boolean;
+  /** A lieutenant's decision. */
   pays: boolean;
 }
 
@@ -51,12 +56,12 @@ export const commanderLiesTo = ({ commanderLies }: GeneralsParams, to: NodeId): 
 export const lieutenantLiesTo = ({ lieutenantLies }: GeneralsParams, from: NodeId, to: NodeId): boolean =>
   lieutenantLies === `${from} to ${to}`;
 
-export interface CommanderState {
+interface CommanderState {
   /** What the commander actually decided, whatever it tells others; null before it decides. */
   pays: boolean | null;
 }
 
-const formatOrder = (pays: boolean): string => (pays ? '“pay”' : '“don’t pay”');
+export const formatOrder = (pays: boolean): string => (pays ? '“pay”' : '“don’t pay”');
 
 /** Round one: decides, and sends the order to every lieutenant. */
 export const commander: GeneralsRole<CommanderState> = {
@@ -64,6 +69,7 @@ export const commander: GeneralsRole<CommanderState> = {
   onInvoke(ctx, state, { id, value }) {
     const pays = value === 'pay';
     state.pays = pays;
+    ctx.persist('order', pays);
     for (const to of getParticipants(ctx.nodes('lieutenant'), ctx.params)) {
       const order: Order = {
         pays: commanderLiesTo(ctx.params, to) ? !pays : pays,
@@ -73,6 +79,7 @@ export const commander: GeneralsRole<CommanderState> = {
     }
     ctx.complete(id, 'ok', { as: 'value', value });
   },
+  onRecover: (_ctx, { order }): CommanderState => ({ pays: order ?? null }),
   describe: ({ pays }) => ({
     label: pays === null ? 'decides' : `decided ${formatOrder(pays)}`,
     emphasis: 'filled',
@@ -80,13 +87,20 @@ export const commander: GeneralsRole<CommanderState> = {
   }),
 };
 
-export interface LieutenantState {
+interface LieutenantState {
   readonly isParticipant: boolean;
   order: Order | null;
+  /** True if the first round ended without an order. A later order is ignored. */
+  isOrderMissing: boolean;
   /** The orders that the other lieutenants claim to have received. */
   reports: Record<NodeId, Order>;
   pays: boolean | null;
 }
+
+/** Stands in for a message that is missing at the end of its round, like RETREAT in the paper. */
+const DEFAULT_ORDER: Order = { pays: false, signature: 'none' };
+const ORDER_TIMER = 'wait for order';
+const REPORTS_TIMER = 'wait for reports';
 
 /**
  * Decides by majority. With signatures, two different valid orders prove that the commander lies, and the
@@ -98,8 +112,10 @@ export function decide(
   { signed, tieBreak }: Pick<GeneralsParams, 'signed' | 'tieBreak'>,
 ): boolean {
   const orders = [receivedOrder, ...reports];
-  if (signed)
-    return receivedOrder.pays && orders.every(({ pays, signature }) => pays || signature === 'forged');
+  if (signed) {
+    const validOrders = orders.filter(({ signature }) => signature === 'real');
+    return validOrders.length > 0 && validOrders.every(({ pays }) => pays);
+  }
   const votesToPay = orders.filter(({ pays }) => pays).length;
   if (2 * votesToPay === orders.length) return tieBreak === 'follow the commander' && receivedOrder.pays;
   return 2 * votesToPay > orders.length;
@@ -117,25 +133,59 @@ function createReport(ctx: GeneralsContext, to: NodeId, receivedOrder: Order): O
   };
 }
 
-/** Round two: relays the commander's order to its peers, and decides once it has all their reports. */
+const createState = (ctx: GeneralsContext, pays: boolean | null): LieutenantState => ({
+  isParticipant: getParticipants(ctx.nodes('lieutenant'), ctx.params).includes(ctx.self),
+  order: null,
+  isOrderMissing: false,
+  reports: {},
+  pays,
+});
+
+function finish(ctx: GeneralsContext, state: LieutenantState): void {
+  const reports = getPeers(ctx).map((id) => state.reports[id] ?? DEFAULT_ORDER);
+  state.pays = decide(state.order ?? DEFAULT_ORDER, reports, ctx.params);
+  ctx.persist('pays', state.pays);
+  ctx.cancel(REPORTS_TIMER);
+}
+
+const getSilentPeers = (ctx: GeneralsContext, { reports }: LieutenantState): readonly NodeId[] =>
+  getPeers(ctx).filter((id) => !reports[id]);
+
+/**
+ * Round two: relays the commander's order to its peers, and decides once it has all their reports or the
+ * round ends.
+ */
 export const lieutenant: GeneralsRole<LieutenantState> = {
-  init: (ctx): LieutenantState => ({
-    isParticipant: getParticipants(ctx.nodes('lieutenant'), ctx.params).includes(ctx.self),
-    order: null,
-    reports: {},
-    pays: null,
-  }),
+  init(ctx) {
+    const state = createState(ctx, null);
+    const { roundUs } = ctx.params;
+    if (state.isParticipant && roundUs > 0) {
+      ctx.after(ORDER_TIMER, roundUs);
+      ctx.after(REPORTS_TIMER, 2 * roundUs);
+    }
+    return state;
+  },
   onMessage(ctx, state, { kind, from, body: order }) {
+    if (state.pays !== null) return;
     if (kind === 'report') state.reports[from] = order;
-    else if (state.order === null) {
+    else if (state.order === null && !state.isOrderMissing) {
       state.order = order;
       for (const to of getPeers(ctx)) ctx.send(to, 'report', createReport(ctx, to, order));
+      ctx.cancel(ORDER_TIMER);
     }
-    const reports = getPeers(ctx).flatMap((id) => state.reports[id] ?? []);
-    if (state.order === null || state.pays !== null || reports.length < getPeers(ctx).length) return;
-    state.pays = decide(state.order, reports, ctx.params);
-    ctx.persist('pays', state.pays);
+    if (state.order !== null && getSilentPeers(ctx, state).length === 0) finish(ctx, state);
   },
+  onTimer(ctx, state, { name }) {
+    const senders = name === ORDER_TIMER ? ctx.nodes('commander') : getSilentPeers(ctx, state);
+    for (const value of senders) ctx.record({ kind: 'effect', name: 'missing message', value });
+    if (name === ORDER_TIMER) state.isOrderMissing = true;
+    else finish(ctx, state);
+  },
+  /**
+   * Sets no timers: messages may have arrived while it was down, so defaults could make it contradict its
+   * peers. It decides only if it still gets every message.
+   */
+  onRecover: (ctx, { pays }) => createState(ctx, pays ?? null),
   describe({ isParticipant, order: receivedOrder, reports, pays }) {
     const pendingLabel = receivedOrder
       ? `told ${formatOrder(receivedOrder.pays)}`

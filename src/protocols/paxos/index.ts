@@ -8,7 +8,7 @@ import { acceptor } from './acceptor';
 import { mutants } from './mutants';
 import { getFirstAndConflicting, properties } from './properties';
 import { proposer } from './proposer';
-import { decisionSummary } from './summary';
+import { seatSpec } from './spec';
 import type { PaxosDisk, PaxosMessages, PaxosParams } from './types';
 
 /** Labels a message with its ballot or value. */
@@ -57,7 +57,7 @@ export const paxos: ProtocolModule = {
       return values.join(', then ') || 'nothing';
     },
   },
-  summarizers: { decision: decisionSummary },
+  specs: { seat: seatSpec },
   laneLabels: {
     call: ({ value }, result) => (result?.as === 'value' ? `told “${result.value}”` : `wants “${value}”`),
   },

@@ -54,7 +54,7 @@ describe('timed runs', () => {
       'The seat is Ann’s. Bob knows it, Ann doesn’t.',
     );
     expect(getSummary({}, { script: [crashAtStart('S1'), crashAtStart('S2')] })).toMatch(
-      /nobody has the seat|Nobody has/,
+      /nobody has the seat/,
     );
   });
 });

@@ -98,6 +98,7 @@ function applyEntry(ctx: RaftContext, state: ServerState, entry: LogEntry): void
   const result = apply(state.machine, entry, callId, hasMutation(ctx, 'reapplies-retries'));
   state.lastApplied = index;
   state.applied.push([getEntryId(entry), state.currentTerm]);
+  ctx.record({ kind: 'effect', name: 'applied', value: { entry, inTerm: state.currentTerm } });
   if (state.role !== 'leader' || callId === null) return;
   ctx.send(callId.client as NodeId, 'answer', {
     call,

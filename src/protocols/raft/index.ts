@@ -1,4 +1,4 @@
-/** Raft with its mutant descriptions. Lesson pages load `./core` instead, which omits them. */
+/** Raft with its mutant descriptions. Lesson pages load `./module-without-mutants` instead, which omits them. */
 
 import type { ProtocolModule } from '../module';
 import { raftWithoutMutants } from './module-without-mutants';

@@ -22,8 +22,9 @@ import {
   stateMachineSafety,
 } from './properties';
 import { server } from './server';
+import { clusterSpec } from './spec';
 import { INITIAL_VALUE } from './state';
-import { raftSummary } from './summary';
+import { ELECTION_TIMER, HEARTBEAT_TIMER } from './term-and-timers';
 import type { RaftDisk, RaftMessages, RaftParams } from './types';
 
 export const raftWithoutMutants: ProtocolModule = {
@@ -66,7 +67,8 @@ export const raftWithoutMutants: ProtocolModule = {
   goals,
   laneLabels,
   isRoutine,
-  summarizers: { cluster: raftSummary },
+  isRoutineTimer: (name) => name === ELECTION_TIMER || name === HEARTBEAT_TIMER,
+  specs: { cluster: clusterSpec },
   symmetric: { roles: ['server'], sets: ['members', 'votes'] },
   observers: {
     leaders: formatLeaders,

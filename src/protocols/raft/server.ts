@@ -65,7 +65,13 @@ function onMessage(ctx: RaftContext, state: ServerState, message: RaftMessage): 
 
 export const server: RaftRole<ServerState> = {
   init(ctx) {
-    validateDisk(ctx.self, readDisk(ctx));
+    const disk = readDisk(ctx);
+    validateDisk(ctx.self, disk);
+    // The history has no disk writes for what a scenario preloads.
+    for (const name of [SNAPSHOT, LOG] as const) {
+      const value = disk[name];
+      if (value) ctx.record({ kind: 'effect', name, value });
+    }
     return start(ctx);
   },
   onRecover(ctx) {

@@ -7,7 +7,7 @@ import { defineProtocol, type View } from '#/sim';
 import type { ProtocolModule } from '../module';
 import { MUTANTS } from './mutants';
 import { getResourceStates, resourceManager } from './resource-manager';
-import { transactionSummarizer } from './summary';
+import { transactionSpec } from './spec';
 import { transactionManager } from './transaction-manager';
 import type { CommitDisk, CommitMessages, CommitParams } from './types';
 
@@ -53,7 +53,7 @@ export const twoPhaseCommit: ProtocolModule = {
     },
   }),
   observers: { decision: formatDecision },
-  summarizers: { transaction: transactionSummarizer },
+  specs: { transaction: transactionSpec },
   properties: {
     consistent: {
       description: 'No resource manager commits while another aborts.',

@@ -46,7 +46,9 @@ export const hasMutation = (ctx: CommitContext, mutant: MutantName): boolean => 
 /** Persists the state and then announces it. The order matters, because a crash can come in between. */
 export function persistThenSend(ctx: CommitContext, state: CommitDisk['state'], send: () => void): void {
   const persist = () => {
-    if (!hasMutation(ctx, 'forgets')) ctx.persist('state', state);
+    // The spec still needs to know the state that this mutant keeps only in memory.
+    if (hasMutation(ctx, 'forgets')) ctx.record({ kind: 'effect', name: 'state', value: state });
+    else ctx.persist('state', state);
   };
   const [first, second] = hasMutation(ctx, 'sends-before-persisting') ? [send, persist] : [persist, send];
   first();

@@ -12,7 +12,7 @@ export default {
   name: 'pay-or-not',
   title: 'To pay, or not to pay',
   summary:
-    'Server A decides whether a bank pays Nora, and tells servers B and C. Then B and C tell each other what A told them. A says “pay” to B, and “don’t pay” to C. A fourth server can join. Messages take 10 to 12 ms.',
+    'Server A decides whether a bank pays Nora, and tells servers B and C. Then B and C tell each other what A told them. A says “pay” to B, and “don’t pay” to C. A fourth server can join. Messages take 10 to 12 ms. A message that doesn’t arrive in time counts as “don’t pay”.',
   seed: 1,
   nodes: [
     { id: 'A', role: 'commander', x: 24, y: 0 },
@@ -67,6 +67,6 @@ export default {
       when: { type: 'delivered', kind: 'order', nth: 2 },
     },
   },
-  summarizer: 'payments',
-  explore: { depth: 40, states: 50_000 },
+  faultDefaults: { atUs: 10 * ms, downtimeUs: 20 * ms, delayUs: 100 * ms },
+  explore: { depth: 40, states: 50_000, params: { roundUs: 0 } },
 } as const;

@@ -47,7 +47,6 @@ export default {
   stop: { atUs: 10 * second },
   primaryKnobs: ['prepare', 'crashes', 'bob-starts', 'backoff'],
   primaryActions: [],
-  until: { type: 'completed', nth: 2 },
   knobs: [
     choice('prepare', 'Ask first', param('mutant'), {
       options: { none: 'yes', 'skips-prepare': 'no' },
@@ -87,16 +86,7 @@ export default {
     acknowledged: { label: 'a server knows whose seat it is', when: { type: 'completed', outcome: 'ok' } },
   },
   opening: { atUs: 30 * ms },
-  summarizer: 'decision',
-  results: {
-    'nothing chosen': 'Nobody has seat 12A yet.',
-    livelock: '{proposals} attempts, and nobody has the seat.',
-    'learned by none': 'The seat is {value}’s. Nobody knows it yet.',
-    'learned by some': 'The seat is {value}’s. {informed} knows it, {uninformed} doesn’t.',
-    'learned by all': 'The seat is {value}’s, and both know it.',
-    overwritten: 'The seat was {value}’s. Now it is {laterValue}’s.',
-    'conflicting results': 'Both Ann and Bob were told: the seat is yours.',
-  },
+  faultDefaults: { atUs: 120 * ms, downtimeUs: 200 * ms, delayUs: 500 * ms },
   explore: {
     // Explores every schedule of three ballots, with messages delayed, duplicated or lost.
     redelivers: true,

@@ -68,5 +68,6 @@ export default {
     decided: { label: 'the manager decides', when: { type: 'persisted', node: 'tm', key: 'state' } },
   },
   opening: { atUs: 54 * ms },
+  faultDefaults: { atUs: 55 * ms, downtimeUs: 200 * ms, delayUs: 200 * ms },
   explore: { redelivers: true, depth: 100, states: 1_000_000 },
 } as const;

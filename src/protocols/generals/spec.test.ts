@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import scenarioData from '#/catalogue/generals/scenarios/pay-or-not';
+import { crashAt, describeRun, restartAt, wipeAt } from '#/catalogue/spec-results.fixture';
+import { getFaultCommands, type TimedCommand } from '#/scenario/faults';
+import { loadProtocol } from '#/scenario/protocol';
+import { scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { nodeId } from '#/sim';
+
+const module = await loadProtocol('generals');
+const scenario = schema.parse(scenarioData);
+const four = { 'a-lies': 'nobody', 'fourth-server': true };
+
+it.each<[string, NonNullable<Variant['knobs']>, readonly TimedCommand[], string]>([
+  ['one of four servers crashed', four, crashAt(0, 'D'), 'ok: B and C pay, as A said. D never decided.'],
+  ['a restart that misses the order', four, [...crashAt(0, 'D'), ...restartAt(20, 'D')], 'ok: B and C pay'],
+  ['a restart before the order', four, [...crashAt(0, 'D'), ...restartAt(1, 'D')], 'ok: B, C and D pay'],
+  ['a commander that crashes after its order', four, crashAt(6, 'A'), 'ok: B, C and D pay, as A said.'],
+  [
+    'a commander that is down',
+    four,
+    crashAt(0, 'A'),
+    'degraded: A never gave an order, so B, C and D don’t pay.',
+  ],
+  [
+    'a late commander',
+    four,
+    [...crashAt(0, 'A'), ...restartAt(70, 'A')],
+    'degraded: A said “pay”, but B, C and D',
+  ],
+  [
+    'one of three servers crashed',
+    { 'a-lies': 'nobody' },
+    crashAt(0, 'C'),
+    'degraded: B pays, but C never decided.',
+  ],
+  ['a decision on a lost disk', {}, wipeAt(200, 'B'), 'violated: B pays, and C doesn’t pay.'],
+  [
+    'a partition',
+    four,
+    getFaultCommands(scenario, nodeId('D'), 'partition'),
+    'violated: B and C pay, and D doesn’t pay. D is cut off. The protocol assumes that every message arrives in time.',
+  ],
+])('describes a run with %s', (_name, knobs, commands, expected) => {
+  expect(describeRun(scenario, module, { knobs }, commands)).toContain(expected);
+});

@@ -1,0 +1,124 @@
+/** The spec of the payment order: the honest lieutenants agree, and follow an honest commander. */
+
+import { getRoleNodes, getRunParams } from '../selectors';
+import { defineSpec, formatList, getEffects, type RunSnapshot } from '../spec';
+import { getDecisions } from './properties';
+import { formatOrder, type GeneralsParams, getParticipants } from './roles';
+
+/** Formats "B pays" or "C and D don’t pay". */
+function formatGroup(names: readonly string[], pays: boolean): string {
+  const [singular, plural] = pays ? ['pays', 'pay'] : ['doesn’t pay', 'don’t pay'];
+  return `${formatList(names)} ${names.length === 1 ? singular : plural}`;
+}
+
+function measure(run: RunSnapshot) {
+  const { view, outages, getName } = run;
+  const params = getRunParams<GeneralsParams>(view);
+  const { isCommanderHonest, honestLieutenants } = getDecisions(view);
+  const lieutenants = getParticipants(getRoleNodes(view, 'lieutenant'), params).map(({ id }) => id);
+  const honest = honestLieutenants.map(({ id }) => id);
+  const hasCrashed = (id: string) => outages.some(({ node }) => node === id);
+  const decisions = getEffects<boolean>(run, 'pays');
+  const getGroup = (pays: boolean | undefined) =>
+    honest.filter((id) => decisions.find(({ node }) => node === id)?.value === pays);
+  const [payers, refusers, undecided] = [getGroup(true), getGroup(false), getGroup(undefined)];
+  const [order] = getEffects<boolean>(run, 'order');
+  // A commander that gave its order late, or crashed while giving it, is faulty even if it doesn't lie.
+  const isOrderDisrupted =
+    !order ||
+    order.at > Number(run.requests[0]?.startedAt) ||
+    outages.some(({ node, from }) => node === order.node && from === order.at);
+  const faultyCount =
+    lieutenants.filter((id) => !honest.includes(id) || hasCrashed(id)).length +
+    Number(!isCommanderHonest || isOrderDisrupted);
+  const deviators = order && isCommanderHonest ? (order.value ? refusers : payers) : [];
+  return {
+    paying: payers.length,
+    honest: honest.length,
+    servers: lieutenants.length + 1,
+    order: order?.value,
+    isCommanderHonest,
+    isOrderDisrupted,
+    isSigned: params.signed,
+    hasSeveralFaults: faultyCount > 1,
+    isMessageLate:
+      order !== undefined &&
+      getEffects<string>(run, 'missing message').some(({ value }) => !hasCrashed(value)),
+    decided: [...payers, ...refusers],
+    undecided: undecided.map(getName),
+    // The protocol masks a crash, provided that most lieutenants are left.
+    isUndecidedTolerated:
+      undecided.length === 0 ||
+      (undecided.every(hasCrashed) && 2 * (payers.length + refusers.length) > lieutenants.length),
+    groups: [
+      ...(payers.length > 0 ? [formatGroup(payers.map(getName), true)] : []),
+      ...(refusers.length > 0 ? [formatGroup(refusers.map(getName), false)] : []),
+    ],
+    deviation:
+      order && deviators.length > 0
+        ? `A said ${formatOrder(order.value)}, but ${formatGroup(deviators.map(getName), !order.value)}.`
+        : null,
+  };
+}
+
+function describeAgreement({ groups: [group], decided, isCommanderHonest }: ReturnType<typeof measure>) {
+  if (isCommanderHonest) return `${group}, as A said.`;
+  return decided.length > 1 ? `${group}. They agree, although A lied.` : `A lied, and ${group}.`;
+}
+
+export const paymentSpec = defineSpec({
+  requests: { noun: ['order', 'orders'] },
+  measure,
+  safety: {
+    'honest servers agree': {
+      findViolation: ({ groups }) => (groups.length > 1 ? `${groups.join(', and ')}.` : null),
+      isExercised: ({ decided }) => decided.length > 1,
+    },
+    'an honest order is followed': {
+      findViolation: ({ deviation, isOrderDisrupted }) => (isOrderDisrupted ? null : deviation),
+      isExercised: ({ decided, isCommanderHonest }) => isCommanderHonest && decided.length > 0,
+    },
+  },
+  liveness: {
+    'the order is given': {
+      coversRequests: true,
+      findViolation: ({ order, groups: [group] }) =>
+        order === undefined ? `A never gave an order${group ? `, so ${group}` : ''}.` : null,
+    },
+    'a late order is followed': { findViolation: ({ deviation }) => deviation },
+    'honest servers decide': {
+      findViolation: ({ undecided, isUndecidedTolerated, groups: [group] }) =>
+        isUndecidedTolerated
+          ? null
+          : `${group ? `${group}, but ` : ''}${formatList(undecided)} never decided.`,
+    },
+  },
+  describeProgress(facts) {
+    const [group] = facts.groups;
+    if (facts.order === undefined)
+      return group ? `A has given no order, so ${group}.` : 'Server A decides whether to pay.';
+    if (facts.undecided.length > 0) return 'The servers compare what A told them.';
+    return facts.deviation ?? describeAgreement(facts);
+  },
+  describeSuccess(facts) {
+    const { undecided, groups, isCommanderHonest } = facts;
+    if (undecided.length === 0) return describeAgreement(facts);
+    return `${isCommanderHonest ? describeAgreement(facts) : `A lied, and ${groups[0]}.`} ${formatList(undecided)} never decided.`;
+  },
+  findBrokenAssumption({
+    isMessageLate,
+    hasSeveralFaults,
+    servers,
+    isSigned,
+    isOrderDisrupted,
+    groups,
+    deviation,
+  }) {
+    if (isMessageLate) return 'The protocol assumes that every message arrives in time.';
+    if (hasSeveralFaults) return 'The protocol can’t tolerate more than one faulty server.';
+    const isViolated = groups.length > 1 || (deviation !== null && !isOrderDisrupted);
+    return isViolated && servers < 4 && !isSigned
+      ? 'Without signatures, it takes four servers to tolerate a faulty one.'
+      : null;
+  },
+});

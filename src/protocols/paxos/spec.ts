@@ -1,0 +1,134 @@
+/** The spec of the seat booking: one name is chosen, and each caller learns it. Callers propose their own name. */
+
+import type { Effect, Micros } from '#/sim';
+import { getNodeDisk, getRoleNodes } from '../selectors';
+import { defineSpec, formatCount, formatList, getEffects, hasLostDisk, type RunSnapshot } from '../spec';
+import { getAcceptedProposals } from './acceptor';
+import type { Proposal } from './types';
+
+/** Returns the acceptances with which a proposal had a majority, in time order. */
+function getChoices(acceptances: readonly Effect<Proposal>[], acceptorCount: number) {
+  const voters = new Map<string, Set<string>>();
+  return acceptances.filter(({ node, value: { n, value } }) => {
+    const nodes = (voters.get(`${n} ${value}`) ?? new Set()).add(node);
+    voters.set(`${n} ${value}`, nodes);
+    return 2 * nodes.size > acceptorCount;
+  });
+}
+
+/** Whether lost disks left a name without a majority at any time after it was confirmed. */
+function hasLostMajority(run: RunSnapshot, name: string, confirmedAt: Micros): boolean {
+  const wipes = run.outages.filter(({ isDiskLost }) => isDiskLost);
+  const acceptorCount = getRoleNodes(run.view, 'acceptor').length;
+  return wipes.some(({ from }) => {
+    const now = Math.max(from, confirmedAt);
+    const stored = getEffects<Proposal>(run, 'accepted').filter(
+      ({ node, at, value }) =>
+        value.value === name &&
+        at <= now &&
+        !wipes.some((wipe) => wipe.node === node && at <= wipe.from && wipe.from <= now),
+    );
+    return getChoices(stored, acceptorCount).length === 0;
+  });
+}
+
+interface Knowledge {
+  readonly owner: string | undefined;
+  readonly informed: readonly string[];
+  readonly uninformed: readonly string[];
+}
+
+function describeOwner({ owner, informed, uninformed }: Knowledge): string {
+  if (uninformed.length === 0) return `The seat is ${owner}’s, and both know it.`;
+  if (informed.length === 0) return `The seat is ${owner}’s, but nobody has been told.`;
+  return `The seat is ${owner}’s. ${formatList(informed)} knows it, ${formatList(uninformed)} doesn’t.`;
+}
+
+const describeAttempts = (attempts: number) =>
+  `${formatCount(attempts, 'attempt')}, and nobody has the seat.`;
+
+export const seatSpec = defineSpec({
+  requests: { noun: ['booking', 'bookings'] },
+  measure(run) {
+    const { requests, view, getName } = run;
+    const acceptors = getRoleNodes(view, 'acceptor');
+    const choices = getChoices(getEffects<Proposal>(run, 'accepted'), acceptors.length);
+    const [owner, secondOwner] = new Set(choices.map(({ value }) => value.value));
+    const answers = requests
+      .filter(({ outcome }) => outcome === 'ok')
+      .map(({ node, observation, endedAt }) => ({
+        caller: getName(node),
+        owner: String(observation?.value),
+        hasLostMajority: hasLostMajority(run, String(observation?.value), Number(endedAt)),
+        isChosen: choices.some(
+          ({ at, value }) => value.value === observation?.value && at <= Number(endedAt),
+        ),
+      }));
+    const callers = getRoleNodes(view, 'proposer').map(({ id }) => getName(id));
+    const informed = callers.filter((name) => answers.some(({ caller }) => caller === name));
+    return {
+      attempts: getEffects(run, 'ballot').length,
+      owner,
+      secondOwner,
+      answers,
+      informed,
+      uninformed: callers.filter((name) => !informed.includes(name)),
+      isCallerUninformed: requests.some(({ node }) => !informed.includes(getName(node))),
+      // Until the run settles, a message or a proposer may still hold the name.
+      isOwnerErased:
+        run.isSettled &&
+        !acceptors.some((node) =>
+          getAcceptedProposals(getNodeDisk(node)).some(({ value }) => value === owner),
+        ),
+      hasMajority: 2 * acceptors.filter(({ status }) => status === 'running').length > acceptors.length,
+      hasLostDisk: hasLostDisk(run, 'acceptor'),
+    };
+  },
+  safety: {
+    'one value is chosen': {
+      findViolation({ owner, secondOwner, answers }) {
+        if (!owner || !secondOwner) return null;
+        const isToldOwner = (name: string) =>
+          answers.some((answer) => answer.caller === name && answer.owner === name);
+        return isToldOwner(owner) && isToldOwner(secondOwner)
+          ? `Both ${formatList([owner, secondOwner].sort())} were told: the seat is yours.`
+          : `The seat was given twice: first to ${owner}, then to ${secondOwner}.`;
+      },
+      isExercised: ({ owner }) => owner !== undefined,
+    },
+    'only a chosen value is learned': {
+      findViolation({ answers }) {
+        const answer = answers.find(({ isChosen }) => !isChosen);
+        return answer ? `${answer.caller} was told that “${answer.owner}” was chosen, when it wasn’t.` : null;
+      },
+    },
+    'a chosen value is kept': {
+      findViolation({ owner, isOwnerErased, answers }) {
+        if (owner && isOwnerErased) return `The seat was ${owner}’s, but every copy of the booking is lost.`;
+        const answer = answers.find(({ hasLostMajority }) => hasLostMajority);
+        return answer ? `${answer.owner}’s booking was confirmed, but lost its majority.` : null;
+      },
+      isExercised: ({ owner }) => owner !== undefined,
+    },
+  },
+  liveness: {
+    'a value is chosen': {
+      coversRequests: true,
+      findViolation: ({ owner, attempts }) =>
+        owner ? null : attempts > 0 ? describeAttempts(attempts) : 'No server tried to book the seat.',
+    },
+    'every caller learns the value': {
+      coversRequests: true,
+      findViolation: (facts) => (facts.owner && facts.isCallerUninformed ? describeOwner(facts) : null),
+    },
+  },
+  describeProgress(facts) {
+    if (facts.owner) return describeOwner(facts);
+    return facts.attempts > 4 ? describeAttempts(facts.attempts) : 'Nobody has seat 12A yet.';
+  },
+  describeSuccess: (facts) => describeOwner(facts),
+  findBrokenAssumption({ hasLostDisk, hasMajority }) {
+    if (hasLostDisk) return 'Paxos assumes that the storage servers keep their disks.';
+    return hasMajority ? null : 'Paxos needs a majority of the storage servers to make progress.';
+  },
+});

@@ -1,0 +1,83 @@
+import { expect, it } from 'vitest';
+import { fiveServers } from '#/catalogue/raft/systems/five-servers';
+import {
+  crashAt,
+  describeRun,
+  getCounterexampleResult,
+  restartAt,
+  wipeAt,
+} from '#/catalogue/spec-results.fixture';
+import { adapt } from '#/course/author';
+import type { TimedCommand } from '#/scenario/faults';
+import { simulateFullRun } from '#/scenario/full-run';
+import { loadProtocol } from '#/scenario/protocol';
+import { getResult } from '#/scenario/result';
+import { findPlaybackEnd } from '#/scenario/run-end';
+import { scenario as schema } from '#/scenario/schema/scenario';
+import { mutants } from './mutants';
+
+const module = await loadProtocol('raft');
+const scenario = schema.parse(adapt(fiveServers, { name: 'five', title: 'Five', summary: 'Five servers.' }));
+const servers = ['S1', 'S2', 'S3', 'S4', 'S5'];
+
+it.each<[string, TimedCommand[], string]>([
+  ['no fault', [], 'ok: Alice’s “red” is committed, and Bob read it.'],
+  ['a crashed follower', crashAt(0, 'S2'), 'ok: Alice’s “red” is committed, and Bob read it. S2 is down.'],
+  [
+    'a restart of every server',
+    [...crashAt(500, ...servers), ...restartAt(500, ...servers)],
+    'ok: Alice’s “red”',
+  ],
+  [
+    'a crash of the server that Bob asks',
+    crashAt(0, 'S3'),
+    'degraded: Bob asked only S3, and got no answer.',
+  ],
+  ['a crashed writer', crashAt(415, 'alice'), 'degraded: “red” was committed, but Alice got no answer.'],
+  ['a crashed reader', crashAt(0, 'bob'), 'degraded: Bob never sent the read request.'],
+  [
+    'a crash of every server',
+    crashAt(0, ...servers),
+    'degraded: No leader was elected in time to answer a request.',
+  ],
+  [
+    'lost disks after the write',
+    wipeAt(792, ...servers),
+    'violated: Acknowledged “red” is lost. Term 1 had two leaders. S1, S2, S3, S4 and S5 lost their disks. Raft assumes that disks survive a crash.',
+  ],
+  [
+    'lost disks after the read',
+    wipeAt(2490, ...servers),
+    'violated: “red” was acknowledged, and is now lost.',
+  ],
+  ['lost disks before the write', wipeAt(250, ...servers), 'violated: Term 1 had two leaders: S1 and S'],
+])('describes a run with %s', (_name, commands, expected) => {
+  expect(describeRun(scenario, module, {}, commands)).toContain(expected);
+});
+
+it.each([
+  [servers, 'No server is up.'],
+  [servers.slice(1), 'Only one of five servers is up. That is no majority.'],
+])('describes progress with %s down', (nodes, expected) => {
+  const run = simulateFullRun(scenario, module, {}, crashAt(0, ...nodes));
+  expect(getResult(scenario, module, run, false).text).toBe(expected);
+});
+
+it('settles as soon as Bob has read, although heartbeats go on', () => {
+  const run = simulateFullRun(scenario, module, {}, [], 10_000);
+  expect(getResult(scenario, module, run).isSettled).toBe(true);
+  expect(findPlaybackEnd({ ...run, trace: run.trace ?? [] }, module, true)).toBe(1_160_000);
+});
+
+it.each(Object.entries(mutants).filter(([, { breaks }]) => breaks !== 'a leader serves'))(
+  'says what the mutant %s broke',
+  { timeout: 60_000 },
+  async (mutant, { breaks }) => {
+    const { status, text, properties } = await getCounterexampleResult(module, mutant, scenario);
+    expect(status).toBe('violated');
+    expect(properties).toContainEqual({ property: breaks, kind: 'safety', verdict: 'violated' });
+    expect(text).toMatch(
+      /two leaders|without .*committed|Two different entries|not linearizable|acknowledged/,
+    );
+  },
+);

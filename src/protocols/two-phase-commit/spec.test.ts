@@ -1,0 +1,51 @@
+import { expect, it } from 'vitest';
+import {
+  crashAt,
+  describeRun,
+  getCounterexampleResult,
+  restartAt,
+  wipeAt,
+} from '#/catalogue/spec-results.fixture';
+import scenarioData from '#/catalogue/two-phase-commit/scenarios/two-phase-commit';
+import type { TimedCommand } from '#/scenario/faults';
+import { loadProtocol } from '#/scenario/protocol';
+import { scenario as schema } from '#/scenario/schema/scenario';
+import { MUTANTS } from './mutants';
+
+const module = await loadProtocol('two-phase-commit');
+const scenario = schema.parse(scenarioData);
+
+it.each<[string, number, TimedCommand[], string]>([
+  ['no fault', 0, [], 'ok: 3 resource managers committed.'],
+  ['a refusal', 1, [], 'ok: 3 resource managers aborted.'],
+  ['a crashed manager', 0, crashAt(55, 'tm'), 'degraded: 3 of 3 are prepared. The manager has not decided.'],
+  [
+    'a restarted manager',
+    0,
+    [...crashAt(55, 'tm'), ...restartAt(99, 'tm')],
+    'degraded: The transaction was aborted',
+  ],
+  [
+    'a missed decision',
+    0,
+    crashAt(55, 'rm1'),
+    'degraded: The manager decided to commit. 1 of 3 is still undecided.',
+  ],
+  [
+    'a lost decision',
+    0,
+    wipeAt(200, 'tm'),
+    'violated: The transaction committed on rm1, but aborted on rm2.',
+  ],
+  ['a lost commit', 0, wipeAt(200, 'rm1'), 'violated: The transaction committed on rm1, which then lost it.'],
+])('describes a run with %s', (_name, abortCount, commands, expected) => {
+  expect(describeRun(scenario, module, { knobs: { 'abort-count': abortCount } }, commands)).toContain(
+    expected,
+  );
+});
+
+it.each(Object.keys(MUTANTS))('says what the mutant %s broke', { timeout: 60_000 }, async (mutant) => {
+  const { status, text } = await getCounterexampleResult(module, mutant, scenario);
+  expect(status).toBe('violated');
+  expect(text).toMatch(/committed.* aborted on/);
+});
