@@ -34,8 +34,12 @@ export function formatShortfall({ counts, operations }: RunSnapshot, [one, many]
 
 /** Names the nodes that are down, paused or cut off, the lost disks, and any other cut links. */
 export function formatFaults({ view: { nodes, links }, outages, getName }: RunSnapshot): string {
-  const describe = (ids: readonly NodeId[], singular: string, plural: string) =>
-    ids.length > 0 && `${capitalize(formatList(ids.map(getName)))} ${ids.length === 1 ? singular : plural}.`;
+  const describe = (ids: readonly NodeId[], singular: string, plural: string) => {
+    // A label may be a plural ("Customers") or a phrase ("On a train").
+    const names = ids.map(getName).map((name) => (name.split(' ').length > 2 ? `“${name}”` : name));
+    const isPlural = names.length > 1 || names.some((name) => /[a-rt-z]s$/.test(name));
+    return names.length > 0 && `${capitalize(formatList(names))} ${isPlural ? plural : singular}.`;
+  };
   const withStatus = (status: string) => nodes.filter((node) => node.status === status).map(({ id }) => id);
   const touches = (link: LinkView, id: NodeId) => link.from === id || link.to === id;
   const getLinks = (id: NodeId) => links.filter((link) => touches(link, id));

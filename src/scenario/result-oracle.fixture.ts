@@ -194,7 +194,7 @@ export class ResultOracle {
     for (const { id, label = id } of scenario.nodes) {
       const sentences = `${text} ${detail}`.toLowerCase();
       const name = label.toLowerCase().replace(/\W/g, '\\$&');
-      const isSaidDown = new RegExp(`\\b${name}(?: is|(?:(?:,| and) [^.]*)? are) down`).test(sentences);
+      const isSaidDown = new RegExp(`\\b${name}”?(?: is|(?:(?:,| and) [^.]*)? are) down`).test(sentences);
       if (isSaidDown !== facts.down.has(id)) errors.push(`is wrong about whether ${id} is down`);
     }
 
