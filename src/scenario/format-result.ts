@@ -84,7 +84,7 @@ export function formatUnfinished(
   const openCount = getDeadlineUs
     ? counts.inProgress
     : requests.filter(({ outcome }) => outcome === 'open').length;
-  if (openCount > 0) return `${stopped}, with ${formatCount(openCount, ...noun)} still waiting.`;
+  if (openCount > 0) return `${stopped}, with ${formatCount(openCount, ...noun)} ${getDeadlineUs ? 'in progress' : 'still waiting'}.`;
   if (getDeadlineUs) return '';
   if (messages.length > 0) return `${stopped}, with ${formatCount(messages.length, 'message')} undelivered.`;
   return `${stopped}, with a retry or timer still pending.`;
