@@ -47,7 +47,7 @@ test('a question shows its run until the next question', async ({ page }) => {
   const questionCard = question(page, 'how-many');
   await questionCard.getByRole('radio', { name: '81' }).check({ force: true });
   await button(questionCard, 'Certain').click();
-  await expect(resultLine(figure)).toHaveText('1 call so far, and 54 requests to the database.');
+  await expect(resultLine(figure)).toHaveText(/^1 call( so far)?, and 54 requests to the database\./);
   await button(questionCard, 'Next question').click();
   await expect(resultLine(figure)).toHaveText('Nobody has called yet.');
 });

@@ -1,5 +1,5 @@
 import { fourTiers } from '#/catalogue/cascade/systems/four-tiers';
-import { adapt, cut, type ScriptItem, second, set, type Variant } from '#/course/author';
+import { adapt, cut, ms, type ScriptItem, second, set, type Variant } from '#/course/author';
 
 export default adapt(fourTiers, {
   name: 'four-tiers',
@@ -9,6 +9,8 @@ export default adapt(fourTiers, {
   // The initial run plays for 13 s of real time.
   playbackUsPerSecond: 2_900_000,
   primaryKnobs: ['slowdown', 'retries', 'rate', 'timeout'],
+  // After the slowdown, when a restart can show whether it breaks the feedback loop.
+  faultDefaults: { atUs: 20 * second, downtimeUs: 5 * second, delayUs: 100 * ms },
   charts: ['rate', 'queue', 'tries'],
 });
 
@@ -22,8 +24,8 @@ export const longQueue: Variant = { knobs: { budget: true, 'queue-capacity': 150
 /** Long after the slowdown has ended, all load is shed for five seconds. */
 export const loadShedding: Variant = {
   script: [
-    { at: 25 * second, command: set('callsPerSecond', 0) },
-    { at: 30 * second, command: set('callsPerSecond', 50) },
+    { at: 25 * second, command: set('rejectsAll', true) },
+    { at: 30 * second, command: set('rejectsAll', false) },
   ],
 };
 

@@ -206,7 +206,7 @@ export const challenge = ask.challenge('useful-work', 'Make the database work fo
     }),
     // A faster database would answer more in these three seconds, regardless of other settings.
     'the database is three times slower': run.measures('goodput', whileQueueFills, { atMost: 31 }),
-    'users wait at most 1 s': run.counts('userTimeoutSeconds', { atMost: 1 }),
+    'users wait at most 1 s': run.counts('seconds that users wait', { atMost: 1 }),
   },
   solution: [variants.deadlinePropagation, variants.shortQueue],
   nearMisses: [

@@ -1,5 +1,5 @@
 import { chainOfServices } from '#/catalogue/cascade/systems/chain-of-services';
-import { adapt, cut, second, type Variant } from '#/course/author';
+import { adapt, cut, ms, second, type Variant } from '#/course/author';
 
 export default adapt(chainOfServices, {
   name: 'timeouts',
@@ -9,7 +9,8 @@ export default adapt(chainOfServices, {
   // The initial run plays for 10 s of real time.
   playbackUsPerSecond: 1_300_000,
   primaryKnobs: ['slowdown', 'user-timeout', 'propagate-deadline'],
-  summarizer: 'utilization',
+  spec: 'utilization',
+  faultDefaults: { atUs: 7 * second, downtimeUs: 2 * second, delayUs: 100 * ms },
   charts: ['rate', 'queue', 'wasted'],
 });
 

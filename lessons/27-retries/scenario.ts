@@ -1,5 +1,5 @@
 import { reconnectStorm } from '#/catalogue/service/systems/reconnect-storm';
-import { adapt, type Variant } from '#/course/author';
+import { adapt, ms, second, type Variant } from '#/course/author';
 
 export default adapt(reconnectStorm, {
   name: 'retries',
@@ -9,7 +9,8 @@ export default adapt(reconnectStorm, {
   // The initial run plays for 10 s of real time.
   playbackUsPerSecond: 1_200_000,
   primaryKnobs: ['wait', 'first-wait', 'phones', 'down'],
-  summarizer: 'reconnect',
+  spec: 'reconnect',
+  faultDefaults: { atUs: 500 * ms, downtimeUs: second, delayUs: 100 * ms },
   charts: ['arrivals', 'saturation'],
 });
 

@@ -171,7 +171,7 @@ export const quiz = [
 
 /** One breaker must stay closed for a flaky service and open for a dead one. */
 export const challenge = ask.challenge('flaky-then-dead', 'First it fails sometimes, then it is dead', {
-  goal: 'Until 5 s, 40 % of the requests get lost. Then payments is dead until 10 s. Set the breaker so that most customers can pay in the first part, and the dead service gets at most 20 calls.',
+  goal: 'Until 5 s, 40 % of the requests get lost. Then payments is dead until 10 s. Set the breaker so that 11 or more customers per second can pay in the first part. It must stop at least 60 calls, and let at most 20 reach the dead service.',
   hints: [
     'In the first part, about 4 of 10 calls fail. In the second part, all of them fail.',
     'The breaker should open only if almost all of the last 10 calls have failed.',
@@ -183,6 +183,8 @@ export const challenge = ask.challenge('flaky-then-dead', 'First it fails someti
       atLeast: 11,
     }),
     'the dead service gets at most 20 calls': run.has(droppedAtCrashedService, { atLeast: 1, atMost: 20 }),
+    // Crashing the shop or cutting its link would spare the dead service too.
+    'the breaker stops at least 60 calls': run.counts('failed at once', { atLeast: 60 }),
   },
   solution: [variants.flakyThenDead({ breaker: true, failures: 9 })],
   nearMisses: [

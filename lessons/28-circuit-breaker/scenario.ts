@@ -1,19 +1,11 @@
 /** Customers pay by card, and the payment service is down for five seconds. */
 
 import payments from '#/catalogue/service/scenarios/payments';
-import { adapt, crash, restart, rule, second, type Variant } from '#/course/author';
+import { adapt, crash, ms, restart, rule, second, type Variant } from '#/course/author';
 
 export default adapt(payments, {
   name: 'circuit-breaker',
-  results: {
-    'nobody calls': 'Nobody has paid yet.',
-    'all served': 'All {answered} customers could pay.',
-    'down, wait': 'Payments is down. {failed after a wait} customers waited for an error.',
-    'down, at once': 'Payments is down. {failed at once} customers saw an error at once.',
-    'some wait': '{share} % could pay. {failed after a wait} customers waited for an error.',
-    'some at once':
-      '{share} % could pay. {failed at once} errors at once, {failed after a wait} after a wait.',
-  },
+  faultDefaults: { atUs: second, downtimeUs: second, delayUs: 300 * ms },
 });
 
 type Knobs = NonNullable<Variant['knobs']>;

@@ -38,17 +38,17 @@ export const claims = [
     text: 'With shared workers, at least 200 orders fail, in each of five runs.',
     knobs: { pools: ['shared'] },
     seeds: 5,
-    checks: numbers({ failedOrders: { atLeast: 200 } }),
+    checks: numbers({ 'failed orders': { atLeast: 200 } }),
   }),
   claim.sweep('separate', {
     text: 'With three workers of their own, no order fails, in each of five runs.',
     knobs: { pools: ['split'] },
     seeds: 5,
-    checks: numbers({ orders: { atLeast: 300 }, failedOrders: 0 }),
+    checks: numbers({ orders: { atLeast: 300 }, 'failed orders': 0 }),
   }),
   claim.run('twice-the-workers', variants.withWorkers(12), {
     text: 'With twelve shared workers, more than 200 orders still fail.',
-    checks: numbers({ failedOrders: { atLeast: 201 } }),
+    checks: numbers({ 'failed orders': { atLeast: 201 } }),
   }),
 ];
 
@@ -62,17 +62,17 @@ export const prediction = ask.predict('bet', 'Orders while reviews are slow', va
   ],
   reason: 'Soon all workers are waiting for the slow service. Then none is left for the orders.',
   options: [
-    option('none', 'None. Orders don’t need reviews.', numbers({ failedOrders: 0 }))
+    option('none', 'None. Orders don’t need reviews.', numbers({ 'failed orders': 0 }))
       .because('They don’t need reviews, but they need the same workers.', 'M58')
       .rightIf('orders have three workers of their own', variants.separatePools),
     option(
       'some',
       'A few. Everything gets a little slower.',
-      numbers({ failedOrders: { atLeast: 1, atMost: 100 } }),
+      numbers({ 'failed orders': { atLeast: 1, atMost: 100 } }),
     )
       .because('The workers aren’t a little slower. They all wait for reviews, and do nothing else.', 'M59')
       .rightIf('reviews get only 4× slower', variants.withSlowdown(4)),
-    option('most', 'Almost all orders from then on', numbers({ failedOrders: { atLeast: 200 } })).because(
+    option('most', 'Almost all orders from then on', numbers({ 'failed orders': { atLeast: 200 } })).because(
       'All six workers wait for reviews, so nobody is left to take an order.',
     ),
   ],
@@ -92,11 +92,11 @@ export const quiz = [
       option(
         'saved',
         'Yes. Visitors leave earlier, so workers are free earlier.',
-        numbers({ failedOrders: { atMost: 20 } }),
+        numbers({ 'failed orders': { atMost: 20 } }),
       )
         .because('The visitors leave, but their workers go on waiting for the reviews.')
         .rightIf('orders have workers of their own', variants.shortTimeoutSeparatePools),
-      option('same', 'No. Most orders still fail.', numbers({ failedOrders: { atLeast: 200 } })).because(
+      option('same', 'No. Most orders still fail.', numbers({ 'failed orders': { atLeast: 200 } })).because(
         'All six workers still wait for reviews, even if nobody wants to read them any more.',
       ),
     ],
@@ -141,22 +141,28 @@ export const quiz = [
     ],
     reason: 'Separate workers can’t help each other. So you need more of them.',
     options: [
-      option('nothing', 'Everybody is served, as before.', numbers({ failedReads: { atMost: 5 } }))
+      option(
+        'nothing',
+        'Everybody is served, as before.',
+        numbers({ 'visitors without reviews': { atMost: 5 } }),
+      )
         .because('One worker has too much to do, and the other two can’t help.')
         .rightIf(
           'there are 6 workers, and 3 of them are for reviews',
           variants.withSplitPoolsNoSlowdown(6, 3),
         ),
-      option('readers', 'Many visitors see no reviews.', numbers({ failedReads: { atLeast: 100 } })).because(
-        'One worker can’t serve 30 visitors per second, and the other two may not help.',
-      ),
+      option(
+        'readers',
+        'Many visitors see no reviews.',
+        numbers({ 'visitors without reviews': { atLeast: 100 } }),
+      ).because('One worker can’t serve 30 visitors per second, and the other two may not help.'),
     ],
   }),
 ];
 
 /** Serve both orders and reviews with few workers. */
 export const challenge = ask.challenge('four-workers', 'Four workers are enough', {
-  goal: 'Sam pays for each worker, and can afford only 4. Reviews get 40× slower at 3 s. Let every order go through, and let visitors see reviews before 3 s.',
+  goal: 'Sam pays for each worker, and can afford only 4. Reviews get 40× slower at 3 s. Let every order go through, and let at least 23 visitors per second see reviews before 3 s. Customers and visitors must reach the shop until the end.',
   hints: [
     'How can you keep slow reviews away from the workers that orders need?',
     'Make the workers separate. Then choose how many are for reviews.',
@@ -165,9 +171,14 @@ export const challenge = ask.challenge('four-workers', 'Four workers are enough'
   must: {
     'the shop has at most 4 workers': run.counts('workers', { atMost: 4 }),
     'at least 300 orders arrive': run.counts('orders', { atLeast: 300 }),
-    'no order fails': run.counts('failedOrders', 0),
+    // Cutting the visitors off would save the orders too.
+    'at least 300 visitors reach the shop': run.has(
+      { type: 'delivered', kind: 'request', from: 'readers' },
+      { atLeast: 300 },
+    ),
+    'no order fails': run.counts('failed orders', 0),
     // With any settings, slow reviews leave most visitors without a review.
-    'reviews are slow from 3 s on': run.counts('failedReads', { atLeast: 200 }),
+    'reviews are slow from 3 s on': run.counts('visitors without reviews', { atLeast: 200 }),
     'at least 23 visitors per second see reviews before 3 s': run.measures('goodput', [0, 3], {
       node: 'readers',
       atLeast: 23,

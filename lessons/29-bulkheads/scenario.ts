@@ -1,5 +1,5 @@
 import { sharedWorkers } from '#/catalogue/service/systems/shared-workers';
-import { adapt, type Variant } from '#/course/author';
+import { adapt, ms, second, type Variant } from '#/course/author';
 
 export default adapt(sharedWorkers, {
   name: 'bulkheads',
@@ -9,7 +9,8 @@ export default adapt(sharedWorkers, {
   // The initial run plays for 10 s of real time.
   playbackUsPerSecond: 1_200_000,
   primaryKnobs: ['slower', 'workers', 'for-reviews', 'pools'],
-  summarizer: 'bulkhead',
+  spec: 'bulkhead',
+  faultDefaults: { atUs: 2 * second, downtimeUs: second, delayUs: 200 * ms },
   charts: ['callers'],
 });
 

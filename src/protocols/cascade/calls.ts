@@ -1,4 +1,4 @@
-/** Requests, timers and call IDs, as used by both users and tiers. */
+/** Requests and timers, as used by both users and tiers. */
 
 import type { Micros, NodeId } from '#/sim';
 import type { CascadeContext } from './types';
@@ -7,15 +7,6 @@ import type { CascadeContext } from './types';
 export const WORK_TIMER = 'work on ';
 export const TIMEOUT_TIMER = 'timeout of ';
 export const BACKOFF_TIMER = 'backoff of ';
-
-export const ID_BLOCK_SIZE = 10_000;
-
-/**
- * Picks a random base for IDs after a restart, so that a reply to a call from before the crash cannot match a
- * new call. `meter.ts` finds the base in the trace, and relies on this being the node's first random choice
- * after a restart.
- */
-export const chooseIdBase = (ctx: CascadeContext): number => ID_BLOCK_SIZE * (1 + ctx.choose(1 << 20));
 
 /** Sends one attempt of a call and starts its timeout. */
 export function sendRequest(

@@ -3,11 +3,17 @@
  * reaches its deadline or runs out of retries.
  */
 
-import type { Message, NodeId } from '#/sim';
+import type { Message, NodeId, Observation, Outcome } from '#/sim';
 import { noteCallAbandoned, planRetry } from '../policies/caller';
 import { createDeadline, type Deadline, getAttemptTimeoutUs } from '../policies/deadline';
-import { type ArrivalState, handleArrivalTimer, releaseUser, startArrivals } from '../service/workload';
-import { BACKOFF_TIMER, chooseIdBase, sendRequest, TIMEOUT_TIMER } from './calls';
+import {
+  type ArrivalState,
+  chooseIdBase,
+  handleArrivalTimer,
+  releaseUser,
+  startArrivals,
+} from '../service/workload';
+import { BACKOFF_TIMER, sendRequest, TIMEOUT_TIMER } from './calls';
 import type { CascadeContext, CascadeMessages, CascadeRole } from './types';
 
 interface Call {
@@ -67,25 +73,49 @@ function startCall(ctx: CascadeContext, state: ClientState, user: number | null,
     mayHaveRun: false,
   };
   state.calls[id] = call;
+  if (op === null) ctx.record({ kind: 'request', id, f: 'call' });
   sendAttempt(ctx, state, id, call);
 }
 
-function giveUp(ctx: CascadeContext, state: ClientState, id: number, call: Call): void {
+/** Tells the user how a call ended. */
+function respond(
+  ctx: CascadeContext,
+  id: number,
+  { op }: Call,
+  outcome: Outcome,
+  observation: Observation,
+): void {
+  if (op === null) ctx.record({ kind: 'response', id, outcome, observation });
+  else ctx.complete(op, outcome, observation);
+}
+
+/** @param observation How the last attempt ended. */
+function giveUp(
+  ctx: CascadeContext,
+  state: ClientState,
+  id: number,
+  call: Call,
+  observation: Observation,
+): void {
   state.abandoned++;
   delete state.calls[id];
   noteCallAbandoned(ctx, id, call.mayHaveRun);
   releaseUser(ctx, state.arrivals, call.user);
-  if (call.op === null) return;
-  if (call.mayHaveRun) ctx.complete(call.op, 'unknown', { as: 'timeout' });
-  else ctx.complete(call.op, 'failed', { as: 'error', value: 'rejected' });
+  respond(ctx, id, call, call.mayHaveRun ? 'unknown' : 'failed', observation);
 }
 
-function handleFailedAttempt(ctx: CascadeContext, state: ClientState, id: number, call: Call): void {
+function handleFailedAttempt(
+  ctx: CascadeContext,
+  state: ClientState,
+  id: number,
+  call: Call,
+  observation: Observation,
+): void {
   call.isAwaitingReply = false;
   const { userRetries } = ctx.params;
   state.maxAttempts = Math.max(state.maxAttempts, userRetries + 1);
   const retry = planRetry(ctx, call, call.deadline, userRetries);
-  if (retry === null) return giveUp(ctx, state, id, call);
+  if (retry === null) return giveUp(ctx, state, id, call, observation);
   call.attempts = retry.attempts;
   call.lastDelayUs = retry.lastDelayUs;
   ctx.after(BACKOFF_TIMER + id, retry.lastDelayUs, id);
@@ -101,13 +131,15 @@ function onMessage(ctx: CascadeContext, state: ClientState, { kind, body }: Mess
   ctx.cancel(TIMEOUT_TIMER + id);
   if (kind !== 'answer') {
     if (kind === 'failure') call.mayHaveRun = true;
-    return handleFailedAttempt(ctx, state, id, call);
+    return handleFailedAttempt(ctx, state, id, call, {
+      as: 'error',
+      value: kind === 'failure' ? 'failed' : 'rejected',
+    });
   }
   state.answered++;
   delete state.calls[id];
   releaseUser(ctx, state.arrivals, call.user);
-  if (call.op !== null)
-    ctx.complete(call.op, 'ok', { as: 'value', value: ctx.monotonic() - call.startedAtUs });
+  respond(ctx, id, call, 'ok', { as: 'value', value: ctx.monotonic() - call.startedAtUs });
 }
 
 function createState(ctx: CascadeContext, idBase: number): ClientState {
@@ -140,13 +172,13 @@ export const client: CascadeRole<ClientState> = {
     if (call === undefined) return;
     if (!call.isAwaitingReply) return sendAttempt(ctx, state, id, call);
     call.mayHaveRun = true;
-    handleFailedAttempt(ctx, state, id, call);
+    handleFailedAttempt(ctx, state, id, call, { as: 'timeout' });
   },
   describe(state: ClientState) {
     const { answered, abandoned, attempts, lateReplies } = state;
     const callCount = state.lastId - state.idBase;
     return {
-      label: `${answered} of ${callCount} answered`,
+      label: `${answered} of ${callCount} ${state.idBase > 0 ? 'since restart' : 'answered'}`,
       emphasis: 'filled',
       facts: [
         { name: 'calls', value: String(callCount) },

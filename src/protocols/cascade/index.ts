@@ -9,7 +9,7 @@ import { createBreakerChart } from '../policies/breaker-chart';
 import { QUEUE_ORDERS } from '../policies/pool';
 import { BACKOFF_KINDS } from '../policies/retry';
 import { getNodeState } from '../selectors';
-import { ARRIVAL_MODES, DISTRIBUTIONS } from '../service/workload';
+import { ARRIVAL_MODES, DISTRIBUTIONS, isPollTimer } from '../service/workload';
 import { client } from './client';
 import { createCascadeMeter } from './meter';
 import {
@@ -19,7 +19,7 @@ import {
   littlesLaw,
   requestsAreAccountedFor,
 } from './properties';
-import { goodputSummarizer, utilizationSummarizer } from './summary';
+import { goodputSpec, utilizationSpec } from './spec';
 import { getTierGauge, type TierState, tier } from './tier';
 import { type CascadeMessages, type CascadeParams, DEFAULT_PARAMS } from './types';
 
@@ -34,7 +34,8 @@ export const cascade: ProtocolModule = {
     params: DEFAULT_PARAMS,
   }),
   observers: { totals: formatTotals },
-  summarizers: { goodput: goodputSummarizer, utilization: utilizationSummarizer },
+  specs: { goodput: goodputSpec, utilization: utilizationSpec },
+  isRoutineTimer: isPollTimer,
   properties: {
     'every request is somewhere': requestsAreAccountedFor,
     'every call ends once': everyCallEndsOnce,

@@ -6,7 +6,8 @@
 import type { Entry, EntryOf, Micros, NodeId, SimulationConfig } from '#/sim';
 import type { LoadListener, Meter } from '../meter';
 import { asMessage } from '../selectors';
-import { ID_BLOCK_SIZE, TIMEOUT_TIMER, WORK_TIMER } from './calls';
+import { ID_BLOCK_SIZE } from '../service/workload';
+import { TIMEOUT_TIMER, WORK_TIMER } from './calls';
 import { type CascadeMessages, DEFAULT_PARAMS, type Reply, type Request } from './types';
 
 /** A user's call or a tier's job. */

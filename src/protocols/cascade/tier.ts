@@ -3,7 +3,7 @@
  * tier. The last tier, the database, calls nothing.
  */
 
-import type { Message, Micros, NodeId } from '#/sim';
+import type { Message, NodeId } from '#/sim';
 import { createGauge, type GetGauge } from '../meter';
 import { depositToken } from '../policies/budget';
 import {
@@ -27,8 +27,8 @@ import {
   startJobs,
 } from '../policies/pool';
 import { getNodeState, getRunParams } from '../selectors';
-import { createDistribution, sampleDurationUs } from '../service/workload';
-import { BACKOFF_TIMER, chooseIdBase, sendRequest, TIMEOUT_TIMER, WORK_TIMER } from './calls';
+import { chooseIdBase, createDistribution, sampleDurationUs } from '../service/workload';
+import { BACKOFF_TIMER, sendRequest, TIMEOUT_TIMER, WORK_TIMER } from './calls';
 import type {
   CascadeContext,
   CascadeMessages,
@@ -72,9 +72,12 @@ export interface TierState extends CallerState {
   failed: number;
   /** Replies to attempts that had already timed out. */
   lateReplies: number;
-  /** When the database last started a job while slowed down. */
-  lastSlowAtUs: Micros | null;
+  /** True once `SLOWDOWN_EFFECT` is recorded. */
+  hasBeenSlow: boolean;
 }
+
+/** Recorded when the database first starts a job while slowed down. */
+export const SLOWDOWN_EFFECT = 'slow job';
 
 function createState(ctx: CascadeContext, idBase: number): TierState {
   const tiers = ctx.nodes('tier');
@@ -91,7 +94,7 @@ function createState(ctx: CascadeContext, idBase: number): TierState {
     maxAttempts: 1,
     failed: 0,
     lateReplies: 0,
-    lastSlowAtUs: null,
+    hasBeenSlow: false,
   };
 }
 
@@ -111,7 +114,10 @@ function dispatchJobs(ctx: CascadeContext, state: TierState): void {
   const { params } = ctx;
   const { started, shed } = startJobs(state.pool, getPoolPolicy(params, state), ctx.monotonic());
   for (const job of shed) sendReply(ctx, 'rejection', job);
-  if (state.next === null && started.length > 0 && params.slowdown > 1) state.lastSlowAtUs = ctx.monotonic();
+  if (state.next === null && started.length > 0 && params.slowdown > 1 && !state.hasBeenSlow) {
+    state.hasBeenSlow = true;
+    ctx.record({ kind: 'effect', name: SLOWDOWN_EFFECT });
+  }
   for (const { id } of started) {
     const meanUs = state.next === null ? Math.round(params.databaseWorkUs * params.slowdown) : params.workUs;
     ctx.after(
@@ -200,7 +206,11 @@ function handleRequest(
     mayHaveRun: false,
     breakerGeneration: null,
   };
-  if (admitJob(state.pool, getPoolPolicy(ctx.params, state), job) !== 'admitted')
+  const policy = getPoolPolicy(ctx.params, state);
+  const isClosed = ctx.params.rejectsAll && ctx.self === ctx.nodes('tier')[0];
+  if (
+    admitJob(state.pool, isClosed ? { ...policy, workers: 0, queueCapacity: 0 } : policy, job) !== 'admitted'
+  )
     sendReply(ctx, 'rejection', job);
   dispatchJobs(ctx, state);
 }

@@ -58,6 +58,8 @@ export interface CascadeParams extends CallerParams, ArrivalParams {
   readonly shedsExpired: boolean;
   /** With `shedsExpired`, queued requests with less time left than this are rejected too. */
   readonly minRemainingUs: number;
+  /** Makes the first tier reject every request. */
+  readonly rejectsAll: boolean;
 }
 
 export const DEFAULT_PARAMS: CascadeParams = {
@@ -93,6 +95,7 @@ export const DEFAULT_PARAMS: CascadeParams = {
   propagatesDeadline: false,
   shedsExpired: false,
   minRemainingUs: 0,
+  rejectsAll: false,
 };
 
 export type CascadeContext = Context<CascadeMessages, CascadeParams>;

@@ -1,6 +1,6 @@
 /** The client role. It retries each call until it gets an answer, reaches its deadline or runs out of retries. */
 
-import type { Message, Micros } from '#/sim';
+import type { Message, Micros, Observation, Outcome } from '#/sim';
 import { depositToken } from '../policies/budget';
 import {
   type CallerState,
@@ -16,36 +16,24 @@ import {
 import { createDeadline, type Deadline, getAttemptTimeoutUs, getRemainingUs } from '../policies/deadline';
 import { FIRST_ATTEMPT, type RetryState } from '../policies/retry';
 import type { ServiceContext, ServiceMessages, ServiceRole } from './types';
-import { type ArrivalState, handleArrivalTimer, releaseUser, startArrivals } from './workload';
+import { type ArrivalState, chooseIdBase, handleArrivalTimer, releaseUser, startArrivals } from './workload';
 
-/** Calls that all users make at the same moment, like phones reconnecting after an outage. */
+/** Recorded for each request of a burst, including retries. */
+export const BURST_ATTEMPT_EFFECT = 'burst attempt';
+
+/**
+ * Calls that all users make at the same moment, like phones reconnecting after an outage. The pending ones are
+ * on disk, so that a restart resumes them.
+ */
 interface CallBurst {
-  /** The operation that completes when the last call ends. */
-  readonly op: string;
-  readonly size: number;
-  /** The number of the first call; the others are consecutive. */
-  readonly firstCall: number;
-  pendingCalls: number;
-  attempts: number;
+  /** The operation that completes when the last call ends. Null once a crash has ended it. */
+  readonly op: string | null;
   readonly startedAtUs: Micros;
-  /** The time from the start to the most recent end of a call. */
-  durationUs: Micros;
-}
-
-function isInBurst({ firstCall, size }: CallBurst, id: string): boolean {
-  const callNumber = Number(id.replace('call ', ''));
-  return callNumber >= firstCall && callNumber < firstCall + size;
-}
-
-function recordBurstCallEnd(ctx: ServiceContext, burst: CallBurst | undefined, id: string): void {
-  if (burst === undefined || !isInBurst(burst, id)) return;
-  burst.pendingCalls--;
-  burst.durationUs = ctx.monotonic() - burst.startedAtUs;
-  if (burst.pendingCalls === 0) ctx.complete(burst.op, 'ok', { as: 'value', value: burst.durationUs });
 }
 
 /** A logical request, which may take several attempts. */
 interface Call {
+  readonly origin: 'operation' | 'workload' | 'burst';
   /** The user who made the call in a closed workload, or null. */
   readonly user: number | null;
   readonly isHeavy: boolean;
@@ -62,6 +50,8 @@ export interface ClientState extends CallerState {
   arrivals: ArrivalState;
   /** Pending calls by ID. */
   calls: Record<string, Call>;
+  /** New calls are numbered from `idBase + 1`. */
+  readonly idBase: number;
   callCount: number;
   attempts: number;
   answered: number;
@@ -83,7 +73,7 @@ function sendAttempt(ctx: ServiceContext, state: ClientState, id: string, call: 
   const nowUs = ctx.monotonic();
   if (!tryAcquireBreakerPermit(ctx, state)) return abandonCall(ctx, state, id, call);
   state.attempts++;
-  if (state.burst && isInBurst(state.burst, id)) state.burst.attempts++;
+  if (call.origin === 'burst') ctx.record({ kind: 'effect', name: BURST_ATTEMPT_EFFECT });
   state.calls[id] = { ...call, breakerGeneration: getBreakerGeneration(ctx, state) };
   ctx.send(service, 'request', {
     call: id,
@@ -104,13 +94,13 @@ function startCall(
   ctx: ServiceContext,
   state: ClientState,
   id: string,
-  user: number | null,
-  isHeavy: boolean,
+  { origin, user = null, isHeavy = false }: Pick<Call, 'origin'> & Partial<Pick<Call, 'user' | 'isHeavy'>>,
 ): void {
   const startedAtUs = ctx.monotonic();
   const remainingUs = ctx.params.deadlineUs;
   const deadline = createDeadline(startedAtUs, remainingUs > 0 ? remainingUs : null);
   const call: Call = {
+    origin,
     user,
     isHeavy,
     startedAtUs,
@@ -124,42 +114,52 @@ function startCall(
   sendAttempt(ctx, state, id, call);
 }
 
-/** Starts one call per user. The operation completes when all of them have ended. */
-function startBurst(ctx: ServiceContext, state: ClientState, op: string): void {
-  const size = ctx.params.users;
-  const firstCall = state.callCount + 1;
-  state.burst = {
-    op,
-    size,
-    firstCall,
-    pendingCalls: size,
-    attempts: 0,
-    startedAtUs: ctx.monotonic(),
-    durationUs: 0,
-  };
-  for (let callNumber = firstCall; callNumber < firstCall + size; callNumber++)
-    startCall(ctx, state, `call ${callNumber}`, null, false);
+/** Records a call that is not an operation, and returns its ID. */
+function recordCall(ctx: ServiceContext, { idBase, callCount }: ClientState, offset = 0): string {
+  const id = `call ${idBase + callCount + 1 + offset}`;
+  ctx.record({ kind: 'request', id, f: 'call' });
+  return id;
 }
 
-/**
- * Ends a call. Returns true if it was started by an operation, which must then be completed, and false if the
- * workload generated it.
- */
-function endCall(ctx: ServiceContext, state: ClientState, id: string, call: Call): boolean {
+function startBurst(
+  ctx: ServiceContext,
+  state: ClientState,
+  op: string | null,
+  ids: readonly string[],
+): void {
+  state.burst = { op, startedAtUs: ctx.monotonic() };
+  for (const id of ids) startCall(ctx, state, id, { origin: 'burst' });
+}
+
+function endBurstCall(ctx: ServiceContext, { op, startedAtUs }: CallBurst, id: string): void {
+  const pending = (ctx.durable('pending') ?? []).filter((other) => other !== id);
+  ctx.persist('pending', pending);
+  if (pending.length === 0 && op !== null)
+    ctx.complete(op, 'ok', { as: 'value', value: ctx.monotonic() - startedAtUs });
+}
+
+function endCall(
+  ctx: ServiceContext,
+  state: ClientState,
+  id: string,
+  call: Call,
+  outcome: Outcome,
+  observation: Observation,
+): void {
   delete state.calls[id];
-  recordBurstCallEnd(ctx, state.burst, id);
+  if (call.origin !== 'operation') ctx.record({ kind: 'response', id, outcome, observation });
+  if (call.origin === 'burst' && state.burst) endBurstCall(ctx, state.burst, id);
   ctx.cancel(getTimeoutTimerName(id));
   ctx.cancel(getBackoffTimerName(id));
   releaseUser(ctx, state.arrivals, call.user);
-  return !id.startsWith('call ');
+  if (call.origin === 'operation') ctx.complete(id, outcome, observation);
 }
 
 function abandonCall(ctx: ServiceContext, state: ClientState, id: string, call: Call): void {
   state.abandoned++;
   noteCallAbandoned(ctx, id, call.mayHaveRun);
-  if (!endCall(ctx, state, id, call)) return;
-  if (call.mayHaveRun) ctx.complete(id, 'unknown', { as: 'timeout' });
-  else ctx.complete(id, 'failed', { as: 'error', value: 'rejected' });
+  if (call.mayHaveRun) endCall(ctx, state, id, call, 'unknown', { as: 'timeout' });
+  else endCall(ctx, state, id, call, 'failed', { as: 'error', value: 'rejected' });
 }
 
 /** Retries after a timeout or rejection, if the retry limit, deadline and budget allow it. */
@@ -188,30 +188,48 @@ function onMessage(ctx: ServiceContext, state: ClientState, { kind, body }: Mess
   reportToBreaker(ctx, state, call.breakerGeneration, 'success');
   state.answered++;
   const durationUs = ctx.monotonic() - call.startedAtUs;
-  if (endCall(ctx, state, id, call)) ctx.complete(id, 'ok', { as: 'value', value: durationUs });
+  endCall(ctx, state, id, call, 'ok', { as: 'value', value: durationUs });
+}
+
+const createState = (ctx: ServiceContext, idBase: number): ClientState => ({
+  arrivals: startArrivals(ctx),
+  ...createCallerState(ctx.params),
+  calls: {},
+  idBase,
+  callCount: 0,
+  attempts: 0,
+  answered: 0,
+  abandoned: 0,
+  rejections: 0,
+  lateReplies: 0,
+});
+
+/** Like the result's sentence, leaves out generated calls that are still waiting. */
+function formatLabel({ idBase, callCount, answered, abandoned, burst }: ClientState): string {
+  return `${answered} of ${burst ? callCount : answered + abandoned} ${idBase > 0 ? 'since restart' : 'answered'}`;
 }
 
 export const client: ServiceRole<ClientState> = {
-  init: (ctx): ClientState => ({
-    arrivals: startArrivals(ctx),
-    ...createCallerState(ctx.params),
-    calls: {},
-    callCount: 0,
-    attempts: 0,
-    answered: 0,
-    abandoned: 0,
-    rejections: 0,
-    lateReplies: 0,
-  }),
+  init: (ctx) => createState(ctx, 0),
+  onRecover(ctx, { pending = [] }) {
+    const state = createState(ctx, chooseIdBase(ctx));
+    if (pending.length > 0) startBurst(ctx, state, null, pending);
+    return state;
+  },
   onInvoke(ctx, state, op) {
-    if (op.f === 'reconnect') return startBurst(ctx, state, op.id);
-    if (op.f === 'call') return startCall(ctx, state, op.id, null, op.value === 'heavy');
+    if (op.f === 'reconnect') {
+      const ids = Array.from({ length: ctx.params.users }, (_, i) => recordCall(ctx, state, i));
+      ctx.persist('pending', ids);
+      return startBurst(ctx, state, op.id, ids);
+    }
+    if (op.f === 'call')
+      return startCall(ctx, state, op.id, { origin: 'operation', isHeavy: op.value === 'heavy' });
     ctx.complete(op.id, 'failed', { as: 'error', value: `there is no ${op.f} here` });
   },
   onMessage,
   onTimer(ctx, state, timer) {
     const onArrival = (user: number | null) =>
-      startCall(ctx, state, `call ${state.callCount + 1}`, user, drawIsHeavy(ctx));
+      startCall(ctx, state, recordCall(ctx, state), { origin: 'workload', user, isHeavy: drawIsHeavy(ctx) });
     if (handleArrivalTimer(ctx, state.arrivals, timer, onArrival)) return;
     const id = timer.data as string;
     const call = state.calls[id];
@@ -220,19 +238,10 @@ export const client: ServiceRole<ClientState> = {
     else handleFailedAttempt(ctx, state, id, { ...call, mayHaveRun: true });
   },
   describe(state: ClientState) {
-    const {
-      callCount,
-      attempts,
-      answered,
-      abandoned,
-      rejections,
-      lateReplies,
-      blockedByBudget,
-      blockedByBreaker,
-      breaker,
-    } = state;
+    const { attempts, abandoned, rejections, lateReplies, blockedByBudget, blockedByBreaker, breaker } =
+      state;
     return {
-      label: `${answered} of ${callCount} answered`,
+      label: formatLabel(state),
       emphasis: 'filled',
       facts: [
         { name: 'waiting', value: String(Object.keys(state.calls).length) },

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { type Command, nodeId, Simulation } from '#/sim';
 import { getNodeState } from '../selectors';
 import { service } from '.';
+import type { ClientState } from './client';
 import type { DependencyState } from './dependency';
-import { bulkheadSummarizer } from './summary';
 
 const [customers, readers, shop, reviews] = [
   nodeId('customers'),
@@ -41,24 +41,26 @@ function run(params: Record<string, string | number> = {}, script: readonly [num
   return {
     view,
     workerStates: service.gauge?.(view, shop)?.workerStates,
-    summary: bulkheadSummarizer.summarize({ view, operations: [], load: null }),
+    failingClients: view.nodes
+      .filter((node) => getNodeState<ClientState>(node)?.abandoned)
+      .map(({ id }) => id),
   };
 }
 
 describe('a slow dependency', () => {
   it('blocks every worker of a shared pool, so that unrelated calls fail', () => {
-    const { workerStates, summary } = run();
+    const { workerStates, failingClients } = run();
     expect(workerStates).toEqual(['blocked', 'blocked', 'blocked', 'blocked']);
-    expect(summary.outcome).toBe('orders fail');
+    expect(failingClients).toEqual([customers, readers]);
   });
   it('blocks only its own compartment when the pool is split', () => {
-    const { workerStates, summary } = run({ layout: 'split', heavyWorkers: 1 });
+    const { workerStates, failingClients } = run({ layout: 'split', heavyWorkers: 1 });
     expect(workerStates?.slice(3)).toEqual([null, 'blocked']);
     expect(workerStates?.slice(0, 3)).not.toContain('blocked');
-    expect(summary.outcome).toBe('readers fail');
+    expect(failingClients).toEqual([readers]);
   });
   it('causes no failures while it is fast', () => {
-    expect(run({ heavyFactor: 1 }).summary.outcome).toBe('all served');
+    expect(run({ heavyFactor: 1 }).failingClients).toEqual([]);
   });
   it('blocks a worker forever if its reply is lost, because lookups have no timeout', () => {
     const { workerStates } = run({ heavyFactor: 1 }, [

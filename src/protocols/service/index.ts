@@ -13,14 +13,14 @@ import { client } from './client';
 import { dependency } from './dependency';
 import { createServiceMeter } from './meter';
 import { DEFAULT_PARAMS, type ServiceParams } from './params';
-import { everyCallEndsOnce, littlesLaw, requestsAreAccountedFor } from './properties';
+import { everyCallEndsOnce, formatTotals, littlesLaw, requestsAreAccountedFor } from './properties';
 import { getServiceGauge, server } from './server';
-import { bulkheadSummarizer, formatTotals, reconnectSummarizer, servedSummarizer } from './summary';
-import type { ServiceMessages } from './types';
-import { ARRIVAL_MODES, DISTRIBUTIONS } from './workload';
+import { bulkheadSpec, callsSpec, paymentsSpec, reconnectSpec } from './spec';
+import type { ServiceDisk, ServiceMessages } from './types';
+import { ARRIVAL_MODES, DISTRIBUTIONS, isPollTimer } from './workload';
 
 export const service: ProtocolModule = {
-  protocol: defineProtocol<ServiceMessages, ServiceParams>({
+  protocol: defineProtocol<ServiceMessages, ServiceParams, ServiceDisk>({
     name: 'service',
     roles: { client, service: server, dependency },
     assumes: [
@@ -30,7 +30,8 @@ export const service: ProtocolModule = {
     params: DEFAULT_PARAMS,
   }),
   observers: { totals: formatTotals },
-  summarizers: { served: servedSummarizer, reconnect: reconnectSummarizer, bulkhead: bulkheadSummarizer },
+  specs: { calls: callsSpec, payments: paymentsSpec, reconnect: reconnectSpec, bulkhead: bulkheadSpec },
+  isRoutineTimer: isPollTimer,
   properties: {
     'every request is somewhere': requestsAreAccountedFor,
     'every call ends once': everyCallEndsOnce,

@@ -1,9 +1,9 @@
-/** Accounting invariants of the service and its clients. */
+/** Accounting invariants of the service and its clients, and an observer that formats the same counters. */
 
 import type { View } from '#/sim';
 import type { Property } from '../module';
 import { isEveryJobAccountedFor, satisfiesLittlesLaw } from '../policies/pool';
-import { getRoleStates } from '../selectors';
+import { getRoleStates, sumOverRole } from '../selectors';
 import type { ClientState } from './client';
 import type { ServerState } from './server';
 
@@ -28,3 +28,9 @@ export const everyCallEndsOnce: Property = {
         callCount === answered + abandoned + Object.keys(calls).length,
     ),
 };
+
+/** Example: "288 calls, 301 requests: 280 answered, 4 given up; 3 answers too late". */
+export function formatTotals(view: View): string {
+  const sum = (count: (client: ClientState) => number) => sumOverRole(view, 'client', count);
+  return `${sum((client) => client.callCount)} calls, ${sum((client) => client.attempts)} requests: ${sum((client) => client.answered)} answered, ${sum((client) => client.abandoned)} given up; ${sum((client) => client.lateReplies)} answers too late`;
+}

@@ -366,30 +366,29 @@ describe('a burst of calls', () => {
     script: readonly [number, Command][] = [],
   ) => {
     const reconnect: Command = { verb: 'invoke', node: client, op: { f: 'reconnect', value: null } };
-    const result = run({
+    return run({
       params: {
         ...{ users: 20, workUs: msToUs(10), queueCapacity: 4, retries: 100, backoff: 'fixed' },
         ...params,
       },
       script: [[100, reconnect], ...script],
     });
-    return { ...result, summary: service.summarizers?.reconnect?.summarize({ ...result, load: null }) };
   };
   it('retries in waves, each smaller by the capacity of the service', () => {
-    const { summary, operations, violated, sentAtMs } = runBurst({ backoffBaseUs: msToUs(200) });
+    const { clientState, operations, violated, sentAtMs } = runBurst({ backoffBaseUs: msToUs(200) });
     expect(sentAtMs.filter((at) => at === 100)).toHaveLength(20);
     // 20 + 15 + 10 + 5 requests. The fourth wave comes after three backoffs and three round trips.
-    expect(summary?.values).toMatchObject({ phones: 20, back: 20, calls: 50 });
+    expect(clientState).toMatchObject({ callCount: 20, answered: 20, attempts: 50 });
     expect(getDurationsMs(operations)[0]).toBeCloseTo(690, 0);
     expect(violated).toEqual([]);
   });
   it('is served once the service stops rejecting everything', () => {
     const setRejectAll = (value: boolean): Command => ({ verb: 'set', param: 'rejectsAll', value });
-    const { summary, pool, violated } = runBurst({ backoffBaseUs: msToUs(200) }, [
+    const { clientState, pool, violated } = runBurst({ backoffBaseUs: msToUs(200) }, [
       [50, setRejectAll(true)],
       [400, setRejectAll(false)],
     ]);
-    expect(summary).toMatchObject({ outcome: 'back late', values: { calls: 90 } });
+    expect(clientState).toMatchObject({ answered: 20, attempts: 90 });
     expect([pool.finished, pool.rejectedFull, violated]).toEqual([20, 70, []]);
   });
 });

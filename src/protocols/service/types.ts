@@ -31,5 +31,11 @@ export interface ServiceMessages {
   found: Lookup;
 }
 
-export type ServiceContext = Context<ServiceMessages, ServiceParams>;
-export type ServiceRole<State> = Role<State, ServiceMessages, ServiceParams>;
+/** Only clients write to disk, and only for a burst. */
+export interface ServiceDisk {
+  /** The IDs of the latest burst's calls that have not ended. */
+  pending: readonly string[];
+}
+
+export type ServiceContext = Context<ServiceMessages, ServiceParams, ServiceDisk>;
+export type ServiceRole<State> = Role<State, ServiceMessages, ServiceParams, ServiceDisk>;

@@ -44,18 +44,42 @@ export interface ArrivalParams {
   readonly thinkUs: number;
 }
 
-type ArrivalContext = Pick<Context<unknown, ArrivalParams>, 'params' | 'after' | 'choose'>;
+type ArrivalContext = Pick<
+  Context<unknown, ArrivalParams>,
+  'params' | 'after' | 'choose' | 'monotonic' | 'record'
+>;
+
+export const isGenerating = ({ arrivals, callsPerSecond }: ArrivalParams): boolean =>
+  arrivals === 'closed' || callsPerSecond > 0;
 
 export interface ArrivalState {
   /** Users who are thinking or waiting. */
   activeUsers: number;
   sampleCount: number;
+  /** When the next arrival is due, on the monotonic clock. */
+  dueAtUs: Micros;
 }
 
 const ARRIVAL_TIMER = 'next call';
 const THINK_TIMER = 'think time';
-/** How often a closed or paused workload checks for parameter changes. */
+/** A closed or idle workload checks regularly for parameter changes. */
+const POLL_TIMER = 'check for new calls';
 const POLL_INTERVAL_US = 1_000_000;
+
+export const isPollTimer = (name: string): boolean => name === POLL_TIMER;
+
+/** Recorded when the workload goes on after its node was paused. The value is the time without calls. */
+export const PAUSE_EFFECT = 'workload paused';
+
+export const ID_BLOCK_SIZE = 10_000;
+
+/**
+ * Picks a random base for IDs after a restart, so that a reply to a call from before the crash cannot match a
+ * new call. `../cascade/meter.ts` finds the base in the trace, and relies on this being the node's first random
+ * choice after a restart.
+ */
+export const chooseIdBase = (ctx: Pick<Context, 'choose'>): number =>
+  ID_BLOCK_SIZE * (1 + ctx.choose(1 << 20));
 
 function startThinking(ctx: ArrivalContext, state: ArrivalState, user: number): void {
   const thinkTime = createDistribution('exponential', ctx.params.thinkUs);
@@ -64,15 +88,16 @@ function startThinking(ctx: ArrivalContext, state: ArrivalState, user: number): 
 
 function scheduleArrival(ctx: ArrivalContext, state: ArrivalState): void {
   const { arrivals, callsPerSecond: rate } = ctx.params;
-  if (arrivals === 'closed' || rate <= 0) return ctx.after(ARRIVAL_TIMER, POLL_INTERVAL_US);
-  ctx.after(
-    ARRIVAL_TIMER,
-    sampleDurationUs(
-      ctx,
-      createDistribution('exponential', Math.round(1_000_000 / rate)),
-      state.sampleCount++,
-    ),
-  );
+  const isOpen = arrivals === 'open' && rate > 0;
+  const delayUs = isOpen
+    ? sampleDurationUs(
+        ctx,
+        createDistribution('exponential', Math.round(1_000_000 / rate)),
+        state.sampleCount++,
+      )
+    : POLL_INTERVAL_US;
+  state.dueAtUs = ctx.monotonic() + delayUs;
+  ctx.after(isOpen ? ARRIVAL_TIMER : POLL_TIMER, delayUs);
 }
 
 function addUsers(ctx: ArrivalContext, state: ArrivalState): void {
@@ -81,7 +106,7 @@ function addUsers(ctx: ArrivalContext, state: ArrivalState): void {
 }
 
 export function startArrivals(ctx: ArrivalContext): ArrivalState {
-  const state: ArrivalState = { activeUsers: 0, sampleCount: 0 };
+  const state: ArrivalState = { activeUsers: 0, sampleCount: 0, dueAtUs: 0 };
   addUsers(ctx, state);
   scheduleArrival(ctx, state);
   return state;
@@ -97,7 +122,9 @@ export function handleArrivalTimer(
   timer: { readonly name: string; readonly data: unknown },
   startCall: (user: number | null) => void,
 ): boolean {
-  if (timer.name === ARRIVAL_TIMER) {
+  if (timer.name === ARRIVAL_TIMER || timer.name === POLL_TIMER) {
+    const lateUs = ctx.monotonic() - state.dueAtUs;
+    if (lateUs > 0) ctx.record({ kind: 'effect', name: PAUSE_EFFECT, value: lateUs });
     if (ctx.params.arrivals === 'open' && ctx.params.callsPerSecond > 0) startCall(null);
     addUsers(ctx, state);
     scheduleArrival(ctx, state);

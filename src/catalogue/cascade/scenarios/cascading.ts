@@ -32,8 +32,13 @@ export default {
   nodes: chain.map((id, i) => ({ id, role: i === 0 ? 'client' : 'tier', x: 8 + 21 * i, y: 50 })),
   links: chain.slice(1).map((id, i) => link(chain[i] ?? '', id, constantLatency(500))),
   script: [
-    { at: 10 * second, command: set('slowdown', 3) },
-    { at: 20 * second, command: set('slowdown', 1) },
+    {
+      id: 'slow-database',
+      at: 10 * second,
+      durationUs: 10 * second,
+      command: set('slowdown', 3),
+      endCommand: set('slowdown', 1),
+    },
   ],
   stop: { atUs: 60 * second },
   playbackUsPerSecond: 1_000_000,
@@ -92,10 +97,17 @@ export default {
       default: 'open',
       advanced: true,
     }),
-    slider('slowdown', 'Database slowdown', param('slowdown'), range(1, 10, 0.5, '×'), {
-      default: 1,
-      advanced: true,
-    }),
+    slider(
+      'slowdown',
+      'Database slowdown',
+      { scripted: 'slow-database', adjusts: 'value' },
+      range(1, 10, 0.5, '×'),
+      {
+        help: 'How many times as long the database takes for a request, from 10 s to 20 s.',
+        default: 3,
+        advanced: true,
+      },
+    ),
   ],
   actions: [
     { id: 'slow', label: 'Make the database 3× slower', command: set('slowdown', 3), primary: true },

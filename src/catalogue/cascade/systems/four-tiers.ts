@@ -87,8 +87,8 @@ export const fourTiers = {
       // drain them.
       id: 'shed-load',
       label: 'Reject every call for 5 seconds',
-      command: set('callsPerSecond', 0),
-      followUps: [{ afterUs: 5_000_000, command: set('callsPerSecond', 50) }],
+      command: set('rejectsAll', true),
+      followUps: [{ afterUs: 5_000_000, command: set('rejectsAll', false) }],
     },
   ],
   moments: {

@@ -85,6 +85,6 @@ export default {
     down: { label: 'payments crashes', when: { type: 'crashed', node: 'payments' } },
     up: { label: 'payments runs again', when: { type: 'restarted', node: 'payments' } },
   },
-  summarizer: 'served',
+  spec: 'payments',
   charts: ['rate', 'errors'],
 } as const;

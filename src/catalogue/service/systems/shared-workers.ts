@@ -66,10 +66,4 @@ export const sharedWorkers = {
     found: { short: 'REV', shape: 'circle', label: 'reviews' },
   },
   moments: { slow: { label: 'reviews slow', when: { type: 'command', verb: 'set' } } },
-  results: {
-    'nobody calls': 'Nobody has ordered yet.',
-    'all served': 'No order failed. All visitors saw reviews.',
-    'readers fail': 'No order failed. {failedReads} visitors saw no reviews.',
-    'orders fail': '{failedOrders} of {orders} orders failed.',
-  },
 } as const;

@@ -1,0 +1,117 @@
+import { describe, expect, it } from 'vitest';
+import { chainOfServices } from '#/catalogue/cascade/systems/chain-of-services';
+import { fourTiers } from '#/catalogue/cascade/systems/four-tiers';
+import { getActionCommands } from '#/scenario/action-commands';
+import { getFaultCommands, type NodeFault, type TimedCommand } from '#/scenario/faults';
+import { simulateFullRun } from '#/scenario/full-run';
+import { getResult } from '#/scenario/result';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { nodeId } from '#/sim';
+import { cascade } from '.';
+
+const SECOND_US = 1_000_000;
+const [users, web] = [nodeId('users'), nodeId('web')];
+
+const createScenario = (fields: object) =>
+  schema.parse({
+    name: 'test',
+    title: 'Test',
+    summary: 'Test.',
+    faultDefaults: { atUs: 10 * SECOND_US, downtimeUs: 2 * SECOND_US, delayUs: SECOND_US },
+    ...fields,
+  }) as Scenario;
+
+function describeRun(scenario: Scenario, variant: Variant, commands: readonly TimedCommand[] = []): string {
+  const run = simulateFullRun(scenario, cascade, variant, commands);
+  const { status, text, detail } = getResult(scenario, cascade, run);
+  return `${status}: ${text} ${detail}`;
+}
+
+describe('goodput', () => {
+  // The database is slow from 2 s to 5 s.
+  const scenario = createScenario({
+    ...fourTiers,
+    script: [{ ...fourTiers.script[0], at: 2 * SECOND_US, durationUs: 3 * SECOND_US }],
+    stop: { atUs: 16 * SECOND_US },
+  });
+  const neverSlow = { knobs: { slowdown: 1 } };
+  const fault = (node: string, kind: NodeFault, at?: number) =>
+    getFaultCommands(scenario, nodeId(node), kind, at);
+  const pause: TimedCommand[] = [
+    { at: SECOND_US, command: { verb: 'pause', node: users } },
+    { at: 4 * SECOND_US, command: { verb: 'resume', node: users } },
+  ];
+
+  it.each<[string, Variant, readonly TimedCommand[], RegExp]>([
+    ['a healthy run', neverSlow, [], /^ok: Everybody gets an answer\./],
+    ['a lasting overload', {}, [], /^degraded: The database is fast again\. Every call fails\./],
+    [
+      'a recovery beside the earlier failures',
+      { knobs: { retries: 0 } },
+      [],
+      /^degraded: The database is fast again\. Everybody gets an answer\. \d+ of \d+ calls/,
+    ],
+    [
+      'a crashed database',
+      { knobs: { retries: 0 } },
+      fault('database', 'crash'),
+      /^degraded: Every call fails/,
+    ],
+    [
+      'the slowdown after the database has restarted',
+      { knobs: { retries: 0 } },
+      fault('database', 'restart'),
+      /^degraded: The database is fast again\. Everybody/,
+    ],
+    ['a restarted tier', neverSlow, fault('web', 'restart'), /^degraded: Everybody gets an answer again\./],
+    [
+      'calls that hang',
+      neverSlow,
+      fault('web', 'crash', 15 * SECOND_US),
+      /^degraded: \d+ calls are waiting\./,
+    ],
+    [
+      'calls that hang within their deadline',
+      { knobs: { slowdown: 1, 'user-retries': 4 } },
+      fault('web', 'crash'),
+      /^degraded: Nobody gets an answer\./,
+    ],
+    ['crashed users', neverSlow, fault('users', 'crash'), /^degraded: Users made no calls after 10 s\./],
+    ['restarted users', neverSlow, fault('users', 'restart'), /^degraded: .*Users made no calls for 2 s\./],
+    ['paused users', neverSlow, pause, /^degraded: .*Users made no calls for 3 s\./],
+  ])('reports %s', (_, variant, commands, expected) => {
+    expect(describeRun(scenario, variant, commands)).toMatch(expected);
+  });
+
+  it('counts shed calls as failed, and keeps the rate of calls', () => {
+    const commands = scenario.actions
+      .flatMap((action) => getActionCommands(action))
+      .map(({ afterUs, command }) => ({ at: SECOND_US + afterUs, command }));
+    const run = simulateFullRun(scenario, cascade, { knobs: { slowdown: 1, rate: 20 } }, commands);
+    expect(run.view.params.callsPerSecond).toBe(20);
+    expect(getResult(scenario, cascade, run).requests.failed).toBeGreaterThan(70);
+  });
+
+  it('counts a single call once, and tells its error from a timeout', () => {
+    const oneCall: Variant = {
+      knobs: { rate: 0, slowdown: 1 },
+      workload: [{ at: SECOND_US, node: users, op: { f: 'call' } }],
+    };
+    expect(describeRun(scenario, oneCall, fault('database', 'partition', 0))).toMatch(
+      /^degraded: 1 call, and 27 requests to the database\. The call ended in an error\./,
+    );
+    expect(describeRun(scenario, oneCall, fault(web, 'crash', 0))).toMatch(/The call got no answer\./);
+  });
+});
+
+describe('utilization', () => {
+  const scenario = createScenario({ ...chainOfServices, spec: 'utilization' });
+
+  it.each<[Variant['knobs'], RegExp]>([
+    [{ slowdown: 1 }, /^ok: Last 3 s: database [4-7]\d % busy, every user got an answer\./],
+    [{}, /^degraded: Last 3 s: database 100 % busy, no user got an answer\./],
+    [{ 'propagate-deadline': true }, /^degraded: .* busy, [45]\d % of users got answers\./],
+  ])('reports how busy the database is with %j', (knobs = {}, expected) => {
+    expect(describeRun(scenario, { knobs })).toMatch(expected);
+  });
+});

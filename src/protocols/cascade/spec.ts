@@ -1,0 +1,131 @@
+/**
+ * The specs of the cascade scenarios. The status covers the whole run, but the sentence describes its last
+ * seconds, to show whether the system has recovered.
+ */
+
+import type { Micros, View } from '#/sim';
+import { getRoleNodes, getRoleStates, getRunParams } from '../selectors';
+import { defineTrafficSpec, getMaxCallDurationUs, toPercent } from '../service/traffic-spec';
+import { isGenerating } from '../service/workload';
+import { formatCount, formatDuration, type RunSnapshot, type Spec } from '../spec';
+import { SLOWDOWN_EFFECT, type TierState } from './tier';
+import type { CascadeParams } from './types';
+
+const SECOND_US = 1_000_000;
+/** Windows that are long enough to smooth out random variation. */
+const GOODPUT_WINDOW_US = 2 * SECOND_US;
+const UTILIZATION_WINDOW_US = 3 * SECOND_US;
+/** Traffic is stalled if this many calls wait, and none has been answered for this long. */
+const STALL = { calls: 10, durationUs: SECOND_US / 2 };
+
+const requests: Spec['requests'] = {
+  noun: ['call', 'calls'],
+  getDeadlineUs(values) {
+    const params = values as unknown as CascadeParams;
+    return getMaxCallDurationUs(params.userTimeoutUs, params.userRetries, params);
+  },
+};
+
+/** Counts the calls that ended in the last `windowUs`. `stalled` is 0 unless traffic is stalled. */
+function countRecentCalls({ requests, view }: RunSnapshot, windowUs: Micros) {
+  const ended = requests.filter(({ endedAt }) => endedAt !== null && endedAt > view.at - windowUs);
+  const answers = ended.filter(({ outcome }) => outcome === 'ok');
+  const open = requests.filter(({ outcome }) => outcome === 'open');
+  const stallStart = view.at - STALL.durationUs;
+  const isStalled =
+    open.length >= STALL.calls &&
+    open.some(({ startedAt }) => startedAt <= stallStart) &&
+    !answers.some(({ endedAt }) => Number(endedAt) > stallStart);
+  return {
+    answered: answers.length,
+    failed: ended.length - answers.length,
+    hasErrors: ended.some(({ observation }) => observation?.as === 'error'),
+    stalled: isStalled ? open.length : 0,
+  };
+}
+
+type RecentCalls = ReturnType<typeof countRecentCalls>;
+
+/** Describes a run without generated traffic, in which only single calls are made. */
+function describeSingleCalls({ counts, outages, view, isSettled }: RunSnapshot): string | null {
+  // The last caller's counter doesn't survive a crash.
+  const caller = getRoleStates<TierState>(view, 'tier').find(({ tiersBelowNext }) => tiersBelowNext === 0);
+  if (!caller || outages.length > 0) return null;
+  const [calls, sent] = [formatCount(counts.total, 'call'), formatCount(caller.attempts, 'request')];
+  return `${calls}${isSettled ? '' : ' so far'}, and ${sent} to the database.`;
+}
+
+function measureTraffic(
+  run: RunSnapshot,
+  windowUs: Micros,
+  describe: (run: RunSnapshot, recent: RecentCalls) => string,
+): { text: string | null; isStalled?: boolean } {
+  if (run.counts.total === 0) return { text: 'Nobody has called yet.' };
+  if (!isGenerating(getRunParams<CascadeParams>(run.view))) return { text: describeSingleCalls(run) };
+  const recent = countRecentCalls(run, windowUs);
+  const { answered, failed, stalled } = recent;
+  return { text: answered + failed + stalled > 0 ? describe(run, recent) : null, isStalled: stalled > 0 };
+}
+
+/** While there is another fault, the database's speed would be a misleading explanation. */
+const hasOtherFault = ({ nodes, links }: View): boolean =>
+  nodes.some(({ status, slowdown }) => status !== 'running' || slowdown > 1) ||
+  links.some(({ cut, rules }) => cut || rules.loss > 0 || rules.delayUs > 0);
+
+function describeDatabase({ view, effects }: RunSnapshot): string {
+  if (hasOtherFault(view)) return '';
+  if (getRunParams<CascadeParams>(view).slowdown > 1) return 'The database is slow. ';
+  return effects.some(({ name }) => name === SLOWDOWN_EFFECT) ? 'The database is fast again. ' : '';
+}
+
+function describeGoodput(run: RunSnapshot, { answered, failed, hasErrors, stalled }: RecentCalls): string {
+  const database = describeDatabase(run);
+  if (answered === 0) return `${database}${hasErrors ? 'Every call fails' : 'Nobody gets an answer'}.`;
+  if (failed > 0)
+    return `${database}Last ${formatDuration(GOODPUT_WINDOW_US)}: ${toPercent(failed, answered + failed)} % of calls failed.`;
+  if (stalled > 0) return `${database}${formatCount(stalled, 'call is', 'calls are')} waiting.`;
+  const hasRecovered = database === '' && run.counts.failed + run.counts.unanswered > 0;
+  return `${database}Everybody gets an answer${hasRecovered ? ' again' : ''}.`;
+}
+
+/** Reports whether users get answers now, and whether the database is slow. */
+export const goodputSpec = defineTrafficSpec({
+  requests,
+  measure: (run) => ({
+    retries: getRunParams<CascadeParams>(run.view).retries,
+    ...measureTraffic(run, GOODPUT_WINDOW_US, describeGoodput),
+  }),
+});
+
+function describeUtilization(
+  { load, view }: RunSnapshot,
+  { answered, failed, stalled }: RecentCalls,
+): string {
+  if (answered > 0 && failed === 0 && stalled > 0)
+    return `${formatCount(stalled, 'user is', 'users are')} waiting for an answer.`;
+  const database = getRoleNodes(view, 'tier').at(-1);
+  const busy =
+    load && database?.status === 'running'
+      ? load.measure(
+          'saturation',
+          Math.max(0, load.untilUs - UTILIZATION_WINDOW_US),
+          load.untilUs,
+          database.id,
+        )
+      : null;
+  const utilization = busy === null ? '' : `database ${Math.min(100, Math.round(100 * busy))} % busy, `;
+  const users =
+    answered > 0 && failed > 0
+      ? `${toPercent(answered, answered + failed)} % of users got answers`
+      : `${answered > 0 ? 'every' : 'no'} user got an answer`;
+  return `Last ${formatDuration(UTILIZATION_WINDOW_US)}: ${utilization}${users}.`;
+}
+
+/** Contrasts the database's utilization with the share of users who get an answer. */
+export const utilizationSpec = defineTrafficSpec({
+  requests,
+  measure: (run) => ({
+    'seconds that users wait': getRunParams<CascadeParams>(run.view).userTimeoutUs / SECOND_US,
+    ...measureTraffic(run, UTILIZATION_WINDOW_US, describeUtilization),
+  }),
+});

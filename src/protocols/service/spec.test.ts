@@ -1,0 +1,85 @@
+import { describe, expect, it } from 'vitest';
+import payments from '#/catalogue/service/scenarios/payments';
+import { reconnectStorm } from '#/catalogue/service/systems/reconnect-storm';
+import { sharedWorkers } from '#/catalogue/service/systems/shared-workers';
+import { getFaultCommands, type NodeFault } from '#/scenario/faults';
+import { simulateFullRun } from '#/scenario/full-run';
+import { formatResult, getResult } from '#/scenario/result';
+import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
+import { nodeId } from '#/sim';
+import { service } from '.';
+
+type Knobs = NonNullable<Variant['knobs']>;
+type Fault = readonly [node: string, fault: NodeFault, atMs: number];
+
+function simulate(fields: object, knobs: Knobs, ...faults: readonly Fault[]) {
+  const scenario = schema.parse({
+    name: 'test',
+    title: 'Test',
+    summary: 'Test.',
+    faultDefaults: { atUs: 0, downtimeUs: 100_000, delayUs: 200_000 },
+    ...fields,
+  }) as Scenario;
+  const commands = faults.flatMap(([node, fault, atMs]) =>
+    getFaultCommands(scenario, nodeId(node), fault, atMs * 1000),
+  );
+  const run = simulateFullRun(scenario, service, { knobs }, commands);
+  const result = getResult(scenario, service, run);
+  return { ...run, result, line: `${result.status}: ${formatResult(result)}` };
+}
+
+function itReports(fields: object, cases: readonly [Knobs, readonly Fault[], string | RegExp][]): void {
+  it.each(cases)('with %j and faults %j, reports %s', (knobs, faults, expected) => {
+    expect(simulate(fields, knobs, ...faults).line).toMatch(expected);
+  });
+}
+
+describe('payments', () => {
+  itReports(payments, [
+    [{ down: 0 }, [], 'ok: All 272 customers could pay.'],
+    [{}, [], 'degraded: 63 % could pay. 100 customers waited for an error.'],
+    [{ breaker: true }, [], 'degraded: 55 % could pay. 107 errors at once, 15 after a wait.'],
+    [{}, [['payments', 'crash', 0]], 'degraded: Nobody could pay.'],
+    [{ down: 0 }, [['shop', 'crash', 0]], 'degraded: Shop made no calls.'],
+    [{ down: 0 }, [['shop', 'restart', 0]], 'degraded: Shop made no calls for 100 ms.'],
+  ]);
+
+  it('leaves waiting calls out of both the share and the label of the shop', () => {
+    const { view, result } = simulate(payments, { down: 0, lost: 40 });
+    expect(result.requests.inProgress).toBeGreaterThan(0);
+    expect([result.numbers.share, view.nodes[0]?.label]).toEqual([61, '162 of 267 answered']);
+  });
+
+  it('does not reuse call IDs after a restart', () => {
+    const { history } = simulate(payments, {}, ['shop', 'restart', 1000]);
+    const ids = history.flatMap((item) =>
+      item.type === 'recorded' && item.record.kind === 'request' ? [item.record.id] : [],
+    );
+    expect(ids.length).toBeGreaterThan(200);
+    expect(new Set(ids).size).toBe(ids.length);
+  });
+});
+
+describe('reconnecting phones', () => {
+  const random = { wait: 'full jitter' };
+  itReports({ ...reconnectStorm, spec: 'reconnect' }, [
+    [{}, [], 'degraded: 100 phones made 505 calls. The last was back after 11.1 s.'],
+    [random, [], 'ok: 100 phones made 313 calls. The last was back after 1.9 s.'],
+    [{ phones: 120 }, [], 'degraded: 110 of 120 phones reconnected, after 705 calls. Stopped at 12 s'],
+    [{}, [['phones', 'crash', 0]], 'degraded: No phone called, so none reconnected.'],
+    [{}, [['phones', 'crash', 500]], 'degraded: 19 of 100 phones reconnected, after 189 calls.'],
+    [random, [['phones', 'restart', 500]], /^ok: 100 phones made \d+ calls/],
+    [random, [['phones', 'restart', 5000]], 'ok: 100 phones made 313 calls.'],
+  ]);
+});
+
+describe('a bulkhead', () => {
+  const split = { pools: 'split' };
+  itReports({ ...sharedWorkers, spec: 'bulkhead' }, [
+    [{ slower: 1 }, [], 'ok: No order failed. All visitors saw reviews.'],
+    [{}, [], 'degraded: 254 of 347 orders failed. 261 visitors saw no reviews. Stopped'],
+    [split, [], 'degraded: No order failed. 266 visitors saw no reviews.'],
+    [split, [['customers', 'crash', 2000]], 'degraded: Customers made no calls after 2 s.'],
+    [split, [['reviews', 'restart', 4000]], /No order failed\..* a lost review blocks its worker forever/],
+  ]);
+});

@@ -1,0 +1,162 @@
+/** The specs of the service scenarios. Counts and shares leave out the calls that are still waiting. */
+
+import type { RequestRecord, View } from '#/sim';
+import { getRoleNodes, getRunParams } from '../selectors';
+import { defineSpec, formatCount, formatDuration, formatNumber, getEffects, type Spec } from '../spec';
+import { BURST_ATTEMPT_EFFECT } from './client';
+import type { ServiceParams } from './params';
+import { getServiceGauge } from './server';
+import { defineTrafficSpec, getMaxCallDurationUs, toPercent } from './traffic-spec';
+
+/** Each call of a `reconnect` operation is recorded as a request. */
+const ignoredOps = ['reconnect'];
+
+const defineRequests = (noun: Spec['requests']['noun']): Spec['requests'] => ({
+  noun,
+  ignoredOps,
+  getDeadlineUs(values) {
+    const params = values as unknown as ServiceParams;
+    return getMaxCallDurationUs(params.timeoutUs, params.retries, params);
+  },
+});
+
+/** Uses only the general sentences. */
+export const callsSpec = defineTrafficSpec({
+  requests: defineRequests(['call', 'calls']),
+  measure: () => ({ text: null }),
+});
+
+/** An error that comes this soon is not noticed as a wait. */
+const IMMEDIATE_US = 40_000;
+
+function describePayments(answered: number, ended: number, atOnce: number, afterWait: number): string {
+  if (ended === 0) return 'Nobody has paid yet.';
+  if (answered === ended)
+    return `${ended === 1 ? '1 customer' : `All ${formatNumber(ended)} customers`} could pay.`;
+  const share = answered === 0 ? 'Nobody could pay.' : `${toPercent(answered, ended)} % could pay.`;
+  if (atOnce > 0 && afterWait > 0)
+    return `${share} ${formatCount(atOnce, 'error')} at once, ${formatNumber(afterWait)} after a wait.`;
+  if (atOnce > 0) return `${share} ${formatCount(atOnce, 'customer')} saw an error at once.`;
+  if (afterWait > 0) return `${share} ${formatCount(afterWait, 'customer')} waited for an error.`;
+  return `${share} ${formatCount(ended - answered, 'customer')} got no answer.`;
+}
+
+/** Reports how many customers could pay, and whether the others had to wait for their error. */
+export const paymentsSpec = defineTrafficSpec({
+  requests: defineRequests(['payment', 'payments']),
+  coversRequests: true,
+  measure({ requests, counts: { total, answered, inProgress } }) {
+    // The shop shows an error after a timeout too, but not if it crashes.
+    const errors = requests.filter(({ observation }) => ['error', 'timeout'].includes(observation?.as ?? ''));
+    const atOnce = errors.filter(
+      ({ startedAt, endedAt }) => Number(endedAt) - startedAt <= IMMEDIATE_US,
+    ).length;
+    const [ended, afterWait] = [total - inProgress, errors.length - atOnce];
+    return {
+      'failed at once': atOnce,
+      'failed after a wait': afterWait,
+      share: toPercent(answered, ended),
+      text: describePayments(answered, ended, atOnce, afterWait),
+    };
+  },
+});
+
+/** Even the largest crowd is back within this time if it keeps the service busy. */
+const RECONNECT_TARGET_US = 3_000_000;
+
+/** Reports how many requests and how much time a burst of reconnecting phones needed. */
+export const reconnectSpec = defineSpec({
+  requests: { noun: ['phone', 'phones'], ignoredOps },
+  measure(run) {
+    const { requests, counts, view } = run;
+    const hasStarted = counts.total > 0;
+    const phones = hasStarted ? counts.total : getRunParams<ServiceParams>(view).users;
+    const back = counts.answered;
+    const calls = getEffects(run, BURST_ATTEMPT_EFFECT).length;
+    const endAt = back < phones ? view.at : Math.max(0, ...requests.map(({ endedAt }) => endedAt ?? 0));
+    const durationUs = endAt - (requests[0]?.startedAt ?? endAt);
+    const [phoneCount, callCount] = [formatCount(phones, 'phone'), formatCount(calls, 'call')];
+    return {
+      phones,
+      back,
+      calls,
+      seconds: Math.round(durationUs / 100_000) / 10,
+      hasStarted,
+      text:
+        back < phones
+          ? `${back} of ${phoneCount} reconnected, after ${callCount}.`
+          : `${phoneCount} made ${callCount}. The last was back after ${formatDuration(durationUs)}.`,
+      arePhonesRunning: getRoleNodes(view, 'client').every(({ status }) => status === 'running'),
+    };
+  },
+  safety: {},
+  liveness: {
+    'every phone reconnects': {
+      coversRequests: true,
+      findViolation({ hasStarted, back, phones, text }) {
+        if (!hasStarted) return 'No phone called, so none reconnected.';
+        return back < phones ? text : null;
+      },
+    },
+    'the phones reconnect within 3 s': {
+      findViolation: ({ seconds, text }) => (seconds * 1_000_000 > RECONNECT_TARGET_US ? text : null),
+    },
+  },
+  describeProgress({ hasStarted, arePhonesRunning, phones, text }) {
+    if (hasStarted) return text;
+    return arePhonesRunning
+      ? `${formatCount(phones, 'phone is', 'phones are')} about to call.`
+      : 'No phone has called.';
+  },
+  describeSuccess: ({ text }) => text,
+});
+
+/** Whether a worker is blocked on a lookup that is neither in the network nor at the dependency. */
+function hasLostLookup(view: View): boolean {
+  const workers = getRoleNodes(view, 'service').flatMap(
+    ({ id }) => getServiceGauge(view, id)?.workerStates ?? [],
+  );
+  const pending = [
+    ...view.messages.filter(({ kind }) => kind === 'lookup' || kind === 'found'),
+    ...getRoleNodes(view, 'dependency').flatMap(({ timers }) => timers),
+  ];
+  return workers.filter((state) => state === 'blocked').length > pending.length;
+}
+
+function countEnded(requests: readonly RequestRecord[]) {
+  const ended = requests.filter(({ outcome }) => outcome !== 'open');
+  return { ended: ended.length, failed: ended.filter(({ outcome }) => outcome !== 'ok').length };
+}
+
+function describeOrders({ ended, failed }: ReturnType<typeof countEnded>): string {
+  if (ended === 0) return 'No order went through.';
+  return failed > 0
+    ? `${formatNumber(failed)} of ${formatCount(ended, 'order')} failed.`
+    : 'No order failed.';
+}
+
+function describeReviews({ ended, failed }: ReturnType<typeof countEnded>): string {
+  if (ended === 0) return 'No visitor saw reviews.';
+  return failed > 0 ? `${formatCount(failed, 'visitor')} saw no reviews.` : 'All visitors saw reviews.';
+}
+
+/** Reports failures separately for orders, which are quick, and for reviews, which need the slow dependency. */
+export const bulkheadSpec = defineTrafficSpec({
+  requests: defineRequests(['request', 'requests']),
+  coversRequests: true,
+  measure({ requests, view }) {
+    const { heavyClient, workers } = getRunParams<ServiceParams>(view);
+    const orders = countEnded(requests.filter(({ node }) => node !== heavyClient));
+    const reviews = countEnded(requests.filter(({ node }) => node === heavyClient));
+    return {
+      orders: orders.ended,
+      'failed orders': orders.failed,
+      'visitors without reviews': reviews.failed,
+      workers,
+      text: orders.ended + reviews.ended > 0 ? `${describeOrders(orders)} ${describeReviews(reviews)}` : null,
+      brokenAssumption: hasLostLookup(view)
+        ? 'Without a timeout, a lost review blocks its worker forever.'
+        : null,
+    };
+  },
+});
