@@ -1,5 +1,5 @@
 /**
- * The interface that each protocol folder exports: the protocol, its properties, and how to summarize and
+ * The interface that each protocol folder exports: the protocol, its properties, and how to judge and
  * display its runs.
  */
 
@@ -7,7 +7,6 @@ import type { Entry, Json, NodeId, Observation, OperationRecord, Params, Protoco
 import type { GetGauge, MeterFactory } from './meter';
 import type { Spec } from './spec';
 import type { Statechart } from './statechart';
-import type { Summarizer } from './summarizer';
 
 /** The logs of several nodes in one list, sorted by one of the timestamps on each line. */
 export interface MergedLog {
@@ -120,8 +119,6 @@ export interface ProtocolModule {
    * trace.
    */
   readonly observers: Readonly<Record<string, (view: View) => string>>;
-  /** Summarizers by name. A scenario that names none uses the first. */
-  readonly summarizers?: Readonly<Record<string, Summarizer>>;
   /** The specs that decide a run's status and result, by name. A scenario that names none uses the first. */
   readonly specs?: Readonly<Record<string, Spec>>;
   /** Labels a message in at most three short words, such as "charge 10". Returns null if the kind is enough. */

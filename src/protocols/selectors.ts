@@ -1,4 +1,4 @@
-/** Typed selectors over a `View`, for observers, properties and summarizers. */
+/** Typed selectors over a `View`, for observers, properties and specs. */
 
 import type { Message, NodeView, View } from '#/sim';
 

@@ -297,11 +297,6 @@ export const scenario = z.strictObject({
   ),
   /** The name of one of the protocol's specs, which decide a run's status and result. Defaults to the first. */
   spec: z.optional(name),
-  // TRANSITION: delete these four fields.
-  summarizer: z.optional(name),
-  results: z.optional(z.record(name, shortText)),
-  verdicts: z.optional(z.array(z.record(name, shortText))),
-  until: z.optional(pattern),
   /** Set to false where durations matter, so that playback doesn't skip idle time. */
   compressIdleTime: z.optional(z.boolean()),
   /**
