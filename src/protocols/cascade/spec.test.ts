@@ -63,7 +63,12 @@ describe('goodput', () => {
       fault('database', 'restart'),
       /^degraded: The database is fast again\. Everybody/,
     ],
-    ['a restarted tier', neverSlow, fault('web', 'restart'), /^degraded: Everybody gets an answer again\./],
+    [
+      'a restarted tier',
+      neverSlow,
+      fault('web', 'restart', 5 * SECOND_US),
+      /^degraded: Everybody gets an answer again\./,
+    ],
     [
       'calls that hang',
       neverSlow,
@@ -78,6 +83,12 @@ describe('goodput', () => {
     ],
     ['crashed users', neverSlow, fault('users', 'crash'), /^degraded: Users made no calls after 10 s\./],
     ['restarted users', neverSlow, fault('users', 'restart'), /^degraded: .*Users made no calls for 2 s\./],
+    [
+      'slowed users',
+      neverSlow,
+      [{ at: 0, command: { verb: 'slow', node: users, factor: 4 } }],
+      /^degraded: Users made fewer calls than usual\./,
+    ],
     ['paused users', neverSlow, pause, /^degraded: .*Users made no calls for 3 s\./],
   ])('reports %s', (_, variant, commands, expected) => {
     expect(describeRun(scenario, variant, commands)).toMatch(expected);

@@ -32,6 +32,10 @@ function findMissedCalls(run: RunSnapshot): { stop: string | null; interruption:
     if (!outage) return `${getName(id)} stopped making calls.`;
     return `${getName(id)} made no calls${outage.from > 0 ? ` after ${formatDuration(outage.from)}` : ''}.`;
   };
+  const describeGap = (id: string, durationUs: Micros) =>
+    clients.some((client) => client.id === id && client.slowdown > 1)
+      ? `${getName(id)} made fewer calls than usual.`
+      : `${getName(id)} made no calls for ${formatDuration(durationUs)}.`;
   const stopped = clients.find(({ status }) => status !== 'running');
   const gap = [
     ...outages.map(({ node, from, to }) => ({ node, value: (to ?? from) - from })),
@@ -39,7 +43,7 @@ function findMissedCalls(run: RunSnapshot): { stop: string | null; interruption:
   ].find(({ node, value }) => value >= 1_000 && clients.some(({ id }) => id === node));
   return {
     stop: stopped ? describeStop(stopped.id) : null,
-    interruption: gap ? `${getName(gap.node)} made no calls for ${formatDuration(gap.value)}.` : null,
+    interruption: gap ? describeGap(gap.node, gap.value) : null,
   };
 }
 

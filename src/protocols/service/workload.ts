@@ -68,7 +68,7 @@ const POLL_INTERVAL_US = 1_000_000;
 
 export const isPollTimer = (name: string): boolean => name === POLL_TIMER;
 
-/** Recorded when the workload goes on after its node was paused. The value is the time without calls. */
+/** Recorded when an arrival is late because its node was paused or slowed. The value is the delay. */
 export const PAUSE_EFFECT = 'workload paused';
 
 export const ID_BLOCK_SIZE = 10_000;
