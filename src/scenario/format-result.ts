@@ -28,8 +28,9 @@ export function formatShortfall({ counts, operations }: RunSnapshot, [one, many]
   const silence = hasLateReply ? 'got no answer in time' : 'got no answer';
   const [count, outcome] = unanswered > 0 ? [unanswered, silence] : [failed, 'ended in an error'];
   if (total === 1) return `The ${one} ${outcome}.`;
-  const rest = unanswered > 0 && failed > 0 ? `, ${formatNumber(failed)} an error` : '';
-  return `${formatNumber(count)} of ${formatNumber(total)} ${many} ${outcome}${rest}.`;
+  if (unanswered > 0 && failed > 0)
+    return `Of ${formatNumber(total)} ${many}, ${formatNumber(unanswered)} got no answer and ${formatNumber(failed)} an error.`;
+  return `${formatNumber(count)} of ${formatNumber(total)} ${many} ${outcome}.`;
 }
 
 /** Names the nodes that are down, paused or cut off, the lost disks, and any other cut links. */
@@ -84,7 +85,8 @@ export function formatUnfinished(
   const openCount = getDeadlineUs
     ? counts.inProgress
     : requests.filter(({ outcome }) => outcome === 'open').length;
-  if (openCount > 0) return `${stopped}, with ${formatCount(openCount, ...noun)} ${getDeadlineUs ? 'in progress' : 'still waiting'}.`;
+  if (openCount > 0)
+    return `${stopped}, with ${formatCount(openCount, ...noun)} ${getDeadlineUs ? 'in progress' : 'still waiting'}.`;
   if (getDeadlineUs) return '';
   if (messages.length > 0) return `${stopped}, with ${formatCount(messages.length, 'message')} undelivered.`;
   return `${stopped}, with a retry or timer still pending.`;

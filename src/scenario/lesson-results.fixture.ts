@@ -1,6 +1,6 @@
 /** Runs the result oracle over the lessons. */
 
-import { expect } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { LearnerTrials } from './learner-trials.fixture';
 import { loadProtocol } from './protocol';
 import { formatResult } from './result';
@@ -29,4 +29,22 @@ export async function expectTrueResults(
   });
   expect(trials.length).toBeGreaterThan(0);
   expect(failures.slice(0, 3)).toEqual([]);
+}
+
+const RANDOM_TRIALS = 500;
+
+/** Declares the full set of trials for some lessons. */
+export function describeAllTrials(selected: typeof lessons): void {
+  describe.each(selected)('%s gives true results', { timeout: 1_800_000 }, (_, scenario) => {
+    it('under every single fault', () =>
+      expectTrueResults(scenario, (generator) => generator.singleFaults()));
+
+    it('at every extreme setting', () =>
+      expectTrueResults(scenario, (generator) => generator.extremeSettings()));
+
+    it(`under ${RANDOM_TRIALS} random fault schedules`, () =>
+      expectTrueResults(scenario, (generator) =>
+        Array.from({ length: RANDOM_TRIALS }, (_item, i) => generator.randomTrial(1_000 + i)),
+      ));
+  });
 }

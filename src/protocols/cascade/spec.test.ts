@@ -44,7 +44,7 @@ describe('goodput', () => {
 
   it.each<[string, Variant, readonly TimedCommand[], RegExp]>([
     ['a healthy run', neverSlow, [], /^ok: Everybody gets an answer\./],
-    ['a lasting overload', {}, [], /^degraded: The database is fast again\. Every call fails\./],
+    ['a lasting overload', {}, [], /^degraded: The database is fast again\. Every call now fails\./],
     [
       'a recovery beside the earlier failures',
       { knobs: { retries: 0 } },
@@ -55,7 +55,7 @@ describe('goodput', () => {
       'a crashed database',
       { knobs: { retries: 0 } },
       fault('database', 'crash'),
-      /^degraded: Every call fails/,
+      /^degraded: Every call now fails/,
     ],
     [
       'the slowdown after the database has restarted',

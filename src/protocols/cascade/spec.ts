@@ -80,7 +80,7 @@ function describeDatabase({ view, effects }: RunSnapshot): string {
 
 function describeGoodput(run: RunSnapshot, { answered, failed, hasErrors, stalled }: RecentCalls): string {
   const database = describeDatabase(run);
-  if (answered === 0) return `${database}${hasErrors ? 'Every call fails' : 'Nobody gets an answer'}.`;
+  if (answered === 0) return `${database}${hasErrors ? 'Every call now fails' : 'Nobody gets an answer'}.`;
   if (failed > 0)
     return `${database}Last ${formatDuration(GOODPUT_WINDOW_US)}: ${toPercent(failed, answered + failed)} % of calls failed.`;
   if (stalled > 0) return `${database}${formatCount(stalled, 'call is', 'calls are')} waiting.`;
