@@ -93,7 +93,7 @@ describe('lab protocol', () => {
     expect((await runLab('protocol rpc')).stdout).toContain('charged at most once');
     expect((await runLab('protocol rcp')).stderr).toContain('Did you mean rpc?');
   });
-  it('links the README, and lists numeric and string results separately', async () => {
+  it('links the README, and lists each spec’s properties and numbers', async () => {
     const { stdout } = await runLab('protocol dinner-plan');
     expect(stdout).toContain('src/protocols/register/README.md');
     const [numbers, strings] = stdout.slice(stdout.indexOf('Numeric values')).split('String values');

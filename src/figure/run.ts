@@ -7,6 +7,7 @@
 import { createContext, useContext, useSyncExternalStore } from 'react';
 import type {
   CausalCones,
+  FailureTableOptions,
   KnobValues,
   LiveChecker,
   ModelLimits,
@@ -19,22 +20,19 @@ import type {
   TimeScale,
 } from '#/player';
 import type { Gauge, LaneLabels, MergedLog, Statechart } from '#/protocols';
+import type { FailureCell } from '#/scenario/failure-table';
 import type { TimedCommand } from '#/scenario/faults';
 import type { Scalar } from '#/scenario/knobs';
 import type { Metrics } from '#/scenario/metrics/buckets';
 import type { computeMeasure } from '#/scenario/metrics/totals';
 import type { Result } from '#/scenario/result';
-import type { Action, Scenario, Variant } from '#/scenario/schema/scenario';
+import type { Action, Scenario } from '#/scenario/schema/scenario';
 import type { Branch, Command, Divergence, Entry, Json, Micros, NodeId, OperationRecord, View } from '#/sim';
 
 /** The run up to the cursor. */
 export interface RunData {
   readonly scenario: Scenario;
   readonly store: { getState(): PlayerState; subscribe(listener: () => void): () => void };
-  /** What the run is built from. `scenario` above may have the sandbox's extra knobs; this one doesn't. */
-  readonly options: { readonly scenario: Scenario };
-  /** The current settings, as a variant of `options.scenario`. */
-  readonly variant: Variant;
   view(): View;
   /**
    * Returns the same array while the position is unchanged. A long run keeps only its latest entries, so look
@@ -159,6 +157,8 @@ interface RunAnalyses {
   loadMetrics(): Promise<{ readonly computeMeasure: typeof computeMeasure }>;
   /** Null if the protocol's operations don't form a history that can be checked. */
   readonly loadChecker: (() => Promise<LiveChecker>) | null;
+  /** Computes the failure table for the current knobs, in a worker. */
+  computeFailures(options: FailureTableOptions): Promise<readonly FailureCell[]>;
   loadTimestamps(): Promise<RunTimestamps>;
   loadModelLimits(): Promise<ModelLimits>;
 }

@@ -1,6 +1,7 @@
 /** Plays, seeks and edits a recorded run. Independent of React. */
 
 export { coalesceSteps } from './coalesce-steps';
+export type { FailureTableOptions } from './compute-failures';
 export { computeFullRun } from './compute-full-run';
 export { animationTicker, nullTicker, type Ticker } from './frame-loop';
 export type { LiveChecker, Verdicts } from './live-checker';

@@ -3,6 +3,7 @@ import type { ProtocolModule } from '#/protocols';
 import type { TimedCommand } from '#/scenario/faults';
 import type { Action } from '#/scenario/schema/scenario';
 import type { Command, Json, Micros, NodeId, Pattern, Step } from '#/sim';
+import type { FailureTableOptions } from './compute-failures';
 import { Cursor } from './cursor';
 import { type ComparableRun, DivergenceTracker } from './divergence-tracker';
 import { nullTicker } from './frame-loop';
@@ -168,6 +169,8 @@ export class Player {
     import('./run-timestamps').then(({ RunTimestamps }) => new RunTimestamps(this)),
   );
   loadModelLimits = loadOnce(() => import('./model-limits').then(({ ModelLimits }) => new ModelLimits(this)));
+  computeFailures = async (options: FailureTableOptions) =>
+    (await import('./compute-failures')).computeFailures(this.options.scenario, this.variant, options);
   loadMetrics = async () => {
     await this.session.metricsLoaded;
     return import('./attach-metrics');

@@ -106,18 +106,22 @@ function observeRun(config: SimulationConfig, protocol: Protocol, maxEvents: num
   };
 }
 
-/** Simulates `config` and returns its final view, or `diverged` if its digests differ from the observed run's. */
+type FinalState = Pick<ObservedRun, 'view' | 'history'>;
+
+/** Simulates `config` and returns its final view and history, or `diverged` if its digests differ from the observed run's. */
 function compareRun(
   config: SimulationConfig,
   protocol: Protocol,
   { digests, isComplete }: ObservedRun,
-): View | 'diverged' {
-  const simulation = new Simulation(config, protocol, { trace: null });
+): FinalState | 'diverged' {
+  // Records are not part of the digest, so the same digests can come with a different history.
+  const history: HistoryEvent[] = [];
+  const simulation = new Simulation(config, protocol, { trace: null, history });
   if (simulation.digest !== digests[0]) return 'diverged';
   for (let i = 1; i < digests.length; i++) {
     if (!simulation.next() || simulation.digest !== digests[i]) return 'diverged';
   }
-  return isComplete && simulation.next() ? 'diverged' : simulation.view();
+  return isComplete && simulation.next() ? 'diverged' : { view: simulation.view(), history };
 }
 
 /** A user action that may give a knob an effect: setting another knob, pressing a button, or dropping messages. */
@@ -307,18 +311,19 @@ export class KnobAnalyzer {
   /** True if some value of the knob changes the run or its displayed result. */
   private hasEffect(knob: Knob, variant: Variant, run: ObservedRun): boolean {
     const isUnread = this.isUnread(knob, run);
-    const baseline = this.serializeResult(run.view, run);
+    const baseline = this.serializeResult(run);
     return sampleOtherValues(knob, getInitialKnobValue(knob, variant.knobs)).some((value) => {
-      if (isUnread) return baseline !== this.serializeResult(withParam(run.view, knob, value), run);
+      if (isUnread)
+        return baseline !== this.serializeResult({ ...run, view: withParam(run.view, knob, value) });
       const knobs = { ...variant.knobs, [knob.id]: value };
-      const view = catchSimulationError(() =>
+      const other = catchSimulationError(() =>
         compareRun(this.buildConfig({ ...variant, knobs }), this.module.protocol, run),
       );
-      return view === 'diverged' || (view !== null && baseline !== this.serializeResult(view, run));
+      return other === 'diverged' || (other !== null && baseline !== this.serializeResult(other));
     });
   }
 
-  private serializeResult(view: View, { history }: ObservedRun): string {
+  private serializeResult({ view, history }: FinalState): string {
     const result = getResult(this.scenario, this.module, { view, history, metrics: null });
     return JSON.stringify([result, this.module.mergeLogs?.(view)]);
   }

@@ -4,17 +4,14 @@ import { useEffect, useState } from 'react';
 import type { FailureCell } from '#/scenario/failure-table';
 import { getFaultCommands, getFaultDefaults, NODE_FAULTS, type NodeFault } from '#/scenario/faults';
 import { Notice } from '#/ui';
-import { createSimulationClient } from '#/workers/clients';
 import { formatNode } from '../format/names';
 import { formatTime } from '../format/time';
-import { useRun, useRunState } from '../run';
+import { type Run, useRun, useRunState } from '../run';
 import styles from './FailureTable.module.css';
 import { StatusIcon } from './StatusIcon';
 
 /** Dragging a slider changes the settings on every frame, and each change restarts the worker's job. */
 const DEBOUNCE_MS = 150;
-
-const client = createSimulationClient();
 
 interface TableState {
   readonly cells: readonly FailureCell[];
@@ -24,40 +21,29 @@ interface TableState {
 /** Computes the cells in a worker, again whenever the settings change. */
 function useFailureCells(isActive: boolean): TableState {
   const run = useRun();
-  useRunState((state) => state.recordingId);
-  const { scenario } = run.options;
-  const settings = JSON.stringify(run.variant);
-  const [state, setState] = useState<TableState & { readonly settings: string }>();
+  // The settings change only together with the recording.
+  const recordingId = useRunState((state) => state.recordingId);
+  const [state, setState] = useState<TableState & { readonly run: Run; readonly recordingId: number }>();
   useEffect(() => {
     if (!isActive) return;
     const controller = new AbortController();
+    const { signal } = controller;
     let cells: readonly FailureCell[] = [];
+    const update = (newCells: readonly FailureCell[], error: string | null = null) => {
+      cells = newCells;
+      if (!signal.aborted) setState({ run, recordingId, cells, error });
+    };
     const compute = () =>
-      client
-        .run(
-          'computeFailures',
-          { scenario, variant: JSON.parse(settings) },
-          {
-            signal: controller.signal,
-            timeoutMs: 300_000,
-            fallback: async () => (await import('#/workers/simulation-jobs')).computeFailures,
-            onProgress(cell) {
-              cells = [...cells, cell];
-              setState({ settings, cells, error: null });
-            },
-          },
-        )
-        .then(
-          (allCells) => setState({ settings, cells: allCells, error: null }),
-          (error: Error) => controller.signal.aborted || setState({ settings, cells, error: error.message }),
-        );
+      run
+        .computeFailures({ signal, onProgress: (cell) => update([...cells, cell]) })
+        .then(update, (error: Error) => update(cells, error.message));
     const timer = setTimeout(compute, DEBOUNCE_MS);
     return () => {
       clearTimeout(timer);
       controller.abort();
     };
-  }, [scenario, settings, isActive]);
-  return state?.settings === settings ? state : { cells: [], error: null };
+  }, [run, recordingId, isActive]);
+  return state?.run === run && state.recordingId === recordingId ? state : { cells: [], error: null };
 }
 
 export interface FailureTableProps {
