@@ -96,10 +96,7 @@ describe('lab protocol', () => {
   it('links the README, and lists each spec’s properties and numbers', async () => {
     const { stdout } = await runLab('protocol dinner-plan');
     expect(stdout).toContain('src/protocols/register/README.md');
-    const [numbers, strings] = stdout.slice(stdout.indexOf('Numeric values')).split('String values');
-    expect(numbers).toMatch(/plans +1/);
-    expect(numbers).not.toContain('sushi');
-    expect(strings).toContain('sushi');
+    expect(stdout).toMatch(/Properties of spec[\s\S]*safety[\s\S]*Numbers of spec[\s\S]*plans +1/);
   });
 });
 
@@ -151,14 +148,13 @@ describe('lab run', () => {
   });
   it('exits with 1 when a property is violated', async () => {
     const violating = modifyScenario('call', (s) => {
-      s.checks = ['charged at most once'];
       s.knobs = (s.knobs as { id: string; default: unknown }[]).map((k) =>
         k.id === 'duplication' ? { ...k, default: 100 } : k,
       );
     });
     const { data, exitCode } = await runLabJson('run call', 'run', violating);
     expect(exitCode).toBe(1);
-    expect(data.checks).toEqual([{ property: 'charged at most once', holds: false }]);
+    expect(data.checks).toContainEqual({ property: 'charged at most once', kind: 'safety', holds: false });
   });
 });
 

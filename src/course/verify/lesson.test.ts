@@ -489,11 +489,17 @@ it.each([undefined, 'What happens to the card when a reply is lost'])(
 );
 
 it.each([
-  ['fits after substitution', `{charges}${'x'.repeat(59)}`, 'passed', /at most 60/],
-  ['is too long', 'x'.repeat(61), 'failed', /has 61 characters/],
-  ['misspells a number', '{chargs} charges.', 'failed', /needs \{chargs\}/],
-])('checks a result sentence that %s', (_, template, verdict, detail) => {
-  const scenario = { ...smallLesson.scenario, results: { 'charged, unknown': template } };
-  const result = verifyLesson('small', { ...smallLesson, scenario }, rpc).find(({ id }) => id === 'results');
-  expect(result).toMatchObject({ verdict, detail: expect.stringMatching(detail) });
+  ['fits', 60, 'passed', /at most 60/],
+  ['is too long', 61, 'failed', /has 61 characters/],
+])('checks a result sentence that %s', (_, length, verdict, detail) => {
+  const specs = Object.entries(rpc.specs ?? {}).map(([name, spec]) => [
+    name,
+    { ...spec, describeSuccess: () => 'x'.repeat(length) },
+  ]);
+  const lesson = { ...smallLesson, figures: { faultFree: {} } };
+  const verdicts = verifyLesson('small', lesson, { ...rpc, specs: Object.fromEntries(specs) });
+  expect(verdicts.find(({ id }) => id === 'results')).toMatchObject({
+    verdict,
+    detail: expect.stringMatching(detail),
+  });
 });

@@ -11,7 +11,7 @@ it('matches the snapshot view after every event', () => {
     const { index, at, entries, digest, params, links, messages, ledger } = liveView;
     const nodes = liveView.nodes.map((n) => {
       const { id, role, status, state, durable, queuedCalls, armed, label, emphasis, facts } = n;
-      const { timers, wall, monotonic, offsetUs, driftPpm, slew, slowdown, open } = n;
+      const { timers, wall, monotonic, offsetUs, driftPpm, slew, slowdown, open, hasDiskData } = n;
       const common = {
         id,
         role,
@@ -24,7 +24,7 @@ it('matches the snapshot view after every event', () => {
         emphasis,
         facts,
       };
-      const rest = { timers, wall, monotonic, offsetUs, driftPpm, slowdown, open };
+      const rest = { timers, wall, monotonic, offsetUs, driftPpm, slowdown, open, hasDiskData };
       return slew === undefined ? { ...common, ...rest } : { ...common, ...rest, slew };
     });
     expect({ index, at, entries, digest, params, links, messages, ledger, nodes }).toEqual(view);
