@@ -116,7 +116,7 @@ test('findClippedText detects scrolling parts and clipped text', async ({ page }
 test('End seeks to the end of the time axis, and not beyond', async ({ page }) => {
   const figure = await openLesson(page, 'linearizability');
   await timeSlider(figure).press('End');
-  await expect(figure).toContainText('60 ms, the end');
+  await expect(figure).toContainText('180 ms, the end');
 });
 
 test('scrolling to a variant loads it, and scrolling back restores the opening run', async ({ page }) => {

@@ -30,17 +30,19 @@ export function ResultLine() {
     ? ({ status: 'running', text: 'Running…', detail: '' } as const)
     : result;
   const hasBadges = result.properties.some(({ badge }) => badge);
-  // There is room for one second line, and the detail matters more.
-  const showsPrevious = previousResult !== null && previousResult !== text && !hasBadges && !detail;
+  // There is no space for the previous result next to badges.
+  const showsPrevious = previousResult !== null && previousResult !== text && !hasBadges;
   return (
     <div className={styles.result} data-part="result" data-status={status}>
       <StatusIcon status={status} />
       <div className={styles.text}>
         <p role="status">{text}</p>
-        <p className={styles.detail} aria-live="polite" data-part="result-detail">
-          {detail}
+        <p className={styles.detail}>
+          <span aria-live="polite" data-part="result-detail">
+            {detail}
+          </span>
+          {showsPrevious && <span className={styles.previous}>Before: {previousResult}</span>}
         </p>
-        {showsPrevious && <p className={styles.detail}>Before: {previousResult}</p>}
       </div>
       {hasBadges && (
         <ul className={styles.verdicts} aria-label="Verdicts">
