@@ -82,7 +82,7 @@ for (const width of [1280, 390]) {
     const figure = await openLesson(page, 'pacelc');
     await predictAndRun(page);
     await expect(getFeedbackHeading(page)).toBeVisible({ timeout: 30_000 });
-    await expect(resultLine(figure)).toContainText('customers saw $10');
+    await expect(resultLine(figure)).toContainText('customers saw the old $10');
     await expect(resultLine(figure)).toBeInViewport();
     await expect(getByPart(page, 'story')).not.toContainText('You predicted');
   });

@@ -160,7 +160,7 @@ export const quiz = [
 
 /** Even with an outbox, a crash in the right window ships two lamps. */
 export const challenge = ask.challenge('two-lamps', 'Two lamps for one order', {
-  goal: 'This shop has an outbox, and it doesn’t crash by itself. Make the warehouse send two parcels for one order, with a single crash. Drop no message.',
+  goal: 'This shop has an outbox, and it doesn’t crash by itself. Make the warehouse send two parcels for one order, by crashing the shop once. Drop no message.',
   hints: [
     'The shop sends a message again if it doesn’t know that the warehouse has it.',
     'When does the warehouse have the message, while the shop doesn’t know it yet?',

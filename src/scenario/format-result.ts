@@ -62,7 +62,7 @@ export function formatFaults({ view: { nodes, links }, outages, getName }: RunSn
   const wiped = [...new Set(outages.filter(({ isDiskLost }) => isDiskLost).map(({ node }) => node))];
   return [
     describe(withStatus('crashed'), 'is down', 'are down'),
-    describe(wiped, 'lost its disk', 'lost their disks'),
+    describe(wiped, 'lost its disk', wiped.length > 1 ? 'lost their disks' : 'lost its disk'),
     describe(withStatus('paused'), 'is paused', 'are paused'),
     describe(isolated, 'is cut off', 'are cut off'),
     pairNames.length === 1 && `The link ${pairNames[0]} is cut.`,

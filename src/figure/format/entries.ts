@@ -130,7 +130,7 @@ export function formatEntryClause(entry: Entry, scenario: Scenario): string {
     case 'crashed':
       return formatCrash(entry, nodeName);
     case 'restarted':
-      return `${nodeName} restarts, with what its disk kept`;
+      return `${nodeName} restarts`;
     case 'paused':
       return `${nodeName} pauses`;
     case 'resumed':

@@ -13,6 +13,10 @@ import { StatusIcon } from './StatusIcon';
 /** Dragging a slider changes the settings on every frame, and each change restarts the worker's job. */
 const DEBOUNCE_MS = 150;
 
+/** Formats "200 ms" or "3 s", with a space that doesn't break. */
+const formatSpan = (us: number): string =>
+  (us >= 1_000_000 ? `${us / 1_000_000} s` : formatTime(us)).replace(' ', '\u00a0');
+
 interface TableState {
   readonly cells: readonly FailureCell[];
   readonly error: string | null;
@@ -60,18 +64,16 @@ export function FailureTable({ isActive = true, onPlay }: FailureTableProps) {
   const { atUs, downtimeUs, delayUs } = getFaultDefaults(scenario);
   const headings: Readonly<Record<NodeFault, string>> = {
     crash: 'Crashes',
-    restart: `Restarts after ${formatTime(downtimeUs)}`,
-    partition: 'Is partitioned',
-    delay: `Is delayed by ${formatTime(delayUs)}`,
+    restart: `Restarts in ${formatSpan(downtimeUs)}`,
+    partition: 'Partitioned',
+    delay: `Delayed ${formatSpan(delayUs)}`,
   };
   const total = scenario.nodes.length * NODE_FAULTS.length;
   const count = (status: string) => cells.filter(({ result }) => result.status === status).length;
   return (
     <div className={styles.panel} data-part="failure-table">
       <p className={styles.summary}>
-        <span>
-          Each fault starts at {formatTime(atUs)}, with the current settings. Select a cell to play its run.
-        </span>
+        <span>Each fault starts at {formatSpan(atUs)}. Select a cell to play it.</span>
         <b role="status">
           {cells.length === total &&
             `${count('ok')} OK, ${count('degraded')} degraded, ${count('violated')} violated`}

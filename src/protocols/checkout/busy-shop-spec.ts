@@ -38,6 +38,14 @@ function countOutageSeconds(purchases: readonly RequestRecord[]): number {
   return [...balances.values()].filter((balance) => balance < 0).length;
 }
 
+/** Counts the writes of a key that were on a disk when it was lost. */
+function countLostRecords(run: RunSnapshot, key: string): number {
+  const wipes = run.outages.filter(({ isDiskLost }) => isDiskLost);
+  return getEffects(run, key).filter(({ node, at }) =>
+    wipes.some((wipe) => wipe.node === node && at <= wipe.from),
+  ).length;
+}
+
 function createReport(run: RunSnapshot) {
   const { requests, counts, view } = run;
   const params = getRunParams<CheckoutParams>(view);
@@ -74,6 +82,8 @@ function createReport(run: RunSnapshot) {
     outageSeconds: countOutageSeconds(requests),
     calls: getEffects(run, 'call billed').length,
     safeguards: COUNTED_SAFEGUARDS.filter((safeguard) => params[safeguard]).length,
+    lostOrders: countLostRecords(run, 'orders'),
+    lostCharges: countLostRecords(run, 'charges'),
     hasAnswers: answered.length > 0,
     hasEnded: run.hasEnded,
     isShopUp: getRoleNodes(view, 'store').every(({ status }) => status === 'running'),
@@ -103,6 +113,14 @@ const noSecondParcel: Property = {
       ? `${formatCustomers(doubleParcels)} got ${mostParcels > 2 ? 'more than one parcel' : 'two parcels'}.`
       : null,
   isExercised: ({ shipped }) => shipped > 0,
+};
+
+const keepsRecords: Property = {
+  findViolation({ lostOrders, lostCharges }) {
+    if (lostOrders > 0) return `The shop lost its record of ${formatCount(lostOrders, 'order')}.`;
+    return lostCharges > 0 ? `Payments lost its record of ${formatCount(lostCharges, 'charge')}.` : null;
+  },
+  isExercised: hasPayments,
 };
 
 const oneParcel: Property = {
@@ -151,7 +169,11 @@ const incidentRules = {
     const hasSurvived = hasPayments(report) && PROMISES.every((promise) => !promise.findViolation(report));
     return { ...report, survived: Number(hasSurvived) };
   },
-  safety: { 'everybody pays once': paysOnce, 'nobody gets two parcels': noSecondParcel },
+  safety: {
+    'everybody pays once': paysOnce,
+    'nobody gets two parcels': noSecondParcel,
+    'no record is lost': keepsRecords,
+  },
   liveness: {
     'the workers don’t wait forever': isNotStuck,
     'one parcel per payment': oneParcel,

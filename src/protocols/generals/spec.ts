@@ -18,6 +18,7 @@ function measure(run: RunSnapshot) {
   const lieutenants = getParticipants(getRoleNodes(view, 'lieutenant'), params).map(({ id }) => id);
   const honest = honestLieutenants.map(({ id }) => id);
   const hasCrashed = (id: string) => outages.some(({ node }) => node === id);
+  const isDown = (id: string) => outages.some(({ node, to }) => node === id && to === null);
   const decisions = getEffects<boolean>(run, 'pays');
   const getGroup = (pays: boolean | undefined) =>
     honest.filter((id) => decisions.find(({ node }) => node === id)?.value === pays);
@@ -46,10 +47,10 @@ function measure(run: RunSnapshot) {
       getEffects<string>(run, 'missing message').some(({ value }) => !hasCrashed(value)),
     decided: [...payers, ...refusers],
     undecided: undecided.map(getName),
-    // The protocol masks a crash, provided that most lieutenants are left.
+    // The protocol masks a crash, provided that most lieutenants are left. A running server must decide.
     isUndecidedTolerated:
       undecided.length === 0 ||
-      (undecided.every(hasCrashed) && 2 * (payers.length + refusers.length) > lieutenants.length),
+      (undecided.every(isDown) && 2 * (payers.length + refusers.length) > lieutenants.length),
     groups: [
       ...(payers.length > 0 ? [formatGroup(payers.map(getName), true)] : []),
       ...(refusers.length > 0 ? [formatGroup(refusers.map(getName), false)] : []),

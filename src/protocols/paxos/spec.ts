@@ -81,7 +81,8 @@ export const seatSpec = defineSpec({
           getAcceptedProposals(getNodeDisk(node)).some(({ value }) => value === owner),
         ),
       hasMajority: 2 * acceptors.filter(({ status }) => status === 'running').length > acceptors.length,
-      hasLostDisk: hasLostDisk(run, 'acceptor'),
+      // A mutant goes wrong with its disks too, so a lost disk would be a false explanation.
+      hasLostDisk: hasLostDisk(run, 'acceptor') && view.params.mutant === 'none',
     };
   },
   safety: {

@@ -62,9 +62,9 @@ describe('price', async () => {
   const { run, fault, invoke } = await load(geoReplicas);
   const twoAndTwo = { 'write-quorum': 2, 'read-quorum': 2 };
   it.each([
-    ['violated: 2 of 2 customers saw $10 within 20 ms. Leo waited 20 ms.', {}, []],
+    ['violated: 2 of 2 customers saw the old $10. Leo waited 20 ms.', {}, []],
     ['ok: All customers saw $12 within 100 ms. Leo waited 200 ms.', twoAndTwo, []],
-    ['violated: Bob saw $10 within 20 ms.', {}, fault('york', 'crash', 0)],
+    ['violated: Bob saw the old $10.', {}, fault('york', 'crash', 0)],
     ['degraded: Bob saw $12. Ann got no answer.', twoAndTwo, fault('york', 'crash', 0)],
     ['degraded: Leo got no answer.', { 'write-quorum': 3 }, fault('york', 'crash', 0)],
     ['ok: 1 read saw the old price, but began before “saved”.', twoAndTwo, invoke('ann', 'read', null, 0)],

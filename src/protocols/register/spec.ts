@@ -321,10 +321,7 @@ export const createPriceSpec = (initial: Json) =>
             reads === 1
               ? formatClients(run, staleReads)
               : `${stale} of ${reads} ${new Set(readers).size === readers.length ? 'customers' : 'reads'}`;
-          return findFitting(
-            `${who} saw ${prices} within ${getMaxDurationMs(staleReads)} ms. ${waitText}`,
-            `${who} saw an old price.`,
-          );
+          return findFitting(`${who} saw the old ${prices}. ${waitText}`, `${who} saw an old price.`);
         },
       },
       'a confirmed write is kept': keepsWrites,
