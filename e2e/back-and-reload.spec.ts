@@ -1,11 +1,19 @@
 // Back and reload bring each tool back as the user left it.
 
-import { button, getByPart, goTo, timeSlider, waitForPage, watchClipboard } from './support/actions';
+import {
+  button,
+  getByPart,
+  goTo,
+  openCoursePage,
+  timeSlider,
+  waitForPage,
+  watchClipboard,
+} from './support/actions';
 import { expect, type Page, test } from './support/fixtures';
 import { modelButton, openHistoryLab, operationBar } from './support/history-lab';
 
 async function leaveAndGoBack(page: Page): Promise<void> {
-  await page.getByRole('link', { name: 'Course', exact: true }).first().click();
+  await openCoursePage(page);
   await expect(page).toHaveTitle(/course/i);
   await page.goBack();
 }

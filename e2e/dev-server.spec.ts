@@ -57,13 +57,13 @@ test('shows each saved change and reports failed verification', async ({ page, c
   editLessonFile('lesson.mdx', 'A browser has just', 'WRITE A toaster has just');
   await expect(page.locator('main')).toContainText('A toaster has just');
   await expect(getByPart(page, 'verification')).toContainText('Still to write: A toaster', LONG_TIMEOUT);
-  editLessonFile('lesson.mdx', 'title: Succeed', 'title: Return');
-  await expect(page.locator('main h1')).toContainText('Return', LONG_TIMEOUT);
+  editLessonFile('lesson.mdx', 'term: Unknown', 'term: Uncertain');
+  await expect(page.locator('main h1')).toContainText('Uncertain', LONG_TIMEOUT);
   editLessonFile('lesson.ts', '}, 0)', '}, 5)');
   await expect(getByPart(page, 'verification')).toContainText('claim too-late:', LONG_TIMEOUT);
 
   await createLesson(copy);
-  await expect(page.locator('main')).toContainText('Lesson 1 of 2', LONG_TIMEOUT);
+  await expect(page.getByRole('banner')).toContainText('1 of 2', LONG_TIMEOUT);
   await page.goto('learn/idempotency-keys/');
   await expect(getByPart(page, 'verification')).toContainText('Still to write', LONG_TIMEOUT);
   await page.close();

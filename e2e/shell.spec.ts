@@ -98,7 +98,7 @@ test.describe('navigation', () => {
       .getByRole('link', { name: /^Start with lesson 1/ })
       .click();
     await expect(page).toHaveURL(/\/learn\/neither\/$/);
-    await expect(page).toHaveTitle(/Succeed, throw, or neither/);
+    await expect(page).toHaveTitle('Unknown outcomes · Faultline');
     await expect(page.locator('main h1')).toBeFocused();
     await page.getByRole('link', { name: 'Lab' }).first().click();
     await expect(page).toHaveURL(/base\/lab\/$/);
@@ -175,8 +175,8 @@ test.describe('navigation', () => {
     const mainNav = page.getByRole('navigation', { name: 'Main' });
     await expect(mainNav).toBeHidden();
     await page.getByRole('button', { name: 'Menu', exact: true }).click();
-    await mainNav.getByRole('link', { name: 'Course' }).click();
-    await expect(page).toHaveURL(/\/course\/$/);
+    await mainNav.getByRole('link', { name: 'Histories' }).click();
+    await expect(page).toHaveURL(/\/history\/$/);
     await expect(mainNav).toBeHidden();
     await page.setViewportSize({ width: 1280, height: 800 });
     await expect(mainNav).toBeVisible();

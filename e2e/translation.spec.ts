@@ -4,6 +4,7 @@ import {
   button,
   getByPart,
   lessonFigure,
+  openCoursePage,
   openPanel,
   resultLine,
   timeSlider,
@@ -112,7 +113,7 @@ const journeys: Record<string, Step[]> = {
     },
     seek('End'),
     async (page) => {
-      await page.getByRole('link', { name: 'Course', exact: true }).first().click();
+      await openCoursePage(page);
       await page.waitForURL(/course\/$/);
     },
   ],

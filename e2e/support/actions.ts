@@ -124,3 +124,9 @@ export async function openLesson(page: Page, slug: string): Promise<Locator> {
   await waitForPage(page);
   return lessonFigure(page);
 }
+
+/** Navigates to the course page through the header's outline. */
+export async function openCoursePage(page: Page): Promise<void> {
+  await page.getByRole('banner').getByRole('link', { name: 'Lessons' }).click();
+  await page.getByRole('dialog').getByRole('link', { name: 'Course page and routes' }).click();
+}

@@ -67,7 +67,7 @@ export async function completeLesson(page: Page, input: InputDriver): Promise<vo
   await cutLinkOnHomePage(page, input);
   await input.press(page.getByRole('link', { name: /^Start with lesson 1/ }));
   await expect(page).toHaveURL(/\/learn\/neither\/$/);
-  await expect(page.getByRole('heading', { level: 1, name: 'Succeed, throw, or neither' })).toBeFocused();
+  await expect(page.getByRole('heading', { level: 1, name: 'Unknown outcomes' })).toBeFocused();
 
   const figure = lessonFigure(page);
   await seekToEnd(figure, input);

@@ -19,12 +19,20 @@ export interface ListedLesson {
   number: number;
   /** The number of the course part that contains the lesson. */
   part: number;
+  /** The subtitle. */
   title: string;
-  /** The technical term that the lesson teaches. */
+  /** The technical term that the lesson teaches: its heading and page title. */
   term: string;
-  /** The main idea in one sentence, shown as the subtitle. */
+  /** The main idea in one sentence. */
   summary: string;
   /** The teaser shown at the end of the previous lesson. */
   teaser: string;
   minutes: number;
+}
+
+/** The front matter that search indexes. It loads on demand. */
+export interface SearchableLesson extends Pick<ListedLesson, 'slug' | 'number' | 'term' | 'title'> {
+  symptoms: string[];
+  /** The glossary entries: a term, its definition and its synonyms. */
+  terms: { term: string; means: string; also: string[] }[];
 }

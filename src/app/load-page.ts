@@ -88,7 +88,7 @@ async function loadRoute(route: Route, trigger: LoadTrigger): Promise<PageConten
         }),
       ]);
       const lesson = createElement(Lesson, { frontMatter, body });
-      const title = `${frontMatter.title} · Faultline`;
+      const title = `${frontMatter.term} · Faultline`;
       return {
         ...createPage(route, title, frontMatter.summary, lesson),
         hasDeferredContent: trigger !== undefined,

@@ -4,6 +4,10 @@ declare module 'virtual:lessons' {
   export const lessons: ListedLesson[];
 }
 
+declare module 'virtual:lesson-search' {
+  export const lessons: import('./lesson-module').SearchableLesson[];
+}
+
 declare module 'virtual:lesson-loaders' {
   export const lessonLoaders: Record<string, () => Promise<import('./lesson-module').LessonModule>>;
 }

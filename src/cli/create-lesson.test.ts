@@ -55,6 +55,7 @@ it('writes valid front matter for a title with quotes', () => {
     'takeaways',
     'teaser',
     'part',
+    'symptoms',
     'terms',
   ]);
   expect(frontMatter.title).toBe('Time is the network’s "lie"');

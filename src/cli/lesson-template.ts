@@ -161,6 +161,8 @@ takeaways:
   - WRITE a third line.
 teaser: WRITE an invitation of at most 12 words.
 part: ${part}
+symptoms:
+  - WRITE a problem or a synonym that people search for
 terms:
   - term: WRITE a word that this lesson introduces
     means: WRITE what the word means in one sentence.

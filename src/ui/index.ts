@@ -43,6 +43,6 @@ export {
 export { Popover, type PopoverProps } from './overlays/Popover';
 export { type Toast, ToastProvider, useToast } from './overlays/Toasts';
 export { preloadedFonts } from './preloaded-fonts';
-export { getShortcutKey } from './shortcut-key';
+export { getShortcutKey, isSlashKey } from './shortcut-key';
 export type { Hue } from './tokens';
 export { hues } from './tokens';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { getShortcutKey } from './shortcut-key';
+import { getShortcutKey, isSlashKey } from './shortcut-key';
 
 test.each([
   ['Russian', 'я', 'KeyZ', 'z'],
@@ -15,4 +15,17 @@ test.each([
   ['BÉPO', 'à', 'KeyZ', 'à'],
 ])('%s: reads %s on %s as %s', (_layout, key, code, expected) => {
   expect(getShortcutKey({ key, code })).toBe(expected);
+});
+
+test.each([
+  ['QWERTY', '/', 'Slash', true],
+  ['QWERTZ with Shift', '/', 'Digit7', true],
+  ['Russian', '.', 'Slash', true],
+  ['Arabic', 'ظ', 'Slash', true],
+  ['QWERTY', '.', 'Period', false],
+  ['QWERTY with Shift', '?', 'Slash', false],
+  ['QWERTZ', '-', 'Slash', false],
+  ['Dvorak', 'z', 'Slash', false],
+])('%s: %s on %s counts as a slash: %s', (_layout, key, code, expected) => {
+  expect(isSlashKey({ key, code })).toBe(expected);
 });

@@ -15,8 +15,7 @@ export function LessonStatusLabel({ minutes, summary }: Props) {
   const status = summary?.status ?? 'new';
   return (
     <span className={styles.status} data-mark={status}>
-      {status === 'done' && <CheckIcon size={15} />}
-      {status === 'started' && <HalfCircleIcon />}
+      {status !== 'new' && <LessonStatusIcon status={status} />}
       {status === 'done'
         ? 'done'
         : status === 'started'
@@ -24,6 +23,10 @@ export function LessonStatusLabel({ minutes, summary }: Props) {
           : `${minutes} min`}
     </span>
   );
+}
+
+export function LessonStatusIcon({ status }: { status: 'started' | 'done' }) {
+  return status === 'done' ? <CheckIcon size={15} /> : <HalfCircleIcon />;
 }
 
 const HalfCircleIcon = () => (

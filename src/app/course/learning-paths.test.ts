@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { curriculum } from '#/course/curriculum';
 import {
   findNextLesson,
+  findPreviousLesson,
   formatMinutes,
   formatPathSummary,
   formatTotalDuration,
@@ -37,6 +38,15 @@ it.each([
   ['raft', null, undefined],
 ])('after %s on path %s comes %s', (slug, pathId, next) => {
   expect(findNextLesson(slug, pathId, lessons)?.slug).toBe(next);
+});
+
+it.each([
+  ['raft', null, 'clocks'],
+  ['raft', 'interview', 'cap'],
+  ['linearizability', 'interview', 'cap'],
+  ['neither', 'interview', undefined],
+])('before %s on path %s comes %s', (slug, pathId, previous) => {
+  expect(findPreviousLesson(slug, pathId, lessons)?.slug).toBe(previous);
 });
 
 it('includes lessons that are not in the curriculum', () => {

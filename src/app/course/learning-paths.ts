@@ -44,6 +44,9 @@ export const weeks: readonly (readonly [weeks: string, topic: string])[] = [
   ['14', 'Starting small'],
 ];
 
+const getPathSlugs = (pathId: string | null): readonly string[] =>
+  (pathId !== null && Object.hasOwn(learningPaths, pathId) && learningPaths[pathId]) || [];
+
 /**
  * Returns the next lesson on the selected path, or else in course order.
  * @param lessons The available lessons, in course order.
@@ -53,7 +56,23 @@ export function findNextLesson<L extends { readonly slug: string }>(
   pathId: string | null,
   lessons: readonly L[],
 ): L | null {
-  const pathSlugs = (pathId !== null && Object.hasOwn(learningPaths, pathId) && learningPaths[pathId]) || [];
+  return findFollowingLesson(slug, getPathSlugs(pathId), lessons);
+}
+
+/** Like `findNextLesson`, but backwards. */
+export function findPreviousLesson<L extends { readonly slug: string }>(
+  slug: string,
+  pathId: string | null,
+  lessons: readonly L[],
+): L | null {
+  return findFollowingLesson(slug, getPathSlugs(pathId).toReversed(), lessons.toReversed());
+}
+
+function findFollowingLesson<L extends { readonly slug: string }>(
+  slug: string,
+  pathSlugs: readonly string[],
+  lessons: readonly L[],
+): L | null {
   for (const order of [pathSlugs, lessons.map((lesson) => lesson.slug)]) {
     const index = order.indexOf(slug);
     const following =

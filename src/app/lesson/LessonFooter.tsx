@@ -46,7 +46,7 @@ export function LessonFooter({ frontMatter, takeaways }: Props) {
             <p className={styles.kicker}>
               Next · Lesson {nextLesson.number} · {nextLesson.minutes} min
             </p>
-            <h2 className={styles.title}>{nextLesson.title}</h2>
+            <h2 className={styles.title}>{nextLesson.term}</h2>
             <p className={styles.teaser}>{nextLesson.teaser}</p>
           </>
         ) : (

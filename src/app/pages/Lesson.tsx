@@ -1,12 +1,14 @@
 /** A lesson page: the header from the front matter, followed by the body. */
 
 import type { ListedLesson } from 'virtual:lessons';
-import { lessons } from 'virtual:lessons';
 import type { ReactNode } from 'react';
 import { ProgressWarning } from '#/lesson';
 import { cx } from '#/ui';
 import { PageTitle } from '../shell/PageTitle';
 import styles from './Lesson.module.css';
+
+/** Longer headings are set smaller, so that they don't push the lesson down by a line. */
+const MAX_SHORT_TERM_LENGTH = 26;
 
 interface Props {
   frontMatter: ListedLesson;
@@ -17,10 +19,12 @@ export function Lesson({ frontMatter, body }: Props) {
   return (
     <article className={styles.lesson}>
       <header className={styles.header}>
-        <p className={styles.kicker}>
-          Lesson {frontMatter.number} of {lessons.length} · {frontMatter.minutes} min
+        <PageTitle className={cx(frontMatter.term.length > MAX_SHORT_TERM_LENGTH && styles.longTerm)}>
+          {frontMatter.term}
+        </PageTitle>
+        <p className={styles.title}>
+          {frontMatter.title} <span className={styles.minutes}>· {frontMatter.minutes} min</span>
         </p>
-        <PageTitle>{frontMatter.title}</PageTitle>
         <p className={cx('subtitle', styles.summary)}>{frontMatter.summary}</p>
       </header>
       <ProgressWarning isLive />

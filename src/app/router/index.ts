@@ -7,4 +7,4 @@ export {
   useRouteContext,
   useSearch,
 } from './route-context';
-export { startRouter } from './router';
+export { isPlainClick, startRouter } from './router';

@@ -83,10 +83,16 @@ export function startRouter<Page>({ base, load, show }: Options<Page>): (to: str
   return (to) => void navigate(new URL(base + to.replace(/^\//, ''), location.href), true);
 }
 
+/** Returns false for clicks that open a link elsewhere, such as in a new tab. */
+export function isPlainClick(
+  event: Pick<MouseEvent, 'button' | 'metaKey' | 'ctrlKey' | 'shiftKey' | 'altKey'>,
+): boolean {
+  return event.button === 0 && !(event.metaKey || event.ctrlKey || event.shiftKey || event.altKey);
+}
+
 /** Returns the internal URL that a click should navigate to, if any. */
 function getClickedUrl(event: MouseEvent, base: string, renderedPath: string): URL | undefined {
-  if (event.defaultPrevented || event.button !== 0) return undefined;
-  if (event.metaKey || event.ctrlKey || event.shiftKey || event.altKey) return undefined;
+  if (event.defaultPrevented || !isPlainClick(event)) return undefined;
   const anchor = event.target instanceof Element ? event.target.closest('a[href]') : null;
   if (!(anchor instanceof HTMLAnchorElement) || anchor.target !== '' || anchor.hasAttribute('download'))
     return undefined;

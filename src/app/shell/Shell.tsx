@@ -1,6 +1,6 @@
 /**
- * The page shell: skip link, header, footer and update notice. Embeds get none of these. On a phone,
- * navigation is in a popover menu, which works without JavaScript.
+ * The page shell: skip link, header, footer and update notice. Embeds get none of these. In a narrow
+ * window, the links to the labs are in a popover menu, which works without JavaScript.
  */
 import type { ReactNode } from 'react';
 import { ProgressPanel } from '#/lesson';
@@ -8,6 +8,7 @@ import { IconButton, MenuIcon, ThemeSwitch } from '#/ui';
 import { OfflineStatus } from '../offline/OfflineStatus';
 import { UpdateNotice } from '../offline/UpdateNotice';
 import { Link, useRouteContext } from '../router';
+import { CourseNav } from './CourseNav';
 import styles from './Shell.module.css';
 import { setTheme, useTheme } from './theme';
 
@@ -46,7 +47,6 @@ function Footer() {
 }
 
 const NAV_LINKS = [
-  ['/course/', 'Course'],
   ['/lab/', 'Lab'],
   ['/history/', 'Histories'],
   ['/chaos/', 'Chaos'],
@@ -64,8 +64,9 @@ export function Shell({ isEmbed, children }: { isEmbed: boolean; children: React
       <header className={styles.header}>
         <Link to="/" className={styles.brand}>
           <Logo />
-          Faultline
+          <span className={styles.brandName}>Faultline</span>
         </Link>
+        <CourseNav />
         <IconButton label="Menu" icon={<MenuIcon />} popoverTarget="menu" className={styles.menuButton} />
         {/* The key closes the menu on navigation. */}
         <div key={path} id="menu" popover="auto" className={styles.menu}>

@@ -1,15 +1,17 @@
 /**
- * Generates virtual modules from `lessons/`: `virtual:lessons` (all front matter), `virtual:lesson-loaders`
- * (a lazy import per slug) and `virtual:lesson-scenarios` (only the scenarios).
+ * Generates virtual modules from `lessons/`: `virtual:lessons` (the front matter that every page needs),
+ * `virtual:lesson-search` (the text that search indexes), `virtual:lesson-loaders` (a lazy import per slug)
+ * and `virtual:lesson-scenarios` (only the scenarios).
  * Front matter is not exported from the MDX, because Fast Refresh needs a module that exports only
  * components.
  */
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { type ClaimResult, loadClaimResults } from './lesson-verification';
-import { type LessonFolder, readLessons, toListedLesson } from './read-lessons';
+import { type LessonFolder, readLessons, toListedLesson, toSearchableLesson } from './read-lessons';
 
 const indexId = '\0virtual:lessons';
+const searchId = '\0virtual:lesson-search';
 const loadersId = '\0virtual:lesson-loaders';
 const scenariosId = '\0virtual:lesson-scenarios';
 const lessonIdPrefix = '\0virtual:lesson/';
@@ -34,11 +36,13 @@ export function lessonModules(): Plugin {
     load: {
       filter: { id: /virtual:lesson/ },
       async handler(id) {
-        if ([indexId, loadersId, scenariosId].includes(id)) this.addWatchFile(join(root, 'lessons'));
-        if (id === indexId) {
+        if ([indexId, searchId, loadersId, scenariosId].includes(id))
+          this.addWatchFile(join(root, 'lessons'));
+        if (id === indexId || id === searchId) {
           const lessons = readLessons(root);
           for (const { folder } of lessons) this.addWatchFile(join(root, folder, 'lesson.mdx'));
-          return `export const lessons = ${JSON.stringify(lessons.map(toListedLesson))};`;
+          const data = id === indexId ? lessons.map(toListedLesson) : lessons.map(toSearchableLesson);
+          return `export const lessons = ${JSON.stringify(data)};`;
         }
         if (id === loadersId) {
           const loaders = readLessons(root).map(

@@ -11,6 +11,7 @@ const validLines = [
   'takeaways: [One., Two., Three.]',
   'teaser: Come and see.',
   'part: 0',
+  'symptoms: [It hangs]',
   'terms: [{ term: timeout, means: It ends a wait. }]',
 ];
 const createMdx = (lines: string[]) => `---\n${lines.join('\n')}\n---\n\nWords.\n`;
@@ -27,6 +28,7 @@ describe('parseFrontMatter', () => {
       takeaways: ['One.', 'Two.', 'Three.'],
       teaser: 'Come and see.',
       part: 0,
+      symptoms: ['It hangs'],
       terms: [{ term: 'timeout', means: 'It ends a wait.', also: [] }],
     });
   });
@@ -43,6 +45,7 @@ describe('parseFrontMatter', () => {
       /takeaways: write exactly three lines/,
     ],
     ['a long teaser', createMdxReplacing('Come and see', 'a '.repeat(13)), /teaser: write at most 12 words/],
+    ['an empty list of symptoms', createMdxReplacing('It hangs', ''), /symptoms/],
     ['an empty list of terms', createMdxReplacing(/terms:.*/, 'terms: []'), /terms/],
   ])('rejects %s, and names the location', (_what, source, expectedError) => {
     expect(() => parseFrontMatter(source, 'f')).toThrow(expectedError);

@@ -6,7 +6,7 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import type { ListedLesson } from '../../app/lesson-module';
+import type { ListedLesson, SearchableLesson } from '../../app/lesson-module';
 import { estimateMinutes, measureLesson } from './reading-time';
 
 const nonEmptyText = z.string().trim().min(1);
@@ -21,11 +21,11 @@ const term = z.strictObject({
 });
 
 export const FrontMatter = z.strictObject({
-  /** Must not reveal the answer to the lesson's prediction. */
+  /** The subtitle. Must not reveal the answer to the lesson's prediction. */
   title: nonEmptyText.max(40),
-  /** The topic, as people would search for it. */
-  term: nonEmptyText.max(26),
-  /** The main idea in one or two plain sentences: under the title, in search results and in link previews. */
+  /** The topic, as people would search for it: the heading and the page title. */
+  term: nonEmptyText.max(36),
+  /** The main idea in one or two plain sentences: under the subtitle, in search results and in link previews. */
   summary: nonEmptyText.max(200),
   /** The takeaways shown under "What you can now say". */
   takeaways: z.array(nonEmptyText.max(120)).length(3, 'write exactly three lines'),
@@ -36,6 +36,8 @@ export const FrontMatter = z.strictObject({
    * 6 Patterns, 7 Correct, and starting small.
    */
   part: z.int().min(0).max(7),
+  /** What people search for when they need this lesson: problems as they would describe them, and synonyms. */
+  symptoms: z.array(nonEmptyText.max(60)).min(1),
   terms: z.array(term).min(1),
 });
 
@@ -56,12 +58,24 @@ export interface LessonFolder extends FrontMatter {
 
 export function toListedLesson({
   takeaways,
+  symptoms,
   terms,
   folder,
   startsWithPrediction,
   ...rest
 }: LessonFolder): ListedLesson {
   return rest;
+}
+
+export function toSearchableLesson({
+  slug,
+  number,
+  term,
+  title,
+  symptoms,
+  terms,
+}: LessonFolder): SearchableLesson {
+  return { slug, number, term, title, symptoms, terms };
 }
 
 /**

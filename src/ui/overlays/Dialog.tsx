@@ -12,6 +12,8 @@ export interface DialogProps {
   open: boolean;
   onClose: () => void;
   title: ReactNode;
+  /** Controls between the title and the close button, which stay in view when the content scrolls. */
+  toolbar?: ReactNode;
   /** Footer buttons, with the primary action last. */
   actions?: ReactNode;
   placement?: 'centre' | 'bottom' | undefined;
@@ -25,6 +27,7 @@ export function Dialog({
   open,
   onClose,
   title,
+  toolbar,
   actions,
   placement = 'centre',
   modal = true,
@@ -96,6 +99,7 @@ export function Dialog({
             <h2 id={headingId} className={styles.title}>
               {title}
             </h2>
+            {toolbar}
             <IconButton label="Close" icon={<CloseIcon />} onClick={onClose} />
           </header>
           <div className={styles.body}>{children}</div>

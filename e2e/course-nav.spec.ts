@@ -1,0 +1,119 @@
+// The header's course navigation: the outline, Previous, Next and search.
+import { button, openLesson, timeSlider, waitForShell } from './support/actions';
+import { expect, type Page, test } from './support/fixtures';
+import { openHistoryLab } from './support/history-lab';
+import { startIsolatedSite } from './support/isolated-site';
+import { lessonSlugs } from './support/lesson-slugs';
+import { selectTheme, themes } from './support/themes';
+
+const navLink = (page: Page, name: string) =>
+  page.getByRole('navigation', { name: 'Course' }).getByRole('link', { name });
+const outline = (page: Page) => page.getByRole('dialog', { name: 'Lessons' });
+const lessonLinks = (page: Page) => outline(page).getByRole('listitem').getByRole('link');
+const searchField = (page: Page) => outline(page).getByRole('searchbox');
+
+test('the topic is the heading, and Previous and Next lead to the adjacent lessons', async ({ page }) => {
+  await openLesson(page, 'pacelc');
+  await navLink(page, 'Previous').click();
+  await expect(page).toHaveTitle('The CAP theorem · Faultline');
+  await expect(page.locator('main header')).toContainText('One account, two cash machines');
+  await expect(navLink(page, 'Lessons')).toContainText(`10 of ${lessonSlugs.length}`);
+  await navLink(page, 'Next PACELC').click();
+  await expect(page.getByRole('heading', { level: 1, name: 'PACELC' })).toBeFocused();
+  await openLesson(page, 'neither');
+  await expect(navLink(page, 'Previous')).toHaveCount(0);
+});
+
+test('the outline shows progress and the current lesson, and Escape closes it', async ({ page, axe }) => {
+  await page.addInitScript(() =>
+    localStorage.setItem(
+      'faultline.progress',
+      JSON.stringify({ version: 1, lessons: { neither: { done: true } } }),
+    ),
+  );
+  await openLesson(page, 'cap');
+  for (const theme of themes) {
+    await selectTheme(page, theme);
+    await navLink(page, 'Lessons').press('Enter');
+    await expect(lessonLinks(page)).toHaveCount(lessonSlugs.length);
+    await expect(outline(page)).toContainText(`1 of ${lessonSlugs.length} done`);
+    await expect(lessonLinks(page).first()).toHaveAccessibleName(/Unknown outcomes.* done$/);
+    await expect(outline(page).locator('[aria-current=page]')).toContainText('The CAP theorem');
+    await axe(`the outline, ${theme}`);
+    await page.keyboard.press('Escape');
+    await expect(outline(page)).toBeHidden();
+    await expect(navLink(page, 'Lessons')).toBeFocused();
+  }
+});
+
+test('slash opens the search, and a symptom finds its lesson', { tag: '@smoke' }, async ({ page, axe }) => {
+  await openLesson(page, 'neither');
+  await page.keyboard.press('/');
+  await page.keyboard.type('xylophone');
+  await expect(searchField(page)).toHaveValue('xylophone');
+  await expect(outline(page).getByRole('status')).toContainText('No lesson matches.');
+  await searchField(page).fill('thundering herd');
+  await expect(lessonLinks(page)).toHaveText([/Retries.*Thundering herd/]);
+  await axe('search results');
+  await page.keyboard.press('ArrowDown');
+  await expect(lessonLinks(page)).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { level: 1, name: 'Retries' })).toBeFocused();
+
+  await button(page, 'Search').click();
+  await expect(outline(page)).toBeVisible();
+  await page.goBack();
+  await expect(outline(page)).toBeHidden();
+});
+
+test('Enter opens the best match, even if it is pressed before the search has loaded', async ({ page }) => {
+  let unblock = () => {};
+  const unblocked = new Promise<void>((resolve) => {
+    unblock = resolve;
+  });
+  await page.route('**/assets/search-lessons-*.js', (route) => unblocked.then(() => route.continue()));
+  await page.goto('');
+  await waitForShell(page);
+  await button(page, 'Search').click();
+  await page.keyboard.type('paid twice');
+  await page.keyboard.press('Enter');
+  await expect(outline(page).getByRole('status')).toHaveText('Loading the search…');
+  unblock();
+  await expect(page).toHaveURL(/learn\/idempotency-keys\/$/);
+});
+
+test('slash works on a Cyrillic layout, but not while typing', async ({ page }) => {
+  const figure = await openLesson(page, 'neither');
+  await timeSlider(figure).dispatchEvent('keydown', { key: '.', code: 'Slash' });
+  await expect(searchField(page)).toBeFocused();
+
+  await openHistoryLab(page);
+  const field = page.getByLabel('Paste a history');
+  await field.pressSequentially('a/b');
+  await expect(field).toHaveValue('a/b');
+  await expect(outline(page)).toBeHidden();
+});
+
+test('the header is one row of 44 px targets at every width', async ({ page }) => {
+  // The next lesson has the longest term.
+  await openLesson(page, 'transport-is-free');
+  for (const width of [320, 380, 480, 560, 900, 1080, 1240]) {
+    await page.setViewportSize({ width, height: 800 });
+    const header = page.getByRole('banner');
+    expect((await header.boundingBox())?.height, `at ${width} px`).toBeLessThanOrEqual(52);
+    expect(await header.evaluate((element) => element.scrollWidth)).toBeLessThanOrEqual(width);
+    for (const control of await header.locator('a, button').filter({ visible: true }).all()) {
+      const box = await control.boundingBox();
+      expect(Math.min(box?.width ?? 0, box?.height ?? 0), `at ${width} px`).toBeGreaterThanOrEqual(44);
+    }
+  }
+});
+
+test('search works offline without having been opened before', async ({ browser }) => {
+  const { server, page, cleanUp } = await startIsolatedSite(browser);
+  await server.close();
+  await button(page, 'Search').click();
+  await searchField(page).fill('quorum');
+  await expect(lessonLinks(page).first()).toContainText('PACELC');
+  await cleanUp();
+});

@@ -1,0 +1,75 @@
+import { lessons } from 'virtual:lesson-search';
+import { expect, it } from 'vitest';
+import { symptoms as outageSymptoms } from './learning-paths';
+import { searchLessons } from './search-lessons';
+
+const findSlugs = (query: string) => searchLessons(query).map(({ slug }) => slug);
+
+it.each([
+  // Symptoms
+  ['thundering herd', 'retries'],
+  ['paid twice', 'idempotency-keys'],
+  ['double charge', 'idempotency-keys'],
+  ['retry storm', 'cascading'],
+  ['two leaders', 'split-brain'],
+  ['GC pause', 'split-brain'],
+  ['stale DNS', 'topology-does-not-change'],
+  ['replication lag', 'pacelc'],
+  ['deleted item comes back', 'crdts'],
+  ['logs out of order', 'lamport'],
+  ['connection pool', 'bulkheads'],
+  ['health checks', 'partial-failure'],
+  ['breaking change', 'one-administrator'],
+  ['packet loss', 'network-is-reliable'],
+  ['works on my machine', 'network-is-homogeneous'],
+  ['why were our customers charged twice yesterday?', 'idempotency-keys'],
+  // Topics, numbers and glossary entries
+  ['CAP', 'cap'],
+  ['raft election', 'raft'],
+  ['33', 'raft'],
+  ['quorum', 'pacelc'],
+  ['2PC', 'sagas'],
+  ['N+1', 'latency-is-zero'],
+  ['exactly-once', 'network-is-reliable'],
+  ['fencing tokens', 'split-brain'],
+  ["topology doesn't change", 'topology-does-not-change'],
+  // Unfinished words
+  ['lineariz', 'linearizability'],
+  ['retrie', 'retries'],
+  ['circuit br', 'circuit-breaker'],
+  // Typos and other spellings
+  ['thundring heard', 'retries'],
+  ['idempotancy', 'idempotency-keys'],
+  ['linearisability', 'linearizability'],
+  ['byzantien', 'byzantine'],
+  ['circut braker', 'circuit-breaker'],
+  ['paxso', 'paxos'],
+  ['split brian', 'split-brain'],
+  ['noisy neighbor', 'bulkheads'],
+])('ranks the right lesson first for "%s"', (query, slug) => {
+  expect(findSlugs(query)[0]).toBe(slug);
+});
+
+it('ranks each lesson first for its own term and title', () => {
+  for (const { slug, term, title } of lessons)
+    for (const query of [term, title]) expect.soft(findSlugs(query)[0], query).toBe(slug);
+});
+
+it('finds each lesson by each of its symptoms and glossary terms', () => {
+  for (const { slug, symptoms, terms } of lessons)
+    for (const query of [...symptoms, ...terms.flatMap(({ term, also }) => [term, ...also])])
+      expect.soft(findSlugs(query), query).toContain(slug);
+});
+
+it('agrees with the outage symptoms on the course page', () => {
+  for (const [slug, symptom] of outageSymptoms) expect.soft(findSlugs(symptom)[0], symptom).toBe(slug);
+});
+
+it('lists a lesson once, with the phrase that matched unless that is its term', () => {
+  expect(searchLessons('thundering')).toEqual([{ slug: 'retries', excerpt: 'Thundering herd' }]);
+  expect(searchLessons('paxos')).toEqual([{ slug: 'paxos', excerpt: null }]);
+});
+
+it.each(['', ' ?! ', 'xylophone', 'кворум'])('finds nothing for "%s"', (query) => {
+  expect(searchLessons(query)).toEqual([]);
+});
