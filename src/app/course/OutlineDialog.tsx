@@ -90,7 +90,7 @@ export function OutlineDialog({ initialFocus, onClose }: Props) {
               ref={input}
               type="search"
               aria-label="Search the course"
-              placeholder="Topic or symptom: “quorum”, “paid twice”"
+              placeholder="Try “quorum” or “paid twice”"
               autoComplete="off"
               autoCapitalize="none"
               spellCheck={false}

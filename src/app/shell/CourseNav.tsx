@@ -62,7 +62,9 @@ export function CourseNav() {
         >
           <SearchIcon size={18} />
           <span className={styles.label}>Search</span>
-          <kbd aria-hidden="true">/</kbd>
+          <span className={styles.shortcut} aria-hidden="true">
+            /
+          </span>
         </button>
       </nav>
       {/* The dialog has a header of its own, which may not be inside the page's. */}
