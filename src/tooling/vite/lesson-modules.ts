@@ -25,18 +25,21 @@ export const chunkFileNames = ({ facadeModuleId: id }: { facadeModuleId?: string
 export function lessonModules(): Plugin {
   let root = '.';
   let isBuild = false;
+  let isTest = false;
   return {
     name: 'faultline:lesson-modules',
     configResolved(config) {
       root = config.root;
       isBuild = config.command === 'build';
+      isTest = config.mode === 'test';
     },
     // The filters spare the bundler a call into JavaScript for every other module.
     resolveId: { filter: { id: /^virtual:lesson/ }, handler: (source) => `\0${source}` },
     load: {
       filter: { id: /virtual:lesson/ },
       async handler(id) {
-        if ([indexId, searchId, loadersId, scenariosId].includes(id))
+        // Vitest resolves watched paths as imports, which fails for a folder.
+        if (!isTest && [indexId, searchId, loadersId, scenariosId].includes(id))
           this.addWatchFile(join(root, 'lessons'));
         if (id === indexId || id === searchId) {
           const lessons = readLessons(root);
