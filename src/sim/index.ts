@@ -53,7 +53,6 @@ export {
   type Effect,
   extractHistory,
   type HistoryEvent,
-  type Outage,
   type RequestRecord,
   type RunHistory,
 } from './trace/history';

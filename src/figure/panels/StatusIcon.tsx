@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import type { Status } from '#/scenario/result';
 import styles from './ResultLine.module.css';
 
-export const STATUS_LABELS: Readonly<Record<Status, string>> = {
+const STATUS_LABELS: Readonly<Record<Status, string>> = {
   running: 'Running',
   ok: 'OK',
   degraded: 'Degraded',

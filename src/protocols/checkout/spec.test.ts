@@ -88,7 +88,12 @@ describe('the busy shop', () => {
     ],
     ['a crowd that resumes', calm, fault('train', 'restart'), 'degraded: 2 of 90 customers placed no order.'],
     ['parcels sent before a disk was lost', calm, reboot('warehouse', 15_200, 'lost'), healthy],
-    ['charges made before a disk was lost', calm, reboot('payments', 15_200, 'lost'), healthy],
+    [
+      'charges made before a disk was lost',
+      calm,
+      reboot('payments', 15_200, 'lost'),
+      'violated: Payments lost its record of 38 charges.',
+    ],
   ])('judges %s', (_, knobs, commands, expected) => {
     const { status, text } = simulate(scenario, knobs, commands);
     expect(`${status}: ${text}`).toBe(expected);

@@ -26,7 +26,7 @@ export const isConfirmed = ({ status }: { readonly status: OrderStatus }): boole
 export const findTimeout = ({ changes }: OrderHistory) =>
   changes.find(({ value }) => value.status === 'timed-out');
 
-export const sumAmounts = (items: readonly { readonly amount: number }[]): number =>
+const sumAmounts = (items: readonly { readonly amount: number }[]): number =>
   items.reduce((sum, { amount }) => sum + amount, 0);
 
 /** Returns the orders that the apps placed, oldest first. */

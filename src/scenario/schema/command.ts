@@ -111,7 +111,7 @@ const entryTypes: { readonly [T in EntryType]: T } = {
   note: 'note',
 };
 
-export const verb = z.enum(VERBS);
+const verb = z.enum(VERBS);
 
 /** Matches events of a run. All given fields must match. */
 const patternFields = z.strictObject({

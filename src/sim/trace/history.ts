@@ -66,7 +66,7 @@ export interface Effect<Value = Json> {
 }
 
 /** A period in which a node was down. */
-export interface Outage {
+interface Outage {
   readonly node: NodeId;
   readonly from: Micros;
   /** Null if the node has not restarted. */
