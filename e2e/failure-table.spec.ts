@@ -38,8 +38,8 @@ test('a cell of the failure table plays its run, and the table follows the setti
 
 test('a link can be delayed, and is then drawn differently', async ({ page }) => {
   const figure = await openLesson(page, 'neither');
-  const panel = await openPanel(figure, 'Links');
-  await button(panel, /^Delay by 200/).click();
+  await button(figure, 'Delay').click();
+  await button(figure, /^Delay the link .* by 200/).click();
   await expect(figure.locator('[data-link-fault=delayed]')).toHaveCount(1);
   await timeSlider(figure).press('End');
   await expect(resultLine(figure)).toHaveText(CHARGED_UNKNOWN);

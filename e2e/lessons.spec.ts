@@ -109,7 +109,7 @@ test('findClippedText detects scrolling parts and clipped text', async ({ page }
     Object.assign(style, { height: '20px', minHeight: '0', overflow: 'auto' });
   });
   const problems = await findClippedText(figure);
-  expect(problems).toContainEqual(expect.stringMatching(/^scrolls: Make it fail/));
+  expect(problems).toContainEqual(expect.stringMatching(/^scrolls: /));
   expect(problems).toContain('cut off: Timeout');
 });
 

@@ -33,6 +33,8 @@ interface DiagramsProps {
   overlay?: Overlay | undefined;
   /** True if logical timestamps are shown. Only `EventTimeline` can draw them. */
   hasTimestamps: boolean;
+  /** Shown above the network. */
+  toolbar: ReactNode;
   children: ReactNode;
 }
 
@@ -45,6 +47,7 @@ export function Diagrams({
   markerTimes,
   overlay,
   hasTimestamps,
+  toolbar,
   children,
 }: DiagramsProps) {
   const run = useRun();
@@ -67,6 +70,7 @@ export function Diagrams({
       data-many-lanes={sizes.hasManyLanes || undefined}
       data-spread={sizes.isSpreadOut || undefined}
     >
+      {toolbar}
       {isPartVisible('network') && (
         <div className={styles.networkRow}>
           {/* The network is measured without the rest of its row. On a phone the row stacks vertically, so measuring all of it would make the network grow each time. */}

@@ -2,9 +2,7 @@
 
 import type { Knob } from '#/scenario/schema/scenario';
 import { KnobPanel } from './controls/KnobPanel';
-import { LinkList } from './controls/LinkList';
 import { MessageList } from './controls/MessageList';
-import { PartitionForm } from './controls/PartitionForm';
 import { Branches } from './panels/Branches';
 import { EventTable } from './panels/EventTable';
 import { Inspector } from './panels/inspector/Inspector';
@@ -12,7 +10,7 @@ import { LogPanel } from './panels/LogPanel';
 
 export type DrawerPanelProps =
   | { tab: 'knobs'; knobs: readonly Knob[] }
-  | { tab: 'log' | 'messages' | 'links' | 'inspector' | 'branches' | 'events' };
+  | { tab: 'log' | 'messages' | 'inspector' | 'branches' | 'events' };
 
 export function DrawerPanel(props: DrawerPanelProps) {
   switch (props.tab) {
@@ -22,13 +20,6 @@ export function DrawerPanel(props: DrawerPanelProps) {
       return <LogPanel />;
     case 'messages':
       return <MessageList />;
-    case 'links':
-      return (
-        <>
-          <LinkList />
-          <PartitionForm />
-        </>
-      );
     case 'inspector':
       return <Inspector />;
     case 'branches':

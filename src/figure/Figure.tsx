@@ -1,5 +1,5 @@
 /**
- * An interactive view of one run. From top to bottom: the network, the primary controls, the result text, the
+ * An interactive view of one run. From top to bottom: the fault toolbar, the network, the primary controls, the result text, the
  * timeline, the playback bar and a drawer with further tabs. It is never taller than the window and never
  * scrolls inside.
  */
@@ -20,6 +20,8 @@ import { handleRemoteKey, handleShortcut } from './controls/shortcuts';
 import { Diagrams } from './Diagrams';
 import { type FigurePart, getDrawerTabs } from './drawer-tabs';
 import styles from './Figure.module.css';
+import { FaultToolbar } from './faults/FaultToolbar';
+import { FaultPickerProvider, useFaultPickerState } from './faults/fault-picker';
 import { useReportVisibility } from './network/use-report-visibility';
 import type { ConsistencyStatus } from './panels/consistency/ConsistencyPanel';
 import { Drawer, type DrawerTab } from './panels/Drawer';
@@ -36,7 +38,7 @@ export interface FigureProps {
   size?: 'lesson' | 'lab' | 'small' | undefined;
   /** The ids of the primary knobs. Defaults to the scenario's. */
   primaryKnobs?: readonly string[] | undefined;
-  /** A short hint next to "Make it fail". */
+  /** A short hint in the fault toolbar. */
   hint?: ReactNode;
   /** Replaces the primary controls. */
   controls?: ReactNode;
@@ -134,6 +136,8 @@ function FigureContent({
   const [clock, setClock] = useState<TimestampChoice>(initialClock ?? run.scenario.timestamps ?? 'none');
   const isPartVisible = (part: FigurePart) => !hide.includes(part);
   const isSmall = size === 'small';
+  const picker = useFaultPickerState(run);
+  const hasToolbar = !locked && isPartVisible('faults') && isPartVisible('network');
   const tabs = isSmall
     ? []
     : [
@@ -153,18 +157,21 @@ function FigureContent({
   return (
     <TimestampsProvider value={timestamps}>
       {isPresenting && <PresentationHeader />}
-      <Diagrams
-        {...{ isPartVisible, locked, violationAt, markerTimes, isSmall }}
-        isLab={size === 'lab'}
-        overlay={consistency?.overlay}
-        hasTimestamps={clock !== 'none' && !isSmall}
-      >
-        {controls ??
-          (!locked && isPartVisible('controls') && (
-            <PrimaryControls knobs={primaryKnobs} hint={hint} isLab={size === 'lab'} />
-          ))}
-        <ResultLine />
-      </Diagrams>
+      <FaultPickerProvider value={picker}>
+        <Diagrams
+          toolbar={hasToolbar && <FaultToolbar picker={picker} hint={hint} />}
+          {...{ isPartVisible, locked, violationAt, markerTimes, isSmall }}
+          isLab={size === 'lab'}
+          overlay={consistency?.overlay}
+          hasTimestamps={clock !== 'none' && !isSmall}
+        >
+          {controls ??
+            (!locked && isPartVisible('controls') && (
+              <PrimaryControls knobs={primaryKnobs} isLab={size === 'lab'} />
+            ))}
+          <ResultLine />
+        </Diagrams>
+      </FaultPickerProvider>
       {isPartVisible('playback') && (
         <PlaybackBar isPrimary={!isSecondary} hasStory={hasStory} gate={playGate} isLab={size === 'lab'} />
       )}

@@ -102,7 +102,6 @@ export function getDrawerTabs({
     isPartVisible('log') && { id: 'log', label: 'Log', panel: <LazyPanel tab="log" /> },
     isPartVisible('faults') &&
       !locked && { id: 'messages', label: 'Messages', panel: <LazyPanel tab="messages" /> },
-    isPartVisible('faults') && !locked && { id: 'links', label: 'Links', panel: <LazyPanel tab="links" /> },
     isPartVisible('faults') && !locked && { id: 'failures', label: 'Failures', panel: <LazyFailureTable /> },
     isPartVisible('inspector') && {
       id: 'inspector',

@@ -107,6 +107,8 @@ interface CommandControls {
   /** Applies one of the scenario's actions and starts playback. */
   runAction(action: Action): string | null;
   validateAction(action: Action): string | null;
+  /** The user's commands on the current branch, in order, including those after the cursor. */
+  userCommands(): readonly TimedCommand[];
   /** Plays a run with only these faults. The current run is kept as a branch. */
   playFaults(faults: readonly TimedCommand[]): void;
   /** Reverts the last command or knob change. */

@@ -133,6 +133,7 @@ export class Player {
   validateCommand = (command: Command) => this.editor.validateCommand(command);
   runAction = (action: Action) => this.editor.runAction(action);
   validateAction = (action: Action) => this.editor.validateAction(action);
+  userCommands = (): readonly TimedCommand[] => this.editor.getCommands();
   playFaults = (faults: readonly TimedCommand[]) => this.editor.playFaults(faults);
   getKnob = (id: string) => this.editor.getKnob(id);
   setKnobs = (values: KnobValues, isDragging?: boolean) => this.editor.setKnobs(values, isDragging);

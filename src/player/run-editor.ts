@@ -160,6 +160,11 @@ export class RunEditor {
     });
   }
 
+  /** Returns the user's commands on the current branch, in order. */
+  getCommands() {
+    return this.session.recording.commandSteps(this.store.state.branch);
+  }
+
   isModified(): boolean {
     return Object.keys(this.session.knobs).length > 0 || this.getCommands().length > 0;
   }
@@ -231,10 +236,6 @@ export class RunEditor {
     const { recording } = this.session;
     const { branch } = this.store.state;
     return recording.applyCommand(branch, recording.advance(branch, at), at, command).rejection;
-  }
-
-  private getCommands() {
-    return this.session.recording.commandSteps(this.store.state.branch);
   }
 
   /**

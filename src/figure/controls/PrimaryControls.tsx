@@ -1,9 +1,8 @@
 /**
- * The "Make it fail" panel: a scenario's main knobs and fault buttons. Once playback has started, the result
+ * The panel with a scenario's main knobs and action buttons. Once playback has started, the result
  * updates while a slider is dragged.
  */
 
-import type { ReactNode } from 'react';
 import type { Action, Knob, Scenario } from '#/scenario/schema/scenario';
 import { Button, cx } from '#/ui';
 import { useRun, useRunState } from '../run';
@@ -33,8 +32,6 @@ function ActionButton({ action }: { action: Action }) {
 export interface PrimaryControlsProps {
   /** The ids of the knobs to show. Defaults to the scenario's. */
   knobs?: readonly string[] | undefined;
-  /** Replaces the status hint next to the title. */
-  hint?: ReactNode;
   /** Shows all of the scenario's actions. */
   isLab?: boolean | undefined;
 }
@@ -63,7 +60,7 @@ export function getPrimaryActions({ primaryActions, actions }: Scenario): readon
   return actions.filter((action) => action.primary);
 }
 
-export function PrimaryControls({ knobs, hint, isLab = false }: PrimaryControlsProps) {
+export function PrimaryControls({ knobs, isLab = false }: PrimaryControlsProps) {
   const run = useRun();
   const { scenario } = run;
   const visibleKnobs = getPrimaryKnobs(scenario, knobs).filter(
@@ -77,10 +74,6 @@ export function PrimaryControls({ knobs, hint, isLab = false }: PrimaryControlsP
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset would put its legend on the line above.
     <div role="group" aria-label="Make it fail" className={styles.panel} data-part="primary-controls">
-      <div className={styles.header}>
-        <b aria-hidden="true">Make it fail</b>
-        <span aria-live="polite">{hint ?? <StatusHint hasSlider={visibleKnobs.some(isSlider)} />}</span>
-      </div>
       <div
         className={cx(styles.knobs, needsActionRow && styles.actionsOnOwnRow)}
         data-crowded={needsActionRow ? '' : undefined}
@@ -98,21 +91,4 @@ export function PrimaryControls({ knobs, hint, isLab = false }: PrimaryControlsP
       </div>
     </div>
   );
-}
-
-function StatusHint({ hasSlider }: { hasSlider: boolean }) {
-  const { scenario } = useRun();
-  const hasStarted = useRunState((s) => s.hasStarted);
-  const skippedCommands = useRunState((s) => s.skippedCommands);
-  const noEffect = useRunState((s) => s.noEffect);
-  if (skippedCommands > 0) {
-    return skippedCommands === 1
-      ? 'One thing you did no longer fits'
-      : `${skippedCommands} things you did no longer fit`;
-  }
-  if (hasStarted && noEffect) return noEffect === true ? 'That changed nothing in this run' : noEffect;
-  if (scenario.hint) return scenario.hint;
-  return hasStarted
-    ? `${hasSlider ? 'Drag' : 'Press'} one to change the result`
-    : 'Set these, then press Play';
 }

@@ -6,7 +6,7 @@
 import type { ReactNode } from 'react';
 import { getFaultDefaults } from '#/scenario/faults';
 import type { Scenario } from '#/scenario/schema/scenario';
-import type { Command, MessageRef, MessageView, NodeId, NodeView, View } from '#/sim';
+import type { Command, MessageView, NodeId, NodeView, View } from '#/sim';
 import {
   CrashIcon,
   CutIcon,
@@ -23,6 +23,7 @@ import {
   RestartIcon,
   UndoIcon,
 } from '#/ui';
+import { LINK_LOSS, SLOWDOWN, toMessageRef } from '../faults/tools';
 import { formatNode } from '../format/names';
 import { formatSkew, formatTime } from '../format/time';
 import type { Run } from '../run';
@@ -53,8 +54,6 @@ const getVisibleDurations = (scenario: Scenario): readonly [number, number] => [
   roundDown(scenario.playbackUsPerSecond * 0.65),
   roundDown(scenario.playbackUsPerSecond * 2.6),
 ];
-
-const SLOWDOWN = 4;
 
 export function getNodeInterventions(node: NodeView, scenario: Scenario): readonly Intervention[] {
   const { id, status } = node;
@@ -130,14 +129,6 @@ export function getNodeInterventions(node: NodeView, scenario: Scenario): readon
     },
   ]);
 }
-
-const toMessageRef = ({ from, to, kind, nth, copy }: MessageView): MessageRef => ({
-  from,
-  to,
-  kind,
-  nth,
-  ...(copy > 0 ? { copy } : {}),
-});
 
 export function getMessageInterventions(
   messageView: MessageView,
@@ -257,7 +248,7 @@ export function getLinkInterventions(
       id: 'loss',
       label: isLossy ? 'Stop dropping messages' : 'Drop half of the messages',
       icon: <DropIcon size={ICON_SIZE} />,
-      command: { verb: 'rule', links: directions, rules: { loss: isLossy ? 0 : 0.5 } },
+      command: { verb: 'rule', links: directions, rules: { loss: isLossy ? 0 : LINK_LOSS } },
     },
   ]);
 }

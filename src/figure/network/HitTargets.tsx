@@ -17,7 +17,7 @@ import { formatClock, isClockSkewed } from './clocks';
 import type { CutState } from './cuts';
 import { cutOf } from './cuts';
 import { HitTarget } from './HitTarget';
-import type { HitTargetLayout } from './hit-target-layout';
+import { findMessage, type HitTargetLayout } from './hit-target-layout';
 import { nodeWords } from './labels';
 import type { Layout, LinkPlace } from './layout';
 import type { PinnedSelection } from './use-pinned-selection';
@@ -143,13 +143,7 @@ export function HitTargets({ layout, view, places, pin, openMenu, open, toggleLi
         );
       })}
       {places.messages.map(({ token, x, y, size }) => {
-        const message = view.messages.find(
-          (m) =>
-            m.entry === token.entry &&
-            m.from === token.from &&
-            m.copy === token.copy &&
-            m.kind === token.kind,
-        );
+        const message = findMessage(view, token);
         if (!message) return null;
         return (
           <HitTarget

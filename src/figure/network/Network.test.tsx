@@ -10,7 +10,6 @@ import { loadProtocol } from '#/scenario/protocol';
 import { type Scenario, scenario as scenarioSchema } from '#/scenario/schema/scenario';
 import { KnobPanel } from '../controls/KnobPanel';
 import { MessageList } from '../controls/MessageList';
-import { PartitionForm } from '../controls/PartitionForm';
 import { Inspector } from '../panels/inspector/Inspector';
 import { type Run, RunProvider } from '../run';
 import { sampleScenario } from '../sample-scenario.fixture';
@@ -31,7 +30,6 @@ function page(run: Run, rendered: () => void = () => {}) {
         <Network />
         <Inspector />
         <MessageList />
-        <PartitionForm />
         <KnobPanel knobs={scenario.knobs} />
       </Profiler>
     </RunProvider>

@@ -24,12 +24,15 @@ import {
   toMenuItems,
 } from '../controls/interventions';
 import { RejectionNotice } from '../controls/RejectionNotice';
+import { useFaultPicker } from '../faults/fault-picker';
+import { getToolAction, type Target } from '../faults/tools';
 import { formatNode } from '../format/names';
 import { type Run, useRun, useRunState } from '../run';
 import { useElementSize } from '../use-element-size';
 import { isClockSkewed } from './clocks';
 import { DragHint } from './DragHint';
 import { ElementRegistry } from './element-registry';
+import { FaultTargets } from './FaultTargets';
 import { attachGestures } from './gestures';
 import { getMessageAriaLabel, HitTargets, type MenuTarget } from './HitTargets';
 import { type LinkHitTarget, layoutHitTargets } from './hit-target-layout';
@@ -129,6 +132,7 @@ export function Network({ height, fallbackHeights, readOnly = false, leader, cla
     [scenario, width, height, seen],
   );
   const pin = usePinnedSelection(run);
+  const picker = useFaultPicker();
 
   const rest = useMemo(
     () =>
@@ -192,11 +196,21 @@ export function Network({ height, fallbackHeights, readOnly = false, leader, cla
   const spotOf = (what: MenuTarget['what'], name: string): HTMLElement | null =>
     box.current?.querySelector(`[data-hit-target="${what}"][data-name="${CSS.escape(name)}"]`) ?? null;
 
+  /** Applies the picked fault tool, if the target is valid for it. Returns false if no tool is picked. */
+  function pickTarget(faultTarget: Target): boolean {
+    if (!picker?.tool) return false;
+    const action = getToolAction(picker.tool, faultTarget, run.view(), scenario);
+    if (action) picker.apply(action);
+    return true;
+  }
+
   const pressLink = useEffectEvent((key: string) => {
     const link = layout.links.find((l) => l.key === key);
-    if (link) toggleLink(link);
+    if (link && !pickTarget({ type: 'link', a: link.a, b: link.b })) toggleLink(link);
   });
   const takeToken = useEffectEvent((key: string, entry: number) => {
+    const message = messageOf(run, key);
+    if (message && pickTarget({ type: 'message', message })) return;
     run.pause();
     pin.pin({ on: 'message', entry });
     // Its button comes with the next drawing.
@@ -251,14 +265,18 @@ export function Network({ height, fallbackHeights, readOnly = false, leader, cla
             )}
           </Suspense>
         )}
-        {!readOnly && <DragHint {...{ layout, view }} tokens={rest?.tokens ?? NO_TOKENS} />}
+        {!readOnly && !picker?.tool && <DragHint {...{ layout, view }} tokens={rest?.tokens ?? NO_TOKENS} />}
         {!readOnly && (
           // biome-ignore lint/a11y/useSemanticElements: a page with several figures would have as many landmarks of one name.
           <section role="group" className={css.spots} aria-label="The network">
-            <HitTargets
-              {...{ layout, view, places, pin, openMenu, toggleLink }}
-              open={menuOpen ? target : null}
-            />
+            {picker?.tool ? (
+              <FaultTargets {...{ layout, view, places }} tool={picker.tool} onPick={picker.apply} />
+            ) : (
+              <HitTargets
+                {...{ layout, view, places, pin, openMenu, toggleLink }}
+                open={menuOpen ? target : null}
+              />
+            )}
           </section>
         )}
       </div>

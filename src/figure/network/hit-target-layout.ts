@@ -3,6 +3,7 @@
  * middle; both give way rather than cover each other, and shrink from 44 pixels towards 24 where it is crowded. Pure.
  */
 
+import type { MessageView, View } from '#/sim';
 import type { Layout, LinkPlace } from './layout';
 import type { Token } from './scene';
 import { distance, type Point, standAt } from './track';
@@ -75,6 +76,12 @@ const sized = (p: Point, all: readonly Point[]): number =>
         ),
       ),
     ),
+  );
+
+/** Returns the message that a token stands for, unless it has arrived or was dropped. */
+export const findMessage = ({ messages }: View, token: Token): MessageView | undefined =>
+  messages.find(
+    (m) => m.entry === token.entry && m.from === token.from && m.copy === token.copy && m.kind === token.kind,
   );
 
 export function layoutHitTargets(layout: Layout, tokens: readonly Token[] = []): HitTargetLayout {

@@ -2,6 +2,7 @@
 
 import { Children, isValidElement, type ReactNode, useEffect, useMemo, useState } from 'react';
 import { type Player, toSavedRun } from '#/player';
+import type { Command } from '#/sim';
 import { cx } from '#/ui';
 import { createPlayGate, useActivityState, useLesson } from '../page/LessonContext';
 import { useFigureRun } from '../page/use-figure-run';
@@ -46,13 +47,17 @@ function getBoldText(node: ReactNode): readonly string[] {
   });
 }
 
-/** Returns a command's label in the figure's menu, such as "Crash" or "Restart". */
-const getCommandLabel = ({ verb }: { readonly verb: string }): string =>
-  `${verb.charAt(0).toUpperCase()}${verb.slice(1)}`;
+/** Returns the label of the fault tool or menu item that gives a command, such as "Crash" or "Restart". */
+function getCommandLabel(command: Command): string {
+  if (command.verb === 'cut') return 'Partition';
+  if (command.verb === 'rule' && command.rules.delayUs) return 'Delay';
+  if (command.verb === 'rule' && command.rules.loss) return 'Drop';
+  return `${command.verb.charAt(0).toUpperCase()}${command.verb.slice(1)}`;
+}
 
 /**
- * Returns the labels of the controls used in runs that were played to the end: "Play", knobs, action buttons
- * and menu items.
+ * Returns the labels of the controls used in runs that were played to the end: "Play", knobs, action buttons,
+ * fault tools and menu items.
  */
 function useUsedLabels(player: Player): ReadonlySet<string> {
   const [usedLabels, setUsedLabels] = useState<ReadonlySet<string>>(new Set());

@@ -24,7 +24,7 @@ export function Story() {
       player: storyPlayer,
       label: 'The run, step by step',
       hasStory: true,
-      hint: 'Set by the story. Move one to try your own run.',
+      hint: 'The story has set the controls. Change one to try your own run.',
     }),
     [storyPlayer],
   );

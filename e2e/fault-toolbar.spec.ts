@@ -1,0 +1,74 @@
+// The fault toolbar: picking tools and targets by pointer and keyboard, and the chips of active faults.
+
+import type { Locator } from '@playwright/test';
+import { button, getByPart, openLesson, resultLine, timeSlider } from './support/actions';
+import { expect, test } from './support/fixtures';
+
+const chips = (figure: Locator) => figure.locator('[data-part=fault-chip]');
+
+test('partitions a node after the run, and removes the fault with its chip', { tag: '@smoke' }, async ({
+  page,
+}) => {
+  const figure = await openLesson(page, 'cap');
+  await timeSlider(figure).press('End');
+  const faultFreeResult = await resultLine(figure).innerText();
+  await button(figure, 'Partition').click();
+  await button(figure, 'Cut off B and Bob').click();
+  await expect(button(figure, 'Partition')).toHaveAttribute('aria-pressed', 'false');
+  await timeSlider(figure).press('End');
+  await expect(resultLine(figure)).toContainText('120');
+  await expect(getByPart(page, 'intro').getByRole('listitem').nth(1)).toContainText('Done:');
+
+  await button(figure, 'Remove: B and Bob cut off').click();
+  await timeSlider(figure).press('End');
+  await expect(resultLine(figure)).toHaveText(faultFreeResult);
+  await expect(chips(figure)).toHaveCount(0);
+});
+
+test('picks a target with Tab and Enter, and cancels with Escape', async ({ page, axe }) => {
+  const figure = await openLesson(page, 'neither');
+  const crash = button(figure, 'Crash');
+  await crash.press('Enter');
+  await expect(button(figure, 'Crash browser')).toBeFocused();
+  await expect(figure.locator('[data-hit-target=link]')).toHaveCount(0);
+  await axe('a tool is picked', '[data-lesson-figure]');
+  await page.keyboard.press('Escape');
+  await expect(crash).toBeFocused();
+  await expect(getByPart(page, 'fault-targets')).toHaveCount(0);
+
+  await page.keyboard.press('Enter');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await expect(chips(figure)).toHaveText('payment crashed');
+  await expect(crash).toBeFocused();
+});
+
+test('picking a tool pauses the run, and applying it resumes', async ({ page }) => {
+  const figure = await openLesson(page, 'cascading');
+  await button(figure, 'Skip the question').click();
+  await button(figure, 'Play').click();
+  await button(figure, 'More faults').click();
+  await page.getByRole('menuitem', { name: 'Pause a node' }).click();
+  await expect(button(figure, 'Play')).toBeVisible();
+  await button(figure, 'Pause stock').click();
+  await expect(button(figure, 'Pause')).toBeVisible();
+  await button(figure, 'Resume: stock paused').click();
+  await expect(chips(figure)).toHaveCount(0);
+});
+
+test('collapses chips that don’t fit, without moving the drawing', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const figure = await openLesson(page, 'raft');
+  const toolbar = getByPart(page, 'fault-toolbar');
+  const height = (await toolbar.boundingBox())?.height;
+  for (const server of ['S1', 'S2', 'S3']) {
+    await button(toolbar, 'Crash').click();
+    await button(getByPart(page, 'fault-targets'), `Crash ${server}`).click();
+  }
+  await timeSlider(figure).press('End');
+  await button(toolbar, '3 faults').click();
+  expect((await toolbar.boundingBox())?.height).toBe(height);
+  await page.getByRole('menuitem', { name: 'Remove: S2 crashed' }).click();
+  await timeSlider(figure).press('End');
+  await expect(chips(figure)).toHaveText(['S1 crashed', 'S3 crashed']);
+});

@@ -1,0 +1,21 @@
+import { CrashIcon, DelayIcon, DropIcon, DuplicateIcon, HoldIcon, PartitionIcon, PauseIcon } from '#/ui';
+import type { Tool } from './tools';
+
+const ICONS: Record<Tool, typeof CrashIcon> = {
+  crash: CrashIcon,
+  partition: PartitionIcon,
+  delay: DelayIcon,
+  drop: DropIcon,
+  duplicate: DuplicateIcon,
+  hold: HoldIcon,
+  pause: PauseIcon,
+  slow: DelayIcon,
+  'clock-forward': DelayIcon,
+  'clock-back': DelayIcon,
+  'lose-disk': CrashIcon,
+};
+
+export function ToolIcon({ tool, size = 18 }: { tool: Tool; size?: number }) {
+  const Icon = ICONS[tool];
+  return <Icon size={size} />;
+}
