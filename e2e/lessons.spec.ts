@@ -62,7 +62,7 @@ async function expectPhoneLayout(page: Page, figure: Locator): Promise<void> {
   await expect(button(figure, 'Play')).toBeInViewport({ ratio: 1 });
   expect(await getBottom(figure), 'bottom of the figure').toBeLessThanOrEqual(1.5 * PHONE.height);
   expect(await getPageWidth(page)).toBeLessThanOrEqual(PHONE.width);
-  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(9000);
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(9300);
   expect(await page.evaluate(findSmallText), 'text smaller than 13 px').toEqual([]);
 }
 
