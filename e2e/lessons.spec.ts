@@ -106,7 +106,7 @@ test('findOverlaps detects overlapping text and a line through text', async ({ p
 test('findClippedText detects scrolling parts and clipped text', async ({ page }) => {
   const figure = await openLesson(page, 'neither');
   await figure.locator('[data-part=primary-controls]').evaluate(({ style }) => {
-    Object.assign(style, { height: '20px', minHeight: '0', overflow: 'auto' });
+    Object.assign(style, { height: '10px', minHeight: '0', overflow: 'auto' });
   });
   const problems = await findClippedText(figure);
   expect(problems).toContainEqual(expect.stringMatching(/^scrolls: /));
