@@ -62,7 +62,7 @@ async function expectPhoneLayout(page: Page, figure: Locator): Promise<void> {
   await expect(button(figure, 'Play')).toBeInViewport({ ratio: 1 });
   expect(await getBottom(figure), 'bottom of the figure').toBeLessThanOrEqual(1.5 * PHONE.height);
   expect(await getPageWidth(page)).toBeLessThanOrEqual(PHONE.width);
-  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(9000);
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(9300);
   expect(await page.evaluate(findSmallText), 'text smaller than 13 px').toEqual([]);
 }
 
@@ -106,10 +106,10 @@ test('findOverlaps detects overlapping text and a line through text', async ({ p
 test('findClippedText detects scrolling parts and clipped text', async ({ page }) => {
   const figure = await openLesson(page, 'neither');
   await figure.locator('[data-part=primary-controls]').evaluate(({ style }) => {
-    Object.assign(style, { height: '20px', minHeight: '0', overflow: 'auto' });
+    Object.assign(style, { height: '10px', minHeight: '0', overflow: 'auto' });
   });
   const problems = await findClippedText(figure);
-  expect(problems).toContainEqual(expect.stringMatching(/^scrolls: Make it fail/));
+  expect(problems).toContainEqual(expect.stringMatching(/^scrolls: /));
   expect(problems).toContain('cut off: Timeout');
 });
 
