@@ -24,7 +24,9 @@ import {
   createNotFoundError,
   getProtocol,
   getScenario,
+  LESSON_ARGUMENT_HELP,
   loadValidCatalogue,
+  resolveScenarioName,
 } from '../scenario-options';
 import { formatMetrics, toMetricsJson } from './run-metrics';
 
@@ -40,7 +42,7 @@ interface RunOptions {
 export const configure: ConfigureCommand = async (command, context) => {
   const { catalogue, rawCatalogue } = await loadValidCatalogue(context);
   command
-    .argument('[scenario]', 'see `lab list`; with --variant, a lesson’s slug')
+    .argument('[lesson or scenario]', LESSON_ARGUMENT_HELP)
     .option('--seed <n>', 'the random seed (default: that of the scenario)', parseSeed)
     .option('--variant <name>', 'run a variant that the lesson’s scenario.ts exports')
     .option('--fault <kind:node@ms>', 'inject a fault; may be repeated', collect, [])
@@ -49,13 +51,13 @@ export const configure: ConfigureCommand = async (command, context) => {
   const namedLesson = rawCatalogue.lessons.find(({ slug }) => slug === firstOperand);
   const knobs = addKnobOptions(
     command,
-    findScenario(catalogue, getScenarioName(namedLesson) ?? firstOperand),
+    findScenario(catalogue, getScenarioName(namedLesson) ?? resolveScenarioName(catalogue, firstOperand)),
   );
 
   command.action(async (name: string | undefined, options: RunOptions) => {
     const { scenarioName, variant } =
       options.variant === undefined
-        ? { scenarioName: name, variant: undefined }
+        ? { scenarioName: name && resolveScenarioName(catalogue, name), variant: undefined }
         : getLessonVariant(rawCatalogue, name, options.variant);
     const scenario = getScenario(catalogue, scenarioName);
     const seed = options.seed ?? variant?.seed ?? scenario.seed;
