@@ -34,7 +34,7 @@ function recordFrames(): void {
     if (!document.body || getComputedStyle(document.body).getPropertyValue('--paper') === '') return;
     const findVisible = (selector: string) =>
       [...document.querySelectorAll(`main :is(${selector})`)].filter(isVisible);
-    const results = findVisible('[data-part=result] p').map(({ textContent }) => textContent);
+    const results = findVisible('[data-part=result] [role=status]').map(({ textContent }) => textContent);
     record(frameLog.results, results.join(' | '));
     const controls = findVisible('[data-part=primary-controls] input, select').map(
       (element) => (element as HTMLInputElement).value,
