@@ -59,8 +59,8 @@ const figureImports: Rule = {
   name: 'figure imports values only from ui and sim',
   fix: 'use `import type`, and pass the value in as a prop',
   check: checkImports((path, { specifier, isTypeOnly }) => {
-    // A few command builders that import no code, so they add nothing else to the figure's bundle.
-    if (specifier === '#/scenario/faults') return null;
+    // Pure command builders that import nothing but `sim`, so they add nothing else to the figure's bundle.
+    if (specifier === '#/scenario/faults' || specifier === '#/scenario/knobs') return null;
     const layer = getImportedLayer(specifier);
     if (getLayer(path) !== 'figure' || isTypeOnly || !layer || layer === 'ui' || layer === 'sim') return null;
     return `This imports a value from ${layer}.`;
