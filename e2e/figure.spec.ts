@@ -45,7 +45,7 @@ async function openLesson(page: Page): Promise<Locator> {
   return lessonFigure(page);
 }
 
-/** The lab's figure has controls that lessons omit: Undo, Go to and Run until. */
+/** The lab's figure has controls that lessons omit: Redo, Go to and Run until. */
 const openLab = (page: Page): Promise<Locator> => openLabScenario(page, 'neither');
 
 test('requests no animation frames while paused or off screen', { tag: '@firefox' }, async ({ page }) => {

@@ -404,6 +404,23 @@ describe('timeline', () => {
   });
 });
 
+describe('the Undo button', () => {
+  test('takes back the last fault', () => {
+    const run = createPlayer();
+    const { button, click } = mount(run);
+    expect(button('Undo').getAttribute('aria-disabled')).toBe('true');
+    act(() => void run.dispatch({ verb: 'cut', links: bothDirections }));
+    expect(run.view().links.some(({ cut }) => cut)).toBe(true);
+    click(button('Undo'));
+    expect(run.view().links.some(({ cut }) => cut)).toBe(false);
+  });
+
+  test('is absent from a locked figure', () => {
+    const { button } = mount(createPlayer(), { locked: true });
+    expect(() => button('Undo')).toThrow('No button');
+  });
+});
+
 describe('errors', () => {
   test('shows a simulation error in the playback bar, and clears it on undo', () => {
     const run = createPlayer();

@@ -23,7 +23,7 @@ import {
   Notice,
 } from '#/ui';
 import { clientLazy } from './client-lazy';
-import { PlaybackBar, ResetButton, SpeedMenu } from './controls/PlaybackBar';
+import { PlaybackBar, ResetButton, SpeedMenu, UndoButton } from './controls/PlaybackBar';
 import { PrimaryControls } from './controls/PrimaryControls';
 import { handleRemoteKey, handleShortcut } from './controls/shortcuts';
 import type { DetailsProps } from './details/Details';
@@ -215,6 +215,7 @@ function FigureContent({
                   <Verdicts />
                   <SpeedMenu />
                   <ResetButton />
+                  {!isLab && !locked && <UndoButton />}
                   {shareMenu}
                   <FullScreenButton figureRef={figureRef} />
                 </>
@@ -233,7 +234,7 @@ function FigureContent({
         )}
       </div>
       {isPartVisible('playback') ? (
-        <PlaybackBar hasStory={hasStory} isLab={isLab}>
+        <PlaybackBar hasStory={hasStory} isLab={isLab} hasUndo={!locked}>
           {viewButtons}
         </PlaybackBar>
       ) : (

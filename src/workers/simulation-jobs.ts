@@ -1,22 +1,19 @@
-/** Every job that runs a protocol. They share one worker bundle, because each bundle contains all protocols. */
+/**
+ * Every job that runs a protocol. They share one worker bundle, because each bundle contains all protocols.
+ * Lessons with a load chart start this worker as they open, so the jobs of the labs import their code on demand.
+ */
 
-import { computeFailureTable, type FailureCell } from '#/scenario/failure-table';
+import type { FailureCell } from '#/scenario/failure-table';
 import { type FullRun, IncrementalRun } from '#/scenario/full-run';
-import {
-  type FuzzProgress,
-  type FuzzScenarioOptions,
-  type FuzzScenarioResult,
-  fuzzScenario,
-} from '#/scenario/fuzz';
-import { type KnobAnalysisRequest, KnobAnalyzer } from '#/scenario/knob-analyzer';
-import { openRun } from '#/scenario/link/open';
+import type { FuzzProgress, FuzzScenarioOptions, FuzzScenarioResult } from '#/scenario/fuzz';
+import type { KnobAnalysisRequest } from '#/scenario/knob-analyzer';
 import type { RunPayload } from '#/scenario/link/payload';
 import type { Bucket } from '#/scenario/metrics/buckets';
 import { loadProtocol } from '#/scenario/protocol';
 import type { Scenario, Variant } from '#/scenario/schema/scenario';
 import type { Step } from '#/sim';
 import type { JobContext } from './jobs';
-import { type ModelCheckRequest, runModelCheck } from './model-check';
+import type { ModelCheckRequest } from './model-check';
 
 export interface RunRequest {
   readonly scenario: Scenario;
@@ -60,6 +57,7 @@ export async function computeFailures(
   { scenario, variant }: Pick<RunRequest, 'scenario' | 'variant'>,
   { report, yieldToPage }: JobContext<FailureCell>,
 ): Promise<readonly FailureCell[]> {
+  const { computeFailureTable } = await import('#/scenario/failure-table');
   const cells = [];
   for (const cell of computeFailureTable(scenario, await loadProtocol(scenario.protocol), variant)) {
     cells.push(cell);
@@ -79,6 +77,7 @@ export async function fuzz(
   { scenario, options }: FuzzRequest,
   { report, yieldToPage }: JobContext<FuzzProgress>,
 ): Promise<FuzzScenarioResult> {
+  const { fuzzScenario } = await import('#/scenario/fuzz');
   const search = fuzzScenario(scenario, await loadProtocol(scenario.protocol), options);
   const sliceMs = yieldToPage ? 8 : 80;
   let deadline = 0;
@@ -98,11 +97,12 @@ export async function fuzz(
 }
 
 /** Explores every schedule within the scenario's bounds, reporting the number of states visited. */
-export const modelCheck = (request: ModelCheckRequest, { report }: JobContext<number>) =>
-  runModelCheck(request, report);
+export const modelCheck = async (request: ModelCheckRequest, { report }: JobContext<number>) =>
+  (await import('./model-check')).runModelCheck(request, report);
 
 /** Replays a shared run. The result omits the protocol module, which cannot be cloned. */
 export async function replayLink({ payload, scenario }: { payload: RunPayload; scenario: Scenario }) {
+  const { openRun } = await import('#/scenario/link/open');
   const result = openRun(payload, scenario, await loadProtocol(scenario.protocol));
   if (!result.ok) return result;
   const { module, ...cloneable } = result;
@@ -114,6 +114,7 @@ export async function findIneffectiveKnobs(
   { knobId, ...run }: KnobAnalysisRequest & { readonly knobId: string | undefined },
   { report }: JobContext<{ id: string; isIneffective: boolean; prerequisite?: string | null }>,
 ): Promise<void> {
+  const { KnobAnalyzer } = await import('#/scenario/knob-analyzer');
   const analyzer = new KnobAnalyzer(run, await loadProtocol(run.scenario.protocol));
   const ineffectiveKnobs = [];
   for (const knob of analyzer.knobs.filter(({ id }) => knobId === undefined || id === knobId)) {

@@ -32,6 +32,8 @@ export interface PlaybackBarProps {
   /** True if it controls two runs side by side. */
   isComparison?: boolean | undefined;
   isLab?: boolean | undefined;
+  /** True if the user can change the run, and so may want to take a change back. */
+  hasUndo?: boolean | undefined;
   /** Buttons at the end of the row. */
   children?: ReactNode;
 }
@@ -41,6 +43,7 @@ export function PlaybackBar({
   hasStory = false,
   isComparison = false,
   isLab = false,
+  hasUndo = false,
   children,
 }: PlaybackBarProps) {
   return (
@@ -58,6 +61,11 @@ export function PlaybackBar({
         <TimeReadout />
         <span className={styles.end}>
           {isLab && <LabControls />}
+          {!isLab && hasUndo && (
+            <span className={cx(styles.undo, styles.wideOnly)}>
+              <UndoButton />
+            </span>
+          )}
           {children}
         </span>
       </div>
@@ -156,6 +164,19 @@ export function SpeedMenu() {
           {factor}×
         </Button>
       )}
+    />
+  );
+}
+
+export function UndoButton() {
+  const run = useRun();
+  const canUndo = useRunState((s) => s.canUndo);
+  return (
+    <IconButton
+      label="Undo"
+      icon={<UndoIcon size={18} />}
+      unavailable={!canUndo}
+      onClick={() => run.undo()}
     />
   );
 }
@@ -288,14 +309,18 @@ const STOP_CONDITIONS = [
 /** Extra controls in the labs: undo, redo, "Run until" and "Go to". */
 function LabControls() {
   const run = useRun();
-  const canUndo = useRunState((s) => s.canUndo);
   const canRedo = useRunState((s) => s.canRedo);
   const at = useRunState((s) => s.at);
   const maxMs = Math.floor(run.scenario.stop.atUs / 1000);
   return (
     <>
-      <IconButton label="Undo" icon={<UndoIcon />} unavailable={!canUndo} onClick={() => run.undo()} />
-      <IconButton label="Redo" icon={<RedoIcon />} unavailable={!canRedo} onClick={() => run.redo()} />
+      <UndoButton />
+      <IconButton
+        label="Redo"
+        icon={<RedoIcon size={18} />}
+        unavailable={!canRedo}
+        onClick={() => run.redo()}
+      />
       <Menu
         label="Run until"
         variant="quiet"

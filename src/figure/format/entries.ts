@@ -6,7 +6,7 @@
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Command, Entry, EntryOf, Observation, Outcome } from '#/sim';
 import { formatCommand } from './commands';
-import { formatLinkChange, formatLinks } from './links';
+import { formatLinkChange } from './links';
 import {
   capitalize,
   formatCall,
@@ -18,7 +18,7 @@ import {
   formatValue,
   toPossessive,
 } from './names';
-import { formatOperation, formatWrite, getTimerTerms } from './protocol-terms';
+import { formatWrite, getTimerTerms } from './protocol-terms';
 import { formatSkew, formatTime } from './time';
 
 /** Formats progress along a link, from 0 to 1, such as "halfway" or "close to payment". */
@@ -191,56 +191,6 @@ export function formatTimedEntry(entry: Entry, scenario: Scenario): string {
 /** Adds a full stop, unless the text ends with an ellipsis. */
 function addFullStop(clause: string): string {
   return clause.endsWith('…') ? clause : `${clause}.`;
-}
-
-/** Returns a label of a few words, for use in a diagram. */
-export function formatEntryLabel(entry: Entry, scenario: Scenario): string {
-  switch (entry.type) {
-    case 'sent':
-      return `${formatKind(scenario, entry.kind)} leaves`;
-    case 'delivered':
-      return `${formatKind(scenario, entry.kind)} arrives`;
-    case 'dropped':
-      return `${formatKind(scenario, entry.kind)} lost`;
-    case 'duplicated':
-      return `${formatKind(scenario, entry.kind)} ×${entry.copy + 1}`;
-    case 'held':
-    case 'released':
-      return `${formatKind(scenario, entry.kind)} ${entry.type}`;
-    case 'delayed':
-      return `${formatKind(scenario, entry.kind)} +${formatTime(entry.byUs)}`;
-    case 'timer set':
-      return `${getTimerTerms(entry.name).noun}, ${formatTime(entry.delayUs)}`;
-    case 'timer fired':
-      return `${getTimerTerms(entry.name).noun} ${getTimerTerms(entry.name).firedVerb}`;
-    case 'timer cancelled':
-      return `${getTimerTerms(entry.name).noun} cancelled`;
-    case 'persisted':
-      return `writes ${entry.key}`;
-    case 'slowed':
-      return entry.factor === 1 ? 'full speed' : `${entry.factor} times slower`;
-    case 'clock changed':
-      if (entry.slewUs !== undefined) return `slews ${formatSkew(entry.slewUs)}`;
-      return entry.jumpUs === 0 ? `drift ${entry.driftPpm} ppm` : `clock ${formatSkew(entry.jumpUs)}`;
-    case 'command':
-      return entry.command.verb === 'cut' || entry.command.verb === 'heal'
-        ? `${entry.command.verb === 'cut' ? 'cut' : 'repair'} ${formatLinks(scenario, entry.command.links)}`
-        : entry.command.verb;
-    case 'invoked':
-      return formatOperation(scenario.protocol, entry.f, entry.value);
-    case 'completed':
-      return formatOutcome(entry.outcome);
-    case 'late':
-      return 'late reply';
-    case 'queued':
-      return `${entry.name} waits`;
-    case 'chose':
-      return 'random choice';
-    case 'note':
-      return formatValue(entry.text, 24);
-    default:
-      return entry.type;
-  }
 }
 
 /** Commands whose effect has an entry of its own, which describes it better. */

@@ -7,7 +7,7 @@ import { type Command, Recording } from '#/sim';
 import { sampleScenario } from '../sample-scenario.fixture';
 import { formatBranch, formatCommand } from './commands';
 import { describeState } from './describe-state';
-import { formatEntry, formatEntryLabel, formatOutcome, formatTimedEntry, isNotable } from './entries';
+import { formatEntry, formatOutcome, formatTimedEntry, isNotable } from './entries';
 import { formatLinks } from './links';
 import { formatValue } from './names';
 import { formatCursorTime, formatSkew, formatSpokenTime, formatTime } from './time';
@@ -170,7 +170,6 @@ describe('formatEntry', () => {
       const text = formatEntry(entry, sampleScenario);
       expect(text).toMatch(/^\S.*[^.]\.$/);
       expect(text).not.toMatch(/undefined|\[object|NaN|null/);
-      expect(formatEntryLabel(entry, sampleScenario)).not.toMatch(/undefined|\[object|NaN|^$/);
     }
     expect(trace.some((e) => e.type === 'command' && e.rejection !== null && isNotable(e))).toBe(true);
   });

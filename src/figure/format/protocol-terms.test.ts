@@ -27,6 +27,8 @@ it('describes durable writes without exposing internal fields', () => {
   expect(formatWrite('register', 'register', { cells, served: {}, changes: 1 }, false)).toBe(
     'stores feed “hello”',
   );
+  expect(formatWrite('exercise', '@leases', { token: 1 }, true)).toBe('adds an entry to “leases”');
+  expect(formatWrite('exercise', 'leases', 1, false)).toBe('writes leases to its disk');
   expect(formatWrite('time', 'store', { a: { stamp: 7 } }, false)).toBe('writes store to its disk');
 });
 

@@ -182,6 +182,10 @@ const TERMS_BY_PROTOCOL: Readonly<Record<string, ProtocolTerms>> = {
     formatWrite: (key) => (key === 'ledger' ? 'shows the comment to your friends' : null),
   },
   'dinner-plan': { formatCall: formatEditCall, formatWrite: formatCellsWrite },
+  exercise: {
+    // The records that the lab owns are stored under `@<name>`, apart from the learner's keys.
+    formatWrite: (key) => (key.startsWith('@') ? `adds an entry to “${key.slice(1)}”` : null),
+  },
   generals: {
     formatCall: (_f, value) => `order to ${String(value)}`,
     formatWrite: (_key, value) => (value === true ? 'decides to pay' : 'decides not to pay'),

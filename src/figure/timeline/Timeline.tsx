@@ -103,6 +103,7 @@ export function Timeline({
       ref={boxRef}
       className={cx(styles.timeline, !boxWidth && styles.unmeasured, isScrubberOnly && styles.scrubberOnly)}
       data-part="timeline"
+      data-partial={first?.chart?.isPartial || undefined}
     >
       <TimeSlider ref={sliderRef} zoom={zoom} />
       <svg

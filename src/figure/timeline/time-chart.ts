@@ -20,6 +20,8 @@ export interface TimeSeries {
 }
 
 export interface TimeChart {
+  /** True while a worker is still simulating the rest of the run. */
+  readonly isPartial?: boolean;
   readonly title: string;
   /** Bars are stacked, and each covers the interval that ends at its time. */
   readonly mark: 'line' | 'bar';

@@ -27,7 +27,15 @@ const REDRAW_COUNT = 120;
 /** Waits for a pause in a slider's movement, because cancelling a job restarts the worker. */
 const WORKER_DELAY_MS = 120;
 
-const EMPTY_CHART: TimeChart = { title: '', mark: 'line', times: [], series: [], format: String, faults: [] };
+const EMPTY_CHART: TimeChart = {
+  isPartial: true,
+  title: '',
+  mark: 'line',
+  times: [],
+  series: [],
+  format: String,
+  faults: [],
+};
 
 /** @param loadChart The chart of a metered run, or null while it is loading. */
 export function getRunContent(run: Run, loadChart: TimeChart | null): RunContent {
@@ -97,7 +105,9 @@ function useLoadChart(run: Run, isEnabled: boolean): TimeChart | null {
     const metrics = isComplete ? full.metrics : run.metrics();
     const commands = isComplete ? full.commands : run.pinnedEntries();
     const previous = isComplete ? full.previous : full?.metrics;
-    return metrics && create(run.scenario, metrics, commands, hasKnobChanged ? previous : undefined);
+    if (!metrics) return null;
+    const chart = create(run.scenario, metrics, commands, hasKnobChanged ? previous : undefined);
+    return { ...chart, isPartial: !isComplete };
   }, [run, key, create, isEnabled, full, isComplete, bucketCount, hasKnobChanged]);
 }
 
