@@ -223,7 +223,7 @@ export const challenge = ask.challenge('hotel-only', 'Leave Nora with a hotel an
     'After the restart, the site found the trip in its log and cancelled both steps. The cancellation overtook the delayed request, so the hotel booked a room afterwards. A log and a long timeout don’t replace remembering cancelled trips.',
   allowed: { actions: ['crash'], faults: ['delay'], maxFaults: 1 },
   hints: [
-    'One delay is too short for a timeout. What else makes the site cancel a trip?',
+    'The site must not time out. What else makes the site cancel a trip?',
     'After a restart, the site cancels both steps. Which request must still be on its way then?',
     'At 135 ms, delay the request to the hotel. Then set Act at to 200 ms, and press Crash site.',
   ],
@@ -232,6 +232,7 @@ export const challenge = ask.challenge('hotel-only', 'Leave Nora with a hotel an
     'the site cancels the trip, and only the hotel stays booked': {
       observed: 'told cancelled, hotel booked',
     },
+    'the site never times out': run.has({ type: 'timer fired', name: 'wait for site/1' }, 0),
     'the site has nothing left to undo': run.hasStatus('violated'),
   },
   solution: [variants.withDelayAndCrash('hotel', 200 * ms)],
@@ -243,6 +244,9 @@ export const challenge = ask.challenge('hotel-only', 'Leave Nora with a hotel an
     nearMiss(variants.withDelayAndCrash('flight', 200 * ms)).because('Nora keeps the flight, not the hotel.'),
     nearMiss(variants.withDelayAndCrash('hotel', 900 * ms)).because(
       'The request reaches the hotel before the cancellation does.',
+    ),
+    nearMiss(variants.hotelRequestTimesOut).because(
+      'Nora keeps only the hotel, but the site cancels the trip because of a timeout.',
     ),
   ],
 });

@@ -55,6 +55,12 @@ export const hotelFull: Variant = { knobs: compensationWithMemory };
 /** The site has a log and never times out, and the hotel has a room. The services forget cancellations. */
 export const patientSite: Variant = { knobs: { ...compensation, timeout: 3, 'hotel-full': false } };
 
+/** The request to the hotel is delayed for longer than the site waits. */
+export const hotelRequestTimesOut: Variant = {
+  ...patientSite,
+  script: [inFlight(delay(message('site', 'hotel', 'transaction'), 4 * second), 25 * ms)],
+};
+
 /** Delays the request to a service by 1 s, and crashes the site for 0.5 s. Null leaves either fault out. */
 export const withDelayAndCrash = (service: string | null, crashAt: number | null): Variant => ({
   ...patientSite,
