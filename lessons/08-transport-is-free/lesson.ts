@@ -218,7 +218,10 @@ export const challenge = ask.challenge('live-map', 'Pay less for a live map', {
   ],
   start: variants.withLiveMap('push'),
   must: {
-    'Nora’s map is never more than 5 s late': run.hasStatus('ok'),
+    'Nora’s map is never more than 5 s late': [
+      run.counts('late', { atMost: 5 }),
+      'Her map was up to {n} s late.',
+    ],
     'the bill is at most $60 per million customers': [
       run.counts('dollars', { atMost: 60 }),
       'The bill was {n} dollars.',
