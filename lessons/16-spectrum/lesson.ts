@@ -197,7 +197,7 @@ export const quiz = [
 export const challenge = ask.challenge('held-back', 'Delivered, and still not shown', {
   goal: 'Every message now takes 30 ms, and a delay adds 100 ms. Choose a promise, and delay one message. Ann’s “OK.” must reach Cem’s server in time, and Cem must still see an old chat.',
   explanation:
-    'With “One order”, Cem’s server shows messages only in the order of their numbers. “Pizza?” was late, so “OK.” had to wait for it. The promise prevents the two worse surprises by showing an older chat.',
+    'With “One order”, Cem’s server shows messages only in the order of their numbers. An earlier message was late, so “OK.” had to wait for it. The promise prevents the two worse surprises by showing an older chat.',
   allowed: { knobs: ['consistency'], faults: ['delay'], maxFaults: 1 },
   hints: [
     'Which promise allows an old chat, but not two orders?',

@@ -257,7 +257,7 @@ export const quiz = [
 export const challenge = ask.challenge('second-fault', 'Lose orders despite waiting', {
   goal: 'The primary waits for one replica, and the shop promotes the most up-to-date replica that answers. A crashes at 2.5 s. Add one fault, so that at least three confirmed orders are lost.',
   explanation:
-    'Only A and B had the latest confirmed orders. B didn’t answer, so the shop promoted C. To be safe, a failover must hear from both replicas, and writes must stop until it does. You can switch that on under More settings.',
+    'Only A and B had the latest confirmed orders. The shop lost contact with B, so it promoted C. To be safe, a failover must hear from both replicas, and writes must stop until it does. You can switch that on under More settings.',
   allowed: { faults: ['crash', 'partition'], maxFaults: 1 },
   hints: [
     'Which databases have the latest confirmed order when A crashes?',
