@@ -1,7 +1,7 @@
 /** Attempts that learners have made, with the verdict that the challenge's wording demands. */
 
 import { describe, expect, it } from 'vitest';
-import { bothWays, crash, cut, drop, heal, message, ms, restart } from '#/course/author';
+import { bothWays, crash, cut, delay, drop, heal, message, ms, restart, rule } from '#/course/author';
 import { findBrokenRules, gradeConditions, toAttempt } from '#/course/grading/challenge';
 import { parseCatalogue } from '#/course/parse-catalogue';
 import { verifyChallenge } from '#/course/verify/challenge';
@@ -80,6 +80,43 @@ describe('conditions', () => {
   it('rejects a partition that is partial or repaired too early', async () => {
     expect((await grade('cap', {}, [74, cut(toA)])).areMet[0]).toBe(false);
     expect((await grade('cap', {}, [74, cut([...toA, ...toC])], [75, heal(toA)])).areMet[0]).toBe(false);
+  });
+
+  it('rejects a saga that times out before the site crashes', async () => {
+    const longDelay = [135, delay(message('site', 'hotel', 'transaction'), 4000 * ms)] as const;
+    const crashAt = (atMs: number) =>
+      grade('sagas', {}, longDelay, [atMs, crash('site')], [atMs + 500, restart('site')]);
+    expect(await crashAt(3000)).toMatchObject({ brokenRules: [], areMet: [true, true, true] });
+    expect(await crashAt(3150)).toMatchObject({ brokenRules: [], areMet: [true, false, true] });
+  });
+
+  it.each([
+    ['failover', 'B crashes after it has sent its status', {}, 2900, crash('B')],
+    ['failover', 'only the shop can’t reach B', {}, 1600, cut(bothWays('shop', 'B'))],
+    [
+      'two-phase-commit',
+      'the hotel’s link loses everything',
+      {},
+      150,
+      rule(bothWays('site', 'hotel'), { loss: 1 }),
+    ],
+    [
+      'spectrum',
+      '“Sushi?” gets a longer delay',
+      { consistency: 'first is sequencer' },
+      25,
+      delay(message('Bob', 'Cem', 'post'), 200 * ms),
+    ],
+  ])('accepts a run of %s in which %s', async (slug, _, knobs, atMs, command) => {
+    const { brokenRules, areMet } = await grade(slug, knobs, [atMs, command]);
+    expect(brokenRules).toEqual([]);
+    expect(areMet).not.toContain(false);
+  });
+
+  it('reports how late the live map was, not how many positions it skipped', async () => {
+    const { areMet, details } = await grade('transport-is-free', { delivery: 'poll', 'poll-interval': 3 });
+    expect(areMet).toEqual([false, true]);
+    expect(details[0]).toBe('Her map was up to 5.6 s late.');
   });
 
   it('reports measured values with their units', async () => {
