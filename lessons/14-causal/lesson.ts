@@ -229,9 +229,9 @@ export const quiz = [
 
 /** The question is delayed by only 2 s, so Bob has to reply quickly. */
 export const challenge = ask.challenge('quick-bob', 'A quick answer does harm', {
-  goal: 'Now every message takes only 0.1 s, and the table is safe. Make Cem delete it anyway. You can delay one message or link by 3 s, and choose how quickly Bob answers.',
+  goal: 'Now every message takes only 0.1 s, and the table is safe. Make Cem delete it anyway. You can delay one message or link, and choose how quickly Bob answers.',
   explanation:
-    'Bob’s answer reached Cem more than 1 s before Ann’s question. One slow message and one quick reply are enough, so a fast network doesn’t replace causal delivery.',
+    'Cem saw Bob’s answer, and 1 s later Ann’s question still hadn’t arrived. One slow message is enough: the quicker the reply, the shorter the delay can be. So a fast network doesn’t replace causal delivery.',
   allowed: { knobs: ['reply'], faults: ['delay'], maxFaults: 1 },
   hints: [
     'Cem deletes the table 1 s after he has seen “Yes.”, unless the question is there by then.',
