@@ -1,6 +1,7 @@
 import {
   answer,
   ask,
+  bothWays,
   candidate,
   claim,
   compare,
@@ -12,6 +13,7 @@ import {
   ms,
   nearMiss,
   option,
+  rule,
   run,
   step,
   tuneNearMiss,
@@ -213,6 +215,10 @@ export const challenge = ask.challenge('no-ham', 'Lose the ham instead', {
   must: {
     'Sam’s phone saves the ham': run.endsWith('sam-adds', 'ok'),
     'both lists say flour and cheese, and nothing else': { observed: 'K flour, cheese, S flour, cheese' },
+    'the phones stay online: at most one message is lost': [
+      run.has({ type: 'dropped' }, { atMost: 1 }),
+      'The network lost {n} message{s}.',
+    ],
   },
   solution: [
     {
@@ -224,5 +230,12 @@ export const challenge = ask.challenge('no-ham', 'Lose the ham instead', {
     nearMiss({ knobs: { offline: 0, sam: 0.5 } }).because(
       'Kim has seen the ham before she adds cheese, so nothing is lost.',
     ),
+    nearMiss({
+      knobs: { offline: 0, sam: 0.5 },
+      script: [
+        { at: 0, command: rule(bothWays('K', 'S'), { loss: 1 }) },
+        { at: 4000 * ms, command: rule(bothWays('K', 'S'), { loss: 0 }) },
+      ],
+    }).because('The ham disappears, but a link that loses every message is the same as being offline.'),
   ],
 });
