@@ -90,6 +90,12 @@ describe('conditions', () => {
     expect(await crashAt(3150)).toMatchObject({ brokenRules: [], areMet: [true, false, true] });
   });
 
+  it('rejects losing the ham on a link that loses every message', async () => {
+    const setLoss = (loss: number) => rule(bothWays('K', 'S'), { loss });
+    const result = await grade('eventual', { sam: 0.5 }, [0, setLoss(1)], [4000, setLoss(0)]);
+    expect(result).toMatchObject({ brokenRules: [], areMet: [true, true, false] });
+  });
+
   it.each([
     ['failover', 'B crashes after it has sent its status', {}, 2900, crash('B')],
     ['failover', 'only the shop can’t reach B', {}, 1600, cut(bothWays('shop', 'B'))],
@@ -107,6 +113,14 @@ describe('conditions', () => {
       25,
       delay(message('Bob', 'Cem', 'post'), 200 * ms),
     ],
+    [
+      'causal',
+      'the question gets a longer delay, and Bob is no quicker',
+      {},
+      1005,
+      delay(message('Ann', 'Cem', 'post'), 5000 * ms),
+    ],
+    ['eventual', 'Sam’s update is lost once', { sam: 0.5 }, 525, drop(message('S', 'K', 'replicate'))],
   ])('accepts a run of %s in which %s', async (slug, _, knobs, atMs, command) => {
     const { brokenRules, areMet } = await grade(slug, knobs, [atMs, command]);
     expect(brokenRules).toEqual([]);
