@@ -47,7 +47,11 @@ test('a learner watches the starter fail, fixes it, and sees it solved', { tag: 
     'The shop said “failed”, but the pizza was charged.',
     TEST_TIMEOUT,
   );
-  await expectEnding(page, 'The shop said “failed”');
+  await expect(report(page)).toContainText('Call pay(pizza, 12) on Shop');
+  await button(page, 'Run without faults').click();
+  await expectEnding(page, 'Every property holds');
+  await button(page, 'Skip to the end').click();
+  await expect(resultLine(figure(page))).toContainText('The shop said “failed”', TEST_TIMEOUT);
   await testCode(page, solution, 'not a proof');
   await page.getByRole('main').getByRole('link', { name: 'Exercises' }).click();
   await expect(page.getByRole('link', { name: /^Paid, failed or unknown/ })).toContainText('Solved');

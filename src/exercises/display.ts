@@ -47,7 +47,10 @@ function getCallsView(
       const text = truncate(formatCall(f, value));
       if (outcome === 'open') return { text, status: 'waiting' };
       if (observation?.as !== 'value') return { text, note: 'crashed', status: 'gone' };
-      return { text, note: `→ ${truncate(formatBriefly(observation.value), 10) || 'done'}` };
+      const note = `→ ${truncate(formatBriefly(observation.value), 10) || 'done'}`;
+      // A narrow card omits a note that doesn't fit, and the answer matters more than the call's name.
+      const isCrowded = text.length + note.length > MAX_TEXT_LENGTH && observation.value !== null;
+      return { text: (isCrowded && truncate(formatBriefly(value))) || text, note };
     });
   return list({ label: 'Calls', rows, items, emptyText: 'no calls', isOptional });
 }
@@ -80,7 +83,8 @@ export function createDisplay(exercise: Exercise): Display {
     formatMessage({ kind, body: envelope }) {
       const { body, error } = envelope as Envelope;
       if (!kind.endsWith(REPLY_SUFFIX)) return fitMessage(formatCall(kind, body ?? null), truncate(kind));
-      return error === undefined ? fitMessage(formatBriefly(body) || 'ok', 'reply') : 'error';
+      if (error !== undefined) return 'error';
+      return fitMessage(formatBriefly(body) || (body === undefined ? 'ok' : JSON.stringify(body)), 'reply');
     },
     isRefusal: ({ body }) => (body as Envelope).error !== undefined,
   };

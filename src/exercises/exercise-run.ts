@@ -7,7 +7,7 @@ import { LEARNER_ROLE } from './roles';
 
 export interface ExerciseRun {
   readonly seed: number;
-  /** Indexes into the calls of the exercise and then of its schedules. Shrinking may have moved them. */
+  /** Indexes into the calls of the exercise, its extra calls and its schedules. Shrinking may have moved them. */
   readonly calls: readonly { readonly index: number; readonly at: Micros }[];
   /** Each fault is applied after `index` events. */
   readonly steps: readonly { readonly index: number; readonly at: Micros; readonly command: Command }[];
@@ -53,8 +53,9 @@ const HUB_POSITIONS: (typeof POSITIONS)[number] = [
   [100, 50, 50, 100],
 ];
 
-const listAllCalls = ({ calls, schedules }: Exercise): readonly PlannedCall[] => [
+const listAllCalls = ({ calls, extraCalls, schedules }: Exercise): readonly PlannedCall[] => [
   ...calls,
+  ...extraCalls.map((call): PlannedCall => [0, ...call]),
   ...schedules.flatMap((schedule) => schedule.calls ?? []),
 ];
 
@@ -74,6 +75,13 @@ export const getWorkload = (exercise: Exercise, calls: ExerciseRun['calls']): In
       ? { id: String(index), at, node: call[1] as NodeId, op: { f: call[2], value: call[3] ?? null } }
       : [];
   });
+
+/** Returns the calls that random schedules pick from, all at time 0. */
+export const getCallPool = (exercise: Exercise): Invocation[] =>
+  getWorkload(
+    exercise,
+    [...exercise.calls, ...exercise.extraCalls].map((_, index) => ({ index, at: 0 })),
+  );
 
 /** @param kinds How to display the message kinds that the code uses. */
 export function createScenario(

@@ -129,6 +129,11 @@ export interface Exercise {
    * removes calls, so the properties must be satisfiable for every subset.
    */
   readonly calls: readonly PlannedCall[];
+  /**
+   * Further calls. Random schedules pick from these and from `calls`, and start them in any order and at any
+   * time.
+   */
+  readonly extraCalls: readonly (readonly [node: string, name: string, body?: Json])[];
   /** Documents the handlers for those calls. */
   readonly handlers: readonly ApiEntry[];
   /** Keyed by the name of the global through which code uses it. */
@@ -142,7 +147,7 @@ export interface Exercise {
   readonly faults: readonly Verb[];
   /** Faults that random schedules rarely produce. They must not depend on a solution's message kinds. */
   readonly schedules: readonly FaultSchedule[];
-  /** Once violated, a safety property must stay violated. */
+  /** A safety property reads only calls and outputs. Once violated, it must stay violated. */
   readonly safety: Readonly<Record<string, ExerciseProperty>>;
   /** That every call returns once the faults have ended is required without being listed. */
   readonly liveness: Readonly<Record<string, LivenessProperty>>;

@@ -5,7 +5,7 @@ import { defineSpec, formatCount } from '#/protocols/spec';
 import type { Role } from '#/sim';
 import { createDisplay, createLaneLabels } from './display';
 import type { EffectLog } from './effect-log';
-import type { Exercise, ExerciseProperty } from './exercise';
+import type { Exercise, ExerciseProperty, LivenessProperty } from './exercise';
 import { getProperties, getRunFacts, type JudgedRun } from './properties';
 import { createLearnerRole, createServiceRole, LEARNER_ROLE } from './roles';
 import { RESERVED_PREFIX } from './sandbox/effects';
@@ -15,11 +15,26 @@ const PLAYBACK_TAIL_US = 600_000;
 
 type Facts = { readonly run: JudgedRun; readonly outages: RunSnapshot['outages'] };
 
-const toSpecProperties = (properties: readonly [string, ExerciseProperty][]) =>
+const toSafetyProperties = (properties: readonly [string, ExerciseProperty][]) =>
   Object.fromEntries(
     properties.map(([name, property]): [string, SpecProperty<Facts>] => [
       name,
       { findViolation: ({ run }) => property.findViolation(run) },
+    ]),
+  );
+
+/** Says when a liveness property isn't required, so that a lasting fault doesn't make correct code look wrong. */
+const toLivenessProperties = (properties: readonly [string, LivenessProperty][]) =>
+  Object.fromEntries(
+    properties.map(([name, property]): [string, SpecProperty<Facts>] => [
+      name,
+      {
+        findViolation({ run }) {
+          const sentence = property.findViolation(run);
+          const isExcused = (property.requiredIn ?? 'healed') === 'healed' && !run.isHealed();
+          return sentence && isExcused ? `${sentence} That’s allowed while a fault lasts.` : sentence;
+        },
+      },
     ]),
   );
 
@@ -31,8 +46,8 @@ function createSpec(exercise: Exercise) {
       run: getRunFacts(exercise, snapshot, snapshot.view),
       outages: snapshot.outages,
     }),
-    safety: toSpecProperties(safety),
-    liveness: toSpecProperties(liveness),
+    safety: toSafetyProperties(safety),
+    liveness: toLivenessProperties(liveness),
     describeProgress: ({ run }) =>
       `${formatCount(run.getCalls().filter(({ answer }) => answer).length, 'call has', 'calls have')} returned so far.`,
     describeSuccess: () => 'Every property holds in this run.',

@@ -161,6 +161,9 @@ export function createDeclarations(exercise: Exercise): string {
   return `${declare(getApiMembers(exercise), 0).join('\n')}\n${STANDARD_GLOBALS}`;
 }
 
+export const TIMING_RULES =
+  'Users’ calls come at any time, but on one node they run one after another. Normally a message takes 20 to 40 ms. After the last fault, your code gets 30 s to finish, and more after a long fault, so backoff needs no cap.';
+
 /** Lists an exercise's faults in a sentence. */
 export function describeFaults({ faults }: Exercise): string {
   const sentences = [

@@ -1,11 +1,13 @@
-/** Tests a learner's program under authored, single and random faults, and shrinks the first failure. */
+/** Tests a learner's program under single, authored and random faults, and shrinks the first failure. */
 
 import { buildConfig } from '#/scenario/build-config';
 import { generateSchedule } from '#/search/fuzz/fault-schedule';
 import { createNemesisConfig } from '#/search/fuzz/nemesis';
+import { createRng } from '#/search/fuzz/rng';
 import { shrink } from '#/search/shrink/shrink';
 import { type FaultEvent, runTrial, type Trial } from '#/search/trial';
 import {
+  type Entry,
   extractHistory,
   type HistoryEvent,
   type Micros,
@@ -13,11 +15,25 @@ import {
   type SimulationConfig,
   type View,
 } from '#/sim';
-import { createScenario, DEFAULT_SEED, type ExerciseRun, getFaultFreeRun, getWorkload } from './exercise-run';
+import {
+  createScenario,
+  DEFAULT_SEED,
+  type ExerciseRun,
+  getCallPool,
+  getFaultFreeRun,
+  getWorkload,
+} from './exercise-run';
 import type { Program } from './program';
 import { getProperties, getRunFacts, NO_ERRORS } from './properties';
 import { LEARNER_ROLE } from './roles';
-import { getSingleFaults } from './single-faults';
+import {
+  getInterruptedRecoveries,
+  getLateCopies,
+  getRaces,
+  getSingleFaults,
+  type NamedFaults,
+} from './systematic-faults';
+import { generateTargetedTrials, generateWorkload } from './targeted-faults';
 
 export interface TestProgress {
   readonly phase: 'testing' | 'shrinking';
@@ -62,12 +78,18 @@ export type TestResult =
 export interface TestOptions {
   /** Selects the random schedules. */
   readonly seed?: number;
+  /** Two thirds of them are aimed at the code's own messages and handlers. */
   readonly randomSchedules?: number;
 }
 
-const RANDOM_SCHEDULES = 300;
+const RANDOM_SCHEDULES = 600;
 /** The least time that a solution gets after the last fault. */
 const RECOVERY_US = 30_000_000;
+
+/** How late the latest copies of messages are. Periodic traffic makes the longer time too slow to simulate. */
+const LATE_COPY_US = { quiet: 600_000_000, periodic: 90_000_000 };
+/** A longer authored schedule is too slow to be the start of many targeted ones. */
+const MAX_START_US = 11_000_000;
 
 const MAX_FAULTS = 6;
 /** Random faults end at 70 % of the time of the last call plus this. */
@@ -91,6 +113,8 @@ interface Outcome {
   readonly stoppedAt: Micros;
 }
 
+const NO_VIOLATION = { violation: null, isSafetyViolation: false };
+
 function createConfig(
   { exercise, module }: Program,
   { seed, calls }: Trial,
@@ -101,20 +125,34 @@ function createConfig(
 }
 
 /** A delay lasts until the delayed messages have arrived. */
-const getFaultEnd = (fault: FaultEvent): Micros =>
-  fault.at + ('command' in fault && fault.command.verb === 'rule' ? (fault.command.rules.delayUs ?? 0) : 0);
+function getFaultEnd(fault: FaultEvent): Micros {
+  if (!('command' in fault)) return fault.at + ('afterUs' in fault ? fault.afterUs : fault.byUs);
+  const { at, command } = fault;
+  if (command.verb === 'delay') return at + command.byUs;
+  return at + (command.verb === 'rule' ? (command.rules.delayUs ?? 0) : 0);
+}
+
+const getLastFaultEnd = ({ faults }: Trial): Micros => Math.max(0, ...faults.map(getFaultEnd));
 
 /** Leaves time for backoff that doubles without a limit: it waits at most as long as the outage lasted. */
-const getTimeLimit = ({ faults }: Trial): Micros => RECOVERY_US + 2 * Math.max(0, ...faults.map(getFaultEnd));
+const getTimeLimit = (trial: Trial): Micros => RECOVERY_US + 2 * getLastFaultEnd(trial);
 
-/** Runs one trial until it violates a safety property, settles, or reaches `endUs`. */
-export function judgeTrial(program: Program, trial: Trial, endUs = getTimeLimit(trial)): Outcome {
+/**
+ * Runs one trial until it violates a safety property, settles, or reaches its time limit.
+ * @param trace Receives the run's trace.
+ */
+export function judgeTrial(program: Program, trial: Trial, trace?: Entry[]): Outcome {
   const { exercise, log, module } = program;
   if (log.size > MAX_LOG_SIZE) log.clear();
   const { safety, liveness } = getProperties(exercise);
   const history: HistoryEvent[] = [];
 
+  /** Safety depends only on the history, and held when the history had this length. */
+  let safeLength = -1;
+
   function findViolation(view: View, includesLiveness: boolean) {
+    const isKnownSafe = history.length === safeLength;
+    if (isKnownSafe && !includesLiveness) return NO_VIOLATION;
     const run = getRunFacts(exercise, extractHistory(history), view);
     const isRequired = {
       'every-run': true,
@@ -125,12 +163,14 @@ export function judgeTrial(program: Program, trial: Trial, endUs = getTimeLimit(
       ([, { requiredIn = 'healed' }]) => includesLiveness && isRequired[requiredIn],
     );
     for (const [index, [property, rule]] of [...safety, ...required].entries()) {
-      const sentence = rule.findViolation(run);
+      if (index === safety.length) safeLength = history.length;
+      const sentence = isKnownSafe && index < safety.length ? null : rule.findViolation(run);
       if (sentence === null) continue;
       const violation = { property, description: rule.description, sentence, line: run.error?.line ?? null };
       return { violation, isSafetyViolation: index < safety.length };
     }
-    return { violation: null, isSafetyViolation: false };
+    safeLength = history.length;
+    return NO_VIOLATION;
   }
 
   const lastCallAt = trial.calls.at(-1)?.at ?? 0;
@@ -145,7 +185,7 @@ export function judgeTrial(program: Program, trial: Trial, endUs = getTimeLimit(
   }
 
   const { steps, events, view } = runTrial(
-    createConfig(program, trial, endUs),
+    createConfig(program, trial, getTimeLimit(trial)),
     module.protocol,
     trial.faults,
     {
@@ -153,32 +193,57 @@ export function judgeTrial(program: Program, trial: Trial, endUs = getTimeLimit(
       interval: EVENTS_BETWEEN_CHECKS,
       maxEvents: MAX_EVENTS_PER_RUN,
       history,
+      trace,
       shouldStop,
     },
   );
   return { ...findViolation(view, events < MAX_EVENTS_PER_RUN), steps, events, stoppedAt: view.at };
 }
 
-function listSchedules(
+function planSchedules(
   program: Program,
   baseline: Trial,
   { seed = 1, randomSchedules = RANDOM_SCHEDULES }: TestOptions,
 ) {
   const { exercise, module } = program;
+  const { faults: verbs } = exercise;
   const config = createConfig(program, baseline, (baseline.calls.at(-1)?.at ?? 0) + FAULT_WINDOW_US);
   const mayCrash = config.nodes.filter(({ role }) => role === LEARNER_ROLE).map(({ id }) => id);
-  const { trace } = new Simulation(config, module.protocol).run();
+  const simulation = new Simulation(config, module.protocol).run();
+  const { trace } = simulation;
   const { nemesis } = createNemesisConfig(config, module.protocol, { mayCrash, maxFaults: MAX_FAULTS });
+  const callPool = getCallPool(exercise);
+
+  const authored = exercise.schedules.map((schedule) => ({
+    ...baseline,
+    ...schedule,
+    calls: getWorkload(exercise, getFaultFreeRun(exercise, schedule.calls).calls),
+  }));
+  const isQuiet = simulation.core.state.queue.length === 0;
+  const lateCopies = getLateCopies(trace, isQuiet ? LATE_COPY_US.quiet : LATE_COPY_US.periodic);
+  const starts = [baseline, ...authored].filter(
+    (trial) => getLastFaultEnd(trial) <= MAX_START_US && trial.calls.length <= baseline.calls.length,
+  );
+  const links = config.links.flatMap(({ between: [a, b] }) => [
+    { from: a, to: b },
+    { from: b, to: a },
+  ]);
+  const untargeted = Array.from({ length: Math.ceil(randomSchedules / 3) }, (_, i) => ({
+    name: 'random faults',
+    calls: i % 2 === 0 ? baseline.calls : generateWorkload(createRng(~seed, i), callPool, 8),
+    ...generateSchedule(nemesis, seed, i + 1),
+  }));
   return {
-    authored: exercise.schedules.map((schedule) => ({
-      ...schedule,
-      calls: getWorkload(exercise, getFaultFreeRun(exercise, schedule.calls).calls),
-    })),
-    singleFault: getSingleFaults(trace, exercise.faults, mayCrash),
-    random: Array.from({ length: randomSchedules }, (_, i) => ({
-      name: 'random faults',
-      ...generateSchedule(nemesis, seed, i + 1),
-    })),
+    faultFreeTrace: trace,
+    singleFault: getSingleFaults(trace, verbs, mayCrash),
+    authored: [
+      ...authored,
+      ...(verbs.includes('crash') ? getInterruptedRecoveries(trace, mayCrash, links) : []),
+      ...(verbs.includes('duplicate') ? [lateCopies] : []),
+    ],
+    untargeted,
+    targeted: generateTargetedTrials({ verbs, mayCrash, links, callPool, starts }, seed),
+    randomCount: randomSchedules,
   };
 }
 
@@ -198,9 +263,9 @@ export function* testProgram(
   };
   const progress = { passed: 0, total: 1 };
 
-  function* check(name: string, trial: Trial): Generator<TestProgress, TestResult | null> {
+  function* check(name: string, trial: Trial, trace?: Entry[]): Generator<TestProgress, TestResult | null> {
     yield { phase: 'testing', ...progress };
-    const outcome = judgeTrial(program, trial);
+    const outcome = judgeTrial(program, trial, trace);
     if (outcome.violation) {
       const shrinker = shrinkFailure(program, trial, outcome);
       for (let next = shrinker.next(); ; next = shrinker.next()) {
@@ -216,31 +281,55 @@ export function* testProgram(
 
   const baselineFailure = yield* check('no faults at all', baseline);
   if (baselineFailure) return baselineFailure;
-  const { authored, singleFault, random } = listSchedules(program, baseline, options);
+  const plan = planSchedules(program, baseline, options);
+  const { singleFault, authored, untargeted, targeted, randomCount } = plan;
+  progress.total += singleFault.length + authored.length + randomCount;
   // One fault makes a clearer counterexample than a long partition does.
-  const schedules = [...singleFault, ...authored, ...random];
-  progress.total += schedules.length;
-  for (const { name, ...schedule } of schedules) {
+  const races: NamedFaults[] = [];
+  for (const { name, faults } of singleFault) {
+    const trace: Entry[] = [];
+    const failure = yield* check(name, { ...baseline, faults }, trace);
+    if (failure) return failure;
+    races.push(...getRaces(faults, plan.faultFreeTrace, trace));
+  }
+  progress.total += races.length;
+  for (const { name, ...schedule } of [...authored, ...races]) {
     const failure = yield* check(name, { ...baseline, ...schedule });
     if (failure) return failure;
   }
+  let trace: Entry[] = [];
+  for (let i = 0; i < randomCount; i++) {
+    const schedule = untargeted[i / 3];
+    if (schedule === undefined) {
+      const trial = targeted.next(trace).value;
+      trace = [];
+      const failure = yield* check('random faults aimed at the code’s own events', trial, trace);
+      if (failure) return failure;
+    } else {
+      const failure = yield* check(schedule.name, schedule);
+      if (failure) return failure;
+    }
+  }
   return {
     verdict: 'passed',
-    schedules: { authored: authored.length, singleFault: singleFault.length, random: random.length },
+    schedules: {
+      authored: authored.length,
+      singleFault: singleFault.length + races.length,
+      random: randomCount,
+    },
   };
 }
 
 const MIN_PLAYED_US = 5_000_000;
 
 function* shrinkFailure(program: Program, trial: Trial, original: Outcome) {
-  const endUs = getTimeLimit(trial);
   const { property } = original.violation as Violation;
   const faults = original.steps.map(({ at, command }) => ({ at, command }));
   let best = { trial, outcome: original };
   let events = 0;
   function fails(candidate: Trial): boolean {
     if (events > MAX_SHRINK_EVENTS) return false;
-    const outcome = judgeTrial(program, candidate, endUs);
+    const outcome = judgeTrial(program, candidate);
     events += outcome.events;
     if (outcome.violation?.property !== property) return false;
     best = { trial: candidate, outcome };
@@ -255,7 +344,7 @@ function* shrinkFailure(program: Program, trial: Trial, original: Outcome) {
     seed: best.trial.seed ?? DEFAULT_SEED,
     calls: best.trial.calls.map(({ id, at }) => ({ index: Number(id), at })),
     steps,
-    endUs: isSafetyViolation ? playedUs : endUs,
+    endUs: isSafetyViolation ? playedUs : getTimeLimit(best.trial),
   };
   return { ...(violation as Violation), originalSteps: original.steps.length, run };
 }

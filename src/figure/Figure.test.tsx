@@ -409,7 +409,7 @@ describe('the Undo button', () => {
     const run = createPlayer();
     const { button, click } = mount(run);
     expect(button('Undo').getAttribute('aria-disabled')).toBe('true');
-    act(() => void run.dispatch({ verb: 'cut', links: bothDirections }));
+    act(() => void run.dispatch({ verb: 'cut', links: bothDirections } as never));
     expect(run.view().links.some(({ cut }) => cut)).toBe(true);
     click(button('Undo'));
     expect(run.view().links.some(({ cut }) => cut)).toBe(false);

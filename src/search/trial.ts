@@ -104,6 +104,8 @@ export interface CheckOptions {
   readonly onCheck?: (property: string, holds: boolean, index: number, at: Micros) => void;
   /** Receives the run's history. */
   readonly history?: HistoryEvent[];
+  /** Receives the run's whole trace. */
+  readonly trace?: Entry[] | undefined;
   /** Called at each check. Returning true ends the run. */
   readonly shouldStop?: (view: View, hasPendingFaults: boolean) => boolean;
 }
@@ -141,7 +143,7 @@ class TrialRunner {
   ) {
     this.invariants = checks.properties.filter(({ isInvariant }) => isInvariant);
     this.finalProperties = checks.properties.filter(({ isInvariant }) => !isInvariant);
-    this.trace = this.finalProperties.length > 0 ? new OperationTrace() : null;
+    this.trace = checks.trace ?? (this.finalProperties.length > 0 ? new OperationTrace() : null);
     this.simulation = new Simulation(config, protocol, {
       trace: this.trace,
       ...(checks.history && { history: checks.history }),

@@ -53,6 +53,10 @@ export default {
     [500, 'shop', 'pay', { order: 'party', amount: 300 }],
     [900, 'shop', 'pay', { order: 'salad', amount: 8 }],
   ],
+  extraCalls: [
+    ['shop', 'pay', { order: 'soup', amount: 12 }],
+    ['shop', 'pay', { order: 'feast', amount: 150 }],
+  ],
   handlers: [
     {
       usage: "node.on('pay', ({ order, amount }) => …)",

@@ -30,6 +30,7 @@ export default {
     [400, 'app', 'order', { pizza: 'diavola' }],
     [1200, 'app', 'order', { pizza: 'margherita' }],
   ],
+  extraCalls: ['funghi', 'funghi', 'marinara'].map((pizza) => ['app', 'order', { pizza }]),
   handlers: [{ usage: "node.on('order', ({ pizza }) => …)", description: 'Called on `app`.' }],
   outputs: {
     oven: {

@@ -27,6 +27,10 @@ export default {
     [1450, 'b', 'read'],
     [1700, 'a', 'read'],
   ],
+  extraCalls: [
+    ...[9, 0, 7].map((value) => ['a', 'write', value] as const),
+    ...IDS.map((id) => [id, 'read'] as const),
+  ],
   handlers: [
     { usage: "node.on('write', (value) => …)", description: 'Called on `a` with a number.' },
     { usage: "node.on('read', () => …)", description: 'Called on any server. Return the number.' },

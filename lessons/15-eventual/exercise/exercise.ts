@@ -28,6 +28,12 @@ export default {
     [700, 'a', 'post', { text: 'pizza' }],
     [1000, 'd', 'post', { text: 'at noon' }],
   ],
+  extraCalls: [
+    ['a', 'post', { text: 'hungry' }],
+    ['b', 'post', { text: 'me too' }],
+    ['c', 'post', { text: 'on my way' }],
+    ['c', 'post', { text: 'here' }],
+  ],
   handlers: [{ usage: "node.on('post', ({ text }) => …)", description: 'Called on any server.' }],
   outputs: {
     feed: {

@@ -27,6 +27,11 @@ export default {
     [750, 'c', 'tell', { to: 'a', text: 'receipt' }],
     [900, 'a', 'tell', { to: 'b', text: 'thanks' }],
   ],
+  extraCalls: [
+    ['b', 'tell', { to: 'a', text: 'ready' }],
+    ['b', 'tell', { to: 'a', text: 'sorry' }],
+    ['c', 'tell', { to: 'a', text: 'refund' }],
+  ],
   handlers: [
     {
       usage: "node.on('tell', ({ to, text }) => …)",
@@ -73,7 +78,7 @@ export default {
           return (
             previous &&
             value.stamp <= previous.stamp &&
-            `On ${run.getName(node)}, “${value.text}” came after “${previous.text}”, but its stamp isn’t larger.`
+            `${run.getName(node)} stamped “${previous.text}” with ${previous.stamp}, and then “${value.text}” with ${value.stamp}.`
           );
         });
       },
@@ -90,7 +95,7 @@ export default {
             return `“${text}” was received before its 'send' line was written.`;
           return (
             received.value.stamp <= sent.value.stamp &&
-            `By its stamps, ${run.getName(to)} got “${text}” no later than ${run.getName(node)} sent it.`
+            `${run.getName(node)} sent “${text}” with stamp ${sent.value.stamp}, but ${run.getName(to)} received it with stamp ${received.value.stamp}.`
           );
         }),
     },

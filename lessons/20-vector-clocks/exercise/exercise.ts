@@ -44,6 +44,11 @@ export default {
     [1900, 'c', 'edit', { text: 'tacos' }],
     [2200, 'a', 'edit', { text: 'salad' }],
   ],
+  extraCalls: [
+    ['b', 'edit', { text: 'soup' }],
+    ['c', 'edit', { text: 'pasta' }],
+    ['c', 'edit', { text: 'kebab' }],
+  ],
   handlers: [{ usage: "node.on('edit', ({ text }) => …)", description: 'Called on any phone.' }],
   outputs: {
     screen: {
@@ -85,7 +90,7 @@ export default {
             screens.slice(0, i).findLast((screen) => screen.node === node)?.value ?? [],
             (text) =>
               !shown.some((other) => other === text || ancestors.get(other)?.includes(text)) &&
-              `${run.getName(node)} dropped “${text}”, but shows no edit that had seen it.`,
+              `${run.getName(node)} no longer shows “${text}”, nor any version that replaces it.`,
           ),
         );
       },

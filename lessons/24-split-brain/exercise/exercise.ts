@@ -62,6 +62,11 @@ export default {
     [1700, 'w2', 'save', { text: 'review' }],
     [3400, 'w1', 'save', { text: 'final' }],
   ],
+  extraCalls: [
+    ['w1', 'save', { text: 'notes' }],
+    ['w2', 'save', { text: 'summary' }],
+    ['w2', 'save', { text: 'index' }],
+  ],
   handlers: [
     {
       usage: "node.on('save', ({ text }) => …)",

@@ -37,6 +37,10 @@ export default {
     [900, 'shop2', 'pay', { amount: 10 }],
     [1300, 'shop1', 'pay', { amount: 40 }],
   ],
+  extraCalls: [
+    ['shop1', 'pay', { amount: 25 }],
+    ['shop2', 'pay', { amount: 10 }],
+  ],
   handlers: [
     {
       usage: "node.on('pay', ({ amount }) => …)",

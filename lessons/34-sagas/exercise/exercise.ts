@@ -79,6 +79,7 @@ export default {
     [600, 'site', 'trip', { trip: 'Oslo' }],
     [1100, 'site', 'trip', { trip: 'Lima' }],
   ],
+  extraCalls: ['Cairo', 'Kyoto'].map((trip) => ['site', 'trip', { trip }]),
   handlers: [
     {
       usage: "node.on('trip', ({ trip }) => …)",

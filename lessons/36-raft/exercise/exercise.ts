@@ -2,18 +2,22 @@ import {
   between,
   CRASHES,
   crash,
+  crashInHandler,
   cut,
+  delay,
   duplicate,
   type Exercise,
   findFirst,
   NETWORK_FAULTS,
   oneWay,
   type RunFacts,
+  range,
   schedule,
   stepClock,
 } from '#/exercises/author';
 
 const IDS = ['a', 'b', 'c', 'd', 'e'];
+const OTHERS = IDS.slice(1);
 
 const getWins = (run: RunFacts) =>
   run
@@ -48,6 +52,7 @@ export default {
     [1700, 'b', 'campaign'],
     [1700, 'd', 'campaign'],
   ],
+  extraCalls: ['a', 'c', 'e'].map((id) => [id, 'campaign']),
   handlers: [
     {
       usage: "node.on('campaign', () => …)",
@@ -59,6 +64,29 @@ export default {
   schedules: [
     schedule('a voter that restarts', ...overlapAt('c'), crash('c', 600, 650)),
     schedule('a leader that restarts', ...overlapAt('a'), crash('a', 600, 650)),
+    ...range(3).map((effects) =>
+      schedule(
+        'a voter that crashes while it votes',
+        ...overlapAt('c'),
+        crashInHandler('c', effects, 50, 650),
+      ),
+    ),
+    // When a candidate counts votes depends on the code, so they arrive at many different times.
+    ...range(16).map((i) =>
+      schedule(
+        'votes that arrive in a later term',
+        delay(oneWay(OTHERS, ['a']), 70 * i, 50, 200),
+        cut(oneWay(['a'], OTHERS), 145, 3000),
+        cut(oneWay(['e'], ['a']), 850, 3000),
+      ),
+    ),
+    // B and D campaign together. A and C hear B first, E hears D first, and B hears D after D's refusal.
+    schedule(
+      'a split vote',
+      delay(oneWay(['d'], ['a', 'c']), 25, 1690, 1710),
+      delay(oneWay(['b'], ['e']), 25, 1690, 1710),
+      delay(oneWay(['d'], ['b']), 60, 1690, 1710),
+    ),
     schedule(
       'a duplicated vote',
       cut(between(['a', 'b'], ['c', 'd', 'e']), 50, 1600),

@@ -62,6 +62,14 @@ export default {
     [1900, 'c', 'remove', { item: 'tea' }],
     [2200, 'a', 'add', { item: 'tea' }],
   ],
+  extraCalls: [
+    ['a', 'add', { item: 'milk' }],
+    ['a', 'add', { item: 'milk' }],
+    ['a', 'remove', { item: 'milk' }],
+    ['b', 'remove', { item: 'milk' }],
+    ['c', 'add', { item: 'milk' }],
+    ['c', 'remove', { item: 'milk' }],
+  ],
   handlers: [
     {
       usage: "node.on('add', ({ item }) => …)",

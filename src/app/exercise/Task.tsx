@@ -1,7 +1,7 @@
 /** What an exercise asks for: its task, properties and faults, and the API. */
 
 import type { ApiEntry, Exercise } from '#/exercises/exercise';
-import { describeFaults, getApiReference } from '#/exercises/node-api';
+import { describeFaults, getApiReference, TIMING_RULES } from '#/exercises/node-api';
 import { getProperties, NO_ERRORS } from '#/exercises/properties';
 import { InlineCode } from '#/lesson';
 import { Disclosure } from '#/ui';
@@ -54,17 +54,13 @@ export function Task({ exercise }: { exercise: Exercise }) {
       </section>
       <section className={styles.text} aria-label="Faults and API">
         <h2>What can go wrong</h2>
-        <p>
-          {describeFaults(exercise)} Normally a message takes 20 to 40 ms. After the last fault, your code
-          gets at least 30 s to finish.
-        </p>
+        <Paragraphs texts={[describeFaults(exercise), TIMING_RULES]} />
         <h2>What you can use</h2>
         <ApiList entries={specific} />
         <Disclosure summary="Messages, disk and time">
           <p>
             Your file runs on every node that the lab doesn’t run itself. Each node has its own variables. A
-            crash loses them, keeps the disk, and runs the file again. Users’ calls on one node run one after
-            another.
+            crash loses them, keeps the disk, and runs the file again.
           </p>
           <ApiList entries={general} />
         </Disclosure>

@@ -1,38 +1,23 @@
 /** The progress and the outcome of a test. */
 
+import type { Exercise } from '#/exercises/exercise';
 import { NO_ERRORS } from '#/exercises/properties';
 import type { TestProgress, TestResult } from '#/exercises/test-program';
-import { formatCommand, formatTime } from '#/figure';
+import { formatTime } from '#/figure';
 import { InlineCode } from '#/lesson';
-import { capitalize, formatCount } from '#/protocols/spec';
-import type { Scenario } from '#/scenario/schema/scenario';
-import type { Command } from '#/sim';
+import { formatCount } from '#/protocols/spec';
 import { Button, Notice } from '#/ui';
 import styles from './Exercise.module.css';
-import type { RunnerStatus, ShownRun } from './use-code-runner';
+import { listFailureSteps } from './list-failure-steps';
+import type { RunnerStatus } from './use-code-runner';
 
 interface Props {
   status: RunnerStatus;
   /** The code that is in the editor now. */
   source: string;
-  shown: ShownRun | null;
-  /** Plays the figure's run from its start. */
-  onWatch: () => void;
-}
-
-function formatStep(command: Command, scenario: Scenario): string {
-  const text = capitalize(formatCommand(command, scenario));
-  const getName = (id: string) => scenario.nodes.find((node) => node.id === id)?.label ?? id;
-  if ('message' in command)
-    return `${text}, from ${getName(command.message.from)} to ${getName(command.message.to)}`;
-  if (command.verb === 'crash' && command.afterEffect !== undefined) {
-    const handler = command.on ? `its next handler for “${command.on}”` : 'its next handler';
-    const effects = formatCount(command.afterEffect, 'write, message or timer', 'writes, messages or timers');
-    return `${getName(command.node)} will crash in ${handler}, after ${effects}`;
-  }
-  return command.verb === 'rule' && command.rules.delayUs === 0
-    ? `${text}, for messages sent from now on`
-    : text;
+  exercise: Exercise;
+  /** Shows the failing run in the figure. */
+  onWatch: (position: 'start' | 'end') => void;
 }
 
 function Progress({ phase, passed, total }: TestProgress) {
@@ -50,16 +35,20 @@ function Progress({ phase, passed, total }: TestProgress) {
   );
 }
 
-function Outcome({ result, shown, onWatch }: Pick<Props, 'shown' | 'onWatch'> & { result: TestResult }) {
+function Outcome({
+  result,
+  exercise,
+  onWatch,
+}: Pick<Props, 'exercise' | 'onWatch'> & { result: TestResult }) {
   switch (result.verdict) {
     case 'passed': {
       const { authored, singleFault, random } = result.schedules;
       return (
         <Notice tone="done" title="Passed">
           <p>
-            Every property held without faults, under {singleFault} single faults, in {authored} schedules
-            written for this exercise, and in {random} random ones. That is evidence, not a proof: another
-            schedule may still break your code.
+            Every property held without faults, under {singleFault} single faults, in {authored} hard cases,
+            and in {random} random ones. That is evidence, not a proof: another schedule may still break your
+            code.
           </p>
         </Notice>
       );
@@ -70,23 +59,29 @@ function Outcome({ result, shown, onWatch }: Pick<Props, 'shown' | 'onWatch'> & 
         <Notice
           tone="error"
           title={<InlineCode text={sentence} />}
-          actions={<Button onClick={onWatch}>Watch it fail</Button>}
+          actions={
+            <>
+              <Button onClick={() => onWatch('start')}>Watch it fail</Button>
+              <Button variant="quiet" onClick={() => onWatch('end')}>
+                Skip to the end
+              </Button>
+            </>
+          }
         >
           <p>
             {property !== NO_ERRORS && `That breaks “${property}”. `}
             The smallest failing run that the lab found has {formatCount(run.calls.length, 'call')}
-            {run.steps.length === 0 ? ', and needs no fault.' : ' and these steps:'}
+            {run.steps.length === 0 ? ', and needs no fault.' : ' and the faults below.'}
           </p>
-          {shown?.run === run && run.steps.length > 0 && (
-            <ol className={styles.steps}>
-              {run.steps.map(({ index, at, command }) => (
-                <li key={index}>
-                  <span className={styles.time}>{formatTime(at)}</span>
-                  <span>{formatStep(command, shown.player.scenario)}</span>
-                </li>
-              ))}
-            </ol>
-          )}
+          <ol className={styles.steps}>
+            {listFailureSteps(exercise, run).map(({ at, text, isCall }, i) => (
+              // biome-ignore lint/suspicious/noArrayIndexKey: steps have no id.
+              <li key={i}>
+                <span className={styles.time}>{formatTime(at)}</span>
+                {isCall ? <span>{text}</span> : <b>{text}</b>}
+              </li>
+            ))}
+          </ol>
         </Notice>
       );
     }

@@ -53,7 +53,7 @@ export function Workbench({ slug, exercise, progress }: Props) {
 
   // The learner's own code runs at once, so that the figure isn't empty. Shared code runs only on request.
   const open = useEffectEvent((isShared: boolean) =>
-    isShared ? runner.clear() : void runner.play(draft.source, getFaultFreeRun(exercise), false),
+    isShared ? runner.clear() : void runner.play(draft.source, getFaultFreeRun(exercise), 'paused'),
   );
   useEffect(() => open(shared !== null), [shared]);
 
@@ -65,11 +65,11 @@ export function Workbench({ slug, exercise, progress }: Props) {
 
   const revealFigure = () => figureRef.current?.scrollIntoView({ block: 'nearest' });
 
-  function watchFailure(): void {
-    if (status.state !== 'finished' || status.result.verdict !== 'failed' || !shown) return;
-    shown.player.reset(status.result.run.steps);
-    shown.player.play();
-    revealFigure();
+  function watchFailure(position: 'start' | 'end'): void {
+    if (status.state !== 'finished' || status.result.verdict !== 'failed') return;
+    void runner
+      .play(status.source, status.result.run, position === 'end' ? 'at-end' : 'playing')
+      .then(revealFigure);
   }
 
   function createLink(): string | null {
@@ -195,7 +195,7 @@ export function Workbench({ slug, exercise, progress }: Props) {
               Copy link
             </CopyButton>
           </ButtonRow>
-          <TestReport status={status} source={source} shown={shown} onWatch={watchFailure} />
+          <TestReport status={status} source={source} exercise={exercise} onWatch={watchFailure} />
           <p className={styles.note}>
             Write JavaScript or TypeScript. Types aren’t checked. Your code is saved in this browser as you
             type. In the editor, <Kbd>Ctrl</Kbd> or <Kbd>Cmd</Kbd> with <Kbd>Enter</Kbd> starts the test. To

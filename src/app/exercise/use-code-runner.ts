@@ -22,6 +22,9 @@ export interface ShownRun {
   readonly run: ExerciseRun;
 }
 
+/** How a run first appears in the figure. */
+type InitialState = 'paused' | 'playing' | 'at-end';
+
 const toErrorResult = (error: unknown): TestResult => ({
   verdict: error instanceof CodeError ? 'error' : 'unknown',
   sentence: error instanceof Error ? error.message : String(error),
@@ -62,7 +65,7 @@ export function useCodeRunner(slug: string, exercise: Exercise) {
     source: string,
     run: ExerciseRun,
     signal: AbortSignal,
-    shouldPlay: boolean,
+    initialState: InitialState,
   ): Promise<void> {
     const lifetime = new AbortController();
     const cancel = () => lifetime.abort();
@@ -79,19 +82,23 @@ export function useCodeRunner(slug: string, exercise: Exercise) {
     signal.removeEventListener('abort', cancel);
     playerLifetime.current?.abort();
     playerLifetime.current = lifetime;
-    if (shouldPlay && matchMedia('(prefers-reduced-motion: reduce)').matches)
-      player.seek(player.timeScale().end);
-    else if (shouldPlay) player.play();
+    if (initialState === 'playing' && !matchMedia('(prefers-reduced-motion: reduce)').matches) player.play();
+    else if (initialState !== 'paused') player.seek(player.timeScale().end);
     setShown((previous) => ({ id: (previous?.id ?? 0) + 1, player, source, run }));
   }
 
   return {
     status,
     shown,
-    play: (source: string, run: ExerciseRun, shouldPlay = true) =>
+    play: (source: string, run: ExerciseRun, initialState: InitialState = 'playing') =>
       start(source, (signal) => {
-        setStatus({ state: 'idle' });
-        return show(source, run, signal, shouldPlay);
+        // A test's verdict stays on screen, but an error would be reported again if it still applied.
+        setStatus((last) =>
+          last.state === 'finished' && ['passed', 'failed'].includes(last.result.verdict)
+            ? last
+            : { state: 'idle' },
+        );
+        return show(source, run, signal, initialState);
       }),
     /** @param passingRun Shown if the test passes. */
     test: (source: string, passingRun: ExerciseRun, onPass: () => void) =>
@@ -100,8 +107,8 @@ export function useCodeRunner(slug: string, exercise: Exercise) {
         onProgress({ phase: 'testing', passed: 0, total: 1 });
         const result = await runCode('test', { slug, source }, { signal, onProgress });
         if (result.verdict === 'passed') onPass();
-        if (result.verdict === 'passed') await show(source, passingRun, signal, false);
-        if (result.verdict === 'failed') await show(source, result.run, signal, true);
+        if (result.verdict === 'passed') await show(source, passingRun, signal, 'paused');
+        if (result.verdict === 'failed') await show(source, result.run, signal, 'playing');
         setStatus({ state: 'finished', source, result });
       }),
     stop() {

@@ -6,7 +6,7 @@ import process from 'node:process';
 import { CodeError } from '#/exercises/code-error';
 import type { ApiEntry, Exercise } from '#/exercises/exercise';
 import { encodeSharedCode } from '#/exercises/link';
-import { createDeclarations, describeFaults, getApiReference } from '#/exercises/node-api';
+import { createDeclarations, describeFaults, getApiReference, TIMING_RULES } from '#/exercises/node-api';
 import { loadProgram } from '#/exercises/program';
 import { getProperties } from '#/exercises/properties';
 import type { SandboxHost } from '#/exercises/sandbox/sandbox';
@@ -196,6 +196,7 @@ function formatTask(name: string, exercise: Exercise): string {
       .join('\n'),
     '## What can go wrong',
     describeFaults(exercise),
+    TIMING_RULES,
     '## What you can use',
     'Your file runs on every node that the lab doesn’t run itself. A crash loses its variables, keeps the disk, and runs the file again.',
     [...specific, ...general].map(formatEntry).join('\n'),

@@ -19,10 +19,10 @@ function formatLinkRules(rules: Extract<Command, { verb: 'rule' }>['rules']): st
   if (rules.fifo !== undefined) parts.push(rules.fifo ? 'order kept' : 'order not kept');
   if (rules.latency !== undefined) {
     const { latency } = rules;
-    const minUs = latency.profile === 'constant' ? latency.us : latency.minUs;
-    parts.push(
-      `latency ${latency.profile === 'constant' ? '' : 'from '}${formatTime(minUs)}${latency.profile === 'uniform' ? ` to ${formatTime(latency.maxUs)}` : ''}`,
-    );
+    if (latency.profile === 'constant') parts.push(`latency ${formatTime(latency.us)}`);
+    else if (latency.profile === 'uniform')
+      parts.push(`latency between ${formatTime(latency.minUs)} and ${formatTime(latency.maxUs)}`);
+    else parts.push(`latency of at least ${formatTime(latency.minUs)}`);
   }
   if (rules.bandwidth !== undefined) parts.push(rules.bandwidth ? 'a narrow link' : 'a wide link');
   return parts.join(', ') || 'rules';

@@ -9,7 +9,7 @@ import { formatBranch, formatCommand } from './commands';
 import { describeState } from './describe-state';
 import { formatEntry, formatOutcome, formatTimedEntry, isNotable } from './entries';
 import { formatLinks } from './links';
-import { formatValue } from './names';
+import { formatOrdinal, formatValue } from './names';
 import { formatCursorTime, formatSkew, formatSpokenTime, formatTime } from './time';
 
 const module = await loadProtocol('rpc');
@@ -234,5 +234,11 @@ test('formatSnapshot lists node states and messages in flight', () => {
   const text = describeState(view, [], sampleScenario, 34_000);
   expect(text).toBe(
     'At 34 ms. browser: waiting; payment: 0 charges. On the way: charge request from browser to payment.',
+  );
+});
+
+test('formats ordinals', () => {
+  expect([2, 10, 11, 12, 21, 22, 23, 113].map(formatOrdinal).join(' ')).toBe(
+    'second 10th 11th 12th 21st 22nd 23rd 113th',
   );
 });

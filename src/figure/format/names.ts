@@ -79,7 +79,8 @@ const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seven
 
 /** Returns "first" to "ninth", then "10th" and so on. */
 export function formatOrdinal(n: number): string {
-  return ORDINALS[n - 1] ?? `${n}th`;
+  const suffix = Math.floor(n / 10) % 10 === 1 ? undefined : ['st', 'nd', 'rd'][(n % 10) - 1];
+  return ORDINALS[n - 1] ?? `${n}${suffix ?? 'th'}`;
 }
 
 export function capitalize(text: string): string {

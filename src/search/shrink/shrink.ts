@@ -8,6 +8,8 @@ import type { FaultEvent, Trial } from '../trial';
 import { ddmin } from './ddmin';
 
 const ROUNDING_UNITS_US = [100_000, 10_000, 1_000];
+/** Tried in place of a much longer delay, which would make the rest of a timeline unreadable. */
+const SHORTER_DELAYS_US = [5_000_000, 15_000_000, 40_000_000, 100_000_000];
 
 const getRoundings = (us: Micros): readonly Micros[] =>
   ROUNDING_UNITS_US.map((unit) => Math.round(us / unit) * unit).filter((rounded) => rounded !== us);
@@ -31,7 +33,7 @@ function simplifyCommand(command: Command): readonly Command[] {
     case 'slow':
       return command.factor > 2 ? [{ ...command, factor: 2 }] : [];
     case 'delay':
-      return getRoundings(command.byUs)
+      return [...SHORTER_DELAYS_US.filter((byUs) => 2 * byUs < command.byUs), ...getRoundings(command.byUs)]
         .filter((byUs) => byUs > 0)
         .map((byUs) => ({ ...command, byUs }));
     case 'drop':

@@ -1,0 +1,11 @@
+// Gives up after 30 attempts.
+let seq = 0, next = 0;
+const held = new Map();
+node.on('order', ({ pizza }) => { deliver('kitchen', 'bake', { n: seq++, pizza }); });
+node.on('bake', ({ n, pizza }) => {
+  if (n >= next) held.set(n, pizza);
+  while (held.has(next)) { oven.bake(held.get(next)); held.delete(next++); }
+});
+async function deliver(to, kind, body) {
+  for (let i = 0; i < 30; i++) { try { return await node.call(to, kind, body); } catch {} }
+}

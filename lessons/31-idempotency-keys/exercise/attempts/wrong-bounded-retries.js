@@ -1,0 +1,12 @@
+// Gives up silently after 50 attempts.
+node.on('pay', async ({ amount }) => {
+  const key = crypto.randomUUID();
+  for (let i = 0; i < 50; i++) {
+    try { await node.call('bank', 'charge', { amount, key }); return; }
+    catch { await sleep(100); }
+  }
+});
+node.on('charge', ({ amount, key }, from) => {
+  if (ledger.list().some((c) => c.key === key)) return;
+  ledger.charge({ amount, key });
+});

@@ -1,0 +1,12 @@
+// The bank checks only the last five charges; a retry after five other payments is charged again.
+node.on('pay', async ({ amount }) => {
+  const key = crypto.randomUUID();
+  while (true) {
+    try { await node.call('bank', 'charge', { amount, key }); return; }
+    catch { await sleep(100); }
+  }
+});
+node.on('charge', ({ amount, key }, from) => {
+  if (ledger.list().slice(-5).some((c) => c.key === key)) return;
+  ledger.charge({ amount, key });
+});

@@ -1,0 +1,13 @@
+// The key counter restarts after a shop crash, so a new payment reuses a key.
+let n = 0;
+node.on('pay', async ({ amount }) => {
+  const key = node.id + ':' + ++n;
+  while (true) {
+    try { await node.call('bank', 'charge', { amount, key }); return; }
+    catch { await sleep(100); }
+  }
+});
+node.on('charge', ({ amount, key }, from) => {
+  if (ledger.list().some((c) => c.key === key)) return;
+  ledger.charge({ amount, key });
+});

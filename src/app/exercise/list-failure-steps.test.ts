@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { getFaultFreeRun } from '#/exercises/exercise-run';
+import type { Command, NodeId } from '#/sim';
+import exercise from '../../../lessons/01-neither/exercise/exercise';
+import { listFailureSteps } from './list-failure-steps';
+
+const link = { from: 'shop' as NodeId, to: 'bank' as NodeId };
+
+function listTexts(...commands: Command[]) {
+  const run = getFaultFreeRun(exercise);
+  const steps = commands.map((command) => ({ index: 1, at: 100_000, command }));
+  return listFailureSteps(exercise, { ...run, calls: run.calls.slice(0, 2), steps }).map(({ text }) => text);
+}
+
+it('lists calls and faults together, in time order', () => {
+  expect(listTexts({ verb: 'delay', message: { ...link, kind: 'charge', nth: 1 }, byUs: 2_000_000 })).toEqual(
+    [
+      'Call pay(pizza, 12) on Shop',
+      'Delay the first “charge” message from Shop to Bank by 2 s',
+      'Call pay(party, 300) on Shop',
+    ],
+  );
+});
+
+it('says whether a cut is repaired', () => {
+  const cut: Command = { verb: 'cut', links: [link] };
+  expect(listTexts(cut)[1]).toContain('with no repair');
+  expect(listTexts(cut, { verb: 'heal', links: [link] })[1]).not.toContain('with no repair');
+});
