@@ -4,7 +4,7 @@ import type { TimedCommand } from '#/scenario/faults';
 import type { Command, Json, LinkRef, LinkRules, NodeId, Verb } from '#/sim';
 import type { FaultSchedule, PlannedCall } from './exercise';
 
-export type { Exercise, RunFacts, UserCall } from './exercise';
+export type { Exercise, PlannedCall, RunFacts, UserCall } from './exercise';
 
 /** Loss, delay, duplication, reordering and partitions. */
 export const NETWORK_FAULTS: readonly Verb[] = ['drop', 'delay', 'duplicate', 'cut', 'heal', 'rule'];

@@ -5,7 +5,7 @@ export const MAX_SOURCE_LENGTH = 50_000;
 export const WATCHDOG_MS = 2_000;
 
 export const WATCHDOG_MESSAGE =
-  'The code was stopped after working on one event for 2 s. Look for an endless loop or a very large array.';
+  'The code was stopped after working on one event for 2 s. Look for a very large array or an endless loop, such as a retry whose `catch` hides a typo.';
 
 /** A problem with a learner's code that leaves no run to show. Its message says what to do. */
 export class CodeError extends Error {

@@ -18,7 +18,11 @@ function formatBriefly(value: Json | undefined): string {
   if (value === null || value === undefined) return '';
   if (typeof value !== 'object') return String(value).replace(/\b([\da-f]{4})[\da-f]{4}-[\da-f-]{27}/g, '$1');
   const parts = Object.values(value).slice(0, 8).map(formatBriefly);
-  return parts.filter(Boolean).join(Array.isArray(value) ? ',' : ' ');
+  // Without the comma, “1 7” would read as one number.
+  return parts
+    .filter(Boolean)
+    .join(Array.isArray(value) ? ',' : ' ')
+    .replace(/(\d) (?=\d)/g, '$1, ');
 }
 
 const formatEntry = (output: Output, value: Json): string =>

@@ -53,6 +53,8 @@ function createSpec(exercise: Exercise) {
     describeSuccess: () => 'Every property holds in this run.',
     findBrokenAssumption({ outages }) {
       if (outages.some(({ isDiskLost }) => isDiskLost)) return 'The exercise assumes that no disk is lost.';
+      if (outages.some(({ node }) => exercise.nodes.some(({ id, service }) => id === node && service)))
+        return 'The exercise assumes that the lab’s own nodes don’t crash.';
       const isUnexpected = outages.length > 0 && !exercise.faults.includes('crash');
       return isUnexpected ? 'The exercise assumes that no node crashes.' : null;
     },

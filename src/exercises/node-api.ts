@@ -162,7 +162,7 @@ export function createDeclarations(exercise: Exercise): string {
 }
 
 export const TIMING_RULES =
-  'Users’ calls come at any time, but on one node they run one after another. Normally a message takes 20 to 40 ms. After the last fault, your code gets 30 s to finish, and more after a long fault, so backoff needs no cap.';
+  'Users’ calls come at any time, but on one node they run one after another. Normally a message takes 20 to 40 ms. After the last fault, your code gets 30 s to finish, and more after a long fault, so a wait that doubles needs no cap.';
 
 /** Lists an exercise's faults in a sentence. */
 export function describeFaults({ faults }: Exercise): string {
@@ -170,7 +170,7 @@ export function describeFaults({ faults }: Exercise): string {
     ['drop', 'Messages can be lost.'],
     ['delay', 'Messages can be late and overtake each other.'],
     ['duplicate', 'Messages can arrive twice.'],
-    ['cut', 'Links can be cut for a long time.'],
+    ['cut', 'Links can be cut for a long time, also in one direction only.'],
     ['crash', 'Your nodes can crash and restart, also between two lines.'],
     ['pause', 'Nodes can pause for seconds.'],
     ['clock', 'Clocks can jump and drift.'],

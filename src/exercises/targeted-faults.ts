@@ -5,15 +5,11 @@
 
 import { createRng, pickLogUniform, pickOne, pickSubset, type Rng } from '#/search/fuzz/rng';
 import type { FaultEvent, Trial } from '#/search/trial';
-import type { Command, Entry, EntryOf, Invocation, LinkRef, Micros, NodeId, Verb } from '#/sim';
+import type { Command, Entry, EntryOf, Micros, NodeId, Verb } from '#/sim';
+import { byTime, type FaultModel, generateWorkload } from './random-workload';
 import { getCrashPoints, getDelayedCopy, isSameMessage, toMessageRef } from './systematic-faults';
 
-export interface TargetingOptions {
-  readonly verbs: readonly Verb[];
-  readonly mayCrash: readonly NodeId[];
-  readonly links: readonly LinkRef[];
-  /** The calls that a run may contain, each at most once. Their times are ignored. */
-  readonly callPool: readonly Invocation[];
+interface TargetingOptions extends FaultModel {
   /** The trials from which a sequence of changes may start. */
   readonly starts: readonly Trial[];
 }
@@ -34,9 +30,6 @@ const RUNS_PER_SEQUENCE = 6;
 const CANDIDATE_COUNT = 8;
 const MAX_REPLAYED_MESSAGES = 6;
 const MAX_FAULT_US = 4_000_000;
-const FIRST_CALL_US = 100_000;
-
-const byTime = (a: { at: Micros }, b: { at: Micros }) => a.at - b.at;
 
 const withFaults = (trial: Trial, faults: readonly FaultEvent[]): Trial => ({
   ...trial,
@@ -228,17 +221,6 @@ const MUTATIONS: readonly (readonly [Verb | null, Mutation])[] = [
   [null, placeCall],
   [null, placeCall],
 ];
-
-/** Returns some of the calls in a random order, at a random pace. Some start at the same moment. */
-export function generateWorkload(rng: Rng, callPool: readonly Invocation[], count: number): Invocation[] {
-  const remaining = [...callPool];
-  const maxGapUs = pickOne(rng, [40_000, 150_000, 500_000]);
-  let at = FIRST_CALL_US;
-  return Array.from({ length: Math.min(count, remaining.length) }, (_, i) => {
-    if (i > 0 && rng(5) > 0) at += 1_000 * rng(maxGapUs / 1_000);
-    return { ...(remaining.splice(rng(remaining.length), 1)[0] as Invocation), at };
-  });
-}
 
 /** Yields trials without end. The caller runs each one, and passes its trace to `next`. Deterministic. */
 export function* generateTargetedTrials(

@@ -25,6 +25,7 @@ import {
 } from './exercise-run';
 import type { Program } from './program';
 import { getProperties, getRunFacts, NO_ERRORS } from './properties';
+import { generateUnstableRun, generateWorkload } from './random-workload';
 import { LEARNER_ROLE } from './roles';
 import {
   getInterruptedRecoveries,
@@ -33,7 +34,7 @@ import {
   getSingleFaults,
   type NamedFaults,
 } from './systematic-faults';
-import { generateTargetedTrials, generateWorkload } from './targeted-faults';
+import { generateTargetedTrials } from './targeted-faults';
 
 export interface TestProgress {
   readonly phase: 'testing' | 'shrinking';
@@ -71,6 +72,8 @@ export type TestResult =
       /** The number of fault commands before shrinking. */
       readonly originalSteps: number;
       readonly run: ExerciseRun;
+      /** The trace entries of each handler that a crash interrupted, ending in the crash. */
+      readonly interruptedHandlers: readonly (readonly Entry[])[];
     })
   /** The code has a `CodeError`, or a budget ran out before there was a verdict. */
   | { readonly verdict: 'error' | 'unknown'; readonly sentence: string; readonly line: number | null };
@@ -78,7 +81,7 @@ export type TestResult =
 export interface TestOptions {
   /** Selects the random schedules. */
   readonly seed?: number;
-  /** Two thirds of them are aimed at the code's own messages and handlers. */
+  /** Half of them are aimed at the code's own messages and handlers. */
   readonly randomSchedules?: number;
 }
 
@@ -101,7 +104,7 @@ const EVENTS_BETWEEN_CHECKS = 25;
 /** A run with endless traffic ends once every property has held for this long after the last fault. */
 const SETTLE_US = 700_000;
 const MAX_SHRINK_RUNS = 300;
-const MAX_SHRINK_EVENTS = 30_000;
+const MAX_SHRINK_EVENTS = 80_000;
 
 const TOO_MANY_EVENTS = `One run needed more than ${MAX_EVENTS_PER_RUN / 1000},000 events, so the test could not finish. Send fewer messages, for example by waiting 100 ms or more between tries.`;
 
@@ -228,11 +231,13 @@ function planSchedules(
     { from: a, to: b },
     { from: b, to: a },
   ]);
-  const untargeted = Array.from({ length: Math.ceil(randomSchedules / 3) }, (_, i) => ({
-    name: 'random faults',
-    calls: i % 2 === 0 ? baseline.calls : generateWorkload(createRng(~seed, i), callPool, 8),
-    ...generateSchedule(nemesis, seed, i + 1),
-  }));
+  const model = { verbs, mayCrash, links, callPool };
+  const untargeted = Array.from({ length: Math.ceil(randomSchedules / 2) }, (_, i) => {
+    const rng = createRng(~seed, i);
+    if (i % 2 === 1) return { name: 'an unstable network', ...generateUnstableRun(rng, model) };
+    const calls = i % 4 === 0 ? baseline.calls : generateWorkload(rng, callPool, 8);
+    return { name: 'random faults', calls, ...generateSchedule(nemesis, seed, i + 1) };
+  });
   return {
     faultFreeTrace: trace,
     singleFault: getSingleFaults(trace, verbs, mayCrash),
@@ -242,7 +247,7 @@ function planSchedules(
       ...(verbs.includes('duplicate') ? [lateCopies] : []),
     ],
     untargeted,
-    targeted: generateTargetedTrials({ verbs, mayCrash, links, callPool, starts }, seed),
+    targeted: generateTargetedTrials({ ...model, starts }, seed),
     randomCount: randomSchedules,
   };
 }
@@ -299,7 +304,7 @@ export function* testProgram(
   }
   let trace: Entry[] = [];
   for (let i = 0; i < randomCount; i++) {
-    const schedule = untargeted[i / 3];
+    const schedule = i % 2 === 0 ? untargeted[i / 2] : undefined;
     if (schedule === undefined) {
       const trial = targeted.next(trace).value;
       trace = [];
@@ -346,5 +351,10 @@ function* shrinkFailure(program: Program, trial: Trial, original: Outcome) {
     steps,
     endUs: isSafetyViolation ? playedUs : getTimeLimit(best.trial),
   };
-  return { ...(violation as Violation), originalSteps: original.steps.length, run };
+  const trace: Entry[] = [];
+  if (steps.some(({ command }) => command.verb === 'crash')) judgeTrial(program, best.trial, trace);
+  const interruptedHandlers = trace
+    .filter((entry) => entry.type === 'crashed' && entry.afterEffect !== null)
+    .map((crash) => trace.filter(({ event, id }) => event === crash.event && id <= crash.id));
+  return { ...(violation as Violation), originalSteps: original.steps.length, run, interruptedHandlers };
 }

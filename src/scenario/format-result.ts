@@ -58,7 +58,10 @@ export function formatFaults({ view: { nodes, links }, outages, getName }: RunSn
           other.cut && other.from === link.to && other.to === link.from && i < links.indexOf(link),
       ),
   );
-  const pairNames = cutPairs.map(({ from, to }) => `${getName(from)}–${getName(to)}`);
+  const pairNames = cutPairs.map(({ from, to }) => {
+    const isTwoWay = links.some((other) => other.cut && other.from === to && other.to === from);
+    return `${getName(from)}${isTwoWay ? '–' : '→'}${getName(to)}`;
+  });
   const wiped = [...new Set(outages.filter(({ isDiskLost }) => isDiskLost).map(({ node }) => node))];
   return [
     describe(withStatus('crashed'), 'is down', 'are down'),

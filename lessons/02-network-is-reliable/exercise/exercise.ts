@@ -44,14 +44,14 @@ export default {
     ...longPartitions(between(['app'], ['kitchen'])),
     ...longPartitions(oneWay(['kitchen'], ['app'])).slice(0, 2),
     ...[
-      schedule('24 orders and a late message', delay(oneWay(['app'], ['kitchen']), 10_000, 50, 150)),
-      schedule('24 orders and a partition', cut(between(['app'], ['kitchen']), 150, 3000)),
+      schedule('40 orders and a late message', delay(oneWay(['app'], ['kitchen']), 10_000, 50, 150)),
+      schedule('40 orders and a partition', cut(between(['app'], ['kitchen']), 150, 4500)),
     ].map((base) =>
       withCalls(
         base,
         'app',
         'order',
-        range(24).map((i) => ({ pizza: ['funghi', 'diavola', 'marinara'][i % 3] ?? '' })),
+        range(40).map((i) => ({ pizza: ['funghi', 'diavola', 'marinara'][i % 3] ?? '' })),
       ),
     ),
   ],

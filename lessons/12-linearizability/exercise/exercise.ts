@@ -1,4 +1,15 @@
-import { between, cut, type Exercise, findFirst, NETWORK_FAULTS, oneWay, schedule } from '#/exercises/author';
+import {
+  between,
+  cut,
+  delay,
+  type Exercise,
+  findFirst,
+  NETWORK_FAULTS,
+  oneWay,
+  type PlannedCall,
+  range,
+  schedule,
+} from '#/exercises/author';
 
 const IDS = ['a', 'b', 'c'];
 
@@ -27,10 +38,11 @@ export default {
     [1450, 'b', 'read'],
     [1700, 'a', 'read'],
   ],
-  extraCalls: [
-    ...[9, 0, 7].map((value) => ['a', 'write', value] as const),
-    ...IDS.map((id) => [id, 'read'] as const),
-  ],
+  extraCalls: [9, 0, 7, 12, 5, 20, 1, 8, 15, 4].flatMap((value, i) => [
+    ['a', 'write', value] as const,
+    [i % 2 === 0 ? 'b' : 'c', 'read'] as const,
+    [IDS[i % 3] ?? 'a', 'read'] as const,
+  ]),
   handlers: [
     { usage: "node.on('write', (value) => …)", description: 'Called on `a` with a number.' },
     { usage: "node.on('read', () => …)", description: 'Called on any server. Return the number.' },
@@ -52,6 +64,28 @@ export default {
       cut(between(['a'], ['c']), 999, 3000),
       cut(between(['b'], ['c']), 999, 1088),
     ),
+    {
+      ...schedule('a dozen writes'),
+      calls: range(12).flatMap((i): PlannedCall[] => [
+        [300 * i, 'a', 'write', i],
+        [300 * i + 100, i % 2 === 0 ? 'b' : 'c', 'read'],
+      ]),
+    },
+    {
+      ...schedule(
+        'a newer write that arrives during a read',
+        cut(oneWay(['a'], ['b']), 50, 490),
+        delay(oneWay(['c'], ['b']), 250, 390, 460),
+        cut(oneWay(['a'], ['c']), 450, 3000),
+        cut(oneWay(['a'], ['b']), 600, 3000),
+      ),
+      calls: [
+        [100, 'a', 'write', 7],
+        [400, 'b', 'read'],
+        [500, 'a', 'write', 3],
+        [1000, 'b', 'read'],
+      ],
+    },
     schedule('a partition of 20 s', cut(isolate('a'), 50, 20_050)),
     schedule('a partition of 90 s', cut(isolate('b'), 50, 90_050)),
   ],
@@ -89,5 +123,6 @@ export default {
   explanation: [
     'This is the single-writer ABD algorithm, named after Attiya, Bar-Noy and Dolev. A write stores a new version on a majority. A read asks a majority, and takes the highest version.',
     'The read then writes that version back to a majority. Without this step, one read could see an unfinished write, and a later read could miss it. Versions also stop a late message from replacing a newer value.',
+    'With three servers and one writer, storing the version on the reader’s own server is already enough, because the writer has it too. With five servers, it isn’t.',
   ],
 } satisfies Exercise;

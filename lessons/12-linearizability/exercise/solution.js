@@ -11,6 +11,7 @@ async function askOnePeer(kind, body) {
 
 function store(update) {
   if (update.version > copy.version) copy = update;
+  node.show(copy.value);
 }
 node.on('store', store);
 node.on('fetch', () => copy);

@@ -13,10 +13,12 @@ async function askOnePeer(kind, body) {
 
 node.on('store', (update) => {
   copy = update;
+  node.show(copy.value);
 });
 
 node.on('write', async (value) => {
   copy = { value };
+  node.show(copy.value);
   await askOnePeer('store', copy);
 });
 

@@ -29,7 +29,7 @@ export default {
     [1000, 'd', 'post', { text: 'at noon' }],
   ],
   extraCalls: [
-    ['a', 'post', { text: 'hungry' }],
+    ['a', 'post', { text: 'lunch' }],
     ['b', 'post', { text: 'me too' }],
     ['c', 'post', { text: 'on my way' }],
     ['c', 'post', { text: 'here' }],

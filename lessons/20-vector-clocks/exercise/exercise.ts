@@ -46,7 +46,7 @@ export default {
   ],
   extraCalls: [
     ['b', 'edit', { text: 'soup' }],
-    ['c', 'edit', { text: 'pasta' }],
+    ['c', 'edit', { text: 'pizza pie' }],
     ['c', 'edit', { text: 'kebab' }],
   ],
   handlers: [{ usage: "node.on('edit', ({ text }) => …)", description: 'Called on any phone.' }],

@@ -37,10 +37,9 @@ export default {
     [900, 'shop2', 'pay', { amount: 10 }],
     [1300, 'shop1', 'pay', { amount: 40 }],
   ],
-  extraCalls: [
-    ['shop1', 'pay', { amount: 25 }],
-    ['shop2', 'pay', { amount: 10 }],
-  ],
+  extraCalls: [25, 10, 10, 1, 11, 40].flatMap((amount) =>
+    ['shop1', 'shop2'].map((shop) => [shop, 'pay', { amount }] as const),
+  ),
   handlers: [
     {
       usage: "node.on('pay', ({ amount }) => …)",

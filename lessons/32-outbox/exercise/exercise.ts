@@ -51,7 +51,7 @@ export default {
     [120, 'shop', 'pay', { order: 'chair' }],
     [900, 'shop', 'pay', { order: 'desk' }],
   ],
-  extraCalls: ['sofa', 'shelf', 'rug'].map((order) => ['shop', 'pay', { order }]),
+  extraCalls: ['sofa', 'shelf', 'desk lamp'].map((order) => ['shop', 'pay', { order }]),
   handlers: [
     {
       usage: "node.on('pay', ({ order }) => …)",

@@ -105,6 +105,11 @@ export default {
       crash('site', 400, 450),
       crash('site', 3000, 3050),
     ),
+    schedule(
+      'a late answer, while the other company is cut off',
+      cut(oneWay([company], ['site']), 50, 70_000),
+      cut(oneWay(['site'], [company === 'hotel' ? 'airline' : 'hotel']), 400, 80_000),
+    ),
     ...longPartitions(oneWay([company], ['site'])),
     ...longPartitions(between(['site'], [company]), 690),
   ]),
@@ -131,8 +136,10 @@ export default {
       findViolation: (run) =>
         findFirst(run.getCalls<Trip>(), ({ value: { trip }, answer }) => {
           const { hasFlight, hasRoom } = getBookings(run, trip);
-          if (hasFlight !== hasRoom)
-            return `${trip} is left with ${hasFlight ? 'a flight but no room' : 'a room but no flight'}.`;
+          if (hasFlight && !hasRoom)
+            return `${trip} is left with a flight but no room${trip === FULL.rooms ? ', as the hotel is full' : ''}.`;
+          if (hasRoom && !hasFlight)
+            return `${trip} is left with a room but no flight${trip === FULL.flights ? ', as the airline is full' : ''}.`;
           return (
             hasFlight &&
             answer?.value === 'cancelled' &&

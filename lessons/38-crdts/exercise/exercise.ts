@@ -69,6 +69,10 @@ export default {
     ['b', 'remove', { item: 'milk' }],
     ['c', 'add', { item: 'milk' }],
     ['c', 'remove', { item: 'milk' }],
+    ...['green tea', 'rice', 'jam'].flatMap((item, i) => [
+      [IDS[i] ?? 'a', 'add', { item }] as const,
+      [IDS[(i + 1) % 3] ?? 'a', 'remove', { item }] as const,
+    ]),
   ],
   handlers: [
     {

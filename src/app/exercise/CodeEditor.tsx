@@ -84,6 +84,8 @@ const typeOverSelection = EditorView.domEventHandlers({
   },
 });
 
+const MAX_HANGING_COLUMNS = 10;
+
 const isExternal = Annotation.define<boolean>();
 const setErrorLine = StateEffect.define<number | null>();
 const errorLineField = StateField.define({
@@ -97,6 +99,18 @@ const errorLineField = StateField.define({
   },
   provide: (field) => EditorView.decorations.from(field),
 });
+
+/** Indents the rest of a wrapped line further than its start, so that nesting stays visible on a phone. */
+const hangingIndent = EditorView.decorations.compute(['doc'], ({ doc }) =>
+  Decoration.set(
+    Array.from({ length: doc.lines }, (_, i) => {
+      const { from, text } = doc.line(i + 1);
+      const columns = Math.min(text.length - text.trimStart().length, MAX_HANGING_COLUMNS) + 2;
+      const style = `text-indent: -${columns}ch; padding-left: calc(${columns}ch + 6px)`;
+      return Decoration.line({ attributes: { style } }).range(from);
+    }),
+  ),
+);
 
 /** Completes one segment of a path at a time: `node`, then `disk`, then `get`. */
 const completeApi =
@@ -137,7 +151,7 @@ export function CodeEditor({
       doc: value,
       extensions: [
         [typescriptLanguage, syntaxHighlighting(highlightStyle), theme, EditorView.lineWrapping],
-        [lineNumbers(), highlightSpecialChars(), bracketMatching(), errorLineField],
+        [lineNumbers(), highlightSpecialChars(), bracketMatching(), errorLineField, hangingIndent],
         [history(), indentOnInput(), closeBrackets(), typeOverSelection],
         autocompletion({ override: [completeApi(api), localCompletionSource], icons: false }),
         keymap.of([

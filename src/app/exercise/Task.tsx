@@ -57,7 +57,7 @@ export function Task({ exercise }: { exercise: Exercise }) {
         <Paragraphs texts={[describeFaults(exercise), TIMING_RULES]} />
         <h2>What you can use</h2>
         <ApiList entries={specific} />
-        <Disclosure summary="Messages, disk and time">
+        <Disclosure summary="Messages, disk and time: node.call, node.disk, sleep and more">
           <p>
             Your file runs on every node that the lab doesn’t run itself. Each node has its own variables. A
             crash loses them, keeps the disk, and runs the file again.

@@ -1,6 +1,7 @@
 /** The progress and the outcome of a test. */
 
 import type { Exercise } from '#/exercises/exercise';
+import type { ExerciseRun } from '#/exercises/exercise-run';
 import { NO_ERRORS } from '#/exercises/properties';
 import type { TestProgress, TestResult } from '#/exercises/test-program';
 import { formatTime } from '#/figure';
@@ -16,6 +17,8 @@ interface Props {
   /** The code that is in the editor now. */
   source: string;
   exercise: Exercise;
+  /** The run that the figure shows. */
+  shownRun: ExerciseRun | undefined;
   /** Shows the failing run in the figure. */
   onWatch: (position: 'start' | 'end') => void;
 }
@@ -74,7 +77,7 @@ function Outcome({
             {run.steps.length === 0 ? ', and needs no fault.' : ' and the faults below.'}
           </p>
           <ol className={styles.steps}>
-            {listFailureSteps(exercise, run).map(({ at, text, isCall }, i) => (
+            {listFailureSteps(exercise, result).map(({ at, text, isCall }, i) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: steps have no id.
               <li key={i}>
                 <span className={styles.time}>{formatTime(at)}</span>
@@ -100,7 +103,7 @@ function Outcome({
   }
 }
 
-export function TestReport({ status, source, ...rest }: Props) {
+export function TestReport({ status, source, shownRun, ...rest }: Props) {
   return (
     <div className={styles.report} data-part="test-report">
       {status.state === 'testing' && <Progress {...status.progress} />}
@@ -114,6 +117,11 @@ export function TestReport({ status, source, ...rest }: Props) {
         {status.state === 'stopped' && <p className={styles.note}>The test was stopped.</p>}
         {status.state === 'finished' && <Outcome result={status.result} {...rest} />}
       </div>
+      {status.state === 'finished' &&
+        status.result.verdict === 'failed' &&
+        status.result.run !== shownRun && (
+          <p className={styles.note}>This is the last test’s result. The figure now shows another run.</p>
+        )}
       {status.state === 'finished' && status.source !== source && (
         <p className={styles.note}>You have changed the code since then. Test it again.</p>
       )}

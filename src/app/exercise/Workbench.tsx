@@ -195,7 +195,13 @@ export function Workbench({ slug, exercise, progress }: Props) {
               Copy link
             </CopyButton>
           </ButtonRow>
-          <TestReport status={status} source={source} exercise={exercise} onWatch={watchFailure} />
+          <TestReport
+            status={status}
+            source={source}
+            exercise={exercise}
+            shownRun={shown?.run}
+            onWatch={watchFailure}
+          />
           <p className={styles.note}>
             Write JavaScript or TypeScript. Types aren’t checked. Your code is saved in this browser as you
             type. In the editor, <Kbd>Ctrl</Kbd> or <Kbd>Cmd</Kbd> with <Kbd>Enter</Kbd> starts the test. To

@@ -1,22 +1,26 @@
 import { expect, it } from 'vitest';
 import { getFaultFreeRun } from '#/exercises/exercise-run';
+import { getExercise, testSource } from '#/exercises/exercises.fixture';
 import type { Command, NodeId } from '#/sim';
-import exercise from '../../../lessons/01-neither/exercise/exercise';
 import { listFailureSteps } from './list-failure-steps';
 
+const { exercise } = getExercise('neither');
 const link = { from: 'shop' as NodeId, to: 'bank' as NodeId };
 
 function listTexts(...commands: Command[]) {
   const run = getFaultFreeRun(exercise);
   const steps = commands.map((command) => ({ index: 1, at: 100_000, command }));
-  return listFailureSteps(exercise, { ...run, calls: run.calls.slice(0, 2), steps }).map(({ text }) => text);
+  return listFailureSteps(exercise, {
+    run: { ...run, calls: run.calls.slice(0, 2), steps },
+    interruptedHandlers: [],
+  }).map(({ text }) => text);
 }
 
 it('lists calls and faults together, in time order', () => {
   expect(listTexts({ verb: 'delay', message: { ...link, kind: 'charge', nth: 1 }, byUs: 2_000_000 })).toEqual(
     [
       'Call pay(pizza, 12) on Shop',
-      'Delay the first “charge” message from Shop to Bank by 2 s',
+      'Delay the first “charge” message from Shop to Bank by 2,000 ms',
       'Call pay(party, 300) on Shop',
     ],
   );
@@ -26,4 +30,21 @@ it('says whether a cut is repaired', () => {
   const cut: Command = { verb: 'cut', links: [link] };
   expect(listTexts(cut)[1]).toContain('with no repair');
   expect(listTexts(cut, { verb: 'heal', links: [link] })[1]).not.toContain('with no repair');
+});
+
+it('names the last thing that a handler did before it crashed', async () => {
+  const outbox = getExercise('outbox').exercise;
+  const result = await testSource(
+    outbox,
+    `node.on('pay', async (order) => {
+      payments.record(order);
+      for (;;) try { return await node.call('warehouse', 'ship', order); } catch {}
+    });`,
+  );
+  if (result.verdict !== 'failed') expect.fail(`The verdict is ${result.verdict}.`);
+  expect(listFailureSteps(outbox, result).map(({ text }) => text)).toEqual([
+    expect.stringContaining('Call pay('),
+    'Crash Shop, just after it writes “payments”',
+    'Restart Shop',
+  ]);
 });

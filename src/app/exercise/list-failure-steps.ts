@@ -1,13 +1,17 @@
 /** Describes the calls and faults of a failing run, for its report. */
 
 import type { Exercise } from '#/exercises/exercise';
-import { createScenario, type ExerciseRun, getWorkload } from '#/exercises/exercise-run';
+import { createScenario, getWorkload } from '#/exercises/exercise-run';
+import { RESERVED_PREFIX } from '#/exercises/sandbox/effects';
+import type { TestResult } from '#/exercises/test-program';
 import { formatCommand, formatOrdinal, formatTime } from '#/figure';
 import { capitalize } from '#/protocols/spec';
 import type { Scenario } from '#/scenario/schema/scenario';
-import type { Command, Json, Micros } from '#/sim';
+import type { Command, Entry, Invocation, Json, LinkRef, Micros } from '#/sim';
 
-export interface FailureStep {
+type Failure = Pick<Extract<TestResult, { verdict: 'failed' }>, 'run' | 'interruptedHandlers'>;
+
+interface FailureStep {
   readonly at: Micros;
   readonly text: string;
   readonly isCall: boolean;
@@ -23,6 +27,9 @@ function formatArgument(value: Json | undefined): string {
   return typeof value === 'object' ? Object.values(value).map(formatArgument).join(', ') : String(value);
 }
 
+const repairs = (command: Command, links: readonly LinkRef[]): boolean =>
+  command.verb === 'heal' && command.links.some((a) => links.some((b) => a.from === b.from && a.to === b.to));
+
 function formatFault(command: Command, later: readonly Command[], scenario: Scenario): string {
   if ('message' in command) {
     // “vote 2” would read as a term or a version of the learner's own.
@@ -31,32 +38,55 @@ function formatFault(command: Command, later: readonly Command[], scenario: Scen
     const duration = command.verb === 'delay' ? ` by ${formatTime(command.byUs)}` : '';
     return `${capitalize(command.verb)} ${message} from ${getName(scenario, from)} to ${getName(scenario, to)}${duration}`;
   }
-  if (command.verb === 'crash' && command.afterEffect !== undefined) {
-    const handler = command.on ? `its next handler for “${command.on}”` : 'its next handler';
-    const name = getName(scenario, command.node);
-    return command.afterEffect === 0
-      ? `Crash ${name} as ${handler} starts`
-      : `Crash ${name} inside ${handler}, just after the ${formatOrdinal(command.afterEffect)} thing that it writes, sends or schedules`;
-  }
   const text = capitalize(formatCommand(command, scenario));
-  if (command.verb === 'cut' && !later.some(({ verb }) => verb === 'heal')) return `${text}, with no repair`;
+  if (command.verb === 'cut' && !later.some((other) => repairs(other, command.links)))
+    return `${text}, with no repair`;
   return command.verb === 'rule' && command.rules.delayUs === 0
     ? `${text}, for messages sent from now on`
     : text;
 }
 
+/** Says which of a handler's writes and messages happened before it crashed. */
+function formatInterruption(entries: readonly Entry[], scenario: Scenario): FailureStep {
+  const { node, at } = entries.at(-1) as Entry;
+  const effects = entries.flatMap((entry) => {
+    if (entry.type === 'sent') return `sends “${entry.kind}” to ${getName(scenario, entry.to)}`;
+    if (entry.type === 'persisted') return `writes “${entry.key.replace(RESERVED_PREFIX, '')}”`;
+    return entry.type === 'completed' ? 'answers the user' : [];
+  });
+  const delivery = entries.find((entry) => entry.type === 'delivered');
+  const trigger = delivery ? ` while it handles “${delivery.kind}”` : '';
+  const timing =
+    effects.length > 0 ? `just after it ${effects.at(-1)}` : 'before it writes or sends anything';
+  return { at, text: `Crash ${getName(scenario, node ?? '')}${trigger}, ${timing}`, isCall: false };
+}
+
+function listCalls(calls: readonly Invocation[], scenario: Scenario): readonly FailureStep[] {
+  const steps = calls.map(({ at, node, op }) => ({
+    at,
+    text: `Call ${op.f}(${formatArgument(op.value)}) on ${getName(scenario, node)}`,
+    isCall: true,
+  }));
+  if (steps.length <= MAX_LISTED_CALLS) return steps;
+  const [first, second] = steps as [FailureStep, FailureStep];
+  return [first, { ...second, text: `Make ${steps.length - 2} more calls` }, ...steps.slice(-1)];
+}
+
 /** Returns the steps in time order. */
-export function listFailureSteps(exercise: Exercise, run: ExerciseRun): readonly FailureStep[] {
+export function listFailureSteps(
+  exercise: Exercise,
+  { run, interruptedHandlers }: Failure,
+): readonly FailureStep[] {
   const scenario = createScenario(exercise, run);
-  const calls = run.calls.length > MAX_LISTED_CALLS ? [] : getWorkload(exercise, run.calls);
-  const commands = run.steps.map(({ command }) => command);
+  // A crash inside a handler is listed when it happens, rather than when it is armed.
+  const steps = run.steps.filter(
+    ({ command }) => command.verb !== 'crash' || command.afterEffect === undefined,
+  );
+  const commands = steps.map(({ command }) => command);
   return [
-    ...calls.map(({ at, node, op }) => ({
-      at,
-      text: `Call ${op.f}(${formatArgument(op.value)}) on ${getName(scenario, node)}`,
-      isCall: true,
-    })),
-    ...run.steps.map(({ at, command }, i) => ({
+    ...listCalls(getWorkload(exercise, run.calls), scenario),
+    ...interruptedHandlers.map((entries) => formatInterruption(entries, scenario)),
+    ...steps.map(({ at, command }, i) => ({
       at,
       text: formatFault(command, commands.slice(i + 1), scenario),
       isCall: false,

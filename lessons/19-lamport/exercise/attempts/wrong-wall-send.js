@@ -1,0 +1,11 @@
+// A send uses the wall clock if it is ahead or equal, so two events in one ms tie.
+let t = 0;
+node.on('tell', ({ to, text }) => {
+  t = Date.now() >= t ? Date.now() : t + 1;
+  journal.write({ event: 'send', text, stamp: t });
+  node.send(to, 'text', { text, stamp: t });
+});
+node.on('text', ({ text, stamp }) => {
+  t = Math.max(t, stamp) + 1;
+  journal.write({ event: 'receive', text, stamp: t });
+});

@@ -1,0 +1,12 @@
+// Recovery undoes open trips and then clears the whole log, including newer trips.
+async function ask(c, kind, trip) { while (true) { try { return await node.call(c, kind, { trip }); } catch {} } }
+const save = (trip, s) => node.disk.set('trips', { ...node.disk.get('trips'), [trip]: s });
+async function undo(trip) { await ask('airline', 'cancel', trip); await ask('hotel', 'cancel', trip); save(trip, 'cancelled'); }
+node.on('trip', async ({ trip }) => {
+  save(trip, 'open');
+  if (await ask('airline', 'book', trip) === 'booked' && await ask('hotel', 'book', trip) === 'booked') { save(trip, 'booked'); return 'booked'; }
+  undo(trip);
+  return 'cancelled';
+});
+const open = Object.entries(node.disk.get('trips') ?? {}).filter(e => e[1] === 'open');
+if (open.length) Promise.all(open.map(e => undo(e[0]))).then(() => node.disk.set('trips', {}));

@@ -1,0 +1,11 @@
+// The undo writes back a snapshot of the log read before its awaits.
+async function ask(c, kind, trip) { while (true) { try { return await node.call(c, kind, { trip }); } catch {} } }
+const save = (trip, s) => node.disk.set('trips', { ...node.disk.get('trips'), [trip]: s });
+async function undo(trip) { const t = node.disk.get('trips'); await ask('airline', 'cancel', trip); await ask('hotel', 'cancel', trip); t[trip] = 'cancelled'; node.disk.set('trips', t); }
+node.on('trip', async ({ trip }) => {
+  save(trip, 'open');
+  if (await ask('airline', 'book', trip) === 'booked' && await ask('hotel', 'book', trip) === 'booked') { save(trip, 'booked'); return 'booked'; }
+  undo(trip);
+  return 'cancelled';
+});
+for (const [trip, s] of Object.entries(node.disk.get('trips') ?? {})) if (s === 'open') undo(trip);

@@ -1,0 +1,12 @@
+// A sweeper cancels trips open for 2 s, while the handler may still return booked.
+async function ask(c, kind, trip) { while (true) { try { return await node.call(c, kind, { trip }); } catch {} } }
+const save = (trip, s) => node.disk.set('trips', { ...node.disk.get('trips'), [trip]: s });
+async function undo(trip) { await ask('airline', 'cancel', trip); await ask('hotel', 'cancel', trip); save(trip, 'cancelled'); }
+node.on('trip', async ({ trip }) => {
+  save(trip, 'open');
+  setTimeout(() => { if (node.disk.get('trips')[trip] === 'open') undo(trip); }, 2000);
+  if (await ask('airline', 'book', trip) === 'booked' && await ask('hotel', 'book', trip) === 'booked') { save(trip, 'booked'); return 'booked'; }
+  undo(trip);
+  return 'cancelled';
+});
+for (const [trip, s] of Object.entries(node.disk.get('trips') ?? {})) if (s === 'open') undo(trip);
