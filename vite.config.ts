@@ -4,7 +4,8 @@ import mdx from '@mdx-js/rollup';
 import react from '@vitejs/plugin-react';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
-import { defineConfig } from 'vitest/config';
+import { defineConfig, type ViteUserConfig } from 'vitest/config';
+import type { TestSpecification } from 'vitest/node';
 import { devReload } from './src/tooling/vite/dev-reload';
 import { forbidMdxImports } from './src/tooling/vite/forbid-mdx-imports';
 import { fuzzReports } from './src/tooling/vite/fuzz-reports';
@@ -17,62 +18,83 @@ import { serviceWorker } from './src/tooling/vite/service-worker';
 import { highlightCode, snippets } from './src/tooling/vite/snippets';
 import { termDefinitions } from './src/tooling/vite/term-definitions';
 
-export default defineConfig(({ mode }) => ({
-  // One build serves every base path: all links are relative, and the base is found at run time.
-  base: './',
-  resolve: { alias: [{ find: /^#\//, replacement: fileURLToPath(new URL('./src/', import.meta.url)) }] },
-  plugins: [
-    lessonModules(),
-    liveVerification(),
-    devReload(),
-    fuzzReports(),
-    termDefinitions(),
-    snippets(),
-    // MDX must be compiled before the React plugin sees it.
-    {
-      enforce: 'pre',
-      ...mdx({
-        remarkPlugins: [remarkFrontmatter, remarkGfm, forbidMdxImports],
-        rehypePlugins: [headingIds, highlightCode],
-      }),
-    },
-    react({ include: /\.(mdx|tsx|ts)$/ }),
-    licences(),
-    prerender(),
-    serviceWorker(),
-  ],
-  // Workers import protocols lazily, which needs ES modules.
-  worker: {
-    format: 'es',
-    rolldownOptions: { checks: { bundlerTimings: false }, output: { chunkFileNames } },
-  },
-  server: { port: 5173 },
-  // Unbundled, a lesson requests about 700 files. `e2e/dev-server.spec.ts` tests this experimental mode.
-  ...(mode === 'development' && {
-    experimental: { bundledDev: true },
-    build: {
-      rolldownOptions: {
-        // Lazy bundling can't load a lesson, which is a virtual module.
-        experimental: { devMode: { lazy: false } },
-        // React's hot updates must be set up before the first component.
-        output: { strictExecutionOrder: true },
+/** Test files that take minutes. Vitest goes by file size, and would start these short files last. */
+const SLOW_TESTS = /(exercises|results|overload-full|queueing-theory|dead-knobs)\.long\.test/;
+
+/** Imported on demand, so that `npm start` doesn't load Vitest. */
+async function createSlowFirstSequencer() {
+  const { BaseSequencer } = await import('vitest/node');
+  const getRank = ({ moduleId }: TestSpecification) => (SLOW_TESTS.test(moduleId) ? 0 : 1);
+  return class extends BaseSequencer {
+    override async sort(files: TestSpecification[]) {
+      return (await super.sort(files)).toSorted((a, b) => getRank(a) - getRank(b));
+    }
+  };
+}
+
+export default defineConfig(
+  async ({ mode }): Promise<ViteUserConfig> => ({
+    // One build serves every base path: all links are relative, and the base is found at run time.
+    base: './',
+    resolve: { alias: [{ find: /^#\//, replacement: fileURLToPath(new URL('./src/', import.meta.url)) }] },
+    plugins: [
+      lessonModules(),
+      liveVerification(),
+      devReload(),
+      fuzzReports(),
+      termDefinitions(),
+      snippets(),
+      // MDX must be compiled before the React plugin sees it.
+      {
+        enforce: 'pre',
+        ...mdx({
+          remarkPlugins: [remarkFrontmatter, remarkGfm, forbidMdxImports],
+          rehypePlugins: [headingIds, highlightCode],
+        }),
       },
+      react({ include: /\.(mdx|tsx|ts)$/ }),
+      licences(),
+      prerender(),
+      serviceWorker(),
+    ],
+    // Workers import protocols lazily, which needs ES modules.
+    worker: {
+      format: 'es',
+      rolldownOptions: { checks: { bundlerTimings: false }, output: { chunkFileNames } },
+    },
+    server: { port: 5173 },
+    // Unbundled, a lesson requests about 700 files. `e2e/dev-server.spec.ts` tests this experimental mode.
+    ...(mode === 'development' && {
+      experimental: { bundledDev: true },
+      build: {
+        rolldownOptions: {
+          // Lazy bundling can't load a lesson, which is a virtual module.
+          experimental: { devMode: { lazy: false } },
+          // React's hot updates must be set up before the first component.
+          output: { strictExecutionOrder: true },
+        },
+      },
+    }),
+    test: {
+      environment: 'node',
+      // Generous timeouts, so that tests pass on a busy machine.
+      testTimeout: 180_000,
+      hookTimeout: 180_000,
+      // Test files share a module cache per worker, for speed, so they must clean up after themselves.
+      maxWorkers: availableParallelism(),
+      isolate: false,
+      ...(mode === 'test' && { sequence: { sequencer: await createSlowFirstSequencer() } }),
+      projects: [
+        {
+          extends: true,
+          test: {
+            name: 'unit',
+            include: ['{src,lessons}/**/*.test.{ts,tsx}'],
+            exclude: ['**/*.long.test.*'],
+          },
+        },
+        { extends: true, test: { name: 'long', include: ['{src,lessons}/**/*.long.test.{ts,tsx}'] } },
+      ],
     },
   }),
-  test: {
-    environment: 'node',
-    // Generous timeouts, so that tests pass on a busy machine.
-    testTimeout: 180_000,
-    hookTimeout: 180_000,
-    // Test files share a module cache per worker, for speed, so they must clean up after themselves.
-    maxWorkers: availableParallelism(),
-    isolate: false,
-    projects: [
-      {
-        extends: true,
-        test: { name: 'unit', include: ['{src,lessons}/**/*.test.{ts,tsx}'], exclude: ['**/*.long.test.*'] },
-      },
-      { extends: true, test: { name: 'long', include: ['{src,lessons}/**/*.long.test.{ts,tsx}'] } },
-    ],
-  },
-}));
+);

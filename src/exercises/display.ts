@@ -45,17 +45,17 @@ function getCallsView(
   rows: number,
   isOptional: boolean,
 ): ListView {
-  const items = history.requests
-    .filter(({ node }) => node === id)
-    .map(({ f, value, outcome, observation }): Item => {
-      const text = truncate(formatCall(f, value));
-      if (outcome === 'open') return { text, status: 'waiting' };
-      if (observation?.as !== 'value') return { text, note: 'crashed', status: 'gone' };
-      const note = `→ ${truncate(formatBriefly(observation.value), 10) || 'done'}`;
-      // A narrow card omits a note that doesn't fit, and the answer matters more than the call's name.
-      const isCrowded = text.length + note.length > MAX_TEXT_LENGTH && observation.value !== null;
-      return { text: (isCrowded && truncate(formatBriefly(value))) || text, note };
-    });
+  const requests = history.requests.filter(({ node }) => node === id);
+  const firstOpen = requests.findIndex(({ outcome }) => outcome === 'open');
+  const items = requests.map(({ f, value, outcome, observation }, i): Item => {
+    const text = truncate(formatCall(f, value));
+    if (outcome === 'open') return i > firstOpen ? { text, note: 'queued' } : { text, status: 'waiting' };
+    if (observation?.as !== 'value') return { text, note: 'crashed', status: 'gone' };
+    const note = `→ ${truncate(formatBriefly(observation.value), 10) || 'done'}`;
+    // A narrow card omits a note that doesn't fit, and the answer matters more than the call's name.
+    const isCrowded = text.length + note.length > MAX_TEXT_LENGTH && observation.value !== null;
+    return { text: (isCrowded && truncate(formatBriefly(value))) || text, note };
+  });
   return list({ label: 'Calls', rows, items, emptyText: 'no calls', isOptional });
 }
 

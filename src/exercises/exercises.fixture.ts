@@ -5,9 +5,10 @@ import { join } from 'node:path';
 import { loadExercises } from '#/cli/load-exercises';
 import { createSandboxHost } from '#/cli/sandbox-host';
 import type { Exercise } from './exercise';
+import type { ScheduleOptions } from './generate-schedules';
 import { loadProgram, type Program } from './program';
 import type { SandboxHost } from './sandbox/sandbox';
-import { type TestOptions, type TestResult, testProgram } from './test-program';
+import { type TestResult, testProgram } from './test-program';
 
 export const watchedHost = await createSandboxHost();
 /** Without the watchdog, which is slow and depends on the machine's load. */
@@ -31,7 +32,7 @@ export const exercises = (await loadExercises()).map(({ slug, path, exercise }) 
 export const getExercise = (name: string) =>
   exercises.find(({ slug }) => slug === name) as (typeof exercises)[number];
 
-export function runTest(program: Program, options?: TestOptions): TestResult {
+export function runTest(program: Program, options?: ScheduleOptions): TestResult {
   const search = testProgram(program, options);
   for (;;) {
     const next = search.next();
@@ -39,5 +40,5 @@ export function runTest(program: Program, options?: TestOptions): TestResult {
   }
 }
 
-export const testSource = async (exercise: Exercise, source: string, options?: TestOptions) =>
+export const testSource = async (exercise: Exercise, source: string, options?: ScheduleOptions) =>
   runTest(await loadProgram(host, exercise, source), options);

@@ -171,7 +171,10 @@ export function describeFaults({ faults }: Exercise): string {
     ['delay', 'Messages can be late and overtake each other.'],
     ['duplicate', 'Messages can arrive twice.'],
     ['cut', 'Links can be cut for a long time, also in one direction only.'],
-    ['crash', 'Your nodes can crash and restart, also between two lines.'],
+    [
+      'crash',
+      'Your nodes can crash and restart, also between two lines. A user’s call to a crashed node waits for its restart.',
+    ],
     ['pause', 'Nodes can pause for seconds.'],
     ['clock', 'Clocks can jump and drift.'],
   ] as const;

@@ -7,13 +7,14 @@ import { scenario as scenarioSchema } from '#/scenario/schema/scenario';
 import { EffectLog } from './effect-log';
 import { createScenario, getFaultFreeRun, getWorkload } from './exercise-run';
 import { type exercises, host, runTest, testSource } from './exercises.fixture';
+import type { ScheduleOptions } from './generate-schedules';
+import { judgeTrial } from './judge-trial';
 import { decodeSharedCode, encodeSharedCode } from './link';
 import { createModule } from './module';
 import { loadProgram, type Program, recordRun } from './program';
 import { NO_ERRORS } from './properties';
-import { judgeTrial, type TestOptions } from './test-program';
 
-export function describeSolutions(selection: typeof exercises, options?: TestOptions): void {
+export function describeSolutions(selection: typeof exercises, options?: ScheduleOptions): void {
   describe.each(selection)('$slug', ({ exercise, starter, right, wrong }) => {
     const rightPrograms: Program[] = [];
     beforeAll(async () => {

@@ -4,7 +4,7 @@ import type { FaultEvent } from '#/search/trial';
 import type { Command, Entry, LinkRef, MessageRef, Micros, NodeId, Verb } from '#/sim';
 import { HEALTHY_LATENCY } from './exercise-run';
 
-export interface NamedFaults {
+interface NamedFaults {
   /** Completes "It failed with …". */
   readonly name: string;
   readonly faults: readonly FaultEvent[];
@@ -14,6 +14,7 @@ const MAX_MESSAGES = 16;
 const MAX_RACES_PER_MESSAGE = 3;
 const MAX_COPIED_MESSAGES = 60;
 const MAX_CRASHES = 48;
+const MAX_FURTHER_CRASHES = 4;
 const DELAY_US = 2_500_000;
 const DOWNTIME_US = 50_000;
 
@@ -115,6 +116,26 @@ export const getInterruptedRecoveries = (
       const faults = commands.map(([afterUs, command]) => ({ at: write.at + afterUs, command }));
       return { name: 'a second crash during recovery', faults };
     });
+
+/** Given a run with a restart, adds a crash after each of the first writes that follow its last fault. */
+export function getFurtherCrashes(
+  faults: readonly FaultEvent[],
+  trace: readonly Entry[],
+  mayCrash: readonly NodeId[],
+): NamedFaults[] {
+  if (!trace.some(({ type }) => type === 'restarted')) return [];
+  const later = trace.filter(({ at }) => at > (faults.at(-1)?.at ?? 0));
+  return listWrites(later, mayCrash)
+    .slice(0, MAX_FURTHER_CRASHES)
+    .map(({ node, at }) => ({
+      name: 'another crash after recovery',
+      faults: [
+        ...faults,
+        { at, command: { verb: 'crash', node: node as NodeId, disk: 'kept' } },
+        { at: at + DOWNTIME_US, command: { verb: 'restart', node: node as NodeId } },
+      ],
+    }));
+}
 
 export const getSingleFaults = (
   trace: readonly Entry[],

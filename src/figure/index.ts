@@ -14,6 +14,7 @@ export { Figure, type FigureProps } from './Figure';
 export { FIGURE_PARTS, type FigurePart } from './figure-parts';
 export { formatCommand } from './format/commands';
 export { formatEntry, formatEntryClause } from './format/entries';
+export { formatLinks } from './format/links';
 export { formatOrdinal } from './format/names';
 export { formatTime } from './format/time';
 export { formatOperation } from './history/format-operation';

@@ -42,7 +42,7 @@ export default {
   faults: NETWORK_FAULTS,
   schedules: [
     ...longPartitions(between(['app'], ['kitchen'])),
-    ...longPartitions(oneWay(['kitchen'], ['app'])).slice(0, 2),
+    ...longPartitions(oneWay(['kitchen'], ['app'])),
     ...[
       schedule('40 orders and a late message', delay(oneWay(['app'], ['kitchen']), 10_000, 50, 150)),
       schedule('40 orders and a partition', cut(between(['app'], ['kitchen']), 150, 4500)),
@@ -64,7 +64,7 @@ export default {
           if (!call || call.order > order) return `The kitchen baked one pizza too many: a ${value}.`;
           return (
             call.value.pizza !== value &&
-            `Pizza ${i + 1} was a ${value}, but order ${i + 1} was a ${call.value.pizza}.`
+            `The kitchen baked a ${value} when it was the turn of order ${i + 1}, a ${call.value.pizza}.`
           );
         }),
     },

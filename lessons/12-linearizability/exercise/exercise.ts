@@ -86,6 +86,14 @@ export default {
         [1000, 'b', 'read'],
       ],
     },
+    {
+      ...schedule('a write that waits for 90 s', cut(isolate('a'), 50, 90_000)),
+      calls: [
+        [100, 'a', 'write', 7],
+        [89_000, 'b', 'read'],
+        [89_000, 'c', 'read'],
+      ],
+    },
     schedule('a partition of 20 s', cut(isolate('a'), 50, 20_050)),
     schedule('a partition of 90 s', cut(isolate('b'), 50, 90_050)),
   ],
@@ -111,7 +119,7 @@ export default {
           run.waiting,
           ({ node, name }) =>
             run.reachesMajority(node) &&
-            `${run.getName(node)} reaches a majority, but '${name}' never returned.`,
+            `${run.getName(node)} can talk to another server, but '${name}' never returned.`,
         ),
     },
   },

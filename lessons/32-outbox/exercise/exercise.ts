@@ -82,6 +82,7 @@ export default {
       crash('shop', 3500, 3600),
     ),
     ...longPartitions(link),
+    schedule('a crash that lasts 90 s', cut(link, 50, 1000), crash('shop', 500, 90_000)),
     withCalls(
       schedule('24 orders and a crash during a partition', cut(link, 50, 4000), crash('shop', 3000, 3100)),
       'shop',

@@ -110,6 +110,11 @@ export default {
       cut(oneWay([company], ['site']), 50, 70_000),
       cut(oneWay(['site'], [company === 'hotel' ? 'airline' : 'hotel']), 400, 80_000),
     ),
+    schedule(
+      'a crash that lasts 90 s',
+      cut(between(['site'], [company]), 50, 1000),
+      crash('site', 400, 90_000),
+    ),
     ...longPartitions(oneWay([company], ['site'])),
     ...longPartitions(between(['site'], [company]), 690),
   ]),

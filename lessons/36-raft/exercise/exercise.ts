@@ -10,6 +10,7 @@ import {
   findFirst,
   NETWORK_FAULTS,
   oneWay,
+  type PlannedCall,
   type RunFacts,
   range,
   schedule,
@@ -95,6 +96,10 @@ export default {
     schedule('a partition of 20 s', cut(between(['a', 'b'], ['c', 'd', 'e']), 50, 20_050)),
     schedule('two servers down for good', crash('b', 50), crash('c', 50)),
     schedule('two servers down for good', crash('a', 600), crash('d', 600)),
+    {
+      ...schedule('a server that has missed 20 terms', cut(between(['a'], OTHERS), 50, 25_000)),
+      calls: [...range(20).map((i): PlannedCall => [200 * i, 'b', 'campaign']), [25_100, 'a', 'campaign']],
+    },
     schedule('a clock that is an hour fast', stepClock('a', 3_600_000, 50)),
   ],
   safety: {
@@ -133,7 +138,7 @@ export default {
         findFirst(
           run.waiting,
           ({ node }) =>
-            run.reachesMajority(node) && `${run.getName(node)} reaches a majority, but never won.`,
+            run.reachesMajority(node) && `${run.getName(node)} can talk to enough servers, but never won.`,
         ),
     },
   },

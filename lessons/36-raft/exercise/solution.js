@@ -4,6 +4,7 @@ let voters = new Set();
 function save(term, votedFor) {
   state = { term, votedFor };
   node.disk.set('state', state);
+  node.show(`T${term} for ${votedFor ?? '?'}`);
 }
 
 node.on('campaign', async () => {

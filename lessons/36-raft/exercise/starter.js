@@ -1,10 +1,15 @@
 let state = { term: 0, votedFor: null };
 let votes = 0;
 
+function update(term, votedFor) {
+  state = { term, votedFor };
+  node.show(`T${term} for ${votedFor ?? '?'}`);
+}
+
 node.on('campaign', async () => {
   while (true) {
     const term = state.term + 1;
-    state = { term, votedFor: node.id };
+    update(term, node.id);
     votes = 1;
     for (const peer of node.peers) {
       node.send(peer, 'request', { term });
@@ -16,12 +21,11 @@ node.on('campaign', async () => {
 });
 
 node.on('request', ({ term }, candidate) => {
-  if (term > state.term)
-    state = { term, votedFor: candidate };
+  if (term > state.term) update(term, candidate);
   node.send(candidate, 'vote', state);
 });
 
 node.on('vote', ({ term, votedFor }) => {
-  if (term > state.term) state = { term, votedFor: null };
+  if (term > state.term) update(term, null);
   if (term === state.term && votedFor === node.id) votes++;
 });

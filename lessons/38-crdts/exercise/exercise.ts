@@ -69,7 +69,7 @@ export default {
     ['b', 'remove', { item: 'milk' }],
     ['c', 'add', { item: 'milk' }],
     ['c', 'remove', { item: 'milk' }],
-    ...['green tea', 'rice', 'jam'].flatMap((item, i) => [
+    ...['green tea', 'rice', 'teabags'].flatMap((item, i) => [
       [IDS[i] ?? 'a', 'add', { item }] as const,
       [IDS[(i + 1) % 3] ?? 'a', 'remove', { item }] as const,
     ]),
@@ -150,12 +150,15 @@ export default {
         return findFirst([...new Set([...edited, ...screens.flatMap(({ items }) => items)])], (item) => {
           const withItem = screens.find(({ items }) => items.includes(item));
           const withoutItem = screens.find(({ items }) => !items.includes(item));
-          if (withItem && withoutItem)
-            return `${withItem.name} ends up with the ${item}, but ${withoutItem.name} doesn’t.`;
-          if (mustBeListed(run, item) !== !withItem) return null;
+          const isExpected = mustBeListed(run, item);
+          if (withItem && withoutItem) {
+            const verdict = isExpected === null ? '' : ` It should ${isExpected ? 'stay' : 'be gone'}.`;
+            return `${withItem.name} ends up with the ${item}, but ${withoutItem.name} doesn’t.${verdict}`;
+          }
+          if (isExpected !== !withItem) return null;
           return withItem
-            ? `The ${item} is on the list, although it was removed.`
-            : `The ${item} is gone, although it has an addition that no removal saw.`;
+            ? `The list has the ${item}, although every addition was removed.`
+            : `The list has lost the ${item}, despite an addition that no removal saw.`;
         });
       },
     },

@@ -204,8 +204,11 @@ export function Workbench({ slug, exercise, progress }: Props) {
           />
           <p className={styles.note}>
             Write JavaScript or TypeScript. Types aren’t checked. Your code is saved in this browser as you
-            type. In the editor, <Kbd>Ctrl</Kbd> or <Kbd>Cmd</Kbd> with <Kbd>Enter</Kbd> starts the test. To
-            leave the editor, press <Kbd>Esc</Kbd> and then <Kbd>Tab</Kbd>.
+            type.{' '}
+            <span className={styles.keyboardHelp}>
+              In the editor, <Kbd>Ctrl</Kbd> or <Kbd>Cmd</Kbd> with <Kbd>Enter</Kbd> starts the test. To leave
+              the editor, press <Kbd>Esc</Kbd> and then <Kbd>Tab</Kbd>.
+            </span>
           </p>
         </section>
         <section className={styles.run} aria-labelledby="run-title">

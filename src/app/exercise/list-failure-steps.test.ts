@@ -13,6 +13,7 @@ function listTexts(...commands: Command[]) {
   return listFailureSteps(exercise, {
     run: { ...run, calls: run.calls.slice(0, 2), steps },
     interruptedHandlers: [],
+    violatedAt: null,
   }).map(({ text }) => text);
 }
 

@@ -4,12 +4,12 @@ import type { Exercise } from '#/exercises/exercise';
 import { createScenario, getWorkload } from '#/exercises/exercise-run';
 import { RESERVED_PREFIX } from '#/exercises/sandbox/effects';
 import type { TestResult } from '#/exercises/test-program';
-import { formatCommand, formatOrdinal, formatTime } from '#/figure';
+import { formatCommand, formatLinks, formatOrdinal, formatTime } from '#/figure';
 import { capitalize } from '#/protocols/spec';
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Command, Entry, Invocation, Json, LinkRef, Micros } from '#/sim';
 
-type Failure = Pick<Extract<TestResult, { verdict: 'failed' }>, 'run' | 'interruptedHandlers'>;
+type Failure = Pick<Extract<TestResult, { verdict: 'failed' }>, 'run' | 'interruptedHandlers' | 'violatedAt'>;
 
 interface FailureStep {
   readonly at: Micros;
@@ -41,9 +41,12 @@ function formatFault(command: Command, later: readonly Command[], scenario: Scen
   const text = capitalize(formatCommand(command, scenario));
   if (command.verb === 'cut' && !later.some((other) => repairs(other, command.links)))
     return `${text}, with no repair`;
-  return command.verb === 'rule' && command.rules.delayUs === 0
-    ? `${text}, for messages sent from now on`
-    : text;
+  if (command.verb !== 'rule' || Object.keys(command.rules).join() !== 'delayUs') return text;
+  const links = formatLinks(scenario, command.links);
+  const { delayUs = 0 } = command.rules;
+  return delayUs > 0
+    ? `Delay the messages on ${links} by ${formatTime(delayUs)}`
+    : `Stop delaying new messages on ${links}`;
 }
 
 /** Says which of a handler's writes and messages happened before it crashed. */
@@ -75,7 +78,7 @@ function listCalls(calls: readonly Invocation[], scenario: Scenario): readonly F
 /** Returns the steps in time order. */
 export function listFailureSteps(
   exercise: Exercise,
-  { run, interruptedHandlers }: Failure,
+  { run, interruptedHandlers, violatedAt }: Failure,
 ): readonly FailureStep[] {
   const scenario = createScenario(exercise, run);
   // A crash inside a handler is listed when it happens, rather than when it is armed.
@@ -91,5 +94,6 @@ export function listFailureSteps(
       text: formatFault(command, commands.slice(i + 1), scenario),
       isCall: false,
     })),
+    ...(violatedAt === null ? [] : [{ at: violatedAt, text: 'The failure happens', isCall: false }]),
   ].sort((a, b) => a.at - b.at);
 }

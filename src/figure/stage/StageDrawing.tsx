@@ -38,7 +38,7 @@ export function createScene(
   const messages = getStageMessages(run, isPlaying);
   const cutOffSide = findCutOffSide(view) ?? [];
   const partitionLine = findPartitionLine(layout, cutOffSide);
-  const links = getLinkStates(layout, view, messages, partitionLine !== null);
+  const links = getLinkStates(layout, view, run.scenario, messages, partitionLine !== null);
   const restartButtons = cards.nodes.flatMap(({ id }) => {
     const box = layout.nodes.get(id);
     return box && view.nodes.some((node) => node.id === id && node.status === 'crashed')

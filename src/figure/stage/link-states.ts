@@ -1,6 +1,8 @@
 /** Summarizes the faults and traffic of each link, for drawing. */
 
-import type { Command, NodeView, View } from '#/sim';
+import type { Scenario } from '#/scenario/schema/scenario';
+import type { Command, LinkView, NodeView, View } from '#/sim';
+import { formatNode } from '../format/names';
 import { formatTime } from '../format/time';
 import { measureText } from './card-canvas';
 import { type Box, centerBox, minBy, moveInside, sumOverlaps } from './geometry';
@@ -23,17 +25,23 @@ export interface LinkState {
 /** With more faulty links, the tags would hide the drawing. The chips still name every fault. */
 const MAX_TAGS = 3;
 
-function getFault({ a, b }: LinkLayout, view: View): Pick<LinkState, 'fault' | 'faultText'> {
+function getFault(
+  { a, b }: LinkLayout,
+  view: View,
+  scenario: Scenario,
+): Pick<LinkState, 'fault' | 'faultText'> {
   const directions = view.links.filter(
     ({ from, to }) => (from === a && to === b) || (from === b && to === a),
   );
-  const cutCount = directions.filter(({ cut }) => cut).length;
-  if (cutCount > 0) return { fault: 'cut', faultText: cutCount === 1 ? 'cut one way' : 'cut' };
+  /** Names the receiver, if only one direction has the fault. */
+  const formatDirection = ([first, second]: readonly LinkView[]) =>
+    first && !second ? ` to ${formatNode(scenario, first.to)}` : '';
+  const cuts = directions.filter(({ cut }) => cut);
+  if (cuts.length > 0) return { fault: 'cut', faultText: `cut${formatDirection(cuts)}` };
   const delayUs = Math.max(...directions.map(({ rules }) => rules.delayUs));
   if (delayUs > 0) return { fault: 'delayed', faultText: `+${formatTime(delayUs)}` };
   const loss = Math.max(...directions.map(({ rules }) => rules.loss));
-  const [onlyLossy, other] = directions.filter(({ rules }) => rules.loss > 0);
-  const suffix = onlyLossy && !other ? ' one way' : '';
+  const suffix = formatDirection(directions.filter(({ rules }) => rules.loss > 0));
   if (loss > 0) return { fault: 'lost', faultText: `${Math.round(loss * 100) || '<1'} % lost${suffix}` };
   return { fault: null, faultText: '' };
 }
@@ -42,10 +50,11 @@ function getFault({ a, b }: LinkLayout, view: View): Pick<LinkState, 'fault' | '
 export function getLinkStates(
   layout: StageLayout,
   view: View,
+  scenario: Scenario,
   messages: readonly StageMessage[],
   hasCrack: boolean,
 ): readonly LinkState[] {
-  const states = layout.links.map((link) => ({ link, ...getFault(link, view) }));
+  const states = layout.links.map((link) => ({ link, ...getFault(link, view, scenario) }));
   const tagged = states.filter(({ fault }) => fault !== null && !(fault === 'cut' && hasCrack));
   const taken = [...layout.boxes];
   return states.map((state) => {

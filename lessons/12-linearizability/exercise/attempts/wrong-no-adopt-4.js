@@ -1,0 +1,14 @@
+// Reads a majority, but neither keeps nor writes back the newer copy.
+let copy = { ts: 0, value: 0 };
+const adopt = (c) => { if (c.ts > copy.ts) copy = c; };
+async function ask(kind, body) {
+  while (true) { try { return await Promise.any(node.peers.map((p) => node.call(p, kind, body))); } catch {} }
+}
+node.on('store', (c) => { adopt(c); return true; });
+node.on('get', () => copy);
+node.on('write', async (value) => { copy = { ts: copy.ts + 1, value }; await ask('store', copy); });
+node.on('read', async () => {
+  const r = await ask('get');
+  const seen = r.ts > copy.ts ? r : copy;
+  return seen.value;
+});

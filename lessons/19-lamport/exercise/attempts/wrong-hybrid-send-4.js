@@ -1,0 +1,11 @@
+// Send stamp is max(clock, wall) without a tick when equal.
+let t = 0;
+node.on('tell', ({ to, text }) => {
+  const stamp = t = Date.now() >= t ? Date.now() : t + 1;
+  journal.write({ event: 'send', text, stamp });
+  node.send(to, 'text', { text, stamp });
+});
+node.on('text', ({ text, stamp }) => {
+  t = Math.max(t, stamp) + 1;
+  journal.write({ event: 'receive', text, stamp: t });
+});

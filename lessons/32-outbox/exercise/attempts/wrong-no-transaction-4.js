@@ -1,0 +1,13 @@
+// Payment and outbox are two writes.
+const box = () => node.disk.get('box') ?? [];
+node.on('pay', ({ order }) => {
+  payments.record({ order }); node.disk.append('box', order);
+});
+(async () => { while (true) {
+  const batch = box();
+  if (!batch.length) { await sleep(200); continue; }
+  try {
+    await Promise.all(batch.map((order) => node.call('warehouse', 'ship', { order })));
+    node.disk.set('box', box().slice(batch.length));
+  } catch {}
+} })();

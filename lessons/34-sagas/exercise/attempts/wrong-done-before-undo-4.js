@@ -1,0 +1,12 @@
+// Marks the trip done before the undo has finished.
+async function ask(c, kind, trip) { while (true) { try { return await node.call(c, kind, { trip }); } catch {} } }
+const mark = (trip, s) => node.disk.set('trips', { ...node.disk.get('trips'), [trip]: s });
+async function undo(trip) { await Promise.all(['airline', 'hotel'].map((c) => ask(c, 'cancel', trip))); mark(trip, 'done'); }
+node.on('trip', async ({ trip }) => {
+  mark(trip, 'open');
+  if (await ask('airline', 'book', trip) === 'booked' && await ask('hotel', 'book', trip) === 'booked') { mark(trip, 'done'); return 'booked'; }
+  mark(trip, 'done');
+  await undo(trip);
+  return 'cancelled';
+});
+for (const [trip, s] of Object.entries(node.disk.get('trips') ?? {})) if (s === 'open') undo(trip);

@@ -1,0 +1,12 @@
+// After a lost election, saves a term that ignores votes given meanwhile.
+const cur = () => node.disk.get('t') ?? 0;
+node.on('campaign', async () => {
+  for (let i = 0; ; i++) {
+    const term = cur() + 1; node.disk.set('t', term);
+    const rs = await Promise.all(node.peers.map((p) => node.call(p, 'ask', term).catch(() => null)));
+    if (rs.filter((x) => x?.ok).length >= 2) return term;
+    node.disk.set('t', Math.max(term, ...rs.map((x) => x?.term ?? 0)));
+    await sleep(Math.random() * 100 * 2 ** i);
+  }
+});
+node.on('ask', (term) => { const ok = term > cur(); if (ok) node.disk.set('t', term); return { ok, term: cur() }; });

@@ -1,0 +1,139 @@
+/** Runs a learner's program under one fault schedule, and judges the run. */
+
+import { buildConfig } from '#/scenario/build-config';
+import { type FaultEvent, runTrial, type Trial } from '#/search/trial';
+import {
+  type Entry,
+  extractHistory,
+  type HistoryEvent,
+  type Micros,
+  type SimulationConfig,
+  type View,
+} from '#/sim';
+import { createScenario, DEFAULT_SEED, type ExerciseRun, getFaultFreeRun } from './exercise-run';
+import type { Program } from './program';
+import { getProperties, getRunFacts } from './properties';
+
+export interface Violation {
+  /** The property's name and its rule. */
+  readonly property: string;
+  readonly description: string;
+  /** How the run breaks it. */
+  readonly sentence: string;
+  /** The line of an error in the code, from 1. */
+  readonly line: number | null;
+}
+
+export interface Outcome {
+  readonly violation: Violation | null;
+  readonly isSafetyViolation: boolean;
+  readonly steps: ExerciseRun['steps'];
+  readonly events: number;
+  readonly stoppedAt: Micros;
+}
+
+interface JudgeOptions {
+  /** Defaults to `getTimeLimit`. */
+  readonly endUs?: Micros;
+  /** Receives the run's trace. */
+  readonly trace?: Entry[];
+  /** For a run that is known to violate safety: checks after every event, and so stops exactly there. */
+  readonly stopsAtViolation?: boolean;
+}
+
+/** The least time that a solution gets after the last fault. */
+const RECOVERY_US = 30_000_000;
+export const MAX_EVENTS_PER_RUN = 150_000;
+/** In characters. */
+const MAX_LOG_SIZE = 20_000_000;
+const EVENTS_BETWEEN_CHECKS = 25;
+/** A run with endless traffic ends once every property has held for this long after the last fault. */
+const SETTLE_US = 700_000;
+
+const NO_VIOLATION = { violation: null, isSafetyViolation: false };
+
+export function createConfig(
+  { exercise, module }: Program,
+  { seed, calls }: Trial,
+  endUs: Micros,
+): SimulationConfig {
+  const config = buildConfig(createScenario(exercise, getFaultFreeRun(exercise)), module);
+  return { ...config, seed: seed ?? DEFAULT_SEED, workload: calls, stop: { atUs: endUs } };
+}
+
+/** A delay lasts until the delayed messages have arrived. */
+function getFaultEnd(fault: FaultEvent): Micros {
+  if (!('command' in fault)) return fault.at + ('afterUs' in fault ? fault.afterUs : fault.byUs);
+  const { at, command } = fault;
+  if (command.verb === 'delay') return at + command.byUs;
+  return at + (command.verb === 'rule' ? (command.rules.delayUs ?? 0) : 0);
+}
+
+export const getLastFaultEnd = ({ faults }: Trial): Micros => Math.max(0, ...faults.map(getFaultEnd));
+
+/** Leaves time for backoff that doubles without a limit: it waits at most as long as the outage lasted. */
+export const getTimeLimit = (trial: Trial): Micros => RECOVERY_US + 2 * getLastFaultEnd(trial);
+
+/** Runs one trial until it violates a safety property, settles, or reaches its time limit. */
+export function judgeTrial(
+  program: Program,
+  trial: Trial,
+  { endUs = getTimeLimit(trial), trace, stopsAtViolation = false }: JudgeOptions = {},
+): Outcome {
+  const { exercise, log, module } = program;
+  if (log.size > MAX_LOG_SIZE) log.clear();
+  const { safety, liveness } = getProperties(exercise);
+  const history: HistoryEvent[] = [];
+
+  /** Safety depends only on the history, and held when the history had this length. */
+  let safeLength = -1;
+
+  function findViolation(view: View, includesLiveness: boolean) {
+    const isKnownSafe = history.length === safeLength;
+    if (isKnownSafe && !includesLiveness) return NO_VIOLATION;
+    const run = getRunFacts(exercise, extractHistory(history), view);
+    const isRequired = {
+      'every-run': true,
+      healed: includesLiveness && run.isHealed(),
+      'fault-free': !history.some(({ type }) => type === 'command'),
+    };
+    const required = liveness.filter(
+      ([, { requiredIn = 'healed' }]) => includesLiveness && isRequired[requiredIn],
+    );
+    for (const [index, [property, rule]] of [...safety, ...required].entries()) {
+      if (index === safety.length) safeLength = history.length;
+      const sentence = isKnownSafe && index < safety.length ? null : rule.findViolation(run);
+      if (sentence === null) continue;
+      const violation = { property, description: rule.description, sentence, line: run.error?.line ?? null };
+      return { violation, isSafetyViolation: index < safety.length };
+    }
+    safeLength = history.length;
+    return NO_VIOLATION;
+  }
+
+  const lastCallAt = trial.calls.at(-1)?.at ?? 0;
+  let settledSince: Micros | null = null;
+  function shouldStop(view: View, hasPendingFaults: boolean): boolean {
+    const mayBeSettled = !stopsAtViolation && !hasPendingFaults && view.at > lastCallAt;
+    const { violation, isSafetyViolation } = findViolation(view, mayBeSettled);
+    const isSettled =
+      mayBeSettled && !violation && view.messages.every(({ arrivesAt }) => arrivesAt < view.at + SETTLE_US);
+    settledSince = isSettled ? (settledSince ?? view.at) : null;
+    return isSafetyViolation || (settledSince !== null && view.at - settledSince >= SETTLE_US);
+  }
+
+  const { steps, events, view } = runTrial(
+    createConfig(program, trial, endUs),
+    module.protocol,
+    trial.faults,
+    {
+      properties: [],
+      interval: stopsAtViolation ? 1 : EVENTS_BETWEEN_CHECKS,
+      maxEvents: MAX_EVENTS_PER_RUN,
+      history,
+      trace,
+      shouldStop,
+    },
+  );
+  return { ...findViolation(view, events < MAX_EVENTS_PER_RUN), steps, events, stoppedAt: view.at };
+}
