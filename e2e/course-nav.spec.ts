@@ -97,7 +97,7 @@ test('slash works on a Cyrillic layout, but not while typing', async ({ page }) 
 test('the header is one row of 44 px targets at every width', async ({ page }) => {
   // The next lesson has the longest term.
   await openLesson(page, 'transport-is-free');
-  for (const width of [320, 380, 480, 560, 990, 1170, 1240]) {
+  for (const width of [320, 380, 480, 560, 990, 1170, 1270, 1340]) {
     await page.setViewportSize({ width, height: 800 });
     const header = page.getByRole('banner');
     expect((await header.boundingBox())?.height, `at ${width} px`).toBeLessThanOrEqual(52);

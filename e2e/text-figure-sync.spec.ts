@@ -101,3 +101,14 @@ test('a comparison does not cover the figure while the text before it is read', 
   await page.getByRole('heading', { name: /^Two groups that overlap/ }).evaluate(scrollToCentre);
   await expect.poll(() => figure.evaluate(isOnTop)).toBe(true);
 });
+
+test('the story’s titles don’t reveal the answer before the prediction', async ({ page }) => {
+  await openLesson(page, 'cap');
+  const story = getByPart(page, 'story');
+  const answer = story.getByText('Bob gets an error', { exact: true });
+  await expect(answer).toBeHidden();
+  await expect(story.getByText('Step 2', { exact: true })).toBeVisible();
+  await getByPart(page, 'prediction').getByRole('radio').first().check({ force: true });
+  await button(getByPart(page, 'prediction'), 'Certain').click();
+  await expect(answer).toBeVisible();
+});

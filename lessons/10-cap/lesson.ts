@@ -155,7 +155,7 @@ export const quiz = [
         because: 'Alice reaches no replica at all. She gets no answer, not even a refusal.',
       },
     ],
-    reason: 'What counts is how many replicas a side can reach, not which replica it is.',
+    reason: 'A needs two of the three replicas. Alone, it can still talk to Alice, but only to refuse.',
   }),
   ask.transfer('usernames', 'Unique usernames in two regions', {
     question: 'A colleague asks you to review this proposal. What is your main objection?',
@@ -243,7 +243,7 @@ export const quiz = [
       ),
       candidate(
         'one-way',
-        'The 60 were booked, and only A’s reply was lost.',
+        'The 60 were deducted, and only A’s reply was lost.',
         variants.bobOnlyOneWayCut,
       ).possible(
         'A partition can block one direction only. A booked the withdrawal, and Bob got no money.',

@@ -146,7 +146,7 @@ export const examples: readonly Example[] = [
     'weak-causal',
     'causal',
     alternatingReads,
-    'P1 takes 1 for the later write and then 2; each read makes sense, both together do not.',
+    'Each of P1’s reads makes sense alone, but they need opposite orders of the two writes.',
   ),
   createExample(
     'weak-causal',

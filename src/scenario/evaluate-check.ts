@@ -140,7 +140,8 @@ function evaluateOperationCheck(
   const holds =
     (returned === undefined || value === canonicalJson(returned)) &&
     (outcome === undefined || op.outcome === outcome);
-  const actual = value === null ? outcomeLabels[op.outcome] : `the reply is ${value}`;
+  const reply = value === 'true' && returned === undefined ? 'it succeeds' : `the reply is ${value}`;
+  const actual = value === null ? outcomeLabels[op.outcome] : reply;
   return { holds, actual: `${formatCallId(operation)}: ${actual}` };
 }
 

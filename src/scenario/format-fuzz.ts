@@ -76,7 +76,7 @@ export function formatFuzzResult(
       counterexample.scheduleNumber === 0
         ? 'without faults'
         : `in fault schedule ${counterexample.scheduleNumber}`;
-    return `“${counterexample.property}” is broken ${location}, after ${passedText} without a violation.`;
+    return `“${counterexample.property}” is broken ${location}.`;
   }
   const names = properties.map((name) => `“${name}”`).join(', ');
   const budgetNote =

@@ -94,7 +94,7 @@ describe('a run that reaches its time limit', () => {
 
   it('says what is unfinished', () => {
     expect(evaluate({}, [], true, short)).toMatchObject({
-      line: 'degraded: 1 of 2 orders got no answer. Stopped at 320 ms, with 1 order still waiting.',
+      line: 'degraded: 1 of 2 orders got no answer. Checked up to 320 ms, with 1 order still waiting.',
       isSettled: false,
     });
   });

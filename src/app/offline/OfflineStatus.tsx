@@ -4,7 +4,7 @@ import { Button } from '#/ui';
 import { downloadCourse, useDownload } from './lesson-download';
 
 const MESSAGES = {
-  idle: 'Lessons that you have opened work offline.',
+  idle: 'Once you have opened a lesson, it works offline.',
   downloading: 'Downloading the course…',
   failed: 'The download stopped. Check your connection and free storage, then try again.',
   done: 'The whole course works offline.',

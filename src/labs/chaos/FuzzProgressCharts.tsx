@@ -92,7 +92,7 @@ export function ShrinkChart({ shrinkSizes }: { shrinkSizes: readonly number[] })
         })}
       </svg>
       <p className={styles.sizes}>
-        Faults in the run: <span>{shrinkSizes.join(', ')}</span>
+        Faults left after each shrinking step: <span>{shrinkSizes.join(', ')}</span>
       </p>
     </div>
   );

@@ -28,8 +28,15 @@ interface FuzzSettingsProps {
 }
 
 const removeHyphens = (name: string): string => name.replaceAll('-', ' ');
+const PROTOCOL_NAMES: Readonly<Record<string, string>> = {
+  ntp: 'NTP',
+  'or-set': 'OR-set',
+  rpc: 'RPC',
+  'two-phase-commit': 'Two-phase commit',
+  'unique-ids': 'Unique IDs',
+};
 export const formatProtocolName = (name: string): string =>
-  name.charAt(0).toUpperCase() + removeHyphens(name).slice(1);
+  PROTOCOL_NAMES[name] ?? name.charAt(0).toUpperCase() + removeHyphens(name).slice(1);
 
 /** Returns the properties that are checked if none is selected. */
 const getCheckedProperties = (

@@ -57,7 +57,7 @@ export function Toolbar({ editor, step }: { editor: EditorStore; step: number })
           hint={
             hasKeyedOperations
               ? 'One for all keys, or one per key: {"x": 9, "y": 4}.'
-              : 'Leave it blank for nothing.'
+              : 'Leave it blank if there is no value.'
           }
           text={formatValue(draft.initial)}
           onText={(text) => {

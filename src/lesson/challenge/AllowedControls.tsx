@@ -16,7 +16,8 @@ function formatRules({ knobs, actions, faults, maxFaults }: Challenge['allowed']
   const tools = listFormat.format(faults.map(capitalize));
   const limit = maxFaults === undefined ? '' : maxFaults === 1 ? ', once' : `, at most ${maxFaults} times`;
   const others = knobs || actions ? 'You may also use the controls below.' : 'The settings are fixed.';
-  return `In the figure, use ${tools}${limit}. Every disk must survive. ${others}`;
+  const disks = faults.includes('crash') ? ' Every disk must survive.' : '';
+  return `In the figure, use ${tools}${limit}.${disks} ${others}`;
 }
 
 interface AllowedControlsProps {

@@ -37,6 +37,10 @@ export function Story() {
   // Highlight no step if the learner has changed the run, because the captions may no longer describe it.
   const currentStep = isModified ? -1 : playerStep;
   const lastStep = steps.length - 1;
+  // A title such as "Bob gets an error" would answer the prediction just above it.
+  const { prediction, storyStepsSeen } = useLessonProgress(slug);
+  const isPredictionOpen = prediction === null && isAnsweredByStory(data);
+  const titledCount = isPredictionOpen ? Math.max(1, storyStepsSeen, playerStep + 1) : steps.length;
 
   useEffect(() => {
     if (playerStep < 0) return;
@@ -76,7 +80,12 @@ export function Story() {
                 aria-current={i === currentStep ? 'step' : undefined}
                 onClick={() => goToStep(i, 'jump')}
               >
-                <span className={styles.title}>{title ?? caption}</span>
+                <span className={cx(styles.title, i >= titledCount && styles.concealed)}>
+                  {title ?? caption}
+                </span>
+                {i >= titledCount && (
+                  <span className={cx(styles.title, styles.placeholder)}>Step {i + 1}</span>
+                )}
                 <span className={styles.time}>
                   {isModified || times[i] == null ? '' : formatTime(times[i] ?? 0)}
                 </span>

@@ -99,7 +99,7 @@ export function GradedChoices({
 
 function formatGrade(isCorrect: boolean, isChosen: boolean, isMultiple: boolean): string {
   if (isChosen) return isCorrect ? 'Right, and you chose it.' : 'Wrong, but you chose it.';
-  if (!isCorrect) return 'Wrong.';
+  if (!isCorrect) return isMultiple ? 'Wrong, and you rightly left it out.' : 'Wrong.';
   return isMultiple ? 'Right, but you left it out.' : 'The right answer.';
 }
 

@@ -66,7 +66,8 @@ export const parcelsSpec = defineSpec({
   },
   liveness: {
     'every order has a parcel': {
-      findViolation: ({ missing, totals }) => (missing > 0 ? `${totals}.` : null),
+      findViolation: ({ missing, totals }) =>
+        missing > 0 ? `${totals}. ${formatCount(missing, 'order has', 'orders have')} no parcel.` : null,
       isExercised: ({ paid }) => paid > 0,
     },
     'every customer is answered in time': {

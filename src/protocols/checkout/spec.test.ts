@@ -30,7 +30,7 @@ describe('the small shop', () => {
 
   it.each<Case>([
     ['no crash', { down: 0 }, [], `ok: ${allSent}`],
-    ['a crash after saving', {}, [], 'degraded: 4 orders saved, 3 parcels sent.'],
+    ['a crash after saving', {}, [], 'degraded: 4 orders saved, 3 parcels sent. 1 order has no parcel.'],
     [
       'a crash before saving',
       { notification: 'before saving' },

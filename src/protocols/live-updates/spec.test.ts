@@ -16,7 +16,7 @@ await testSpecCases(pizzaCamera, [
     'burns the pizza if its picture is still queued',
     { picture: 300, link: 50 },
     [],
-    `${UNSEEN} Stopped at 120 s`,
+    `${UNSEEN} Checked up to 120 s`,
   ],
   [
     'burns the pizza if “take it out” is lost',

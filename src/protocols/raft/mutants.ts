@@ -10,7 +10,7 @@ import type { MutantName } from './mutant-names';
 export const mutants = {
   'forgets-vote': {
     misconception:
-      'A server need not write down whom it voted for: it will hardly restart within an election.',
+      'A server doesn’t need to save its vote, because a restart during an election is unlikely.',
     breaks: 'election safety',
     faults: ['crash', 'restart'],
     setup: { scenario: 'raft-row', bounds: { maxCrashes: 1 } },

@@ -34,7 +34,7 @@ function describeRequest(run: RunSnapshot, commits: readonly Commit[], leaderTex
     return `${command} is committed. ${client} doesn’t know yet.`;
   const servers = getRoleNodes(run.view, 'server');
   const stored = servers.filter((server) => getLog(server).some(({ call }) => call === id)).length;
-  if (stored === 0) return `${client} asks for ${command}. No server has it yet.`;
+  if (stored === 0) return `${client} sends ${command}. No server has it yet.`;
   return `${command} is on ${spellNumber(stored)} of ${spellNumber(servers.length)} servers. ${client} is waiting.`;
 }
 

@@ -23,7 +23,7 @@ describe('account', async () => {
       fault('A', 'crash', 0),
     ],
     ['ok: Alice got 60. Bob got nothing: 40 left. C is down.', majority, fault('C', 'crash', 0)],
-    ['degraded: Alice got no answer, but the 60 were booked.', {}, fault('alice', 'restart', 15)],
+    ['degraded: Alice got no answer, but the 60 were deducted.', {}, fault('alice', 'restart', 15)],
     ['degraded: Alice got 60. Bob never sent a request.', {}, fault('bob', 'crash', 0)],
     ['ok: Alice got 60. Bob got nothing: 40 left.', {}, wipe('bob', 0)],
     ['violated: Paid out: 60 + 60 = 120 of 100. B lost its disk.', {}, wipe('B', 80)],

@@ -127,7 +127,7 @@ export const createPayoutSpec = (initial: number) =>
           return findFitting(
             bookedUnpaid.length > 0 &&
               failedCount === 1 &&
-              `${clause}, but the ${sumDebits(bookedUnpaid)} were booked.`,
+              `${clause}, but the ${sumDebits(bookedUnpaid)} were deducted.`,
             timedOut.length === failedCount && `${paidText} ${clause}: outcome unknown.`,
             `${paidText} ${failures}`,
             failures,

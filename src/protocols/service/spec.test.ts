@@ -65,7 +65,7 @@ describe('reconnecting phones', () => {
   itReports({ ...reconnectStorm, spec: 'reconnect' }, [
     [{}, [], 'degraded: 100 phones made 505 calls. The last was back after 11.1 s.'],
     [random, [], 'ok: 100 phones made 313 calls. The last was back after 1.9 s.'],
-    [{ phones: 120 }, [], 'degraded: 110 of 120 phones reconnected, after 705 calls. Stopped at 12 s'],
+    [{ phones: 120 }, [], 'degraded: 110 of 120 phones reconnected, after 705 calls. Checked up to 12 s'],
     [{}, [['phones', 'crash', 0]], 'degraded: No phone called, so none reconnected.'],
     [{}, [['phones', 'crash', 500]], 'degraded: 19 of 100 phones reconnected, after 189 calls.'],
     [random, [['phones', 'restart', 500]], /^ok: 100 phones made \d+ calls/],

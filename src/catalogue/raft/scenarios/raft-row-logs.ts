@@ -8,7 +8,7 @@ import { connectNeighbours, createSmallScenario, layOutRow } from '../small-scen
 
 export default createSmallScenario({
   name: 'raft-row-logs',
-  title: 'As long, and not the same',
+  title: 'Logs of equal length, with different entries',
   summary:
     'S2 and S3 have an entry of term 2, and S1 has one of term 1 in its place. S1 and S3 hear only S2, and there are no heartbeats.',
   seed: 5,

@@ -6,7 +6,7 @@ export default createSmallScenario({
   name: 'raft-row',
   title: 'Three servers in a row',
   summary:
-    'S1 and S3 hear only S2, so each needs its vote to lead. There are no heartbeats: a leader speaks when it has something new, and sooner or later somebody else stands. Messages take 10 to 15 ms.',
+    'S1 and S3 hear only S2, so each needs its vote to lead. There are no heartbeats: a leader speaks when it has something new, and sooner or later another server starts an election. Messages take 10 to 15 ms.',
   seed: 5,
   servers: layOutRow('S1', 'S2', 'S3'),
   connections: connectNeighbours('S1', 'S2', 'S3'),

@@ -13,7 +13,7 @@ const deposit = { f: 'cas', value: [40, 100] };
 
 export default {
   name: 'bank',
-  title: 'An account and two cash machines',
+  title: 'A replicated bank account',
   summary:
     'An account of 100 is kept by the replicas A, B and C. Alice stands at a cash machine that asks A, Bob at one that asks B. Each takes 60 out if 100 are there. Messages take 10 ms to a machine, 40 to 120 between replicas.',
   protocol: 'bank',

@@ -197,7 +197,7 @@ function ValueFields({ editor, draft, op, updateOperation }: ValueFieldsProps): 
     <LiveTextField
       editor={editor}
       label={valueKind === 'out' ? 'What came back' : 'Value'}
-      hint="Leave it blank for nothing."
+      hint="Leave it blank if there is no value."
       text={formatValue(op.value)}
       onText={(text) => {
         updateOperation({ value: parseValue(text) });

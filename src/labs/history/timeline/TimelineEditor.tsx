@@ -136,7 +136,7 @@ export function TimelineEditor({ editor, annotations, isStale, onStep }: Timelin
       <div className={styles.footer}>
         <p className={styles.help}>
           Drag a bar, or one of its ends; draw a new one in a gap. By keyboard: arrows go from bar to bar,
-          Enter takes one up and arrows move it, Shift with an arrow moves its end, Delete takes it away.
+          Enter picks one and arrows move it, Shift with an arrow moves its end, Delete removes it.
         </p>
         <div className={styles.zoomControls}>
           <IconButton label="Zoom out" icon={<MinusIcon size={18} />} onClick={zoomOut} />
