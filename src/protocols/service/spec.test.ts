@@ -77,7 +77,7 @@ describe('a bulkhead', () => {
   const split = { pools: 'split' };
   itReports({ ...sharedWorkers, spec: 'bulkhead' }, [
     [{ slower: 1 }, [], 'ok: No order failed. All visitors saw reviews.'],
-    [{}, [], 'degraded: 254 of 347 orders failed. 261 visitors saw no reviews. Stopped'],
+    [{}, [], 'degraded: 254 of 347 orders failed. 261 visitors saw no reviews. Checked up to'],
     [split, [], 'degraded: No order failed. 266 visitors saw no reviews.'],
     [split, [['customers', 'crash', 2000]], 'degraded: Customers made no calls after 2 s.'],
     [split, [['reviews', 'restart', 4000]], /No order failed\..* a lost review blocks its worker forever/],
