@@ -81,7 +81,7 @@ test('finds and steps through a Raft bug by keyboard on a phone', async ({ page,
   await expect(system).toHaveValue('raft-halves');
   await page.getByLabel('Implementation').selectOption('forgets-vote');
   await expect(system).toHaveValue('raft-row');
-  await expect(getByPart(page, 'mutant')).toContainText('A server need not write down whom it voted for');
+  await expect(getByPart(page, 'mutant')).toContainText('A server doesn’t need to save its vote');
   const input = keyboardDriver(page);
   await input.press(button(page, SEARCH_BUTTON));
   const counterexample = getByPart(page, 'counterexample');

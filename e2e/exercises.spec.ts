@@ -179,6 +179,6 @@ test('the editor and the sandbox load only with an exercise, and then work offli
   );
   await page.goto('exercises/lamport/');
   await button(page, 'Test').click();
-  await expect(report(page)).toContainText('By its stamps', TEST_TIMEOUT);
+  await expect(report(page)).toContainText('received it with stamp', TEST_TIMEOUT);
   await cleanUp();
 });
