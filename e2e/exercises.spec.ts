@@ -75,7 +75,14 @@ test('the fault toolbar, the console and the failure table work on the learnerâ€
   await button(figure(page), 'Crash').click();
   await figure(page)
     .getByRole('button', { name: /^Crash Bank/ })
-    .click();
+    .evaluate(
+      (target, slider) => {
+        // Seeks before the worker has answered, which must not move the crash.
+        target.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+        slider?.dispatchEvent(new KeyboardEvent('keydown', { key: 'End', bubbles: true }));
+      },
+      await timeSlider(figure(page)).elementHandle(),
+    );
   await expectEnding(page, 'The shop doesnâ€™t know whether the pizza was paid.');
   await expect(page.getByRole('region', { name: 'Console' })).toContainText('paying salad');
   await timeSlider(figure(page)).press('ControlOrMeta+z');

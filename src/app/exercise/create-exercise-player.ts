@@ -69,13 +69,15 @@ export async function createExercisePlayer({
 
   player.dispatch = (command) => {
     if (player.validateCommand(command) !== null) return dispatch(command);
+    const at = player.now();
     enqueue(async () => {
       let wasPlaying = false;
       let recorded = '';
-      // Repeats if the user moves the cursor while the worker is busy.
+      // The user may move the cursor while the worker is busy. The fault still belongs where it was made.
       for (;;) {
         wasPlaying ||= store.getState().mode === 'playing';
         player.pause();
+        if (player.now() !== at) player.seek(at);
         const faults = getFaultsWith(command);
         if (JSON.stringify(faults) === recorded) break;
         recorded = JSON.stringify(faults);
