@@ -37,8 +37,11 @@ interface JudgeOptions {
   readonly endUs?: Micros;
   /** Receives the run's trace. */
   readonly trace?: Entry[];
-  /** For a run that is known to violate safety: checks after every event, and so stops exactly there. */
-  readonly stopsAtViolation?: boolean;
+  /**
+   * For a run that is known to violate safety. `violation` checks after every event, and so stops exactly
+   * there. `end` goes on until `endUs`.
+   */
+  readonly until?: 'violation' | 'end';
 }
 
 /** The least time that a solution gets after the last fault. */
@@ -78,7 +81,7 @@ export const getTimeLimit = (trial: Trial): Micros => RECOVERY_US + 2 * getLastF
 export function judgeTrial(
   program: Program,
   trial: Trial,
-  { endUs = getTimeLimit(trial), trace, stopsAtViolation = false }: JudgeOptions = {},
+  { endUs = getTimeLimit(trial), trace, until }: JudgeOptions = {},
 ): Outcome {
   const { exercise, log, module } = program;
   if (log.size > MAX_LOG_SIZE) log.clear();
@@ -114,7 +117,8 @@ export function judgeTrial(
   const lastCallAt = trial.calls.at(-1)?.at ?? 0;
   let settledSince: Micros | null = null;
   function shouldStop(view: View, hasPendingFaults: boolean): boolean {
-    const mayBeSettled = !stopsAtViolation && !hasPendingFaults && view.at > lastCallAt;
+    if (until === 'end') return false;
+    const mayBeSettled = !until && !hasPendingFaults && view.at > lastCallAt;
     const { violation, isSafetyViolation } = findViolation(view, mayBeSettled);
     const isSettled =
       mayBeSettled && !violation && view.messages.every(({ arrivesAt }) => arrivesAt < view.at + SETTLE_US);
@@ -128,7 +132,7 @@ export function judgeTrial(
     trial.faults,
     {
       properties: [],
-      interval: stopsAtViolation ? 1 : EVENTS_BETWEEN_CHECKS,
+      interval: until === 'violation' ? 1 : EVENTS_BETWEEN_CHECKS,
       maxEvents: MAX_EVENTS_PER_RUN,
       history,
       trace,

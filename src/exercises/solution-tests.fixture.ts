@@ -47,7 +47,8 @@ export function describeSolutions(selection: typeof exercises, options?: Schedul
         const program = await loadProgram(host, exercise, source);
         const result = runTest(program);
         if (result.verdict !== 'failed') expect.fail(`The verdict is ${result.verdict}.`);
-        expect(result.property).not.toBe(NO_ERRORS);
+        // Otherwise a typo in an attempt would count as its mistake.
+        expect(result.property === NO_ERRORS, result.sentence).toBe(file.includes('wrong-uncaught-'));
         if (file === starter.file)
           expect(result.run.steps, 'the starter needs a fault to fail').not.toEqual([]);
 

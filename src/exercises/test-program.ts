@@ -30,7 +30,7 @@ export type TestResult =
       /** The number of fault commands before shrinking. */
       readonly originalSteps: number;
       readonly run: ExerciseRun;
-      /** When a safety property broke. Null if the run lacks progress instead. */
+      /** When a safety property broke. Null if the run lacks progress instead, or has several violations. */
       readonly violatedAt: Micros | null;
       /** The trace entries of each handler that a crash interrupted, ending in the crash. */
       readonly interruptedHandlers: readonly (readonly Entry[])[];
@@ -98,7 +98,7 @@ function* shrinkFailure(program: Program, trial: Trial, original: Outcome) {
   const { violation, steps, stoppedAt } = judgeTrial(
     program,
     best,
-    isSafetyViolation ? { ...options, stopsAtViolation: true } : options,
+    isSafetyViolation ? { ...options, until: 'violation' } : options,
   );
   const playedUs = Math.max(MIN_PLAYED_US, Math.ceil(stoppedAt / 1_000_000 + 1) * 1_000_000);
   const run: ExerciseRun = {
@@ -110,9 +110,13 @@ function* shrinkFailure(program: Program, trial: Trial, original: Outcome) {
   const interruptedHandlers = trace
     .filter((entry) => entry.type === 'crashed' && entry.afterEffect !== null)
     .map((crash) => trace.filter(({ event, id }) => event === crash.event && id <= crash.id));
-  const violatedAt = isSafetyViolation ? stoppedAt : null;
+  // The figure plays on after the violation, and may then show another one. The report must say the same.
+  const shown = isSafetyViolation
+    ? judgeTrial(program, { ...best, faults: steps }, { endUs: playedUs, until: 'end' }).violation
+    : violation;
+  const violatedAt = isSafetyViolation && shown?.sentence === violation?.sentence ? stoppedAt : null;
   return {
-    ...(violation as Violation),
+    ...((shown ?? violation) as Violation),
     originalSteps: original.steps.length,
     run,
     violatedAt,
