@@ -1,6 +1,0 @@
-// Reads return the newer of two copies without storing it.
-let cur={t:0,v:0},n=0;const put=x=>{if(x.t>cur.t)cur=x;return true};
-node.on('put',put);node.on('get',()=>cur);
-const any=(k,b)=>new Promise(res=>{let done=false;node.peers.forEach(async p=>{while(!done){try{const r=await node.call(p,k,b);done=true;res(r)}catch{}}})});
-node.on('write',async v=>{const x={t:++n,v};put(x);await any('put',x)});
-node.on('read',async()=>{const r=await any('get');const x=r.t>cur.t?r:cur;return x.v});

@@ -1,3 +1,0 @@
-// Writes before saving the fence.
-node.on('save',async({text})=>{for(;;){try{const l=await node.call('lock','acquire');if(l&&await node.call('store','write',{text,token:l.token}))return}catch{}await sleep(1100+Math.random()*500)}});
-node.on('write',({text,token},from)=>{if(token<(node.disk.get('m')??0))return false;file.write({text,token});node.disk.set('m',token);return true});
