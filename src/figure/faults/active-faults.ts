@@ -100,6 +100,8 @@ const RULE_FAULTS = [
 function getRuleFaults(view: View, scenario: Scenario): readonly ActiveFault[] {
   const formatScope = (links: readonly LinkView[]) => {
     if (links.length === view.links.length) return '';
+    // With one link, the receiver is enough, and the chip fits more often.
+    if (view.links.length === 2 && links[0]) return `To ${formatNode(scenario, links[0].to)}: `;
     const count = groupByLink(links).length;
     return count === 1 ? `${formatLinks(scenario, links)}: ` : `${count} links: `;
   };

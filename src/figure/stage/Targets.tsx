@@ -18,6 +18,7 @@ import {
   centerBox,
   getDistance,
   getPointAt,
+  inflate,
   minBy,
   type Point,
   sumOverlaps,
@@ -31,6 +32,8 @@ import { getRestartBox, RESTART_SIZE } from './stage-layout';
 
 const HANDLE_SIZE = { width: 28, height: 28 };
 const HANDLE_STEP = 8;
+/** Makes a message's button at least 24 px high, as WCAG 2.5.8 requires. */
+const MESSAGE_MARGIN = 2;
 const MESSAGE_STATES = { 'in flight': 'on its way', held: 'held', waiting: 'waiting at the receiver' };
 
 type Handlers = DOMAttributes<Element>;
@@ -98,7 +101,7 @@ function getTargetItems(
           {
             target: { type: 'message', message: source },
             name: key,
-            box: label ?? centerBox(point, HANDLE_SIZE),
+            box: label ? inflate(label, MESSAGE_MARGIN) : centerBox(point, HANDLE_SIZE),
             label: `${formatMessageRoute(scenario, source)}, ${MESSAGE_STATES[source.status]}: ${text}`,
             selection: { on: 'message', entry: source.entry },
             shortcuts: getMessageInterventions(source, scenario),

@@ -18,6 +18,7 @@ import {
   moveInside,
   type Point,
   type Size,
+  sumOverlaps,
 } from './geometry';
 import { routeLink } from './route-link';
 
@@ -150,10 +151,18 @@ function placePanels(
 }
 
 export const RESTART_SIZE = { width: 86, height: 26 };
+/** In square pixels: a card's padding, which the button may cover. */
+const RESTART_TOLERANCE = 3 * RESTART_SIZE.width;
 
-/** Returns the place of a crashed card's Restart button, on its lower edge. */
-export const getRestartBox = ({ x, y, width, height }: Box, stage: Size): Box =>
-  moveInside(centerBox({ x: x + width / 2, y: y + height + 8 }, RESTART_SIZE), stage);
+/** Returns the place of a crashed card's Restart button: on its lower edge, or its upper one if that hides less. */
+export function getRestartBox({ x, y, width, height }: Box, layout: StageLayout): Box {
+  const [below, above] = [y + height + 8, y - 9].map((centerY) =>
+    moveInside(centerBox({ x: x + width / 2, y: centerY }, RESTART_SIZE), layout),
+  ) as [Box, Box];
+  const isAboveBetter =
+    sumOverlaps(above, layout.boxes) < sumOverlaps(below, layout.boxes) - RESTART_TOLERANCE;
+  return isAboveBetter ? above : below;
+}
 
 const HANDLE_SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
 const HANDLE_SPACING = 34;

@@ -13,7 +13,7 @@ import { clipSegment, getOverlapArea, getSegments } from './geometry';
 import { placeMessages } from './message-layout';
 import { findPartitionLine } from './partition-line';
 import { routeLink } from './route-link';
-import { layOutStage, STAGE_SIZES } from './stage-layout';
+import { getRestartBox, layOutStage, STAGE_SIZES } from './stage-layout';
 import { getStageMessages } from './stage-messages';
 
 const paxos = schema.parse(await scenarioLoaders.paxos());
@@ -34,7 +34,7 @@ describe('cards', () => {
   it('keep a wrong item in a list that overflows, and count the rest', () => {
     const items = [{ text: 'lost', status: 'wrong' }, { text: 'old' }, { text: 'new' }] as const;
     expect(getTexts({ width: 150, views: [{ type: 'list', rows: 2, items }] })).toEqual([
-      '+1',
+      '↑1',
       'lost',
       'new',
     ]);
@@ -115,4 +115,13 @@ describe('messages', () => {
     expect(countLost(280_000)).toBe(0);
     expect(countLost(700_000)).toBe(3);
   });
+});
+
+it('puts Restart above a card only if it would cover more below', () => {
+  const { layout } = playPaxos(0);
+  const card = { x: 300, y: 100, width: 150, height: 80 };
+  const getY = (box: typeof card) => getRestartBox(box, { ...layout, boxes: [box] }).y;
+  expect(getY(card)).toBeGreaterThan(card.y + card.height / 2);
+  const lowest = { ...card, y: layout.height - card.height };
+  expect(getY(lowest)).toBeLessThan(lowest.y);
 });

@@ -7,6 +7,7 @@ import { groupDigits } from '../format/group-digits';
 import type { Pane } from './lane-layout';
 import {
   type Box,
+  boxesOverlap,
   getLabelBox,
   type LabelCandidate,
   type LabelPosition,
@@ -45,6 +46,17 @@ export function getChartMax({ mark, times, series }: TimeChart): number {
       ? max(times, (_, i) => getStackHeight(series, i))
       : max(series, ({ values }) => max(values, (value) => value));
   return Math.max(1, highest ?? 1);
+}
+
+/** Swaps the rows of labels on the same side of the cursor, so that they are in the order of their lines. */
+function orderLabels(labels: readonly (ChartLabel & { anchorY: number })[], captions: readonly Box[]) {
+  const ordered = labels.map((label) => {
+    const column = labels.filter(({ anchor }) => anchor === label.anchor);
+    const rank = column.toSorted((a, b) => a.anchorY - b.anchorY || a.y - b.y).indexOf(label);
+    return { ...label, y: column.map(({ y }) => y).sort((a, b) => a - b)[rank] ?? label.y };
+  });
+  const hitsCaption = ordered.some((label) => captions.some((box) => boxesOverlap(getLabelBox(label), box)));
+  return hitsCaption ? labels : ordered;
 }
 
 /** @param maxValue The y-axis reaches at least this high. */
@@ -136,9 +148,10 @@ export function layoutTimeChart(chart: TimeChart, pane: Pane, maxValue: number):
       const positions = offsets.flatMap((offset) =>
         (mark === 'bar' ? sides.toReversed() : sides).map((side) => ({ ...side, text, y: anchorY + offset })),
       );
-      return [{ tone, priority: -value, positions }];
+      return [{ tone, priority: -value, positions, anchorY }];
     });
-    return placeLabels(candidates, area, { boxes: captions.map(getLabelBox), lines });
+    const boxes = captions.map(getLabelBox);
+    return orderLabels(placeLabels(candidates, area, { boxes, lines }), boxes);
   }
 
   const tickValues = times.length === 0 ? [] : scale.ticks(bottom - top < 110 ? 2 : 3);

@@ -68,6 +68,14 @@ it.each(lessons)('draws %s at every size without overlapping or clipped labels',
       const { captions, getValueLabels } = layoutTimeChart(chart, pane, getChartMax(chart));
       const values = getValueLabels(chart.times.length - 1);
       expect(values.length).toBeGreaterThan(0);
+      if (chart.mark === 'line') {
+        // A label's priority is its negated value.
+        const column = values.filter(({ anchor }) => anchor === 'end').toSorted((a, b) => a.y - b.y);
+        const priorities = column.map(({ priority }) => priority);
+        expect(priorities, 'labels in the order of their lines').toEqual(
+          priorities.toSorted((a, b) => a - b),
+        );
+      }
       expectLegible([...captions, ...values], width, pane.bottom);
     } else {
       expect(layout.arrows.length).toBeGreaterThan(0);
