@@ -2,7 +2,7 @@
 
 import type { TimedCommand } from '#/scenario/faults';
 import type { Command, Json, LinkRef, LinkRules, NodeId, Verb } from '#/sim';
-import type { FaultSchedule, PlannedCall } from './exercise';
+import type { FaultSchedule, Finding, PlannedCall, RunEvent } from './exercise';
 
 export type { Exercise, PlannedCall, RunFacts, UserCall } from './exercise';
 
@@ -97,14 +97,19 @@ export const longPartitions = (links: readonly LinkRef[], fromMs = 50): readonly
     schedule(`a partition of ${seconds} s`, cut(links, fromMs, fromMs + seconds * 1000)),
   );
 
-/** Returns the first sentence that `check` gives for an item, or null. */
+export const withEvidence = (sentence: string, ...evidence: readonly RunEvent<unknown>[]): Finding => ({
+  sentence,
+  evidence,
+});
+
+/** Returns the first finding that `check` gives for an item, or null. */
 export function findFirst<Item>(
   items: readonly Item[],
-  check: (item: Item, index: number) => string | false | null | undefined,
-): string | null {
+  check: (item: Item, index: number) => Finding | false | null | undefined,
+): Finding | null {
   for (const [index, item] of items.entries()) {
-    const sentence = check(item, index);
-    if (sentence) return sentence;
+    const finding = check(item, index);
+    if (finding) return finding;
   }
   return null;
 }

@@ -85,15 +85,18 @@ export interface RunFacts {
   reachesMajority(node: string): boolean;
   /** Whether a chain of messages leads from one call to another. Needs `tracksCausality`. */
   happenedBefore(earlier: UserCall<unknown>, later: UserCall<unknown>): boolean;
-  /** Says why the calls are not linearizable, or returns null. Needs `history`. */
-  explainNonLinearizable(): string | null;
+  /** Returns a minimal set of calls that is not linearizable, or no calls if the run is. Needs `history`. */
+  findNonLinearizableCalls(): readonly UserCall[];
 }
+
+/** A sentence that says how a run breaks a property, alone or with the calls and outputs that cards mark. */
+export type Finding = string | { readonly sentence: string; readonly evidence: readonly RunEvent<unknown>[] };
 
 export interface ExerciseProperty {
   /** The rule, as the learner reads it. Backticks mark code. */
   readonly description: string;
-  /** Returns a sentence that says how the run breaks the property, or null. */
-  findViolation(run: RunFacts): string | null;
+  /** Returns null if the property holds. */
+  findViolation(run: RunFacts): Finding | null;
 }
 
 export interface LivenessProperty extends ExerciseProperty {

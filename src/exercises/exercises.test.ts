@@ -79,3 +79,12 @@ it('gives the same result every time', async () => {
   const { exercise, starter } = getExercise('raft');
   expect(await testSource(exercise, starter.source)).toEqual(await testSource(exercise, starter.source));
 });
+
+it('shrinks a violation that comes long after the last fault to one call', async () => {
+  const { exercise, wrong } = getExercise('idempotency-keys');
+  const { source = '' } = wrong.find(({ file }) => file.endsWith('wrong-key-expiry.js')) ?? {};
+  expect(await testSource(exercise, source)).toMatchObject({
+    sentence: 'One payment of $10 was charged twice.',
+    run: { calls: { length: 1 } },
+  });
+});

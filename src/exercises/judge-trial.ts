@@ -12,7 +12,7 @@ import {
 } from '#/sim';
 import { createScenario, DEFAULT_SEED, type ExerciseRun, getFaultFreeRun } from './exercise-run';
 import type { Program } from './program';
-import { getProperties, getRunFacts } from './properties';
+import { getProperties, getRunFacts, getSentence } from './properties';
 
 export interface Violation {
   /** The property's name and its rule. */
@@ -35,6 +35,8 @@ export interface Outcome {
 interface JudgeOptions {
   /** Defaults to `getTimeLimit`. */
   readonly endUs?: Micros;
+  /** The run doesn't end as settled before this time, nor before its last call. */
+  readonly settlesAfterUs?: Micros;
   /** Receives the run's trace. */
   readonly trace?: Entry[];
   /**
@@ -81,7 +83,7 @@ export const getTimeLimit = (trial: Trial): Micros => RECOVERY_US + 2 * getLastF
 export function judgeTrial(
   program: Program,
   trial: Trial,
-  { endUs = getTimeLimit(trial), trace, until }: JudgeOptions = {},
+  { endUs = getTimeLimit(trial), settlesAfterUs = 0, trace, until }: JudgeOptions = {},
 ): Outcome {
   const { exercise, log, module } = program;
   if (log.size > MAX_LOG_SIZE) log.clear();
@@ -105,7 +107,7 @@ export function judgeTrial(
     );
     for (const [index, [property, rule]] of [...safety, ...required].entries()) {
       if (index === safety.length) safeLength = history.length;
-      const sentence = isKnownSafe && index < safety.length ? null : rule.findViolation(run);
+      const sentence = isKnownSafe && index < safety.length ? null : getSentence(rule.findViolation(run));
       if (sentence === null) continue;
       const violation = { property, description: rule.description, sentence, line: run.error?.line ?? null };
       return { violation, isSafetyViolation: index < safety.length };
@@ -114,11 +116,11 @@ export function judgeTrial(
     return NO_VIOLATION;
   }
 
-  const lastCallAt = trial.calls.at(-1)?.at ?? 0;
+  const minEndUs = Math.max(settlesAfterUs, trial.calls.at(-1)?.at ?? 0);
   let settledSince: Micros | null = null;
   function shouldStop(view: View, hasPendingFaults: boolean): boolean {
     if (until === 'end') return false;
-    const mayBeSettled = !until && !hasPendingFaults && view.at > lastCallAt;
+    const mayBeSettled = !until && !hasPendingFaults && view.at > minEndUs;
     const { violation, isSafetyViolation } = findViolation(view, mayBeSettled);
     const isSettled =
       mayBeSettled && !violation && view.messages.every(({ arrivesAt }) => arrivesAt < view.at + SETTLE_US);

@@ -2,24 +2,24 @@
 
 import type { ProtocolModule, RunSnapshot, SpecProperty } from '#/protocols';
 import { defineSpec, formatCount } from '#/protocols/spec';
-import type { Role } from '#/sim';
+import type { Command, Role, Verb } from '#/sim';
 import { createDisplay, createLaneLabels } from './display';
 import type { EffectLog } from './effect-log';
 import type { Exercise, ExerciseProperty, LivenessProperty } from './exercise';
-import { getProperties, getRunFacts, type JudgedRun } from './properties';
+import { getProperties, getRunFacts, getSentence, isExcused, type JudgedRun } from './properties';
 import { createLearnerRole, createServiceRole, LEARNER_ROLE } from './roles';
 import { RESERVED_PREFIX } from './sandbox/effects';
 
 /** How long playback continues after the last call, write or fault. */
 const PLAYBACK_TAIL_US = 600_000;
 
-type Facts = { readonly run: JudgedRun; readonly outages: RunSnapshot['outages'] };
+type Facts = { readonly run: JudgedRun; readonly snapshot: RunSnapshot };
 
 const toSafetyProperties = (properties: readonly [string, ExerciseProperty][]) =>
   Object.fromEntries(
     properties.map(([name, property]): [string, SpecProperty<Facts>] => [
       name,
-      { findViolation: ({ run }) => property.findViolation(run) },
+      { findViolation: ({ run }) => getSentence(property.findViolation(run)) },
     ]),
   );
 
@@ -30,13 +30,44 @@ const toLivenessProperties = (properties: readonly [string, LivenessProperty][])
       name,
       {
         findViolation({ run }) {
-          const sentence = property.findViolation(run);
-          const isExcused = (property.requiredIn ?? 'healed') === 'healed' && !run.isHealed();
-          return sentence && isExcused ? `${sentence} That’s allowed while a fault lasts.` : sentence;
+          const sentence = getSentence(property.findViolation(run));
+          return sentence && isExcused(property, run)
+            ? `${sentence} That’s allowed while a fault lasts.`
+            : sentence;
         },
       },
     ]),
   );
+
+/** Completes "The exercise assumes that …", for each fault that an exercise may exclude. */
+const ASSUMPTIONS: Partial<Record<Verb, string>> = {
+  crash: 'no node crashes',
+  drop: 'no message is lost',
+  cut: 'no link is cut',
+  duplicate: 'no message is duplicated',
+  pause: 'no node pauses',
+  clock: 'no clock jumps',
+};
+
+function getFaultVerbs(command: Command): readonly Verb[] {
+  if (command.verb !== 'rule') return [command.verb];
+  return (['drop', 'duplicate'] as const).filter((verb) => command.rules[verb === 'drop' ? 'loss' : verb]);
+}
+
+/** The toolbar offers every fault, so the result must say when one goes beyond the task. */
+function findBrokenAssumption(
+  { nodes, faults }: Exercise,
+  { outages, commands }: RunSnapshot,
+): string | null {
+  const excluded = commands.flatMap(getFaultVerbs).filter((verb) => !faults.includes(verb));
+  const assumption = [
+    outages.some(({ isDiskLost }) => isDiskLost) && 'no disk is lost',
+    outages.some(({ node }) => nodes.some(({ id, service }) => id === node && service)) &&
+      'the lab’s own nodes don’t crash',
+    ...excluded.map((verb) => ASSUMPTIONS[verb]),
+  ].find(Boolean);
+  return assumption ? `The exercise assumes that ${assumption}.` : null;
+}
 
 function createSpec(exercise: Exercise) {
   const { safety, liveness } = getProperties(exercise);
@@ -44,20 +75,14 @@ function createSpec(exercise: Exercise) {
     requests: { noun: ['call', 'calls'] },
     measure: (snapshot) => ({
       run: getRunFacts(exercise, snapshot, snapshot.view),
-      outages: snapshot.outages,
+      snapshot,
     }),
     safety: toSafetyProperties(safety),
     liveness: toLivenessProperties(liveness),
     describeProgress: ({ run }) =>
       `${formatCount(run.getCalls().filter(({ answer }) => answer).length, 'call has', 'calls have')} returned so far.`,
     describeSuccess: () => 'Every property holds in this run.',
-    findBrokenAssumption({ outages }) {
-      if (outages.some(({ isDiskLost }) => isDiskLost)) return 'The exercise assumes that no disk is lost.';
-      if (outages.some(({ node }) => exercise.nodes.some(({ id, service }) => id === node && service)))
-        return 'The exercise assumes that the lab’s own nodes don’t crash.';
-      const isUnexpected = outages.length > 0 && !exercise.faults.includes('crash');
-      return isUnexpected ? 'The exercise assumes that no node crashes.' : null;
-    },
+    findBrokenAssumption: ({ snapshot }) => findBrokenAssumption(exercise, snapshot),
   });
 }
 

@@ -4,7 +4,15 @@ import { checkHistory } from '#/checkers';
 import { getEffects } from '#/protocols/spec';
 import { buildHistory, getHistoryObject } from '#/scenario/history';
 import { canonicalJson, type Json, type LinkView, type RunHistory, type View } from '#/sim';
-import type { Exercise, ExerciseProperty, LivenessProperty, RunEvent, RunFacts, UserCall } from './exercise';
+import type {
+  Exercise,
+  ExerciseProperty,
+  Finding,
+  LivenessProperty,
+  RunEvent,
+  RunFacts,
+  UserCall,
+} from './exercise';
 import { HEALTHY_LATENCY } from './exercise-run';
 import {
   ANSWER_RECORD,
@@ -39,6 +47,7 @@ export function getRunFacts(exercise: Exercise, history: RunHistory, view: View)
     const answer = answers.find(({ value }) => value.id === id);
     return {
       ...event,
+      id,
       name,
       value: body,
       past,
@@ -73,24 +82,21 @@ export function getRunFacts(exercise: Exercise, history: RunHistory, view: View)
     },
     happenedBefore: (earlier, later) =>
       earlier.order < later.order && getCount(earlier, earlier.node) <= getCount(later, earlier.node),
-    explainNonLinearizable() {
+    findNonLinearizableCalls() {
       const module = { ...(exercise.history && { history: exercise.history }) };
-      const operations = buildHistory(exercise.title, history.operations, module, exercise.nodes);
+      const operations = buildHistory(exercise.title, history.operations, module);
       const object = getHistoryObject(module);
       if (!operations || !object) throw new Error(`“${exercise.title}” declares no history.`);
-      const { verdict, reason } = checkHistory(operations, object, 'linearizable');
-      if (verdict !== 'violated') return null;
-      // Whole milliseconds are easier to read, but rounding can hide a violation.
-      const rounded = operations.operations.map((op) => ({
-        ...op,
-        start: Math.round(op.start),
-        end: op.end === null ? null : Math.round(op.end),
-      }));
-      const simpler = checkHistory({ ...operations, operations: rounded }, object, 'linearizable');
-      return `${simpler.verdict === 'violated' ? simpler.reason : reason} Times are in ms.`;
+      const result = checkHistory(operations, object, 'linearizable');
+      const ids =
+        result.verdict === 'violated' ? result.operations.map((i) => history.operations[i]?.id) : [];
+      return calls.filter(({ id }) => ids.includes(id));
     },
   };
 }
+
+export const getSentence = (finding: Finding | null): string | null =>
+  typeof finding === 'string' ? finding : (finding?.sentence ?? null);
 
 export const NO_ERRORS = 'No errors';
 
@@ -123,4 +129,22 @@ export function getProperties({ safety, liveness }: Exercise) {
       (a, b) => getRank(a) - getRank(b),
     ),
   };
+}
+
+/** True while a fault lasts, for a property that is only required once the faults are over. */
+export const isExcused = ({ requiredIn = 'healed' }: LivenessProperty, run: JudgedRun): boolean =>
+  requiredIn === 'healed' && !run.isHealed();
+
+/**
+ * Returns the `order` of each call and output that shows the run's first violation. Missing progress only
+ * counts once the run has ended.
+ */
+export function findEvidence(exercise: Exercise, run: JudgedRun, hasEnded: boolean): readonly number[] {
+  const { safety, liveness } = getProperties(exercise);
+  const required = liveness.filter(([, property]) => hasEnded && !isExcused(property, run));
+  for (const [, property] of [...safety, ...required]) {
+    const finding = property.findViolation(run);
+    if (finding) return typeof finding === 'string' ? [] : finding.evidence.map(({ order }) => order);
+  }
+  return [];
 }

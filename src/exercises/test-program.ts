@@ -27,8 +27,7 @@ export type TestResult =
       readonly schedule: string;
       /** How many schedules passed before it. */
       readonly passed: number;
-      /** The number of fault commands before shrinking. */
-      readonly originalSteps: number;
+      readonly isSafetyViolation: boolean;
       readonly run: ExerciseRun;
       /** When a safety property broke. Null if the run lacks progress instead, or has several violations. */
       readonly violatedAt: Micros | null;
@@ -37,6 +36,8 @@ export type TestResult =
     })
   /** The code has a `CodeError`, or a budget ran out before there was a verdict. */
   | { readonly verdict: 'error' | 'unknown'; readonly sentence: string; readonly line: number | null };
+
+type LimitedTrial = Trial & { readonly endUs: Micros };
 
 const MAX_SHRINK_RUNS = 300;
 const MAX_SHRINK_EVENTS = 80_000;
@@ -63,7 +64,10 @@ export function* testProgram(
     if (outcome.violation) {
       const shrinker = shrinkFailure(program, trial, outcome);
       for (let step = shrinker.next(); ; step = shrinker.next()) {
-        if (step.done) return { verdict: 'failed', schedule: trial.name, passed, ...step.value };
+        if (step.done) {
+          const failure = recordFailure(program, step.value, outcome.isSafetyViolation);
+          return { verdict: 'failed', schedule: trial.name, passed, ...failure };
+        }
         yield { phase: 'shrinking', ...progress };
       }
     }
@@ -74,52 +78,53 @@ export function* testProgram(
   return { verdict: 'passed', schedules: counts };
 }
 
-function* shrinkFailure(program: Program, trial: Trial, original: Outcome) {
-  const { property } = original.violation as Violation;
-  const { isSafetyViolation } = original;
-  // Removing a late repair lowers a run's own time limit. That is only fair for liveness.
+/** Returns a smaller trial that violates the same property, with its time limit. Yields between runs. */
+function* shrinkFailure(
+  program: Program,
+  trial: Trial,
+  { violation, isSafetyViolation, steps, stoppedAt }: Outcome,
+): Generator<undefined, LimitedTrial> {
+  const { property } = violation as Violation;
+  // A candidate without the late faults has an earlier time limit, and may settle. It must still get the time
+  // that the original needed to violate safety. Liveness is judged by the candidate's own limit.
   const getEnd = (candidate: Trial) => getTimeLimit(isSafetyViolation ? trial : candidate);
-  const faults = original.steps.map(({ at, command }) => ({ at, command }));
-  let best = trial;
+  const settlesAfterUs = isSafetyViolation ? stoppedAt : 0;
   let events = 0;
   function fails(candidate: Trial): boolean {
     if (events > MAX_SHRINK_EVENTS) return false;
-    const outcome = judgeTrial(program, candidate, { endUs: getEnd(candidate) });
+    const outcome = judgeTrial(program, candidate, { endUs: getEnd(candidate), settlesAfterUs });
     events += outcome.events;
-    if (outcome.violation?.property !== property) return false;
-    best = candidate;
-    return true;
+    return outcome.violation?.property === property;
   }
+  const resolved = { ...trial, faults: steps.map(({ at, command }) => ({ at, command })) };
   // An endless loop costs a whole budget in every run.
-  yield* shrink({ ...trial, faults }, fails, property === NO_ERRORS ? MAX_SHRINK_RUNS / 10 : MAX_SHRINK_RUNS);
+  const shrunk = yield* shrink(resolved, fails, MAX_SHRINK_RUNS / (property === NO_ERRORS ? 10 : 1));
+  const best = shrunk === resolved ? trial : shrunk;
+  return { ...best, endUs: getEnd(best) };
+}
 
+/** Runs a failing trial again, and returns what its report and the figure need. */
+function recordFailure(program: Program, trial: LimitedTrial, isSafetyViolation: boolean) {
   const trace: Entry[] = [];
-  const options = { endUs: getEnd(best), trace };
-  const { violation, steps, stoppedAt } = judgeTrial(
-    program,
-    best,
-    isSafetyViolation ? { ...options, until: 'violation' } : options,
-  );
+  const { violation, steps, stoppedAt } = judgeTrial(program, trial, {
+    endUs: trial.endUs,
+    trace,
+    ...(isSafetyViolation && { until: 'violation' }),
+  });
   const playedUs = Math.max(MIN_PLAYED_US, Math.ceil(stoppedAt / 1_000_000 + 1) * 1_000_000);
   const run: ExerciseRun = {
-    seed: best.seed ?? DEFAULT_SEED,
-    calls: best.calls.map(({ id, at }) => ({ index: Number(id), at })),
+    seed: trial.seed ?? DEFAULT_SEED,
+    calls: trial.calls.map(({ id, at }) => ({ index: Number(id), at })),
     steps,
-    endUs: isSafetyViolation ? playedUs : options.endUs,
+    endUs: isSafetyViolation ? playedUs : trial.endUs,
   };
   const interruptedHandlers = trace
     .filter((entry) => entry.type === 'crashed' && entry.afterEffect !== null)
     .map((crash) => trace.filter(({ event, id }) => event === crash.event && id <= crash.id));
   // The figure plays on after the violation, and may then show another one. The report must say the same.
   const shown = isSafetyViolation
-    ? judgeTrial(program, { ...best, faults: steps }, { endUs: playedUs, until: 'end' }).violation
+    ? judgeTrial(program, { ...trial, faults: steps }, { endUs: playedUs, until: 'end' }).violation
     : violation;
   const violatedAt = isSafetyViolation && shown?.sentence === violation?.sentence ? stoppedAt : null;
-  return {
-    ...((shown ?? violation) as Violation),
-    originalSteps: original.steps.length,
-    run,
-    violatedAt,
-    interruptedHandlers,
-  };
+  return { ...((shown ?? violation) as Violation), isSafetyViolation, run, violatedAt, interruptedHandlers };
 }

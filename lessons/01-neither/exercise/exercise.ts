@@ -7,6 +7,7 @@ import {
   oneWay,
   type RunFacts,
   schedule,
+  withEvidence,
 } from '#/exercises/author';
 
 type Payment = { order: string; amount: number };
@@ -85,14 +86,22 @@ export default {
       description:
         "`'paid'` means that the order was charged. `'failed'` means that it wasn’t, and never will be.",
       findViolation: (run) =>
-        findFirst(run.getCalls<Payment>(), ({ value: { order }, answer }) => {
+        findFirst(run.getCalls<Payment>(), (call) => {
+          const {
+            value: { order },
+            answer,
+          } = call;
           const [charge] = getCharges(run, order);
           if (!answer || answer.value === 'unknown') return null;
           if (answer.value === 'failed')
-            return charge && `The shop said “failed”, but the ${order} was charged.`;
+            return (
+              charge && withEvidence(`The shop said “failed”, but the ${order} was charged.`, call, charge)
+            );
           if (answer.value !== 'paid') return "'pay' must return 'paid', 'failed' or 'unknown'.";
           const isCharged = charge !== undefined && charge.order < answer.order;
-          return !isCharged && `The shop said “paid”, but the ${order} hadn’t been charged.`;
+          return (
+            !isCharged && withEvidence(`The shop said “paid”, but the ${order} hadn’t been charged.`, call)
+          );
         }),
     },
     'Charged at most once': {
@@ -103,7 +112,8 @@ export default {
             .getCalls<Payment>()
             .some(({ value }) => value.order === order && value.amount === amount);
           if (!isOrdered) return `The bank charged $${amount}, which no customer asked for.`;
-          return getCharges(run, order).length > 1 && `The ${order} was charged twice.`;
+          const charges = getCharges(run, order);
+          return charges.length > 1 && withEvidence(`The ${order} was charged twice.`, ...charges.slice(1));
         }),
     },
   },

@@ -10,6 +10,7 @@ import {
   range,
   schedule,
   withCalls,
+  withEvidence,
 } from '#/exercises/author';
 
 export default {
@@ -59,12 +60,17 @@ export default {
     'Once and in order': {
       description: 'The kitchen bakes no order twice, and skips none.',
       findViolation: (run) =>
-        findFirst(run.getOutputs<string>('oven'), ({ value, order }, i) => {
+        findFirst(run.getOutputs<string>('oven'), (baked, i) => {
+          const { value, order } = baked;
           const call = run.getCalls<{ pizza: string }>()[i];
-          if (!call || call.order > order) return `The kitchen baked one pizza too many: a ${value}.`;
+          if (!call || call.order > order)
+            return withEvidence(`The kitchen baked one pizza too many: a ${value}.`, baked);
           return (
             call.value.pizza !== value &&
-            `The kitchen baked a ${value} when it was the turn of order ${i + 1}, a ${call.value.pizza}.`
+            withEvidence(
+              `The kitchen baked a ${value} when it was the turn of order ${i + 1}, a ${call.value.pizza}.`,
+              baked,
+            )
           );
         }),
     },
@@ -75,7 +81,9 @@ export default {
       findViolation(run) {
         const index = run.getOutputs('oven').length;
         const call = run.getCalls<{ pizza: string }>()[index];
-        return call ? `Order ${index + 1}, a ${call.value.pizza}, was never baked.` : null;
+        return call
+          ? withEvidence(`Order ${index + 1}, a ${call.value.pizza}, was never baked.`, call)
+          : null;
       },
     },
   },

@@ -7,8 +7,10 @@ import {
   NETWORK_FAULTS,
   oneWay,
   type PlannedCall,
+  type RunFacts,
   range,
   schedule,
+  withEvidence,
 } from '#/exercises/author';
 
 const IDS = ['a', 'b', 'c'];
@@ -18,6 +20,21 @@ const isolate = (id: string) =>
     [id],
     IDS.filter((other) => other !== id),
   );
+
+/** Tells the calls that contradict each other in the order in which they started. */
+function explainNonLinearizable(run: RunFacts) {
+  const calls = run.findNonLinearizableCalls();
+  const last = calls.findLast(({ name }) => name === 'read');
+  if (!last) return null;
+  const sentences = calls.map(({ node, name, value, answer, order }, i) => {
+    const isAfterPrevious = (calls[i - 1]?.answer?.order ?? Number.POSITIVE_INFINITY) < order;
+    const start = i === 0 ? '' : isAfterPrevious ? 'Then ' : 'Meanwhile, ';
+    const action =
+      name === 'read' ? `read ${answer?.value}` : `${answer ? 'wrote' : 'started to write'} ${value}`;
+    return `${start}${run.getName(node)} ${action}.`;
+  });
+  return withEvidence(`${sentences.join(' ')} A single copy can’t do that.`, last);
+}
 
 export default {
   title: 'Build a quorum register',
@@ -107,7 +124,7 @@ export default {
             answer &&
             typeof answer.value !== 'number' &&
             `'read' on ${run.getName(node)} didn’t return a number.`,
-        ) ?? run.explainNonLinearizable(),
+        ) ?? explainNonLinearizable(run),
     },
   },
   liveness: {

@@ -8,6 +8,7 @@ import {
   range,
   schedule,
   withCalls,
+  withEvidence,
 } from '#/exercises/author';
 
 type Post = { text: string };
@@ -57,15 +58,17 @@ export default {
       description: 'A feed shows only real posts, and none of them twice.',
       findViolation(run) {
         const entries = run.getOutputs<string>('feed');
-        return findFirst(entries, ({ node, value, order }, i) => {
+        return findFirst(entries, (entry, i) => {
+          const { node, value, order } = entry;
           const isPosted = run
             .getCalls<Post>()
             .some((call) => call.value.text === value && call.order < order);
-          if (!isPosted) return `${run.getName(node)} shows “${value}”, which no user had posted.`;
+          if (!isPosted)
+            return withEvidence(`${run.getName(node)} shows “${value}”, which no user had posted.`, entry);
           const isRepeated = entries
             .slice(0, i)
             .some((other) => other.node === node && other.value === value);
-          return isRepeated && `${run.getName(node)} shows “${value}” twice.`;
+          return isRepeated && withEvidence(`${run.getName(node)} shows “${value}” twice.`, entry);
         });
       },
     },

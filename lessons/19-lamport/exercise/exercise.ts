@@ -1,4 +1,11 @@
-import { type Exercise, findFirst, type RunFacts, schedule, stepClock } from '#/exercises/author';
+import {
+  type Exercise,
+  findFirst,
+  type RunFacts,
+  schedule,
+  stepClock,
+  withEvidence,
+} from '#/exercises/author';
 
 type Line = { event: string; text: string; stamp: number };
 type Message = { to: string; text: string };
@@ -73,12 +80,16 @@ export default {
       description: 'On each server, every line has a larger stamp than the line before it.',
       findViolation(run) {
         const lines = run.getOutputs<Line>('journal');
-        return findFirst(lines, ({ node, value }, i) => {
-          const previous = lines.slice(0, i).findLast((line) => line.node === node)?.value;
+        return findFirst(lines, (line, i) => {
+          const { node, value } = line;
+          const previous = lines.slice(0, i).findLast((other) => other.node === node)?.value;
           return (
             previous &&
             value.stamp <= previous.stamp &&
-            `${run.getName(node)} stamped “${previous.text}” with ${previous.stamp}, and then “${value.text}” with ${value.stamp}.`
+            withEvidence(
+              `${run.getName(node)} stamped “${previous.text}” with ${previous.stamp}, and then “${value.text}” with ${value.stamp}.`,
+              line,
+            )
           );
         });
       },
@@ -95,7 +106,11 @@ export default {
             return `“${text}” was received before its 'send' line was written.`;
           return (
             received.value.stamp <= sent.value.stamp &&
-            `${run.getName(node)} sent “${text}” with stamp ${sent.value.stamp}, but ${run.getName(to)} received it with stamp ${received.value.stamp}.`
+            withEvidence(
+              `${run.getName(node)} sent “${text}” with stamp ${sent.value.stamp}, but ${run.getName(to)} received it with stamp ${received.value.stamp}.`,
+              sent,
+              received,
+            )
           );
         }),
     },

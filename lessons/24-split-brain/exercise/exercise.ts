@@ -12,6 +12,7 @@ import {
   range,
   schedule,
   withCalls,
+  withEvidence,
 } from '#/exercises/author';
 
 type Grant = { token: number; holder: string; untilMs: number };
@@ -118,9 +119,13 @@ export default {
       description: 'No write has a smaller token than an earlier write.',
       findViolation(run) {
         const lines = run.getOutputs<Line>('file');
-        return findFirst(lines, ({ value: { text, token } }, i) => {
+        return findFirst(lines, (line, i) => {
+          const { text, token } = line.value;
           const previous = lines[i - 1]?.value.token ?? 0;
-          return token < previous && `“${text}” was written with token ${token}, after token ${previous}.`;
+          return (
+            token < previous &&
+            withEvidence(`“${text}” was written with token ${token}, after token ${previous}.`, line)
+          );
         });
       },
     },

@@ -10,6 +10,7 @@ import {
   range,
   schedule,
   withCalls,
+  withEvidence,
 } from '#/exercises/author';
 
 type Payment = { amount: number };
@@ -78,22 +79,31 @@ export default {
     'Charged at most once': {
       description: 'No payment is charged twice, and nothing else is charged.',
       findViolation: (run) =>
-        findFirst(run.getOutputs<Payment>('ledger'), ({ value: { amount }, order }) => {
+        findFirst(run.getOutputs<Payment>('ledger'), (charge) => {
+          const {
+            value: { amount },
+            order,
+          } = charge;
           const isEarlier = (event: { value: Payment; order: number }) =>
             event.value.amount === amount && event.order <= order;
           const charges = run.getOutputs<Payment>('ledger').filter(isEarlier).length;
           const payments = run.getCalls<Payment>().filter(isEarlier).length;
           if (charges <= payments) return null;
-          if (payments === 0) return `The bank charged $${amount}, which no customer asked for.`;
-          return payments === 1
-            ? `One payment of $${amount} was charged twice.`
-            : `${payments} payments of $${amount} caused ${charges} charges.`;
+          if (payments === 0)
+            return withEvidence(`The bank charged $${amount}, which no customer asked for.`, charge);
+          const payment = payments === 1 ? 'One payment' : `One of the ${payments} payments`;
+          return withEvidence(`${payment} of $${amount} was charged twice.`, charge);
         }),
     },
     'Confirmed means charged': {
       description: 'When `pay` returns, the payment is in the ledger.',
       findViolation: (run) =>
-        findFirst(run.getCalls<Payment>(), ({ node, value: { amount }, answer }) => {
+        findFirst(run.getCalls<Payment>(), (payment) => {
+          const {
+            node,
+            value: { amount },
+            answer,
+          } = payment;
           if (!answer) return null;
           const confirmed = run
             .getCalls<Payment>()
@@ -105,7 +115,10 @@ export default {
             .filter(({ value, order }) => value.amount === amount && order < answer.order);
           return (
             charges.length < confirmed.length &&
-            `${run.getName(node)} confirmed a payment of $${amount} that wasn’t charged.`
+            withEvidence(
+              `${run.getName(node)} confirmed a payment of $${amount} that wasn’t charged.`,
+              payment,
+            )
           );
         }),
     },

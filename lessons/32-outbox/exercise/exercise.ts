@@ -11,6 +11,7 @@ import {
   range,
   schedule,
   withCalls,
+  withEvidence,
 } from '#/exercises/author';
 
 type Order = { order: string };
@@ -104,7 +105,7 @@ export default {
           const payment = findEntry(run, 'payments', parcel.value.order);
           return (
             (!payment || payment.order > parcel.order) &&
-            `The ${parcel.value.order} was shipped without a payment.`
+            withEvidence(`The ${parcel.value.order} was shipped without a payment.`, parcel)
           );
         }),
     },
@@ -132,8 +133,9 @@ export default {
       findViolation: (run) =>
         findFirst(
           run.getOutputs<Order>('payments'),
-          ({ value: { order } }) =>
-            !findEntry(run, 'parcels', order) && `The ${order} was paid, but never shipped.`,
+          (payment) =>
+            !findEntry(run, 'parcels', payment.value.order) &&
+            withEvidence(`The ${payment.value.order} was paid, but never shipped.`, payment),
         ),
     },
   },

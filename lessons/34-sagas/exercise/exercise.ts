@@ -11,6 +11,7 @@ import {
   oneWay,
   type RunFacts,
   schedule,
+  withEvidence,
 } from '#/exercises/author';
 
 type Trip = { trip: string };
@@ -50,10 +51,13 @@ function createCompany(output: keyof typeof FULL): Service {
 
 /** Returns what is booked for a trip, now or before a position in the run. */
 function getBookings(run: RunFacts, trip: string, before = Number.POSITIVE_INFINITY) {
-  const isBooked = (output: string) =>
-    run.getOutputs<Change>(output).findLast(({ value, order }) => value.trip === trip && order < before)
-      ?.value.status === 'booked';
-  return { hasFlight: isBooked('flights'), hasRoom: isBooked('rooms') };
+  const [flight, room] = ['flights', 'rooms'].map((output) => {
+    const change = run
+      .getOutputs<Change>(output)
+      .findLast(({ value, order }) => value.trip === trip && order < before);
+    return change?.value.status === 'booked' ? change : null;
+  });
+  return { flight, room };
 }
 
 const format = ({ trip, status }: Change) => `${trip} ${status}`;
@@ -122,14 +126,18 @@ export default {
     'Booked means both': {
       description: "After `'booked'`, the trip has a flight and a room, and keeps them.",
       findViolation: (run) =>
-        findFirst(run.getCalls<Trip>(), ({ value: { trip }, answer }) => {
+        findFirst(run.getCalls<Trip>(), (call) => {
+          const {
+            value: { trip },
+            answer,
+          } = call;
           if (!answer || answer.value === 'cancelled') return null;
           if (answer.value !== 'booked') return "'trip' must return 'booked' or 'cancelled'.";
           return findFirst(
             [getBookings(run, trip, answer.order), getBookings(run, trip)],
-            ({ hasFlight, hasRoom }) =>
-              !(hasFlight && hasRoom) &&
-              `The site said “booked”, but ${trip} has no ${hasFlight ? 'room' : 'flight'}.`,
+            ({ flight, room }) =>
+              !(flight && room) &&
+              withEvidence(`The site said “booked”, but ${trip} has no ${flight ? 'room' : 'flight'}.`, call),
           );
         }),
     },
@@ -140,15 +148,17 @@ export default {
         "Once the faults are over, each trip has both bookings or neither. A `'cancelled'` trip has neither.",
       findViolation: (run) =>
         findFirst(run.getCalls<Trip>(), ({ value: { trip }, answer }) => {
-          const { hasFlight, hasRoom } = getBookings(run, trip);
-          if (hasFlight && !hasRoom)
-            return `${trip} is left with a flight but no room${trip === FULL.rooms ? ', as the hotel is full' : ''}.`;
-          if (hasRoom && !hasFlight)
-            return `${trip} is left with a room but no flight${trip === FULL.flights ? ', as the airline is full' : ''}.`;
+          const { flight, room } = getBookings(run, trip);
+          if (flight && !room)
+            return withEvidence(`${trip} has no room, but its flight is still booked.`, flight);
+          if (room && !flight)
+            return withEvidence(`${trip} has no flight, but its room is still booked.`, room);
+          const isCancelled = answer?.value === 'cancelled';
           return (
-            hasFlight &&
-            answer?.value === 'cancelled' &&
-            `The site said “cancelled”, but ${trip} is still booked.`
+            flight &&
+            room &&
+            isCancelled &&
+            withEvidence(`The site said “cancelled”, but ${trip} is still booked.`, flight, room)
           );
         }),
     },

@@ -15,6 +15,7 @@ import {
   range,
   schedule,
   stepClock,
+  withEvidence,
 } from '#/exercises/author';
 
 const IDS = ['a', 'b', 'c', 'd', 'e'];
@@ -23,7 +24,7 @@ const OTHERS = IDS.slice(1);
 const getWins = (run: RunFacts) =>
   run
     .getCalls()
-    .flatMap(({ node, order, answer }) => (answer ? { name: run.getName(node), order, answer } : []));
+    .flatMap(({ answer, ...call }) => (answer ? { ...call, name: run.getName(call.node), answer } : []));
 
 /** A wins with B and C. E has heard nothing of it, and then reaches only D and one of A's voters. */
 const overlapAt = (voter: string) => [
@@ -107,10 +108,13 @@ export default {
       description: 'No two campaigns win the same term.',
       findViolation(run) {
         const wins = getWins(run);
-        return findFirst(wins, ({ name, answer }, i) => {
+        return findFirst(wins, (win, i) => {
+          const { name, answer } = win;
           if (!Number.isInteger(answer.value)) return `'campaign' on ${name} didn’t return a whole number.`;
           const rival = wins.slice(0, i).find((other) => other.answer.value === answer.value);
-          return rival && `${rival.name} and ${name} both won term ${answer.value}.`;
+          return (
+            rival && withEvidence(`${rival.name} and ${name} both won term ${answer.value}.`, rival, win)
+          );
         });
       },
     },
@@ -118,13 +122,17 @@ export default {
       description: 'A campaign that starts after another has been won gets a higher term.',
       findViolation(run) {
         const wins = getWins(run);
-        return findFirst(wins, ({ name, order, answer }) => {
+        return findFirst(wins, (win) => {
+          const { name, order, answer } = win;
           const earlier = wins.find(
             (other) => other.answer.order < order && Number(other.answer.value) > Number(answer.value),
           );
           return (
             earlier &&
-            `${name} won term ${answer.value} after ${earlier.name} had won term ${earlier.answer.value}.`
+            withEvidence(
+              `${name} won term ${answer.value} after ${earlier.name} had won term ${earlier.answer.value}.`,
+              win,
+            )
           );
         });
       },

@@ -119,7 +119,7 @@ export default {
     },
   ],
   safety: {
-    'Edits work offline': {
+    'Edits show at once': {
       description: `An edit shows on its own phone and returns within ${MAX_EDIT_MS} ms. No screen shows an item twice.`,
       findViolation: (run) =>
         findFirst(run.getCalls<{ item: string }>(), ({ node, name, value: { item }, atMs, answer }) => {
@@ -152,7 +152,7 @@ export default {
           const withoutItem = screens.find(({ items }) => !items.includes(item));
           const isExpected = mustBeListed(run, item);
           if (withItem && withoutItem) {
-            const verdict = isExpected === null ? '' : ` It should ${isExpected ? 'stay' : 'be gone'}.`;
+            const verdict = isExpected === null ? '' : ` ${isExpected ? 'Every' : 'No'} list should have it.`;
             return `${withItem.name} ends up with the ${item}, but ${withoutItem.name} doesn’t.${verdict}`;
           }
           if (isExpected !== !withItem) return null;

@@ -13,6 +13,7 @@ function listTexts(...commands: Command[]) {
   return listFailureSteps(exercise, {
     run: { ...run, calls: run.calls.slice(0, 2), steps },
     interruptedHandlers: [],
+    isSafetyViolation: true,
     violatedAt: null,
   }).map(({ text }) => text);
 }
@@ -33,6 +34,17 @@ it('says whether a cut is repaired', () => {
   expect(listTexts(cut, { verb: 'heal', links: [link] })[1]).not.toContain('with no repair');
 });
 
+it('describes a fault and its immediate repair in one step', () => {
+  const setDelay = (delayUs: number): Command => ({ verb: 'rule', links: [link], rules: { delayUs } });
+  expect(listTexts(setDelay(20_000_000), setDelay(0)).slice(1, -1)).toEqual([
+    'Delay the messages that are in flight on Shop→Bank by 20 s',
+  ]);
+  const crash: Command = { verb: 'crash', node: link.from, disk: 'kept' };
+  expect(listTexts(crash, { verb: 'restart', node: link.from }).slice(1, -1)).toEqual([
+    'Crash Shop, and restart it at once',
+  ]);
+});
+
 it('names the last thing that a handler did before it crashed', async () => {
   const outbox = getExercise('outbox').exercise;
   const result = await testSource(
@@ -45,7 +57,8 @@ it('names the last thing that a handler did before it crashed', async () => {
   if (result.verdict !== 'failed') expect.fail(`The verdict is ${result.verdict}.`);
   expect(listFailureSteps(outbox, result).map(({ text }) => text)).toEqual([
     expect.stringContaining('Call pay('),
-    'Crash Shop, just after it writes “payments”',
+    'Crash Shop, just after it writes to “payments”',
     'Restart Shop',
+    'The lab stops waiting',
   ]);
 });

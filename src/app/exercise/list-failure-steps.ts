@@ -1,7 +1,7 @@
 /** Describes the calls and faults of a failing run, for its report. */
 
 import type { Exercise } from '#/exercises/exercise';
-import { createScenario, getWorkload } from '#/exercises/exercise-run';
+import { createScenario, type ExerciseRun, getWorkload } from '#/exercises/exercise-run';
 import { RESERVED_PREFIX } from '#/exercises/sandbox/effects';
 import type { TestResult } from '#/exercises/test-program';
 import { formatCommand, formatLinks, formatOrdinal, formatTime } from '#/figure';
@@ -9,7 +9,10 @@ import { capitalize } from '#/protocols/spec';
 import type { Scenario } from '#/scenario/schema/scenario';
 import type { Command, Entry, Invocation, Json, LinkRef, Micros } from '#/sim';
 
-type Failure = Pick<Extract<TestResult, { verdict: 'failed' }>, 'run' | 'interruptedHandlers' | 'violatedAt'>;
+type Failure = Pick<
+  Extract<TestResult, { verdict: 'failed' }>,
+  'run' | 'interruptedHandlers' | 'isSafetyViolation' | 'violatedAt'
+>;
 
 interface FailureStep {
   readonly at: Micros;
@@ -49,12 +52,40 @@ function formatFault(command: Command, later: readonly Command[], scenario: Scen
     : `Stop delaying new messages on ${links}`;
 }
 
+/** Describes a fault that is repaired at the same instant, or returns null for any other two commands. */
+function formatInstantFault(fault: Command, repair: Command, scenario: Scenario): string | null {
+  if (fault.verb === 'crash' && repair.verb === 'restart' && fault.node === repair.node)
+    return `Crash ${getName(scenario, fault.node)}, and restart it at once`;
+  if (fault.verb !== 'rule' || repair.verb !== 'rule' || !fault.rules.delayUs || repair.rules.delayUs !== 0)
+    return null;
+  const links = formatLinks(scenario, fault.links);
+  if (links !== formatLinks(scenario, repair.links)) return null;
+  return `Delay the messages that are in flight on ${links} by ${formatTime(fault.rules.delayUs)}`;
+}
+
+function listFaults([step, ...later]: ExerciseRun['steps'], scenario: Scenario): readonly FailureStep[] {
+  if (!step) return [];
+  const { at, command } = step;
+  const instant = later[0]?.at === at ? formatInstantFault(command, later[0].command, scenario) : null;
+  const text =
+    instant ??
+    formatFault(
+      command,
+      later.map((other) => other.command),
+      scenario,
+    );
+  return [{ at, text, isCall: false }, ...listFaults(instant ? later.slice(1) : later, scenario)];
+}
+
 /** Says which of a handler's writes and messages happened before it crashed. */
 function formatInterruption(entries: readonly Entry[], scenario: Scenario): FailureStep {
   const { node, at } = entries.at(-1) as Entry;
   const effects = entries.flatMap((entry) => {
     if (entry.type === 'sent') return `sends “${entry.kind}” to ${getName(scenario, entry.to)}`;
-    if (entry.type === 'persisted') return `writes “${entry.key.replace(RESERVED_PREFIX, '')}”`;
+    if (entry.type === 'persisted')
+      return entry.key.startsWith(RESERVED_PREFIX)
+        ? `writes to “${entry.key.slice(RESERVED_PREFIX.length)}”`
+        : `writes the disk key “${entry.key}”`;
     return entry.type === 'completed' ? 'answers the user' : [];
   });
   const delivery = entries.find((entry) => entry.type === 'delivered');
@@ -78,22 +109,18 @@ function listCalls(calls: readonly Invocation[], scenario: Scenario): readonly F
 /** Returns the steps in time order. */
 export function listFailureSteps(
   exercise: Exercise,
-  { run, interruptedHandlers, violatedAt }: Failure,
+  { run, interruptedHandlers, isSafetyViolation, violatedAt }: Failure,
 ): readonly FailureStep[] {
   const scenario = createScenario(exercise, run);
   // A crash inside a handler is listed when it happens, rather than when it is armed.
   const steps = run.steps.filter(
     ({ command }) => command.verb !== 'crash' || command.afterEffect === undefined,
   );
-  const commands = steps.map(({ command }) => command);
   return [
     ...listCalls(getWorkload(exercise, run.calls), scenario),
     ...interruptedHandlers.map((entries) => formatInterruption(entries, scenario)),
-    ...steps.map(({ at, command }, i) => ({
-      at,
-      text: formatFault(command, commands.slice(i + 1), scenario),
-      isCall: false,
-    })),
+    ...listFaults(steps, scenario),
     ...(violatedAt === null ? [] : [{ at: violatedAt, text: 'The failure happens', isCall: false }]),
+    ...(isSafetyViolation ? [] : [{ at: run.endUs, text: 'The lab stops waiting', isCall: false }]),
   ].sort((a, b) => a.at - b.at);
 }

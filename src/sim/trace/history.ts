@@ -3,6 +3,7 @@
  * outside the nodes, so neither a crash nor a lost disk changes it.
  */
 
+import type { Command } from '../faults/command';
 import type { Json, Micros, NodeId } from '../values';
 import type { Entry, EntryType, Observation, Outcome } from './entry';
 import { extractOperations, type OperationRecord } from './operations';
@@ -80,6 +81,8 @@ export interface RunHistory {
   readonly requests: readonly RequestRecord[];
   readonly effects: readonly Effect[];
   readonly outages: readonly Outage[];
+  /** The faults and other commands that were applied. */
+  readonly commands: readonly Command[];
 }
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
@@ -138,5 +141,8 @@ export function extractHistory(events: readonly HistoryEvent[]): RunHistory {
     }
   }
   const operations = extractOperations(events.filter((item) => item.type !== 'recorded'));
-  return { operations, requests, effects, outages };
+  const commands = events.flatMap((item) =>
+    item.type === 'command' && item.rejection === null ? item.command : [],
+  );
+  return { operations, requests, effects, outages, commands };
 }
