@@ -156,7 +156,7 @@ export function formatEntryClause(entry: Entry, scenario: Scenario): string {
       return `a reply to an earlier call of ${nodeName} arrives too late: ${formatObservation(entry.observation)}`;
     case 'queued':
       return entry.itemType === 'call'
-        ? `a call of ${nodeName} waits for the one before it`
+        ? `${nodeName} is busy or down, and a call waits`
         : entry.itemType === 'timer'
           ? `${nodeName} is paused, and its ${getTimerTerms(entry.name).noun} waits`
           : `${nodeName} is not ready, and a message waits: ${formatKind(scenario, entry.name)}`;

@@ -69,10 +69,10 @@ export const menuSpec = defineSpec({
     },
   },
   describeProgress(facts) {
-    const { outcome, dishes, all, ms, km } = facts;
+    const { outcome, dishes, all, km } = facts;
     if (outcome === undefined) return `Nora is ${describeLocation(km)}. She wants to see the menu.`;
     if (outcome === 'ok') return describeWait(facts);
-    return `${dishes} of ${formatCount(all, 'dish', 'dishes')} after ${formatLoadTime(ms)}.`;
+    return `${dishes} of ${formatCount(all, 'dish', 'dishes')} so far.`;
   },
   describeSuccess: (facts) => describeWait(facts),
   findBrokenAssumption: ({ outcome, hasLostWork, isSettled }) =>
