@@ -90,7 +90,7 @@ test('the fault toolbar, the console and the failure table work on the learnerâ€
 
   await button(figure(page), 'Details').click();
   await figure(page).getByRole('tab', { name: 'Failures' }).click();
-  await expect(figure(page).getByRole('tabpanel')).toContainText('never returned');
+  await expect(figure(page).getByRole('tabpanel')).toContainText('didnâ€™t return in time');
 });
 
 test('errors show their line, and code that blocks the sandbox is stopped', async ({ page }) => {

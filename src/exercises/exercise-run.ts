@@ -96,7 +96,7 @@ export function createScenario(
   return {
     name: 'exercise',
     title: exercise.title,
-    summary: 'A run of your code.',
+    summary: 'A run of the code.',
     protocol: 'exercise',
     seed: run.seed,
     nodes: exercise.nodes.map(({ id, label, service }, i) => {

@@ -30,10 +30,12 @@ export interface Outcome {
   readonly steps: ExerciseRun['steps'];
   readonly events: number;
   readonly stoppedAt: Micros;
+  /** The time limit that applied. */
+  readonly endUs: Micros;
 }
 
 interface JudgeOptions {
-  /** Defaults to `getTimeLimit`. */
+  /** Defaults to `getTimeLimit` of the faults as they happened. */
   readonly endUs?: Micros;
   /** The run doesn't end as settled before this time, nor before its last call. */
   readonly settlesAfterUs?: Micros;
@@ -46,7 +48,7 @@ interface JudgeOptions {
   readonly until?: 'violation' | 'end';
 }
 
-/** The least time that a solution gets after the last fault. */
+/** The least time that a solution gets after the last fault or call. */
 const RECOVERY_US = 30_000_000;
 export const MAX_EVENTS_PER_RUN = 150_000;
 /** In characters. */
@@ -77,13 +79,27 @@ function getFaultEnd(fault: FaultEvent): Micros {
 export const getLastFaultEnd = ({ faults }: Trial): Micros => Math.max(0, ...faults.map(getFaultEnd));
 
 /** Leaves time for backoff that doubles without a limit: it waits at most as long as the outage lasted. */
-export const getTimeLimit = (trial: Trial): Micros => RECOVERY_US + 2 * getLastFaultEnd(trial);
+export const getTimeLimit = (trial: Trial): Micros =>
+  RECOVERY_US + Math.max(2 * getLastFaultEnd(trial), trial.calls.at(-1)?.at ?? 0);
 
 /** Runs one trial until it violates a safety property, settles, or reaches its time limit. */
-export function judgeTrial(
+export function judgeTrial(program: Program, trial: Trial, options: JudgeOptions = {}): Outcome {
+  let outcome = judgeUntil(program, trial, options.endUs ?? getTimeLimit(trial), options);
+  // A fault that waits for a message or a crash happens later than planned, which moves the time limit.
+  while (options.endUs === undefined && outcome.violation && !outcome.isSafetyViolation) {
+    const endUs = getTimeLimit({ ...trial, faults: outcome.steps });
+    if (endUs <= outcome.endUs) break;
+    options.trace?.splice(0);
+    outcome = judgeUntil(program, trial, endUs, options);
+  }
+  return outcome;
+}
+
+function judgeUntil(
   program: Program,
   trial: Trial,
-  { endUs = getTimeLimit(trial), settlesAfterUs = 0, trace, until }: JudgeOptions = {},
+  endUs: Micros,
+  { settlesAfterUs = 0, trace, until }: JudgeOptions,
 ): Outcome {
   const { exercise, log, module } = program;
   if (log.size > MAX_LOG_SIZE) log.clear();
@@ -141,5 +157,5 @@ export function judgeTrial(
       shouldStop,
     },
   );
-  return { ...findViolation(view, events < MAX_EVENTS_PER_RUN), steps, events, stoppedAt: view.at };
+  return { ...findViolation(view, events < MAX_EVENTS_PER_RUN), steps, events, stoppedAt: view.at, endUs };
 }

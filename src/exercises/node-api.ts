@@ -162,7 +162,7 @@ export function createDeclarations(exercise: Exercise): string {
 }
 
 export const TIMING_RULES =
-  'Users’ calls come at any time, but on one node they run one after another. Normally a message takes 20 to 40 ms. If the last fault ends at time t, your code must finish by 2 × t + 30 s, so a wait that doubles needs no cap.';
+  'Users’ calls come at any time, but on one node they run one after another. Normally a message takes 20 to 40 ms. Your code has 30 s after the last call to finish. If a fault ends at time t, it has at least until 2 × t + 30 s, so a wait that doubles needs no cap.';
 
 /** Lists an exercise's faults in a sentence. */
 export function describeFaults({ faults }: Exercise): string {

@@ -110,8 +110,12 @@ const noErrors = {
 
 const callsReturn: LivenessProperty = {
   description: 'Every user’s call returns once the faults are over, unless its node crashed during the call.',
-  findViolation: ({ waiting: [call], getName }) =>
-    call ? `'${call.name}' never returned on ${getName(call.node)}.` : null,
+  findViolation({ waiting: [call], getName, getCalls }) {
+    if (!call) return null;
+    const running = getCalls().findLast(({ node }) => node === call.node);
+    const sentence = `'${call.name}' didn’t return in time on ${getName(call.node)}.`;
+    return { sentence, evidence: running && !running.answer ? [running] : [] };
+  },
 };
 
 const REQUIREMENT_ORDER = ['every-run', 'healed', 'fault-free'];

@@ -189,7 +189,7 @@ export function createServiceRole(endpoints: Readonly<Record<string, Endpoint>>)
       const { body, callId } = envelope as Envelope;
       const endpoint = Object.hasOwn(endpoints, kind) ? endpoints[kind] : undefined;
       if (!endpoint) {
-        const message = `It can’t handle '${kind}'. It handles: ${Object.keys(endpoints).join(', ')}.`;
+        const message = `There is no '${kind}' request. Use one of these: ${Object.keys(endpoints).join(', ')}.`;
         return recordError(ctx, { message, line: null });
       }
       if (endpoint.shape && !hasShape(body, endpoint.shape))

@@ -27,7 +27,8 @@ export type TestResult =
       readonly schedule: string;
       /** How many schedules passed before it. */
       readonly passed: number;
-      readonly isSafetyViolation: boolean;
+      /** True if the property might still have come to hold after `run.endUs`. */
+      readonly hasTimedOut: boolean;
       readonly run: ExerciseRun;
       /** When a safety property broke. Null if the run lacks progress instead, or has several violations. */
       readonly violatedAt: Micros | null;
@@ -39,8 +40,8 @@ export type TestResult =
 
 type LimitedTrial = Trial & { readonly endUs: Micros };
 
-const MAX_SHRINK_RUNS = 300;
-const MAX_SHRINK_EVENTS = 80_000;
+const MAX_SHRINK_RUNS = 900;
+const MAX_SHRINK_EVENTS = 160_000;
 const MIN_PLAYED_US = 5_000_000;
 
 const TOO_MANY_EVENTS = `One run needed more than ${MAX_EVENTS_PER_RUN / 1000},000 events, so the test could not finish. Send fewer messages, for example by waiting 100 ms or more between tries.`;
@@ -82,12 +83,12 @@ export function* testProgram(
 function* shrinkFailure(
   program: Program,
   trial: Trial,
-  { violation, isSafetyViolation, steps, stoppedAt }: Outcome,
+  { violation, isSafetyViolation, steps, stoppedAt, endUs }: Outcome,
 ): Generator<undefined, LimitedTrial> {
   const { property } = violation as Violation;
   // A candidate without the late faults has an earlier time limit, and may settle. It must still get the time
   // that the original needed to violate safety. Liveness is judged by the candidate's own limit.
-  const getEnd = (candidate: Trial) => getTimeLimit(isSafetyViolation ? trial : candidate);
+  const getEnd = (candidate: Trial) => (isSafetyViolation ? endUs : getTimeLimit(candidate));
   const settlesAfterUs = isSafetyViolation ? stoppedAt : 0;
   let events = 0;
   function fails(candidate: Trial): boolean {
@@ -98,9 +99,8 @@ function* shrinkFailure(
   }
   const resolved = { ...trial, faults: steps.map(({ at, command }) => ({ at, command })) };
   // An endless loop costs a whole budget in every run.
-  const shrunk = yield* shrink(resolved, fails, MAX_SHRINK_RUNS / (property === NO_ERRORS ? 10 : 1));
-  const best = shrunk === resolved ? trial : shrunk;
-  return { ...best, endUs: getEnd(best) };
+  const shrunk = yield* shrink(resolved, fails, MAX_SHRINK_RUNS / (property === NO_ERRORS ? 30 : 1));
+  return shrunk === resolved ? { ...trial, endUs } : { ...shrunk, endUs: getEnd(shrunk) };
 }
 
 /** Runs a failing trial again, and returns what its report and the figure need. */
@@ -126,5 +126,8 @@ function recordFailure(program: Program, trial: LimitedTrial, isSafetyViolation:
     ? judgeTrial(program, { ...trial, faults: steps }, { endUs: playedUs, until: 'end' }).violation
     : violation;
   const violatedAt = isSafetyViolation && shown?.sentence === violation?.sentence ? stoppedAt : null;
-  return { ...((shown ?? violation) as Violation), isSafetyViolation, run, violatedAt, interruptedHandlers };
+  const reported = (shown ?? violation) as Violation;
+  const hasTimedOut =
+    !isSafetyViolation && program.exercise.liveness[reported.property]?.requiredIn !== 'fault-free';
+  return { ...reported, hasTimedOut, run, violatedAt, interruptedHandlers };
 }

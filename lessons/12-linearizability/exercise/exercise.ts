@@ -29,8 +29,9 @@ function explainNonLinearizable(run: RunFacts) {
   const sentences = calls.map(({ node, name, value, answer, order }, i) => {
     const isAfterPrevious = (calls[i - 1]?.answer?.order ?? Number.POSITIVE_INFINITY) < order;
     const start = i === 0 ? '' : isAfterPrevious ? 'Then ' : 'Meanwhile, ';
+    const hasReturned = answer && answer.order < last.order;
     const action =
-      name === 'read' ? `read ${answer?.value}` : `${answer ? 'wrote' : 'started to write'} ${value}`;
+      name === 'read' ? `read ${answer?.value}` : `${hasReturned ? 'wrote' : 'started to write'} ${value}`;
     return `${start}${run.getName(node)} ${action}.`;
   });
   return withEvidence(`${sentences.join(' ')} A single copy can’t do that.`, last);
@@ -136,7 +137,7 @@ export default {
           run.waiting,
           ({ node, name }) =>
             run.reachesMajority(node) &&
-            `${run.getName(node)} can talk to another server, but '${name}' never returned.`,
+            `${run.getName(node)} can talk to another server, but '${name}' didn’t return in time.`,
         ),
     },
   },

@@ -52,6 +52,12 @@ export default {
       'post',
       range(24).map((i) => ({ text: `post ${i}` })),
     ),
+    withCalls(
+      schedule('60 posts during a partition', cut(between(['a', 'b', 'd'], ['c']), 50, 6500)),
+      'a',
+      'post',
+      range(60).map((i) => ({ text: `post ${i}` })),
+    ),
   ],
   safety: {
     'Each post once': {

@@ -68,6 +68,7 @@ export default {
     schedule('a conflict that a third phone resolves', cut(between(['a'], ['b']), 300, 3000)),
     schedule('a conflict that a third phone resolves', cut(between(['a', 'c'], ['b']), 300, 1100)),
     ...longPartitions(between(['a'], ['b', 'c']), 300),
+    ...longPartitions(between(['a', 'b'], ['c']), 900).slice(-1),
     schedule(
       'a conflict between three phones',
       cut(between(['a'], ['b', 'c']), 300, 3000),

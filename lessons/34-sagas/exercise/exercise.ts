@@ -60,6 +60,14 @@ function getBookings(run: RunFacts, trip: string, before = Number.POSITIVE_INFIN
   return { flight, room };
 }
 
+function formatHalfTrip(trip: string, booked: keyof typeof FULL): string {
+  const [kept, missing, company] =
+    booked === 'flights' ? ['flight', 'room', 'hotel'] : ['room', 'flight', 'airline'];
+  return Object.values(FULL).includes(trip) && trip !== FULL[booked]
+    ? `The ${company} is full, but the ${kept} for ${trip} is still booked.`
+    : `A ${kept} for ${trip} is booked, but no ${missing} is.`;
+}
+
 const format = ({ trip, status }: Change) => `${trip} ${status}`;
 
 export default {
@@ -92,8 +100,8 @@ export default {
     },
   ],
   outputs: {
-    flights: { nodes: ['airline'], label: 'Flights', format },
-    rooms: { nodes: ['hotel'], label: 'Rooms', format },
+    flights: { nodes: ['airline'], label: 'Bookings', format },
+    rooms: { nodes: ['hotel'], label: 'Bookings', format },
   },
   faults: [...NETWORK_FAULTS, ...CRASHES],
   schedules: ['airline', 'hotel'].flatMap((company) => [
@@ -149,10 +157,8 @@ export default {
       findViolation: (run) =>
         findFirst(run.getCalls<Trip>(), ({ value: { trip }, answer }) => {
           const { flight, room } = getBookings(run, trip);
-          if (flight && !room)
-            return withEvidence(`${trip} has no room, but its flight is still booked.`, flight);
-          if (room && !flight)
-            return withEvidence(`${trip} has no flight, but its room is still booked.`, room);
+          if (flight && !room) return withEvidence(formatHalfTrip(trip, 'flights'), flight);
+          if (room && !flight) return withEvidence(formatHalfTrip(trip, 'rooms'), room);
           const isCancelled = answer?.value === 'cancelled';
           return (
             flight &&

@@ -98,8 +98,8 @@ export default {
     schedule('two servers down for good', crash('b', 50), crash('c', 50)),
     schedule('two servers down for good', crash('a', 600), crash('d', 600)),
     {
-      ...schedule('a server that has missed 20 terms', cut(between(['a'], OTHERS), 50, 25_000)),
-      calls: [...range(20).map((i): PlannedCall => [200 * i, 'b', 'campaign']), [25_100, 'a', 'campaign']],
+      ...schedule('a server that has missed 100 terms', cut(between(['a'], ['b']), 50)),
+      calls: [...range(100).map((i): PlannedCall => [2000 * i, 'b', 'campaign']), [202_000, 'a', 'campaign']],
     },
     schedule('a clock that is an hour fast', stepClock('a', 3_600_000, 50)),
   ],
@@ -146,7 +146,8 @@ export default {
         findFirst(
           run.waiting,
           ({ node }) =>
-            run.reachesMajority(node) && `${run.getName(node)} can talk to enough servers, but never won.`,
+            run.reachesMajority(node) &&
+            `${run.getName(node)} can talk to enough servers, but didn’t win in time.`,
         ),
     },
   },

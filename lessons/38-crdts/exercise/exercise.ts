@@ -104,6 +104,8 @@ export default {
     schedule('a clock that is an hour fast', stepClock('b', 3_600_000, 50)),
     schedule('a clock that is an hour fast', stepClock('c', 3_600_000, 50)),
     ...longPartitions(between(['a', 'b'], ['c'])),
+    // Cem has seen the additions, and misses their removal.
+    ...longPartitions(between(['a', 'b'], ['c']), 1250).slice(-1),
     schedule(
       'every phone offline for good',
       cut(between(['a'], ['b', 'c']), 50),
@@ -158,7 +160,7 @@ export default {
           if (isExpected !== !withItem) return null;
           return withItem
             ? `The list has the ${item}, although every addition was removed.`
-            : `The list has lost the ${item}, despite an addition that no removal saw.`;
+            : `The ${item} is gone, although one addition hadn’t reached any phone that removed it.`;
         });
       },
     },

@@ -49,12 +49,16 @@ export function Workbench({ slug, exercise, progress }: Props) {
   const [link, closeLink] = useSharedCode();
   const shared = typeof link === 'string' ? null : link;
   const source = shared?.source ?? draft.source;
+  const codeRef = useRef<HTMLElement>(null);
   const figureRef = useRef<HTMLDivElement>(null);
 
   // The learner's own code runs at once, so that the figure isn't empty. Shared code runs only on request.
-  const open = useEffectEvent((isShared: boolean) =>
-    isShared ? runner.clear() : void runner.play(draft.source, getFaultFreeRun(exercise), 'paused'),
-  );
+  const open = useEffectEvent((isShared: boolean) => {
+    if (!isShared) return void runner.play(draft.source, getFaultFreeRun(exercise), 'paused');
+    runner.clear();
+    // The task fills the first screen, and would hide that the link carries code.
+    codeRef.current?.scrollIntoView();
+  });
   useEffect(() => open(shared !== null), [shared]);
 
   function test(): void {
@@ -89,7 +93,7 @@ export function Workbench({ slug, exercise, progress }: Props) {
   return (
     <>
       <div className={styles.workbench}>
-        <section className={styles.code} aria-labelledby="code-title">
+        <section ref={codeRef} className={styles.code} aria-labelledby="code-title">
           <div className={styles.heading}>
             <h2 id="code-title">{shared ? 'Shared code' : 'Your code'}</h2>
             {!shared && (
@@ -203,8 +207,8 @@ export function Workbench({ slug, exercise, progress }: Props) {
             onWatch={watchFailure}
           />
           <p className={styles.note}>
-            Write JavaScript or TypeScript. Types aren’t checked. Your code is saved in this browser as you
-            type.{' '}
+            Write JavaScript or TypeScript. Types aren’t checked.{' '}
+            {!shared && 'Your code is saved in this browser as you type. '}
             <span className={styles.keyboardHelp}>
               In the editor, <Kbd>Ctrl</Kbd> or <Kbd>Cmd</Kbd> with <Kbd>Enter</Kbd> starts the test. To leave
               the editor, press <Kbd>Esc</Kbd> and then <Kbd>Tab</Kbd>.

@@ -13,7 +13,7 @@ function listTexts(...commands: Command[]) {
   return listFailureSteps(exercise, {
     run: { ...run, calls: run.calls.slice(0, 2), steps },
     interruptedHandlers: [],
-    isSafetyViolation: true,
+    hasTimedOut: false,
     violatedAt: null,
   }).map(({ text }) => text);
 }
@@ -43,6 +43,14 @@ it('describes a fault and its immediate repair in one step', () => {
   expect(listTexts(crash, { verb: 'restart', node: link.from }).slice(1, -1)).toEqual([
     'Crash Shop, and restart it at once',
   ]);
+});
+
+it('lists the same rule on several links once', () => {
+  const reverse = { from: link.to, to: link.from };
+  const commands = [link, reverse].map(
+    (one): Command => ({ verb: 'rule', links: [one], rules: { loss: 0.5 } }),
+  );
+  expect(listTexts(...commands).slice(1, -1)).toEqual([expect.stringContaining('Shop–Bank')]);
 });
 
 it('names the last thing that a handler did before it crashed', async () => {

@@ -1,5 +1,6 @@
 /** Describes the calls and faults of a failing run, for its report. */
 
+import { group } from 'd3-array';
 import type { Exercise } from '#/exercises/exercise';
 import { createScenario, type ExerciseRun, getWorkload } from '#/exercises/exercise-run';
 import { RESERVED_PREFIX } from '#/exercises/sandbox/effects';
@@ -11,7 +12,7 @@ import type { Command, Entry, Invocation, Json, LinkRef, Micros } from '#/sim';
 
 type Failure = Pick<
   Extract<TestResult, { verdict: 'failed' }>,
-  'run' | 'interruptedHandlers' | 'isSafetyViolation' | 'violatedAt'
+  'run' | 'interruptedHandlers' | 'hasTimedOut' | 'violatedAt'
 >;
 
 interface FailureStep {
@@ -44,6 +45,11 @@ function formatFault(command: Command, later: readonly Command[], scenario: Scen
   const text = capitalize(formatCommand(command, scenario));
   if (command.verb === 'cut' && !later.some((other) => repairs(other, command.links)))
     return `${text}, with no repair`;
+  if (
+    command.verb === 'crash' &&
+    !later.some((other) => other.verb === 'restart' && other.node === command.node)
+  )
+    return `${text}, with no restart`;
   if (command.verb !== 'rule' || Object.keys(command.rules).join() !== 'delayUs') return text;
   const links = formatLinks(scenario, command.links);
   const { delayUs = 0 } = command.rules;
@@ -61,6 +67,18 @@ function formatInstantFault(fault: Command, repair: Command, scenario: Scenario)
   const links = formatLinks(scenario, fault.links);
   if (links !== formatLinks(scenario, repair.links)) return null;
   return `Delay the messages that are in flight on ${links} by ${formatTime(fault.rules.delayUs)}`;
+}
+
+/** Joins the rule changes that differ only in their links. An unstable network has one for each direction. */
+function mergeRules(steps: ExerciseRun['steps']): ExerciseRun['steps'] {
+  const groups = group(steps, ({ at, command }, i) =>
+    command.verb === 'rule' ? JSON.stringify([at, command.rules]) : i,
+  );
+  return [...groups.values()].map((members) => {
+    const first = members[0] as ExerciseRun['steps'][number];
+    const links = members.flatMap(({ command }) => (command.verb === 'rule' ? command.links : []));
+    return first.command.verb === 'rule' ? { ...first, command: { ...first.command, links } } : first;
+  });
 }
 
 function listFaults([step, ...later]: ExerciseRun['steps'], scenario: Scenario): readonly FailureStep[] {
@@ -90,8 +108,7 @@ function formatInterruption(entries: readonly Entry[], scenario: Scenario): Fail
   });
   const delivery = entries.find((entry) => entry.type === 'delivered');
   const trigger = delivery ? ` while it handles “${delivery.kind}”` : '';
-  const timing =
-    effects.length > 0 ? `just after it ${effects.at(-1)}` : 'before it writes or sends anything';
+  const timing = effects.length > 0 ? `just after it ${effects.at(-1)}` : 'before its next write or message';
   return { at, text: `Crash ${getName(scenario, node ?? '')}${trigger}, ${timing}`, isCall: false };
 }
 
@@ -109,7 +126,7 @@ function listCalls(calls: readonly Invocation[], scenario: Scenario): readonly F
 /** Returns the steps in time order. */
 export function listFailureSteps(
   exercise: Exercise,
-  { run, interruptedHandlers, isSafetyViolation, violatedAt }: Failure,
+  { run, interruptedHandlers, hasTimedOut, violatedAt }: Failure,
 ): readonly FailureStep[] {
   const scenario = createScenario(exercise, run);
   // A crash inside a handler is listed when it happens, rather than when it is armed.
@@ -119,8 +136,8 @@ export function listFailureSteps(
   return [
     ...listCalls(getWorkload(exercise, run.calls), scenario),
     ...interruptedHandlers.map((entries) => formatInterruption(entries, scenario)),
-    ...listFaults(steps, scenario),
+    ...listFaults(mergeRules(steps), scenario),
     ...(violatedAt === null ? [] : [{ at: violatedAt, text: 'The failure happens', isCall: false }]),
-    ...(isSafetyViolation ? [] : [{ at: run.endUs, text: 'The lab stops waiting', isCall: false }]),
+    ...(hasTimedOut ? [{ at: run.endUs, text: 'The lab stops waiting', isCall: false }] : []),
   ].sort((a, b) => a.at - b.at);
 }

@@ -1,6 +1,6 @@
 /** Turns a learner's JavaScript or TypeScript into a function for the sandbox, keeping its line numbers. */
 
-import { type AnyNode, type Function as FunctionNode, type Program, parse } from 'acorn';
+import { type AnyNode, type Function as FunctionNode, type Program, parse, tokenizer } from 'acorn';
 import { full } from 'acorn-walk';
 import { transform } from 'sucrase';
 import { CodeError, MAX_SOURCE_LENGTH } from '../code-error';
@@ -40,7 +40,20 @@ export function compile(source: string): string {
     if (error instanceof CodeError) throw error;
     if (error instanceof RangeError) throw new CodeError('The code is nested too deeply. Simplify it.');
     const { message, loc } = error as Error & { loc?: { line: number } };
-    throw new CodeError(`Syntax error: ${message.replace(/\.? \(\d+:\d+\)$/, '')}.`, loc?.line);
+    const advice = hasUnclosedBracket(source)
+      ? ' A bracket is never closed: look for a missing `}` or `)`.'
+      : '';
+    throw new CodeError(`Syntax error: ${message.replace(/\.? \(\d+:\d+\)$/, '')}.${advice}`, loc?.line);
+  }
+}
+
+function hasUnclosedBracket(source: string): boolean {
+  try {
+    const labels = [...tokenizer(source, { ecmaVersion: 2023 })].map(({ type }) => type.label);
+    const count = (pattern: RegExp) => labels.filter((label) => pattern.test(label)).length;
+    return count(/[([{]$/) > count(/^[)\]}]$/);
+  } catch {
+    return false;
   }
 }
 
@@ -57,7 +70,8 @@ function removeModuleSyntax({ body }: Program): readonly Edit[] {
 /**
  * QuickJS's bindings don't report unhandled rejections, so the runtime must see every promise. This turns
  * `async function f() {…}` into `function f() { return track((async () => {…})()) }`. It also records the line
- * of each `throw`, because a thrown value may have no stack, and of each loop, in case it never ends.
+ * of each `throw`, because a thrown value may have no stack, and of each loop, in case it never ends. Each
+ * `catch` shows its error to the runtime.
  */
 function instrument(program: Program, code: string): readonly Edit[] {
   const edits: Edit[] = [];
@@ -79,6 +93,9 @@ function instrument(program: Program, code: string): readonly Edit[] {
     ) {
       const { start, end } = node.body;
       edits.push(insert(start, `{__lab.loopLine=${node.loc?.start.line};`), insert(end, '}'));
+    } else if (node.type === 'CatchClause' && (!node.param || node.param.type === 'Identifier')) {
+      if (!node.param) edits.push(insert(node.body.start, '(__error)'));
+      edits.push(insert(node.body.start + 1, `__lab.noteCatch(${node.param?.name ?? '__error'});`));
     } else if (node.type === 'MethodDefinition' || (node.type === 'Property' && node.method)) {
       if (isTracked(node.value as FunctionNode)) removeAsync(node.start);
     } else if ('async' in node && isTracked(node)) {

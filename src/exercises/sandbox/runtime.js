@@ -260,7 +260,7 @@
   function send(to, kind, envelope) {
     if (to !== options.id && !options.neighbours.includes(to))
       reject(
-        `${options.id} has no link to ${formatValue(to)}. It can reach: ${options.neighbours.join(', ')}.`,
+        `${options.id} has no link to ${formatValue(to)}. Use one of these ids: ${options.neighbours.join(', ')}.`,
       );
     checkKind(kind);
     emitOutsideTransaction('send', to, kind, envelope);
@@ -346,12 +346,22 @@
   }
 
   let main;
+  const loggedBugs = new Set();
   const hooks = {
     loopLine: null,
     track,
     noteThrow(line, value) {
       lastThrow = { value, line };
       return value;
+    },
+    /** A `catch` that is meant for timeouts also hides bugs. Typos end the run, and other bugs are logged. */
+    noteCatch(error) {
+      if (!isBug(error) || error === lastThrow.value) return;
+      const text = `${formatValue(error)}, which a \`catch\` hides.`;
+      const line = findLine(error);
+      if (/is not defined|not a function/.test(error.message)) fail(text, line);
+      else if (!loggedBugs.has(line)) log(`Line ${line}: ${text}`);
+      loggedBugs.add(line);
     },
   };
 

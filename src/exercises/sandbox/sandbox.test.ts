@@ -43,6 +43,12 @@ describe('errors show their line', () => {
     ['a rejected promise', "new Promise((_, reject) => reject(new Error('no')))", /Error: no/],
     ['Promise.all', "Promise.all([Promise.reject(new Error('no'))])", /Error: no/],
     ['a misuse of the API that is caught', "try { node.send('c', 'x') } catch {}", /no link to c/],
+    [
+      'a mistyped method that is caught',
+      'try { node.cal() } catch {}',
+      /not a function, which a `catch` hides/,
+    ],
+    ['a mistyped name that is caught', 'try { slep(1) } catch (e) {}', /ReferenceError/],
     ['a Set in a message', "node.send('b', 'x', { items: new Set() })", /A Set can’t be sent/],
     ['endless recursion', 'const f = () => f() + 1; f()', /stack overflow/],
     ['an endless loop', 'while (true) {}', /loop doesn’t end/],
@@ -167,4 +173,16 @@ it('commits a transaction as one effect, and rolls it back after an error', asyn
     ],
     ['log', '1'],
   ]);
+});
+
+it('logs a caught bug once, but not an error that the code throws on purpose', async () => {
+  const source = `for (const _ of [1, 2]) try { null.x } catch {}
+    try { throw new TypeError('not a function') } catch ({ message }) {}
+    try { throw new TypeError('not a function') } catch {}`;
+  expect(await boot(source)).toEqual([['log', expect.stringMatching(/^Line 1: TypeError/)]]);
+});
+
+it('says when a syntax error comes with an unclosed bracket', () => {
+  expect(() => compile("node.on('a', () => {\n  f();\n\n")).toThrow(/never closed/);
+  expect(() => compile('f("(" 1);')).not.toThrow(/never closed/);
 });

@@ -1,0 +1,10 @@
+// Treats any status reply as paid.
+node.on('pay', async ({ order, amount }) => {
+  try {
+    const r = await node.call('bank', 'charge', { order, amount });
+    return r === 'charged' ? 'paid' : 'failed';
+  } catch {
+    try { if (await node.call('bank','status',{order})) return 'paid'; } catch {}
+    return 'unknown';
+  }
+});
