@@ -62,7 +62,7 @@ const expectClosed = [run.violates('the shop is open')];
 
 export const prediction = ask.predict('bet', 'Timeout and retry as the only habit', variants.timeouts, {
   question:
-    'Some answers from payments get lost, and this shop has no habit but its metrics. You have time for one. You give each call a timeout, after which the shop calls once more. How does the shop do?',
+    'Some answers from payments get lost, and this shop has no habit but its metrics. You have time to add one habit. You give each call a timeout, after which the shop calls once more. How does the shop do?',
   section: 'What happens when you add a timeout first',
   hints: [
     'The timeout ends a call. What does the shop do then?',
@@ -194,7 +194,7 @@ export const quiz = [
 
 /** Two failures at once, and a goal that the table doesn't score. The circuit breaker works against it. */
 export const challenge = ask.challenge('two-failures', 'Two failures, few errors', {
-  goal: 'Payments moves to a new address twice, and the warehouse is down from 12 s to 20 s. Today the shop can accept some slow pages, but not many failed purchases. Choose its habits.',
+  goal: 'Payments moves to a new address at 5 s and at 20 s, and the warehouse is down from 12 s to 20 s. Today the shop can accept some slow pages, but not many failed purchases. Choose its habits.',
   explanation:
     'Timeouts free the workers, the outbox outlasts the warehouse’s outage, and the review makes the second move short. A circuit breaker would keep the pages fast, but it rejects more purchases. The best habits depend on what you promise.',
   allowed: { knobs: ['timeouts', 'retries', 'breaker', 'outbox', 'review'] },

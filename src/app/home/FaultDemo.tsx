@@ -25,7 +25,7 @@ export function FaultDemo(demo: FaultDemoState) {
       <figure className={styles.figure} aria-label={scenario.title}>
         <p className="visually-hidden">{scenario.summary}</p>
         <div className={styles.stage}>
-          <Stage readOnly />
+          <Stage readOnly phoneHeight={220} />
         </div>
         <div className={styles.controls}>
           <p className={styles.header}>

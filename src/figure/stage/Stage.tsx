@@ -23,6 +23,8 @@ import { useChangedKeys } from './use-changed-keys';
 export interface StageProps {
   /** Draws the run, but offers no faults and no selection. */
   readOnly?: boolean | undefined;
+  /** The stage's height on a phone in CSS pixels, if it isn't a lesson's. Sizes the prerendered drawing. */
+  phoneHeight?: number;
   /** In a comparison: the run whose playback drives this one. */
   leader?: Run | undefined;
   /** Called when a card, link or message is clicked while no fault tool is picked. It has been selected already. */
@@ -43,6 +45,7 @@ export function Stage(props: StageProps) {
           <StaticStage
             key={name}
             {...size}
+            {...(name === 'phone' && props.phoneHeight && { height: props.phoneHeight })}
             hasChips={!props.readOnly}
             includeMetrics={false}
             className={cx(styles.layer, styles[name])}

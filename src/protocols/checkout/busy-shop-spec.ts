@@ -163,6 +163,9 @@ const noNeedlessCalls: Property = {
 /** The shop survives an incident if it keeps these promises, even if some customers see an error. */
 const PROMISES = [paysOnce, oneParcel, isOpen, noNeedlessCalls];
 
+/** Operations that stage an incident, and are not orders. */
+const INCIDENT_OPS = ['move', 'search'];
+
 const customersChart: RunChart = {
   title: 'Customers so far',
   getSeries(run) {
@@ -177,7 +180,9 @@ const customersChart: RunChart = {
     const parcels = getNth('parcels', 1);
     const recipients = new Set(parcels.map(({ value }) => value.from));
     const unshipped = getNth('charges', 1).filter(({ value }) => !recipients.has(value.from));
-    const orders = run.requests.map(({ startedAt }) => ({ at: startedAt }));
+    const orders = run.requests
+      .filter(({ f }) => !INCIDENT_OPS.includes(f))
+      .map(({ startedAt }) => ({ at: startedAt }));
     return [
       { name: 'ordered', status: 'plain', getValue: countUntil(orders) },
       { name: 'got a parcel', status: 'ok', getValue: countUntil(parcels) },
@@ -189,7 +194,7 @@ const customersChart: RunChart = {
 
 const incidentRules = {
   chart: customersChart,
-  requests: { noun: ['order', 'orders'], ignoredOps: ['move', 'search'] },
+  requests: { noun: ['order', 'orders'], ignoredOps: INCIDENT_OPS },
   effect: 'charges',
   measure(run: RunSnapshot) {
     const report = createReport(run);

@@ -33,6 +33,8 @@ export const parcelsSpec = defineSpec({
           outcome === 'ok' && isWiped({ from: node, orderNumber: getOrderNumber(id) }),
       ).length,
       unanswered: run.counts.unanswered,
+      /** Customers whose order never started, as when their node is down. */
+      unplaced: run.requests.filter(({ id }) => id === null).length,
       hasLateAnswer: run.operations.some(({ outcome, late }) => outcome !== 'ok' && late.length > 0),
       totals: `${formatCount(orders.length, 'order')} saved, ${formatCount(parcels.length, 'parcel')} sent`,
       isRequested: run.counts.total > 0,
@@ -72,8 +74,10 @@ export const parcelsSpec = defineSpec({
     },
     'every customer is answered in time': {
       coversRequests: true,
-      findViolation({ unanswered, hasLateAnswer, totals }) {
+      findViolation({ unanswered, unplaced, hasLateAnswer, totals }) {
         if (unanswered === 0) return null;
+        if (unplaced > 0)
+          return `${totals}. ${formatCount(unplaced, 'order was', 'orders were')} never placed.`;
         if (hasLateAnswer) return `${totals}. ${unanswered} got no answer in time.`;
         return `${totals}. ${formatCount(unanswered, 'customer')} got no answer.`;
       },

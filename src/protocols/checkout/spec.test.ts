@@ -4,7 +4,7 @@ import lampShop from '#/catalogue/checkout/scenarios/lamp-shop';
 import { getFaultCommands, type NodeFault, type TimedCommand } from '#/scenario/faults';
 import { simulateFullRun } from '#/scenario/full-run';
 import { loadProtocol } from '#/scenario/protocol';
-import { getResult } from '#/scenario/result';
+import { createSnapshot, getResult, getSpec } from '#/scenario/result';
 import { type Scenario, scenario as schema, type Variant } from '#/scenario/schema/scenario';
 import { nodeId } from '#/sim';
 
@@ -42,6 +42,12 @@ describe('the small shop', () => {
       { notification: 'outbox' },
       [],
       `degraded: ${allSent} 1 customer got no answer.`,
+    ],
+    [
+      'customers who are down',
+      outbox,
+      reboot('customers', 570).slice(0, 1),
+      'degraded: 1 order saved, 1 parcel sent. 3 orders were never placed.',
     ],
     ['a crash before the acknowledgement', outbox, reboot('shop', 610), oneRepeat],
     ['an ignored repeat', safeOutbox, reboot('shop', 610), `ok: ${allSent}`],
@@ -108,6 +114,13 @@ describe('the busy shop', () => {
 
   it.each([0, 15_000_000, 35_500_000])('has a red dashboard if the shop crashes at %i µs', (atUs) => {
     expect(getBadges(fault('shop', 'crash', atUs))).toEqual(['violated', 'violated']);
+  });
+
+  it('charts each customer once, also when payments moves', () => {
+    const spec = getSpec(scenario, module);
+    const run = simulateFullRun(scenario, module, { knobs: { ...outbox, incident: 'new address' } }, []);
+    const [ordered] = spec.chart?.getSeries(createSnapshot(scenario, module, spec, run, true)) ?? [];
+    expect(ordered?.getValue(scenario.stop.atUs)).toBe(90);
   });
 
   it.each([8_000, 17_000])('finds the new payments address despite a restart at %i ms', (atMs) => {
