@@ -16,6 +16,7 @@ import {
   getLateCopies,
   getRaces,
   getSingleFaults,
+  getTwoDigitFaults,
 } from './systematic-faults';
 import { generateTargetedTrials } from './targeted-faults';
 
@@ -47,6 +48,8 @@ type Schedules = Generator<NamedTrial, void, RunFeedback>;
 
 const RANDOM_SCHEDULES = 600;
 const MAX_FAULTS = 6;
+/** Enough calls for a counter to reach two digits. */
+const TWO_DIGIT_CALLS = 12;
 /** Untargeted faults end at 70 % of the time of the last call plus this. */
 const FAULT_WINDOW_US = 3_000_000;
 /** How late the latest copies of messages are. Periodic traffic makes the longer time too slow to simulate. */
@@ -118,6 +121,13 @@ export function* generateSchedules(
     const run = yield trial;
     const crashes = isShort(trial) ? getFurtherCrashes(trial.faults, run.trace, mayCrash) : [];
     variants.push(...crashes.map((crash) => ({ ...trial, ...crash })), ...stretchOutage(trial, run.events));
+  }
+  const longCalls = authored.find(({ calls }) => calls.length >= TWO_DIGIT_CALLS)?.calls;
+  if (longCalls) {
+    const trial = { ...baseline, name: 'a dozen calls', calls: longCalls.slice(0, TWO_DIGIT_CALLS) };
+    counts.authored++;
+    const schedules = getTwoDigitFaults((yield trial).trace, verbs);
+    variants.push(...schedules.map((schedule) => ({ ...trial, ...schedule })));
   }
   counts.authored += variants.length;
   for (const schedule of [...derived, ...variants]) yield { ...baseline, ...schedule };

@@ -32,7 +32,7 @@ const toLivenessProperties = (properties: readonly [string, LivenessProperty][])
         findViolation({ run }) {
           const sentence = getSentence(property.findViolation(run));
           return sentence && isExcused(property, run)
-            ? `${sentence} That’s allowed while a fault lasts.`
+            ? `${sentence} That’s allowed until the fault ends.`
             : sentence;
         },
       },

@@ -78,6 +78,16 @@ function getMessageFaults(trace: readonly Entry[], verbs: readonly Verb[]): Name
   });
 }
 
+/**
+ * Drops or delays the ninth and tenth message of each kind. Code that sorts counters as text works until
+ * those two are out of order.
+ */
+export const getTwoDigitFaults = (trace: readonly Entry[], verbs: readonly Verb[]): NamedFaults[] =>
+  getMessageFaults(
+    trace.filter((entry) => entry.type === 'sent' && [9, 10].includes(entry.nth)),
+    verbs.filter((verb) => verb !== 'duplicate'),
+  );
+
 /** Returns the first write of each handler that writes. */
 function listWrites(trace: readonly Entry[], mayCrash: readonly NodeId[]): readonly Entry[] {
   const writes = trace.filter(

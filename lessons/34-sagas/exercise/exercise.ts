@@ -64,7 +64,7 @@ function formatHalfTrip(trip: string, booked: keyof typeof FULL): string {
   const [kept, missing, company] =
     booked === 'flights' ? ['flight', 'room', 'hotel'] : ['room', 'flight', 'airline'];
   return Object.values(FULL).includes(trip) && trip !== FULL[booked]
-    ? `The ${company} is full, but the ${kept} for ${trip} is still booked.`
+    ? `The ${kept} for ${trip} was never cancelled, although the ${company} is full.`
     : `A ${kept} for ${trip} is booked, but no ${missing} is.`;
 }
 

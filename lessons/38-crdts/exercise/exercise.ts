@@ -158,9 +158,10 @@ export default {
             return `${withItem.name} ends up with the ${item}, but ${withoutItem.name} doesn’t.${verdict}`;
           }
           if (isExpected !== !withItem) return null;
-          return withItem
-            ? `The list has the ${item}, although every addition was removed.`
-            : `The ${item} is gone, although one addition hadn’t reached any phone that removed it.`;
+          if (withItem) return `The list has the ${item}, although every addition was removed.`;
+          return run.getCalls<{ item: string }>('remove').some(({ value }) => value.item === item)
+            ? `The ${item} is gone, although one addition hadn’t reached any phone that removed it.`
+            : `The ${item} is gone, although no phone removed it.`;
         });
       },
     },

@@ -341,8 +341,9 @@
   }
 
   function getHandler(kind) {
-    if (!handlers.has(kind)) reject(`There is no handler for '${kind}'. Add node.on('${kind}', …).`);
-    return handlers.get(kind);
+    if (handlers.has(kind)) return handlers.get(kind);
+    const known = handlers.size > 0 ? `, or use one of these: ${[...handlers.keys()].join(', ')}` : '';
+    reject(`There is no handler for '${kind}'. Add node.on('${kind}', …)${known}.`);
   }
 
   let main;
@@ -357,9 +358,9 @@
     /** A `catch` that is meant for timeouts also hides bugs. Typos end the run, and other bugs are logged. */
     noteCatch(error) {
       if (!isBug(error) || error === lastThrow.value) return;
-      const text = `${formatValue(error)}, which a \`catch\` hides.`;
+      const text = `${formatValue(error)}. A \`catch\` hides this error.`;
       const line = findLine(error);
-      if (/is not defined|not a function/.test(error.message)) fail(text, line);
+      if (/is not defined|not a function/.test(error.message)) fail(`${text} Look for a typo.`, line);
       else if (!loggedBugs.has(line)) log(`Line ${line}: ${text}`);
       loggedBugs.add(line);
     },

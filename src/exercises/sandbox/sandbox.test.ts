@@ -43,11 +43,7 @@ describe('errors show their line', () => {
     ['a rejected promise', "new Promise((_, reject) => reject(new Error('no')))", /Error: no/],
     ['Promise.all', "Promise.all([Promise.reject(new Error('no'))])", /Error: no/],
     ['a misuse of the API that is caught', "try { node.send('c', 'x') } catch {}", /no link to c/],
-    [
-      'a mistyped method that is caught',
-      'try { node.cal() } catch {}',
-      /not a function, which a `catch` hides/,
-    ],
+    ['a mistyped method that is caught', 'try { node.cal() } catch {}', /not a function. A `catch` hides/],
     ['a mistyped name that is caught', 'try { slep(1) } catch (e) {}', /ReferenceError/],
     ['a Set in a message', "node.send('b', 'x', { items: new Set() })", /A Set can’t be sent/],
     ['endless recursion', 'const f = () => f() + 1; f()', /stack overflow/],

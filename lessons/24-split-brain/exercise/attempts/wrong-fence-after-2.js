@@ -1,0 +1,16 @@
+// Saves the fence after the write.
+node.on('save', async ({ text }) => {
+  while (true) {
+    try {
+      const lease = await node.call('lock', 'acquire');
+      if (lease && await node.call('store', 'write', { text, token: lease.token })) return;
+    } catch {}
+    await sleep(1200 + Math.random() * 300);
+  }
+});
+node.on('write', ({ text, token }) => {
+  if (token < (node.disk.get('f') ?? 0)) return false;
+  file.write({ text, token });
+  node.disk.set('f', token);
+  return true;
+});

@@ -1,0 +1,19 @@
+// Does not check after waiting that the term is unchanged, and returns the current term.
+let s = node.disk.get('s') ?? { term: 0, voted: null }, votes = new Set();
+const save = (term, voted) => { s = { term, voted }; node.disk.set('s', s); };
+node.on('campaign', async () => {
+  while (true) {
+    const term = s.term + 1;
+    save(term, node.id);
+    votes = new Set([node.id]);
+    for (const p of node.peers) node.send(p, 'request', term);
+    await sleep(100);
+    if (votes.size >= 3) return s.term;
+    await sleep(200 + Math.random() * 400);
+  }
+});
+node.on('request', (term, from) => { if (term > s.term) save(term, from); node.send(from, 'vote', s); });
+node.on('vote', ({ term, voted }, from) => {
+  if (term > s.term) save(term, null);
+  else if (term === s.term && voted === node.id) votes.add(from);
+});
