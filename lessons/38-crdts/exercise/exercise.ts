@@ -22,14 +22,18 @@ const getScreens = (run: RunFacts, id: string) =>
 const getScreen = (run: RunFacts, id: string, before = Number.POSITIVE_INFINITY): readonly string[] =>
   getScreens(run, id).findLast(({ order }) => order < before)?.value ?? [];
 
+function getEdits(run: RunFacts, item: string) {
+  const getCalls = (name: string) =>
+    run.getCalls<{ item: string }>(name).filter(({ value }) => value.item === item);
+  return { additions: getCalls('add'), removals: getCalls('remove') };
+}
+
 /**
  * Returns whether the list must have an item in the end, or null if both are allowed. The lab can't see which
  * additions a phone knows, only which ones could have reached it, and what it shows.
  */
 function mustBeListed(run: RunFacts, item: string): boolean | null {
-  const getEdits = (name: string) =>
-    run.getCalls<{ item: string }>(name).filter(({ value }) => value.item === item);
-  const [additions, removals] = [getEdits('add'), getEdits('remove')];
+  const { additions, removals } = getEdits(run, item);
   const mayHaveSeen = (removal: Edit, addition: Edit) => run.happenedBefore(addition, removal);
   const hasSeen = (removal: Edit, addition: Edit) =>
     mayHaveSeen(removal, addition) &&
@@ -154,14 +158,21 @@ export default {
           const withoutItem = screens.find(({ items }) => !items.includes(item));
           const isExpected = mustBeListed(run, item);
           if (withItem && withoutItem) {
-            const verdict = isExpected === null ? '' : ` ${isExpected ? 'Every' : 'No'} list should have it.`;
+            const verdict =
+              isExpected === null ? '' : ` ${isExpected ? 'Every' : 'No'} list should have the ${item}.`;
             return `${withItem.name} ends up with the ${item}, but ${withoutItem.name} doesn’t.${verdict}`;
           }
           if (isExpected !== !withItem) return null;
           if (withItem) return `The list has the ${item}, although every addition was removed.`;
-          return run.getCalls<{ item: string }>('remove').some(({ value }) => value.item === item)
-            ? `The ${item} is gone, although one addition hadn’t reached any phone that removed it.`
-            : `The ${item} is gone, although no phone removed it.`;
+          const { additions, removals } = getEdits(run, item);
+          const unseen = additions.find(
+            (addition) => !removals.some((removal) => run.happenedBefore(addition, removal)),
+          );
+          const reason =
+            unseen && removals.length > 0
+              ? `no removal had seen an addition by ${run.getName(unseen.node)}`
+              : 'there was no removal';
+          return `The lists have lost the ${item}, although ${reason}.`;
         });
       },
     },

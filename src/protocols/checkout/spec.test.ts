@@ -119,7 +119,8 @@ describe('the busy shop', () => {
   it('charts each customer once, also when payments moves', () => {
     const spec = getSpec(scenario, module);
     const run = simulateFullRun(scenario, module, { knobs: { ...outbox, incident: 'new address' } }, []);
-    const [ordered] = spec.chart?.getSeries(createSnapshot(scenario, module, spec, run, true)) ?? [];
+    const [ordered] =
+      spec.chart?.getSeries({ ...createSnapshot(scenario, module, spec, run, true), trace: [] }) ?? [];
     expect(ordered?.getValue(scenario.stop.atUs)).toBe(90);
   });
 
