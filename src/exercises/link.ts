@@ -21,7 +21,9 @@ const sharedCode = z.strictObject({
   source: z.string().check(z.maxLength(MAX_SOURCE_LENGTH)),
   run: z.strictObject({
     seed,
-    calls: z.array(z.strictObject({ index: z.int().check(z.minimum(0)), at: micros })).check(z.maxLength(50)),
+    calls: z
+      .array(z.strictObject({ index: z.int().check(z.minimum(0)), at: micros }))
+      .check(z.maxLength(200)),
     steps: z.array(step).check(z.maxLength(200)),
     endUs: micros.check(z.minimum(1)),
   }),
