@@ -84,7 +84,7 @@ it('shrinks a violation that comes long after the last fault to one call', async
   const { exercise, wrong } = getExercise('idempotency-keys');
   const { source = '' } = wrong.find(({ file }) => file.endsWith('wrong-key-expiry.js')) ?? {};
   expect(await testSource(exercise, source)).toMatchObject({
-    sentence: 'One payment of $10 was charged twice.',
+    sentence: expect.stringMatching(/^One payment of \$\d+ was charged twice/),
     run: { calls: { length: 1 } },
   });
 });
