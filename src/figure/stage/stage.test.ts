@@ -34,7 +34,7 @@ describe('cards', () => {
   it('keep a wrong item in a list that overflows, and count the rest', () => {
     const items = [{ text: 'lost', status: 'wrong' }, { text: 'old' }, { text: 'new' }] as const;
     expect(getTexts({ width: 150, views: [{ type: 'list', rows: 2, items }] })).toEqual([
-      '↑1',
+      '+1',
       'lost',
       'new',
     ]);

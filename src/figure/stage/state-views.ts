@@ -105,7 +105,7 @@ function addList(canvas: CardCanvas, view: ListView, viewIndex: number): void {
     const { text, status = 'plain' } = item;
     const y = top + row * (height + gap) + height / 2;
     const hasCount = row === 0 && hiddenCount > 0;
-    const left = canvas.left + (hasCount ? canvas.addText(`↑${hiddenCount}`, canvas.left, y, 60) + 3 : 0);
+    const left = canvas.left + (hasCount ? canvas.addText(`+${hiddenCount}`, canvas.left, y, 60) + 3 : 0);
     const room = right - left - 2 * GAP;
     const tone = item.isOwn && status === 'plain' ? 'accent' : status;
     const font = !isCompact && measureText(text, ITEM_TEXT) <= room ? ITEM_TEXT : COMPACT_ITEM_TEXT;
