@@ -1,0 +1,71 @@
+/** What the debugger shows of one run: plain data that a worker can send to the page. */
+
+import type { Micros } from '#/engine/sim';
+
+/** A value as text. `items` has one line per element or field, if it has any. Both are cut to a bounded length. */
+export interface ValueText {
+  readonly summary: string;
+  readonly items?: readonly string[];
+}
+
+/** Values by name. Null means that the name has no value any more. */
+export type ValueChanges = Readonly<Record<string, ValueText | null>>;
+
+export interface DebugMessage {
+  readonly from: string;
+  readonly to: string;
+  readonly kind: string;
+  /** The body on one line, such as `{ term: 2 }`. Empty if it has none. */
+  readonly body: string;
+  /** The index of the step that sent it. A duplicate has that of its original. */
+  readonly sentIn: number;
+  readonly fate: 'delivered' | 'lost' | 'in flight';
+  /** The index of the step in which it arrived or was lost. Null while it is in flight. */
+  readonly endedIn: number | null;
+}
+
+export type DebugStepType =
+  /** Inputs. Each starts a handler, and the effects of that handler follow it. */
+  | ('start' | 'call' | 'receive' | 'timeout')
+  /** Effects. `write` is to the disk, and `output` is to one of the lab's records. */
+  | ('send' | 'write' | 'output' | 'timer' | 'log' | 'answer' | 'error')
+  /** What happens to the code. `fault` is any other fault, and `repair` ends one. */
+  | ('crash' | 'loss' | 'fault' | 'repair')
+  /** The moment at which a property breaks. */
+  | 'violation';
+
+export interface DebugStep {
+  readonly type: DebugStepType;
+  readonly at: Micros;
+  /** The number of simulator events that have run once this step is over. */
+  readonly event: number;
+  /** Null for a fault on a link, and for a violation. */
+  readonly node: string | null;
+  /** A sentence without a full stop, such as "Bank crashes between lines 17 and 18". */
+  readonly text: string;
+  /** At most 24 characters, for a diagram: the kind of a message, or the value of an output. */
+  readonly label: string;
+  /**
+   * The learner's call stack, innermost first, as lines from 1. For an input, the line where its handler starts
+   * or resumes. Empty if the step is not in the learner's code.
+   */
+  readonly lines: readonly number[];
+  /** For a crash inside a handler: the last line that took effect, and the first that didn't. */
+  readonly between?: readonly [after: number | null, before: number | null];
+  /** For `send`, `receive` and `loss`: an index into `messages`. */
+  readonly message?: number;
+  /** The top-level variables of `node` that differ from those after its previous step. A crash removes all. */
+  readonly variables?: ValueChanges;
+  /** The same for its disk. Outputs are listed under their names, after `@`. */
+  readonly disk?: ValueChanges;
+  /** True for a heartbeat, or for other periodic work that repeats its previous round and changes nothing. */
+  readonly isRoutine: boolean;
+}
+
+export interface DebugTrace {
+  /** In the order in which they happened. */
+  readonly steps: readonly DebugStep[];
+  readonly messages: readonly DebugMessage[];
+  /** True if the run has more steps than the debugger keeps. */
+  readonly isTruncated: boolean;
+}
