@@ -374,7 +374,14 @@ const checkOutput = z
 const exerciseOutput = z.union([
   z
     .strictObject({
-      exercises: z.array(z.strictObject({ name: z.string(), title: z.string(), summary: z.string() })),
+      exercises: z.array(
+        z.strictObject({
+          name: z.string(),
+          level: z.string().describe('A difficulty, or a stage of the project.'),
+          title: z.string(),
+          summary: z.string(),
+        }),
+      ),
     })
     .describe('From `list`.'),
   z.strictObject({ files: z.array(z.string()) }).describe('From `init`: the files that were created.'),

@@ -63,6 +63,7 @@ function checkRead(run: RunFacts, call: UserCall) {
 export default {
   title: 'Keep a cache fresh, without a stampede',
   summary: 'Cache a price so that no old value comes back, and a miss costs only one query.',
+  difficulty: 'hard',
   task: [
     'You write two web servers, `a` and `b`, and the `cache` that they share. Your file runs on all three. `read` returns the price, which is 10 at first, and `write` changes it in the database.',
     'The starter code is plain cache-aside. A slow reader can put an old price back into the cache, and readers that miss together all query the database. Fix both.',

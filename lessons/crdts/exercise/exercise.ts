@@ -51,6 +51,7 @@ function mustBeListed(run: RunFacts, item: string): boolean | null {
 export default {
   title: 'Merge a shared list',
   summary: 'Let three phones edit one list offline, and lose no edit when they merge.',
+  difficulty: 'hard',
   task: [
     'Three phones share a shopping list. `add` and `remove` must change the phone’s own screen at once, also offline. When the phones can talk again, they must end up with the same items.',
     'A removal affects exactly the additions that its phone has seen. So if Ann removes the milk while Ben adds milk again, the milk stays. The starter code keeps the newest whole list, which loses edits.',

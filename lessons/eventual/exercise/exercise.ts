@@ -18,6 +18,7 @@ const IDS = ['a', 'b', 'c', 'd'];
 export default {
   title: 'Broadcast a post',
   summary: 'Get every post to every server, however long a partition lasts.',
+  difficulty: 'easy',
   task: [
     'Four servers each keep a feed. When a user posts on one server, the post must appear in all four feeds, once in each. The order doesn’t matter, and no two posts have the same text.',
     'The starter code sends each post once, so a single lost message leaves the feeds different for ever.',

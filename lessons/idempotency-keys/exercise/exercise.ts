@@ -18,6 +18,7 @@ type Payment = { amount: number };
 export default {
   title: 'Retry a payment',
   summary: 'Retry until the bank answers, without charging a customer twice.',
+  difficulty: 'medium',
   task: [
     'Two shops take payments. For each `pay` call, the shop must get the bank to charge the amount, and return only when it has been charged.',
     'You write both sides. The starter code retries, so a lost reply charges the customer twice. Fix that. Two different payments may have the same amount, and may start at the same moment.',

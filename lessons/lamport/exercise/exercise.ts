@@ -23,6 +23,7 @@ const findLine = (run: RunFacts, node: string, event: string, text: string) =>
 export default {
   title: 'Stamp events in causal order',
   summary: 'Give every cause a smaller timestamp than its effects, without trusting a clock.',
+  difficulty: 'easy',
   task: [
     'Three servers send each other texts, and each writes a journal line when it sends or receives one. Later, an engineer will merge the journals and sort them by `stamp`.',
     'Choose the stamps so that a cause always sorts before its effect. The starter code uses the wall clock, which can jump or run fast. No message is lost or duplicated here.',

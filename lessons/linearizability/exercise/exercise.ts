@@ -40,6 +40,7 @@ function explainNonLinearizable(run: RunFacts) {
 export default {
   title: 'Build a quorum register',
   summary: 'Keep one value on three servers, so that it behaves like a single copy.',
+  difficulty: 'hard',
   task: [
     'Three servers each hold a copy of one number, which starts at 0. Users write on `a` only, and read on any server.',
     'Make reads and writes linearizable: once a write has returned, or a read has returned its value, no later read may return an older value. Two servers must keep working while the third is cut off.',

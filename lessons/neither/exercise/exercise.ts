@@ -20,6 +20,7 @@ const getCharges = (run: RunFacts, order: string) =>
 export default {
   title: 'Paid, failed or unknown',
   summary: 'Tell the customer only what you know about a payment.',
+  difficulty: 'easy',
   task: [
     "You write the shop. For each `pay` call, ask the bank to charge the order, and return `'paid'`, `'failed'` or `'unknown'`.",
     'The lab runs the bank. It charges every request that it receives, also a repeated one. The starter code sometimes tells the customer something that isn’t true. Fix that.',

@@ -16,6 +16,7 @@ import {
 export default {
   title: 'Deliver orders',
   summary: 'Get every order to the kitchen exactly once, and in order.',
+  difficulty: 'medium',
   task: [
     'The app takes orders, and the kitchen bakes them. You write both sides. The kitchen must bake each order once, in the order in which the app took them.',
     'Customers often order the same pizza, so the name doesn’t identify an order. `order` may return before or after the pizza is baked.',

@@ -24,6 +24,7 @@ const findEntry = (run: RunFacts, output: string, order: string) =>
 export default {
   title: 'Ship every paid order',
   summary: 'Save a payment and tell the warehouse, although a crash can come in between.',
+  difficulty: 'medium',
   task: [
     'You write the shop. For each `pay` call, record the payment, and get the warehouse to ship the order. `pay` may return before the order is shipped.',
     'The starter code retries until the warehouse answers. But if the shop crashes, it forgets what it still has to send. After a restart, your file runs again from the top.',

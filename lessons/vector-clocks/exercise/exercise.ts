@@ -32,6 +32,7 @@ function getAncestors(run: RunFacts): ReadonlyMap<string, readonly string[]> {
 export default {
   title: 'Detect conflicting edits',
   summary: 'Tell a newer version of a note from a conflicting one.',
+  difficulty: 'medium',
   task: [
     'Three phones share one note. An edit replaces every version that its phone shows at that moment. If two phones edit without seeing each other’s version, the edits conflict, and the phones must show both until a later edit replaces them.',
     'The starter code delivers each version reliably, but always shows the one that arrived last. No two edits have the same text.',

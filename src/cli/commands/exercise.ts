@@ -31,7 +31,7 @@ import { testSource } from '../test-source';
 
 type FileReport = Extract<JsonOutput<'exercise'>, { results: unknown }>['results'][number];
 
-const NAME_HELP = 'the slug of the exercise’s lesson; see `lab exercise list`';
+const NAME_HELP = 'the exercise’s name; see `lab exercise list`';
 
 export const configure: ConfigureCommand = async (command, { print, printEarly, readFile }) => {
   const folders = await loadExercises();
@@ -51,8 +51,9 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
     .command('list')
     .description('list the exercises')
     .action(() => {
-      const exercises = folders.map(({ slug, exercise: { title, summary } }) => ({
+      const exercises = folders.map(({ slug, stage, exercise: { title, summary, difficulty } }) => ({
         name: slug,
+        level: difficulty ?? `stage ${stage}`,
         title,
         summary,
       }));
@@ -66,7 +67,7 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
     .argument('<name>', NAME_HELP)
     .argument('[folder]', 'where to put the files (default: a new folder with the exercise’s name)')
     .action((name: string, folder: string = name) => {
-      const { path, exercise } = getFolder(name);
+      const { starterPath, exercise } = getFolder(name);
       const compilerOptions = {
         lib: ['ES2023'],
         types: [],
@@ -77,7 +78,7 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
         noEmit: true,
       };
       const files = Object.entries({
-        'solution.js': readFileSync(join(path, 'starter.js'), 'utf8'),
+        'solution.js': readFileSync(starterPath, 'utf8'),
         'faultline.d.ts': createDeclarations(exercise),
         'tsconfig.json': `${JSON.stringify({ compilerOptions }, null, 2)}\n`,
         'README.md': formatTask(name, exercise),

@@ -2,7 +2,7 @@
 
 export interface Assignment {
   readonly title: string;
-  /** Slugs, in the teacher's order. An exercise has the slug of its lesson. */
+  /** Slugs, in the teacher's order. */
   readonly lessons: readonly string[];
   readonly exercises: readonly string[];
 }

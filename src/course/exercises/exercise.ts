@@ -123,10 +123,15 @@ export interface FaultSchedule {
   readonly calls?: readonly PlannedCall[];
 }
 
+export const DIFFICULTIES = ['easy', 'medium', 'hard'] as const;
+export type Difficulty = (typeof DIFFICULTIES)[number];
+
 export interface Exercise {
   readonly title: string;
   /** One sentence for the list of exercises. */
   readonly summary: string;
+  /** Its group in the list of exercises. Only the stages of a project and learners' designs have none. */
+  readonly difficulty?: Difficulty;
   /** Paragraphs. Backticks mark code, here and in `hints` and `explanation`. */
   readonly task: readonly string[];
   /** Two to five nodes. */

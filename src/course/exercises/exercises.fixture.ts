@@ -1,6 +1,6 @@
 /** Every exercise with its solutions, and helpers that run code in the sandbox. */
 
-import { readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Exercise } from './exercise';
 import type { ScheduleOptions } from './generate-schedules';
@@ -14,24 +14,29 @@ export const watchedHost = await createSandboxHost();
 /** Without the watchdog, which is slow and depends on the machine's load. */
 export const host: SandboxHost = { ...watchedHost, watch: (work) => work() };
 
-export const exercises = (await loadExercises()).map(({ slug, path, exercise }) => {
+const catalog = (await loadExercises()).map(({ slug, stage, path, starterPath, exercise }) => {
   const read = (file: string) => ({ file, source: readFileSync(join(path, file), 'utf8') });
   const attempts = join(import.meta.dirname, 'attempts', slug);
   const readAttempts = (prefix: string) =>
-    readdirSync(attempts)
+    (existsSync(attempts) ? readdirSync(attempts) : [])
       .filter((file) => file.startsWith(prefix))
       .map((file) => ({ file: `attempts/${file}`, source: readFileSync(join(attempts, file), 'utf8') }));
   return {
     slug,
+    stage,
     exercise,
-    starter: read('starter.js'),
+    starter: { file: 'starter.js', source: readFileSync(starterPath, 'utf8') },
     right: [read('solution.js'), ...readAttempts('right-')],
     wrong: readAttempts('wrong-'),
   };
 });
 
+/** The exercises that stand alone. */
+export const exercises = catalog.filter(({ stage }) => stage === null);
+
+/** Also finds the stages of the project. */
 export const getExercise = (name: string) =>
-  exercises.find(({ slug }) => slug === name) as (typeof exercises)[number];
+  catalog.find(({ slug }) => slug === name) as (typeof exercises)[number];
 
 export function runTest(program: Program, options?: ScheduleOptions): TestResult {
   const search = testProgram(program, options);

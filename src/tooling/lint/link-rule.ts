@@ -1,6 +1,7 @@
 /** Checks links in Markdown and MDX. External links are not fetched, because tests use no network. */
 
 import { posix } from 'node:path';
+import { DESIGN_SLUG, parseExerciseFolder } from '../../course/exercises/exercise-folders';
 import {
   blankCode,
   blankCodeFences,
@@ -66,7 +67,14 @@ function checkLink(file: SourceFile, target: string, files: readonly SourceFile[
   if (path.startsWith('/')) {
     if (!file.path.endsWith('.mdx')) return `${target} is absolute, which works only in lesson pages.`;
     const slugs = files.flatMap((other) => /^lessons\/([^/]+)\/lesson\.mdx$/.exec(other.path)?.[1] ?? []);
-    const routes = [...STATIC_ROUTES, ...slugs.map((slug) => `/learn/${slug}/`)];
+    const exercises = files
+      .filter((other) => /^lessons\/.+\/exercise\.ts$/.test(other.path))
+      .map((other) => parseExerciseFolder(posix.dirname(other.path)).slug);
+    const routes = [
+      ...STATIC_ROUTES,
+      ...slugs.map((slug) => `/learn/${slug}/`),
+      ...[...exercises, DESIGN_SLUG].map((slug) => `/exercises/${slug}/`),
+    ];
     return routes.includes(path.endsWith('/') ? path : `${path}/`) ? null : `There is no page ${path}.`;
   }
 
@@ -100,6 +108,7 @@ export const linkRule: Rule = {
     example('a missing file', 'README.md', 'See [the simulator](src/engine/sim/README.md).'),
     example('a missing heading', 'README.md', '# Start\n\nSee [below](#finish).'),
     example('a missing lesson', 'lessons/a/lesson.mdx', 'Next: [clocks](/learn/clocks/).'),
+    example('a missing stage', 'lessons/a/lesson.mdx', 'Next: [the log](/exercises/a-log/).'),
     example('an http URL', 'README.md', 'See [Lamport](http://lamport.org).'),
     example('a missing image', 'README.md', '![The figure](public/nowhere.png)'),
   ],
@@ -112,6 +121,13 @@ export const linkRule: Rule = {
       files: [
         { path: 'README.md', text: 'See [time](src/engine/sim/README.md#virtual-time), [src](src/).' },
         { path: 'src/engine/sim/README.md', text: '# Simulator\n\n## Virtual time\n' },
+      ],
+    },
+    {
+      title: 'a stage',
+      files: [
+        { path: 'lessons/a/lesson.mdx', text: 'Next: [the log](/exercises/a-log/).' },
+        { path: 'lessons/a/project/1-log/exercise.ts', text: '' },
       ],
     },
     example('a lesson', 'lessons/a/lesson.mdx', 'Again: [the start](/learn/a/).'),

@@ -7,6 +7,7 @@ import { createProcessor } from '@mdx-js/mdx';
 import remarkFrontmatter from 'remark-frontmatter';
 import remarkGfm from 'remark-gfm';
 import type { Exercise } from '#/course/exercises/author';
+import type { ExerciseFolder } from '#/course/exercises/exercise-folders';
 import { getHeadingId } from '#/course/heading-id';
 import type { Passage } from '#/course/passage';
 import type { LessonData } from '#/course/schema/lesson';
@@ -77,7 +78,7 @@ export function splitPage(
 }
 
 async function listLessonPassages(root: string, lesson: LessonFolder): Promise<Passage[]> {
-  const { slug, folder, summary, takeaways, hasExercise } = lesson;
+  const { slug, folder, summary, takeaways, exercises } = lesson;
   const read = (file: string) => readFileSync(join(root, folder, file), 'utf8');
   const load = (file: string) => import(pathToFileURL(join(root, folder, file)).href);
   const { story, challenge, quiz }: LessonData = await load('lesson.ts');
@@ -104,10 +105,16 @@ async function listLessonPassages(root: string, lesson: LessonFolder): Promise<P
     section,
     text,
   }));
-  if (!hasExercise) return passages;
-  const { title, task }: Exercise = (await load('exercise/exercise.ts')).default;
-  const path = `/exercises/${slug}/`;
-  return [...passages, ...task.map((text) => ({ slug, path, section: `Exercise: ${title}`, text }))];
+  const exercisePassages = await Promise.all(exercises.map((entry) => listExercisePassages(root, entry)));
+  return [...passages, ...exercisePassages.flat()];
+}
+
+async function listExercisePassages(root: string, entry: ExerciseFolder): Promise<Passage[]> {
+  const { slug, lesson, stage, folder } = entry;
+  const url = pathToFileURL(join(root, folder, 'exercise.ts'));
+  const { title, task }: Exercise = (await import(url.href)).default;
+  const section = `${stage === null ? 'Exercise' : `Project, stage ${stage}`}: ${title}`;
+  return task.map((text) => ({ slug: lesson, path: `/exercises/${slug}/`, section, text }));
 }
 
 /** Lists the passages of all lessons under `<root>/lessons`, in course order. */

@@ -29,7 +29,7 @@ const picturesIdPrefix = '\0virtual:lesson-pictures/';
 
 /**
  * Names the chunks that the service worker caches on demand: those of a lesson, with its slug, and those of
- * the exercises' editor and sandbox. Chunks for pictures are named too, since a lesson's budget leaves them out.
+ * the exercises' editor, sandbox and guides. Chunks for pictures are named too, since a lesson's budget leaves them out.
  */
 export function chunkFileNames({
   facadeModuleId: id,
@@ -44,7 +44,9 @@ export function chunkFileNames({
   const hasModuleIn = (folder: RegExp) => moduleIds.some((moduleId) => folder.test(moduleId));
   if (hasModuleIn(/web[\\/]pictures[\\/]/) && !hasModuleIn(/web[\\/]pages[\\/]/))
     return 'assets/pictures.[name]-[hash].js';
-  const isForExercises = moduleIds.some((moduleId) => /node_modules.*(?:codemirror|quickjs)/.test(moduleId));
+  const isForExercises = moduleIds.some((moduleId) =>
+    /node_modules.*(?:codemirror|quickjs)|guide\.mdx$/.test(moduleId),
+  );
   return `assets/${isForExercises ? 'exercises.' : ''}[name]-[hash].js`;
 }
 
@@ -131,14 +133,14 @@ const generateScenariosModule = (lessons: readonly LessonFolder[]): string =>
   ].join('\n');
 
 /** Generates the `LessonModule` for one lesson, which becomes one chunk. */
-function generateLessonModule({ folder, takeaways, hasExercise }: LessonFolder): string {
+function generateLessonModule({ folder, takeaways, exercises }: LessonFolder): string {
   return [
     `import Body from '/${folder}/lesson.mdx';`,
     `import * as lesson from '/${folder}/lesson.ts';`,
     `import scenario from '/${folder}/scenario.ts';`,
     `export { Body };`,
     `export const takeaways = ${JSON.stringify(takeaways)};`,
-    `export const hasExercise = ${hasExercise};`,
+    `export const hasExercise = ${exercises.some(({ stage }) => stage === null)};`,
     `export const data = { ...lesson, scenario };`,
   ].join('\n');
 }

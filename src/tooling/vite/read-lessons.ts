@@ -3,6 +3,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
+import { type ExerciseFolder, getStarterPath } from '../../course/exercises/exercise-folders';
+import { listExerciseFolders } from '../../course/node/list-exercise-folders';
 import { readCourse } from '../../course/node/read-course';
 import type { LessonMinutes, ListedLesson, SearchableLesson } from '../../web/pages/lesson/lesson-module';
 import { estimateMinutes, measureLesson } from './reading-time';
@@ -39,8 +41,6 @@ export type FrontMatter = z.infer<typeof FrontMatter>;
 /** The data modules that must exist next to `lesson.mdx`. */
 export const dataFiles = ['scenario', 'lesson'] as const;
 
-const exerciseFiles = ['exercise.ts', 'starter.js', 'solution.js'];
-
 export interface LessonFolder extends FrontMatter {
   slug: string;
   /** The position in `lessons/course.ts`, from 1. */
@@ -48,7 +48,8 @@ export interface LessonFolder extends FrontMatter {
   minutes: LessonMinutes;
   /** The path from the project root, such as `lessons/neither`. */
   folder: string;
-  hasExercise: boolean;
+  /** Its exercise and the stages of its project, if it has them. */
+  exercises: readonly ExerciseFolder[];
 }
 
 export function toListedLesson({
@@ -56,7 +57,7 @@ export function toListedLesson({
   symptoms,
   terms,
   folder,
-  hasExercise,
+  exercises,
   ...rest
 }: LessonFolder): ListedLesson {
   return rest;
@@ -101,14 +102,19 @@ export function readLessons(root: string, onlySlug?: string): LessonFolder[] {
 
 function readLesson(root: string, slug: string, number: number): LessonFolder {
   const folder = `lessons/${slug}`;
-  const hasExercise = existsSync(join(root, folder, 'exercise'));
+  const exercises = listExerciseFolders(root, slug);
+  const exerciseFiles = exercises.flatMap((exercise) => [
+    `${exercise.folder}/exercise.ts`,
+    getStarterPath(exercise, exercises),
+    `${exercise.folder}/solution.js`,
+  ]);
   const missingFile = [
     'lesson.mdx',
     ...dataFiles.map((name) => `${name}.ts`),
-    ...(hasExercise ? exerciseFiles.map((name) => `exercise/${name}`) : []),
+    ...exerciseFiles.map((path) => path.slice(folder.length + 1)),
   ].find((file) => !existsSync(join(root, folder, file)));
   if (missingFile) throw new Error(`${folder} has no ${missingFile}.`);
-  return { slug, number, folder, hasExercise, ...readPage(root, folder) };
+  return { slug, number, folder, exercises, ...readPage(root, folder) };
 }
 
 type Page = FrontMatter & Pick<LessonFolder, 'minutes'>;

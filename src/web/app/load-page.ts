@@ -3,6 +3,7 @@
 import { lessonLoaders } from 'virtual:lesson-loaders';
 import { lessons } from 'virtual:lessons';
 import { createElement, type ReactElement } from 'react';
+import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { protocolNames } from '#/protocols';
 import { loadProtocol } from '#/protocols/load-protocol';
 import { matchRoute, type Route } from '#/web/router';
@@ -25,6 +26,11 @@ const siteDescription =
   'A lab in the browser for distributed systems: predict what a small system will do, break it with your own hands, and see why.';
 
 const DEFAULT_FUZZ_SCENARIO = 'raft-row';
+
+const DESIGN_PAGE = {
+  title: 'Test your own design',
+  summary: 'Write a protocol and say what must hold. The lab looks for a small run that breaks it.',
+};
 
 type PageContent = Omit<Page, 'path'>;
 
@@ -139,9 +145,9 @@ async function loadRoute(route: Route, isPrerendered: boolean): Promise<PageCont
         import('#/web/pages/exercise/ExercisePage'),
         import('#/web/workers/bundled-exercises'),
       ]);
-      const exercise = exercises.get(route.slug);
+      const exercise = route.slug === DESIGN_SLUG ? DESIGN_PAGE : exercises.get(route.slug);
       if (!exercise) return loadNotFoundPage();
-      const page = createElement(ExercisePage, { slug: route.slug, exercise });
+      const page = createElement(ExercisePage, { slug: route.slug });
       return createPage(route, `${exercise.title} · Faultline`, exercise.summary, page);
     }
     case 'lab': {

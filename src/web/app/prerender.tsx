@@ -2,6 +2,7 @@
 
 import { lessons } from 'virtual:lessons';
 import { renderToString } from 'react-dom/server';
+import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { capitalize } from '#/engine/text';
 import { preloadedFonts } from '#/web/ui';
 import { App } from './App';
@@ -42,7 +43,7 @@ export async function listPaths(): Promise<string[]> {
     'teach/',
     'assignment/',
     'exercises/',
-    ...[...exercises.keys()].map((slug) => `exercises/${slug}/`),
+    ...[...exercises.keys(), DESIGN_SLUG].map((slug) => `exercises/${slug}/`),
     ...scenarios.map((name) => `embed/${name}/`),
   ];
 }

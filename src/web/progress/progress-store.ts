@@ -4,6 +4,7 @@
  */
 
 import { createStore, type StoreApi } from 'zustand/vanilla';
+import { DESIGN_SLUG } from '#/course/exercises/exercise-folders';
 import { MAX_STEPS } from '#/engine/scenario/link/constants';
 import type { SafeStorage } from '#/web/ui/safe-storage';
 import { MAX_ATTEMPTS, type SavedRun } from './answer';
@@ -70,7 +71,7 @@ export interface ProgressStore {
   addPracticeAnswer(key: string, answer: Omit<PracticeAnswer, 'answeredAtMs'>): void;
   /** Saves the code of one draft, which becomes the exercise's latest. */
   saveDraft(slug: string, id: string, source: string): void;
-  /** Marks the exercise as solved, and keeps the code that passed as a draft that later edits don't change. */
+  /** Marks the exercise as solved, unless it is a design, and keeps the code that passed as a draft that later edits don't change. */
   savePassingDraft(slug: string, source: string): void;
   /** Deletes a draft, unless it is the last one that passed. */
   deleteDraft(slug: string, id: string): void;
@@ -187,7 +188,7 @@ export function createProgressStore(
     savePassingDraft: (slug, source) =>
       updateExercise(slug, (exercise, updatedAtMs) => ({
         ...writeDraft(exercise, { id: createDraftId(), source, updatedAtMs, hasPassed: true }),
-        isSolved: true,
+        isSolved: slug !== DESIGN_SLUG,
       })),
     deleteDraft: (slug, id) => updateExercise(slug, (exercise) => deleteDraft(exercise, id)),
     showHints: (slug, count) =>

@@ -69,7 +69,7 @@ export interface Progress {
   readonly checklist: Checklist;
   /** Keyed by `<lesson slug>/<question id>`, oldest first. Answers to removed questions are retained. */
   readonly practice: Readonly<Record<string, readonly PracticeAnswer[]>>;
-  /** Keyed by the slug of the exercise's lesson. */
+  /** Keyed by the exercise's slug. The drafts of the learner's own designs are under `design`. */
   readonly exercises: Readonly<Record<string, ExerciseProgress>>;
   /**
    * Logical timestamps of the last reset and of the last deletion of runs. A copy that hasn't seen the latest

@@ -1,16 +1,20 @@
 /** Every exercise, found by the bundler. The exercise pages and their worker share this module. */
 
 import type { Exercise } from '#/course/exercises/exercise';
+import { type CatalogEntry, parseExerciseFolder } from '#/course/exercises/exercise-folders';
 
-/** Returns the lesson's slug for the path of a file in its folder. */
-const getSlug = (path: string): string => path.split('/')[2] as string;
+const modules = import.meta.glob<Exercise>(
+  ['/lessons/*/exercise/exercise.ts', '/lessons/*/project/*/exercise.ts'],
+  { eager: true, import: 'default' },
+);
 
-const modules = import.meta.glob<Exercise>('/lessons/*/exercise/exercise.ts', {
-  eager: true,
-  import: 'default',
-});
+/** In no useful order. `pages/exercise/catalog.ts` sorts them. */
+export const bundledEntries: readonly CatalogEntry[] = Object.entries(modules).map(([path, exercise]) => ({
+  ...parseExerciseFolder(path.slice(1, path.lastIndexOf('/'))),
+  exercise,
+}));
 
-/** By slug. To list them in course order, go through `virtual:lessons`. */
+/** By slug, with the stages. */
 export const exercises: ReadonlyMap<string, Exercise> = new Map(
-  Object.entries(modules).map(([path, exercise]) => [getSlug(path), exercise]),
+  bundledEntries.map(({ slug, exercise }) => [slug, exercise]),
 );

@@ -1,30 +1,33 @@
-/** Loads exercises from `lessons/<slug>/exercise/`. */
+/** Loads exercises from `lessons/<slug>/exercise/` and `lessons/<slug>/project/<n>-<name>/`. */
 
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { listExerciseFolders } from '../../node/list-exercise-folders';
 import { readCourse } from '../../node/read-course';
-import type { Exercise } from '../exercise';
+import { type CatalogEntry, getStarterPath, sortCatalog } from '../exercise-folders';
 
-export interface ExerciseFolder {
-  /** The lesson's slug, which is also the exercise's name. */
-  readonly slug: string;
-  /** The absolute path of the folder with `exercise.ts`, `starter.js` and `solution.js`. */
+interface LoadedExercise extends CatalogEntry {
+  /** The absolute path of the folder with `exercise.ts` and `solution.js`. */
   readonly path: string;
-  readonly exercise: Exercise;
+  /** The absolute path of the starter code. */
+  readonly starterPath: string;
 }
 
 const PROJECT_ROOT = fileURLToPath(new URL('../../../../', import.meta.url));
-const getExercisePath = (slug: string) => join(PROJECT_ROOT, 'lessons', slug, 'exercise');
 
-/** Returns all exercises in course order. */
-export function loadExercises(): Promise<ExerciseFolder[]> {
-  const slugs = readCourse(PROJECT_ROOT).slugs.filter((slug) => existsSync(getExercisePath(slug)));
-  return Promise.all(
-    slugs.map(async (slug) => {
-      const path = getExercisePath(slug);
-      const { default: exercise } = await import(pathToFileURL(join(path, 'exercise.ts')).href);
-      return { slug, path, exercise };
+/** Returns all exercises by difficulty, and then the stages. */
+export async function loadExercises(): Promise<LoadedExercise[]> {
+  const { slugs } = readCourse(PROJECT_ROOT);
+  const folders = slugs.flatMap((slug) => listExerciseFolders(PROJECT_ROOT, slug));
+  const entries = await Promise.all(
+    folders.map(async (entry) => {
+      const url = pathToFileURL(join(PROJECT_ROOT, entry.folder, 'exercise.ts'));
+      return { ...entry, exercise: (await import(url.href)).default };
     }),
   );
+  return sortCatalog(entries, slugs).map((entry) => ({
+    ...entry,
+    path: join(PROJECT_ROOT, entry.folder),
+    starterPath: join(PROJECT_ROOT, getStarterPath(entry, folders)),
+  }));
 }

@@ -2,20 +2,22 @@
 
 import { lessons } from 'virtual:lessons';
 import { lazy, Suspense } from 'react';
-import type { Exercise as ExerciseData } from '#/course/exercises/exercise';
 import { AssignmentLink } from '#/web/pages/teach/AssignmentLink';
 import { getExerciseProgress, ProgressWarning, useAllProgress } from '#/web/progress';
 import { Link } from '#/web/router';
 import { PageTitle } from '#/web/router/PageTitle';
 import { CheckIcon } from '#/web/ui';
+import { catalog } from './catalog';
 import styles from './Exercise.module.css';
 import { Task } from './Task';
 
 const Workbench = lazy(async () => ({ default: (await import('./Workbench')).Workbench }));
 
-export function ExercisePage({ slug, exercise }: { slug: string; exercise: ExerciseData }) {
+export function ExercisePage({ slug }: { slug: string }) {
   const allProgress = useAllProgress();
   const progress = allProgress && getExerciseProgress(allProgress, slug);
+  const exercise = catalog.find((entry) => entry.slug === slug)?.exercise;
+  if (!exercise) return <PageTitle>Test your own design</PageTitle>;
   const placeholder = <p className={styles.placeholder}>The editor is loading. It needs JavaScript.</p>;
   return (
     <article className={styles.page} data-fills-window="">

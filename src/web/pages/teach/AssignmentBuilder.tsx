@@ -4,9 +4,9 @@ import { lessons, parts } from 'virtual:lessons';
 import { useEffect, useState } from 'react';
 import { type Assignment, encodeAssignment, MAX_TITLE_LENGTH } from '#/course/assignments/assignment';
 import { formatCount } from '#/engine/text';
+import { catalog } from '#/web/pages/exercise/catalog';
 import { hrefTo, Link, useRouteContext } from '#/web/router';
 import { Checkbox, CopyButton, Disclosure, TextField, useEntrySnapshot } from '#/web/ui';
-import { exercises } from '#/web/workers/bundled-exercises';
 import styles from './Teach.module.css';
 
 type Kind = 'lessons' | 'exercises';
@@ -29,8 +29,8 @@ export function AssignmentBuilder() {
       onChange={(isChecked) =>
         setAssignment({
           ...assignment,
-          [kind]: lessons.flatMap((lesson) =>
-            (lesson.slug === slug ? isChecked : assignment[kind].includes(lesson.slug)) ? lesson.slug : [],
+          [kind]: (kind === 'lessons' ? lessons : catalog).flatMap((item) =>
+            (item.slug === slug ? isChecked : assignment[kind].includes(item.slug)) ? item.slug : [],
           ),
         })
       }
@@ -58,9 +58,10 @@ export function AssignmentBuilder() {
       </Disclosure>
       <Disclosure summary={`Choose coding exercises (${assignment.exercises.length} chosen)`}>
         <div className={styles.choices}>
-          {lessons.map(({ slug, term }) => {
-            const exercise = exercises.get(slug);
-            return exercise && renderChoice('exercises', slug, `${exercise.title} (${term})`);
+          {catalog.map(({ slug, lesson, stage, exercise }) => {
+            const term = lessons.find((other) => other.slug === lesson)?.term;
+            const note = stage === null ? term : `project, stage ${stage}`;
+            return renderChoice('exercises', slug, `${exercise.title} (${note})`);
           })}
         </div>
       </Disclosure>

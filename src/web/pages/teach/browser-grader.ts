@@ -5,7 +5,7 @@ import { lessons } from 'virtual:lessons';
 import type { Grader } from '#/course/assignments/grade-submissions';
 import { CodeError } from '#/course/exercises/code-error';
 import type { LessonData } from '#/course/schema/lesson';
-import { exercises } from '#/web/workers/bundled-exercises';
+import { catalog } from '#/web/pages/exercise/catalog';
 import { runCode } from '#/web/workers/exercise-client';
 
 /** The last resort, for code that spends its time in built-in functions, which the work budget can't count. */
@@ -13,7 +13,7 @@ const MAX_TEST_MS = 180_000;
 
 export const createGrader = (signal: AbortSignal): Grader => ({
   lessons: lessons.map(({ slug }) => slug),
-  exercises: lessons.flatMap(({ slug }) => (exercises.has(slug) ? slug : [])),
+  exercises: catalog.map(({ slug }) => slug),
   async loadQuiz(slug) {
     const lesson = await lessonLoaders[slug]?.().catch(() => undefined);
     if (!lesson) throw new Error('A lesson could not be loaded. Check your connection, and try again.');

@@ -1,0 +1,35 @@
+import { expect, it } from 'vitest';
+import type { Exercise } from './exercise';
+import { getStarterPath, parseExerciseFolder, sortCatalog } from './exercise-folders';
+
+const createEntry = (folder: string, difficulty?: Exercise['difficulty']) => ({
+  ...parseExerciseFolder(`lessons/${folder}`),
+  exercise: { difficulty } as Exercise,
+});
+
+it('orders by difficulty, then by lesson, and puts the stages last', () => {
+  const entries = [
+    createEntry('b/project/10-last'),
+    createEntry('b/project/2-log-repair'),
+    createEntry('a/exercise', 'easy'),
+    createEntry('b/exercise', 'hard'),
+    createEntry('c/exercise', 'easy'),
+  ];
+  const slugs = sortCatalog(entries, ['b', 'c', 'a']).map(({ slug }) => slug);
+  expect(slugs).toEqual(['c', 'a', 'b', 'b-log-repair', 'b-last']);
+});
+
+it('rejects a stage without a number, a missing difficulty and a name that is taken', () => {
+  expect(() => createEntry('a/project/log')).toThrow('must be named like');
+  expect(() => sortCatalog([createEntry('a/exercise')], [])).toThrow('has no difficulty');
+  expect(() => sortCatalog([createEntry('design/exercise', 'easy')], [])).toThrow('called design');
+  const sameName = [createEntry('a-log/exercise', 'easy'), createEntry('a/project/1-log')];
+  expect(() => sortCatalog(sameName, [])).toThrow('called a-log');
+});
+
+it('starts a later stage from the solution of the stage before it', () => {
+  const [first, second] = [createEntry('a/project/1-vote'), createEntry('a/project/2-log')];
+  expect(getStarterPath(first, [first, second])).toBe('lessons/a/project/1-vote/starter.js');
+  expect(getStarterPath(second, [first, second])).toBe('lessons/a/project/1-vote/solution.js');
+  expect(() => getStarterPath(second, [second])).toThrow('has no stage 1');
+});
