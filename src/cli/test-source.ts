@@ -1,13 +1,10 @@
 /** Tests one file of untrusted code for the CLI. */
 
-import { CodeError } from '#/course/exercises/code-error';
+import { CodeError, MAX_TEST_MS, TEST_TIMEOUT_MESSAGE } from '#/course/exercises/code-error';
 import type { Exercise } from '#/course/exercises/exercise';
 import { loadProgram } from '#/course/exercises/program';
 import type { SandboxHost } from '#/course/exercises/sandbox/sandbox';
 import { type TestResult, testProgram } from '#/course/exercises/test-program';
-
-/** The last resort, for code that spends its time in built-in functions, which the work budget can't count. */
-const MAX_TEST_MS = 180_000;
 
 /** Never throws: whatever the code breaks is its own `error` verdict, and a batch can go on. */
 export async function testSource(
@@ -18,8 +15,7 @@ export async function testSource(
 ): Promise<TestResult> {
   const deadlineMs = performance.now() + MAX_TEST_MS;
   const watch: SandboxHost['watch'] = (work) => {
-    if (performance.now() > deadlineMs)
-      throw new CodeError('The test was stopped after three minutes. Look for very large arrays or texts.');
+    if (performance.now() > deadlineMs) throw new CodeError(TEST_TIMEOUT_MESSAGE);
     return host.watch(work);
   };
   try {

@@ -6,13 +6,15 @@
 
 import { SimulationError } from '#/engine/sim';
 import type { Sandbox, StepResult } from './sandbox/sandbox';
-import { WORK, type WorkBudget } from './work-budget';
+import type { WorkBudget } from './work-budget';
 
 export interface CacheRow extends StepResult {
   /** The previous row of the same process, or `NO_ROW` for its `boot` input. */
   readonly parent: number;
   readonly input: string;
   readonly environment: string;
+  /** The cost of the step, in the units of `WORK`. */
+  readonly work: number;
 }
 
 export const NO_ROW = -1;
@@ -39,9 +41,12 @@ export class EffectCache {
    * @throws {CodeError} If a sandbox fails, or the budget is used up.
    */
   getRow(node: string, parent: number, input: string, environment: string): number {
-    this.budget?.spend(WORK.event);
-    const known = this.find(parent, input, environment);
-    if (known !== undefined) return known;
+    const row = this.find(parent, input, environment) ?? this.run(node, parent, input, environment);
+    this.budget?.spend((this.rows[row] as CacheRow).work);
+    return row;
+  }
+
+  private run(node: string, parent: number, input: string, environment: string): number {
     const sandbox = this.sandboxes?.get(node);
     if (!sandbox) throw new SimulationError('Your code has not been run with these faults.');
 
@@ -53,15 +58,12 @@ export class EffectCache {
       ancestor = row.parent;
     }
     if (ancestor === NO_ROW) sandbox.reset();
-    // If the budget runs out on the way, the sandbox is at no known row.
+    // If a step throws, the sandbox is at no known row.
     this.positions.delete(node);
-    const step = (row: Pick<CacheRow, 'environment' | 'input'>) => {
-      const result = sandbox.step(row.environment, row.input);
-      this.budget?.spend(sandbox.lastWork);
-      return result;
-    };
-    missedRows.reverse().forEach(step);
-    const added = this.add({ parent, input, environment, ...step({ environment, input }) });
+    for (const row of missedRows.reverse()) sandbox.step(row.environment, row.input);
+    const result = sandbox.step(environment, input);
+    // Whole units, so that a sum doesn't depend on its order.
+    const added = this.add({ parent, input, environment, ...result, work: Math.round(sandbox.lastWork) });
     this.positions.set(node, added);
     return added;
   }

@@ -126,6 +126,16 @@ export interface FaultSchedule {
 export const DIFFICULTIES = ['easy', 'medium', 'hard'] as const;
 export type Difficulty = (typeof DIFFICULTIES)[number];
 
+/** A family of fault schedules. `generate-schedules.ts` turns each into parts of the test. */
+export type Search =
+  /** One fault on each of the first messages and writes, and messages that arrive just after another event. */
+  | { readonly kind: 'single-faults' }
+  /** The exercise's `schedules`, also with a further crash, a longer outage, or a counter at two digits. */
+  | { readonly kind: 'authored' }
+  /** A second crash during recovery, and copies of messages that arrive minutes late. */
+  | { readonly kind: 'recovery' }
+  | { readonly kind: 'random'; readonly count: number };
+
 export interface Exercise {
   readonly title: string;
   /** One sentence for the list of exercises. */
@@ -161,6 +171,10 @@ export interface Exercise {
   readonly faults: readonly Verb[];
   /** Faults that random schedules rarely produce. They must not depend on a solution's message kinds. */
   readonly schedules: readonly FaultSchedule[];
+  /** What the test tries after the fault-free run, in order. Defaults to `DEFAULT_SEARCHES`. */
+  readonly searches?: readonly Search[];
+  /** The work budget of a test, in the units of `WORK`, if the default is too small for right solutions. */
+  readonly workLimit?: number;
   /** A safety property reads only calls and outputs. Once violated, it must stay violated. */
   readonly safety: Readonly<Record<string, ExerciseProperty>>;
   /** That every call returns once the faults have ended is required without being listed. */

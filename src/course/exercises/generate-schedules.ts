@@ -1,12 +1,22 @@
-/** Decides which fault schedules a test runs. Simple ones come first, because they shrink to clearer failures. */
+/**
+ * Decides which fault schedules a test runs, and splits them into parts that are independent of each other.
+ * Simple ones come first, because they shrink to clearer failures.
+ */
 
 import { generateSchedule } from '#/engine/search/fuzz/fault-schedule';
 import { createNemesisConfig } from '#/engine/search/fuzz/nemesis';
 import { createRng } from '#/engine/search/fuzz/rng';
 import type { Trial } from '#/engine/search/trial';
-import { type Entry, type Micros, Simulation } from '#/engine/sim';
+import { type Entry, type Micros, Simulation, type SimulationConfig } from '#/engine/sim';
+import type { Exercise, PlannedCall, Search } from './exercise';
 import { getCallPool, getFaultFreeRun, getWorkload } from './exercise-run';
-import { createConfig, getLastFaultEnd } from './judge-trial';
+import {
+  createConfig,
+  getLastFaultEnd,
+  judgeTrial,
+  MAX_EVENTS_PER_RUN,
+  type TrialResult,
+} from './judge-trial';
 import type { Program } from './program';
 import { type FaultModel, generateUnstableRun, generateWorkload } from './random-workload';
 import { LEARNER_ROLE } from './roles';
@@ -18,11 +28,18 @@ import {
   getSingleFaults,
   getTwoDigitFaults,
 } from './systematic-faults';
-import { generateTargetedTrials } from './targeted-faults';
+import { generateTargetedTrials, RUNS_PER_SEQUENCE } from './targeted-faults';
 
-interface NamedTrial extends Trial {
+export interface NamedTrial extends Trial {
   /** Completes "It failed with …". */
   readonly name: string;
+  /** Replaces `judgeTrial`, for example to add faults that react to the run. It receives the run's trace. */
+  readonly judge?: (trace: Entry[]) => TrialResult;
+  /**
+   * A first shrinking step. Yields between runs, and returns a trial that fails by its `faults` alone, under
+   * `judgeTrial`. Required if `judge` adds faults.
+   */
+  readonly shrink?: (outcome: TrialResult) => Generator<undefined, { trial: Trial; outcome: TrialResult }>;
 }
 
 /** What a run did, from which later schedules are derived. */
@@ -41,12 +58,43 @@ export interface ScheduleCounts {
 export interface ScheduleOptions {
   /** Selects the random schedules. */
   readonly seed?: number;
+  /** Replaces the `count` of each search. */
   readonly randomSchedules?: number;
 }
 
+/** The caller runs each trial, and passes what it did to `next`. */
 type Schedules = Generator<NamedTrial, void, RunFeedback>;
 
-const RANDOM_SCHEDULES = 600;
+/** Schedules that one worker runs in order. They depend only on the program, the seed and each other's runs. */
+export interface TestPart {
+  /** Null for the fault-free run. */
+  readonly category: keyof ScheduleCounts | null;
+  /** The number of schedules, without those that are derived from its own runs. */
+  readonly size: number;
+  generate(): Schedules;
+}
+
+/** What every search starts from. */
+interface SearchContext {
+  readonly program: Program;
+  readonly seed: number;
+  /** The run without faults, its trace, and its configuration up to the time when untargeted faults end. */
+  readonly baseline: NamedTrial;
+  readonly trace: readonly Entry[];
+  readonly config: SimulationConfig;
+  readonly model: FaultModel;
+  /** The exercise's own schedules. */
+  readonly authored: readonly NamedTrial[];
+}
+
+const DEFAULT_SEARCHES: readonly Search[] = [
+  { kind: 'single-faults' },
+  { kind: 'authored' },
+  { kind: 'recovery' },
+  { kind: 'random', count: 600 },
+];
+/** Two of three random schedules are targeted, so a part of this size holds whole sequences of them. */
+const SCHEDULES_PER_PART = 3 * RUNS_PER_SEQUENCE;
 const MAX_FAULTS = 6;
 /** Enough calls for a counter to reach two digits. */
 const TWO_DIGIT_CALLS = 12;
@@ -71,82 +119,145 @@ function stretchOutage(trial: Trial, events: number): NamedTrial[] {
   return [{ ...trial, name: 'an outage of many minutes', faults, calls }];
 }
 
-/**
- * Yields the schedules of a test. The caller runs each one, and passes what it did to `next`. Deterministic.
- * @param counts Raised as schedules are planned. Some are only known once earlier ones have run.
- */
-export function* generateSchedules(
-  program: Program,
-  counts: ScheduleCounts,
-  { seed = 1, randomSchedules = RANDOM_SCHEDULES }: ScheduleOptions,
-): Schedules {
-  const { exercise, module } = program;
-  const { faults: verbs } = exercise;
-  const getCalls = (calls = exercise.calls) => getWorkload(exercise, getFaultFreeRun(exercise, calls).calls);
-  const baseline: NamedTrial = { name: 'no faults at all', seed: null, faults: [], calls: getCalls() };
-  const isShort = (trial: Trial) =>
-    getLastFaultEnd(trial) <= MAX_START_US && trial.calls.length <= baseline.calls.length;
-  const { trace } = yield baseline;
+const getCalls = (exercise: Exercise, calls?: readonly PlannedCall[]) =>
+  getWorkload(exercise, getFaultFreeRun(exercise, calls).calls);
 
-  const config = createConfig(program, baseline, (baseline.calls.at(-1)?.at ?? 0) + FAULT_WINDOW_US);
-  const mayCrash = config.nodes.filter(({ role }) => role === LEARNER_ROLE).map(({ id }) => id);
-  const links = config.links.flatMap(({ between: [a, b] }) => [
-    { from: a, to: b },
-    { from: b, to: a },
-  ]);
-  const isQuiet = new Simulation(config, module.protocol).run().core.state.queue.length === 0;
-  const singleFaults = getSingleFaults(trace, verbs, mayCrash);
-  const authored = exercise.schedules.map((schedule) => ({
-    ...baseline,
-    ...schedule,
-    calls: getCalls(schedule.calls),
-  }));
-  const derived = [
+const isShort = (trial: Trial, baseline: Trial): boolean =>
+  getLastFaultEnd(trial) <= MAX_START_US && trial.calls.length <= baseline.calls.length;
+
+const createPart = (category: TestPart['category'], trials: readonly NamedTrial[]): TestPart => ({
+  category,
+  size: trials.length,
+  *generate() {
+    for (const trial of trials) yield trial;
+  },
+});
+
+/** Splits `count` random schedules into parts. `generate` yields those with indexes from `start` to `end - 1`. */
+const createRandomParts = (count: number, generate: (start: number, end: number) => Schedules): TestPart[] =>
+  Array.from({ length: Math.ceil(count / SCHEDULES_PER_PART) }, (_, i) => {
+    const start = i * SCHEDULES_PER_PART;
+    const end = Math.min(count, start + SCHEDULES_PER_PART);
+    return { category: 'random', size: end - start, generate: () => generate(start, end) };
+  });
+
+function planSingleFaults({ baseline, trace, model }: SearchContext): TestPart {
+  const schedules = getSingleFaults(trace, model.verbs, model.mayCrash);
+  function* generate(): Schedules {
+    const races = [];
+    for (const schedule of schedules)
+      races.push(...getRaces(schedule.faults, trace, (yield { ...baseline, ...schedule }).trace));
+    for (const race of races) yield { ...baseline, ...race };
+  }
+  return { category: 'singleFault', size: schedules.length, generate };
+}
+
+function planAuthored({ baseline, authored, model }: SearchContext): TestPart {
+  function* generate(): Schedules {
+    const variants: NamedTrial[] = [];
+    for (const trial of authored) {
+      const run = yield trial;
+      const crashes = isShort(trial, baseline)
+        ? getFurtherCrashes(trial.faults, run.trace, model.mayCrash)
+        : [];
+      variants.push(...crashes.map((crash) => ({ ...trial, ...crash })), ...stretchOutage(trial, run.events));
+    }
+    const longCalls = authored.find(({ calls }) => calls.length >= TWO_DIGIT_CALLS)?.calls;
+    if (longCalls) {
+      const trial = { ...baseline, name: 'a dozen calls', calls: longCalls.slice(0, TWO_DIGIT_CALLS) };
+      const schedules = getTwoDigitFaults((yield trial).trace, model.verbs);
+      variants.push(...schedules.map((schedule) => ({ ...trial, ...schedule })));
+    }
+    for (const variant of variants) yield variant;
+  }
+  return { category: 'authored', size: authored.length, generate };
+}
+
+function planRecovery({ program, baseline, trace, config, model }: SearchContext): TestPart {
+  const { verbs, mayCrash, links } = model;
+  const isQuiet = new Simulation(config, program.module.protocol).run().core.state.queue.length === 0;
+  const schedules = [
     ...(verbs.includes('crash') ? getInterruptedRecoveries(trace, mayCrash, links) : []),
     ...(verbs.includes('duplicate')
       ? [getLateCopies(trace, LATE_COPY_US[isQuiet ? 'quiet' : 'periodic'])]
       : []),
   ];
-  counts.singleFault = singleFaults.length;
-  counts.authored = authored.length + derived.length;
-  counts.random = randomSchedules;
+  return createPart(
+    'authored',
+    schedules.map((schedule) => ({ ...baseline, ...schedule })),
+  );
+}
 
-  for (const schedule of singleFaults) {
-    const races = getRaces(schedule.faults, trace, (yield { ...baseline, ...schedule }).trace);
-    counts.singleFault += races.length;
-    derived.push(...races);
-  }
-  const variants: NamedTrial[] = [];
-  for (const trial of authored) {
-    const run = yield trial;
-    const crashes = isShort(trial) ? getFurtherCrashes(trial.faults, run.trace, mayCrash) : [];
-    variants.push(...crashes.map((crash) => ({ ...trial, ...crash })), ...stretchOutage(trial, run.events));
-  }
-  const longCalls = authored.find(({ calls }) => calls.length >= TWO_DIGIT_CALLS)?.calls;
-  if (longCalls) {
-    const trial = { ...baseline, name: 'a dozen calls', calls: longCalls.slice(0, TWO_DIGIT_CALLS) };
-    counts.authored++;
-    const schedules = getTwoDigitFaults((yield trial).trace, verbs);
-    variants.push(...schedules.map((schedule) => ({ ...trial, ...schedule })));
-  }
-  counts.authored += variants.length;
-  for (const schedule of [...derived, ...variants]) yield { ...baseline, ...schedule };
-
-  const model: FaultModel = { verbs, mayCrash, links, callPool: getCallPool(exercise) };
-  const { nemesis } = createNemesisConfig(config, module.protocol, { mayCrash, maxFaults: MAX_FAULTS });
-  const starts = [baseline, ...authored].filter(isShort);
-  const targeted = generateTargetedTrials({ ...model, starts }, seed);
-  let lastTrace: readonly Entry[] = [];
-  for (let i = 0; i < randomSchedules; i++) {
-    const rng = createRng(~seed, i);
-    if (i >= 0.75 * randomSchedules)
-      yield { name: 'an unstable network', ...generateUnstableRun(rng, model) };
-    else if (i % 3 === 0) {
-      const calls = i % 2 === 0 ? generateWorkload(rng, model.callPool, 8) : baseline.calls;
-      yield { name: 'random faults', calls, ...generateSchedule(nemesis, seed, i + 1) };
-    } else {
-      const trial = targeted.next(lastTrace).value;
-      lastTrace = (yield { ...trial, name: 'random faults aimed at the code’s own events' }).trace;
+function planRandom({ program, seed, baseline, config, model, authored }: SearchContext, count: number) {
+  const limits = { mayCrash: model.mayCrash, maxFaults: MAX_FAULTS };
+  const { nemesis } = createNemesisConfig(config, program.module.protocol, limits);
+  const starts = [baseline, ...authored].filter((trial) => isShort(trial, baseline));
+  return createRandomParts(count, function* (start, end) {
+    const targeted = generateTargetedTrials({ ...model, starts }, seed, (2 * start) / 3 / RUNS_PER_SEQUENCE);
+    let lastTrace: readonly Entry[] = [];
+    for (let i = start; i < end; i++) {
+      const rng = createRng(~seed, i);
+      if (i >= 0.75 * count) yield { name: 'an unstable network', ...generateUnstableRun(rng, model) };
+      else if (i % 3 === 0) {
+        const calls = i % 2 === 0 ? generateWorkload(rng, model.callPool, 8) : baseline.calls;
+        yield { name: 'random faults', calls, ...generateSchedule(nemesis, seed, i + 1) };
+      } else {
+        const trial = targeted.next(lastTrace).value;
+        lastTrace = (yield { ...trial, name: 'random faults aimed at the code’s own events' }).trace;
+      }
     }
+  });
+}
+
+function planSearch(context: SearchContext, search: Search): TestPart[] {
+  switch (search.kind) {
+    case 'single-faults':
+      return [planSingleFaults(context)];
+    case 'authored':
+      return [planAuthored(context)];
+    case 'recovery':
+      return [planRecovery(context)];
+    case 'random':
+      return planRandom(context, search.count);
   }
+}
+
+/**
+ * Runs the code without faults, and returns the parts of its test in order. Deterministic.
+ * @throws {CodeError} If a sandbox fails, or the work budget is used up.
+ */
+export function planTest(program: Program, { seed = 1, randomSchedules }: ScheduleOptions = {}): TestPart[] {
+  const { exercise } = program;
+  program.budget.refill();
+  const baseline: NamedTrial = {
+    name: 'no faults at all',
+    seed: null,
+    faults: [],
+    calls: getCalls(exercise),
+  };
+  const trace: Entry[] = [];
+  const outcome = judgeTrial(program, baseline, { trace });
+  const faultFree = createPart(null, [{ ...baseline, judge: () => outcome }]);
+  if (outcome.violation || outcome.events >= MAX_EVENTS_PER_RUN) return [faultFree];
+
+  const config = createConfig(program, baseline, (baseline.calls.at(-1)?.at ?? 0) + FAULT_WINDOW_US);
+  const model: FaultModel = {
+    verbs: exercise.faults,
+    mayCrash: config.nodes.filter(({ role }) => role === LEARNER_ROLE).map(({ id }) => id),
+    links: config.links.flatMap(({ between: [a, b] }) => [
+      { from: a, to: b },
+      { from: b, to: a },
+    ]),
+    callPool: getCallPool(exercise),
+  };
+  const authored = exercise.schedules.map((schedule) => ({
+    ...baseline,
+    ...schedule,
+    calls: getCalls(exercise, schedule.calls),
+  }));
+  const context = { program, seed, baseline, trace, config, model, authored };
+  const searches = (exercise.searches ?? DEFAULT_SEARCHES).map((search) =>
+    'count' in search ? { ...search, count: randomSchedules ?? search.count } : search,
+  );
+  return [faultFree, ...searches.flatMap((search) => planSearch(context, search))];
 }

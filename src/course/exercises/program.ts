@@ -29,7 +29,7 @@ export async function loadProgram(host: SandboxHost, exercise: Exercise, source:
   const sandboxes = new Map<string, Sandbox>();
   for (const { id, service } of exercise.nodes)
     if (!service) sandboxes.set(id, await Sandbox.create(host, code));
-  const budget = new WorkBudget();
+  const budget = new WorkBudget(exercise.workLimit);
   const cache = new EffectCache(sandboxes, budget);
   return { exercise, cache, budget, module: createModule(exercise, cache) };
 }

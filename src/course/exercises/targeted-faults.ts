@@ -25,7 +25,7 @@ interface Context extends TargetingOptions {
 /** Returns the changed trial, or null if the trace has no suitable event. */
 type Mutation = (context: Context) => Trial | null;
 
-const RUNS_PER_SEQUENCE = 6;
+export const RUNS_PER_SEQUENCE = 6;
 /** How many of the events after a call or fault are candidates. Later ones are mostly periodic traffic. */
 const CANDIDATE_COUNT = 8;
 const MAX_REPLAYED_MESSAGES = 6;
@@ -222,14 +222,18 @@ const MUTATIONS: readonly (readonly [Verb | null, Mutation])[] = [
   [null, placeCall],
 ];
 
-/** Yields trials without end. The caller runs each one, and passes its trace to `next`. Deterministic. */
+/**
+ * Yields trials without end, in sequences that are independent of each other. The caller runs each trial, and
+ * passes its trace to `next`. Deterministic.
+ */
 export function* generateTargetedTrials(
   options: TargetingOptions,
   seed: number,
+  firstSequence: number,
 ): Generator<Trial, never, readonly Entry[]> {
   const { verbs, starts, callPool, links } = options;
   const mutations = MUTATIONS.filter(([verb]) => verb === null || verbs.includes(verb));
-  for (let sequence = 0; ; sequence++) {
+  for (let sequence = firstSequence; ; sequence++) {
     // Negative, so that it differs from the generators of the untargeted schedules.
     const rng = createRng(seed, -2 - sequence);
     const focus = pickOne(rng, links).from;

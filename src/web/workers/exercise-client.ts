@@ -1,6 +1,8 @@
-/** Runs learners' code in a worker, and terminates the worker if the code stops responding. */
+/** Runs learners' code in workers, and terminates a worker if the code stops responding. */
 
 import { CodeError, WATCHDOG_MESSAGE, WATCHDOG_MS } from '#/course/exercises/code-error';
+import { type TestWorker, testInParallel } from '#/course/exercises/test-in-parallel';
+import { type TestProgress, type TestResult, toErrorResult } from '#/course/exercises/test-program';
 import type * as exerciseJobs from './exercise-jobs';
 import type { CodeOutcome } from './exercise-jobs';
 import { JobTimeoutError, type RunOptions, WorkerClient } from './worker-client';
@@ -9,8 +11,20 @@ type Jobs = typeof exerciseJobs;
 type CodeJob = Exclude<keyof Jobs, 'loadSandbox' | 'checkSyntax'>;
 type ValueOf<Name extends CodeJob> = Extract<Awaited<ReturnType<Jobs[Name]>>, { value: unknown }>['value'];
 
+type CodeOptions<Name extends CodeJob> = Pick<RunOptions<Jobs[Name]>, 'signal' | 'onProgress'>;
+
+/** Each node of an exercise takes 16 MiB in each worker. */
+const MAX_TEST_WORKERS = 4;
+/** Long enough to stay warm between the files of a class, or for a quick fix. */
+const HELPER_IDLE_MS = 30_000;
+
 const createWorker = () => new Worker(new URL('./exercises.worker.ts', import.meta.url), { type: 'module' });
 const client = new WorkerClient<Jobs>(createWorker);
+/** They only help with tests. */
+const helpers = Array.from(
+  { length: MAX_TEST_WORKERS - 1 },
+  () => new WorkerClient<Jobs>(createWorker, HELPER_IDLE_MS),
+);
 /** A worker of its own, so that typing neither waits for a test nor disturbs it. */
 const syntaxClient = new WorkerClient<Jobs>(createWorker);
 
@@ -30,21 +44,54 @@ export async function findSyntaxError(source: string): Promise<CodeError | null>
  * @throws {CodeError} If the code doesn't compile, or breaks or blocks its sandbox.
  * @throws The signal's reason, or an `Error` if the sandbox can't be loaded.
  */
-export async function runCode<Name extends CodeJob>(
+export const runCode = <Name extends CodeJob>(
   name: Name,
   input: Parameters<Jobs[Name]>[0],
-  options: Pick<RunOptions<Jobs[Name]>, 'signal' | 'onProgress'> = {},
+  options: CodeOptions<Name> = {},
+): Promise<ValueOf<Name>> => runCodeOn(client, name, input, options);
+
+async function runCodeOn<Name extends CodeJob>(
+  worker: WorkerClient<Jobs>,
+  name: Name,
+  input: Parameters<Jobs[Name]>[0],
+  options: CodeOptions<Name>,
 ): Promise<ValueOf<Name>> {
-  await client.run('loadSandbox', undefined, { signal: options.signal }).catch(() => {
+  await worker.run('loadSandbox', undefined, { signal: options.signal }).catch(() => {
     options.signal?.throwIfAborted();
     throw new Error('The sandbox could not be loaded. Check your connection, and try again.');
   });
   try {
-    const outcome = await client.run(name, input, { ...options, silenceTimeoutMs: WATCHDOG_MS });
+    const outcome = await worker.run(name, input, { ...options, silenceTimeoutMs: WATCHDOG_MS });
     const result = outcome as CodeOutcome<ValueOf<Name>>;
     if ('error' in result) throw new CodeError(result.error.message, result.error.line);
     return result.value;
   } catch (error) {
     throw error instanceof JobTimeoutError ? new CodeError(WATCHDOG_MESSAGE) : error;
+  }
+}
+
+/**
+ * Tests code in as many workers as there are cores, up to `MAX_TEST_WORKERS`. A `CodeError` becomes the verdict
+ * `error`.
+ * @param request Its `seed` selects the random schedules.
+ * @throws The signal's reason, or an `Error` if the sandbox can't be loaded.
+ */
+export async function testCode(
+  request: Parameters<Jobs['outlineTest']>[0],
+  options: { readonly signal: AbortSignal; readonly onProgress?: (progress: TestProgress) => void },
+): Promise<TestResult> {
+  const toTestWorker = (worker: WorkerClient<Jobs>): TestWorker => ({
+    plan: (signal) => runCodeOn(worker, 'outlineTest', request, { signal }),
+    runPart: (job, signal, onProgress) =>
+      runCodeOn(worker, 'testPart', { ...request, ...job }, { signal, onProgress }),
+    shrinkPart: (job, signal) => runCodeOn(worker, 'shrinkFailure', { ...request, ...job }, { signal }),
+  });
+  const others = helpers.slice(0, (navigator.hardwareConcurrency || 1) - 1).map(toTestWorker);
+  const { signal, onProgress = () => {} } = options;
+  try {
+    return await testInParallel([toTestWorker(client), ...others], signal, onProgress);
+  } catch (error) {
+    if (error instanceof CodeError) return toErrorResult(error);
+    throw error;
   }
 }

@@ -6,10 +6,11 @@
 import wasmUrl from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
 import { CodeError } from '#/course/exercises/code-error';
 import { createScenario, type ExerciseRun } from '#/course/exercises/exercise-run';
+import { planTest, type TestPart } from '#/course/exercises/generate-schedules';
 import { type Faults, loadProgram, type Program, recordRun } from '#/course/exercises/program';
 import { compile } from '#/course/exercises/sandbox/compile';
 import runtimeSource from '#/course/exercises/sandbox/runtime.js?raw';
-import { type TestProgress, testProgram } from '#/course/exercises/test-program';
+import { getOutline, runPart, shrinkPart } from '#/course/exercises/test-program';
 import { explainResult } from '#/engine/scenario/explain-result';
 import { computeFailureTable, type FailureTable } from '#/engine/scenario/failure-table';
 import { simulateFullRun } from '#/engine/scenario/full-run';
@@ -23,6 +24,10 @@ interface CodeRequest {
   readonly source: string;
 }
 
+interface TestRequest extends CodeRequest {
+  readonly seed?: number;
+}
+
 /** A thrown error would lose its line on the way to the page. */
 export type CodeOutcome<T> = { value: T } | { error: { message: string; line: number | null } };
 
@@ -30,6 +35,7 @@ const HEARTBEAT_MS = 100;
 
 let wasm: WebAssembly.Module | undefined;
 let cached: (CodeRequest & { readonly program: Program }) | undefined;
+const plans = new WeakMap<Program, { readonly seed: number | undefined; readonly parts: TestPart[] }>();
 let sendHeartbeat = () => {};
 let nextHeartbeatAt = 0;
 
@@ -80,21 +86,60 @@ export function checkSyntax(source: string): CodeOutcome<null> {
   }
 }
 
-export function test(request: CodeRequest, { report }: JobContext<TestProgress>) {
-  let progress: TestProgress = { phase: 'testing', passed: 0, total: 1 };
+function getParts(program: Program, { seed }: TestRequest): TestPart[] {
+  const plan = plans.get(program);
+  if (plan && plan.seed === seed) return plan.parts;
+  const parts = planTest(program, seed === undefined ? {} : { seed });
+  plans.set(program, { seed, parts });
+  return parts;
+}
+
+function runToEnd<Step, Result>(steps: Generator<Step, Result>, onStep?: (step: Step) => void): Result {
+  for (;;) {
+    const next = watch(() => steps.next());
+    if (next.done) return next.value;
+    onStep?.(next.value);
+  }
+}
+
+/** This job and the next two are the methods of a `TestWorker`. */
+export const outlineTest = (request: TestRequest, { report }: JobContext<null>) =>
+  withProgram(
+    request,
+    () => report(null),
+    (program) => getOutline(program, getParts(program, request)),
+  );
+
+/** Reports how many of the part's schedules have passed. */
+export function testPart(
+  request: TestRequest & { index: number; workBefore: number },
+  { report }: JobContext<number>,
+) {
+  let passed = 0;
   return withProgram(
     request,
-    () => report(progress),
+    () => report(passed),
     (program) => {
-      const search = testProgram(program);
-      for (;;) {
-        const next = watch(() => search.next());
-        if (next.done) return next.value;
-        progress = next.value;
-      }
+      const part = getParts(program, request)[request.index] as TestPart;
+      const { result } = runToEnd(runPart(program, part, request.workBefore), (count) => {
+        passed = count;
+      });
+      if (result.problem?.verdict === 'error') cached = undefined;
+      return result;
     },
   );
 }
+
+export const shrinkFailure = (
+  request: TestRequest & { index: number; passed: number },
+  { report }: JobContext<null>,
+) =>
+  withProgram(
+    request,
+    () => report(null),
+    (program) =>
+      runToEnd(shrinkPart(program, getParts(program, request)[request.index] as TestPart, request.passed)),
+  );
 
 /** Returns the effect cache that the page needs in order to play a run. */
 export const record = (

@@ -25,9 +25,16 @@ export class JobTimeoutError extends Error {}
 export class WorkerClient<J extends Jobs> {
   private connection: { readonly worker: WorkerHandle; readonly api: Remote<WorkerApi> } | null = null;
   private queue: Promise<unknown> = Promise.resolve();
+  private idleTimer: ReturnType<typeof setTimeout> | undefined;
 
-  /** @param createWorker May throw if the browser has no workers or forbids them. */
-  constructor(private readonly createWorker: () => WorkerHandle) {}
+  /**
+   * @param createWorker May throw if the browser has no workers or forbids them.
+   * @param idleTimeoutMs Terminates the worker after this long without a job. The next job starts a new one.
+   */
+  constructor(
+    private readonly createWorker: () => WorkerHandle,
+    private readonly idleTimeoutMs?: number,
+  ) {}
 
   /**
    * Queues a job and resolves with its result.
@@ -40,12 +47,21 @@ export class WorkerClient<J extends Jobs> {
     options: RunOptions<J[Name]> = {},
   ): Promise<Awaited<ReturnType<J[Name]>>> {
     const result = this.queue.then(() => this.execute(name, input, options as RunOptions<Jobs[string]>));
-    this.queue = result.catch(() => {});
+    this.queue = result.catch(() => {}).then(() => this.startIdleTimer());
     return abortable(result, options.signal) as Promise<Awaited<ReturnType<J[Name]>>>;
+  }
+
+  private startIdleTimer(): void {
+    if (this.idleTimeoutMs === undefined) return;
+    this.idleTimer = setTimeout(() => {
+      this.connection?.worker.terminate();
+      this.connection = null;
+    }, this.idleTimeoutMs);
   }
 
   private async execute(name: string, input: unknown, options: RunOptions<Jobs[string]>): Promise<unknown> {
     const { signal, silenceTimeoutMs, timeoutMs = silenceTimeoutMs, onProgress } = options;
+    clearTimeout(this.idleTimer);
     signal?.throwIfAborted();
     this.connection ??= await this.connect().catch(() => null);
     signal?.throwIfAborted();

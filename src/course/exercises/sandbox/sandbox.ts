@@ -160,7 +160,8 @@ export class Sandbox {
       WORK.step +
       Math.max(0, pollsInHandler + MAX_POLLS - this.pollsLeft - 1) * WORK.poll +
       (jobs / JOBS_PER_BATCH) * WORK.jobs +
-      (text.length + result.size) * WORK.character;
+      // Without the environment, because a cached step stands for the same input at other times.
+      (text.length - text.indexOf('\n') + result.size) * WORK.character;
     const last = result.effects.at(-1);
     const error = last?.[0] === 'error' && !last[1].includes('InternalError: interrupted') ? last : null;
     if (this.isOutOfMemory) return createFailure(OUT_OF_MEMORY, loopLine ?? error?.[2]);

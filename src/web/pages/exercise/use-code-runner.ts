@@ -6,7 +6,7 @@ import type { Exercise } from '#/course/exercises/exercise';
 import type { ExerciseRun } from '#/course/exercises/exercise-run';
 import type { TestProgress, TestResult } from '#/course/exercises/test-program';
 import type { Player } from '#/web/player';
-import { runCode } from '#/web/workers/exercise-client';
+import { testCode } from '#/web/workers/exercise-client';
 import { createExercisePlayer } from './create-exercise-player';
 
 export type RunnerStatus =
@@ -105,7 +105,7 @@ export function useCodeRunner(slug: string, exercise: Exercise) {
       start(source, async (signal) => {
         const onProgress = (progress: TestProgress) => setStatus({ state: 'testing', progress });
         onProgress({ phase: 'testing', passed: 0, total: 1 });
-        const result = await runCode('test', { slug, source }, { signal, onProgress });
+        const result = await testCode({ slug, source }, { signal, onProgress });
         if (result.verdict === 'passed') onPass();
         if (result.verdict === 'passed') await show(source, passingRun, signal, 'paused');
         if (result.verdict === 'failed') await show(source, result.run, signal, 'playing');

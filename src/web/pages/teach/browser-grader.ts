@@ -1,15 +1,12 @@
-/** Provides the course to `gradeSubmissions` in the browser. Students' code runs in the exercises' worker. */
+/** Provides the course to `gradeSubmissions` in the browser. Students' code runs in the exercises' workers. */
 
 import { lessonLoaders } from 'virtual:lesson-loaders';
 import { lessons } from 'virtual:lessons';
 import type { Grader } from '#/course/assignments/grade-submissions';
-import { CodeError } from '#/course/exercises/code-error';
+import { MAX_TEST_MS, TEST_TIMEOUT_MESSAGE } from '#/course/exercises/code-error';
 import type { LessonData } from '#/course/schema/lesson';
 import { catalog } from '#/web/pages/exercise/catalog';
-import { runCode } from '#/web/workers/exercise-client';
-
-/** The last resort, for code that spends its time in built-in functions, which the work budget can't count. */
-const MAX_TEST_MS = 180_000;
+import { testCode } from '#/web/workers/exercise-client';
 
 export const createGrader = (signal: AbortSignal): Grader => ({
   lessons: lessons.map(({ slug }) => slug),
@@ -22,10 +19,9 @@ export const createGrader = (signal: AbortSignal): Grader => ({
   async testCode(slug, source) {
     const timeout = AbortSignal.timeout(MAX_TEST_MS);
     try {
-      return await runCode('test', { slug, source }, { signal: AbortSignal.any([signal, timeout]) });
+      return await testCode({ slug, source }, { signal: AbortSignal.any([signal, timeout]) });
     } catch (error) {
-      if (timeout.aborted) return { verdict: 'error', sentence: 'The test was stopped after three minutes.' };
-      if (error instanceof CodeError) return { verdict: 'error', sentence: error.message };
+      if (timeout.aborted) return { verdict: 'error', sentence: TEST_TIMEOUT_MESSAGE };
       throw error;
     }
   },
