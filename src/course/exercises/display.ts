@@ -16,7 +16,7 @@ const truncate = (text: string, length = MAX_TEXT_LENGTH) =>
   text.length > length ? `${text.slice(0, length - 1)}…` : text;
 
 /** Formats a value without its field names. A UUID is cut to four digits. */
-function formatBriefly(value: Json | undefined): string {
+export function formatBriefly(value: Json | undefined): string {
   if (value === null || value === undefined) return '';
   if (typeof value !== 'object') return String(value).replace(/\b([\da-f]{4})[\da-f]{4}-[\da-f-]{27}/g, '$1');
   const parts = Object.values(value).slice(0, 8).map(formatBriefly);

@@ -21,6 +21,8 @@ export interface Program {
   readonly module: ProtocolModule;
   /** Refill it before each test or recording. */
   readonly budget: WorkBudget;
+  /** Creates a further sandbox, which also reports lines and variables to the debugger. */
+  createProbedSandbox(): Promise<Sandbox>;
 }
 
 /** @throws {CodeError} If the source doesn't compile. */
@@ -31,7 +33,12 @@ export async function loadProgram(host: SandboxHost, exercise: Exercise, source:
     if (!service) sandboxes.set(id, await Sandbox.create(host, code));
   const budget = new WorkBudget(exercise.workLimit);
   const cache = new EffectCache(sandboxes, budget);
-  return { exercise, cache, budget, module: createModule(exercise, cache) };
+  let probedCode: string | undefined;
+  async function createProbedSandbox() {
+    probedCode ??= host.watch(() => compile(source, true));
+    return Sandbox.create(host, probedCode);
+  }
+  return { exercise, cache, budget, module: createModule(exercise, cache), createProbedSandbox };
 }
 
 /** Faults after a number of events, or after all events up to a time. */

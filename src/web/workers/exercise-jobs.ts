@@ -5,6 +5,7 @@
 
 import wasmUrl from '@jitl/quickjs-wasmfile-release-sync/wasm?url';
 import { CodeError } from '#/course/exercises/code-error';
+import { debugRun } from '#/course/exercises/debugger/debug-run';
 import { createScenario, type ExerciseRun } from '#/course/exercises/exercise-run';
 import { planTest, type TestPart } from '#/course/exercises/generate-schedules';
 import { type Faults, loadProgram, type Program, recordRun } from '#/course/exercises/program';
@@ -55,7 +56,7 @@ export async function loadSandbox(): Promise<void> {
 async function withProgram<T>(
   { slug, source }: CodeRequest,
   heartbeat: () => void,
-  work: (program: Program) => T,
+  work: (program: Program) => T | Promise<T>,
 ): Promise<CodeOutcome<T>> {
   const exercise = exercises.get(slug);
   if (!exercise) throw new Error(`There is no exercise called ${slug}.`);
@@ -67,7 +68,7 @@ async function withProgram<T>(
       cached = { slug, source, program: await loadProgram(host, exercise, source) };
     }
     cached.program.budget.refill();
-    return { value: work(cached.program) };
+    return { value: await work(cached.program) };
   } catch (error) {
     cached = undefined;
     if (error instanceof CodeError) return { error: { message: error.message, line: error.line } };
@@ -150,6 +151,22 @@ export const record = (
     request,
     () => report(null),
     (program) => recordRun(program, request.run, request.faults),
+  );
+
+/** Describes a run for the debugger. `steps` replaces `run.steps`. */
+export const debug = (
+  request: CodeRequest & { run: ExerciseRun; steps: readonly Step[] },
+  { report }: JobContext<null>,
+) =>
+  withProgram(
+    request,
+    () => report(null),
+    (program) =>
+      debugRun(
+        program,
+        request.run,
+        request.steps.filter((step) => 'command' in step),
+      ),
   );
 
 /** Returns the result of a run with these steps, with the faults that cause it. */

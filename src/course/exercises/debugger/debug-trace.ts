@@ -25,10 +25,12 @@ export interface DebugMessage {
 }
 
 export type DebugStepType =
-  /** Inputs. Each starts a handler, and the effects of that handler follow it. */
+  /** Inputs. `start` is also a restart. Each starts a handler, and the effects of that handler follow it. */
   | ('start' | 'call' | 'receive' | 'timeout')
   /** Effects. `write` is to the disk, and `output` is to one of the lab's records. */
   | ('send' | 'write' | 'output' | 'timer' | 'log' | 'answer' | 'error')
+  /** The code has changed variables since its last effect, and now returns or waits. */
+  | 'return'
   /** What happens to the code. `fault` is any other fault, and `repair` ends one. */
   | ('crash' | 'loss' | 'fault' | 'repair')
   /** The moment at which a property breaks. */
@@ -39,7 +41,7 @@ export interface DebugStep {
   readonly at: Micros;
   /** The number of simulator events that have run once this step is over. */
   readonly event: number;
-  /** Null for a fault on a link, and for a violation. */
+  /** Null for a loss, for a fault on a link or a message, and for a violation. */
   readonly node: string | null;
   /** A sentence without a full stop, such as "Bank crashes between lines 17 and 18". */
   readonly text: string;
@@ -52,12 +54,16 @@ export interface DebugStep {
   readonly lines: readonly number[];
   /** For a crash inside a handler: the last line that took effect, and the first that didn't. */
   readonly between?: readonly [after: number | null, before: number | null];
+  /** For `log`: the line as the console shows it. */
+  readonly logged?: string;
   /** For `send`, `receive` and `loss`: an index into `messages`. */
   readonly message?: number;
   /** The top-level variables of `node` that differ from those after its previous step. A crash removes all. */
   readonly variables?: ValueChanges;
   /** The same for its disk. Outputs are listed under their names, after `@`. */
   readonly disk?: ValueChanges;
+  /** True if the run's schedule causes it: a user's call, a fault, or the end of a fault. */
+  readonly isScheduled: boolean;
   /** True for a heartbeat, or for other periodic work that repeats its previous round and changes nothing. */
   readonly isRoutine: boolean;
 }
@@ -66,6 +72,9 @@ export interface DebugTrace {
   /** In the order in which they happened. */
   readonly steps: readonly DebugStep[];
   readonly messages: readonly DebugMessage[];
-  /** True if the run has more steps than the debugger keeps. */
+  /**
+   * True if the run has more steps than the debugger keeps. It then keeps the start, the schedule, and the steps
+   * around the violation. A message whose step is missing refers to the last step before the gap.
+   */
   readonly isTruncated: boolean;
 }

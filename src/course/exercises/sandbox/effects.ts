@@ -1,6 +1,7 @@
 /** The data that crosses the sandbox's boundary: one input goes in, and a list of effects comes out. */
 
 import type { Json } from '#/engine/sim';
+import type { ValueText } from '../debugger/debug-trace';
 
 /** The body of a message between nodes. */
 export type Envelope = {
@@ -47,6 +48,21 @@ export type SandboxEffect =
   | readonly [type: 'log' | 'show', text: string]
   | readonly [type: 'error', message: string, line: number | null];
 
+/** Where the code was at an effect, and the top-level variables that have changed since the previous note. */
+export interface ProbeNote {
+  /** The call stack, innermost first. */
+  readonly lines: readonly number[];
+  readonly changes: readonly (readonly [name: string, value: ValueText | null])[];
+}
+
+/** What the debugger's sandbox adds to the effects of one input. */
+export interface ProbeReport {
+  /** Where the handler was registered, the timer set, or the call made. */
+  readonly inputLines: readonly number[];
+  /** One per effect, or per write of a transaction, except for an `error`. Then one for the end of the input. */
+  readonly notes: readonly ProbeNote[];
+}
+
 /** Starts the durable keys and history records that the lab owns. Code can't write such keys. */
 export const RESERVED_PREFIX = '@';
 /** Ends the kind of a reply. */
@@ -61,6 +77,23 @@ function isWrite([type, name, value, line]: readonly unknown[]): boolean {
   if (type === 'output') return isLine(line);
   return (type === 'set' || type === 'append') && !name.startsWith(RESERVED_PREFIX) && name !== '__proto__';
 }
+
+const areLines = (value: unknown) => Array.isArray(value) && value.every(Number.isInteger);
+const isText = (value: unknown) => typeof value === 'string' && value.length <= 200;
+
+/** Validates a report, which is as untrusted as an effect. May throw if its shape is wrong. */
+export const isProbeReport = ({ inputLines, notes }: ProbeReport): boolean =>
+  areLines(inputLines) &&
+  notes.every(
+    ({ lines, changes }) =>
+      areLines(lines) &&
+      changes.every(
+        ([name, value]) =>
+          isText(name) &&
+          (value === null ||
+            (isText(value.summary) && (value.items === undefined || value.items.every(isText)))),
+      ),
+  );
 
 /** Validates an effect. The runtime shares its realm with the learner's code, so its output is untrusted. */
 export function isEffect(value: unknown): value is SandboxEffect {

@@ -16,6 +16,8 @@
   let firstError = null;
   let environment = '';
   let usesEnvironment = false;
+  /** Null except in the debugger's sandbox. */
+  let probe = null;
 
   // Errors
 
@@ -130,6 +132,7 @@
         `One event caused more than ${MAX_EFFECTS} messages, timers, writes or log lines. Look for a loop.`,
       );
     effects.push(stringify(effect, rejectNonJson));
+    probe?.notes.push(createNote());
   }
 
   function emitOutsideTransaction(...effect) {
@@ -217,7 +220,7 @@
     const name = `${label} ${number}`;
     const delayUs = Math.round(Math.min(Math.max(Number(ms) || 1, 1), MAX_DELAY_MS) * 1000);
     emitOutsideTransaction('setTimer', name, delayUs);
-    timersByName.set(name, { id: ++lastTimerId, callback, delayUs, isRepeating });
+    timersByName.set(name, { id: ++lastTimerId, callback, delayUs, isRepeating, lines: probe && getLines() });
     timerNamesById.set(lastTimerId, name);
     return lastTimerId;
   }
@@ -311,8 +314,9 @@
 
   function log(...values) {
     const text = ('| '.repeat(groupDepth) + formatArguments(values)).slice(0, MAX_LOG_LENGTH);
-    if (isInTransaction) deferredLogs.push(stringify(['log', text]));
-    else emit('log', text);
+    if (!isInTransaction) return emit('log', text);
+    deferredLogs.push(stringify(['log', text]));
+    probe?.deferredNotes.push(createNote());
   }
 
   function group(...values) {
@@ -418,7 +422,8 @@
         pendingCalls.delete(callId);
         rejectWith(TimeoutError, `${to} didn’t reply to '${kind}' within ${timeout} ms`);
       };
-      pendingCalls.set(callId, { resolve, rejectWith, timerId: setTimer('timeout', onTimeout, timeout) });
+      const timerId = setTimer('timeout', onTimeout, timeout);
+      pendingCalls.set(callId, { resolve, rejectWith, timerId, lines: probe && getLines() });
     });
     return track(promise);
   }
@@ -449,7 +454,7 @@
 
   function transaction(write) {
     if (isInTransaction) return void write();
-    const before = { effects, storage: new Map(storage) };
+    const before = { effects, storage: new Map(storage), noteCount: probe?.notes.length };
     effects = [];
     isInTransaction = true;
     try {
@@ -458,10 +463,12 @@
       before.effects.push(`["transaction",[${effects.join()}]]`);
     } catch (error) {
       ({ storage } = before);
+      probe?.notes.splice(before.noteCount);
       throw error;
     } finally {
       effects = [...before.effects, ...deferredLogs];
       deferredLogs = [];
+      probe?.notes.push(...probe.deferredNotes.splice(0));
       isInTransaction = false;
     }
   }
@@ -484,14 +491,146 @@
   }
 
   function getHandler(kind) {
+    if (probe) probe.inputLines = probe.handlerLines.get(kind);
     if (handlers.has(kind)) return handlers.get(kind);
     const known = handlers.size > 0 ? `, or use one of these: ${[...handlers.keys()].join(', ')}` : '';
     reject(`There is no handler for '${kind}'. Add node.on('${kind}', …)${known}.`);
   }
 
+  // The debugger's probe. It notes the lines and the top-level variables at each effect: see `ProbeReport`.
+
+  const MAX_FRAMES = 12;
+  const MAX_SUMMARY_LENGTH = 160;
+  /** Bounds on the values that are compared: per variable, and per input. */
+  const MAX_VALUES = 2000;
+  const MAX_VALUES_PER_INPUT = 40_000;
+  let readsVariables = false;
+  const findGetter = Object.prototype.__lookupGetter__;
+
+  function getLines() {
+    // The frame below `trackCall` is the wrapper that `compile` puts around an async function.
+    const stack = new Error().stack.replace(/at trackCall \(runtime.*\n.*/g, '');
+    return (stack.match(/solution\.js:\d+/g) ?? [])
+      .slice(0, MAX_FRAMES)
+      .map((frame) => Number(frame.slice(12)));
+  }
+
+  /** Lists everything that `describe` shows, since comparing that is much faster than formatting it. */
+  function flatten(value, depth, list) {
+    list.push(value);
+    if (typeof value !== 'object' || value === null || depth > MAX_DEPTH || list.length > MAX_VALUES)
+      return list;
+    if (value instanceof NativeDate) list.push(value.getTime());
+    const isCollection = value instanceof Map || value instanceof Set;
+    const source = isCollection ? [...value].flat(value instanceof Map ? 1 : 0) : value;
+    const keys = Array.isArray(source) ? null : Object.keys(source);
+    const { length } = keys ?? source;
+    list.push(length);
+    for (let i = length - 1; i >= 0 && list.length <= MAX_VALUES; i--) {
+      const key = keys ? keys[i] : i;
+      if (keys) list.push(key);
+      if (!findGetter.call(source, key)) flatten(source[key], depth + 1, list);
+    }
+    return list;
+  }
+
+  const shorten = (text) =>
+    text.length > MAX_SUMMARY_LENGTH ? `${text.slice(0, MAX_SUMMARY_LENGTH - 1)}…` : text;
+
+  /** Returns a `ValueText`. Of a long collection it lists the end, where a log changes. */
+  function describe(value) {
+    const summary = shorten(inspect(value));
+    if (typeof value !== 'object' || value === null) return { summary };
+    const inspectChild = (child) => inspect(child, [value]);
+    const isCollection = value instanceof Map || value instanceof Set;
+    const entries = isCollection ? [...value] : Object.keys(value);
+    const items = entries.slice(-MAX_ITEMS).map((entry) => {
+      if (isCollection)
+        return value instanceof Map ? entry.map(inspectChild).join(' => ') : inspectChild(entry);
+      return `${entry}: ${findGetter.call(value, entry) ? '[Getter]' : inspectChild(value[entry])}`;
+    });
+    if (entries.length > MAX_ITEMS) items.unshift(`… ${entries.length - MAX_ITEMS} more`);
+    return items.length > 0 ? { summary, items: items.map(shorten) } : { summary };
+  }
+
+  /** Returns each variable's `ValueText` as JSON, or 'null' if it has none to show. */
+  const readVariables = () =>
+    probe.variables.map((variable) => {
+      try {
+        const value = variable.read();
+        const list = flatten(value, 0, []);
+        probe.valuesLeft -= list.length;
+        const previous = variable.list;
+        let same = 0;
+        if (list.length === previous.length)
+          while (same < list.length && list[same] === previous[same]) same++;
+        if (same < list.length)
+          variable.text = typeof value === 'function' ? 'null' : stringify(describe(value));
+        variable.list = list;
+        return variable.text;
+      } catch {
+        // It isn't initialized yet, or it is a proxy that throws.
+        return 'null';
+      }
+    });
+
+  function createNote() {
+    if (!readsVariables || probe.valuesLeft <= 0) return { lines: getLines(), texts: null };
+    // A proxy's trap may run the learner's code, and even cause an effect.
+    const [{ exitLine }, { lastLine }] = [hooks, probe];
+    readsVariables = false;
+    const texts = readVariables();
+    readsVariables = true;
+    hooks.exitLine = exitLine;
+    probe.lastLine = lastLine;
+    return { lines: getLines(), texts };
+  }
+
+  /** Returns the record whose `exitLine` will be the `return` of the handler that has just been called. */
+  const findExit = (result) => probe.calls.get(result) ?? { exitLine: hooks.exitLine };
+
+  function setNoteLine(line) {
+    probe.notes.at(-1).lines = line ? [line] : [];
+  }
+
+  function takeReport() {
+    const { notes, variables, inputLines = [], lastLine } = probe;
+    probe.valuesLeft = MAX_VALUES_PER_INPUT;
+    notes.push({ ...createNote(), lines: lastLine ? [lastLine] : [] });
+    const noteTexts = notes.map(({ lines, texts }) => {
+      const changes = variables.flatMap((variable, i) => {
+        if (!texts || texts[i] === variable.reported) return [];
+        variable.reported = texts[i];
+        return `["${variable.name}",${texts[i]}]`;
+      });
+      return `{"lines":[${lines}],"changes":[${changes}]}`;
+    });
+    Object.assign(probe, { notes: [], inputLines: [], lastLine: null, valuesLeft: MAX_VALUES_PER_INPUT });
+    return `{"inputLines":[${inputLines}],"notes":[${noteTexts}]}`;
+  }
+
   let main;
   const hooks = {
     loopLine: null,
+    exitLine: null,
+    startProbe(readers) {
+      probe = {
+        ...{ notes: [], deferredNotes: [], valuesLeft: MAX_VALUES_PER_INPUT },
+        ...{ handlerLines: new Map(), calls: new WeakMap() },
+        variables: readers.map(([name, read]) => ({ name, read, list: [], reported: 'null' })),
+      };
+    },
+    trackCall(body) {
+      const call = { exitLine: null };
+      const promise = track(body(call));
+      probe.calls.set(promise, call);
+      return promise;
+    },
+    noteExit(call, line, value) {
+      call.exitLine = line;
+      probe.lastLine = line;
+      return value;
+    },
     track,
     noteThrow(line, value) {
       lastThrow = { value, line };
@@ -514,6 +653,7 @@
           checkKind(kind);
           if (typeof handler !== 'function') reject('node.on needs a function as its second argument.');
           handlers.set(kind, handler);
+          probe?.handlerLines.set(kind, getLines().slice(0, 1));
         },
         call,
         send: (to, kind, body) => send(to, kind, { body }),
@@ -528,6 +668,7 @@
       if (replyTo !== undefined) {
         const pending = pendingCalls.get(replyTo);
         if (!pending) return;
+        if (probe) probe.inputLines = pending.lines;
         pendingCalls.delete(replyTo);
         clearTimer(pending.timerId);
         return error === undefined ? pending.resolve(body) : pending.rejectWith(Error, error);
@@ -536,16 +677,21 @@
       if (callId === undefined) return await handler(body, from);
       const reply = (fields) => emit('send', from, `${kind} reply`, { ...fields, replyTo: callId });
       try {
-        reply({ body: await handler(body, from) });
+        const result = handler(body, from);
+        const exit = probe && findExit(result);
+        reply({ body: await result });
+        if (probe) setNoteLine(exit.exitLine);
       } catch (thrown) {
         // A caller that retries would hide a bug, so only deliberate errors are sent back.
         if (isBug(thrown)) throw thrown;
         reply({ error: thrown instanceof Error ? thrown.message : formatValue(thrown) });
+        if (probe) setNoteLine(findLine(thrown));
       }
     },
 
     timer(name) {
-      const { id, callback, delayUs, isRepeating } = timersByName.get(name);
+      const { id, callback, delayUs, isRepeating, lines } = timersByName.get(name);
+      if (probe) probe.inputLines = lines;
       if (isRepeating) emit('setTimer', name, delayUs);
       else {
         timersByName.delete(name);
@@ -555,7 +701,10 @@
     },
 
     async call(id, name, body) {
-      emit('answer', id, (await getHandler(name)(body ?? undefined, 'user')) ?? null);
+      const result = getHandler(name)(body ?? undefined, 'user');
+      const exit = probe && findExit(result);
+      emit('answer', id, (await result) ?? null);
+      if (probe) setNoteLine(exit.exitLine);
     },
   };
 
@@ -575,6 +724,11 @@
         reportError(error);
       }
     },
+    /** Says whether the probe reads variables during the next input. */
+    setProbe(isOn) {
+      readsVariables = isOn;
+    },
+    takeReport,
     /** Returns `[usesEnvironment, effects, loopLine]`. An error is the last effect. */
     take() {
       for (const { promise, error } of rejections) if (!handled.has(promise)) reportError(error);

@@ -9,7 +9,7 @@ import {
 } from 'quickjs-emscripten-core';
 import { CodeError } from '../code-error';
 import { WORK } from '../work-budget';
-import { isEffect, type SandboxEffect } from './effects';
+import { isEffect, isProbeReport, type ProbeReport, type SandboxEffect } from './effects';
 
 /** What the browser and Node provide in different ways. */
 export interface SandboxHost {
@@ -38,6 +38,9 @@ const MEMORY_PAGES = 256;
 const MAX_STACK_BYTES = 96 << 10;
 /** Per step. QuickJS polls once per 10,000 calls and loop iterations. */
 const MAX_POLLS = 100;
+/** The probe's own work counts too. */
+const MAX_PROBED_POLLS = 4 * MAX_POLLS;
+const MAX_REPORT_LENGTH = 1_000_000;
 const MAX_JOBS = 10_000;
 const JOBS_PER_BATCH = 50;
 const MAX_OUTPUT_LENGTH = 200_000;
@@ -67,6 +70,8 @@ export class Sandbox {
   private readonly context;
   private readonly put: QuickJSHandle;
   private readonly take: QuickJSHandle;
+  private readonly setProbe: QuickJSHandle;
+  private readonly takeReport: QuickJSHandle;
   private readonly snapshot: { readonly staticData: Uint8Array; readonly heap: Uint8Array };
   private pollsLeft = MAX_POLLS;
   private isOutOfMemory = false;
@@ -101,6 +106,8 @@ export class Sandbox {
     const api = context.unwrapResult(context.evalCode(host.runtimeSource, 'runtime.js'));
     this.put = context.getProp(api, 'put');
     this.take = context.getProp(api, 'take');
+    this.setProbe = context.getProp(api, 'setProbe');
+    this.takeReport = context.getProp(api, 'takeReport');
     const main = context.evalCode(program, 'solution.js', { type: 'global' });
     if (main.error) {
       const { message, lineNumber } = context.dump(main.error);
@@ -142,9 +149,37 @@ export class Sandbox {
     }
   }
 
-  private runInput(text: string): StepResult {
+  /**
+   * Like `step`, for a program that was compiled with the probe.
+   * @returns Null if the probe failed. The sandbox must then be reset.
+   * @throws If the engine itself failed or was terminated. The sandbox is then unusable.
+   */
+  probe(environment: string, input: string, readsVariables: boolean): (StepResult & ProbeReport) | null {
+    const { context } = this;
+    return this.host.watch(() => {
+      context
+        .callFunction(this.setProbe, context.undefined, readsVariables ? context.true : context.false)
+        .dispose();
+      const result = this.runInput(`${environment}\n${input}`, MAX_PROBED_POLLS);
+      this.pollsLeft = MAX_POLLS;
+      const taken = context.callFunction(this.takeReport, context.undefined);
+      const text = taken.error ? '' : context.getString(taken.value);
+      taken.dispose();
+      this.lastWork += (MAX_POLLS - this.pollsLeft) * WORK.poll + text.length * WORK.character;
+      try {
+        const report = text.length <= MAX_REPORT_LENGTH && JSON.parse(text);
+        return isProbeReport(report)
+          ? { ...result, inputLines: report.inputLines, notes: report.notes }
+          : null;
+      } catch {
+        return null;
+      }
+    });
+  }
+
+  private runInput(text: string, maxPolls = MAX_POLLS): StepResult {
     const { context, runtime } = this;
-    this.pollsLeft = MAX_POLLS;
+    this.pollsLeft = maxPolls;
     const argument = context.newString(text);
     context.callFunction(this.put, context.undefined, argument).dispose();
     argument.dispose();
@@ -153,7 +188,7 @@ export class Sandbox {
       runtime.executePendingJobs(JOBS_PER_BATCH).dispose();
 
     const isInterrupted = this.pollsLeft < 0;
-    const pollsInHandler = MAX_POLLS - this.pollsLeft;
+    const pollsInHandler = maxPolls - this.pollsLeft;
     this.pollsLeft = MAX_POLLS;
     const { loopLine = null, ...result } = this.takeEffects();
     this.lastWork =
