@@ -371,6 +371,16 @@ const checkOutput = z
   )
   .describe('One element per history or unreadable file, in input order.');
 
+const cost = z.strictObject({
+  messagesPerCall: measurement.describe(
+    'Periodic messages count only while a call’s work is unfinished. Null without calls.',
+  ),
+  idleMessagesPerSecond: z.number().min(0).describe('The periodic traffic after all work is done.'),
+  latencyMs: measurement.describe(
+    'The mean time from a call until it has returned and its work is done. Without calls, the time to the first output.',
+  ),
+});
+
 const exerciseOutput = z.union([
   z
     .strictObject({
@@ -399,6 +409,10 @@ const exerciseOutput = z.union([
           result: z.string(),
           line: count.optional().describe('The line of an error in the code.'),
           schedules: count.optional().describe('The number of fault schedules that passed.'),
+          cost: z
+            .strictObject({ own: cost, reference: cost.nullable() })
+            .optional()
+            .describe('Of a passing file and of the reference solution, in the same runs without faults.'),
           property: z.string().optional(),
           foundWith: z.string().optional(),
           link: z.string().optional().describe('Opens the code with its shrunk failing run.'),

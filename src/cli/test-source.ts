@@ -1,10 +1,12 @@
 /** Tests one file of untrusted code for the CLI. */
 
-import { CodeError, MAX_TEST_MS, TEST_TIMEOUT_MESSAGE } from '#/course/exercises/code-error';
+import { CodeError } from '#/course/exercises/code-error';
 import type { Exercise } from '#/course/exercises/exercise';
+import { type Cost, measureCost } from '#/course/exercises/measure-cost';
 import { loadProgram } from '#/course/exercises/program';
 import type { SandboxHost } from '#/course/exercises/sandbox/sandbox';
-import { type TestResult, testProgram } from '#/course/exercises/test-program';
+import { type TestResult, testProgram, toErrorResult } from '#/course/exercises/test-program';
+import { runWatched } from './run-watched';
 
 /** Never throws: whatever the code breaks is its own `error` verdict, and a batch can go on. */
 export async function testSource(
@@ -13,22 +15,13 @@ export async function testSource(
   source: string,
   seed?: number,
 ): Promise<TestResult> {
-  const deadlineMs = performance.now() + MAX_TEST_MS;
-  const watch: SandboxHost['watch'] = (work) => {
-    if (performance.now() > deadlineMs) throw new CodeError(TEST_TIMEOUT_MESSAGE);
-    return host.watch(work);
-  };
+  const options = seed === undefined ? {} : { seed };
   try {
-    const search = testProgram(
-      await loadProgram({ ...host, watch }, exercise, source),
-      seed === undefined ? {} : { seed },
+    return await runWatched(host, async (watched) =>
+      testProgram(await loadProgram(watched, exercise, source), options),
     );
-    for (;;) {
-      const next = search.next();
-      if (next.done) return next.value;
-    }
   } catch (error) {
-    if (error instanceof CodeError) return { verdict: 'error', sentence: error.message, line: error.line };
+    if (error instanceof CodeError) return toErrorResult(error);
     return {
       verdict: 'error',
       sentence: `The test could not finish: ${(error as Error).message}`,
@@ -36,3 +29,7 @@ export async function testSource(
     };
   }
 }
+
+/** @throws {CodeError} If the code doesn't compile, or breaks or blocks its sandbox. */
+export const measureSource = (host: SandboxHost, exercise: Exercise, source: string): Promise<Cost> =>
+  runWatched(host, async (watched) => measureCost(await loadProgram(watched, exercise, source)));

@@ -54,10 +54,16 @@ it('creates declarations that accept the API and reject its misuse, and never ov
   expect(readFileSync(join(folder, 'solution.js'), 'utf8')).toBe('mine');
 });
 
-it('exits with 0 for a right solution', async () => {
-  expect(await runJson('test', 'neither', write('right.ts', right[0]?.source))).toMatchObject({
+it('exits with 0 for a right solution, and compares its cost with the reference’s', async () => {
+  const source = right[0]?.source.replace(
+    'try {',
+    "try { await node.call('bank', 'status', { order }).catch(() => {});",
+  );
+  expect(await runJson('test', 'neither', write('right.ts', source))).toMatchObject({
     exitCode: 0,
-    results: [{ verdict: 'passed' }],
+    results: [
+      { verdict: 'passed', cost: { own: { messagesPerCall: 4 }, reference: { messagesPerCall: 2 } } },
+    ],
   });
 });
 

@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import process from 'node:process';
 import type { ApiEntry, Exercise } from '#/course/exercises/exercise';
 import { encodeSharedCode } from '#/course/exercises/link';
+import { listCostRows } from '#/course/exercises/list-cost-rows';
+import type { Cost, CostComparison } from '#/course/exercises/measure-cost';
 import { loadExercises } from '#/course/exercises/node/load-exercises';
 import { createSandboxHost } from '#/course/exercises/node/sandbox-host';
 import {
@@ -27,7 +29,7 @@ import {
   withUsageErrors,
 } from '../command';
 import type { JsonOutput } from '../output-schemas';
-import { testSource } from '../test-source';
+import { measureSource, testSource } from '../test-source';
 
 type FileReport = Extract<JsonOutput<'exercise'>, { results: unknown }>['results'][number];
 
@@ -110,14 +112,24 @@ export const configure: ConfigureCommand = async (command, { print, printEarly, 
       process.env.FAULTLINE_URL ?? 'http://localhost:5173/',
     )
     .action(async (name: string, files: string[], { seed, site }: { seed: number; site: string }) => {
-      const { exercise } = getFolder(name);
+      const { exercise, path } = getFolder(name);
       const host = await createSandboxHost();
       const pageUrl = `${site.replace(/\/*$/, '/')}exercises/${name}/`;
       const results: FileReport[] = [];
+      let reference: Cost | undefined;
       for (const file of files) {
         try {
           const source = readFile(resolveUserPath(file));
-          results.push(toReport(file, source, await testSource(host, exercise, source, seed), pageUrl));
+          let result = await testSource(host, exercise, source, seed);
+          if (result.verdict === 'passed') {
+            reference ??= await measureSource(
+              host,
+              exercise,
+              readFileSync(join(path, 'solution.js'), 'utf8'),
+            );
+            result = { ...result, cost: { ...result.cost, reference } };
+          }
+          results.push(toReport(file, source, result, pageUrl));
         } catch (error) {
           if (!(error instanceof UsageError)) throw error;
           results.push({ file, verdict: 'unreadable', result: getErrorMessage(error) });
@@ -137,6 +149,7 @@ function toReport(file: string, source: string, result: TestResult, pageUrl: str
       file,
       verdict,
       schedules,
+      cost: result.cost,
       result: `Every property held in ${schedules} runs. That is not a proof.`,
     };
   }
@@ -157,8 +170,23 @@ function toReport(file: string, source: string, result: TestResult, pageUrl: str
   };
 }
 
-const formatReport = ({ file, verdict, result, line, property, foundWith, link }: FileReport): string[] => [
+const formatCost = (cost: CostComparison): string[] =>
+  listCostRows(cost).map(
+    ({ label, own, reference }) => `  ${label}: ${own.text}${reference ? ` (ours: ${reference.text})` : ''}`,
+  );
+
+const formatReport = ({
+  file,
+  verdict,
+  result,
+  line,
+  property,
+  foundWith,
+  link,
+  cost,
+}: FileReport): string[] => [
   `${file}${line ? `:${line}` : ''}: ${verdict}. ${result}`,
+  ...(cost ? formatCost(cost) : []),
   ...(property ? [`  That breaks “${property}”. The run was shrunk from one with ${foundWith}.`] : []),
   ...(link ? [`  Watch it: ${link}`] : []),
 ];

@@ -68,13 +68,15 @@ export const getFaultFreeRun = (exercise: Exercise, calls = exercise.calls): Exe
 });
 
 /** A call's `id` is its index in the exercise. Unknown indexes are skipped. */
-export const getWorkload = (exercise: Exercise, calls: ExerciseRun['calls']): Invocation[] =>
-  calls.flatMap(({ index, at }) => {
-    const call = listAllCalls(exercise)[index];
+export function getWorkload(exercise: Exercise, calls: ExerciseRun['calls']): Invocation[] {
+  const allCalls = listAllCalls(exercise);
+  return calls.flatMap(({ index, at }) => {
+    const call = allCalls[index];
     return call
       ? { id: String(index), at, node: call[1] as NodeId, op: { f: call[2], value: call[3] ?? null } }
       : [];
   });
+}
 
 /** Returns the calls that random schedules pick from, all at time 0. */
 export const getCallPool = (exercise: Exercise): Invocation[] =>

@@ -38,13 +38,15 @@ export const exercises = catalog.filter(({ stage }) => stage === null);
 export const getExercise = (name: string) =>
   catalog.find(({ slug }) => slug === name) as (typeof exercises)[number];
 
-export function runTest(program: Program, options?: ScheduleOptions): TestResult {
-  const search = testProgram(program, options);
+export function runToEnd<Result>(steps: Generator<unknown, Result>): Result {
   for (;;) {
-    const next = search.next();
+    const next = steps.next();
     if (next.done) return next.value;
   }
 }
+
+export const runTest = (program: Program, options?: ScheduleOptions): TestResult =>
+  runToEnd(testProgram(program, options));
 
 export const testSource = async (exercise: Exercise, source: string, options?: ScheduleOptions) =>
   runTest(await loadProgram(host, exercise, source), options);

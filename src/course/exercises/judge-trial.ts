@@ -64,7 +64,7 @@ export function createConfig(
   { seed, calls }: Trial,
   endUs: Micros,
 ): SimulationConfig {
-  const config = buildConfig(createScenario(exercise, getFaultFreeRun(exercise)), module);
+  const config = buildConfig(createScenario(exercise, getFaultFreeRun(exercise, [])), module);
   return { ...config, seed: seed ?? DEFAULT_SEED, workload: calls, stop: { atUs: endUs } };
 }
 

@@ -47,10 +47,16 @@ function removeRedraws<Value>(events: readonly RunEvent<Value>[]): RunEvent<Valu
 }
 
 export function getRunFacts(exercise: Exercise, history: RunHistory, view: View): JudgedRun {
-  const getEvents = <Value>(name: string): RunEvent<Value>[] =>
-    history.effects.flatMap(({ name: other, node, value, at }, order) =>
-      other === name ? { node, value: value as Value, atMs: at / 1000, order } : [],
-    );
+  const eventsByName = new Map<string, RunEvent<unknown>[]>();
+  for (const [order, { name, node, value, at }] of history.effects.entries()) {
+    if (!eventsByName.has(name)) eventsByName.set(name, []);
+    eventsByName.get(name)?.push({ node, value, atMs: at / 1000, order });
+  }
+  const getEvents = <Value>(name: string) => (eventsByName.get(name) ?? []) as RunEvent<Value>[];
+  // Properties ask for the same output again and again.
+  for (const [name, { showsLatest }] of Object.entries(exercise.outputs))
+    if (showsLatest)
+      eventsByName.set(RESERVED_PREFIX + name, removeRedraws(getEvents(RESERVED_PREFIX + name)));
   const answers = getEvents<AnswerRecord>(ANSWER_RECORD);
   const calls = getEvents<CallRecord>(CALL_RECORD).map(({ value: { id, name, body, past }, ...event }) => {
     const answer = answers.find(({ value }) => value.id === id);
@@ -63,8 +69,8 @@ export function getRunFacts(exercise: Exercise, history: RunHistory, view: View)
       answer: answer ? { ...answer, value: answer.value.value } : null,
     };
   });
-  const getCount = (call: UserCall<unknown>, node: string) =>
-    calls.find(({ order }) => order === call.order)?.past[node] ?? 0;
+  const pasts = new Map(calls.map(({ order, past }) => [order, past]));
+  const getCount = (call: UserCall<unknown>, node: string) => pasts.get(call.order)?.[node] ?? 0;
   const isRunning = (id: string) => view.nodes.some((node) => node.id === id && node.status === 'running');
   const areConnected = (a: string, b: string) =>
     view.links.filter((link) => [a, b].includes(link.from) && [a, b].includes(link.to) && isLinkHealthy(link))
@@ -78,10 +84,7 @@ export function getRunFacts(exercise: Exercise, history: RunHistory, view: View)
       calls.filter(
         (call) => name === undefined || call.name === name,
       ) as UserCall<unknown>[] as UserCall<Value>[],
-    getOutputs<Value>(name: string) {
-      const events = getEvents<Value>(RESERVED_PREFIX + name);
-      return exercise.outputs[name]?.showsLatest ? removeRedraws(events) : events;
-    },
+    getOutputs: (name) => getEvents(RESERVED_PREFIX + name),
     waiting: history.requests
       .filter(({ outcome }) => outcome === 'open')
       .map(({ node, f }) => ({

@@ -1,7 +1,9 @@
 /** Spreads the parts of a test over several workers. The result depends on neither their number nor their speed. */
 
 import { CodeError } from './code-error';
+import type { CostComparison } from './measure-cost';
 import {
+  type Decision,
   type PartResult,
   type TestOutline,
   type TestProgress,
@@ -10,7 +12,7 @@ import {
   toErrorResult,
 } from './test-program';
 
-/** Runs `planTest`, `runPart` and `shrinkPart` on its own copy of the program. A signal ends the job. */
+/** Runs `planTest`, `runPart`, `shrinkPart` and `measureCost` on its own copy of the program. */
 export interface TestWorker {
   plan(signal: AbortSignal): Promise<TestOutline>;
   runPart(
@@ -19,6 +21,7 @@ export interface TestWorker {
     onPassed: (passed: number) => void,
   ): Promise<PartResult>;
   shrinkPart(job: { index: number; passed: number }, signal: AbortSignal): Promise<TestResult>;
+  measureCost(signal: AbortSignal): Promise<CostComparison>;
 }
 
 /**
@@ -59,7 +62,7 @@ export async function testInParallel(
     for (const [i, job] of jobs.entries()) if (!tally.isNeeded(i)) job.controller.abort();
   }
 
-  const decision = await new Promise<NonNullable<ReturnType<TestTally['decide']>>>((resolve, reject) => {
+  const decision = await new Promise<Decision>((resolve, reject) => {
     async function work(worker: TestWorker): Promise<void> {
       while (!end.signal.aborted && tally.isNeeded(jobs.length)) {
         await runNextPart(worker);
@@ -77,7 +80,8 @@ export async function testInParallel(
       );
   }).finally(() => end.abort());
 
-  if (decision.verdict !== 'shrink') return decision;
+  if (decision.verdict === 'passed') return { ...decision, cost: await first.measureCost(signal) };
+  if (decision.verdict !== 'failed') return decision;
   onProgress(tally.getProgress('shrinking'));
   // The worker that found the failure has its runs in its cache.
   const { index, passed } = decision;

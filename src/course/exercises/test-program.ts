@@ -22,6 +22,7 @@ import {
   type TrialResult,
   type Violation,
 } from './judge-trial';
+import { type CostComparison, measureCost } from './measure-cost';
 import type { Program } from './program';
 import { NO_ERRORS } from './properties';
 import { TOO_MUCH_WORK } from './work-budget';
@@ -37,6 +38,7 @@ export type TestResult =
   | {
       readonly verdict: 'passed';
       readonly schedules: Readonly<ScheduleCounts>;
+      readonly cost: CostComparison;
     }
   | (Violation & {
       readonly verdict: 'failed';
@@ -56,6 +58,12 @@ export type TestResult =
   | { readonly verdict: 'error' | 'unknown'; readonly sentence: string; readonly line: number | null };
 
 type Unfinished = Extract<TestResult, { verdict: 'error' | 'unknown' }>;
+
+/** What the parts of a test add up to. A pass still needs its cost, and a failure is still to be shrunk. */
+export type Decision =
+  | { readonly verdict: 'passed'; readonly schedules: ScheduleCounts }
+  | { readonly verdict: 'failed'; readonly index: number; readonly passed: number }
+  | Unfinished;
 
 /** What the parts of a test are, as plain data. */
 export interface TestOutline {
@@ -137,8 +145,8 @@ export class TestTally {
     return { phase, passed: sum(this.passed), total: sum(sizes) };
   }
 
-  /** Returns the result, or the part whose failure is to be shrunk. Null while an unfinished part matters. */
-  decide(): TestResult | { verdict: 'shrink'; index: number; passed: number } | null {
+  /** Returns null while an unfinished part matters. */
+  decide(): Decision | null {
     const schedules = { authored: 0, singleFault: 0, random: 0 };
     let [work, passed] = [0, 0];
     for (const [index, { category }] of this.outline.parts.entries()) {
@@ -147,7 +155,7 @@ export class TestTally {
       work += result.work;
       passed += result.passed;
       if (work > this.outline.workLimit) return toErrorResult(new CodeError(TOO_MUCH_WORK));
-      if (result.problem?.verdict === 'failed') return { verdict: 'shrink', index, passed };
+      if (result.problem?.verdict === 'failed') return { verdict: 'failed', index, passed };
       if (result.problem) return result.problem;
       if (category) schedules[category] += result.passed;
     }
@@ -167,8 +175,9 @@ function* mapYields<From, To, Result>(source: Generator<From, Result>, map: (val
 }
 
 /**
- * Runs the whole test in this thread. Deterministic. Yields between runs, where the caller may cancel.
- * @throws {CodeError} If a sandbox fails, or the work budget is used up, in the fault-free run or in shrinking.
+ * Runs the whole test in this thread. Deterministic. Yields between runs, where the caller may cancel. The cost
+ * of a pass has no reference.
+ * @throws {CodeError} If a sandbox fails, or the work budget is used up, outside the parts.
  */
 export function* testProgram(
   program: Program,
@@ -184,9 +193,13 @@ export function* testProgram(
     });
     tally.add(index, result);
     const decision = tally.decide();
-    if (decision?.verdict === 'shrink') {
+    if (decision?.verdict === 'failed') {
       const steps = reportFailure(program, failure as Failure, decision.passed);
       return yield* mapYields(steps, () => tally.getProgress('shrinking'));
+    }
+    if (decision?.verdict === 'passed') {
+      const own = yield* mapYields(measureCost(program), () => tally.getProgress('testing'));
+      return { ...decision, cost: { own, reference: null } };
     }
     if (decision) return decision;
   }

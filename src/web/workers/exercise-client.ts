@@ -85,6 +85,7 @@ export async function testCode(
     runPart: (job, signal, onProgress) =>
       runCodeOn(worker, 'testPart', { ...request, ...job }, { signal, onProgress }),
     shrinkPart: (job, signal) => runCodeOn(worker, 'shrinkFailure', { ...request, ...job }, { signal }),
+    measureCost: (signal) => runCodeOn(worker, 'compareCost', request, { signal }),
   });
   const others = helpers.slice(0, (navigator.hardwareConcurrency || 1) - 1).map(toTestWorker);
   const { signal, onProgress = () => {} } = options;

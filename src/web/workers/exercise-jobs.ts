@@ -8,6 +8,7 @@ import { CodeError } from '#/course/exercises/code-error';
 import { debugRun } from '#/course/exercises/debugger/debug-run';
 import { createScenario, type ExerciseRun } from '#/course/exercises/exercise-run';
 import { planTest, type TestPart } from '#/course/exercises/generate-schedules';
+import { type Cost, type CostComparison, measureCost } from '#/course/exercises/measure-cost';
 import { type Faults, loadProgram, type Program, recordRun } from '#/course/exercises/program';
 import { compile } from '#/course/exercises/sandbox/compile';
 import runtimeSource from '#/course/exercises/sandbox/runtime.js?raw';
@@ -17,7 +18,7 @@ import { computeFailureTable, type FailureTable } from '#/engine/scenario/failur
 import { simulateFullRun } from '#/engine/scenario/full-run';
 import { getResult } from '#/engine/scenario/result';
 import type { Step } from '#/engine/sim';
-import { exercises } from './bundled-exercises';
+import { bundledEntries, exercises } from './bundled-exercises';
 import type { JobContext } from './jobs';
 
 interface CodeRequest {
@@ -33,6 +34,13 @@ interface TestRequest extends CodeRequest {
 export type CodeOutcome<T> = { value: T } | { error: { message: string; line: number | null } };
 
 const HEARTBEAT_MS = 100;
+
+const solutions = import.meta.glob<string>(
+  ['/lessons/*/exercise/solution.js', '/lessons/*/project/*/solution.js'],
+  { eager: true, query: '?raw', import: 'default' },
+);
+/** By slug. */
+const referenceCosts = new Map<string, Cost>();
 
 let wasm: WebAssembly.Module | undefined;
 let cached: (CodeRequest & { readonly program: Program }) | undefined;
@@ -53,6 +61,8 @@ export async function loadSandbox(): Promise<void> {
   wasm ??= await WebAssembly.compile(await (await fetch(wasmUrl)).arrayBuffer());
 }
 
+const getHost = () => ({ wasm: wasm as WebAssembly.Module, runtimeSource, watch });
+
 async function withProgram<T>(
   { slug, source }: CodeRequest,
   heartbeat: () => void,
@@ -64,8 +74,7 @@ async function withProgram<T>(
   sendHeartbeat = heartbeat;
   try {
     if (cached?.slug !== slug || cached.source !== source) {
-      const host = { wasm: wasm as WebAssembly.Module, runtimeSource, watch };
-      cached = { slug, source, program: await loadProgram(host, exercise, source) };
+      cached = { slug, source, program: await loadProgram(getHost(), exercise, source) };
     }
     cached.program.budget.refill();
     return { value: await work(cached.program) };
@@ -103,7 +112,7 @@ function runToEnd<Step, Result>(steps: Generator<Step, Result>, onStep?: (step: 
   }
 }
 
-/** This job and the next two are the methods of a `TestWorker`. */
+/** This job and the next three are the methods of a `TestWorker`. */
 export const outlineTest = (request: TestRequest, { report }: JobContext<null>) =>
   withProgram(
     request,
@@ -141,6 +150,32 @@ export const shrinkFailure = (
     (program) =>
       runToEnd(shrinkPart(program, getParts(program, request)[request.index] as TestPart, request.passed)),
   );
+
+async function getReferenceCost(slug: string): Promise<Cost | null> {
+  const entry = bundledEntries.find((other) => other.slug === slug);
+  // A learner's own design has no reference.
+  if (!entry) return null;
+  const source = solutions[`/${entry.folder}/solution.js`];
+  if (source === undefined) throw new Error(`${entry.folder} has no solution.js.`);
+  const cost =
+    referenceCosts.get(slug) ?? runToEnd(measureCost(await loadProgram(getHost(), entry.exercise, source)));
+  referenceCosts.set(slug, cost);
+  return cost;
+}
+
+export async function compareCost(
+  request: CodeRequest,
+  { report }: JobContext<null>,
+): Promise<CodeOutcome<CostComparison>> {
+  const own = await withProgram(
+    request,
+    () => report(null),
+    (program) => runToEnd(measureCost(program)),
+  );
+  return 'error' in own
+    ? own
+    : { value: { own: own.value, reference: await getReferenceCost(request.slug) } };
+}
 
 /** Returns the effect cache that the page needs in order to play a run. */
 export const record = (

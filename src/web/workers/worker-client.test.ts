@@ -24,6 +24,15 @@ it('runs jobs in order on one worker, and delivers progress before the result', 
   expect(workers).toHaveLength(1);
 });
 
+it('terminates a worker that has been idle, and starts another for the next job', async () => {
+  const { client, workers } = createTestClient(jobs, 1);
+  await Promise.all([client.run('countTo', 3), client.run('countTo', 3)]);
+  expect(workers).toHaveLength(1);
+  await vi.waitFor(() => expect(workers[0]?.terminate).toHaveBeenCalledOnce());
+  expect(await client.run('countTo', 2)).toBe(2);
+  expect(workers).toHaveLength(2);
+});
+
 it('rejects with the error of a job and continues with the next', async () => {
   const { client } = createTestClient(jobs);
   await expect(client.run('fail', 'bad input')).rejects.toThrow('bad input');

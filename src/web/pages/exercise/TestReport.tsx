@@ -8,6 +8,7 @@ import { formatCount } from '#/engine/text';
 import { formatTime } from '#/web/figure';
 import { InlineCode } from '#/web/pages/lesson/questions/InlineCode';
 import { Button, Notice } from '#/web/ui';
+import { CostComparison } from './CostComparison';
 import styles from './Exercise.module.css';
 import { listFailureSteps } from './list-failure-steps';
 import type { RunnerStatus } from './use-code-runner';
@@ -53,6 +54,7 @@ function Outcome({
             and in {random} random ones. That is evidence, not a proof: another schedule may still break your
             code.
           </p>
+          <CostComparison cost={result.cost} />
         </Notice>
       );
     }

@@ -1,0 +1,56 @@
+/** The CLI's watchdog for long simulations of untrusted code. */
+
+import {
+  CodeError,
+  MAX_TEST_MS,
+  TEST_TIMEOUT_MESSAGE,
+  WATCHDOG_MESSAGE,
+  WATCHDOG_MS,
+} from '#/course/exercises/code-error';
+import { runWithTimeout } from '#/course/exercises/node/sandbox-host';
+import type { SandboxHost } from '#/course/exercises/sandbox/sandbox';
+
+/**
+ * Runs a generator of simulations to its end, and arms the watchdog once per step instead of once per event.
+ * If a step times out although none of its events was slow, all starts again with a watchdog for each event.
+ * @param start Loads its programs on the given host. It must be deterministic, because it may be called twice.
+ * @param stepTimeoutMs A slow built-in function is stopped within this time.
+ * @throws {CodeError} If one event takes `WATCHDOG_MS`, or the whole takes `MAX_TEST_MS`.
+ */
+export async function runWatched<T>(
+  host: SandboxHost,
+  start: (host: SandboxHost) => Promise<Generator<unknown, T>>,
+  stepTimeoutMs = 2 * WATCHDOG_MS,
+): Promise<T> {
+  const deadlineMs = performance.now() + MAX_TEST_MS;
+  let isArmed = false;
+  let eventStartMs: number | null = null;
+  function watch<Result>(work: () => Result): Result {
+    const nowMs = performance.now();
+    if (nowMs > deadlineMs) throw new CodeError(TEST_TIMEOUT_MESSAGE);
+    if (!isArmed) return host.watch(work);
+    eventStartMs = nowMs;
+    const result = work();
+    if (performance.now() - nowMs >= WATCHDOG_MS) throw new CodeError(WATCHDOG_MESSAGE);
+    eventStartMs = null;
+    return result;
+  }
+
+  let steps = await start({ ...host, watch });
+  for (;;) {
+    isArmed = true;
+    const next = runWithTimeout(() => steps.next(), stepTimeoutMs)?.value;
+    isArmed = false;
+    if (!next) break;
+    if (next.done) return next.value;
+  }
+  if (eventStartMs !== null && performance.now() - eventStartMs >= WATCHDOG_MS)
+    throw new CodeError(WATCHDOG_MESSAGE);
+
+  // The terminated sandboxes are unusable.
+  steps = await start({ ...host, watch });
+  for (;;) {
+    const next = steps.next();
+    if (next.done) return next.value;
+  }
+}
