@@ -131,7 +131,9 @@
       reject(
         `One event caused more than ${MAX_EFFECTS} messages, timers, writes or log lines. Look for a loop.`,
       );
-    effects.push(stringify(effect, rejectNonJson));
+    const text = stringify(effect);
+    // A replacer is slow, and the values that it looks for all become `{}`.
+    effects.push(text.includes('{}') ? stringify(effect, rejectNonJson) : text);
     probe?.notes.push(createNote());
   }
 
@@ -397,9 +399,15 @@
   /** Disk values by key, and the entries of outputs by the output's object. */
   let storage;
 
+  /** Regular expressions are slow here, so each kind and key is checked once. */
+  const validKinds = new Set();
+  const validKeys = new Set();
+
   function checkKind(kind) {
+    if (validKinds.has(kind)) return;
     if (typeof kind !== 'string' || !/^[\w.:/ -]{1,40}$/.test(kind))
       reject(`The kind of a message must be a short name, such as 'charge', not ${formatValue(kind)}.`);
+    validKinds.add(kind);
   }
 
   function send(to, kind, envelope) {
@@ -430,10 +438,12 @@
 
   function toKey(key) {
     const text = typeof key === 'number' ? String(key) : key;
+    if (validKeys.has(text)) return text;
     if (typeof text !== 'string' || !/^[^@].{0,79}$/s.test(text) || text === '__proto__')
       reject(
         `A disk key must be a text of 1 to 80 characters that doesn’t start with @, not ${formatValue(key)}.`,
       );
+    validKeys.add(text);
     return text;
   }
 
@@ -448,7 +458,8 @@
       if (list === null) return disk.set(key, [value]);
       if (!Array.isArray(list)) reject(`Can’t append to '${key}', because the saved value isn’t an array.`);
       emit('append', toKey(key), value);
-      storage.set(toKey(key), [...list, copy(value)]);
+      if (isInTransaction) storage.set(toKey(key), [...list, copy(value)]);
+      else list.push(copy(value));
     },
   };
 
