@@ -50,6 +50,12 @@ it('times the first output of an exercise without calls', async () => {
   ]);
 });
 
+it('doesn’t wait for a property that is about availability', async () => {
+  const never = { harm: 'stuck', description: '', findViolation: () => 'Not yet.' } as const;
+  const source = broadcast(1);
+  expect(await measure(source, { liveness: { ...exercise.liveness, never } })).toEqual(await measure(source));
+});
+
 it('has no latency if the work is never done', async () => {
   expect(await measure("node.on('post', () => {});")).toMatchObject({ latencyMs: null });
 });

@@ -5,7 +5,7 @@ import { type Entry, extractHistory, type HistoryEvent, type Micros, type View }
 import { getFaultFreeRun, getWorkload } from './exercise-run';
 import { createConfig, getTimeLimit, MAX_EVENTS_PER_RUN } from './judge-trial';
 import type { Program } from './program';
-import { getProperties, getRunFacts, type JudgedRun } from './properties';
+import { getRunFacts, type JudgedRun } from './properties';
 
 /** Means over the exercise's own calls, and over several seeds. */
 export interface Cost {
@@ -17,8 +17,8 @@ export interface Cost {
   /** The periodic traffic after all work is done. */
   readonly idleMessagesPerSecond: number;
   /**
-   * From a call until it has returned and every liveness property holds. Without calls, from the start until
-   * the first output. Null if that never happens.
+   * From a call until it has returned and its work is done: the liveness properties with the harm `lost` hold.
+   * Without calls, from the start until the first output. Null if that never happens.
    */
   readonly latencyMs: number | null;
 }
@@ -46,12 +46,14 @@ const getMean = (values: readonly number[]): number =>
 /** Returns the first time at which a trial's last call has started and its work is done, or null. */
 function findEndOfWork(program: Program, trial: Trial): Micros | null {
   const { exercise, module } = program;
-  const { liveness } = getProperties(exercise);
+  // The others are about availability, and may need time to pass, as "the leader stays" does.
+  const obligations = Object.values(exercise.liveness).filter(({ harm }) => harm === 'lost');
   const isDone = (run: JudgedRun) =>
     trial.calls.length === 0
       ? Object.keys(exercise.outputs).some((name) => run.getOutputs(name).length > 0)
       : run.getCalls().length === trial.calls.length &&
-        liveness.every(([, property]) => property.findViolation(run) === null);
+        run.waiting.length === 0 &&
+        obligations.every((property) => property.findViolation(run) === null);
   const history: HistoryEvent[] = [];
   let checkedLength = 0;
   let end: Micros | null = null;
